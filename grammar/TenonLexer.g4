@@ -16,7 +16,7 @@ tokens {
   ControllerSpec, ControlWord, NamesWord, LabelsWord, LtlProperty, Def,
   Shared, Mutex, Synchronized, Invariant, ErrorFree, StuckFree, Reaches, Fair, Contract, Assumes, Guarantees, Follows,
   Choose, Unfair, Restart, Durable, Count, Sum, Min, Max, SetType, SetEnd, SizeOf,
-  Enum, TypedConst, ReadOnly, ByReference, Postfix, Spawn, Any, Switch, Case, Default, CaseColon,
+  Enum, Typedef, NewType, TypedConst, ReadOnly, ByReference, Postfix, Spawn, Any, Switch, Case, Default, CaseColon,
   StepWord, FairnessWord, RestrictionWord, With,
   Optional, Tag, Is, Collect, First,
   FunctionMark, ListMark, CallMark, RaceFree

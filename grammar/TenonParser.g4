@@ -35,6 +35,7 @@ definition
     | restrictionDef=restrictionDefinition
     | typedConstDef=typedConstDefinition
     | enumDef=enumDefinition
+    | typeDef=typeDefinition
     ) ending=Semicolon?
   ;
 
@@ -42,7 +43,19 @@ definition
 
 constDefinition : Const name=(Upper | Next | Until | WeakUntil) Equal value=additive ;
 
-typedConstDefinition : TypedConst type=dataType name=Lower Equal value=expr ;
+typedConstDefinition : TypedConst type=dataType items+=typedConstant (Comma items+=typedConstant)* ;
+
+typedConstant : name=Lower Equal value=dataExpr ;
+
+typeDefinition
+  : Typedef
+    ( (record=structDefinition | enumeration=enumDefinition) name=NewType
+    | type=dataType items+=newType (Comma items+=newType)*
+    )
+    Semicolon
+  ;
+
+newType : name=NewType (LeftBracket sizes+=dataExpr RightBracket)* ;
 
 enumDefinition : Enum name=Upper? LeftBrace items+=enumerator (Comma items+=enumerator)* Comma? RightBrace ;
 
@@ -171,7 +184,7 @@ dataBase
   | low=dataExpr DotDot high=dataExpr
   ;
 
-declarator : name=Lower (LeftBracket sizes+=dataExpr RightBracket)* (Equal initial=dataExpr)? ;
+declarator : name=Lower (LeftBracket sizes+=dataExpr RightBracket)* (Equal chain+=dataExpr)* ;
 
 functionTail
   : name=Lower LeftParen (nothing=Void | items+=formal (Comma items+=formal)*)? RightParen
@@ -220,8 +233,10 @@ simpleStatement
   | (op=Plus Plus | op=Minus Minus) target=label
   | target=label
     ( op=Question place=label
-    | op=(Bang | ColonEqual | Equal) value=dataExpr
-    | op=(Plus | Minus | Star | Slash | Percent | Ampersand | Bar | Caret | ShiftLeft | ShiftRight) Equal value=dataExpr
+    | op=(Bang | ColonEqual) chain+=dataExpr
+    | op=Equal chain+=dataExpr (Equal chain+=dataExpr)*
+    | op=(Plus | Minus | Star | Slash | Percent | Ampersand | Bar | Caret | ShiftLeft | ShiftRight)
+      (Equal chain+=dataExpr)+
     | op=Plus Plus
     | op=Minus Minus
     | op=Postfix
@@ -326,20 +341,21 @@ includeDefinition
 //===-- Goals -------------------------------------------------------------===//
 
 goalDefinition
-  : ( Check DeadlockFree subject=(Upper | Next | Until | WeakUntil)
-    | Check relation=(ErrorFree | StuckFree | RaceFree) subject=(Upper | Next | Until | WeakUntil) (Using how=method)?
+  : ( Check relation=(DeadlockFree | ErrorFree | StuckFree | RaceFree) subject=(Upper | Next | Until | WeakUntil)
+      (Using how=method)?
     | Check subject=(Upper | Next | Until | WeakUntil)
       ( relation=Satisfies property=(Upper | Next | Until | WeakUntil)
         (Fair fairness=Lower (Using how=method)? | Using how=method (Fair fairness=Lower)?)?
       | relation=Reaches wanted=reachTarget (Using how=method)?
       | relation=(Refines | Simulates) property=(Upper | Next | Until | WeakUntil)
-        (With LeftBrace mapping+=mappedVariable+ RightBrace)?
+        (With LeftBrace mapping+=mappedVariable+ RightBrace)? (Using how=method)?
       )
     | Interface subject=(Upper | Next | Until | WeakUntil) For property=(Upper | Next | Until | WeakUntil)
+      (Using how=method)?
     | Repair subject=(Upper | Next | Until | WeakUntil) In system=(Upper | Next | Until | WeakUntil)
       For property=(Upper | Next | Until | WeakUntil) (Using how=method)?
     | Contract subject=(Upper | Next | Until | WeakUntil) params=parameters?
-      lists+=clauseList+
+      lists+=clauseList+ (Using how=method)?
     )
     (Expect expectation=(Holds | Violated | Vacuous))? Semicolon
   ;

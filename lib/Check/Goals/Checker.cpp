@@ -486,15 +486,33 @@ static std::string whyNotCompared(const SystemModel &side, Lowering &lowering) {
   return why.empty() ? whyUnbounded(side, lowering) : why;
 }
 
+/// The name of the only method for a kind of goal. It is empty if several engines can answer that kind.
+static StringRef ownMethodOf(CheckKind kind) {
+  if (kind == CheckKind::Refinement || kind == CheckKind::Simulation)
+    return DirectMethod;
+  if (kind == CheckKind::Contract)
+    return ContractsMethod;
+  return kind == CheckKind::Interface ? StringRef(ConstructMethod) : StringRef();
+}
+
 void Checker::dispatch(const Question &question, std::optional<DefinitionRef> definition) {
   CheckKind kind = kindOf(question);
-  if (StringRef name = question.goal ? question.goal->method.text : "";
-      question.aim != Goal::Kind::Repair && !name.empty() && !options.engines->findMethod(name)) {
-    addUnknown(question, kind, "",
-               ("there is no method '" + name + "'" + suggestion(name, options.engines->methodNames())).str());
-    results.back().method = name;
-    return;
+  if (StringRef name = question.goal && question.aim != Goal::Kind::Repair ? question.goal->method.text : "";
+      !name.empty()) {
+    std::vector<StringRef> known = options.engines->methodNames();
+    if (kind == CheckKind::Interface)
+      known.insert(known.end(), {ConstructMethod, LearnMethod, MayMustMethod});
+    if (!options.engines->findMethod(name) && !is_contained(known, name)) {
+      addUnknown(question, kind, "", ("there is no method '" + name + "'" + suggestion(name, known)).str());
+      results.back().method = name;
+      return;
+    }
   }
+  if (StringRef own = ownMethodOf(kind);
+      !own.empty() && question.method.isBinding && question.method.engine->name != own)
+    return fallBack(
+        question, definition,
+        question.method.engine->refusal(createStringError("this kind of goal has an algorithm of its own")));
   if (kind == CheckKind::Contract)
     return checkContract(question, definition);
   if (kind == CheckKind::Refinement && question.goal && !question.goal->mapping.empty())

@@ -81,7 +81,8 @@ Domain Machine::domainOf(const ast::IndexSpec &index, ArrayRef<Datum> operands) 
   if (index.isOverBool())
     return Domain(boolType());
   if (const auto *name = dyn_cast_or_null<ast::NameExpr>(index.low))
-    if (isDefinedAt(file().rangeNamed(name->name), name->range.Start) || file().find<ast::StructDefinition>(name->name))
+    if (isDefinedAt(file().rangeNamed(name->name), name->range.Start) ||
+        file().find<ast::StructDefinition>(name->name) || file().typedefNamed(name->name))
       return arbitraryValuesOf(namedType(name->name));
   std::vector<Datum> values;
   for (const Datum &value : valuesOf(index))

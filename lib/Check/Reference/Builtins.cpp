@@ -16,9 +16,10 @@ namespace tenon::reference {
 
 Machine::Builtin Machine::builtinAt(const ast::LabelElement &callee) const {
   if (callee.form != ast::CallForm::Plain)
-    return callee.form == ast::CallForm::Spawn ? Builtin::Spawn
-           : callee.form == ast::CallForm::Any ? Builtin::Any
-                                               : Builtin::Count;
+    return callee.form == ast::CallForm::Spawn   ? Builtin::Spawn
+           : callee.form == ast::CallForm::Any   ? Builtin::Any
+           : callee.form == ast::CallForm::Store ? Builtin::Store
+                                                 : Builtin::Count;
   StringRef root = callee.parts.front().name, word = callee.parts.back().name;
   Builtin named = callee.parts.size() == 1 ? StringSwitch<Builtin>(word)
                                                  .Case("cas", Builtin::Cas)
@@ -104,8 +105,10 @@ void Machine::callBuiltin(Frame &frame, const ast::LabelElement &callee, ArrayRe
   for (const Written &place : written)
     places.push_back(locateNext(place, values));
   std::optional<Datum> value = Datum();
-  if (builtin < Builtin::Count)
+  if (builtin < Builtin::Store)
     value = update(builtin, places.front(), values);
+  else if (builtin == Builtin::Store) // "`x = y = e` stores into y, and then the same value into x."
+    store(places.front(), value.emplace(fitted(values.front(), *places.front().type)));
   else if (builtin == Builtin::Count)
     value = countOne(frame, callee, places.front());
   else if (builtin == Builtin::Any)

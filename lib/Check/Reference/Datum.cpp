@@ -115,11 +115,18 @@ std::optional<Datum> convert(const Datum &value, const Type &type) {
     return reshaped(value, type, convert);
   if (type.isCompound()) {
     bool isForAll = type.kind == Type::Kind::Array && depthOf(value) < depthOf(type);
+    // "The elements that an initializer leaves out are zero."
+    bool isShort = !isForAll && type.kind == Type::Kind::Array && value.parts.size() < type.partCount() &&
+                   !value.has(Datum::Kind::Undefined);
     // An undefined item has no parts, and so can make its list look like one element of the array.
-    if (!isForAll && value.parts.size() != type.partCount())
+    if (!isForAll && !isShort && value.parts.size() != type.partCount())
       return Datum::filled(type, Datum::Kind::Undefined);
     Datum result{Datum::Kind::Parts, &type};
     for (size_t i = 0; i < type.partCount(); ++i) {
+      if (isShort && i >= value.parts.size()) {
+        result.parts.push_back(Datum::filled(type.part(i), Datum::Kind::Number));
+        continue;
+      }
       std::optional<Datum> part = convert(isForAll ? value : value.parts[i], type.part(i));
       if (!part)
         return std::nullopt;

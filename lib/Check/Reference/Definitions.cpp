@@ -96,9 +96,27 @@ void Definitions::addTypedConstant(const ast::ConstDefinition &definition) {
       type == &boolType() ? Datum::ofBool(isTrue(value.number)) : wrap(value.number, type ? *type : *value.type);
 }
 
+const ast::Definition *Definitions::setNamed(StringRef name) const {
+  if (!source.sets.contains(name))
+    return nullptr;
+  const ast::Definition *named = typedefNamed(name);
+  return named ? named : find<ast::SetDefinition>(name);
+}
+
 const ast::Definition *Definitions::rangeNamed(StringRef name) const {
   const ast::Definition *range = find<ast::RangeDefinition>(name);
-  return range || !source.ranges.contains(name) ? range : find<ast::SetDefinition>(name);
+  if (range || !source.ranges.contains(name))
+    return range;
+  const ast::Definition *named = typedefNamed(name);
+  return named ? named : find<ast::SetDefinition>(name);
+}
+
+const ast::TypedefDefinition *Definitions::typedefNamed(StringRef name) const {
+  auto all = byName.find(name);
+  for (const ast::Definition *definition : all == byName.end() ? ArrayRef<const ast::Definition *>() : all->second)
+    if (const auto *named = dyn_cast<ast::TypedefDefinition>(definition); named && !named->repeatsName())
+      return named;
+  return nullptr;
 }
 
 bool Definitions::mayBeConstant(StringRef name) const {
@@ -263,6 +281,8 @@ const Type &Definitions::rangeType(const Integer &low, const Integer &high) {
 
 /// "An arbitrary value of an `enum` with numbers, and an index over it, is one of its members."
 const Type &Definitions::rangeType(StringRef name) {
+  if (const ast::TypedefDefinition *named = typedefNamed(name))
+    return Machine(outside).typeOf(*named->type);
   auto [low, high] = source.ranges.at(name);
   Type range{Type::Kind::Int, std::pair(Integer(low), Integer(high))};
   std::set<Integer> numbers;

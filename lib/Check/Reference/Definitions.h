@@ -110,14 +110,14 @@ public:
     return earlier && positions.at(earlier) < positions.at(&user);
   }
   /// An `enum` with numbers is a range.
-  const ast::Definition *setNamed(llvm::StringRef name) const {
-    return source.sets.contains(name) ? find<ast::SetDefinition>(name) : nullptr;
-  }
+  const ast::Definition *setNamed(llvm::StringRef name) const;
   const ast::Definition *rangeNamed(llvm::StringRef name) const;
+  /// The `typedef` that gives this name to another type, or null.
+  const ast::TypedefDefinition *typedefNamed(llvm::StringRef name) const;
   bool mayBeConstant(llvm::StringRef name) const;
   /// Whether the name of a type is this built-in one.
   bool isBuiltin(llvm::StringRef type, llvm::StringRef word) const {
-    return type == word && !find<ast::SetDefinition>(word) && !find<ast::StructDefinition>(word);
+    return type == word && !find<ast::SetDefinition>(word) && !find<ast::StructDefinition>(word) && !typedefNamed(word);
   }
   /// Whether an expression is `old(…)`, and no definition hides that word.
   bool isOld(const ast::Expr &e) const;

@@ -229,6 +229,11 @@ private:
   }
 
   void visit(const ast::TypeName &type) {
+    const auto *named = type.kind == ast::TypeName::Kind::Named ? machine.file().typedefNamed(type.name.name) : nullptr;
+    if (named) {
+      found.hasRanges |= !named->sizes.empty() || !type.sizes.empty() || type.isOptional;
+      return visit(*named->type);
+    }
     found.hasRanges |=
         type.kind == ast::TypeName::Kind::Range || !type.sizes.empty() || type.member || type.isOptional ||
         (type.kind == ast::TypeName::Kind::Named && machine.namedType(type.name.name).kind != Type::Kind::Enum);

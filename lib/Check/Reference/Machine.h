@@ -281,6 +281,7 @@ private:
     Cas,
     Exchange,
     FetchAdd,
+    Store,
     Count,
     Any,
     Spawn,

@@ -311,6 +311,8 @@ const Type &Machine::namedType(StringRef name) const {
   for (StringRef word : {ast::ThreadWord, ast::MutexWord, ast::CondWord})
     if (file().isBuiltin(name, word))
       return word == ast::ThreadWord ? file().threadType() : word == ast::CondWord ? file().condType() : boolType();
+  if (const ast::TypedefDefinition *named = file().typedefNamed(name))
+    return Machine(file().outside).typeOf(*named->type, named->sizes);
   const Source &source = file().source;
   if (source.ranges.contains(name))
     return file().rangeType(name);
@@ -414,8 +416,10 @@ const Type *Machine::typeOf(const ast::Expr &e) const {
     return all->word == ast::QuantifierExpr::Word::First
                ? typeOfOperand(*all)
                : &file().sequenceType(Type::Shape::SortedSet, *typeOfOperand(*all), 0);
-  if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e))
-    return quantifier->isAggregate() ? &intType() : &boolType();
+  if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e)) {
+    const Type *extreme = quantifier->word >= ast::QuantifierExpr::Word::Min ? typeOfOperand(*quantifier) : &intType();
+    return !quantifier->isAggregate() ? &boolType() : extreme->kind == Type::Kind::Int ? &intType() : extreme;
+  }
   return isa<ast::DecimalExpr>(e) ? &realType() : isa<ast::IntegerExpr, ast::SetSizeExpr>(e) ? &intType() : nullptr;
 }
 

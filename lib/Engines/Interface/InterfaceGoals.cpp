@@ -19,6 +19,7 @@
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringSwitch.h"
 
 using namespace llvm;
 
@@ -482,6 +483,11 @@ public:
     const Question &asked = *task.question;
     InterfaceQuestion question{*model.findDefinition(asked.system), model.findDefinition(asked.property), ""};
     InterfaceOptions chosen = options;
+    chosen.method = StringSwitch<InterfaceOptions::Method>(asked.goal ? asked.goal->method.text : "")
+                        .Case(ConstructMethod, InterfaceOptions::Method::Construct)
+                        .Case(LearnMethod, InterfaceOptions::Method::Learn)
+                        .Case(MayMustMethod, InterfaceOptions::Method::MayMust)
+                        .Default(options.method);
     chosen.reading = asked.meaning.reading;
     chosen.certify = task.certify;
     const SystemModel *data = model.findSystem(asked.system);

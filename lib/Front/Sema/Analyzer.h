@@ -55,9 +55,17 @@ public:
   bool expandSetAfter(llvm::ArrayRef<const ast::SourceFile *> files, const ast::LabelSet &set,
                       std::vector<LabelId> &labels);
 
-  /// The channels that count as shared, by the steps that use several buffers. run() adds those that it finds, and
-  /// its result is of no use then.
-  llvm::DenseMap<const char *, llvm::SMRange> sharedByUse;
+  /// Code that needs the buffer of a channel as a shared variable.
+  struct SharedUse {
+    llvm::SMRange range;
+    bool looksInside = false; ///< It reads `length` or `item`. Otherwise it is a step that uses several buffers.
+    llvm::StringRef reason() const {
+      return looksInside ? "this looks into a buffer" : "this step uses several buffers";
+    }
+  };
+  /// The channels that count as shared for such a use. run() adds those that it finds, and its result is of no use
+  /// then.
+  llvm::DenseMap<const char *, SharedUse> sharedByUse;
   /// So many threads can wait on a condition variable. If a system has more, run() has to be repeated.
   uint32_t mostSleepers = 2;
   /// A function of the file is read by itself for only one copy of a component. Each copy reads its own calls of it.
@@ -201,6 +209,9 @@ public:
 
   // ResolveTypes.cpp
   void defineRecord(const ast::StructDefinition &definition);
+  void defineTypedef(const ast::TypedefDefinition &definition);
+  /// The entry of a record or a `typedef`, unless that is a second one of its name.
+  Entry *entryOfType(const ast::Identifier &name);
   DataType resolveMembers(llvm::StringRef name, llvm::ArrayRef<ast::Declaration> declarations, llvm::StringRef owner);
   std::optional<DataType> resolveContainer(const ast::TypeName &type, ExprChecker &checker);
   std::vector<DataType> unionsWith(llvm::StringRef tag) const;
@@ -253,6 +264,9 @@ public:
   /// Reports a label that takes a shared channel for an action.
   void refuseQueue(const ast::LabelElement &label);
   void findSharedByUse(const ir::Stmt &statement);
+  /// Makes the channel of this name count as shared in the next run. Returns false if no such channel has a buffer.
+  bool noteLookInside(const ast::PathExpr &path);
+  bool checkBothEnds(const ast::ChannelDefinition &channel, const SharedUse &use);
   void checkSharedByUse();
 
   // ResolveSpecs.cpp

@@ -29,6 +29,13 @@ static Op binderOf(const ast::QuantifierExpr &e) {
   return Binders[static_cast<int>(e.word)];
 }
 
+/// Whether values of this type ascend, and yet are no integers.
+static bool ascendsAsInSet(DataType type) {
+  return type.isOption()
+             ? type.element().isScalar() || ascendsAsInSet(type.element())
+             : type.isEnum() || type.isUnion() || type.is(DataType::Kind::Record) || type == DataType::real();
+}
+
 /// A quantifier on its way through its indices.
 struct ExprChecker::Quantified {
   const ast::QuantifierExpr &e;
@@ -36,6 +43,10 @@ struct ExprChecker::Quantified {
   DynamicAPInt count = DynamicAPInt(1); ///< How many values the indices so far can have together.
   /// The operand of a minimum or maximum is this option. It counts as a number, of which the least stands for `none`.
   Expected option = {};
+  /// The operands of a minimum or maximum are no integers. They are collected, and the extreme member is taken.
+  bool collects = false;
+
+  Op binder() const { return collects ? Op::Collect : binderOf(e); }
 };
 
 /// `subsets(e)` or `permutations(e)`
@@ -187,20 +198,18 @@ ExprRef ExprChecker::instantiate(Quantified &whole, ArrayRef<ast::IndexSpec> ind
     ExprRef part = bindBehindFilter(whole, indices);
     if (!part)
       return nullptr;
-    if (decides(binderOf(e), *parts.emplace_back(let(symbol.variable, shown, part))))
+    if (decides(whole.binder(), *parts.emplace_back(let(symbol.variable, shown, part))))
       break;
   }
-  if (binderOf(e) != Op::Collect || parts.empty())
-    return joinInstances(binderOf(e), parts, e.range, DataType::set(DataType::positions(1)));
+  if (whole.binder() != Op::Collect || parts.empty())
+    return joinInstances(whole.binder(), parts, e.range, DataType::set(DataType::positions(1)));
   return ir::joinAll(parts, [&](const ExprRef &a, const ExprRef &b) {
     return operators().binary(ast::BinaryOperator::BitOr, e.range, a, b);
   });
 }
 
 /// The set of the one value that a `set [i:R] (e)` has for each i. It has flags unless a sorted one is much smaller.
-ExprRef ExprChecker::singleMember(const Quantified &whole) {
-  Expected wanted = whole.expected && whole.expected->isContainer() ? whole.expected : std::nullopt;
-  ExprRef value = check(*whole.e.operand, wanted ? Expected(wanted->element()) : std::nullopt);
+ExprRef ExprChecker::singleMember(const Quantified &whole, ExprRef value, Expected wanted) {
   if (value && wanted && !wanted->element().isOption())
     value = unwrapped(value);
   if (!value)
@@ -227,14 +236,20 @@ ExprRef ExprChecker::operandOf(Quantified &whole) {
     return operators().convert(check(*e.operand), DataType::boolean(),
                                "what '" + e.spelling() + "' is given (put a comparison in parentheses)",
                                /*isNeeded=*/true);
-  if (binderOf(e) == Op::Collect)
-    return singleMember(whole);
+  if (binderOf(e) == Op::Collect) {
+    Expected wanted = whole.expected && whole.expected->isContainer() ? whole.expected : std::nullopt;
+    return singleMember(whole, check(*e.operand, wanted ? Expected(wanted->element()) : std::nullopt), wanted);
+  }
   ExprRef value = check(*e.operand);
   if (value && value->type.isOption() && value->type.element().is(DataType::Kind::Range) && binderOf(e) != Op::Sum) {
     DataType option = *(whole.option = whole.option.value_or(value->type));
     return ir::withValue(value, [&](const ExprRef &one) {
       return choiceOf(hasVariant(one, 1), memberOf(one, 1), ir::number(option.element().low() - 1));
     });
+  }
+  if (value && binderOf(e) != Op::Sum && ascendsAsInSet(value->type)) {
+    whole.collects = true;
+    return singleMember(whole, value, std::nullopt);
   }
   DataType type = e.word == ast::QuantifierExpr::Word::Count ? DataType::boolean() : DataType();
   value = operators().convert(value, type, "what '" + e.spelling() + "' is given", /*isNeeded=*/true);
@@ -245,7 +260,7 @@ ExprRef ExprChecker::operandOf(Quantified &whole) {
 ExprRef ExprChecker::withoutValues(Quantified &whole, ArrayRef<ast::IndexSpec> indices) {
   ExprRef unused;
   checkUnused([&] { unused = bind(whole, indices.drop_front()); });
-  return neutralOf(binderOf(whole.e), unused ? unused->type : DataType::set(DataType::positions(1)));
+  return neutralOf(whole.binder(), unused ? unused->type : DataType::set(DataType::positions(1)));
 }
 
 ExprRef ExprChecker::bindBehindFilter(Quantified &whole, ArrayRef<ast::IndexSpec> indices) {
@@ -257,7 +272,7 @@ ExprRef ExprChecker::bindBehindFilter(Quantified &whole, ArrayRef<ast::IndexSpec
     return withoutValues(whole, indices);
   SaveAndRestore defers(situation.defersFailures, situation.defersFailures || (filter && !filter->constant));
   ExprRef body = bind(whole, indices.drop_front());
-  return body ? filtered(binderOf(whole.e), filter, body) : nullptr;
+  return body ? filtered(whole.binder(), filter, body) : nullptr;
 }
 
 ExprRef ExprChecker::bind(Quantified &whole, ArrayRef<ast::IndexSpec> indices) {
@@ -289,7 +304,7 @@ ExprRef ExprChecker::bind(Quantified &whole, ArrayRef<ast::IndexSpec> indices) {
   if (!body ||
       (body->mayFail && !defers && count + int64_t(instances) <= FewInstances && !instantiate(whole, indices, *values)))
     return nullptr;
-  return bindOver(binderOf(e), all, variable, body, e.range);
+  return bindOver(whole.binder(), all, variable, body, e.range);
 }
 
 static StringRef lackOfValue(const ast::QuantifierExpr &e) {
@@ -339,6 +354,9 @@ ExprRef ExprChecker::quantifier(const ast::QuantifierExpr &e, Expected expected)
   ExprRef value = searches ? first(whole) : bind(whole, e.indices);
   if (!value || searches || (binderOf(e) != Op::Min && binderOf(e) != Op::Max))
     return value ? placed(value, e.range) : nullptr;
+  if (whole.collects)
+    return extremeMemberOf(binderOf(e), value,
+                           [&](const ExprRef &exists, const ExprRef &found) { return orElse(whole, exists, found); });
   if (!e.otherwise && !whole.option)
     return ir::make(
         ir::Expr{.op = Op::Present, .type = {}, .operands = {value}, .range = e.range, .text = lackOfValue(e)});

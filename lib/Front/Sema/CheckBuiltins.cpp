@@ -40,6 +40,8 @@ public:
     case ast::CallForm::Prefix:
     case ast::CallForm::Postfix:
       return count();
+    case ast::CallForm::Store:
+      return store();
     case ast::CallForm::Any:
       return any();
     case ast::CallForm::Plain:
@@ -94,6 +96,14 @@ private:
     return place ? countOne(place, word == "++" ? ir::Op::Add : ir::Op::Subtract,
                             call.callee.form == ast::CallForm::Postfix, call.range)
                  : nullptr;
+  }
+
+  ExprRef store() const {
+    ExprRef place = changedPlace(/*isNumber=*/false), value = valueFor(place, 1);
+    if (!value)
+      return nullptr;
+    values.warnOutside(value, storedType(*place));
+    return storeAndGive(place, value, call.range);
   }
 
   /// A function or an operation of the model hides these.

@@ -3,9 +3,11 @@
 #include "ExprChecker.h"
 
 #include "tenon/IR/Code/Interpreter.h"
+#include "tenon/IR/Types/ValueText.h"
 #include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -122,6 +124,22 @@ static std::optional<size_t> depthOfEmpty(DataType type) {
   return type.isContainer() || type.hasVariants() ? braceDepthOf(type) : depthOfEmpty(type.part(0));
 }
 
+static bool isLeastOf(DataType type, const ir::Expr &value) {
+  return value.constant && *value.constant == type.leastValue();
+}
+
+/// `= {true}` looks as if it set all elements, as `= {false}` does.
+static void remarkOnSingleElement(const ast::Expr &written, const ir::Expr &value, DataType array,
+                                  DiagnosticEngine &diagnostics) {
+  const auto *list = dyn_cast<ast::ListExpr>(&written);
+  if (list && list->items.size() == 1 && array.size() > 1 && !isLeastOf(array, value))
+    diagnostics
+        .remark(Warning::ShortInitializer, written.range,
+                "only the first of the " + Twine(array.size()) + " elements gets this value, and the others get " +
+                    textOf(array.element(), array.element().leastValue()))
+        .note("without the outer braces, all elements get it");
+}
+
 ExprRef ExprChecker::initializer(const ast::Expr &e, DataType wanted, StringRef name) {
   size_t depth = 0;
   const ast::Expr *first = &e;
@@ -139,9 +157,19 @@ ExprRef ExprChecker::initializer(const ast::Expr &e, DataType wanted, StringRef 
       ExprRef value = check(*first);
       depth += value ? braceDepthOf(value->type) : 0;
     });
-  if (!wanted.isArray() || depth >= braceDepthOf(wanted))
-    return checkAs(e, wanted, "variable '" + name + "'");
+  if (!wanted.isArray() || depth >= braceDepthOf(wanted)) {
+    SaveAndRestore mayBeShort(situation.isInInitializer, true);
+    ExprRef value = checkAs(e, wanted, "variable '" + name + "'");
+    if (value && wanted.isArray())
+      remarkOnSingleElement(e, *value, wanted, diagnostics);
+    return value;
+  }
+  size_t padded = shortLists;
   ExprRef element = initializer(e, wanted.element(), name);
+  // C would give a short list to the first row alone.
+  if (element && shortLists != padded && !isLeastOf(wanted.element(), *element))
+    return operators().reject(e.range, "this list is too short to stand for each element of '" + name + "'",
+                              "write each row in braces of its own, as in `{{1}, {2}}`");
   return element ? ir::make({Op::Fill, wanted, {element}, e.range}) : nullptr;
 }
 
@@ -203,9 +231,22 @@ ExprRef ExprChecker::list(const ast::ListExpr &e, Expected expected) {
   DataType type = *expected;
   if (type.isContainer())
     return setOf(e, type);
+  if (type.isArray() && e.items.size() < type.size() && situation.isInInitializer)
+    return shortList(e, type);
   std::vector<ExprRef> parts;
   return checkParts(type, e.items, e.range, parts) ? ir::make({Op::Aggregate, type, std::move(parts), e.range})
                                                    : nullptr;
+}
+
+/// As in C, the elements that are left out are zero.
+ExprRef ExprChecker::shortList(const ast::ListExpr &e, DataType array) {
+  std::vector<ExprRef> elements;
+  for (const ast::Expr *item : e.items)
+    if (!elements.emplace_back(checkAs(*item, array.element(), "an element")))
+      return nullptr;
+  ++shortLists;
+  elements.resize(array.size(), ir::leastOf(array.element()));
+  return ir::make({Op::Aggregate, array, std::move(elements), e.range});
 }
 
 bool ExprChecker::checkParts(DataType type, ArrayRef<const ast::Expr *> items, SMRange range,
@@ -213,11 +254,10 @@ bool ExprChecker::checkParts(DataType type, ArrayRef<const ast::Expr *> items, S
   if (type.hasFields() && items.size() < type.partCount())
     diagnostics.error(range, "the member '" + type.members()[items.size()] + "' of '" + type.name() + "' is missing");
   else if (items.size() != type.partCount())
-    operators().reject(
-        range,
-        "'" + type.name() + "' has " + Twine(type.partCount()) + (type.isArray() ? " elements" : " members") +
-            ", and this has " + Twine(items.size()),
-        type.isArray() && items.size() == 1 ? "an initializer without braces gives its value to all elements" : "");
+    operators().reject(range,
+                       "'" + type.name() + "' has " + Twine(type.partCount()) +
+                           (type.isArray() ? " elements" : " members") + ", and this has " + Twine(items.size()),
+                       type.isArray() && items.size() == 1 ? "only an initializer can leave elements out" : "");
   return items.size() == type.partCount() && all_of(seq(type.partCount()), [&](uint32_t i) {
            return parts.emplace_back(checkAs(*items[i], type.part(i),
                                              type.isArray() ? "an element" : "member '" + type.members()[i] + "'")) !=

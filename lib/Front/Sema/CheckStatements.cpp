@@ -390,7 +390,6 @@ StatementChecker::Flow StatementChecker::oneStep(const ast::Statement &written) 
         .error({written.range.Start, inner.range.Start},
                "'when' guards one communication, call, action, assignment or `atomic` block")
         .note(isa<ast::IdleStatement>(inner)      ? "`idle` comes first: `idle when (…) …`"
-              : isa<ast::ChooseStatement>(inner)  ? "`choose` comes first: `choose […] when (…) …`"
               : isa<ast::DeclareStatement>(inner) ? "declare the variable before it"
                                                   : "`when (…) atomic { … }` makes one step of several");
     return {};

@@ -79,9 +79,10 @@ StatementChecker::Flow StatementChecker::guardedSelect(const ast::WhenStatement 
   bool isWithinStep = std::exchange(values.situation.isWithinStep, true);
   ir::ExprRef guard = values.condition(*written.condition, "the condition of 'when'");
   if (guard && guard->effects.has(ir::Effects::Acts))
-    guard = values.operators().reject(written.condition->range,
-                                      "the condition of a whole `select` cannot change anything, or call an operation",
-                                      "write the `when` in front of each branch");
+    guard = values.operators().reject(
+        written.condition->range,
+        "the condition of a whole `select` or `choose` cannot change anything, or call an operation",
+        "write the `when` in front of each branch");
   values.situation.isWithinStep = isWithinStep;
   values.situation.defersFailures |= alwaysGives(false, guard);
   SaveAndRestore guarded(heads, written.heads);

@@ -72,12 +72,13 @@ void ComponentChecker::reportUnknown(const ast::Identifier &written, StringRef w
 
 ir::ExprRef ComponentChecker::foreignValue(const ast::PathExpr &path, ExprChecker &checker) {
   const ast::PathStep &first = path.steps.front();
-  if (first.index)
+  if (analyzer.noteLookInside(path)) // This run is dropped, so nobody sees the message.
+    diagnostics.error(path.range, "the buffer of '" + path.root.name + "' is not shared");
+  else if (first.index)
     reportUnknown(path.root, "array", checker, std::nullopt);
   else if (analyzer.findChannel(path.root.name))
-    diagnostics
-        .error(path.range, "a component cannot look into the channel '" + path.root.name + "'; only properties can")
-        .note("a component can look into a `shared channel` that has a buffer");
+    diagnostics.error(path.range, "the channel '" + path.root.name + "' has no buffer to look into")
+        .note("a channel that is declared with `buffer 2` has `length` and `item`");
   else if (path.root.name == definition.name.name)
     diagnostics.error(path.range, "a component writes its own variables without its name: `" + first.name.name + "`");
   else

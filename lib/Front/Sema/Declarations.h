@@ -23,7 +23,7 @@ struct Declarations {
     Value constant;
     int32_t low = 0, high = 0;
     llvm::ArrayRef<LabelId> labels; ///< Of a set, or of a range with gaps.
-    DataType type;                  ///< Of a record, or of a range that is not empty.
+    DataType type;                  ///< Of a record, of a `typedef`, or of a range that is not empty.
     /// What components see of a constant, unless that is the same int. Where FSP has no such number, `constant` is a
     /// label with its text.
     ir::ExprRef typed;
@@ -35,6 +35,7 @@ struct Declarations {
     uint64_t cost; ///< The length of its text with all calls written out.
   };
 
+  /// A `typedef` is among the records. One that names a range or an enumeration is also among the ranges or the sets.
   llvm::StringMap<Entry> constants, ranges, sets, records;
   llvm::StringMap<const ast::FunctionStatement *> functions; ///< Those outside of components.
   llvm::DenseMap<const ast::FunctionStatement *, size_t> functionOrders;

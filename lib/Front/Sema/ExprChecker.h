@@ -132,6 +132,7 @@ private:
                                                 const ir::ExprRef &chooses = nullptr);
   ir::ExprRef numeral(llvm::StringRef spelling, llvm::SMRange range);
   ir::ExprRef list(const ast::ListExpr &e, Expected expected);
+  ir::ExprRef shortList(const ast::ListExpr &e, DataType array);
   bool checkParts(DataType type, llvm::ArrayRef<const ast::Expr *> items, llvm::SMRange range,
                   std::vector<ir::ExprRef> &parts);
   ir::ExprRef setOf(const ast::ListExpr &e, DataType type);
@@ -160,7 +161,7 @@ private:
   ir::ExprRef bindBehindFilter(Quantified &whole, llvm::ArrayRef<ast::IndexSpec> indices);
   ir::ExprRef withoutValues(Quantified &whole, llvm::ArrayRef<ast::IndexSpec> indices);
   ir::ExprRef operandOf(Quantified &whole);
-  ir::ExprRef singleMember(const Quantified &whole);
+  ir::ExprRef singleMember(const Quantified &whole, ir::ExprRef value, Expected wanted);
   ir::ExprRef first(const Quantified &whole);
   ir::ExprRef orElse(const Quantified &whole, const ir::ExprRef &exists, const ir::ExprRef &value);
   ir::ExprRef instantiate(Quantified &whole, llvm::ArrayRef<ast::IndexSpec> indices, IndexDomain values);
@@ -194,7 +195,8 @@ private:
   std::optional<ir::ExprRef> builtinValue(const ast::NameExpr &e, Expected expected);
 
   size_t regionStart = 0;
-  size_t instances = 0; ///< Of the outermost quantifier at work, as far as they are checked one by one.
+  size_t shortLists = 0; ///< How many it has checked so far.
+  size_t instances = 0;  ///< Of the outermost quantifier at work, as far as they are checked one by one.
 };
 
 inline ExprChecker::Expected unlessOption(ExprChecker::Expected type) {

@@ -28,6 +28,8 @@ static std::optional<SymbolKind> symbolKindOf(const ast::Definition &definition)
   const auto *process = dyn_cast<ast::ProcessDefinition>(&definition);
   const auto *composite = dyn_cast<ast::CompositeDefinition>(&definition);
   ast::Modifiers modifiers = process ? process->modifiers : composite ? composite->modifiers : ast::Modifiers();
+  if (const auto *named = dyn_cast<ast::TypedefDefinition>(&definition))
+    return named->repeatsName() ? std::nullopt : std::optional(SymbolKind::Type);
   for (auto [kind, symbol] : Kinds)
     if (kind == definition.kind())
       return modifiers.property || modifiers.observer ? SymbolKind::Property : symbol;

@@ -106,6 +106,11 @@ WrittenType Meanings::withType(WrittenType words, const void *key) const {
   return words;
 }
 
+/// The name within a type such as `list<Key, 4>`. It is empty if the type has none.
+static StringRef innermostName(const ast::TypeName &type) {
+  return type.member ? innermostName(*type.member) : type.name.name;
+}
+
 WrittenType Meanings::typeOf(const Symbol &symbol) const {
   WrittenType words;
   if (symbol.type)
@@ -118,11 +123,16 @@ WrittenType Meanings::typeOf(const Symbol &symbol) const {
     words = {.type = labelType(), .labels = set->value};
   else if (symbol.kind == SymbolKind::Record)
     words.record = &symbol;
+  // In a text with errors, a `typedef` can name itself or a later one.
+  if (const auto *named = symbol.as<ast::TypedefDefinition>())
+    if (const Symbol *used = find(innermostName(*named->type), SymbolKind::Type); !used || idOf(*used) < idOf(symbol))
+      words = typeOf(*named->type);
   return withType(words, &symbol);
 }
 
 WrittenType Meanings::typeOf(const ast::TypeName &type) const {
-  const Symbol *named = find(type.name.name, {SymbolKind::Range, SymbolKind::Record, SymbolKind::Set});
+  const Symbol *named =
+      find(type.name.name, {SymbolKind::Range, SymbolKind::Record, SymbolKind::Set, SymbolKind::Type});
   return withType(named         ? typeOf(*named)
                   : type.member ? typeOf(*type.member)
                                 : WrittenType{.low = type.low, .high = type.high},
@@ -135,7 +145,8 @@ WrittenType Meanings::typeOf(const ast::IndexSpec &index) const {
   if (index.high || !index.low)
     return withType({.low = index.low, .high = index.high}, &index);
   const Symbol *named = symbolAt(index.low->range);
-  bool hasValues = index.variable || (named && is_contained({SymbolKind::Range, SymbolKind::Set}, named->kind));
+  bool hasValues =
+      index.variable || (named && is_contained({SymbolKind::Range, SymbolKind::Set, SymbolKind::Type}, named->kind));
   return withType(hasValues ? typeOf(*index.low) : WrittenType(), &index);
 }
 

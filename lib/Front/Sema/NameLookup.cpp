@@ -181,7 +181,7 @@ private:
     if (members.contains(name.name) && (!variable || isLater))
       useWord(name);
     else if (!meanings.refer(name.range, variable))
-      use(name, {Constant, Range, Set, Record});
+      use(name, {Constant, Range, Set, Record, Type});
   }
 
   /// Within a function, its name means the operation of that name, if there is one.
@@ -226,7 +226,7 @@ private:
 
   /// Only a set that is used as a type defines its members.
   void useType(const ast::TypeName &type) {
-    const Symbol *named = use(type.name, {Range, Record, Set, Constant});
+    const Symbol *named = use(type.name, {Range, Record, Set, Type, Constant});
     if (const auto *set = named ? named->as<ast::SetDefinition>() : nullptr)
       for (const ast::LabelPart *member : plainMembersOf(*set)) {
         SymbolId id = meanings.idOf(*useWord({member->name, member->range}));
@@ -261,7 +261,7 @@ private:
     } else if (const auto *label = node.as<ast::LabelElement>()) {
       useLabel(*label, user);
     } else if (const auto *set = node.as<ast::LabelSet>()) {
-      if (!use(set->name, {Set, Range, Component}) && members.contains(set->name.name))
+      if (!use(set->name, {Set, Range, Type, Component}) && members.contains(set->name.name))
         useWord(set->name);
     } else if (const auto *type = node.as<ast::TypeName>()) {
       useType(*type);
@@ -288,6 +288,8 @@ private:
         for (const ast::Identifier &item : member.items)
           if (member.word.name != "safety" || !use(item, Systems))
             use(item, {Assertion, Invariant, Fluent});
+    } else if (const auto *named = dyn_cast<ast::TypedefDefinition>(definition); named && named->repeatsName()) {
+      use(named->name, {Range, Record, Set});
     } else if (const auto *animation = dyn_cast<ast::AnimationDefinition>(definition)) {
       use(animation->target.value_or(ast::Identifier()), Systems);
       for (const ast::AnimationDefinition::Part &part : animation->parts)

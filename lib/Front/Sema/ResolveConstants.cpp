@@ -69,8 +69,10 @@ void Analyzer::defineConst(const ast::ConstDefinition &definition) {
   std::optional<Value> plain = overrideValue(name.name, name.range);
   if (plain)
     model->source.overridden.insert(name.name);
-  ir::ExprRef value = isOfC && !plain ? computedAsData(*definition.value, *this) : nullptr;
-  if (value && isValueFor(value->type, type)) {
+  ir::ExprRef value = isOfC ? computedAsData(*definition.value, *this) : nullptr;
+  if (value && plain) {
+    value = type ? asConstantOf(*type, *plain, name) : nullptr;
+  } else if (value && isValueFor(value->type, type)) {
     value = type ? withDeclaredType(*value, *type, name, diagnostics) : value;
   } else {
     const Expression *written = isOfC ? resolveTyped(*definition.value) : resolve(*definition.value);

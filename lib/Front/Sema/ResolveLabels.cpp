@@ -199,7 +199,9 @@ void Analyzer::reportUndefinedUpper(StringRef name, SMRange range, UpperUse use)
         diagnostics.error(range, "'" + name + "' is used before it is defined")
             .note(later->second.range, "it is defined here; constants, ranges and sets must come before their use");
       else if (table == &records && later->second.valid)
-        diagnostics.error(range, "'" + name + "' is a record, which cannot stand here")
+        diagnostics
+            .error(range, "'" + name + "' is a " + (later->second.type.name() == name ? "record" : "type") +
+                              ", which cannot stand here")
             .note("it can be a type, or what a quantifier over data or a `choose` ranges over");
       return; // Otherwise it was defined with an error, which is reported.
     }

@@ -4,6 +4,7 @@
 #include "ExprChecker.h"
 
 #include "tenon/Front/Syntax/Walk.h"
+#include "tenon/IR/Code/Walk.h"
 #include "tenon/IR/Passes/Builtins.h"
 
 using namespace llvm;
@@ -116,6 +117,27 @@ const ComponentModel *Analyzer::threadInstance(const ir::Thread &thread) {
   return nullptr;
 }
 
+/// A provider takes calls for ever, so a `joinAll()` behind its `spawn` does not return.
+static void remarkOnJoinedProviders(const ComponentModel &parent, DiagnosticEngine &diagnostics) {
+  StringSet<> providers;
+  for (const ComponentModel *thread : parent.threads)
+    if (!thread->operations.empty() && (!thread->crash || thread->restart))
+      providers.insert(thread->declaredName);
+  const ir::Stmt *start = nullptr;
+  auto note = [&](const ir::Stmt &s) {
+    if (s.kind == ir::Stmt::Kind::Spawn && providers.contains(s.text))
+      start = &s;
+    else if (s.kind == ir::Stmt::Kind::Join && s.operands.empty() && start)
+      diagnostics
+          .remark(Warning::StuckThread, s.range,
+                  "this `joinAll()` waits for ever, because '" + start->text + "' provides operations and never ends")
+          .note(start->range, "it is started here; join the other threads by their handles, as in `thread t = spawn "
+                              "Worker; t.join();`");
+  };
+  if (!providers.empty())
+    walk(*parent.checked, {.statement = note, .entersCalls = true});
+}
+
 bool Analyzer::instantiateThreads(ComponentModel &parent) {
   for (const ir::Thread &thread : parent.code->threads) {
     const ComponentModel *instance = threadInstance(thread);
@@ -129,6 +151,7 @@ bool Analyzer::instantiateThreads(ComponentModel &parent) {
       return false;
     }
   }
+  remarkOnJoinedProviders(parent, diagnostics);
   return true;
 }
 

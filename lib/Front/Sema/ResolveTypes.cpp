@@ -21,6 +21,8 @@ bool Analyzer::isInSomeSet(StringRef name) const {
 
 /// A set is a type if it has members, and only plain names.
 std::optional<DataType> Analyzer::enumerationOf(StringRef name, const Entry &set) const {
+  if (set.type.isEnum()) // A `typedef` makes no new type.
+    return set.type;
   std::vector<std::string> members;
   for (LabelId label : set.labels) {
     LabelPath path = model->labels->path(label);
@@ -39,6 +41,7 @@ std::vector<DataType> Analyzer::enumerationsWith(StringRef member) const {
         if (std::optional<DataType> type = enumerationOf(name, *set))
           all.push_back(*type);
   sort(all, [](DataType a, DataType b) { return a.name() < b.name(); });
+  all.erase(llvm::unique(all), all.end());
   return all;
 }
 
@@ -48,6 +51,7 @@ std::vector<DataType> Analyzer::unionsWith(StringRef tag) const {
     if (const Entry *record = lookup(records, name); record && record->type.isUnion() && record->type.part(0).find(tag))
       all.push_back(record->type);
   sort(all, [](DataType a, DataType b) { return a.name() < b.name(); });
+  all.erase(llvm::unique(all), all.end());
   return all;
 }
 
@@ -138,6 +142,11 @@ std::optional<IndexDomain> Analyzer::domainOf(const ast::IndexSpec &index) {
   } else if (const Entry *record = lookup(records, name)) {
     if (!checkEnumerable(record->type, index.low->range, "an index", diagnostics))
       return std::nullopt;
+    if (record->type != record->type.valueType()) { // The type of an expression forgets the ranges of an array.
+      diagnostics.error(index.low->range, "an index cannot range over the arrays of the type '" + name + "'")
+          .note("make the array the member of a `struct`, or use one index for each element");
+      return std::nullopt;
+    }
     return IndexDomain{record->type.hasGaps() ? ir::arbitraryValuesOf(record->type)
                                               : ir::make({ir::Op::Every, record->type})};
   } else if (Slot slot; lookup(constants, name) || scope.find(name, slot)) {
@@ -318,14 +327,47 @@ DataType Analyzer::resolveMembers(StringRef name, ArrayRef<ast::Declaration> dec
   return DataType::record(name, std::move(members), std::move(types));
 }
 
+Analyzer::Entry *Analyzer::entryOfType(const ast::Identifier &name) {
+  Entry &entry = records[name.name];
+  if (entry.order != order)
+    return nullptr;
+  if (ranges.contains(name.name) || sets.contains(name.name))
+    diagnostics.error(name.range, "'" + name.name + "' is the name of a range or set, too; choose another name");
+  return &entry;
+}
+
+void Analyzer::defineTypedef(const ast::TypedefDefinition &definition) {
+  StringRef name = definition.name.name;
+  if (definition.repeatsName()) {
+    if (!records.contains(name) && !sets.contains(name) && !ranges.contains(name))
+      reportUndefinedUpper(name, definition.type->range, UpperUse::Values);
+    return;
+  }
+  unsigned errors = diagnostics.errorCount();
+  Entry *entry = entryOfType(definition.name);
+  std::optional<DataType> type;
+  withConstants(
+      [&](ExprChecker &checker) { type = arrayOf(resolveType(*definition.type, checker), definition.sizes, checker); });
+  if (!entry || !type || diagnostics.errorCount() != errors)
+    return;
+  entry->valid = true;
+  entry->type = *type;
+  bool isRangeOfFsp = type->is(DataType::Kind::Range) && type->low() >= INT32_MIN && type->high() <= INT32_MAX;
+  if (!isRangeOfFsp && !type->isEnum())
+    return;
+  Entry &values = (isRangeOfFsp ? ranges : sets)[name] = *entry;
+  values.low = static_cast<int32_t>(static_cast<int64_t>(type->low()));
+  values.high = static_cast<int32_t>(static_cast<int64_t>(type->high()));
+  if (StringRef other = definition.type->name.name; definition.isSynonym())
+    values.labels = (isRangeOfFsp ? ranges : sets).lookup(other).labels;
+}
+
 void Analyzer::defineRecord(const ast::StructDefinition &definition) {
   StringRef name = definition.name.name;
-  Entry &entry = records[name];
-  if (entry.order != order)
-    return;
   unsigned errors = diagnostics.errorCount();
-  if (ranges.contains(name) || sets.contains(name))
-    diagnostics.error(definition.name.range, "'" + name + "' is the name of a range or set, too; choose another name");
+  Entry *entry = entryOfType(definition.name);
+  if (!entry)
+    return;
   if (definition.members.empty() && definition.alternatives.empty())
     diagnostics.error(definition.name.range, "a record needs a member");
   std::vector<DataType> alternatives;
@@ -336,9 +378,9 @@ void Analyzer::defineRecord(const ast::StructDefinition &definition) {
   }
   DataType type =
       alternatives.empty() ? resolveMembers(name, definition.members, name) : DataType::unionOf(name, alternatives);
-  entry.valid = checkScalars(type.scalarCount(), definition.name.range) && diagnostics.errorCount() == errors;
-  if (entry.valid)
-    entry.type = type;
+  entry->valid = checkScalars(type.scalarCount(), definition.name.range) && diagnostics.errorCount() == errors;
+  if (entry->valid)
+    entry->type = type;
 }
 
 } // namespace tenon

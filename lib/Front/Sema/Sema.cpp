@@ -16,20 +16,21 @@ namespace tenon {
 std::unique_ptr<Model> analyze(ArrayRef<const ast::SourceFile *> files, const SemaOptions &options,
                                DiagnosticEngine &diagnostics) {
   size_t mark = diagnostics.all().size();
-  Analyzer first(options, diagnostics);
-  std::unique_ptr<Model> model = first.run(files);
-  uint32_t sleepers = first.mostSleepers;
-  for (const SystemModel &system : (model ? model : first.model)->systems)
-    sleepers = std::max<uint32_t>(sleepers, count_if(system.leaves, [](const SystemLeaf &leaf) {
-                                    return leaf.component && leaf.component->sleeps;
-                                  }));
-  if (first.sharedByUse.empty() && sleepers == first.mostSleepers)
-    return model;
-  diagnostics.takeSince(mark);
-  Analyzer second(options, diagnostics);
-  second.sharedByUse = first.sharedByUse;
-  second.mostSleepers = sleepers;
-  return second.run(files);
+  // A run can find out what it should have known from the start. That only grows, so the repetitions end.
+  decltype(Analyzer::sharedByUse) sharedByUse;
+  for (uint32_t sleepers = 0;; diagnostics.takeSince(mark)) {
+    Analyzer analyzer(options, diagnostics);
+    analyzer.sharedByUse = sharedByUse;
+    sleepers = analyzer.mostSleepers = std::max(sleepers, analyzer.mostSleepers);
+    std::unique_ptr<Model> model = analyzer.run(files);
+    for (const SystemModel &system : (model ? model : analyzer.model)->systems)
+      sleepers = std::max<uint32_t>(sleepers, count_if(system.leaves, [](const SystemLeaf &leaf) {
+                                      return leaf.component && leaf.component->sleeps;
+                                    }));
+    if (analyzer.sharedByUse.size() == sharedByUse.size() && sleepers == analyzer.mostSleepers)
+      return model;
+    sharedByUse = analyzer.sharedByUse;
+  }
 }
 
 static bool isValue(const ast::Definition *definition) {
@@ -198,6 +199,8 @@ void Analyzer::collect(const ast::Definition &definition) {
     return enter(componentDefinitions, cast<ast::ComponentDefinition>(&definition), "component");
   case ast::Definition::Kind::Struct:
     return enterValue(records, name, "record");
+  case ast::Definition::Kind::Typedef:
+    return cast<ast::TypedefDefinition>(definition).repeatsName() ? void() : enterValue(records, name, "type");
   case ast::Definition::Kind::Function:
     if (const ast::FunctionStatement *function = cast<ast::FunctionDefinition>(definition).function;
         !function->isOperation) {
@@ -271,6 +274,8 @@ void Analyzer::define(const ast::Definition &definition) {
     return;
   case ast::Definition::Kind::Struct:
     return defineRecord(cast<ast::StructDefinition>(definition));
+  case ast::Definition::Kind::Typedef:
+    return defineTypedef(cast<ast::TypedefDefinition>(definition));
   case ast::Definition::Kind::Animation:
     diagnostics
         .warning(Warning::IgnoredConstruct, definition.name.range,

@@ -69,8 +69,8 @@ void Analyzer::refuseQueue(const ast::LabelElement &label) {
     return;
   Diagnostic &error = diagnostics.error(
       label.range, "'" + found->getKey() + "' is a shared channel with a buffer, so its uses are no actions");
-  if (SMRange step = sharedByUse.lookup(found->second.channel->range.Start.getPointer()); step.isValid())
-    error.note(step, "it is shared because this step uses several buffers");
+  if (SharedUse use = sharedByUse.lookup(found->second.channel->range.Start.getPointer()); use.range.isValid())
+    error.note(use.range, "it is shared because " + use.reason());
   error.note("a condition can read its `length` and `item`, and an `atomic` block can use it and do an action");
 }
 
@@ -96,7 +96,39 @@ void Analyzer::findSharedByUse(const ir::Stmt &action) {
   if (channels.size() > 1 &&
       all_of(channels, [&](uint32_t number) { return model->channels[number].buffer != nullptr; }))
     for (uint32_t number : channels)
-      sharedByUse.try_emplace(model->channels[number].buffer->definitionRange.Start.getPointer(), action.range);
+      sharedByUse.try_emplace(model->channels[number].buffer->definitionRange.Start.getPointer(),
+                              SharedUse{action.range});
+}
+
+bool Analyzer::noteLookInside(const ast::PathExpr &path) {
+  auto channel = find_if(model->channels, [&](const ChannelModel &one) {
+    return one.buffer && model->labels->path(one.label).front().text() == path.root.name;
+  });
+  if (channel == model->channels.end())
+    return false;
+  sharedByUse.try_emplace(channel->buffer->definitionRange.Start.getPointer(), SharedUse{path.range, true});
+  return true;
+}
+
+/// The environment serves the free end of an unshared buffer, and a look into it must not take that away unasked.
+bool Analyzer::checkBothEnds(const ast::ChannelDefinition &channel, const SharedUse &use) {
+  StringSet<> written, read;
+  auto note = [&](const ir::Stmt &s) {
+    if (s.kind == ir::Stmt::Kind::Enqueue || s.kind == ir::Stmt::Kind::Dequeue)
+      (s.kind == ir::Stmt::Kind::Enqueue ? written : read).insert(rootOf(*s.operands.front())->name);
+  };
+  for (const ComponentModel &component : model->components)
+    if (component.checked)
+      walk(*component.checked, {.statement = note, .entersCalls = true});
+  for (const ast::LabelElement *label : channel.names)
+    if (StringRef name = label->parts.front().name; written.contains(name) != read.contains(name)) {
+      diagnostics
+          .error(use.range, "a component can look into a buffer only if that is shared, and '" + name +
+                                "' has the environment as its " + (read.contains(name) ? "writer" : "reader"))
+          .note(channel.range, "write `shared channel`, and let a thread do what the environment should");
+      return false;
+    }
+  return true;
 }
 
 /// A prefix would give each user its own channel, and sharing must not undo that unasked.
@@ -105,8 +137,8 @@ void Analyzer::checkSharedByUse() {
     for (const ir::StmtRef &statement : statementsOf(*component.code))
       findSharedByUse(*statement);
   for (const ast::Definition *channel : model->source.queues) {
-    SMRange step = sharedByUse.lookup(channel->range.Start.getPointer());
-    if (!step.isValid())
+    SharedUse use = sharedByUse.lookup(channel->range.Start.getPointer());
+    if (!use.range.isValid() || (use.looksInside && !checkBothEnds(cast<ast::ChannelDefinition>(*channel), use)))
       continue;
     auto isPrefixedUser = [&](const SystemLeaf &leaf) {
       return leaf.component && !leaf.prefix.empty() &&
@@ -115,12 +147,15 @@ void Analyzer::checkSharedByUse() {
              });
     };
     if (any_of(model->systems, [&](const SystemModel &system) { return any_of(system.leaves, isPrefixedUser); }))
-      diagnostics.error(step, "a step can use several buffers only if their channels are shared")
+      diagnostics
+          .error(use.range, use.looksInside ? "a component can look into a buffer only if its channel is shared"
+                                            : "a step can use several buffers only if their channels are shared")
           .note(channel->range, "write `shared channel`; it then takes no prefix");
     else
       diagnostics
-          .remark(Warning::UnsharedChannel, step,
-                  "this step uses several buffers, so all channels of their declarations count as shared")
+          .remark(Warning::UnsharedChannel, use.range,
+                  use.reason() + ", so all channels of " +
+                      (use.looksInside ? "its declaration" : "their declarations") + " count as shared")
           .note(channel->range, "write `shared channel`; the environment neither reads from one nor writes to it");
   }
 }

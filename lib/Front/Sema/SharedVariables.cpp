@@ -74,9 +74,11 @@ void Analyzer::defineShared(const ast::SharedDefinition &definition) {
         continue;
       size_t mark = diagnostics.all().size();
       ir::ExprRef value = checker.initializer(*item.initial, *type, item.name.name);
-      for (Diagnostic &problem : diagnostics.takeSince(mark))
-        diagnostics.add(problem.note("a shared variable starts with a constant of its type; a component can assign "
-                                     "it another value"));
+      for (Diagnostic &problem : diagnostics.takeSince(mark)) {
+        if (problem.severity != Severity::Remark)
+          problem.note("a shared variable starts with a constant of its type; a component can assign it another value");
+        diagnostics.add(problem);
+      }
       if (value)
         variable->initial = checker.initialValue(value, *type, item, "a component can assign it");
     }

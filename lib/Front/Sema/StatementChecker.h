@@ -92,7 +92,7 @@ private:
   DiagnosticEngine &diagnostics = values.diagnostics;
   const ast::FunctionStatement *owner = nullptr; ///< The function whose body this is.
   std::optional<DataType> result;
-  llvm::ArrayRef<const ast::Statement *> heads; ///< Those of the innermost `when (…) select`.
+  llvm::ArrayRef<const ast::Statement *> heads; ///< Those of the innermost `when` that guards branches.
   std::vector<bool> loops; ///< For each loop and `switch` around the statement at work, whether it has a `break`.
   size_t switches = 0;     ///< So many of these are no loops.
 };

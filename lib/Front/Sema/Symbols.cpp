@@ -11,11 +11,32 @@ using namespace llvm;
 namespace tenon {
 
 StringRef symbolKindName(SymbolKind kind) {
-  static constexpr const char *Names[] = {
-      "constant",  "range",           "set",           "parameter",      "variable", "process",   "local process",
-      "composite", "property",        "progress test", "menu",           "fluent",   "assertion", "imported process",
-      "component", "variable",        "function",      "channel",        "action",   "operation", "record",
-      "member",    "controller spec", "invariant",     "shared variable"};
+  static constexpr const char *Names[] = {"constant",
+                                          "range",
+                                          "set",
+                                          "parameter",
+                                          "variable",
+                                          "process",
+                                          "local process",
+                                          "composite",
+                                          "property",
+                                          "progress test",
+                                          "menu",
+                                          "fluent",
+                                          "assertion",
+                                          "imported process",
+                                          "component",
+                                          "variable",
+                                          "function",
+                                          "channel",
+                                          "action",
+                                          "operation",
+                                          "record",
+                                          "member",
+                                          "controller spec",
+                                          "invariant",
+                                          "shared variable",
+                                          "type"};
   return Names[static_cast<size_t>(kind)];
 }
 

@@ -45,9 +45,10 @@ struct Situation {
   /// constant condition rules the code out, or a guard may do so.
   bool defersFailures = false;
   bool isInChoose = false;
-  bool isUnused = false;    ///< The result of the check is dropped.
-  bool lacksCaller = false; ///< A function is checked by itself, so the prefix of its call is unknown.
-  ir::NameRef prefix = {};  ///< Within `m.f()`, all names begin with it.
+  bool isInInitializer = false; ///< The list for an array may leave out its last elements.
+  bool isUnused = false;        ///< The result of the check is dropped.
+  bool lacksCaller = false;     ///< A function is checked by itself, so the prefix of its call is unknown.
+  ir::NameRef prefix = {};      ///< Within `m.f()`, all names begin with it.
 
   bool allowsOld = false, isOld = false;    ///< It is a part of an invariant; it stands within `old(…)`.
   bool allowsHolds = false, isHeld = false; ///< It is a clause of a contract; it stands within `holds(…)`.

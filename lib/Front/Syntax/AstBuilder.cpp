@@ -12,15 +12,21 @@ namespace tenon {
 
 using namespace ast;
 
-Definition *AstBuilder::definition(P::DefinitionContext *rule) {
+AstBuilder::Definitions AstBuilder::definitions(P::DefinitionContext *rule) {
   depth = 0;
   depthReported = false;
   dialect = Dialect::Fsp;
-  Definition *result = bareDefinition(rule);
-  result->given = rule->given != nullptr;
-  result->hasSemicolon = rule->ending != nullptr;
-  result->range = range(rule);
-  return result;
+  Definitions all = rule->typedConstDef ? typedConstants(rule->typedConstDef)
+                    : rule->typeDef     ? typeDefinitions(rule->typeDef)
+                                        : Definitions{bareDefinition(rule)};
+  for (auto [position, one] : llvm::enumerate(all)) {
+    one->given = rule->given != nullptr;
+    one->hasSemicolon = rule->ending != nullptr;
+    one->range = range(rule);
+    one->continues = position > 0;
+    one->next = position + 1 < all.size() ? all[position + 1] : nullptr;
+  }
+  return all;
 }
 
 Definition *AstBuilder::bareDefinition(P::DefinitionContext *rule) {
@@ -28,8 +34,6 @@ Definition *AstBuilder::bareDefinition(P::DefinitionContext *rule) {
     return modelDefinition(rule->modelDef);
   if (rule->constDef)
     return constDefinition(rule->constDef);
-  if (rule->typedConstDef)
-    return typedConstDefinition(rule->typedConstDef);
   if (rule->enumDef)
     return enumDefinition(rule->enumDef);
   if (rule->rangeDef)
@@ -1284,8 +1288,7 @@ Declarator AstBuilder::declarator(P::DeclaratorContext *rule) {
   Declarator declarator;
   declarator.name = identifier(rule->name);
   declarator.sizes = exprs(rule->sizes);
-  if (rule->initial)
-    declarator.initial = expr(rule->initial);
+  declarator.initial = assignedValue(rule->chain);
   return declarator;
 }
 
@@ -1532,14 +1535,13 @@ SimpleStatement AstBuilder::simpleStatement(P::SimpleStatementContext *rule) {
     op = identifier(rule->op).name == "++" ? TokenType::Plus : TokenType::Minus;
   if (rule->place)
     simple.place = asPlace(label(rule->place));
-  if (rule->value)
-    simple.value = expr(rule->value);
+  simple.value = assignedValue(rule->chain);
   if (op == TokenType::Question) {
     simple.kind = Kind::Read;
   } else if (op == TokenType::Bang) {
     simple.kind = Kind::Write;
   } else {
-    simple.kind = rule->value ? Kind::Assign : Kind::Step;
+    simple.kind = simple.value ? Kind::Assign : Kind::Step;
     simple.target = asPlace(simple.target);
     simple.colon = op == TokenType::ColonEqual;
     if (!simple.colon && op != TokenType::Equal)

@@ -13,6 +13,8 @@
 
 #include "tenon/Front/Syntax/Ast.h"
 
+#include "llvm/ADT/SmallVector.h"
+
 namespace tenon {
 
 class AstBuilder {
@@ -20,7 +22,9 @@ public:
   AstBuilder(TokenBuffer &buffer, ast::AstContext &astContext, DiagnosticEngine &diagnosticEngine)
       : tokens(buffer), context(astContext), diagnostics(diagnosticEngine) {}
 
-  ast::Definition *definition(grammar::TenonParser::DefinitionContext *rule);
+  using Definitions = llvm::SmallVector<ast::Definition *, 1>;
+  /// There is one for each name that the text defines.
+  Definitions definitions(grammar::TenonParser::DefinitionContext *rule);
   const ast::LabelSet *braces(grammar::TenonParser::BracesContext *rule);
 
 private:
@@ -72,7 +76,11 @@ private:
   const ast::Statement *actionStatement(P::OperationContext *rule);
 
   // The forms of C, and `spawn` (FormsOfC.cpp).
-  ast::Definition *typedConstDefinition(P::TypedConstDefinitionContext *rule);
+  Definitions typedConstants(P::TypedConstDefinitionContext *rule);
+  Definitions typeDefinitions(P::TypeDefinitionContext *rule);
+  Definitions typedefOfBraces(P::TypeDefinitionContext *rule);
+  /// The value of `e`, or of `y = z = e`. It is null for an empty chain.
+  const ast::Expr *assignedValue(llvm::ArrayRef<P::DataExprContext *> chain);
   ast::Definition *enumDefinition(P::EnumDefinitionContext *rule);
   ast::Parameter componentParameter(P::ComponentParameterContext *rule);
   const ast::Statement *switchStatement(P::StatementContext *rule);

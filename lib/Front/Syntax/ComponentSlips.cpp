@@ -6,6 +6,18 @@
 
 namespace tenon {
 
+bool SyntaxErrorReporter::typedefSlips() {
+  if (type(first) != T::Typedef || inside(P::RuleEnumDefinition))
+    return false;
+  if (at > first + 2 && wants(T::Semicolon))
+    error(placeAfter(at - 1), "expected `;` at the end of the `typedef`");
+  else
+    error(at, "a `typedef` has a type and then its new name")
+        .note("write `typedef list<int, 4> Log;` or `typedef struct { int id; } Packet;`; numbers are `int`, `real`, "
+              "`bits[8]` or a range such as `0..3`");
+  return true;
+}
+
 bool SyntaxErrorReporter::component() {
   if (inside(P::RuleChannelDefinition))
     return channelDefinition();

@@ -260,11 +260,6 @@ bool SyntaxErrorReporter::goalWords() {
     error(at, "`fair` is only for `check S satisfies FORMULA`")
         .note(type(first) == T::Repair ? "write that goal, and `tenon repair` works for it under its fairness"
                                        : "this goal does not depend on fairness, so leave it out");
-  } else if (type(at) == T::Using &&
-             (has(T::DeadlockFree) || has(T::Refines) || has(T::Simulates) || has(T::Interface))) {
-    Diagnostic &mistake = error(at, "this kind of goal has no `using`");
-    if (readerHasCommandLine)
-      mistake.note("`--method` chooses the method for all goals of a file");
   } else if (is(at - 1, {T::For, T::Satisfies}) && is(at, {T::DeadlockFree, T::ErrorFree, T::StuckFree, T::RaceFree})) {
     error(at, quoted(at) + " is a goal, and no property")
         .note("write `check " + text(at) + " " + text(at - 2) + ";`, which `tenon repair` also works for");

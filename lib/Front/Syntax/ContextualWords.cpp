@@ -21,6 +21,7 @@ public:
   explicit WordMarker(TokenBuffer &buffer) : TokenScanner(buffer) {}
 
   void run() {
+    markTypedefs(tokens);
     markWordsOfData(tokens);
     markWordsOfC(tokens);
     markDefinitions();
@@ -164,7 +165,7 @@ private:
   bool followsDefinition(size_t i) const {
     return i == 0 || (mayStart(i) && (isUpper(i - 1) || closes(i - 1) ||
                                       is(i - 1, {T::Dot, T::Semicolon, T::Lower, T::Integer, T::String, T::Greater,
-                                                 T::Crash, T::Restart, T::Given})));
+                                                 T::Crash, T::Restart, T::Given, T::Typedef})));
   }
 
   bool beginsLine(size_t i) const {

@@ -16,6 +16,8 @@ void markComponentWords(TokenBuffer &tokens);
 void markWordsOfC(TokenBuffer &tokens);
 /// The same goes for this, which marks the types of containers and options, and the tags of unions.
 void markWordsOfData(TokenBuffer &tokens);
+/// It also goes for this, which marks each `typedef` and the names that it defines.
+void markTypedefs(TokenBuffer &tokens);
 
 /// The same for a word of MTSA at token `i`, where a definition can begin, and for the members of a spec behind it.
 void markControlWord(TokenBuffer &tokens, size_t i);

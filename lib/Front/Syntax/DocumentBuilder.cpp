@@ -413,6 +413,8 @@ void DocumentBuilder::include(const IncludeDefinition &include) {
 void DocumentBuilder::definition(const Definition &definition) {
   if (definition.given)
     word("given");
+  if (definition.isInTypedef || isa<TypedefDefinition>(definition))
+    return typeDefinition(definition);
   if (const auto *record = dyn_cast<StructDefinition>(&definition))
     return this->record(*record);
   if (const auto *function = dyn_cast<FunctionDefinition>(&definition))
@@ -478,6 +480,7 @@ void DocumentBuilder::definition(const Definition &definition) {
   case Definition::Kind::Spec:
   case Definition::Kind::Component:
   case Definition::Kind::Struct:
+  case Definition::Kind::Typedef:
   case Definition::Kind::Function:
     return;
   }
@@ -1228,7 +1231,8 @@ void DocumentBuilder::record(const StructDefinition &record) {
   if (!record.alternatives.empty())
     out.loose = {";", ","};
   auto group = out.group();
-  header(record.alternatives.empty() ? "struct" : "union", record.name);
+  out.text(record.alternatives.empty() ? "struct" : "union");
+  nameBeforeBraces(record);
   members(record.alternatives.empty() ? record.members : ArrayRef<Declaration>(), record.alternatives);
 }
 

@@ -108,6 +108,8 @@ private:
 
   // PrintFormsOfC.cpp
   void constant(const ast::ConstDefinition &constant);
+  void typeDefinition(const ast::Definition &first);
+  void nameBeforeBraces(const ast::Definition &definition);
   void enumeration(const ast::SetDefinition &enumeration);
   void switchStatement(const ast::SwitchStatement &statement);
   void builtinCall(const ast::CallExpr &call);

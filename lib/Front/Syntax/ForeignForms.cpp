@@ -58,8 +58,7 @@ void SyntaxErrorReporter::skipPhrase(Phrase phrase) {
   size_t end = phrase.end;
   while (opensBlock(end)) {
     end = behind(end);
-    if (text(end) == "catch" || text(end) == "finally" ||
-        (text(phrase.begin) == "typedef" && type(end + 1) == T::Semicolon))
+    if (text(end) == "catch" || text(end) == "finally")
       ++end;
     if (type(end) == T::LeftParen)
       end = behind(end);

@@ -132,8 +132,9 @@ static constexpr ForeignIdea ForeignIdeas[] = {
     {.definitions = "var let auto global VARIABLE VARIABLES",
      .advice =
          "a variable is declared with its type first: `int x = 0;` in a component, or `shared int x = 0;` outside"},
-    {.definitions = "typedef type record",
-     .advice = "a type gets its name from `struct Packet { int id; }`, `enum Kind { DATA, ACK }` or `range Id = 0..3`"},
+    {.definitions = "type record",
+     .advice =
+         "a type gets its name from `struct Packet { int id; }`, `enum Kind { DATA, ACK }` or `typedef 0..3 Id;`"},
     {.definitions = "mtype", .advice = "an enumeration is `enum Kind { DATA, ACK }`"},
     {.qualifiers = "volatile", .advice = "write `shared int x = 0;`: all threads see each write to it at once"},
     {.qualifiers = "static extern public private protected",

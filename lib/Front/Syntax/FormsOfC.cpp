@@ -6,10 +6,58 @@ using namespace llvm;
 
 namespace tenon {
 
-ast::Definition *AstBuilder::typedConstDefinition(P::TypedConstDefinitionContext *rule) {
-  auto *definition = context.create<ast::ConstDefinition>(range(rule), identifier(rule->name), expr(rule->value));
-  definition->type = context.create<ast::TypeName>(dataType(rule->type));
-  return definition;
+AstBuilder::Definitions AstBuilder::typedConstants(P::TypedConstDefinitionContext *rule) {
+  dialect = Dialect::Property;
+  const auto *type = context.create<ast::TypeName>(dataType(rule->type));
+  Definitions all;
+  for (P::TypedConstantContext *item : rule->items) {
+    auto *constant = context.create<ast::ConstDefinition>(range(rule), identifier(item->name), expr(item->value));
+    constant->type = type;
+    all.push_back(constant);
+  }
+  return all;
+}
+
+AstBuilder::Definitions AstBuilder::typeDefinitions(P::TypeDefinitionContext *rule) {
+  if (!rule->type)
+    return typedefOfBraces(rule);
+  dialect = Dialect::Component;
+  const auto *type = context.create<ast::TypeName>(dataType(rule->type));
+  Definitions all;
+  for (P::NewTypeContext *item : rule->items) {
+    auto *named = context.create<ast::TypedefDefinition>(range(rule), identifier(item->name), type);
+    named->sizes = exprs(item->sizes);
+    all.push_back(named);
+  }
+  return all;
+}
+
+AstBuilder::Definitions AstBuilder::typedefOfBraces(P::TypeDefinitionContext *rule) {
+  ast::Definition *inner = rule->record ? structDefinition(rule->record) : enumDefinition(rule->enumeration);
+  inner->isInTypedef = true;
+  if (token(rule->record ? rule->record->name : rule->enumeration->name).isImplied) {
+    inner->name = identifier(rule->name);
+    return {inner};
+  }
+  auto *type = context.create<ast::TypeName>();
+  type->kind = ast::TypeName::Kind::Named;
+  type->range = inner->name.range;
+  type->name = inner->name;
+  return {inner, context.create<ast::TypedefDefinition>(range(rule), identifier(rule->name), type)};
+}
+
+const ast::Expr *AstBuilder::assignedValue(ArrayRef<P::DataExprContext *> chain) {
+  if (chain.empty())
+    return nullptr;
+  DepthScope scope(*this, chain.size() > 1 ? 1 : 0, chain.front()->start);
+  const ast::Expr *front = expr(chain.front());
+  if (chain.size() == 1 || scope.exceeded())
+    return front;
+  ast::Identifier sign = identifier(tokens.get(token(chain.front()->stop).index + 1));
+  if (!isa<ast::NameExpr, ast::PathExpr>(front))
+    diagnostics.error(sign.range, "only a variable can stand before this `=`").note("a comparison is written `==`");
+  return builtinCall(span(chain.front()->start, chain.back()->stop), ast::CallForm::Store, sign,
+                     {front, assignedValue(chain.drop_front())});
 }
 
 ast::Definition *AstBuilder::enumDefinition(P::EnumDefinitionContext *rule) {

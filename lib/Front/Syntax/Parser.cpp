@@ -139,7 +139,7 @@ private:
     tokens.seek(begin);
     parser.getInterpreter<antlr4::atn::ParserATNSimulator>()->setPredictionMode(mode);
     try {
-      file.definitions.push_back(builder.definition(parser.definition()));
+      llvm::append_range(file.definitions, builder.definitions(parser.definition()));
       return true;
     } catch (const SyntaxErrorFound &found) {
       error = found;

@@ -12,18 +12,53 @@ void DocumentBuilder::constant(const ast::ConstDefinition &constant) {
     type(*constant.type);
     out.space();
   }
-  word(constant.name.name);
-  if (!constant.isDirective)
-    word("=");
-  expr(*constant.value);
+  auto group = out.group();
+  for (const ast::Definition *one = &constant; one; one = one->next) {
+    if (one->continues) {
+      out.terminator(",");
+      out.fill();
+    }
+    word(one->name.name);
+    if (!constant.isDirective)
+      word("=");
+    expr(*cast<ast::ConstDefinition>(one)->value);
+  }
+}
+
+void DocumentBuilder::typeDefinition(const ast::Definition &first) {
+  word("typedef");
+  if (const auto *own = dyn_cast<ast::StructDefinition>(&first))
+    record(*own);
+  else if (const auto *members = dyn_cast<ast::SetDefinition>(&first))
+    enumeration(*members);
+  else
+    type(*cast<ast::TypedefDefinition>(first).type);
+  auto group = out.group();
+  auto indent = out.indent(2);
+  out.space();
+  for (const ast::Definition *one = first.isInTypedef && first.next ? first.next : &first; one; one = one->next) {
+    out.text(one->name.name);
+    if (const auto *named = dyn_cast<ast::TypedefDefinition>(one))
+      sizes(named->sizes);
+    out.terminator(one->next ? "," : ";");
+    if (one->next)
+      out.fill();
+  }
+}
+
+void DocumentBuilder::nameBeforeBraces(const ast::Definition &definition) {
+  if (definition.name.name.empty() || (definition.isInTypedef && !definition.next))
+    return;
+  out.space();
+  out.text(definition.name.name);
 }
 
 void DocumentBuilder::enumeration(const ast::SetDefinition &enumeration) {
   out.loose = {","};
   auto group = out.group();
-  word("enum");
-  if (!enumeration.name.name.empty())
-    word(enumeration.name.name);
+  out.text("enum");
+  nameBeforeBraces(enumeration);
+  out.space();
   out.text("{");
   {
     auto indent = out.indent(2);
@@ -73,6 +108,13 @@ void DocumentBuilder::builtinCall(const ast::CallExpr &call) {
   ast::CallForm form = call.label->form;
   if (form == ast::CallForm::Spawn)
     return spawn(*call.label, call.arguments, call.range);
+  if (form == ast::CallForm::Store) {
+    expr(*call.arguments.front());
+    out.space();
+    out.text("=");
+    out.fill();
+    return expr(*call.arguments.back());
+  }
   if (form == ast::CallForm::Postfix)
     expr(*call.arguments.front());
   out.text(call.callee.name);

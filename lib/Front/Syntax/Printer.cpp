@@ -17,6 +17,8 @@ void printSource(const ast::SourceFile &file, const SourceMgr &sources, raw_ostr
   Renderer renderer(os, StandardWidth);
   CommentWeaver weaver(file, sources.getMemoryBuffer(file.bufferId)->getBuffer());
   for (const ast::Definition *definition : file.definitions) {
+    if (definition->continues)
+      continue;
     Document document;
     document.hardLine();
     DocumentBuilder(document).definition(*definition);

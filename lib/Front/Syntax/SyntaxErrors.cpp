@@ -112,6 +112,7 @@ bool isDefinitionStart(const TokenBuffer &tokens, size_t i) {
   case TokenType::FunctionMark:
   case TokenType::Given:
   case TokenType::Enum:
+  case TokenType::Typedef:
   case TokenType::TypedConst:
   case TokenType::ControllerSpec:
   case TokenType::ControlWord:
@@ -165,6 +166,7 @@ void SyntaxErrorReporter::generalize() {
 
 bool SyntaxErrorReporter::report(size_t begin, const SyntaxErrorFound &found, size_t previousStart) {
   first = begin + (type(begin) == T::Given);
+  first += type(first) == T::Typedef && type(first + 1) == T::Struct && found.rules.front() != P::RuleTypeDefinition;
   at = found.token;
   previous = previousStart;
   rules = found.rules;
@@ -173,8 +175,8 @@ bool SyntaxErrorReporter::report(size_t begin, const SyntaxErrorFound &found, si
   resumeAt = 0;
 
   // The order matters: what is certain comes first.
-  bool known = wordAtFullStop() || conditionAsProperty() || foreignForm() || contractSlips() || specSlips() ||
-               conditionSlips() || misspeltComparison() || component();
+  bool known = wordAtFullStop() || typedefSlips() || conditionAsProperty() || foreignForm() || contractSlips() ||
+               specSlips() || conditionSlips() || misspeltComparison() || component();
   generalize();
   known = known || missingOperand() || unclosedAtDot() || needlessDot() || quantifierWithoutBrackets() ||
           listWithoutBraces() || definitionStart() || modifiers() || goal() || fileName() || unaryOperators() ||
@@ -213,11 +215,15 @@ size_t SyntaxErrorReporter::resynchronize(size_t begin, size_t i) const {
   if (resumeAt > begin)
     return resumeAt;
   begin += type(begin) == T::Given;
+  if (type(begin) == T::Typedef && is(begin + 1, {T::Struct, T::Enum})) {
+    bool isClosed;
+    i = std::max(i, componentEnd(begin + 1, isClosed));
+  }
   // The name of a component that lacks its braces does not begin a process.
   if (text(begin) == "component")
     i = std::max(i, begin + 2);
   bool endsAtSemicolon =
-      isGoalStart(tokens, begin) || is(begin, {T::Invariant, T::RestrictionWord, T::Shared, T::TypedConst});
+      isGoalStart(tokens, begin) || is(begin, {T::Invariant, T::RestrictionWord, T::Shared, T::TypedConst, T::Typedef});
   if (hasStatements(type(begin)) || type(begin) == T::Enum) {
     bool isClosed;
     size_t end = componentEnd(begin, isClosed);

@@ -181,6 +181,7 @@ private:
 
   // ComponentSlips.cpp
   bool component();
+  bool typedefSlips();
   bool misplacedConstruct();
   bool protocolWord();
   bool reservedVariable();

@@ -17,6 +17,7 @@ static TextToken::Kind kindOf(size_t type, llvm::StringRef text) {
   case TokenType::Next:
   case TokenType::Until:
   case TokenType::WeakUntil:
+  case TokenType::NewType:
     return TextToken::Kind::UpperName;
   case TokenType::Lower:
     return TextToken::Kind::LowerName;

@@ -143,6 +143,8 @@ void ChildLister::open(const Definition &node) {
     return open(cast<ComponentDefinition>(node));
   case Definition::Kind::Struct:
     return add(cast<StructDefinition>(node).members);
+  case Definition::Kind::Typedef:
+    return addAll(cast<TypedefDefinition>(node).type, cast<TypedefDefinition>(node).sizes);
   case Definition::Kind::Function:
     return add(cast<FunctionDefinition>(node).function);
   case Definition::Kind::Macro:

@@ -12,6 +12,8 @@
 
 #include "tenon/Front/Syntax/Parser.h"
 
+#include "llvm/ADT/StringExtras.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -90,8 +92,12 @@ private:
       return tokens.retype(i + 1, T::Upper);
     if (type(i) == T::Const)
       return markConst(i, T::TypedConst);
+    if (type(i) == T::Typedef)
+      markTypeWord(i + 1);
+    if (type(i) == T::NewType && !llvm::isUpper(text(i).front()))
+      types.insert(text(i));
     includesFile |= type(i) == T::Include && type(i + 1) == T::String;
-    mayHaveCode |= is(i, {T::Lower, T::Include});
+    mayHaveCode |= is(i, {T::Lower, T::Include, T::Typedef});
     if (type(i) != T::Lower || is(i - 1, {T::Equal, T::Arrow, T::Then}))
       return;
     if (text(i) == "enum" && type(i + 1 + isName(i + 1)) == T::LeftBrace) {
@@ -127,9 +133,12 @@ private:
     tokens.retype(i, word);
     markTypeWord(i + 1);
     tokens.retype(name, T::Lower);
-    for (; word == T::ReadOnly && at < tokens.last() && !closes(at) && type(at) != T::Semicolon; at = after(at))
-      if (type(at) == T::Comma && isUpper(at + 1))
-        tokens.retype(at + 1, T::Lower);
+    // A definition of the file needs no `;`, so an `=` behind another name belongs to the next one.
+    for (; at < tokens.last() && !closes(at) && type(at) != T::Semicolon; at = after(at))
+      if (type(at) == T::Comma && isName(at + 1) && (word == T::ReadOnly || type(at + 2) == T::Equal))
+        tokens.retype(name = at + 1, T::Lower);
+      else if (word == T::TypedConst && type(at) == T::Equal && behindIndices(name + 1) != at)
+        return;
   }
 
   void markEnum(size_t i) {
@@ -168,7 +177,7 @@ private:
   bool standsAsType(size_t i) const {
     if (type(i - 1) == T::Colon && types.contains(text(i)))
       return around.empty() || (type(i - 3) == T::LeftBracket && is(i + 1, {T::RightBracket, T::If}));
-    if (type(i - 2) == T::SetType || type(i + 1) == T::Optional)
+    if (type(i - 2) == T::SetType || type(i + 1) == T::Optional || type(i - 1) == T::Typedef)
       return true;
     size_t next = behindIndices(i + 1);
     if (type(next) == T::ByReference)
@@ -205,8 +214,8 @@ private:
   void markUse(size_t i) {
     if (around.empty())
       notePart(i);
-    if (says(i, {"struct", "enum"}) && isName(i + 1) && is(behindIndices(i + 2), {T::Lower, T::ByReference}) &&
-        !says(i + 1, {"in", "check"}))
+    if (says(i, {"struct", "enum"}) && isName(i + 1) &&
+        is(behindIndices(i + 2), {T::Lower, T::ByReference, T::NewType}) && !says(i + 1, {"in", "check"}))
       merge(i, T::Upper, text(i + 1));
     else if (type(i) == T::Lower && ((isTypeName(i) && standsAsType(i)) || standsAsSubject(i)))
       tokens.retype(i, T::Upper);

@@ -27,6 +27,8 @@ public:
     for (size_t i = 0; i < tokens.last(); ++i)
       if (is(i, {T::Lower, T::Include}))
         noteDeclaration(i);
+      else if (type(i) == T::NewType)
+        types.insert(text(i));
     markContainerTypes();
     for (size_t i = 1; i < tokens.last(); ++i)
       if (type(i) == T::Question && isOptionMark(i))
@@ -133,6 +135,8 @@ private:
   bool isOptionMark(size_t i) const {
     size_t next = behindIndices(i + 1);
     next += type(next) == T::Ampersand;
+    if (type(next) == T::NewType)
+      return true;
     if (isName(next) && text(next) != "buffer")
       next = type(next + 1) == T::LeftParen ? closing(next + 1) : behindIndices(next + 1);
     bool endsDeclarator = is(next, {T::Equal, T::Semicolon, T::Comma, T::RightParen, T::SetEnd, T::When}) ||

@@ -139,6 +139,18 @@ ExprRef firstOf(const Values &values, const VariableRef &variable, const ExprRef
   return isRangeOrType(*values.whole) ? among(values.whole) : withValue(values.whole, among);
 }
 
+ExprRef extremeMemberOf(Op binder, const ExprRef &set, function_ref<ExprRef(const ExprRef &, const ExprRef &)> finish) {
+  return withValue(set, [&](const ExprRef &whole) {
+    Values kept{whole};
+    ExprRef span = positionsOf(kept);
+    VariableRef position = newPosition(*span);
+    ExprRef ofMember = filtered(binder, countsAt(kept, use(position), nullptr), use(position));
+    return withValue(binderOver(binder, span, position, ofMember, {}), [&](const ExprRef &extreme) {
+      return finish(make({Op::HasValue, DataType::boolean(), {extreme}}), valueAmong(kept, valueIfPresent(extreme)));
+    });
+  });
+}
+
 StmtRef chooseAmong(const Loop &index, const StmtRef &body, SMRange range, bool isWithinStep) {
   const Values &values = index.values;
   ExprRef chosen = use(index.variable, index.variable->range), domain = values.whole, filter = index.filter;

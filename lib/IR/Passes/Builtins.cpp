@@ -114,6 +114,14 @@ ExprRef fetchAndStore(const ExprRef &place, std::optional<Op> op, const ExprRef 
                       assign(target, op ? binary(*op, old, operand, range) : operand, range), call.returns(old)})});
 }
 
+ExprRef storeAndGive(const ExprRef &place, const ExprRef &value, SMRange range) {
+  CallBuilder call("store", range);
+  ExprRef target = call.place(place), stored = call.value(value);
+  Stmt step = *atomic(range, {assign(target, stored, range), call.returns(stored)});
+  step.isPlain = true;
+  return call.finish({make(std::move(step))});
+}
+
 ExprRef countOne(const ExprRef &place, Op op, bool givesOld, SMRange range) {
   CallBuilder reading("count", range), writing("count", range);
   bool isShared = isSharedPlace(*place);

@@ -162,7 +162,8 @@ private:
 
   void changeOperand(const ast::Expr &operand, bool isTight) {
     if (const Symbol *symbol = system.meanings.symbolAt(operand.range);
-        symbol && is_contained({SymbolKind::Range, SymbolKind::Set, SymbolKind::Record}, symbol->kind))
+        symbol &&
+        is_contained({SymbolKind::Range, SymbolKind::Set, SymbolKind::Record, SymbolKind::Type}, symbol->kind))
       return;
     const auto *name = dyn_cast<ast::NameExpr>(&operand);
     const Outline::Variable *variable = name ? where->scope.find(name->name) : nullptr;

@@ -131,8 +131,8 @@ ChangedTerms changedTermsOf(LoadedModel &before, LoadedModel &after) {
     if (kept.contains({codeOf(spellingOf(definition->range)), definition->given}))
       continue;
     if (ofGoals.contains(name) && !name.empty()) {
-      bool isType = isa<ast::RangeDefinition, ast::SetDefinition, ast::StructDefinition, ast::SharedDefinition,
-                        ast::ChannelDefinition>(definition);
+      bool isType = isa<ast::RangeDefinition, ast::SetDefinition, ast::StructDefinition, ast::TypedefDefinition,
+                        ast::SharedDefinition, ast::ChannelDefinition>(definition);
       (isType ? terms.ofWorld : terms.ofGoals)
           .push_back(formatv("it changes or drops {0}, which is part of a goal", name));
     } else if (definition->given) {

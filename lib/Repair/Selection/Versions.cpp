@@ -100,7 +100,8 @@ StringSet<> Mentions::changedBy(LoadedModel &loaded, ArrayRef<SourceEdit> change
   for (const ast::Definition *definition : loaded.frontend().files().back().definitions)
     if (any_of(changes, [&](const SourceEdit &change) { return liesIn(change, *definition, loaded.text()); }))
       // A record is also used through channels and variables, by definitions that do not name it.
-      for (StringRef user : usersOf(isa<ast::StructDefinition>(definition) ? "" : definition->name.name).keys())
+      for (StringRef user :
+           usersOf(isa<ast::StructDefinition, ast::TypedefDefinition>(definition) ? "" : definition->name.name).keys())
         changed.insert(user);
   return changed;
 }
@@ -116,7 +117,7 @@ static std::string contextOfDefinitions(const ast::SourceFile &file) {
     const auto *inclusion = dyn_cast<ast::IncludeDefinition>(definition);
     if (isLowerCase && isa<ast::ComponentDefinition>(definition))
       text += join_items("", "component ", name, " {}\n");
-    else if ((isLowerCase && isa<ast::StructDefinition, ast::SetDefinition>(definition)) ||
+    else if ((isLowerCase && isa<ast::StructDefinition, ast::SetDefinition, ast::TypedefDefinition>(definition)) ||
              (record && !record->alternatives.empty()) || (inclusion && !inclusion->isLibrary))
       text += join_items("", spellingOf(definition->range), "\n");
   }
@@ -160,7 +161,7 @@ ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<Sourc
     work += own.empty() ? 3 * tokens / 2 : 24 * tokens;
     if (own.empty())
       files.back().definitions.push_back(definition);
-    else
+    else if (!definition->continues)
       parse(applyEdits(text, own));
   }
   SemaOptions options = settings.sema;

@@ -55,12 +55,14 @@ static StringSet<> namesOfOperations(ArrayRef<const ast::Definition *> definitio
 static StringSet<> namesOfTypes(ArrayRef<const ast::Definition *> definitions) {
   StringSet<> words, names;
   for (const ast::Definition *definition : definitions)
-    if (isa<ast::SharedDefinition, ast::ChannelDefinition, ast::StructDefinition, ast::ComponentDefinition>(definition))
+    if (isa<ast::SharedDefinition, ast::ChannelDefinition, ast::StructDefinition, ast::TypedefDefinition,
+            ast::ComponentDefinition>(definition))
       for (const TextToken &token : tokenize(spellingOf(definition->range)))
         if (token.text != definition->name.name)
           words.insert(token.text);
   for (const ast::Definition *definition : definitions)
-    if (isa<ast::SetDefinition, ast::StructDefinition>(definition) && words.contains(definition->name.name))
+    if (isa<ast::SetDefinition, ast::StructDefinition, ast::TypedefDefinition>(definition) &&
+        words.contains(definition->name.name))
       names.insert(definition->name.name);
   return names;
 }
@@ -113,7 +115,11 @@ std::string textToAdd(const Goal &goal, const LoadedModel &exercise, ArrayRef<Gr
     std::string name = definition->name.name.str();
     if (auto value = options.overrides.find(name); needed.contains(definition) && value != options.overrides.end())
       text += "\nconst " + name + "_ = " + value->second;
-    else if (needed.contains(definition))
+    else if (const auto *constant = dyn_cast<ast::ConstDefinition>(definition);
+             needed.contains(definition) && constant && constant->type) // Its text may define others too.
+      text += "\nconst" + renamed(constant->type->range) +
+              renamed({constant->name.range.Start, constant->value->range.End}) + ";";
+    else if (needed.contains(definition) && !definition->continues)
       text += renamed(definition->range, isa<ast::CompositeDefinition>(definition));
   }
   for (const GradedSystem &system : graded)

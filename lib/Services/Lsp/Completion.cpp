@@ -81,7 +81,9 @@ private:
       offer(name);
   }
   void addKinds(std::initializer_list<SymbolKind> kinds, char rank = '2') {
-    addNames([&](SymbolKind kind) { return is_contained(kinds, kind); }, rank);
+    // A `typedef` can name a range, so it is offered wherever one is.
+    addNames([&](SymbolKind kind) { return is_contained(kinds, kind == SymbolKind::Type ? SymbolKind::Range : kind); },
+             rank);
   }
 
   void completeC();
@@ -132,8 +134,8 @@ static bool startsDefinition(const TextToken &token, const TextToken *previous) 
   static const StringSet<> Always = {"const",   "range",      "set",     "progress",    "menu",     "animation",
                                      "fluent",  "assert",     "import",  "include",     "property", "deterministic",
                                      "minimal", "constraint", "compose", "ltl_property"};
-  static const StringSet<> Contextual = {"component", "observer", "channel",   "struct", "operation",
-                                         "given",     "shared",   "invariant", "enum",   "union"};
+  static const StringSet<> Contextual = {"component", "observer",  "channel", "struct", "operation", "given",
+                                         "shared",    "invariant", "enum",    "union",  "typedef"};
   if (token.kind == TextToken::Kind::Keyword)
     return Always.contains(token.text) || Contextual.contains(token.text);
   bool isGoalWord =
@@ -412,6 +414,7 @@ void Completer::offerDefinitions() {
                             "invariant I = a.x <= b.y;",
                             "struct Packet { 0..9 id; }",
                             "enum Kind { DATA, ACK }",
+                            "typedef list<int, 4> Log;",
                             "operation bool swap(int, int);",
                             "given component C { … }",
                             "observer P = …",

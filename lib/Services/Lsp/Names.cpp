@@ -135,6 +135,7 @@ ProtocolKinds protocolKindsOf(SymbolKind kind) {
   case SymbolKind::Fluent:
     return {8, 17}; // Interface, Boolean
   case SymbolKind::Record:
+  case SymbolKind::Type:
     return {22, 23}; // Struct
   case SymbolKind::Member:
     return {5, 8}; // Field

@@ -42,6 +42,7 @@ enum class SymbolKind {
   Spec,
   Invariant,
   SharedVariable,
+  Type, ///< The name that a `typedef` gives.
 };
 
 /// What a kind is called, in lower case.

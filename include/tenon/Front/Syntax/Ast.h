@@ -72,12 +72,19 @@ public:
     Shared,
     Invariant,
     Restriction,
+    Typedef,
   };
   Kind kind() const { return nodeKind; }
   llvm::SMRange range;       ///< From the first modifier to the last token, a final `.`, `;` or `}` included.
   Identifier name;           ///< Empty for `include`, `channel`, `shared` and goals.
   bool given = false;        ///< Written with `given`.
   bool hasSemicolon = false; ///< It ends in a `;` that could be left out.
+  /// It is a `struct`, `union` or `enum` within a `typedef`. If it has a name of its own, the new name is `next`.
+  bool isInTypedef = false;
+  /// One text can define several names, as `const int A = 1, B = 2;` does. Each has a definition in the file, with the
+  /// range of the whole text. All but the first are marked with `continues`.
+  const Definition *next = nullptr;
+  bool continues = false;
 
 protected:
   Definition(Kind kind, llvm::SMRange range, Identifier name) : range(range), name(name), nodeKind(kind) {}
@@ -298,12 +305,11 @@ public:
 };
 
 /// A goal, which ends in `;`:
-///   check S satisfies P [fair weak] [using METHOD];   check S reaches TARGET [using METHOD];
-///   check deadlockfree S;   check errorfree S [using METHOD];   check stuckfree S [using METHOD];
-///   check P refines Q;      check Q simulates P;                check racefree S [using METHOD];
-///   interface M for P;      repair M in S for P [using METHOD];
+///   check S satisfies P [fair weak];   check S reaches TARGET;
+///   check deadlockfree S;   check errorfree S;     check stuckfree S;   check racefree S;
+///   check P refines Q;      check Q simulates P;   interface M for P;   repair M in S for P;
 ///   contract M[(I=1)] [follows L(I)] [assumes A, B(I)] [guarantees G, H(I+1)];
-/// each with an optional `expect holds`, `expect violated` or `expect vacuous` before the semicolon.
+/// each with an optional `using METHOD`, and then `expect holds`, `expect violated` or `expect vacuous`.
 class GoalDefinition : public Definition {
 public:
   enum class GoalKind {
@@ -382,6 +388,22 @@ public:
   };
   llvm::ArrayRef<Alternative> alternatives; ///< A `union` divides the members among these.
   static bool classof(const Definition *d) { return d->kind() == Kind::Struct; }
+};
+
+/// `typedef list<Key, 4> Log;` or `typedef int Row[3];`
+class TypedefDefinition : public Definition {
+public:
+  TypedefDefinition(llvm::SMRange range, Identifier name, const TypeName *type)
+      : Definition(Kind::Typedef, range, name), type(type) {}
+  const TypeName *type;
+  llvm::ArrayRef<const Expr *> sizes; ///< They stand behind the name, the outermost first.
+  /// Whether it only gives another name to a type that has one.
+  bool isSynonym() const {
+    return type->kind == TypeName::Kind::Named && !type->isOptional && type->sizes.empty() && sizes.empty();
+  }
+  /// Whether it defines nothing, as `typedef struct Node Node;` does.
+  bool repeatsName() const { return isSynonym() && type->name.name == name.name; }
+  static bool classof(const Definition *d) { return d->kind() == Kind::Typedef; }
 };
 
 /// A function that all components can call, or the signature of an operation: `operation bool swap(Ref, Ref);`

@@ -241,9 +241,9 @@ public:
       : Statement(Kind::When, range), condition(condition), step(step) {}
   const Expr *condition;
   const Statement *step;
-  /// In `when (e) select { … }`, these are the simple statements with which branches begin. Each is one step with e.
+  /// Before a `select` or `choose`, these are the simple statements with which branches begin. Each is one step with e.
   llvm::ArrayRef<const Statement *> heads;
-  bool guardsBranches() const { return step->kind() == Kind::Select; }
+  bool guardsBranches() const { return step->kind() == Kind::Select || step->kind() == Kind::Choose; }
   static bool classof(const Statement *s) { return s->kind() == Kind::When; }
 };
 

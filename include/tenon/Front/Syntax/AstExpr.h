@@ -214,6 +214,7 @@ enum class CallForm : uint8_t {
   Spawn,   ///< `spawn Worker(i)`. The callee is the component.
   Prefix,  ///< `++x` within an expression. The callee is the operator, and x the argument.
   Postfix, ///< `x++`, likewise.
+  Store,   ///< The `y = 1` of `x = y = 1`. The callee is the operator, and the arguments are both sides.
   Any,     ///< `any(0..n)`, whose arguments are the bounds, or `any(bool)`, which has a type instead.
 };
 

@@ -34,6 +34,9 @@ ExprRef bindOver(Op binder, const Values &values, const VariableRef &variable, c
 /// value.
 ExprRef firstOf(const Values &values, const VariableRef &variable, const ExprRef &filter,
                 llvm::function_ref<ExprRef(const ExprRef &exists, const ExprRef &value)> finish);
+/// The least member of a set for Min, or its greatest for Max, in the order of its type. `finish` is as above.
+ExprRef extremeMemberOf(Op binder, const ExprRef &set,
+                        llvm::function_ref<ExprRef(const ExprRef &exists, const ExprRef &value)> finish);
 
 /// What `choose` and `for` have for each index. The filter may be null.
 struct Loop {

@@ -121,6 +121,10 @@ public:
     case Kind::Struct:
       list(llvm::cast<ast::StructDefinition>(d).members, [this](const ast::Declaration &m) { declaration(m); });
       break;
+    case Kind::Typedef:
+      type(*llvm::cast<ast::TypedefDefinition>(d).type);
+      list(llvm::cast<ast::TypedefDefinition>(d).sizes, [this](const ast::Expr *size) { expr(size); });
+      break;
     case Kind::Function:
       statement(llvm::cast<ast::FunctionDefinition>(d).function);
       break;

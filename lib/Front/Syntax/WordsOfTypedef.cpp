@@ -1,0 +1,75 @@
+//===- WordsOfTypedef.cpp - `typedef`, and the names that it defines ------===//
+//
+// This pass comes first, since the others have to know the names of types.
+//
+//===----------------------------------------------------------------------===//
+
+#include "ContextualWords.h"
+#include "SyntaxErrors.h"
+#include "TokenScanner.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class TypedefMarker : TokenScanner {
+public:
+  explicit TypedefMarker(TokenBuffer &buffer) : TokenScanner(buffer) {}
+
+  void run() {
+    for (size_t i = 0; i < tokens.last(); i = after(i))
+      if (beginsTypedef(i))
+        mark(i);
+  }
+
+private:
+  bool isName(size_t i) const { return isUpper(i) || type(i) == T::Lower; }
+  size_t after(size_t i) const { return opens(i) ? closing(i) : i + 1; }
+
+  /// Outside of brackets, an action of this name follows an operator or a word of a goal, and no type follows it.
+  bool beginsTypedef(size_t i) const {
+    if (type(i) != T::Lower || text(i) != "typedef" || type(i + 2) == T::Equal ||
+        !(isName(i + 1) || is(i + 1, {T::Integer, T::Minus, T::Set})))
+      return false;
+    if (i == 0 || is(i - 1, {T::Upper, T::Integer, T::String, T::Semicolon, T::Greater}) || closes(i - 1))
+      return true;
+    return type(i - 1) == T::Dot ? !touchesPrevious(i) : type(i - 1) == T::Lower && text(i - 1) != "reaches";
+  }
+
+  /// The names stand last, so they are sought from the end. Earlier commas can be those of a `list<T, N>`.
+  void mark(size_t i) {
+    tokens.retype(i, T::Typedef);
+    SmallVector<size_t, 8> outer;
+    for (size_t at = i + 1; at < tokens.last() && !is(at, {T::Semicolon, T::Equal}) && !beginsTypedef(at);
+         at = after(at))
+      if (type(at) != T::LeftBracket)
+        outer.push_back(at);
+    for (size_t count = outer.size(); count > 1 && isName(outer[count - 1]); count -= 2) {
+      tokens.retype(outer[count - 1], T::NewType);
+      if (type(outer[count - 2]) != T::Comma)
+        break;
+    }
+    if (is_contained({"struct", "union", "enum"}, text(i + 1)) && type(i + 2) == T::LeftBrace)
+      nameInFront(i + 2);
+  }
+
+  /// `typedef struct { … } Node;` is read as if `Node` also stood in front of the braces.
+  void nameInFront(size_t braces) {
+    StringRef name = type(closing(braces)) == T::NewType ? text(closing(braces)) : StringRef();
+    tokens.insertMark(braces, T::Upper);
+    SourceToken mark = tokens.at(braces);
+    mark.isImplied = true;
+    mark.canonical = name;
+    tokens.replace(braces, mark);
+  }
+};
+
+} // namespace
+
+void markTypedefs(TokenBuffer &tokens) {
+  TypedefMarker(tokens).run();
+}
+
+} // namespace tenon
