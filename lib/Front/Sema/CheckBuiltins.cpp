@@ -9,21 +9,25 @@ using namespace llvm;
 
 namespace tenon {
 
-static void collectRowParts(DataType type, std::vector<DataType> &parts) {
-  if (type.isEnumerable() || !type.isPadded())
+/// Each part is named by its path, because a trace shows the row.
+static void collectRowParts(DataType type, const std::string &path, std::vector<std::string> &names,
+                            std::vector<DataType> &parts) {
+  if (type.isEnumerable() || !type.isPadded()) {
+    names.push_back(path.empty() ? "value" : StringRef(path).ltrim('.').str());
     parts.push_back(type);
-  else
-    for (DataType part : type.parts())
-      collectRowParts(part, parts);
+    return;
+  }
+  for (uint32_t part = 0; part < type.partCount(); ++part)
+    collectRowParts(type.part(part),
+                    path + (type.hasFields() ? "." + type.members()[part] : "[" + std::to_string(part) + "]"), names,
+                    parts);
 }
 
 /// A record of the largest enumerable parts of a type, from which `anyOf` builds the values of the type.
 static DataType rowOf(DataType type) {
+  std::vector<std::string> names;
   std::vector<DataType> parts;
-  collectRowParts(type, parts);
-  std::vector<std::string> names(parts.size());
-  for (auto [number, name] : enumerate(names))
-    name = "part" + std::to_string(number);
+  collectRowParts(type, {}, names, parts);
   return DataType::record("any", std::move(names), std::move(parts));
 }
 
