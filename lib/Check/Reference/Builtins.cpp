@@ -85,6 +85,8 @@ void Machine::callBuiltin(Frame &frame, const ast::LabelElement &callee, ArrayRe
     if (builtin == Builtin::Spawn)
       operands.emplace_back(
           argument, &recordOf(*file().find<ast::ComponentDefinition>(callee.parts.front().name)).part(1 + position));
+    else if (builtin == Builtin::FetchAdd)
+      operands.emplace_back(argument, unlessOption(typeOf(written.front().root, written.front().steps)));
     else if (builtin != Builtin::Any)
       operands.emplace_back(argument, typeOf(written.front().root, written.front().steps));
     else if (callee.form == ast::CallForm::Any)
@@ -101,13 +103,13 @@ void Machine::callBuiltin(Frame &frame, const ast::LabelElement &callee, ArrayRe
   hasGuessed |= isBlind;
   ArrayRef<Datum> values = frame.values;
   SmallVector<Place, 2> places;
-  for (const Written &place : written)
+  for (const Written &place : drop_begin(written, builtin == Builtin::Count ? 1 : 0)) // That finds its own place.
     places.push_back(locateNext(place, values));
   std::optional<Datum> value = Datum();
   if (builtin < Builtin::Count)
     value = update(builtin, places.front(), values);
   else if (builtin == Builtin::Count)
-    value = countOne(frame, callee, places.front());
+    value = countOne(frame, callee, written.front());
   else if (builtin == Builtin::Any)
     value = anyValue(expression, values);
   else if (builtin == Builtin::Spawn)
@@ -144,13 +146,16 @@ std::optional<Datum> Machine::update(Builtin builtin, const Place &place, ArrayR
 }
 
 /// "A shared variable is read in one step and written in another." The frame keeps the old value between them.
-std::optional<Datum> Machine::countOne(Frame &frame, const ast::LabelElement &sign, const Place &place) {
-  std::optional<Datum> old = frame.count == 0 ? load(place) : frame.values.back();
+std::optional<Datum> Machine::countOne(Frame &frame, const ast::LabelElement &sign, const Written &written) {
+  Place place =
+      frame.count == 0 ? locate(written.root, written.steps, frame.values) : locateAgain(written, frame.values.back());
+  std::optional<Datum> old = frame.count == 0 ? load(place) : frame.values.back().parts.front();
   if (!old)
     return std::nullopt;
+  old = valueIn(*old);
   if (frame.count == 0 && place.cell.leaf == Cell::Shared) {
     frame.count = 1;
-    frame.values.push_back(std::move(*old));
+    frame.values.push_back(withItsIndices(*old, written, frame.values));
     return std::nullopt;
   }
   Datum counted =

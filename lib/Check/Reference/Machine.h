@@ -267,7 +267,10 @@ private:
     Path steps;
   };
   static Written lentBy(const ast::Expr &argument);
+  Written withLastAsIndex(const Written &written) const;
   Written referredBy(const ast::Expr &argument) const;
+  Datum withItsIndices(const Datum &old, const Written &written, llvm::ArrayRef<Datum> indices);
+  Place locateAgain(const Written &written, const Datum &read);
   static void addIndices(const Written &place, Operands &operands);
   Place locateNext(const Written &place, llvm::ArrayRef<Datum> &indices);
   std::optional<Variable> referenceTo(const Written &place, const ast::Identifier &name,
@@ -297,7 +300,7 @@ private:
   const Type *resultOf(Builtin builtin, const ast::CallExpr &call) const;
   void callBuiltin(Frame &frame, const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments);
   std::optional<Datum> update(Builtin builtin, const Place &place, llvm::ArrayRef<Datum> operands);
-  std::optional<Datum> countOne(Frame &frame, const ast::LabelElement &sign, const Place &place);
+  std::optional<Datum> countOne(Frame &frame, const ast::LabelElement &sign, const Written &written);
   std::optional<Datum> anyValue(const ast::CallExpr *call, llvm::ArrayRef<Datum> bounds);
 
   // Threads.cpp

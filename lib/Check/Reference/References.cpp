@@ -18,9 +18,7 @@ Machine::Written Machine::lentBy(const ast::Expr &argument) {
   return lentBy(*subexpressionsOf(argument).front()); // It stands in parentheses, or behind `&`.
 }
 
-/// "A reference keeps the place that was passed", so `l.last` is `l[#l-1]` there.
-Machine::Written Machine::referredBy(const ast::Expr &argument) const {
-  const Written written = lentBy(argument);
+Machine::Written Machine::withLastAsIndex(const Written &written) const {
   Written place = written;
   for (auto [i, step] : enumerate(place.steps)) {
     ArrayRef<ast::PathStep> before = ArrayRef(written.steps).take_front(i);
@@ -29,6 +27,32 @@ Machine::Written Machine::referredBy(const ast::Expr &argument) const {
       step.index = &file().lastPositionOf(written.root, before, step.range);
   }
   return place;
+}
+
+/// "A reference keeps the place that was passed", so `l.last` is `l[#l-1]` there.
+Machine::Written Machine::referredBy(const ast::Expr &argument) const {
+  return withLastAsIndex(lentBy(argument));
+}
+
+/// "`l.last++` writes the element that it has read." The result has the value that was read, and then all indices of
+/// its place, with a position for each `last`.
+Datum Machine::withItsIndices(const Datum &old, const Written &written, ArrayRef<Datum> indices) {
+  std::vector<Datum> all{old};
+  ArrayRef<Datum> left = indices;
+  for (Written fixed = withLastAsIndex(written); auto [i, step] : enumerate(fixed.steps)) {
+    if (written.steps[i].index) {
+      all.push_back(std::exchange(left, left.drop_front()).front());
+    } else if (step.index) {
+      Place element = locate(written.root, ArrayRef(written.steps).take_front(i + 1), indices);
+      all.push_back(element.exists ? Datum::ofInt(element.cell.path.back()) : Datum());
+    }
+  }
+  return Datum::ofParts(std::move(all));
+}
+
+/// `read` comes from withItsIndices().
+Machine::Place Machine::locateAgain(const Written &written, const Datum &read) {
+  return locate(written.root, withLastAsIndex(written).steps, ArrayRef(read.parts).drop_front());
 }
 
 void Machine::addIndices(const Written &place, Operands &operands) {

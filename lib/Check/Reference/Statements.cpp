@@ -459,7 +459,7 @@ void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
     Place place = locate(root, steps, frame.values);
     if (std::optional<Datum> old = load(place)) {
       noteReading({*old, place.cell});
-      frame.values.push_back(valueIn(*old));
+      frame.values.push_back(withItsIndices(valueIn(*old), {root, steps}, frame.values));
     }
     return;
   }
@@ -471,8 +471,8 @@ void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
     return;
   Datum value = simple.value ? frame.values.back() : Datum::ofInt(1);
   if (simple.op)
-    value = combined(*simple.op, frame.values[indices], value);
-  store(locate(root, steps, frame.values), value);
+    value = combined(*simple.op, frame.values[indices].parts.front(), value);
+  store(simple.op ? locateAgain({root, steps}, frame.values[indices]) : locate(root, steps, frame.values), value);
   drop();
   endStep();
 }

@@ -119,7 +119,7 @@ private:
       return std::nullopt;
     bool adds = word == "fetchAdd";
     ExprRef place = takes(2, "it is called as in `" + word + "(x, 1)`") ? changedPlace(adds) : nullptr,
-            value = valueFor(place, 1);
+            value = valueFor(adds ? unwrapped(place) : place, 1);
     return value ? fetchAndStore(place, adds ? std::optional(ir::Op::Add) : std::nullopt, value, call.range) : nullptr;
   }
 

@@ -12,6 +12,7 @@
 #include "tenon/IR/Passes/Builtins.h"
 
 #include "PassList.h"
+#include "UpdatedPlace.h"
 
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Containers.h"
@@ -108,19 +109,30 @@ ExprRef compareAndSet(const ExprRef &place, const ExprRef &expected, const ExprR
 
 ExprRef fetchAndStore(const ExprRef &place, std::optional<Op> op, const ExprRef &value, SMRange range) {
   CallBuilder call("fetch", range);
-  ExprRef target = call.place(place), operand = call.value(value), old = temporary("old", storedType(*place), range);
-  return call.finish(
-      {atomic(range, {assign(old, target, range),
-                      assign(target, op ? binary(*op, old, operand, range) : operand, range), call.returns(old)})});
+  ExprRef target = call.place(place), operand = call.value(value), source = op ? unwrapped(target) : target;
+  ExprRef old = temporary("old", storedType(*source), range);
+  ExprRef stored = op ? converted(binary(*op, old, operand, range), target->type) : operand;
+  return call.finish({atomic(range, {assign(old, source, range), assign(target, stored, range), call.returns(old)})});
+}
+
+/// What an update reads, in one access that fails if the place does not exist.
+static ExprRef checkedSourceOf(const UpdatedPlace &updated) {
+  const ExprRef &source = updated.source();
+  if (updated.valueIn(source) == source)
+    return source;
+  return withValue(source, [&](const ExprRef &read) { return after(updated.valueIn(read), read); });
 }
 
 ExprRef countOne(const ExprRef &place, Op op, bool givesOld, SMRange range) {
   CallBuilder reading("count", range), writing("count", range);
   bool isShared = isSharedPlace(*place);
-  ExprRef target = (isShared ? reading : writing).place(place), old = temporary("old", storedType(*place), range);
-  StmtRef load = assign(old, isShared ? writing.value(target) : target, range);
-  StmtRef store = assign(target, binary(op, old, converted(number(1), old->type), range), range);
-  Stmt step = *atomic(range, {load, store, writing.returns(givesOld ? old : target)});
+  UpdatedPlace updated((isShared ? reading : writing).place(place));
+  ExprRef read = isShared ? writing.value(checkedSourceOf(updated)) : updated.source();
+  ExprRef target = updated.targetAfter(read), old = temporary("old", storedType(*unwrapped(place)), range);
+  StmtRef load = assign(old, updated.valueIn(read), range);
+  StmtRef store =
+      assign(target, converted(binary(op, old, converted(number(1), old->type), range), target->type), range);
+  Stmt step = *atomic(range, {load, store, writing.returns(givesOld ? old : unwrapped(target))});
   step.isPlain = true;
   ExprRef write = writing.finish({make(std::move(step))});
   return isShared ? reading.finish({reading.returns(write)}) : write;

@@ -56,6 +56,8 @@ public:
   StmtRef finishCall(Stmt call) const;
   void add(const StmtRef &part) { parts.push_back(part); }
   void markAccess();
+  /// If the value fails, it does so at this point, although it is used at a later one.
+  void failNow(const ExprRef &value);
   /// It is null if nothing has to happen.
   StmtRef statement() const;
 
@@ -73,7 +75,6 @@ private:
   ExprRef atOnce(const ExprRef &e) const { return substitute(settled(e), bound); }
   /// The value as it is at this point of the expression, for a use at a later one.
   ExprRef keep(const ExprRef &value);
-  void failNow(const ExprRef &value);
   ExprRef newScratch(DataType type, llvm::SMRange where);
 
   llvm::SMRange range;

@@ -1,6 +1,7 @@
 //===- OrderStatements.cpp - Statements behind their preludes -------------===//
 
 #include "Order.h"
+#include "UpdatedPlace.h"
 
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Walk.h"
@@ -101,6 +102,16 @@ private:
     return place ? mapIndices(place, [&](const ExprRef &index, DataType) { return prelude.next(index); }) : nullptr;
   }
 
+  /// Returns the old value, and replaces the place by the one that gets the new value.
+  static ExprRef loadForUpdate(ExprRef &place, Prelude &prelude) {
+    UpdatedPlace updated(place);
+    ExprRef read = prelude.load(updated.source()), old = updated.valueIn(read);
+    if (old != read)
+      prelude.failNow(old);
+    place = updated.targetAfter(read);
+    return old;
+  }
+
   StmtRef call(const Stmt &s) {
     ExprList values = s.target ? indicesOf(*s.target) : ExprList();
     append_range(values, expressionsOf(*s.value()));
@@ -124,12 +135,12 @@ private:
     if (s.usesQueue())
       own.operands[0] = locate(s.value(), prelude);
     own.target = locate(s.target, prelude);
-    ExprRef old = s.kind == Kind::Update ? prelude.load(own.target) : nullptr;
+    ExprRef old = s.kind == Kind::Update ? loadForUpdate(own.target, prelude) : nullptr;
     for (ExprRef &operand : drop_begin(own.operands, s.usesQueue() ? 1 : 0))
       operand = prelude.next(operand);
     if (old) {
       own.kind = Kind::Assign;
-      own.operands = {binary(s.op, old, own.value(), s.range)};
+      own.operands = {converted(binary(s.op, old, own.value(), s.range), own.target->type)};
     }
     own.children = orderAll(s.children);
     if (ownAccessesOf(s) != 0)
