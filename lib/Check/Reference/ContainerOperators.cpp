@@ -61,10 +61,10 @@ Datum Machine::combinedContainers(ast::BinaryOperator op, const Datum &left, con
                          (left.type->shape == Type::Shape::List
                               ? std::equal(own.begin(), own.end(), others.begin(), areEqual)
                               : all_of(own, isInOther)));
+  if (op != Op::Add)
+    llvm::erase_if(own, [&](const Datum &member) { return isInOther(member) == (op != Op::BitAnd); });
   if (op == Op::Add || op == Op::BitOr)
     append_range(own, others);
-  else
-    llvm::erase_if(own, [&](const Datum &member) { return isInOther(member) == (op == Op::Subtract); });
   const Type *element = &left.type->element(), &other = right.type->element();
   if (element->kind == Type::Kind::Int && element->bounds && other.kind == Type::Kind::Int)
     element = !other.bounds ? &other

@@ -46,7 +46,9 @@ bool areEqual(const Datum &left, const Datum &right) {
   if (isOption(left.type) || isOption(right.type))
     return areEqual(heldBy(left), heldBy(right));
   if (left.type != right.type && isContainer(left.type) && isContainer(right.type))
-    return std::ranges::equal(membersIn(left), membersIn(right), areEqual);
+    return left.type->shape == Type::Shape::List
+               ? std::ranges::equal(membersIn(left), membersIn(right), areEqual)
+               : std::ranges::is_permutation(membersIn(left), membersIn(right), areEqual);
   if (left.kind == Datum::Kind::Parts)
     return std::ranges::equal(left.parts, right.parts, areEqual);
   if (left.kind == Datum::Kind::Label || right.kind == Datum::Kind::Label)

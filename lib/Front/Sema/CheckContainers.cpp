@@ -46,7 +46,15 @@ ExprRef ExprChecker::isMember(const ExprRef &value, const ExprRef &container) co
     return holdsOfSome(value, [&](const ExprRef &inner) { return isMember(inner, container); });
   ExprRef sought = operators().convert(value, container->type.element(),
                                        container->type.isList() ? "an element of this list" : "a member of this set");
-  return sought ? ir::binary(Op::In, sought, container) : nullptr;
+  if (!sought || value->type.isScalar() ||
+      !converted(ir::temporary({}, value->type, {}), container->type.element())->mayFail)
+    return sought ? ir::binary(Op::In, sought, container) : nullptr;
+  // A set that the type of the members cannot hold is none of them, and no error.
+  ir::VariableRef member = ir::newVariable("member", container->type.element(), ir::Storage::Bound);
+  return ir::withValue(value, [&](const ExprRef &kept) {
+    ExprRef isSame = operators().binary(ast::BinaryOperator::Equal, value->range, use(member), kept);
+    return isSame ? bindOver(Op::Exists, {container}, member, isSame) : nullptr;
+  });
 }
 
 ExprRef ExprChecker::taggedValue(const ast::Identifier &tag, ArrayRef<const ast::Expr *> items, SMRange range,

@@ -86,6 +86,16 @@ StmtRef StatementChecker::changeMember(const ast::SimpleStatement &written, cons
   return value ? simple(adds ? Kind::Insert : Kind::Remove, written.range, set, value) : nullptr;
 }
 
+/// The members of a set that fit into a type of flags, as a value of that type.
+static ExprRef fittingMembersOf(const ExprRef &set, DataType flags) {
+  ir::VariableRef member = ir::newVariable("member", set->type.element(), ir::Storage::Bound);
+  ExprRef own = converted(use(member), flags.element());
+  ExprRef all = ir::literal(flags, std::vector(flags.size(), Rational(DynamicAPInt(1))));
+  return bindOver(ir::Op::Collect, {set}, member,
+                  filtered(ir::Op::Collect, binary(ir::Op::In, own, all), ir::make({ir::Op::SetOf, flags, {own}})),
+                  set->range);
+}
+
 StmtRef StatementChecker::assignment(const ast::SimpleStatement &written) {
   ExprRef target = values.place(*written.target);
   if (!target) {
@@ -111,6 +121,9 @@ StmtRef StatementChecker::assignment(const ast::SimpleStatement &written) {
   if (operand && type.isContainer() && !type.isList() && ir::commonType(operand->type, type))
     operand = values.operators().convert(
         operand, type.isSet() ? type : DataType::sortedSet(type.element(), operand->type.size()), nameOfPlace(target));
+  if (operand && written.op == ast::BinaryOperator::BitAnd && operand->op == ir::Op::Convert && type.isSet() &&
+      failsByItself(*operand))
+    operand = fittingMembersOf(operand->operands.front(), type);
   ExprRef value = values.operators().binary(*written.op, written.opRange, target, operand);
   if (!type.isSortedSet())
     value = values.operators().convert(value, type, nameOfPlace(target));

@@ -13,6 +13,10 @@ Effects effectsOf(const Expr &e);
 Effects effectsOf(const Stmt &s);
 Effects effectsOf(const Function &function);
 
+/// Whether a Convert can fail. A set of flags has no place for a member outside of its type, at whatever depth it
+/// stands. Any other value has to fit only when it is stored.
+bool conversionMayFail(DataType from, DataType to);
+
 /// The operator that joins two instances of a binder.
 inline Op joinOf(Op binder) {
   constexpr Op Joins[] = {Op::And, Op::Or, Op::Add, Op::Lesser, Op::Larger, Op::Union, Op::Lesser};

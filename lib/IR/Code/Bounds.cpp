@@ -249,6 +249,14 @@ bool mayLackValue(const Expr &e) {
   }
 }
 
+bool conversionMayFail(DataType from, DataType to) {
+  if (from.isOption() || to.isOption())
+    return conversionMayFail(from.isOption() ? from.element() : from, to.isOption() ? to.element() : to);
+  if (!from.isContainer() || !to.isContainer())
+    return false;
+  return (to.isSet() && commonType(from, to) != to) || conversionMayFail(from.element(), to.element());
+}
+
 bool failsByItself(const Expr &e) {
   switch (e.op) {
   case Op::Element: {
@@ -261,7 +269,7 @@ bool failsByItself(const Expr &e) {
   case Op::Slice:
     return true;
   case Op::Convert:
-    return e.type.isSet() && commonType(e.operand(0).type, e.type) != e.type;
+    return conversionMayFail(e.operand(0).type, e.type);
   case Op::SetOf:
     return !all_of(e.operands, [&](const ExprRef &member) { return staysWithin(*member, e.type.element()); });
   case Op::Divide:

@@ -1,5 +1,6 @@
 //===- Expansions.cpp - What the operators of containers amount to --------===//
 
+#include "Attributes.h"
 #include "Sequences.h"
 
 #include "tenon/IR/Code/Containers.h"
@@ -81,33 +82,41 @@ static Expansion expandLiteral(const Expr &e, const ExprRef &sorts) {
   return {sequenceOf(e.type, number(std::ssize(e.operands)), itemAt), fits, "a value does not fit into its list"};
 }
 
-static Expansion expandAsFlags(const ExprRef &set, DataType type) {
-  auto over = [&](Op binder, function_ref<ExprRef(const ExprRef &)> body) {
-    VariableRef member = newVariable("member", set->type.element(), Storage::Bound);
-    return bindOver(binder, {set}, member, body(converted(use(member), type.element())));
-  };
-  auto fits = [&](const ExprRef &member) { return fitsInto(member, type.element()); };
-  return {over(Op::Collect,
-               [&](const ExprRef &member) {
-                 return make({Op::SetOf, type, {member}});
-               }),
-          commonType(set->type, type) == type ? nullptr : over(Op::Forall, fits), "a value does not fit into its set"};
+static ExprRef overMembers(Op binder, const ExprRef &container, function_ref<ExprRef(const ExprRef &)> body) {
+  VariableRef member = newVariable("member", container->type.element(), Storage::Bound);
+  return bindOver(binder, {container}, member, body(use(member)));
 }
 
-static Expansion expandConversion(const Expr &e, const ExprRef &sorts) {
+static ExprRef isConvertible(const ExprRef &value, DataType type) {
+  if (!conversionMayFail(value->type, type))
+    return truth(true);
+  if (value->type.isOption())
+    return eitherOf(hasVariant(value, 0), isConvertible(memberOf(value, 1), type));
+  if (type.isOption())
+    return isConvertible(value, type.element());
+  DataType element = type.element();
+  return overMembers(Op::Forall, value, [&](const ExprRef &member) {
+    return bothOf(isConvertible(member, element),
+                  type.isSet() ? fitsInto(converted(member, element), element) : truth(true));
+  });
+}
+
+static ExprRef expandConversion(const Expr &e, const ExprRef &sorts) {
   const ExprRef &from = e.operands.front();
-  if (e.type.isSet())
-    return expandAsFlags(from, e.type);
-  if (from->type.isSet())
-    return {sortedResult(e, sorts)};
   DataType element = e.type.element();
+  if (e.type.isSet())
+    return overMembers(Op::Collect, from, [&](const ExprRef &member) {
+      return make({Op::SetOf, e.type, {converted(member, element)}});
+    });
+  if (from->type.isSet() || (e.type.isSortedSet() && !keepsOrder(from->type.element(), element)))
+    return sortedResult(e, sorts);
   auto slotAt = [&](uint32_t slot) {
     ExprRef old = e.type.isOption() ? memberOf(from, 1) : itemOf(from, slot), fresh = converted(old, element);
     bool hasSamePadding = fresh == old && from->type.element().leastValue() == element.leastValue();
     return hasSamePadding ? old : choiceOf(isSlotPresent(from, slot), fresh, leastOf(element));
   };
-  return {e.type.isOption() ? make({Op::Aggregate, e.type, {memberOf(from, 0), slotAt(0)}})
-                            : sequenceOf(e.type, lengthOf(from), slotAt)};
+  return e.type.isOption() ? make({Op::Aggregate, e.type, {memberOf(from, 0), slotAt(0)}})
+                           : sequenceOf(e.type, lengthOf(from), slotAt);
 }
 
 /// `a < b` or `a <= b`
@@ -155,7 +164,8 @@ Expansion expansionOf(const Expr &e, const ExprRef &sorts) {
             eitherOf(binary(Op::Less, b, e.operands[1]), areIndicesOf(a, e.operands[1], b)),
             "an index is outside of its list"};
   case Op::Convert:
-    return expandConversion(e, sorts);
+    return {expandConversion(e, sorts), conversionMayFail(a->type, e.type) ? isConvertible(a, e.type) : nullptr,
+            "a value does not fit into its set"};
   case Op::Permutation:
     return {permuted(e.type, a->type.isSet() ? converted(a, DataType::sortedSet(a->type.element(), a->type.size())) : a,
                      b)};

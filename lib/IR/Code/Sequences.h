@@ -33,6 +33,8 @@ ExprRef permuted(DataType type, const ExprRef &sequence, const ExprRef &number);
 // SortedSets.cpp
 /// The order of values of any type, in which the first scalar that differs decides.
 ExprRef isBefore(const ExprRef &a, const ExprRef &b);
+/// Whether values are in the same order after a conversion. Sets of flags have another one than sorted sets.
+bool keepsOrder(DataType from, DataType to);
 ExprRef inserted(const ExprRef &set, const ExprRef &value, const ExprRef &sorts);
 /// The value of an operator whose result is a sorted set.
 ExprRef sortedResult(const Expr &e, const ExprRef &sorts);

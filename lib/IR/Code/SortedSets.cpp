@@ -29,6 +29,12 @@ ExprRef isBefore(const ExprRef &a, const ExprRef &b) {
   return isBeforeOr(a, b, truth(false));
 }
 
+bool keepsOrder(DataType from, DataType to) {
+  if (from.isOption() || to.isOption())
+    return keepsOrder(from.isOption() ? from.element() : from, to.isOption() ? to.element() : to);
+  return !from.isContainer() || (from.isSet() == to.isSet() && keepsOrder(from.element(), to.element()));
+}
+
 ExprRef inserted(const ExprRef &set, const ExprRef &value, const ExprRef &sorts) {
   ExprRef isKnown = hasItem(set, value), followsLesser = truth(true);
   return sequenceOf(set->type, binary(Op::Add, lengthOf(set), ordinalOf(negation(isKnown))), [&](uint32_t place) {
@@ -95,8 +101,11 @@ public:
   }
 
   ExprRef sorted(DataType type) && {
-    for (Candidate &one : all)
+    for (Candidate &one : all) {
+      if (!keepsOrder(one.value->type, type.element()))
+        one.run = ++runs;
       one.value = converted(one.value, type.element());
+    }
     for (size_t i = all.size(); i-- > 0;)
       for (const Candidate &earlier : ArrayRef(all).take_front(i))
         if (earlier.run != all[i].run)
