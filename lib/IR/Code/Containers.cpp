@@ -84,8 +84,11 @@ ExprRef hasVariant(const ExprRef &whole, uint32_t variant) {
 
 ExprRef tagged(DataType type, uint32_t tag, ArrayRef<ExprRef> members, SMRange range) {
   // The fields of the union may have another order than the one in which the members are evaluated.
-  const auto *first = find_if(members, [](const ExprRef &member) { return member->effects.accesses != 0; });
-  if (first != members.end() && !is_sorted(type.fieldsOf(tag)))
+  const auto *first = find_if(members, [](const ExprRef &member) {
+    return member->op != Op::Constant && (member->op != Op::Variable || member->variable->storage != Storage::Bound);
+  });
+  if (any_of(members, [](const ExprRef &member) { return member->effects.accesses != 0; }) &&
+      !is_sorted(type.fieldsOf(tag)))
     return withValue(*first, [&](const ExprRef &kept) {
       std::vector<ExprRef> rest = members;
       rest[first - members.begin()] = kept;
