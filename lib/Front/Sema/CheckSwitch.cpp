@@ -11,9 +11,16 @@ std::vector<ir::ExprRef> StatementChecker::conditionsOfCases(const ast::SwitchSt
                                                              const ir::ExprRef &tested) {
   std::vector<ir::ExprRef> conditions;
   ir::ExprRef isOther = ir::truth(true);
+  // As in C, a truth value counts as 0 or 1 here, so it never takes `case 2`.
+  DataType compared = tested->type == DataType::boolean() ? DataType() : tested->type;
+  auto equals = [&](const ir::Expr &value) {
+    return tested->type.holds(*value.constant)
+               ? binary(ir::Op::Equal, tested, ir::literal(tested->type, *value.constant, value.range))
+               : ir::truth(false);
+  };
   std::map<std::optional<DynamicAPInt>, SMRange> seen;
   for (const ast::SwitchStatement::Case &one : written.cases) {
-    ir::ExprRef value = one.value ? values.checkAs(*one.value, tested->type, "the value of this `switch`") : nullptr;
+    ir::ExprRef value = one.value ? values.checkAs(*one.value, compared, "the value of this `switch`") : nullptr;
     if (value && !value->constant)
       value = values.operators().reject(one.value->range, "a `case` needs a constant",
                                         "compare with a variable in an `if`");
@@ -23,7 +30,7 @@ std::vector<ir::ExprRef> StatementChecker::conditionsOfCases(const ast::SwitchSt
       diagnostics.error(one.head, "the `switch` has this case already").note(earlier->second, "it stands here");
       return {};
     }
-    if (conditions.emplace_back(value ? binary(ir::Op::Equal, tested, folded(value)) : nullptr))
+    if (conditions.emplace_back(value ? equals(*value) : nullptr))
       isOther = bothOf(isOther, negation(conditions.back()));
   }
   if (!seen.contains(std::nullopt))
@@ -52,8 +59,10 @@ StatementChecker::Flow StatementChecker::dispatch(const ast::SwitchStatement &wr
   if (conditions.empty() || !all_of(bodies, [](const Flow &body) { return body.statement != nullptr; }))
     return {};
 
-  bool coversAll =
-      storedType(*value).valueCount() == std::ssize(bodies) && !bodies.empty() && value->type != DataType();
+  bool coversAll = storedType(*value).valueCount() == std::ssize(bodies) && !bodies.empty() &&
+                   value->type != DataType() &&
+                   none_of(ArrayRef(conditions).take_front(bodies.size()),
+                           [](const ir::ExprRef &one) { return one->isSurely(false); });
   if (coversAll)
     conditions.resize(bodies.size());
   bodies.resize(conditions.size(), {ir::block({})});
