@@ -184,11 +184,11 @@ struct LoopBuilder {
       return nullptr;
     ExprRef rest = binary(Op::Span, next, last);
     VariableRef position = newPosition(*rest);
+    // No variable keeps the position, so its bounds show that the loop goes forward. Threads are counted by these.
+    ExprRef found = make({Op::First, {}, {rest, countsAt(values, use(position), nullptr)}, {}, position});
     return simple(Stmt::Kind::Store, range, next,
-                  firstOf({rest}, position, countsAt(values, use(position), nullptr),
-                          [&](const ExprRef &exists, const ExprRef &found) {
-                            return choiceOf(exists, found, binary(Op::Add, last, number(1)));
-                          }));
+                  choiceOf(make({Op::HasValue, DataType::boolean(), {found}}), valueIfPresent(found),
+                           binary(Op::Add, last, number(1))));
   }
 
   StmtRef loopOver(const Loop &index, const StmtRef &body, bool isInnermost) {
