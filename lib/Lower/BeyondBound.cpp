@@ -47,8 +47,9 @@ using CellRow = std::vector<CellValues>;
 
 class BeyondBound::Search {
 public:
-  Search(BeyondBound &owner, BitVector waiting, const Budget &budget)
-      : owner(owner), system(*owner.system), terms(*system.terms), waiting(std::move(waiting)), budget(budget) {}
+  Search(BeyondBound &owner, BitVector waiting, bool keepsValuesApart, const Budget &budget)
+      : owner(owner), system(*owner.system), terms(*system.terms), waiting(std::move(waiting)), budget(budget),
+        apart(keepsValuesApart ? owner.cells.size() : 0) {}
 
   /// Returns the threads that still wait.
   std::optional<BitVector> run(const Place &start, CellRow values);
@@ -59,6 +60,10 @@ private:
     bool isPending = true;
   };
 
+  /// The locations, and for each cell the position of its value in `apart`.
+  using Key = std::pair<Place, std::vector<uint8_t>>;
+
+  Key keyOf(const Place &place, const CellRow &values);
   void reach(const Place &place, CellRow values);
   Term termOf(VariableId id, const CellRow &values, RangeSimplifier &intervals);
   std::optional<CellRow> after(const Move &move, CellRow values);
@@ -69,15 +74,29 @@ private:
   TermContext &terms;
   BitVector waiting;
   const Budget &budget;
-  std::map<Place, Reached> reached;
-  std::deque<std::map<Place, Reached>::iterator> pending;
+  std::vector<SmallVector<int64_t, 2>> apart; ///< By cell, the values that are kept apart from all others.
+  std::map<Key, Reached> reached;
+  std::deque<std::map<Key, Reached>::iterator> pending;
 };
+
+/// A counter may grow for ever, so only the first values of each cell are kept apart.
+BeyondBound::Search::Key BeyondBound::Search::keyOf(const Place &place, const CellRow &values) {
+  constexpr uint8_t MaxValues = 32;
+  Key key{place, {}};
+  for (auto [seen, own, cell] : zip(apart, values, owner.cells)) {
+    size_t position = own.isKnown() && !cell.isBounded ? find(seen, own.low) - seen.begin() : MaxValues;
+    if (position == seen.size() && position < MaxValues)
+      seen.push_back(own.low);
+    key.second.push_back(position);
+  }
+  return key;
+}
 
 void BeyondBound::Search::reach(const Place &place, CellRow values) {
   for (uint32_t thread = 0; thread < system.components.size(); ++thread)
     if (const ProgramLocation &at = system.components[thread].locations[place[thread]]; at.end || at.idle)
       waiting.reset(thread);
-  auto [entry, isNew] = reached.try_emplace(place, Reached{values});
+  auto [entry, isNew] = reached.try_emplace(keyOf(place, values), Reached{values});
   bool hasGrown = false;
   for (auto [known, more, cell] : zip(entry->second.values, values, owner.cells)) {
     const ProgramVariable &declared = owner.bounded->variables[cell.variable];
@@ -149,9 +168,9 @@ std::optional<BitVector> BeyondBound::Search::run(const Place &start, CellRow va
   constexpr Work WorkOfMove = 3000, WorkOfCell = 50;
   WorkMeter meter(budget);
   for (reach(start, std::move(values)); !pending.empty() && waiting.any(); pending.pop_front()) {
-    auto &[place, state] = *pending.front();
+    auto &[key, state] = *pending.front();
     state.isPending = false;
-    for (CellRow before = state.values; const Move &move : owner.movesFrom(place)) {
+    for (CellRow before = state.values; const Move &move : owner.movesFrom(key.first)) {
       if (!meter.spend(WorkOfMove + WorkOfCell * before.size()))
         return std::nullopt;
       take(move, before);
@@ -197,12 +216,14 @@ bool BeyondBound::prepare() {
   }
   system->variables = withoutRanges(std::move(system->variables));
   TermContext &terms = *system->terms;
+  std::vector<VariableId> readByBound = variablesOf(bounded->bound);
   for (auto [id, variable] : enumerate(system->variables)) {
     firstCell.push_back(cells.size());
     Term whole = terms.variable(id, variable.sort);
     for (int64_t i = 0; i < std::max<int64_t>(variable.sort.length, 1); ++i)
       cells.push_back({static_cast<VariableId>(id),
-                       variable.sort.kind == SortKind::Array ? terms.select(whole, terms.integer(i)) : whole});
+                       variable.sort.kind == SortKind::Array ? terms.select(whole, terms.integer(i)) : whole,
+                       is_contained(readByBound, id)});
   }
   firstCell.push_back(cells.size());
   return true;
@@ -239,8 +260,14 @@ std::optional<BitVector> BeyondBound::freed(const StateMeaning &state, const Bit
   for (auto [id, value] : enumerate(state.values))
     for (size_t i = 0; value && i < value->elements.size(); ++i)
       values[firstCell[id] + i] = CellValues::between(value->elements[i], value->elements[i]);
-  std::optional<BitVector> left = Search(*this, waiting, budget).run(start, std::move(values));
-  return left ? std::optional(BitVector(waiting).reset(*left)) : std::nullopt;
+  BitVector mayGoOn = waiting;
+  for (bool keepsValuesApart : {false, true}) {
+    std::optional<BitVector> left = Search(*this, mayGoOn, keepsValuesApart, budget).run(start, values);
+    if (!left)
+      return std::nullopt;
+    mayGoOn.reset(*left);
+  }
+  return mayGoOn;
 }
 
 } // namespace tenon

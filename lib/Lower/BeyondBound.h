@@ -5,6 +5,9 @@
 // Interpretation", 1977). It keeps the locations of all components exactly, and for each combination of them an
 // interval for each scalar. It may find a way out that no run takes, but it misses none.
 //
+// Intervals cannot tell that two flags never hold together, or that a value is skipped. So a second search has to
+// confirm each way out. Like the locations, it keeps apart the values of the scalars that the bound does not read.
+//
 //===----------------------------------------------------------------------===//
 
 #ifndef TENON_LIB_LOWER_BEYONDBOUND_H
@@ -26,8 +29,8 @@ public:
               Lowering &lowering)
       : bounded(std::move(bounded)), source(source), passive(std::move(passive)), lowering(lowering) {}
 
-  /// This is ThreadRoles::freedBeyond. It stops as soon as all threads could be freed. Otherwise it visits each
-  /// combination of locations that may follow, at most four times for each scalar.
+  /// This is ThreadRoles::freedBeyond. A search stops as soon as all threads could be freed. Otherwise it visits each
+  /// combination that may follow of what it keeps apart, at most four times for each scalar.
   std::optional<llvm::BitVector> freed(const StateMeaning &state, const llvm::BitVector &waiting, const Budget &budget);
 
 private:
@@ -37,6 +40,7 @@ private:
   struct Cell {
     VariableId variable;
     Term term;
+    bool isBounded; ///< The bound reads its variable.
   };
   struct Move {
     SystemStep step;
