@@ -6,6 +6,7 @@
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/IR/Code/Walk.h"
+#include "tenon/IR/Passes/Stretching.h"
 
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -913,6 +914,11 @@ DefinedTerm computedTerm(const ir::Expr &computation, DataTerms &outer, FailureC
   auto idOf = [&](const ir::Variable &variable) {
     return own.contains(&variable) ? own.lookup(&variable) : outer.idOf(variable);
   };
+  // The step around the function may have taken a variable out of its range.
+  walk(computation, {.expression = [&](const ir::Expr &e) {
+         if (const ir::Variable *root = isStretchedValue(e) ? rootOf(e.operand(0)) : nullptr)
+           variables[idOf(*root)].low = variables[idOf(*root)].high = std::nullopt;
+       }});
   AtomicRunner runner({variables, first, first, idOf}, outer.terms, outer.problem);
   DefinedTerm result = runner.compute(computation, causes);
   reads = std::move(runner.earlyReads);

@@ -284,6 +284,8 @@ public:
   void collectSpelledSteps(llvm::ArrayRef<const ast::Definition *> definitions);
   /// Whether an expression is `old(…)`, and no definition hides that word.
   bool isOld(const ast::Expr &e) const;
+  /// Fills `namedByBounds`.
+  void collectBoundNames(llvm::ArrayRef<const ast::Definition *> definitions);
   /// Gives each system the `initially` and `bound` whose variables it has.
   void defineRestrictions(llvm::ArrayRef<const ast::Definition *> definitions);
   /// Returns false after an error.
@@ -323,6 +325,8 @@ public:
   MeaningRecorder recorder{options.meanings};
   llvm::DenseSet<const void *> reached; ///< The functions and the actions of automata that have been checked.
   std::vector<Diagnostic> unusedMistakes;
+  /// The names in the conditions of `bound`, and in the functions that these call. No other variable is stretched.
+  llvm::StringSet<> namedByBounds;
 
   std::shared_ptr<Declarations> declarations;
   Table &constants = declarations->constants, &ranges = declarations->ranges, &sets = declarations->sets,

@@ -6,6 +6,7 @@
 
 #include "tenon/IR/Passes/Builtins.h"
 #include "tenon/IR/Passes/RecordedPorts.h"
+#include "tenon/IR/Passes/Stretching.h"
 
 using namespace llvm;
 
@@ -43,8 +44,11 @@ void ComponentChecker::run() {
     ir::linkToParent(unit, *component.links, parameters, definition.name.range);
   if (definition.extension)
     ownPorts.extendAlphabet(*definition.extension);
-  if (isGood && diagnostics.errorCount() == errors)
-    component.checked = std::make_shared<const ir::Unit>(unit);
+  if (!isGood || diagnostics.errorCount() != errors)
+    return;
+  if (!analyzer.namedByBounds.empty())
+    ir::markStretchedValues(unit, [&](const ir::Variable &one) { return analyzer.namedByBounds.contains(one.name); });
+  component.checked = std::make_shared<const ir::Unit>(unit);
 }
 
 bool ComponentChecker::compile() {

@@ -48,6 +48,29 @@ bool Analyzer::isOld(const ast::Expr &e) const {
          !macroNames.contains("old");
 }
 
+void Analyzer::collectBoundNames(ArrayRef<const ast::Definition *> definitions) {
+  std::vector<ast::Node> pending;
+  for (const ast::Definition *definition : definitions)
+    if (const auto *written = dyn_cast<ast::RestrictionDefinition>(definition); written && written->isBound)
+      pending.emplace_back(written->condition);
+  DenseSet<const ast::FunctionStatement *> called;
+  auto note = [&](ast::Node node) {
+    if (const auto *name = node.as<ast::NameExpr>())
+      namedByBounds.insert(name->name);
+    if (const auto *path = node.as<ast::PathExpr>()) {
+      namedByBounds.insert(path->root.name);
+      for (const ast::PathStep &step : path->steps)
+        namedByBounds.insert(step.name.name);
+    }
+    if (const auto *call = node.as<ast::CallExpr>())
+      if (const auto *function = functions.lookup(call->callee.name); function && called.insert(function).second)
+        pending.emplace_back(function);
+    return true;
+  };
+  for (size_t next = 0; next < pending.size(); ++next)
+    ast::walk(pending[next], note);
+}
+
 /// Returns whether the system has the variables. If not, it reports why.
 static bool addRestriction(SystemModel &system, const ast::RestrictionDefinition &written,
                            const UnboundConstraint &condition, DiagnosticEngine &diagnostics) {

@@ -88,6 +88,7 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
   // Formulas, components and goals may mention what is defined after them.
   model->indexNames();
   collectSpelledSteps(definitions);
+  collectBoundNames(definitions);
   elaborateData(definitions);
   defineConditions(definitions);
   order = 0;

@@ -134,7 +134,8 @@ static Bounds boundsOfRemainder(const Bounds &a, const Bounds &b) {
 static Bounds boundsOfArithmetic(const Expr &e, const Interval &a, const Bounds &b) {
   const DynamicAPInt zero(0), two(2);
   switch (e.op) {
-  case Op::ToInt:
+  case Op::ToInt: // Of an int, it marks a value that may be outside of its range (Passes/Stretching.h).
+    return e.operand(0).type == DataType() ? std::nullopt : Bounds(a);
   case Op::Present:
   case Op::First:
     return a;

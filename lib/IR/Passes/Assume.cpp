@@ -18,6 +18,20 @@ using namespace llvm;
 
 namespace tenon::ir {
 
+/// Whether the step that finds a condition false can owe that to what an earlier step has read.
+static bool needsOldValues(const Expr &condition) {
+  if (condition.op == Op::And)
+    return any_of(make_pointee_range(condition.operands), needsOldValues);
+  bool isInBinder = false;
+  walk(condition, {.expression = [&](const Expr &e) { isInBinder |= isBinder(e.op) && e.effects.accesses != 0; }});
+  return isInBinder || condition.effects.accesses > 1;
+}
+
+bool startsOver(const Stmt &assumption) {
+  const Expr &condition = *assumption.value();
+  return condition.effects.accesses > 1 && condition.effects.has(Effects::Acts) && needsOldValues(condition);
+}
+
 namespace {
 
 class AssumeLowering final : public Rewriter {
@@ -41,10 +55,9 @@ public:
       return rewriteParts(s);
     const ExprRef &condition = s->value();
     StmtRef test = simple(Kind::Test, s->range, nullptr, expression(condition));
-    bool acts = condition->effects.has(Effects::Acts);
-    if (acts && needsOldValues(*condition))
+    if (startsOver(*s))
       return rounds(*s, test);
-    bool retests = !acts && condition->effects.has(Effects::ReadsShared);
+    bool retests = !condition->effects.has(Effects::Acts) && condition->effects.has(Effects::ReadsShared);
     return compound(Kind::Await, s->range,
                     {test, retests ? compound(Kind::Retest, s->range, {assume(condition)}) : nullptr});
   }
@@ -56,15 +69,6 @@ private:
     Function copy = *function;
     copy.body = statement(copy.body);
     return (functions[function.get()] = {function, make(std::move(copy))}).second;
-  }
-
-  /// Whether the step that finds a condition false can owe that to what an earlier step has read.
-  static bool needsOldValues(const Expr &condition) {
-    if (condition.op == Op::And)
-      return any_of(make_pointee_range(condition.operands), needsOldValues);
-    bool isInBinder = false;
-    walk(condition, {.expression = [&](const Expr &e) { isInBinder |= isBinder(e.op) && e.effects.accesses != 0; }});
-    return isInBinder || condition.effects.accesses > 1;
   }
 
   bool isRepeatable(const Expr &condition) const {

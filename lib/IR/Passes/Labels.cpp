@@ -9,6 +9,7 @@
 
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Rewriter.h"
+#include "tenon/IR/Passes/Stretching.h"
 #include "tenon/IR/Types/ValueText.h"
 
 using namespace llvm;
@@ -70,6 +71,9 @@ public:
   bool hasFailed = false;
 
 private:
+  /// A parameter may have brought a stretched value here, but the types decide the alphabet.
+  NameRef name(const NameRef &written) override { return mapIndices(Rewriter::name(written), withoutStretching); }
+
   StmtRef resolve(const Stmt &s) {
     ExprRef widest;
     std::vector<StmtRef> branches;

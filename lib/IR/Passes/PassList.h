@@ -28,6 +28,9 @@ using Kind = Stmt::Kind;
 /// The threads that a checked unit may start, without their links (ThreadPlan.cpp). There is no list after an error.
 std::optional<std::vector<Thread>> planThreads(const Unit &unit, DiagnosticEngine &diagnostics);
 
+/// Whether an `assume` between steps starts over if it finds its condition false, and so repeats its calls.
+bool startsOver(const Stmt &assumption);
+
 /// How many accesses a statement is by itself, beside those of its values.
 unsigned ownAccessesOf(const Stmt &s);
 

@@ -15,6 +15,7 @@
 #include "tenon/IR/Code/Rewriter.h"
 #include "tenon/IR/Code/Walk.h"
 #include "tenon/IR/Passes/Builtins.h"
+#include "tenon/IR/Passes/Stretching.h"
 
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/MapVector.h"
@@ -159,18 +160,31 @@ private:
     return substitute(e, known);
   }
 
-  /// Returns false if the value cannot fit. Without a value, the variable can have any.
-  bool store(Values &values, const Variable &variable, const ExprRef &value) const {
+  /// Returns false if the value cannot fit. Without a value, the variable can have any. One that `isStretched` has to
+  /// fit only at the end of its step.
+  bool store(Values &values, const Variable &variable, const ExprRef &value, bool isStretched = false) const {
     values.erase(&variable);
     DataType type = variable.type;
     std::optional<Interval> all = value ? value->bounds : std::nullopt;
     if (!all || !type.isScalar() || type == DataType::real() || variable.storage == Storage::Shared)
       return true;
-    auto [low, high] = type.isFinite() ? Bounds(std::max(all->low, type.low()), std::min(all->high, type.high()))
-                                       : Bounds(all->low, all->high);
+    auto [low, high] = type.isFinite() && !isStretched
+                           ? Bounds(std::max(all->low, type.low()), std::min(all->high, type.high()))
+                           : Bounds(all->low, all->high);
     if (!learned.untracked.contains(&variable) && low >= INT32_MIN && high <= INT32_MAX)
       values[&variable] = {low, high};
     return low <= high;
+  }
+
+  /// Ends a step. Returns false if a variable cannot be back within its range.
+  static bool fitRanges(Values &values) {
+    for (auto &[variable, bounds] : values) {
+      if (DataType type = variable->type; type.isFinite())
+        bounds = {std::max(bounds.first, type.low()), std::min(bounds.second, type.high())};
+      if (bounds.second < bounds.first)
+        return false;
+    }
+    return true;
   }
 
   /// Changes each way, and drops those for which `change` returns false.
@@ -252,8 +266,23 @@ private:
       return ways;
     bool copies = is_contained({Kind::Declare, Kind::Assign, Kind::Store, Kind::Switch}, s.kind) && !s.operands.empty();
     ExprRef value = s.kind == Kind::Update ? binary(s.op, s.target, s.value()) : copies ? s.value() : nullptr;
-    return changed(ways,
-                   [&](Values &values) { return store(values, *variable, value ? narrowed(value, values) : nullptr); });
+    bool isStretched = s.kind == Kind::Assign && isStretchedValue(*value);
+    if (isStretched)
+      value = s.value()->operands.front();
+    return changed(ways, [&](Values &values) {
+      if (variable->isCursor && s.kind == Kind::Store && values.contains(variable))
+        return advance(values, *variable, narrowed(value, values));
+      return store(values, *variable, value ? narrowed(value, values) : nullptr, isStretched);
+    });
+  }
+
+  /// The position of a `for` over an index never goes back, even where it skips to the next member of a set.
+  bool advance(Values &values, const Variable &cursor, const ExprRef &value) const {
+    DynamicAPInt least = values.at(&cursor).first;
+    bool fits = store(values, cursor, value);
+    if (auto known = values.find(&cursor); known != values.end())
+      known->second.first = std::max(known->second.first, least);
+    return fits;
   }
 
   Ways run(const Stmt &s, Ways ways) {
@@ -261,8 +290,17 @@ private:
       return {};
     for (const ExprRef &value : valuesOf(s))
       ways = run(*value, std::move(ways));
+    if (s.kind == Kind::Assume && !isWithinStep && startsOver(s))
+      for (Ways fresh = ways; !fresh.empty();)
+        fresh = add(ways, run(*s.value(), where(s.value(), false, fresh)));
     ways = assigned(s, ways);
     switch (s.kind) {
+    case Kind::Atomic: {
+      SaveAndRestore outer(isWithinStep, true);
+      for (const StmtRef &child : s.children)
+        ways = run(*child, std::move(ways));
+      return outer.get() ? ways : changed(ways, fitRanges);
+    }
     case Kind::Spawn:
       for (auto &[values, counts] : ways)
         spawn(s, values, counts);
@@ -356,6 +394,7 @@ private:
   Coarsening &learned;
   DiagnosticEngine &diagnostics;
   Ways broken, continued, returned;
+  bool isWithinStep = false;
   Counts most;
   MapVector<const char *, const Stmt *> spawns;
 };

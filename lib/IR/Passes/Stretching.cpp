@@ -1,0 +1,181 @@
+//===- Stretching.cpp - Values outside of their ranges --------------------===//
+
+#include "tenon/IR/Passes/Stretching.h"
+
+#include "PassList.h"
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Rewriter.h"
+#include "tenon/IR/Code/Walk.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+#include <map>
+#include <set>
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+/// A container has no room for what does not fit, so only ranges outside of containers count.
+static bool hasStretchableRange(DataType type) {
+  type = type.innermost();
+  return type.is(DataType::Kind::Range) ||
+         (type.is(DataType::Kind::Record) && any_of(type.parts(), hasStretchableRange));
+}
+
+/// The value of a place, with a mark on each number that has a range.
+static ExprRef stretchedParts(const ExprRef &place) {
+  DataType type = storedType(*place);
+  if (!hasStretchableRange(type))
+    return place;
+  if (type.isScalar())
+    return make({Op::ToInt, {}, {place}, place->range});
+  if (place->effects.has(Effects::Calls)) // Each part would evaluate the indices again.
+    return place;
+  std::vector<ExprRef> parts(type.partCount());
+  for (auto [number, part] : enumerate(parts))
+    part = stretchedParts(partOf(place, number));
+  return make({Op::Aggregate, type, std::move(parts), place->range});
+}
+
+/// A domain that has to have finitely many values fails if a limit is beyond what the types give it.
+static ExprRef confined(const ExprRef &domain) {
+  std::vector<ExprRef> limits = domain->operands;
+  for (ExprRef &limit : limits)
+    if (ExprRef plain = withoutStretching(limit); domain->op == Op::Span && !limit->bounds && plain->bounds)
+      limit = choiceOf(isWithin(limit, storedType(*plain)), plain,
+                       failure({}, "the limit of an index is outside of its range"));
+  return withOperands(domain, std::move(limits));
+}
+
+/// Whether code has an action, a communication or a call of an operation. The name of a `step` is none of these.
+static bool usesLabels(const Stmt &code) {
+  bool found = false;
+  walk(code, {[&](const Stmt &s) { found |= s.name && (s.kind != Kind::Action || !s.name->signature); },
+              [&](const Expr &e) { found |= e.name != nullptr; }, /*entersCalls=*/true});
+  return found;
+}
+
+static StmtRef withValue(Stmt s, const ExprRef &value) {
+  s.operands = {value};
+  return make(std::move(s));
+}
+
+namespace {
+
+class StretchMarker final : public Rewriter {
+public:
+  explicit StretchMarker(function_ref<bool(const Variable &)> mayStretch) : mayStretch(mayStretch) {}
+
+  ExprRef expression(const ExprRef &e) override {
+    bool isRead = !std::exchange(isAtTarget, false);
+    if (const Variable *root = rootOf(*e)) {
+      ExprRef place = mapIndices(e, [&](const ExprRef &index, DataType) { return expression(index); });
+      return isRead && stretched.contains(root) ? stretchedParts(place) : place;
+    }
+    if (!isRead || (e->constant && !e->function))
+      return e;
+    ExprRef result = rewriteParts(e);
+    // The type of a set is settled, and a quantifier with effects is copied for each value.
+    if (isBinder(e->op) && (e->op == Op::Collect || !e->operand(1).effects.isPure()))
+      return withOperands(result, {confined(result->operands[0]), result->operands[1]});
+    if (e->op != Op::Call)
+      return result;
+    Expr call = *result;
+    call.function = marked(e->function);
+    noteStores(*e->function->body);
+    return call.function == e->function ? result : make(std::move(call));
+  }
+
+  StmtRef statement(const StmtRef &s) override {
+    std::optional<SaveAndRestore<Variables>> outerStep;
+    if (!isWithinStep)
+      outerStep.emplace(stretched, Variables());
+    else if (s->isLoop())
+      noteStores(*s);
+    SaveAndRestore outerLabels(hasLabels, isWithinStep ? hasLabels : s->isAtomic() && usesLabels(*s));
+    StmtRef own = isWithinStep && s->kind == Kind::Update && stretchesOwnNumber(*s)
+                      ? assign(s->target, binary(s->op, s->target, s->value(), s->range), s->range)
+                      : s;
+    isAtTarget = s->target != nullptr;
+    StmtRef result = rewriteParts(own);
+    if (s->kind == Kind::Choose && hasLabels && result->value() != s->value())
+      return withValue(*result, confined(result->value()));
+    if (!isWithinStep || !stretches(*result))
+      return result;
+    stretched.insert(rootOf(*s->target));
+    // The plan of the threads follows these variables, and has to know that the step goes on.
+    return result->kind == Kind::Assign && stretchesOwnNumber(*result)
+               ? withValue(*result, make({Op::ToInt, {}, {result->value()}, result->value()->range}))
+               : result;
+  }
+
+private:
+  using Variables = std::set<const Variable *>;
+
+  /// The types of the indices decide the alphabet, and a step fails if it gets to another label.
+  NameRef name(const NameRef &written) override { return written; }
+
+  bool stretches(const Stmt &s) const {
+    const Variable *root = s.target ? rootOf(*s.target) : nullptr;
+    if (!root || (root->storage != Storage::Own && root->storage != Storage::Shared) ||
+        !is_contained({Kind::Assign, Kind::Update, Kind::Receive, Kind::Dequeue}, s.kind) || !mayStretch(*root))
+      return false;
+    DataType type = storedType(*s.target);
+    return hasStretchableRange(type) && (s.kind != Kind::Assign || !staysWithin(*s.value(), type));
+  }
+
+  bool stretchesOwnNumber(const Stmt &s) const {
+    return stretches(s) && s.target->op == Op::Variable && s.target->variable->storage == Storage::Own &&
+           s.value()->type == DataType();
+  }
+
+  /// Takes all stores into account that may stretch a variable, also by copying one that has been stretched.
+  void noteStores(const Stmt &code) {
+    auto isStretched = [&](const Variable &variable) { return stretched.contains(&variable); };
+    auto note = [&](const Stmt &s) {
+      const Variable *root = s.target ? rootOf(*s.target) : nullptr;
+      if (stretches(s) || (root && s.kind == Kind::Assign && mayStretch(*root) && mentions(*s.value(), isStretched) &&
+                           (root->storage == Storage::Own || root->storage == Storage::Shared)))
+        stretched.insert(root);
+    };
+    for (size_t before = SIZE_MAX; std::exchange(before, stretched.size()) != stretched.size();)
+      walk(code, {.statement = note, .entersCalls = true});
+  }
+
+  FunctionRef marked(const FunctionRef &function) {
+    FunctionRef &known = functions[{function, isWithinStep, hasLabels, stretched}];
+    if (known)
+      return known;
+    SaveAndRestore beforeCall(stretched);
+    Function copy = *function;
+    copy.body = statement(function->body);
+    return known = copy.body == function->body ? function : make(std::move(copy));
+  }
+
+  function_ref<bool(const Variable &)> mayStretch;
+  Variables stretched;     ///< In the step at work, so far.
+  bool isAtTarget = false; ///< The next expression is what a statement changes.
+  bool hasLabels = false;  ///< The step at work has some, so its choices need finite types.
+  std::map<std::tuple<FunctionRef, bool, bool, Variables>, FunctionRef> functions;
+};
+
+} // namespace
+
+void markStretchedValues(Unit &unit, function_ref<bool(const Variable &)> mayStretch) {
+  StretchMarker(mayStretch).run(unit);
+}
+
+ExprRef withoutStretching(const ExprRef &e) {
+  if (isStretchedValue(*e))
+    return withoutStretching(e->operands.front());
+  bool hasMark = false;
+  walk(*e, {.expression = [&](const Expr &part) { hasMark |= isStretchedValue(part); }});
+  if (!hasMark)
+    return e;
+  auto operands = map_range(e->operands, withoutStretching);
+  return withOperands(e, {operands.begin(), operands.end()});
+}
+
+} // namespace tenon::ir
