@@ -20,6 +20,7 @@ namespace tenon {
 /// The values that a cell may have. The least and the greatest number stand for no limit.
 struct CellValues {
   int64_t low = INT64_MIN, high = INT64_MAX;
+  bool isForgotten = false; ///< The search within the bound has dropped its value, so it sees no store as a change.
 
   static CellValues between(const std::optional<Rational> &low, const std::optional<Rational> &high) {
     auto isSmall = [](const std::optional<Rational> &limit) {
@@ -35,7 +36,8 @@ struct CellValues {
 
   /// A limit that has to move goes to that of the declared range, and then away. Returns whether one has moved.
   bool widen(CellValues more, CellValues declared) {
-    bool grows = more.low < low || more.high > high;
+    bool grows = more.low < low || more.high > high || (isForgotten && !more.isForgotten);
+    isForgotten &= more.isForgotten;
     if (more.low < low)
       low = more.low < declared.low ? INT64_MIN : declared.low;
     if (more.high > high)
@@ -154,7 +156,7 @@ void BeyondBound::Search::take(const Move &move, const CellRow &before) {
   bool changesReader = any_of(make_first_range(move.stores), [&](size_t cell) {
     const ProgramVariable &variable = system.variables[owner.cells[cell].variable];
     bool stays = before[cell].isKnown() && (*values)[cell].isKnown() && before[cell].low == (*values)[cell].low;
-    return !stays &&
+    return !stays && !before[cell].isForgotten &&
            (variable.isShared || (move.step.movers.size() > 1 && variable.component == move.step.movers[1].first));
   });
   ThreadRoles::Role role = plainRoleOf(move.step, changesReader, system, owner.source.leaves, owner.passive);
@@ -256,7 +258,7 @@ std::optional<BitVector> BeyondBound::freed(const StateMeaning &state, const Bit
   Place start;
   for (auto [same, location] : zip_equal(locations, state.locations))
     start.push_back(same[location]);
-  CellRow values(cells.size());
+  CellRow values(cells.size(), {.isForgotten = true});
   for (auto [id, value] : enumerate(state.values))
     for (size_t i = 0; value && i < value->elements.size(); ++i)
       values[firstCell[id] + i] = CellValues::between(value->elements[i], value->elements[i]);
