@@ -16,6 +16,8 @@
 
 #include "llvm/ADT/StringSet.h"
 
+#include <map>
+
 using namespace llvm;
 
 namespace tenon {
@@ -175,6 +177,22 @@ static InitialSolutions solveInitially(const ProgramSystem &programs, const Budg
   return {nullptr, solver.checkWith(condition, budget) == SmtAnswer::Unsatisfiable};
 }
 
+/// Solutions are remembered only for the model's own systems. A premise has the name of one, but other restrictions.
+/// The rows refer to variables by number, and the numbers change if a check adds variables to the parts.
+static InitialSolutions solutionsOf(const ProgramSystem &programs, const SystemModel &system, Lowering &lowering) {
+  const Budget &budget = lowering.theBudget();
+  if (lowering.theModel().findSystem(system.name) != &system)
+    return solveInitially(programs, budget);
+  auto &known = lowering.memo<std::map<std::pair<std::string, std::vector<VariableId>>, InitialSolutions>>();
+  std::pair key(system.name, variablesOf(programs.initially));
+  if (auto found = known.find(key); found != known.end())
+    return found->second;
+  InitialSolutions solutions = solveInitially(programs, budget);
+  if (budget.exceeded() == Budget::Limit::None)
+    known.emplace(std::move(key), solutions);
+  return solutions;
+}
+
 LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &system, Lowering &lowering) {
   if (system.restrictions.empty())
     return IsLowered;
@@ -202,12 +220,10 @@ LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &syste
   if (places.empty())
     return IsLowered;
   programs.initially = terms.andOf(atFirst);
-  auto &known = lowering.memo<StringMap<InitialSolutions>>();
-  InitialSolutions solutions =
-      known.contains(system.name) ? known.at(system.name) : solveInitially(programs, lowering.theBudget());
+  InitialSolutions solutions = solutionsOf(programs, system, lowering);
   if (lowering.theBudget().exceeded() != Budget::Limit::None)
     return LoweringFailure::outOf(lowering.theBudget());
-  programs.initialRows = (known[system.name] = solutions).rows;
+  programs.initialRows = solutions.rows;
   if (!solutions.isEmpty)
     return IsLowered;
   Diagnostic &error =
