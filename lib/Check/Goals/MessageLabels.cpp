@@ -4,6 +4,7 @@
 
 #include "WatchedLabels.h"
 
+#include "tenon/IR/Code/Walk.h"
 #include "tenon/IR/Types/ValueText.h"
 #include "tenon/Lower/Participants.h"
 
@@ -58,6 +59,28 @@ static std::string adviceOnLabels(LabelPath name, const ChannelModel &channel) {
   return advice + ", as `" + label + "` has for `" + values + "`";
 }
 
+/// The steps of a component that have arguments, each with these as its message.
+static std::vector<ChannelModel> stepsAsChannels(const ComponentModel &component) {
+  std::vector<ChannelModel> steps = component.steps;
+  auto note = [&](const ir::Stmt &s) {
+    if (s.kind == ir::Stmt::Kind::Action && s.signature && !s.signature->parameters.empty())
+      for (ChannelModel &step : steps)
+        if (is_contained(s.labels, step.label))
+          step.message = s.signature;
+  };
+  if (!steps.empty())
+    walk(*component.code, {.statement = note});
+  llvm::erase_if(steps, [](const ChannelModel &step) { return !step.message; });
+  return steps;
+}
+
+/// A step waits for nobody, so its label matters only to what watches it.
+static bool watchesSteps(const Question &question, const SystemModel &system, const Model &model) {
+  const ObserverModel *observer = model.findObserver(question.property);
+  bool isAboutStates = question.aim && (question.property.empty() || (observer && !observer->conditions.empty()));
+  return !isAboutStates || any_of(system.leaves, isPropertyOrConstraint);
+}
+
 namespace {
 
 class MessageLabels {
@@ -67,7 +90,11 @@ public:
 
   bool run(const Question &question) {
     auto isConcerned = [](const ChannelModel *channel) { return any_of(typesInLabel(*channel), hasOtherSpelling); };
-    if (none_of(make_second_range(channels.all()), isConcerned))
+    if (watchesSteps(question, system, model))
+      for (const SystemLeaf &leaf : system.leaves)
+        if (leaf.component && !checkSteps(leaf))
+          return true;
+    if (unspelled.empty() && none_of(make_second_range(channels.all()), isConcerned))
       return false;
     for (const SystemLeaf &leaf : system.leaves)
       if (leaf.component)
@@ -83,10 +110,44 @@ public:
         else if (clause.arguments.empty()) // The defaults of the others may be wrong.
           checkProcesses(clause.name.text);
       }
-    return !reported.empty();
+    return hasReportedStep || !reported.empty();
   }
 
 private:
+  /// Notes the steps whose labels lack their arguments. Returns false after an error.
+  bool checkSteps(const SystemLeaf &leaf) {
+    LabelTable &labels = *model.labels;
+    for (const ChannelModel &step : stepsAsChannels(*leaf.component)) {
+      for (const LongerLabel &longer : longerLabels(step.label, leaf, labels))
+        if (LabelPath path = labels.path(longer.label); step.valuesNamed(longer.parts)) {
+          lowering.theDiagnostics().error(leaf.range, "'" + sourceName(path) + "' is one value of the step '" +
+                                                          sourceName(path.drop_back(longer.parts.size())) +
+                                                          "'; a system renames and hides only all of them");
+          return false;
+        }
+      for (LabelId name : labelsInSystem(step.label, leaf, labels))
+        if (!channels.find(name))
+          unspelled.try_emplace(name, step);
+    }
+    return true;
+  }
+
+  void checkValueOfStep(LabelId label, function_ref<SMRange()> place) {
+    const LabelTable &labels = *model.labels;
+    for (LabelId name : labels.prefixes(label)) {
+      auto step = unspelled.find(name);
+      if (step == unspelled.end() || actions.contains(label) || !step->second.valuesNamed(labels.after(name, label)))
+        continue;
+      lowering.theDiagnostics()
+          .error(place(), "'" + sourceName(labels.path(label)) +
+                              "' is a value of a step, but no label writes that value behind the step's name")
+          .note(step->second.range, "write such a label in a property, or let `" + sourceName(labels.path(name)) +
+                                        "` stand for every value");
+      hasReportedStep = true;
+      unspelled.erase(step);
+    }
+  }
+
   /// Notes its plain actions, and checks the relabellings and hidings around it.
   void checkComponent(const SystemLeaf &leaf) {
     LabelTable &labels = *model.labels;
@@ -113,6 +174,7 @@ private:
   }
 
   void check(LabelId label, function_ref<SMRange()> place) {
+    checkValueOfStep(label, place);
     if (std::optional<ChannelNames::Suffix> suffix = channels.suffixOf(label);
         suffix && !actions.contains(label) && !reported.contains(suffix->channel) &&
         isMisspeltMessage(suffix->parts, *suffix->channel))
@@ -135,6 +197,8 @@ private:
   const ChannelNames &channels;
   DenseSet<LabelId> actions;
   DenseSet<const ChannelModel *> reported;
+  DenseMap<LabelId, ChannelModel> unspelled; ///< By their names in the system.
+  bool hasReportedStep = false;
 };
 
 } // namespace

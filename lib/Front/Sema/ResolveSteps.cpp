@@ -1,4 +1,4 @@
-//===- ResolveSteps.cpp - `initially`, `bound`, mappings, and the labels of steps -===//
+//===- ResolveSteps.cpp - `old`, `initially`, `bound` and mappings --------===//
 
 #include "Analyzer.h"
 #include "ConditionChecker.h"
@@ -13,33 +13,6 @@
 using namespace llvm;
 
 namespace tenon {
-
-void Analyzer::collectSpelledSteps(ArrayRef<const ast::Definition *> definitions) {
-  if (componentDefinitions.empty())
-    return;
-  auto addWordsOf = [&](const ast::LabelPart &part) {
-    if (part.kind == ast::LabelPart::Kind::Name)
-      model->source.spelledSteps.try_emplace(part.name);
-    if (!part.set)
-      return;
-    ast::walk(part.set, [&](ast::Node node) {
-      if (const auto *inner = node.as<ast::LabelElement>())
-        model->source.spelledSteps.try_emplace(inner->parts.back().name);
-      if (const auto *set = node.as<ast::LabelSet>())
-        for (LabelId label : sets.lookup(set->name.name).labels)
-          model->source.spelledSteps.try_emplace(model->labels->path(label).back().text());
-      return true;
-    });
-  };
-  for (const ast::Definition *definition : definitions)
-    if (!isa<ast::ComponentDefinition, ast::FunctionDefinition, ast::CompositeDefinition, ast::ChannelDefinition>(
-            definition))
-      ast::walk(definition, [&](ast::Node node) {
-        if (const auto *label = node.as<ast::LabelElement>())
-          for_each(label->parts.drop_back(), addWordsOf);
-        return true;
-      });
-}
 
 bool Analyzer::isOld(const ast::Expr &e) const {
   const auto *call = dyn_cast<ast::CallExpr>(&e);
