@@ -63,13 +63,14 @@ static void addSharedUses(const ComponentModel &component, const Model &model, S
   if (component.shared.empty())
     return;
   for (const VariableModel &variable : component.shared)
-    uses[variable.name].variable = &variable;
+    if (!variable.linksThreads)
+      uses[variable.name].variable = &variable;
   TermContext terms;
   std::optional<Diagnostic> unheard;
   Program program = lowerComponent(component, model, terms, {.problem = &unheard});
   for (const ProgramTransition &transition : program.transitions)
     for (VariableId id : transition.action.variablesWritten())
-      if (const ProgramVariable &variable = program.variables[id]; variable.isShared)
+      if (const ProgramVariable &variable = program.variables[id]; variable.isShared && !variable.linksThreads)
         uses[variable.name].isWritten = true;
 }
 
@@ -82,23 +83,26 @@ static SharedUses sharedUsesOf(ArrayRef<const SystemLeaf *> threads, const Model
   return uses;
 }
 
-/// Identifies the outermost copy of a definition that a leaf is part of. It is null if there is none.
-static const void *copyAround(const SystemLeaf &leaf, StringRef definition) {
+/// Identifies the outermost copy of a definition that a leaf is part of, or that has started it. It is null if there is
+/// none.
+static const void *copyAround(const SystemLeaf &leaf, StringRef definition, const SystemModel &system) {
   if (leaf.isProperty)
     return nullptr;
   for (const LabelOperation *level : reverse(leaf.operations))
     if (level->kind == LabelOperation::Kind::Enclose && level->composite->name.text == definition)
       return level;
+  if (const void *outer = leaf.parent ? copyAround(system.leaves[*leaf.parent], definition, system) : nullptr)
+    return outer;
   return leaf.definition == definition ? &leaf : nullptr;
 }
 
-/// The systems of the composites, and `withParents` also those of the components that start threads.
-static std::vector<const SystemModel *> compositionsOf(const Model &model, bool withParents) {
+/// The systems of the composites, and of the components that start threads.
+static std::vector<const SystemModel *> compositionsOf(const Model &model) {
   std::vector<const SystemModel *> systems;
   for (const CompositeModel &composite : model.composites)
     systems.push_back(model.systemOf(composite));
   for (const ComponentModel &component : model.components)
-    if (withParents && !component.threads.empty())
+    if (!component.threads.empty())
       systems.push_back(model.findSystem(component.declaredName));
   llvm::erase(systems, nullptr);
   return systems;
@@ -109,8 +113,8 @@ static std::vector<const SystemModel *> compositionsOf(const Model &model, bool 
 static std::vector<const SystemLeaf *> neighborsOf(const SimulationSide &side, ArrayRef<const SystemLeaf *> own) {
   const Model &model = side.lowering.theModel();
   std::vector<const SystemLeaf *> neighbors;
-  for (const SystemModel *system : compositionsOf(model, /*withParents=*/true)) {
-    if (none_of(system->leaves, [&](const SystemLeaf &leaf) { return copyAround(leaf, side.name); }))
+  for (const SystemModel *system : compositionsOf(model)) {
+    if (none_of(system->leaves, [&](const SystemLeaf &leaf) { return copyAround(leaf, side.name, *system); }))
       continue;
     StringMap<int> copies;
     for (const SystemLeaf *leaf : own)
@@ -135,19 +139,18 @@ std::vector<const ComponentModel *> componentsBeside(StringRef definition, const
                                                      const Model &model) {
   SetVector<const ComponentModel *> others;
   std::vector<const SystemLeaf *> own = threadsOf(&alone);
-  // The threads that a definition starts itself would count as others, since only their parent has its name.
-  for (const SystemModel *system : compositionsOf(model, /*withParents=*/own.size() == 1)) {
+  for (const SystemModel *system : compositionsOf(model)) {
     std::vector<const SystemLeaf *> threads = threadsOf(system);
     SmallPtrSet<const void *, 4> copies;
     for (const SystemLeaf *leaf : threads)
-      if (const void *copy = copyAround(*leaf, definition))
+      if (const void *copy = copyAround(*leaf, definition, *system))
         copies.insert(copy);
     // Among several copies, the first one with the same arguments is the definition itself.
     auto self = find_if(threads, [&](const SystemLeaf *leaf) {
-      return own.size() == 1 && leaf->component == own.front()->component && copyAround(*leaf, definition);
+      return own.size() == 1 && leaf->component == own.front()->component && copyAround(*leaf, definition, *system);
     });
     for (const SystemLeaf *leaf : threads)
-      if (copies.size() > (copyAround(*leaf, definition) ? 1 : 0) && (self == threads.end() || leaf != *self))
+      if (copies.size() > (copyAround(*leaf, definition, *system) ? 1 : 0) && (self == threads.end() || leaf != *self))
         others.insert(leaf->component);
   }
   if (own.size() == 1)
@@ -225,34 +228,101 @@ static std::optional<std::vector<OutsideStep::Values>> valuationsOf(ArrayRef<con
   return all;
 }
 
+static bool isLeastValue(DataType type, ArrayRef<Rational> scalars) {
+  return equal(type.leastValue(), scalars.take_front(type.scalarCount()));
+}
+
+/// Whether the scalars at the front make a value: what is not in use has its least value, and a sorted set ascends.
+static bool isValueOf(DataType type, ArrayRef<Rational> scalars) {
+  if (type.isFlat() || type.isSet())
+    return true;
+  auto variant = [&] { return static_cast<uint32_t>(int64_t(scalars.front().numerator)); };
+  auto slotAt = [&](uint32_t slot) { return scalars.slice(type.offsetOfSlot(slot), type.slot(slot).scalarCount()); };
+  for (uint32_t slot = 0; slot < type.slotCount(); ++slot) {
+    if (!type.hasSlot(variant(), slot) && !isLeastValue(type.slot(slot), slotAt(slot)))
+      return false;
+    if (type.isSortedSet() && slot > 0 && type.hasSlot(variant(), slot) &&
+        !std::ranges::lexicographical_compare(slotAt(slot - 1), slotAt(slot), std::less(), &Rational::numerator,
+                                              &Rational::numerator))
+      return false;
+  }
+  for (uint32_t field = 1; type.is(DataType::Kind::Queue) && field < type.partCount(); ++field)
+    for (uint32_t place = variant(); place < type.size(); ++place)
+      if (DataType row = type.part(field);
+          !isLeastValue(row.element(), scalars.drop_front(type.offsetOf(field) + row.offsetOf(place))))
+        return false;
+  for (uint32_t part = 0; part < type.partCount(); ++part)
+    if (!isValueOf(type.part(part), scalars.drop_front(type.offsetOf(part))))
+      return false;
+  return true;
+}
+
+/// Whether each variable of which there are all columns has a value of its type. No code can store anything else.
+static bool areValues(const OutsideStep::Values &values) {
+  StringMap<std::vector<const OutsideStep::Values::value_type *>> byVariable;
+  for (const auto &entry : values)
+    byVariable[entry.first->model->written.root].push_back(&entry);
+  return all_of(byVariable, [](const auto &variable) {
+    DataType type = variable.getValue().front()->first->model->written.type;
+    if (type.isFlat() || variable.getValue().size() != type.columns().size())
+      return true;
+    std::vector<std::vector<uint32_t>> positions = scalarsByColumn(type);
+    std::vector<Rational> scalars(type.scalarCount());
+    for (const auto *entry : variable.getValue())
+      for (auto [position, element] : zip_equal(positions[entry->first->model->written.column], entry->second.elements))
+        scalars[position] = element;
+    return isValueOf(type, scalars);
+  });
+}
+
+static OutsideStep::Values valuesAfter(const OutsideStep &step) {
+  OutsideStep::Values values = step.before;
+  for (auto &[variable, value] : values)
+    if (auto stored = std::ranges::find(step.after, variable, &OutsideStep::Values::value_type::first);
+        stored != step.after.end())
+      value = stored->second;
+  return values;
+}
+
+/// Adds the steps that store to the columns of one variable which nobody compares. If the variable has too many values,
+/// the columns change one by one, which leads to all its values and to more. Returns false if even that is too much.
+static bool addUnseenStores(ArrayRef<const OpenVariable *> columns, size_t most, std::vector<OutsideStep> &steps) {
+  DataType type = columns.front()->model->written.type;
+  bool changesWhole = columns.size() == 1 || type.isPadded() || type.is(DataType::Kind::Queue);
+  auto values = changesWhole ? valuationsOf(columns, most - steps.size()) : std::nullopt;
+  if (!values)
+    return columns.size() > 1 &&
+           all_of(columns, [&](const OpenVariable *column) { return addUnseenStores(column, most, steps); });
+  for (const OutsideStep::Values &after : make_filter_range(*values, areValues))
+    steps.push_back({{}, after});
+  return true;
+}
+
 /// An `atomic` block can read and write all variables at once, so a step has all values before it and after it.
 static std::optional<std::vector<OutsideStep>> outsideSteps(ArrayRef<OpenVariable> open) {
   constexpr size_t MaxSteps = 4096;
   std::vector<const OpenVariable *> seen, changed;
-  std::vector<OutsideStep> steps;
+  std::map<std::string, std::vector<const OpenVariable *>> unseen;
   for (const OpenVariable &variable : open) {
-    if (variable.isSeen) {
-      seen.push_back(&variable);
-      if (variable.isChanged)
-        changed.push_back(&variable);
-      continue;
-    }
-    auto values = valuationsOf(&variable, MaxSteps - steps.size());
-    if (!values)
-      return std::nullopt;
-    for (OutsideStep::Values &after : *values)
-      steps.push_back({{}, std::move(after)});
+    (variable.isSeen ? seen : unseen[variable.model->written.root]).push_back(&variable);
+    if (variable.isSeen && variable.isChanged)
+      changed.push_back(&variable);
   }
+  std::vector<OutsideStep> steps;
+  for (const std::vector<const OpenVariable *> &columns : make_second_range(unseen))
+    if (!addUnseenStores(columns, MaxSteps, steps))
+      return std::nullopt;
   if (seen.empty())
     return steps;
   auto befores = valuationsOf(seen, MaxSteps);
   auto afters = befores ? valuationsOf(changed, MaxSteps / befores->size()) : std::nullopt;
   if (!afters)
     return std::nullopt;
-  for (const OutsideStep::Values &before : *befores)
+  for (const OutsideStep::Values &before : make_filter_range(*befores, areValues))
     for (OutsideStep::Values after : *afters) {
       erase_if(after, [&](const auto &stored) { return is_contained(before, stored); });
-      steps.push_back({before, std::move(after)});
+      if (OutsideStep step{before, std::move(after)}; areValues(valuesAfter(step)))
+        steps.push_back(std::move(step));
     }
   return steps;
 }

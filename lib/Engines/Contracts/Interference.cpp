@@ -102,7 +102,8 @@ std::vector<ChangedVariable> variablesChangedByOthers(StringRef definition, cons
   for (const SystemLeaf &leaf : alone.leaves)
     if (leaf.component && leaf.component->isShared)
       for (const VariableModel &variable : leaf.component->variables)
-        variables.push_back({&variable});
+        if (!variable.linksThreads) // Each parent has its own, whatever their names are.
+          variables.push_back({&variable});
   if (variables.empty())
     return variables;
   for (const ComponentModel *other : componentsBeside(definition, alone, model))
