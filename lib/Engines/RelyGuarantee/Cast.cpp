@@ -181,7 +181,7 @@ Cast castOf(Subject &subject, Context &context) {
   if (programs.monitor && programs.monitor->role == Monitor::Role::Invariant)
     cast.invariant = std::exchange(programs.monitor, std::nullopt);
   Program &environment = programs.components.emplace_back();
-  environment.name = "environment";
+  environment.name = EnvironmentName;
   environment.locations.emplace_back().name = "Contract";
   return cast;
 }

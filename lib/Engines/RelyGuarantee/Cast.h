@@ -16,6 +16,9 @@ namespace tenon::rely {
 constexpr FeatureSet FeaturesOfPremises =
     FeaturesOfParts | FeatureSet{Feature::Bound, Feature::Initially, Feature::Invariant, Feature::Old};
 
+/// The name of the program that stands for all other threads.
+constexpr llvm::StringLiteral EnvironmentName = "environment";
+
 enum class VariableRole {
   Shared,
   Own,      ///< Only the programs of this premise use it.

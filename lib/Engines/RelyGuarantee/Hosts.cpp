@@ -112,6 +112,15 @@ static bool checkFromRealStarts(Premise &host) {
   return true;
 }
 
+/// Whether the host restricts the initial values of a copy's own variables. The premise of the copy starts with all.
+static bool restrictsOwnStart(const Premise &host, const Part &part) {
+  const ProgramSystem &programs = host.cast.programs;
+  return programs.initially && any_of(variablesOf(programs.initially), [&](VariableId id) {
+           return host.cast.roles[id] == VariableRole::Absent &&
+                  is_contained(part.copies, *host.cast.copyOfLeaf[programs.variables[id].component]);
+         });
+}
+
 /// The premise of a copy that fails, or else of one that has checked something. It is null if no copy starts.
 static std::unique_ptr<Premise> checkInHost(Premise &host) {
   host.check(host.declaredStart());
@@ -121,6 +130,9 @@ static std::unique_ptr<Premise> checkInHost(Premise &host) {
     checkFromRealStarts(host);
   else if (!host.failedPart && mayHaveLostStarts(host) && !holdsFromAllStarts(host) && !checkFromRealStarts(host))
     declineForStarts(*host.subject.focus, host.subject.system, host.context);
+  if (host.failedPart && restrictsOwnStart(host, *host.failedPart))
+    host.context.decline("'" + host.subject.focus->subject.text + "' breaks it if its variables start with any " +
+                         "numbers, but '" + host.subject.system.name + "' rules some out; give them initializers");
   std::unique_ptr<Premise> chosen;
   for (Part &part : host.parts) {
     if (&part == host.failedPart)

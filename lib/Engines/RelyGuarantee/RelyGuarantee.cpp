@@ -41,6 +41,10 @@ public:
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     if (!isAboutThreads(task)) {
       Expected<Finding> finding = ofActions->run(task, budget);
+      // The engine for actions also starts in the states that `initially` rules out.
+      if (finding && finding->verdict() == Verdict::Violated && contractOf(task) &&
+          !writtenInitiallyOf(task.question->system, task.lowering->theModel()).empty())
+        return checkFromInitialStates(task, budget);
       if (!finding.errorIsA<UnfitSystem>() || !canProve(*task.question, task.lowering->theModel()))
         return finding;
       consumeError(finding.takeError()); // A part with a contract shares variables.
@@ -119,6 +123,19 @@ private:
       evidence->certified = true; // Its run has been replayed.
     else if (evidence && evidence->verdict == Verdict::Holds)
       evidence->notes.emplace_back("not certified: the independent check has no environment for conditions");
+    return finding;
+  }
+
+  /// Clauses about actions cannot say what others do to a shared variable, so a violation that needs them is none.
+  Expected<Finding> checkFromInitialStates(const Task &task, const Budget &budget) const {
+    if (countActiveLeaves(*task.lowering->theModel().findSystem(task.question->system)) > 1)
+      return createStringError("the contract is broken without `initially`, which it follows only for one component");
+    Expected<Finding> finding = checkContract(task, budget);
+    auto isOfOthers = [](const Run::Step &step) { return is_contained(step.movers, EnvironmentName); };
+    if (const RuleEvidence *evidence = reportedIn(finding);
+        evidence && evidence->counterexample && any_of(evidence->counterexample->trace, isOfOthers))
+      return createStringError("the contract is broken if other components change shared variables; say what they "
+                               "may do, as in `assumes [x == old(x)]`");
     return finding;
   }
 

@@ -5,6 +5,7 @@
 #include "tenon/Check/Goals/OpenVariables.h"
 #include "tenon/Engines/Contracts/ContractEngine.h"
 #include "tenon/Front/Sema/ContractScope.h"
+#include "tenon/IR/Code/Walk.h"
 
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/SetVector.h"
@@ -162,12 +163,40 @@ std::optional<Subject> subjectOf(const ContractCopy &copy, const Subject &around
   return subject;
 }
 
+std::vector<Restriction> writtenInitiallyOf(StringRef definition, const Model &model) {
+  std::vector<Restriction> written;
+  if (const SystemModel *system = model.findSystem(definition))
+    copy_if(system->restrictions, std::back_inserter(written),
+            [](const Restriction &one) { return one.written && !one.isBound; });
+  return written;
+}
+
+/// Whether the variables of a condition about one system have the same places and types in another.
+static bool fitsBoth(const ir::Expr &condition, const SystemModel &one, const SystemModel &other) {
+  bool fits = true;
+  auto compare = [&](const ir::Expr &e) {
+    if (!e.variable || e.variable->storage != ir::Storage::Observed)
+      return;
+    uint32_t leaf = e.variable->leaf, number = e.variable->number;
+    const ComponentModel *owner = leaf < other.leaves.size() ? other.leaves[leaf].component : nullptr;
+    const VariableModel &column = one.leaves[leaf].component->variables[number];
+    fits &= owner && owner->declaredName == one.leaves[leaf].component->declaredName &&
+            number < owner->variables.size() && owner->variables[number].name == column.name &&
+            owner->variables[number].written.type == column.written.type;
+  };
+  walk(condition, {.expression = compare});
+  return fits;
+}
+
 std::optional<Subject> subjectOf(const Goal &contract, Lowering &lowering) {
   const Model &model = lowering.theModel();
   std::vector<Value> arguments = ownArgumentsOf(*contract.contract);
   std::optional<SystemModel> alone = flattenAlone(contract.subject.text, arguments, model, lowering.theEvaluator(), {});
   if (!alone)
     return std::nullopt;
+  for (const Restriction &restriction : writtenInitiallyOf(contract.subject.text, model))
+    if (fitsBoth(*restriction.condition, *model.findSystem(contract.subject.text), *alone))
+      alone->restrictions.push_back(restriction);
   Subject subject{std::move(*alone), nullptr, {&contract}, arguments};
   chooseOpenVariables(subject, [&] { return componentsBeside(contract.subject.text, subject.system, model); });
   return subject;

@@ -57,6 +57,9 @@ std::optional<Subject> subjectOf(const ContractCopy &copy, const Subject &around
 /// The definition of a contract by itself, with the contract's own arguments.
 std::optional<Subject> subjectOf(const Goal &contract, Lowering &lowering);
 
+/// The conditions of `initially` that apply to a definition by itself.
+std::vector<Restriction> writtenInitiallyOf(llvm::StringRef definition, const Model &model);
+
 } // namespace tenon::rely
 
 #endif // TENON_LIB_ENGINES_RELYGUARANTEE_SUBJECT_H
