@@ -29,7 +29,9 @@
 #include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Check/Goals/Specification.h"
 #include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/StepArguments.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -319,6 +321,42 @@ static std::optional<Alphabet> comparedLabels(StringRef specification, const Sys
   return Alphabet(table, std::move(labels));
 }
 
+/// The programs of a side, if it has steps whose labels lack their arguments.
+static std::optional<ProgramSystem> programsWithArguments(StringRef side, Lowering &lowering) {
+  if (!featuresOf(side, "", lowering.theModel()).contains(Feature::StepArguments))
+    return std::nullopt;
+  return lowerSystem(*lowering.theModel().findSystem(side), lowering);
+}
+
+/// Whether the two sides have an action in common once the arguments of steps count, as they do in a comparison.
+static bool meetByArguments(StringRef specification, const Alphabet &watched, const SystemActions &actions,
+                            Lowering &lowering) {
+  const LabelTable &table = *watched.table();
+  auto isValueAmong = [&](const DenseSet<LabelId> &steps, LabelId label) {
+    return any_of(table.prefixes(label), [&](LabelId name) { return name != label && steps.contains(name); });
+  };
+  if (std::optional<ProgramSystem> programs = programsWithArguments(specification, lowering)) {
+    DenseSet<LabelId> steps = stepsWithArguments(*programs);
+    for (const Participant &who : actions.participants)
+      for (const Participant::Part &part : who.parts)
+        if (part.isDone && !who.isProperty && isValueAmong(steps, part.label))
+          return true;
+  }
+  std::optional<ProgramSystem> programs = programsWithArguments(actions.system, lowering);
+  if (!programs)
+    return false;
+  DenseSet<LabelId> steps;
+  for (LabelId step : stepsWithArguments(*programs))
+    if (any_of(watched.labels(), [&](LabelId label) { return label != step && table.covers(step, label); }))
+      steps.insert(step);
+  if (steps.empty())
+    return false;
+  spellArguments(*programs, steps);
+  std::optional<Lts> whole = expectedToStdOptional(lowerToLts(*programs, lowering.theBudget()));
+  return whole && any_of(labelsDoneBy(*whole, /*isProperty=*/false),
+                         [&](LabelId label) { return watched.contains(label) && isValueAmong(steps, label); });
+}
+
 void Review::markIfNothingCompared(Answer &result, const std::string &specification, const SystemActions &actions) {
   std::optional<Alphabet> watched = comparedLabels(specification, actions, lowering);
   if (!watched || all_of(actions.participants, std::mem_fn(&Participant::isProperty)))
@@ -329,6 +367,8 @@ void Review::markIfNothingCompared(Answer &result, const std::string &specificat
   if (watched->empty())
     return result.setVacuous(specification + " watches no action of " + actions.system +
                              (lowering.theModel().hasData(actions.system) ? ", and no variable is compared" : ""));
+  if (meetByArguments(specification, *watched, actions, lowering))
+    return;
   // A product may be too large to be composed. So, whatever its size, all its actions count as allowed if one is.
   std::optional<Watcher> watcher;
   if (!isPlainProduct(specification, lowering.theModel()))
