@@ -65,7 +65,8 @@ void Exercise::readDirective(StringRef text, SMRange place) {
     const Goal *goal = find_if(all, [&](const Goal &one) { return one.range.End.getPointer() == before.end(); });
     if (goal == all.end())
       diagnostics.error(place, "points stand behind their goal, on its line");
-    goalPoints[goal - all.begin()] = points;
+    for (; goal != all.end() && goal->range.End.getPointer() == before.end(); ++goal)
+      goalPoints[goal - all.begin()] = points;
   } else if (word != "behavior" || !readPoints(rest, behaviorPoints)) {
     diagnostics.error(place, "this is not understood, or was said before")
         .note("after 'grade:' comes 'system NAME', 'actions {a, b}', 'N points', 'behavior N points', 'relation weak', "
@@ -127,7 +128,30 @@ void Exercise::chooseSystems() {
   }
 }
 
+/// Replaces the goals of the main file that the judge cannot ask, so that each goal keeps its position among all. The
+/// parts of `check S;` have one place in the text.
+static std::vector<SourceEdit> standInsForInnerGoals(const LoadedModel &exercise, const std::string &system) {
+  const Model &model = exercise.theModel();
+  StringRef text = exercise.text();
+  auto isInner = [&](const Goal &goal) { return looksInside(goal, model); };
+  std::vector<SourceEdit> edits;
+  for (ArrayRef<Goal> rest = model.goals, parts; !rest.empty(); rest = rest.drop_front(parts.size())) {
+    parts = rest.take_while([&](const Goal &goal) { return goal.range.Start == rest.front().range.Start; });
+    StringRef old = spellingOf(parts.front().range);
+    if (old.begin() < text.begin() || old.end() > text.end() || none_of(parts, isInner))
+      continue;
+    std::string goals;
+    for (const Goal &goal : parts)
+      goals += isInner(goal) ? "check errorfree " + system + ";" : sourceOfGoal(goal);
+    edits.push_back({size_t(old.begin() - text.begin()), old.size(), goals});
+  }
+  return edits;
+}
+
 Error Exercise::loadJudge(const Budget &budget) {
+  for (const Goal &goal : written->theModel().goals)
+    if (goal.isPart && goal.expectation == Goal::Expectation::Violated)
+      return refuse(goal.range, "this stands for several goals; write the one that should not hold");
   std::vector<SourceEdit> blanks;
   for (const GradedSystem &system : systems) {
     const ast::Definition *definition = written->definitionOf(system.name);
@@ -143,10 +167,8 @@ Error Exercise::loadJudge(const Budget &budget) {
     size_t offset = old.begin() - written->text().begin();
     if (isa<ast::InvariantDefinition, ast::RestrictionDefinition>(definition))
       blanks.push_back({offset, old.size(), ""});
-    for (const Goal &goal : written->theModel().goals)
-      if (goal.range.Start == definition->range.Start && looksInside(goal, written->theModel()))
-        blanks.push_back({offset, old.size(), "check errorfree " + mainSystem() + ";"});
   }
+  append_range(blanks, standInsForInnerGoals(*written, mainSystem()));
   std::ranges::sort(blanks, {}, &SourceEdit::offset);
   std::string text = applyEdits(written->text(), blanks);
 

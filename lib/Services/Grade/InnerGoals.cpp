@@ -24,6 +24,17 @@ bool looksInside(const Goal &goal, const Model &model) {
          (observer && !observer->conditions.empty()) || (assertion && readsVariables(*assertion->formula, model));
 }
 
+std::string sourceOfGoal(const Goal &goal) {
+  if (!goal.isPart)
+    return spellingOf(goal.range).str();
+  if (goal.kind == Goal::Kind::Satisfies)
+    return formatv("check {0} satisfies {1};", goal.subject.text, goal.property.text);
+  StringRef aim = goal.kind == Goal::Kind::ErrorFree      ? "errorfree"
+                  : goal.kind == Goal::Kind::DeadlockFree ? "deadlockfree"
+                                                          : "stuckfree";
+  return formatv("check {0} {1};", aim, goal.subject.text);
+}
+
 static std::vector<TextToken> codeTokensOf(StringRef text) {
   std::vector<TextToken> tokens = tokenize(text);
   erase_if(tokens, [](const TextToken &token) { return token.kind == TextToken::Kind::Comment; });
@@ -85,8 +96,7 @@ std::string textToAdd(const Goal &goal, const LoadedModel &exercise, ArrayRef<Gr
       lent[name].push_back(definition);
 
   SetVector<const ast::Definition *> needed(fit.variables.begin(), fit.variables.end());
-  auto renamed = [&](SMRange range, bool isComposition = false) {
-    StringRef text = spellingOf(range);
+  auto renamed = [&](StringRef text, bool isComposition = false) {
     std::vector<SourceEdit> edits;
     std::vector<TextToken> tokens = codeTokensOf(text);
     for (auto [position, token] : enumerate(tokens))
@@ -105,16 +115,16 @@ std::string textToAdd(const Goal &goal, const LoadedModel &exercise, ArrayRef<Gr
       }
     return "\n" + applyEdits(text, edits);
   };
-  std::string last = renamed(goal.range), text;
+  std::string last = renamed(sourceOfGoal(goal)), text;
   // NOLINTNEXTLINE(modernize-loop-convert): the list grows meanwhile.
   for (size_t next = 0; next < needed.size(); ++next)
-    renamed(needed[next]->range);
+    renamed(spellingOf(needed[next]->range));
   for (const ast::Definition *definition : all) {
     std::string name = definition->name.name.str();
     if (auto value = options.overrides.find(name); needed.contains(definition) && value != options.overrides.end())
       text += "\nconst " + name + "_ = " + value->second;
     else if (needed.contains(definition))
-      text += renamed(definition->range, isa<ast::CompositeDefinition>(definition));
+      text += renamed(spellingOf(definition->range), isa<ast::CompositeDefinition>(definition));
   }
   for (const GradedSystem &system : graded)
     if (fit.blocked.contains(system.name))

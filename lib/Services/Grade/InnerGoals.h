@@ -15,6 +15,9 @@ namespace tenon {
 /// Whether a goal is about stuck threads, weak fairness, an invariant, a condition, or a fluent in brackets.
 bool looksInside(const Goal &goal, const Model &model);
 
+/// The source of a goal. A part of `check S;` is written as a goal of its own.
+std::string sourceOfGoal(const Goal &goal);
+
 /// How a goal is fitted to a submission.
 struct GoalFit {
   /// Whether the enumerations and records that variables may have are left out.
