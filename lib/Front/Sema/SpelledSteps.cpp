@@ -113,6 +113,11 @@ private:
 void Analyzer::collectSpelledSteps(ArrayRef<const ast::Definition *> definitions) {
   if (componentDefinitions.empty())
     return;
+  if (options.spelledSteps) {
+    for (StringRef word : options.spelledSteps->keys())
+      model->source.spelledSteps.try_emplace(word);
+    return;
+  }
   SpelledWords words(sets, *model->labels);
   for (const ast::Definition *definition : definitions)
     if (!isa<ast::ComponentDefinition, ast::FunctionDefinition, ast::ChannelDefinition>(definition))

@@ -14,6 +14,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -42,6 +43,9 @@ struct SemaOptions {
   /// If there are any, the model is read only for these composites, so that a part can be looked at without its system.
   /// They are open, as a component by itself is. Other goals, invariants and the composites in `leftOut` are ignored.
   llvm::StringSet<> isolated = {}, leftOut = {};
+  /// If set, just the steps of these names have their arguments in their labels, so that two models agree on them.
+  /// Otherwise those have whose values the model names (ModelSource::spelledSteps).
+  std::optional<llvm::StringSet<>> spelledSteps = {};
   /// If set, this sees each component when it has been checked, and after each pass.
   std::function<void(const ir::Unit &, const Model &)> afterPass = {};
   /// If set, this receives what the names and expressions mean, even when the model has errors. See Meanings.h.
