@@ -258,7 +258,11 @@ std::optional<BitVector> BeyondBound::freed(const StateMeaning &state, const Bit
   Place start;
   for (auto [same, location] : zip_equal(locations, state.locations))
     start.push_back(same[location]);
-  CellRow values(cells.size(), {.isForgotten = true});
+  CellRow values;
+  for (const Cell &cell : cells) {
+    const ProgramVariable &declared = bounded->variables[cell.variable];
+    values.emplace_back(CellValues::between(declared.low, declared.high)).isForgotten = true;
+  }
   for (auto [id, value] : enumerate(state.values))
     for (size_t i = 0; value && i < value->elements.size(); ++i)
       values[firstCell[id] + i] = CellValues::between(value->elements[i], value->elements[i]);
