@@ -99,7 +99,9 @@ ir::ExprRef ExprChecker::lend(const ast::Expr &argument, bool isChanged) {
     return follow(wholeNamed(root), path ? path->steps : ArrayRef<ast::PathStep>(), root.name, written.range);
   ir::ExprRef place = !isChanged || allowsChange(root) ? check(written) : nullptr;
   if (place && (root.name.empty() || !rootOf(*place) || rootOf(*place)->storage == ir::Storage::Bound))
-    return operators().reject(written.range, "a variable is needed here, since it is passed by reference");
+    return operators().reject(written.range, isChanged && analyzer.constants.contains(root.name)
+                                                 ? "'" + root.name.str() + "' is a constant, and cannot be changed"
+                                                 : "a variable is needed here, since it is passed by reference");
   if (symbol && symbol->variable)
     symbol->variable->isAssigned = symbol->variable->isLent = true;
   return place;

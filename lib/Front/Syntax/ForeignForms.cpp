@@ -203,8 +203,8 @@ bool SyntaxErrorReporter::foreignImport() {
 }
 
 bool SyntaxErrorReporter::foreignConstant(Phrase phrase) {
-  if (at == first && type(at) == T::Comma && (previous == T::Const || previous == T::TypedConst))
-    error(at, "each constant has a definition of its own").note("write `const int A = 1; const int B = 2;`");
+  if (at == first && type(at) == T::Comma && previous == T::Const)
+    error(at, "only constants with a type can share a definition").note("write `const int A = 1, B = 2;`");
   else if (type(first) == T::TypedConst && is(at, {T::LeftBracket, T::LeftBrace}))
     error(at, "a constant outside of components is a single value")
         .note("write `const int a[2] = {1, 2};` in the component that uses it, or `shared int a[2] = {1, 2};` outside");

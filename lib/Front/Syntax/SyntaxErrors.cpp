@@ -215,7 +215,7 @@ size_t SyntaxErrorReporter::resynchronize(size_t begin, size_t i) const {
   if (resumeAt > begin)
     return resumeAt;
   begin += type(begin) == T::Given;
-  if (type(begin) == T::Typedef && is(begin + 1, {T::Struct, T::Enum})) {
+  if (type(begin) == T::Typedef && (is(begin + 1, {T::Struct, T::Enum}) || type(i) == T::LeftBrace)) {
     bool isClosed;
     i = std::max(i, componentEnd(begin + 1, isClosed));
   }

@@ -61,7 +61,7 @@ public:
   bool dropUnknownConstructs(size_t begin);
 
   /// Where the definition that was reported begins after all: behind `begin` if that had run into the next one.
-  size_t start() const { return first; }
+  size_t start() const { return first - (first > 0 && type(first - 1) == T::Typedef && type(first) == T::Struct); }
 
   /// The next definition's first token after an error at token `i` of the definition that begins at `begin`.
   size_t resynchronize(size_t begin, size_t i) const;

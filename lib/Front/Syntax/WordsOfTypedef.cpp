@@ -33,7 +33,7 @@ private:
     if (type(i) != T::Lower || text(i) != "typedef" || type(i + 2) == T::Equal ||
         !(isName(i + 1) || is(i + 1, {T::Integer, T::Minus, T::Set})))
       return false;
-    if (i == 0 || is(i - 1, {T::Upper, T::Integer, T::String, T::Semicolon, T::Greater}) || closes(i - 1))
+    if (i == 0 || is(i - 1, {T::Upper, T::NewType, T::Integer, T::String, T::Semicolon, T::Greater}) || closes(i - 1))
       return true;
     return type(i - 1) == T::Dot ? !touchesPrevious(i) : type(i - 1) == T::Lower && text(i - 1) != "reaches";
   }

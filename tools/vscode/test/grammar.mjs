@@ -137,8 +137,8 @@ const lexer = fs.readFileSync(path.join(here, '../../../grammar/TenonLexer.g4'),
 const reserved = [...lexer.matchAll(/^[A-Z]\w*\s*: '([a-z]+)' ;$/gm)].map((match) => match[1]);
 assert.ok(reserved.length > 20 && reserved.includes('deterministic'), String(reserved));
 // A token that ends in Mark has no text, and one that ends in Word stands for several words.
-// The others are signs, tags of unions, or further uses of `const` and `set`.
-const noWord = /Mark|Word|SetEnd|SizeOf|ByReference|Postfix|CaseColon|TypedConst|ReadOnly|Optional|Tag|Collect/;
+// The others are signs, tags of unions, new names of types, or further uses of `const` and `set`.
+const noWord = /Mark|Word|SetEnd|SizeOf|ByReference|Postfix|CaseColon|TypedConst|ReadOnly|Optional|Tag|New|Collect/;
 const contextual = lexer.match(/tokens \{([^}]*)\}/)[1].split(',').filter((name) => !noWord.test(name))
   .map((name) => name.trim().toLowerCase().replace(/type$/, ''));
 assert.ok(contextual.includes('deadlockfree') && contextual.includes('bits'), String(contextual));
