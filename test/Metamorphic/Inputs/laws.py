@@ -9,6 +9,7 @@ from dataclasses import replace
 from model import Goal, System
 from random_components import ComponentWriter
 from random_data import Vocabulary
+from random_goals import unchanged
 from random_systems import composition, parallel
 from spots import numbers_in
 
@@ -96,6 +97,11 @@ def satisfying(model, goal, keyword, formula, fairness="", **changes):
 
 def add_premise(model, system, form):
     model.goals.append(Goal("premise", form, system, number=model.number(), is_premise=True))
+
+
+def expect_fewer_runs(model):
+    for goal in model.goals:
+        goal.claim = "stays violated" if goal.kind in ("condition", "target") else "still holds"
 
 
 def without_error(model, goals):
@@ -188,6 +194,12 @@ def formula_for_progress(model, dice):
                           for goal in model.goals if goal.kind == "progress" and goal.formula])
 
 
+def invariant_for_mapping(model, dice):
+    """A mapping holds only if its right sides are defined in all states."""
+    model.goals = [satisfying(model, goal, "invariant", goal.formula, kind="invariant", other=None, claim="still holds")
+                   for goal in model.goals if goal.kind == "mapping" and goal.formula]
+
+
 # A bound only removes steps.
 
 def add_loose_bound(model, dice):
@@ -207,8 +219,7 @@ def add_tight_bound(model, dice):
     variables = [one for one in system.variables if one.start] if system else []
     keep(model, lambda goal: variables and is_closed(goal) and goal.kind != "stuckfree")
     keep(model, lambda goal: goal.fairness == " fair weak" or not is_liveness(goal))
-    for goal in model.goals:
-        goal.claim = "stays violated" if goal.kind in ("condition", "target") else "still holds"
+    expect_fewer_runs(model)
     if variables:
         variable = dice.choice(variables)
         value = dice.choice([literal for literal in variable.type.literals if literal != variable.start])
@@ -321,12 +332,33 @@ def add_short_thread(model, dice):
         goal.claim = "same" if is_finite(goal) else "stays violated"
 
 
+def add_thread_with_contract(model, dice):
+    """The new thread touches nothing of the others, so their contracts do not depend on whether its own is kept."""
+    systems = [goal.system for goal in model.goals if goal.system.vacancy]
+    keep(model, lambda goal: systems and goal.kind == "thread contract")
+    if model.goals:
+        name, now = define_clock(model, dice, "$step { $now = 1; }")
+        fill_vacancy(model, systems[0], f"spawn {name};")
+        kept = unchanged(dice.some([one for one in systems[0].variables if one.is_shared], 1, 3))
+        clauses = f"assumes [{kept}] " * bool(kept) + f"guarantees [{now} {dice.choice(['>=', '=='])} old({now})]"
+        model.goals.append(Goal("thread contract", f"contract $system {clauses}", System(name), number=model.number()))
+
+
+def remove_spurious_wakeups(model, dice):
+    """They may never come, so each run without them counts, also under fairness. A stuck thread may have been excused
+    by an ERROR to which one leads."""
+    at_spots("remove_spurious_wakeups", lambda goal: "wait" in goal.system.traits)(model, dice)
+    keep(model, lambda goal: is_closed(goal) and goal.kind != "stuckfree")
+    expect_fewer_runs(model)
+
+
 # Each transformation has a weight. Those that apply to most models have a small one, so that the others get their turn.
 LAWS = {
     "asking": [(add_goals, 1), (ask_alone, 1), (name_values, 2), (use_contracts, 8), (ask_all_at_once, 1),
                (certify, 0.4)],
     "logic": [(split_conjunction, 3), (formula_for_invariant, 1), (target_for_invariant, 1), (formula_for_target, 1),
-              (formula_for_progress, 3), (at_spots("expand_quantifier"), 2), (at_spots("range_for_comparisons"), 2)],
+              (formula_for_progress, 3), (invariant_for_mapping, 6), (at_spots("expand_quantifier"), 2),
+              (at_spots("range_for_comparisons"), 5)],
     "bound": [(add_loose_bound, 2), (add_tight_bound, 1), (add_bounded_clock, 1),
               (at_spots("guard_for_bound", lambda goal: is_finite(goal) and goal.kind != "racefree"), 4)],
     "place": [(at_spots("move_constant"), 5), (at_spots("inline_call"), 8), (at_spots("inline_synchronized"), 2),
@@ -341,5 +373,6 @@ LAWS = {
                   (at_spots("select_for_initially", is_about_states_of_threads), 4),
                   (at_spots("select_for_environment", is_closed), 6)],
     "unused": [(add_unstarted_thread, 1.5), (add_unused_definitions, 1), (at_spots("add_dead_branch"), 1)],
-    "fault": [(add_clock, 1.5), (add_short_thread, 1)],
+    "fault": [(add_clock, 1.5), (add_short_thread, 1), (add_thread_with_contract, 5),
+              (remove_spurious_wakeups, 10)],
 }

@@ -69,7 +69,8 @@ class Goal:
     other: System = None  # The property or the specification, if it is a process or a system.
     method: str = ""
 
-    formula: str = ""     # What it says: a condition, a formula, or the actions of a target or a progress test.
+    # What it says: a condition, a formula, the actions of a target or a progress test, or that a mapping is defined.
+    formula: str = ""
     operands: tuple = ()  # The two halves, if that is a conjunction.
     fairness: str = ""    # The words in the goal, with a space before them.
     # Such as `old`, `safety` for a safety formula, or `counts steps` if a silent step may change the verdict.

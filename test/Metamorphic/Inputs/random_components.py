@@ -13,7 +13,7 @@ class ComponentWriter(StatementWriter):
     def __init__(self, vocabulary, is_single=True, may_fail=True):
         """With `may_fail`, the component may crash or restart."""
         dice = vocabulary.dice
-        self.loops = dice.chance(0.6 if vocabulary.has("fairness") else 0.35)
+        self.loops = dice.chance(0.65 if vocabulary.has("fairness") or vocabulary.has("cond") else 0.35)
         has_fault = may_fail and vocabulary.has("crash") and dice.chance(0.6)
         self.fault = dice.choice(["crash", "restart", "restart"]) if has_fault else ""
         super().__init__(vocabulary, is_single, is_endless=self.loops or self.fault == "restart")
@@ -81,11 +81,11 @@ class ComponentWriter(StatementWriter):
         return re.sub(r"\btag\d+\{\d?\}", r"(\g<0>)", text)  # Here, a brace after a name would begin a set of labels.
 
     def statements(self, script):
-        """Follows the `script` of channels and directions, among other statements."""
+        """Follows the `script` of channels or monitors and their directions, among other statements."""
         dice = self.dice
         if self.loops and not script and dice.chance(0.7 if self.vocabulary.has("fairness") else 0.15):
             return [self.reactions()]
-        statements = [self.communication(*line) + ";" for line in script]
+        statements = [self.scripted(*line) for line in script]
         for _ in range(dice.randint(1, 3) - bool(script)):
             statements.insert(dice.randint(0, len(statements)), self.statement(0))
         if self.operations and dice.chance(0.6):  # So threads often compete for one operation.
@@ -127,6 +127,8 @@ class ComponentWriter(StatementWriter):
         readers = [function.name for function in vocabulary.functions if function.reads]
         if shared or used.intersection(vocabulary.mutexes + readers):
             self.traits.add("shared")
+        if self.fault and "wait" in self.traits:  # The twin would go on counting a sleeper that has crashed.
+            vocabulary.monitors[0].either.is_barred = True
         if self.settings:
             self.traits.add("setting")
         own = [Variable(f"{self.name}.{variable.text}", variable.type) for variable in self.own]

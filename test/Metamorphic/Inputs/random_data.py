@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from model import Label, System
 from random_expressions import Expressions
 from random_types import BIT, BITS, BOOL, REAL, Type, TypeWriter, Variable, array_type, shifted_range
+from spots import Spot
 
 # Each model has only some features, so that it stays small, and those that it has meet often.
 FEATURES = {
@@ -15,11 +16,13 @@ FEATURES = {
     "failure": 0.3, "crash": 0.15, "unfair": 0.06, "fairness": 0.15, "idle": 0.3, "accept": 0.1, "prefix": 0.45,
     "unset": 0.25, "any": 0.25, "input": 0.1, "initially": 0.1, "step": 0.3, "bound": 0.17}
 # The README's style has threads, which mostly talk through shared variables.
-FEATURES_OF_THREADS = {**FEATURES, "int": 0.5, "channel": 0.15, "shared": 1, "mutex": 0.35, "cond": 0.12,
+FEATURES_OF_THREADS = {**FEATURES, "int": 0.5, "channel": 0.15, "shared": 1, "mutex": 0.35, "cond": 0.15,
                        "operation": 0.15, "prefix": 0, "contract": 0.25}
 # A component by itself has an environment, which passes its arguments, answers its calls and changes shared variables.
 FEATURES_OF_ONE = {**FEATURES, "int": 0.05, "array": 0.4, "list": 0.3, "option": 0.3, "helper": 0.5, "channel": 0.25,
                    "buffer": 0, "shared": 0.5, "operation": 0, "prefix": 0, "any": 0.35, "input": 0.25, "answer": 0.3}
+# Some features have little to work on by themselves, so they often bring others with them.
+COMPANIONS = {"contract": ["step"], "fairness": ["helper", "array"], "helper": ["array"]}
 
 # The initializers of constants that are written as in C, and the operations that show their values and types.
 TYPED_CONSTANTS = {
@@ -58,6 +61,35 @@ class Channel:
 
 
 @dataclass
+class Monitor:
+    """A condition variable with its mutex, and the shared variable for which threads wait.
+
+    The twin counts the sleepers itself. It has the same steps, except that no wait ends without a signal."""
+    cond: str
+    mutex: str
+    variable: Variable
+    asleep: str
+    woken: str
+    either: Spot
+
+    def declaration(self):
+        return self.either(f"shared cond {self.cond};", f"shared 0..9 {self.asleep} = 0, {self.woken} = 0;")
+
+    def wait(self):
+        return self.either(f"{self.cond}.wait({self.mutex});",
+                           f"{{ when ({self.woken} == 0) atomic {{ {self.mutex}.unlock(); {self.asleep}++; }} "
+                           f"when ({self.woken} > 0) {self.woken}--; {self.mutex}.lock(); }}")
+
+    def signal(self):
+        return self.either(f"{self.cond}.signal();",
+                           f"atomic {{ if ({self.asleep} > 0) {{ {self.asleep}--; {self.woken}++; }} }}")
+
+    def broadcast(self):
+        return self.either(f"{self.cond}.broadcast();",
+                           f"atomic {{ {self.woken} += {self.asleep}; {self.asleep} = 0; }}")
+
+
+@dataclass
 class TypedConstant:
     name: str
     type: str
@@ -73,6 +105,9 @@ class Vocabulary:
     def __init__(self, model, dice, features):
         self.model, self.dice = model, dice
         self.features = {feature for feature, probability in features.items() if dice.chance(probability)}
+        for feature, companions in COMPANIONS.items():
+            if self.has(feature) and dice.chance(0.4):
+                self.features.update(other for other in companions if features.get(other))
         self.constants = self.several("constant", self.constant)
         self.typed_constants = self.several("typed constant", self.typed_constant)
         self.declare_types(TypeWriter(model, dice))
@@ -90,8 +125,9 @@ class Vocabulary:
         self.shared += self.several("initially", self.restricted_variable, most=1)
         self.counters = self.several("bound", self.counter, most=1)
         self.shared += [counter for counter, _ in self.counters]
-        self.conds = self.several("cond", lambda: self.lock("cond"), most=1)
-        self.mutexes = self.several("mutex", self.lock) or [self.lock() for _ in self.conds]
+        self.mutexes = self.several("mutex", self.mutex) or self.several("cond", self.mutex, most=1)
+        self.monitors = self.several("cond", self.monitor, most=1)
+        self.shared += [monitor.variable for monitor in self.monitors]
         self.functions = self.several("function", self.function)
         self.operations = self.several("operation", self.operation)
 
@@ -183,15 +219,22 @@ class Vocabulary:
             if not either.is_barred:
                 self.model.define(either(text, ""))
 
-    def lock(self, written="mutex"):
+    def mutex(self):
         name = self.model.name("mutex")
-        self.model.define(f"shared {written} {name};")
+        self.model.define(f"shared mutex {name};")
         return name
+
+    def monitor(self):
+        cond, asleep, woken = map(self.model.name, ["mutex", "global", "global"])
+        monitor = Monitor(cond, self.mutexes[0], self.shared_variable(self.dice.choice([BOOL, BIT])), asleep, woken,
+                          self.model.spot("remove_spurious_wakeups"))
+        self.model.define(monitor.declaration())
+        return monitor
 
     # Communication
 
     def step(self):
-        parameter = self.dice.weighted([(1, None), (3, self.dice.choice(self.scalars)), (2, shifted_range(self.dice))])
+        parameter = self.dice.weighted([(1, None), (2, self.dice.choice(self.scalars)), (3, shifted_range(self.dice))])
         return Function(self.model.name("step"), parameter)
 
     def channel(self, traits=""):

@@ -30,10 +30,27 @@ def counts_steps(form, atoms):
     return "->" in form and not is_action(atoms[0]) and is_action(atoms[1])
 
 
+def unchanged(variables):
+    return " && ".join(f"{one.text} == old({one.text})" for one in variables)
+
+
 def is_quick_to_compare(system):
     """Between any two steps, a comparison tries all values of the shared variables."""
     types = [variable.type for variable in system.variables if variable.is_shared]
     return all(one.is_finite() for one in types) and math.prod(len(one.literals) for one in types) <= 16
+
+
+def mapping_goal(dice, system, specification, pairs):
+    """Each pair has the name of a variable of the specification, and the system's variable for it. Some are mapped only
+    in a part. The goal's formula says that the right sides are defined."""
+    lines, conditions = [], []
+    for image, source in pairs:
+        parts = source.partial_selectors() + [(selector, "") for selector, _ in source.type.parts]
+        selector, condition = dice.choice(parts) if parts and dice.chance(0.5) else ("", "")
+        lines.append(f"{image}{selector} = {source.text}{selector};")
+        conditions += [condition] * bool(condition)
+    return Goal("mapping", f"check $system refines $other with {{ {' '.join(lines)} }}", system, specification,
+                formula=" && ".join(conditions))
 
 
 class GoalWriter:
@@ -143,10 +160,10 @@ class GoalWriter:
         return Goal("target", f"check $system reaches {atom}", self.system, formula=atom,
                     traits=set() if is_action(atom) else {"counts steps"})
 
-    def has_values(self, most):
+    def has_values(self):
         """An order of steps often shows only in a combination of values."""
         whole = [one for one in self.expressions.variables if not one.type.parts]
-        variables = self.dice.some(whole, min(2, most), most)
+        variables = self.dice.some(whole, 2, 3)
         return "[" + " && ".join(f"{one.text} == {self.dice.choice(one.type.literals)}" for one in variables) + "]"
 
     def simple_formula(self):
@@ -181,10 +198,17 @@ class GoalWriter:
         """Forbids an event, if possible one of the thread."""
         labels = [label for label in self.labels if re.match(thread + r"\b", label.text)] or self.labels
         label = self.dice.weighted([(3 if label.values else 1, label) for label in labels])
-        return self.plain_formula("[]!{0}", label.text + self.dice.choice(["", *label.values]))
+        return self.plain_formula("[]!{0}", label.text + self.dice.choice(["", *label.values * 2]))
 
     def eventually(self):
-        return self.plain_formula(self.dice.choice(["<>{0}", "[]<>{0}"]), self.has_values(most=1))
+        """An element of an array is more likely, since each can have a fairness of its own."""
+        variable = self.dice.weighted([(4 if one.text.endswith("]") else 1, one) for one in self.expressions.variables
+                                       if not one.type.parts])
+        condition = f"[{variable.text} == {self.dice.choice(variable.type.literals)}]"
+        return self.plain_formula(self.dice.choice(["<>{0}", "[]<>{0}"]), condition)
+
+    def happens(self):
+        return self.plain_formula(self.dice.choice(["<>{0}", "[]<>{0}"]), self.event())
 
     def progress(self):
         name, fairness = self.model.name("Progress"), self.fairness()
@@ -214,7 +238,7 @@ class GoalWriter:
 
     def clause(self, variables):
         expressions = Expressions(self.vocabulary, variables, self.vocabulary.constants)
-        kept = " && ".join(f"{one.text} == old({one.text})" for one in self.dice.some(variables, 1, 2))
+        kept = unchanged(self.dice.some(variables, 1, 2))
         held = f"holds({self.vocabulary.mutexes[0]})" if self.vocabulary.mutexes else ""
         return "[" + self.dice.weighted([
             (3, lambda: kept), (2, expressions.relation), (1, lambda: expressions.condition([" || "], [2, 3])),
@@ -222,10 +246,19 @@ class GoalWriter:
 
     def thread_contract(self, thread):
         shared = [variable for variable in self.system.variables if variable.is_shared] or self.vocabulary.shared
+        if self.dice.chance(0.35):
+            return self.contract_without_interference(thread, shared)
         assumption = f" assumes {self.clause(shared)}" if self.dice.chance(0.6) else ""
         unused = [variable for variable in shared if variable not in thread.variables]
         guarantee = self.clause(unused if unused and self.dice.chance(0.5) else shared)  # Only a true one is of use.
         return Goal("thread contract", f"contract $system{assumption} guarantees {guarantee}", thread)
+
+    def contract_without_interference(self, thread, shared):
+        """If the others change nothing, the verdict depends on the values with which the thread starts."""
+        variable = self.dice.choice(shared)
+        guarantee = f"[{variable.text} == {variable.start}]" if variable.start else self.clause(shared)
+        guarantee = self.dice.choice([guarantee, self.clause(shared)])
+        return Goal("thread contract", f"contract $system assumes [{unchanged(shared)}] guarantees {guarantee}", thread)
 
     def mapping(self):
         """Maps a variable, or a part of it, to that of a specification with a few steps."""
@@ -242,10 +275,7 @@ class GoalWriter:
             start = "{}"
         self.model.define(f"component {name} {{ {image.type.text} {image.text}{start and ' = ' + start}; "
                           f"while (true) select {{ {' or '.join(steps)} }} }}")
-        selectors = ["[0]", ".last"] if source.type.kind == "list" else [selector for selector, _ in source.type.parts]
-        selector = dice.choice(["", *selectors])
-        return Goal("mapping", f"check $system refines $other with {{ $other.{image.text}{selector} = "
-                    f"{source.text}{selector}; }}", self.system, System(name))
+        return mapping_goal(dice, self.system, System(name), [(f"$other.{image.text}", source)])
 
     def goal(self):
         traits, has_variables = self.system.traits, bool(self.system.variables)
@@ -259,11 +289,12 @@ class GoalWriter:
             (0.4 * has_variables, self.observer),
             (4 * has_variables, self.invariant),
             (2, lambda: self.target(self.atom())),
-            (4 * has_variables, lambda: self.target(self.has_values(most=3))),
+            (4 * has_variables, lambda: self.target(self.has_values())),
             (5, self.formula),
             (2, self.never),
             ((1 + 15 * ("fairness" in traits)) * has_variables, self.eventually),
-            (1.3, self.progress),
+            (0.5 + 10 * ("wait" in traits), self.happens),
+            (1.3 + 3 * ("wait" in traits or self.vocabulary.has("bound")), self.progress),
             (1 if "main" in traits else 5, self.comparison),
             (1 * has_variables, self.mapping),
             (0.5 * is_closed, self.contract),

@@ -6,7 +6,7 @@ from copies import Copier
 from model import Goal, Model
 from random_components import ComponentWriter
 from random_data import FEATURES, FEATURES_OF_ONE, FEATURES_OF_THREADS, Vocabulary
-from random_goals import GoalWriter, is_quick_to_compare
+from random_goals import GoalWriter, is_quick_to_compare, mapping_goal
 from random_systems import SystemWriter
 from random_threads import ThreadWriter
 
@@ -28,10 +28,10 @@ def comparisons(model, dice, system, copy):
     sides = dice.sample([system, copy], 2)
     goals = [Goal(*dice.choice(forms), *pair) for pair in (sides, sides[::-1]) if is_quick_to_compare(system)]
     # Only a mapping sees those variables of a component that no action shows.
-    mapping = [f"{image.text} = {one.text};" for one, image in zip(sides[0].variables, sides[1].variables)
-               if one.text.startswith(sides[0].text + ".")]
-    if mapping and "main" not in system.traits:
-        goals.append(Goal("mapping", f"check $system refines $other with {{ {' '.join(mapping)} }}", *sides))
+    pairs = [(image.text, one) for one, image in zip(sides[0].variables, sides[1].variables)
+             if one.text.startswith(sides[0].text + ".")]
+    if pairs and "main" not in system.traits:
+        goals.append(mapping_goal(dice, *sides, pairs))
     for goal in goals:
         goal.number = model.number()
     return goals
@@ -73,6 +73,8 @@ def add_threads(model, dice):
     for thread in dice.some(writer.system.threads, 1, 2) if vocabulary.has("contract") else []:
         goals.append(numbered(model, functools.partial(writer.thread_contract, thread)))
         goals.append(numbered(model, functools.partial(writer.never, thread.text)))
+    if vocabulary.operations:  # An operation runs beside the code of its provider.
+        goals.append(numbered(model, functools.partial(writer.freedom, "racefree")))
     return [writer], goals
 
 

@@ -124,11 +124,25 @@ class StatementWriter:
             least, greatest = variable.type.literals[0], variable.type.literals[-1]
             # The last way mends the value only after it has left its range.
             return text + dice.choice(["++;", "--;", f"++; if ({text} > {greatest}) {text} = {least};"])
+        if is_atomic and "[" not in text and dice.chance(0.15):
+            return self.two_stores(variable, expressions.value(variable.type))
         return f"{text} = {expressions.value(variable.type)};"
+
+    def two_stores(self, variable, value):
+        """Stores a value in the variable and in one of the thread's own, in either order."""
+        first, second = self.dice.sample([variable.text, self.own_variable(variable.type).text], 2)
+        return f"{{ {first} = {value}; {second} = {first}; }}"
 
     def updates(self, with_shared=True):
         count = self.dice.randint(1, 3)
         return " ".join(self.omissible(self.update(with_shared, is_atomic=True)) for _ in range(count))
+
+    def set_up(self):
+        """Gives some shared variables other values than they start with."""
+        variables = self.dice.some([one for one in self.vocabulary.shared if not one.is_fixed], 1, 3)
+        stores = [f"{one.text} = {self.dice.choice([value for value in one.type.literals if value != one.start])};"
+                  for one in variables]
+        return "{ " + " ".join(stores) + " }"
 
     def read_and_write(self):
         variable = self.dice.choice([one for one in self.vocabulary.shared if not one.is_fixed])
@@ -212,11 +226,13 @@ class StatementWriter:
         """Writes the body of a function within the component. It mostly works on the given variables, and always stores
         to its reference."""
         with self.scope([reference, *others] * 4):
-            copies = [one.text for one in others if one.type == reference.type]
-            value = self.dice.choice(copies + [self.expressions().value(reference.type),
-                                               self.expressions().other_than(reference)])
-            store = f"{reference.text} = {value};"
-            if self.vocabulary.has("fairness") and self.dice.chance(0.7):
+            is_fair = self.vocabulary.has("fairness") and self.dice.chance(0.7)
+            values = [(2, one.text) for one in others if one.type == reference.type]
+            # Fairness asks only for steps that change the state.
+            values += [(1 + 5 * is_fair, self.expressions().other_than(reference)),
+                       (1, self.expressions().value(reference.type))]
+            store = f"{reference.text} = {self.dice.weighted(values)};"
+            if is_fair:
                 return f"{{ {self.with_fairness(store)} }}"
             statements = [self.omissible(self.update()) if self.dice.chance(0.5) else self.statement(depth)
                           for _ in range(self.dice.choice([0, 1, 1]))]
@@ -251,8 +267,9 @@ class StatementWriter:
         if container.type.kind == "list":
             selector, position = self.dice.choice([(".last", f"#{container.text} - 1"), ("[0]", "0")])
             return f"if (#{container.text} > 0) ", selector, position
-        if self.dice.chance(0.5):
-            position = self.expressions().index()
+        if self.dice.chance(0.25 if self.vocabulary.has("fairness") else 0.7):  # Each choice has its own fairness.
+            shared = [one.text for one in self.vocabulary.shared if one.type == BIT]
+            position = self.dice.choice(shared + [self.expressions().index()])
             return "", f"[{position}]", position
         index = self.model.name("index")
         return f"choose [{index}:0..1] ", f"[{index}]", index
@@ -261,7 +278,7 @@ class StatementWriter:
         """Passes an element by reference, or in the twin its index. Another argument stands before or after it."""
         container, either = self.dice.choice(self.containers()), self.model.spot("index_for_reference")
         whole, element = container.text, container.type.element
-        source = self.dice.weighted([(1 + 4 * (one.type == element) + one.is_shared, one)
+        source = self.dice.weighted([((1 + 6 * (one.type == element)) * (1 + 2 * one.is_shared), one)
                                      for one in self.expressions().variables])
         reference = Variable(self.model.name("own"), element, container.is_shared)
         copy = Variable(self.model.name("own"), source.type, is_fixed=True)
@@ -283,13 +300,30 @@ class StatementWriter:
         return self.model.spot("inline_synchronized")(f"synchronized ({mutex}) {body}",
                                                       f"{{ {mutex}.lock(); {body} {mutex}.unlock(); }}")
 
-    def monitored(self):
-        mutex, cond = self.vocabulary.mutexes[0], self.vocabulary.conds[0]
-        if self.dice.chance(0.5):
-            body = f"{self.dice.choice(['while', 'if'])} ({self.condition()}) {cond}.wait({mutex}); {self.update()}"
-        else:
-            body = f"{self.update()} {cond}.{self.dice.choice(['signal', 'broadcast'])}();"
-        return f"synchronized ({mutex}) {{ {body} }}"
+    def waiting(self):
+        """Waits for a value of the monitor's variable, and mostly shows whether it has come and then takes it away."""
+        dice, monitor = self.dice, self.vocabulary.monitors[0]
+        text, (empty, full) = monitor.variable.text, monitor.variable.type.literals
+        condition = f"{text} != {full}" if dice.chance(0.75) else self.condition()
+        body = [f"{dice.choice(['while', 'if', 'if'])} ({condition}) {monitor.wait()}"]
+        body += [self.omissible(f"if ({condition}) {self.action()};")] * dice.chance(0.7)
+        body += [self.omissible(f"{text} = {empty};" if dice.chance(0.75) else self.update())]
+        return self.marked("wait", f"synchronized ({monitor.mutex}) {{ {' '.join(body)} }}")
+
+    def waking(self):
+        dice, monitor = self.dice, self.vocabulary.monitors[0]
+        text, full = monitor.variable.text, monitor.variable.type.literals[-1]
+        change = self.omissible(f"{text} = {full};" if dice.chance(0.75) else self.update())
+        call = dice.choice([monitor.signal, monitor.broadcast])()
+        if dice.chance(0.2):  # A signal needs no lock.
+            return f"{{ synchronized ({monitor.mutex}) {{ {change} }} {call} }}"
+        return f"synchronized ({monitor.mutex}) {{ {change} {call} }}"
+
+    def scripted(self, medium, direction):
+        """Writes one side of a conversation through a channel or a monitor."""
+        if medium in self.vocabulary.monitors:
+            return self.waiting() if direction == "?" else self.waking()
+        return self.communication(medium, direction) + ";"
 
     def with_fairness(self, statement=None):
         guard = f"when ({self.condition()}) " if self.dice.chance(0.5) else ""
@@ -356,7 +390,8 @@ class StatementWriter:
             (6 * has("answer"), self.answer),
             (6 * bool(self.operations), lambda: self.call(self.operations)),
             (5 * has("function"), lambda: self.call(vocabulary.functions)),
-            (8 * has("cond"), self.monitored),
+            (3 * has("cond"), self.waiting),
+            (3 * has("cond"), self.waking),
             (3 * has("idle"), lambda: f"idle {self.event()};"),
             (3 * has("unfair"), lambda: self.marked("unfair", f"unfair {self.event()};")),
             (6 * has("fairness"), self.with_fairness),

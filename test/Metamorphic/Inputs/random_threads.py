@@ -77,14 +77,16 @@ class ThreadWriter:
 
     def main_statements(self, main, providers, spawns, script):
         dice = self.dice
-        late = [spawns.pop()] if len(spawns) > 1 and dice.chance(0.25) else []
+        is_late = len(spawns) > 1 and dice.chance(0.6 if self.vocabulary.has("contract") else 0.25)
+        late = [spawns.pop()] if is_late else []
         statements = [f"spawn {provider.text};" for provider in providers]
         statements += [self.before_spawn(main.statement(0))] if dice.chance(0.2) else []
         statements += self.started(main, spawns, bool(providers), is_last=not late)
         for line in script:
-            statements.insert(len(statements) - ("join" in statements[-1]), main.communication(*line) + ";")
+            statements.insert(len(statements) - ("join" in statements[-1]), main.scripted(*line))
         if late:
-            statements.append(self.before_spawn(main.statement(1)))
+            statements += [self.before_spawn(main.statement(1))] * dice.chance(0.5)
+            statements += [main.omissible(main.set_up())] * dice.chance(0.7)
             statements += self.started(main, late, bool(providers), is_last=True)
         last = dice.weighted([
             (3, lambda: ""), (2, lambda: main.statement(0)), (1, lambda: main.action() + ";"),
@@ -92,13 +94,22 @@ class ThreadWriter:
             (1 + 3 * self.vocabulary.has("fairness"), main.endless_loop)])()
         return statements + [main.omissible(last)]
 
+    def shape(self, providers):
+        """Draws the number of copies of each worker. A monitor mostly has a worker on each side, and a contract has to
+        hold for all copies. Real numbers need a solver, which is slow for many threads."""
+        has = self.vocabulary.has
+        if has("real"):
+            return [1]
+        return self.dice.weighted([(1, [1]), (2 + 4 * has("contract"), [2]), (2 + 8 * has("cond"), [1, 1]),
+                                   (len(providers) < 2, [2, 1])])
+
     def system(self):
         dice, vocabulary = self.dice, self.vocabulary
-        lines = [(channel, dice.choice(["!?", "?!"])) for channel in dice.some(vocabulary.channels, 0, 2)]
-        scripts = [[(channel, ends[side]) for channel, ends in lines] for side in (0, 1)]
+        media = dice.some(vocabulary.channels, 0, 2) + vocabulary.monitors
+        lines = [(medium, dice.choice(["!?", "?!"])) for medium in media]
+        scripts = [[(medium, ends[side]) for medium, ends in lines] for side in (0, 1)]
         providers = self.providers()
-        shape = dice.choice([[1], [2], [1, 1]] if len(providers) > 1 else [[1], [2], [2], [1, 1], [1, 1], [2, 1]])
-        spawns = [spawn for copies in shape for spawn in self.worker(copies, scripts.pop())]
+        spawns = [spawn for copies in self.shape(providers) for spawn in self.worker(copies, scripts.pop())]
         dice.shuffle(spawns)
 
         copier = Copier(self.model, dice)

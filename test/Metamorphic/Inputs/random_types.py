@@ -45,6 +45,15 @@ class Variable:
         return [self] + [Variable(self.text + selector, part, self.is_shared, self.is_fixed)
                          for selector, part in self.type.parts]
 
+    def partial_selectors(self):
+        """Returns pairs of a selector that only some values have, and the condition under which it is defined."""
+        if self.type.kind == "list":
+            size = f"#({self.text})"
+            return [("[0]", f"{size} > 0"), ("[1]", f"{size} > 1"), (".last", f"{size} > 0")]
+        if self.type.kind == "union":
+            return [("." + self.type.element.text, f"({self.text} is {self.type.literals[0].split('{')[0]})")]
+        return []
+
 
 def range_type(size, text=None, least=0):
     numbers = range(least, least + size)
