@@ -104,8 +104,11 @@ class StatementWriter:
     # Statements that change variables
 
     def update(self, with_shared=True, is_atomic=False):
+        return self.update_of(self.target(with_shared), with_shared, is_atomic)
+
+    def update_of(self, variable, with_shared=True, is_atomic=False):
         """Changes a variable in a way that suits its type. Within a step, the result has no `atomic` of its own."""
-        variable, expressions, dice = self.target(with_shared), self.expressions(with_shared), self.dice
+        expressions, dice = self.expressions(with_shared), self.dice
         text, kind, may_fail = variable.text, variable.type.kind, self.vocabulary.has("failure") and dice.chance(0.5)
         if kind in ("set", "list") and dice.chance(0.8):
             change = f"{text} {dice.choice('++-')}= {expressions.value(variable.type.element)};"
@@ -287,6 +290,8 @@ class StatementWriter:
                  (f"{copy.type.text} {copy.text}", source.text)]
         formals, arguments = zip(*self.dice.sample(pairs, 2))
         body = self.helper_body(reference, [copy, container], depth)
+        if container.type.kind == "list" and self.dice.chance(0.7):  # A reference stays when its list changes.
+            body = f"{{ {self.omissible(self.update_of(container))} {body} }}"
         place = either(reference.text, f"{whole}[{reference.text}]")
         name = self.declare_helper(formals, respell(body, {reference.text: place}))
         return f"{{ {before}{name}({', '.join(arguments)}); }}"
