@@ -85,8 +85,8 @@ class ThreadWriter:
         for line in script:
             statements.insert(len(statements) - ("join" in statements[-1]), main.scripted(*line))
         if late:
-            statements += [self.before_spawn(main.statement(1))] * dice.chance(0.5)
-            statements += [main.omissible(main.set_up())] * dice.chance(0.7)
+            statements += [self.before_spawn(main.statement(1))] if dice.chance(0.5) else []
+            statements += [main.omissible(main.set_up())] if dice.chance(0.7) else []
             statements += self.started(main, late, bool(providers), is_last=True)
         last = dice.weighted([
             (3, lambda: ""), (2, lambda: main.statement(0)), (1, lambda: main.action() + ";"),
