@@ -104,6 +104,9 @@ def reason_of(result):
 def agree(before, after, variant, goal):
     # A default check gives up if it meets ERROR before a violation, and any check at the usual limit of states.
     gives_up = any(re.search("see its safety$|--max-states", result.get("reason", "")) for result in (before, after))
+    # ERROR can leave a formula undecided, unless a method sees without a search that nothing violates it.
+    gives_up |= (any(result.get("reason", "").startswith("no violation was found") for result in (before, after))
+                 and "violated" not in (before["verdict"], after["verdict"]))
     may_be_unknown = variant.is_under_law or variant.max_states or variant.method in PARTIAL_METHODS or gives_up
     if "unknown" in (before["verdict"], after["verdict"]):
         return may_be_unknown or before["verdict"] == after["verdict"]
