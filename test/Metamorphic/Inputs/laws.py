@@ -202,10 +202,17 @@ def invariant_for_mapping(model, dice):
 
 # A bound only removes steps.
 
-def add_loose_bound(model, dice):
-    """No step comes near this bound, not even one that leaves a range. An environment could store any `int`."""
+def variables_for_bound(model):
+    """Keeps the goals about one system, and returns those of its variables that stay in their ranges. Any other could
+    come back within a step once a bound reads it, which is then no ERROR."""
     system = keep_one_system(model)
-    numbers = [part for variable in (system.variables if system else []) for part in variable.with_parts()
+    return [variable for variable in (system.variables if system else [])
+            if model.overflowing.isdisjoint([variable.type.element, *(part.type for part in variable.with_parts())])]
+
+
+def add_loose_bound(model, dice):
+    """No step comes near this bound. An environment could store any `int`."""
+    numbers = [part for variable in variables_for_bound(model) for part in variable.with_parts()
                if part.type.is_number()]
     keep(model, lambda goal: numbers and is_closed(goal))
     if numbers:
@@ -215,8 +222,7 @@ def add_loose_bound(model, dice):
 def add_tight_bound(model, dice):
     """Cuts the steps that give a variable one value. What holds for all runs then still holds. Only weak fairness
     counts all runs that a cut leaves. A stuck thread may have been excused by an ERROR that is now cut."""
-    system = keep_one_system(model)
-    variables = [one for one in system.variables if one.start] if system else []
+    variables = [one for one in variables_for_bound(model) if one.start]
     keep(model, lambda goal: variables and is_closed(goal) and goal.kind != "stuckfree")
     keep(model, lambda goal: goal.fairness == " fair weak" or not is_liveness(goal))
     expect_fewer_runs(model)

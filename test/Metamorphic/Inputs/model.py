@@ -100,6 +100,7 @@ class Model:
         self.mentioned = []   # The channels that processes name. A system may then lack some of their messages.
         self.settings = []    # The declarations of own variables that would mean the same if they were shared.
         self.buffers = []     # Pairs of a spot that enlarges a buffer, and the condition that the old size would do.
+        self.overflowing = set()  # The types to which some statement may give a value outside of their range.
         self.spellings = {}   # The names that are printed differently.
         self.layouts = []     # Functions through which the printed text goes.
         self.may_grow = False

@@ -54,6 +54,7 @@ class Expressions:
         if wanted.kind == "int":
             return f"({text} + 1) % 3"
         if self.vocabulary.has("failure") and self.dice.chance(0.5):
+            self.model.overflowing.add(wanted)
             return f"{text} + 1"
         least, size = wanted.literals[0], len(wanted.literals)
         return f"({text} + 1) % {size}" if least == "0" else f"{least} + ({text} - {least} + 1) % {size}"

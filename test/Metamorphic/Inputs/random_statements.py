@@ -91,6 +91,7 @@ class StatementWriter:
             channel.type.bar_widening()  # The environment may be the writer.
             is_other_range = channel.type.has_bits() and self.dice.chance(0.3)
             received = self.dice.choice(self.vocabulary.ranges) if is_other_range else channel.type
+            self.model.overflowing |= {received} - {channel.type}
             return f"{channel.text}?{self.own_variable(received).text}"
         return f"{channel.text}!{self.expressions(with_shared=False).value(channel.type)}"
 
@@ -124,6 +125,7 @@ class StatementWriter:
             # Threads that race for ever could count without limit, in spite of their tests.
             return f"atomic {{ {change} }}" if self.is_endless and not is_atomic else change
         if kind == "range" and may_fail:
+            self.model.overflowing.add(variable.type)
             least, greatest = variable.type.literals[0], variable.type.literals[-1]
             # The last way mends the value only after it has left its range.
             return text + dice.choice(["++;", "--;", f"++; if ({text} > {greatest}) {text} = {least};"])
