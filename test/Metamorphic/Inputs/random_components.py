@@ -13,7 +13,7 @@ class ComponentWriter(StatementWriter):
     def __init__(self, vocabulary, is_single=True, may_fail=True):
         """With `may_fail`, the component may crash or restart."""
         dice = vocabulary.dice
-        self.loops = dice.chance(0.65 if vocabulary.has("fairness") or vocabulary.has("cond") else 0.35)
+        self.loops = dice.chance(0.8 if vocabulary.has("cond") else 0.65 if vocabulary.has("fairness") else 0.35)
         has_fault = may_fail and vocabulary.has("crash") and dice.chance(0.6)
         self.fault = dice.choice(["crash", "restart", "restart"]) if has_fault else ""
         super().__init__(vocabulary, is_single, is_endless=self.loops or self.fault == "restart")
@@ -86,7 +86,8 @@ class ComponentWriter(StatementWriter):
         if self.loops and not script and dice.chance(0.7 if self.vocabulary.has("fairness") else 0.15):
             return [self.reactions()]
         statements = [self.scripted(*line) for line in script]
-        for _ in range(dice.randint(1, 3) - bool(script)):
+        has_monitor = any(medium in self.vocabulary.monitors for medium, _ in script)  # That is several statements.
+        for _ in range(dice.randint(1, 3) - bool(script) - has_monitor):
             statements.insert(dice.randint(0, len(statements)), self.statement(0))
         if self.operations and dice.chance(0.6):  # So threads often compete for one operation.
             statements.insert(0, self.omissible(self.call(self.operations[:1])))

@@ -207,8 +207,8 @@ class GoalWriter:
         condition = f"[{variable.text} == {self.dice.choice(variable.type.literals)}]"
         return self.plain_formula(self.dice.choice(["<>{0}", "[]<>{0}"]), condition)
 
-    def happens(self):
-        return self.plain_formula(self.dice.choice(["<>{0}", "[]<>{0}"]), self.event())
+    def happens(self, event=None):
+        return self.plain_formula(self.dice.choice(["<>{0}", "[]<>{0}"]), event or self.event())
 
     def progress(self):
         name, fairness = self.model.name("Progress"), self.fairness()
@@ -293,8 +293,8 @@ class GoalWriter:
             (5, self.formula),
             (2, self.never),
             ((1 + 15 * ("fairness" in traits)) * has_variables, self.eventually),
-            (0.5 + 10 * ("wait" in traits), self.happens),
-            (1.3 + 3 * ("wait" in traits or self.vocabulary.has("bound")), self.progress),
+            (0.5, self.happens),
+            (1.3 + 3 * self.vocabulary.has("bound"), self.progress),
             (1 if "main" in traits else 5, self.comparison),
             (1 * has_variables, self.mapping),
             (0.5 * is_closed, self.contract),

@@ -75,6 +75,9 @@ def add_threads(model, dice):
         goals.append(numbered(model, functools.partial(writer.never, thread.text)))
     if vocabulary.operations:  # An operation runs beside the code of its provider.
         goals.append(numbered(model, functools.partial(writer.freedom, "racefree")))
+    if "wait" in writer.system.traits:  # Who is woken, and when, shows in the actions that have to happen.
+        actions = dice.some([label.text for label in writer.labels if label.kind == "spawned"], 3, 3)
+        goals += [numbered(model, functools.partial(writer.happens, action)) for action in actions]
     return [writer], goals
 
 

@@ -312,8 +312,8 @@ class StatementWriter:
         dice, monitor = self.dice, self.vocabulary.monitors[0]
         text, (empty, full) = monitor.variable.text, monitor.variable.type.literals
         condition = f"{text} != {full}" if dice.chance(0.75) else self.condition()
-        body = [f"{dice.choice(['while', 'if', 'if'])} ({condition}) {monitor.wait()}"]
-        body += [self.omissible(f"if ({condition}) {self.action()};")] if dice.chance(0.7) else []
+        body = [f"{dice.choice(['while', 'if', 'if', 'if'])} ({condition}) {monitor.wait()}"]
+        body += [self.omissible(f"if ({condition}) {self.action()};")] if dice.chance(0.85) else []
         body += [self.omissible(f"{text} = {empty};" if dice.chance(0.75) else self.update())]
         return self.marked("wait", f"synchronized ({monitor.mutex}) {{ {' '.join(body)} }}")
 
