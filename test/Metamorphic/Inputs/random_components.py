@@ -56,7 +56,7 @@ class ComponentWriter(StatementWriter):
             return f"{head}{default};"
         may_be_unset = variable.type.is_finite() and kind not in ("list", "option", "union", "set") and not is_durable
         if not (may_be_unset and self.vocabulary.has("unset") and dice.chance(0.3)):
-            return f"{head} = {dice.choice(variable.type.literals)};"
+            return f"{head} = {self.vocabulary.initializer(variable.type, dice.choice(variable.type.literals))};"
         either = self.model.spot("select_for_start")
         self.first_steps.append((either, variable))
         return head + either(";", f" = {variable.type.literals[0]};")
@@ -68,7 +68,7 @@ class ComponentWriter(StatementWriter):
         for constant in self.vocabulary.typed_constants:
             if constant.name in self.moved_constants:
                 either, name = self.moved_constants[constant.name]
-                texts.append(either("", constant.declaration(name)))
+                texts.append(either("", self.vocabulary.constant_declaration(constant, name)))
         return " ".join(texts + self.settings)
 
     # The whole

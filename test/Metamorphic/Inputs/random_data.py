@@ -95,9 +95,6 @@ class TypedConstant:
     type: str
     initializer: str
 
-    def declaration(self, name):
-        return f"const {self.type} {name} = {self.initializer};"
-
 
 class Vocabulary:
     """Declares the types, constants, actions, channels, shared variables, functions and operations of a model."""
@@ -152,8 +149,14 @@ class Vocabulary:
     def typed_constant(self):
         written = self.dice.choice(["int", *TYPED_CONSTANTS])
         constant = TypedConstant(self.model.name("Constant"), written, self.dice.choice(TYPED_CONSTANTS[written][0]))
-        self.model.define(constant.declaration(constant.name), is_early=True)
+        self.model.define(self.constant_declaration(constant, constant.name), is_early=True)
         return constant
+
+    def constant_declaration(self, constant, name):
+        """The twin declares two constants at once, and gives the second the value of the first."""
+        first, either = self.model.name(self.model.kinds[name]), self.model.spot("declare_together")
+        declarators = either(f"{name} = {constant.initializer}", f"{first} = {constant.initializer}, {name} = {first}")
+        return f"const {constant.type} {declarators};"
 
     def fact(self, constant, name):
         operation = self.dice.choice(TYPED_CONSTANTS[constant.type][1])
@@ -168,11 +171,11 @@ class Vocabulary:
         pairs = [BIT] + [one for one in self.scalars if len(one.literals) == 2]
         makers = {"enum": writer.c_enumeration, "record": lambda: writer.record(dice.choice(self.scalars)),
                   "option": lambda: writer.option(dice.choice(pairs)), "union": writer.union}
-        carried = [make() for feature, make in makers.items() if self.has(feature)]
+        carried = [writer.with_alias(make()) for feature, make in makers.items() if self.has(feature)]
         makers = {"array": lambda: array_type(dice.choice([BOOL, BIT])), "set": lambda: writer.set(dice.choice(pairs)),
                   "list": lambda: writer.list(dice.choice(pairs)), "int": writer.integer, "bits": lambda: BITS,
                   "real": lambda: REAL}
-        self.special = carried + [make() for feature, make in makers.items() if self.has(feature)]
+        self.special = carried + [writer.with_alias(make()) for feature, make in makers.items() if self.has(feature)]
         self.types = self.scalars + carried * 2
 
     def variable_type(self):
@@ -186,11 +189,18 @@ class Vocabulary:
 
     # Variables
 
+    def initializer(self, wanted, literal):
+        """The twin leaves out the last element of an array if that is zero."""
+        head, _, last = literal.partition(", ")
+        if wanted.kind == "array" and last == wanted.element.literals[0] + "}":
+            return self.model.spot("shorten_initializer")(literal, head + "}")
+        return literal
+
     def shared_variable(self, wanted=None):
         name, drawn = self.model.name("global"), wanted or self.variable_type()
         is_unset = self.has("unset") and drawn in self.scalars and self.dice.chance(0.25)
         start = "" if is_unset else self.dice.choice(drawn.literals)
-        self.model.define(f"shared {drawn.text} {name}{start and ' = ' + start};")
+        self.model.define(f"shared {drawn.text} {name}{start and ' = ' + self.initializer(drawn, start)};")
         return Variable(name, drawn, is_shared=True, start=start)
 
     def restricted_variable(self):

@@ -136,7 +136,8 @@ class StatementWriter:
     def two_stores(self, variable, value):
         """Stores a value in the variable and in one of the thread's own, in either order."""
         first, second = self.dice.sample([variable.text, self.own_variable(variable.type).text], 2)
-        return f"{{ {first} = {value}; {second} = {first}; }}"
+        return self.model.spot("chain_assignments")(f"{{ {first} = {value}; {second} = {first}; }}",
+                                                    f"{second} = {first} = {value};")
 
     def updates(self, with_shared=True):
         count = self.dice.randint(1, 3)
@@ -182,7 +183,8 @@ class StatementWriter:
 
     def any_value(self):
         wanted, either = self.vocabulary.open_type(), self.model.spot("select_for_any")
-        variable = self.own_variable(BIT if wanted.text == "0..1[2]" else wanted)  # `any` cannot spell that type.
+        is_row_of_bits = wanted.kind == "array" and wanted.element == BIT  # `any` cannot spell that type.
+        variable = self.own_variable(BIT if is_row_of_bits else wanted)
         statement = f"{variable.text} = any({variable.type.text});"
         return self.validated(variable, either(statement, select_value(variable)))
 
@@ -192,8 +194,6 @@ class StatementWriter:
         index, either = self.model.name("index"), self.model.spot("choose_for_select")
         guard = f"when ({self.condition()}) " if self.dice.chance(0.25) else ""
         chosen = f"choose [{index}:{variable.type.text}] {variable.text} = {index};"
-        if guard:  # `when` guards a `choose` only through a `select`.
-            chosen = f"select {{ {chosen} }}"
         return self.validated(variable, guard + either(select_value(variable), chosen))
 
     def from_environment(self, wanted, form):

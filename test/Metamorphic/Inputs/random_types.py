@@ -1,6 +1,6 @@
 """Random types, each with the literals for its values."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from model import braces
 from spots import Spot
@@ -80,6 +80,15 @@ class TypeWriter:
 
     def __init__(self, model, dice):
         self.model, self.dice = model, dice
+
+    def with_alias(self, written):
+        """The twin calls the type by a name. As in C, the size of an array stands behind that name."""
+        if written.text in self.model.kinds:
+            return written
+        name, either = self.model.name("Record"), self.model.spot("name_type")
+        declarator = f"{written.element.text} {name}[2]" if written.kind == "array" else f"{written.text} {name}"
+        self.model.define(either("", f"typedef {declarator};"), is_early=True)
+        return replace(written, text=either(written.text, name))
 
     def named_range(self, size):
         name = self.model.name("Range")
