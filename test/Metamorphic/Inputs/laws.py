@@ -9,6 +9,7 @@ from dataclasses import replace
 from model import Goal, System
 from random_components import ComponentWriter
 from random_data import Vocabulary
+from random_goals import unchanged
 from random_systems import composition, parallel
 from spots import numbers_in
 
@@ -96,6 +97,11 @@ def satisfying(model, goal, keyword, formula, fairness="", **changes):
 
 def add_premise(model, system, form):
     model.goals.append(Goal("premise", form, system, number=model.number(), is_premise=True))
+
+
+def expect_fewer_runs(model):
+    for goal in model.goals:
+        goal.claim = "stays violated" if goal.kind in ("condition", "target") else "still holds"
 
 
 def without_error(model, goals):
@@ -188,12 +194,25 @@ def formula_for_progress(model, dice):
                           for goal in model.goals if goal.kind == "progress" and goal.formula])
 
 
+def invariant_for_mapping(model, dice):
+    """A mapping holds only if its right sides are defined in all states."""
+    model.goals = [satisfying(model, goal, "invariant", goal.formula, kind="invariant", other=None, claim="still holds")
+                   for goal in model.goals if goal.kind == "mapping" and goal.formula]
+
+
 # A bound only removes steps.
 
-def add_loose_bound(model, dice):
-    """No step comes near this bound, not even one that leaves a range. An environment could store any `int`."""
+def variables_for_bound(model):
+    """Keeps the goals about one system, and returns those of its variables that stay in their ranges. Any other could
+    come back within a step once a bound reads it, which is then no ERROR."""
     system = keep_one_system(model)
-    numbers = [part for variable in (system.variables if system else []) for part in variable.with_parts()
+    return [variable for variable in (system.variables if system else [])
+            if model.overflowing.isdisjoint([variable.type.element, *(part.type for part in variable.with_parts())])]
+
+
+def add_loose_bound(model, dice):
+    """No step comes near this bound. An environment could store any `int`."""
+    numbers = [part for variable in variables_for_bound(model) for part in variable.with_parts()
                if part.type.is_number()]
     keep(model, lambda goal: numbers and is_closed(goal))
     if numbers:
@@ -203,12 +222,10 @@ def add_loose_bound(model, dice):
 def add_tight_bound(model, dice):
     """Cuts the steps that give a variable one value. What holds for all runs then still holds. Only weak fairness
     counts all runs that a cut leaves. A stuck thread may have been excused by an ERROR that is now cut."""
-    system = keep_one_system(model)
-    variables = [one for one in system.variables if one.start] if system else []
+    variables = [one for one in variables_for_bound(model) if one.start]
     keep(model, lambda goal: variables and is_closed(goal) and goal.kind != "stuckfree")
     keep(model, lambda goal: goal.fairness == " fair weak" or not is_liveness(goal))
-    for goal in model.goals:
-        goal.claim = "stays violated" if goal.kind in ("condition", "target") else "still holds"
+    expect_fewer_runs(model)
     if variables:
         variable = dice.choice(variables)
         value = dice.choice([literal for literal in variable.type.literals if literal != variable.start])
@@ -321,25 +338,49 @@ def add_short_thread(model, dice):
         goal.claim = "same" if is_finite(goal) else "stays violated"
 
 
+def add_thread_with_contract(model, dice):
+    """The new thread touches nothing of the others, so their contracts do not depend on whether its own is kept."""
+    systems = [goal.system for goal in model.goals if goal.system.vacancy]
+    keep(model, lambda goal: systems and goal.kind == "thread contract")
+    if model.goals:
+        name, now = define_clock(model, dice, "$step { $now = 1; }")
+        fill_vacancy(model, systems[0], f"spawn {name};")
+        kept = unchanged(dice.some([one for one in systems[0].variables if one.is_shared], 1, 3))
+        clauses = f"assumes [{kept}] " * bool(kept) + f"guarantees [{now} {dice.choice(['>=', '=='])} old({now})]"
+        model.goals.append(Goal("thread contract", f"contract $system {clauses}", System(name), number=model.number()))
+
+
+def remove_spurious_wakeups(model, dice):
+    """They may never come, so each run without them counts, also under fairness. A stuck thread may have been excused
+    by an ERROR to which one leads."""
+    at_spots("remove_spurious_wakeups", lambda goal: "wait" in goal.system.traits)(model, dice)
+    keep(model, lambda goal: is_closed(goal) and goal.kind != "stuckfree")
+    expect_fewer_runs(model)
+
+
 # Each transformation has a weight. Those that apply to most models have a small one, so that the others get their turn.
 LAWS = {
     "asking": [(add_goals, 1), (ask_alone, 1), (name_values, 2), (use_contracts, 8), (ask_all_at_once, 1),
                (certify, 0.4)],
     "logic": [(split_conjunction, 3), (formula_for_invariant, 1), (target_for_invariant, 1), (formula_for_target, 1),
-              (formula_for_progress, 3), (at_spots("expand_quantifier"), 2), (at_spots("range_for_comparisons"), 2)],
+              (formula_for_progress, 3), (invariant_for_mapping, 6), (at_spots("expand_quantifier"), 2),
+              (at_spots("range_for_comparisons"), 5)],
     "bound": [(add_loose_bound, 2), (add_tight_bound, 1), (add_bounded_clock, 1),
               (at_spots("guard_for_bound", lambda goal: is_finite(goal) and goal.kind != "racefree"), 4)],
     "place": [(at_spots("move_constant"), 5), (at_spots("inline_call"), 8), (at_spots("inline_synchronized"), 2),
-              (at_spots("index_for_reference"), 15),
+              (at_spots("index_for_reference"), 15), (at_spots("declare_together"), 1),
+              (at_spots("chain_assignments"), 3),
               (at_spots("move_operation", lambda goal: is_about_states(goal) or goal.kind == "racefree"), 8)],
     "representation": [(at_spots("capacity_for_set"), 4), (at_spots("flag_for_option", is_closed), 4),
                        (at_spots("number_for_option"), 4), (at_spots("renumber_enum", is_closed), 3),
                        (at_spots("range_for_int", is_closed), 2), (at_spots("raise_capacity", is_closed), 4),
-                       (raise_buffer, 6), (label_as_written, 4), (at_spots("write_default"), 6)],
+                       (raise_buffer, 6), (label_as_written, 4), (at_spots("write_default"), 6),
+                       (at_spots("name_type"), 0.7), (at_spots("shorten_initializer"), 1)],
     "arbitrary": [(at_spots("select_for_any"), 5), (at_spots("choose_for_select"), 4),
                   (at_spots("select_for_start", ignores_late_choice), 5),
                   (at_spots("select_for_initially", is_about_states_of_threads), 4),
                   (at_spots("select_for_environment", is_closed), 6)],
     "unused": [(add_unstarted_thread, 1.5), (add_unused_definitions, 1), (at_spots("add_dead_branch"), 1)],
-    "fault": [(add_clock, 1.5), (add_short_thread, 1)],
+    "fault": [(add_clock, 1.5), (add_short_thread, 1), (add_thread_with_contract, 5),
+              (remove_spurious_wakeups, 10)],
 }

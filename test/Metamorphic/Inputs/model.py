@@ -69,7 +69,8 @@ class Goal:
     other: System = None  # The property or the specification, if it is a process or a system.
     method: str = ""
 
-    formula: str = ""     # What it says: a condition, a formula, or the actions of a target or a progress test.
+    # What it says: a condition, a formula, the actions of a target or a progress test, or that a mapping is defined.
+    formula: str = ""
     operands: tuple = ()  # The two halves, if that is a conjunction.
     fairness: str = ""    # The words in the goal, with a space before them.
     # Such as `old`, `safety` for a safety formula, or `counts steps` if a silent step may change the verdict.
@@ -99,6 +100,7 @@ class Model:
         self.mentioned = []   # The channels that processes name. A system may then lack some of their messages.
         self.settings = []    # The declarations of own variables that would mean the same if they were shared.
         self.buffers = []     # Pairs of a spot that enlarges a buffer, and the condition that the old size would do.
+        self.overflowing = set()  # The types to which some statement may give a value outside of their range.
         self.spellings = {}   # The names that are printed differently.
         self.layouts = []     # Functions through which the printed text goes.
         self.may_grow = False
