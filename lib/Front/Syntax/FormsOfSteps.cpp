@@ -24,8 +24,8 @@ static void collectHeads(ArrayRef<const ast::Statement *> sequence, std::vector<
   if (sequence.empty())
     return;
   const ast::Statement *first = sequence.front();
-  if (isa<ast::StepStatement, ast::JumpStatement, ast::ReturnStatement, ast::EmptyStatement, ast::SynchronizedStatement,
-          ast::ClaimStatement>(first))
+  if (isa<ast::StepStatement, ast::JumpStatement, ast::ReturnStatement, ast::EmptyStatement, ast::ClaimStatement>(
+          first))
     heads.push_back(first);
   else if (const auto *block = dyn_cast<ast::BlockStatement>(first))
     collectHeads(block->items, heads);
