@@ -109,9 +109,11 @@ void Machine::callBuiltin(Frame &frame, const ast::LabelElement &callee, ArrayRe
   std::optional<Datum> value = Datum();
   if (builtin < Builtin::Store)
     value = update(builtin, places.front(), values);
-  else if (builtin == Builtin::Store) // "`x = y = e` stores into y, and then the same value into x."
-    store(places.front(), value.emplace(fitted(values.front(), *places.front().type)));
-  else if (builtin == Builtin::Count)
+  else if (builtin == Builtin::Store) { // "`x = y = e` stores into y, and then the same value into x."
+    store(places.front(), values.front());
+    SaveAndRestore decidedByStore(failsLate); // A variable that the bound reads may still come back into its range.
+    value = fitted(values.front(), *places.front().type);
+  } else if (builtin == Builtin::Count)
     value = countOne(frame, callee, written.front());
   else if (builtin == Builtin::Any)
     value = anyValue(expression, values);
