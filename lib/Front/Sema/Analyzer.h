@@ -266,8 +266,8 @@ public:
   void findSharedByUse(const ir::Stmt &statement);
   /// Makes the channel of this name count as shared in the next run. Returns false if no such channel has a buffer.
   bool noteLookInside(const ast::PathExpr &path);
-  bool checkBothEnds(const ast::ChannelDefinition &channel, const SharedUse &use);
-  void checkSharedByUse();
+  bool hasPrefixedUser(const ast::Definition &channel, const SharedUse &use) const;
+  void checkSharedByUse(llvm::ArrayRef<const ast::Definition *> definitions);
 
   // ResolveSpecs.cpp
 

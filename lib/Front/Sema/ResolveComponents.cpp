@@ -70,7 +70,8 @@ void Analyzer::elaborateData(ArrayRef<const ast::Definition *> definitions) {
   if (!diagnostics.hasErrors()) {
     flattenSystems(any_of(definitions, IsaPred<ast::GoalDefinition>));
     warnUnusedChannels();
-    checkSharedByUse();
+    model->indexNames();
+    checkSharedByUse(definitions);
   }
   model->indexNames();
 }

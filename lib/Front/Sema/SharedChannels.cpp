@@ -2,6 +2,7 @@
 
 #include "Analyzer.h"
 #include "ExprChecker.h"
+#include "SharingEffects.h"
 
 #include "tenon/IR/Code/Walk.h"
 
@@ -110,47 +111,40 @@ bool Analyzer::noteLookInside(const ast::PathExpr &path) {
   return true;
 }
 
-/// The environment serves the free end of an unshared buffer, and a look into it must not take that away unasked.
-bool Analyzer::checkBothEnds(const ast::ChannelDefinition &channel, const SharedUse &use) {
-  StringSet<> written, read;
-  auto note = [&](const ir::Stmt &s) {
-    if (s.kind == ir::Stmt::Kind::Enqueue || s.kind == ir::Stmt::Kind::Dequeue)
-      (s.kind == ir::Stmt::Kind::Enqueue ? written : read).insert(rootOf(*s.operands.front())->name);
+/// A prefix would give each user its own channel, and sharing must not undo that unasked.
+bool Analyzer::hasPrefixedUser(const ast::Definition &channel, const SharedUse &use) const {
+  auto isOfChannel = [&](const VariableModel &variable) {
+    return shared->lookup(declaredNameOf(variable)).channel == &channel;
   };
-  for (const ComponentModel &component : model->components)
-    if (component.checked)
-      walk(*component.checked, {.statement = note, .entersCalls = true});
-  for (const ast::LabelElement *label : channel.names)
-    if (StringRef name = label->parts.front().name; written.contains(name) != read.contains(name)) {
-      diagnostics
-          .error(use.range, "a component can look into a buffer only if that is shared, and '" + name +
-                                "' has the environment as its " + (read.contains(name) ? "writer" : "reader"))
-          .note(channel.range, "write `shared channel`, and let a thread do what the environment should");
-      return false;
+  for (const SystemModel &system : model->systems)
+    for (const SystemLeaf &user : system.leaves) {
+      const SystemLeaf *root = &user;
+      while (use.looksInside && root->parent) // The name of a thread does not stand before its channels.
+        root = &system.leaves[*root->parent];
+      if (user.component && !root->prefix.empty() && any_of(user.component->shared, isOfChannel))
+        return true;
     }
-  return true;
+  return false;
 }
 
-/// A prefix would give each user its own channel, and sharing must not undo that unasked.
-void Analyzer::checkSharedByUse() {
+void Analyzer::checkSharedByUse(ArrayRef<const ast::Definition *> definitions) {
   for (const ComponentModel &component : model->components)
     for (const ir::StmtRef &statement : statementsOf(*component.code))
       findSharedByUse(*statement);
   for (const ast::Definition *channel : model->source.queues) {
     SharedUse use = sharedByUse.lookup(channel->range.Start.getPointer());
-    if (!use.range.isValid() || (use.looksInside && !checkBothEnds(cast<ast::ChannelDefinition>(*channel), use)))
+    if (!use.range.isValid())
       continue;
-    auto isPrefixedUser = [&](const SystemLeaf &leaf) {
-      return leaf.component && !leaf.prefix.empty() &&
-             any_of(leaf.component->shared, [&](const VariableModel &variable) {
-               return shared->lookup(declaredNameOf(variable)).channel == channel;
-             });
-    };
-    if (any_of(model->systems, [&](const SystemModel &system) { return any_of(system.leaves, isPrefixedUser); }))
+    if (hasPrefixedUser(*channel, use))
       diagnostics
           .error(use.range, use.looksInside ? "a component can look into a buffer only if its channel is shared"
                                             : "a step can use several buffers only if their channels are shared")
           .note(channel->range, "write `shared channel`; it then takes no prefix");
+    else if (std::string effect =
+                 use.looksInside ? effectOfSharing(cast<ast::ChannelDefinition>(*channel), definitions, *model) : "";
+             !effect.empty())
+      diagnostics.error(use.range, "a component can look into a buffer only if that is shared, and " + effect)
+          .note(channel->range, "write `shared channel` if you mean that; it has no environment and no actions");
     else
       diagnostics
           .remark(Warning::UnsharedChannel, use.range,
