@@ -20,8 +20,7 @@ static std::vector<DataType> typesInLabel(const ChannelModel &channel) {
   return types;
 }
 
-/// Whether its single values are not those that code writes.
-static bool hasOtherSpelling(DataType type) {
+bool hasOtherSpelling(DataType type) {
   return any_of(type.columns(), [](const Column &column) { return column.isInVariant || column.item.isSet(); });
 }
 
@@ -35,12 +34,21 @@ static bool isWordOfValue(StringRef word, DataType type) {
 }
 
 /// Whether the parts behind the name of a channel are no message, and yet consist of nothing but values.
-static bool isMisspeltMessage(LabelPath parts, const ChannelModel &channel) {
+static bool areOtherValues(LabelPath parts, const ChannelModel &channel) {
   std::vector<DataType> types = typesInLabel(channel);
-  return any_of(types, hasOtherSpelling) && !channel.messageNamed(parts) && all_of(parts, [&](const PathPart &part) {
-           return part.isNumber() || part.text() == "true" || part.text() == "false" ||
-                  any_of(types, std::bind_front(isWordOfValue, part.text()));
-         });
+  return !channel.messageNamed(parts) && all_of(parts, [&](const PathPart &part) {
+    return part.isNumber() || part.text() == "true" || part.text() == "false" ||
+           any_of(types, std::bind_front(isWordOfValue, part.text()));
+  });
+}
+
+static bool isMisspeltMessage(LabelPath parts, const ChannelModel &channel) {
+  return any_of(typesInLabel(channel), hasOtherSpelling) && areOtherValues(parts, channel);
+}
+
+/// Whether the parts are too few values for a message, as in `vote[0]` for a step with two arguments.
+static bool isPartOfMessage(LabelPath parts, const ChannelModel &channel) {
+  return channel.message && parts.size() < channel.message->scalars.size() && areOtherValues(parts, channel);
 }
 
 /// Explains the labels of a channel by that of its least message, unless that is very long.
@@ -89,7 +97,10 @@ public:
       : system(system), lowering(lowering), model(lowering.theModel()), channels(lowering.channelsOf(system.name)) {}
 
   bool run(const Question &question) {
-    auto isConcerned = [](const ChannelModel *channel) { return any_of(typesInLabel(*channel), hasOtherSpelling); };
+    auto isConcerned = [](const ChannelModel *channel) {
+      return channel->message &&
+             (channel->message->scalars.size() > 1 || any_of(typesInLabel(*channel), hasOtherSpelling));
+    };
     if (watchesSteps(question, system, model))
       for (const SystemLeaf &leaf : system.leaves)
         if (leaf.component && !checkSteps(leaf))
@@ -177,7 +188,7 @@ private:
     checkValueOfStep(label, place);
     if (std::optional<ChannelNames::Suffix> suffix = channels.suffixOf(label);
         suffix && !actions.contains(label) && !reported.contains(suffix->channel) &&
-        isMisspeltMessage(suffix->parts, *suffix->channel))
+        (isMisspeltMessage(suffix->parts, *suffix->channel) || isPartOfMessage(suffix->parts, *suffix->channel)))
       report(model.labels->path(label), suffix->parts.size(), *suffix->channel, place());
   }
 

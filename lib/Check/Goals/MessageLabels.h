@@ -8,10 +8,14 @@
 
 namespace tenon {
 
+/// Whether the single values of a type, which a label has, are not those that code writes.
+bool hasOtherSpelling(DataType type);
+
 /// The label of a message with a container, an option or a union has all its single values. So `reply.none` and
-/// `reply[2]` would match nothing, and a goal that forbids them would hold. This reports an error for each channel of
-/// which the question or its system names a value in such a way, and returns whether there is one. It does the same for
-/// a value of a step that is renamed or hidden by itself, or that the step's labels lack. Nothing is composed.
+/// `reply[2]` would match nothing, and a goal that forbids them would hold. The same goes for only the first values of
+/// any message. This reports an error for each channel of which the question or its system names a value in such a way,
+/// and returns whether there is one. It does the same for a value of a step that is renamed or hidden by itself, or
+/// that the step's labels lack. Nothing is composed.
 bool refuseMisspeltMessages(const Question &question, Lowering &lowering);
 
 } // namespace tenon
