@@ -2,11 +2,14 @@
 
 #include "ComparedSteps.h"
 
+#include "MessageLabels.h"
+
 #include "tenon/Check/Goals/Specification.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StepArguments.h"
 
+#include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/SetOperations.h"
 
 using namespace llvm;
@@ -15,8 +18,9 @@ namespace tenon {
 
 namespace {
 struct NamesWithValues {
-  DenseSet<LabelId> steps; ///< The stepsWithArguments().
-  DenseSet<LabelId> all;   ///< These, and all names behind which a label goes on.
+  DenseSet<LabelId> steps;                                      ///< The stepsWithArguments().
+  DenseSet<LabelId> all;                                        ///< These, and all names behind which a label goes on.
+  MapVector<LabelId, std::vector<std::vector<DataType>>> types; ///< The different lists of arguments for each name.
 };
 } // namespace
 
@@ -28,9 +32,15 @@ static Lowered<NamesWithValues> namesWithValuesOf(const SimulationSide &side) {
     if (!programs)
       return programs.failure();
     names.all = names.steps = stepsWithArguments(*programs);
-    for (const Program &program : programs->components)
+    for (const Program &program : programs->components) {
       for (LabelId rule : program.channels)
         names.all.insert(programs->visible(rule));
+      for (const ProgramTransition &transition : program.transitions)
+        if (const ProgramAction &action = transition.action; action.signature && !action.signature->parameters.empty())
+          if (auto &known = names.types[programs->visible(action.label)];
+              !is_contained(known, action.signature->parameters))
+            known.push_back(action.signature->parameters);
+    }
   }
   Lowered<Alphabet> actions = watchedLabels(side.name, {model.labels, {}}, side.lowering);
   if (!actions)
@@ -40,9 +50,26 @@ static Lowered<NamesWithValues> namesWithValuesOf(const SimulationSide &side) {
   return names;
 }
 
+/// Whether two lists of arguments have equal labels just if they have equal values. The label of a set, for example,
+/// has a flag for each value of its own type.
+static bool areSpelledAlike(ArrayRef<DataType> one, ArrayRef<DataType> other) {
+  auto areAlike = [](DataType a, DataType b) { return a == b || !(hasOtherSpelling(a) || hasOtherSpelling(b)); };
+  return (none_of(one, hasOtherSpelling) && none_of(other, hasOtherSpelling)) ||
+         std::ranges::equal(one, other, areAlike);
+}
+
+static std::optional<LabelId> findNameSpelledUnlike(const NamesWithValues &one, const NamesWithValues &other) {
+  for (const auto &[name, own] : one.types)
+    for (const std::vector<DataType> &types : other.types.lookup(name))
+      if (name != LabelTable::Tau && !all_of(own, std::bind_front(areSpelledAlike, types)))
+        return name;
+  return std::nullopt;
+}
+
 Lowered<ComparedSteps> comparedSteps(const SimulationSide &left, const SimulationSide &right) {
   auto hasArguments = [](const SimulationSide &side) {
-    return featuresOf(side.name, "", side.lowering.theModel()).contains(Feature::StepArguments);
+    FeatureSet features = featuresOf(side.name, "", side.lowering.theModel());
+    return features.contains(Feature::StepArguments) || features.contains(Feature::StepValues);
   };
   if (!hasArguments(left) && !hasArguments(right))
     return ComparedSteps();
@@ -50,6 +77,11 @@ Lowered<ComparedSteps> comparedSteps(const SimulationSide &left, const Simulatio
   Lowered<NamesWithValues> other = one ? namesWithValuesOf(right) : one;
   if (!other)
     return other.failure();
+  if (std::optional<LabelId> name = findNameSpelledUnlike(*one, *other))
+    return LoweringFailure{Budget::Limit::States,
+                           ("those of '" + left.lowering.theModel().labels->text(*name) +
+                            "' are containers, options or unions of different types; give them one type")
+                               .str()};
   return ComparedSteps{set_intersection(one->steps, other->all), set_intersection(other->steps, one->all)};
 }
 

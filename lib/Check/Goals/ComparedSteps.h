@@ -17,7 +17,8 @@ struct ComparedSteps {
   bool empty() const { return left.empty() && right.empty(); }
 };
 
-/// It lowers the two sides only if one has such arguments, and visits no state. It fails if a side cannot be lowered.
+/// It lowers the two sides only if a step has arguments, and visits no state. It fails if a side cannot be lowered,
+/// or if the arguments of one name have types whose labels do not mean the same.
 Lowered<ComparedSteps> comparedSteps(const SimulationSide &left, const SimulationSide &right);
 
 /// Makes a specification watch all `occurring` values of its `steps`, also those that it never has.

@@ -4,8 +4,12 @@
 
 #include "ComparedSteps.h"
 
+#include "tenon/Check/Goals/OpenConditions.h"
 #include "tenon/Check/Goals/Specification.h"
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Front/Syntax/Ast.h"
+#include "tenon/IR/Code/Build.h"
+#include "tenon/Lower/ClauseTerms.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StepArguments.h"
 #include "tenon/Lower/VariableTypes.h"
@@ -43,6 +47,23 @@ struct OpenVariable {
 struct OutsideStep {
   using Values = std::vector<std::pair<const OpenVariable *, DataValue>>;
   Values before, after;
+};
+
+/// A restriction of a side that reads only open variables. It applies to the other side too, once others run beside it.
+struct OpenRestriction {
+  bool isBound;
+  Term isFalse; ///< It is over the variables of the side that has the restriction.
+  std::vector<VariableId> ids = {};
+  std::vector<const OpenVariable *> variables = {}; ///< One for each of the `ids`.
+};
+
+/// What the two sides, and the components beside them, do with shared variables.
+struct Surroundings {
+  std::vector<const SystemLeaf *> threads[2];
+  SharedUses own[2], beside[2];
+  SharedUses elsewhere; ///< The usesOfOtherComponents(), if the sides are single.
+
+  bool areSingle() const { return threads[0].size() == 1 && threads[1].size() == 1; }
 };
 
 } // namespace
@@ -160,26 +181,34 @@ std::vector<const ComponentModel *> componentsBeside(StringRef definition, const
   return {others.begin(), others.end()};
 }
 
-static std::vector<OpenVariable> openVariablesOf(const SimulationSide &left, const SimulationSide &right,
-                                                 bool isSymmetric = false) {
+static Surroundings surroundingsOf(const SimulationSide &left, const SimulationSide &right) {
   const SimulationSide *sides[] = {&left, &right};
-  std::vector<const SystemLeaf *> threads[2];
-  SharedUses own[2], beside[2];
+  Surroundings around;
+  auto &[threads, own, beside, elsewhere] = around;
+  bool isRestricted = false;
   for (size_t i : {0, 1}) {
     const Model &model = sides[i]->lowering.theModel();
-    threads[i] = threadsOf(model.findSystem(sides[i]->name));
+    const SystemModel *system = model.findSystem(sides[i]->name);
+    threads[i] = threadsOf(system);
     own[i] = sharedUsesOf(threads[i], model);
+    isRestricted |= system && !system->restrictions.empty();
   }
-  SharedUses all = own[0];
-  all.insert(own[1].begin(), own[1].end());
-  if (all.empty())
-    return {};
+  if (own[0].empty() && own[1].empty() && !isRestricted)
+    return around;
   // A process that runs beside the threads of the other side watches them, and does not take their place.
   for (size_t i : {0, 1})
     beside[i] =
         sharedUsesOf(neighborsOf(*sides[i], threads[threads[i].empty() ? 1 - i : i]), sides[i]->lowering.theModel());
-  bool areSingle = threads[0].size() == 1 && threads[1].size() == 1;
-  SharedUses elsewhere = areSingle ? usesOfOtherComponents(sides, {threads[0][0], threads[1][0]}) : SharedUses();
+  if (around.areSingle())
+    elsewhere = usesOfOtherComponents(sides, {threads[0][0], threads[1][0]});
+  return around;
+}
+
+static std::vector<OpenVariable> openVariablesOf(const Surroundings &around, bool isSymmetric = false) {
+  const auto &[threads, own, beside, elsewhere] = around;
+  bool areSingle = around.areSingle();
+  SharedUses all = own[0];
+  all.insert(own[1].begin(), own[1].end());
 
   std::vector<OpenVariable> open;
   for (const auto &[name, use] : all) {
@@ -203,9 +232,49 @@ static std::vector<OpenVariable> openVariablesOf(const SimulationSide &left, con
   return open;
 }
 
+/// Names a bound of a side that others can move, although the side reads a constant there.
+static std::string whyBoundsMove(const SimulationSide &left, const SimulationSide &right, const Surroundings &around) {
+  std::vector<const VariableModel *> changed;
+  for (const SharedUses *others : {&around.beside[0], &around.beside[1], &around.elsewhere})
+    for (const SharedUse &use : make_second_range(*others))
+      if (use.isWritten && use.variable)
+        changed.push_back(use.variable);
+  for (const SimulationSide *side : {&left, &right}) {
+    const Model &model = side->lowering.theModel();
+    if (const SystemModel *system = model.findSystem(side->name))
+      if (std::string why = whyConditionsAreOpen(*system, "", changed, model); !why.empty())
+        return why;
+  }
+  return {};
+}
+
+/// Names a channel of both sides whose messages nothing compares, because it counts as shared without being declared
+/// so.
+static std::string whyMessagesAreLost(const Model &model, const Surroundings &around, ArrayRef<OpenVariable> open) {
+  auto uses = [](const SharedUses &side, StringRef name) {
+    return any_of(make_second_range(side),
+                  [&](const SharedUse &use) { return use.variable && use.variable->written.root == name; });
+  };
+  auto isSeen = [&](StringRef name) {
+    return any_of(open, [&](const OpenVariable &one) { return one.isSeen && one.model->written.root == name; });
+  };
+  for (const ast::Definition *definition : model.source.queues)
+    if (const auto *channel = cast<ast::ChannelDefinition>(definition); !channel->isShared)
+      for (const ast::LabelElement *label : channel->names)
+        if (StringRef name = label->parts.front().name;
+            uses(around.own[0], name) && uses(around.own[1], name) && !isSeen(name))
+          return ("the messages on '" + name +
+                  "' are not compared, because its use makes it a shared channel; write `shared channel` if that is "
+                  "meant")
+              .str();
+  return {};
+}
+
 //===----------------------------------------------------------------------===//
 // The steps of the others
 //===----------------------------------------------------------------------===//
+
+static constexpr size_t MaxOutsideSteps = 4096;
 
 /// All valuations of these variables, or nullopt if there are more than `most`.
 static std::optional<std::vector<OutsideStep::Values>> valuationsOf(ArrayRef<const OpenVariable *> variables,
@@ -300,7 +369,6 @@ static bool addUnseenStores(ArrayRef<const OpenVariable *> columns, size_t most,
 
 /// An `atomic` block can read and write all variables at once, so a step has all values before it and after it.
 static std::optional<std::vector<OutsideStep>> outsideSteps(ArrayRef<OpenVariable> open) {
-  constexpr size_t MaxSteps = 4096;
   std::vector<const OpenVariable *> seen, changed;
   std::map<std::string, std::vector<const OpenVariable *>> unseen;
   for (const OpenVariable &variable : open) {
@@ -310,12 +378,12 @@ static std::optional<std::vector<OutsideStep>> outsideSteps(ArrayRef<OpenVariabl
   }
   std::vector<OutsideStep> steps;
   for (const std::vector<const OpenVariable *> &columns : make_second_range(unseen))
-    if (!addUnseenStores(columns, MaxSteps, steps))
+    if (!addUnseenStores(columns, MaxOutsideSteps, steps))
       return std::nullopt;
   if (seen.empty())
     return steps;
-  auto befores = valuationsOf(seen, MaxSteps);
-  auto afters = befores ? valuationsOf(changed, MaxSteps / befores->size()) : std::nullopt;
+  auto befores = valuationsOf(seen, MaxOutsideSteps);
+  auto afters = befores ? valuationsOf(changed, MaxOutsideSteps / befores->size()) : std::nullopt;
   if (!afters)
     return std::nullopt;
   for (const OutsideStep::Values &before : make_filter_range(*befores, areValues))
@@ -402,8 +470,7 @@ static Error problemOf(const LoweringFailure &failure) {
   return problem(failure.isLimit() ? failure.reason : "the model has errors");
 }
 
-static Expected<Lts> besideOthers(const SimulationSide &side, ArrayRef<OpenVariable> open, ArrayRef<OutsideStep> steps,
-                                  const DenseSet<LabelId> &spelled, const ChannelNames &channels) {
+static Lowered<ProgramSystem> programsOfSide(const SimulationSide &side, const ChannelNames &channels) {
   Lowering &lowering = side.lowering;
   std::optional<DefinitionRef> definition = lowering.theModel().findDefinition(side.name);
   const SystemModel *data = lowering.theModel().findSystem(side.name);
@@ -418,12 +485,82 @@ static Expected<Lts> besideOthers(const SimulationSide &side, ArrayRef<OpenVaria
   } else {
     system = alone.failure();
   }
-  if (!system)
-    return problemOf(system.failure());
-  if (Error error = addOutsideSteps(*system, open, steps))
+  return system;
+}
+
+/// The terms belong to `programs`, which programsOfSide() has made of the side.
+static Lowered<std::vector<OpenRestriction>>
+openRestrictionsOf(const SimulationSide &side, const ProgramSystem &programs, ArrayRef<OpenVariable> open) {
+  const SystemModel *system = open.empty() ? nullptr : side.lowering.theModel().findSystem(side.name);
+  std::vector<OpenRestriction> all;
+  for (const Restriction &restriction : system ? ArrayRef(system->restrictions) : ArrayRef<Restriction>()) {
+    Lowered<Term> isFalse = clauseTerm(*ir::negation(restriction.condition), *system, programs, side.lowering);
+    if (!isFalse)
+      return isFalse.failure();
+    OpenRestriction found{restriction.isBound, *isFalse, variablesOf(*isFalse)};
+    for (VariableId id : found.ids)
+      for (const OpenVariable &variable : open)
+        if (const ProgramVariable &own = programs.variables[id];
+            programs.components[own.component].isShared && own.name == variable.model->name)
+          found.variables.push_back(&variable);
+    if (!found.ids.empty() && found.variables.size() == found.ids.size())
+      all.push_back(std::move(found));
+  }
+  return all;
+}
+
+/// Whether there are values for all variables of a restriction, and they make it false.
+static bool rulesOut(const OpenRestriction &restriction, const OutsideStep::Values &values) {
+  DenseMap<VariableId, const DataValue *> known;
+  for (auto [id, variable] : zip_equal(restriction.ids, restriction.variables))
+    if (auto entry = std::ranges::find(values, variable, &OutsideStep::Values::value_type::first);
+        entry != values.end())
+      known[id] = &entry->second;
+  return known.size() == restriction.ids.size() &&
+         isTrue(evaluate(restriction.isFalse, [&](VariableId id) { return *known.at(id); }).scalar());
+}
+
+/// Keeps a system, which has all open variables, from starting with values that a restriction rules out.
+static Error restrictStarts(ProgramSystem &system, const OpenRestriction &restriction) {
+  std::optional<std::vector<OutsideStep::Values>> all = valuationsOf(restriction.variables, MaxOutsideSteps);
+  if (!all)
+    return problem("there are too many values to try what those can do");
+  TermContext &terms = *system.terms;
+  std::vector<Term> starts, excluded;
+  for (const OpenVariable *variable : restriction.variables) {
+    VariableId id = cantFail(provide(*variable, system));
+    const ProgramVariable &declared = system.variables[id];
+    starts.push_back(declared.initial ? declared.initial : terms.variable(id, declared.sort));
+  }
+  for (const OutsideStep::Values &values : *all) {
+    if (!rulesOut(restriction, values))
+      continue;
+    std::vector<Term> equations;
+    for (auto [start, entry] : zip_equal(starts, values))
+      equations.push_back(terms.equal(start, constantOf(terms, entry.second)));
+    excluded.push_back(terms.andOf(equations));
+  }
+  if (Term allowed = terms.notOf(terms.orOf(excluded)); allowed->hasVariables()) {
+    system.initially = system.initially ? terms.andOf({system.initially, allowed}) : allowed;
+    system.initialRows = nullptr;
+  }
+  return Error::success();
+}
+
+/// `borrowed` are the open restrictions of the other side, which this one lacks if it does not use their variables.
+static Expected<Lts> besideOthers(ProgramSystem &system, ArrayRef<OpenVariable> open, ArrayRef<OutsideStep> steps,
+                                  ArrayRef<OpenRestriction> borrowed, const DenseSet<LabelId> &spelled,
+                                  const Budget &budget) {
+  size_t ownVariables = system.variables.size();
+  if (Error error = addOutsideSteps(system, open, steps))
     return error;
-  spellArguments(*system, spelled);
-  return lowerToLts(*system, lowering.theBudget());
+  auto isProvided = [&](const OpenVariable *variable) { return cantFail(provide(*variable, system)) >= ownVariables; };
+  for (const OpenRestriction &restriction : borrowed)
+    if (any_of(restriction.variables, isProvided))
+      if (Error error = restrictStarts(system, restriction))
+        return error;
+  spellArguments(system, spelled);
+  return lowerToLts(system, budget);
 }
 
 static Expected<Answer> compareBesideOthers(const SimulationSide &left, const SimulationSide &right,
@@ -435,10 +572,22 @@ static Expected<Answer> compareBesideOthers(const SimulationSide &left, const Si
   if (!steps)
     return problem("there are too many values to try what those can do");
   const ChannelNames &channels = left.lowering.channelsOf(left.name);
-  Expected<Lts> one = besideOthers(left, open, *steps, named->left, channels);
+  Lowered<ProgramSystem> ofLeft = programsOfSide(left, channels);
+  Lowered<ProgramSystem> ofRight = ofLeft ? programsOfSide(right, channels) : ofLeft;
+  if (!ofRight)
+    return problemOf(ofRight.failure());
+  Lowered<std::vector<OpenRestriction>> onLeft = openRestrictionsOf(left, *ofLeft, open);
+  Lowered<std::vector<OpenRestriction>> onRight = onLeft ? openRestrictionsOf(right, *ofRight, open) : onLeft;
+  if (!onRight)
+    return problemOf(onRight.failure());
+  for (const OpenRestriction &restriction : concat<const OpenRestriction>(*onLeft, *onRight))
+    llvm::erase_if(*steps, [&](const OutsideStep &step) {
+      return restriction.isBound && rulesOut(restriction, step.before.empty() ? step.after : valuesAfter(step));
+    });
+  Expected<Lts> one = besideOthers(*ofLeft, open, *steps, *onRight, named->left, left.lowering.theBudget());
   if (!one)
     return one.takeError();
-  Expected<Lts> other = besideOthers(right, open, *steps, named->right, channels);
+  Expected<Lts> other = besideOthers(*ofRight, open, *steps, *onLeft, named->right, right.lowering.theBudget());
   if (!other)
     return other.takeError();
   Lts behavior = watchingValuesOf(named->right, other->renamed(right.name.str()), one->alphabet());
@@ -449,11 +598,20 @@ static Expected<Answer> compareBesideOthers(const SimulationSide &left, const Si
 }
 
 bool areVariablesCompared(const SimulationSide &left, const SimulationSide &right, bool isSymmetric) {
-  return any_of(openVariablesOf(left, right, isSymmetric), std::mem_fn(&OpenVariable::isSeen));
+  return any_of(openVariablesOf(surroundingsOf(left, right), isSymmetric), std::mem_fn(&OpenVariable::isSeen));
 }
 
 bool areChangedByOthers(const SimulationSide &left, const SimulationSide &right) {
-  return any_of(openVariablesOf(left, right), std::mem_fn(&OpenVariable::isChanged));
+  return any_of(openVariablesOf(surroundingsOf(left, right)), std::mem_fn(&OpenVariable::isChanged));
+}
+
+static void leaveUndecided(Answer &result, std::string reason) {
+  result.verdict = Verdict::Unknown;
+  result.certified.reset();
+  result.counterexample.reset();
+  result.tree.reset();
+  result.searched = false;
+  result.reason = std::move(reason);
 }
 
 void compareAmongOthers(Answer &result, const SimulationSide &left, const SimulationSide &right,
@@ -465,23 +623,25 @@ void compareAmongOthers(Answer &result, const SimulationSide &left, const Simula
     Error error = compareBesideOthers(left, right, open, named, compare).moveInto(result);
     if (!error)
       return true;
-    result.verdict = Verdict::Unknown;
-    result.certified.reset();
-    result.counterexample.reset();
-    result.tree.reset();
-    result.searched = false;
-    result.reason = doubt + ", but " + toString(std::move(error));
+    leaveUndecided(result, doubt + ", but " + toString(std::move(error)));
     return false;
   };
   // Arguments only tell steps apart, but they can make a step equal to an action or a message of the other side.
   bool mayMatchMore = named && named->left != named->right;
   if (result.verdict == Verdict::Holds ? !named || !named->empty() : mayMatchMore)
     compareAgain({}, "the arguments of steps count");
-  std::vector<OpenVariable> open =
-      result.verdict == Verdict::Holds ? openVariablesOf(left, right, isSymmetric) : std::vector<OpenVariable>();
+  if (result.verdict != Verdict::Holds)
+    return;
+  Surroundings around = surroundingsOf(left, right);
+  std::vector<OpenVariable> open = openVariablesOf(around, isSymmetric);
+  if (std::string why = whyBoundsMove(left, right, around); !why.empty())
+    return leaveUndecided(result, std::move(why));
   std::string names = join(map_range(open, [](const OpenVariable &variable) { return variable.model->name; }), ", ");
   if (!open.empty() && compareAgain(open, "it holds as long as no other component uses " + names))
     result.reason += (result.reason.empty() ? "also" : ",") + (" where other components use " + names);
+  if (result.verdict == Verdict::Holds)
+    if (std::string why = whyMessagesAreLost(left.lowering.theModel(), around, open); !why.empty())
+      leaveUndecided(result, std::move(why));
 }
 
 } // namespace tenon

@@ -9,6 +9,7 @@
 #include "OutsideAccesses.h"
 #include "SharedActions.h"
 
+#include "tenon/Check/Goals/OpenConditions.h"
 #include "tenon/Core/Formats/Formats.h"
 #include "tenon/Engines/Interface/CertifyInterface.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
@@ -433,6 +434,11 @@ static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<Interfa
   if (!data || !found || !found->report || (!found->report->safe && !found->report->bestSafe))
     return found;
   if (std::string obstacle = whyStepsMatter(*found->report, *data, *model.labels); !obstacle.empty())
+    return declinedInterface(std::move(obstacle));
+  std::vector<const VariableModel *> shared;
+  for (const ComponentModel &component : model.components)
+    append_range(shared, make_pointer_range(component.shared));
+  if (std::string obstacle = whyConditionsAreOpen(*data, question.observer, shared, model); !obstacle.empty())
     return declinedInterface(std::move(obstacle));
   Lowered<std::vector<LabelId>> channels = innerChannelsUsedOutside(lowering, *data);
   if (!channels && !channels.failure().isLimit())

@@ -1,0 +1,22 @@
+//===- tenon/Check/Goals/OpenConditions.h - Conditions that others affect -===//
+//
+// In a system that does not use a shared variable, a condition reads its initial value. That is right for a closed
+// system. Beside a component that stores to the variable, a bound would cut other steps, and an invariant could fail.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_CHECK_GOALS_OPENCONDITIONS_H
+#define TENON_CHECK_GOALS_OPENCONDITIONS_H
+
+#include "tenon/Front/Sema/Model.h"
+
+namespace tenon {
+
+/// Says that a bound of the system, or the `observer`, names one of the shared variables `ofOthers` which the system
+/// does not use itself. It is empty if none does. The observer may be empty.
+std::string whyConditionsAreOpen(const SystemModel &system, llvm::StringRef observer,
+                                 llvm::ArrayRef<const VariableModel *> ofOthers, const Model &model);
+
+} // namespace tenon
+
+#endif // TENON_CHECK_GOALS_OPENCONDITIONS_H

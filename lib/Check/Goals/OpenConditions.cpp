@@ -1,0 +1,65 @@
+//===- OpenConditions.cpp - Conditions that others affect -----------------===//
+
+#include "tenon/Check/Goals/OpenConditions.h"
+
+#include "tenon/Front/Syntax/Walk.h"
+
+#include "llvm/ADT/StringSet.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static void addDefinitionsNamed(StringRef name, const Model &model, std::vector<ast::Node> &nodes) {
+  for (const ast::Definition *definition : model.source.definitions)
+    if (!name.empty() && definition->name.name == name)
+      nodes.emplace_back(definition);
+}
+
+/// The names in these nodes, and in all that they call. Only the syntax tree has them, because a checked condition has
+/// constants for the variables that its system lacks.
+static StringSet<> namesReadBy(std::vector<ast::Node> pending, const Model &model) {
+  StringSet<> names, called;
+  auto note = [&](ast::Node node) {
+    if (const auto *name = node.as<ast::NameExpr>())
+      names.insert(name->name);
+    if (const auto *path = node.as<ast::PathExpr>())
+      names.insert(path->root.name);
+    if (const auto *call = node.as<ast::CallExpr>(); call && called.insert(call->callee.name).second)
+      addDefinitionsNamed(call->callee.name, model, pending);
+    return true;
+  };
+  while (!pending.empty()) {
+    ast::Node next = pending.back();
+    pending.pop_back();
+    ast::walk(next, note);
+  }
+  return names;
+}
+
+std::string whyConditionsAreOpen(const SystemModel &system, StringRef observer,
+                                 ArrayRef<const VariableModel *> ofOthers, const Model &model) {
+  StringSet<> own;
+  for (const SystemLeaf &leaf : system.leaves)
+    if (leaf.component)
+      for (const VariableModel &column : leaf.component->shared)
+        own.insert(column.written.root);
+  auto whyOpen = [&](std::vector<ast::Node> nodes, const std::string &reader) {
+    StringSet<> names = namesReadBy(std::move(nodes), model);
+    for (const VariableModel *column : ofOthers)
+      if (names.contains(column->written.root) && !own.contains(column->written.root))
+        return reader + " reads '" + column->written.root +
+               "', which only other components use; ask about a "
+               "composition that has those too";
+    return std::string();
+  };
+  std::vector<ast::Node> bounds, watchers;
+  for (const Restriction &restriction : system.restrictions)
+    if (restriction.isBound)
+      bounds.emplace_back(restriction.written->condition);
+  addDefinitionsNamed(observer, model, watchers);
+  std::string why = whyOpen(std::move(bounds), "a bound of '" + system.name + "'");
+  return why.empty() ? whyOpen(std::move(watchers), ("'" + observer + "'").str()) : why;
+}
+
+} // namespace tenon
