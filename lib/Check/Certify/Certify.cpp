@@ -6,6 +6,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "tenon/Check/Certify/Certify.h"
+#include "tenon/Check/Certify/Obstacles.h"
 
 #include "BenefitOfDoubt.h"
 #include "EndComponents.h"
@@ -252,6 +253,8 @@ public:
   std::optional<bool> isBadPrefix(const Trace &trace);
   std::optional<bool> isViolation(const Lasso &run);
 
+  llvm::StringRef obstacle; ///< As in FormulaCertificate.
+
 private:
   /// What becomes of the spurious wakeups.
   enum class Wakeups { GoOn, Cease, HaveCeased };
@@ -287,8 +290,11 @@ std::optional<bool> FormulaCertifier::holds() {
       if (ValuedRuns valued(*anything, formula, MaxPositions); !valued.isCutOff())
         return holdsOnFairRuns(network, *question.threads, formula, *anything, valued, budget);
   // The checks below know nothing of strong fairness.
-  if (isWeak() && question.threads->strong.any())
+  if (isWeak() && question.threads->strong.any()) {
+    if (!isPlainGraph(network))
+      obstacle = "the independent check knows strong fairness only for a system that cannot reach ERROR";
     return std::nullopt;
+  }
   if (question.choice != Choice::Arbitrary && !isWeak()) {
     std::optional<bool> result = holdsAlmostSurely(Wakeups::GoOn);
     return result == true && hasSpuriousSteps() ? holdsAlmostSurely(Wakeups::Cease) : result;
@@ -364,25 +370,44 @@ std::optional<bool> FormulaCertifier::isViolation(const Lasso &run) {
       return fails;
   if (ends.empty() || !hasSpuriousSteps())
     return false;
-  auto failsWithout = [&](const Configuration &c) { return failsAlmostSurely(prefix, c, Wakeups::HaveCeased) == true; };
-  return llvm::any_of(ends, failsWithout) ? std::optional(true) : std::nullopt;
+  bool isComplete = true;
+  for (const Configuration &c : ends) {
+    std::optional<bool> fails = failsAlmostSurely(prefix, c, Wakeups::HaveCeased);
+    if (fails == true)
+      return true;
+    isComplete &= fails.has_value();
+  }
+  if (isComplete)
+    obstacle = "the violation needs some spurious wakeups and not others, so the independent check has only replayed "
+               "the run";
+  return std::nullopt;
 }
 
 } // namespace
 
+FormulaCertificate certificateOfFormula(const Network &network, const FormulaQuestion &question, const Budget &budget) {
+  TemporalFormulaRef lenient;
+  if (question.threads && question.threads->beyond)
+    lenient = withBenefitOfDoubt(question.formula, question.model, *question.threads->beyond, occurringLabels(network));
+  FormulaQuestion asked{question.model, lenient ? *lenient : question.formula, question.choice, question.byPrefix,
+                        question.threads};
+  FormulaCertifier certifier(network, asked, budget);
+  return {certifier.holds(), certifier.obstacle};
+}
+
+FormulaCertificate certificateOfViolation(const Network &network, const FormulaQuestion &question, const Lasso &run,
+                                          const Budget &budget) {
+  FormulaCertifier certifier(network, question, budget);
+  return {run.cycle.empty() ? certifier.isBadPrefix(run.prefix) : certifier.isViolation(run), certifier.obstacle};
+}
+
 std::optional<bool> certifyFormula(const Network &network, const FormulaQuestion &question, const Budget &budget) {
-  if (!question.threads || !question.threads->beyond)
-    return FormulaCertifier(network, question, budget).holds();
-  TemporalFormulaRef lenient =
-      withBenefitOfDoubt(question.formula, question.model, *question.threads->beyond, occurringLabels(network));
-  FormulaQuestion asked{question.model, *lenient, question.choice, question.byPrefix, question.threads};
-  return FormulaCertifier(network, asked, budget).holds();
+  return certificateOfFormula(network, question, budget).result;
 }
 
 std::optional<bool> certifyViolation(const Network &network, const FormulaQuestion &question, const Lasso &run,
                                      const Budget &budget) {
-  FormulaCertifier certifier(network, question, budget);
-  return run.cycle.empty() ? certifier.isBadPrefix(run.prefix) : certifier.isViolation(run);
+  return certificateOfViolation(network, question, run, budget).result;
 }
 
 } // namespace tenon

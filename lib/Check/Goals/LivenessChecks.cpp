@@ -8,6 +8,7 @@
 #include "Starvation.h"
 
 #include "tenon/Check/Certify/Lasso.h"
+#include "tenon/Check/Certify/Obstacles.h"
 #include "tenon/Check/Goals/Checker.h"
 #include "tenon/Check/Goals/FormulaOverValues.h"
 #include "tenon/Check/Goals/LiveSystem.h"
@@ -269,6 +270,13 @@ Answer Checker::progressResult(const LiveSystem &system, const ProgressRequireme
 // Temporal formulas
 //===----------------------------------------------------------------------===//
 
+/// Returns whether a certificate has an obstacle, which the answer then names.
+static bool notesObstacle(Answer &result, const FormulaCertificate &certificate) {
+  if (!certificate.obstacle.empty())
+    result.notes.push_back("not certified: " + certificate.obstacle.str());
+  return !certificate.obstacle.empty();
+}
+
 void Checker::explain(Answer &result, const LiveSystem &system, const FormulaQuestion &question,
                       const Lasso &run) const {
   const Model &model = question.model;
@@ -290,7 +298,9 @@ void Checker::explain(Answer &result, const LiveSystem &system, const FormulaQue
   };
   describeFluents(counterexample.trace, 0);
   if (options.certify)
-    setCertified(result, certifyViolation(system.network, question, run, lowering.theBudget()));
+    if (auto found = certificateOfViolation(system.network, question, run, lowering.theBudget());
+        !notesObstacle(result, found))
+      setCertified(result, found.result);
   describeFluents(counterexample.cycle, run.prefix.size() + run.cycle.size());
   system.tidy(counterexample);
 }
@@ -475,7 +485,10 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
   credit(result, finding);
   live->creditReduction(result);
   if (options.certify && result.verdict == Verdict::Holds)
-    setCertified(result, live->isPart() ? std::nullopt : certifyFormula(network, question, lowering.theBudget()));
+    if (auto found =
+            live->isPart() ? FormulaCertificate() : certificateOfFormula(network, question, lowering.theBudget());
+        !notesObstacle(result, found))
+      setCertified(result, found.result);
   result.kind = CheckKind::Ltl;
   if (result.certified == true && result.verdict == Verdict::Holds && isBeyondInterpreter(*live))
     noteSourceCheck(result, std::nullopt);
