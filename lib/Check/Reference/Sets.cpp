@@ -20,9 +20,28 @@ Datum Machine::withMember(Datum set, const Datum &value, bool isMember) {
   return set;
 }
 
+/// Whether the operand that a frame is evaluating is compared, intersected or taken away.
+static bool onlyLooksAtOperand(const Frame &user) {
+  using Op = ast::BinaryOperator;
+  const auto *e = dyn_cast_or_null<ast::BinaryExpr>(user.as<ast::Expr>());
+  return e && e->op != Op::In &&
+         (e->compares() || e->op == Op::BitAnd || (e->op == Op::Subtract && !user.values.empty()));
+}
+
 void Machine::setLiteral(Frame &frame, const ast::ListExpr &e) {
   if (frame.values.size() < e.items.size())
     return evaluate(*e.items[frame.values.size()], &frame.expected->element());
+  // "Numbers in braces may lie outside of the range if they are only compared, intersected or taken away."
+  const Type &element = frame.expected->element();
+  auto isNumber = [](const Datum &value) { return value.kind == Datum::Kind::Number; };
+  if (element.kind == Type::Kind::Int && all_of(frame.values, isNumber) &&
+      any_of(frame.values, [&](const Datum &value) { return !convert(value, element); }) &&
+      thread.frames.size() > floor + 1 && onlyLooksAtOperand(thread.frames.end()[-2])) {
+    std::vector<Datum> members;
+    for (const Datum &value : frame.values)
+      members.push_back(*convert(value, intType()));
+    return yield(loose(frame.expected->setOf ? Type::Shape::SortedSet : frame.expected->shape, intType(), members));
+  }
   Datum set = Datum::filled(*frame.expected, Datum::Kind::Number);
   for (const Datum &value : frame.values)
     set = set.type ? withMember(std::move(set), value, true) : Datum();

@@ -57,6 +57,72 @@ ExprRef ExprChecker::isMember(const ExprRef &value, const ExprRef &container) co
   });
 }
 
+ExprRef fittingMembersOf(const ExprRef &set, DataType flags) {
+  ir::VariableRef member = ir::newVariable("member", set->type.element(), ir::Storage::Bound);
+  ExprRef own = converted(use(member), flags.element());
+  ExprRef all = ir::literal(flags, std::vector(flags.size(), Rational(DynamicAPInt(1))));
+  return bindOver(Op::Collect, {set}, member,
+                  filtered(Op::Collect, ir::binary(Op::In, own, all), ir::make({Op::SetOf, flags, {own}})), set->range);
+}
+
+/// Braces whose numbers may lie outside of their range, as a set or list of any integers. It is null for other values.
+static ExprRef withAnyIntegers(const ast::Expr &written, const ExprRef &value) {
+  if (const auto *paren = dyn_cast<ast::ParenExpr>(&written))
+    return withAnyIntegers(*paren->inner, value);
+  if (!isa<ast::ListExpr>(written) || value->op != Op::SetOf || !value->type.element().is(DataType::Kind::Range) ||
+      !failsByItself(*value) || value->operands.size() > ir::MaxElements)
+    return nullptr;
+  auto size = static_cast<uint32_t>(value->operands.size());
+  DataType type = value->type.isList() ? DataType::list({}, size) : DataType::sortedSet({}, size);
+  return ir::make({Op::SetOf, type, value->operands, value->range});
+}
+
+/// Compares a set of flags with a sorted set, and keeps the flags as they are. `op` has the flags on its left.
+static ExprRef comparedWithFlags(ast::BinaryOperator op, const ExprRef &flags, const ExprRef &sorted,
+                                 const OperatorChecker &operators) {
+  using Written = ast::BinaryOperator;
+  return ir::withValue(fittingMembersOf(sorted, flags->type), [&](const ExprRef &fitting) {
+    auto holds = [&](Written relation) { return operators.binary(relation, sorted->range, flags, fitting); };
+    ExprRef allFit = ir::binary(Op::Equal, ir::sizeOf(fitting), ir::sizeOf(sorted));
+    if (op == Written::LessEqual)
+      return holds(op);
+    if (op == Written::Less)
+      return ir::binary(Op::BitOr, holds(op), ir::binary(Op::BitAnd, holds(Written::Equal), negation(allFit)));
+    return op == Written::NotEqual ? ir::binary(Op::BitOr, holds(op), negation(allFit))
+                                   : ir::binary(Op::BitAnd, holds(op), allFit);
+  });
+}
+
+static ast::BinaryOperator withSidesExchanged(ast::BinaryOperator op) {
+  using Written = ast::BinaryOperator;
+  for (auto [one, other] : {std::pair(Written::Less, Written::Greater), {Written::LessEqual, Written::GreaterEqual}})
+    if (op == one || op == other)
+      return op == one ? other : one;
+  return op;
+}
+
+/// Braces have the type of the other operand. Their numbers need not fit it if they are only compared or taken away.
+ExprRef ExprChecker::onOperands(const ast::BinaryExpr &e, const ExprRef &a, const ExprRef &b) const {
+  auto apply = [&](const ExprRef &left, const ExprRef &right) {
+    return operators().binary(e.op, e.opRange, left, right);
+  };
+  bool isSymmetric = e.compares() || e.op == ast::BinaryOperator::BitAnd;
+  if (!a || !b || (!isSymmetric && e.op != ast::BinaryOperator::Subtract))
+    return apply(a, b);
+  ExprRef left = isSymmetric ? withAnyIntegers(*e.lhs, a) : nullptr, right = withAnyIntegers(*e.rhs, b);
+  DataType other = (left ? b : a)->type;
+  if (!left == !right || !other.isSet() || !other.element().is(DataType::Kind::Range) || (left ? a : b)->type.isList())
+    return apply(left ? left : a, right ? right : b);
+  if (!e.compares())
+    return left ? apply(fittingMembersOf(left, other), b) : apply(a, fittingMembersOf(right, other));
+  return ir::withValue(left ? left : a, [&](const ExprRef &first) {
+    return ir::withValue(right ? right : b, [&](const ExprRef &second) {
+      return left ? comparedWithFlags(withSidesExchanged(e.op), second, first, operators())
+                  : comparedWithFlags(e.op, first, second, operators());
+    });
+  });
+}
+
 ExprRef ExprChecker::taggedValue(const ast::Identifier &tag, ArrayRef<const ast::Expr *> items, SMRange range,
                                  Expected expected) {
   std::vector<DataType> types =

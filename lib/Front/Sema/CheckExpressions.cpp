@@ -379,7 +379,7 @@ ExprRef ExprChecker::binary(const ast::BinaryExpr &e, Expected expected) {
   };
   if (a && b)
     std::tie(a, b) = std::pair(countsAsNumber(a, b) ? promoted(a) : a, countsAsNumber(b, a) ? promoted(b) : b);
-  return operators().binary(e.op, e.opRange, a, b);
+  return onOperands(e, a, b);
 }
 
 ExprRef ExprChecker::choice(const ast::ConditionalExpr &e, Expected expected) {

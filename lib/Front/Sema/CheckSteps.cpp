@@ -86,16 +86,6 @@ StmtRef StatementChecker::changeMember(const ast::SimpleStatement &written, cons
   return value ? simple(adds ? Kind::Insert : Kind::Remove, written.range, set, value) : nullptr;
 }
 
-/// The members of a set that fit into a type of flags, as a value of that type.
-static ExprRef fittingMembersOf(const ExprRef &set, DataType flags) {
-  ir::VariableRef member = ir::newVariable("member", set->type.element(), ir::Storage::Bound);
-  ExprRef own = converted(use(member), flags.element());
-  ExprRef all = ir::literal(flags, std::vector(flags.size(), Rational(DynamicAPInt(1))));
-  return bindOver(ir::Op::Collect, {set}, member,
-                  filtered(ir::Op::Collect, binary(ir::Op::In, own, all), ir::make({ir::Op::SetOf, flags, {own}})),
-                  set->range);
-}
-
 StmtRef StatementChecker::assignment(const ast::SimpleStatement &written) {
   ExprRef target = values.place(*written.target);
   if (!target) {

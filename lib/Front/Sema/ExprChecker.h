@@ -182,6 +182,7 @@ private:
 
   // CheckContainers.cpp
   ir::ExprRef container(const ast::ContainerExpr &e, Expected expected);
+  ir::ExprRef onOperands(const ast::BinaryExpr &e, const ir::ExprRef &a, const ir::ExprRef &b) const;
   ir::ExprRef slice(const ast::ContainerExpr &e);
   std::optional<uint32_t> tagOf(DataType type, const ast::Identifier &tag) const;
   ir::ExprRef hasTag(const ir::ExprRef &value, const ast::Identifier &tag) const;
@@ -225,6 +226,9 @@ std::optional<ir::ExprRef> checkBuiltin(const WrittenCall &call, ExprChecker &va
 
 /// A call of the `def` with this body.
 ir::ExprRef expandMacro(const Expression &body, llvm::ArrayRef<ir::ExprRef> arguments, DiagnosticEngine &diagnostics);
+
+/// The members of a set that fit into a type of flags, as a value of that type.
+ir::ExprRef fittingMembersOf(const ir::ExprRef &set, DataType flags);
 
 /// Whether constants keep a condition from having any other outcome, even if it reads variables.
 bool alwaysGives(bool outcome, const ir::ExprRef &condition);
