@@ -22,6 +22,8 @@ class SpelledWords {
 public:
   SpelledWords(const StringMap<Declarations::Entry> &sets, const LabelTable &labels) : sets(sets), labels(labels) {}
 
+  void add(StringRef word) { followed.insert(word); }
+
   void read(const ast::Definition &definition) {
     variables.clear();
     bool isComposite = isa<ast::CompositeDefinition>(definition);
@@ -113,12 +115,10 @@ private:
 void Analyzer::collectSpelledSteps(ArrayRef<const ast::Definition *> definitions) {
   if (componentDefinitions.empty())
     return;
-  if (options.spelledSteps) {
-    for (StringRef word : options.spelledSteps->keys())
-      model->source.spelledSteps.try_emplace(word);
-    return;
-  }
   SpelledWords words(sets, *model->labels);
+  if (options.spelledSteps)
+    for (StringRef word : options.spelledSteps->keys())
+      words.add(word);
   for (const ast::Definition *definition : definitions)
     if (!isa<ast::ComponentDefinition, ast::FunctionDefinition, ast::ChannelDefinition>(definition))
       words.read(*definition);

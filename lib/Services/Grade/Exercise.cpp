@@ -2,13 +2,16 @@
 
 #include "Exercise.h"
 
+#include "Assumptions.h"
 #include "DriverChannels.h"
+#include "GradedSteps.h"
 #include "InnerGoals.h"
 #include "SavedFiles.h"
 
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Core/Lts/Failures.h"
 #include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/Participants.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
@@ -72,6 +75,12 @@ void Exercise::readDirective(StringRef text, SMRange place) {
         .note("after 'grade:' comes 'system NAME', 'actions {a, b}', 'N points', 'behavior N points', 'relation weak', "
               "'relation failures', 'handout FILE', 'lenient', 'partial-credit' or 'by-student'");
   }
+}
+
+SemaOptions Exercise::plainOptions() const {
+  SemaOptions plain = settings.sema;
+  plain.spelledSteps.reset();
+  return plain;
 }
 
 Error Exercise::refuse(SMRange place, const Twine &message) {
@@ -148,37 +157,44 @@ static std::vector<SourceEdit> standInsForInnerGoals(const LoadedModel &exercise
   return edits;
 }
 
-Error Exercise::loadJudge(const Budget &budget) {
-  for (const Goal &goal : written->theModel().goals)
-    if (goal.isPart && goal.expectation == Goal::Expectation::Violated)
-      return refuse(goal.range, "this stands for several goals; write the one that should not hold");
+/// Of the bounds and initial conditions, it has only those that are `kept`.
+std::string Exercise::textOfJudge(ArrayRef<const ast::Definition *> kept) const {
   std::vector<SourceEdit> blanks;
   for (const GradedSystem &system : systems) {
-    const ast::Definition *definition = written->definitionOf(system.name);
-    if (!definition)
-      return refuse(systemPlace,
-                    "the exercise has to define its system in its own file, and name it: '// grade: system NAME'");
-    StringRef old = spellingOf(definition->range);
+    StringRef old = spellingOf(written->definitionOf(system.name)->range);
     blanks.push_back({size_t(old.begin() - written->text().begin()), old.size(),
                       (system.isProperty ? "property " : "") + system.name + " = STOP. "});
   }
   for (const ast::Definition *definition : written->frontend().files().back().definitions) {
     StringRef old = spellingOf(definition->range);
     size_t offset = old.begin() - written->text().begin();
-    if (isa<ast::InvariantDefinition, ast::RestrictionDefinition>(definition))
+    if (isa<ast::InvariantDefinition, ast::RestrictionDefinition>(definition) && !is_contained(kept, definition))
       blanks.push_back({offset, old.size(), ""});
   }
   append_range(blanks, standInsForInnerGoals(*written, mainSystem()));
   std::ranges::sort(blanks, {}, &SourceEdit::offset);
-  std::string text = applyEdits(written->text(), blanks);
+  return applyEdits(written->text(), blanks);
+}
 
-  size_t lastLine = StringRef(text).count('\n') + 1;
+Error Exercise::loadJudge(const Budget &budget) {
+  for (const Goal &goal : written->theModel().goals)
+    if (goal.isPart && goal.expectation == Goal::Expectation::Violated)
+      return refuse(goal.range, "this stands for several goals; write the one that should not hold");
+  for (const GradedSystem &system : systems)
+    if (!written->definitionOf(system.name))
+      return refuse(systemPlace,
+                    "the exercise has to define its system in its own file, and name it: '// grade: system NAME'");
+  std::string tail;
   // A menu has the actions evaluated. Another process takes the values of -D, which may have been for the system alone.
   if (!actions.empty())
-    text += "\nmenu Counted_ = " + actions.str();
+    tail += "\nmenu Counted_ = " + actions.str();
   for (const std::string &name : make_first_range(settings.sema.overrides))
-    text += ("\nOverridden_" + Twine(name) + "(" + name + "=0) = STOP.").str();
-  judge = std::make_unique<LoadedModel>(text, path, settings.sema, budget);
+    if (!isLower(name.front()))
+      tail += ("\nOverridden_" + Twine(name) + "(" + name + "=0) = STOP.").str();
+  std::vector<const ast::Definition *> kept;
+  auto load = [&] { return std::make_unique<LoadedModel>(textOfJudge(kept) + tail, path, plainOptions(), budget); };
+  judge = load();
+  size_t lastLine = StringRef(textOfJudge(kept)).count('\n') + 1;
   for (const PlacedDiagnostic &error : placed(judge->frontend().diagnosticEngine()))
     if (error.severity == PlacedDiagnostic::Error) {
       if (error.begin.line > lastLine)
@@ -186,6 +202,14 @@ Error Exercise::loadJudge(const Budget &budget) {
       return refuse(written->definitionOf(mainSystem())->name.range,
                     "goals see the actions of a submission, but not its parameters or variables: " + error.message);
     }
+  // A driver or a specification keeps its restrictions, unless they also read the variables of a graded system.
+  for (const ast::Definition *restriction : restrictionsOfOthers(*written, systems)) {
+    kept.push_back(restriction);
+    if (std::unique_ptr<LoadedModel> next = load(); next->isGood())
+      judge = std::move(next);
+    else
+      kept.pop_back();
+  }
   Mentions mentions(*judge);
   for (GradedSystem &system : systems) {
     system.users = mentions.usersOf(system.name);
@@ -238,8 +262,11 @@ Error Exercise::refuseSharing() {
 }
 
 /// If the system has none of the named actions, all of its actions count.
-static void takeReference(GradedSystem &system, const SystemVersion &version, const std::vector<LabelId> &named) {
+static void takeReference(GradedSystem &system, const SystemVersion &version, const std::vector<LabelId> &named,
+                          ArrayRef<NamedStep> steps) {
   std::vector<LabelId> all = version.network.visibleAlphabet().labels();
+  for (const NamedStep &step : steps)
+    all.push_back(step.label);
   system.listed = LabelMatcher(system.labels, named);
   if (none_of(all, [&](LabelId label) { return system.listed.matches(label); }))
     system.listed = LabelMatcher(system.labels, all);
@@ -268,6 +295,8 @@ static std::vector<GradedChannel> visibleChannelsOf(const GradedSystem &system, 
           channel.isSent |= is_contained(who.leaf.component->writes, *number);
         }
       }
+  for (const NamedStep &step : stepsOf(system.name, lowering))
+    channels.erase(step.label);
   std::vector<GradedChannel> all;
   append_range(all, make_second_range(channels));
   return all;
@@ -288,7 +317,11 @@ Error Exercise::chooseActions(const SystemVersions &versions, Lowering &lowering
     named = judge->theModel().menus.back().labels;
   for (auto [system, version] : zip(systems, versions)) {
     append_range(all, version->network.visibleAlphabet().labels());
-    takeReference(system, *version, named);
+    std::vector<NamedStep> steps = stepsOf(system.name, lowering);
+    takeReference(system, *version, named, steps);
+    for (const NamedStep &step : steps)
+      if (step.hasValues && !namedValues.contains(step.word))
+        system.optionalArguments.push_back(step.label);
     system.channels = visibleChannelsOf(system, lowering);
     findVisible(system, system.reference, seesChoices(), lowering);
   }
@@ -312,6 +345,20 @@ void Exercise::leaveUngraded(size_t number) {
   if (goalPoints.contains(number))
     written->frontend().diagnosticEngine().error(goal.range, "this goal has points, but " + why);
   notes.push_back(formatv("`{0}` is not graded: {1}", spellingOf(goal.range), why));
+}
+
+/// Whether a goal compares steps with arguments, which the labels of the judge's own steps lack.
+bool Exercise::comparesSteps(const Goal &goal) const {
+  if (goal.kind != Goal::Kind::Refines && goal.kind != Goal::Kind::Simulates)
+    return false;
+  bool hasArguments = false, hasPlainSteps = false;
+  for (StringRef side : {goal.subject.text, goal.property.text}) {
+    FeatureSet features = featuresOf(side, "", written->theModel());
+    hasArguments |= features.contains(Feature::StepArguments) || features.contains(Feature::StepValues);
+    for (const NamedStep &step : stepsOf(side, judge->lowering()))
+      hasPlainSteps |= !step.hasValues;
+  }
+  return hasArguments && hasPlainSteps;
 }
 
 void Exercise::chooseGoals(Lowering &lowering) {
@@ -364,14 +411,13 @@ Error Exercise::checkReference(const SystemVersions &versions, Lowering &lowerin
   return Error::success();
 }
 
-Error Exercise::load(StringRef file, const Budget &budget) {
-  Expected<std::string> text = readSavedText(path = file);
-  if (!text)
-    return text.takeError();
+/// The steps with the names in `steps` get their arguments into their labels.
+Error Exercise::read(StringRef text, const StringSet<> &steps, const Budget &budget) {
   settings.check = options.check;
   settings.sema = options.sema;
   settings.sema.labels = std::make_shared<LabelTable>();
-  written = std::make_unique<LoadedModel>(*text, file, settings.sema, budget);
+  written = loadWithArguments(steps, settings.sema,
+                              [&] { return std::make_unique<LoadedModel>(text, path, settings.sema, budget); });
   if (!written->isGood())
     return written->failure();
   const SourceMgr &sources = written->frontend().sourceManager();
@@ -384,7 +430,34 @@ Error Exercise::load(StringRef file, const Budget &budget) {
     if (StringRef words = spellingOf(comment.range).trim("/* \t\n"); words.consume_front_insensitive("grade:"))
       readDirective(words, comment.range);
   chooseSystems();
-  if (Error error = loadJudge(budget))
+  return loadJudge(budget);
+}
+
+/// The names of the steps that `behavior` compares.
+StringSet<> Exercise::comparedSteps() {
+  StringSet<> words;
+  LabelMatcher listed;
+  if (!actions.empty())
+    listed = LabelMatcher(settings.sema.labels, judge->theModel().menus.back().labels);
+  for (const GradedSystem &system : systems)
+    for (const NamedStep &step : stepsOf(system.name, written->lowering()))
+      if (actions.empty() || listed.matches(step.label))
+        words.insert(step.word);
+  return words;
+}
+
+Error Exercise::load(StringRef file, const Budget &budget, bool comparesArguments) {
+  Expected<std::string> text = readSavedText(path = file);
+  if (!text)
+    return text.takeError();
+  // Only the model tells which steps are compared, and their labels are fixed when it is read.
+  Exercise draft(options);
+  draft.path = path;
+  if (Error error = draft.read(*text, {}, budget))
+    return error;
+  for (StringRef word : draft.written->theModel().source.spelledSteps.keys())
+    namedValues.insert(word);
+  if (Error error = read(*text, comparesArguments ? draft.comparedSteps() : StringSet<>(), budget))
     return error;
   Lowering lowering = unwatched(written->lowering(), systems.front());
   Lowered<SystemVersions> versions = lowerSystems(lowering, systems.front());
@@ -396,7 +469,10 @@ Error Exercise::load(StringRef file, const Budget &budget) {
     return undecidedReference(versions.failure().reason);
   if (Error error = chooseActions(*versions, lowering))
     return error;
-  return checkReference(*versions, lowering);
+  if (Error error = checkReference(*versions, lowering))
+    return error;
+  spelledSteps = wordsWithValues(*settings.sema.labels);
+  return Error::success();
 }
 
 //===----------------------------------------------------------------------===//
@@ -424,6 +500,9 @@ Lowered<SystemVersions> Exercise::lowerSystems(Lowering &lowering, const GradedS
       return lowered.failure();
     version = std::move(*lowered);
     version->shown = one.visiblePart(version->network.visibleAlphabet());
+    for (const NamedStep &step : stepsOf(one.own, lowering))
+      if (is_contained(one.reference.shown.labels(), step.label) && !one.reference.hasValuesOf(step.label))
+        version->ignoreArguments(step.label);
   }
   return versions;
 }
@@ -438,6 +517,15 @@ Alphabet GradedSystem::visiblePart(const Alphabet &all) const {
   LabelMatcher matcher(labels, counted);
   erase_if(shown, [&](LabelId label) { return !matcher.matches(label); });
   return {labels, shown};
+}
+
+GradedSystem GradedSystem::facing(const SystemVersion &own) const {
+  GradedSystem fitted = *this;
+  for (LabelId step : optionalArguments)
+    if (!own.hasValuesOf(step))
+      fitted.reference.ignoreArguments(step);
+  fitted.reference.dropIgnoredArguments();
+  return fitted;
 }
 
 /// Both have the same runs and no silent cycles, so each has a stable state after each run.
@@ -492,7 +580,7 @@ static Mark markOfMissing(const GradedSystem &system) {
 }
 
 Mark Exercise::compare(const GradedSystem &system, SystemVersion &own, Lowering &lowering) const {
-  SystemVersion reference = system.reference;
+  SystemVersion reference = system.facing(own).reference;
   if (own.network.components.size() > 1 && haveSameParts(own.network, reference.network))
     return {Mark::Verdict::Holds};
   findVisible(system, own, seesChoices(), lowering);
@@ -696,8 +784,14 @@ std::unique_ptr<LoadedModel> Exercise::withGoal(const Goal &goal, LoadedModel &l
     for (bool sharesTypes : {false, true})
       fits.push_back({sharesTypes, variables, blocked});
   for (const GoalFit &fit : fits) {
-    auto joined = std::make_unique<LoadedModel>(text.str() + textToAdd(goal, *written, systems, settings.sema, fit),
-                                                file, settings.sema, budget, loaded.frontend().overlay);
+    std::string added = textToAdd(goal, *written, systems, settings.sema, fit);
+    StringSet<> hidden = builtinsHiddenBy(loaded, added, *written);
+    auto overlay = [hidden, inner = loaded.frontend().overlay](StringRef name) {
+      std::optional<std::string> included = inner ? inner(name) : std::nullopt;
+      return included ? std::optional(withFunctionsRenamed(*included, hidden)) : std::nullopt;
+    };
+    auto joined = std::make_unique<LoadedModel>(withFunctionsRenamed(text, hidden) + added, file, plainOptions(),
+                                                budget, overlay);
     if (joined->isGood())
       return joined;
   }
@@ -715,7 +809,8 @@ Mark Exercise::checkInside(const Goal &goal, const SystemVersions &versions, Loa
     if (!version)
       return markOfMissing(system);
     if (system.name != goal.subject.text && !system.isProperty)
-      if (std::string lacking = lackingActionsOf(system, *version, meetsComponents, drivers); !lacking.empty())
+      if (std::string lacking = lackingActionsOf(system.facing(*version), *version, meetsComponents, drivers);
+          !lacking.empty())
         blocked[system.name] = std::move(lacking);
   }
   std::unique_ptr<LoadedModel> joined = withGoal(goal, loaded, text, budget, blocked);
@@ -723,7 +818,21 @@ Mark Exercise::checkInside(const Goal &goal, const SystemVersions &versions, Loa
     return {.verdict = Mark::Verdict::Violated,
             .reason = "it lacks a variable that this goal looks at, or a type or member that it names"};
   Lowering lowering = joined->lowering().withoutProperties(joined->frontend().diagnosticEngine(), budget);
-  return checkGoal(goal, joined->theModel().goals.back(), versions, lowering, budget);
+  Goal asked = joined->theModel().goals.back();
+  asked.fairness = goal.fairness;
+  return checkGoal(goal, asked, versions, lowering, budget);
+}
+
+/// Whether a goal needs `fair on`, which would force the `unfair` statements of a submission to run.
+bool Exercise::forcesUnfairSteps(const Goal &goal, const Model &submission) const {
+  if (goal.kind != Goal::Kind::Satisfies || Question(options.check, goal).meaning.fair != Choice::Fair ||
+      none_of(systems,
+              [&](const GradedSystem &one) { return isAbout(goal, one.users) && isUnfair(one.own, submission); }))
+    return false;
+  const Model &model = written->theModel();
+  if (const AssertionModel *assertion = model.findAssertion(goal.property.text))
+    return looksInside(goal, model) || !isSafety(model, *assertion->formula);
+  return !model.findProgressTests(goal.property.text).empty();
 }
 
 /// A formula or a progress test can check nothing although some of its actions happen. That takes a submission which
@@ -796,8 +905,16 @@ std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Low
       }
     for (size_t position : positions) {
       const Goal &goal = goals[position];
-      marks[position] = looksInside(goal, written->theModel()) ? checkInside(goal, versions, loaded, text, budget)
-                                                               : checkGoal(goal, goal, versions, lowering, budget);
+      // What holds for all weakly fair runs also holds under `fair on`, but a violation there shows nothing.
+      if (goal.expectation != Goal::Expectation::Violated && forcesUnfairSteps(goal, origin.theModel())) {
+        Goal weak = goal;
+        weak.fairness = Goal::Fairness::Weak;
+        marks[position] = checkInside(weak, versions, loaded, text, budget);
+      } else if (looksInside(goal, written->theModel()) || comparesSteps(goal)) {
+        marks[position] = checkInside(goal, versions, loaded, text, budget);
+      } else {
+        marks[position] = checkGoal(goal, goal, versions, lowering, budget);
+      }
     }
   }
   for (auto [goal, mark] : zip(goals, marks))

@@ -22,6 +22,8 @@ struct GradedSystem {
   bool counts(LabelId label) const;
   /// The labels that count, and those below them.
   Alphabet visiblePart(const Alphabet &all) const;
+  /// The system as it is compared with a version. Its reference lacks the optional arguments that the version lacks.
+  GradedSystem facing(const SystemVersion &own) const;
 
   std::string name;
   /// What the submission that is being graded calls it, and which definition has it with the actions of the exercise.
@@ -33,7 +35,8 @@ struct GradedSystem {
   llvm::StringSet<> users;             ///< The system, and all that is made of it.
   std::vector<GradedChannel> channels; ///< The visible channels of the reference.
   LabelMatcher listed;
-  llvm::StringSet<> families; ///< Labels without their numbers, where every number counts.
+  llvm::StringSet<> families;             ///< Labels without their numbers, where every number counts.
+  std::vector<LabelId> optionalArguments; ///< The steps with arguments whose values the exercise never names.
 };
 
 /// A model's version of each system, if it defines one.
@@ -45,7 +48,8 @@ class Exercise {
 public:
   explicit Exercise(const GradeOptions &options) : options(options) {}
   /// Fails if the file is wrong, or if its reference would not pass. The budget has to outlive the exercise.
-  llvm::Error load(llvm::StringRef file, const Budget &budget);
+  /// Without `comparesArguments`, `behavior` counts only the arguments of steps whose values the file names.
+  llvm::Error load(llvm::StringRef file, const Budget &budget, bool comparesArguments);
 
   /// A lowering in which the properties of a model take no part, unless a property is what was asked for.
   Lowering unwatched(Lowering &lowering, const GradedSystem &system) const;
@@ -63,6 +67,7 @@ public:
   /// A file is a submission if it defines this system.
   const std::string &mainSystem() const { return systems.front().name; }
   bool needsSameBehavior() const { return criteria.back().points > 0 || goals.empty(); }
+  const LoadedModel &source() const { return *written; }
 
   const GradeOptions &options;
   GradeModes modes = options.modes;
@@ -74,14 +79,21 @@ public:
   std::set<llvm::StringRef> numbers;     ///< Those in the text.
   std::vector<std::string> files;        ///< The real paths of all that belongs to it.
   llvm::StringMap<std::string> handouts; ///< Texts that submissions may include, by the names of their files.
+  llvm::StringSet<> spelledSteps;        ///< The names of the steps whose arguments a submission has in its labels.
 
 private:
+  llvm::Error read(llvm::StringRef text, const llvm::StringSet<> &steps, const Budget &budget);
+  llvm::StringSet<> comparedSteps();
+  /// With these, a model decides by itself which steps have their arguments in their labels.
+  SemaOptions plainOptions() const;
   void readDirective(llvm::StringRef text, llvm::SMRange place);
   void chooseSystems();
   void leaveUngraded(size_t number);
+  std::string textOfJudge(llvm::ArrayRef<const ast::Definition *> kept) const;
   llvm::Error loadJudge(const Budget &budget);
   llvm::Error refuseSharing();
   llvm::Error chooseActions(const SystemVersions &versions, Lowering &lowering);
+  bool comparesSteps(const Goal &goal) const;
   void chooseGoals(Lowering &lowering);
   llvm::Error refuse(llvm::SMRange place, const llvm::Twine &message);
   llvm::Error checkReference(const SystemVersions &versions, Lowering &lowering);
@@ -92,10 +104,12 @@ private:
                                         const Budget &budget, const llvm::StringMap<std::string> &blocked) const;
   Mark checkInside(const Goal &goal, const SystemVersions &versions, LoadedModel &loaded, llvm::StringRef text,
                    Budget &budget) const;
+  bool forcesUnfairSteps(const Goal &goal, const Model &submission) const;
   bool mayBeVacuous(const Goal &goal, const SystemVersions &versions) const;
   bool isVacuous(const Goal &goal, LoadedModel &loaded, llvm::StringRef text, Budget &budget) const;
 
   std::string path;
+  llvm::StringSet<> namedValues; ///< The steps whose values the text names.
   std::unique_ptr<LoadedModel> written;
   std::unique_ptr<LoadedModel> judge; ///< The same with an empty process in place of each system.
   llvm::StringSet<> users;            ///< The systems, and all that is made of them.

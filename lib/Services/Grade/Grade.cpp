@@ -171,6 +171,24 @@ static void formGroups(std::vector<Submission> all, Gradebook &book) {
   });
 }
 
+/// A step cannot have its arguments in its labels if a composition also has an action of its name.
+static Expected<std::unique_ptr<Exercise>> loadExercise(StringRef file, const GradeOptions &options,
+                                                        const Budget &budget) {
+  auto exercise = std::make_unique<Exercise>(options);
+  Error first = exercise->load(file, budget, /*comparesArguments=*/true);
+  if (!first)
+    return exercise;
+  if (!exercise->settings.sema.spelledSteps || exercise->settings.sema.spelledSteps->empty())
+    return first;
+  consumeError(std::move(first));
+  exercise = std::make_unique<Exercise>(options);
+  if (Error error = exercise->load(file, budget, /*comparesArguments=*/false))
+    return error;
+  exercise->notes.emplace_back("`behavior` does not compare the arguments of steps; give each step a name that no "
+                               "action and no step of a driver has");
+  return exercise;
+}
+
 Expected<Gradebook> grade(StringRef exerciseFile, ArrayRef<std::string> paths, const GradeOptions &options,
                           const Budget &budget) {
   // A reference that is beyond the limits would leave every right solution undecided.
@@ -178,9 +196,10 @@ Expected<Gradebook> grade(StringRef exerciseFile, ArrayRef<std::string> paths, c
   Budget loading;
   loading.inherit(budget);
   loading.setTimeout(std::max(options.seconds, SpareSeconds));
-  Exercise exercise(options);
-  if (Error error = exercise.load(exerciseFile, loading))
-    return error;
+  Expected<std::unique_ptr<Exercise>> loaded = loadExercise(exerciseFile, options, loading);
+  if (!loaded)
+    return loaded.takeError();
+  Exercise &exercise = **loaded;
   exercise.modes.byStudent |= paths.size() == 1 && isArchiveName(paths.front());
   Gradebook book{exerciseFile.str(), exercise.mainSystem(), options.hints, exercise.criteria, {}, {},
                  exercise.notes,     exercise.modes};

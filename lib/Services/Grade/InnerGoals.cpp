@@ -2,6 +2,9 @@
 
 #include "InnerGoals.h"
 
+#include "Assumptions.h"
+
+#include "tenon/Front/Sema/Meanings.h"
 #include "tenon/Front/Syntax/Tokens.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -78,65 +81,155 @@ static StringSet<> namesOfTypes(ArrayRef<const ast::Definition *> definitions) {
   return names;
 }
 
-std::string textToAdd(const Goal &goal, const LoadedModel &exercise, ArrayRef<GradedSystem> graded,
-                      const SemaOptions &options, const GoalFit &fit) {
-  Mentions mentions(exercise);
-  StringSet<> parts;
-  StringMap<const GradedSystem *> systems;
-  for (const GradedSystem &system : graded) {
-    systems[system.name] = &system;
-    for (const auto &part : mentions.partsOf(system.name))
-      parts.insert(part.getKey());
-  }
-  StringMap<SmallVector<const ast::Definition *, 1>> lent;
-  std::vector<const ast::Definition *> all = exercise.definitions();
-  StringSet<> operations = namesOfOperations(all), types = fit.sharesTypes ? namesOfTypes(all) : StringSet<>();
-  for (const ast::Definition *definition : all)
-    if (StringRef name = definition->name.name; !systems.contains(name) && !operations.contains(name) &&
-                                                !types.contains(name) &&
-                                                !(isa<ast::ComponentDefinition>(definition) && parts.contains(name)))
-      lent[name].push_back(definition);
+/// Where the text names a constant, a type, a component or an invariant. These may begin in lower case, as an action or
+/// a variable does.
+static DenseSet<const char *> placesOfDefinedNames(const LoadedModel &exercise) {
+  using Kind = SymbolKind;
+  SymbolTable symbols = Meanings(exercise.frontend().files()).table();
+  DenseSet<const char *> places;
+  for (const Occurrence &name : symbols.occurrences())
+    if (is_contained(
+            {Kind::Constant, Kind::Range, Kind::Set, Kind::Record, Kind::Type, Kind::Component, Kind::Invariant},
+            symbols[name.symbol].kind))
+      places.insert(name.range.Start.getPointer());
+  return places;
+}
 
-  SetVector<const ast::Definition *> needed(fit.variables.begin(), fit.variables.end());
-  auto renamed = [&](StringRef text, bool isComposition = false) {
+namespace {
+
+/// Copies pieces of the exercise and the definitions that they need. The names of these get a suffix.
+class Lender {
+public:
+  Lender(const LoadedModel &exercise, ArrayRef<GradedSystem> graded, const GoalFit &fit, std::string suffix)
+      : all(exercise.definitions()), definedNames(placesOfDefinedNames(exercise)), fit(fit), suffix(std::move(suffix)),
+        needed(fit.variables.begin(), fit.variables.end()) {
+    Mentions mentions(exercise);
+    StringSet<> parts;
+    for (const GradedSystem &system : graded) {
+      systems[system.name] = &system;
+      for (const auto &part : mentions.partsOf(system.name))
+        parts.insert(part.getKey());
+    }
+    StringSet<> operations = namesOfOperations(all), types = fit.sharesTypes ? namesOfTypes(all) : StringSet<>();
+    for (const ast::Definition *definition : all)
+      if (StringRef name = definition->name.name; !systems.contains(name) && !operations.contains(name) &&
+                                                  !types.contains(name) &&
+                                                  !(isa<ast::ComponentDefinition>(definition) && parts.contains(name)))
+        lent[name].push_back(definition);
+  }
+
+  enum class Piece { Written, Composition, PartOfGoal };
+
+  /// A part of `check S;` is not in the file, and has no actions or variables. All other pieces are in the file.
+  std::string renamed(StringRef text, Piece piece = Piece::Written) {
     std::vector<SourceEdit> edits;
     std::vector<TextToken> tokens = codeTokensOf(text);
     for (auto [position, token] : enumerate(tokens))
       if (auto found = lent.find(token.text);
-          found != lent.end() && (token.kind == TextToken::Kind::UpperName || namesFunction(tokens, position))) {
-        edits.push_back({size_t(token.text.end() - text.begin()), 0, "_"});
+          found != lent.end() && (token.kind == TextToken::Kind::UpperName || namesFunction(tokens, position) ||
+                                  definedNames.contains(token.text.data()) || piece == Piece::PartOfGoal)) {
+        edits.push_back({size_t(token.text.end() - text.begin()), 0, suffix});
         needed.insert(found->second.begin(), found->second.end());
       } else if (const GradedSystem *system = systems.lookup(token.text)) {
         // A variable belongs to the student's component, and not to the composition that renames its actions.
         StringRef rest = text.substr(token.text.end() - text.begin());
         bool hasVariable = rest.size() > 1 && rest.front() == '.';
         std::string name = hasVariable ? system->called : system->own;
-        if (isComposition && fit.blocked.contains(system->name))
+        if (piece == Piece::Composition && fit.blocked.contains(system->name))
           name = system->name + "_blocking";
         edits.push_back({size_t(token.text.begin() - text.begin()), token.text.size(), name});
       }
     return "\n" + applyEdits(text, edits);
-  };
-  std::string last = renamed(sourceOfGoal(goal)), text;
-  // NOLINTNEXTLINE(modernize-loop-convert): the list grows meanwhile.
-  for (size_t next = 0; next < needed.size(); ++next)
-    renamed(spellingOf(needed[next]->range));
-  for (const ast::Definition *definition : all) {
-    std::string name = definition->name.name.str();
-    if (auto value = options.overrides.find(name); needed.contains(definition) && value != options.overrides.end())
-      text += "\nconst " + name + "_ = " + value->second;
-    else if (const auto *constant = dyn_cast<ast::ConstDefinition>(definition);
-             needed.contains(definition) && constant && constant->type) // Its text may define others too.
-      text += "\nconst" + renamed(spellingOf(constant->type->range)) +
-              renamed(spellingOf({constant->name.range.Start, constant->value->range.End})) + ";";
-    else if (needed.contains(definition) && !definition->continues)
-      text += renamed(spellingOf(definition->range), isa<ast::CompositeDefinition>(definition));
   }
+
+  /// The definitions that the pieces so far need.
+  std::string definitions(const SemaOptions &options) {
+    // NOLINTNEXTLINE(modernize-loop-convert): the list grows meanwhile.
+    for (size_t next = 0; next < needed.size(); ++next)
+      renamed(spellingOf(needed[next]->range));
+    std::string text;
+    for (const ast::Definition *definition : all) {
+      if (!needed.contains(definition))
+        continue;
+      std::string name = definition->name.name.str();
+      const auto *constant = dyn_cast<ast::ConstDefinition>(definition);
+      auto value = constant ? options.overrides.find(name) : options.overrides.end();
+      bool isOverridden = value != options.overrides.end();
+      if (constant && constant->type) // Its text may define others too.
+        text += formatv("\nconst{0} {1}{2} = {3};", renamed(spellingOf(constant->type->range)), name, suffix,
+                        isOverridden ? value->second : renamed(spellingOf(constant->value->range)));
+      else if (isOverridden)
+        text += formatv(constant->isDirective ? "\n#define {0}{1} {2}" : "\nconst {0}{1} = {2}", name, suffix,
+                        value->second);
+      else if (!definition->continues)
+        text += renamed(spellingOf(definition->range),
+                        isa<ast::CompositeDefinition>(definition) ? Piece::Composition : Piece::Written);
+    }
+    return text;
+  }
+
+private:
+  std::vector<const ast::Definition *> all;
+  DenseSet<const char *> definedNames;
+  const GoalFit &fit;
+  std::string suffix;
+  StringMap<const GradedSystem *> systems;
+  StringMap<SmallVector<const ast::Definition *, 1>> lent;
+  SetVector<const ast::Definition *> needed;
+};
+
+} // namespace
+
+std::string textToAdd(const Goal &goal, const LoadedModel &exercise, ArrayRef<GradedSystem> graded,
+                      const SemaOptions &options, const GoalFit &fit) {
+  Lender lender(exercise, graded, fit, "_");
+  std::string last;
+  for (const ast::Definition *restriction : restrictionsOfOthers(exercise, graded))
+    if (is_contained(restrictionsOf(goal.subject.text, exercise.theModel()), restriction) ||
+        is_contained(restrictionsOf(goal.property.text, exercise.theModel()), restriction))
+      last += lender.renamed(spellingOf(restriction->range));
+  last += goal.isPart ? lender.renamed(sourceOfGoal(goal), Lender::Piece::PartOfGoal)
+                      : lender.renamed(spellingOf(goal.range));
+  std::string text = lender.definitions(options);
   for (const GradedSystem &system : graded)
     if (fit.blocked.contains(system.name))
       text += formatv("\n{0}_lacks = END + {{{1}}.\n||{0}_blocking = ({2} || {0}_lacks).", system.name,
                       fit.blocked.lookup(system.name), system.own);
   return text + last + "\n";
+}
+
+std::string boundToAdd(const ast::Definition &bound, size_t number, const LoadedModel &exercise,
+                       ArrayRef<GradedSystem> graded, const SemaOptions &options, const GoalFit &fit) {
+  Lender lender(exercise, graded, fit, "_bound" + std::to_string(number));
+  std::string last = lender.renamed(spellingOf(bound.range));
+  return lender.definitions(options) + last + "\n";
+}
+
+StringSet<> builtinsHiddenBy(const LoadedModel &submission, StringRef added, const LoadedModel &exercise) {
+  std::vector<const ast::Definition *> definitions = submission.definitions();
+  StringSet<> own = namesOfOperations(definitions), hidden;
+  for (const ast::Definition *definition : definitions)
+    if (isa<ast::FunctionDefinition>(definition))
+      own.insert(definition->name.name);
+  // The functions of the exercise have new names, so it calls only operations and built-in functions by their own.
+  StringSet<> operations = namesOfOperations(exercise.definitions());
+  std::vector<TextToken> tokens = codeTokensOf(added);
+  for (auto [position, token] : enumerate(tokens))
+    if (namesFunction(tokens, position) && own.contains(token.text) && !operations.contains(token.text) &&
+        (position == 0 || (tokens[position - 1].text != "." && tokens[position - 1].text != "step")))
+      hidden.insert(token.text);
+  return hidden;
+}
+
+std::string withFunctionsRenamed(StringRef text, const StringSet<> &names) {
+  if (names.empty())
+    return text.str();
+  std::vector<SourceEdit> edits;
+  std::vector<TextToken> tokens = codeTokensOf(text);
+  for (auto [position, token] : enumerate(tokens))
+    if (names.contains(token.text) && namesFunction(tokens, position))
+      edits.push_back({size_t(token.text.end() - text.begin()), 0, "_own"});
+  return applyEdits(text, edits);
 }
 
 } // namespace tenon

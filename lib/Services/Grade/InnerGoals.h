@@ -32,6 +32,14 @@ struct GoalFit {
 /// count. The `graded` systems and their components are left out, and are called as the submission calls them.
 std::string textToAdd(const Goal &goal, const LoadedModel &exercise, llvm::ArrayRef<GradedSystem> graded,
                       const SemaOptions &options, const GoalFit &fit);
+/// The same for a bound. The new names differ from those for a goal, and from those for another `number`.
+std::string boundToAdd(const ast::Definition &bound, size_t number, const LoadedModel &exercise,
+                       llvm::ArrayRef<GradedSystem> graded, const SemaOptions &options, const GoalFit &fit);
+
+/// The built-in functions that the `added` text calls, and whose names the submission has given to its own.
+llvm::StringSet<> builtinsHiddenBy(const LoadedModel &submission, llvm::StringRef added, const LoadedModel &exercise);
+/// A text of a submission in which these functions have other names.
+std::string withFunctionsRenamed(llvm::StringRef text, const llvm::StringSet<> &names);
 
 } // namespace tenon
 

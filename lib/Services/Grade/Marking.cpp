@@ -2,7 +2,10 @@
 
 #include "Marking.h"
 
+#include "Assumptions.h"
+#include "GradedSteps.h"
 #include "Hints.h"
+#include "InnerGoals.h"
 #include "Readings.h"
 
 #include "tenon/Core/Formats/Formats.h"
@@ -22,17 +25,12 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The files that have goals, by their paths, with blanks in place of these goals.
-static StringMap<std::string> textsWithoutGoals(const Frontend &frontend) {
-  StringMap<std::string> texts;
-  for (const ast::SourceFile &source : frontend.files())
-    for (const ast::Definition *definition : make_filter_range(source.definitions, IsaPred<ast::GoalDefinition>)) {
-      const MemoryBuffer &buffer = *frontend.sourceManager().getMemoryBuffer(source.bufferId);
-      std::string &text = texts.try_emplace(buffer.getBufferIdentifier(), buffer.getBuffer()).first->second;
-      StringRef goal = spellingOf(definition->range);
-      blankOut(text, goal.begin() - buffer.getBufferStart(), goal.size());
-    }
-  return texts;
+static std::vector<Overwrite> withoutGoals(const LoadedModel &submission) {
+  std::vector<Overwrite> places;
+  for (const ast::Definition *definition : submission.definitions())
+    if (isa<ast::GoalDefinition>(definition))
+      places.push_back({spellingOf(definition->range)});
+  return places;
 }
 
 namespace {
@@ -48,20 +46,17 @@ public:
 
   LoadedModel &compile(const Reading &chosen) {
     reading = chosen;
-    withoutGoals.clear();
-    auto overlay = [this](StringRef path) -> std::optional<std::string> {
-      if (auto found = withoutGoals.find(path); found != withoutGoals.end())
-        return found->second + "\n//"; // An empty file would be an error.
-      return readIncluded(path);
-    };
-    std::string text = reading.text + reading.renamings;
-    loaded = std::make_unique<LoadedModel>(text, file.path, exercise.settings.sema, limits, overlay);
+    overwritten.clear();
+    keepsBounds = false;
+    useReading();
+    loaded = load();
     // The student's own goals do not count, so neither do mistakes in them.
-    if (!loaded->isGood())
-      withoutGoals = textsWithoutGoals(loaded->frontend());
-    if (!withoutGoals.empty())
-      loaded = std::make_unique<LoadedModel>(withoutGoals.contains(file.path) ? withoutGoals[file.path] : text,
-                                             file.path, exercise.settings.sema, limits, overlay);
+    if (!loaded->isGood() && overwrite(withoutGoals(*loaded)))
+      loaded = load();
+    if (overwrite(withoutExcessFairness(*loaded, exercise)))
+      loaded = load();
+    exchangeBounds();
+    spelledSteps = exercise.settings.sema.spelledSteps;
     return *loaded;
   }
 
@@ -70,14 +65,24 @@ public:
     result.text = text;
     result.assumed = chosen.assumed;
     compile(chosen);
-    useNames();
-    if (isComplete())
+    if (!isComplete())
+      return;
+    judge();
+    // A step cannot have its arguments in its labels if the system also has an action of its name.
+    if (diagnostics().hasErrors() && !wantedSteps.empty()) {
+      wantedSteps.clear();
+      versions.clear();
+      unwatched.reset();
+      compile(chosen);
       judge();
+    }
+    if (keepsBounds)
+      result.remarks.emplace_back("its own `bound` counts, because it lacks a variable of the exercise's");
   }
 
   /// Adds the hints, the partial credit and the diagnostics. So many `slips` have been mended in the text already.
   Submission finish(bool searchesEdits, unsigned slips) {
-    useNames();
+    useReading();
     if (result.status == Submission::Status::Failed && searchesEdits && !is_contained(versions, std::nullopt))
       addHints();
     if (exercise.modes.partialCredit &&
@@ -96,10 +101,68 @@ public:
   Submission result;
 
 private:
-  void useNames() {
+  void useReading() {
+    exercise.settings.sema.spelledSteps = spelledSteps;
     for (auto [number, system] : enumerate(exercise.systems))
       std::tie(system.called, system.own) =
           reading.names.empty() ? std::pair(system.name, system.name) : reading.names[number];
+  }
+
+  std::unique_ptr<LoadedModel> load() {
+    auto overlay = [this](StringRef path) -> std::optional<std::string> {
+      if (auto found = overwritten.find(path); found != overwritten.end())
+        return found->second + "\n//"; // An empty file would be an error.
+      return readIncluded(path);
+    };
+    std::string text =
+        (overwritten.contains(file.path) ? overwritten[file.path].substr(0, reading.text.size()) : reading.text) +
+        reading.renamings;
+    return loadWithArguments(wantedSteps, exercise.settings.sema, [&] {
+      return std::make_unique<LoadedModel>(text, file.path, exercise.settings.sema, limits, overlay);
+    });
+  }
+
+  /// Changes the files for the next load, so that all else keeps its place. Returns whether there was anything to do.
+  bool overwrite(ArrayRef<Overwrite> changes) {
+    const SourceMgr &sources = loaded->frontend().sourceManager();
+    for (const Overwrite &change : changes) {
+      const MemoryBuffer &buffer =
+          *sources.getMemoryBuffer(sources.FindBufferContainingLoc(SMLoc::getFromPointer(change.place.begin())));
+      std::string &text = overwritten.try_emplace(buffer.getBufferIdentifier(), buffer.getBuffer()).first->second;
+      size_t offset = change.place.begin() - buffer.getBufferStart();
+      blankOut(text, offset, change.place.size());
+      text.replace(offset, change.text.size(), change.text);
+    }
+    return !changes.empty();
+  }
+
+  /// Adds a bound of the exercise to the text, if the submission has its variables.
+  bool addBound(const ast::Definition &bound, size_t number) {
+    std::string before = reading.renamings;
+    for (bool sharesTypes : {false, true}) {
+      reading.renamings = before + boundToAdd(bound, number, exercise.source(), exercise.systems,
+                                              exercise.settings.sema, {sharesTypes, {}, {}});
+      if (load()->isGood())
+        return true;
+    }
+    reading.renamings = before;
+    return false;
+  }
+
+  /// The bounds of the exercise take the place of the student's. These stay if one of those does not fit, because the
+  /// submission has other variables to make finite.
+  void exchangeBounds() {
+    std::vector<Overwrite> own = withoutBounds(*loaded);
+    std::vector<const ast::Definition *> bounds = boundsOfReference(exercise);
+    if (own.empty() && bounds.empty())
+      return;
+    StringMap<std::string> before = overwritten;
+    overwrite(own);
+    for (auto [number, bound] : enumerate(bounds))
+      keepsBounds |= !addBound(*bound, number) && !own.empty();
+    if (keepsBounds)
+      overwritten = std::move(before);
+    loaded = load();
   }
 
   DiagnosticEngine &diagnostics() { return loaded->frontend().diagnosticEngine(); }
@@ -304,7 +367,7 @@ private:
     for (auto [system, version] : zip(exercise.systems, versions))
       if (!mended && (isAnySuspect || !exercise.compare(system, *version, lowering).holds()) &&
           system.reference.compose(UINT64_MAX, lowering))
-        mended = findHints(exercise, system, *loaded, file.path);
+        mended = findHints(exercise, system.facing(*version), *loaded, file.path);
     if (!mended || level < HintLevel::Place)
       return;
     for (const GradeHint &hint : mended->hints)
@@ -322,7 +385,8 @@ private:
     for (auto [system, version] : zip(exercise.systems, versions))
       if (version && !version->compose(FewStates, *unwatched))
         sum += 1;
-      else if (SystemVersion reference = system.reference; version && reference.compose(ManyStates, *unwatched))
+      else if (SystemVersion reference = version ? system.facing(*version).reference : SystemVersion();
+               version && reference.compose(ManyStates, *unwatched))
         sum += closenessOf(*version->visible, *reference.visible);
     return sum / double(versions.size());
   }
@@ -352,7 +416,10 @@ private:
   Budget limits;
   Reading reading;
   std::unique_ptr<LoadedModel> loaded;
-  StringMap<std::string> withoutGoals; ///< These texts are read in place of their files.
+  StringMap<std::string> overwritten; ///< These texts are read in place of their files.
+  StringSet<> wantedSteps = exercise.spelledSteps;
+  std::optional<StringSet<>> spelledSteps; ///< Those of them with which the text is valid.
+  bool keepsBounds = false;
   std::vector<std::string> refused;
   std::set<std::string> leftOut;
   StringMap<std::string> paths; ///< For each file in memory, the path by which it was first included.

@@ -97,8 +97,10 @@ static std::vector<NamedRenaming> meaningsOf(const GradedSystem &system, ArrayRe
     std::optional<SystemVersion> version = SystemVersion::lower(*exercise.options.check.engines, name, lowering);
     lowering.theDiagnostics().takeSince(0);
     std::vector<Renaming> found;
-    if (version)
-      found = findRenamings(exercise, system, version->network, gaveUp);
+    if (version) {
+      version->shown = version->network.visibleAlphabet();
+      found = findRenamings(exercise, system.facing(*version), version->network, gaveUp);
+    }
     // Without a search, the names of the actions have to be right. Grading tells whether they are.
     if (found.empty())
       found.push_back({.fits = version.has_value()});

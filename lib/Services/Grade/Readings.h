@@ -31,7 +31,7 @@ struct Reading {
   std::string text; ///< What is passed over is blank, so all else keeps its place.
   /// For each system, the student's name for it and the name of what is graded. It is empty if nothing is assumed.
   std::vector<std::pair<std::string, std::string>> names = {};
-  std::string renamings = {}; ///< These compositions follow the text, and give the actions the names of the exercise.
+  std::string renamings = {}; ///< They follow the text, and give it the names and the bounds of the exercise.
   std::vector<std::string> assumed = {};
 };
 

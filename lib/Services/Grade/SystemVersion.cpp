@@ -118,12 +118,40 @@ Lowered<SystemVersion> SystemVersion::lower(const EngineTable &engines, StringRe
   return LoweringFailure::outOf(budget);
 }
 
+static LtsRef withoutArguments(const LtsRef &lts, const DenseSet<LabelId> &steps) {
+  if (!lts || steps.empty())
+    return lts;
+  return std::make_shared<const Lts>(mapLabels(*lts, [&](LabelId label, SmallVectorImpl<LabelId> &images) {
+    images.push_back(withoutValue(label, steps, *lts->alphabet().table()));
+  }));
+}
+
+bool SystemVersion::hasValuesOf(LabelId name) const {
+  return any_of(shown.labels(), [&](LabelId label) { return label != name && shown.table()->covers(name, label); });
+}
+
+void SystemVersion::ignoreArguments(LabelId step) {
+  if (hasValuesOf(step) && plainSteps.insert(step).second)
+    visible = withoutArguments(visible, plainSteps);
+}
+
+void SystemVersion::dropIgnoredArguments() {
+  if (plainSteps.empty() || network.components.size() != 1)
+    return;
+  network = networkOfOne(withoutArguments(network.components[0].lts, plainSteps));
+  std::vector<LabelId> labels = shown.labels();
+  for (LabelId &label : labels)
+    label = withoutValue(label, plainSteps, *network.table);
+  shown = {network.table, labels};
+}
+
 bool SystemVersion::compose(uint64_t maxStates, Lowering &lowering) {
   if (visible)
     return true;
   if (LtsRef whole =
           network.components.size() == 1 ? network.components[0].lts : productOf(network, maxStates, lowering))
     visible = std::make_shared<const Lts>(hidden(*whole, {LabelMatcher(network.table, shown.labels()), true}));
+  visible = withoutArguments(visible, plainSteps);
   return visible != nullptr;
 }
 
@@ -145,7 +173,7 @@ static bool isOpen(const SystemVersion &version) {
 
 void SystemVersion::minimize(bool isWeak, const Budget &budget) {
   if (!visible && !isOpen(*this))
-    visible = projectionOf(network, shown, isWeak, budget);
+    visible = withoutArguments(projectionOf(network, shown, isWeak, budget), plainSteps);
 }
 
 static bool isSamePart(const Component &left, const Component &right) {
@@ -186,7 +214,7 @@ static Mark runBeyond(const EngineTable &engines, const SystemVersion &one, cons
 
 Mark compareParts(const EngineTable &engines, const SystemVersion &own, const SystemVersion &reference, bool isWeak,
                   const Budget &budget) {
-  if (!reference.error.holds())
+  if (!reference.error.holds() || !own.plainSteps.empty() || !reference.plainSteps.empty())
     return {Mark::Verdict::Unknown};
   Mark more = runBeyond(engines, own, reference, IsTooMuch, budget);
   Mark less = own.error.holds() ? runBeyond(engines, reference, own, IsTooLittle, budget) : more;

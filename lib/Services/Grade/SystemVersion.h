@@ -17,11 +17,18 @@ struct SystemVersion {
   bool compose(uint64_t maxStates, Lowering &lowering);
   /// Sets `visible` if compositional minimization gets there with bounded work.
   void minimize(bool isWeak, const Budget &budget);
+  /// Whether one of the actions that count is a value of this name.
+  bool hasValuesOf(LabelId name) const;
+  /// Makes `visible` have the name of this step in place of its values, now or when it is set.
+  void ignoreArguments(LabelId step);
+  /// Takes those arguments out of a `network` of one component too. Goals can then no longer see them.
+  void dropIgnoredArguments();
 
   Network network; ///< Its only component is the product, unless that is large.
   Mark error;      ///< A run to ERROR. It holds if there is none.
   Alphabet shown;  ///< The actions that count.
   LtsRef visible;  ///< Null, or as good for a comparison as the product in which all else is hidden.
+  llvm::DenseSet<LabelId> plainSteps = {}; ///< The steps whose arguments `visible` lacks.
 };
 
 /// Whether a system can do one of the actions.
