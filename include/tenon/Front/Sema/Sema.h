@@ -43,8 +43,8 @@ struct SemaOptions {
   /// If there are any, the model is read only for these composites, so that a part can be looked at without its system.
   /// They are open, as a component by itself is. Other goals, invariants and the composites in `leftOut` are ignored.
   llvm::StringSet<> isolated = {}, leftOut = {};
-  /// If set, just the steps of these names have their arguments in their labels, so that two models agree on them.
-  /// Otherwise those have whose values the model names (ModelSource::spelledSteps).
+  /// The steps of these names have their arguments in their labels, so that two models agree on them. So do those whose
+  /// values the model names (ModelSource::spelledSteps).
   std::optional<llvm::StringSet<>> spelledSteps = {};
   /// If set, this sees each component when it has been checked, and after each pass.
   std::function<void(const ir::Unit &, const Model &)> afterPass = {};
