@@ -339,14 +339,13 @@ public:
   MeaningRecorder recorder{options.meanings};
   llvm::DenseSet<const void *> reached; ///< The functions and the actions of automata that have been checked.
   std::vector<Diagnostic> unusedMistakes;
-  /// The names in the conditions of `bound`, and in the functions that these call. No other variable is stretched.
-  llvm::StringSet<> namedByBounds;
 
   std::shared_ptr<Declarations> declarations;
   Table &constants = declarations->constants, &ranges = declarations->ranges, &sets = declarations->sets,
         &records = declarations->records;
   decltype(Declarations::functions) &functions = declarations->functions;
   decltype(Declarations::functionOrders) &functionOrders = declarations->functionOrders;
+  llvm::StringSet<> &namedByBounds = declarations->namedByBounds;
   SharedDeclarations *shared = &declarations->shared;
   struct Signature {
     llvm::SMRange range;

@@ -31,9 +31,68 @@ static Op binderOf(const ast::QuantifierExpr &e) {
 
 /// Whether values of this type ascend, and yet are no integers.
 static bool ascendsAsInSet(DataType type) {
-  return type.isOption()
-             ? type.element().isScalar() || ascendsAsInSet(type.element())
-             : type.isEnum() || type.isUnion() || type.is(DataType::Kind::Record) || type == DataType::real();
+  if (type.isOption())
+    return type.element().isScalar() || ascendsAsInSet(type.element());
+  return type.isEnum() || type.isUnion() || type.is(DataType::Kind::Record) || type.is(DataType::Kind::Bits) ||
+         type == DataType::real();
+}
+
+/// The type in which values of both types are compared, if there is one.
+static std::optional<DataType> comparedAs(DataType a, DataType b) {
+  if (a.isOption() || b.isOption()) {
+    std::optional<DataType> inner = comparedAs(*unlessOption(a), *unlessOption(b));
+    return inner ? std::optional(DataType::option(*inner)) : std::nullopt;
+  }
+  if (a == DataType::real() ? b.valueType() == DataType() : b == DataType::real() && a.valueType() == DataType())
+    return DataType::real();
+  return ir::commonType(a, b);
+}
+
+/// The type with `int` for each range, except within containers. Its values are in the same order.
+static DataType withoutRanges(DataType type) {
+  if (type.isOption())
+    return DataType::option(withoutRanges(type.element()));
+  if (type.isArray())
+    return DataType::array(withoutRanges(type.element()), type.size());
+  if (type.isUnion()) {
+    std::vector<DataType> alternatives;
+    for (DataType record : type.alternatives())
+      alternatives.push_back(withoutRanges(record));
+    return DataType::unionOf(type.name(), std::move(alternatives));
+  }
+  if (!type.is(DataType::Kind::Record))
+    return type.isScalar() ? type.valueType() : type;
+  std::vector<std::string> members = type.members().vec();
+  std::vector<DataType> parts = type.parts();
+  for (auto [member, part] : zip(members, parts)) {
+    member += ":" + std::string(part.name()); // In a union, members of different ranges keep fields of their own.
+    part = withoutRanges(part);
+  }
+  return DataType::record(type.name(), std::move(members), std::move(parts));
+}
+
+/// The same value in a type that differs only in its ranges. These are not tested.
+static ExprRef withRangesOf(DataType type, const ExprRef &value) {
+  if (type.isScalar() || type.isContainer())
+    return value;
+  return ir::withValue(value, [&](const ExprRef &whole) {
+    auto partAt = [&](uint32_t part) { return withRangesOf(type.part(part), partOf(whole, part)); };
+    std::vector<ExprRef> parts;
+    if (!type.hasVariants()) {
+      append_range(parts, map_range(seq(type.partCount()), partAt));
+      return ir::make({Op::Aggregate, type, std::move(parts), value->range});
+    }
+    ExprRef result = ir::leastOf(type);
+    if (type.isOption())
+      return choiceOf(hasVariant(whole, 1), ir::make({Op::Aggregate, type, {ir::truth(true), partAt(1)}}), result);
+    for (uint32_t tag = 0; tag < type.alternatives().size(); ++tag) {
+      parts.clear();
+      for (uint32_t field : type.fieldsOf(tag))
+        parts.push_back(partAt(field));
+      result = choiceOf(hasVariant(whole, tag), ir::tagged(type, tag, parts, value->range), result);
+    }
+    return result;
+  });
 }
 
 /// A quantifier on its way through its indices.
@@ -41,10 +100,16 @@ struct ExprChecker::Quantified {
   const ast::QuantifierExpr &e;
   Expected expected;
   DynamicAPInt count = DynamicAPInt(1); ///< How many values the indices so far can have together.
+  /// The type of all operands of a minimum or maximum. Each instance, as of `t[i].x`, can have a type of its own.
+  Expected operand = {};
+  /// An instance has needed a wider type than those before it, so the check has to begin again.
+  bool hasWidened = false;
   /// The operand of a minimum or maximum is this option. It counts as a number, of which the least stands for `none`.
   Expected option = {};
   /// The operands of a minimum or maximum are no integers. They are collected, and the extreme member is taken.
   bool collects = false;
+  /// The operands are compared without their ranges, since one is computed, or a `bound` can let it leave them.
+  bool mayStretch = false;
 
   Op binder() const { return collects ? Op::Collect : binderOf(e); }
 };
@@ -117,6 +182,9 @@ std::optional<IndexDomain> ExprChecker::domainOf(const ast::IndexSpec &index) {
     operators().reject(index.range, "a quantifier needs a variable and a range or a set",
                        "write `[i:0..3]`, or `[i:R]` with the name of a range or set");
   } else if (hasNamedDomain(index)) {
+    if (const auto *name = dyn_cast_or_null<ast::NameExpr>(index.low);
+        name && refusesNamesake({name->name, name->range}, /*isSize=*/false))
+      return std::nullopt;
     // A set of labels cannot use a variable, and must not take an index of that name for it.
     SaveAndRestore outer(analyzer.scope);
     for (const DataSymbol &symbol : symbols)
@@ -241,19 +309,44 @@ ExprRef ExprChecker::operandOf(Quantified &whole) {
     return singleMember(whole, check(*e.operand, wanted ? Expected(wanted->element()) : std::nullopt), wanted);
   }
   ExprRef value = check(*e.operand);
-  if (value && value->type.isOption() && value->type.element().is(DataType::Kind::Range) && binderOf(e) != Op::Sum) {
-    DataType option = *(whole.option = whole.option.value_or(value->type));
-    return ir::withValue(value, [&](const ExprRef &one) {
-      return choiceOf(hasVariant(one, 1), memberOf(one, 1), ir::number(option.element().low() - 1));
-    });
-  }
-  if (value && binderOf(e) != Op::Sum && ascendsAsInSet(value->type)) {
-    whole.collects = true;
-    return singleMember(whole, value, std::nullopt);
-  }
+  if (value && binderOf(e) != Op::Sum)
+    return operandOfExtreme(whole, value);
   DataType type = e.word == ast::QuantifierExpr::Word::Count ? DataType::boolean() : DataType();
   value = operators().convert(value, type, "what '" + e.spelling() + "' is given", /*isNeeded=*/true);
   return value ? ordinalOf(value) : nullptr;
+}
+
+/// What a minimum or maximum compares for one value. It is null without an error if the type has to be widened.
+ExprRef ExprChecker::operandOfExtreme(Quantified &whole, ExprRef value) {
+  std::string what = "what '" + whole.e.spelling().str() + "' is given";
+  DataType type = whole.operand ? comparedAs(*whole.operand, value->type).value_or(*whole.operand) : value->type;
+  bool areFew = whole.count <= ir::MaxElements;
+  bool mayStretch = areFew && ascendsAsInSet(type) && (!analyzer.namedByBounds.empty() || !staysWithin(*value, type));
+  whole.hasWidened |= whole.operand && (*whole.operand != type || (mayStretch && !whole.mayStretch));
+  whole.mayStretch |= mayStretch;
+  whole.operand = type;
+  value = whole.hasWidened ? nullptr : operators().convert(value, type, what, /*isNeeded=*/true);
+  if (!value)
+    return nullptr;
+  if (whole.mayStretch)
+    value = withRangesOf(type = withoutRanges(type), value);
+  if (type.isOption() && type.element().is(DataType::Kind::Range)) {
+    whole.option = type;
+    return ir::withValue(value, [&](const ExprRef &one) {
+      return choiceOf(hasVariant(one, 1), memberOf(one, 1), ir::number(type.element().low() - 1));
+    });
+  }
+  // No number is left for `none` among all integers. If no set can hold them either, each has to be present.
+  if (!ascendsAsInSet(type) || (!areFew && type == DataType::option(DataType())))
+    return operators().convert(value, DataType(), what, /*isNeeded=*/true);
+  if (!areFew && !type.isEnumerable())
+    return operators().reject(whole.e.range,
+                              "'" + whole.e.spelling() + "' takes up to " + Twine(ir::MaxElements) +
+                                  " values of the type " + type.name() + ", and this can have more",
+                              "give its indices smaller ranges, and leave values out with a filter, as in "
+                              "`[i:0..9 if i < n]`");
+  whole.collects = true;
+  return singleMember(whole, value, std::nullopt);
 }
 
 /// What stands behind an index that takes no value need not make sense.
@@ -351,12 +444,21 @@ ExprRef ExprChecker::quantifier(const ast::QuantifierExpr &e, Expected expected)
   const ast::IndexSpec &index = e.indices.front();
   bool searches =
       e.word == ast::QuantifierExpr::Word::First && !(index.variable && takesPartInNames(e, index.variable->name));
+  size_t mark = diagnostics.all().size(), outerInstances = instances;
   ExprRef value = searches ? first(whole) : bind(whole, e.indices);
+  while (std::exchange(whole.hasWidened, false)) {
+    diagnostics.takeSince(mark);
+    instances = outerInstances;
+    whole.option.reset();
+    whole.collects = false;
+    value = bind(whole, e.indices);
+  }
   if (!value || searches || (binderOf(e) != Op::Min && binderOf(e) != Op::Max))
     return value ? placed(value, e.range) : nullptr;
   if (whole.collects)
-    return extremeMemberOf(binderOf(e), value,
-                           [&](const ExprRef &exists, const ExprRef &found) { return orElse(whole, exists, found); });
+    return extremeMemberOf(binderOf(e), value, [&](const ExprRef &exists, const ExprRef &found) {
+      return orElse(whole, exists, whole.mayStretch ? withRangesOf(*whole.operand, found) : found);
+    });
   if (!e.otherwise && !whole.option)
     return ir::make(
         ir::Expr{.op = Op::Present, .type = {}, .operands = {value}, .range = e.range, .text = lackOfValue(e)});

@@ -167,7 +167,7 @@ ExprRef ExprChecker::initializer(const ast::Expr &e, DataType wanted, StringRef 
   size_t padded = shortLists;
   ExprRef element = initializer(e, wanted.element(), name);
   // C would give a short list to the first row alone.
-  if (element && shortLists != padded && !isLeastOf(wanted.element(), *element))
+  if (element && depth > 0 && shortLists != padded && !isLeastOf(wanted.element(), *element))
     return operators().reject(e.range, "this list is too short to stand for each element of '" + name + "'",
                               "write each row in braces of its own, as in `{{1}, {2}}`");
   return element ? ir::make({Op::Fill, wanted, {element}, e.range}) : nullptr;
@@ -397,7 +397,15 @@ ExprRef ExprChecker::choice(const ast::ConditionalExpr &e, Expected expected) {
   return wider ? wider : value;
 }
 
+/// Whether the lists directly within an expression give parts of its value, as opposed to operands and arguments.
+static bool isMadeOfItsLists(const ast::Expr &e) {
+  const auto *container = dyn_cast<ast::ContainerExpr>(&e);
+  return container ? container->form == ast::ContainerExpr::Form::Tagged
+                   : isa<ast::ListExpr, ast::ParenExpr, ast::ConditionalExpr>(e);
+}
+
 ExprRef ExprChecker::check(const ast::Expr &e, Expected expected) {
+  SaveAndRestore mayBeShort(situation.isInInitializer, situation.isInInitializer && isMadeOfItsLists(e));
   return analyzer.recorder.expression(e, checkByKind(e, expected));
 }
 
@@ -437,8 +445,8 @@ ExprRef ExprChecker::checkByKind(const ast::Expr &e, Expected expected) {
   case ast::Expr::Kind::LabelConstant:
     return member(labelOf(e).value_or(""), e.range, labelOf(e) ? unlessOption(expected) : std::nullopt);
   case ast::Expr::Kind::SetSize:
-    if (cast<ast::SetSizeExpr>(e).set->kind == ast::LabelSet::Kind::Named)
-      return analyzer.sizeOf(cast<ast::SetSizeExpr>(e));
+    if (const ast::LabelSet *set = cast<ast::SetSizeExpr>(e).set; set->kind == ast::LabelSet::Kind::Named)
+      return refusesNamesake(set->name, /*isSize=*/false) ? nullptr : analyzer.sizeOf(cast<ast::SetSizeExpr>(e));
     [[fallthrough]];
   case ast::Expr::Kind::SetElement:
     return operators().reject(e.range, "labels and sets are not data: they can stand in indices and guards only");

@@ -27,6 +27,19 @@ const DataSymbol *ExprChecker::findValue(StringRef name) const {
   return symbol == unit.ownVariable(name) && analyzer.scope.find(name, slot) ? nullptr : symbol;
 }
 
+bool ExprChecker::refusesNamesake(const ast::Identifier &name, bool isSize) {
+  const DataSymbol *symbol = find(name.name);
+  const ir::Variable *variable = variableNamed(name.name);
+  Expected type = symbol && symbol->value ? symbol->value->type : variable ? Expected(variable->type) : std::nullopt;
+  bool fits = type && (isSize ? symbol && symbol->value && symbol->value->constant && type->valueType() == DataType()
+                              : unlessOption(type)->isContainer());
+  if (!fits || !analyzer.declarations->typedefNames.contains(name.name))
+    return false;
+  diagnostics.error(name.range, "'" + name.name + "' is the name of a type and of a variable, and both fit here")
+      .note(symbol ? symbol->name.range : variable->range, "give this variable another name");
+  return true;
+}
+
 const SharedDeclaration *ExprChecker::findShared(StringRef name) const {
   return analyzer.isShared(name) && !find(name) ? &analyzer.shared->at(name) : nullptr;
 }

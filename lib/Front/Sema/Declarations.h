@@ -10,6 +10,7 @@
 
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/StringMap.h"
+#include "llvm/ADT/StringSet.h"
 
 namespace tenon {
 
@@ -37,9 +38,12 @@ struct Declarations {
 
   /// A `typedef` is among the records. One that names a range or an enumeration is also among the ranges or the sets.
   llvm::StringMap<Entry> constants, ranges, sets, records;
+  llvm::StringSet<> typedefNames;
   llvm::StringMap<const ast::FunctionStatement *> functions; ///< Those outside of components.
   llvm::DenseMap<const ast::FunctionStatement *, size_t> functionOrders;
   SharedDeclarations shared;
+  /// The names in the conditions of `bound`, and in the functions that these call. No other variable is stretched.
+  llvm::StringSet<> namedByBounds;
   llvm::StringMap<llvm::SMRange> macroNames;
   llvm::StringMap<Macro> macros; ///< Those defined so far.
 };

@@ -66,6 +66,9 @@ public:
   bool declare(const DataSymbol &symbol);
   bool checkNewName(const ast::Identifier &name, const DataSymbol *earlier);
   const DataSymbol *find(llvm::StringRef name) const;
+  /// Reports the name of a `typedef` if a variable of that name could be meant as well. That is a constant where the
+  /// name `isSize` of an array, and a set or a list elsewhere.
+  bool refusesNamesake(const ast::Identifier &name, bool isSize);
   /// The declaration, if the name means a shared variable here.
   const SharedDeclaration *findShared(llvm::StringRef name) const;
   bool isMutex(llvm::StringRef name) const;
@@ -161,6 +164,7 @@ private:
   ir::ExprRef bindBehindFilter(Quantified &whole, llvm::ArrayRef<ast::IndexSpec> indices);
   ir::ExprRef withoutValues(Quantified &whole, llvm::ArrayRef<ast::IndexSpec> indices);
   ir::ExprRef operandOf(Quantified &whole);
+  ir::ExprRef operandOfExtreme(Quantified &whole, ir::ExprRef value);
   ir::ExprRef singleMember(const Quantified &whole, ir::ExprRef value, Expected wanted);
   ir::ExprRef first(const Quantified &whole);
   ir::ExprRef orElse(const Quantified &whole, const ir::ExprRef &exists, const ir::ExprRef &value);

@@ -15,13 +15,14 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The number or the truth value that a component would compute. It is null if there is none, and reports nothing.
-static ir::ExprRef computedAsData(const ast::Expr &e, Analyzer &analyzer) {
+/// The single value that a component would compute. It is null if there is none, and reports nothing.
+static ir::ExprRef computedAsData(const ast::Expr &e, std::optional<DataType> declared, Analyzer &analyzer) {
+  std::optional<DataType> enumeration = declared && declared->isEnum() ? declared : std::nullopt;
   size_t mark = analyzer.diagnostics.all().size();
   ir::ExprRef value;
-  analyzer.withConstants([&](ExprChecker &checker) { value = checker.check(e); });
-  bool isGood =
-      analyzer.diagnostics.takeSince(mark).empty() && value && value->type.isScalar() && !value->type.isEnum();
+  analyzer.withConstants([&](ExprChecker &checker) { value = checker.check(e, enumeration); });
+  bool isGood = analyzer.diagnostics.takeSince(mark).empty() && value && value->type.isScalar() &&
+                (!value->type.isEnum() || value->type == enumeration);
   ir::ConstantRef known = isGood ? computeConstant(*value) : nullptr;
   return known ? ir::literal(value->type, *known, e.range) : nullptr;
 }
@@ -30,7 +31,7 @@ static ir::ExprRef computedAsData(const ast::Expr &e, Analyzer &analyzer) {
 static bool isValueFor(DataType computed, std::optional<DataType> declared) {
   if (!declared)
     return computed == DataType() || computed == DataType::real();
-  return declared->isScalar() && !declared->isEnum() && (!computed.is(DataType::Kind::Bits) || computed == *declared);
+  return computed == *declared || (declared->isScalar() && !declared->isEnum() && !computed.is(DataType::Kind::Bits));
 }
 
 static ir::ExprRef withDeclaredType(const ir::Expr &value, DataType type, const ast::Identifier &holder,
@@ -69,7 +70,7 @@ void Analyzer::defineConst(const ast::ConstDefinition &definition) {
   std::optional<Value> plain = overrideValue(name.name, name.range);
   if (plain)
     model->source.overridden.insert(name.name);
-  ir::ExprRef value = isOfC ? computedAsData(*definition.value, *this) : nullptr;
+  ir::ExprRef value = isOfC ? computedAsData(*definition.value, type, *this) : nullptr;
   if (value && plain) {
     value = type ? asConstantOf(*type, *plain, name) : nullptr;
   } else if (value && isValueFor(value->type, type)) {
@@ -82,7 +83,7 @@ void Analyzer::defineConst(const ast::ConstDefinition &definition) {
   }
   if (value && !value->type.isEnum())
     return giveTypedValue(entry, *value, *model->labels);
-  entry.valid = plain && (value || !definition.type);
+  entry.valid = value || (plain && !definition.type);
   entry.constant = value ? valueOfConstant(*value) : plain.value_or(0);
 }
 

@@ -142,6 +142,8 @@ std::optional<IndexDomain> Analyzer::domainOf(const ast::IndexSpec &index) {
   } else if (const Entry *record = lookup(records, name)) {
     if (!checkEnumerable(record->type, index.low->range, "an index", diagnostics))
       return std::nullopt;
+    if (record->type.is(DataType::Kind::Range))
+      return IndexDomain{binary(ir::Op::Span, ir::number(record->type.low()), ir::number(record->type.high()))};
     if (record->type != record->type.valueType()) { // The type of an expression forgets the ranges of an array.
       diagnostics.error(index.low->range, "an index cannot range over the arrays of the type '" + name + "'")
           .note("make the array the member of a `struct`, or use one index for each element");
@@ -275,6 +277,11 @@ std::optional<DataType> Analyzer::resolveType(const ast::TypeName &type, ExprChe
     base = resolveRange(type, checker);
     break;
   }
+  if (base && type.isOptional && base->isOption()) {
+    diagnostics.error(type.range, "'" + type.name.name + "' is an option already, and cannot have a second `none`")
+        .note("leave the `?` out, or make the inner option the member of a `struct`");
+    return std::nullopt;
+  }
   if (base && type.isOptional)
     base = DataType::option(*base);
   return recorder.type(type, arrayOf(base, type.sizes, checker));
@@ -293,6 +300,9 @@ std::optional<DataType> Analyzer::arrayOf(std::optional<DataType> element, Array
     return std::nullopt;
   DataType type = *element;
   for (const ast::Expr *written : reverse(sizes)) {
+    const auto *name = dyn_cast<ast::NameExpr>(written);
+    if (name && checker.refusesNamesake({name->name, name->range}, /*isSize=*/true))
+      return std::nullopt;
     std::optional<DataType> index = valuesNamed(*written);
     if (index && index->hasGaps()) // The array has elements for the gaps too.
       index = DataType::range(index->low(), index->high());
@@ -345,6 +355,12 @@ void Analyzer::defineTypedef(const ast::TypedefDefinition &definition) {
   }
   unsigned errors = diagnostics.errorCount();
   Entry *entry = entryOfType(definition.name);
+  for (StringRef word : {ast::ThreadWord, ast::MutexWord, ast::CondWord})
+    if (isBuiltinType(*definition.type, word)) {
+      diagnostics.error(definition.type->range, "a `typedef` names a type of data, and a `" + word + "` is none")
+          .note("write `" + word + "` in the declarations themselves");
+      return;
+    }
   std::optional<DataType> type;
   withConstants(
       [&](ExprChecker &checker) { type = arrayOf(resolveType(*definition.type, checker), definition.sizes, checker); });

@@ -164,6 +164,8 @@ void Analyzer::enterValue(Table &table, const ast::Identifier &name, StringRef w
 
 /// Enters the definition in its name space (docs/semantics.md, Names).
 void Analyzer::collect(const ast::Definition &definition) {
+  if (definition.isInTypedef || isa<ast::TypedefDefinition>(definition))
+    declarations->typedefNames.insert(definition.name.name);
   const ast::Identifier &name = definition.name;
   auto enter = [&](auto &table, const auto *node, StringRef what) {
     auto [entry, isNew] = table.try_emplace(name.name, node);
