@@ -20,10 +20,10 @@ class WordMarker : TokenScanner {
 public:
   explicit WordMarker(TokenBuffer &buffer) : TokenScanner(buffer) {}
 
-  void run() {
+  void run(const llvm::StringSet<> &includedTypes) {
     markTypedefs(tokens);
-    markWordsOfData(tokens);
-    markWordsOfC(tokens);
+    markWordsOfData(tokens, includedTypes);
+    markWordsOfC(tokens, includedTypes);
     markDefinitions();
     markOperationLabels();
     for (size_t i = 0; i < tokens.last(); ++i)
@@ -32,6 +32,8 @@ public:
         i = markValues(i + 1) - 1;
       else if (own == T::With)
         i = markValues(i + 1, /*isValue=*/true, /*isOneBracket=*/true) - 1;
+      else if (own == T::TypedConst)
+        markTypedConstants(i);
       else if (hasBareValues(i))
         i = markValues(i + 1, /*isValue=*/true) - 1;
       else if (own == T::Assert || own == T::Constraint || own == T::LtlProperty)
@@ -210,8 +212,8 @@ private:
   }
 
   void markStart(size_t i) {
-    if (text(i) == "given" &&
-        (isUpper(i + 1) || isReservedWord(type(i + 1)) || is(i + 1, {T::Lower, T::BarBar}) || functionName(i + 1)))
+    if (text(i) == "given" && (isUpper(i + 1) || isReservedWord(type(i + 1)) ||
+                               is(i + 1, {T::Lower, T::BarBar, T::TypedConst, T::Typedef}) || functionName(i + 1)))
       tokens.retype(i, T::Given);
     else if ((text(i) == "struct" || (text(i) == "union" && type(i + 2) == T::LeftBrace)) &&
              (isUpper(i + 1) || type(i + 1) == T::Lower) && is(i + 2, {T::LeftBrace, T::Equal}))
@@ -398,6 +400,15 @@ private:
                            .Default(T::Lower));
   }
 
+  /// Marks the operators of the constants that begin at token `i`. They need no `;`, so an `=` that follows none of
+  /// their names belongs to the next definition.
+  void markTypedConstants(size_t i) {
+    for (++i; i < tokens.last() && type(i) != T::Semicolon && !isDefinitionStart(tokens, i) &&
+              (type(i) != T::Equal || type(i - 1) == T::Lower);
+         ++i)
+      markOperator(i, Content::Values);
+  }
+
   /// Marks the conditions in brackets of the formula that goes on at token `i`, and returns where that ends.
   size_t markConditions(size_t i) {
     while (i < tokens.last() && !isDefinitionStart(tokens, i))
@@ -563,8 +574,39 @@ private:
 
 } // namespace
 
+static bool includesFile(const TokenBuffer &tokens) {
+  for (size_t i = 0; i < tokens.last(); ++i)
+    if (tokens.at(i).type == TokenType::Include && tokens.at(i + 1).type == TokenType::String)
+      return true;
+  return false;
+}
+
+static void restoreTokens(TokenBuffer &tokens, llvm::ArrayRef<SourceToken> unmarked) {
+  if (tokens.last() > unmarked.size())
+    tokens.erase(unmarked.size(), tokens.last() - unmarked.size());
+  while (tokens.last() < unmarked.size())
+    tokens.insertMark(tokens.last(), TokenType::Lower);
+  for (size_t i = 0; i < unmarked.size(); ++i)
+    tokens.replace(i, unmarked[i]);
+}
+
 void markComponentWords(TokenBuffer &tokens) {
-  WordMarker(tokens).run();
+  llvm::StringSet<> includedTypes;
+  if (includesFile(tokens)) {
+    std::vector<SourceToken> unmarked;
+    for (size_t i = 0; i < tokens.last(); ++i)
+      unmarked.push_back(tokens.at(i));
+    // The first trial finds the types with which functions begin, and so the second can look into these.
+    for (int trial = 0; trial < 2; ++trial) {
+      size_t known = includedTypes.size();
+      WordMarker(tokens).run(includedTypes);
+      findIncludedTypes(tokens, includedTypes);
+      if (includedTypes.size() == known)
+        return;
+      restoreTokens(tokens, unmarked);
+    }
+  }
+  WordMarker(tokens).run(includedTypes);
 }
 
 } // namespace tenon

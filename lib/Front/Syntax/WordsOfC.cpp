@@ -22,7 +22,7 @@ namespace {
 
 class CWordMarker : TokenScanner {
 public:
-  explicit CWordMarker(TokenBuffer &buffer) : TokenScanner(buffer) {}
+  CWordMarker(TokenBuffer &buffer, const StringSet<> &includedTypes) : TokenScanner(buffer), types(includedTypes) {}
 
   void run() {
     scan([&](size_t i) { around.empty() ? markDefinition(i) : markSpawn(i); });
@@ -214,7 +214,7 @@ private:
   void markUse(size_t i) {
     if (around.empty())
       notePart(i);
-    if (says(i, {"struct", "enum"}) && isName(i + 1) &&
+    if (says(i, {"struct", "enum", "union"}) && isName(i + 1) &&
         is(behindIndices(i + 2), {T::Lower, T::ByReference, T::NewType}) && !says(i + 1, {"in", "check"}))
       merge(i, T::Upper, text(i + 1));
     else if (type(i) == T::Lower && ((isTypeName(i) && standsAsType(i)) || standsAsSubject(i)))
@@ -330,8 +330,8 @@ private:
 
 } // namespace
 
-void markWordsOfC(TokenBuffer &tokens) {
-  CWordMarker(tokens).run();
+void markWordsOfC(TokenBuffer &tokens, const StringSet<> &includedTypes) {
+  CWordMarker(tokens, includedTypes).run();
 }
 
 } // namespace tenon

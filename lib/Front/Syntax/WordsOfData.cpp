@@ -21,7 +21,7 @@ namespace {
 
 class DataWordMarker : TokenScanner {
 public:
-  explicit DataWordMarker(TokenBuffer &buffer) : TokenScanner(buffer) {}
+  DataWordMarker(TokenBuffer &buffer, const StringSet<> &includedTypes) : TokenScanner(buffer), types(includedTypes) {}
 
   void run() {
     for (size_t i = 0; i < tokens.last(); ++i)
@@ -179,8 +179,8 @@ private:
 
 } // namespace
 
-void markWordsOfData(TokenBuffer &tokens) {
-  DataWordMarker(tokens).run();
+void markWordsOfData(TokenBuffer &tokens, const StringSet<> &includedTypes) {
+  DataWordMarker(tokens, includedTypes).run();
 }
 
 } // namespace tenon

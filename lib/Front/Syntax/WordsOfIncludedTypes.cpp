@@ -1,0 +1,86 @@
+//===- WordsOfIncludedTypes.cpp - Types that another file defines ---------===//
+//
+// A file is parsed without those that it includes. So a type of theirs in lower case is known only by its place: it is
+// a word that no pass has recognized, and that stands where nothing but a type could.
+//
+//===----------------------------------------------------------------------===//
+
+#include "ContextualWords.h"
+#include "SyntaxErrors.h"
+#include "TokenScanner.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class IncludedTypeFinder : TokenScanner {
+public:
+  explicit IncludedTypeFinder(TokenBuffer &buffer) : TokenScanner(buffer) {}
+
+  void run(StringSet<> &types) {
+    size_t depth = 0;
+    bool isInCode = false, isInChannel = false;
+    for (size_t i = 0; i < tokens.last(); ++i) {
+      isInCode |= depth == 0 && hasStatements(type(i));
+      isInChannel = type(i) == T::Channel || (isInChannel && !isDefinitionStart(tokens, i));
+      if (type(i) == T::Lower && (isMemberType(i) || (isInCode ? declaresInCode(i) : depth == 0 && declaresInFile(i)) ||
+                                  (isInChannel && depth == 0 && isMessageType(i))))
+        types.insert(text(i));
+      depth = depth + opens(i) - (closes(i) && depth > 0);
+      if (depth == 0 && is(i, {T::RightBrace, T::Semicolon}))
+        isInCode = isInChannel = false;
+    }
+  }
+
+private:
+  /// The token behind the name that follows a type of one word at token `i`, or 0 if no name does.
+  size_t behindName(size_t i) const {
+    size_t name = behindIndices(i + 1);
+    // Without an `=` or the body of a function, `a? b` is a receive or a part of a `?:`.
+    if (type(name) == T::Question && type(behindIndices(name + 2)) != T::Equal &&
+        (type(name + 2) != T::LeftParen || type(closing(name + 2)) != T::LeftBrace))
+      return 0;
+    name += is(name, {T::Question, T::ByReference});
+    bool isName = is(name, {T::Lower, T::NewType}) || (isUpper(name) && type(i - 1) == T::Const);
+    return isName && text(name) != "in" ? name + 1 : 0;
+  }
+
+  bool endsDeclaredName(size_t i) const {
+    return i > 0 && is(i, {T::Equal, T::Semicolon, T::Comma, T::LeftBracket, T::LeftParen, T::RightParen});
+  }
+
+  bool declaresInCode(size_t i) const {
+    return is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::LeftParen, T::Comma, T::Const, T::ReadOnly,
+                      T::Durable, T::Operation}) &&
+           endsDeclaredName(behindName(i));
+  }
+
+  bool declaresInFile(size_t i) const {
+    size_t next = behindName(i);
+    if (!endsDeclaredName(next))
+      return false;
+    if (is(i - 1, {T::Const, T::Typedef}) || is_contained({"shared", "operation"}, text(i - 1)))
+      return true;
+    return type(next) == T::LeftParen && is(closing(next), {T::LeftBrace, T::When});
+  }
+
+  /// Whether the word is the T of `set<T>` or `list<T, N>`.
+  bool isMemberType(size_t i) const {
+    return type(i - 2) == T::SetType && is(i + 1, {T::SetEnd, T::Comma, T::Question, T::Optional});
+  }
+
+  bool isMessageType(size_t i) const {
+    return type(i - 1) == T::Colon && text(i) != "void" &&
+           is(behindIndices(i + 1), {T::Semicolon, T::Buffer, T::Question});
+  }
+};
+
+} // namespace
+
+void findIncludedTypes(TokenBuffer &tokens, StringSet<> &types) {
+  IncludedTypeFinder(tokens).run(types);
+}
+
+} // namespace tenon
