@@ -73,7 +73,8 @@ bool SyntaxErrorReporter::protocolWord() {
     error(at, "a formula has no operator `~>`").note("write `[](a -> <>b)`");
   else if (at == first && llvm::is_contained({"count", "sum", "min", "max"}, text(at - 1)) &&
            type(at) == T::LeftBracket)
-    error(at, "a `def` or a constant cannot have an aggregate").note("write a function: `int total() { return …; }`");
+    error(at, "only a constant with a type can have an aggregate")
+        .note("write a function: `int total() { return …; }`");
   else if (isInStatement && text(at) == "set" && type(at - 1) == T::Colon)
     error(at, "an index cannot range over a type of sets")
         .note("write `[q:subsets(Id)]`, where Id is a range, an enumeration or a set");
