@@ -252,7 +252,8 @@ ExprRef ExprChecker::shortList(const ast::ListExpr &e, DataType array) {
 bool ExprChecker::checkParts(DataType type, ArrayRef<const ast::Expr *> items, SMRange range,
                              std::vector<ExprRef> &parts) {
   if (type.hasFields() && items.size() < type.partCount())
-    diagnostics.error(range, "the member '" + type.members()[items.size()] + "' of '" + type.name() + "' is missing");
+    diagnostics.error(range, "the member '" + type.members()[items.size()] + "' of '" + type.name() + "' is missing")
+        .note("list all members, or write `{}` to set them all to zero");
   else if (items.size() != type.partCount())
     operators().reject(range,
                        "'" + type.name() + "' has " + Twine(type.partCount()) +

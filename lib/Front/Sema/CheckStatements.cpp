@@ -387,9 +387,11 @@ StatementChecker::Flow StatementChecker::oneStep(const ast::Statement &written) 
            ast::EmptyStatement, ast::UnfairStatement, ast::FairStatement, ast::SynchronizedStatement,
            ast::ClaimStatement>(inner)) {
     diagnostics
-        .error({written.range.Start, inner.range.Start},
-               "'when' guards one communication, call, action, assignment or `atomic` block")
-        .note(isa<ast::IdleStatement>(inner)      ? "`idle` comes first: `idle when (…) …`"
+        .error({written.range.Start, inner.range.Start}, "'when' guards one communication, call, action, assignment or "
+                                                         "`atomic` block, or the first step of a `select` or `choose`")
+        .note(isa<ast::IdleStatement>(inner) ? "`idle` comes first: `idle when (…) …`"
+              : isa<ast::BlockStatement>(inner)
+                  ? "leave the braces out, or write `atomic { … }` for one step of several"
               : isa<ast::DeclareStatement>(inner) ? "declare the variable before it"
                                                   : "`when (…) atomic { … }` makes one step of several");
     return {};

@@ -2,15 +2,26 @@
 
 #include "SyntaxErrors.h"
 
+#include "tenon/Front/Syntax/ForeignWords.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 namespace tenon {
 
 bool SyntaxErrorReporter::typedefSlips() {
+  size_t word = phraseAtError().begin;
+  if (type(word) == T::Lower && text(word) == "typedef" && word != first) {
+    error(word, "a `typedef` stands outside of components and functions").note("move it to the top of the file");
+    skipPhrase(phraseAtError());
+    return true;
+  }
   if (type(first) != T::Typedef || inside(P::RuleEnumDefinition))
     return false;
+  llvm::StringRef advice = at == first + 1 || at == first + 2 ? foreignAdvice(WordUse::Type, text(first + 1)) : "";
   if (at > first + 2 && wants(T::Semicolon))
     error(placeAfter(at - 1), "expected `;` at the end of the `typedef`");
+  else if (type(first + 1) == T::Lower && !advice.empty())
+    error(first + 1, "unknown type " + quoted(first + 1)).note(advice);
   else
     error(at, "a `typedef` has a type and then its new name")
         .note("write `typedef list<int, 4> Log;` or `typedef struct { int id; } Packet;`; numbers are `int`, `real`, "

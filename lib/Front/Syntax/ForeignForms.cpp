@@ -205,7 +205,9 @@ bool SyntaxErrorReporter::foreignImport() {
 bool SyntaxErrorReporter::foreignConstant(Phrase phrase) {
   if (at == first && type(at) == T::Comma && previous == T::Const)
     error(at, "only constants with a type can share a definition").note("write `const int A = 1, B = 2;`");
-  else if (type(first) == T::TypedConst && is(at, {T::LeftBracket, T::LeftBrace}))
+  else if (type(first) == T::TypedConst && is(at - 1, {T::Comma}) && isWord(at) && is(at + 1, {T::Semicolon, T::Comma}))
+    error(at, "the constant " + quoted(at) + " needs a value").note("write `const int A = 1, B = 2;`");
+  else if (type(first) == T::TypedConst && (is(at, {T::LeftBracket, T::LeftBrace}) || type(at + 1) == T::LeftBracket))
     error(at, "a constant outside of components is a single value")
         .note("write `const int a[2] = {1, 2};` in the component that uses it, or `shared int a[2] = {1, 2};` outside");
   else if (text(first) == "shared" && text(first + 1) == "const")

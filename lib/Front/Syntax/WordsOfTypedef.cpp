@@ -28,9 +28,10 @@ private:
   bool isName(size_t i) const { return isUpper(i) || type(i) == T::Lower; }
   size_t after(size_t i) const { return opens(i) ? closing(i) : i + 1; }
 
-  /// Outside of brackets, an action of this name follows an operator or a word of a goal, and no type follows it.
+  /// Outside of brackets, an action of this name follows an operator, a quantifier or `reaches`, and no type follows
+  /// it.
   bool beginsTypedef(size_t i) const {
-    if (type(i) != T::Lower || text(i) != "typedef" || type(i + 2) == T::Equal ||
+    if (type(i) != T::Lower || text(i) != "typedef" || (type(i - 1) == T::RightBracket && type(i + 2) == T::Equal) ||
         !(isName(i + 1) || is(i + 1, {T::Integer, T::Minus, T::Set})))
       return false;
     if (i == 0 || is(i - 1, {T::Upper, T::NewType, T::Integer, T::String, T::Semicolon, T::Greater}) || closes(i - 1))
@@ -38,11 +39,18 @@ private:
     return type(i - 1) == T::Dot ? !touchesPrevious(i) : type(i - 1) == T::Lower && text(i - 1) != "reaches";
   }
 
+  /// Whether another definition begins at token `at`, although the `typedef` at token `i` has not had its `;`.
+  bool lacksSemicolon(size_t i, size_t at) const {
+    bool beginsLine = tokens.source().slice(tokens.at(at - 1).end, tokens.at(at).begin).contains('\n');
+    return beginsTypedef(at) || (beginsLine && at > i + 2 && (isName(at - 1) || type(at - 1) == T::RightBracket) &&
+                                 type(at) != T::LeftBrace && !is(behindIndices(at + 1), {T::Semicolon, T::Comma}));
+  }
+
   /// The names stand last, so they are sought from the end. Earlier commas can be those of a `list<T, N>`.
   void mark(size_t i) {
     tokens.retype(i, T::Typedef);
     SmallVector<size_t, 8> outer;
-    for (size_t at = i + 1; at < tokens.last() && !is(at, {T::Semicolon, T::Equal}) && !beginsTypedef(at);
+    for (size_t at = i + 1; at < tokens.last() && !is(at, {T::Semicolon, T::Equal}) && !lacksSemicolon(i, at);
          at = after(at))
       if (type(at) != T::LeftBracket)
         outer.push_back(at);
