@@ -23,7 +23,7 @@ static Program declare(const ComponentModel &component, const Model &model, Term
     ProgramVariable variable = variableOf(declared.name, declared.type);
     variable.range = declared.range;
     variable.item = declared.item;
-    if (declared.declared && declared.declared->innermost().is(DataType::Kind::Queue))
+    if (!declared.isScratch && declared.declared && declared.declared->innermost().is(DataType::Kind::Queue))
       variable.queues = declared.declared;
     if (!declared.written.root.empty())
       variable.written = std::make_shared<const WrittenVariable>(declared.written);

@@ -12,6 +12,7 @@
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/Printer.h"
 #include "tenon/Core/Program/StepConditions.h"
+#include "tenon/Front/Sema/BufferViews.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/SystemParts.h"
@@ -100,6 +101,8 @@ Program tenon::programOf(const Lts &lts, const std::string &name) {
 //===----------------------------------------------------------------------===//
 
 static Lowered<SystemParts> lowerEachPart(const SystemModel &system, Lowering &lowering, ProgramOptions options) {
+  if (std::string why = whyLooksUndefined(system, lowering.theModel()); !why.empty())
+    return LoweringFailure{Budget::Limit::States, std::move(why)};
   if (options.ranges == RangeTests::AtOnce && system.hasBound())
     options.ranges = RangeTests::AfterBound;
   SystemParts result{std::make_shared<TermContext>(), {}};

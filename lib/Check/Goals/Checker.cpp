@@ -12,6 +12,7 @@
 #include "tenon/Check/Goals/SearchEngines.h"
 #include "tenon/Check/Goals/SimulationCheck.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
+#include "tenon/Front/Sema/BufferViews.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ModelFeatures.h"
@@ -483,6 +484,8 @@ CheckKind Checker::kindOf(const Question &question) const {
 static std::string whyNotCompared(const SystemModel &side, Lowering &lowering) {
   constexpr FeatureSet Compared = FeaturesOfParts | FeatureSet{Feature::Initially, Feature::Bound, Feature::Acceptance};
   std::string why = whyDeclined(featuresOf(side), Compared);
+  if (why.empty()) // Those beside it could change what it sees.
+    why = whyLooksOutside(side, lowering.theModel());
   return why.empty() ? whyUnbounded(side, lowering) : why;
 }
 

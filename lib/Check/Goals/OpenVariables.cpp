@@ -6,6 +6,7 @@
 
 #include "tenon/Check/Goals/Specification.h"
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Front/Sema/BufferViews.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StepArguments.h"
 #include "tenon/Lower/VariableTypes.h"
@@ -63,7 +64,7 @@ static void addSharedUses(const ComponentModel &component, const Model &model, S
   if (component.shared.empty())
     return;
   for (const VariableModel &variable : component.shared)
-    if (!variable.linksThreads)
+    if (!variable.linksThreads && !isView(variable))
       uses[variable.name].variable = &variable;
   TermContext terms;
   std::optional<Diagnostic> unheard;

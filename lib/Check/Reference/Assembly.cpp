@@ -25,6 +25,7 @@ public:
   Ports leaf(const ast::Definition &definition, ArrayRef<Words> arguments);
   Ports everything();
   void addBuffers();
+  void followLooks(const Ports &looks);
   bool hasIdleState(const ast::Definition &definition);
 
   Assembly result;
@@ -225,6 +226,10 @@ Ports Assembler::component(const ast::ComponentDefinition &definition, ArrayRef<
       for (Port &port : MutableArrayRef(ports).take_back(3))
         port.candidate = {role, number, channel->position};
     }
+  for (const auto &[name, queues] : file.queues)
+    for (const Channel *channel : uses.shared.contains(name) ? ArrayRef(queues.viewed) : ArrayRef<const Channel *>())
+      ports.emplace_back(Port{number, Port::Owner::Buffer, Role::Writes, file.nameOf(channel->name), channel}).isLook =
+          true;
   ++counted[{prefix, definition.name.name}];
   addThreadsOfLast(ports);
   return ports;
@@ -284,7 +289,12 @@ static bool isSameBuffer(Port::Candidate one, Port::Candidate other) {
 void Assembler::addBuffers() {
   std::map<uint32_t, Ports> brought;
   std::map<Port::Candidate, Ports> inputs;
+  Ports looks;
   for (Port &port : std::exchange(result.ports, {})) {
+    if (port.isLook) {
+      looks.push_back(std::move(port));
+      continue;
+    }
     if (port.owner == Port::Owner::Buffer && port.role == Port::Role::Reads)
       inputs[port.candidate].push_back(port);
     (port.owner == Port::Owner::Buffer ? brought[port.leaf] : result.ports).push_back(std::move(port));
@@ -305,6 +315,16 @@ void Assembler::addBuffers() {
     result.parts.push_back(
         {.kind = Port::Owner::Buffer, .prefix = names.front().name, .buffered = names.front().channel});
   }
+  followLooks(looks);
+}
+
+/// "A look goes to the buffer that a send of the same component would use."
+void Assembler::followLooks(const Ports &looks) {
+  for (const Port &look : looks)
+    for (const Port &input : result.ports)
+      if (input.owner == Port::Owner::Buffer && input.role == Port::Role::Reads && input.scope == look.scope &&
+          input.name == look.name)
+        result.parts[look.leaf].looks.emplace_back(look.channel, input.leaf);
 }
 
 Assembly assemble(const ast::Definition *definition, bool isAlone, Definitions &file) {

@@ -17,6 +17,7 @@ struct Assembly {
     const ast::ComponentDefinition *component = nullptr;
     Bindings parameters = {};
     Uses uses = {};
+    std::vector<std::pair<const Channel *, uint32_t>> looks = {}; ///< What it looks into, with the leaf of the buffer.
 
     /// A thread has the leaf that starts it, and what that has planned for it.
     uint32_t parent = 0;

@@ -73,6 +73,7 @@ Definitions::Definitions(const Source &source) : source(source), outside(*this) 
   for (const auto &[name, operation] : operations)
     signatures[name] = {
         {name.str()}, &Machine(outside).parametersOf(*operation), Machine(outside).resultOf(*operation)};
+  addViews();
   addSharedVariables();
   noteCallsOfThreads();
 }
@@ -191,6 +192,42 @@ void Definitions::addChannels(const ast::ChannelDefinition &definition) {
       input->input = output->input = input;
       input->output = output->output = output;
     }
+}
+
+/// The names before a `length` or an `item` in components and functions.
+static StringSet<> namesLookedInto(ArrayRef<const ast::Definition *> definitions) {
+  StringSet<> names;
+  for (const ast::Definition *definition : definitions)
+    ast::walk(definition, [&](ast::Node node) {
+      if (const auto *path = node.as<ast::PathExpr>())
+        for (const ast::PathStep &step : path->steps)
+          if (step.name.name == "length" || step.name.name == "item")
+            names.insert(path->root.name);
+      return isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition);
+    });
+  return names;
+}
+
+/// "Threads and goals can read `c.length` and `c.item[0]`." For a thread, the buffers are declared like one array.
+void Definitions::addViews() {
+  StringSet<> names = namesLookedInto(source.definitions);
+  auto isIndex = [&](const ast::LabelPart &part) {
+    std::vector<Datum> values = part.index.low ? Machine(outside).valuesOf(part.index) : std::vector<Datum>();
+    return !values.empty() && all_of(values, [](const Datum &value) {
+      return value.kind == Datum::Kind::Number && value.number.numerator >= 0 && value.number.numerator < UINT16_MAX;
+    });
+  };
+  for (const auto &[name, channel] : channels) {
+    if (channel.input != &channel || !names.contains(name.front()))
+      continue;
+    for (const ast::LabelElement *label : channel.definition->names)
+      if (const ast::LabelPart &root = label->parts.front();
+          label->range.Start == channel.range.Start && all_of(label->parts.drop_front(), isIndex))
+        queues
+            .try_emplace(root.name,
+                         SharedChannel{{root.name, root.range}, label->parts.drop_front(), channel.definition})
+            .first->second.viewed.push_back(&channel);
+  }
 }
 
 /// "A system has only one copy of it." "Its initializer is a constant; without one, it starts with any value."

@@ -66,6 +66,8 @@ struct Instance {
   const ast::Identifier *record = nullptr; ///< It is null unless a `spawn` starts this instance.
   bool isJoined = false;
   bool hasFairness = false; ///< It has `weak` or `strong`.
+  /// Puts the contents of the buffers that it knows by this name into the value of the empty queues.
+  std::function<void(llvm::StringRef, Datum &)> look = {};
   /// By a function, and the number of the component's variables that it sees.
   mutable std::map<std::pair<const ast::FunctionStatement *, uint32_t>, Effects> effects = {};
 
@@ -73,11 +75,13 @@ struct Instance {
   bool defines(const ast::FunctionStatement &function) const;
 };
 
-/// A shared channel with a buffer, with all its indices.
+/// A channel with a buffer that is shared or is looked into, with all its indices.
 struct SharedChannel {
   ast::Identifier name;
   llvm::ArrayRef<ast::LabelPart> indices;
   const ast::ChannelDefinition *definition;
+  /// These are its channels if it is not shared. Its variable then stays empty, and a read gets what the buffers hold.
+  std::vector<const Channel *> viewed = {};
 };
 
 /// The definitions of a model by their names. It also owns the types and the labels that others refer to.
@@ -133,6 +137,8 @@ public:
   llvm::StringMap<const ast::Identifier *> condsOfMutexes;
   llvm::StringSet<> spawned; ///< The components that the `spawn` of another one names.
   bool isMutex(llvm::StringRef name) const { return mutexes.contains(name); }
+  /// Whether the name is that of unshared buffers which a component may look into.
+  bool isViewed(llvm::StringRef name) const { return queues.contains(name) && !queues.at(name).viewed.empty(); }
 
   /// The members of a named set. They are values of an enumeration if all of them are plain names.
   std::vector<Datum> membersOf(llvm::ArrayRef<Words> set);
@@ -183,6 +189,7 @@ public:
 private:
   void addChannels(const ast::ChannelDefinition &definition);
   void addTypedConstant(const ast::ConstDefinition &definition);
+  void addViews();
   void addSharedVariables();
   void noteCallsOfThreads();
 

@@ -157,7 +157,7 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
     if (auto constant = file().source.constants.find(root.name); constant != file().source.constants.end())
       return yield(isEnumerator(constant->second, file()) ? numbered(Datum::ofIndex(constant->second), root.range.Start)
                                                           : Datum::ofIndex(constant->second));
-    if (!findShared(root.name))
+    if (!findShared(root.name) || file().isViewed(root.name))
       return yield(undeclared(root, frame.expected));
   }
   // Only the variables of the functions that a constant calls have values.

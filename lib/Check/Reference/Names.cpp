@@ -86,8 +86,9 @@ std::optional<Variable> Machine::asConstant(const ast::Declaration &declaration,
   return value ? std::optional(Variable{&item.name, *value, Variable::Life::Constant}) : std::nullopt;
 }
 
+/// A condition finds an unshared buffer among the leaves, by the name that it has in the system.
 const Variable *Machine::findShared(StringRef name) const {
-  return shared ? lastNamed(*shared, name) : nullptr;
+  return shared && (instance->component || !file().isViewed(name)) ? lastNamed(*shared, name) : nullptr;
 }
 
 /// "The variables of a component's outermost block exist from the start … Those with a constant initializer start with
@@ -217,6 +218,11 @@ std::optional<Datum> Machine::load(const Place &place) {
     hasReadShared = found->usesShared = true;
   if (!place.exists || (isBlind && !place.variable->isConstant()))
     return Datum::filled(*place.type, Datum::Kind::Undefined);
+  if (place.cell.leaf == Cell::Shared && instance->look && file().isViewed(place.cell.name->name)) {
+    Datum queues = place.variable->value;
+    instance->look(place.cell.name->name, queues);
+    return partAt(queues, place.cell.path);
+  }
   const Datum *value = &partAt(place.variable->value, place.cell.path);
   if (!value->has(Datum::Kind::Unset))
     return *value;

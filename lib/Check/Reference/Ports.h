@@ -42,6 +42,7 @@ struct Port {
   Candidate candidate = {};
   bool isClearing = false; ///< It is the `clear` of a buffer, and has been renamed only along with its channel.
   bool isStep = false;     ///< It is the name of a `step`.
+  bool isLook = false;     ///< It only finds the buffer that its leaf looks into.
 
   /// Whether it passes this message of its leaf.
   bool passes(const Message &message) const { return only ? message == *only : !exceptions.contains(message); }

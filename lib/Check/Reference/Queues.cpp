@@ -31,14 +31,15 @@ Variable Machine::initially(const SharedChannel &channel) const {
 
 const SharedChannel *Machine::queueOf(const ast::LabelElement &label) const {
   auto channel = file().queues.find(label.parts.front().name);
-  return channel == file().queues.end() || find(channel->first) ? nullptr : &channel->second;
+  return channel == file().queues.end() || !channel->second.viewed.empty() || find(channel->first) ? nullptr
+                                                                                                   : &channel->second;
 }
 
 /// As hasIndices(), for those that choose a shared channel, if the name is that of one. "The member of an enumeration
 /// [hides a shared variable] where such a member is expected."
 bool Machine::hasQueueIndices(Frame &frame, StringRef name, ArrayRef<ast::PathStep> steps) {
   auto channel = file().queues.find(name);
-  if (channel == file().queues.end() || find(name))
+  if (channel == file().queues.end() || find(name) || (file().isViewed(name) && !findShared(name)))
     return true;
   ArrayRef<ast::LabelPart> indices = channel->second.indices;
   for (size_t i = 0; i < std::min(indices.size(), steps.size()); ++i) {

@@ -86,6 +86,7 @@ private:
   };
 
   std::optional<std::pair<Variable *, uint32_t>> find(const Row &row, const Words &key, StringRef name) const;
+  void look(const Assembly::Part &looker, StringRef name, Datum &queues);
   std::unique_ptr<Leaf> leafOf(uint32_t position);
   std::unique_ptr<Leaf> watcherFor(const ast::Definition &property);
   std::unique_ptr<Leaf> watcherFor(const Process &process);
@@ -150,8 +151,10 @@ std::unique_ptr<Leaf> Interpreter::leafOf(uint32_t position) {
   if (part.buffered)
     return bufferLeaf(*part.buffered, file, store);
   for (StringRef name : part.uses.shared.keys())
-    usedShared.insert(name);
+    if (!file.isViewed(name))
+      usedShared.insert(name);
   Instance instance(file, position, part.component);
+  instance.look = [this, &part](StringRef name, Datum &queues) { look(part, name, queues); };
   instance.parameters = variablesOf(part.parameters);
   instance.record = records[position];
   instance.isJoined = part.isJoined;
@@ -285,6 +288,22 @@ std::optional<std::pair<Variable *, uint32_t>> Interpreter::find(const Row &row,
       if (variable.name->name == name && std::ranges::equal(key, prefix, fits))
         return std::pair(&variable, leaf);
   return std::nullopt;
+}
+
+/// "A look sees the buffer as it is before the step."
+void Interpreter::look(const Assembly::Part &looker, StringRef name, Datum &queues) {
+  for (auto [channel, buffer] : looker.looks) {
+    if (channel->name.front() != name || now.empty())
+      continue;
+    Datum *queue = &queues;
+    for (auto [part, word] : zip(file.queues.at(name).indices, drop_begin(channel->name))) {
+      std::vector<Datum> values = Machine(file.outside).valuesOf(part.index);
+      auto index = find_if(values, [text = word](const Datum &value) { return value.words().front() == text; });
+      queue = &queue->parts[static_cast<size_t>(static_cast<int64_t>(index->number.numerator))];
+    }
+    for (auto [member, variable] : zip(queue->parts, store[now[buffer]].variables))
+      member = variable.value;
+  }
 }
 
 void Interpreter::forEachScalar(const Row &row, function_ref<void(const Datum &, const Slot &, const Cell &)> visit) {

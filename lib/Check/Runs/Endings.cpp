@@ -125,8 +125,12 @@ static std::optional<WaitReason> obstacleTo(const ProgramAction &action, uint32_
 static std::optional<WaitReason> builtinObstacle(const ProgramTransition &step, const ProgramSystem &system) {
   if (!step.isAccess() || !step.action.guard)
     return std::nullopt;
+  auto isBuiltin = [](const ProgramVariable &variable) {
+    bool isView = variable.written && variable.written->type.innermost().is(DataType::Kind::Queue);
+    return variable.isShared && variable.isScratch && !isView;
+  };
   for (VariableId id : variablesOf(step.action.guard))
-    if (id < system.variables.size() && system.variables[id].isShared && system.variables[id].isScratch)
+    if (id < system.variables.size() && isBuiltin(system.variables[id]))
       return WaitReason{system.variables[id].linksThreads ? "a thread to end" : "a signal"};
   return step.remark.empty() ? std::nullopt : std::optional(WaitReason{"the lock"});
 }

@@ -237,13 +237,13 @@ int Planner::directionOf(const ProgramAction::Store &store) const {
   return 0;
 }
 
-/// Says whether the buffer is a queue that cannot be cleared, and this end of it has no other user.
+/// Says whether the buffer is a queue that nobody clears or looks into, and this end of it has no other user.
 bool Planner::useBuffer(SafeStep &step, const ProgramAction &action, uint32_t buffer) const {
   const Program &queue = system.components[buffer];
   size_t takes = 0, gives = 0, matches = 0;
   for (const ProgramTransition &transition : queue.transitions) {
     const ProgramAction &other = transition.action;
-    if (!other.communicates() || other.isOperation())
+    if (!other.communicates() || other.isOperation() || !transition.memories.empty())
       return false;
     ++(other.kind == ActionKind::Read ? takes : gives);
     matches += other.label == action.label && other.kind != action.kind;

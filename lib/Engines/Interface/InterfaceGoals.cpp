@@ -11,6 +11,7 @@
 
 #include "tenon/Core/Formats/Formats.h"
 #include "tenon/Engines/Interface/CertifyInterface.h"
+#include "tenon/Front/Sema/BufferViews.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
@@ -450,9 +451,15 @@ static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<Interfa
   return unknown;
 }
 
+static std::string whyNoInterface(const InterfaceQuestion &question, const Model &model) {
+  if (const SystemModel *data = model.findSystem(question.componentName(model)); data && looksIntoBuffers(*data))
+    return data->name + " looks into a buffer, and an interface cannot say how the environment changes that";
+  return whyDeclined(featuresOf(question, model), FeaturesOfInterfaces);
+}
+
 std::optional<InterfaceEvidence> findInterface(Lowering &lowering, const InterfaceQuestion &question,
                                                const InterfaceOptions &options) {
-  if (std::string why = whyDeclined(featuresOf(question, lowering.theModel()), FeaturesOfInterfaces); !why.empty())
+  if (std::string why = whyNoInterface(question, lowering.theModel()); !why.empty())
     return declinedInterface(std::move(why));
   if (needsPredicates(lowering, question, options))
     return unlessOthersJoinIn(findDataInterface(lowering, question, options), lowering, question);
@@ -461,7 +468,7 @@ std::optional<InterfaceEvidence> findInterface(Lowering &lowering, const Interfa
 
 std::optional<InterfaceEvidence> checkInterface(Lowering &lowering, const InterfaceQuestion &question, const Lts &given,
                                                 const InterfaceOptions &options) {
-  if (std::string why = whyDeclined(featuresOf(question, lowering.theModel()), FeaturesOfInterfaces); !why.empty())
+  if (std::string why = whyNoInterface(question, lowering.theModel()); !why.empty())
     return declinedInterface(std::move(why));
   return unlessOthersJoinIn(InterfaceTask(lowering, question, options).check(given), lowering, question);
 }

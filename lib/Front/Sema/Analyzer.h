@@ -55,17 +55,9 @@ public:
   bool expandSetAfter(llvm::ArrayRef<const ast::SourceFile *> files, const ast::LabelSet &set,
                       std::vector<LabelId> &labels);
 
-  /// Code that needs the buffer of a channel as a shared variable.
-  struct SharedUse {
-    llvm::SMRange range;
-    bool looksInside = false; ///< It reads `length` or `item`. Otherwise it is a step that uses several buffers.
-    llvm::StringRef reason() const {
-      return looksInside ? "this looks into a buffer" : "this step uses several buffers";
-    }
-  };
-  /// The channels that count as shared for such a use. run() adds those that it finds, and its result is of no use
-  /// then.
-  llvm::DenseMap<const char *, SharedUse> sharedByUse;
+  /// The channels that count as shared, by the steps that use several buffers. run() adds those that it finds, and
+  /// its result is of no use then.
+  llvm::DenseMap<const char *, llvm::SMRange> sharedByUse;
   /// So many threads can wait on a condition variable. If a system has more, run() has to be repeated.
   uint32_t mostSleepers = 2;
   /// A function of the file is read by itself for only one copy of a component. Each copy reads its own calls of it.
@@ -261,13 +253,27 @@ public:
   void collectQueues(const ast::ChannelDefinition &definition);
   void defineQueues(const ast::ChannelDefinition &definition, DataType queue);
   std::optional<DataType> indexOfQueue(const ast::LabelPart &part);
+  /// A shared variable with an empty queue for each channel that the label declares. It is null after an error.
+  ir::VariableRef newQueues(const ast::LabelElement &label, DataType queue);
   /// Reports a label that takes a shared channel for an action.
   void refuseQueue(const ast::LabelElement &label);
   void findSharedByUse(const ir::Stmt &statement);
-  /// Makes the channel of this name count as shared in the next run. Returns false if no such channel has a buffer.
-  bool noteLookInside(const ast::PathExpr &path);
-  bool hasPrefixedUser(const ast::Definition &channel, const SharedUse &use) const;
-  void checkSharedByUse(llvm::ArrayRef<const ast::Definition *> definitions);
+  bool hasPrefixedUser(const ast::Definition &channel) const;
+  void checkSharedByUse();
+
+  // CheckLooks.cpp
+  /// Whether the name of some channel with a buffer that is not shared begins with this word.
+  bool hasUnsharedBuffer(llvm::StringRef name) const;
+  /// The view of those buffers (BufferViews.h). It is null after an error.
+  ir::VariableRef viewOf(const ast::Identifier &name);
+  void refuseLateLooks();
+  struct BufferedName {
+    std::vector<const ast::LabelElement *> labels; ///< Those in declarations that begin with the word.
+    DataType queue;
+    size_t order = 0;
+    ir::VariableRef view; ///< It is made for the first look.
+  };
+  llvm::StringMap<BufferedName> bufferedNames;
 
   // ResolveSpecs.cpp
 

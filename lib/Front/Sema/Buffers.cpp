@@ -7,11 +7,14 @@
 #include "tenon/IR/Passes/Passes.h"
 #include "tenon/IR/Passes/QueueCode.h"
 
+#include "llvm/ADT/MapVector.h"
+
 using namespace llvm;
 
 namespace tenon {
 
-static ir::Unit codeOfBuffer(const ComponentModel &buffer, DataType type) {
+/// Each step ends by copying the contents into the `views`.
+static ir::Unit codeOfBuffer(const ComponentModel &buffer, DataType type, ArrayRef<ir::ExprRef> views = {}) {
   using Kind = ir::Stmt::Kind;
   using Fate = ir::QueueCode::Fate;
   std::vector<ir::ExprRef> fields;
@@ -24,6 +27,9 @@ static ir::Unit codeOfBuffer(const ComponentModel &buffer, DataType type) {
   ir::QueueCode queue(type, fields, /*isSorted=*/false);
   ir::State state{.name = "Buffer", .isIdle = true};
   auto add = [&](std::vector<ir::StmtRef> statements) {
+    for (const ir::ExprRef &view : views)
+      for (auto [number, field] : enumerate(fields))
+        statements.push_back(simple(Kind::Store, {}, memberOf(view, static_cast<uint32_t>(number)), field));
     state.transitions.push_back({ir::atomic(buffer.range, std::move(statements))});
   };
   ir::ExprRef message = ir::temporary("message", type.element(), {});
@@ -59,6 +65,45 @@ std::shared_ptr<const ComponentModel> makeBuffer(const Model &model, uint32_t in
   ir::Unit code = codeOfBuffer(*buffer, queue);
   runPasses(code, {diagnostics});
   adoptCode(*buffer, std::move(code));
+  return buffer;
+}
+
+static std::string rootOfView(const ir::Variable &view, unsigned copy) {
+  return copy == 0 ? view.name : view.name + "#" + std::to_string(copy);
+}
+
+/// No source can write the names of the columns. The buffer has `c.length` itself.
+void nameView(ComponentModel &component, StringRef root, const ir::Variable &view, unsigned copy) {
+  for (VariableModel &column : component.shared)
+    if (column.written.root == root) {
+      column.name = "_" + std::to_string(copy) + "_" + view.name + column.name.substr(column.name.find('.'));
+      column.written.root = rootOfView(view, copy);
+      column.isScratch = true;
+    }
+}
+
+ComponentModel withViews(ComponentModel buffer, ArrayRef<ViewPlace> places, DiagnosticEngine &diagnostics) {
+  MapVector<std::pair<const ir::Variable *, unsigned>, ir::VariableRef> copies;
+  std::vector<ir::ExprRef> views;
+  for (const ViewPlace &place : places) {
+    ir::VariableRef &copy = copies[{place.view.get(), place.copy}];
+    if (!copy) {
+      auto variable = std::make_shared<ir::Variable>(*place.view);
+      variable->name = rootOfView(*place.view, place.copy);
+      copy = std::move(variable);
+    }
+    ir::ExprRef &view = views.emplace_back(ir::use(copy));
+    for (uint32_t position : place.positions)
+      view = partOf(view, position);
+  }
+  ir::Unit code = codeOfBuffer(buffer, places.front().view->type.innermost(), views);
+  append_range(code.shared, make_second_range(copies));
+  runPasses(code, {diagnostics});
+  adoptCode(buffer, std::move(code));
+  for (const auto &[key, variable] : copies)
+    nameView(buffer, variable->name, *key.first, key.second);
+  for (uint32_t position = 1; position < buffer.shared.size(); ++position)
+    buffer.sharedTogether.emplace_back(0, position);
   return buffer;
 }
 

@@ -14,6 +14,19 @@ std::shared_ptr<const ComponentModel> makeBuffer(const Model &model, uint32_t in
                                                  const ast::ChannelDefinition &definition,
                                                  DiagnosticEngine &diagnostics);
 
+/// Where one copy of a view has the contents of a buffer (BufferViews.h).
+struct ViewPlace {
+  ir::VariableRef view;
+  unsigned copy = 0;
+  std::vector<uint32_t> positions; ///< One for each index of the channel.
+};
+
+/// The same buffer, but each of its steps also stores its contents into these places.
+ComponentModel withViews(ComponentModel buffer, llvm::ArrayRef<ViewPlace> places, DiagnosticEngine &diagnostics);
+
+/// Makes the shared variable `root` of a component this copy of a view.
+void nameView(ComponentModel &component, llvm::StringRef root, const ir::Variable &view, unsigned copy);
+
 } // namespace tenon
 
 #endif // TENON_LIB_FRONT_SEMA_BUFFERS_H

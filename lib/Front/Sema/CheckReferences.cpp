@@ -102,6 +102,9 @@ ir::ExprRef ExprChecker::lend(const ast::Expr &argument, bool isChanged) {
     return operators().reject(written.range, isChanged && analyzer.constants.contains(root.name)
                                                  ? "'" + root.name.str() + "' is a constant, and cannot be changed"
                                                  : "a variable is needed here, since it is passed by reference");
+  if (place && isChanged && rootOf(*place)->type.innermost().is(DataType::Kind::Queue))
+    return operators().reject(written.range, "'" + root.name + "' is a channel, and cannot be assigned",
+                              "it changes by `!`, `?` and `.clear`");
   if (symbol && symbol->variable)
     symbol->variable->isAssigned = symbol->variable->isLent = true;
   return place;

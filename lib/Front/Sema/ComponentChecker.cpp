@@ -1,6 +1,7 @@
 //===- ComponentChecker.cpp - One component with its parameters' values ---===//
 
 #include "ComponentChecker.h"
+#include "Buffers.h"
 #include "ComponentSummary.h"
 #include "UnsetLocals.h"
 
@@ -71,6 +72,10 @@ bool ComponentChecker::compile() {
   component.ports = std::move(recorded);
   ownPorts.finish();
   adoptCode(component, std::move(unit));
+  for (const ir::VariableRef &variable : component.checked->shared)
+    if (auto buffered = analyzer.bufferedNames.find(variable->name);
+        buffered != analyzer.bufferedNames.end() && buffered->second.view == variable)
+      nameView(component, variable->name, *variable, 0);
   summarize(component, model);
   warnOfUnsetLocals(component, diagnostics);
   return analyzer.instantiateThreads(component);
@@ -81,10 +86,14 @@ const DataSymbol *ComponentChecker::ownVariable(StringRef name) const {
   return found == variables.end() ? nullptr : &found->second;
 }
 
-ExprRef ComponentChecker::sharedVariable(const ast::Identifier &name, const Situation &situation) {
-  const ir::VariableRef &variable = analyzer.shared->at(name.name).variable;
+void ComponentChecker::noteShared(const ir::VariableRef &variable, const Situation &situation) {
   if (variable && !situation.isUnused && !situation.lacksCaller && !is_contained(unit.shared, variable))
     unit.shared.push_back(variable);
+}
+
+ExprRef ComponentChecker::sharedVariable(const ast::Identifier &name, const Situation &situation) {
+  const ir::VariableRef &variable = analyzer.shared->at(name.name).variable;
+  noteShared(variable, situation);
   return variable ? use(variable, name.range) : nullptr;
 }
 

@@ -36,6 +36,9 @@ public:
 
 private:
   void declareParameters(const ast::FunctionStatement &function) override;
+  void noteShared(const ir::VariableRef &variable, const Situation &situation);
+  /// The value of `c.length` or `c.item[i]`, for a buffer that is not shared (CheckLooks.cpp).
+  ir::ExprRef lookIntoBuffer(const ast::PathExpr &path, ExprChecker &checker);
   void declareFunctions();
   bool declareTypedParameters();
   /// The same, for code that may use a fixed parameter.

@@ -72,9 +72,9 @@ void ComponentChecker::reportUnknown(const ast::Identifier &written, StringRef w
 
 ir::ExprRef ComponentChecker::foreignValue(const ast::PathExpr &path, ExprChecker &checker) {
   const ast::PathStep &first = path.steps.front();
-  if (analyzer.noteLookInside(path)) // This run is dropped, so nobody sees the message.
-    diagnostics.error(path.range, "the buffer of '" + path.root.name + "' is not shared");
-  else if (first.index)
+  if (analyzer.hasUnsharedBuffer(path.root.name))
+    return lookIntoBuffer(path, checker);
+  if (first.index)
     reportUnknown(path.root, "array", checker, std::nullopt);
   else if (analyzer.findChannel(path.root.name))
     diagnostics.error(path.range, "the channel '" + path.root.name + "' has no buffer to look into")

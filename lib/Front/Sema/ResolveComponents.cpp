@@ -71,7 +71,8 @@ void Analyzer::elaborateData(ArrayRef<const ast::Definition *> definitions) {
     flattenSystems(any_of(definitions, IsaPred<ast::GoalDefinition>));
     warnUnusedChannels();
     model->indexNames();
-    checkSharedByUse(definitions);
+    checkSharedByUse();
+    refuseLateLooks();
   }
   model->indexNames();
 }
@@ -180,6 +181,12 @@ void Analyzer::defineChannel(const ast::ChannelDefinition &definition) {
     std::vector<LabelId> labels;
     if (!expandLabels(*name, "a channel has no variables but its own indices", labels))
       continue;
+    if (capacity != 0) {
+      BufferedName &buffered = bufferedNames[name->parts.front().name];
+      buffered.labels.push_back(name);
+      buffered.queue = queue;
+      buffered.order = order;
+    }
     for (LabelId label : labels) {
       auto input = static_cast<uint32_t>(model->channels.size());
       addChannel(label, type, name->range);

@@ -2,7 +2,6 @@
 
 #include "Analyzer.h"
 #include "ExprChecker.h"
-#include "SharingEffects.h"
 
 #include "tenon/IR/Code/Walk.h"
 
@@ -44,22 +43,30 @@ std::optional<DataType> Analyzer::indexOfQueue(const ast::LabelPart &part) {
   return std::nullopt;
 }
 
+ir::VariableRef Analyzer::newQueues(const ast::LabelElement &label, DataType queue) {
+  const ast::LabelPart &root = label.parts.front();
+  std::shared_ptr<ir::Variable> variable = ir::newVariable(root.name, queue, ir::Storage::Shared, root.range);
+  for (const ast::LabelPart &part : reverse(label.parts.drop_front())) {
+    std::optional<DataType> index = indexOfQueue(part);
+    uint32_t size = index ? static_cast<uint32_t>(static_cast<int64_t>(index->high())) + 1 : 0;
+    if (!index || !checkScalars(variable->type.scalarCount() * size, label.range))
+      return nullptr;
+    variable->indexTypes.insert(variable->indexTypes.begin(), *index);
+    variable->type = DataType::array(variable->type, size);
+  }
+  variable->initial = ir::leastOf(variable->type)->constant;
+  return variable;
+}
+
 void Analyzer::defineQueues(const ast::ChannelDefinition &definition, DataType queue) {
   for (const ast::LabelElement *label : definition.names) {
     const ast::LabelPart &root = label->parts.front();
     if (root.name.empty() || shared->at(root.name).range.Start != root.range.Start ||
         !checkSharedName({root.name, root.range}))
       return;
-    std::shared_ptr<ir::Variable> variable = ir::newVariable(root.name, queue, ir::Storage::Shared, root.range);
-    for (const ast::LabelPart &part : reverse(label->parts.drop_front())) {
-      std::optional<DataType> index = indexOfQueue(part);
-      uint32_t size = index ? static_cast<uint32_t>(static_cast<int64_t>(index->high())) + 1 : 0;
-      if (!index || !checkScalars(variable->type.scalarCount() * size, label->range))
-        return;
-      variable->indexTypes.insert(variable->indexTypes.begin(), *index);
-      variable->type = DataType::array(variable->type, size);
-    }
-    variable->initial = ir::leastOf(variable->type)->constant;
+    ir::VariableRef variable = newQueues(*label, queue);
+    if (!variable)
+      return;
     (*shared)[root.name].variable = variable;
   }
 }
@@ -70,8 +77,8 @@ void Analyzer::refuseQueue(const ast::LabelElement &label) {
     return;
   Diagnostic &error = diagnostics.error(
       label.range, "'" + found->getKey() + "' is a shared channel with a buffer, so its uses are no actions");
-  if (SharedUse use = sharedByUse.lookup(found->second.channel->range.Start.getPointer()); use.range.isValid())
-    error.note(use.range, "it is shared because " + use.reason());
+  if (SMRange step = sharedByUse.lookup(found->second.channel->range.Start.getPointer()); step.isValid())
+    error.note(step, "it is shared because this step uses several buffers");
   error.note("a condition can read its `length` and `item`, and an `atomic` block can use it and do an action");
 }
 
@@ -97,29 +104,18 @@ void Analyzer::findSharedByUse(const ir::Stmt &action) {
   if (channels.size() > 1 &&
       all_of(channels, [&](uint32_t number) { return model->channels[number].buffer != nullptr; }))
     for (uint32_t number : channels)
-      sharedByUse.try_emplace(model->channels[number].buffer->definitionRange.Start.getPointer(),
-                              SharedUse{action.range});
-}
-
-bool Analyzer::noteLookInside(const ast::PathExpr &path) {
-  auto channel = find_if(model->channels, [&](const ChannelModel &one) {
-    return one.buffer && model->labels->path(one.label).front().text() == path.root.name;
-  });
-  if (channel == model->channels.end())
-    return false;
-  sharedByUse.try_emplace(channel->buffer->definitionRange.Start.getPointer(), SharedUse{path.range, true});
-  return true;
+      sharedByUse.try_emplace(model->channels[number].buffer->definitionRange.Start.getPointer(), action.range);
 }
 
 /// A prefix would give each user its own channel, and sharing must not undo that unasked.
-bool Analyzer::hasPrefixedUser(const ast::Definition &channel, const SharedUse &use) const {
+bool Analyzer::hasPrefixedUser(const ast::Definition &channel) const {
   auto isOfChannel = [&](const VariableModel &variable) {
     return shared->lookup(declaredNameOf(variable)).channel == &channel;
   };
   for (const SystemModel &system : model->systems)
     for (const SystemLeaf &user : system.leaves) {
       const SystemLeaf *root = &user;
-      while (use.looksInside && root->parent) // The name of a thread does not stand before its channels.
+      while (root->parent) // The name of a thread does not stand before its channels.
         root = &system.leaves[*root->parent];
       if (user.component && !root->prefix.empty() && any_of(user.component->shared, isOfChannel))
         return true;
@@ -127,29 +123,21 @@ bool Analyzer::hasPrefixedUser(const ast::Definition &channel, const SharedUse &
   return false;
 }
 
-void Analyzer::checkSharedByUse(ArrayRef<const ast::Definition *> definitions) {
+void Analyzer::checkSharedByUse() {
   for (const ComponentModel &component : model->components)
     for (const ir::StmtRef &statement : statementsOf(*component.code))
       findSharedByUse(*statement);
   for (const ast::Definition *channel : model->source.queues) {
-    SharedUse use = sharedByUse.lookup(channel->range.Start.getPointer());
-    if (!use.range.isValid())
+    SMRange step = sharedByUse.lookup(channel->range.Start.getPointer());
+    if (!step.isValid())
       continue;
-    if (hasPrefixedUser(*channel, use))
-      diagnostics
-          .error(use.range, use.looksInside ? "a component can look into a buffer only if its channel is shared"
-                                            : "a step can use several buffers only if their channels are shared")
+    if (hasPrefixedUser(*channel))
+      diagnostics.error(step, "a step can use several buffers only if their channels are shared")
           .note(channel->range, "write `shared channel`; it then takes no prefix");
-    else if (std::string effect =
-                 use.looksInside ? effectOfSharing(cast<ast::ChannelDefinition>(*channel), definitions, *model) : "";
-             !effect.empty())
-      diagnostics.error(use.range, "a component can look into a buffer only if that is shared, and " + effect)
-          .note(channel->range, "write `shared channel` if you mean that; it has no environment and no actions");
     else
       diagnostics
-          .remark(Warning::UnsharedChannel, use.range,
-                  use.reason() + ", so all channels of " +
-                      (use.looksInside ? "its declaration" : "their declarations") + " count as shared")
+          .remark(Warning::UnsharedChannel, step,
+                  "this step uses several buffers, so all channels of their declarations count as shared")
           .note(channel->range, "write `shared channel`; the environment neither reads from one nor writes to it");
   }
 }

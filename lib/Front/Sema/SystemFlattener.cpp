@@ -184,6 +184,7 @@ void SystemFlattener::nameLeaves() {
     }
   }
   addBuffers();
+  addViews();
   addProviders(system);
   restrictInitialValues(system, diagnostics);
   hideWholeChannels();

@@ -39,6 +39,8 @@ private:
   LabelOperation prefixing(LabelOperation::Kind kind);
   void hideWholeChannels();
   void addBuffers();
+  /// Connects the leaves that look into buffers with these (BufferViews.cpp).
+  void addViews();
   bool isCalled(const ComponentModel &provider) const;
 
   Analyzer *analyzer = nullptr;

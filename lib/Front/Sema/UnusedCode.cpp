@@ -62,6 +62,8 @@ public:
 
   /// Without a system, nothing is known about a path into a component.
   ir::ExprRef foreignValue(const ast::PathExpr &path, ExprChecker &checker) override {
+    if (analyzer.hasUnsharedBuffer(path.root.name))
+      return nullptr;
     if (isa<ast::ComponentDefinition>(definition) || all_of(path.steps, std::mem_fn(&ast::PathStep::index)))
       reportUnknown(path.root, "variable", checker, {});
     return nullptr;

@@ -52,10 +52,16 @@ static void addTitles(const ProgramSystem &system, size_t number, json::Object &
     lane["elements"] = std::move(elements);
 }
 
+/// Whether a shared variable links threads, or is the view of a buffer that has a lane of its own.
+static bool isInternal(const ProgramVariable &variable) {
+  return variable.linksThreads ||
+         (variable.isScratch && variable.written && variable.written->type.innermost().is(DataType::Kind::Queue));
+}
+
 static json::Value usesOf(const Program &user, size_t memory, const ProgramSystem &system) {
   std::set<std::string> reads, writes;
   auto note = [&](VariableId id, std::set<std::string> &names) {
-    if (system.variables[id].component == memory && !system.variables[id].linksThreads)
+    if (system.variables[id].component == memory && !isInternal(system.variables[id]))
       names.insert(utf8(system.variables[id].name));
   };
   for (const ProgramTransition &access : user.transitions) {
@@ -85,7 +91,7 @@ json::Value laneOf(const ProgramSystem &system, size_t number) {
   if (program.isSpawned)
     lane["spawned"] = true;
   if (program.isShared &&
-      all_of(system.variables, [&](const ProgramVariable &one) { return one.component != number || one.linksThreads; }))
+      all_of(system.variables, [&](const ProgramVariable &one) { return one.component != number || isInternal(one); }))
     lane["links_threads"] = true;
   if (program.isLibrary)
     lane["library"] = true;
