@@ -7,6 +7,7 @@
 #include "tenon/Check/Goals/OpenConditions.h"
 #include "tenon/Check/Goals/Specification.h"
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Front/Sema/BufferViews.h"
 #include "tenon/Front/Syntax/Ast.h"
 #include "tenon/IR/Code/Build.h"
 #include "tenon/Lower/ClauseTerms.h"
@@ -84,7 +85,7 @@ static void addSharedUses(const ComponentModel &component, const Model &model, S
   if (component.shared.empty())
     return;
   for (const VariableModel &variable : component.shared)
-    if (!variable.linksThreads)
+    if (!variable.linksThreads && !isView(variable))
       uses[variable.name].variable = &variable;
   TermContext terms;
   std::optional<Diagnostic> unheard;
