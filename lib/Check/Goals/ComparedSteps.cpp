@@ -66,7 +66,24 @@ static std::optional<LabelId> findNameSpelledUnlike(const NamesWithValues &one, 
   return std::nullopt;
 }
 
+static std::optional<LabelId> findChannelSpelledUnlike(const SimulationSide &left, const SimulationSide &right) {
+  const ChannelNames &others = right.lowering.channelsOf(right.name);
+  for (const auto &[name, channel] : left.lowering.channelsOf(left.name).all())
+    if (const ChannelModel *other = others.find(name);
+        other && !areSpelledAlike(typesInLabel(*channel), typesInLabel(*other)))
+      return name;
+  return std::nullopt;
+}
+
+static LoweringFailure failureOfSpelling(LabelId name, const Model &model) {
+  return {Budget::Limit::States, ("those of '" + model.labels->text(name) +
+                                  "' are containers, options or unions of different types; give them one type")
+                                     .str()};
+}
+
 Lowered<ComparedSteps> comparedSteps(const SimulationSide &left, const SimulationSide &right) {
+  if (std::optional<LabelId> name = findChannelSpelledUnlike(left, right))
+    return failureOfSpelling(*name, left.lowering.theModel());
   auto hasArguments = [](const SimulationSide &side) {
     FeatureSet features = featuresOf(side.name, "", side.lowering.theModel());
     return features.contains(Feature::StepArguments) || features.contains(Feature::StepValues);
@@ -78,10 +95,7 @@ Lowered<ComparedSteps> comparedSteps(const SimulationSide &left, const Simulatio
   if (!other)
     return other.failure();
   if (std::optional<LabelId> name = findNameSpelledUnlike(*one, *other))
-    return LoweringFailure{Budget::Limit::States,
-                           ("those of '" + left.lowering.theModel().labels->text(*name) +
-                            "' are containers, options or unions of different types; give them one type")
-                               .str()};
+    return failureOfSpelling(*name, left.lowering.theModel());
   return ComparedSteps{set_intersection(one->steps, other->all), set_intersection(other->steps, one->all)};
 }
 

@@ -18,7 +18,7 @@ struct ComparedSteps {
 };
 
 /// It lowers the two sides only if a step has arguments, and visits no state. It fails if a side cannot be lowered,
-/// or if the arguments of one name have types whose labels do not mean the same.
+/// or if the arguments or messages of one name have types whose labels do not mean the same.
 Lowered<ComparedSteps> comparedSteps(const SimulationSide &left, const SimulationSide &right);
 
 /// Makes a specification watch all `occurring` values of its `steps`, also those that it never has.

@@ -12,8 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The types whose values the label of a message has, one after the other.
-static std::vector<DataType> typesInLabel(const ChannelModel &channel) {
+std::vector<DataType> typesInLabel(const ChannelModel &channel) {
   std::vector<DataType> types = channel.message ? channel.message->parameters : std::vector<DataType>();
   if (channel.message && channel.message->result)
     types.push_back(*channel.message->result);

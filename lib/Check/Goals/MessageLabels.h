@@ -8,6 +8,9 @@
 
 namespace tenon {
 
+/// The types whose values the label of a message has, one after the other. A channel for numbers has none.
+std::vector<DataType> typesInLabel(const ChannelModel &channel);
+
 /// Whether the single values of a type, which a label has, are not those that code writes.
 bool hasOtherSpelling(DataType type);
 

@@ -49,12 +49,19 @@ struct OutsideStep {
   Values before, after;
 };
 
-/// A restriction of a side that reads only open variables. It applies to the other side too, once others run beside it.
+/// A restriction of a side that reads only open variables. The other side lacks it if it does not use them.
 struct OpenRestriction {
-  bool isBound;
+  const Restriction *source;
   Term isFalse; ///< It is over the variables of the side that has the restriction.
   std::vector<VariableId> ids = {};
   std::vector<const OpenVariable *> variables = {}; ///< One for each of the `ids`.
+};
+
+/// The open restrictions of one side that the other lacks.
+struct LackingRestrictions {
+  std::vector<OpenRestriction> ofTypes; ///< These only keep a variable from starting outside of its type.
+  const Restriction *partly = nullptr;  ///< A written one of whose variables the side uses some.
+  const Restriction *wholly = nullptr;  ///< A written one of whose variables it uses none.
 };
 
 /// What the two sides, and the components beside them, do with shared variables.
@@ -95,12 +102,19 @@ static void addSharedUses(const ComponentModel &component, const Model &model, S
         uses[variable.name].isWritten = true;
 }
 
-static SharedUses sharedUsesOf(ArrayRef<const SystemLeaf *> threads, const Model &model) {
-  SharedUses uses;
-  SmallPtrSet<const ComponentModel *, 8> done;
+using ComponentSet = SetVector<const ComponentModel *>;
+
+static ComponentSet componentsOf(ArrayRef<const SystemLeaf *> threads) {
+  ComponentSet components;
   for (const SystemLeaf *leaf : threads)
-    if (done.insert(leaf->component).second)
-      addSharedUses(*leaf->component, model, uses);
+    components.insert(leaf->component);
+  return components;
+}
+
+static SharedUses sharedUsesOf(const ComponentSet &components, const Model &model) {
+  SharedUses uses;
+  for (const ComponentModel *component : components)
+    addSharedUses(*component, model, uses);
   return uses;
 }
 
@@ -129,37 +143,10 @@ static std::vector<const SystemModel *> compositionsOf(const Model &model) {
   return systems;
 }
 
-/// The threads that some composite or parent of the model puts beside a definition, further copies of it included. One
-/// copy of each of `own` does not count.
-static std::vector<const SystemLeaf *> neighborsOf(const SimulationSide &side, ArrayRef<const SystemLeaf *> own) {
-  const Model &model = side.lowering.theModel();
-  std::vector<const SystemLeaf *> neighbors;
-  for (const SystemModel *system : compositionsOf(model)) {
-    if (none_of(system->leaves, [&](const SystemLeaf &leaf) { return copyAround(leaf, side.name, *system); }))
-      continue;
-    StringMap<int> copies;
-    for (const SystemLeaf *leaf : own)
-      ++copies[leaf->definition];
-    copy_if(threadsOf(system), std::back_inserter(neighbors),
-            [&](const SystemLeaf *leaf) { return --copies[leaf->definition] < 0; });
-  }
-  return neighbors;
-}
-
-/// A single thread is no whole system. So if two are compared, any other component may be meant to run beside them.
-static SharedUses usesOfOtherComponents(ArrayRef<const SimulationSide *> sides, ArrayRef<const SystemLeaf *> compared) {
-  SharedUses uses;
-  for (const SimulationSide *side : sides)
-    for (const ComponentModel &component : side->lowering.theModel().components)
-      if (none_of(compared, [&](const SystemLeaf *leaf) { return leaf->definition == component.declaredName; }))
-        addSharedUses(component, side->lowering.theModel(), uses);
-  return uses;
-}
-
-std::vector<const ComponentModel *> componentsBeside(StringRef definition, const SystemModel &alone,
-                                                     const Model &model) {
-  SetVector<const ComponentModel *> others;
-  std::vector<const SystemLeaf *> own = threadsOf(&alone);
+/// The components that some composite or parent of the model puts beside a definition, whose threads are `own`. Further
+/// copies of it are among them.
+static ComponentSet neighborsOf(StringRef definition, ArrayRef<const SystemLeaf *> own, const Model &model) {
+  ComponentSet others;
   for (const SystemModel *system : compositionsOf(model)) {
     std::vector<const SystemLeaf *> threads = threadsOf(system);
     SmallPtrSet<const void *, 4> copies;
@@ -174,6 +161,44 @@ std::vector<const ComponentModel *> componentsBeside(StringRef definition, const
       if (copies.size() > (copyAround(*leaf, definition, *system) ? 1 : 0) && (self == threads.end() || leaf != *self))
         others.insert(leaf->component);
   }
+  return others;
+}
+
+/// The components that run beside a process, if they are not just the `watched` threads with which it is compared.
+static ComponentSet neighborsOfProcess(StringRef process, ArrayRef<const SystemLeaf *> watched, const Model &model) {
+  ComponentSet others;
+  for (const SystemModel *system : compositionsOf(model)) {
+    if (none_of(system->leaves, [&](const SystemLeaf &leaf) { return copyAround(leaf, process, *system); }))
+      continue;
+    auto countIn = [](ArrayRef<const SystemLeaf *> leaves) {
+      StringMap<size_t> copies;
+      for (const SystemLeaf *leaf : leaves)
+        ++copies[leaf->definition];
+      return copies;
+    };
+    std::vector<const SystemLeaf *> threads = threadsOf(system);
+    StringMap<size_t> present = countIn(threads), expected = countIn(watched);
+    for (const SystemLeaf *leaf : threads)
+      if (present.lookup(leaf->definition) > expected.lookup(leaf->definition))
+        others.insert(leaf->component);
+  }
+  return others;
+}
+
+/// A single thread is no whole system. So if two are compared, any other component may be meant to run beside them.
+static SharedUses usesOfOtherComponents(ArrayRef<const SimulationSide *> sides, ArrayRef<const SystemLeaf *> compared) {
+  SharedUses uses;
+  for (const SimulationSide *side : sides)
+    for (const ComponentModel &component : side->lowering.theModel().components)
+      if (none_of(compared, [&](const SystemLeaf *leaf) { return leaf->definition == component.declaredName; }))
+        addSharedUses(component, side->lowering.theModel(), uses);
+  return uses;
+}
+
+std::vector<const ComponentModel *> componentsBeside(StringRef definition, const SystemModel &alone,
+                                                     const Model &model) {
+  std::vector<const SystemLeaf *> own = threadsOf(&alone);
+  ComponentSet others = neighborsOf(definition, own, model);
   if (own.size() == 1)
     for (const ComponentModel &component : model.components)
       if (component.declaredName != own.front()->definition)
@@ -190,15 +215,18 @@ static Surroundings surroundingsOf(const SimulationSide &left, const SimulationS
     const Model &model = sides[i]->lowering.theModel();
     const SystemModel *system = model.findSystem(sides[i]->name);
     threads[i] = threadsOf(system);
-    own[i] = sharedUsesOf(threads[i], model);
+    own[i] = sharedUsesOf(componentsOf(threads[i]), model);
     isRestricted |= system && !system->restrictions.empty();
   }
   if (own[0].empty() && own[1].empty() && !isRestricted)
     return around;
   // A process that runs beside the threads of the other side watches them, and does not take their place.
-  for (size_t i : {0, 1})
-    beside[i] =
-        sharedUsesOf(neighborsOf(*sides[i], threads[threads[i].empty() ? 1 - i : i]), sides[i]->lowering.theModel());
+  for (size_t i : {0, 1}) {
+    const Model &model = sides[i]->lowering.theModel();
+    beside[i] = sharedUsesOf(threads[i].empty() ? neighborsOfProcess(sides[i]->name, threads[1 - i], model)
+                                                : neighborsOf(sides[i]->name, threads[i], model),
+                             model);
+  }
   if (around.areSingle())
     elsewhere = usesOfOtherComponents(sides, {threads[0][0], threads[1][0]});
   return around;
@@ -497,7 +525,7 @@ openRestrictionsOf(const SimulationSide &side, const ProgramSystem &programs, Ar
     Lowered<Term> isFalse = clauseTerm(*ir::negation(restriction.condition), *system, programs, side.lowering);
     if (!isFalse)
       return isFalse.failure();
-    OpenRestriction found{restriction.isBound, *isFalse, variablesOf(*isFalse)};
+    OpenRestriction found{&restriction, *isFalse, variablesOf(*isFalse)};
     for (VariableId id : found.ids)
       for (const OpenVariable &variable : open)
         if (const ProgramVariable &own = programs.variables[id];
@@ -547,25 +575,48 @@ static Error restrictStarts(ProgramSystem &system, const OpenRestriction &restri
   return Error::success();
 }
 
-/// `borrowed` are the open restrictions of the other side, which this one lacks if it does not use their variables.
+static bool hasVariable(const ProgramSystem &system, const OpenVariable *open) {
+  return any_of(system.variables, [&](const ProgramVariable &own) {
+    return system.components[own.component].isShared && own.name == open->model->name;
+  });
+}
+
+/// Looks at the restrictions of the other side that have a variable which `system` does not use. A written one is not
+/// passed on, because the other side may read a constant where this one has a variable.
+static LackingRestrictions restrictionsBeyond(const ProgramSystem &system, ArrayRef<OpenRestriction> ofOther) {
+  LackingRestrictions lacking;
+  auto isUsed = [&](const OpenVariable *open) { return hasVariable(system, open); };
+  for (const OpenRestriction &restriction : ofOther) {
+    if (all_of(restriction.variables, isUsed))
+      continue;
+    if (!restriction.source->written)
+      lacking.ofTypes.push_back(restriction);
+    else
+      (any_of(restriction.variables, isUsed) ? lacking.partly : lacking.wholly) = restriction.source;
+  }
+  return lacking;
+}
+
+static Error problemOfLacking(const Restriction &restriction, const SimulationSide &side) {
+  return problem("`" + restriction.written->word() + "` does not apply to '" + side.name +
+                 "', which lacks a variable of it; compose each side with the other components");
+}
+
 static Expected<Lts> besideOthers(ProgramSystem &system, ArrayRef<OpenVariable> open, ArrayRef<OutsideStep> steps,
-                                  ArrayRef<OpenRestriction> borrowed, const DenseSet<LabelId> &spelled,
+                                  ArrayRef<OpenRestriction> ofTypes, const DenseSet<LabelId> &spelled,
                                   const Budget &budget) {
-  size_t ownVariables = system.variables.size();
   if (Error error = addOutsideSteps(system, open, steps))
     return error;
-  auto isProvided = [&](const OpenVariable *variable) { return cantFail(provide(*variable, system)) >= ownVariables; };
-  for (const OpenRestriction &restriction : borrowed)
-    if (any_of(restriction.variables, isProvided))
-      if (Error error = restrictStarts(system, restriction))
-        return error;
+  for (const OpenRestriction &restriction : ofTypes)
+    if (Error error = restrictStarts(system, restriction))
+      return error;
   spellArguments(system, spelled);
   return lowerToLts(system, budget);
 }
 
 static Expected<Answer> compareBesideOthers(const SimulationSide &left, const SimulationSide &right,
                                             ArrayRef<OpenVariable> open, const Lowered<ComparedSteps> &named,
-                                            function_ref<Expected<Answer>(LtsRef, LtsRef)> compare) {
+                                            function_ref<Expected<Answer>(LtsRef, LtsRef)> compare, bool isSymmetric) {
   if (!named)
     return problemOf(named.failure());
   std::optional<std::vector<OutsideStep>> steps = outsideSteps(open);
@@ -580,21 +631,26 @@ static Expected<Answer> compareBesideOthers(const SimulationSide &left, const Si
   Lowered<std::vector<OpenRestriction>> onRight = onLeft ? openRestrictionsOf(right, *ofRight, open) : onLeft;
   if (!onRight)
     return problemOf(onRight.failure());
-  for (const OpenRestriction &restriction : concat<const OpenRestriction>(*onLeft, *onRight))
-    llvm::erase_if(*steps, [&](const OutsideStep &step) {
-      return restriction.isBound && rulesOut(restriction, step.before.empty() ? step.after : valuesAfter(step));
-    });
-  Expected<Lts> one = besideOthers(*ofLeft, open, *steps, *onRight, named->left, left.lowering.theBudget());
+  LackingRestrictions leftLacks = restrictionsBeyond(*ofLeft, *onRight);
+  LackingRestrictions rightLacks = restrictionsBeyond(*ofRight, *onLeft);
+  if (leftLacks.partly || rightLacks.partly)
+    return leftLacks.partly ? problemOfLacking(*leftLacks.partly, left) : problemOfLacking(*rightLacks.partly, right);
+  Expected<Lts> one = besideOthers(*ofLeft, open, *steps, leftLacks.ofTypes, named->left, left.lowering.theBudget());
   if (!one)
     return one.takeError();
-  Expected<Lts> other = besideOthers(*ofRight, open, *steps, *onLeft, named->right, right.lowering.theBudget());
+  Expected<Lts> other =
+      besideOthers(*ofRight, open, *steps, rightLacks.ofTypes, named->right, right.lowering.theBudget());
   if (!other)
     return other.takeError();
   Lts behavior = watchingValuesOf(named->right, other->renamed(right.name.str()), one->alphabet());
   LoweredLts watcher = asSpecification(behavior, right.name, channels, one->alphabet(), right.lowering);
   if (!watcher)
     return problem(watcher.failure().reason);
-  return compare(std::make_shared<const Lts>(std::move(*one)), watcher);
+  Expected<Answer> answer = compare(std::make_shared<const Lts>(std::move(*one)), watcher);
+  // A side that lacks a restriction lets the others show values that they cannot have.
+  if (answer && answer->verdict == Verdict::Violated && (leftLacks.wholly || (isSymmetric && rightLacks.wholly)))
+    return leftLacks.wholly ? problemOfLacking(*leftLacks.wholly, left) : problemOfLacking(*rightLacks.wholly, right);
+  return answer;
 }
 
 bool areVariablesCompared(const SimulationSide &left, const SimulationSide &right, bool isSymmetric) {
@@ -620,7 +676,7 @@ void compareAmongOthers(Answer &result, const SimulationSide &left, const Simula
     return;
   Lowered<ComparedSteps> named = comparedSteps(left, right);
   auto compareAgain = [&](ArrayRef<OpenVariable> open, const std::string &doubt) {
-    Error error = compareBesideOthers(left, right, open, named, compare).moveInto(result);
+    Error error = compareBesideOthers(left, right, open, named, compare, isSymmetric).moveInto(result);
     if (!error)
       return true;
     leaveUndecided(result, doubt + ", but " + toString(std::move(error)));
@@ -629,7 +685,7 @@ void compareAmongOthers(Answer &result, const SimulationSide &left, const Simula
   // Arguments only tell steps apart, but they can make a step equal to an action or a message of the other side.
   bool mayMatchMore = named && named->left != named->right;
   if (result.verdict == Verdict::Holds ? !named || !named->empty() : mayMatchMore)
-    compareAgain({}, "the arguments of steps count");
+    compareAgain({}, "the values of steps and messages count");
   if (result.verdict != Verdict::Holds)
     return;
   Surroundings around = surroundingsOf(left, right);
