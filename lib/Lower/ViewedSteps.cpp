@@ -9,6 +9,8 @@
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Lower/Lower.h"
 
+#include "llvm/ADT/SetVector.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -95,6 +97,65 @@ static bool isStoredOnDuty(VariableId id, const ProgramSystem &system) {
   });
 }
 
+/// Whether some way through a step leaves a store out, as a `cas` does that fails.
+static bool mayBeSkipped(const ProgramAction::Store &store) {
+  SmallSetVector<Term, 8> values;
+  values.insert(store.value);
+  for (size_t i = 0; i < values.size(); ++i)
+    if (Term value = values[i]; value->op() == TermOp::IfThenElse)
+      values.insert(std::next(value->operands().begin()), value->operands().end());
+  return any_of(values,
+                [&](Term value) { return value->op() == TermOp::Variable && value->variable() == store.variable; });
+}
+
+/// Whether a store takes its value from shared variables. The term for a shared array or container also has the parts
+/// that stay, and these are not read.
+static bool fetchesShared(const ProgramAction::Store &store, ArrayRef<ProgramVariable> variables) {
+  const ProgramVariable &target = variables[store.variable];
+  if (target.isShared && !(target.written && target.written->type.innermost().isScalar()))
+    return false;
+  if (!target.isShared || store.value->sort().kind != SortKind::Array)
+    return mentionsShared(store.value, variables);
+  bool fetches = false;
+  Term rest = store.value;
+  for (; rest->op() == TermOp::Store; rest = rest->operand(0))
+    fetches |= mentionsShared(rest->operand(1), variables) || mentionsShared(rest->operand(2), variables);
+  return fetches && rest->op() == TermOp::Variable;
+}
+
+/// Whether a step counts as a write of shared variables. One that may skip its stores, or that also tests or fetches
+/// shared variables, may only be spinning. So it counts only if it has changed something.
+static bool writesMemory(const ProgramAction &action, bool hasChanged, ArrayRef<ProgramVariable> variables) {
+  if (!storesShared(action, variables))
+    return false;
+  auto fetches = [&](const ProgramAction::Store &store) { return fetchesShared(store, variables); };
+  auto overwrites = [&](const ProgramAction::Store &store) {
+    return variables[store.variable].isShared && !mayBeSkipped(store);
+  };
+  return hasChanged ||
+         (any_of(action.stores, overwrites) && !mentionsShared(action.guard, variables) &&
+          !(action.guard && mentionsShared(action.defined, variables)) && none_of(action.stores, fetches));
+}
+
+/// Keeps the shared variables that no step reads, where only a change in them tells a write from spinning. One that
+/// starts with too many values cannot be kept.
+static void observeWrites(ProgramSystem &system) {
+  BitVector decides(system.variables.size());
+  for (const Program &program : system.components)
+    for (const ProgramTransition &step : program.transitions)
+      if (step.action.label == LabelTable::Tau && !writesMemory(step.action, /*hasChanged=*/false, system.variables))
+        for (const ProgramAction::Store &store : step.action.stores)
+          decides.set(store.variable);
+  for (const Program &program : system.components)
+    for (const ProgramTransition &step : program.transitions)
+      for (VariableId id : step.action.variablesRead())
+        decides.reset(id);
+  for (VariableId id : decides.set_bits())
+    if (const ProgramVariable &variable = system.variables[id];
+        variable.isShared && (variable.initial || smallDomainOf(variable)))
+      system.observed.push_back(id);
+}
+
 /// The passes keep whatever a monitor sees, so they are shown one that sees what the view does.
 StepPlan ViewedSteps::plan(const GraphView &view) const {
   ProgramSystem watched = system;
@@ -123,6 +184,8 @@ StepPlan ViewedSteps::plan(const GraphView &view) const {
     steps.namesSteps = true;
     return steps;
   }
+  if (view.threads == GraphView::Threads::Stuck)
+    observeWrites(watched);
   // Whether a call has changed its provider shows only in the variables that are kept.
   StepPlan steps =
       planSteps(watched, {.resetDead = view.passes.resetDead,
@@ -140,19 +203,6 @@ StepPlan ViewedSteps::plan(const GraphView &view) const {
         at.safe.clear();
   steps.namesSteps = true;
   return steps;
-}
-
-/// Whether a step counts as a write of shared variables. One that also tests or fetches some may only be spinning, so
-/// it counts only if it has changed something.
-static bool writesMemory(const ProgramAction &action, bool hasChanged, ArrayRef<ProgramVariable> variables) {
-  if (!storesShared(action, variables))
-    return false;
-  auto fetches = [&](const ProgramAction::Store &store) {
-    return !variables[store.variable].isShared && mentionsShared(store.value, variables);
-  };
-  return hasChanged ||
-         (!mentionsShared(action.guard, variables) && !(action.guard && mentionsShared(action.defined, variables)) &&
-          none_of(action.stores, fetches));
 }
 
 /// A component with `weak` or `strong` has no fairness as a thread, and is no reliable partner without a duty.
