@@ -107,9 +107,12 @@ void Machine::callBuiltin(Frame &frame, const ast::LabelElement &callee, ArrayRe
   for (const Written &place : drop_begin(written, builtin == Builtin::Count ? 1 : 0)) // That finds its own place.
     places.push_back(locateNext(place, values));
   std::optional<Datum> value = Datum();
-  if (builtin < Builtin::Store)
+  if (builtin < Builtin::Store) {
+    bool hadRead = hasReadShared;
     value = update(builtin, places.front(), values);
-  else if (builtin == Builtin::Store) { // "`x = y = e` stores into y, and then the same value into x."
+    if (builtin == Builtin::Exchange && !expression) // "Without a use of its result, `exchange` is a plain write."
+      hasReadShared = hadRead;
+  } else if (builtin == Builtin::Store) { // "`x = y = e` stores into y, and then the same value into x."
     store(places.front(), values.front());
     SaveAndRestore decidedByStore(failsLate); // A variable that the bound reads may still come back into its range.
     value = fitted(values.front(), *places.front().type);

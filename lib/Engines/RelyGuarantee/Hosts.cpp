@@ -66,9 +66,12 @@ static bool holdsFromAllStarts(Premise &host) {
   subject.trustsParts = false;
   Premise distrustful(std::move(subject), host.context);
   distrustful.findAllStarts();
-  for (auto [part, wider] : zip(host.parts, distrustful.parts))
-    if (part.premise->subject.mayFail() && !holdsFrom(part.premise, part.starts | wider.starts))
+  for (auto [part, wider] : zip(host.parts, distrustful.parts)) {
+    // A copy that has had no start so far may have none at all. It is then checked with the declared values.
+    Bdd known = part.starts.isFalse() ? part.premise->declaredStart() : part.starts;
+    if (part.premise->subject.mayFail() && !holdsFrom(part.premise, known | wider.starts))
       return false;
+  }
   return true;
 }
 
