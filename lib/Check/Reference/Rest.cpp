@@ -50,11 +50,11 @@ static bool areServersReady(const DenseSet<uint32_t> &servers, const Composition
   return all_of(within, [&](uint32_t leaf) { return ready.contains(connected.findLeader(leaf)); });
 }
 
+/// Steps of one name are no partners, since "a step makes nobody wait".
 static bool hasEndedPartner(const Composition::Member &port, ArrayRef<Prospect> prospects) {
-  return all_of(port.junction->partners, [&](const Composition::Members &way) {
-    return !is_contained(way, &port) ||
-           any_of(way, [&](const Port *partner) { return prospects[partner->leaf].hasEnded; });
-  });
+  auto hasEnded = [&](const Port *partner) { return !partner->isStep && prospects[partner->leaf].hasEnded; };
+  return all_of(port.junction->partners,
+                [&](const Composition::Members &way) { return !is_contained(way, &port) || any_of(way, hasEnded); });
 }
 
 /// Each leaf is at its END, or idle, or no longer needed. "That is so if it has no END and no idle state anywhere, at
