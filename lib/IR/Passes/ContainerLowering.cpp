@@ -33,6 +33,17 @@ ExprRef inOrder(const ExprRef &value) {
              : value;
 }
 
+/// `forall` and `exists` stop as soon as their value is known, so the order of the members decides whether they get to
+/// one that fails. Their index then no longer stands for any position.
+ExprRef withCertainPositions(const ExprRef &e) {
+  if ((e->op != Op::Forall && e->op != Op::Exists) || !e->variable->isAnyPosition || !e->operand(1).mayFail)
+    return e;
+  Expr copy = *e;
+  copy.variable = newVariable(e->variable->name, e->variable->type, Storage::Bound);
+  copy.operands[1] = substitute(e->operands[1], {{e->variable.get(), use(copy.variable)}});
+  return make(std::move(copy));
+}
+
 /// Marks the sets of which a certain position is read, as `first` and `for` do, those within records that are
 /// ordered, and those that become a part of a label.
 class OrderMarking final : public Rewriter {
@@ -42,7 +53,7 @@ public:
       return e;
     if (auto known = done.find(e.get()); known != done.end())
       return known->second.second;
-    ExprRef result = rewriteParts(e);
+    ExprRef result = rewriteParts(withCertainPositions(e));
     if (is_contained({Op::Element, Op::Subset, Op::Permutation}, e->op) && e->operand(0).type.isSortedSet() &&
         !(e->operand(1).op == Op::Variable && e->operand(1).variable->isAnyPosition))
       result = withOperands(result, {inOrder(result->operands[0]), result->operands[1]});
