@@ -138,6 +138,8 @@ void Machine::container(Frame &frame, const ast::ContainerExpr &e) {
     const Type &type = *unionWith(e.tag.name, frame.expected);
     Datum result = withTag(type, e.tag.name);
     ArrayRef<uint32_t> fields = type.fields[variantOf(result)];
+    if (!values.empty())
+      fitLastPart(frame, type.part(fields[values.size() - 1]));
     if (values.size() < fields.size())
       return evaluate(*e.operands[values.size()], &type.part(fields[values.size()]));
     // As in a record, a number has to fit only when it is stored.

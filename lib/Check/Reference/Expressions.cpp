@@ -92,6 +92,22 @@ Datum Machine::asLabel(const Datum &value) {
   return Datum::ofLabel(value.type->members[static_cast<int64_t>(value.number.numerator)]);
 }
 
+/// The value with this type, whatever the bounds of that are.
+static Datum adapted(Datum value, const Type &type) {
+  if (isOption(&type) && !isOption(value.type))
+    return adapted(value, type.part(1));
+  if (value.kind == Datum::Kind::Number && !type.isCompound())
+    return wrap(value.number, type);
+  if (value.kind == Datum::Kind::Label && type.kind == Type::Kind::Enum)
+    return convert(value, type).value_or(value);
+  if (value.kind == Datum::Kind::Parts && !value.type && value.parts.size() == type.partCount()) {
+    value.type = &type;
+    for (auto [position, part] : enumerate(value.parts))
+      part = adapted(part, type.part(position));
+  }
+  return value;
+}
+
 /// "A member needs no expected type if only one enumeration has it." This gives a label that type, or the type of the
 /// value that it is compared with. Values in braces get the latter too.
 Datum Machine::numbered(const Datum &value, SMLoc place, const Datum &other) const {
@@ -182,6 +198,8 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
 void Machine::part(Frame &frame, const ast::PartExpr &e) {
   if (frame.values.empty())
     return evaluate(*e.whole);
+  if (const Type *type = frame.values.front().type ? nullptr : typeOf(*e.whole)) // It was written in braces.
+    frame.values.front() = adapted(frame.values.front(), *type);
   // An index that is outside fails before the next one is evaluated.
   Variable whole{nullptr, frame.values.front(), Variable::Life::Constant};
   Place place{&whole, {.leaf = 0}, whole.value.type, whole.value.kind != Datum::Kind::Undefined};
@@ -290,22 +308,6 @@ bool Machine::isWithinQuantifier() const {
   return false;
 }
 
-/// The value with this type, whatever the bounds of that are.
-static Datum adapted(Datum value, const Type &type) {
-  if (isOption(&type) && !isOption(value.type))
-    return adapted(value, type.part(1));
-  if (value.kind == Datum::Kind::Number && !type.isCompound())
-    return wrap(value.number, type);
-  if (value.kind == Datum::Kind::Label && type.kind == Type::Kind::Enum)
-    return convert(value, type).value_or(value);
-  if (value.kind == Datum::Kind::Parts && !value.type && value.parts.size() == type.partCount()) {
-    value.type = &type;
-    for (auto [position, part] : enumerate(value.parts))
-      part = adapted(part, type.part(position));
-  }
-  return value;
-}
-
 /// Only one side of `?:` is evaluated, but "an integer literal takes the numeric type that it is used with", which may
 /// be the other's.
 void Machine::conditional(Frame &frame, const ast::ConditionalExpr &e) {
@@ -323,6 +325,12 @@ void Machine::conditional(Frame &frame, const ast::ConditionalExpr &e) {
   yield(type ? adapted(value, *commonType(type, value.type)) : value);
 }
 
+/// "A set or a list that is a part of a value in braces has to fit at once."
+void Machine::fitLastPart(Frame &frame, const Type &part) {
+  if (isContainer(unlessOption(&part)) && !convert(frame.values.back(), part))
+    frame.values.back() = *convert(fail(), part);
+}
+
 void Machine::list(Frame &frame, const ast::ListExpr &e) {
   if (frame.expected && e.items.empty()) // "`{}` is the value nearest to zero."
     return yield(Datum::filled(*frame.expected, Datum::Kind::Number));
@@ -330,6 +338,8 @@ void Machine::list(Frame &frame, const ast::ListExpr &e) {
   if (isContainer(frame.expected))
     return setLiteral(frame, e);
   size_t next = frame.values.size();
+  if (next > 0 && frame.expected && next <= frame.expected->partCount())
+    fitLastPart(frame, frame.expected->part(next - 1));
   if (next == e.items.size())
     return yield(Datum::ofParts(frame.values));
   evaluate(*e.items[next],

@@ -239,6 +239,7 @@ private:
   void binary(Frame &frame, const ast::BinaryExpr &e);
   bool isWithinQuantifier() const;
   void conditional(Frame &frame, const ast::ConditionalExpr &e);
+  void fitLastPart(Frame &frame, const Type &part);
   void list(Frame &frame, const ast::ListExpr &e);
   Datum numbered(const Datum &value, llvm::SMLoc place, const Datum &other = {}) const;
   static Datum asLabel(const Datum &value);

@@ -23,6 +23,9 @@ Datum Machine::withMember(Datum set, const Datum &value, bool isMember) {
 /// Whether the operand that a frame is evaluating is compared, intersected or taken away.
 static bool onlyLooksAtOperand(const Frame &user) {
   using Op = ast::BinaryOperator;
+  const auto *statement = user.asStatement<ast::StepStatement>();
+  if (const ast::SimpleStatement *update = statement ? &statement->step : user.as<ast::SimpleStatement>())
+    return update->op == Op::BitAnd;
   const auto *e = dyn_cast_or_null<ast::BinaryExpr>(user.as<ast::Expr>());
   return e && e->op != Op::In &&
          (e->compares() || e->op == Op::BitAnd || (e->op == Op::Subtract && !user.values.empty()));

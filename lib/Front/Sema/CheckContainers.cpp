@@ -65,8 +65,7 @@ ExprRef fittingMembersOf(const ExprRef &set, DataType flags) {
                   filtered(Op::Collect, ir::binary(Op::In, own, all), ir::make({Op::SetOf, flags, {own}})), set->range);
 }
 
-/// Braces whose numbers may lie outside of their range, as a set or list of any integers. It is null for other values.
-static ExprRef withAnyIntegers(const ast::Expr &written, const ExprRef &value) {
+ExprRef withAnyIntegers(const ast::Expr &written, const ExprRef &value) {
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&written))
     return withAnyIntegers(*paren->inner, value);
   if (!isa<ast::ListExpr>(written) || value->op != Op::SetOf || !value->type.element().is(DataType::Kind::Range) ||

@@ -238,11 +238,23 @@ ExprRef ExprChecker::list(const ast::ListExpr &e, Expected expected) {
                                                    : nullptr;
 }
 
+/// A container has no room for what does not fit, so it is tested at once. Numbers are tested when they are stored.
+ExprRef ExprChecker::partInBraces(const ast::Expr &e, DataType wanted, const Twine &what) {
+  if (!unlessOption(wanted)->isSequence())
+    return checkAs(e, wanted, what);
+  ExprRef written = check(e, wanted), value = operators().convert(written, wanted, what);
+  // A constant initializer is tested as a whole, which gives a better message.
+  if (!value || ir::commonType(written->type, wanted) == wanted ||
+      (value->constant && (situation.isInInitializer || wanted.holds(*value->constant))))
+    return value;
+  return elementOf(ir::make({Op::SetOf, DataType::list(wanted, 1), {value}, e.range}), ir::number(0));
+}
+
 /// As in C, the elements that are left out are zero.
 ExprRef ExprChecker::shortList(const ast::ListExpr &e, DataType array) {
   std::vector<ExprRef> elements;
   for (const ast::Expr *item : e.items)
-    if (!elements.emplace_back(checkAs(*item, array.element(), "an element")))
+    if (!elements.emplace_back(partInBraces(*item, array.element(), "an element")))
       return nullptr;
   ++shortLists;
   elements.resize(array.size(), ir::leastOf(array.element()));
@@ -259,8 +271,8 @@ bool ExprChecker::checkParts(DataType type, ArrayRef<const ast::Expr *> items, S
                            (type.isArray() ? " elements" : " members") + ", and this has " + Twine(items.size()),
                        type.isArray() && items.size() == 1 ? "only an initializer can leave elements out" : "");
   return items.size() == type.partCount() && all_of(seq(type.partCount()), [&](uint32_t i) {
-           return parts.emplace_back(checkAs(*items[i], type.part(i),
-                                             type.isArray() ? "an element" : "member '" + type.members()[i] + "'")) !=
+           return parts.emplace_back(partInBraces(
+                      *items[i], type.part(i), type.isArray() ? "an element" : "member '" + type.members()[i] + "'")) !=
                   nullptr;
          });
 }
@@ -389,12 +401,13 @@ ExprRef ExprChecker::choice(const ast::ConditionalExpr &e, Expected expected) {
     auto [whenTrue, whenFalse] = checkBoth(*e.whenTrue, *e.whenFalse, expected, chooses);
     return operators().conditional(chooses, whenTrue, whenFalse, e.range);
   }
-  // The other arm need not make sense for this value of an index. If it does, it can widen an integer.
+  // The other arm need not make sense for this value of an index. If it does, both get a type that holds them.
   ExprRef value = check(chosen, expected), other;
   const ast::Expr &unused = &chosen == e.whenTrue ? *e.whenFalse : *e.whenTrue;
   checkUnused([&] { other = check(unused, value ? value->type : expected); });
-  ExprRef wider = value && other ? converted(value, other->type) : nullptr;
-  return wider ? wider : value;
+  ExprRef both;
+  attempt([&] { both = operators().conditional(ir::truth(true), value, other, e.range); });
+  return both ? both->operands[1] : value;
 }
 
 /// Whether the lists directly within an expression give parts of its value, as opposed to operands and arguments.

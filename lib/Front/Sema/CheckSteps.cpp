@@ -108,6 +108,9 @@ StmtRef StatementChecker::assignment(const ast::SimpleStatement &written) {
                         : ir::number(DynamicAPInt(1), written.opRange);
   if (written.op >= ast::BinaryOperator::Add)
     operand = values.promoted(operand);
+  if (operand && written.op == ast::BinaryOperator::BitAnd)
+    if (ExprRef wider = withAnyIntegers(*written.value, operand))
+      operand = wider;
   if (operand && type.isContainer() && !type.isList() && ir::commonType(operand->type, type))
     operand = values.operators().convert(
         operand, type.isSet() ? type : DataType::sortedSet(type.element(), operand->type.size()), nameOfPlace(target));

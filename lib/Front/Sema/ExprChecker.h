@@ -135,6 +135,7 @@ private:
                                                 const ir::ExprRef &chooses = nullptr);
   ir::ExprRef numeral(llvm::StringRef spelling, llvm::SMRange range);
   ir::ExprRef list(const ast::ListExpr &e, Expected expected);
+  ir::ExprRef partInBraces(const ast::Expr &e, DataType wanted, const llvm::Twine &what);
   ir::ExprRef shortList(const ast::ListExpr &e, DataType array);
   bool checkParts(DataType type, llvm::ArrayRef<const ast::Expr *> items, llvm::SMRange range,
                   std::vector<ir::ExprRef> &parts);
@@ -230,6 +231,9 @@ std::optional<ir::ExprRef> checkBuiltin(const WrittenCall &call, ExprChecker &va
 
 /// A call of the `def` with this body.
 ir::ExprRef expandMacro(const Expression &body, llvm::ArrayRef<ir::ExprRef> arguments, DiagnosticEngine &diagnostics);
+
+/// Braces whose numbers may lie outside of their range, as a set or list of any integers. It is null for other values.
+ir::ExprRef withAnyIntegers(const ast::Expr &written, const ir::ExprRef &value);
 
 /// The members of a set that fit into a type of flags, as a value of that type.
 ir::ExprRef fittingMembersOf(const ir::ExprRef &set, DataType flags);

@@ -24,12 +24,21 @@ const Variable *rootOf(const Expr &e) {
                                                    : nullptr;
 }
 
+/// Whether this is a Let whose value may lie outside of the type of its variable, as a record in braces may. The ranges
+/// that its body has from that variable are not to be trusted. A container always fits.
+static bool keepsUncheckedValue(const Expr &e) {
+  return e.op == Op::Let && !e.variable->type.isContainer() && !staysWithin(e.operand(0), e.variable->type);
+}
+
 /// The type that the value has been checked against, if it comes from a variable or a call.
 static std::optional<DataType> checkedType(const Expr &e) {
   if (e.op == Op::ValueAt || (e.op == Op::Element && e.operand(0).type.isSequence()))
     return e.operand(0).type.element();
   if (e.op == Op::Sure || ((e.op == Op::Let || e.op == Op::Then) && !e.type.isScalar()))
-    return checkedType(*e.operands.back());
+    return keepsUncheckedValue(e) ? std::nullopt : checkedType(*e.operands.back());
+  if (e.op == Op::Convert && e.type.isOption() && commonType(e.operand(0).type, e.type) == e.type &&
+      staysWithin(e.operand(0), e.operand(0).type))
+    return e.type;
   if (e.op == Op::Conditional && e.operand(2).op == Op::Fail && !e.type.isScalar())
     return checkedType(e.operand(1));
   if (e.type.isOption() && e.op == Op::Aggregate && staysWithin(e, e.type))
@@ -198,9 +207,10 @@ Bounds boundsOf(const Expr &e) {
   case Op::Lesser:
   case Op::Larger:
     return boundsOfEither(e.operand(0), e.operand(1));
+  case Op::Let:
+    return keepsUncheckedValue(e) ? std::nullopt : b;
   case Op::Min:
   case Op::Max:
-  case Op::Let:
   case Op::Then:
   case Op::Do:
   case Op::Sure:
