@@ -5,6 +5,7 @@
 #include "MessageLabels.h"
 
 #include "tenon/Check/Goals/Specification.h"
+#include "tenon/Core/Lts/Transform.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StepArguments.h"
@@ -20,6 +21,7 @@ namespace {
 struct NamesWithValues {
   DenseSet<LabelId> steps;                                      ///< The stepsWithArguments().
   DenseSet<LabelId> all;                                        ///< These, and all names behind which a label goes on.
+  DenseSet<LabelId> bare;                                       ///< The actions that are none of those.
   MapVector<LabelId, std::vector<std::vector<DataType>>> types; ///< The different lists of arguments for each name.
 };
 } // namespace
@@ -47,6 +49,9 @@ static Lowered<NamesWithValues> namesWithValuesOf(const SimulationSide &side) {
     return actions.failure();
   for (LabelId action : actions->labels())
     set_union(names.all, model.labels->prefixes(action));
+  for (LabelId action : actions->labels())
+    if (!names.all.contains(action))
+      names.bare.insert(action);
   return names;
 }
 
@@ -96,7 +101,20 @@ Lowered<ComparedSteps> comparedSteps(const SimulationSide &left, const Simulatio
     return other.failure();
   if (std::optional<LabelId> name = findNameSpelledUnlike(*one, *other))
     return failureOfSpelling(*name, left.lowering.theModel());
-  return ComparedSteps{set_intersection(one->steps, other->all), set_intersection(other->steps, one->all)};
+  ComparedSteps named{set_intersection(one->steps, other->all), set_intersection(other->steps, one->all)};
+  for (LabelId name : make_first_range(other->types))
+    if (one->bare.contains(name) && !other->steps.contains(name))
+      named.bare.insert(name);
+  return named;
+}
+
+Lts withoutValuesOf(const DenseSet<LabelId> &steps, const Lts &behavior) {
+  auto bareName = [&](LabelId label, SmallVectorImpl<LabelId> &images) {
+    auto names = behavior.alphabet().table()->prefixes(label);
+    auto step = find_if(names, [&](LabelId name) { return steps.contains(name); });
+    images.push_back(step == names.end() ? label : *step);
+  };
+  return mapLabels(behavior, bareName, std::vector(steps.begin(), steps.end()));
 }
 
 Lts watchingValuesOf(const DenseSet<LabelId> &steps, const Lts &specification, const Alphabet &occurring) {

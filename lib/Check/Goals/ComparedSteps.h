@@ -13,13 +13,18 @@ namespace tenon {
 /// values behind the same name.
 struct ComparedSteps {
   llvm::DenseSet<LabelId> left, right;
+  /// The reverse: the right side has their arguments in its labels, and the left one has the bare name.
+  llvm::DenseSet<LabelId> bare = {};
 
-  bool empty() const { return left.empty() && right.empty(); }
+  bool empty() const { return left.empty() && right.empty() && bare.empty(); }
 };
 
 /// It lowers the two sides only if a step has arguments, and visits no state. It fails if a side cannot be lowered,
 /// or if the arguments or messages of one name have types whose labels do not mean the same.
 Lowered<ComparedSteps> comparedSteps(const SimulationSide &left, const SimulationSide &right);
+
+/// The same behavior, but these steps have no arguments in their labels.
+Lts withoutValuesOf(const llvm::DenseSet<LabelId> &steps, const Lts &behavior);
 
 /// Makes a specification watch all `occurring` values of its `steps`, also those that it never has.
 Lts watchingValuesOf(const llvm::DenseSet<LabelId> &steps, const Lts &specification, const Alphabet &occurring);

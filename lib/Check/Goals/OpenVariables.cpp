@@ -643,6 +643,8 @@ static Expected<Answer> compareBesideOthers(const SimulationSide &left, const Si
       besideOthers(*ofRight, open, *steps, rightLacks.ofTypes, named->right, right.lowering.theBudget());
   if (!other)
     return other.takeError();
+  if (!named->bare.empty())
+    *other = withoutValuesOf(named->bare, *other);
   Lts behavior = watchingValuesOf(named->right, other->renamed(right.name.str()), one->alphabet());
   LoweredLts watcher = asSpecification(behavior, right.name, channels, one->alphabet(), right.lowering);
   if (!watcher)
@@ -684,7 +686,7 @@ void compareAmongOthers(Answer &result, const SimulationSide &left, const Simula
     return false;
   };
   // Arguments only tell steps apart, but they can make a step equal to an action or a message of the other side.
-  bool mayMatchMore = named && named->left != named->right;
+  bool mayMatchMore = named && (named->left != named->right || !named->bare.empty());
   if (result.verdict == Verdict::Holds ? !named || !named->empty() : mayMatchMore)
     compareAgain({}, "the values of steps and messages count");
   if (result.verdict != Verdict::Holds)

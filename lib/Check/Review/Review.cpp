@@ -328,6 +328,25 @@ static std::optional<ProgramSystem> programsWithArguments(StringRef side, Loweri
   return lowerSystem(*lowering.theModel().findSystem(side), lowering);
 }
 
+/// Whether the system does the bare name of a step whose labels have its arguments in the specification.
+static bool meetWithoutArguments(StringRef specification, const SystemActions &actions, Lowering &lowering) {
+  if (!featuresOf(specification, "", lowering.theModel()).contains(Feature::StepValues))
+    return false;
+  Lowered<ProgramSystem> programs = lowerSystem(*lowering.theModel().findSystem(specification), lowering);
+  if (!programs)
+    return false;
+  DenseSet<LabelId> steps;
+  for (const Program &program : programs->components)
+    for (const ProgramTransition &transition : program.transitions)
+      if (transition.action.signature)
+        steps.insert(programs->visible(transition.action.label));
+  return any_of(actions.participants, [&](const Participant &who) {
+    return !who.isProperty && any_of(who.parts, [&](const Participant::Part &part) {
+      return part.isDone && part.label != LabelTable::Tau && steps.contains(part.label);
+    });
+  });
+}
+
 /// Whether the two sides have an action in common once the arguments of steps count, as they do in a comparison.
 static bool meetByArguments(StringRef specification, const Alphabet &watched, const SystemActions &actions,
                             Lowering &lowering) {
@@ -363,6 +382,8 @@ void Review::markIfNothingCompared(Answer &result, const std::string &specificat
     return;
   if ((result.kind == CheckKind::Simulation || watched->empty()) &&
       (result.verdict != Verdict::Holds || areVariablesCompared({lowering, actions.system}, {lowering, specification})))
+    return;
+  if (meetWithoutArguments(specification, actions, lowering))
     return;
   if (watched->empty())
     return result.setVacuous(specification + " watches no action of " + actions.system +

@@ -163,8 +163,11 @@ def ask_all_at_once(model, dice):
 # Logic holds.
 
 def split_conjunction(model, dice):
+    """Halves that contradict each other make the safety formula `false`. Without fairness, only that counts the runs
+    that end."""
     keywords = {"invariant": "invariant", "formula": "assert"}
-    without_error(model, [satisfying(model, goal, keywords[goal.kind], operand, goal.fairness)
+    without_error(model, [satisfying(model, goal, keywords[goal.kind], operand, goal.fairness,
+                                     claim="same or vacuous" if goal.fairness == " fair off" else "same")
                           for goal in model.goals for operand in goal.operands])
 
 

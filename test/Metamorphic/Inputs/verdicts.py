@@ -21,6 +21,7 @@ WORSE = {("holds", "violated"), ("vacuous", "violated")}
 BETTER = {("violated", "holds"), ("violated", "vacuous")}
 CONTRADICTIONS = {
     "same": WORSE | BETTER,
+    "same or vacuous": (WORSE | BETTER) - {("violated", "vacuous")},
     "just the same": WORSE | BETTER | {("holds", "vacuous"), ("vacuous", "holds")},
     "opposite": {("violated", "violated"), ("holds", "holds"), ("holds", "vacuous")},
     "still holds": WORSE,
