@@ -2,6 +2,7 @@
 
 #include "tenon/Lower/RaceSystem.h"
 
+#include "SharedUses.h"
 #include "SystemMemory.h"
 
 #include "tenon/Core/Program/Clean.h"
@@ -16,18 +17,6 @@
 using namespace llvm;
 
 namespace tenon {
-
-static ComponentModel withSites(ComponentModel component, Lowering &lowering) {
-  DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
-  ir::Unit unit = *component.checked;
-  [[maybe_unused]] bool isGood =
-      runPassesWithSites(unit, {unheard, lowering.theModel().labels.get(), component.ports.get()});
-  assert(isGood && unit.columns.shared.size() == component.shared.size() && "the passes have taken this code before");
-  component.variables = std::move(unit.columns.own);
-  component.temporaries = std::move(unit.columns.temporaries);
-  component.code = std::make_shared<const ir::Unit>(std::move(unit));
-  return component;
-}
 
 Lowered<ProgramSystem> lowerWithAccesses(const SystemModel &system, Lowering &lowering) {
   std::map<const ComponentModel *, ComponentModel> components;

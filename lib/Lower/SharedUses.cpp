@@ -3,7 +3,9 @@
 #include "SharedUses.h"
 
 #include "tenon/IR/Code/Walk.h"
+#include "tenon/IR/Passes/AccessSites.h"
 #include "tenon/Lower/ControlGraph.h"
+#include "tenon/Lower/Lower.h"
 
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/SetVector.h"
@@ -23,11 +25,14 @@ public:
   }
 
   bool finds(const ir::Expr &e) {
-    if (!e.effects.has(ir::Effects::ReadsShared) || !visited.insert(&e).second)
+    bool readsShared = e.effects.has(ir::Effects::ReadsShared);
+    if (e.op == ir::Op::Touch || (e.op == ir::Op::Variable && readsShared))
+      return true;
+    if (!(readsShared || e.mayFail) || !visited.insert(&e).second)
       return false;
     if ((e.op == ir::Op::And || e.op == ir::Op::Or) && e.operand(0).isSurely(e.op == ir::Op::Or))
       return false;
-    return e.op == ir::Op::Variable || (e.body && finds(*e.body)) ||
+    return (e.body && finds(*e.body)) ||
            any_of(e.operands, [&](const ir::ExprRef &operand) { return finds(*operand); });
   }
 
@@ -37,7 +42,19 @@ private:
 
 } // namespace
 
-bool usesSharedVariables(const ComponentModel &component) {
+ComponentModel withSites(ComponentModel component, Lowering &lowering) {
+  DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
+  ir::Unit unit = *component.checked;
+  [[maybe_unused]] bool isGood =
+      runPassesWithSites(unit, {unheard, lowering.theModel().labels.get(), component.ports.get()});
+  assert(isGood && unit.columns.shared.size() == component.shared.size() && "the passes have taken this code before");
+  component.variables = std::move(unit.columns.own);
+  component.temporaries = std::move(unit.columns.temporaries);
+  component.code = std::make_shared<const ir::Unit>(std::move(unit));
+  return component;
+}
+
+static bool namesSharedVariable(const ComponentModel &component) {
   ControlGraph graph = controlGraphOf(component);
   SharedUseFinder finder;
   SetVector<Point> reached;
@@ -58,6 +75,11 @@ bool usesSharedVariables(const ComponentModel &component) {
     }
   }
   return false;
+}
+
+bool usesSharedVariables(const ComponentModel &component, Lowering &lowering) {
+  // The passes drop a read whose value nobody needs, unless it has a site.
+  return namesSharedVariable(component) || (component.ports && namesSharedVariable(withSites(component, lowering)));
 }
 
 } // namespace tenon

@@ -7,9 +7,14 @@
 
 namespace tenon {
 
+class Lowering;
+
+/// The component with code that has a Touch for each access to shared data. It must have `ports`.
+ComponentModel withSites(ComponentModel component, Lowering &lowering);
+
 /// Whether a component names a shared variable in code that constants do not rule out. Its program cannot tell, because
 /// a step that ranges make trivial or impossible no longer has the variable. The time is linear in its statements.
-bool usesSharedVariables(const ComponentModel &component);
+bool usesSharedVariables(const ComponentModel &component, Lowering &lowering);
 
 } // namespace tenon
 

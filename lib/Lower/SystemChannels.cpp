@@ -413,9 +413,9 @@ static bool spellSteps(const SyncRules &rules, const SystemModel &system, const 
   return true;
 }
 
-static bool usesMemory(const ComponentModel &source, const Program &program) {
+static bool usesMemory(const ComponentModel &source, const Program &program, Lowering &lowering) {
   auto isUse = [&](const ProgramTransition &t) { return !sharedVariablesOf(t.action, program.variables).empty(); };
-  return !source.shared.empty() && (any_of(program.transitions, isUse) || usesSharedVariables(source));
+  return !source.shared.empty() && (any_of(program.transitions, isUse) || usesSharedVariables(source, lowering));
 }
 
 Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowering, bool isOpen,
@@ -469,7 +469,7 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
     for (Program &program : result.components)
       limitEnvironment(program, *result.terms);
   for (auto [number, leaf, program] : enumerate(system.leaves, result.components))
-    if (leaf.component && usesMemory(*leaf.component, program))
+    if (leaf.component && usesMemory(*leaf.component, program, lowering))
       result.servers[number].needsMark = true;
   return result;
 }
