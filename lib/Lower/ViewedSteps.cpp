@@ -108,19 +108,49 @@ static bool mayBeSkipped(const ProgramAction::Store &store) {
                 [&](Term value) { return value->op() == TermOp::Variable && value->variable() == store.variable; });
 }
 
-/// Whether a store takes its value from shared variables. The term for a shared array or container also has the parts
-/// that stay, and these are not read.
-static bool fetchesShared(const ProgramAction::Store &store, ArrayRef<ProgramVariable> variables) {
-  const ProgramVariable &target = variables[store.variable];
-  if (target.isShared && !(target.written && target.written->type.innermost().isScalar()))
-    return false;
-  if (!target.isShared || store.value->sort().kind != SortKind::Array)
+static bool holdsSequence(DataType type) {
+  type = type.innermost();
+  return type.isSequence() || (type.hasFields() && any_of(type.parts(), holdsSequence));
+}
+
+/// Whether a term mentions a shared variable, apart from those of such a type that the action stores to.
+static bool mentionsOthers(Term term, const ProgramAction &action, function_ref<bool(DataType)> isExempt,
+                           ArrayRef<ProgramVariable> variables) {
+  return term && any_of(variablesOf(term), [&](VariableId id) {
+           if (id >= variables.size() || !variables[id].isShared)
+             return isResumed(id);
+           const WrittenVariable *whole = variables[id].written.get();
+           return !whole || !isExempt(whole->type) || none_of(action.stores, [&](const ProgramAction::Store &store) {
+             const ProgramVariable &target = variables[store.variable];
+             return target.isShared && target.written && target.written->root == whole->root;
+           });
+         });
+}
+
+/// Whether a store takes its value from shared variables. The term for a shared array, list or sorted set also has the
+/// parts that stay, and these are not read.
+static bool fetchesShared(const ProgramAction::Store &store, const ProgramAction &action,
+                          ArrayRef<ProgramVariable> variables) {
+  if (!variables[store.variable].isShared)
     return mentionsShared(store.value, variables);
-  bool fetches = false;
-  Term rest = store.value;
-  for (; rest->op() == TermOp::Store; rest = rest->operand(0))
-    fetches |= mentionsShared(rest->operand(1), variables) || mentionsShared(rest->operand(2), variables);
-  return fetches && rest->op() == TermOp::Variable;
+  SmallSetVector<Term, 8> layers;
+  layers.insert(store.value);
+  for (size_t i = 0; i < layers.size(); ++i) {
+    Term layer = layers[i];
+    auto fetches = [&](Term term) { return mentionsOthers(term, action, holdsSequence, variables); };
+    if (layer->op() == TermOp::Store) {
+      if (fetches(layer->operand(1)) || fetches(layer->operand(2)))
+        return true;
+      layers.insert(layer->operand(0));
+    } else if (layer->op() == TermOp::IfThenElse) {
+      if (fetches(layer->operand(0)))
+        return true;
+      layers.insert(std::next(layer->operands().begin()), layer->operands().end());
+    } else if ((layer->op() != TermOp::Variable || layer->variable() != store.variable) && fetches(layer)) {
+      return true;
+    }
+  }
+  return false;
 }
 
 /// Whether a step counts as a write of shared variables. One that may skip its stores, or that also tests or fetches
@@ -128,13 +158,15 @@ static bool fetchesShared(const ProgramAction::Store &store, ArrayRef<ProgramVar
 static bool writesMemory(const ProgramAction &action, bool hasChanged, ArrayRef<ProgramVariable> variables) {
   if (!storesShared(action, variables))
     return false;
-  auto fetches = [&](const ProgramAction::Store &store) { return fetchesShared(store, variables); };
+  auto fetches = [&](const ProgramAction::Store &store) { return fetchesShared(store, action, variables); };
   auto overwrites = [&](const ProgramAction::Store &store) {
     return variables[store.variable].isShared && !mayBeSkipped(store);
   };
+  // A plain write also tests whether its own variable has the part, or room for it.
+  auto hasTestedParts = [&](DataType type) { return !action.guard && type.isPadded(); };
   return hasChanged ||
          (any_of(action.stores, overwrites) && !mentionsShared(action.guard, variables) &&
-          !(action.guard && mentionsShared(action.defined, variables)) && none_of(action.stores, fetches));
+          !mentionsOthers(action.defined, action, hasTestedParts, variables) && none_of(action.stores, fetches));
 }
 
 /// Keeps the shared variables that no step reads, where only a change in them tells a write from spinning. One that
