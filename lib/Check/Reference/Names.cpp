@@ -196,6 +196,13 @@ Machine::Place Machine::locate(const ast::Identifier &root, ArrayRef<ast::PathSt
   ArrayRef<ast::LabelPart> declared; // The indices of a shared channel need not begin at 0.
   if (auto channel = file().queues.find(root.name); channel != file().queues.end() && place.cell.leaf == Cell::Shared)
     declared = channel->second.indices;
+  // The contents of an unshared buffer decide which parts its messages have.
+  Variable *variable = place.variable;
+  std::optional<Variable> looked;
+  if (place.cell.leaf == Cell::Shared && instance && instance->look && file().isViewed(place.cell.name->name)) {
+    place.variable = &looked.emplace(*variable);
+    instance->look(place.cell.name->name, looked->value);
+  }
   for (const ast::PathStep &step : steps) {
     Datum index = step.index ? std::exchange(indices, indices.drop_front()).front() : Datum();
     if (size_t depth = place.cell.path.size();
@@ -204,6 +211,7 @@ Machine::Place Machine::locate(const ast::Identifier &root, ArrayRef<ast::PathSt
       index = Datum::ofInt(-1);
     descend(place, step, index);
   }
+  place.variable = variable;
   return place;
 }
 

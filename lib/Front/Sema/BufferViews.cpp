@@ -118,17 +118,17 @@ void SystemFlattener::addViews() {
 
 /// The first clause that `test` has for a channel that some leaf looks into.
 static std::string firstAboutLooks(const SystemModel &system, const Model &model,
-                                   function_ref<std::string(const ViewedChannel &)> test) {
+                                   function_ref<std::string(const SystemLeaf &, const ViewedChannel &)> test) {
   for (const SystemLeaf &leaf : system.leaves)
     for (const ir::VariableRef &view : viewsOf(leaf))
       for (const ViewedChannel &viewed : channelsOfView(*view, leaf, system, model))
-        if (std::string clause = test(viewed); !clause.empty())
+        if (std::string clause = test(leaf, viewed); !clause.empty())
           return leaf.name + " looks into '" + viewed.channel->name + "', " + clause;
   return {};
 }
 
 std::string whyLooksOutside(const SystemModel &system, const Model &model) {
-  return firstAboutLooks(system, model, [&](const ViewedChannel &viewed) -> std::string {
+  return firstAboutLooks(system, model, [&](const SystemLeaf &, const ViewedChannel &viewed) -> std::string {
     auto usesIt = [&](const ComponentModel &component) {
       return any_of(concat<const uint32_t>(component.reads, component.writes),
                     [&](uint32_t number) { return model.channels[number].buffer == viewed.channel->buffer; });
@@ -139,16 +139,49 @@ std::string whyLooksOutside(const SystemModel &system, const Model &model) {
   });
 }
 
+/// Whether a leaf uses a channel without a buffer under this name.
+static bool isUnbuffered(LabelId name, const SystemModel &system, const Model &model) {
+  return any_of(system.leaves, [&](const SystemLeaf &leaf) {
+    return leaf.component &&
+           any_of(concat<const uint32_t>(leaf.component->reads, leaf.component->writes), [&](uint32_t number) {
+             const ChannelModel &channel = model.channels[number];
+             return !channel.buffer && is_contained(labelsInSystem(channel.label, leaf, *model.labels), name);
+           });
+  });
+}
+
+/// Whether a step of the looker looks behind an action that the system has renamed to one of the buffer, or the other
+/// way round.
+static bool looksBehindAction(const SystemLeaf &looker, const SystemLeaf &buffer, const Model &model) {
+  std::vector<LabelId> names;
+  for (LabelId label : {inputOf(*buffer.component, model).label, model.channels[buffer.component->writes.front()].label,
+                        buffer.component->alphabet.front()})
+    append_range(names, labelsInSystem(label, buffer, *model.labels));
+  auto isOfBuffer = [&](LabelId label) {
+    return any_of(names, [&](LabelId name) { return model.labels->covers(name, label); });
+  };
+  auto isUse = [&](const ir::Stmt &s) {
+    return s.kind == ir::Stmt::Kind::Action && any_of(s.labels, [&](LabelId label) {
+             return any_of(labelsInSystem(label, looker, *model.labels), isOfBuffer);
+           });
+  };
+  return !lateLooksOf(*looker.component, isUse).empty();
+}
+
 std::string whyLooksUndefined(const SystemModel &system, const Model &model) {
-  std::string why = firstAboutLooks(system, model, [&](const ViewedChannel &viewed) -> std::string {
+  auto obstacle = [&](const SystemLeaf &looker, const ViewedChannel &viewed) -> std::string {
     if (system.isPart)
       return "and no contract can say how the environment changes that buffer";
     if (viewed.names.size() != 1)
       return "which has several buffers in " + system.name;
-    if (viewed.buffer && !hasDeclaredType(viewed, system, model))
+    if (viewed.buffer ? !hasDeclaredType(viewed, system, model) : isUnbuffered(viewed.names.front(), system, model))
       return "which becomes a channel of another type in " + system.name;
+    if (viewed.buffer && looksBehindAction(looker, system.leaves[*viewed.buffer], model))
+      return "after an action of the same step in which that buffer takes part in " + system.name +
+             "; look first, or in a step of its own";
     return {};
-  });
+  };
+  std::string why = firstAboutLooks(system, model, obstacle);
   return why.empty() && system.isAlone ? whyLooksOutside(system, model) : why;
 }
 

@@ -27,6 +27,11 @@ ComponentModel withViews(ComponentModel buffer, llvm::ArrayRef<ViewPlace> places
 /// Makes the shared variable `root` of a component this copy of a view.
 void nameView(ComponentModel &component, llvm::StringRef root, const ir::Variable &view, unsigned copy);
 
+/// The steps that look into a buffer behind a statement that `isUse` picks. The buffer is a partner in such a step, so
+/// it may or may not have changed when the step goes on.
+std::vector<llvm::SMRange> lateLooksOf(const ComponentModel &component,
+                                       llvm::function_ref<bool(const ir::Stmt &)> isUse);
+
 } // namespace tenon
 
 #endif // TENON_LIB_FRONT_SEMA_BUFFERS_H

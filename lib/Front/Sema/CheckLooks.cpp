@@ -1,5 +1,6 @@
 //===- CheckLooks.cpp - The code that looks into unshared buffers ---------===//
 
+#include "Buffers.h"
 #include "ComponentChecker.h"
 
 #include "tenon/Front/Sema/BufferViews.h"
@@ -58,37 +59,43 @@ static bool changesBuffer(const ir::Stmt &s, const Model &model) {
 
 /// Sets `late` if a look follows the use of a buffer. `isBehind` and the result say whether such a use may have
 /// happened before and after this part of a step.
-static bool findLateLook(const ir::Stmt &s, bool isBehind, const ComponentModel &component, const Model &model,
-                         bool &late) {
+static bool findLateLook(const ir::Stmt &s, bool isBehind, const ComponentModel &component,
+                         function_ref<bool(const ir::Stmt &)> isUse, bool &late) {
   using Kind = ir::Stmt::Kind;
   auto isOfView = [&](const ir::Variable &variable) {
     return variable.storage == ir::Storage::Shared && isView(component.variable(variable.number));
   };
-  bool changes = changesBuffer(s, model);
+  bool changes = isUse(s);
   if (isBehind || (changes && s.kind == Kind::Receive))
     late |= any_of(expressionsOf(s), [&](const ir::ExprRef &e) { return mentions(*e, isOfView); });
   bool branches = s.kind == Kind::If || s.kind == Kind::Select || s.kind == Kind::Confined;
   bool isBehindAll = isBehind || changes;
   for (const ir::StmtRef &child : s.children)
-    isBehindAll |= findLateLook(*child, branches ? isBehind : isBehindAll, component, model, late);
+    isBehindAll |= findLateLook(*child, branches ? isBehind : isBehindAll, component, isUse, late);
   return isBehindAll;
 }
 
-/// The buffer is a partner in the step, so it may or may not have changed when the step goes on.
+std::vector<SMRange> lateLooksOf(const ComponentModel &component, function_ref<bool(const ir::Stmt &)> isUse) {
+  std::vector<SMRange> steps;
+  auto visit = [&](const ir::Stmt &s) {
+    bool late = false;
+    if (s.isAtomic())
+      findLateLook(s, false, component, isUse, late);
+    if (late)
+      steps.push_back(s.range);
+  };
+  if (any_of(component.shared, isView))
+    walk(*component.code, {.statement = visit});
+  return steps;
+}
+
 void Analyzer::refuseLateLooks() {
   DenseSet<const char *> reported;
-  for (const ComponentModel &component : model->components) {
-    auto visit = [&](const ir::Stmt &s) {
-      bool late = false;
-      if (s.isAtomic())
-        findLateLook(s, false, component, *model, late);
-      if (late && reported.insert(s.range.Start.getPointer()).second)
-        diagnostics.error(s.range, "this step looks into a buffer after it has used one")
+  for (const ComponentModel &component : model->components)
+    for (SMRange step : lateLooksOf(component, [&](const ir::Stmt &s) { return changesBuffer(s, *model); }))
+      if (reported.insert(step.Start.getPointer()).second)
+        diagnostics.error(step, "this step looks into a buffer after it has used one")
             .note("look first, or in a step of its own, or declare the channels `shared`");
-    };
-    if (any_of(component.shared, isView))
-      walk(*component.code, {.statement = visit});
-  }
 }
 
 } // namespace tenon
