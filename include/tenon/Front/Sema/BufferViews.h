@@ -21,7 +21,8 @@ bool isView(const VariableModel &column);
 bool looksIntoBuffers(const SystemModel &system);
 
 /// A clause that says why the looks of a system have no meaning in it, or nothing if they have one. They have none if a
-/// channel has several buffers or one of another type, or if the environment stands for the buffer.
+/// channel has several buffers or one of another type, if a look follows an action of its step in which the buffer
+/// takes part, or if the environment stands for the buffer.
 std::string whyLooksUndefined(const SystemModel &system, const Model &model);
 
 /// A clause that names a buffer which the system looks into and lacks, although some component of the model uses it.
