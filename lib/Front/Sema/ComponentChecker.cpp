@@ -1,6 +1,7 @@
 //===- ComponentChecker.cpp - One component with its parameters' values ---===//
 
 #include "ComponentChecker.h"
+
 #include "Buffers.h"
 #include "ComponentSummary.h"
 #include "UnsetLocals.h"

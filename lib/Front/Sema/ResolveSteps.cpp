@@ -40,8 +40,11 @@ void Analyzer::collectBoundNames(ArrayRef<const ast::Definition *> definitions) 
         pending.emplace_back(function);
     return true;
   };
-  for (size_t next = 0; next < pending.size(); ++next)
-    ast::walk(pending[next], note);
+  while (!pending.empty()) {
+    ast::Node next = pending.back();
+    pending.pop_back();
+    ast::walk(next, note);
+  }
 }
 
 /// Returns whether the system has the variables. If not, it reports why.
