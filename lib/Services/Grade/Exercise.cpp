@@ -263,9 +263,9 @@ Error Exercise::refuseSharing() {
 
 /// If the system has none of the named actions, all of its actions count.
 static void takeReference(GradedSystem &system, const SystemVersion &version, const std::vector<LabelId> &named,
-                          ArrayRef<NamedStep> steps) {
+                          ArrayRef<GradedStep> steps) {
   std::vector<LabelId> all = version.network.visibleAlphabet().labels();
-  for (const NamedStep &step : steps)
+  for (const GradedStep &step : steps)
     all.push_back(step.label);
   system.listed = LabelMatcher(system.labels, named);
   if (none_of(all, [&](LabelId label) { return system.listed.matches(label); }))
@@ -295,7 +295,7 @@ static std::vector<GradedChannel> visibleChannelsOf(const GradedSystem &system, 
           channel.isSent |= is_contained(who.leaf.component->writes, *number);
         }
       }
-  for (const NamedStep &step : stepsOf(system.name, lowering))
+  for (const GradedStep &step : stepsOf(system.name, lowering))
     channels.erase(step.label);
   std::vector<GradedChannel> all;
   append_range(all, make_second_range(channels));
@@ -317,9 +317,9 @@ Error Exercise::chooseActions(const SystemVersions &versions, Lowering &lowering
     named = judge->theModel().menus.back().labels;
   for (auto [system, version] : zip(systems, versions)) {
     append_range(all, version->network.visibleAlphabet().labels());
-    std::vector<NamedStep> steps = stepsOf(system.name, lowering);
+    std::vector<GradedStep> steps = stepsOf(system.name, lowering);
     takeReference(system, *version, named, steps);
-    for (const NamedStep &step : steps)
+    for (const GradedStep &step : steps)
       if (step.hasValues && !namedValues.contains(step.word))
         system.optionalArguments.push_back(step.label);
     system.channels = visibleChannelsOf(system, lowering);
@@ -355,7 +355,7 @@ bool Exercise::comparesSteps(const Goal &goal) const {
   for (StringRef side : {goal.subject.text, goal.property.text}) {
     FeatureSet features = featuresOf(side, "", written->theModel());
     hasArguments |= features.contains(Feature::StepArguments) || features.contains(Feature::StepValues);
-    for (const NamedStep &step : stepsOf(side, judge->lowering()))
+    for (const GradedStep &step : stepsOf(side, judge->lowering()))
       hasPlainSteps |= !step.hasValues;
   }
   return hasArguments && hasPlainSteps;
@@ -440,7 +440,7 @@ StringSet<> Exercise::comparedSteps() {
   if (!actions.empty())
     listed = LabelMatcher(settings.sema.labels, judge->theModel().menus.back().labels);
   for (const GradedSystem &system : systems)
-    for (const NamedStep &step : stepsOf(system.name, written->lowering()))
+    for (const GradedStep &step : stepsOf(system.name, written->lowering()))
       if (actions.empty() || listed.matches(step.label))
         words.insert(step.word);
   return words;
@@ -500,7 +500,7 @@ Lowered<SystemVersions> Exercise::lowerSystems(Lowering &lowering, const GradedS
       return lowered.failure();
     version = std::move(*lowered);
     version->shown = one.visiblePart(version->network.visibleAlphabet());
-    for (const NamedStep &step : stepsOf(one.own, lowering))
+    for (const GradedStep &step : stepsOf(one.own, lowering))
       if (is_contained(one.reference.shown.labels(), step.label) && !one.reference.hasValuesOf(step.label))
         version->ignoreArguments(step.label);
   }

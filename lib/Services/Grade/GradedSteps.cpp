@@ -8,9 +8,9 @@ using namespace llvm;
 
 namespace tenon {
 
-std::vector<NamedStep> stepsOf(StringRef system, Lowering &lowering) {
+std::vector<GradedStep> stepsOf(StringRef system, Lowering &lowering) {
   const Model &model = lowering.theModel();
-  std::vector<NamedStep> steps;
+  std::vector<GradedStep> steps;
   if (!model.hasData(system) || all_of(model.components, [](const ComponentModel &one) { return one.steps.empty(); }))
     return steps;
   for (const Participant &who : participantsOf(system, lowering))

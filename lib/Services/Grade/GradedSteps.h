@@ -12,14 +12,14 @@
 
 namespace tenon {
 
-struct NamedStep {
+struct GradedStep {
   llvm::StringRef word;   ///< The name in its component.
   LabelId label = 0;      ///< What the system calls it.
   bool hasValues = false; ///< Its labels have its arguments.
 };
 
 /// The named steps of a system. There are none if it has no components.
-std::vector<NamedStep> stepsOf(llvm::StringRef system, Lowering &lowering);
+std::vector<GradedStep> stepsOf(llvm::StringRef system, Lowering &lowering);
 
 /// The words behind which some label of the table goes on.
 llvm::StringSet<> wordsWithValues(const LabelTable &labels);
