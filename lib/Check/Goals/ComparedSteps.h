@@ -15,19 +15,23 @@ struct ComparedSteps {
   llvm::DenseSet<LabelId> left, right;
   /// The reverse: the right side has their arguments in its labels, and the left one has the bare name.
   llvm::DenseSet<LabelId> bare = {};
+  /// These labels begin with the name of a step, and go on with something else than its arguments, as `pay.done` does.
+  llvm::DenseSet<LabelId> unrelated = {};
 
   bool empty() const { return left.empty() && right.empty() && bare.empty(); }
+  /// The behavior of the right side, in which the `bare` steps have lost their arguments. It watches all `occurring`
+  /// values of its other steps, also those that it never has.
+  Lts asSeenFromLeft(const Lts &behavior, const Alphabet &occurring) const;
+
+private:
+  /// The one of the `steps` of which a label is a value.
+  std::optional<LabelId> stepOf(LabelId label, const llvm::DenseSet<LabelId> &steps, const LabelTable &labels) const;
 };
 
 /// It lowers the two sides only if a step has arguments, and visits no state. It fails if a side cannot be lowered,
-/// or if the arguments or messages of one name have types whose labels do not mean the same.
+/// if the arguments or messages of one name have types whose labels do not mean the same, or if just one side has a
+/// name both with and without values.
 Lowered<ComparedSteps> comparedSteps(const SimulationSide &left, const SimulationSide &right);
-
-/// The same behavior, but these steps have no arguments in their labels.
-Lts withoutValuesOf(const llvm::DenseSet<LabelId> &steps, const Lts &behavior);
-
-/// Makes a specification watch all `occurring` values of its `steps`, also those that it never has.
-Lts watchingValuesOf(const llvm::DenseSet<LabelId> &steps, const Lts &specification, const Alphabet &occurring);
 
 } // namespace tenon
 

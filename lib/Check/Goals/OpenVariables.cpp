@@ -643,9 +643,7 @@ static Expected<Answer> compareBesideOthers(const SimulationSide &left, const Si
       besideOthers(*ofRight, open, *steps, rightLacks.ofTypes, named->right, right.lowering.theBudget());
   if (!other)
     return other.takeError();
-  if (!named->bare.empty())
-    *other = withoutValuesOf(named->bare, *other);
-  Lts behavior = watchingValuesOf(named->right, other->renamed(right.name.str()), one->alphabet());
+  Lts behavior = named->asSeenFromLeft(*other, one->alphabet()).renamed(right.name.str());
   LoweredLts watcher = asSpecification(behavior, right.name, channels, one->alphabet(), right.lowering);
   if (!watcher)
     return problem(watcher.failure().reason);

@@ -353,13 +353,14 @@ private:
     return offers;
   }
 
-  Edge edgeOf(const ProgramAction &action, ArrayRef<DataValue> message, StateId target) {
+  /// A step that the bound cuts is a silent loop, so it only keeps its state from being a deadlock.
+  Edge edgeOf(const ProgramAction &action, bool isCut, ArrayRef<DataValue> message, StateId target) {
     work += packed ? EdgeWork : 8 * EdgeWork;
     Edge edge{LabelTable::Tau, LabelTable::Tau, target, isQuiet(action)};
     edge.isCrash = crashes.contains(action.label);
     if (auto owner = ownerOf.find(&action); owner != ownerOf.end())
       edge.movers = bitOf[owner->second] | sharers.lookup(action.label);
-    if (accesses.contains(&action) || (!showsHidden && hidden.contains(action.label)))
+    if (isCut || accesses.contains(&action) || (!showsHidden && hidden.contains(action.label)))
       return edge;
     LabelId seen = system.seenAs.lookup(action.label);
     edge.action = seen ? seen : action.label;
@@ -418,7 +419,7 @@ private:
       SmallVector<DataValue, 4> message;
       for (Term value : next.message)
         message.push_back(packed->evaluator().evaluate(value, row));
-      Edge &edge = found.emplace_back(edgeOf(next.action, message, numbered(next.state)));
+      Edge &edge = found.emplace_back(edgeOf(next.action, next.step.isCut, message, numbered(next.state)));
       if (showsStores && edge.movers != 0 && edge.target != ErrorState && accesses.contains(&next.action))
         edge.label = edge.action = storesOf(edge, row);
       if (observer)
@@ -438,7 +439,7 @@ private:
       return tried;
     }
     for (const ConcreteStates::Choice &choice : concrete->choicesAt(state)) {
-      found.push_back(edgeOf(transitionAt(system, choice.step->movers.front()).action,
+      found.push_back(edgeOf(transitionAt(system, choice.step->movers.front()).action, choice.step->isCut,
                              messageOf((*concrete)[state], *choice.step, choice.inputs),
                              concrete->follow(state, choice)));
       auto valueOf = [&](Term term) { return valueIn((*concrete)[state], choice.inputs, term); };
