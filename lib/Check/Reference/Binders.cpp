@@ -135,7 +135,8 @@ const Type *Machine::typeOfOperand(const ast::QuantifierExpr &e) const {
   scope.oldSurroundings = oldSurroundings;
   Frame &frame = scope.push(static_cast<const ast::Expr *>(&e));
   for (const ast::IndexSpec &index : e.indices) {
-    const Type *type = index.setVariable() ? &scope.typeOfWhole(index)->element() : nullptr;
+    const Type *whole = index.setVariable() ? scope.typeOfWhole(index) : nullptr;
+    const Type *type = whole ? &whole->element() : index.setVariable() ? &intType() : nullptr;
     if (Domain all = type || index.high ? Domain::unknown() : domainOf(index, {}); !type && all.size() > 0)
       type = all[0].type;
     frame.locals.push_back({&*index.variable, Datum::filled(type ? *type : intType(), Datum::Kind::Undefined)});

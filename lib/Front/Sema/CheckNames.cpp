@@ -155,6 +155,11 @@ ExprRef ExprChecker::named(const ast::NameExpr &e, Expected expected) {
                                                                : !analyzer.enumerationsWith(*label).empty());
   if (std::optional<ExprRef> value = isMember || findShared(e.name) ? std::nullopt : builtinValue(e, expected))
     return *value;
+  if (const SharedDeclaration *shared = findShared(e.name); label == e.name && shared && shared->variable && expected &&
+                                                            expected->isEnum() && expected->find(*label) &&
+                                                            unlessOption(shared->variable->type) == expected)
+    return operators().reject(e.range, "'" + e.name + "' is both a shared variable and a value of its type",
+                              "write `'" + e.name + "` for the value, or give the variable another name");
   if (label && expected && expected->isEnum() && (expected->find(*label) || *label != e.name || !findShared(e.name)))
     return member(*label, e.range, expected);
   if (e.name == "true" || e.name == "false")

@@ -152,8 +152,12 @@ StmtRef StatementChecker::communication(const ast::SimpleStatement &written, con
         .note("`select { … or … }` chooses between several");
     return nullptr;
   }
-  if (const ChannelModel *found = unit.ports()->findChannel(*name)) {
+  if (SmallVector<const ChannelModel *, 1> meant = unit.ports()->findChannels(*name); !meant.empty()) {
+    const ChannelModel *found = meant.front();
     ChannelModel channel = *found; // A call in the message can add channels.
+    for (const ChannelModel *other : meant)
+      if (written.value && other->type.valueType() != channel.type.valueType())
+        channel.type = ir::commonType(channel.type, other->type).value_or(channel.type);
     if (!written.value || !channel.buffer || &analyzer.model->channels[channel.buffer->writes.front()] != found)
       return withMessage({.kind = written.value ? Kind::Send : Kind::Receive, .range = written.range, .name = name},
                          written, channel);

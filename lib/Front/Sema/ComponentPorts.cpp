@@ -125,15 +125,17 @@ std::optional<ir::Interval> ComponentPorts::declaredIndices(const ir::Name &name
   return ir::Interval{DynamicAPInt(*llvm::min_element(all)), DynamicAPInt(*llvm::max_element(all))};
 }
 
-const ChannelModel *ComponentPorts::findChannel(const ir::Name &name) const {
+SmallVector<const ChannelModel *, 1> ComponentPorts::findChannels(const ir::Name &name) const {
+  SmallVector<const ChannelModel *, 1> found;
   std::vector<ir::LabelCase> cases = casesOf(name, labels);
   for (const ir::LabelCase &one : cases)
-    if (const ChannelModel *found = channelMeant(one.labels.front(), name))
-      return found;
+    if (const ChannelModel *channel = channelMeant(one.labels.front(), name))
+      found.push_back(channel);
   // There are no cases if the types do not bound an index.
-  auto found =
-      find_if(channels, [&](const ChannelModel &channel) { return cases.empty() && indicesIn(channel, name); });
-  return found == channels.end() ? nullptr : &*found;
+  for (const ChannelModel &channel : cases.empty() ? ArrayRef(channels) : ArrayRef<ChannelModel>())
+    if (indicesIn(channel, name))
+      found.push_back(&channel);
+  return found;
 }
 
 void ComponentPorts::reportNoChannel(const ir::Name &name, bool isVariable) const {

@@ -20,8 +20,8 @@ public:
   /// Gives a name its signature and its site.
   bool addCall(ir::Name &name, llvm::StringRef operation);
   std::optional<uint32_t> operationChannel(LabelId label, llvm::SMRange range);
-  /// The first channel that a name may mean.
-  const ChannelModel *findChannel(const ir::Name &name) const;
+  /// The channels that a name may mean.
+  llvm::SmallVector<const ChannelModel *, 1> findChannels(const ir::Name &name) const;
   void reportNoChannel(const ir::Name &name, bool isVariable) const;
   /// Adds the labels of `+ {…}`, where the name of a channel counts as both of its ends.
   void extendAlphabet(const ast::LabelSet &extension);

@@ -577,6 +577,7 @@ static void checkNoValues(const SystemLeaf &leaf, const ChannelModel &channel, L
 void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngine &diagnostics) {
   std::map<LabelId, const SystemLeaf *> crashes;
   std::map<LabelId, ChannelUse> uses;
+  std::map<LabelId, const ChannelModel *> firstChannels;
   // Channels that differ within a named composition stay apart, even if they get one name outside of it.
   std::map<std::pair<LabelId, const LabelOperation *>, LabelId> innerNames;
   std::set<LabelId> apart;
@@ -609,15 +610,16 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
             apart.insert(way.back());
       });
       for (LabelId label : labelsInSystem(channel.label, leaf, *model.labels)) {
+        const ChannelModel &first = *firstChannels.try_emplace(label, &channel).first->second;
+        if (kindOf(first, false) != kindOf(channel, false))
+          diagnostics
+              .error(system.range, "in '" + system.name + "' the channels '" + first.name + "' and '" + channel.name +
+                                       "' become one, and their types differ")
+              .note(first.range, "this one carries " + kindOf(first, true))
+              .note(channel.range, "and this one " + kindOf(channel, true));
         if (!system.isFlat && model.labels->isTagged(label) && !channel.message)
           continue;
         ChannelUse &use = uses[label];
-        if (use.declared && kindOf(*use.declared, false) != kindOf(channel, false))
-          diagnostics
-              .error(system.range, "in '" + system.name + "' the channels '" + use.declared->name + "' and '" +
-                                       channel.name + "' become one, and their types differ")
-              .note(use.declared->range, "this one carries " + kindOf(*use.declared, true))
-              .note(channel.range, "and this one " + kindOf(channel, true));
         if (!use.declared)
           use.declared = &channel;
         if (auto &users = reads ? use.readers : use.writers; users.empty() || users.back() != &leaf)

@@ -96,6 +96,8 @@ public:
       return rewriteParts(s);
     ExprRef exists = truth(true), isValue = truth(true);
     own.target = plainPlace(own.target, exists);
+    if (s->kind == Kind::Receive && isSharedPlace(*s->target) && !exists->constant)
+      return receiveIntoPart(*s);
     if ((s->kind == Kind::Insert || s->kind == Kind::Remove) && s->target->type.isSequence())
       own = *assign(own.target, withMember(own.target, s->value(), s->kind == Kind::Insert, sorts), s->range);
     std::vector<StmtRef> parts;
@@ -114,6 +116,21 @@ public:
   }
 
 private:
+  /// The writer can change a shared container within the step. So the indices come before the message, but only the
+  /// store behind it finds out whether the part exists.
+  StmtRef receiveIntoPart(Stmt receive) {
+    std::vector<StmtRef> parts;
+    ExprRef target = mapIndices(receive.target, [&](const ExprRef &index, DataType) {
+      if (index->constant)
+        return index;
+      return parts.emplace_back(assign(temporary("index", DataType(), index->range), index, receive.range))->target;
+    });
+    receive.target = temporary("message", storedType(*target), receive.target->range);
+    parts.push_back(make(receive));
+    parts.push_back(assign(target, receive.target, receive.range));
+    return statement(block(receive.range, std::move(parts)));
+  }
+
   /// The place as it can be named after a store to it. That needs some `stores` before, if its indices read it.
   ExprRef withLastingIndices(const ExprRef &place, std::vector<StmtRef> &stores) {
     return mapIndices(place, [&](const ExprRef &index, DataType) {

@@ -127,9 +127,12 @@ private:
     std::optional<Ports::Channel> channel = labels.empty() ? std::nullopt : context.ports->channel(labels.front(), s);
     if (!channel)
       return atomic(s.range, {compound(Kind::Fail, s.range)});
-    // The channels of one name can have different types, and Sema has checked the statement against one of them.
+    // The channels of one name can have different types. Sema has checked a receiver against the first of them, and has
+    // given a message a type that holds the values of all.
     const ExprRef &own = s.target ? s.target : s.value();
     ExprRef passed = s.target ? converted(temporary({}, channel->type, {}), own->type) : converted(own, channel->type);
+    if (s.target && own->type != channel->type.valueType() && !(own->type.isScalar() && channel->type.isScalar()))
+      passed = nullptr;
     if (!passed)
       context.diagnostics.error(own->range, "channel '" + sourceName(context.labels->path(labels.front())) +
                                                 "' carries values of type " + channel->type.name() +
