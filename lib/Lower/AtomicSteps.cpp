@@ -39,7 +39,7 @@ public:
 
   DefinedTerm compute(const ir::Expr &computation, FailureCauses &causes) {
     Way start;
-    start.now.failure = never;
+    start.now.failure = start.before.failure = never;
     Ways ways = run(*computation.body, std::move(start));
     if (problem)
       return {terms.number(sortOf(computation.type), {}), never};
@@ -97,6 +97,8 @@ private:
     /// Under a bound, these say that some value has left its range, and that the step fails unless the bound cuts it.
     Term overflow = nullptr, lateFailure = nullptr;
     std::vector<Stretched> stretched;
+    /// The step has read a shared variable so far; and it has written one without reading any.
+    Term hasRead = nullptr, overwrites = nullptr;
   };
   using Ways = std::vector<Way>;
 
@@ -148,8 +150,12 @@ private:
                                                      : terms.make(term->op(), operands, term->sort());
   }
 
+  /// The condition of a read says all that the step needs to get there, because the rest may wait or fail.
   void noteAccess(PlaceAccess access, Way &way) {
     Term isReached = terms.andOf(way.now.guard);
+    if (!access.isWrite)
+      isReached = terms.andOf({terms.andOf(way.before.guard), isReached,
+                               terms.notOf(terms.orOf({way.before.failure, way.now.failure, withheldFailure}))});
     bool isEarly = !access.isWrite && (!way.step.communication || isNameOfStep(*way.step.communication));
     // A partner may store before this way begins, and a step may go on beyond a range.
     if (!isEarly || needsPartner || way.overflow)
@@ -157,8 +163,7 @@ private:
     if (!isEarly)
       return;
     access.indices.insert(access.indices.begin(), way.step.action.choices.begin(), way.step.action.choices.end());
-    Term hasFailed = terms.orOf({way.now.failure, withheldFailure, orNever(way.overflow)});
-    addAccesses(earlyReads, access, terms.andOf({isReached, terms.notOf(hasFailed)}), terms);
+    addAccesses(earlyReads, access, terms.andOf({isReached, terms.notOf(orNever(way.overflow))}), terms);
   }
 
   Term valueOf(const ir::Expr &expression, Way &way) {
@@ -361,6 +366,8 @@ private:
         value = storedArray(way, variables[id], value, checks);
       else if (checks)
         checkRange(way, variables[id], value);
+      if (id >= ownVariables && id < stateVariables)
+        way.overwrites = terms.notOf(orNever(way.hasRead));
       Term old = index ? current(way, id) : nullptr;
       way.values[id] = !index ? value : terms.select(old, index) == value ? old : terms.store(old, index, value);
     }
@@ -498,6 +505,12 @@ private:
     way.choice = ++choices;
   }
 
+  void noteRead(const ir::Stmt &read, Way &way) {
+    Term reads = valueOf(*read.value(), way);
+    way.hasRead = terms.orOf({orNever(way.hasRead), reads});
+    way.overwrites = terms.andOf({orNever(way.overwrites), terms.notOf(reads)});
+  }
+
   Ways runSimple(const ir::Stmt &s, Way way) {
     Ways ways;
     switch (s.kind) {
@@ -526,6 +539,9 @@ private:
       break;
     case Kind::Evaluate:
       valueOf(*s.value(), way);
+      break;
+    case Kind::Read:
+      noteRead(s, way);
       break;
     case Kind::Assume:
     case Kind::Branch:
@@ -564,7 +580,7 @@ private:
       way.values.emplace(id, current(way, id));
     for (auto &[id, value] : way.values)
       value = terms.ifThenElse(isOther, current(other, id), value);
-    for (Term Way::*member : {&Way::overflow, &Way::lateFailure})
+    for (Term Way::*member : {&Way::overflow, &Way::lateFailure, &Way::hasRead, &Way::overwrites})
       if (way.*member != other.*member)
         way.*member = terms.ifThenElse(isOther, orNever(other.*member), orNever(way.*member));
     for (const Stretched &place : other.stretched)
@@ -751,7 +767,7 @@ private:
   }
 
   Ways run(const ir::Stmt &statement, Way way) {
-    if (statement.kind == Kind::Block || statement.kind == Kind::Branch ? problem.has_value() : !spend(statement))
+    if (is_contained({Kind::Block, Kind::Branch, Kind::Read}, statement.kind) ? problem.has_value() : !spend(statement))
       return {};
     SaveAndRestore within(running, statement.range.isValid() ? statement.range : running);
     switch (statement.kind) {
@@ -816,6 +832,9 @@ private:
       refuse(running, "a partner could see a value outside of its range");
     checkStretched(way);
     action.fits = unlessTrue(terms.notOf(orNever(way.lateFailure)));
+    bool isCall = action.kind == ActionKind::Write && action.isOperation();
+    if ((action.label == LabelTable::Tau || isCall) && orNever(way.overwrites) != never)
+      action.overwrites = way.overwrites;
     VariableId resumed = action.halves.empty() ? 0 : FirstResumed;
     for (auto [id, value] : way.values)
       if (id < stateVariables && value != terms.variable(id < ownVariables ? id : resumed + id, variables[id].sort))

@@ -56,6 +56,13 @@ void RaceSystem::narrow(ProgramAction &probe, const Origin &origin, int64_t firs
       terms);
 }
 
+/// Makes an action whose failures are blocked go to its end whenever its partners are ready.
+static void dropConditions(ProgramAction &action) {
+  action.guard = action.guardAfter = nullptr;
+  if (!action.halves.empty())
+    dropConditions(action.halves.back());
+}
+
 /// Whether the action is the part of a provider in a call.
 static bool answersCall(const ProgramAction &action) {
   return action.kind == ActionKind::Read && action.isOperation();
@@ -192,12 +199,15 @@ private:
     memory.locations.push_back({"Idle", /*accepting=*/true, /*end=*/false, {}, /*idle=*/true});
   }
 
-  /// An action that is possible where the step of a use is. It has effects only if partners may depend on them.
+  /// An action that is possible where the step of a use is, or for a read where its partners are ready. It has effects
+  /// only if partners may depend on them.
   ProgramTransition testOf(const Use &use, Location to) const {
     ProgramTransition test{
         use.from, ProgramAction::constraint(terms.boolean(true)), to, use.access().site->statement, {}};
     if (!use.isAlone()) {
       test.action = use.step->action;
+      if (!use.access().isWrite)
+        dropConditions(test.action);
     } else if (use.step) {
       test.action.choices = use.step->action.choices;
       addGuard(test.action, use.step->action.guard, terms);

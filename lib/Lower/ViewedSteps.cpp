@@ -9,8 +9,6 @@
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Lower/Lower.h"
 
-#include "llvm/ADT/SetVector.h"
-
 using namespace llvm;
 
 namespace tenon {
@@ -97,85 +95,11 @@ static bool isStoredOnDuty(VariableId id, const ProgramSystem &system) {
   });
 }
 
-/// Whether some way through a step leaves a store out, as a `cas` does that fails.
-static bool mayBeSkipped(const ProgramAction::Store &store) {
-  SmallSetVector<Term, 8> values;
-  values.insert(store.value);
-  for (size_t i = 0; i < values.size(); ++i)
-    if (Term value = values[i]; value->op() == TermOp::IfThenElse)
-      values.insert(std::next(value->operands().begin()), value->operands().end());
-  return any_of(values,
-                [&](Term value) { return value->op() == TermOp::Variable && value->variable() == store.variable; });
-}
-
-static bool holdsSequence(DataType type) {
-  type = type.innermost();
-  return type.isSequence() || (type.hasFields() && any_of(type.parts(), holdsSequence));
-}
-
-/// Whether a term mentions a shared variable, apart from those of such a type that the action stores to.
-static bool mentionsOthers(Term term, const ProgramAction &action, function_ref<bool(DataType)> isExempt,
-                           ArrayRef<ProgramVariable> variables) {
-  return term && any_of(variablesOf(term), [&](VariableId id) {
-           if (id >= variables.size() || !variables[id].isShared)
-             return isResumed(id);
-           const WrittenVariable *whole = variables[id].written.get();
-           return !whole || !isExempt(whole->type) || none_of(action.stores, [&](const ProgramAction::Store &store) {
-             const ProgramVariable &target = variables[store.variable];
-             return target.isShared && target.written && target.written->root == whole->root;
-           });
-         });
-}
-
-/// Whether a store takes its value from shared variables. The term for a shared array, list or sorted set also has the
-/// parts that stay, and these are not read.
-static bool fetchesShared(const ProgramAction::Store &store, const ProgramAction &action,
-                          ArrayRef<ProgramVariable> variables) {
-  if (!variables[store.variable].isShared)
-    return mentionsShared(store.value, variables);
-  SmallSetVector<Term, 8> layers;
-  layers.insert(store.value);
-  for (size_t i = 0; i < layers.size(); ++i) {
-    Term layer = layers[i];
-    auto fetches = [&](Term term) { return mentionsOthers(term, action, holdsSequence, variables); };
-    if (layer->op() == TermOp::Store) {
-      if (fetches(layer->operand(1)) || fetches(layer->operand(2)))
-        return true;
-      layers.insert(layer->operand(0));
-    } else if (layer->op() == TermOp::IfThenElse) {
-      if (fetches(layer->operand(0)))
-        return true;
-      layers.insert(std::next(layer->operands().begin()), layer->operands().end());
-    } else if ((layer->op() != TermOp::Variable || layer->variable() != store.variable) && fetches(layer)) {
-      return true;
-    }
-  }
-  return false;
-}
-
-/// Whether a step counts as a write of shared variables. One that may skip its stores, or that also tests or fetches
-/// shared variables, may only be spinning. So it counts only if it has changed something.
-static bool writesMemory(const ProgramAction &action, bool hasChanged, ArrayRef<ProgramVariable> variables) {
-  if (!storesShared(action, variables))
-    return false;
-  auto fetches = [&](const ProgramAction::Store &store) { return fetchesShared(store, action, variables); };
-  auto overwrites = [&](const ProgramAction::Store &store) {
-    return variables[store.variable].isShared && !mayBeSkipped(store);
-  };
-  // A plain write also tests whether its own variable has the part, or room for it.
-  auto hasTestedParts = [&](DataType type) { return !action.guard && type.isPadded(); };
-  return hasChanged ||
-         (any_of(action.stores, overwrites) && !mentionsShared(action.guard, variables) &&
-          !mentionsOthers(action.defined, action, hasTestedParts, variables) && none_of(action.stores, fetches));
-}
-
-/// Keeps the shared variables that no step reads, where only a change in them tells a write from spinning. One that
-/// starts with too many values cannot be kept.
-static void observeWrites(ProgramSystem &system) {
+void observeWrites(ProgramSystem &system) {
   BitVector decides(system.variables.size());
   for (const Program &program : system.components)
     for (const ProgramTransition &step : program.transitions)
-      if (step.action.label == LabelTable::Tau && !writesMemory(step.action, /*hasChanged=*/false, system.variables))
+      if (step.action.label == LabelTable::Tau && step.action.overwrites != system.terms->boolean(true))
         for (const ProgramAction::Store &store : step.action.stores)
           decides.set(store.variable);
   for (const Program &program : system.components)
@@ -265,8 +189,9 @@ void ViewedSteps::addDuties(const NamedStep &named, ThreadRoles::Role &role) con
   role.isUnfair = role.due.none();
 }
 
-ThreadRoles::Role plainRoleOf(const SystemStep &step, bool changesReader, const ProgramSystem &system,
-                              ArrayRef<SystemLeaf> leaves, const BitVector &passive) {
+ThreadRoles::Role plainRoleOf(const NamedStep &named, const ProgramSystem &system, ArrayRef<SystemLeaf> leaves,
+                              const BitVector &passive) {
+  const SystemStep &step = *named.step;
   BitVector nobody(leaves.size());
   ThreadRoles::Role role{nobody, nobody, nobody};
   ArrayRef<std::pair<uint32_t, uint32_t>> movers = step.movers;
@@ -279,12 +204,13 @@ ThreadRoles::Role plainRoleOf(const SystemStep &step, bool changesReader, const 
     return role;
   role.isSpurious = transitionAt(system, movers.front()).isSpurious;
   const ProgramAction &first = transitionAt(system, movers.front()).action;
-  bool writes = writesMemory(first, changesReader, system.variables), onlyReads = false;
+  bool writes = named.overwrites || (named.changesReader && storesShared(first, system.variables));
+  bool onlyReads = false;
   for (auto mover : movers) {
     const ProgramTransition &transition = transitionAt(system, mover);
     const ProgramAction &action = transition.action;
     if (action.kind == ActionKind::Read && action.isOperation())
-      onlyReads = mover != movers.front() && (action.stores.empty() || (!action.sent.empty() && !changesReader));
+      onlyReads = mover != movers.front() && (action.stores.empty() || (!action.sent.empty() && !named.changesReader));
     else if (!transition.isBystander && !passive[mover.first])
       role.moves.set(mover.first);
   }
@@ -300,7 +226,7 @@ ThreadRoles::Role plainRoleOf(const SystemStep &step, bool changesReader, const 
 }
 
 ThreadRoles::Role ViewedSteps::roleOf(const NamedStep &named) const {
-  ThreadRoles::Role role = plainRoleOf(*named.step, named.changesReader, system, leaves, passive);
+  ThreadRoles::Role role = plainRoleOf(named, system, leaves, passive);
   if (named.step->movers.empty() || role.isCrash)
     return role;
   if (named.isEager)

@@ -18,10 +18,13 @@ struct SeenStep {
 };
 SeenStep seenAs(const ProgramSystem &system, const NamedStep &named);
 
-/// Who moves and who acts in a step, before fairness has a say. `passive` is as in ViewedSteps, and `changesReader` as
-/// in NamedStep.
-ThreadRoles::Role plainRoleOf(const SystemStep &step, bool changesReader, const ProgramSystem &system,
-                              llvm::ArrayRef<SystemLeaf> leaves, const llvm::BitVector &passive);
+/// Who moves and who acts in a step, before fairness has a say. `passive` is as in ViewedSteps.
+ThreadRoles::Role plainRoleOf(const NamedStep &named, const ProgramSystem &system, llvm::ArrayRef<SystemLeaf> leaves,
+                              const llvm::BitVector &passive);
+
+/// Adds to ProgramSystem::observed the shared variables that no step reads, where only a change in them tells a write
+/// from spinning. One that starts with too many values is left out.
+void observeWrites(ProgramSystem &system);
 
 /// The compiled steps of a system after the passes that a view allows, with what they mean for its threads and
 /// conditions. Both the graph and the search on the fly read them. Only the compiled steps may be shared by threads.

@@ -17,8 +17,10 @@ public:
 
   /// The configurations from which a thread gets on within the bound.
   std::vector<bool> freeing(uint32_t thread) const { return reachableNodes(previous, getsOn[thread]); }
-  /// Adds those from which it does so beyond the bound, if `state` is one. It is false if the budget ends.
-  bool addBeyondBound(uint32_t thread, uint32_t state, std::vector<bool> &isFree, const Budget &budget) const;
+  /// Adds those from which it does so beyond the bound, if `state` is one. A doubt counts for that if `isLenient`. The
+  /// result is false if the budget ends.
+  bool addBeyondBound(uint32_t thread, uint32_t state, bool isLenient, std::vector<bool> &isFree,
+                      const Budget &budget) const;
   /// The configuration with a cut step that the search has asked about, if the first one lies in a terminal set.
   std::optional<uint32_t> askedAbout() const;
 
@@ -55,13 +57,15 @@ WaysOut::WaysOut(ConfigurationGraph &graph, size_t count, const ThreadRoles &thr
   }
 }
 
-bool WaysOut::addBeyondBound(uint32_t thread, uint32_t state, std::vector<bool> &isFree, const Budget &budget) const {
+bool WaysOut::addBeyondBound(uint32_t thread, uint32_t state, bool isLenient, std::vector<bool> &isFree,
+                             const Budget &budget) const {
   if (isFree[state])
     return true;
   llvm::BitVector waiting(threads.names.size());
-  std::optional<llvm::BitVector> freed =
+  std::optional<ThreadRoles::Freed> freed =
       threads.freedBeyond(graph.configuration(state).front(), waiting.set(thread), budget);
-  for (std::vector<uint32_t> pending(freed && freed->any() ? 1 : 0, state); !pending.empty();) {
+  bool isFreed = freed && (freed->surely.any() || (isLenient && freed->perhaps.any()));
+  for (std::vector<uint32_t> pending(isFreed ? 1 : 0, state); !pending.empty();) {
     uint32_t c = pending.back();
     pending.pop_back();
     if (!isFree[c])
@@ -100,7 +104,8 @@ std::optional<bool> certifyStuck(const Network &network, const ThreadRoles &thre
   }
   for (uint32_t thread = 0; thread < threads.names.size(); ++thread) {
     std::vector<bool> isFree = ways.freeing(thread);
-    if (!llvm::all_of(asked, [&](uint32_t c) { return ways.addBeyondBound(thread, c, isFree, budget); }))
+    auto add = [&](uint32_t c) { return ways.addBeyondBound(thread, c, claim.found.has_value(), isFree, budget); };
+    if (!llvm::all_of(asked, add))
       return std::nullopt;
     if (claim.found ? isFree.front() == claim.stuck[thread] : llvm::is_contained(isFree, false))
       return false;

@@ -218,7 +218,9 @@ std::optional<SourceCertifier::Graph> SourceCertifier::graphOf(const Answer &ans
                                order = std::move(builder.order)](StateId s, const BitVector &waiting,
                                                                  const Budget &budget) {
     constexpr size_t FewStates = 1000;
-    return reference::freedBeyondBound(*interpreter, order[s], waiting, std::max(order.size(), FewStates), budget);
+    BitVector freed =
+        reference::freedBeyondBound(*interpreter, order[s], waiting, std::max(order.size(), FewStates), budget);
+    return ThreadRoles::Freed{freed, BitVector(waiting).reset(freed)};
   };
   return Graph{std::move(graph), isExact, std::move(values), beginsWithChoice};
 }
@@ -263,8 +265,8 @@ std::optional<bool> SourceCertifier::certifyStuck(const Answer &answer) const {
   // not.
   ThreadRoles threads = graph->threads;
   threads.freedBeyond = [&](StateId s, const BitVector &waiting, const Budget &budget) {
-    std::optional<BitVector> freed = graph->threads.freedBeyond(s, waiting, budget);
-    return freed == waiting ? freed : std::nullopt;
+    std::optional<ThreadRoles::Freed> freed = graph->threads.freedBeyond(s, waiting, budget);
+    return freed && freed->perhaps.none() ? freed : std::nullopt;
   };
   return agrees(answer, tenon::certifyStuck(graph->network, threads, {}, lowering.theBudget()));
 }

@@ -37,6 +37,12 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
     result.reason = lowering.theBudget().describe(search.limit);
     return add(question, std::move(result));
   }
+  if (!search.found && search.undecided.any()) {
+    result.reason = "'" + system->threads.names[search.undecided.find_first()] +
+                    "' waits for ever within the bound, and it is not known whether a step beyond it would free the "
+                    "thread; raise the bound, or mark the wait with `idle`";
+    return add(question, std::move(result));
+  }
   result.verdict = search.found ? Verdict::Violated : Verdict::Holds;
   if (search.found)
     system->tidy(result.counterexample.emplace(system->runAlong(*search.found, search.stuck)));

@@ -26,8 +26,11 @@ std::vector<Outcome> CommonStep::finish(const Party &party, const Memory &memory
   Outcomes outcomes = party.offer->finish(party.given, memory);
   if (!found.missing)
     found.missing = outcomes.missing;
-  if (!party.lacksValue)
+  if (!party.lacksValue) {
+    if (!outcomes.reads.empty())
+      outcomes.all.push_back({.hasFailed = true, .accesses = std::move(outcomes.reads), .onlyReads = true});
     return std::move(outcomes.all);
+  }
   if (outcomes.all.empty())
     return {{.state = 0, .isDoubtful = true}};
   for (Outcome &outcome : outcomes.all) {
@@ -98,8 +101,10 @@ void CommonStep::runFirstHalves(const Meeting &meeting, Parties &parties, ArrayR
 }
 
 void CommonStep::runSecondHalves(Meeting meeting, ArrayRef<Party> parties) {
-  if (parties.empty())
-    return found.all.push_back(std::move(meeting));
+  if (parties.empty()) {
+    bool isStep = none_of(meeting.parts, [](const Meeting::Part &part) { return part.outcome.onlyReads; });
+    return (isStep ? found.all : found.unfinished).push_back(std::move(meeting));
+  }
   const Party &party = parties.front();
   for (Outcome &outcome : party.outcome ? std::vector{*party.outcome} : finish(party, meeting.shared)) {
     Meeting longer = meeting;

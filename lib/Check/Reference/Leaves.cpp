@@ -199,6 +199,7 @@ private:
   Outcomes outcomesOf(Ways ways) {
     assert(ways.waiting.empty() && "a step has one communication");
     Outcomes outcomes{.missing = ways.missing, .isBlocked = ways.isBlocked, .usesShared = ways.usesShared};
+    outcomes.reads = std::move(ways.reads);
     for (Machine &machine : ways.done) {
       outcomes.mayWait |= machine.hasGuessed;
       outcomes.all.push_back(outcomeOf(std::move(machine)));

@@ -39,6 +39,7 @@ struct Outcome {
   std::vector<Duty> duties = {};
   std::vector<Access> accesses = {};
   bool isSpurious = false;
+  bool onlyReads = false; ///< It is no end of the step, and only has the `accesses` up to a wait or a failure.
 };
 
 struct Outcomes {
@@ -47,6 +48,7 @@ struct Outcomes {
   bool isBlocked = false;
   bool mayWait = false;    ///< An undefined value has decided whether it goes on.
   bool usesShared = false; ///< As in Ways.
+  std::vector<Access> reads = {}; ///< As in Ways.
 };
 
 struct Offer {

@@ -63,21 +63,24 @@ struct NextAccesses {
 } // namespace
 
 /// "A thread can next make each access of a step that is possible and does not fail", and "each read that it gets to
-/// before it has to wait, fails or meets a partner".
-bool isRace(ArrayRef<Prospect> prospects, ArrayRef<Meeting> meetings) {
+/// before it has to wait or fails". It gets to a read behind a communication if its partners could finish the step.
+bool isRace(ArrayRef<Prospect> prospects, const Meetings &meetings) {
   std::vector<NextAccesses> all;
   for (uint32_t leaf = 0; leaf < prospects.size(); ++leaf)
     all.push_back({{leaf}, prospects[leaf].reads});
   auto fails = [](const Meeting::Part &part) { return part.outcome.state == ErrorState || part.outcome.failsLate; };
-  for (const Meeting &meeting : meetings) {
-    if (any_of(meeting.parts, fails))
+  for (const Meeting &meeting : concat<const Meeting>(meetings.all, meetings.unfinished)) {
+    auto failing = make_filter_range(meeting.parts, fails);
+    bool isStep = failing.empty();
+    if (!isStep && (!hasSingleElement(failing) || !failing.begin()->outcome.onlyReads))
       continue;
     NextAccesses &next = all.emplace_back();
     for (const Meeting::Part &part : meeting.parts) {
       // "An operation runs for its caller", so it can race with the next access of its own provider.
       if (part.offer->kind != Offer::Kind::Answer)
         next.leaves.push_back(part.leaf);
-      append_range(next.accesses, part.outcome.accesses);
+      if (isStep || part.outcome.onlyReads)
+        append_range(next.accesses, part.outcome.accesses);
     }
   }
   return std::ranges::find_first_of(all, all, &NextAccesses::raceWith) != all.end();

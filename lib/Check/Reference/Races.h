@@ -11,7 +11,7 @@ namespace tenon::reference {
 void addReadsOfNamedSteps(Ways &ways);
 
 /// Whether the state with these prospects and steps is a data race. The time is quadratic in their accesses.
-bool isRace(llvm::ArrayRef<Prospect> prospects, llvm::ArrayRef<Meeting> meetings);
+bool isRace(llvm::ArrayRef<Prospect> prospects, const Meetings &meetings);
 
 } // namespace tenon::reference
 

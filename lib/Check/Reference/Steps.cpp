@@ -112,6 +112,7 @@ private:
 
   void failAlone(const Party &party, bool isDoubtful) {
     std::vector<Outcome> outcomes = step.finish(party, nullptr);
+    erase_if(outcomes, std::mem_fn(&Outcome::onlyReads));
     Outcome failed{ErrorState, /*hasFailed=*/true, isDoubtful};
     if (!outcomes.empty()) {
       failed.ran = outcomes.front().ran;

@@ -650,7 +650,7 @@ Expansion Interpreter::expand(State state, std::optional<ArrayRef<Rational>> inp
       add(meeting, watcher, expansion, missing);
   if (missing)
     return choose(*missing);
-  expansion.hasRace = options.findsRaces && isRace(prospects, meetings.all);
+  expansion.hasRace = options.findsRaces && isRace(prospects, meetings);
   expansion.isPartial = meetings.isPartial || file.isPartial;
   if (!inputs && expansion.cutSteps.empty() && all_of(expansion.steps, std::mem_fn(&Step::isDoubtful))) {
     expansion.mayBeDeadlock = isDeadlock(prospects, /*isSure=*/false);

@@ -172,7 +172,7 @@ uint32_t FiniteStates::listOffers(std::vector<Offer> &list) {
       for (auto [variant, step] : enumerate(runner->stepsOf(rule, present.data()))) {
         if (step.inputCount != 0 && runner->guardHolds(step, position, present.data()))
           addChoices({&table->rules[rule].transition->action, uint64_t(rule) << 32 | variant, position, step.received(),
-                      step.source.movers, step.filter.term != nullptr, step.fails, &step},
+                      step.source.movers, step.filter.term != nullptr, step.fails, &step, &step.source},
                      list);
         ++position;
       }

@@ -14,13 +14,13 @@ namespace tenon {
 Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const uint64_t *after) {
   bool changesReader = false;
   for (VariableId id : make_first_range(step.updates))
-    if (const ProgramVariable &variable = table.system.variables[id];
-        variable.isShared || (step.source.movers.size() > 1 && variable.component == step.source.movers[1].first))
+    if (isOfReader(table.system.variables[id], step.source))
       for (const BitField &field : table.layout.cellsOf(id))
         changesReader |= field.get(state) != field.get(after);
+  bool overwrites = step.source.overwrites && machine.holds(step.overwrites);
   auto address = reinterpret_cast<uintptr_t>(&step);
   SmallString<64> key(StringRef(reinterpret_cast<const char *>(&address), sizeof(address)));
-  key.append({isEager ? "e" : "-", changesReader ? "c" : "-"});
+  key.append({isEager ? "e" : "-", changesReader ? "c" : "-", overwrites ? "o" : "-"});
   for (PackedCode::Root value : step.message)
     machine.spell(value, key);
   bool changesState =
@@ -38,7 +38,7 @@ Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const u
   auto [entry, isNew] = table.named.actions.try_emplace(key, table.named.steps.size());
   if (isNew) {
     NamedStep &named = table.named.steps.emplace_back(
-        NamedStep{&step.source, {}, isEager, changesReader, changesState, std::move(dutyValues)});
+        NamedStep{&step.source, {}, isEager, changesReader, overwrites, changesState, std::move(dutyValues)});
     for (Term value : ArrayRef(step.source.message).take_front(step.message.size()))
       named.message.push_back(machine.slowly(value));
   }

@@ -62,7 +62,8 @@ static std::vector<BitVector> neededVariables(const Program &program, ArrayRef<P
   for (const ProgramTransition &transition : program.transitions) {
     const ProgramAction &action = transition.action;
     std::vector<BitVector> &own = uses.emplace_back(action.stores.size() + 1, none);
-    for (Term term : {action.guard, action.defined, action.guardAfter, action.definedAfter, action.fits})
+    for (Term term :
+         {action.guard, action.defined, action.guardAfter, action.definedAfter, action.fits, action.overwrites})
       markVariables(term, own.front());
     for (const StepChoice &choice : action.choices)
       for (Term bound : {choice.low, choice.high})

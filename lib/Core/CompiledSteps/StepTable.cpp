@@ -238,6 +238,8 @@ PackedStep StepTable::compile(SystemStep source, const Place *from) const {
   for (const StepDuty &duty : plan.namesSteps ? ArrayRef(step.source.duties) : ArrayRef<StepDuty>())
     for (std::vector<PackedCode::Root> &values = step.duties.emplace_back(); Term value : duty.values)
       values.push_back(step.code.add(value));
+  if (plan.namesSteps && step.source.overwrites)
+    step.overwrites = step.code.add(step.source.overwrites);
   step.inputCount = countValues(step.received());
   step.cleared.resize(layout.words());
   step.raised.resize(layout.words());

@@ -38,6 +38,7 @@ struct PackedStep {
   uint32_t wakes = 0; ///< Bit c % 32 is set if component c may have become eager at a buffer.
   llvm::SmallVector<PackedCode::Root, 1> message;    ///< It is compiled only if steps are named.
   std::vector<std::vector<PackedCode::Root>> duties; ///< So are the values of these.
+  PackedCode::Root overwrites;                       ///< So is this, if the source has it.
   /// For the step to the initial states, this says where each number of its inputs stands in
   /// ProgramSystem::initialRows.
   std::vector<std::optional<uint32_t>> columns;

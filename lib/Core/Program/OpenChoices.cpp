@@ -53,6 +53,8 @@ void OpenChoices::close(SystemStep &step) const {
       for (StepDuty &duty : step.duties)
         for (Term &value : duty.values)
           value = terms.instantiate(value, index, name);
+      if (step.overwrites)
+        step.overwrites = terms.instantiate(step.overwrites, index, name);
       for (SystemStep::Update &update : step.updates)
         update.value = terms.instantiate(update.value, index, name);
     }

@@ -130,7 +130,8 @@ template <typename Action, typename Visit> static void forEachTerm(Action &actio
   llvm::for_each(action.sent, visit);
   for (auto &duty : action.duties)
     llvm::for_each(duty.values, visit);
-  for (auto *term : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter, &action.fits})
+  for (auto *term :
+       {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter, &action.fits, &action.overwrites})
     unlessNull(*term);
   for (auto &choice : action.choices) {
     visit(choice.low);

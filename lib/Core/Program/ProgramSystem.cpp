@@ -310,8 +310,14 @@ private:
   }
 
   void keep(SystemStep step) {
-    if (step.guard != never)
-      choices.close(steps.emplace_back(std::move(step)));
+    if (step.guard == never)
+      return;
+    if (transitionAt(system, step.movers.front()).action.overwrites &&
+        !llvm::is_contained(llvm::ArrayRef(step.target).take_front(monitorPosition()), ErrorLocation)) {
+      const ProgramAction &first = actionOf(step.movers.front());
+      step.overwrites = given(first.overwrites, llvm::ArrayRef(step.message).take_back(first.inputs.size()));
+    }
+    choices.close(steps.emplace_back(std::move(step)));
   }
 
   void keepFailure(SystemStep step) {

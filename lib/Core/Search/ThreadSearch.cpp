@@ -219,8 +219,10 @@ private:
     BitVector stuck, spinning;
   };
   void excuseAtBound(ArrayRef<StateId> members, BitVector &stuck);
+  void excuseFreed(StateId state, BitVector &waiting);
 
   std::vector<Found> sets;
+  BitVector undecided;
   uint64_t completed = 0;
 };
 
@@ -238,12 +240,29 @@ void StuckSets::excuseAtBound(ArrayRef<StateId> members, BitVector &stuck) {
         first = std::min(own, first.value_or(own));
       }
   }
-  if (!first || stuck.none() || limit != Budget::Limit::None)
+  if (!first)
     return;
-  if (std::optional<BitVector> freed = threads.freedBeyond(*first, stuck, budget))
-    stuck.reset(*freed);
-  else
+  // It takes long to leave a thread undecided. So it is asked about again only for a set that will be reported.
+  BitVector askedLast = stuck;
+  askedLast &= undecided;
+  stuck.reset(askedLast);
+  excuseFreed(*first, stuck);
+  if (stuck.any()) {
+    excuseFreed(*first, askedLast);
+    stuck |= askedLast;
+  }
+}
+
+void StuckSets::excuseFreed(StateId state, BitVector &waiting) {
+  if (waiting.none() || limit != Budget::Limit::None)
+    return;
+  std::optional<ThreadRoles::Freed> freed = threads.freedBeyond(state, waiting, budget);
+  if (!freed) {
     limit = budget.causeOfFailure();
+    return;
+  }
+  waiting.reset(freed->surely).reset(freed->perhaps);
+  undecided |= freed->perhaps;
 }
 
 std::optional<uint32_t> StuckSets::complete(const detail::ComponentView &component) {
@@ -285,6 +304,7 @@ StuckSearch StuckSets::run() {
                                        : lassoThrough(start, set.spinning, [&](StateId) { return everybody; });
     result.found->prefix = std::move(prefix);
   }
+  result.undecided = undecided;
   if ((result.limit = limit) != Budget::Limit::None)
     result.found.reset();
   return result;

@@ -73,7 +73,8 @@ struct OrderWriter {
   void putAction(const ProgramAction &action, TermContext &context) {
     put(static_cast<uint64_t>(action.kind), action.label, action.isCompound, action.takesUndefined, action.isChoosy,
         action.message != nullptr, action.isOperation());
-    for (Term term : {action.guard, action.defined, action.guardAfter, action.definedAfter, action.fits})
+    for (Term term :
+         {action.guard, action.defined, action.guardAfter, action.definedAfter, action.fits, action.overwrites})
       putTerm(term);
     put(action.sent.size());
     for (Term term : action.sent)
@@ -207,7 +208,8 @@ struct OrderReader {
     bool hasMessage = getFlag();
     auto message = std::make_shared<MessageType>(getFlag(), std::vector<DataType>(), std::nullopt);
     action.message = hasMessage ? message : nullptr;
-    for (Term *term : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter, &action.fits})
+    for (Term *term :
+         {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter, &action.fits, &action.overwrites})
       *term = getTerm();
     action.sent.resize(get());
     for (Term &term : action.sent)

@@ -130,7 +130,11 @@ private:
     bool adds = word == "fetchAdd";
     ExprRef place = takes(2, "it is called as in `" + word + "(x, 1)`") ? changedPlace(adds) : nullptr,
             value = valueFor(adds ? unwrapped(place) : place, 1);
-    return value ? fetchAndStore(place, adds ? std::optional(ir::Op::Add) : std::nullopt, value, call.range) : nullptr;
+    if (!value)
+      return nullptr;
+    if (!adds && !call.needsValue)
+      return storeAtomically(place, value, call.range);
+    return fetchAndStore(place, adds ? std::optional(ir::Op::Add) : std::nullopt, value, call.range);
   }
 
   ExprRef any() const {

@@ -138,7 +138,7 @@ ExprRef ExprChecker::callOperation(const ast::LabelElement &callee, ArrayRef<con
 ExprRef ExprChecker::call(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments, SMRange range,
                           bool needsValue, const ast::TypeName *type) {
   StringRef word = callee.parts.back().name;
-  if (std::optional<ExprRef> builtin = checkBuiltin({callee, arguments, range, type}, *this))
+  if (std::optional<ExprRef> builtin = checkBuiltin({callee, arguments, range, type, needsValue}, *this))
     return *builtin && needsValue && !(*builtin)->function->result
                ? operators().reject(range, "'" + word + "' returns no value")
                : *builtin;

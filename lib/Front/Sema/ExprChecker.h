@@ -224,6 +224,7 @@ struct WrittenCall {
   llvm::ArrayRef<const ast::Expr *> arguments;
   llvm::SMRange range;
   const ast::TypeName *type; ///< As in ast::CallExpr.
+  bool needsValue;
 };
 
 /// Checks the call if it is built in (CheckBuiltins.cpp).

@@ -112,6 +112,7 @@ static unsigned ownEffectsOf(const Stmt &s) {
   case Kind::Instance:
   case Kind::Prelude:
   case Kind::Access:
+  case Kind::Read:
   case Kind::Unreached:
   case Kind::Call:
   case Kind::Arguments:

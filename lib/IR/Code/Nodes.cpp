@@ -147,6 +147,7 @@ NodeShape shapeOf(Stmt::Kind kind) {
                                      {"pick", 1, 0, Stage::Order},
                                      {"prelude", 0, Any},
                                      {"access", 0, 0, Stage::Order},
+                                     {"read", 1, 0, Stage::Order},
                                      {"unreached", 0, Any, Stage::Order, Stage::Queues},
                                      {"call", Any, 1, Stage::Order, Stage::Order},
                                      {"arguments", 0, Any, Stage::Calls},

@@ -223,7 +223,7 @@ private:
               "has a value of the wrong type");
     if (is_contained({Kind::All, Kind::Any, Kind::Not}, s.kind))
       require(all_of(s.children, isTestNode), shape, "has a part that is no test");
-    if (is_contained({Kind::Test, Kind::Assume, Kind::Branch, Kind::Assert}, s.kind))
+    if (is_contained({Kind::Test, Kind::Assume, Kind::Branch, Kind::Assert, Kind::Read}, s.kind))
       require(s.value()->type == DataType::boolean(), shape, "has no condition");
     if (s.isLoop() || is_contained({Kind::If, Kind::Await, Kind::Rounds}, s.kind))
       require(isTestNode(s.children.front()), shape, "does not begin with a test");
@@ -233,6 +233,7 @@ private:
 
   void checkPlace(const Stmt &s, const NodeShape &shape, Context context) {
     require(context.isInLoop || (s.kind != Kind::Break && s.kind != Kind::Continue), shape, "stands in no loop");
+    require(context.isWithinStep || s.kind != Kind::Read, shape, "stands outside of an atomic step");
     if (context.isWithinStep)
       require(!is_contained({Kind::Idle, Kind::Unfair, Kind::Accept, Kind::Access, Kind::Await, Kind::Rounds, Kind::All,
                              Kind::Any, Kind::Prelude},

@@ -115,6 +115,12 @@ ExprRef fetchAndStore(const ExprRef &place, std::optional<Op> op, const ExprRef 
   return call.finish({atomic(range, {assign(old, source, range), assign(target, stored, range), call.returns(old)})});
 }
 
+ExprRef storeAtomically(const ExprRef &place, const ExprRef &value, SMRange range) {
+  CallBuilder call("store", range);
+  ExprRef target = call.place(place);
+  return call.finish({atomic(range, {assign(target, call.value(value), range)})});
+}
+
 /// What an update reads, in one access that fails if the place does not exist.
 static ExprRef checkedSourceOf(const UpdatedPlace &updated) {
   const ExprRef &source = updated.source();

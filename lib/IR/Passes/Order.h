@@ -20,6 +20,7 @@ namespace tenon::ir {
 struct Surroundings {
   bool isProvider = false; ///< Operations can change the variables of the component between its steps.
   bool isWithinStep = false;
+  bool isPlainAccess = false;     ///< The outermost Atomic around it is plain.
   bool followsAccess = false;     ///< Its step may have had an access before it.
   bool notesReads = false;        ///< It is a part of Rounds that do so.
   llvm::SMRange libraryCall = {}; ///< In a function of the library, this is the call that the user has written.
@@ -29,6 +30,9 @@ StmtRef orderStatement(const StmtRef &s, const Surroundings &around);
 
 /// An expression that is computed within one step, with each of its calls as a Do, and without Let.
 ExprRef settled(const ExprRef &e);
+
+/// The Read that stands in front of these values within an atomic step. It is null if they read no shared variable.
+StmtRef readOf(llvm::ArrayRef<ExprRef> values);
 
 /// What a statement does beside computing its values.
 enum class Use {

@@ -3,6 +3,7 @@
 #include "Order.h"
 
 #include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Code/Walk.h"
 
 #include "llvm/Support/SaveAndRestore.h"
@@ -76,6 +77,8 @@ Prelude::Prelude(SMRange range, ArrayRef<ExprRef> values, Use use, const Surroun
   for (const ExprRef &value : values)
     count += value->effects.accesses;
   if (around.isWithinStep) {
+    if (StmtRef read = around.isPlainAccess ? nullptr : readOf(values))
+      parts.push_back(read);
     unstable |= Effects::ReadsShared;
     isSplit = use == Use::Call || hasCall(values, [](const Expr &e) {
                 return e.name || (e.function && e.function->form() == Function::Form::Steps);
@@ -108,9 +111,14 @@ ExprRef Prelude::keep(const ExprRef &value) {
   auto isLent = [](const Variable &variable) { return variable.isLent; };
   bool mayChange =
       isSplit && (value->effects.has(unstable) || ((unstable & Effects::ReadsOwn) != 0 && mentions(*value, isLent)));
-  if (!mayChange || mayLackValue(*value)) {
+  if (!mayChange) {
     failNow(value);
     return value;
+  }
+  if (mayLackValue(*value)) {
+    ExprRef hasValue = make({Op::HasValue, DataType::boolean(), {value}, value->range});
+    ExprRef kept = keep(hasValue);
+    return choiceOf(kept, keep(choiceOf(surely(hasValue), valueIfPresent(value), number(0))), neutralOf(Op::Min));
   }
   ExprRef kept = around.isWithinStep ? temporary("value", storedType(*value), value->range)
                                      : newScratch(storedType(*value), value->range);

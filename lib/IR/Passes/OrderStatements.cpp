@@ -16,6 +16,12 @@ unsigned ownAccessesOf(const Stmt &s) {
   return s.meetsPartner() || s.usesQueue() || s.kind == Kind::Synchronized ? 1 : 0;
 }
 
+/// Whether a statement looks at the shared place that it changes. `+=` on a container only writes.
+static bool readsItsTarget(const Stmt &s) {
+  return s.usesQueue() || (is_contained({Kind::Update, Kind::Lock, Kind::Unlock, Kind::Synchronized}, s.kind) &&
+                           s.target && isSharedPlace(*s.target));
+}
+
 /// Whether the statement is no more than a call, which can store its result by itself.
 static bool isDirectCall(const Stmt &s) {
   if (s.kind != Kind::Evaluate && (s.kind != Kind::Assign || isSharedPlace(*s.target)))
@@ -76,6 +82,7 @@ private:
       return withChildren(s, std::move(children));
     }
     default:
+      around.isPlainAccess |= s->isPlain && !around.isWithinStep;
       around.isWithinStep |= s->isAtomic();
       if (s->target || s->name || !s->operands.empty())
         return isDirectCall(*s) ? call(*s) : step(*s);
@@ -130,6 +137,8 @@ private:
   StmtRef step(const Stmt &s) {
     constexpr Use Uses[] = {Use::Local, Use::Access, Use::Accesses};
     Prelude prelude(s.range, valuesOf(s), Uses[ownAccessesOf(s)], around, unreached);
+    if (around.isWithinStep && readsItsTarget(s))
+      prelude.add(simple(Kind::Read, {}, nullptr, truth(true)));
     Stmt own = s;
     own.name = mapIndices(s.name, [&](const ExprRef &index) { return prelude.next(index); });
     if (s.usesQueue())

@@ -197,9 +197,8 @@ private:
     SaveAndRestore more(copies, copiesWith(*domain));
     std::vector<ExprRef> instances;
     forEachCandidate(*domain, [&](const ExprRef &value) {
-      ExprRef part = substitute(e.operands[1], {{e.variable.get(), value}}), counts = isInDomain(value, domain);
-      // A minimum that may have no value cannot wait in a variable, so all its indices are copied.
-      part = part->op == Op::Min || part->op == Op::Max ? unroll(part) : expression(part);
+      ExprRef part = expression(substitute(e.operands[1], {{e.variable.get(), value}}));
+      ExprRef counts = isInDomain(value, domain);
       instances.push_back(e.op == Op::Forall ? eitherOf(negation(counts), part)
                           : e.op == Op::Exists || e.op == Op::First
                               ? bothOf(counts, part)

@@ -26,9 +26,15 @@ struct NamedStep {
   std::vector<DataValue> message;
   bool isEager = false;       ///< The steps of the other components were left out.
   bool changesReader = false; ///< It gives a new value to a variable of its second mover, or to a shared one.
+  bool overwrites = false;    ///< SystemStep::overwrites holds.
   bool changesState = false;  ///< It is only set for a step with duties.
   std::vector<std::string> dutyValues = {}; ///< For each duty of the step, a key for its values.
 };
+
+/// Whether a change of the variable by this step counts for NamedStep::changesReader.
+inline bool isOfReader(const ProgramVariable &variable, const SystemStep &step) {
+  return variable.isShared || (step.movers.size() > 1 && variable.component == step.movers[1].first);
+}
 
 /// The zero vector is no state of the system. Its successors are the initial states.
 ///

@@ -81,6 +81,7 @@ public:
     bool isFiltered;                                      ///< Not all inputs may do.
     bool fails;                                           ///< It takes a component to ERROR.
     const PackedStep *step;
+    const SystemStep *source; ///< Its target is right only for its movers.
     llvm::SmallVector<int64_t, 2> chosen = {};
 
     /// The values of all inputs of the step, given those that the environment sends.

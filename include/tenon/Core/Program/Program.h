@@ -175,6 +175,9 @@ struct ProgramAction {
   /// In a system with a bound, this says that no value leaves its range. Where one does, the conditions above let the
   /// step run to its end, and it goes to ERROR unless the bound cuts it.
   Term fits = nullptr;
+  /// Where this holds, the step writes shared variables and reads none. So it is more than spinning, even if it changes
+  /// nothing. Only a silent step or a call has it, and here null means never.
+  Term overwrites = nullptr;
   std::vector<PlaceAccess> accesses = {}; ///< They are not among its terms().
 
   // The actions of the paper. `type` is the channel's.

@@ -94,6 +94,7 @@ struct SystemStep {
   llvm::SmallVector<std::pair<uint32_t, uint32_t>, 2>
       movers;                   ///< (component, position in its transitions); the monitor counts as the last component.
   std::vector<StepDuty> duties; ///< Those of each mover in turn.
+  Term overwrites = nullptr;    ///< That of its first mover, as in ProgramAction. A step that fails has none.
   bool isCut = false;           ///< It stands for a step that would pass the bound.
 };
 

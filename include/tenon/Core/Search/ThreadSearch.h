@@ -37,10 +37,13 @@ struct ThreadRoles {
   /// If a bound cuts some step, the network has one component, with a state that stands for all that lies beyond the
   /// bound. The steps into that state are seen as this label, and so is its only step, which is a loop.
   std::optional<LabelId> beyond;
+  struct Freed {
+    llvm::BitVector surely;  ///< A run has been found for each of these.
+    llvm::BitVector perhaps; ///< For each of these, there is neither a run nor a proof that none exists.
+  };
   /// Which of the `waiting` threads could act or come to rest after a state in which a step is cut, if no step were cut
   /// and no range tested. Crashes and spurious wakeups do not count. There is no result if the budget ends.
-  std::function<std::optional<llvm::BitVector>(StateId state, const llvm::BitVector &waiting, const Budget &budget)>
-      freedBeyond;
+  std::function<std::optional<Freed>(StateId state, const llvm::BitVector &waiting, const Budget &budget)> freedBeyond;
 
   bool hasSpuriousSteps() const;
   /// Whether the terminal sets of the network are not simply those in which fair choice ends.
@@ -77,6 +80,8 @@ struct StuckSearch {
   /// It leads to where the `stuck` threads are. Its cycle has a move of each of them that can still compute or read.
   std::optional<Lasso> found;
   llvm::BitVector stuck;
+  /// These wait in some terminal set, and it is not known whether the steps beyond the bound could free them.
+  llvm::BitVector undecided;
   bool reachesError = false;
   Budget::Limit limit = Budget::Limit::None;
   SearchStatistics statistics;

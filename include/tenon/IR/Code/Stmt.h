@@ -73,6 +73,7 @@ struct Stmt {
     Pick,      ///< It stores any value of the domain a. After the layout, that is a position in `type`, unless int.
     Prelude,   ///< The children end no step. They are a part of the steps of what follows.
     Access,    ///< An access follows, so a step that has had one ends here.
+    Read,      ///< The atomic step around it reads a shared variable if a holds, even if no later code shows that.
     Unreached, ///< The children never run, and only count for the alphabet.
     Call,      ///< x is the body of `function`, the operands are its arguments, and `target` may take its result.
     Arguments, ///< A block that passes arguments which are not all constant to the Body at its end.

@@ -32,6 +32,8 @@ ExprRef passPlace(const ExprRef &place, std::vector<ExprRef> &arguments, std::ve
 ExprRef compareAndSet(const ExprRef &place, const ExprRef &expected, const ExprRef &value, llvm::SMRange range);
 /// It stores the value, or the result of `op` on the old value and this one. It gives the old value.
 ExprRef fetchAndStore(const ExprRef &place, std::optional<Op> op, const ExprRef &value, llvm::SMRange range);
+/// An `exchange` whose result is dropped. It is an atomic store that reads nothing.
+ExprRef storeAtomically(const ExprRef &place, const ExprRef &value, llvm::SMRange range);
 /// `y = e` within another assignment. It is a plain store, and gives the stored value without reading it again.
 ExprRef storeAndGive(const ExprRef &place, const ExprRef &value, llvm::SMRange range);
 /// `x++` and `++x`, with Add or Subtract. A shared x is read in one step, and written in another.

@@ -1,0 +1,74 @@
+//===- OrderReads.cpp - Where an atomic step reads shared variables -------===//
+//
+// A step that reads shared variables and changes none may only be spinning, whatever it stores. Later passes drop the
+// reads whose values do not matter, and add others to write a part of a variable. So a Read keeps what the source does.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Order.h"
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Walk.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+namespace {
+
+/// Computes the condition under which expressions read a shared variable. When in doubt, they do.
+class ReadCondition {
+public:
+  explicit ReadCondition(bool areOwnVariablesStable) : areOwnVariablesStable(areOwnVariablesStable) {}
+
+  ExprRef of(ArrayRef<ExprRef> values) {
+    ExprRef reads = truth(false);
+    for (const ExprRef &value : values)
+      if (!reads->isSurely(true))
+        reads = eitherOf(of(*value), reads);
+    return reads;
+  }
+
+private:
+  ExprRef of(const Expr &e) {
+    if (e.constant || !e.effects.has(Effects::ReadsShared))
+      return truth(false);
+    if (ExprRef reads = known.lookup(&e))
+      return reads;
+    ExprRef reads = ofParts(e);
+    known[&e] = reads;
+    return reads;
+  }
+
+  ExprRef ofParts(const Expr &e) {
+    // A function with steps has its own Read statements.
+    if (e.variable || (e.function && e.function->form() == Function::Form::Reads))
+      return truth(true);
+    if (!is_contained({Op::And, Op::Or, Op::Conditional}, e.op) || !isKnownBefore(e.operand(0)))
+      return of(expressionsOf(e));
+    ExprRef first = settled(e.operands.front());
+    ExprRef second = of(e.operand(1));
+    if (e.op == Op::Conditional)
+      return choiceOf(first, second, of(e.operand(2)));
+    return bothOf(e.op == Op::And ? first : negation(first), second);
+  }
+
+  /// Whether a condition can be computed in front of its statement.
+  bool isKnownBefore(const Expr &condition) const {
+    return condition.constant || (areOwnVariablesStable && !condition.mayFail &&
+                                  !condition.effects.has(Effects::ReadsShared | Effects::Calls));
+  }
+
+  bool areOwnVariablesStable;
+  DenseMap<const Expr *, ExprRef> known;
+};
+
+} // namespace
+
+StmtRef readOf(ArrayRef<ExprRef> values) {
+  bool acts = any_of(values, [](const ExprRef &value) { return value->effects.has(Effects::Acts); });
+  ExprRef reads = ReadCondition(!acts).of(values);
+  return reads->isSurely(false) ? nullptr : simple(Kind::Read, {}, nullptr, reads);
+}
+
+} // namespace tenon::ir
