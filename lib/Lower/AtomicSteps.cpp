@@ -25,21 +25,21 @@ public:
     VariableId firstShared, firstTemporary;
     VariableIds idOf;
     ArrayRef<ChannelModel> channels = {};
-    RangeRules rules = {};
+    StepRules rules = {};
     bool rangesEndLoops = false; ///< They do so even on a way on which a value may have left its range.
   };
 
   AtomicRunner(const Frame &frame, TermContext &terms, std::optional<Diagnostic> &problem)
       : channels(frame.channels), rangeTests(frame.rules.tests), elastic(frame.rules.elastic),
-        rangesEndLoops(frame.rangesEndLoops), ownVariables(frame.firstShared), stateVariables(frame.firstTemporary),
-        variables(frame.variables), terms(terms), problem(problem), expressions(terms, variables, frame.idOf),
-        unranged(terms, variables, frame.idOf) {
+        makesAttempts(frame.rules.makesAttempts), rangesEndLoops(frame.rangesEndLoops), ownVariables(frame.firstShared),
+        stateVariables(frame.firstTemporary), variables(frame.variables), terms(terms), problem(problem),
+        expressions(terms, variables, frame.idOf), unranged(terms, variables, frame.idOf) {
     unranged.trustsRanges = false;
   }
 
   DefinedTerm compute(const ir::Expr &computation, FailureCauses &causes) {
     Way start;
-    start.now.failure = start.before.failure = never;
+    start.now.failure = never;
     Ways ways = run(*computation.body, std::move(start));
     if (problem)
       return {terms.number(sortOf(computation.type), {}), never};
@@ -61,7 +61,7 @@ public:
       for (Way &way : std::exchange(ways, {}))
         llvm::move(follow(piece, std::move(way)), std::back_inserter(ways));
     std::vector<AtomicStep> all;
-    for (Way &way : ways)
+    for (Way &way : concat<Way>(ways, attempts))
       if (!problem)
         completeHalves(all.emplace_back(finished(way)).action);
     return all;
@@ -150,20 +150,36 @@ private:
                                                      : terms.make(term->op(), operands, term->sort());
   }
 
-  /// The condition of a read says all that the step needs to get there, because the rest may wait or fail.
   void noteAccess(PlaceAccess access, Way &way) {
     Term isReached = terms.andOf(way.now.guard);
-    if (!access.isWrite)
-      isReached = terms.andOf({terms.andOf(way.before.guard), isReached,
-                               terms.notOf(terms.orOf({way.before.failure, way.now.failure, withheldFailure}))});
     bool isEarly = !access.isWrite && (!way.step.communication || isNameOfStep(*way.step.communication));
+    if (!access.isWrite && !isEarly)
+      addAttempt(way, access);
     // A partner may store before this way begins, and a step may go on beyond a range.
-    if (!isEarly || needsPartner || way.overflow)
+    if (access.isWrite || (isEarly && needsPartner) || way.overflow)
       addAccesses(way.step.action.accesses, access, isReached, terms);
     if (!isEarly)
       return;
     access.indices.insert(access.indices.begin(), way.step.action.choices.begin(), way.step.action.choices.end());
-    addAccesses(earlyReads, access, terms.andOf({isReached, terms.notOf(orNever(way.overflow))}), terms);
+    Term hasFailed = terms.orOf({way.now.failure, withheldFailure, orNever(way.overflow)});
+    addAccesses(earlyReads, access, terms.andOf({isReached, terms.notOf(hasFailed)}), terms);
+  }
+
+  /// Ends a copy of a way that has met its partner, whatever the rest of the step would do.
+  void addAttempt(Way way, ArrayRef<PlaceAccess> reads = {}) {
+    if (!makesAttempts)
+      return;
+    way.now.guard.push_back(terms.notOf(orNever(way.overflow)));
+    way.overflow = way.lateFailure = nullptr;
+    way.stretched.clear();
+    way.step.isAttempt = true;
+    ProgramAction &action = way.step.action;
+    action.accesses = reads;
+    // Nobody looks at the result of an operation that has not ended.
+    if (action.kind == ActionKind::Read && action.isOperation() && action.sent.empty())
+      for (const DataType &type : drop_begin(action.message->scalars, action.message->argumentScalars))
+        action.sent.push_back(constantOf(terms, leastValue(variableOf({}, type))));
+    attempts.push_back(std::move(way));
   }
 
   Term valueOf(const ir::Expr &expression, Way &way) {
@@ -453,6 +469,9 @@ private:
       input.narrowTo(variableOf({}, type));
       append_range(received, scalarsOf(action.inputs.emplace_back(input).name));
     }
+    // An operation ends before its caller goes on, and so does a writer before its reader.
+    if (reads != channel.isOperation())
+      addAttempt(way);
     if (source.target)
       store(way, source.target,
             source.target->type.isArray() ? std::vector{arrayOfElements(received, terms)} : received,
@@ -522,8 +541,11 @@ private:
       way.step.action.signature = s.signature;
       if (!s.operands.empty())
         way.step.action.arguments = valuesOf(s.value(), way);
-      for (LabelId label : s.labels)
+      for (LabelId label : s.labels) {
         meet(ways.emplace_back(way), s, ActionKind::Event, label);
+        if (!isNameOfStep(s))
+          addAttempt(ways.back());
+      }
       return ways;
     case Kind::Receive:
     case Kind::Send:
@@ -832,8 +854,7 @@ private:
       refuse(running, "a partner could see a value outside of its range");
     checkStretched(way);
     action.fits = unlessTrue(terms.notOf(orNever(way.lateFailure)));
-    bool isCall = action.kind == ActionKind::Write && action.isOperation();
-    if ((action.label == LabelTable::Tau || isCall) && orNever(way.overwrites) != never)
+    if (action.label == LabelTable::Tau && orNever(way.overwrites) != never)
       action.overwrites = way.overwrites;
     VariableId resumed = action.halves.empty() ? 0 : FirstResumed;
     for (auto [id, value] : way.values)
@@ -887,7 +908,7 @@ private:
   ArrayRef<ChannelModel> channels;
   RangeTests rangeTests;
   BitVector elastic;
-  bool rangesEndLoops;
+  bool makesAttempts, rangesEndLoops;
   VariableId ownVariables;
   VariableId stateVariables; ///< How many of `variables` are no temporaries.
   ArrayRef<ProgramVariable> variables;
@@ -904,6 +925,7 @@ private:
   bool needsPartner = false; ///< Some way through the step has a communication, a call or an action.
   enum class RangeTest { Now, Late, AtEnd } rangeTest = RangeTest::Now; ///< It is Now except within a store.
   Stretched storing{};
+  Ways attempts;
   bool makesHalves = false;
   bool cutsLoops = false;      ///< Within a Retest.
   bool picksConstants = false; ///< Each value of a choice is a way of its own.
@@ -946,7 +968,7 @@ DefinedTerm computedTerm(const ir::Expr &computation, DataTerms &outer, FailureC
 
 std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Model &model,
                                     const ComponentModel &component, ArrayRef<ProgramVariable> variables,
-                                    TermContext &terms, std::optional<Diagnostic> &problem, const RangeRules &rules,
+                                    TermContext &terms, std::optional<Diagnostic> &problem, const StepRules &rules,
                                     std::vector<PlaceAccess> *reads) {
   auto own = static_cast<VariableId>(component.variables.size()),
        state = own + static_cast<VariableId>(component.shared.size());

@@ -22,11 +22,12 @@
 
 namespace tenon {
 
-/// When the steps of a component test ranges.
-struct RangeRules {
+/// When the steps of a component test ranges, and what is made beside them.
+struct StepRules {
   RangeTests tests = RangeTests::AtOnce;
   /// Under a bound, these variables may leave their ranges within a step, as long as they come back.
   llvm::BitVector elastic = {};
+  bool makesAttempts = false; ///< As in ProgramOptions.
 };
 
 /// One transition of those that an `atomic` block stands for.
@@ -34,6 +35,7 @@ struct AtomicStep {
   ProgramAction action;
   ir::Stmt::Kind exit = ir::Stmt::Kind::Block; ///< Break, Continue or Return; Block where it gets to its end.
   const ir::Stmt *communication = nullptr;     ///< The read, write, call or plain action, if it has one.
+  bool isAttempt = false;                      ///< As in ProgramTransition.
 };
 
 /// How an `assert` fails, without the condition.
@@ -48,7 +50,7 @@ DefinedTerm computedTerm(const ir::Expr &computation, DataTerms &outer, FailureC
 /// variable, or if a loop has no bound. It adds to `reads` what belongs into ProgramLocation::reads.
 std::vector<AtomicStep> atomicSteps(llvm::ArrayRef<StepPath::Piece> pieces, const Model &model,
                                     const ComponentModel &component, llvm::ArrayRef<ProgramVariable> variables,
-                                    TermContext &terms, std::optional<Diagnostic> &problem, const RangeRules &rules,
+                                    TermContext &terms, std::optional<Diagnostic> &problem, const StepRules &rules,
                                     std::vector<PlaceAccess> *reads = nullptr);
 
 } // namespace tenon

@@ -25,38 +25,33 @@ static std::vector<Location> sameLocations(const Program &own, const Program &ot
 }
 
 /// The programs of `bounded` lack what only values outside of their ranges could get to, as `when (now > 3)` for a
-/// `0..3`. So the system is lowered once more. If some step is valid only because of a range, `bounded` has to do.
-bool BeyondBound::prepare() {
+/// `0..3`. So the system is lowered once more. That fails if some step is valid only because of a range.
+void BeyondBound::prepare() {
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   size_t mark = diagnostics.all().size();
   Lowered<ProgramSystem> unranged = lowerSystem(source, lowering, {.keepsChoices = true, .ranges = RangeTests::Never});
   diagnostics.takeSince(mark);
-  if (lowering.theBudget().exceeded() != Budget::Limit::None)
-    return false;
-  auto matchesLocations = [&](const ProgramSystem &other) {
-    locations.clear();
-    for (auto [own, theirs] : zip_equal(bounded->components, other.components))
-      locations.push_back(sameLocations(own, theirs));
-    return none_of(locations, [](const std::vector<Location> &same) { return same.empty(); });
-  };
-  if (unranged && matchesLocations(*unranged)) {
-    system = std::move(*unranged);
-  } else {
-    matchesLocations(system.emplace(*bounded));
-    system->bound = nullptr;
-  }
+  if (!unranged)
+    return;
+  for (auto [own, theirs] : zip_equal(bounded->components, unranged->components))
+    if (locations.emplace_back(sameLocations(own, theirs)).empty())
+      return;
+  system = std::move(*unranged);
   system->variables = withoutRanges(std::move(system->variables));
   observeWrites(*system);
   intervals.emplace(*system, bounded->variables, source.leaves, passive);
   if (FiniteStates::canEnumerate(*system))
-    runs.emplace(*system, source.leaves, passive);
-  return true;
+    runs.emplace(*system, bounded->variables, source.leaves, passive);
 }
 
 std::optional<ThreadRoles::Freed> BeyondBound::freed(StateMeaning state, const BitVector &waiting,
                                                      const Budget &budget) {
-  if (!system && !prepare())
+  if (!std::exchange(isPrepared, true))
+    prepare();
+  if (lowering.theBudget().exceeded() != Budget::Limit::None)
     return std::nullopt;
+  if (!system)
+    return ThreadRoles::Freed{BitVector(waiting.size()), waiting};
   for (auto [same, location] : zip_equal(locations, state.locations))
     location = same[location];
   std::optional<BitVector> possible = intervals->mayBeFreed(state, waiting, budget);

@@ -27,12 +27,13 @@ public:
   std::optional<ThreadRoles::Freed> freed(StateMeaning state, const llvm::BitVector &waiting, const Budget &budget);
 
 private:
-  bool prepare();
+  void prepare();
 
   std::shared_ptr<const ProgramSystem> bounded;
   const SystemModel &source;
   llvm::BitVector passive;
   Lowering &lowering;
+  bool isPrepared = false;
   std::optional<ProgramSystem> system;          ///< It has the variables of `bounded`, but no bound and no ranges.
   std::vector<std::vector<Location>> locations; ///< For each location of a component of `bounded`, that of `system`.
   std::optional<BeyondIntervals> intervals;

@@ -2,6 +2,8 @@
 
 #include "BeyondRuns.h"
 
+#include "TrustedRanges.h"
+
 #include "tenon/Lower/ViewedSteps.h"
 #include "tenon/Support/WorkMeter.h"
 
@@ -90,6 +92,10 @@ void BeyondRuns::Search::take(const Offer &offer, ArrayRef<DataValue> inputs, co
   FiniteStates::Loose after;
   if (!states.follow(offer, inputs, after))
     return;
+  if (!owner.isFaithful(after)) {
+    isExhaustive = false;
+    return;
+  }
   noteActors(offer, inputs, before.row, after);
   reach(std::move(after));
 }
@@ -129,9 +135,20 @@ static StepPlan planOfNeededVariables(ProgramSystem system) {
   return planSteps(system, {.resetDead = true, .dropUnused = true});
 }
 
-BeyondRuns::BeyondRuns(const ProgramSystem &system, ArrayRef<SystemLeaf> leaves, const BitVector &passive)
-    : system(system), leaves(leaves), passive(passive), states(system), layout(system.variables),
-      needed(planOfNeededVariables(system)) {}
+BeyondRuns::BeyondRuns(const ProgramSystem &system, ArrayRef<ProgramVariable> declared, ArrayRef<SystemLeaf> leaves,
+                       const BitVector &passive)
+    : system(system), declared(declared), leaves(leaves), passive(passive), states(system), layout(system.variables),
+      needed(planOfNeededVariables(system)), trusted(variablesWithTrustedRanges(declared, leaves)) {}
+
+bool BeyondRuns::isFaithful(const FiniteStates::Loose &state) const {
+  return all_of(trusted, [&](VariableId id) {
+    auto fits = [&](int64_t number) {
+      return declared[id].low->numerator <= number && declared[id].high->numerator >= number;
+    };
+    return !states.isLive(state.place, id) ||
+           all_of(ArrayRef(state.row).slice(layout.offset(id), layout.size(id)), fits);
+  });
+}
 
 bool BeyondRuns::decidesSteps(const Place &place, VariableId variable) const {
   uint32_t component = system.variables[variable].component;

@@ -19,9 +19,10 @@ namespace tenon {
 
 class BeyondRuns {
 public:
-  /// FiniteStates::canEnumerate() holds of the system, and `passive` is as in ViewedSteps. The arguments must outlive
-  /// this.
-  BeyondRuns(const ProgramSystem &system, llvm::ArrayRef<SystemLeaf> leaves, const llvm::BitVector &passive);
+  /// FiniteStates::canEnumerate() holds of the system, whose variables are the `declared` ones without their ranges.
+  /// `passive` is as in ViewedSteps. The arguments must outlive this.
+  BeyondRuns(const ProgramSystem &system, llvm::ArrayRef<ProgramVariable> declared, llvm::ArrayRef<SystemLeaf> leaves,
+             const llvm::BitVector &passive);
 
   /// Which of the `waiting` threads act or come to rest in some run from a state. The search stops when all have, or
   /// after a few hundred thousand steps. There is no result if the budget ends.
@@ -33,13 +34,17 @@ private:
 
   /// Whether the value of a variable at this place can decide which steps are possible, then or later.
   bool decidesSteps(const Place &place, VariableId variable) const;
+  /// Whether the lowered code means what the source does in this state (TrustedRanges.h).
+  bool isFaithful(const FiniteStates::Loose &state) const;
 
   const ProgramSystem &system;
+  llvm::ArrayRef<ProgramVariable> declared;
   llvm::ArrayRef<SystemLeaf> leaves;
   const llvm::BitVector &passive;
   FiniteStates states;
   RowLayout layout;
   StepPlan needed;
+  std::vector<VariableId> trusted;
 };
 
 } // namespace tenon

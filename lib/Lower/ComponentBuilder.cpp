@@ -53,7 +53,7 @@ public:
         graph(controlGraphOf(source)), transitions(source, model, program.variables, terms, problem),
         finder(graph, [this](const ir::Stmt &action) { return transitions.waysOut(action); }) {}
 
-  Program build(const RangeRules &ranges);
+  Program build(const StepRules &rules);
 
 private:
   /// A location whose transitions still lead to points.
@@ -120,7 +120,7 @@ ComponentBuilder::Draft ComponentBuilder::draftOf(Point point) {
     bool isSpurious = llvm::any_of(
         path.pieces, [](const StepPath::Piece &piece) { return piece.edge->action && piece.edge->action->isSpurious; });
     for (ProgramTransition &transition : transitions.of(path)) {
-      transition.to = path.onlyFails ? point : finder.restAfter(transition.to);
+      transition.to = path.onlyFails || transition.isAttempt ? point : finder.restAfter(transition.to);
       transition.isUnfair = path.isUnfair;
       transition.isSpurious = isSpurious;
       transition.hasOwnFairness = component.fairness.isValid();
@@ -152,8 +152,8 @@ std::vector<ComponentBuilder::Draft> ComponentBuilder::drafts() {
   return all;
 }
 
-Program ComponentBuilder::build(const RangeRules &ranges) {
-  transitions.ranges = ranges;
+Program ComponentBuilder::build(const StepRules &rules) {
+  transitions.rules = rules;
   std::vector<Draft> all = drafts();
   std::vector<Location> locationOf(graph.points.size());
   for (auto [number, draft] : llvm::enumerate(all))
@@ -176,7 +176,7 @@ Program ComponentBuilder::build(const RangeRules &ranges) {
   if (component.code->start)
     addStartAndFinish();
   nameLocations();
-  if (ranges.tests == RangeTests::Never)
+  if (rules.tests == RangeTests::Never)
     program.variables = withoutRanges(std::move(program.variables));
   return std::move(program);
 }
@@ -308,6 +308,6 @@ void ComponentBuilder::nameLocations() {
 
 Program tenon::lowerBody(const ComponentModel &component, const Model &model, TermContext &terms,
                          std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> mayGoOn,
-                         const RangeRules &ranges) {
-  return ComponentBuilder(component, model, terms, problem, mayGoOn).build(ranges);
+                         const StepRules &rules) {
+  return ComponentBuilder(component, model, terms, problem, mayGoOn).build(rules);
 }

@@ -12,7 +12,7 @@ namespace tenon {
 /// and the program is incomplete if it says no.
 Program lowerBody(const ComponentModel &component, const Model &model, TermContext &terms,
                   std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> mayGoOn,
-                  const RangeRules &ranges = {});
+                  const StepRules &rules = {});
 
 } // namespace tenon
 

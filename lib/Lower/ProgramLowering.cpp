@@ -58,7 +58,7 @@ static Lowered<Program> programWithinBudget(const ComponentModel &component, Low
                                 stop.limit = budget.exceeded();
                                 return stop.limit == Budget::Limit::None;
                               },
-                              {options.ranges, elastic});
+                              {options.ranges, elastic, options.makesAttempts});
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   if (problem) {
     diagnostics.error(problem->range, problem->message).notes = problem->notes;

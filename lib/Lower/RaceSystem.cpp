@@ -29,7 +29,7 @@ Lowered<ProgramSystem> lowerWithAccesses(const SystemModel &system, Lowering &lo
       known->second = withSites(*leaf.component, lowering);
     leaf.component = &known->second;
   }
-  return lowerSystem(marked, lowering, {.keepsChoices = true});
+  return lowerSystem(marked, lowering, {.keepsChoices = true, .makesAttempts = true});
 }
 
 /// The condition that the place of an access has one of so many scalars from `first` on.
@@ -56,13 +56,6 @@ void RaceSystem::narrow(ProgramAction &probe, const Origin &origin, int64_t firs
       terms);
 }
 
-/// Makes an action whose failures are blocked go to its end whenever its partners are ready.
-static void dropConditions(ProgramAction &action) {
-  action.guard = action.guardAfter = nullptr;
-  if (!action.halves.empty())
-    dropConditions(action.halves.back());
-}
-
 /// Whether the action is the part of a provider in a call.
 static bool answersCall(const ProgramAction &action) {
   return action.kind == ActionKind::Read && action.isOperation();
@@ -87,8 +80,7 @@ public:
     stops.resize(system.components.size());
     for (const auto &[variable, list] : uses)
       for (const Use &use : list)
-        if (use.claim != 0)
-          addStop(use.component, use.from);
+        noteUse(use);
     for (const auto &[variable, list] : uses)
       for (const Use &use : list) {
         if (use.claim != 0)
@@ -191,6 +183,7 @@ private:
     };
     claimed = addVariable("_claim", claims.size());
     claimedOffset = addVariable("_claimedOffset", lastOffset);
+    isSpoiled = terms.equal(spoiled = addVariable("_spoiled", 1), terms.integer(1));
     isUnclaimed = terms.equal(claimed, terms.integer(0));
     result.claimedOffset = claimedOffset->variable();
     Program &memory = system.components.emplace_back();
@@ -199,21 +192,25 @@ private:
     memory.locations.push_back({"Idle", /*accepting=*/true, /*end=*/false, {}, /*idle=*/true});
   }
 
-  /// An action that is possible where the step of a use is, or for a read where its partners are ready. It has effects
-  /// only if partners may depend on them.
+  /// An action that is possible where the step of a use is. It has effects only if partners may depend on them.
   ProgramTransition testOf(const Use &use, Location to) const {
     ProgramTransition test{
         use.from, ProgramAction::constraint(terms.boolean(true)), to, use.access().site->statement, {}};
     if (!use.isAlone()) {
       test.action = use.step->action;
-      if (!use.access().isWrite)
-        dropConditions(test.action);
     } else if (use.step) {
       test.action.choices = use.step->action.choices;
       addGuard(test.action, use.step->action.guard, terms);
     }
     test.action.isCompound = true;
     return test;
+  }
+
+  void noteUse(const Use &use) {
+    if (use.claim != 0)
+      addStop(use.component, use.from);
+    if (!use.rivals.empty() && use.step && use.step->isAttempt)
+      attempted.insert(use.step->action.label);
   }
 
   /// Gives a component the location at which it waits after a claim. A provider still takes calls there, so it has one
@@ -223,7 +220,7 @@ private:
     std::map<Location, Location> &known = stops[component];
     if (known.contains(from))
       return;
-    auto isAnswer = [](const ProgramTransition &step) { return answersCall(step.action); };
+    auto isAnswer = [](const ProgramTransition &step) { return answersCall(step.action) && !step.isAttempt; };
     if (!known.empty() && none_of(program.transitions, isAnswer)) {
       known.emplace(from, known.begin()->second);
       return;
@@ -274,9 +271,26 @@ private:
     ProgramTransition probe = testOf(use, ErrorLocation);
     Origin origin{Origin::Kind::Probe, 0, use.accesses};
     requireAccess(probe.action, origin, isClaimed, terms);
+    if (!attempted.empty())
+      addGuardToHalves(probe.action, terms.notOf(isSpoiled));
     steps[use.component].emplace_back(probe, origin);
     if (auto stop = stops[use.component].find(use.from); use.isOfOperation() && stop != stops[use.component].end())
       steps[use.component].emplace_back(probe, origin).first.from = stop->second;
+  }
+
+  void addGuardToHalves(ProgramAction &action, Term condition) const {
+    for (ProgramAction &part : concat<ProgramAction>(MutableArrayRef(action), action.halves))
+      addGuard(part, condition, terms);
+  }
+
+  /// A probe for a read only needs its partners to come to the meeting. If such an attempt meets an ordinary step
+  /// instead, the run is no longer one of the system, so it rules out all later probes.
+  void prepareAttempt(ProgramAction &action) const {
+    addGuardToHalves(action, terms.notOf(terms.orOf({isUnclaimed, isSpoiled})));
+    ProgramAction::Store spoils{spoiled->variable(), nullptr, terms.integer(1)};
+    action.stores.push_back(spoils);
+    if (!action.halves.empty())
+      action.halves.back().stores.push_back(spoils);
   }
 
   /// Puts the new steps of a component among its own. None of these may take away the grounds of a claim.
@@ -285,12 +299,16 @@ private:
     std::vector<std::pair<ProgramTransition, Origin>> &all = steps[component];
     for (uint32_t position = 0; ProgramTransition & step : std::exchange(program.transitions, {})) {
       bool changesGrounds = any_of(step.action.variablesWritten(), [&](VariableId id) { return grounds.contains(id); });
-      if (changesGrounds && answersCall(step.action))
+      Origin origin{Origin::Kind::Step, position++};
+      if (step.isAttempt && (!step.action.accesses.empty() || !attempted.contains(step.action.label)))
+        continue;
+      if (step.isAttempt)
+        prepareAttempt(step.action);
+      else if (changesGrounds && answersCall(step.action))
         withdrawClaim(step.action);
       else if (changesGrounds)
-        for (ProgramAction &part : concat<ProgramAction>(MutableArrayRef(step.action), step.action.halves))
-          addGuard(part, isUnclaimed, terms);
-      all.emplace_back(std::move(step), Origin{Origin::Kind::Step, position++});
+        addGuardToHalves(step.action, isUnclaimed);
+      all.emplace_back(std::move(step), std::move(origin));
     }
     stable_sort(all, [](const auto &a, const auto &b) { return a.first.from < b.first.from; });
     std::vector<Origin> &origins = result.origins.emplace_back();
@@ -310,6 +328,8 @@ private:
   std::vector<Claim> claims;
   int64_t lastOffset = 0;
   Term claimed = nullptr, claimedOffset = nullptr, isUnclaimed = nullptr;
+  Term spoiled = nullptr, isSpoiled = nullptr;
+  DenseSet<LabelId> attempted;  ///< Behind these labels, some probe is for a read.
   DenseSet<VariableId> grounds; ///< The shared variables that decide what a thread can claim.
   std::vector<std::vector<std::pair<ProgramTransition, Origin>>> steps; ///< By component.
   std::vector<std::map<Location, Location>> stops; ///< By component, and by the location of the claim.

@@ -13,7 +13,7 @@ namespace tenon {
 /// initial state.
 LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &system, Lowering &lowering);
 
-/// The RangeRules::elastic of a leaf that is a component: those of its variables that a bound of the system reads.
+/// The StepRules::elastic of a leaf that is a component: those of its variables that a bound of the system reads.
 llvm::BitVector elasticVariablesOf(const SystemLeaf &leaf, const SystemModel &system);
 
 /// The ProgramTransition::breach for the negation of an invariant with `old`. It also holds where that is undefined.

@@ -183,7 +183,9 @@ bool StepTransitions::isPlain(const ControlEdge &edge) const {
     return edge.endsStep && !edge.test->value()->effects.has(ir::Effects::ReadsShared);
   const ir::Stmt &source = *edge.action;
   // A plain action tests its ranges at once.
-  if (ranges.tests == RangeTests::AfterBound ? source.target != nullptr : ranges.tests == RangeTests::Never)
+  if (rules.tests == RangeTests::AfterBound ? source.target != nullptr : rules.tests == RangeTests::Never)
+    return false;
+  if (rules.makesAttempts && source.kind == ir::Stmt::Kind::Receive)
     return false;
   bool communicates = source.kind == ir::Stmt::Kind::Receive || source.kind == ir::Stmt::Kind::Send;
   return edge.endsStep && !source.isAtomic() && !(source.target && source.target->op == ir::Op::Tuple) &&
@@ -226,8 +228,8 @@ std::pair<bool, bool> StepTransitions::waysOut(const ir::Stmt &action) {
   ControlEdge alone{ControlEdge::Kind::Work, 0, &action};
   if (isNew)
     for (const AtomicStep &step :
-         atomicSteps(StepPath::Piece{&alone}, model, component, withTemporaries, terms, problem, ranges))
-      (step.exit == ir::Stmt::Kind::Return ? known->second.first : known->second.second) = true;
+         atomicSteps(StepPath::Piece{&alone}, model, component, withTemporaries, terms, problem, rules))
+      (step.exit == ir::Stmt::Kind::Return ? known->second.first : known->second.second) |= !step.isAttempt;
   return known->second;
 }
 
@@ -242,18 +244,32 @@ static bool keepOnlyFailure(ProgramAction &action, bool awaitsPartner, TermConte
   return action.defined != nullptr;
 }
 
+static std::vector<VariableId> sharedVariablesIn(const StepPath &path, const ComponentModel &component) {
+  std::vector<VariableId> ids;
+  auto add = [&](const ir::Expr &e) {
+    if (e.op == ir::Op::Variable && e.variable->storage == ir::Storage::Shared)
+      ids.push_back(component.variables.size() + e.variable->number - FirstShared);
+  };
+  for (const StepPath::Piece &piece : path.pieces)
+    walk(piece.edge->test ? *piece.edge->test : *piece.edge->action, {.expression = add});
+  return ids;
+}
+
 std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path) {
   ArrayRef<StepPath::Piece> shown = shownPieces(path.pieces);
   const ControlEdge &last = *path.pieces.back().edge;
   SMRange range = shown.back().edge->range();
   std::vector<ProgramTransition> all;
-  for (AtomicStep &step : atomicSteps(path.pieces, model, component, withTemporaries, terms, problem, ranges, &reads)) {
-    if (path.onlyFails && !keepOnlyFailure(step.action, path.awaitsPartner, terms))
+  for (AtomicStep &step : atomicSteps(path.pieces, model, component, withTemporaries, terms, problem, rules, &reads)) {
+    if (path.onlyFails && (step.isAttempt || !keepOnlyFailure(step.action, path.awaitsPartner, terms)))
       continue;
     noteAssertion(step.action, last, terms);
     ProgramTransition &transition =
         all.emplace_back(ProgramTransition{0, step.action, path.to.value_or(last.targetOf(step.exit)), range, {}});
+    transition.isAttempt = step.isAttempt;
     if (const ir::Stmt *own = step.communication) {
+      if (rules.tests == RangeTests::AfterBound)
+        transition.sharedInCode = sharedVariablesIn(path, component);
       transition.text = sourceText(!own->operands.empty() ? own->value()->range
                                    : own->target          ? own->target->range
                                                           : SMRange());

@@ -20,7 +20,7 @@ public:
   /// This is a StepFinder::WaysOut.
   std::pair<bool, bool> waysOut(const ir::Stmt &action);
 
-  RangeRules ranges;
+  StepRules rules;
   std::vector<PlaceAccess> reads; ///< of() adds what belongs into ProgramLocation::reads.
 
 private:

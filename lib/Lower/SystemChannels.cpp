@@ -241,8 +241,8 @@ static void translateMessage(ProgramAction &action, ArrayRef<Term> own, const Ch
       action.guard = terms.boolean(false);
   for (Term *term : {&action.guardAfter, &action.definedAfter})
     *term = withInputs(terms, *term, own);
-  for (Term *term : {&action.fits, &action.overwrites})
-    *term = *term ? withInputs(terms, *term, own) : nullptr;
+  if (action.fits)
+    action.fits = withInputs(terms, action.fits, own);
   for (ProgramAction::Store &store : action.stores)
     store.value = withInputs(terms, store.value, own);
   for (FailureCauses::Cause &cause : action.causes.all)

@@ -49,15 +49,22 @@ bool keepNeededHalves(ProgramSystem &system, DiagnosticEngine &diagnostics) {
   for (const Program &program : sharing)
     for (LabelId label : concat<const LabelId>(program.channels, program.events))
       ++counts[label];
-  std::map<LabelId, UsersOfLabel> users;
-  for (const Program &program : sharing)
-    for (const ProgramTransition &step : program.transitions)
-      if (counts.lookup(step.action.label) > 1)
-        addSharedNames(step.action, program, users[step.action.label][{&program, step.action.kind}]);
+  std::map<LabelId, UsersOfLabel> users, usersInCode;
+  for (Program &program : sharing)
+    for (ProgramTransition &step : program.transitions) {
+      std::vector<VariableId> inCode = std::exchange(step.sharedInCode, {});
+      if (counts.lookup(step.action.label) <= 1)
+        continue;
+      addSharedNames(step.action, program, users[step.action.label][{&program, step.action.kind}]);
+      for (VariableId id : inCode)
+        usersInCode[step.action.label][{&program, step.action.kind}].try_emplace(program.variables[id].name);
+    }
   for (Program &program : sharing)
     for (ProgramTransition &step : program.transitions) {
       ProgramAction &action = step.action;
-      if (!isContested(action, program, users[action.label])) {
+      // The terms of a partner rely on the ranges, so they may lack a variable that this step takes out of its range.
+      if (!isContested(action, program, users[action.label]) &&
+          !(action.fits && isContested(action, program, usersInCode[action.label]))) {
         action.halves.clear();
       } else if (action.fits) {
         diagnostics

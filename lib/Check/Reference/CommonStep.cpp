@@ -26,17 +26,16 @@ std::vector<Outcome> CommonStep::finish(const Party &party, const Memory &memory
   Outcomes outcomes = party.offer->finish(party.given, memory);
   if (!found.missing)
     found.missing = outcomes.missing;
-  if (!party.lacksValue) {
-    if (!outcomes.reads.empty())
-      outcomes.all.push_back({.hasFailed = true, .accesses = std::move(outcomes.reads), .onlyReads = true});
-    return std::move(outcomes.all);
+  if (party.lacksValue) {
+    for (Outcome &outcome : outcomes.all) {
+      outcome.isDoubtful |= outcomes.isBlocked || outcomes.mayWait;
+      outcome.shared = nullptr;
+    }
+    if (outcomes.all.empty())
+      outcomes.all.push_back({.state = 0, .isDoubtful = true});
   }
-  if (outcomes.all.empty())
-    return {{.state = 0, .isDoubtful = true}};
-  for (Outcome &outcome : outcomes.all) {
-    outcome.isDoubtful |= outcomes.isBlocked || outcomes.mayWait;
-    outcome.shared = nullptr;
-  }
+  if (outcomes.reads)
+    outcomes.all.push_back({.hasFailed = true, .accesses = std::move(*outcomes.reads), .onlyReads = true});
   return std::move(outcomes.all);
 }
 

@@ -196,10 +196,11 @@ private:
             machine.isSpurious};
   }
 
-  Outcomes outcomesOf(Ways ways) {
+  Outcomes outcomesOf(Ways ways, bool listsReads = false) {
     assert(ways.waiting.empty() && "a step has one communication");
     Outcomes outcomes{.missing = ways.missing, .isBlocked = ways.isBlocked, .usesShared = ways.usesShared};
-    outcomes.reads = std::move(ways.reads);
+    if (listsReads)
+      outcomes.reads = std::move(ways.reads);
     for (Machine &machine : ways.done) {
       outcomes.mayWait |= machine.hasGuessed;
       outcomes.all.push_back(outcomeOf(std::move(machine)));
@@ -224,8 +225,10 @@ private:
     if (offer.kind == Offer::Kind::Call && offer.label)
       offer.gives = instance.file->signature(offer.label->back()).result;
     offer.shared = storedBy(machine);
-    offer.finish = [this, machine = std::make_shared<Machine>(std::move(machine))](
-                       const Datum &value, const Memory &memory) { return outcomesOf(machine->resume(value, memory)); };
+    offer.finish = [this, machine = std::make_shared<Machine>(std::move(machine))](const Datum &value,
+                                                                                   const Memory &memory) {
+      return outcomesOf(machine->resume(value, memory), machine->notesAccesses && !machine->hasFailed);
+    };
     return offer;
   }
 
@@ -246,7 +249,7 @@ private:
     for (const auto &[function, offer] : operations)
       offers.emplace_back(offer).finish = [this, state, &scene, operation = function](const Datum &arguments,
                                                                                       const Memory &memory) {
-        return outcomesOf(machineAt(store[state], scene, memory).answer(*operation, arguments));
+        return outcomesOf(machineAt(store[state], scene, memory).answer(*operation, arguments), scene.notesAccesses);
       };
   }
 

@@ -48,7 +48,8 @@ struct Outcomes {
   bool isBlocked = false;
   bool mayWait = false;    ///< An undefined value has decided whether it goes on.
   bool usesShared = false; ///< As in Ways.
-  std::vector<Access> reads = {}; ///< As in Ways.
+  /// As in Ways. There is a list only if accesses are noted, and the leaf has not failed on its way to the meeting.
+  std::optional<std::vector<Access>> reads = {};
 };
 
 struct Offer {

@@ -62,27 +62,37 @@ struct NextAccesses {
 
 } // namespace
 
+/// There are none if a part fails. Of a meeting that is no step, only the reads count.
+static std::optional<NextAccesses> accessesIn(const Meeting &meeting) {
+  auto onlyReads = [](const Meeting::Part &part) { return part.outcome.onlyReads; };
+  auto isAnswer = [](const Meeting::Part &part) { return part.offer->kind == Offer::Kind::Answer; };
+  bool isStep = none_of(meeting.parts, onlyReads);
+  // "An operation runs whole at the place of its call", and "the writer comes before the reader".
+  auto comesFirst = [&](const Meeting::Part &part) { return isAnswer(part) || part.offer->kind == Offer::Kind::Write; };
+  bool isFirstDone =
+      none_of(meeting.parts, [&](const Meeting::Part &part) { return comesFirst(part) && onlyReads(part); });
+  NextAccesses next;
+  for (const Meeting::Part &part : meeting.parts) {
+    if (!onlyReads(part) && (part.outcome.state == ErrorState || part.outcome.failsLate))
+      return std::nullopt;
+    // "An operation runs for its caller", so it can race with the next access of its own provider.
+    if (!isAnswer(part))
+      next.leaves.push_back(part.leaf);
+    if (isStep || (onlyReads(part) && (isFirstDone || comesFirst(part))))
+      append_range(next.accesses, part.outcome.accesses);
+  }
+  return next;
+}
+
 /// "A thread can next make each access of a step that is possible and does not fail", and "each read that it gets to
-/// before it has to wait or fails". It gets to a read behind a communication if its partners could finish the step.
+/// before it has to wait or fails". It gets behind a meeting if the partners come there, and those before it finish.
 bool isRace(ArrayRef<Prospect> prospects, const Meetings &meetings) {
   std::vector<NextAccesses> all;
   for (uint32_t leaf = 0; leaf < prospects.size(); ++leaf)
     all.push_back({{leaf}, prospects[leaf].reads});
-  auto fails = [](const Meeting::Part &part) { return part.outcome.state == ErrorState || part.outcome.failsLate; };
-  for (const Meeting &meeting : concat<const Meeting>(meetings.all, meetings.unfinished)) {
-    auto failing = make_filter_range(meeting.parts, fails);
-    bool isStep = failing.empty();
-    if (!isStep && (!hasSingleElement(failing) || !failing.begin()->outcome.onlyReads))
-      continue;
-    NextAccesses &next = all.emplace_back();
-    for (const Meeting::Part &part : meeting.parts) {
-      // "An operation runs for its caller", so it can race with the next access of its own provider.
-      if (part.offer->kind != Offer::Kind::Answer)
-        next.leaves.push_back(part.leaf);
-      if (isStep || part.outcome.onlyReads)
-        append_range(next.accesses, part.outcome.accesses);
-    }
-  }
+  for (const Meeting &meeting : concat<const Meeting>(meetings.all, meetings.unfinished))
+    if (std::optional<NextAccesses> next = accessesIn(meeting))
+      all.push_back(std::move(*next));
   return std::ranges::find_first_of(all, all, &NextAccesses::raceWith) != all.end();
 }
 

@@ -513,7 +513,7 @@ Step Interpreter::stepOf(const Meeting &meeting) {
       step.selfRuled.push_back(leaf);
     append_range(step.duties, outcome.duties);
     if (offer->kind == Offer::Kind::Answer)
-      onlyReads = leaf != meeting.parts.front().leaf && !stores(meeting.parts.front().outcome) &&
+      onlyReads = leaf != meeting.parts.front().leaf && !(meeting.parts.front().outcome.shared && changesShared) &&
                   (!offer->assigns || (offer->gives && outcome.state == now[leaf] && !changesShared));
     else if (isThread(leaf))
       step.movers.push_back(leaf);
@@ -567,8 +567,11 @@ void Interpreter::add(const Meeting &meeting, const Prospect &watcher, Expansion
     next[sharedPosition] = store.numberOf({.variables = *meeting.shared});
   step.changesState = next != now;
   bool isError = is_contained(ArrayRef(next).take_front(watcherPosition), ErrorState);
-  // "A step after which e is false is left out, before ranges are tested."
-  if (!isError && !file.isBeyondBound && !isAllowed(next, /*isInitial=*/false, missing)) {
+  // "A step after which e is false is left out, before ranges are tested", unless a component fails in it.
+  bool hasFailedThread = any_of(meeting.parts, [&](const Meeting::Part &part) {
+    return part.outcome.state == ErrorState && leaves[part.leaf]->hasThreads();
+  });
+  if (!hasFailedThread && !file.isBeyondBound && !isAllowed(next, /*isInitial=*/false, missing)) {
     step.name = step.label = {};
     step.isCut = true;
     return expansion.cutSteps.push_back(std::move(step));

@@ -23,6 +23,11 @@ static bool has(llvm::ArrayRef<LabelId> sorted, LabelId label) {
   return llvm::binary_search(sorted, label);
 }
 
+bool tenon::hasFailedComponent(const ProgramSystem &system, const Place &place) {
+  return llvm::any_of(llvm::zip(system.components, place),
+                      [](auto one) { return std::get<1>(one) == ErrorLocation && std::get<0>(one).process.empty(); });
+}
+
 bool tenon::isViolation(const ProgramSystem &system, const Place &place) {
   size_t count = system.components.size();
   bool allAccept = true;
@@ -294,10 +299,10 @@ private:
       }
     if ((!system.bound && !hasBreaches) || step.movers.front().first == monitorPosition())
       return keep(std::move(step));
-    if (llvm::is_contained(llvm::ArrayRef(step.target).take_front(monitorPosition()), ErrorLocation))
-      return keepFailure(std::move(step));
-    if (system.bound)
+    if (system.bound && !hasFailedComponent(system, step.target))
       applyBound(step);
+    if (leadsToError(step))
+      return keepFailure(std::move(step));
     for (const ProgramTransition &transition : monitorTransitions())
       if (transition.breach) {
         Term breaks = conditionAfter(transition.breach, step, system);
@@ -309,14 +314,15 @@ private:
     keep(std::move(step));
   }
 
+  bool leadsToError(const SystemStep &step) const {
+    return llvm::is_contained(llvm::ArrayRef(step.target).take_front(monitorPosition()), ErrorLocation);
+  }
+
   void keep(SystemStep step) {
     if (step.guard == never)
       return;
-    if (transitionAt(system, step.movers.front()).action.overwrites &&
-        !llvm::is_contained(llvm::ArrayRef(step.target).take_front(monitorPosition()), ErrorLocation)) {
-      const ProgramAction &first = actionOf(step.movers.front());
-      step.overwrites = given(first.overwrites, llvm::ArrayRef(step.message).take_back(first.inputs.size()));
-    }
+    if (transitionAt(system, step.movers.front()).action.overwrites && !leadsToError(step))
+      step.overwrites = actionOf(step.movers.front()).overwrites;
     choices.close(steps.emplace_back(std::move(step)));
   }
 

@@ -230,7 +230,7 @@ private:
 
   /// Tests the bound behind a move, and then the ranges. If one of them is passed, it undoes the move.
   bool isTurnedAway(const ConcreteMove &move) {
-    if (hasErred())
+    if (hasFailedComponent(system, next.place))
       return false;
     isCut = !holdsAfter(system.bound);
     if (isCut) {

@@ -22,6 +22,11 @@ bool storesShared(const ProgramAction &action, llvm::ArrayRef<ProgramVariable> v
 std::vector<VariableId> sharedVariablesOf(const ProgramAction &action, llvm::ArrayRef<ProgramVariable> variables) {
   std::vector<VariableId> ids = action.variablesRead();
   llvm::append_range(ids, action.variablesWritten());
+  for (const PlaceAccess &access : action.accesses)
+    for (Term term : {access.condition, access.offset})
+      for (VariableId id : variablesOf(term))
+        if (id < FirstInput)
+          ids.push_back(declaredVariable(id));
   llvm::erase_if(ids, [&](VariableId id) { return !variables[id].isShared; });
   return ids;
 }

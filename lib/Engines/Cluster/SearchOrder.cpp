@@ -105,7 +105,8 @@ struct OrderWriter {
       putAction(half, context);
   }
   void putProgram(const Program &program, TermContext &context) {
-    put(program.initial, program.isLibrary, program.isBuffer, program.isShared, program.isSpawned);
+    put(program.initial, program.isLibrary, program.isBuffer, program.isShared, program.isSpawned,
+        !program.process.empty());
     putList(program.name);
     putList(program.channels);
     putList(program.events);
@@ -239,6 +240,7 @@ struct OrderReader {
     program.initial = get();
     for (bool *flag : {&program.isLibrary, &program.isBuffer, &program.isShared, &program.isSpawned})
       *flag = getFlag();
+    program.process = getFlag() ? "process" : ""; // A search only asks whether it is one.
     program.name = getList<std::string>();
     program.channels = getList();
     program.events = getList();

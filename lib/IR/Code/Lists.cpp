@@ -39,9 +39,11 @@ ExprRef withoutFirst(const ExprRef &sequence, const ExprRef &value, const ExprRe
     movesUp.push_back(
         eitherOf(movesUp.back(), bothOf(isFilled(sequence, place), binary(Op::Equal, itemOf(sequence, place), value))));
   ExprRef length = lengthOf(sequence);
+  // Under a bound, a step goes on with items that are only counted. If the value might be one of them, the bound must
+  // not cut the step for its sake.
+  ExprRef isFound = eitherOf(movesUp.back(), binary(Op::Less, number(sequence->type.size()), length));
   // The second test lets the ranges show that the new length is not negative.
-  ExprRef shorter =
-      choiceOf(bothOf(movesUp.back(), isFilled(sequence, 0)), binary(Op::Subtract, length, number(1)), length);
+  ExprRef shorter = choiceOf(bothOf(isFound, isFilled(sequence, 0)), binary(Op::Subtract, length, number(1)), length);
   movesUp.back() = bothOf(clearsLast, movesUp.back());
   return sequenceOf(sequence->type, shorter, [&](uint32_t place) {
     return choiceOf(movesUp[place + 1], itemOf(sequence, place + 1), itemOf(sequence, place));

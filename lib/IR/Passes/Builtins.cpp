@@ -118,7 +118,9 @@ ExprRef fetchAndStore(const ExprRef &place, std::optional<Op> op, const ExprRef 
 ExprRef storeAtomically(const ExprRef &place, const ExprRef &value, SMRange range) {
   CallBuilder call("store", range);
   ExprRef target = call.place(place);
-  return call.finish({atomic(range, {assign(target, call.value(value), range)})});
+  Stmt read = *atomic(range, {assign(temporary("old", storedType(*target), range), target, range)});
+  read.isPlain = true;
+  return call.finish({atomic(range, {make(std::move(read)), assign(target, call.value(value), range)})});
 }
 
 /// What an update reads, in one access that fails if the place does not exist.

@@ -20,7 +20,7 @@ namespace tenon::ir {
 struct Surroundings {
   bool isProvider = false; ///< Operations can change the variables of the component between its steps.
   bool isWithinStep = false;
-  bool isPlainAccess = false;     ///< The outermost Atomic around it is plain.
+  bool isPlainAccess = false;     ///< An Atomic around it is plain, so it gets no Read.
   bool followsAccess = false;     ///< Its step may have had an access before it.
   bool notesReads = false;        ///< It is a part of Rounds that do so.
   llvm::SMRange libraryCall = {}; ///< In a function of the library, this is the call that the user has written.

@@ -82,7 +82,7 @@ private:
       return withChildren(s, std::move(children));
     }
     default:
-      around.isPlainAccess |= s->isPlain && !around.isWithinStep;
+      around.isPlainAccess |= s->isPlain;
       around.isWithinStep |= s->isAtomic();
       if (s->target || s->name || !s->operands.empty())
         return isDirectCall(*s) ? call(*s) : step(*s);

@@ -176,7 +176,7 @@ struct ProgramAction {
   /// step run to its end, and it goes to ERROR unless the bound cuts it.
   Term fits = nullptr;
   /// Where this holds, the step writes shared variables and reads none. So it is more than spinning, even if it changes
-  /// nothing. Only a silent step or a call has it, and here null means never.
+  /// nothing. Only a silent step has it, and here null means never.
   Term overwrites = nullptr;
   std::vector<PlaceAccess> accesses = {}; ///< They are not among its terms().
 
@@ -238,6 +238,12 @@ struct ProgramTransition {
   Term breach = nullptr;
   std::vector<std::string> namedAsides = {}; ///< The same by namedTextOf(). It is empty unless that says more.
   bool isSpurious = false;                   ///< It ends a wait without a signal.
+  /// It is no step, but only gets as far as the meeting with its partners, or as a read behind that. Only the search
+  /// for data races asks for these.
+  bool isAttempt = false;
+  /// Under a bound, a step with partners lists the shared variables that its code names, even if the ranges have made
+  /// them needless. They have the ids of its own component, and the system drops the list.
+  std::vector<VariableId> sharedInCode = {};
 
   /// Returns some words for its statement, followed by the asides.
   std::string withAsides(std::string statement) const;

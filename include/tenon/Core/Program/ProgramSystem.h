@@ -103,6 +103,9 @@ struct SystemStep {
 /// blocks its alphabet.
 bool isViolation(const ProgramSystem &system, const Place &place);
 
+/// Whether a program that is no process is in ERROR. A bound never cuts the step that has led there.
+bool hasFailedComponent(const ProgramSystem &system, const Place &place);
+
 Place initialPlace(const ProgramSystem &system);
 
 /// The program with this number in a place or a mover.

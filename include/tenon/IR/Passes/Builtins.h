@@ -32,7 +32,7 @@ ExprRef passPlace(const ExprRef &place, std::vector<ExprRef> &arguments, std::ve
 ExprRef compareAndSet(const ExprRef &place, const ExprRef &expected, const ExprRef &value, llvm::SMRange range);
 /// It stores the value, or the result of `op` on the old value and this one. It gives the old value.
 ExprRef fetchAndStore(const ExprRef &place, std::optional<Op> op, const ExprRef &value, llvm::SMRange range);
-/// An `exchange` whose result is dropped. It is an atomic store that reads nothing.
+/// An `exchange` whose result is dropped. Its read can race, but the step counts as a plain write.
 ExprRef storeAtomically(const ExprRef &place, const ExprRef &value, llvm::SMRange range);
 /// `y = e` within another assignment. It is a plain store, and gives the stored value without reading it again.
 ExprRef storeAndGive(const ExprRef &place, const ExprRef &value, llvm::SMRange range);
