@@ -12,6 +12,7 @@
 #include "PassList.h"
 
 #include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Cursor.h"
 #include "tenon/IR/Code/Rewriter.h"
 #include "tenon/IR/Code/Walk.h"
 #include "tenon/IR/Passes/Builtins.h"
@@ -210,9 +211,17 @@ private:
       if (!isLazy || &part == parts.begin())
         ways = run(*part, std::move(ways));
       else
-        for (bool repeats = true; repeats;)
-          repeats = !add(ways, run(*part, ways)).empty() && isBinder(e.op);
+        ways =
+            repeated(*part, isBinder(e.op) ? ir::Values{parts.front()}.capacity() : DynamicAPInt(1), std::move(ways));
     return e.function ? call(e, ways) : ways;
+  }
+
+  /// Runs an expression any number of times, up to the `limit` if there is one.
+  Ways repeated(const Expr &e, const std::optional<DynamicAPInt> &limit, Ways ways) {
+    Ways fresh = ways;
+    for (int64_t round = 0; !fresh.empty() && (!limit || *limit > round); ++round)
+      fresh = add(ways, run(e, std::move(fresh)));
+    return ways;
   }
 
   Ways call(const Expr &e, const Ways &ways) {
