@@ -157,8 +157,13 @@ void Machine::finishIndex(Frame &frame, const ast::QuantifierExpr &e, const Datu
     return yield(Datum(soFar));
   if (!e.otherwise)
     return yield(fail());
+  // `{}` is the value nearest to zero of what is expected, or else of the values that might have been found.
+  const auto *braces = dyn_cast<ast::ListExpr>(e.otherwise);
+  bool isEmpty = braces && braces->items.empty();
   frame = {.node = e.otherwise,
-           .expected = isOption(frame.expected) ? frame.expected : typeOf(e),
+           .expected = isOption(frame.expected) || (isEmpty && frame.expected) ? frame.expected
+                       : isEmpty                                               ? typeOfOperand(e)
+                                                                               : typeOf(e),
            .isAtomic = frame.isAtomic};
 }
 
@@ -285,7 +290,11 @@ void Machine::forEach(Frame &frame, const ast::ForEachStatement &statement) {
       drop();
       return endStep();
     }
-    if (holds(domain.has(frame.count)))
+    // A `set<T>` keeps the members of a tag together, so those with another tag take no step.
+    bool isSkipped = !index.tag.name.empty() && operands == 1 && frame.values.front().type->setOf &&
+                     !isOption(frame.values.front().type->setOf) && !domain[frame.count].has(Datum::Kind::Undefined) &&
+                     !isTrue(hasTag(domain[frame.count], index.tag.name).number);
+    if (!isSkipped && holds(domain.has(frame.count)))
       frame.locals.push_back({&*index.variable, domain[frame.count]});
     ++frame.count;
     return;

@@ -172,7 +172,11 @@ void Machine::callPure(Frame &frame, const ast::CallExpr &e) {
     return yield({});
   if (builtinAt(*e.label) == Builtin::Extreme) {
     Datum a = numbered(first, e.range.Start, last), b = numbered(last, e.range.Start, first);
-    return yield(std::is_lt(orderOf(a, b)) == (e.callee.name == "min") ? a : b);
+    const Datum &extreme = std::is_lt(orderOf(a, b)) == (e.callee.name == "min") ? a : b;
+    // An integer takes the numeric type of the other value.
+    bool areNumbers = a.kind == Datum::Kind::Number && b.kind == Datum::Kind::Number;
+    const Type *type = areNumbers ? commonType(a.type, b.type) : nullptr;
+    return yield(type && type->kind != Type::Kind::Int ? wrap(extreme.number, *type) : Datum(extreme));
   }
   std::vector<Datum> members = membersIn(first), all;
   std::vector<size_t> order(members.size());

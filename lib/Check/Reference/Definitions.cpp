@@ -88,7 +88,8 @@ void Definitions::addTypedConstant(const ast::ConstDefinition &definition) {
     return;
   Datum value = source.overridden.contains(name) || source.isLikeLtsa ? Datum() : evaluator.compute(*definition.value);
   bool isNumber = value.kind == Datum::Kind::Number &&
-                  (value.type->kind == Type::Kind::Int || value.type->kind == Type::Kind::Real || value.type == type);
+                  (value.type->kind == Type::Kind::Int || value.type->kind == Type::Kind::Real || value.type == type ||
+                   (!type && value.type->kind == Type::Kind::Bits));
   if (!isNumber)
     value = Datum::ofIndex(source.constants.at(name));
   if (value.kind != Datum::Kind::Number)

@@ -265,6 +265,35 @@ Datum Machine::combined(ast::BinaryOperator op, const Datum &left, const Datum &
   return value ? std::move(*value) : fail();
 }
 
+/// A set or a list whose numbers may also be those of an `other` one. Any other type stays as it is.
+const Type *Machine::withMembersOf(const Type *other, const Type *type) const {
+  if (!isContainer(type) || !isContainer(other = unlessOption(other)))
+    return type;
+  const Type &own = type->element(), &more = other->element();
+  if (&own == &more || own.kind != Type::Kind::Int || more.kind != Type::Kind::Int || !own.bounds)
+    return type;
+  const Type &both = more.bounds ? file().rangeType(std::min(own.bounds->first, more.bounds->first),
+                                                    std::max(own.bounds->second, more.bounds->second))
+                                 : more;
+  return &both == &own ? type : &file().sequenceType(type->setOf ? Type::Shape::SortedSet : type->shape, both, 0);
+}
+
+/// A `{}` takes the declared type of the operand beside it, unless it is a part of an operand that has a type.
+const Type *Machine::typeBeside(const ast::Expr &operand, const ast::Expr &neighbor, const Type *type) const {
+  auto isEmpty = [](const ast::Expr &e) { return isa<ast::ListExpr>(e) && cast<ast::ListExpr>(e).items.empty(); };
+  if (!type || type->kind != Type::Kind::Int || !anyPart(operand, isEmpty))
+    return type;
+  if (typeOf(operand))
+    return nullptr;
+  if (const auto *paren = dyn_cast<ast::ParenExpr>(&neighbor))
+    return typeBeside(operand, *paren->inner, type);
+  const auto *name = dyn_cast<ast::NameExpr>(&neighbor);
+  if (const auto *constant = name && !find(name->name) ? file().find<ast::ConstDefinition>(name->name) : nullptr)
+    return constant->type ? &Machine(file().outside).typeOf(*constant->type) : type;
+  const Type *declared = isa<ast::UnaryExpr, ast::BinaryExpr>(neighbor) ? nullptr : typeOf(neighbor);
+  return declared ? unlessOption(declared) : &intType();
+}
+
 /// "`&&`, `||` … stop as soon as their value is known."
 void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
   using Op = ast::BinaryOperator;
@@ -277,13 +306,23 @@ void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
   // A list, a label or a literal takes the type of the other side.
   bool orders = e.op >= Op::Less && e.op <= Op::GreaterEqual;
   bool sharesType = !takesCount(e.op) && e.op != Op::And && e.op != Op::Or;
-  if (frame.values.empty() && frame.expected && (isContainer(frame.expected) || e.op == Op::ShiftLeft))
+  const Type *whole = unlessOption(frame.expected);
+  if (frame.values.empty() && isContainer(whole))
+    return evaluate(*e.lhs, withMembersOf(typeOf(*e.rhs), whole));
+  if (frame.values.empty() && frame.expected && e.op == Op::ShiftLeft)
     return evaluate(*e.lhs, frame.expected);
   if (frame.values.empty())
-    return evaluate(*e.lhs, sharesType ? typeOf(*e.rhs) : nullptr);
+    return evaluate(*e.lhs, sharesType ? typeBeside(*e.lhs, *e.rhs, typeOf(*e.rhs)) : nullptr);
   if (frame.values.size() == 2) {
-    for (size_t side = 0; orders && side < 2; ++side)
-      frame.values[side] = numbered(frame.values[side], e.range.Start, frame.values[1 - side]);
+    for (size_t side = 0; side < 2; ++side) {
+      Datum &own = frame.values[side], &other = frame.values[1 - side];
+      // An index or a parameter of FSP has the member of an `enum` as a label, and that counts as an integer too.
+      if (own.kind == Datum::Kind::Label && isEnumerator(own.label, file()) && other.type &&
+          other.type->kind == Type::Kind::Int)
+        own = numbered(own, e.range.Start);
+      else if (orders)
+        own = numbered(own, e.range.Start, other);
+    }
     if (e.op == Op::ShiftLeft)
       frame.values[0] = asBitsIf(frame.expected, frame.values[0]);
     return yield(combined(e.op, frame.values[0], frame.values[1]));
@@ -298,7 +337,8 @@ void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
     if (!hasFailed) // An operand that has failed leaves the whole undefined.
       frame.values.front() = Datum::ofBool(left);
   }
-  evaluate(*e.rhs, !sharesType ? nullptr : frame.values.front().type ? frame.values.front().type : typeOf(*e.lhs));
+  const Type *left = frame.values.front().type ? frame.values.front().type : typeOf(*e.lhs);
+  evaluate(*e.rhs, sharesType ? withMembersOf(whole, typeBeside(*e.rhs, *e.lhs, left)) : nullptr);
 }
 
 bool Machine::isWithinQuantifier() const {
@@ -319,7 +359,8 @@ void Machine::conditional(Frame &frame, const ast::ConditionalExpr &e) {
     for (const ast::Expr *side : {e.whenTrue, e.whenFalse})
       if (mayMeetMark())
         noteBranch(*e.condition, effectsOf(*side));
-    return evaluate(isFirst ? *e.whenTrue : *e.whenFalse, frame.expected ? frame.expected : type);
+    const ast::Expr &taken = isFirst ? *e.whenTrue : *e.whenFalse, &other = isFirst ? *e.whenFalse : *e.whenTrue;
+    return evaluate(taken, frame.expected ? frame.expected : typeBeside(taken, other, type));
   }
   Datum value = asBitsIf(type, frame.values.back());
   yield(type ? adapted(value, *commonType(type, value.type)) : value);

@@ -236,6 +236,8 @@ private:
   Datum asBitsIf(const Type *expected, const Datum &value);
   void unary(Frame &frame, const ast::UnaryExpr &e);
   Datum combined(ast::BinaryOperator op, const Datum &left, const Datum &right);
+  const Type *withMembersOf(const Type *other, const Type *type) const;
+  const Type *typeBeside(const ast::Expr &operand, const ast::Expr &neighbor, const Type *type) const;
   void binary(Frame &frame, const ast::BinaryExpr &e);
   bool isWithinQuantifier() const;
   void conditional(Frame &frame, const ast::ConditionalExpr &e);

@@ -27,8 +27,7 @@ static bool onlyLooksAtOperand(const Frame &user) {
   if (const ast::SimpleStatement *update = statement ? &statement->step : user.as<ast::SimpleStatement>())
     return update->op == Op::BitAnd;
   const auto *e = dyn_cast_or_null<ast::BinaryExpr>(user.as<ast::Expr>());
-  return e && e->op != Op::In &&
-         (e->compares() || e->op == Op::BitAnd || (e->op == Op::Subtract && !user.values.empty()));
+  return e && (e->op == Op::In || e->op == Op::Subtract ? !user.values.empty() : e->compares() || e->op == Op::BitAnd);
 }
 
 void Machine::setLiteral(Frame &frame, const ast::ListExpr &e) {
@@ -57,10 +56,13 @@ void Machine::membership(Frame &frame, const ast::BinaryExpr &e) {
   ArrayRef<const ast::Expr *> operands = listed ? listed->items : ArrayRef(e.rhs);
   if (frame.values.empty()) {
     const Type *set = unlessOption(typeOf(*e.rhs));
+    for (const ast::Expr *item : listed ? operands : ArrayRef<const ast::Expr *>())
+      if (isa<ast::ListExpr>(e.lhs) && typeOf(*item))
+        return evaluate(*e.lhs, typeBeside(*e.lhs, *item, typeOf(*item)));
     return evaluate(*e.lhs, set ? &set->element() : nullptr);
   }
-  if (frame.values.size() <= operands.size())
-    return evaluate(*operands[frame.values.size() - 1], listed ? frame.values.front().type : nullptr);
+  if (size_t next = frame.values.size() - 1; next < operands.size())
+    return evaluate(*operands[next], listed ? typeBeside(*operands[next], *e.lhs, frame.values.front().type) : nullptr);
   Datum members = Datum::ofParts({frame.values.begin() + 1, frame.values.end()});
   if (Datum set = listed ? Datum() : valueIn(frame.values.back()); !listed)
     members.parts = set.has(Datum::Kind::Undefined) ? std::vector<Datum>(1) : membersIn(set);

@@ -94,7 +94,7 @@ public:
   IndexPattern resolve(const ast::IndexSpec &index);
   void resolveNamedIndex(const ast::NameExpr &name, bool isBinding, IndexPattern &pattern);
   llvm::ArrayRef<IndexPattern> resolveIndices(llvm::ArrayRef<ast::IndexSpec> indices);
-  Slot declareVariable(const ast::Identifier &variable);
+  Slot declareVariable(const ast::Identifier &variable, std::optional<Value> example = {});
   const LabelPattern *resolve(const ast::LabelElement &label);
   const SetPattern *resolve(const ast::LabelSet &set);
   llvm::ArrayRef<const RelabelPattern *> resolve(llvm::ArrayRef<const ast::RelabelClause *> clauses);
@@ -106,8 +106,20 @@ public:
 
   // ResolveConstants.cpp
   void defineConst(const ast::ConstDefinition &definition);
-  /// Whether an expression names a constant of the file that FSP would compute with in another way than components.
-  bool isConstantBeyondFsp(const ast::Expr &e) const;
+  /// The single value that a component would compute. It is null if there is none, and reports nothing.
+  ir::ExprRef computedAsData(const ast::Expr &e, std::optional<DataType> declared = {});
+
+  // TypesInFsp.cpp
+  /// Reports an operator that takes a real, bits or a member of an `enum`, which FSP would compute in another way than
+  /// a component. The first `known` variables in scope have their values in the environment.
+  bool refusesTypedOperand(const Expression &e, size_t known);
+  /// As above, unless the value turns out to be the same. It also reports that FSP would wrap around what it computes
+  /// from an exact constant. `resolved` is what FSP makes of `e`.
+  bool refusesOtherValue(const ast::Expr &e, const Expression &resolved, size_t known);
+  /// The same for the indices of a label in a component.
+  bool refusesOtherLabel(const ast::LabelElement &label, const LabelPattern &pattern, size_t known);
+  /// The number that a component would compute, where FSP's operators are allowed too. There is none after an error.
+  std::optional<Rational> exactNumber(const ast::Expr &e);
 
   // ResolveEnums.cpp
   void collectEnum(const ast::SetDefinition &definition);
@@ -377,7 +389,8 @@ public:
   llvm::StringMap<bool> compositeHasComponents;
   llvm::StringMap<const ComponentModel *> threadInstances; ///< An entry is null while its instance is being made.
   size_t spawnDepth = 0;
-  bool readsTypedValue = false;                      ///< See resolveTyped().
+  bool readsTypedValue = false;    ///< See resolveTyped().
+  bool readsBitsAsNumbers = false; ///< As in C, constants of bits are numbers in a constant of another type.
   llvm::DenseSet<const CompositeModel *> seenInside; ///< Flattened with default parameters as parts of others.
   llvm::DenseMap<const ast::FormulaDefinition *, size_t> formulaOrders;
   llvm::DenseMap<const ast::FormulaDefinition *, const FormulaDeclaration *> formulaDeclarations;

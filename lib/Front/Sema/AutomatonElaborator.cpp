@@ -233,16 +233,12 @@ bool AutomatonElaborator::choose(const ast::ProcessBody *&body) {
   while (const auto *conditional = dyn_cast_or_null<ast::IfBody>(body)) {
     const ast::ProcessBody *chosen = conditional->otherwise;
     for (const ast::IfBody::Branch &branch : conditional->branches) {
-      unsigned errors = analyzer.diagnostics.errorCount();
       if (refuseData(*branch.condition, "'if'", ChoiceNote))
         return false;
-      const Expression *condition = analyzer.resolve(*branch.condition);
-      if (analyzer.diagnostics.errorCount() != errors)
-        return false;
-      std::optional<bool> value = analyzer.evaluator.evaluateCondition(*condition, analyzer.environment);
+      std::optional<Rational> value = analyzer.exactNumber(*branch.condition);
       if (!value)
         return false;
-      if (*value) {
+      if (value->numerator != 0) {
         chosen = branch.body;
         break;
       }
@@ -298,7 +294,8 @@ std::optional<size_t> AutomatonElaborator::findInstance(const ast::ReferenceBody
       return std::nullopt;
     const Expression *resolved = analyzer.resolve(*index);
     std::optional<Value> value;
-    if (analyzer.diagnostics.errorCount() == errors)
+    if (analyzer.diagnostics.errorCount() == errors &&
+        !analyzer.refusesOtherValue(*index, *resolved, analyzer.scope.size()))
       value = analyzer.evaluator.evaluate(*resolved, analyzer.environment);
     if (!value)
       return std::nullopt;
@@ -341,16 +338,9 @@ void AutomatonElaborator::expandChoice(uint32_t state, const ast::ChoiceBody &ch
       if (!isa<ast::ParenExpr>(alternative->guard))
         analyzer.diagnostics.error(alternative->guard->range, "a guard over data needs parentheses: `when (…)`");
       dataGuard = constraint(*alternative->guard);
-    } else if (alternative->guard &&
-               anyPart(*alternative->guard, std::bind_front(&Analyzer::isConstantBeyondFsp, &analyzer))) {
-      dataGuard = constraint(*alternative->guard);
     } else if (alternative->guard) {
-      unsigned errors = analyzer.diagnostics.errorCount();
-      const Expression *guard = analyzer.resolve(*alternative->guard);
-      if (analyzer.diagnostics.errorCount() != errors)
-        continue;
-      std::optional<bool> value = analyzer.evaluator.evaluateCondition(*guard, analyzer.environment);
-      if (!value || !*value)
+      std::optional<Rational> value = analyzer.exactNumber(*alternative->guard);
+      if (!value || value->numerator == 0)
         continue;
     }
     size_t first = states[state].transitions.size();
@@ -428,9 +418,11 @@ void AutomatonElaborator::expandChain(uint32_t state, const ast::Alternative &al
     analyzer.reached.insert(&action);
     if (!describe(action, transition)) {
       unsigned errors = analyzer.diagnostics.errorCount();
+      size_t known = analyzer.scope.size();
       const LabelPattern *pattern = refuseData(*action.label) ? nullptr : analyzer.resolve(*action.label);
       analyzer.environment.resize(std::max<size_t>(analyzer.environment.size(), analyzer.scope.slotCount()));
-      if (!pattern || analyzer.diagnostics.errorCount() != errors)
+      if (!pattern || analyzer.diagnostics.errorCount() != errors ||
+          analyzer.refusesOtherLabel(*action.label, *pattern, known))
         return;
       if (!isSingle(*pattern))
         return expandCases(state, alternative, position, *pattern);

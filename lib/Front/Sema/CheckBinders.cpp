@@ -409,9 +409,13 @@ static StringRef lackOfValue(const ast::QuantifierExpr &e) {
 
 ExprRef ExprChecker::orElse(const Quantified &whole, const ExprRef &exists, const ExprRef &value) {
   const ast::QuantifierExpr &e = whole.e;
-  return operators().conditional(
-      exists, value, e.otherwise ? check(*e.otherwise, storedType(*value)) : ir::failure(value->type, lackOfValue(e)),
-      e.range);
+  if (!e.otherwise)
+    return operators().conditional(exists, value, ir::failure(value->type, lackOfValue(e)), e.range);
+  // What `first` finds, and the extreme of some elements or members, have the range that is declared for them.
+  bool hasRange = e.word == ast::QuantifierExpr::Word::First || isa<ast::PathExpr>(withinParentheses(*e.operand));
+  ExprRef example = hasRange ? ir::use(ir::newVariable("found", storedType(*value), ir::Storage::Bound)) : value;
+  return operators().conditional(exists, value,
+                                 check(*e.otherwise, typeBeside(*e.otherwise, e, example, whole.expected)), e.range);
 }
 
 ExprRef ExprChecker::first(const Quantified &whole) {

@@ -218,8 +218,11 @@ ExprRef ExprChecker::setOf(const ast::ListExpr &e, DataType type) {
 }
 
 ExprRef ExprChecker::list(const ast::ListExpr &e, Expected expected) {
-  if (expected && e.items.empty())
+  if (expected && e.items.empty()) {
+    if (emptyValues)
+      (*emptyValues)[&e] = textOf(*expected, expected->leastValue());
     return placed(ir::leastOf(*expected), e.range);
+  }
   expected = unlessOption(expected);
   if (expected && expected->isUnion())
     return operators().reject(e.range, "a value of '" + expected->name() + "' needs its tag",
@@ -304,8 +307,15 @@ bool ExprChecker::lacksType(const ast::Expr &e) const {
   return isa<ast::ListExpr, ast::LabelConstantExpr>(e);
 }
 
-/// Each of two that belong together is expected to have the type of the other. If something `chooses`, only one of them
-/// is evaluated.
+/// Whether it is written in braces, or is made by binary operators from something that is.
+static bool hasBraces(const ast::Expr &e) {
+  const ast::Expr &inner = withinParentheses(e);
+  return isa<ast::ListExpr>(inner) ||
+         (isa<ast::BinaryExpr>(inner) &&
+          any_of(subexpressionsOf(inner), [](const ast::Expr *one) { return hasBraces(*one); }));
+}
+
+/// Checks two operands that get one type. If something `chooses`, only one of them is evaluated.
 std::pair<ExprRef, ExprRef> ExprChecker::checkBoth(const ast::Expr &first, const ast::Expr &second, Expected expected,
                                                    const ExprRef &chooses) {
   auto checkArm = [&](const ast::Expr &e, Expected wanted) {
@@ -315,11 +325,20 @@ std::pair<ExprRef, ExprRef> ExprChecker::checkBoth(const ast::Expr &first, const
   };
   auto isShared = [&](const ast::Expr &e) { return isa<ast::NameExpr>(e) && findShared(cast<ast::NameExpr>(e).name); };
   bool isNone = isa<ast::NameExpr>(second) && cast<ast::NameExpr>(second).name == "none" && !variableNamed("none");
-  bool isReversed =
-      !expected && lacksType(first) && !isNone && (!lacksType(second) || (isShared(second) && !isShared(first)));
-  const ast::Expr &later = isReversed ? first : second;
-  ExprRef one = checkArm(isReversed ? second : first, expected);
-  ExprRef other = one ? checkArm(later, one->type) : lacksType(later) ? nullptr : check(later);
+  bool isReversed = !(expected && chooses) && lacksType(first) && !isNone &&
+                    (!lacksType(second) || (isShared(second) && !isShared(first)));
+  const ast::Expr &earlier = isReversed ? second : first, &later = isReversed ? first : second;
+  ExprRef one = checkArm(earlier, expected);
+  ExprRef other = one                ? checkArm(later, typeBeside(later, earlier, one, expected))
+                  : lacksType(later) ? nullptr
+                                     : check(later);
+  if (other && one && !expected &&
+      (refusesEmptyBeside(later, earlier, *one) || refusesEmptyBeside(earlier, later, *other)))
+    return {};
+  // The braces in `(s | {k}) == t` get as much room as those in `t == (s | {k})`.
+  if (other && one && !expected && one->type != other->type && one->type.isContainer() && other->type.isContainer() &&
+      ir::commonType(one->type, other->type) && hasBraces(earlier))
+    one = checkArm(earlier, other->type);
   return isReversed ? std::pair(other, one) : std::pair(one, other);
 }
 
@@ -349,15 +368,20 @@ ExprRef ExprChecker::isListed(const ast::BinaryExpr &e) {
   // In `ack in {a, b}`, an item says which enumeration is meant.
   const auto *typed = find_if_not(items, [&](const ast::Expr *item) { return lacksType(*item); });
   ExprRef example = lacksType(*e.lhs) && typed != items.end() ? check(**typed) : nullptr;
-  ExprRef value = check(*e.lhs, example ? Expected(example->type) : std::nullopt);
+  ExprRef value = check(*e.lhs, example ? typeBeside(*e.lhs, **typed, example) : std::nullopt);
   if (!value)
     return nullptr;
   ir::VariableRef sought = ir::newVariable("sought", value->type, ir::Storage::Bound);
   std::vector<ExprRef> tests{ir::truth(false)};
-  for (const ast::Expr *item : items)
-    if (!tests.emplace_back(
-            operators().binary(ast::BinaryOperator::Equal, item->range, use(sought), check(*item, value->type))))
+  for (const ast::Expr *item : items) {
+    ExprRef listed = check(*item, typeBeside(*item, *e.lhs, value));
+    if (!listed || refusesEmptyBeside(*item, *e.lhs, *value) || refusesEmptyBeside(*e.lhs, *item, *listed))
       return nullptr;
+    if (ExprRef wider = withAnyIntegers(*item, listed))
+      listed = wider;
+    if (!tests.emplace_back(operators().binary(ast::BinaryOperator::Equal, item->range, use(sought), listed)))
+      return nullptr;
+  }
   return let(sought, value,
              ir::joinAll(tests, [](const ExprRef &a, const ExprRef &b) { return ir::binary(Op::BitOr, a, b); }));
 }
@@ -382,6 +406,7 @@ ExprRef ExprChecker::binary(const ast::BinaryExpr &e, Expected expected) {
     if (beside ? beside->type.isContainer() : isa<ast::ListExpr>(e.besideComparison()))
       return binary(*e.overSets, expected);
   }
+  expected = unlessOption(expected);
   auto [a, b] = checkBoth(*e.lhs, *e.rhs, expected && expected->isContainer() ? expected : std::nullopt);
   // C would also take the truth values in `0 <= x <= 3` and `x & 1 == 0` for numbers, which nobody means.
   auto countsAsNumber = [&](const ExprRef &own, const ExprRef &other) {
@@ -405,7 +430,7 @@ ExprRef ExprChecker::choice(const ast::ConditionalExpr &e, Expected expected) {
   // The other arm need not make sense for this value of an index. If it does, both get a type that holds them.
   ExprRef value = check(chosen, expected), other;
   const ast::Expr &unused = &chosen == e.whenTrue ? *e.whenFalse : *e.whenTrue;
-  checkUnused([&] { other = check(unused, value ? value->type : expected); });
+  checkUnused([&] { other = check(unused, value ? typeBeside(unused, chosen, value, expected) : expected); });
   ExprRef both;
   attempt([&] { both = operators().conditional(ir::truth(true), value, other, e.range); });
   return both ? both->operands[1] : value;

@@ -155,10 +155,17 @@ StmtRef StatementChecker::communication(const ast::SimpleStatement &written, con
   if (SmallVector<const ChannelModel *, 1> meant = unit.ports()->findChannels(*name); !meant.empty()) {
     const ChannelModel *found = meant.front();
     ChannelModel channel = *found; // A call in the message can add channels.
+    bool isOutlet = channel.buffer && &analyzer.model->channels[channel.buffer->writes.front()] == found;
+    SmallVector<DataType, 1> types;
     for (const ChannelModel *other : meant)
-      if (written.value && other->type.valueType() != channel.type.valueType())
-        channel.type = ir::commonType(channel.type, other->type).value_or(channel.type);
-    if (!written.value || !channel.buffer || &analyzer.model->channels[channel.buffer->writes.front()] != found)
+      if (written.value && !is_contained(types, other->type))
+        types.push_back(other->type);
+    for (DataType type : types)
+      if (type.valueType() != channel.type.valueType())
+        channel.type = ir::commonType(channel.type, type).value_or(channel.type);
+    if (any_of(types, [&](DataType type) { return values.refusesEmpty(*written.value, type, channel.type); }))
+      return nullptr;
+    if (!written.value || !isOutlet)
       return withMessage({.kind = written.value ? Kind::Send : Kind::Receive, .range = written.range, .name = name},
                          written, channel);
     diagnostics.error(written.range, "only the buffer writes to '" + channel.name + "'; write to '" +

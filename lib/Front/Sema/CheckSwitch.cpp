@@ -8,11 +8,9 @@ namespace tenon {
 
 /// The condition of each case. If `default` is not written, it comes last. There are none after an error.
 std::vector<ir::ExprRef> StatementChecker::conditionsOfCases(const ast::SwitchStatement &written,
-                                                             const ir::ExprRef &tested) {
+                                                             const ir::ExprRef &whole, const ir::ExprRef &tested) {
   std::vector<ir::ExprRef> conditions;
   ir::ExprRef isOther = ir::truth(true);
-  // As in C, a truth value counts as 0 or 1 here, so it never takes `case 2`.
-  DataType compared = tested->type == DataType::boolean() ? DataType() : tested->type;
   auto equals = [&](const ir::Expr &value) {
     return tested->type.holds(*value.constant)
                ? binary(ir::Op::Equal, tested, ir::literal(tested->type, *value.constant, value.range))
@@ -20,7 +18,14 @@ std::vector<ir::ExprRef> StatementChecker::conditionsOfCases(const ast::SwitchSt
   };
   std::map<std::optional<DynamicAPInt>, SMRange> seen;
   for (const ast::SwitchStatement::Case &one : written.cases) {
-    ir::ExprRef value = one.value ? values.checkAs(*one.value, compared, "the value of this `switch`") : nullptr;
+    ir::ExprRef value;
+    if (one.value) {
+      // As in C, a truth value counts as 0 or 1 here, so it never takes `case 2`.
+      DataType compared = tested->type == DataType::boolean()
+                              ? DataType()
+                              : values.typeBeside(*one.value, *written.value, whole).value_or(tested->type);
+      value = values.checkAs(*one.value, compared, "the value of this `switch`");
+    }
     if (value && !value->constant)
       value = values.operators().reject(one.value->range, "a `case` needs a constant",
                                         "compare with a variable in an `if`");
@@ -39,15 +44,76 @@ std::vector<ir::ExprRef> StatementChecker::conditionsOfCases(const ast::SwitchSt
   return conditions;
 }
 
+/// The first place at which some code uses a name that it does not declare itself. The first word of a label counts
+/// only if the name `isVariable` around the code, since it is an action otherwise.
+static SMRange firstOuterUse(StringRef name, ast::Node code, bool isVariable) {
+  SMRange found;
+  size_t depth = 0;
+  std::optional<size_t> declaredAt;
+  auto isScope = [](ast::Node node) {
+    return node.is<ast::Statement, ast::QuantifierExpr>() && !node.is<ast::DeclareStatement, ast::IdleStatement>();
+  };
+  auto note = [&](StringRef used, SMRange range) {
+    if (used == name && !declaredAt && !found.isValid())
+      found = range;
+  };
+  auto enter = [&](ast::Node node) {
+    depth += isScope(node);
+    if (const auto *index = node.as<ast::IndexSpec>(); index && index->variable && index->variable->name == name) {
+      for (const ast::Expr *bound : {index->low, index->high})
+        if (SMRange use = bound ? firstOuterUse(name, bound, isVariable) : SMRange(); use.isValid())
+          note(name, use);
+      declaredAt = declaredAt.value_or(depth);
+    } else if (const auto *word = node.as<ast::NameExpr>()) {
+      note(word->name, word->range);
+    } else if (const auto *path = node.as<ast::PathExpr>()) {
+      note(path->root.name, path->root.range);
+    } else if (const auto *label = node.as<ast::LabelElement>(); label && isVariable) {
+      note(label->parts.front().name, label->parts.front().range);
+    }
+    return !node.is<ast::LabelConstantExpr>();
+  };
+  walk(code, enter, [&](ast::Node node) {
+    if (const auto *item = node.as<ast::Declarator>(); item && item->name.name == name)
+      declaredAt = declaredAt.value_or(depth);
+    if (isScope(node) && declaredAt == depth--)
+      declaredAt.reset();
+  });
+  return found;
+}
+
+/// A variable ends with its case, but in C it lasts to the end of the `switch`. This reports where that would matter.
+bool StatementChecker::refusesNameOfEarlierCase(const ast::SwitchStatement &written) {
+  std::vector<ast::Identifier> declared;
+  for (const ast::SwitchStatement::Case &one : written.cases) {
+    for (const ast::Identifier &name : declared) {
+      bool isVariable = values.find(name.name) || values.findShared(name.name);
+      SMRange use = one.value ? firstOuterUse(name.name, one.value, isVariable) : SMRange();
+      use = use.isValid() ? use : firstOuterUse(name.name, one.body, isVariable);
+      if (use.isValid()) {
+        diagnostics.error(use, "an earlier case declares '" + name.name + "', and another case cannot use that")
+            .note(name.range, "put braces around this case, or declare the variable before the `switch`");
+        return true;
+      }
+    }
+    for (const ast::Statement *item : one.body->items)
+      if (const auto *statement = dyn_cast<ast::DeclareStatement>(item))
+        append_range(declared, map_range(statement->declaration.items, std::mem_fn(&ast::Declarator::name)));
+  }
+  return false;
+}
+
 /// A case that falls through gets the statements of the next one, too.
 StatementChecker::Flow StatementChecker::dispatch(const ast::SwitchStatement &written) {
+  if (refusesNameOfEarlierCase(written))
+    return {};
   ir::ExprRef value = values.check(*written.value);
   if (value && (!value->type.isScalar() || value->type == DataType::real()))
     value = values.operators().reject(value->range,
                                       "`switch` needs an integer or a member of an enumeration, and this is of type " +
                                           value->type.name());
   ir::ExprRef tested = value ? ir::use(ir::newVariable("tested", value->type, ir::Storage::Bound)) : nullptr;
-  std::vector<ir::ExprRef> conditions = tested ? conditionsOfCases(written, tested) : std::vector<ir::ExprRef>();
+  std::vector<ir::ExprRef> conditions = tested ? conditionsOfCases(written, value, tested) : std::vector<ir::ExprRef>();
 
   SaveAndRestore deeper(switches, switches + 1);
   loops.push_back(false);

@@ -20,11 +20,12 @@ struct Declarations {
   struct Entry {
     llvm::SMRange range;
     size_t order = 0;
-    bool valid = false; ///< Evaluated without problems.
+    bool valid = false;   ///< Evaluated without problems.
+    bool isExact = false; ///< It is a constant with a type or a `#define`, whose numbers do not wrap around.
     Value constant;
     int32_t low = 0, high = 0;
     llvm::ArrayRef<LabelId> labels; ///< Of a set, or of a range with gaps.
-    DataType type;                  ///< Of a record, of a `typedef`, or of a range that is not empty.
+    DataType type;                  ///< Of a record, a `typedef`, a constant, or a range that is not empty.
     /// What components see of a constant, unless that is the same int. Where FSP has no such number, `constant` is a
     /// label with its text.
     ir::ExprRef typed;

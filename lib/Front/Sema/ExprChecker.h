@@ -6,6 +6,8 @@
 #include "OperatorChecker.h"
 #include "UnitChecker.h"
 
+#include <map>
+
 namespace tenon {
 
 /// The values of an index: those of a domain of the IR, or else those that a set of labels lists.
@@ -60,6 +62,14 @@ public:
   void checkUnused(llvm::function_ref<void()> run);
   /// Checks code on trial, and returns what that would have reported.
   std::vector<Diagnostic> attempt(llvm::function_ref<void()> run);
+
+  // CheckBraces.cpp
+  /// The type that an operand is expected to have. `value` is that of its `neighbor`, and `outer` is what is expected
+  /// of both. If that does not settle what a `{}` in the operand is, this reports an error.
+  Expected typeBeside(const ast::Expr &operand, const ast::Expr &neighbor, const ir::ExprRef &value,
+                      Expected outer = {});
+  /// Reports a `{}` in an expression whose value depends on which of two types is expected.
+  bool refusesEmpty(const ast::Expr &e, Expected one, Expected other);
 
   // CheckNames.cpp
   /// Returns false after an error.
@@ -147,6 +157,10 @@ private:
   ir::ExprRef isListed(const ast::BinaryExpr &e);
   ir::ExprRef choice(const ast::ConditionalExpr &e, Expected expected);
 
+  // CheckBraces.cpp
+  Expected declaredTypeOf(const ast::Expr &written, const ir::Expr &value) const;
+  bool refusesEmptyBeside(const ast::Expr &operand, const ast::Expr &neighbor, const ir::Expr &value);
+
   // CheckNames.cpp
   /// As find(), but an index of the automaton form hides a variable of the component.
   const DataSymbol *findValue(llvm::StringRef name) const;
@@ -200,6 +214,8 @@ private:
   ir::ExprRef extremeOfTwo(const ast::CallExpr &e);
   std::optional<ir::ExprRef> builtinValue(const ast::NameExpr &e, Expected expected);
 
+  /// While refusesEmpty() is at work, each `{}` leaves the text of its value here.
+  std::map<const ast::Expr *, std::string> *emptyValues = nullptr;
   size_t regionStart = 0;
   size_t shortLists = 0; ///< How many it has checked so far.
   size_t instances = 0;  ///< Of the outermost quantifier at work, as far as they are checked one by one.
@@ -207,6 +223,11 @@ private:
 
 inline ExprChecker::Expected unlessOption(ExprChecker::Expected type) {
   return type && type->isOption() ? type->element() : type;
+}
+
+inline const ast::Expr &withinParentheses(const ast::Expr &e) {
+  const auto *paren = llvm::dyn_cast<ast::ParenExpr>(&e);
+  return paren ? withinParentheses(*paren->inner) : e;
 }
 
 /// Whether a part of a label is one value in brackets.

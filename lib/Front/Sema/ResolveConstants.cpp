@@ -2,7 +2,7 @@
 //
 // `const N = e` is a value of FSP, whose numbers wrap around at 32 bits. A constant with a type, and a `#define`, are
 // computed as within a component. What only FSP can compute, such as the element of a set, is left to FSP, and must
-// not wrap around then.
+// not wrap around or take a typed operand then.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,23 +15,33 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The single value that a component would compute. It is null if there is none, and reports nothing.
-static ir::ExprRef computedAsData(const ast::Expr &e, std::optional<DataType> declared, Analyzer &analyzer) {
-  std::optional<DataType> enumeration = declared && declared->isEnum() ? declared : std::nullopt;
-  size_t mark = analyzer.diagnostics.all().size();
+ir::ExprRef Analyzer::computedAsData(const ast::Expr &e, std::optional<DataType> declared) {
+  bool wantsMember = declared && declared->isEnum();
+  size_t mark = diagnostics.all().size();
   ir::ExprRef value;
-  analyzer.withConstants([&](ExprChecker &checker) { value = checker.check(e, enumeration); });
-  bool isGood = analyzer.diagnostics.takeSince(mark).empty() && value && value->type.isScalar() &&
-                (!value->type.isEnum() || value->type == enumeration);
+  withConstants([&](ExprChecker &checker) {
+    value = checker.check(e, wantsMember ? declared : std::nullopt);
+    if (value && value->type.isEnum() && declared && !wantsMember)
+      value = checker.promoted(value);
+  });
+  bool isGood = diagnostics.takeSince(mark).empty() && value && value->type.isScalar() &&
+                (!declared || value->type == declared || (!wantsMember && !value->type.isEnum()));
   ir::ConstantRef known = isGood ? computeConstant(*value) : nullptr;
   return known ? ir::literal(value->type, *known, e.range) : nullptr;
 }
 
-/// Whether a value that was computed as data is the one of its constant. As in C, bits are numbers in the others.
-static bool isValueFor(DataType computed, std::optional<DataType> declared) {
+/// What a component computes for a constant. A `#define` has no type, and a truth value is 0 or 1 there.
+static ir::ExprRef dataOfConstant(const ast::Expr &e, std::optional<DataType> declared, Analyzer &analyzer) {
+  if (declared && !declared->isScalar())
+    return nullptr;
+  ir::ExprRef value = analyzer.computedAsData(e, declared);
   if (!declared)
-    return computed == DataType() || computed == DataType::real();
-  return computed == *declared || (declared->isScalar() && !declared->isEnum() && !computed.is(DataType::Kind::Bits));
+    return value && value->type == DataType::boolean() ? ir::number(value->number(), e.range) : value;
+  if (value && (value->type == declared || !value->type.is(DataType::Kind::Bits)))
+    return value;
+  SaveAndRestore numbers(analyzer.readsBitsAsNumbers, true);
+  value = analyzer.computedAsData(e, declared);
+  return value && !value->type.is(DataType::Kind::Bits) ? value : nullptr;
 }
 
 static ir::ExprRef withDeclaredType(const ir::Expr &value, DataType type, const ast::Identifier &holder,
@@ -67,17 +77,19 @@ void Analyzer::defineConst(const ast::ConstDefinition &definition) {
   std::optional<DataType> type;
   if (definition.type)
     withConstants([&](ExprChecker &checker) { type = resolveType(*definition.type, checker); });
+  entry.isExact = isOfC;
+  entry.type = type.value_or(DataType());
   std::optional<Value> plain = overrideValue(name.name, name.range);
   if (plain)
     model->source.overridden.insert(name.name);
-  ir::ExprRef value = isOfC ? computedAsData(*definition.value, type, *this) : nullptr;
+  ir::ExprRef value = isOfC ? dataOfConstant(*definition.value, type, *this) : nullptr;
   if (value && plain) {
     value = type ? asConstantOf(*type, *plain, name) : nullptr;
-  } else if (value && isValueFor(value->type, type)) {
+  } else if (value) {
     value = type ? withDeclaredType(*value, *type, name, diagnostics) : value;
   } else {
     const Expression *written = isOfC ? resolveTyped(*definition.value) : resolve(*definition.value);
-    if (!plain && diagnostics.errorCount() == errors)
+    if (!plain && diagnostics.errorCount() == errors && !(isOfC && refusesTypedOperand(*written, 0)))
       plain = isOfC ? evaluator.evaluateExactly(*written, environment) : evaluator.evaluate(*written, environment);
     value = plain && type ? asConstantOf(*type, *plain, name) : nullptr;
   }
@@ -85,13 +97,6 @@ void Analyzer::defineConst(const ast::ConstDefinition &definition) {
     return giveTypedValue(entry, *value, *model->labels);
   entry.valid = value || (plain && !definition.type);
   entry.constant = value ? valueOfConstant(*value) : plain.value_or(0);
-}
-
-bool Analyzer::isConstantBeyondFsp(const ast::Expr &e) const {
-  const auto *name = dyn_cast<ast::NameExpr>(&e);
-  Slot slot;
-  const Entry *entry = name && !scope.find(name->name, slot) ? lookup(constants, name->name) : nullptr;
-  return entry && entry->typed && entry->typed->type != DataType::boolean();
 }
 
 } // namespace tenon

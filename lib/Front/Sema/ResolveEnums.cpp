@@ -29,10 +29,13 @@ void Analyzer::defineEnum(const ast::SetDefinition &definition) {
   std::vector<int32_t> numbers;
   for (auto [member, written] : zip(definition.value->elements, definition.numbers)) {
     ast::Identifier name = nameOfMember(*member);
-    unsigned errors = diagnostics.errorCount();
-    if (const Expression *value = written ? resolve(*written) : nullptr;
-        value && diagnostics.errorCount() == errors && evaluator.evaluateExactly(*value, environment))
-      next = evaluator.evaluateNumber(*value, environment).value_or(0);
+    SaveAndRestore asInC(readsBitsAsNumbers, true);
+    if (std::optional<Rational> value = written ? exactNumber(*written) : std::nullopt) {
+      if (value->denominator == 1 && value->numerator >= INT32_MIN && value->numerator <= INT32_MAX)
+        next = static_cast<int64_t>(value->numerator);
+      else
+        diagnostics.error(written->range, "the value of '" + name.name + "' has to be an integer of 32 bits");
+    }
     if (next > INT32_MAX)
       diagnostics.error(name.range, "the value of '" + name.name + "' is too large: the largest is 2147483647");
     Entry &entry = constants[name.name];

@@ -230,13 +230,13 @@ void Analyzer::reportUndefinedUpper(StringRef name, SMRange range, UpperUse use)
 // Indices
 //===----------------------------------------------------------------------===//
 
-Slot Analyzer::declareVariable(const ast::Identifier &variable) {
+Slot Analyzer::declareVariable(const ast::Identifier &variable, std::optional<Value> example) {
   Slot slot;
   // Where variables cannot be used, their names do not matter, as in LTSA.
   if (const Scope::Variable *earlier = scope.find(variable.name, slot); earlier && !hasNoVariables())
     diagnostics.error(variable.range, "variable '" + variable.name + "' is declared already; choose another name")
         .note(earlier->range, "the earlier declaration, still in scope");
-  return scope.declare({variable.name, variable.range, false, true});
+  return scope.declare({variable.name, variable.range, false, true, false, example});
 }
 
 /// The look-up order is LTSA's: set, range, parameter, constant.
@@ -290,7 +290,12 @@ IndexPattern Analyzer::resolve(const ast::IndexSpec &index) {
     scope.setPending(mark, true);
   }
   if (index.variable) {
-    pattern.slot = declareVariable(*index.variable);
+    std::optional<Value> example;
+    if (!pattern.set)
+      example = Value(0);
+    else if (!pattern.set->constant.empty())
+      example = Value::ofLabel(pattern.set->constant.front(), *model->labels);
+    pattern.slot = declareVariable(*index.variable, example);
     pattern.variable = index.variable->name;
   }
   return pattern;

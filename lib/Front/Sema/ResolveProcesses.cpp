@@ -291,7 +291,12 @@ bool Analyzer::resolveInstance(const ast::CompositeInstance &instance, Composite
     if (readsTypedValue && instance.arguments.empty())
       diagnostics.error(instance.name.range, "'" + name + "' needs its arguments, in parentheses")
           .note(component->second->name.range, "a parameter with a type has no default");
-    return bind(DefinitionKind::Component, parameters.size(), component->second->name.range);
+    unsigned errors = diagnostics.errorCount();
+    bind(DefinitionKind::Component, parameters.size(), component->second->name.range);
+    for (auto [written, argument] : zip(instance.arguments, body.arguments))
+      if (diagnostics.errorCount() == errors)
+        refusesOtherValue(*written, *argument, 0);
+    return true;
   }
   if (auto observer = observerDefinitions.find(name); observer != observerDefinitions.end()) {
     diagnostics.error(instance.name.range, "'" + name + "' observes a system and cannot be composed with it")

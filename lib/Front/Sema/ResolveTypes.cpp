@@ -93,7 +93,9 @@ ir::ExprRef Analyzer::constantNamed(const ast::Identifier &name, bool &found) {
   if (Slot slot; scope.find(name.name, slot))
     value = slot < environment.size() ? environment[slot] : Value(0);
   else if ((found = entry && entry->typed))
-    return placed(entry->typed, name.range);
+    return readsBitsAsNumbers && entry->typed->type.is(DataType::Kind::Bits)
+               ? ir::number(entry->typed->number(), name.range)
+               : placed(entry->typed, name.range);
   else if (entry)
     value = entry->constant;
   found = value || mayBeConstant(name.name);

@@ -18,6 +18,7 @@ public:
     /// Declared in the label or index list that is being resolved: its value cannot bound a range or a set there.
     bool pending = false;
     bool isHidden = false;
+    std::optional<Value> example = {}; ///< A value of its kind, if its declaration shows one.
   };
 
   const Variable *find(llvm::StringRef name, Slot &slot) const {

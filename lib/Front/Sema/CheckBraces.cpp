@@ -1,0 +1,93 @@
+//===- CheckBraces.cpp - The type that braces take from their place -------===//
+//
+// Braces take the type that is expected of the whole expression, or else the declared type of the operand beside them.
+// The value of `{}` depends on that type, so it is refused where two types have a claim and give different values.
+//
+//===----------------------------------------------------------------------===//
+
+#include "ExprChecker.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static bool hasEmptyBraces(const ast::Expr &e) {
+  return anyPart(e, [](const ast::Expr &part) {
+    const auto *list = dyn_cast<ast::ListExpr>(&part);
+    return list && list->items.empty();
+  });
+}
+
+bool ExprChecker::refusesEmpty(const ast::Expr &e, Expected one, Expected other) {
+  if (one == other || !hasEmptyBraces(e))
+    return false;
+  auto valuesAs = [&](Expected type) {
+    std::map<const ast::Expr *, std::string> values;
+    SaveAndRestore noting(emptyValues, &values);
+    attempt([&] { check(e, type); });
+    return values;
+  };
+  const auto first = valuesAs(one), second = valuesAs(other);
+  return anyPart(e, [&](const ast::Expr &part) {
+    if (!first.contains(&part) || !second.contains(&part) || first.at(&part) == second.at(&part))
+      return false;
+    operators().reject(part.range, "this `{}` can stand for " + first.at(&part) + " or for " + second.at(&part),
+                       "write the value that is meant");
+    return true;
+  });
+}
+
+/// The type of a value with the ranges that are declared for it. There is none if only its bounds hint at a range.
+ExprChecker::Expected ExprChecker::declaredTypeOf(const ast::Expr &written, const ir::Expr &value) const {
+  const ast::Expr &inner = withinParentheses(written);
+  if (value.type.innermost() != DataType() ||
+      isa<ast::IntegerExpr, ast::UnaryExpr, ast::BinaryExpr, ast::SetSizeExpr>(inner))
+    return value.type;
+  if (const auto *name = dyn_cast<ast::NameExpr>(&inner); name && !findShared(name->name)) {
+    const DataSymbol *symbol = findValue(name->name);
+    if (Slot slot; !symbol) {
+      const Analyzer::Entry *constant = analyzer.lookup(analyzer.constants, name->name);
+      return constant && !analyzer.scope.find(name->name, slot) ? constant->type : value.type;
+    }
+    if (symbol->kind == DataSymbol::Kind::Quantified || symbol->kind == DataSymbol::Kind::Chosen)
+      return std::nullopt;
+    if (symbol->value && symbol->variable)
+      return symbol->variable->type;
+  }
+  ir::Expr unbounded = value;
+  unbounded.bounds.reset();
+  DataType type = storedType(unbounded);
+  return type != value.type ? Expected(type) : std::nullopt;
+}
+
+ExprChecker::Expected ExprChecker::typeBeside(const ast::Expr &operand, const ast::Expr &neighbor,
+                                              const ir::ExprRef &value, Expected outer) {
+  if (outer && converted(value, *outer)) {
+    if (!unlessOption(outer)->isContainer())
+      return outer;
+    // A set may have members on the way that the result lacks, as in `s = (t | {k}) & u`.
+    Expected both = ir::commonType(*outer, *unlessOption(value->type));
+    if (both && converted(ir::temporary({}, *both, {}), *outer))
+      return both;
+  }
+  if (!hasEmptyBraces(operand) || value->type.innermost() != DataType())
+    return value->type;
+  if (!lacksType(operand))
+    return std::nullopt;
+  Expected declared = declaredTypeOf(neighbor, *value);
+  if (!declared)
+    refusesEmpty(operand, value->type, storedType(*value));
+  return declared.value_or(value->type);
+}
+
+/// The `{}` in `x == (c ? y : {})` stands beside both x and y.
+bool ExprChecker::refusesEmptyBeside(const ast::Expr &operand, const ast::Expr &neighbor, const ir::Expr &value) {
+  if (!hasEmptyBraces(operand) || lacksType(operand))
+    return false;
+  Expected declared = declaredTypeOf(neighbor, value);
+  return declared && declared != DataType() && refusesEmpty(operand, std::nullopt, declared);
+}
+
+} // namespace tenon
