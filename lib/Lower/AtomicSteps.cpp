@@ -539,8 +539,10 @@ private:
       break;
     case Kind::Action:
       way.step.action.signature = s.signature;
-      if (!s.operands.empty())
+      if (!s.operands.empty()) {
         way.step.action.arguments = valuesOf(s.value(), way);
+        way.step.action.definedAfter = terms.notOf(way.now.failure);
+      }
       for (LabelId label : s.labels) {
         meet(ways.emplace_back(way), s, ActionKind::Event, label);
         if (!isNameOfStep(s))
@@ -863,6 +865,9 @@ private:
     Term guard = terms.andOf(way.now.guard);
     if (!action.communicates()) {
       way.before = way.now;
+      // A named step keeps here when it has its arguments, for sendArguments(). That follows from `defined`.
+      if (action.definedAfter)
+        action.definedAfter = unlessTrue(terms.orOf({action.definedAfter, terms.notOf(way.now.failure)}));
     } else {
       if (action.inputs.empty())
         way.before.guard.push_back(terms.orOf({guard, way.now.failure}));

@@ -31,7 +31,7 @@ void spellArguments(ProgramSystem &system, const DenseSet<LabelId> &names) {
         continue;
       if (std::erase(program.events, action.label) != 0)
         program.channels.insert(lower_bound(program.channels, action.label), action.label);
-      sendArguments(action);
+      sendArguments(action, *system.terms);
       noteMemories(transition, system);
     }
 }

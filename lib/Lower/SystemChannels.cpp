@@ -366,7 +366,11 @@ bool SystemChannels::addRule(const SyncRule &rule, ProgramSystem &result, Diagno
   return true;
 }
 
-void sendArguments(ProgramAction &step) {
+void sendArguments(ProgramAction &step, TermContext &terms) {
+  // What fails behind the arguments does so without waiting for the guard, as it does in an event.
+  if (step.defined && step.guard)
+    step.guard = terms.orOf({terms.notOf(step.defined), step.guard});
+  std::swap(step.defined, step.definedAfter);
   step.kind = ActionKind::Write;
   step.sent = step.arguments;
   step.message = step.signature;
@@ -397,7 +401,7 @@ static bool spellSteps(const SyncRules &rules, const SystemModel &system, const 
       program.channels.insert(lower_bound(program.channels, rule.label), rule.label);
       for (ProgramTransition &transition : program.transitions)
         if (ProgramAction &action = transition.action; action.label == rule.label) {
-          sendArguments(action);
+          sendArguments(action, *result.terms);
           if (!channel->message || *channel->message != *action.signature)
             good.erase(rule.label);
         }

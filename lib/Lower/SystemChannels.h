@@ -78,8 +78,9 @@ private:
   llvm::DenseSet<LabelId> actions; ///< The plain ones of components.
 };
 
-/// Makes the action of a named step write its arguments.
-void sendArguments(ProgramAction &step);
+/// Makes the action of a named step write its arguments. The message is undefined only where the step fails before it
+/// has them, which the `definedAfter` of its event says.
+void sendArguments(ProgramAction &step, TermContext &terms);
 
 } // namespace tenon
 
