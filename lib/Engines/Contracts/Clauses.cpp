@@ -26,7 +26,7 @@ ChannelValues valuesAmong(const Alphabet &labels, const Copy &copy) {
   ChannelValues values;
   for (LabelId label : labels.labels())
     if (LabelId channel = copy.channels.channelOf(label);
-        channel != label && labels.contains(channel) && !copy.actions.contains(label))
+        channel != label && labels.contains(channel) && !copy.plainActions.contains(label))
       values[channel].push_back(label);
   return values;
 }
@@ -210,6 +210,7 @@ static bool checkAssumedValues(const Component &assumption, SMRange place, const
 static Copy withNamesOnLinks(const Copy &copy, const Model &model) {
   Copy wider(*model.labels);
   wider.actions = copy.actions;
+  wider.plainActions = copy.plainActions;
   wider.channels = copy.channels;
   for (const auto &[name, channel] : copy.channels.all())
     wider.channels.add(nameOnLink(name, copy, model), *channel);
@@ -222,6 +223,10 @@ Lowered<Clauses> clausesOf(const ContractModel &contract, const ComponentModel &
   copy.border.definition = component.declaredName;
   copy.border.arguments = component.arguments;
   copy.actions.insert(component.alphabet.begin(), component.alphabet.end());
+  copy.plainActions.insert(component.alphabet.begin(), component.alphabet.end());
+  for (const ChannelModel &step : component.steps)
+    if (step.message)
+      copy.channels.add(step.label, step);
   for (uint32_t number : concat<const uint32_t>(component.reads, component.writes)) {
     const ChannelModel &channel = model.channels[number];
     copy.actions.insert(channel.label);

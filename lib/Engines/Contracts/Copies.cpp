@@ -18,7 +18,7 @@ namespace tenon {
 // Names
 //===----------------------------------------------------------------------===//
 
-/// The labels that a leaf's definition writes, each with its channel if it is one.
+/// The labels that a leaf's definition writes, each with its channel if it has values.
 static MapVector<LabelId, const ChannelModel *> writtenLabels(const SystemLeaf &leaf, Lowering &lowering) {
   LabelTable &labels = *lowering.theModel().labels;
   MapVector<LabelId, const ChannelModel *> written;
@@ -26,6 +26,9 @@ static MapVector<LabelId, const ChannelModel *> writtenLabels(const SystemLeaf &
     written[label] = nullptr;
   if (!leaf.component)
     return written;
+  for (const ChannelModel &step : leaf.component->steps)
+    if (step.message)
+      written[step.label] = &step;
   for (uint32_t number : concat<const uint32_t>(leaf.component->reads, leaf.component->writes)) {
     const ChannelModel &channel = lowering.theModel().channels[number];
     written[channel.label] = &channel;
@@ -84,10 +87,15 @@ static void addNamesOfLeaf(Copy &copy, uint32_t number, const LeafNetwork &whole
       if (hiddenAt < level)
         return;
       copy.actions.insert(way[level]);
-      if (!written.second)
+      if (!written.second) {
+        if (leaf.component && is_contained(leaf.component->alphabet, written.first))
+          copy.plainActions.insert(way[level]);
         return;
+      }
       if (!copy.channels.find(way[level]))
         copy.channels.add(way[level], *written.second);
+      if (leaf.component->isStep(written.first)) // It has no direction.
+        return;
       uint32_t channel = *lowering.theModel().findChannel(written.first);
       ChannelUse &use = copy.uses[way[level]];
       use.reads |= is_contained(leaf.component->reads, channel);

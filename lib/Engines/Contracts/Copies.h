@@ -46,7 +46,8 @@ struct Copy {
   std::vector<uint32_t> leaves;             ///< Among them are the buffers and shared variables that are its own.
   RuleNames names;                          ///< The rules in which it takes part, as its definition calls them.
   llvm::DenseSet<LabelId> actions;          ///< The visible actions of the definition.
-  ChannelNames channels;                    ///< The channels and operations among them.
+  llvm::DenseSet<LabelId> plainActions;     ///< Those that components have without values, even if they look like one.
+  ChannelNames channels;                    ///< The channels, operations and steps with values among them.
   llvm::DenseMap<LabelId, ChannelUse> uses; ///< For each of these.
   bool isAll = false;                       ///< It is the whole network, and no part of it.
 

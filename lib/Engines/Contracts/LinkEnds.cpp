@@ -42,7 +42,7 @@ std::vector<std::vector<LinkEnd>> linkEndsOf(ArrayRef<Copy> copies, const LeafNe
         partners[channelBehind(name)].merge(users.lookup(rule));
     std::vector<LabelId> channels;
     copy_if(make_first_range(copy.channels.all()), std::back_inserter(channels),
-            [&](LabelId channel) { return copy.uses.at(channel).reads != copy.uses.at(channel).writes; });
+            [&](LabelId channel) { return copy.uses.lookup(channel).reads != copy.uses.lookup(channel).writes; });
     labels.sortUnique(channels);
     std::ranges::stable_sort(channels, {}, [&](LabelId channel) {
       return std::pair(labels.path(channel).front().text(), copy.uses.at(channel).writes);
