@@ -354,19 +354,20 @@ private:
   }
 
   /// A step that the bound cuts is a silent loop, so it only keeps its state from being a deadlock.
-  Edge edgeOf(const ProgramAction &action, bool isCut, ArrayRef<DataValue> message, StateId target) {
+  Edge edgeOf(const ProgramAction &action, const SystemStep &step, ArrayRef<DataValue> message, StateId target) {
     work += packed ? EdgeWork : 8 * EdgeWork;
     Edge edge{LabelTable::Tau, LabelTable::Tau, target, isQuiet(action)};
     edge.isCrash = crashes.contains(action.label);
     if (auto owner = ownerOf.find(&action); owner != ownerOf.end())
       edge.movers = bitOf[owner->second] | sharers.lookup(action.label);
-    if (isCut || accesses.contains(&action) || (!showsHidden && hidden.contains(action.label)))
+    if (step.isCut || accesses.contains(&action) || (!showsHidden && hidden.contains(action.label)))
       return edge;
     LabelId seen = system.seenAs.lookup(action.label);
     edge.action = seen ? seen : action.label;
-    edge.label = seen              ? labels->plain(valueLabel(*labels, action, message))
-                 : message.empty() ? action.label
-                                   : valueLabel(*labels, action, message);
+    bool isBare = message.empty() && step.delivery == Delivery::Whole;
+    edge.label = seen     ? labels->plain(valueLabel(*labels, action, message, step.delivery))
+                 : isBare ? action.label
+                          : valueLabel(*labels, action, message, step.delivery);
     return edge;
   }
 
@@ -419,7 +420,7 @@ private:
       SmallVector<DataValue, 4> message;
       for (Term value : next.message)
         message.push_back(packed->evaluator().evaluate(value, row));
-      Edge &edge = found.emplace_back(edgeOf(next.action, next.step.isCut, message, numbered(next.state)));
+      Edge &edge = found.emplace_back(edgeOf(next.action, next.step, message, numbered(next.state)));
       if (showsStores && edge.movers != 0 && edge.target != ErrorState && accesses.contains(&next.action))
         edge.label = edge.action = storesOf(edge, row);
       if (observer)
@@ -439,7 +440,7 @@ private:
       return tried;
     }
     for (const ConcreteStates::Choice &choice : concrete->choicesAt(state)) {
-      found.push_back(edgeOf(transitionAt(system, choice.step->movers.front()).action, choice.step->isCut,
+      found.push_back(edgeOf(transitionAt(system, choice.step->movers.front()).action, *choice.step,
                              messageOf((*concrete)[state], *choice.step, choice.inputs),
                              concrete->follow(state, choice)));
       auto valueOf = [&](Term term) { return valueIn((*concrete)[state], choice.inputs, term); };

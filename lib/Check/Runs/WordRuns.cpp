@@ -105,6 +105,8 @@ static std::optional<Run> searchWordIn(const Network &network, WordSearch &searc
 
 static LabelId visibleLabelOf(const ProgramSystem &system, const ConcreteState &state,
                               const ConcreteStates::Choice &choice) {
+  if (choice.step->isCut)
+    return LabelTable::Tau;
   const ProgramAction &action = transitionAt(system, choice.step->movers.front()).action;
   if (LabelId label = system.visible(action.label); label == LabelTable::Tau || !action.communicates())
     return label;
