@@ -233,9 +233,23 @@ ExitCode runCompare(Session &session) {
       else
         session.warn(Warning::ChangedBehavior, cost);
     }
-  if (std::optional<Answer> refuted = refuteOnDemand(left, right, relation, session.budget()))
+  auto compare = [&](const LtsRef &one, const LtsRef &other) -> Expected<Answer> {
+    FailuresComparison comparison;
+    if (Error error = options.failures ? compareFailures(*one, *other, session.budget()).moveInto(comparison)
+                                       : compareLts(*one, *other, options.relation, session.budget())
+                                             .moveInto(static_cast<ComparisonResult &>(comparison)))
+      return error;
+    return describe(comparison, relation, left, right);
+  };
+  auto compareAgain = [&](Answer &result) {
+    compareAmongOthers(result, {left.file->workspace->lowering(), left.name},
+                       {right.file->workspace->lowering(), right.name}, compare, ComparisonKind::Equivalence);
+  };
+  if (std::optional<Answer> refuted = refuteOnDemand(left, right, relation, session.budget())) {
+    compareAgain(*refuted);
     return printDiagnostics(session, files) ? ExitCode::BadInput
                                             : conclude(session, {join(paths, " "), {std::move(*refuted)}});
+  }
   SmallVector<LtsRef, 2> systems;
   for (const Side *side : {&left, &right}) {
     Lowering &lowering = side->file->workspace->lowering();
@@ -246,19 +260,10 @@ ExitCode runCompare(Session &session) {
     systems.push_back(lts);
   }
   printDiagnostics(session, files);
-  auto compare = [&](const LtsRef &one, const LtsRef &other) -> Expected<Answer> {
-    FailuresComparison comparison;
-    if (Error error = options.failures ? compareFailures(*one, *other, session.budget()).moveInto(comparison)
-                                       : compareLts(*one, *other, options.relation, session.budget())
-                                             .moveInto(static_cast<ComparisonResult &>(comparison)))
-      return error;
-    return describe(comparison, relation, left, right);
-  };
   Answer result;
   if (Error error = compare(systems[0], systems[1]).moveInto(result))
     return session.fail(std::move(error), ExitCode::Undecided);
-  compareAmongOthers(result, {left.file->workspace->lowering(), left.name},
-                     {right.file->workspace->lowering(), right.name}, compare, /*isSymmetric=*/true);
+  compareAgain(result);
   remarkIfNothingCompared(session, result, left, right);
   // Systems with the same traces may still differ in their deadlocks.
   if (result.verdict == Verdict::Violated || options.relation == Equivalence::Trace)

@@ -3,14 +3,12 @@
 #include "ComparedSteps.h"
 
 #include "MessageLabels.h"
+#include "ValueNames.h"
 
 #include "tenon/Check/Goals/Specification.h"
 #include "tenon/Core/Lts/Transform.h"
-#include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/StepArguments.h"
 
-#include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/SetOperations.h"
 #include "llvm/ADT/SetVector.h"
 
@@ -18,14 +16,16 @@ using namespace llvm;
 
 namespace tenon {
 
-using Signatures = MapVector<LabelId, std::vector<std::shared_ptr<const MessageType>>>;
-
 namespace {
-struct NamesOfSide {
-  DenseSet<LabelId> steps;    ///< The stepsWithArguments().
-  DenseSet<LabelId> channels; ///< These include the steps that have their arguments in their labels.
-  SetVector<LabelId> actions; ///< The labels that have no arguments or message behind them.
-  Signatures signatures;      ///< The different lists of arguments for each name of a step.
+struct NamesOfSide : ValueNames {
+  SetVector<LabelId> actions = {}; ///< The labels that have no arguments or message behind them.
+
+  bool has(LabelId label) const { return signatures.contains(label) || actions.contains(label); }
+  std::vector<LabelId> all() const {
+    std::vector<LabelId> labels(actions.begin(), actions.end());
+    append_range(labels, make_first_range(signatures));
+    return labels;
+  }
 };
 } // namespace
 
@@ -48,162 +48,201 @@ static DenseSet<LabelId> bareActionsOf(const ProgramSystem &programs) {
   for (const Program &program : programs.components)
     for (const ProgramTransition &transition : program.transitions)
       if (const ProgramAction &action = transition.action;
-          action.kind == ActionKind::Event && !hasArguments(action) && isVisible(action.label, programs))
+          (action.message ? action.message->scalars.empty() : action.kind == ActionKind::Event) &&
+          !hasArguments(action) && isVisible(action.label, programs))
         if (const Program *owner = ownerOfRule.lookup(action.label); !owner || owner == &program)
           names.insert(programs.visible(action.label));
   return names;
 }
 
-static void addNamesOfPrograms(const ProgramSystem &programs, NamesOfSide &names) {
-  names.steps = stepsWithArguments(programs);
-  for (const Program &program : programs.components) {
-    for (LabelId rule : program.channels)
-      if (isVisible(rule, programs))
-        names.channels.insert(programs.visible(rule));
-    for (const ProgramTransition &transition : program.transitions)
-      if (const ProgramAction &action = transition.action; hasArguments(action) && isVisible(action.label, programs))
-        if (auto &known = names.signatures[programs.visible(action.label)];
-            !is_contained(make_pointee_range(known), *action.signature))
-          known.push_back(action.signature);
-  }
-  DenseSet<LabelId> bare = bareActionsOf(programs);
-  names.actions.remove_if([&](LabelId name) { return names.signatures.contains(name) && !bare.contains(name); });
-}
-
-static Lowered<NamesOfSide> namesOf(const SimulationSide &side) {
+static Lowered<NamesOfSide> namesOf(const SimulationSide &side, ValueNames values) {
   const Model &model = side.lowering.theModel();
   Lowered<Alphabet> actions = watchedLabels(side.name, {model.labels, {}}, side.lowering);
   if (!actions)
     return actions.failure();
-  NamesOfSide names;
-  for (LabelId action : actions->labels())
-    if (action != LabelTable::Tau)
-      names.actions.insert(action);
-  if (const SystemModel *data = model.findSystem(side.name)) {
-    Lowered<ProgramSystem> programs = lowerSystem(*data, side.lowering, {.keepsChoices = true});
+  DenseSet<LabelId> bare;
+  if (!values.steps.empty()) {
+    Lowered<ProgramSystem> programs = lowerSystem(*model.findSystem(side.name), side.lowering, {.keepsChoices = true});
     if (!programs)
       return programs.failure();
-    addNamesOfPrograms(*programs, names);
+    bare = bareActionsOf(*programs);
   }
+  NamesOfSide names{std::move(values)};
+  for (LabelId action : actions->labels())
+    if (action != LabelTable::Tau && (!names.steps.contains(action) || bare.contains(action)))
+      names.actions.insert(action);
   return names;
 }
 
-/// Whether what follows the name of a step in a label could be its arguments. Numbers always could.
-static bool couldBeArguments(LabelPath rest, ArrayRef<std::shared_ptr<const MessageType>> signatures) {
-  return all_of(rest, [](const PathPart &part) { return part.number().has_value(); }) ||
-         any_of(signatures, [&](const std::shared_ptr<const MessageType> &signature) {
-           ChannelModel channel;
-           channel.message = signature;
-           return channel.valuesNamed(rest).has_value();
-         });
+//===----------------------------------------------------------------------===//
+// Whether the sides spell their values alike
+//===----------------------------------------------------------------------===//
+
+static bool isWholeNumber(DataType type) {
+  return type.is(DataType::Kind::Int) || type.is(DataType::Kind::Range) || type.is(DataType::Kind::Bits);
 }
+
+/// Whether equal labels mean equal values, and a specification on the right takes each label of the left for a value.
+/// Neither is so for a real number, whose point looks like that between two values.
+static bool areSpelledAlike(DataType left, DataType right, ComparisonKind kind) {
+  if (left.isEnum() && right.isEnum())
+    return kind != ComparisonKind::Specification ||
+           all_of(left.members(), [&](const std::string &member) { return right.find(member).has_value(); });
+  return (isWholeNumber(left) && isWholeNumber(right)) ||
+         (left == right && none_of(left.scalars(), [](DataType type) { return type.is(DataType::Kind::Real); }));
+}
+
+/// The first name for which a signature of the left side and one of the right fail the test.
+static std::optional<LabelId>
+findNameSpelledUnlike(const ValueNames &left, const ValueNames &right,
+                      function_ref<bool(const LabelSignature &, const LabelSignature &)> areAlike) {
+  for (const auto &[name, own] : left.signatures)
+    for (const LabelSignature &theirs : right.signatures.lookup(name))
+      if (!all_of(own, [&](const LabelSignature &signature) { return areAlike(signature, theirs); }))
+        return name;
+  return std::nullopt;
+}
+
+/// The label of a set, for example, has a flag for each value of its own type. So beside another type, not even a
+/// difference between two labels means anything.
+static bool haveSameContainers(const LabelSignature &one, const LabelSignature &other) {
+  auto areSame = [](DataType a, DataType b) { return a == b || !(hasOtherSpelling(a) || hasOtherSpelling(b)); };
+  return (none_of(one, hasOtherSpelling) && none_of(other, hasOtherSpelling)) ||
+         std::ranges::equal(one, other, areSame);
+}
+
+static std::vector<DataType> scalarsIn(const LabelSignature &signature) {
+  std::vector<DataType> scalars;
+  for (DataType type : signature)
+    append_range(scalars, type.scalars());
+  return scalars;
+}
+
+static bool isTruthValue(const PathPart &part) {
+  return part.text() == "true" || part.text() == "false";
+}
+
+/// Whether the parts behind a name are one value of a signature.
+static bool spellValue(LabelPath parts, const LabelSignature &signature) {
+  return std::ranges::equal(parts, scalarsIn(signature), [](const PathPart &part, DataType type) {
+    return type.isEnum()                 ? type.find(part.text()).has_value()
+           : type == DataType::boolean() ? isTruthValue(part)
+                                         : isWholeNumber(type) && part.isNumber();
+  });
+}
+
+/// Whether the parts behind a name may be meant as values. A word may be where the signature has an enumeration.
+static bool resembleValues(LabelPath parts, const LabelSignature &signature, bool takesAnyWord) {
+  std::vector<DataType> scalars = scalarsIn(signature);
+  for (auto [i, part] : enumerate(parts))
+    if (!part.isNumber() && !isTruthValue(part) &&
+        (i >= scalars.size() || !scalars[i].isEnum() || !(takesAnyWord || scalars[i].find(part.text()))))
+      return false;
+  return true;
+}
+
+/// Looks for a label that only one side has, and that resembles a value of a name of the other side without being one.
+/// A label that has values behind it in turn is never one.
+static std::string whyLabelIsNoValue(const NamesOfSide &side, const NamesOfSide &other, const LabelTable &labels) {
+  for (LabelId label : side.all()) {
+    if (other.has(label))
+      continue;
+    bool isPlain = !side.signatures.contains(label);
+    for (LabelId name : labels.prefixes(label))
+      for (const LabelSignature &signature : other.signatures.lookup(name))
+        if (LabelPath parts = labels.after(name, label);
+            resembleValues(parts, signature, /*takesAnyWord=*/isPlain && !side.signatures.contains(name)) &&
+            !(isPlain && spellValue(parts, signature)))
+          return "'" + sourceName(labels.path(label)) + "' is no value of the other side's '" +
+                 sourceName(labels.path(name)) + "'; write the same types, or give one of the two another name";
+  }
+  return {};
+}
+
+static std::string whyValuesMayBeMissed(const NamesOfSide &left, const NamesOfSide &right, ComparisonKind kind,
+                                        const LabelTable &labels) {
+  auto areAlike = [&](const LabelSignature &one, const LabelSignature &other) {
+    return std::ranges::equal(one, other, [&](DataType a, DataType b) { return areSpelledAlike(a, b, kind); });
+  };
+  if (std::optional<LabelId> name = findNameSpelledUnlike(left, right, areAlike))
+    return "those of '" + sourceName(labels.path(*name)) +
+           "' differ in number or type, or are real numbers; give both sides the same types, without `real`";
+  std::string why = whyLabelIsNoValue(left, right, labels);
+  return why.empty() ? whyLabelIsNoValue(right, left, labels) : why;
+}
+
+//===----------------------------------------------------------------------===//
+// The steps whose labels change
+//===----------------------------------------------------------------------===//
 
 /// The names of steps behind which a side has values. Its other labels that begin with such a name go to `unrelated`.
-static DenseSet<LabelId> namesWithValues(const NamesOfSide &side, const Signatures &signatures,
-                                         const LabelTable &labels, DenseSet<LabelId> &unrelated) {
-  DenseSet<LabelId> names = side.steps;
-  set_union(names, side.channels);
-  std::vector<LabelId> all(names.begin(), names.end());
-  append_range(all, side.actions);
-  for (LabelId label : all)
-    for (LabelId name : labels.prefixes(label))
-      if (auto step = signatures.find(name); step != signatures.end()) {
-        if (couldBeArguments(labels.after(name, label), step->second))
-          names.insert(name);
-        else
-          unrelated.insert(label);
-      }
+static DenseSet<LabelId> namesWithValues(const NamesOfSide &side, const NamesOfSide &other, const LabelTable &labels,
+                                         DenseSet<LabelId> &unrelated) {
+  DenseSet<LabelId> names;
+  for (LabelId name : make_first_range(side.signatures))
+    names.insert(name);
+  for (LabelId label : side.all())
+    for (LabelId name : labels.prefixes(label)) {
+      if (!side.steps.contains(name) && !other.steps.contains(name))
+        continue;
+      LabelPath parts = labels.after(name, label);
+      auto isSpelled = std::bind_front(spellValue, parts);
+      if (all_of(parts, std::mem_fn(&PathPart::isNumber)) || any_of(side.signatures.lookup(name), isSpelled) ||
+          any_of(other.signatures.lookup(name), isSpelled))
+        names.insert(name);
+      else
+        unrelated.insert(label);
+    }
   return names;
 }
 
-/// Whether two lists of arguments have equal labels just if they have equal values. The label of a set, for example,
-/// has a flag for each value of its own type.
-static bool areSpelledAlike(ArrayRef<DataType> one, ArrayRef<DataType> other) {
-  auto areAlike = [](DataType a, DataType b) { return a == b || !(hasOtherSpelling(a) || hasOtherSpelling(b)); };
-  return (none_of(one, hasOtherSpelling) && none_of(other, hasOtherSpelling)) ||
-         std::ranges::equal(one, other, areAlike);
+static LoweringFailure refusalToCompare(const Twine &reason) {
+  return {Budget::Limit::States, reason.str()};
 }
 
-static std::optional<LabelId> findNameSpelledUnlike(const NamesOfSide &one, const NamesOfSide &other) {
-  for (const auto &[name, own] : one.signatures)
-    for (const std::shared_ptr<const MessageType> &theirs : other.signatures.lookup(name))
-      for (const std::shared_ptr<const MessageType> &signature : own)
-        if (!areSpelledAlike(signature->parameters, theirs->parameters))
-          return name;
-  return std::nullopt;
-}
-
-static std::optional<LabelId> findChannelSpelledUnlike(const SimulationSide &left, const SimulationSide &right) {
-  const ChannelNames &others = right.lowering.channelsOf(right.name);
-  for (const auto &[name, channel] : left.lowering.channelsOf(left.name).all())
-    if (const ChannelModel *other = others.find(name);
-        other && !areSpelledAlike(typesInLabel(*channel), typesInLabel(*other)))
-      return name;
-  return std::nullopt;
-}
-
-/// A channel or operation with values on the right side, whose name is a plain action on the left one.
-static std::optional<LabelId> findChannelWithoutValues(const SimulationSide &left, const SimulationSide &right) {
-  std::vector<LabelId> names;
-  for (const auto &[name, channel] : right.lowering.channelsOf(right.name).all())
-    if (!left.lowering.channelsOf(left.name).find(name) && (!channel->message || !channel->message->scalars.empty()))
-      names.push_back(name);
-  if (names.empty())
-    return std::nullopt;
-  Lowered<Alphabet> actions = watchedLabels(left.name, {left.lowering.theModel().labels, {}}, left.lowering);
-  auto bare = find_if(names, [&](LabelId name) { return actions && actions->contains(name); });
-  return bare == names.end() ? std::nullopt : std::optional(*bare);
-}
-
-static LoweringFailure failureOfSpelling(LabelId name, const Model &model) {
-  return {Budget::Limit::States, ("those of '" + model.labels->text(name) +
-                                  "' are containers, options or unions of different types; give them one type")
-                                     .str()};
-}
-
-static Lowered<ComparedSteps> comparedSteps(const NamesOfSide &left, const NamesOfSide &right,
+static Lowered<ComparedSteps> comparedSteps(const NamesOfSide &left, const NamesOfSide &right, ComparisonKind kind,
                                             const LabelTable &labels) {
-  Signatures signatures = left.signatures;
-  for (const auto &[name, more] : right.signatures)
-    append_range(signatures[name], more);
   ComparedSteps named;
-  DenseSet<LabelId> valuesOnLeft = namesWithValues(left, signatures, labels, named.unrelated);
-  DenseSet<LabelId> valuesOnRight = namesWithValues(right, signatures, labels, named.unrelated);
-  for (LabelId name : make_first_range(signatures))
-    if (valuesOnLeft.contains(name) && valuesOnRight.contains(name) &&
-        left.actions.contains(name) != right.actions.contains(name))
-      return LoweringFailure{Budget::Limit::States, ("only one side has '" + labels.text(name) +
-                                                     "' both with and without values; give one of the two another name")
-                                                        .str()};
-  named.left = set_intersection(left.steps, valuesOnRight);
-  named.right = set_intersection(right.steps, valuesOnLeft);
-  for (LabelId name : make_first_range(right.signatures))
-    if (left.actions.contains(name) && !valuesOnLeft.contains(name) && !right.steps.contains(name))
-      named.bare.insert(name);
+  DenseSet<LabelId> valuesOnLeft = namesWithValues(left, right, labels, named.unrelated);
+  DenseSet<LabelId> valuesOnRight = namesWithValues(right, left, labels, named.unrelated);
+  for (const NamesOfSide *side : {&left, &right})
+    for (LabelId name : make_first_range(side->signatures))
+      if (side->steps.contains(name) && valuesOnLeft.contains(name) && valuesOnRight.contains(name) &&
+          left.actions.contains(name) != right.actions.contains(name))
+        return refusalToCompare("only one side has '" + labels.text(name) +
+                                "' both with and without values; give one of the two another name");
+  named.left = set_intersection(left.unspelled, valuesOnRight);
+  named.right = set_intersection(right.unspelled, valuesOnLeft);
+  auto meetingBareNames = [](const NamesOfSide &side, const NamesOfSide &other, const DenseSet<LabelId> &withValues) {
+    DenseSet<LabelId> steps;
+    for (LabelId name : side.steps)
+      if (!side.unspelled.contains(name) && other.actions.contains(name) && !withValues.contains(name))
+        steps.insert(name);
+    return steps;
+  };
+  named.bareRight = meetingBareNames(right, left, valuesOnLeft);
+  if (kind != ComparisonKind::Specification) // The bare name of a specification matches all values anyway.
+    named.bareLeft = meetingBareNames(left, right, valuesOnRight);
+  named.doubt = whyValuesMayBeMissed(left, right, kind, labels);
   return named;
 }
 
-Lowered<ComparedSteps> comparedSteps(const SimulationSide &left, const SimulationSide &right) {
-  if (std::optional<LabelId> name = findChannelSpelledUnlike(left, right))
-    return failureOfSpelling(*name, left.lowering.theModel());
-  auto mayHaveArguments = [](const SimulationSide &side) {
-    FeatureSet features = featuresOf(side.name, "", side.lowering.theModel());
-    return features.contains(Feature::StepArguments) || features.contains(Feature::StepValues);
-  };
-  std::optional<LabelId> valueless = findChannelWithoutValues(left, right);
-  if (!valueless && !mayHaveArguments(left) && !mayHaveArguments(right))
+Lowered<ComparedSteps> comparedSteps(const SimulationSide &left, const SimulationSide &right, ComparisonKind kind) {
+  const LabelTable &labels = *left.lowering.theModel().labels;
+  ValueNames onLeft = valueNamesOf(left.name, left.lowering), onRight = valueNamesOf(right.name, right.lowering);
+  if (onLeft.signatures.empty() && onRight.signatures.empty())
     return ComparedSteps();
-  Lowered<NamesOfSide> one = namesOf(left);
-  Lowered<NamesOfSide> other = one ? namesOf(right) : one;
+  if (std::optional<LabelId> name = findNameSpelledUnlike(onLeft, onRight, haveSameContainers))
+    return refusalToCompare("those of '" + labels.text(*name) +
+                            "' are containers, options or unions of different types; give them one type");
+  Lowered<NamesOfSide> one = namesOf(left, std::move(onLeft));
+  Lowered<NamesOfSide> other = one ? namesOf(right, std::move(onRight)) : one;
   if (!other)
     return other.failure();
-  if (valueless && one->actions.contains(*valueless) && !other->signatures.contains(*valueless))
-    return LoweringFailure{
-        Budget::Limit::States,
-        ("'" + left.name + "' has '" + left.lowering.theModel().labels->text(*valueless) + "' without any").str()};
-  if (std::optional<LabelId> name = findNameSpelledUnlike(*one, *other))
-    return failureOfSpelling(*name, left.lowering.theModel());
-  return comparedSteps(*one, *other, *left.lowering.theModel().labels);
+  for (LabelId name : make_first_range(other->signatures))
+    if (!other->steps.contains(name) && one->actions.contains(name))
+      return refusalToCompare("'" + left.name + "' has '" + labels.text(name) + "' without any");
+  return comparedSteps(*one, *other, kind, labels);
 }
 
 std::optional<LabelId> ComparedSteps::stepOf(LabelId label, const DenseSet<LabelId> &steps,
@@ -216,16 +255,21 @@ std::optional<LabelId> ComparedSteps::stepOf(LabelId label, const DenseSet<Label
   return std::nullopt;
 }
 
-Lts ComparedSteps::asSeenFromLeft(const Lts &behavior, const Alphabet &occurring) const {
-  const LabelTable &labels = *occurring.table();
+Lts ComparedSteps::withoutArguments(Lts behavior, const DenseSet<LabelId> &steps) const {
+  if (steps.empty())
+    return behavior;
+  const LabelTable &labels = *behavior.alphabet().table();
   auto bareName = [&](LabelId label, SmallVectorImpl<LabelId> &images) {
-    images.push_back(stepOf(label, bare, labels).value_or(label));
+    images.push_back(stepOf(label, steps, labels).value_or(label));
   };
-  Lts named = bare.empty() ? behavior : mapLabels(behavior, bareName, std::vector(bare.begin(), bare.end()));
+  return mapLabels(behavior, bareName, std::vector(steps.begin(), steps.end()));
+}
+
+Lts ComparedSteps::watchingValues(Lts behavior, const Alphabet &occurring) const {
   std::vector<LabelId> values;
   copy_if(occurring.labels(), std::back_inserter(values),
-          [&](LabelId label) { return stepOf(label, right, labels).has_value(); });
-  return values.empty() ? std::move(named) : blocking(named, values);
+          [&](LabelId label) { return stepOf(label, right, *occurring.table()).has_value(); });
+  return values.empty() ? std::move(behavior) : blocking(behavior, values);
 }
 
 } // namespace tenon

@@ -66,18 +66,24 @@ static std::string adviceOnLabels(LabelPath name, const ChannelModel &channel) {
   return advice + ", as `" + label + "` has for `" + values + "`";
 }
 
-/// The steps of a component that have arguments, each with these as its message.
-static std::vector<ChannelModel> stepsAsChannels(const ComponentModel &component) {
-  std::vector<ChannelModel> steps = component.steps;
-  auto note = [&](const ir::Stmt &s) {
-    if (s.kind == ir::Stmt::Kind::Action && s.signature && !s.signature->parameters.empty())
-      for (ChannelModel &step : steps)
-        if (is_contained(s.labels, step.label))
-          step.message = s.signature;
+std::vector<ChannelModel> stepsAsChannels(const ComponentModel &component, const LabelTable &labels) {
+  std::vector<ChannelModel> steps;
+  auto add = [&](const ChannelModel &step, const std::shared_ptr<const MessageType> &signature) {
+    auto isSame = [&](const ChannelModel &known) { return known.label == step.label && *known.message == *signature; };
+    if (none_of(steps, isSame))
+      steps.emplace_back(step).message = signature;
   };
-  if (!steps.empty())
-    walk(*component.code, {.statement = note});
-  llvm::erase_if(steps, [](const ChannelModel &step) { return !step.message; });
+  // The passes remove dead code. Before them, a step has its last word but not yet its whole label.
+  auto note = [&](const ir::Stmt &s) {
+    if (s.kind != ir::Stmt::Kind::Action || !s.name || !s.name->signature || s.name->signature->parameters.empty())
+      return;
+    StringRef word = labels.path(s.name->parts.back().labels.front()).back().text();
+    for (const ChannelModel &step : component.steps)
+      if (labels.path(step.label).back().text() == word)
+        add(step, s.name->signature);
+  };
+  if (!component.steps.empty())
+    walk(*component.checked, {.statement = note, .entersCalls = true});
   return steps;
 }
 
@@ -127,7 +133,7 @@ private:
   /// Notes the steps whose labels lack their arguments. Returns false after an error.
   bool checkSteps(const SystemLeaf &leaf) {
     LabelTable &labels = *model.labels;
-    for (const ChannelModel &step : stepsAsChannels(*leaf.component)) {
+    for (const ChannelModel &step : stepsAsChannels(*leaf.component, labels)) {
       for (const LongerLabel &longer : longerLabels(step.label, leaf, labels))
         if (LabelPath path = labels.path(longer.label); step.valuesNamed(longer.parts)) {
           lowering.theDiagnostics().error(leaf.range, "'" + sourceName(path) + "' is one value of the step '" +

@@ -6,6 +6,7 @@
 
 #include "tenon/Check/Goals/OpenConditions.h"
 #include "tenon/Check/Goals/Specification.h"
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Front/Sema/BufferViews.h"
 #include "tenon/Front/Syntax/Ast.h"
@@ -233,6 +234,14 @@ static Surroundings surroundingsOf(const SimulationSide &left, const SimulationS
   return around;
 }
 
+/// Some column of the variable that the source calls `root`, or null.
+static const VariableModel *findColumnOf(StringRef root, const SharedUses &uses) {
+  for (const SharedUse &use : make_second_range(uses))
+    if (use.variable && use.variable->written.root == root)
+      return use.variable;
+  return nullptr;
+}
+
 static std::vector<OpenVariable> openVariablesOf(const Surroundings &around, bool isSymmetric = false) {
   const auto &[threads, own, beside, elsewhere] = around;
   bool areSingle = around.areSingle();
@@ -247,7 +256,8 @@ static std::vector<OpenVariable> openVariablesOf(const Surroundings &around, boo
         hasOthers = true;
         isChanged |= found->second.isWritten;
       }
-    bool isCommon = own[0].contains(name) && own[1].contains(name);
+    bool isCommon = use.variable && findColumnOf(use.variable->written.root, own[0]) &&
+                    findColumnOf(use.variable->written.root, own[1]);
     // Like an action, a variable is left out if one side has nothing to do with it.
     bool concernsLeft = own[0].contains(name) || beside[0].contains(name);
     bool concernsRight = own[1].contains(name) || beside[1].contains(name);
@@ -259,6 +269,41 @@ static std::vector<OpenVariable> openVariablesOf(const Surroundings &around, boo
       open.push_back({use.variable, true, true});
   }
   return open;
+}
+
+/// Whether two types differ at most in their own names, so that equal scalars mean equal values.
+static bool haveSameValues(DataType a, DataType b) {
+  if (a == b)
+    return true;
+  if (a.kind() != b.kind() || a.is(DataType::Kind::Queue) || a.members() != b.members() || a.size() != b.size())
+    return false;
+  if (a.isScalar())
+    return a.low() == b.low() && a.high() == b.high() && a.numbers() == b.numbers();
+  if (a.isSet())
+    return haveSameValues(a.element(), b.element());
+  return (!a.isArray() || haveSameValues(a.index(), b.index())) &&
+         std::ranges::equal(a.parts(), b.parts(), haveSameValues) &&
+         std::ranges::equal(a.alternatives(), b.alternatives(), haveSameValues);
+}
+
+/// Names an open variable that two files declare with different types. Only its columns are compared, which would then
+/// not mean the same.
+static std::string whyTypesDiffer(const Surroundings &around) {
+  const SharedUses *others[] = {&around.beside[0], &around.beside[1], &around.elsewhere};
+  for (size_t i : {0, 1})
+    for (const SharedUse &use : make_second_range(around.own[i])) {
+      if (!use.variable)
+        continue;
+      const WrittenVariable &own = use.variable->written;
+      auto hasIt = [&](const SharedUses *uses) { return findColumnOf(own.root, *uses) != nullptr; };
+      auto differs = [&](const SharedUses *uses) {
+        const VariableModel *theirs = findColumnOf(own.root, *uses);
+        return theirs && !haveSameValues(own.type, theirs->written.type);
+      };
+      if ((around.areSingle() || any_of(others, hasIt)) && (differs(&around.own[1 - i]) || any_of(others, differs)))
+        return "other components may use '" + own.root + "', but it has another type in each file; give it one type";
+    }
+  return {};
 }
 
 /// Names a bound of a side that others can move, although the side reads a constant there.
@@ -280,10 +325,6 @@ static std::string whyBoundsMove(const SimulationSide &left, const SimulationSid
 /// Names a channel of both sides whose messages nothing compares, because it counts as shared without being declared
 /// so.
 static std::string whyMessagesAreLost(const Model &model, const Surroundings &around, ArrayRef<OpenVariable> open) {
-  auto uses = [](const SharedUses &side, StringRef name) {
-    return any_of(make_second_range(side),
-                  [&](const SharedUse &use) { return use.variable && use.variable->written.root == name; });
-  };
   auto isSeen = [&](StringRef name) {
     return any_of(open, [&](const OpenVariable &one) { return one.isSeen && one.model->written.root == name; });
   };
@@ -291,7 +332,7 @@ static std::string whyMessagesAreLost(const Model &model, const Surroundings &ar
     if (const auto *channel = cast<ast::ChannelDefinition>(definition); !channel->isShared)
       for (const ast::LabelElement *label : channel->names)
         if (StringRef name = label->parts.front().name;
-            uses(around.own[0], name) && uses(around.own[1], name) && !isSeen(name))
+            findColumnOf(name, around.own[0]) && findColumnOf(name, around.own[1]) && !isSeen(name))
           return ("the messages on '" + name +
                   "' are not compared, because its use makes it a shared channel; write `shared channel` if that is "
                   "meant")
@@ -612,12 +653,15 @@ static Expected<Lts> besideOthers(ProgramSystem &system, ArrayRef<OpenVariable> 
     if (Error error = restrictStarts(system, restriction))
       return error;
   spellArguments(system, spelled);
+  if (!FiniteStates::canEnumerate(system))
+    return problem("some data has too many values to list; give it a range");
   return lowerToLts(system, budget);
 }
 
 static Expected<Answer> compareBesideOthers(const SimulationSide &left, const SimulationSide &right,
                                             ArrayRef<OpenVariable> open, const Lowered<ComparedSteps> &named,
-                                            function_ref<Expected<Answer>(LtsRef, LtsRef)> compare, bool isSymmetric) {
+                                            function_ref<Expected<Answer>(LtsRef, LtsRef)> compare,
+                                            ComparisonKind kind) {
   if (!named)
     return problemOf(named.failure());
   std::optional<std::vector<OutsideStep>> steps = outsideSteps(open);
@@ -643,11 +687,16 @@ static Expected<Answer> compareBesideOthers(const SimulationSide &left, const Si
       besideOthers(*ofRight, open, *steps, rightLacks.ofTypes, named->right, right.lowering.theBudget());
   if (!other)
     return other.takeError();
-  Lts behavior = named->asSeenFromLeft(*other, one->alphabet()).renamed(right.name.str());
-  LoweredLts watcher = asSpecification(behavior, right.name, channels, one->alphabet(), right.lowering);
+  LtsRef system = std::make_shared<const Lts>(named->withoutArguments(std::move(*one), named->bareLeft));
+  Lts behavior = named->withoutArguments(std::move(*other), named->bareRight).renamed(right.name.str());
+  LoweredLts watcher = kind == ComparisonKind::Specification
+                           ? asSpecification(named->watchingValues(std::move(behavior), system->alphabet()), right.name,
+                                             channels, system->alphabet(), right.lowering)
+                           : LoweredLts(std::make_shared<const Lts>(std::move(behavior)));
   if (!watcher)
     return problem(watcher.failure().reason);
-  Expected<Answer> answer = compare(std::make_shared<const Lts>(std::move(*one)), watcher);
+  Expected<Answer> answer = compare(system, watcher);
+  bool isSymmetric = kind == ComparisonKind::Equivalence;
   // A side that lacks a restriction lets the others show values that they cannot have.
   if (answer && answer->verdict == Verdict::Violated && (leftLacks.wholly || (isSymmetric && rightLacks.wholly)))
     return leftLacks.wholly ? problemOfLacking(*leftLacks.wholly, left) : problemOfLacking(*rightLacks.wholly, right);
@@ -672,27 +721,31 @@ static void leaveUndecided(Answer &result, std::string reason) {
 }
 
 void compareAmongOthers(Answer &result, const SimulationSide &left, const SimulationSide &right,
-                        function_ref<Expected<Answer>(LtsRef, LtsRef)> compare, bool isSymmetric) {
+                        function_ref<Expected<Answer>(LtsRef, LtsRef)> compare, ComparisonKind kind) {
   if (result.verdict == Verdict::Unknown)
     return;
-  Lowered<ComparedSteps> named = comparedSteps(left, right);
+  Lowered<ComparedSteps> named = comparedSteps(left, right, kind);
   auto compareAgain = [&](ArrayRef<OpenVariable> open, const std::string &doubt) {
-    Error error = compareBesideOthers(left, right, open, named, compare, isSymmetric).moveInto(result);
+    Error error = compareBesideOthers(left, right, open, named, compare, kind).moveInto(result);
     if (!error)
       return true;
     leaveUndecided(result, doubt + ", but " + toString(std::move(error)));
     return false;
   };
   // Arguments only tell steps apart, but they can make a step equal to an action or a message of the other side.
-  bool mayMatchMore = named && (named->left != named->right || !named->bare.empty());
+  bool mayMatchMore = named && (named->left != named->right || !named->bareLeft.empty() || !named->bareRight.empty());
+  const std::string valuesCount = "the values of steps and messages count";
   if (result.verdict == Verdict::Holds ? !named || !named->empty() : mayMatchMore)
-    compareAgain({}, "the values of steps and messages count");
+    compareAgain({}, valuesCount);
   if (result.verdict != Verdict::Holds)
     return;
+  if (!named->doubt.empty())
+    return leaveUndecided(result, valuesCount + ", but " + named->doubt);
   Surroundings around = surroundingsOf(left, right);
-  std::vector<OpenVariable> open = openVariablesOf(around, isSymmetric);
-  if (std::string why = whyBoundsMove(left, right, around); !why.empty())
-    return leaveUndecided(result, std::move(why));
+  std::vector<OpenVariable> open = openVariablesOf(around, kind == ComparisonKind::Equivalence);
+  for (const std::string &why : {whyTypesDiffer(around), whyBoundsMove(left, right, around)})
+    if (!why.empty())
+      return leaveUndecided(result, why);
   std::string names = join(map_range(open, [](const OpenVariable &variable) { return variable.model->name; }), ", ");
   if (!open.empty() && compareAgain(open, "it holds as long as no other component uses " + names))
     result.reason += (result.reason.empty() ? "also" : ",") + (" where other components use " + names);

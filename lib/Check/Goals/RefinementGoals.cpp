@@ -226,7 +226,8 @@ void Checker::checkRefines(const Question &question) {
   // Nobody reads an answer that is not reviewed, such as that about a candidate for a repair.
   if (std::optional<Run> &run = result->counterexample; options.review && run && !run->network && !run->programs)
     replaceWord(*run, runDoing(wordOf(*run), run->ending == Run::Ending::Error, question.system, lowering));
-  compareAmongOthers(*result, {lowering, question.system}, {lowering, question.property}, compare);
+  compareAmongOthers(*result, {lowering, question.system}, {lowering, question.property}, compare,
+                     ComparisonKind::Specification);
   add(question, std::move(*result));
 }
 

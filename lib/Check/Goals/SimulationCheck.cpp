@@ -138,9 +138,11 @@ std::optional<Answer> checkSimulation(const SimulationSide &left, const Simulati
     return found;
   };
   result = compare(*network, *specification, [&] { return left.lowering.ltsNamed(left.name); });
-  compareAmongOthers(result, left, right, [&](const LtsRef &one, const LtsRef &other) {
+  auto compareWhole = [&](const LtsRef &one, const LtsRef &other) {
     return compare(networkOfOne(one), *other, [&] { return one; });
-  });
+  };
+  compareAmongOthers(result, left, right, compareWhole,
+                     options.ignoreForeign ? ComparisonKind::Specification : ComparisonKind::Preorder);
   return result;
 }
 

@@ -32,6 +32,13 @@ bool isPlainProduct(StringRef name, const Model &model) {
          !composite.modifiers.deterministic && !composite.modifiers.minimal;
 }
 
+/// A message counts even if one of its numbers is too large for a NamedMessage.
+static bool isOnChannel(LabelId label, const ChannelNames &channels) {
+  std::optional<ChannelNames::Suffix> suffix = channels.suffixOf(label);
+  return suffix && (suffix->message ||
+                    any_of(suffix->parts, [](const PathPart &part) { return part.isNumber() && !part.number(); }));
+}
+
 static Alphabet labelsOfPrograms(const ProgramSystem &programs, const ChannelNames &channels,
                                  const Alphabet &occurring) {
   std::vector<LabelId> labels = visibleEvents(programs);
@@ -41,8 +48,7 @@ static Alphabet labelsOfPrograms(const ProgramSystem &programs, const ChannelNam
       if (const ChannelModel *channel = channels.find(programs.visible(rule));
           !channel || (channel->message && channel->message->scalars.empty()))
         labels.push_back(programs.visible(rule));
-  copy_if(occurring.labels(), std::back_inserter(labels),
-          [&](LabelId label) { return channels.channelOf(label) != label; });
+  copy_if(occurring.labels(), std::back_inserter(labels), [&](LabelId label) { return isOnChannel(label, channels); });
   return {programs.labels, std::move(labels)};
 }
 

@@ -28,6 +28,7 @@
 #include "tenon/Check/Goals/OpenVariables.h"
 #include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Check/Goals/Specification.h"
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
@@ -371,6 +372,8 @@ static bool meetByArguments(StringRef specification, const Alphabet &watched, co
   if (steps.empty())
     return false;
   spellArguments(*programs, steps);
+  if (!FiniteStates::canEnumerate(*programs))
+    return false;
   std::optional<Lts> whole = expectedToStdOptional(lowerToLts(*programs, lowering.theBudget()));
   return whole && any_of(labelsDoneBy(*whole, /*isProperty=*/false),
                          [&](LabelId label) { return watched.contains(label) && isValueAmong(steps, label); });

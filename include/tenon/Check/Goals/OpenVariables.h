@@ -25,16 +25,24 @@ bool areVariablesCompared(const SimulationSide &left, const SimulationSide &righ
 /// Whether the two are compared beside others that store values in their shared variables.
 bool areChangedByOthers(const SimulationSide &left, const SimulationSide &right);
 
+/// What the right side of a comparison is to the left one.
+enum class ComparisonKind : uint8_t {
+  Specification, ///< It passes over the actions that it does not have, and its plain `c` matches all values of `c`.
+  Preorder,      ///< It has to follow all actions.
+  Equivalence,   ///< Each has to follow all actions of the other.
+};
+
 /// Takes the `result` of comparing two definitions by themselves. If that holds, and they share variables with others
 /// (docs/semantics.md), it is replaced by what `compare` says of the two beside those others. It becomes unknown if the
-/// variables have too many values for that, or if the budget ends. Both sides are composed. The right one is the
-/// specification, which says what variables count, unless the relation `isSymmetric`.
+/// variables have too many values for that, or if the budget ends. Both sides are composed. The right one says what
+/// variables count, except in an equivalence.
 ///
 /// The second comparison also has the arguments of steps in its labels, where both sides have values behind one name.
-/// For those, it takes place even if no variable is open.
+/// For those, it takes place even if no variable is open. A result that holds becomes unknown if the sides spell
+/// their values differently, or have a shared variable with different types.
 void compareAmongOthers(Answer &result, const SimulationSide &left, const SimulationSide &right,
                         llvm::function_ref<llvm::Expected<Answer>(LtsRef left, LtsRef right)> compare,
-                        bool isSymmetric = false);
+                        ComparisonKind kind);
 
 } // namespace tenon
 

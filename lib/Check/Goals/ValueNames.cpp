@@ -1,0 +1,53 @@
+//===- ValueNames.cpp - The names behind which a system has values --------===//
+
+#include "ValueNames.h"
+
+#include "MessageLabels.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static LabelSignature labelSignatureOf(const ChannelModel &channel) {
+  LabelSignature signature;
+  for (DataType type : channel.message ? typesInLabel(channel) : std::vector{channel.type})
+    append_range(signature, hasOtherSpelling(type) ? std::vector{type} : type.scalars());
+  return signature;
+}
+
+ValueNames valueNamesOf(StringRef system, const Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  LabelTable &labels = *model.labels;
+  const ChannelNames &channels = lowering.channelsOf(system);
+  ValueNames names;
+  auto add = [&](LabelId name, const ChannelModel &channel) {
+    LabelSignature signature = labelSignatureOf(channel);
+    if (labels.scope(name) != 0 || signature.empty())
+      return false;
+    if (std::vector<LabelSignature> &known = names.signatures[name]; !is_contained(known, signature))
+      known.push_back(std::move(signature));
+    return true;
+  };
+  // These include single values that are renamed, but have only one of the channels that get the same name.
+  for (const auto &[name, channel] : channels.all())
+    add(name, *channel);
+  const SystemModel *data = model.findSystem(system);
+  for (const SystemLeaf &leaf : data ? ArrayRef(data->leaves) : ArrayRef<SystemLeaf>()) {
+    if (!leaf.component)
+      continue;
+    for (uint32_t number : concat<const uint32_t>(leaf.component->reads, leaf.component->writes))
+      for (LabelId name : labelsInSystem(model.channels[number].label, leaf, labels))
+        add(name, model.channels[number]);
+    for (const ChannelModel &step : stepsAsChannels(*leaf.component, labels))
+      for (LabelId name : labelsInSystem(step.label, leaf, labels)) {
+        if (!add(name, step))
+          continue;
+        names.steps.insert(name);
+        if (!channels.find(name))
+          names.unspelled.insert(name);
+      }
+  }
+  return names;
+}
+
+} // namespace tenon
