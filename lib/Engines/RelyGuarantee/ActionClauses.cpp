@@ -18,6 +18,9 @@ ActionClauses::ActionClauses(SystemLeaf &leaf, Program &program, ArrayRef<const 
   for (LabelId label : program.channels)
     if (std::optional<uint32_t> number = context.model.findChannel(label))
       channels.add(label, context.model.channels[*number]);
+  for (const ChannelModel &step : leaf.component ? ArrayRef(leaf.component->steps) : ArrayRef<ChannelModel>())
+    if (step.message)
+      channels.add(step.label, step);
   for (const Goal *contract : make_filter_range(contracts, speaksOfActions))
     addClauses(*contract);
   if (!clauses.empty())
@@ -66,6 +69,8 @@ static std::vector<Term> scalarsPassedBy(const ProgramAction &action, TermContex
   append_range(message, map_range(action.inputs, std::mem_fn(&StepInput::name)));
   message.insert(action.kind == ActionKind::Write ? message.begin() : message.end(), action.sent.begin(),
                  action.sent.end());
+  if (!action.communicates())
+    message = action.arguments;
   for (Term value : message)
     for (uint64_t i = 0; i < std::max<uint64_t>(value->sort().length, 1); ++i)
       scalars.push_back(value->sort().kind == SortKind::Array ? terms.select(value, terms.integer(i)) : value);
@@ -87,7 +92,7 @@ Term ActionClauses::stateAfter(const ActionClause &clause, const ProgramAction &
   Term result = whole ? after(*whole) : state;
   for (Action letter : lts.alphabet().actions()) {
     std::optional<ChannelNames::Suffix> suffix = channels.suffixOf(lts.alphabet().label(letter));
-    if (!action.communicates() || !suffix || suffix->name != action.label || !suffix->isWhole())
+    if ((!action.communicates() && !action.signature) || !suffix || suffix->name != action.label || !suffix->isWhole())
       continue;
     std::vector<Term> matches;
     for (auto [scalar, value] : zip(scalarsPassedBy(action, terms), suffix->message->values)) {
