@@ -18,6 +18,30 @@ using namespace llvm;
 
 namespace tenon {
 
+/// A plain action is its own attempt, unless it leads to ERROR, or picks among the results of an operation. An attempt
+/// of that operation has no result yet.
+static void addAttemptsOfPlainActions(ProgramSystem &system) {
+  DenseSet<LabelId> withResults;
+  for (const Program &program : system.components)
+    for (const ProgramTransition &step : program.transitions)
+      if (step.action.isOperation() && step.action.message->result)
+        withResults.insert(step.action.label);
+  for (Program &program : system.components)
+    for (const ProgramTransition &step : std::exchange(program.transitions, {})) {
+      program.transitions.push_back(step);
+      const ProgramAction &action = step.action;
+      bool picksResult = action.guardAfter && withResults.contains(action.label);
+      if (action.kind != ActionKind::Event || action.label == LabelTable::Tau || action.isCompound ||
+          (step.to != ErrorLocation && !picksResult))
+        continue;
+      ProgramTransition &attempt = program.transitions.emplace_back(step);
+      attempt.isAttempt = true;
+      attempt.to = step.from;
+      if (picksResult)
+        attempt.action.guardAfter = nullptr;
+    }
+}
+
 Lowered<ProgramSystem> lowerWithAccesses(const SystemModel &system, Lowering &lowering) {
   std::map<const ComponentModel *, ComponentModel> components;
   SystemModel marked = system;
@@ -29,7 +53,10 @@ Lowered<ProgramSystem> lowerWithAccesses(const SystemModel &system, Lowering &lo
       known->second = withSites(*leaf.component, lowering);
     leaf.component = &known->second;
   }
-  return lowerSystem(marked, lowering, {.keepsChoices = true, .makesAttempts = true});
+  Lowered<ProgramSystem> programs = lowerSystem(marked, lowering, {.keepsChoices = true, .makesAttempts = true});
+  if (programs)
+    addAttemptsOfPlainActions(*programs);
+  return programs;
 }
 
 /// The condition that the place of an access has one of so many scalars from `first` on.
@@ -183,6 +210,7 @@ private:
     };
     claimed = addVariable("_claim", claims.size());
     claimedOffset = addVariable("_claimedOffset", lastOffset);
+    awaitsAttempt = terms.equal(forAttempts = addVariable("_forAttempts", 1), terms.integer(1));
     isSpoiled = terms.equal(spoiled = addVariable("_spoiled", 1), terms.integer(1));
     isUnclaimed = terms.equal(claimed, terms.integer(0));
     result.claimedOffset = claimedOffset->variable();
@@ -254,7 +282,13 @@ private:
       if (system.variables[id].isShared)
         grounds.insert(id);
     addGuard(action, isUnclaimed, terms);
-    steps[use.component].emplace_back(std::move(claim), Origin{Origin::Kind::Claim, 0, use.accesses});
+    // A claim is either for whole steps or for attempts, so that the probe of a whole step meets only whole steps.
+    for (int64_t mode = 0; mode < (attempted.empty() ? 1 : 2); ++mode) {
+      ProgramTransition &added =
+          steps[use.component].emplace_back(claim, Origin{Origin::Kind::Claim, 0, use.accesses}).first;
+      if (!attempted.empty())
+        added.action.stores.push_back({forAttempts->variable(), nullptr, terms.integer(mode)});
+    }
   }
 
   void addProbe(const Use &use) {
@@ -271,8 +305,11 @@ private:
     ProgramTransition probe = testOf(use, ErrorLocation);
     Origin origin{Origin::Kind::Probe, 0, use.accesses};
     requireAccess(probe.action, origin, isClaimed, terms);
-    if (!attempted.empty())
-      addGuardToHalves(probe.action, terms.notOf(isSpoiled));
+    if (!attempted.empty()) {
+      bool isAttempt = use.step && use.step->isAttempt;
+      addGuardToHalves(probe.action,
+                       isAttempt ? terms.andOf({awaitsAttempt, terms.notOf(isSpoiled)}) : terms.notOf(awaitsAttempt));
+    }
     steps[use.component].emplace_back(probe, origin);
     if (auto stop = stops[use.component].find(use.from); use.isOfOperation() && stop != stops[use.component].end())
       steps[use.component].emplace_back(probe, origin).first.from = stop->second;
@@ -286,7 +323,7 @@ private:
   /// A probe for a read only needs its partners to come to the meeting. If such an attempt meets an ordinary step
   /// instead, the run is no longer one of the system, so it rules out all later probes.
   void prepareAttempt(ProgramAction &action) const {
-    addGuardToHalves(action, terms.notOf(terms.orOf({isUnclaimed, isSpoiled})));
+    addGuardToHalves(action, terms.andOf({awaitsAttempt, terms.notOf(terms.orOf({isUnclaimed, isSpoiled}))}));
     ProgramAction::Store spoils{spoiled->variable(), nullptr, terms.integer(1)};
     action.stores.push_back(spoils);
     if (!action.halves.empty())
@@ -328,7 +365,7 @@ private:
   std::vector<Claim> claims;
   int64_t lastOffset = 0;
   Term claimed = nullptr, claimedOffset = nullptr, isUnclaimed = nullptr;
-  Term spoiled = nullptr, isSpoiled = nullptr;
+  Term forAttempts = nullptr, awaitsAttempt = nullptr, spoiled = nullptr, isSpoiled = nullptr;
   DenseSet<LabelId> attempted;  ///< Behind these labels, some probe is for a read.
   DenseSet<VariableId> grounds; ///< The shared variables that decide what a thread can claim.
   std::vector<std::vector<std::pair<ProgramTransition, Origin>>> steps; ///< By component.
