@@ -390,7 +390,7 @@ ExprRef ExprChecker::membership(const ast::BinaryExpr &e) {
   if (isa<ast::ListExpr>(e.rhs))
     return isListed(e);
   ExprRef value = lacksType(*e.lhs) ? nullptr : check(*e.lhs), set = operators().asSet(check(*e.rhs), "'in'");
-  if (!set)
+  if (!set || (value && refusesEmpty(*e.lhs, std::nullopt, set->type.element())))
     return nullptr;
   return isMember(lacksType(*e.lhs) ? check(*e.lhs, set->type.element()) : value, set);
 }

@@ -44,52 +44,38 @@ std::vector<ir::ExprRef> StatementChecker::conditionsOfCases(const ast::SwitchSt
   return conditions;
 }
 
-/// The first place at which some code uses a name that it does not declare itself. The first word of a label counts
-/// only if the name `isVariable` around the code, since it is an action otherwise.
-static SMRange firstOuterUse(StringRef name, ast::Node code, bool isVariable) {
+/// The first place at which some code has a name, as a value or as the first word of a label.
+static SMRange firstMentionOf(StringRef name, ast::Node code) {
   SMRange found;
-  size_t depth = 0;
-  std::optional<size_t> declaredAt;
-  auto isScope = [](ast::Node node) {
-    return node.is<ast::Statement, ast::QuantifierExpr>() && !node.is<ast::DeclareStatement, ast::IdleStatement>();
-  };
-  auto note = [&](StringRef used, SMRange range) {
-    if (used == name && !declaredAt && !found.isValid())
+  auto note = [&](StringRef word, SMRange range) {
+    if (word == name && !found.isValid())
       found = range;
   };
-  auto enter = [&](ast::Node node) {
-    depth += isScope(node);
-    if (const auto *index = node.as<ast::IndexSpec>(); index && index->variable && index->variable->name == name) {
-      for (const ast::Expr *bound : {index->low, index->high})
-        if (SMRange use = bound ? firstOuterUse(name, bound, isVariable) : SMRange(); use.isValid())
-          note(name, use);
-      declaredAt = declaredAt.value_or(depth);
-    } else if (const auto *word = node.as<ast::NameExpr>()) {
+  walk(code, [&](ast::Node node) {
+    if (const auto *word = node.as<ast::NameExpr>())
       note(word->name, word->range);
-    } else if (const auto *path = node.as<ast::PathExpr>()) {
+    else if (const auto *path = node.as<ast::PathExpr>())
       note(path->root.name, path->root.range);
-    } else if (const auto *label = node.as<ast::LabelElement>(); label && isVariable) {
+    else if (const auto *label = node.as<ast::LabelElement>())
       note(label->parts.front().name, label->parts.front().range);
-    }
     return !node.is<ast::LabelConstantExpr>();
-  };
-  walk(code, enter, [&](ast::Node node) {
-    if (const auto *item = node.as<ast::Declarator>(); item && item->name.name == name)
-      declaredAt = declaredAt.value_or(depth);
-    if (isScope(node) && declaredAt == depth--)
-      declaredAt.reset();
   });
   return found;
 }
 
-/// A variable ends with its case, but in C it lasts to the end of the `switch`. This reports where that would matter.
+/// A variable ends with its case, but in C it lasts to the end of the `switch`. That matters if it hides another name,
+/// which a later case would then mean.
 bool StatementChecker::refusesNameOfEarlierCase(const ast::SwitchStatement &written) {
-  std::vector<ast::Identifier> declared;
+  auto hidesAnother = [&](StringRef name) {
+    Slot slot;
+    return values.find(name) || values.findShared(name) || analyzer.scope.find(name, slot) ||
+           analyzer.lookup(analyzer.constants, name) || !analyzer.enumerationsWith(name).empty();
+  };
+  std::vector<ast::Identifier> hiding;
   for (const ast::SwitchStatement::Case &one : written.cases) {
-    for (const ast::Identifier &name : declared) {
-      bool isVariable = values.find(name.name) || values.findShared(name.name);
-      SMRange use = one.value ? firstOuterUse(name.name, one.value, isVariable) : SMRange();
-      use = use.isValid() ? use : firstOuterUse(name.name, one.body, isVariable);
+    for (const ast::Identifier &name : hiding) {
+      SMRange use = one.value ? firstMentionOf(name.name, one.value) : SMRange();
+      use = use.isValid() ? use : firstMentionOf(name.name, one.body);
       if (use.isValid()) {
         diagnostics.error(use, "an earlier case declares '" + name.name + "', and another case cannot use that")
             .note(name.range, "put braces around this case, or declare the variable before the `switch`");
@@ -98,7 +84,9 @@ bool StatementChecker::refusesNameOfEarlierCase(const ast::SwitchStatement &writ
     }
     for (const ast::Statement *item : one.body->items)
       if (const auto *statement = dyn_cast<ast::DeclareStatement>(item))
-        append_range(declared, map_range(statement->declaration.items, std::mem_fn(&ast::Declarator::name)));
+        for (const ast::Declarator &declared : statement->declaration.items)
+          if (hidesAnother(declared.name.name))
+            hiding.push_back(declared.name);
   }
   return false;
 }

@@ -39,6 +39,8 @@ static ir::ExprRef dataOfConstant(const ast::Expr &e, std::optional<DataType> de
     return value && value->type == DataType::boolean() ? ir::number(value->number(), e.range) : value;
   if (value && (value->type == declared || !value->type.is(DataType::Kind::Bits)))
     return value;
+  if (value && declared == DataType::boolean())
+    return ir::truth(value->number() != 0, e.range);
   SaveAndRestore numbers(analyzer.readsBitsAsNumbers, true);
   value = analyzer.computedAsData(e, declared);
   return value && !value->type.is(DataType::Kind::Bits) ? value : nullptr;

@@ -29,7 +29,9 @@ void Analyzer::defineEnum(const ast::SetDefinition &definition) {
   std::vector<int32_t> numbers;
   for (auto [member, written] : zip(definition.value->elements, definition.numbers)) {
     ast::Identifier name = nameOfMember(*member);
-    SaveAndRestore asInC(readsBitsAsNumbers, true);
+    // As in a constant of the type `int`, bits are numbers only where they would make the result bits.
+    ir::ExprRef data = written ? computedAsData(*written, DataType()) : nullptr;
+    SaveAndRestore asInC(readsBitsAsNumbers, !data || data->type.is(DataType::Kind::Bits));
     if (std::optional<Rational> value = written ? exactNumber(*written) : std::nullopt) {
       if (value->denominator == 1 && value->numerator >= INT32_MIN && value->numerator <= INT32_MAX)
         next = static_cast<int64_t>(value->numerator);

@@ -426,7 +426,7 @@ bool Analyzer::expandSetAfter(ArrayRef<const ast::SourceFile *> files, const ast
   return expandSet(set, "a list of labels has no variables", labels);
 }
 
-std::vector<ParameterModel> Analyzer::resolveParameters(ArrayRef<ast::Parameter> parameters) {
+std::vector<ParameterModel> Analyzer::resolveParameters(ArrayRef<ast::Parameter> parameters, bool areOfComponent) {
   std::vector<ParameterModel> resolved;
   for (const ast::Parameter &parameter : parameters) {
     if (parameter.variable) {
@@ -437,16 +437,20 @@ std::vector<ParameterModel> Analyzer::resolveParameters(ArrayRef<ast::Parameter>
     std::optional<Value> value = overrideValue(parameter.name.name, parameter.name.range);
     // Defaults see constants only, not other parameters.
     const Expression *expression = resolve(*parameter.defaultValue);
-    if (!value && diagnostics.errorCount() == errors)
+    if (!value && diagnostics.errorCount() == errors &&
+        !(areOfComponent && refusesOtherValue(*parameter.defaultValue, *expression, 0)))
       value = evaluator.evaluate(*expression, Environment());
     resolved.push_back({nameOf(parameter.name), value.value_or(0)});
   }
-  for (const ast::Parameter &parameter : parameters) {
+  for (auto [parameter, described] : zip_equal(parameters, resolved)) {
     Slot slot;
     if (const Scope::Variable *earlier = scope.find(parameter.name.name, slot))
       diagnostics.error(parameter.name.range, "duplicate parameter '" + parameter.name.name + "'")
           .note(earlier->range, "it is declared here already");
-    scope.declare({parameter.name.name, parameter.name.range, true, false});
+    // A number is also the usual default of a parameter that gets labels, so it shows nothing.
+    bool showsKind = !parameter.variable && described.defaultValue.isLabel();
+    scope.declare({parameter.name.name, parameter.name.range, true, false, false,
+                   showsKind ? std::optional(described.defaultValue) : std::nullopt});
     if (parameter.variable) // The checker of its component declares it.
       scope.hide(parameter.name.name);
   }
