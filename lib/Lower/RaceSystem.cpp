@@ -18,9 +18,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// A plain action is its own attempt, unless it leads to ERROR, or picks among the results of an operation. An attempt
-/// of that operation has no result yet.
-static void addAttemptsOfPlainActions(ProgramSystem &system) {
+/// A plain action is its own attempt, unless it picks among the results of an operation, whose attempts have none.
+static void addAttemptsOfWatchers(ProgramSystem &system) {
   DenseSet<LabelId> withResults;
   for (const Program &program : system.components)
     for (const ProgramTransition &step : program.transitions)
@@ -30,15 +29,12 @@ static void addAttemptsOfPlainActions(ProgramSystem &system) {
     for (const ProgramTransition &step : std::exchange(program.transitions, {})) {
       program.transitions.push_back(step);
       const ProgramAction &action = step.action;
-      bool picksResult = action.guardAfter && withResults.contains(action.label);
-      if (action.kind != ActionKind::Event || action.label == LabelTable::Tau || action.isCompound ||
-          (step.to != ErrorLocation && !picksResult))
+      if (action.kind != ActionKind::Event || !action.guardAfter || !withResults.contains(action.label))
         continue;
       ProgramTransition &attempt = program.transitions.emplace_back(step);
       attempt.isAttempt = true;
       attempt.to = step.from;
-      if (picksResult)
-        attempt.action.guardAfter = nullptr;
+      attempt.action.guardAfter = nullptr;
     }
 }
 
@@ -55,7 +51,7 @@ Lowered<ProgramSystem> lowerWithAccesses(const SystemModel &system, Lowering &lo
   }
   Lowered<ProgramSystem> programs = lowerSystem(marked, lowering, {.keepsChoices = true, .makesAttempts = true});
   if (programs)
-    addAttemptsOfPlainActions(*programs);
+    addAttemptsOfWatchers(*programs);
   return programs;
 }
 
@@ -97,6 +93,7 @@ public:
   RaceSystem build() && {
     bool hasRuns = !is_contained(initialPlace(system), ErrorLocation);
     system.cuts = CutSteps::Vanish;
+    keepFinalSteps();
     blockFailures(system);
     for (uint32_t component = 0; hasRuns && component < system.components.size(); ++component)
       collectUses(component);
@@ -150,6 +147,19 @@ private:
     bool isWrite;
     friend bool operator==(const Claim &, const Claim &) = default;
   };
+
+  /// A step such as `a -> ERROR` does not fail, so its accesses and those of its partners count. No run goes on after
+  /// it.
+  void keepFinalSteps() {
+    for (auto [component, program] : enumerate(system.components))
+      for (auto [position, step] : enumerate(program.transitions)) {
+        ArrayRef<FailureCauses::Cause> causes = step.action.causes.all;
+        if (step.to != ErrorLocation || (!causes.empty() && causes.back().kind == FailureCauses::Kind::Assertion))
+          continue;
+        step.to = step.from;
+        finalSteps.emplace(component, position);
+      }
+  }
 
   void addUse(Use use) {
     const ir::AccessSite &site = *use.access().site;
@@ -237,8 +247,8 @@ private:
   void noteUse(const Use &use) {
     if (use.claim != 0)
       addStop(use.component, use.from);
-    if (!use.rivals.empty() && use.step && use.step->isAttempt)
-      attempted.insert(use.step->action.label);
+    if (!use.rivals.empty() && !use.isAlone())
+      (use.step->isAttempt ? attempted : probed).insert(use.step->action.label);
   }
 
   /// Gives a component the location at which it waits after a claim. A provider still takes calls there, so it has one
@@ -305,11 +315,10 @@ private:
     ProgramTransition probe = testOf(use, ErrorLocation);
     Origin origin{Origin::Kind::Probe, 0, use.accesses};
     requireAccess(probe.action, origin, isClaimed, terms);
-    if (!attempted.empty()) {
-      bool isAttempt = use.step && use.step->isAttempt;
-      addGuardToHalves(probe.action,
-                       isAttempt ? terms.andOf({awaitsAttempt, terms.notOf(isSpoiled)}) : terms.notOf(awaitsAttempt));
-    }
+    if (!attempted.empty())
+      addGuardToHalves(probe.action, use.step && use.step->isAttempt ? awaitsAttempt : terms.notOf(awaitsAttempt));
+    if (!attempted.empty() || !finalSteps.empty())
+      addGuardToHalves(probe.action, terms.notOf(isSpoiled));
     steps[use.component].emplace_back(probe, origin);
     if (auto stop = stops[use.component].find(use.from); use.isOfOperation() && stop != stops[use.component].end())
       steps[use.component].emplace_back(probe, origin).first.from = stop->second;
@@ -320,14 +329,22 @@ private:
       addGuard(part, condition, terms);
   }
 
-  /// A probe for a read only needs its partners to come to the meeting. If such an attempt meets an ordinary step
-  /// instead, the run is no longer one of the system, so it rules out all later probes.
-  void prepareAttempt(ProgramAction &action) const {
-    addGuardToHalves(action, terms.andOf({awaitsAttempt, terms.notOf(terms.orOf({isUnclaimed, isSpoiled}))}));
+  /// Leaves an action only as a partner for probes. If it meets an ordinary step instead, the run is no longer one of
+  /// the system, so it rules out all later probes.
+  void reserveForProbes(ProgramAction &action) const {
+    addGuardToHalves(action, terms.notOf(terms.orOf({isUnclaimed, isSpoiled})));
     ProgramAction::Store spoils{spoiled->variable(), nullptr, terms.integer(1)};
     action.stores.push_back(spoils);
     if (!action.halves.empty())
       action.halves.back().stores.push_back(spoils);
+  }
+
+  /// An attempt that ends at a read is only a probe itself.
+  bool mayMeetProbe(const ProgramTransition &step) const {
+    LabelId label = step.action.label;
+    if (step.isAttempt)
+      return step.action.accesses.empty() && attempted.contains(label);
+    return label != LabelTable::Tau && (attempted.contains(label) || probed.contains(label));
   }
 
   /// Puts the new steps of a component among its own. None of these may take away the grounds of a claim.
@@ -336,11 +353,14 @@ private:
     std::vector<std::pair<ProgramTransition, Origin>> &all = steps[component];
     for (uint32_t position = 0; ProgramTransition & step : std::exchange(program.transitions, {})) {
       bool changesGrounds = any_of(step.action.variablesWritten(), [&](VariableId id) { return grounds.contains(id); });
+      bool isFinal = finalSteps.contains({component, position});
       Origin origin{Origin::Kind::Step, position++};
-      if (step.isAttempt && (!step.action.accesses.empty() || !attempted.contains(step.action.label)))
+      if ((step.isAttempt || isFinal) && !mayMeetProbe(step))
         continue;
       if (step.isAttempt)
-        prepareAttempt(step.action);
+        addGuardToHalves(step.action, awaitsAttempt);
+      if (step.isAttempt || isFinal)
+        reserveForProbes(step.action);
       else if (changesGrounds && answersCall(step.action))
         withdrawClaim(step.action);
       else if (changesGrounds)
@@ -366,8 +386,10 @@ private:
   int64_t lastOffset = 0;
   Term claimed = nullptr, claimedOffset = nullptr, isUnclaimed = nullptr;
   Term forAttempts = nullptr, awaitsAttempt = nullptr, spoiled = nullptr, isSpoiled = nullptr;
-  DenseSet<LabelId> attempted;  ///< Behind these labels, some probe is for a read.
-  DenseSet<VariableId> grounds; ///< The shared variables that decide what a thread can claim.
+  /// The labels of the probes that are attempts, and of those that are whole steps.
+  DenseSet<LabelId> attempted, probed;
+  std::set<std::pair<size_t, size_t>> finalSteps; ///< These transitions of these components have led to ERROR.
+  DenseSet<VariableId> grounds;                   ///< The shared variables that decide what a thread can claim.
   std::vector<std::vector<std::pair<ProgramTransition, Origin>>> steps; ///< By component.
   std::vector<std::map<Location, Location>> stops; ///< By component, and by the location of the claim.
 };

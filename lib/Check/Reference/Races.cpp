@@ -73,9 +73,7 @@ static std::optional<NextAccesses> accessesIn(const Meeting &meeting) {
       none_of(meeting.parts, [&](const Meeting::Part &part) { return comesFirst(part) && onlyReads(part); });
   NextAccesses next;
   for (const Meeting::Part &part : meeting.parts) {
-    // A process has no outcome that only reads. It has come to the meeting even if it goes on to ERROR.
-    bool hasErred = isStep ? part.outcome.state == ErrorState : part.outcome.hasFailed;
-    if (!onlyReads(part) && (hasErred || part.outcome.failsLate))
+    if (!onlyReads(part) && (part.outcome.hasFailed || part.outcome.failsLate))
       return std::nullopt;
     // "An operation runs for its caller", so it can race with the next access of its own provider.
     if (!isAnswer(part))

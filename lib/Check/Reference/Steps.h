@@ -26,9 +26,9 @@ struct Meeting {
 struct Meetings {
   std::vector<Meeting> all;
   std::vector<Meeting> unfinished; ///< These are no steps, because the outcome of some part `onlyReads`.
-  std::optional<Cell> missing; ///< As in Ways.
-  bool isPartial = false;      ///< The environment has more values, or partners have more orders, than were tried.
-  std::list<Prospect> later;   ///< The offers that were made after a partner had stored.
+  std::optional<Cell> missing;     ///< As in Ways.
+  bool isPartial = false;          ///< The environment has more values, or partners have more orders, than were tried.
+  std::list<Prospect> later;       ///< The offers that were made after a partner had stored.
 };
 
 /// Puts the offers of the leaves together (docs/semantics.md). With `isAlone`, the system is one component,
