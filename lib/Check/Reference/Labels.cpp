@@ -52,11 +52,13 @@ void Machine::run(Frame &frame, const ast::LabelElement &label) {
   }
 }
 
-/// In an index, a name is looked up as "set, range, parameter, constant".
+/// In an index, a name that the component does not declare is looked up as "set, range, parameter, constant".
 bool Machine::standsForSeveral(const ast::IndexSpec &index) const {
   if (index.kind != ast::IndexSpec::Kind::Expression)
     return true;
   const auto *name = dyn_cast<ast::NameExpr>(index.low);
+  if (const Variable *own = name ? find(name->name) : nullptr; own && own->life != Variable::Life::Index)
+    return false;
   return name && (isDefinedAt(file().setNamed(name->name), name->range.Start) ||
                   isDefinedAt(file().rangeNamed(name->name), name->range.Start));
 }

@@ -82,7 +82,7 @@ public:
   void copyValues(NamedValues &values) const;
   void keepSource(std::vector<const ast::Definition *> definitions);
   std::optional<Value> overrideValue(llvm::StringRef name, llvm::SMRange where);
-  std::vector<ParameterModel> resolveParameters(llvm::ArrayRef<ast::Parameter> parameters, bool areOfComponent = false);
+  std::vector<ParameterModel> resolveParameters(llvm::ArrayRef<ast::Parameter> parameters);
   const Entry *lookup(const Table &table, llvm::StringRef name) const;
   Name nameOf(const ast::Identifier &identifier);
 

@@ -33,7 +33,9 @@ bool ExprChecker::refusesNamesake(const ast::Identifier &name, bool isSize) {
   Expected type = symbol && symbol->value ? symbol->value->type : variable ? Expected(variable->type) : std::nullopt;
   bool fits = type && (isSize ? symbol && symbol->value && symbol->value->constant && type->valueType() == DataType()
                               : unlessOption(type)->isContainer());
-  if (!fits || !analyzer.declarations->typedefNames.contains(name.name))
+  const Declarations &file = *analyzer.declarations;
+  bool isDomain = !isSize && (file.ranges.contains(name.name) || file.sets.contains(name.name));
+  if (!fits || !(isDomain || file.typedefNames.contains(name.name)))
     return false;
   diagnostics.error(name.range, "'" + name.name + "' is the name of a type and of a variable, and both fit here")
       .note(symbol ? symbol->name.range : variable->range, "give this variable another name");

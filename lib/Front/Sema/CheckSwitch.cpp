@@ -63,38 +63,45 @@ static SMRange firstMentionOf(StringRef name, ast::Node code) {
   return found;
 }
 
-/// A variable ends with its case, but in C it lasts to the end of the `switch`. That matters if it hides another name,
-/// which a later case would then mean.
-bool StatementChecker::refusesNameOfEarlierCase(const ast::SwitchStatement &written) {
-  auto hidesAnother = [&](StringRef name) {
-    Slot slot;
-    return values.find(name) || values.findShared(name) || analyzer.scope.find(name, slot) ||
-           analyzer.lookup(analyzer.constants, name) || !analyzer.enumerationsWith(name).empty();
-  };
-  std::vector<ast::Identifier> hiding;
-  for (const ast::SwitchStatement::Case &one : written.cases) {
-    for (const ast::Identifier &name : hiding) {
-      SMRange use = one.value ? firstMentionOf(name.name, one.value) : SMRange();
-      use = use.isValid() ? use : firstMentionOf(name.name, one.body);
-      if (use.isValid()) {
-        diagnostics.error(use, "an earlier case declares '" + name.name + "', and another case cannot use that")
-            .note(name.range, "put braces around this case, or declare the variable before the `switch`");
-        return true;
-      }
+static void addDeclaredNames(const ast::Statement &item, std::vector<ast::Identifier> &names) {
+  if (const auto *marked = dyn_cast<ast::IdleStatement>(&item))
+    addDeclaredNames(*marked->marked, names);
+  else if (const auto *statement = dyn_cast<ast::DeclareStatement>(&item))
+    append_range(names, map_range(statement->declaration.items, std::mem_fn(&ast::Declarator::name)));
+}
+
+/// Reports the first of the names that some code has. Returns whether there is one.
+static bool refuseNameOfEarlierCase(ArrayRef<ast::Identifier> names, ast::Node code, DiagnosticEngine &diagnostics) {
+  for (const ast::Identifier &name : names)
+    if (SMRange use = firstMentionOf(name.name, code); use.isValid()) {
+      diagnostics.error(use, "an earlier case declares '" + name.name + "', and another case cannot use that")
+          .note(name.range, "put braces around this case, or declare the variable before the `switch`");
+      return true;
     }
-    for (const ast::Statement *item : one.body->items)
-      if (const auto *statement = dyn_cast<ast::DeclareStatement>(item))
-        for (const ast::Declarator &declared : statement->declaration.items)
-          if (hidesAnother(declared.name.name))
-            hiding.push_back(declared.name);
-  }
   return false;
+}
+
+/// A variable ends with its case, but in C it lasts to the end of the `switch`. So its name stays in scope as one whose
+/// declaration has an error, and a later case that means it fails without a message of its own.
+std::vector<StatementChecker::Flow> StatementChecker::bodiesOfCases(const ast::SwitchStatement &written) {
+  std::vector<Flow> bodies;
+  std::vector<ast::Identifier> declared;
+  for (const ast::SwitchStatement::Case &one : written.cases) {
+    ExprChecker::Region region(values);
+    for (const ast::Identifier &name : declared)
+      values.symbols.push_back({name});
+    unsigned errors = diagnostics.errorCount();
+    bool isRefused = one.value && refuseNameOfEarlierCase(declared, one.value, diagnostics);
+    if (!bodies.emplace_back(isRefused ? Flow() : nested(*one.body)).statement && diagnostics.errorCount() == errors)
+      refuseNameOfEarlierCase(declared, one.body, diagnostics);
+    for (const ast::Statement *item : one.body->items)
+      addDeclaredNames(*item, declared);
+  }
+  return bodies;
 }
 
 /// A case that falls through gets the statements of the next one, too.
 StatementChecker::Flow StatementChecker::dispatch(const ast::SwitchStatement &written) {
-  if (refusesNameOfEarlierCase(written))
-    return {};
   ir::ExprRef value = values.check(*written.value);
   if (value && (!value->type.isScalar() || value->type == DataType::real()))
     value = values.operators().reject(value->range,
@@ -105,9 +112,7 @@ StatementChecker::Flow StatementChecker::dispatch(const ast::SwitchStatement &wr
 
   SaveAndRestore deeper(switches, switches + 1);
   loops.push_back(false);
-  std::vector<Flow> bodies;
-  for (const ast::SwitchStatement::Case &one : written.cases)
-    bodies.push_back(nested(*one.body));
+  std::vector<Flow> bodies = bodiesOfCases(written);
   bool isLeft = loops.back();
   loops.pop_back();
   if (conditions.empty() || !all_of(bodies, [](const Flow &body) { return body.statement != nullptr; }))

@@ -223,7 +223,7 @@ std::unique_ptr<ComponentChecker> Analyzer::check(const ast::ComponentDefinition
   scope = Scope();
   environment.clear();
   size_t outerOrder = std::exchange(order, orders.lookup(&definition));
-  std::vector<ParameterModel> parameters = resolveParameters(definition.parameters, /*areOfComponent=*/true);
+  std::vector<ParameterModel> parameters = resolveParameters(definition.parameters);
   environment.resize(std::max<size_t>(scope.slotCount(), parameters.size()));
   for (size_t i = 0; i < parameters.size(); ++i) {
     environment[i] = arguments.empty() ? parameters[i].defaultValue : arguments[i];

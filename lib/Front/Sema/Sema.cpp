@@ -426,7 +426,7 @@ bool Analyzer::expandSetAfter(ArrayRef<const ast::SourceFile *> files, const ast
   return expandSet(set, "a list of labels has no variables", labels);
 }
 
-std::vector<ParameterModel> Analyzer::resolveParameters(ArrayRef<ast::Parameter> parameters, bool areOfComponent) {
+std::vector<ParameterModel> Analyzer::resolveParameters(ArrayRef<ast::Parameter> parameters) {
   std::vector<ParameterModel> resolved;
   for (const ast::Parameter &parameter : parameters) {
     if (parameter.variable) {
@@ -437,8 +437,7 @@ std::vector<ParameterModel> Analyzer::resolveParameters(ArrayRef<ast::Parameter>
     std::optional<Value> value = overrideValue(parameter.name.name, parameter.name.range);
     // Defaults see constants only, not other parameters.
     const Expression *expression = resolve(*parameter.defaultValue);
-    if (!value && diagnostics.errorCount() == errors &&
-        !(areOfComponent && refusesOtherValue(*parameter.defaultValue, *expression, 0)))
+    if (!value && diagnostics.errorCount() == errors)
       value = evaluator.evaluate(*expression, Environment());
     resolved.push_back({nameOf(parameter.name), value.value_or(0)});
   }

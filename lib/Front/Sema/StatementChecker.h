@@ -78,7 +78,7 @@ private:
   Flow dispatch(const ast::SwitchStatement &statement);
   std::vector<ir::ExprRef> conditionsOfCases(const ast::SwitchStatement &statement, const ir::ExprRef &whole,
                                              const ir::ExprRef &tested);
-  bool refusesNameOfEarlierCase(const ast::SwitchStatement &statement);
+  std::vector<Flow> bodiesOfCases(const ast::SwitchStatement &statement);
 
   // CheckLocks.cpp
   ir::ExprRef mutexAt(const ast::LabelElement &label);
