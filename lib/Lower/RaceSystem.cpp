@@ -152,13 +152,11 @@ private:
   /// it.
   void keepFinalSteps() {
     for (auto [component, program] : enumerate(system.components))
-      for (auto [position, step] : enumerate(program.transitions)) {
-        ArrayRef<FailureCauses::Cause> causes = step.action.causes.all;
-        if (step.to != ErrorLocation || (!causes.empty() && causes.back().kind == FailureCauses::Kind::Assertion))
-          continue;
-        step.to = step.from;
-        finalSteps.emplace(component, position);
-      }
+      for (auto [position, step] : enumerate(program.transitions))
+        if (step.to == ErrorLocation) {
+          step.to = step.from;
+          finalSteps.emplace(component, position);
+        }
   }
 
   void addUse(Use use) {

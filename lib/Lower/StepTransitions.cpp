@@ -164,8 +164,12 @@ ProgramTransition StepTransitions::ofAssignment(const ir::Stmt &source) {
 }
 
 /// The negated test of an `assert` is the step by which it fails.
+static bool failsAssertion(const ControlEdge &edge) {
+  return edge.test && edge.isNegated && edge.test->kind == ir::Stmt::Kind::Assert;
+}
+
 static void noteAssertion(ProgramAction &action, const ControlEdge &edge, TermContext &terms) {
-  if (edge.test && edge.isNegated && edge.test->kind == ir::Stmt::Kind::Assert)
+  if (failsAssertion(edge))
     action.causes.all.emplace_back(causeOf(*edge.test)).condition =
         action.defined ? action.defined : terms.boolean(true);
 }
@@ -262,6 +266,9 @@ std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path)
   std::vector<ProgramTransition> all;
   for (AtomicStep &step : atomicSteps(path.pieces, model, component, withTemporaries, terms, problem, rules, &reads)) {
     if (path.onlyFails && (step.isAttempt || !keepOnlyFailure(step.action, path.awaitsPartner, terms)))
+      continue;
+    // A step that fails is part of no race, unlike any other step to ERROR.
+    if (rules.makesAttempts && !step.isAttempt && failsAssertion(last))
       continue;
     noteAssertion(step.action, last, terms);
     ProgramTransition &transition =
