@@ -401,8 +401,9 @@ static bool spellSteps(const SyncRules &rules, const SystemModel &system, const 
       program.channels.insert(lower_bound(program.channels, rule.label), rule.label);
       for (ProgramTransition &transition : program.transitions)
         if (ProgramAction &action = transition.action; action.label == rule.label) {
-          sendArguments(action, *result.terms);
-          if (!channel->message || *channel->message != *action.signature)
+          if (action.signature)
+            sendArguments(action, *result.terms);
+          if (!channel->message || !action.signature || *channel->message != *action.signature)
             good.erase(rule.label);
         }
     }

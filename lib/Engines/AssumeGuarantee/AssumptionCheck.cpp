@@ -77,9 +77,21 @@ static bool mayPartnerFail(const ProgramAction &action, const ProgramSystem &sys
          });
 }
 
+/// Whether the labels of a system have the arguments of steps, which its parts by themselves only show.
+static bool hasStepValues(const ProgramSystem &system) {
+  return any_of(system.components, [](const Program &program) {
+    return any_of(program.transitions,
+                  [](const ProgramTransition &t) { return t.action.signature && t.action.communicates(); });
+  });
+}
+
+static bool takeSameArguments(const ProgramAction &a, const ProgramAction &b) {
+  return a.signature && b.signature ? *a.signature == *b.signature : a.arguments.empty() && b.arguments.empty();
+}
+
 /// What has to be valid for `wide` to do all that `narrow` does.
 static Term isStepWithin(const ProgramAction &narrow, const ProgramAction &wide, ArrayRef<ProgramVariable> variables,
-                         const ProgramSystem &system) {
+                         const ProgramSystem &system, bool argumentsCount) {
   TermContext &terms = *system.terms;
   StepMeaning own(narrow, variables, terms), their(wide, variables, terms);
   std::vector<Term> known,
@@ -89,6 +101,8 @@ static Term isStepWithin(const ProgramAction &narrow, const ProgramAction &wide,
     claims.push_back(terms.implies(own.begins, their.begins));
   for (auto [a, b] : zip(narrow.sent, wide.sent))
     claims.push_back(terms.implies(narrow.kind == ActionKind::Write ? own.begins : own.succeeds, terms.equal(a, b)));
+  for (auto [a, b] : zip(narrow.arguments, argumentsCount ? ArrayRef(wide.arguments) : ArrayRef<Term>()))
+    claims.push_back(terms.implies(terms.orOf({own.begins, own.failsBefore}), terms.equal(a, b)));
   for (auto [a, b] : zip(narrow.inputs, wide.inputs)) {
     claims.push_back(terms.implies(a.admits(terms, a.name), b.admits(terms, a.name)));
     // Other inputs have the bounds of their variable, to which a writer need not keep.
@@ -117,6 +131,7 @@ std::optional<TransitionRow> findRowNotImplied(const Program &part, const Progra
   SmtContext context(*system.terms);
   DenseMap<Term, bool> answers;
   bool partnersUseMemory = doPartnersUseMemory(system);
+  bool argumentsCount = hasStepValues(system);
   return findRowOutside(part, assumption, [&](const ProgramAction &own, const ProgramAction *their) {
     if (!their)
       return own.label == LabelTable::Tau && own.stores.empty() && !own.defined;
@@ -124,10 +139,12 @@ std::optional<TransitionRow> findRowNotImplied(const Program &part, const Progra
       return true;
     if (own.label != their->label || (own.label != LabelTable::Tau && own.kind != their->kind))
       return false;
+    if (argumentsCount && !takeSameArguments(own, *their))
+      return false;
     // Steps that mean the same by themselves can differ for a partner that comes between their halves.
     if (own.halves != their->halves && (partnersUseMemory || own.halves.empty()))
       return false;
-    auto [answer, isNew] = answers.try_emplace(isStepWithin(own, *their, part.variables, system));
+    auto [answer, isNew] = answers.try_emplace(isStepWithin(own, *their, part.variables, system, argumentsCount));
     if (isNew)
       answer->second = isValid(context, answer->first, budget).value_or(false);
     return answer->second;

@@ -3,10 +3,12 @@
 #include "tenon/Engines/AssumeGuarantee/DataRule.h"
 
 #include "AssumptionCheck.h"
+#include "WatchedSystem.h"
 
 #include "tenon/Engines/AssumeGuarantee/TraceLanguage.h"
 #include "tenon/Engines/Provers/MonitorConstraints.h"
 #include "tenon/Engines/Provers/ProgramChecker.h"
+#include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/Targets.h"
 #include "tenon/Lower/WrittenOut.h"
@@ -125,6 +127,11 @@ public:
   /// Without assumptions, they are learned.
   std::optional<RuleEvidence> run(ArrayRef<const ComponentModel *> given) {
     result.rule = given.empty() ? ruleName(Rule::AsymLearn) : "assumption";
+    if (std::string why = whyDeclined(featuresOf(question.system, question.property, model), FeaturesOfDataRule);
+        !why.empty()) {
+      leaveOpen(why);
+      return std::move(result);
+    }
     LoweredInPlace lowered = lower();
     if (lowered.failure().isLimit())
       leaveOpen(lowered.failure().reason);

@@ -98,7 +98,7 @@ public:
   }
 
   FeatureSet features(const Task &task) const override {
-    return takesData(task) ? FeaturesOfRules | FeatureSet{Feature::Acceptance} : FeaturesOfRules;
+    return takesData(task) ? FeaturesOfDataRule : FeaturesOfRules;
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {

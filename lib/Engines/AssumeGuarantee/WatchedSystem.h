@@ -30,6 +30,7 @@ llvm::Expected<Lowered<WatchedSystem>> watchedSystemOf(const Question &question,
 
 /// A rule sees an invariant through probes. `initially`, `bound` and `old` belong to none of its sides.
 constexpr FeatureSet FeaturesOfRules = FeaturesOfParts | FeatureSet{Feature::Invariant};
+constexpr FeatureSet FeaturesOfDataRule = FeaturesOfRules | FeatureSet{Feature::Acceptance};
 
 /// Which use of shared variables keeps a system from being divided, if any. It does not build the whole to find out.
 std::string whyNoSides(llvm::StringRef system, Lowering &lowering);

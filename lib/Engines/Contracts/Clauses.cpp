@@ -57,6 +57,8 @@ Expected<LoweredLts> watcherOfGoal(StringRef name, const Network &network, Lower
   LoweredLts property;
   if (std::optional<DefinitionRef> definition = model.findDefinition(name)) {
     property = lowering.property(*definition, lowering.channelsOf(network.name), network.alphabet());
+  } else if (!model.findAssertion(name)) {
+    return createStringError("'" + name + "' is about variables, and not only about actions");
   } else if (!lowering.reportDeferred(model.findAssertion(name)->deferredErrors)) {
     FormulaOverValues own(*model.findAssertion(name)->formula, network, nullptr, lowering);
     if (Error obstacle =
