@@ -4,6 +4,7 @@
 #include "Session.h"
 
 #include "tenon/Engines/Interface/InterfaceGoals.h"
+#include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Support/Problem.h"
 
@@ -23,6 +24,8 @@ static Expected<InterfaceQuestion> questionOf(const Model &model, const Options 
     return question;
   if (!model.findDefinition(options.property) && model.findAssertion(options.property))
     return problem("interfaces are for properties that are processes; '" + options.property + "' is an assertion");
+  if (isTarget(options.property))
+    return problem("interfaces are for what must never happen, and '" + options.property + "' asks for a run");
   bool isMayMust = options.engines.interface.method == InterfaceOptions::Method::MayMust;
   if (model.findObserver(options.property) && (isMayMust || !model.findDefinition(options.property))) {
     question.observer = options.property;

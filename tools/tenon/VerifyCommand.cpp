@@ -60,11 +60,21 @@ static bool isComponent(StringRef file) {
          });
 }
 
+static std::vector<std::string> namesOfLeaves(StringRef system, const Model &model) {
+  std::vector<std::string> names;
+  if (const SystemModel *data = model.findSystem(system))
+    append_range(names, map_range(data->leaves, std::mem_fn(&SystemLeaf::name)));
+  return names;
+}
+
 /// An assumption about a component with data, read beside the model.
 static ExitCode verifyByAssumption(Session &session, Workspace &workspace, const Question &question) {
   const Options &options = session.options();
   if (!options.emitContracts.empty())
     return session.fail(problem("--emit-contracts: an assumption that is a component cannot become a contract"));
+  if (question.aim == Goal::Kind::Reaches)
+    return session.fail(problem("--assumption: a component may do more than the one that it stands for, so it cannot "
+                                "show that a target is reached"));
   ErrorOr<std::unique_ptr<MemoryBuffer>> given = readInput(options.assumptionFile);
   if (!given)
     return session.fail(problem("cannot read '" + options.assumptionFile + "': " + given.getError().message()));
@@ -79,6 +89,10 @@ static ExitCode verifyByAssumption(Session &session, Workspace &workspace, const
         assumptions.push_back(&component);
     if (assumptions.empty())
       return session.fail(problem("there is no component in the file of the assumption that the model does not have"));
+    if (namesOfLeaves(question.system, both.model()) != namesOfLeaves(question.system, workspace.model()))
+      return session.fail(problem("the definitions in '" + options.assumptionFile + "' would become parts of '" +
+                                  question.system +
+                                  "'; name a composition of the model, such as `||System = (A || B).`"));
     result = both.askAssuming(question, assumptions, options.engines.rules);
   }
   if (!result) {
