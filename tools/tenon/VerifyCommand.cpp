@@ -1,12 +1,12 @@
 //===- VerifyCommand.cpp - tenon verify -----------------------------------===//
 
+#include "GivenComponent.h"
 #include "Session.h"
 
 #include "tenon/Engines/AssumeGuarantee/RuleGoals.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Services/Workspace/ContractDrafts.h"
-#include "tenon/Support/Input.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
 
@@ -52,63 +52,6 @@ static Error checkQuestion(const Model &model, const Options &options) {
                  "' is " + (isAssertion ? "an assertion" : "a progress test") + " (without --method it is checked)");
 }
 
-/// Whether the assumption is a component, as those about components with data are.
-static bool isComponent(StringRef file) {
-  Frontend frontend;
-  return frontend.parse(file) && any_of(frontend.files().back().definitions, [](const ast::Definition *definition) {
-           return isa<ast::ComponentDefinition>(definition);
-         });
-}
-
-static std::vector<std::string> namesOfLeaves(StringRef system, const Model &model) {
-  std::vector<std::string> names;
-  if (const SystemModel *data = model.findSystem(system))
-    append_range(names, map_range(data->leaves, std::mem_fn(&SystemLeaf::name)));
-  return names;
-}
-
-/// An assumption about a component with data, read beside the model.
-static ExitCode verifyByAssumption(Session &session, Workspace &workspace, const Question &question) {
-  const Options &options = session.options();
-  if (!options.emitContracts.empty())
-    return session.fail(problem("--emit-contracts: an assumption that is a component cannot become a contract"));
-  if (question.aim == Goal::Kind::Reaches)
-    return session.fail(problem("--assumption: a component may do more than the one that it stands for, so it cannot "
-                                "show that a target is reached"));
-  ErrorOr<std::unique_ptr<MemoryBuffer>> given = readInput(options.assumptionFile);
-  if (!given)
-    return session.fail(problem("cannot read '" + options.assumptionFile + "': " + given.getError().message()));
-  Workspace both(workspace.options(), session.budget());
-  Frontend &frontend = both.frontend();
-  std::optional<Answer> result;
-  if (frontend.parseText(workspace.text(), options.arguments[0]) &&
-      frontend.parseText((*given)->getBuffer(), options.assumptionFile) && both.analyze()) {
-    std::vector<const ComponentModel *> assumptions;
-    for (const ComponentModel &component : both.model().components)
-      if (frontend.sourceManager().FindBufferContainingLoc(component.range.Start) == frontend.files().back().bufferId)
-        assumptions.push_back(&component);
-    if (assumptions.empty())
-      return session.fail(problem("there is no component in the file of the assumption that the model does not have"));
-    if (namesOfLeaves(question.system, both.model()) != namesOfLeaves(question.system, workspace.model()))
-      return session.fail(problem("the definitions in '" + options.assumptionFile + "' would become parts of '" +
-                                  question.system +
-                                  "'; name a composition of the model, such as `||System = (A || B).`"));
-    result = both.askAssuming(question, assumptions, options.engines.rules);
-  }
-  if (!result) {
-    session.printDiagnostics(both);
-    return ExitCode::BadInput;
-  }
-  if (result->assumptions.size() == 1)
-    result->assumptions.front().automaton.source = (*given)->getBuffer().str();
-  workspace.review({.system = result->system, .component = "", .property = result->property}, *result,
-                   /*isAsWritten=*/true);
-  if (isInvariant(question.property, workspace.model()))
-    result->kind = CheckKind::Invariant;
-  session.printDiagnostics(workspace);
-  return conclude(session, {options.arguments[0], {std::move(*result)}});
-}
-
 /// Returns the source of contracts, which is empty if there are none. A result that was unknown becomes their proof.
 static Expected<std::string> contractsFor(Workspace &workspace, const Question &question, Answer &result) {
   if (result.verdict == Verdict::Violated)
@@ -151,8 +94,8 @@ ExitCode runVerify(Session &session) {
   question.method.isBinding = question.method.engine != nullptr;
   question.method.mayDivide = question.method.engine == nullptr;
   if (!options.assumptionFile.empty()) {
-    if (model.findSystem(options.system) && isComponent(options.assumptionFile))
-      return verifyByAssumption(session, *workspace, question);
+    if (model.findSystem(options.system) && definesComponent(options.assumptionFile))
+      return verifyByGivenComponent(session, *workspace, question);
     ExitCode problem;
     LtsRef given = loadGiven(session, options.assumptionFile, "Assumption", problem);
     if (!given)

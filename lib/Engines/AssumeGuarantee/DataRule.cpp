@@ -149,7 +149,8 @@ private:
   LoweredInPlace lower() {
     bool hasProperty = question.aim != Goal::Kind::ErrorFree;
     if (hasProperty && !model.findObserver(question.property) && !model.findDefinition(question.property)) {
-      refuse("assumptions are for properties and observers, and '" + question.property + "' is neither");
+      std::string goal = question.property.empty() ? "this goal" : "'" + question.property + "'";
+      refuse("assumptions are for properties and observers, and " + goal + " is neither");
       return std::nullopt;
     }
     Lowered<SystemParts> lowered = lowerParts(system, lowering);

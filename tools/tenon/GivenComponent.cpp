@@ -1,0 +1,122 @@
+//===- GivenComponent.cpp - A component as the assumption -----------------===//
+
+#include "GivenComponent.h"
+
+#include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/Services/Report/Report.h"
+#include "tenon/Support/Input.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon::driver {
+
+bool definesComponent(StringRef file) {
+  Frontend frontend;
+  return frontend.parse(file) && any_of(frontend.files().back().definitions, [](const ast::Definition *definition) {
+           return isa<ast::ComponentDefinition>(definition);
+         });
+}
+
+static std::vector<std::string> namesOfLeaves(StringRef system, const Model &model) {
+  std::vector<std::string> names;
+  if (const SystemModel *data = model.findSystem(system))
+    append_range(names, map_range(data->leaves, std::mem_fn(&SystemLeaf::name)));
+  return names;
+}
+
+static void appendNamesIn(StringRef text, std::vector<StringRef> &names) {
+  for (const TextToken &token : tokenize(text))
+    if (token.kind == TextToken::Kind::UpperName || token.kind == TextToken::Kind::LowerName)
+      names.push_back(token.text);
+}
+
+static StringRef textOf(SMRange range) {
+  return StringRef(range.Start.getPointer(), static_cast<size_t>(range.End.getPointer() - range.Start.getPointer()));
+}
+
+/// Returns the names to which a definition gives a meaning in the whole model. They point into its text.
+static std::vector<StringRef> namesDefinedBy(const ast::Definition &definition) {
+  std::vector<StringRef> names;
+  if (!definition.name.name.empty())
+    names.push_back(definition.name.name);
+  if (const auto *set = dyn_cast<ast::SetDefinition>(&definition); set && set->isEnum())
+    appendNamesIn(textOf(set->value->range), names);
+  if (const auto *channels = dyn_cast<ast::ChannelDefinition>(&definition))
+    for (const ast::LabelElement *channel : channels->names)
+      appendNamesIn(textOf(channel->range), names);
+  if (const auto *shared = dyn_cast<ast::SharedDefinition>(&definition))
+    for (const ast::Declarator &variable : shared->declaration.items)
+      names.push_back(variable.name.name);
+  if (const auto *record = dyn_cast<ast::StructDefinition>(&definition))
+    for (const ast::StructDefinition::Alternative &alternative : record->alternatives)
+      names.push_back(alternative.tag.name);
+  return names;
+}
+
+/// The model and the assumption are analyzed in one scope. A definition that comes with the assumption could therefore
+/// hide a built-in function, the library or a composition from the model, and the proof would be about another system.
+/// This refuses each definition of a name that the model mentions. The model's files are the first of `frontend`.
+static Error checkModelKeepsItsMeaning(const Frontend &frontend, size_t numModelFiles) {
+  std::vector<StringRef> mentioned;
+  for (const ast::SourceFile &file : make_range(frontend.files().begin(), frontend.files().begin() + numModelFiles))
+    appendNamesIn(frontend.sourceManager().getMemoryBuffer(file.bufferId)->getBuffer(), mentioned);
+  DenseSet<StringRef> taken(mentioned.begin(), mentioned.end());
+  for (const ast::SourceFile &file : drop_begin(frontend.files(), numModelFiles))
+    for (const ast::Definition *definition : file.definitions)
+      for (StringRef name : namesDefinedBy(*definition))
+        if (taken.contains(name))
+          return problem("'" + frontend.sourceManager().getMemoryBuffer(file.bufferId)->getBufferIdentifier() +
+                         "' defines '" + name + "', which the model uses; give it another name there");
+  return Error::success();
+}
+
+ExitCode verifyByGivenComponent(Session &session, Workspace &workspace, const Question &question) {
+  const Options &options = session.options();
+  if (!options.emitContracts.empty())
+    return session.fail(problem("--emit-contracts: an assumption that is a component cannot become a contract"));
+  if (question.aim == Goal::Kind::Reaches)
+    return session.fail(problem("--assumption: a component may do more than the one that it stands for, so it cannot "
+                                "show that a target is reached"));
+  ErrorOr<std::unique_ptr<MemoryBuffer>> given = readInput(options.assumptionFile);
+  if (!given)
+    return session.fail(problem("cannot read '" + options.assumptionFile + "': " + given.getError().message()));
+  Workspace both(workspace.options(), session.budget());
+  Frontend &frontend = both.frontend();
+  std::optional<Answer> result;
+  bool hasModel = frontend.parseText(workspace.text(), options.arguments[0]);
+  size_t numModelFiles = frontend.files().size();
+  if (hasModel && frontend.parseText((*given)->getBuffer(), options.assumptionFile) && both.analyze()) {
+    std::vector<const ComponentModel *> assumptions;
+    for (const ComponentModel &component : both.model().components)
+      if (frontend.sourceManager().FindBufferContainingLoc(component.range.Start) == frontend.files().back().bufferId)
+        assumptions.push_back(&component);
+    if (assumptions.empty())
+      return session.fail(problem("there is no component in the file of the assumption that the model does not have"));
+    if (Error error = checkModelKeepsItsMeaning(frontend, numModelFiles))
+      return session.fail(std::move(error));
+    if (namesOfLeaves(question.system, both.model()) != namesOfLeaves(question.system, workspace.model()))
+      return session.fail(problem("the definitions in '" + options.assumptionFile + "' would become parts of '" +
+                                  question.system +
+                                  "'; name a composition of the model, such as `||System = (A || B).`"));
+    result = both.askAssuming(question, assumptions, options.engines.rules);
+  }
+  if (!result) {
+    session.printDiagnostics(both);
+    return ExitCode::BadInput;
+  }
+  if (result->assumptions.size() == 1)
+    result->assumptions.front().automaton.source = (*given)->getBuffer().str();
+  workspace.review({.system = result->system, .component = "", .property = result->property}, *result,
+                   /*isAsWritten=*/true);
+  if (isInvariant(question.property, workspace.model()))
+    result->kind = CheckKind::Invariant;
+  session.printDiagnostics(workspace);
+  return conclude(session, {options.arguments[0], {std::move(*result)}});
+}
+
+} // namespace tenon::driver
