@@ -4,6 +4,7 @@
 
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/IR/Code/Printer.h"
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Support/Input.h"
 #include "tenon/Support/Problem.h"
@@ -22,11 +23,19 @@ bool definesComponent(StringRef file) {
          });
 }
 
-static std::vector<std::string> namesOfLeaves(StringRef system, const Model &model) {
-  std::vector<std::string> names;
-  if (const SystemModel *data = model.findSystem(system))
-    append_range(names, map_range(data->leaves, std::mem_fn(&SystemLeaf::name)));
-  return names;
+/// Returns the name and the analyzed code of each part of the system, in a form that two analyses can compare.
+static std::vector<std::string> partsOf(StringRef name, const Model &model) {
+  std::vector<std::string> parts;
+  const SystemModel *system = model.findSystem(name);
+  if (!system)
+    return parts;
+  auto nameOfChannel = [&](uint32_t channel) { return model.channels[channel].name; };
+  for (const SystemLeaf &leaf : system->leaves) {
+    parts.push_back(leaf.name);
+    if (leaf.component && leaf.component->checked)
+      parts.back() += "\n" + ir::print(*leaf.component->checked, {model.labels.get(), nameOfChannel});
+  }
+  return parts;
 }
 
 static void appendNamesIn(StringRef text, std::vector<StringRef> &names) {
@@ -61,7 +70,7 @@ static std::vector<StringRef> namesDefinedBy(const ast::Definition &definition) 
 /// The model and the assumption are analyzed in one scope. A definition that comes with the assumption could therefore
 /// hide a built-in function, the library or a composition from the model, and the proof would be about another system.
 /// This refuses each definition of a name that the model mentions. The model's files are the first of `frontend`.
-static Error checkModelKeepsItsMeaning(const Frontend &frontend, size_t numModelFiles) {
+static Error checkNoNameIsHidden(const Frontend &frontend, size_t numModelFiles) {
   std::vector<StringRef> mentioned;
   for (const ast::SourceFile &file : make_range(frontend.files().begin(), frontend.files().begin() + numModelFiles))
     appendNamesIn(frontend.sourceManager().getMemoryBuffer(file.bufferId)->getBuffer(), mentioned);
@@ -97,12 +106,14 @@ ExitCode verifyByGivenComponent(Session &session, Workspace &workspace, const Qu
         assumptions.push_back(&component);
     if (assumptions.empty())
       return session.fail(problem("there is no component in the file of the assumption that the model does not have"));
-    if (Error error = checkModelKeepsItsMeaning(frontend, numModelFiles))
+    if (Error error = checkNoNameIsHidden(frontend, numModelFiles))
       return session.fail(std::move(error));
-    if (namesOfLeaves(question.system, both.model()) != namesOfLeaves(question.system, workspace.model()))
-      return session.fail(problem("the definitions in '" + options.assumptionFile + "' would become parts of '" +
+    // Without using a name of the model, a component can join DEFAULT or make buffers shared.
+    if (partsOf(question.system, both.model()) != partsOf(question.system, workspace.model()))
+      return session.fail(problem("the definitions in '" + options.assumptionFile + "' would change '" +
                                   question.system +
-                                  "'; name a composition of the model, such as `||System = (A || B).`"));
+                                  "' itself; name a composition of the model, such as `||System = (A || B).`, and let "
+                                  "no step of the assumption use several unshared buffers"));
     result = both.askAssuming(question, assumptions, options.engines.rules);
   }
   if (!result) {
