@@ -18,9 +18,15 @@ namespace tenon {
 
 namespace {
 struct NamesOfSide : ValueNames {
+  const ChannelNames *channels;
   SetVector<LabelId> actions = {}; ///< The labels that have no arguments or message behind them.
 
   bool has(LabelId label) const { return signatures.contains(label) || actions.contains(label); }
+  /// Whether the label names a message of this side that fails before it has its values, as `c.undefined` does.
+  bool isFailure(LabelId label) const {
+    std::optional<ChannelNames::Suffix> suffix = channels->suffixOf(label);
+    return suffix && suffix->isFailure();
+  }
   std::vector<LabelId> all() const {
     std::vector<LabelId> labels(actions.begin(), actions.end());
     append_range(labels, make_first_range(signatures));
@@ -67,7 +73,7 @@ static Lowered<NamesOfSide> namesOf(const SimulationSide &side, ValueNames value
       return programs.failure();
     bare = bareActionsOf(*programs);
   }
-  NamesOfSide names{std::move(values)};
+  NamesOfSide names{std::move(values), &side.lowering.channelsOf(side.name)};
   for (LabelId action : actions->labels())
     if (action != LabelTable::Tau && (!names.steps.contains(action) || bare.contains(action)))
       names.actions.insert(action);
@@ -145,9 +151,9 @@ static bool resembleValues(LabelPath parts, const LabelSignature &signature, boo
 /// A label that has values behind it in turn is never one.
 static std::string whyLabelIsNoValue(const NamesOfSide &side, const NamesOfSide &other, const LabelTable &labels) {
   for (LabelId label : side.all()) {
-    if (other.has(label))
-      continue;
     bool isPlain = !side.signatures.contains(label);
+    if (other.has(label) || (isPlain && other.isFailure(label)))
+      continue;
     for (LabelId name : labels.prefixes(label))
       for (const LabelSignature &signature : other.signatures.lookup(name))
         if (LabelPath parts = labels.after(name, label);
