@@ -84,10 +84,12 @@ warning = client.diagnostics(URI)[0]
 expect("COUNT" in warning["message"] and warning["range"]["start"]["line"] == 7, warning)
 client.replace(URI, MODEL)
 expect(client.diagnostics(URI) == [])
-expect([d["message"].split("\n")[0] for d in client.diagnostics(DATA_URI)] ==
+# The other document is lowered by itself, so its findings may come later still.
+found = client.until(lambda: client.diagnostics(DATA_URI))
+expect([d["message"].split("\n")[0] for d in found] ==
        [f"in Pair, each prefix has its own copy of channel '{c}', so no value passes between {c} and s.{c}"
         for c in ("enc", "ack")] + ["in Pair, Client does {ack, enc} alone"],
-       client.diagnostics(DATA_URI))
+       found)
 
 
 # Completion: what fits the place, also while the text is broken.
