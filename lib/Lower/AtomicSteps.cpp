@@ -182,6 +182,16 @@ private:
     attempts.push_back(std::move(way));
   }
 
+  /// Adds the attempts that end at the meeting. One lets the partners get to their reads. The other makes the reads so
+  /// far, to which a partner may have opened the way by what it has stored in its first half.
+  void addAttemptsAtMeeting(const Way &way) {
+    addAttempt(way);
+    std::vector<PlaceAccess> reads = way.step.action.accesses;
+    erase_if(reads, std::mem_fn(&PlaceAccess::isWrite));
+    if (!reads.empty() && !way.step.action.isOperation())
+      addAttempt(way, reads);
+  }
+
   Term valueOf(const ir::Expr &expression, Way &way) {
     DefinedTerm lowered = expressions.lower(expression);
     if (!problem)
@@ -471,7 +481,7 @@ private:
     }
     // An operation ends before its caller goes on, and so does a writer before its reader.
     if (reads != channel.isOperation())
-      addAttempt(way);
+      addAttemptsAtMeeting(way);
     if (source.target)
       store(way, source.target,
             source.target->type.isArray() ? std::vector{arrayOfElements(received, terms)} : received,
@@ -546,7 +556,7 @@ private:
       for (LabelId label : s.labels) {
         meet(ways.emplace_back(way), s, ActionKind::Event, label);
         if (!isNameOfStep(s))
-          addAttempt(ways.back());
+          addAttemptsAtMeeting(ways.back());
       }
       return ways;
     case Kind::Receive:

@@ -227,7 +227,11 @@ private:
     offer.shared = storedBy(machine);
     offer.finish = [this, machine = std::make_shared<Machine>(std::move(machine))](const Datum &value,
                                                                                    const Memory &memory) {
-      return outcomesOf(machine->resume(value, memory), machine->notesAccesses && !machine->hasFailed);
+      Outcomes outcomes = outcomesOf(machine->resume(value, memory), machine->notesAccesses && !machine->hasFailed);
+      // A partner's stores may have led to the reads before the meeting, so the prospect may lack them.
+      if (outcomes.reads && !machine->hasOverflown)
+        copy_if(machine->accesses, std::back_inserter(*outcomes.reads), std::not_fn(&Access::isWrite));
+      return outcomes;
     };
     return offer;
   }
