@@ -6,6 +6,7 @@
 
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SetOperations.h"
 #include "llvm/ADT/SetVector.h"
 
 using namespace llvm;
@@ -213,10 +214,10 @@ static std::vector<Occurrence> occurrencesIn(const SystemModel &system, StringRe
 }
 
 /// The component among the definitions of the file, where a composite stands for its parts.
-static Occurrence occurrenceInFile(const ModelUsers &known, StringRef name) {
+static Occurrence occurrenceInFile(const ModelUsers &known, StringRef name, const SystemModel *parts) {
   StringSet<> own{name};
-  if (std::shared_ptr<ActionUsers> composite = known.composites.lookup(name))
-    for (const SystemLeaf &leaf : composite->system.leaves)
+  if (parts)
+    for (const SystemLeaf &leaf : parts->leaves)
       own.insert(leaf.definition);
   Occurrence copy;
   for (const SystemLeaf &leaf : known.file->system.leaves)
@@ -247,9 +248,12 @@ Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef
       if (LoweredInPlace added = users->addShared(copy, labels, lowering, found); !added)
         return added.failure();
     }
-  if (!isPart)
-    if (LoweredInPlace added = known.file->addShared(occurrenceInFile(known, name), labels, lowering, shared); !added)
+  if (!isPart) {
+    std::shared_ptr<ActionUsers> composite = known.composites.lookup(name);
+    Occurrence copy = occurrenceInFile(known, name, composite ? &composite->system : nullptr);
+    if (LoweredInPlace added = known.file->addShared(copy, labels, lowering, shared); !added)
       return added.failure();
+  }
   // A component that shares nothing shows all its actions. Its parts and its other copies must not narrow that.
   if (shared.empty())
     return shared;
@@ -294,6 +298,30 @@ static SetVector<LabelId> innerChannels(const SystemModel &system, const Model &
   return inner;
 }
 
+/// The systems that may have a definition as a part: the composites around it, and the components that start threads.
+static std::vector<const SystemModel *> systemsAround(StringRef name, const ModelUsers &known, const Model &model) {
+  std::vector<const SystemModel *> systems;
+  for (const ActionUsers *composite : known.containing.lookup(name))
+    systems.push_back(&composite->system);
+  for (const ComponentModel &component : model.components)
+    if (const SystemModel *system = component.threads.empty() ? nullptr : model.findSystem(component.declaredName))
+      systems.push_back(system);
+  return systems;
+}
+
+/// The components of a system that neither belong to the copy, nor are started by one that does.
+static std::vector<const SystemLeaf *> partnersOf(const Occurrence &copy, const SystemModel &whole) {
+  std::vector<const SystemLeaf *> partners;
+  for (const SystemLeaf &leaf : whole.leaves) {
+    const SystemLeaf *starter = &leaf;
+    while (starter->parent && !copy.leaves.contains(starter))
+      starter = &whole.leaves[*starter->parent];
+    if (leaf.component && !leaf.component->isShared && !isBufferLeaf(leaf) && !copy.leaves.contains(starter))
+      partners.push_back(&leaf);
+  }
+  return partners;
+}
+
 Lowered<std::vector<LabelId>> innerChannelsUsedOutside(Lowering &lowering, const SystemModel &system) {
   const Model &model = lowering.theModel();
   SetVector<LabelId> inner = innerChannels(system, model), found;
@@ -302,17 +330,25 @@ Lowered<std::vector<LabelId>> innerChannelsUsedOutside(Lowering &lowering, const
   auto &known = lowering.memo<ModelUsers>();
   if (LoweredInPlace listed = listSystems(known, lowering); !listed)
     return listed.failure();
-  for (const ActionUsers *whole : known.containing.lookup(system.name)) {
-    DenseMap<LabelId, std::vector<const SystemLeaf *>> ends;
-    for (const SystemLeaf &leaf : whole->system.leaves)
-      if (!isBufferLeaf(leaf))
-        for (LabelId name : channelsOfLeaf(leaf, model))
-          ends[name].push_back(&leaf);
-    for (const Occurrence &copy : occurrencesIn(whole->system, system.name))
-      for (LabelId label : inner)
-        for (LabelId name : labelsInSystem(label, copy.outside, *model.labels))
-          if (any_of(ends[name], [&](const SystemLeaf *leaf) { return !copy.leaves.contains(leaf); }))
-            found.insert(label);
+  auto addUsed = [&](const Occurrence &copy, ArrayRef<const SystemLeaf *> partners) {
+    DenseSet<LabelId> ends;
+    for (const SystemLeaf *leaf : partners)
+      set_union(ends, channelsOfLeaf(*leaf, model));
+    for (LabelId label : inner)
+      for (LabelId name : labelsInSystem(label, copy.outside, *model.labels))
+        if (ends.contains(name))
+          found.insert(label);
+  };
+  bool isPart = false;
+  for (const SystemModel *whole : systemsAround(system.name, known, model))
+    for (const Occurrence &copy : occurrencesIn(*whole, system.name)) {
+      std::vector<const SystemLeaf *> partners = partnersOf(copy, *whole);
+      isPart |= copy.isPlain && !partners.empty();
+      addUsed(copy, partners);
+    }
+  if (!isPart) {
+    Occurrence copy = occurrenceInFile(known, system.name, &system);
+    addUsed(copy, partnersOf(copy, known.file->system));
   }
   return std::vector<LabelId>(found.begin(), found.end());
 }
