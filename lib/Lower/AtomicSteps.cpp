@@ -155,13 +155,13 @@ private:
     bool isEarly = !access.isWrite && (!way.step.communication || isNameOfStep(*way.step.communication));
     if (!access.isWrite && !isEarly)
       addAttempt(way, access);
-    // A partner may store before this way begins, and a step may go on beyond a range.
-    if (access.isWrite || (isEarly && needsPartner) || way.overflow)
+    // A partner may store before this way begins.
+    if (access.isWrite || (isEarly && needsPartner))
       addAccesses(way.step.action.accesses, access, isReached, terms);
     if (!isEarly)
       return;
     access.indices.insert(access.indices.begin(), way.step.action.choices.begin(), way.step.action.choices.end());
-    Term hasFailed = terms.orOf({way.now.failure, withheldFailure, orNever(way.overflow)});
+    Term hasFailed = terms.orOf({way.now.failure, withheldFailure, orNever(way.lateFailure)});
     addAccesses(earlyReads, access, terms.andOf({isReached, terms.notOf(hasFailed)}), terms);
   }
 
@@ -169,9 +169,11 @@ private:
   void addAttempt(Way way, ArrayRef<PlaceAccess> reads = {}) {
     if (!makesAttempts)
       return;
-    way.now.guard.push_back(terms.notOf(orNever(way.overflow)));
+    way.now.guard.push_back(terms.notOf(orNever(way.lateFailure)));
     way.overflow = way.lateFailure = nullptr;
-    way.stretched.clear();
+    // A variable of the bound may still be outside of its range. No partner sees it, so the attempt leaves it alone.
+    for (const Stretched &place : std::exchange(way.stretched, {}))
+      way.values.erase(place.variable);
     way.step.isAttempt = true;
     ProgramAction &action = way.step.action;
     action.accesses = reads;

@@ -229,7 +229,7 @@ private:
                                                                                    const Memory &memory) {
       Outcomes outcomes = outcomesOf(machine->resume(value, memory), machine->notesAccesses && !machine->hasFailed);
       // A partner's stores may have led to the reads before the meeting, so the prospect may lack them.
-      if (outcomes.reads && !machine->hasOverflown)
+      if (outcomes.reads && !machine->failsLate)
         copy_if(machine->accesses, std::back_inserter(*outcomes.reads), std::not_fn(&Access::isWrite));
       return outcomes;
     };

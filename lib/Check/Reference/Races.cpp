@@ -28,7 +28,7 @@ void Machine::noteAccess(const Place &place, bool isWrite) {
       file().queues.contains(variable.name) || !variable.range.isValid())
     return;
   accesses.push_back({withoutPartsOfContainers(place.cell), isWrite, isAtomic() || isUpdating});
-  if (!isWrite && !hasOverflown)
+  if (!isWrite && !failsLate)
     found->reads.push_back(accesses.back());
 }
 
