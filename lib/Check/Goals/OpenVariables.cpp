@@ -133,8 +133,7 @@ static const void *copyAround(const SystemLeaf &leaf, StringRef definition, cons
   return leaf.definition == definition ? &leaf : nullptr;
 }
 
-/// The systems of the composites, and of the components that start threads.
-static std::vector<const SystemModel *> compositionsOf(const Model &model) {
+std::vector<const SystemModel *> compositionsOf(const Model &model) {
   std::vector<const SystemModel *> systems;
   for (const CompositeModel &composite : model.composites)
     systems.push_back(model.systemOf(composite));

@@ -2,6 +2,8 @@
 
 #include "OutsideAccesses.h"
 
+#include "Occurrences.h"
+
 #include "tenon/Check/Runs/DeclaredVariables.h"
 #include "tenon/IR/Code/Unit.h"
 #include "tenon/IR/Code/Walk.h"
@@ -22,22 +24,9 @@ namespace tenon {
 // Who else uses a variable
 //===----------------------------------------------------------------------===//
 
-static ptrdiff_t copiesIn(const SystemModel &system, const ComponentModel &component) {
-  return count_if(system.leaves, [&](const SystemLeaf &leaf) {
-    return leaf.component && leaf.component->range.Start == component.range.Start;
-  });
-}
-
-/// Whether some composition has `part`, and a copy of the component outside of it.
-static bool hasCopyBeside(const SystemModel &part, const ComponentModel &component, const Model &model) {
-  auto isInPart = [&](const SystemLeaf &leaf) {
-    return leaf.definition == part.name || any_of(leaf.operations, [&](const LabelOperation *operation) {
-             return operation->kind == LabelOperation::Kind::Enclose && operation->composite->name.text == part.name;
-           });
-  };
-  return any_of(model.systems, [&](const SystemModel &whole) {
-    return any_of(whole.leaves, isInPart) && copiesIn(whole, component) > copiesIn(part, component);
-  });
+/// Whether a leaf is a copy of the component, with any arguments.
+static bool isCopyOf(const ComponentModel &component, const SystemLeaf &leaf) {
+  return leaf.component && leaf.component->range.Start == component.range.Start;
 }
 
 /// To store an element does not read the others, although the new value of the array mentions the old one.
@@ -86,10 +75,15 @@ OutsideUses outsideUsesOf(const SystemModel &part, const Model &model) {
       for (const VariableModel &variable : leaf.component->shared)
         own.insert(variable.written.root);
   auto isOwn = [&](const VariableModel &variable) { return own.contains(variable.written.root); };
+  std::vector<const SystemLeaf *> partners;
+  for (const Neighborhood &place : own.empty() ? std::vector<Neighborhood>() : neighborhoodsOf(part.name, model))
+    append_range(partners, place.partners);
   OutsideUses uses;
-  for (const ComponentModel &other : model.components)
-    if (any_of(other.shared, isOwn) && (copiesIn(part, other) == 0 || hasCopyBeside(part, other, model)))
+  for (const ComponentModel &other : model.components) {
+    auto isCopy = [&](const SystemLeaf &leaf) { return isCopyOf(other, leaf); };
+    if (any_of(other.shared, isOwn) && (none_of(part.leaves, isCopy) || any_of(make_pointee_range(partners), isCopy)))
       addOutsideUses(other, model, uses);
+  }
   std::erase_if(uses, [&](const auto &use) { return !own.contains(use.first); });
   return uses;
 }

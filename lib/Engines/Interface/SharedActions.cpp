@@ -2,11 +2,11 @@
 
 #include "SharedActions.h"
 
+#include "Occurrences.h"
+
 #include "tenon/Lower/StateNames.h"
 
-#include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/SetOperations.h"
 #include "llvm/ADT/SetVector.h"
 
 using namespace llvm;
@@ -14,14 +14,6 @@ using namespace llvm;
 namespace tenon {
 
 namespace {
-
-/// One copy of the component in a system.
-struct Occurrence {
-  SystemLeaf outside; ///< It has only the operations that are applied to the copy as a whole.
-  DenseSet<const SystemLeaf *> leaves;
-  bool isPlain = true;   ///< It has neither a prefix nor arguments.
-  bool isNested = false; ///< Another composite stands between it and the system.
-};
 
 /// Knows which leaves of a system take part in each of its actions. Properties take part in none.
 class ActionUsers {
@@ -50,6 +42,14 @@ struct ModelUsers {
   StringMap<std::shared_ptr<ActionUsers>> composites;
   StringMap<std::vector<ActionUsers *>> containing; ///< It has the composites by the definitions in them.
   std::shared_ptr<ActionUsers> file;                ///< It has a leaf for each definition that is no composite.
+};
+
+/// The visible labels by which somebody outside could take part in what the parts of a system say to each other.
+struct InnerChannels {
+  /// The channels and operations that several components have, and the ends of the buffers that the system both fills
+  /// and empties.
+  SetVector<LabelId> ends;
+  SetVector<LabelId> clearings; ///< Of those buffers.
 };
 
 } // namespace
@@ -184,35 +184,6 @@ static LoweredInPlace listSystems(ModelUsers &known, Lowering &lowering) {
   return IsLowered;
 }
 
-static std::vector<Occurrence> occurrencesIn(const SystemModel &system, StringRef name) {
-  auto isBorder = [&](const LabelOperation *operation) {
-    return operation->kind == LabelOperation::Kind::Enclose && operation->composite->name.text == name;
-  };
-  auto addsPrefix = [](const LabelOperation *operation) {
-    return operation->kind == LabelOperation::Kind::Prefix || operation->kind == LabelOperation::Kind::Share;
-  };
-  std::vector<Occurrence> copies;
-  MapVector<const LabelOperation *, Occurrence> byBorder;
-  for (const SystemLeaf &leaf : system.leaves) {
-    bool isWhole = leaf.definition == name;
-    auto border = isWhole ? leaf.operations.begin() : find_if(leaf.operations, isBorder);
-    if (!isWhole && border == leaf.operations.end())
-      continue;
-    Occurrence &copy = isWhole ? copies.emplace_back() : byBorder[*border];
-    if (copy.leaves.empty()) {
-      copy.outside.operations.assign(border, leaf.operations.end());
-      bool hasArguments = isWhole ? !leaf.arguments.empty() : (*border)->instance != name;
-      copy.isPlain = !hasArguments && none_of(copy.outside.operations, addsPrefix);
-      copy.isNested = any_of(copy.outside.operations, [&](const LabelOperation *operation) {
-        return operation->kind == LabelOperation::Kind::Enclose && !isBorder(operation);
-      });
-    }
-    copy.leaves.insert(&leaf);
-  }
-  append_range(copies, make_second_range(byBorder));
-  return copies;
-}
-
 /// The component among the definitions of the file, where a composite stands for its parts.
 static Occurrence occurrenceInFile(const ModelUsers &known, StringRef name, const SystemModel *parts) {
   StringSet<> own{name};
@@ -281,74 +252,70 @@ static bool isBufferLeaf(const SystemLeaf &leaf) {
   return leaf.component && leaf.component->isBuffer;
 }
 
-/// The visible channels and operations that several components of the system have, and the ends of the buffers that
-/// it both fills and empties.
-static SetVector<LabelId> innerChannels(const SystemModel &system, const Model &model) {
+static InnerChannels innerChannels(const SystemModel &system, const Model &model) {
   DenseSet<LabelId> used;
-  SetVector<LabelId> inner;
+  InnerChannels inner;
   for (const SystemLeaf &leaf : system.leaves)
     if (!isBufferLeaf(leaf))
       for (LabelId name : channelsOfLeaf(leaf, model))
         if (!used.insert(name).second)
-          inner.insert(name);
-  for (const SystemLeaf &buffer : make_filter_range(system.leaves, isBufferLeaf))
-    if (auto ends = channelsOfLeaf(buffer, model); count_if(ends, [&](LabelId end) { return used.contains(end); }) > 1)
-      inner.insert(ends.begin(), ends.end());
-  inner.remove_if([&](LabelId name) { return model.labels->isTagged(name); });
+          inner.ends.insert(name);
+  for (const SystemLeaf &buffer : make_filter_range(system.leaves, isBufferLeaf)) {
+    SetVector<LabelId> ends = channelsOfLeaf(buffer, model);
+    if (count_if(ends, [&](LabelId end) { return used.contains(end); }) <= 1)
+      continue;
+    inner.ends.insert(ends.begin(), ends.end());
+    for (LabelId clearing : labelsInSystem(buffer.component->alphabet.front(), buffer, *model.labels))
+      inner.clearings.insert(clearing);
+  }
+  for (SetVector<LabelId> *labels : {&inner.ends, &inner.clearings})
+    labels->remove_if([&](LabelId name) { return model.labels->isTagged(name); });
   return inner;
 }
 
-/// The systems that may have a definition as a part: the composites around it, and the components that start threads.
-static std::vector<const SystemModel *> systemsAround(StringRef name, const ModelUsers &known, const Model &model) {
-  std::vector<const SystemModel *> systems;
-  for (const ActionUsers *composite : known.containing.lookup(name))
-    systems.push_back(&composite->system);
-  for (const ComponentModel &component : model.components)
-    if (const SystemModel *system = component.threads.empty() ? nullptr : model.findSystem(component.declaredName))
-      systems.push_back(system);
-  return systems;
-}
-
-/// The components of a system that neither belong to the copy, nor are started by one that does.
-static std::vector<const SystemLeaf *> partnersOf(const Occurrence &copy, const SystemModel &whole) {
-  std::vector<const SystemLeaf *> partners;
-  for (const SystemLeaf &leaf : whole.leaves) {
-    const SystemLeaf *starter = &leaf;
-    while (starter->parent && !copy.leaves.contains(starter))
-      starter = &whole.leaves[*starter->parent];
-    if (leaf.component && !leaf.component->isShared && !isBufferLeaf(leaf) && !copy.leaves.contains(starter))
-      partners.push_back(&leaf);
-  }
-  return partners;
+/// The names in the system of the plain actions of a leaf.
+static Lowered<std::vector<LabelId>> actionsOfLeaf(const SystemLeaf &leaf, Lowering &lowering) {
+  std::vector<LabelId> actions, names;
+  if (leaf.component)
+    actions = leaf.component->alphabet;
+  else if (LoweredLts process = lowering.process(leaf))
+    actions = process->alphabet().labels();
+  else
+    return process.failure();
+  for (LabelId action : actions)
+    append_range(names, labelsInSystem(action, leaf, *lowering.theModel().labels));
+  return names;
 }
 
 Lowered<std::vector<LabelId>> innerChannelsUsedOutside(Lowering &lowering, const SystemModel &system) {
   const Model &model = lowering.theModel();
-  SetVector<LabelId> inner = innerChannels(system, model), found;
-  if (inner.empty())
+  InnerChannels inner = innerChannels(system, model);
+  if (inner.ends.empty() && inner.clearings.empty())
     return std::vector<LabelId>();
-  auto &known = lowering.memo<ModelUsers>();
-  if (LoweredInPlace listed = listSystems(known, lowering); !listed)
-    return listed.failure();
-  auto addUsed = [&](const Occurrence &copy, ArrayRef<const SystemLeaf *> partners) {
-    DenseSet<LabelId> ends;
-    for (const SystemLeaf *leaf : partners)
-      set_union(ends, channelsOfLeaf(*leaf, model));
-    for (LabelId label : inner)
-      for (LabelId name : labelsInSystem(label, copy.outside, *model.labels))
-        if (ends.contains(name))
-          found.insert(label);
-  };
-  bool isPart = false;
-  for (const SystemModel *whole : systemsAround(system.name, known, model))
-    for (const Occurrence &copy : occurrencesIn(*whole, system.name)) {
-      std::vector<const SystemLeaf *> partners = partnersOf(copy, *whole);
-      isPart |= copy.isPlain && !partners.empty();
-      addUsed(copy, partners);
+  std::vector<Neighborhood> places = neighborhoodsOf(system.name, model);
+  if (none_of(places, [](const Neighborhood &place) { return place.copy.isPlain && !place.partners.empty(); })) {
+    auto &known = lowering.memo<ModelUsers>();
+    if (LoweredInPlace listed = listSystems(known, lowering); !listed)
+      return listed.failure();
+    places.push_back(neighborhoodOf(occurrenceInFile(known, system.name, &system), known.file->system, model));
+  }
+  SetVector<LabelId> found;
+  for (const Neighborhood &place : places) {
+    auto addUsed = [&](const SetVector<LabelId> &labels, ArrayRef<LabelId> used) {
+      for (LabelId label : labels)
+        for (LabelId name : labelsInSystem(label, place.copy.outside, *model.labels))
+          if (is_contained(used, name))
+            found.insert(label);
+    };
+    for (const SystemLeaf *partner : place.partners) {
+      addUsed(inner.ends, channelsOfLeaf(*partner, model).getArrayRef());
+      if (inner.clearings.empty())
+        continue;
+      Lowered<std::vector<LabelId>> actions = actionsOfLeaf(*partner, lowering);
+      if (!actions)
+        return actions.failure();
+      addUsed(inner.clearings, *actions);
     }
-  if (!isPart) {
-    Occurrence copy = occurrenceInFile(known, system.name, &system);
-    addUsed(copy, partnersOf(copy, known.file->system));
   }
   return std::vector<LabelId>(found.begin(), found.end());
 }

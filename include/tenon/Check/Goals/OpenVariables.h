@@ -14,6 +14,9 @@
 
 namespace tenon {
 
+/// The systems of the composites with data, and of the components that start threads.
+std::vector<const SystemModel *> compositionsOf(const Model &model);
+
 /// The components that may run beside a definition, whose leaves are those of `alone`: those that a composition puts
 /// there, further copies of it included, and all others if it has just one. It is linear in the systems of the model.
 std::vector<const ComponentModel *> componentsBeside(llvm::StringRef definition, const SystemModel &alone,

@@ -1,0 +1,37 @@
+//===- Occurrences.h - Where a model uses a definition ----------*- C++ -*-===//
+
+#ifndef TENON_LIB_ENGINES_INTERFACE_OCCURRENCES_H
+#define TENON_LIB_ENGINES_INTERFACE_OCCURRENCES_H
+
+#include "tenon/Front/Sema/Model.h"
+
+#include "llvm/ADT/DenseSet.h"
+
+namespace tenon {
+
+/// One copy of the component in a system.
+struct Occurrence {
+  SystemLeaf outside; ///< It has only the operations that are applied to the copy as a whole.
+  llvm::DenseSet<const SystemLeaf *> leaves;
+  bool isPlain = true;   ///< It has neither a prefix nor arguments.
+  bool isNested = false; ///< Another composite stands between it and the system.
+};
+
+/// One copy of a definition, and what runs beside it.
+struct Neighborhood {
+  Occurrence copy;
+  /// The components and processes that are no part of the copy, and that no part of it starts.
+  std::vector<const SystemLeaf *> partners = {};
+};
+
+/// The copies of a definition in a system. They point into that.
+std::vector<Occurrence> occurrencesIn(const SystemModel &system, llvm::StringRef name);
+
+Neighborhood neighborhoodOf(Occurrence copy, const SystemModel &whole, const Model &model);
+
+/// Lists each copy of a definition with data in the composites of the model, and in the components that start threads.
+std::vector<Neighborhood> neighborhoodsOf(llvm::StringRef name, const Model &model);
+
+} // namespace tenon
+
+#endif // TENON_LIB_ENGINES_INTERFACE_OCCURRENCES_H
