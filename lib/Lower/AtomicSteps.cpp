@@ -170,6 +170,7 @@ private:
     if (!makesAttempts)
       return;
     way.now.guard.push_back(terms.notOf(orNever(way.lateFailure)));
+    way.step.mayLeaveRange = way.overflow != nullptr;
     way.overflow = way.lateFailure = nullptr;
     // A variable of the bound may still be outside of its range. No partner sees it, so the attempt leaves it alone.
     for (const Stretched &place : std::exchange(way.stretched, {}))
@@ -429,6 +430,11 @@ private:
     }
   }
 
+  /// Whether partners can come between the two halves of a step that has its meeting.
+  static bool hasHalves(const AtomicStep &step) {
+    return !isNameOfStep(*step.communication) && !(step.action.kind == ActionKind::Read && step.action.isOperation());
+  }
+
   void meet(Way &way, const ir::Stmt &source, ActionKind kind, LabelId label) {
     if (const ir::Stmt *first = way.step.communication; first && (isNameOfStep(*first) || isNameOfStep(source))) {
       refuse(source.range,
@@ -450,7 +456,7 @@ private:
     way.step.action.kind = kind;
     way.step.action.label = label;
     way.choice = ++choices;
-    if (makesHalves && !isNameOfStep(source) && !(kind == ActionKind::Read && way.step.action.isOperation()))
+    if (makesHalves && hasHalves(way.step))
       pause(way);
     if (kind != ActionKind::Event)
       way.before = std::exchange(way.now, {{}, never});
@@ -864,7 +870,9 @@ private:
     ProgramAction &action = way.step.action;
     auto unlessTrue = [&](Term condition) { return condition == terms.boolean(true) ? nullptr : condition; };
     action.isCompound = true;
-    if (way.overflow && !action.halves.empty())
+    way.step.mayLeaveRange |= way.overflow != nullptr;
+    way.step.lacksHalves = !makesHalves && way.step.communication && hasHalves(way.step);
+    if (way.step.mayLeaveRange && !action.halves.empty())
       refuse(running, "a partner could see a value outside of its range");
     checkStretched(way);
     action.fits = unlessTrue(terms.notOf(orNever(way.lateFailure)));

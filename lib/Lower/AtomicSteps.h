@@ -33,9 +33,10 @@ struct StepRules {
 /// One transition of those that an `atomic` block stands for.
 struct AtomicStep {
   ProgramAction action;
-  ir::Stmt::Kind exit = ir::Stmt::Kind::Block; ///< Break, Continue or Return; Block where it gets to its end.
-  const ir::Stmt *communication = nullptr;     ///< The read, write, call or plain action, if it has one.
-  bool isAttempt = false;                      ///< As in ProgramTransition.
+  ir::Stmt::Kind exit = ir::Stmt::Kind::Block;     ///< Break, Continue or Return; Block where it gets to its end.
+  const ir::Stmt *communication = nullptr;         ///< The read, write, call or plain action, if it has one.
+  bool isAttempt = false;                          ///< As in ProgramTransition.
+  bool lacksHalves = false, mayLeaveRange = false; ///< As in ProgramTransition::Code.
 };
 
 /// How an `assert` fails, without the condition.

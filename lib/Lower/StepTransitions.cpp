@@ -248,15 +248,24 @@ static bool keepOnlyFailure(ProgramAction &action, bool awaitsPartner, TermConte
   return action.defined != nullptr;
 }
 
-static std::vector<VariableId> sharedVariablesIn(const StepPath &path, const ComponentModel &component) {
-  std::vector<VariableId> ids;
-  auto add = [&](const ir::Expr &e) {
-    if (e.op == ir::Op::Variable && e.variable->storage == ir::Storage::Shared)
-      ids.push_back(component.variables.size() + e.variable->number - FirstShared);
+static ProgramTransition::Code codeOf(const AtomicStep &step, const StepPath &path, const ComponentModel &component) {
+  ProgramTransition::Code code{.lacksHalves = step.lacksHalves, .mayLeaveRange = step.mayLeaveRange};
+  auto add = [&](const ir::Variable *variable, std::vector<VariableId> &ids) {
+    if (variable && variable->storage == ir::Storage::Shared)
+      ids.push_back(component.variables.size() + variable->number - FirstShared);
+  };
+  auto addStores = [&](const ir::Stmt &s) {
+    if (s.target)
+      for (const ir::ExprRef &place : s.target->op == ir::Op::Tuple ? ArrayRef(s.target->operands) : ArrayRef(s.target))
+        add(rootOf(*place), code.stored);
+  };
+  auto addName = [&](const ir::Expr &e) {
+    if (e.op == ir::Op::Variable)
+      add(e.variable.get(), code.named);
   };
   for (const StepPath::Piece &piece : path.pieces)
-    walk(piece.edge->test ? *piece.edge->test : *piece.edge->action, {.expression = add});
-  return ids;
+    walk(piece.edge->test ? *piece.edge->test : *piece.edge->action, {addStores, addName});
+  return code;
 }
 
 std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path) {
@@ -275,8 +284,8 @@ std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path)
         all.emplace_back(ProgramTransition{0, step.action, path.to.value_or(last.targetOf(step.exit)), range, {}});
     transition.isAttempt = step.isAttempt;
     if (const ir::Stmt *own = step.communication) {
-      if (rules.tests == RangeTests::AfterBound)
-        transition.sharedInCode = sharedVariablesIn(path, component);
+      if (!component.shared.empty() && (step.lacksHalves || rules.tests == RangeTests::AfterBound))
+        transition.code = codeOf(step, path, component);
       transition.text = sourceText(!own->operands.empty() ? own->value()->range
                                    : own->target          ? own->target->range
                                                           : SMRange());

@@ -20,19 +20,26 @@ static bool hasSharedVariables(const Program &program) {
 /// For the name of each shared variable that is used, this says whether it is written.
 using SharedNames = std::map<StringRef, bool>;
 
-static void addSharedNames(const ProgramAction &action, const Program &user, SharedNames &names) {
-  std::vector<VariableId> written = action.variablesWritten();
-  for (VariableId id : sharedVariablesOf(action, user.variables))
+/// The net effect of a step can lack what a partner sees or changes halfway, as in `n++; f(); n--;`.
+static void addSharedNames(const ProgramTransition &step, const Program &user, SharedNames &names) {
+  std::vector<VariableId> used = sharedVariablesOf(step.action, user.variables);
+  std::vector<VariableId> written = step.action.variablesWritten();
+  if (step.code.lacksHalves) {
+    append_range(used, concat<const VariableId>(step.code.named, step.code.stored));
+    append_range(written, step.code.stored);
+  }
+  for (VariableId id : used)
     names[user.variables[id].name] |= is_contained(written, id);
 }
 
 /// What the steps with one label use, by their component and their kind.
 using UsersOfLabel = std::map<std::pair<const Program *, ActionKind>, SharedNames>;
 
-static bool isContested(const ProgramAction &action, const Program &user, const UsersOfLabel &users) {
+static bool isContested(const ProgramTransition &step, const Program &user, const UsersOfLabel &users) {
+  const ProgramAction &action = step.action;
   SharedNames own;
   if (!users.empty())
-    addSharedNames(action, user, own);
+    addSharedNames(step, user, own);
   for (const auto &[partner, theirs] : users) {
     if (partner.first == &user || (partner.second == action.kind && action.communicates()))
       continue;
@@ -51,22 +58,21 @@ bool keepNeededHalves(ProgramSystem &system, DiagnosticEngine &diagnostics) {
       ++counts[label];
   std::map<LabelId, UsersOfLabel> users, usersInCode;
   for (Program &program : sharing)
-    for (ProgramTransition &step : program.transitions) {
-      std::vector<VariableId> inCode = std::exchange(step.sharedInCode, {});
+    for (const ProgramTransition &step : program.transitions) {
       if (counts.lookup(step.action.label) <= 1)
         continue;
-      addSharedNames(step.action, program, users[step.action.label][{&program, step.action.kind}]);
-      for (VariableId id : inCode)
+      addSharedNames(step, program, users[step.action.label][{&program, step.action.kind}]);
+      for (VariableId id : step.code.named)
         usersInCode[step.action.label][{&program, step.action.kind}].try_emplace(program.variables[id].name);
     }
   for (Program &program : sharing)
     for (ProgramTransition &step : program.transitions) {
       ProgramAction &action = step.action;
       // The terms of a partner rely on the ranges, so they may lack a variable that this step takes out of its range.
-      if (!isContested(action, program, users[action.label]) &&
-          !(action.fits && isContested(action, program, usersInCode[action.label]))) {
+      if (!isContested(step, program, users[action.label]) &&
+          !(step.code.mayLeaveRange && isContested(step, program, usersInCode[action.label]))) {
         action.halves.clear();
-      } else if (action.fits) {
+      } else if (step.code.mayLeaveRange && (step.code.lacksHalves || action.fits)) {
         diagnostics
             .error(step.range, "under a `bound`, this step could show a partner in '" +
                                    system.labels->plainText(action.label) + "' a value outside of its range")
@@ -79,6 +85,7 @@ bool keepNeededHalves(ProgramSystem &system, DiagnosticEngine &diagnostics) {
             .note("decide these by a variable of the component, which no partner can change within the step");
         return false;
       }
+      step.code = {};
     }
   return true;
 }

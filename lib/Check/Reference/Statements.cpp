@@ -532,8 +532,9 @@ void Machine::receive(Frame &frame, const ast::SimpleStatement &simple) {
   if (frame.values.size() == 1 + indexCount(steps)) {
     const Type *type = typeOf(root, steps);
     Datum name = channelNamed(frame.values.front(), activation(), file());
+    // The value has to fit in the step that receives it. If that also stores it, the store tests this.
     if (std::optional<Datum> value = communicate({Communication::Kind::Read, name, {}, type}))
-      frame.values.push_back(fitted(*value, *type));
+      frame.values.push_back(isShared(root) && !isAtomic() ? fitted(*value, *type) : *value);
     return;
   }
   if (isShared(root) && !beginsAccess())

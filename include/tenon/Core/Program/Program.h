@@ -241,9 +241,14 @@ struct ProgramTransition {
   /// It is no step, but only gets as far as the meeting with its partners, or as a read behind that. Only the search
   /// for data races asks for these.
   bool isAttempt = false;
-  /// Under a bound, a step with partners lists the shared variables that its code names, even if the ranges have made
-  /// them needless. They have the ids of its own component, and the system drops the list.
-  std::vector<VariableId> sharedInCode = {};
+  /// What the terms of a step with partners do not tell about its code. The system drops this.
+  struct Code {
+    /// The shared variables that it names and that it stores to, by the ids of its own component.
+    std::vector<VariableId> named = {}, stored = {};
+    bool lacksHalves = false;   ///< It could not be split at its meeting, so its terms have only its net effect.
+    bool mayLeaveRange = false; ///< Under a bound, it goes on with a value outside of its range.
+  };
+  Code code = {};
 
   /// Returns some words for its statement, followed by the asides.
   std::string withAsides(std::string statement) const;
