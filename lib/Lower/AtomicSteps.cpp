@@ -68,6 +68,7 @@ public:
   }
 
   std::vector<PlaceAccess> earlyReads; ///< As ProgramLocation::reads.
+  bool leavesRange = false;            ///< That is why the steps cannot have halves.
 
 private:
   using Kind = ir::Stmt::Kind;
@@ -170,7 +171,6 @@ private:
     if (!makesAttempts)
       return;
     way.now.guard.push_back(terms.notOf(orNever(way.lateFailure)));
-    way.step.mayLeaveRange = way.overflow != nullptr;
     way.overflow = way.lateFailure = nullptr;
     // A variable of the bound may still be outside of its range. No partner sees it, so the attempt leaves it alone.
     for (const Stretched &place : std::exchange(way.stretched, {}))
@@ -430,9 +430,12 @@ private:
     }
   }
 
-  /// Whether partners can come between the two halves of a step that has its meeting.
-  static bool hasHalves(const AtomicStep &step) {
-    return !isNameOfStep(*step.communication) && !(step.action.kind == ActionKind::Read && step.action.isOperation());
+  /// The halves of a step rely on the ranges.
+  void refuseOverflow(const Way &way) {
+    if (!way.overflow)
+      return;
+    leavesRange = true;
+    refuse(running, "a partner could see a value outside of its range");
   }
 
   void meet(Way &way, const ir::Stmt &source, ActionKind kind, LabelId label) {
@@ -456,8 +459,10 @@ private:
     way.step.action.kind = kind;
     way.step.action.label = label;
     way.choice = ++choices;
-    if (makesHalves && hasHalves(way.step))
+    if (makesHalves && !isNameOfStep(source) && !(kind == ActionKind::Read && way.step.action.isOperation())) {
+      refuseOverflow(way);
       pause(way);
+    }
     if (kind != ActionKind::Event)
       way.before = std::exchange(way.now, {{}, never});
   }
@@ -870,10 +875,8 @@ private:
     ProgramAction &action = way.step.action;
     auto unlessTrue = [&](Term condition) { return condition == terms.boolean(true) ? nullptr : condition; };
     action.isCompound = true;
-    way.step.mayLeaveRange |= way.overflow != nullptr;
-    way.step.lacksHalves = !makesHalves && way.step.communication && hasHalves(way.step);
-    if (way.step.mayLeaveRange && !action.halves.empty())
-      refuse(running, "a partner could see a value outside of its range");
+    if (!action.halves.empty())
+      refuseOverflow(way);
     checkStretched(way);
     action.fits = unlessTrue(terms.notOf(orNever(way.lateFailure)));
     if (action.label == LabelTable::Tau && orNever(way.overwrites) != never)
@@ -994,7 +997,7 @@ DefinedTerm computedTerm(const ir::Expr &computation, DataTerms &outer, FailureC
 std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Model &model,
                                     const ComponentModel &component, ArrayRef<ProgramVariable> variables,
                                     TermContext &terms, std::optional<Diagnostic> &problem, const StepRules &rules,
-                                    std::vector<PlaceAccess> *reads) {
+                                    StepNotes *notes) {
   auto own = static_cast<VariableId>(component.variables.size()),
        state = own + static_cast<VariableId>(component.shared.size());
   auto idOf = [=](const ir::Variable &variable) {
@@ -1012,6 +1015,7 @@ std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Mode
   // system whose partners leave these alone.
   // Under a bound, the ranges end a loop only if nothing else does.
   std::optional<Diagnostic> obstacle = problem;
+  bool leavesRange = false;
   for (bool rangesEndLoops : {false, true})
     for (bool withHalves : {true, false})
       for (bool withConstants : {false, true}) {
@@ -1021,10 +1025,13 @@ std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Mode
         obstacle.reset();
         AtomicRunner runner({variables, own, state, idOf, model.channels, rules, rangesEndLoops}, terms, obstacle);
         std::vector<AtomicStep> all = runner.steps(pieces, withHalves, withConstants);
+        leavesRange |= runner.leavesRange;
         if (obstacle)
           continue;
-        if (reads)
-          addAccesses(*reads, runner.earlyReads, terms.boolean(true), terms);
+        if (notes)
+          *notes = {std::move(runner.earlyReads), withHalves    ? JointStep::Obstacle::None
+                                                  : leavesRange ? JointStep::Obstacle::Range
+                                                                : JointStep::Obstacle::Control};
         return all;
       }
   problem = obstacle;

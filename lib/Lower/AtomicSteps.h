@@ -33,10 +33,15 @@ struct StepRules {
 /// One transition of those that an `atomic` block stands for.
 struct AtomicStep {
   ProgramAction action;
-  ir::Stmt::Kind exit = ir::Stmt::Kind::Block;     ///< Break, Continue or Return; Block where it gets to its end.
-  const ir::Stmt *communication = nullptr;         ///< The read, write, call or plain action, if it has one.
-  bool isAttempt = false;                          ///< As in ProgramTransition.
-  bool lacksHalves = false, mayLeaveRange = false; ///< As in ProgramTransition::Code.
+  ir::Stmt::Kind exit = ir::Stmt::Kind::Block; ///< Break, Continue or Return; Block where it gets to its end.
+  const ir::Stmt *communication = nullptr;     ///< The read, write, call or plain action, if it has one.
+  bool isAttempt = false;                      ///< As in ProgramTransition.
+};
+
+/// What atomicSteps() finds out beside the steps.
+struct StepNotes {
+  std::vector<PlaceAccess> reads;                           ///< They belong into ProgramLocation::reads.
+  JointStep::Obstacle obstacle = JointStep::Obstacle::None; ///< It is None if the steps have their halves.
 };
 
 /// How an `assert` fails, without the condition.
@@ -48,11 +53,11 @@ DefinedTerm computedTerm(const ir::Expr &computation, DataTerms &outer, FailureC
 
 /// The steps that run the pieces of a path one after the other. `variables` are those of the component, followed by the
 /// shared ones that it uses and its temporaries. It sets `problem` if a way has two communications, or one and a shared
-/// variable, or if a loop has no bound. It adds to `reads` what belongs into ProgramLocation::reads.
+/// variable, or if a loop has no bound.
 std::vector<AtomicStep> atomicSteps(llvm::ArrayRef<StepPath::Piece> pieces, const Model &model,
                                     const ComponentModel &component, llvm::ArrayRef<ProgramVariable> variables,
                                     TermContext &terms, std::optional<Diagnostic> &problem, const StepRules &rules,
-                                    std::vector<PlaceAccess> *reads = nullptr);
+                                    StepNotes *notes = nullptr);
 
 } // namespace tenon
 

@@ -176,6 +176,7 @@ Program ComponentBuilder::build(const StepRules &rules) {
   if (component.code->start)
     addStartAndFinish();
   nameLocations();
+  program.jointSteps = std::move(transitions.jointSteps);
   if (rules.tests == RangeTests::Never)
     program.variables = withoutRanges(std::move(program.variables));
   return std::move(program);

@@ -2,6 +2,8 @@
 
 #include "StepTransitions.h"
 
+#include "JointSteps.h"
+
 #include "tenon/Lower/StateNames.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -248,32 +250,18 @@ static bool keepOnlyFailure(ProgramAction &action, bool awaitsPartner, TermConte
   return action.defined != nullptr;
 }
 
-static ProgramTransition::Code codeOf(const AtomicStep &step, const StepPath &path, const ComponentModel &component) {
-  ProgramTransition::Code code{.lacksHalves = step.lacksHalves, .mayLeaveRange = step.mayLeaveRange};
-  auto add = [&](const ir::Variable *variable, std::vector<VariableId> &ids) {
-    if (variable && variable->storage == ir::Storage::Shared)
-      ids.push_back(component.variables.size() + variable->number - FirstShared);
-  };
-  auto addStores = [&](const ir::Stmt &s) {
-    if (s.target)
-      for (const ir::ExprRef &place : s.target->op == ir::Op::Tuple ? ArrayRef(s.target->operands) : ArrayRef(s.target))
-        add(rootOf(*place), code.stored);
-  };
-  auto addName = [&](const ir::Expr &e) {
-    if (e.op == ir::Op::Variable)
-      add(e.variable.get(), code.named);
-  };
-  for (const StepPath::Piece &piece : path.pieces)
-    walk(piece.edge->test ? *piece.edge->test : *piece.edge->action, {addStores, addName});
-  return code;
-}
-
 std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path) {
   ArrayRef<StepPath::Piece> shown = shownPieces(path.pieces);
   const ControlEdge &last = *path.pieces.back().edge;
   SMRange range = shown.back().edge->range();
   std::vector<ProgramTransition> all;
-  for (AtomicStep &step : atomicSteps(path.pieces, model, component, withTemporaries, terms, problem, rules, &reads)) {
+  StepNotes notes;
+  std::vector<AtomicStep> steps =
+      atomicSteps(path.pieces, model, component, withTemporaries, terms, problem, rules, &notes);
+  addAccesses(reads, notes.reads, terms.boolean(true), terms);
+  bool mayEndOutOfRange = any_of(steps, [](const AtomicStep &step) { return step.action.fits != nullptr; });
+  append_range(jointSteps, jointStepsOf(path, range, notes.obstacle, mayEndOutOfRange, component, model));
+  for (AtomicStep &step : steps) {
     if (path.onlyFails && (step.isAttempt || !keepOnlyFailure(step.action, path.awaitsPartner, terms)))
       continue;
     // A step that fails is part of no race, unlike any other step to ERROR.
@@ -284,8 +272,6 @@ std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path)
         all.emplace_back(ProgramTransition{0, step.action, path.to.value_or(last.targetOf(step.exit)), range, {}});
     transition.isAttempt = step.isAttempt;
     if (const ir::Stmt *own = step.communication) {
-      if (!component.shared.empty() && (step.lacksHalves || rules.tests == RangeTests::AfterBound))
-        transition.code = codeOf(step, path, component);
       transition.text = sourceText(!own->operands.empty() ? own->value()->range
                                    : own->target          ? own->target->range
                                                           : SMRange());

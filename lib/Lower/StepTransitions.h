@@ -21,7 +21,8 @@ public:
   std::pair<bool, bool> waysOut(const ir::Stmt &action);
 
   StepRules rules;
-  std::vector<PlaceAccess> reads; ///< of() adds what belongs into ProgramLocation::reads.
+  std::vector<PlaceAccess> reads;    ///< of() adds what belongs into ProgramLocation::reads.
+  std::vector<JointStep> jointSteps; ///< of() adds those of its path.
 
 private:
   bool isPlain(const ControlEdge &edge) const;

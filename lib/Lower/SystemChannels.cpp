@@ -294,6 +294,22 @@ void SystemChannels::admitPassing(ProgramAction &read) const {
   }
 }
 
+/// A joint step counts for a whole channel, also if it has only some of the values.
+void SystemChannels::renameJointSteps(uint32_t leaf, Program &program, const RuleLabels &images) const {
+  for (const JointStep &step : std::exchange(program.jointSteps, {})) {
+    SmallVector<LabelId, 1> owns{step.label};
+    for (const auto &[own, single] : singleValues[leaf])
+      if (single.channel->label == step.label)
+        owns.push_back(own);
+    for (const LeafAction &value : splitOff)
+      if (value.leaf == leaf && labels.covers(step.label, value.label))
+        owns.push_back(value.label);
+    for (LabelId own : owns)
+      for (LabelId label : images.lookup(own))
+        program.jointSteps.emplace_back(step).label = known.channelOf(label);
+  }
+}
+
 void SystemChannels::applyRules(uint32_t leaf, Program &program, const RuleLabels &images, TermContext &terms) const {
   append_range(program.channels, make_first_range(singleValues[leaf]));
   for (std::vector<LabelId> *alphabet : {&program.channels, &program.events}) {
@@ -303,6 +319,7 @@ void SystemChannels::applyRules(uint32_t leaf, Program &program, const RuleLabel
         all.insert(alphabet == &program.channels ? known.channelOf(label) : label);
     alphabet->assign(all.begin(), all.end());
   }
+  renameJointSteps(leaf, program, images);
   for (const ProgramTransition &transition : std::exchange(program.transitions, {})) {
     SmallVector<Term, 0> apart;
     for (const auto &[own, single] : singleValues[leaf]) {

@@ -65,6 +65,7 @@ private:
   /// The environment sends and answers only arbitrary values.
   void limitEnvironment(Program &program, TermContext &terms) const;
   void applyRules(uint32_t leaf, Program &program, const RuleLabels &images, TermContext &terms) const;
+  void renameJointSteps(uint32_t leaf, Program &program, const RuleLabels &images) const;
 
   std::vector<LeafAction> connected;
   std::vector<llvm::MapVector<LabelId, SingleValue>> singleValues; ///< For each leaf, by labels such as `c.3`.

@@ -20,28 +20,19 @@ static bool hasSharedVariables(const Program &program) {
 /// For the name of each shared variable that is used, this says whether it is written.
 using SharedNames = std::map<StringRef, bool>;
 
-/// The net effect of a step can lack what a partner sees or changes halfway, as in `n++; f(); n--;`.
-static void addSharedNames(const ProgramTransition &step, const Program &user, SharedNames &names) {
-  std::vector<VariableId> used = sharedVariablesOf(step.action, user.variables);
-  std::vector<VariableId> written = step.action.variablesWritten();
-  if (step.code.lacksHalves) {
-    append_range(used, concat<const VariableId>(step.code.named, step.code.stored));
-    append_range(written, step.code.stored);
-  }
-  for (VariableId id : used)
+static void addSharedNames(const ProgramAction &action, const Program &user, SharedNames &names) {
+  std::vector<VariableId> written = action.variablesWritten();
+  for (VariableId id : sharedVariablesOf(action, user.variables))
     names[user.variables[id].name] |= is_contained(written, id);
 }
 
 /// What the steps with one label use, by their component and their kind.
 using UsersOfLabel = std::map<std::pair<const Program *, ActionKind>, SharedNames>;
 
-static bool isContested(const ProgramTransition &step, const Program &user, const UsersOfLabel &users) {
-  const ProgramAction &action = step.action;
-  SharedNames own;
-  if (!users.empty())
-    addSharedNames(step, user, own);
+/// Whether a step of this kind and a partner use one variable, which one of them writes.
+static bool isContested(const SharedNames &own, ActionKind kind, const Program &user, const UsersOfLabel &users) {
   for (const auto &[partner, theirs] : users) {
-    if (partner.first == &user || (partner.second == action.kind && action.communicates()))
+    if (partner.first == &user || (partner.second == kind && kind != ActionKind::Event))
       continue;
     for (auto [name, isWritten] : own)
       if (auto same = theirs.find(name); same != theirs.end() && (isWritten || same->second))
@@ -50,42 +41,64 @@ static bool isContested(const ProgramTransition &step, const Program &user, cons
   return false;
 }
 
+static void addSharedNames(const JointStep &step, const Program &user, SharedNames &names) {
+  for (VariableId id : step.named)
+    names[user.variables[id].name] |= is_contained(step.stored, id);
+}
+
+/// Reports the first step that cannot let a partner use its shared variables, and has such a partner.
+static bool checkJointSteps(const ProgramSystem &system, DiagnosticEngine &diagnostics) {
+  std::map<LabelId, UsersOfLabel> users;
+  for (const Program &program : system.components)
+    for (const JointStep &step : program.jointSteps)
+      addSharedNames(step, program, users[step.label][{&program, step.kind}]);
+  for (const Program &program : system.components)
+    for (const JointStep &step : program.jointSteps) {
+      if (step.obstacle == JointStep::Obstacle::None)
+        continue;
+      SharedNames own;
+      addSharedNames(step, program, own);
+      if (!isContested(own, step.kind, program, users[step.label]))
+        continue;
+      StringRef name = system.labels->plainText(step.label);
+      if (step.obstacle == JointStep::Obstacle::Range)
+        diagnostics
+            .error(step.range,
+                   "under a `bound`, this step could show a partner in '" + name + "' a value outside of its range")
+            .note("both use the same shared variables; store the value in a step of its own");
+      else
+        diagnostics
+            .error(step.range, "a partner in '" + name +
+                                   "' uses the shared variables that bound the loops or the actions of this step")
+            .note("decide these by a variable of the component, which no partner can change within the step");
+      return false;
+    }
+  return true;
+}
+
 bool keepNeededHalves(ProgramSystem &system, DiagnosticEngine &diagnostics) {
+  if (!checkJointSteps(system, diagnostics))
+    return false;
   auto sharing = make_filter_range(system.components, hasSharedVariables);
   DenseMap<LabelId, unsigned> counts;
-  for (const Program &program : sharing)
+  for (Program &program : sharing) {
+    program.jointSteps.clear();
     for (LabelId label : concat<const LabelId>(program.channels, program.events))
       ++counts[label];
-  std::map<LabelId, UsersOfLabel> users, usersInCode;
-  for (Program &program : sharing)
-    for (const ProgramTransition &step : program.transitions) {
-      if (counts.lookup(step.action.label) <= 1)
-        continue;
-      addSharedNames(step, program, users[step.action.label][{&program, step.action.kind}]);
-      for (VariableId id : step.code.named)
-        usersInCode[step.action.label][{&program, step.action.kind}].try_emplace(program.variables[id].name);
-    }
+  }
+  std::map<LabelId, UsersOfLabel> users;
+  for (const Program &program : sharing)
+    for (const ProgramTransition &step : program.transitions)
+      if (counts.lookup(step.action.label) > 1)
+        addSharedNames(step.action, program, users[step.action.label][{&program, step.action.kind}]);
   for (Program &program : sharing)
     for (ProgramTransition &step : program.transitions) {
       ProgramAction &action = step.action;
-      // The terms of a partner rely on the ranges, so they may lack a variable that this step takes out of its range.
-      if (!isContested(step, program, users[action.label]) &&
-          !(step.code.mayLeaveRange && isContested(step, program, usersInCode[action.label]))) {
+      SharedNames own;
+      if (!action.halves.empty() && !users[action.label].empty())
+        addSharedNames(action, program, own);
+      if (!isContested(own, action.kind, program, users[action.label]))
         action.halves.clear();
-      } else if (step.code.mayLeaveRange && (step.code.lacksHalves || action.fits)) {
-        diagnostics
-            .error(step.range, "under a `bound`, this step could show a partner in '" +
-                                   system.labels->plainText(action.label) + "' a value outside of its range")
-            .note("both use the same shared variables; store the value in a step of its own");
-        return false;
-      } else if (action.halves.empty() && !(action.kind == ActionKind::Read && action.isOperation())) {
-        diagnostics
-            .error(step.range, "a partner in '" + system.labels->plainText(action.label) +
-                                   "' uses the shared variables that bound the loops or the actions of this step")
-            .note("decide these by a variable of the component, which no partner can change within the step");
-        return false;
-      }
-      step.code = {};
     }
   return true;
 }

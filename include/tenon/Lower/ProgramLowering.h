@@ -40,6 +40,12 @@ struct ProgramOptions {
 Program lowerComponent(const ComponentModel &component, const Model &model, TermContext &terms,
                        const ProgramOptions &options = {});
 
+/// The shared variables that a component may store to in a system, although the `program` that lowerComponent() has
+/// made of it may not show that. Its transitions take for granted that no bound lets a value leave its range, and some
+/// that no partner comes between. Where that may be false, these are all that its code stores to, and else none.
+std::vector<VariableId> storesBeyondTransitions(const Program &program, const ComponentModel &component,
+                                                const Model &model);
+
 /// Makes each step of a lowered component that uses shared variables a call of the environment, which may return any
 /// values. Its label is that of the step, `#` and a number. The result can do all that the component can in any system
 /// in which no partner changes these variables in the middle of a step.

@@ -98,10 +98,12 @@ static void addSharedUses(const ComponentModel &component, const Model &model, S
   TermContext terms;
   std::optional<Diagnostic> unheard;
   Program program = lowerComponent(component, model, terms, {.problem = &unheard});
+  std::vector<VariableId> written = storesBeyondTransitions(program, component, model);
   for (const ProgramTransition &transition : program.transitions)
-    for (VariableId id : transition.action.variablesWritten())
-      if (const ProgramVariable &variable = program.variables[id]; variable.isShared && !variable.linksThreads)
-        uses[variable.name].isWritten = true;
+    append_range(written, transition.action.variablesWritten());
+  for (VariableId id : written)
+    if (const ProgramVariable &variable = program.variables[id]; variable.isShared && !variable.linksThreads)
+      uses[variable.name].isWritten = true;
 }
 
 using ComponentSet = SetVector<const ComponentModel *>;

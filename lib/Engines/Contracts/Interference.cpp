@@ -43,7 +43,8 @@ static bool isHeldWhenFreed(const Program &program, const ProgramAction::Store &
   return true;
 }
 
-static void addStore(const ProgramAction::Store &store, ChangedVariable &changed) {
+/// `before` is the variable that stands for the value which the store replaces.
+static void addStore(const ProgramAction::Store &store, VariableId before, ChangedVariable &changed) {
   auto addElement = [&](Term index) {
     if (index->op() != TermOp::Constant)
       changed.isWhole = true;
@@ -63,17 +64,25 @@ static void addStore(const ProgramAction::Store &store, ChangedVariable &changed
     } else if (value->op() == TermOp::IfThenElse) {
       values.insert(value->operand(1));
       values.insert(value->operand(2));
-    } else if (value->op() != TermOp::Variable || value->variable() != store.variable) {
+    } else if (value->op() != TermOp::Variable || value->variable() != before) {
       changed.isWhole = true;
     }
   }
 }
 
-/// Those of the first half count too, because a partner sees them.
-static std::vector<ProgramAction::Store> storesOf(const ProgramAction &action) {
-  std::vector<ProgramAction::Store> stores = action.stores;
-  if (!action.halves.empty())
-    append_range(stores, action.halves.front().stores);
+/// Those of the halves count too. A partner sees the first, and the second may undo what a partner has stored.
+/// Each store comes with the variable that stands for the value which it replaces.
+static std::vector<std::pair<ProgramAction::Store, VariableId>> storesOf(const ProgramAction &action) {
+  std::vector<std::pair<ProgramAction::Store, VariableId>> stores;
+  auto add = [&](const ProgramAction &part, VariableId first) {
+    for (const ProgramAction::Store &store : part.stores)
+      stores.emplace_back(store, first + store.variable);
+  };
+  add(action, 0);
+  if (!action.halves.empty()) {
+    add(action.halves.front(), 0);
+    add(action.halves.back(), FirstResumed);
+  }
   return stores;
 }
 
@@ -82,17 +91,20 @@ static void addChanges(const ComponentModel &component, const Model &model,
   TermContext terms;
   std::optional<Diagnostic> unheard;
   Program program = lowerComponent(component, model, terms, {.problem = &unheard});
+  for (VariableId id : storesBeyondTransitions(program, component, model))
+    for (ChangedVariable &changed : variables)
+      changed.isWhole |= changed.declared->name == program.variables[id].name;
   // A loop that is not written out seems to change whole arrays.
   if (Program copies = program; !expandBinders(copies, program.variables, terms, Budget()))
     program = std::move(copies);
   for (const ProgramTransition &step : program.transitions)
-    for (const ProgramAction::Store &store : storesOf(step.action)) {
+    for (const auto &[store, before] : storesOf(step.action)) {
       const ProgramVariable &variable = program.variables[store.variable];
       bool onlyDelays = variable.written && variable.written->isMutex &&
                         (valueAndIndexOf(store).first == terms.boolean(true) || isHeldWhenFreed(program, store, terms));
       for (ChangedVariable &changed : variables)
         if (variable.isShared && !onlyDelays && changed.declared->name == variable.name)
-          addStore(store, changed);
+          addStore(store, before, changed);
     }
 }
 

@@ -54,6 +54,7 @@ static void addOutsideUses(const ComponentModel &other, const Model &model, Outs
     note(variablesLookedAt(step.action), &OutsideUse::reads);
     note(step.action.variablesWritten(), &OutsideUse::writes);
   }
+  note(storesBeyondTransitions(program, other, model), &OutsideUse::writes);
   auto noteQueue = [&](const ir::Stmt &s) {
     using Kind = ir::Stmt::Kind;
     if (!s.usesQueue())

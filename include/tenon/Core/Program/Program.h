@@ -241,14 +241,6 @@ struct ProgramTransition {
   /// It is no step, but only gets as far as the meeting with its partners, or as a read behind that. Only the search
   /// for data races asks for these.
   bool isAttempt = false;
-  /// What the terms of a step with partners do not tell about its code. The system drops this.
-  struct Code {
-    /// The shared variables that it names and that it stores to, by the ids of its own component.
-    std::vector<VariableId> named = {}, stored = {};
-    bool lacksHalves = false;   ///< It could not be split at its meeting, so its terms have only its net effect.
-    bool mayLeaveRange = false; ///< Under a bound, it goes on with a value outside of its range.
-  };
-  Code code = {};
 
   /// Returns some words for its statement, followed by the asides.
   std::string withAsides(std::string statement) const;
@@ -268,6 +260,23 @@ struct ProgramLocation {
   uint32_t point = 0; ///< The same location has the same number in all programs that are made of one component.
 };
 
+/// What the code of a step with partners does with shared variables. Its transitions cannot tell that, because they are
+/// simplified, merged and dropped as if no partner came between and all values stayed in their ranges.
+struct JointStep {
+  /// Why no partner may use these variables within the step.
+  enum class Obstacle : uint8_t {
+    None,
+    Range,   ///< Under a bound, the step may go on with a value outside of its range.
+    Control, ///< Its loops or actions are bounded only by what it has stored, so it has no halves.
+  };
+
+  LabelId label;
+  ActionKind kind;
+  llvm::SMRange range;
+  Obstacle obstacle;
+  std::vector<VariableId> named = {}, stored = {}; ///< They have the ids of its own component.
+};
+
 /// An automaton. Transitions are sorted by `from`, and as written within it.
 struct Program {
   std::string name;
@@ -283,6 +292,7 @@ struct Program {
   bool isShared = false;         ///< It is a memory: it has one idle location, and the others use its variables.
   std::string shownName = {};    ///< As in SystemLeaf. It is empty if people see `name`.
   bool isSpawned = false;        ///< It waits at `initial` until it is started, and never comes back there.
+  std::vector<JointStep> jointSteps = {}; ///< A system tests these, and then drops them.
 
   /// Returns the transitions that leave a location, in O(log transitions) time.
   llvm::ArrayRef<ProgramTransition> from(Location location) const;

@@ -1,0 +1,110 @@
+//===- JointSteps.cpp - The shared variables of steps with partners -------===//
+
+#include "JointSteps.h"
+
+#include "Restrictions.h"
+
+#include "tenon/IR/Code/Walk.h"
+#include "tenon/Lower/ProgramLowering.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static void addIfShared(const ir::Variable *variable, const ComponentModel &component, std::vector<VariableId> &ids) {
+  if (!variable || variable->storage != ir::Storage::Shared)
+    return;
+  auto id = static_cast<VariableId>(component.variables.size() + variable->number - FirstShared);
+  if (!is_contained(ids, id))
+    ids.push_back(id);
+}
+
+/// Adds the shared variables that a statement itself stores to, without its children.
+static void addSharedTargets(const ir::Stmt &s, const ComponentModel &component, std::vector<VariableId> &ids) {
+  if (s.target)
+    for (const ir::ExprRef &place : s.target->op == ir::Op::Tuple ? ArrayRef(s.target->operands) : ArrayRef(s.target))
+      addIfShared(rootOf(*place), component, ids);
+}
+
+/// Visits the code that can run in one step with a meeting. That leaves out the branches beside the one that has it.
+static void walkWaysThrough(const ir::Stmt &meeting, const ir::Stmt &code, const ir::Visitor &visitor) {
+  using Kind = ir::Stmt::Kind;
+  auto hasMeeting = [&](const ir::Stmt &part) {
+    return contains(part, [&](const ir::Stmt &s) { return &s == &meeting; });
+  };
+  if (code.isLoop() || !hasMeeting(code))
+    return walk(code, visitor);
+  visitor.statement(code);
+  for (const ir::ExprRef &expression : expressionsOf(code))
+    walk(*expression, visitor);
+  bool branches =
+      is_contained({Kind::Select, Kind::Confined}, code.kind) || (code.kind == Kind::If && !hasMeeting(code.test()));
+  for (const ir::StmtRef &child : code.children)
+    if (!branches || hasMeeting(*child) || (code.kind == Kind::If && child.get() == &code.test()))
+      walkWaysThrough(meeting, *child, visitor);
+}
+
+static const ir::Stmt &codeOfPiece(const StepPath::Piece &piece) {
+  return piece.edge->test ? *piece.edge->test : *piece.edge->action;
+}
+
+static void addSharedCode(const StepPath &path, const ir::Stmt &meeting, const ComponentModel &component,
+                          JointStep &step) {
+  auto addTargets = [&](const ir::Stmt &s) { addSharedTargets(s, component, step.stored); };
+  auto addName = [&](const ir::Expr &e) {
+    if (e.op == ir::Op::Variable)
+      addIfShared(e.variable.get(), component, step.named);
+  };
+  for (const StepPath::Piece &piece : path.pieces)
+    walkWaysThrough(meeting, codeOfPiece(piece), {addTargets, addName});
+}
+
+std::vector<JointStep> jointStepsOf(const StepPath &path, SMRange range, JointStep::Obstacle obstacle,
+                                    bool mayEndOutOfRange, const ComponentModel &component, const Model &model) {
+  using Kind = ir::Stmt::Kind;
+  std::vector<JointStep> steps;
+  if (component.shared.empty())
+    return steps;
+  auto addMeeting = [&](const ir::Stmt &meeting) {
+    if (!meeting.meetsPartner() || isNameOfStep(meeting))
+      return;
+    ActionKind kind = meeting.kind == Kind::Action    ? ActionKind::Event
+                      : meeting.kind == Kind::Receive ? ActionKind::Read
+                                                      : ActionKind::Write;
+    JointStep step{LabelTable::Tau, kind, range, obstacle};
+    if (kind == ActionKind::Read && model.channels[meeting.channel].isOperation())
+      step.obstacle = mayEndOutOfRange ? JointStep::Obstacle::Range : JointStep::Obstacle::None;
+    addSharedCode(path, meeting, component, step);
+    if (step.named.empty())
+      return;
+    for (LabelId label :
+         kind == ActionKind::Event ? meeting.labels : std::vector{model.channels[meeting.channel].label})
+      steps.emplace_back(step).label = label;
+  };
+  for (const StepPath::Piece &piece : path.pieces)
+    walk(codeOfPiece(piece), {addMeeting});
+  return steps;
+}
+
+/// Whether some system has a bound that lets a variable of the component leave its range and come back.
+static bool hasElasticVariable(const ComponentModel &component, const Model &model) {
+  for (const CompositeModel &composite : model.composites)
+    model.systemOf(composite); // A system has its leaves only when it is taken apart.
+  return any_of(model.systems, [&](const SystemModel &system) {
+    return system.hasBound() && any_of(system.leaves, [&](const SystemLeaf &leaf) {
+             return leaf.component && leaf.component->range.Start == component.range.Start &&
+                    elasticVariablesOf(leaf, system).any();
+           });
+  });
+}
+
+std::vector<VariableId> storesBeyondTransitions(const Program &program, const ComponentModel &component,
+                                                const Model &model) {
+  std::vector<VariableId> ids;
+  auto hasObstacle = [](const JointStep &step) { return step.obstacle != JointStep::Obstacle::None; };
+  if (any_of(program.jointSteps, hasObstacle) || hasElasticVariable(component, model))
+    walk(*component.code, {[&](const ir::Stmt &s) { addSharedTargets(s, component, ids); }});
+  return ids;
+}
+
+} // namespace tenon

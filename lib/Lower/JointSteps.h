@@ -1,0 +1,21 @@
+//===- JointSteps.h - The shared variables of steps with partners -*- C++ -*-===//
+
+#ifndef TENON_LIB_LOWER_JOINTSTEPS_H
+#define TENON_LIB_LOWER_JOINTSTEPS_H
+
+#include "StepPaths.h"
+
+#include "tenon/Core/Program/Program.h"
+#include "tenon/Front/Sema/Model.h"
+
+namespace tenon {
+
+/// Lists a step for each communication, call and action in the code of a path, if the ways through it name shared
+/// variables. `obstacle` says why the path has no halves. An operation needs none, because it runs in one piece, so it
+/// has an obstacle only if it `mayEndOutOfRange`. The time is the size of the code times the number of its meetings.
+std::vector<JointStep> jointStepsOf(const StepPath &path, llvm::SMRange range, JointStep::Obstacle obstacle,
+                                    bool mayEndOutOfRange, const ComponentModel &component, const Model &model);
+
+} // namespace tenon
+
+#endif // TENON_LIB_LOWER_JOINTSTEPS_H
