@@ -91,7 +91,7 @@ public:
   StmtRef statement(const StmtRef &s) override {
     std::optional<SaveAndRestore<Variables>> outerStep;
     if (!isWithinStep)
-      outerStep.emplace(stretched, Variables());
+      outerStep.emplace(stretched, stretchedByPartners(*s));
     else if (s->isLoop())
       noteStores(*s);
     SaveAndRestore outerLabels(hasLabels, isWithinStep ? hasLabels : s->isAtomic() && usesLabels(*s));
@@ -116,6 +116,21 @@ private:
 
   /// The types of the indices decide the alphabet, and a step fails if it gets to another label.
   NameRef name(const NameRef &written) override { return written; }
+
+  /// A partner runs in the middle of a step, and may stretch any shared variable. Lowering refuses that if the step
+  /// names the variable, so no pass may drop a test of it before.
+  Variables stretchedByPartners(const Stmt &step) const {
+    Variables shared;
+    auto receives = [](const Stmt &s) { return s.kind == Kind::Receive; }; // That of an operation has no name.
+    if (step.isAtomic() && (usesLabels(step) || contains(step, receives)))
+      walk(step, {.expression =
+                      [&](const Expr &e) {
+                        if (e.variable && e.variable->storage == Storage::Shared && mayStretch(*e.variable))
+                          shared.insert(e.variable.get());
+                      },
+                  .entersCalls = true});
+    return shared;
+  }
 
   bool stretches(const Stmt &s) const {
     const Variable *root = s.target ? rootOf(*s.target) : nullptr;
