@@ -2,8 +2,6 @@
 
 #include "JointSteps.h"
 
-#include "Restrictions.h"
-
 #include "tenon/IR/Code/Walk.h"
 #include "tenon/Lower/ProgramLowering.h"
 
@@ -86,23 +84,10 @@ std::vector<JointStep> jointStepsOf(const StepPath &path, SMRange range, JointSt
   return steps;
 }
 
-/// Whether some system has a bound that lets a variable of the component leave its range and come back.
-static bool hasElasticVariable(const ComponentModel &component, const Model &model) {
-  for (const CompositeModel &composite : model.composites)
-    model.systemOf(composite); // A system has its leaves only when it is taken apart.
-  return any_of(model.systems, [&](const SystemModel &system) {
-    return system.hasBound() && any_of(system.leaves, [&](const SystemLeaf &leaf) {
-             return leaf.component && leaf.component->range.Start == component.range.Start &&
-                    elasticVariablesOf(leaf, system).any();
-           });
-  });
-}
-
-std::vector<VariableId> storesBeyondTransitions(const Program &program, const ComponentModel &component,
-                                                const Model &model) {
+std::vector<VariableId> storesBeyondTransitions(const Program &program, const ComponentModel &component) {
   std::vector<VariableId> ids;
   auto hasObstacle = [](const JointStep &step) { return step.obstacle != JointStep::Obstacle::None; };
-  if (any_of(program.jointSteps, hasObstacle) || hasElasticVariable(component, model))
+  if (any_of(program.jointSteps, hasObstacle))
     walk(*component.code, {[&](const ir::Stmt &s) { addSharedTargets(s, component, ids); }});
   return ids;
 }

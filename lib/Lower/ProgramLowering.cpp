@@ -47,6 +47,22 @@ Program tenon::lowerComponent(const ComponentModel &component, const Model &mode
                          terms, options);
 }
 
+Program tenon::lowerAsPartner(const ComponentModel &component, const Model &model, TermContext &terms) {
+  for (const CompositeModel &composite : model.composites)
+    model.systemOf(composite); // A system has its leaves only when it is taken apart.
+  StepRules rules;
+  for (const SystemModel &system : llvm::make_filter_range(model.systems, std::mem_fn(&SystemModel::hasBound)))
+    for (const SystemLeaf &leaf : system.leaves)
+      if (leaf.component == &component)
+        rules.elastic |= elasticVariablesOf(leaf, system);
+  if (rules.elastic.any())
+    rules.tests = RangeTests::AfterBound;
+  std::optional<Diagnostic> unheard;
+  return cleanedIfWanted(lowerBody(
+                             component, model, terms, unheard, [](llvm::SMRange) { return true; }, rules),
+                         terms, {});
+}
+
 static Lowered<Program> programWithinBudget(const ComponentModel &component, Lowering &lowering, TermContext &terms,
                                             const ProgramOptions &options, const llvm::BitVector &elastic = {}) {
   std::optional<Diagnostic> problem;

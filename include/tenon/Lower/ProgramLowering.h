@@ -40,11 +40,14 @@ struct ProgramOptions {
 Program lowerComponent(const ComponentModel &component, const Model &model, TermContext &terms,
                        const ProgramOptions &options = {});
 
-/// The shared variables that a component may store to in a system, although the `program` that lowerComponent() has
-/// made of it may not show that. Its transitions take for granted that no bound lets a value leave its range, and some
-/// that no partner comes between. Where that may be false, these are all that its code stores to, and else none.
-std::vector<VariableId> storesBeyondTransitions(const Program &program, const ComponentModel &component,
-                                                const Model &model);
+/// Lowers a component by itself, to see what it may do beside others. Its variables may leave their ranges within a
+/// step wherever a bound lets them in some system of the model. The time is linear in the leaves of all systems.
+Program lowerAsPartner(const ComponentModel &component, const Model &model, TermContext &terms);
+
+/// The shared variables that a component may store to, although the transitions of its `program` may not show that. A
+/// step without halves takes for granted that no partner comes between, and so does what follows it. With such a step,
+/// these are all that the code stores to, and else none.
+std::vector<VariableId> storesBeyondTransitions(const Program &program, const ComponentModel &component);
 
 /// Makes each step of a lowered component that uses shared variables a call of the environment, which may return any
 /// values. Its label is that of the step, `#` and a number. The result can do all that the component can in any system

@@ -96,9 +96,8 @@ static void addSharedUses(const ComponentModel &component, const Model &model, S
     if (!variable.linksThreads && !isView(variable))
       uses[variable.name].variable = &variable;
   TermContext terms;
-  std::optional<Diagnostic> unheard;
-  Program program = lowerComponent(component, model, terms, {.problem = &unheard});
-  std::vector<VariableId> written = storesBeyondTransitions(program, component, model);
+  Program program = lowerAsPartner(component, model, terms);
+  std::vector<VariableId> written = storesBeyondTransitions(program, component);
   for (const ProgramTransition &transition : program.transitions)
     append_range(written, transition.action.variablesWritten());
   for (VariableId id : written)

@@ -19,25 +19,41 @@ static std::pair<Term, Term> valueAndIndexOf(const ProgramAction::Store &store) 
   return {store.value, store.index};
 }
 
-/// Whether each way to a step that frees this mutex has taken it, and has not freed it since.
-static bool isHeldWhenFreed(const Program &program, const ProgramAction::Store &release, TermContext &terms) {
+/// Whether a step waits for a mutex, or this element of an array of them, to be free.
+static bool waitsUntilFree(const ProgramAction &action, const ProgramVariable &mutex, VariableId id, Term index,
+                           TermContext &terms) {
+  Term whole = terms.variable(id, mutex.sort), isFree = terms.notOf(index ? terms.select(whole, index) : whole);
+  return action.guard == isFree ||
+         (action.guard && action.guard->op() == TermOp::And && is_contained(action.guard->operands(), isFree));
+}
+
+/// Whether each way to a step that frees this mutex has taken it, and has not freed it since. That is not known of a
+/// step that frees it only for its partners, and takes it again.
+static bool isHeldWhenFreed(const Program &program, const ProgramAction &releasing, const ProgramAction::Store &release,
+                            TermContext &terms) {
   auto [value, index] = valueAndIndexOf(release);
-  if (value != terms.boolean(false) || (index && !isConstant(index)))
+  auto sets = [&, index = index](const ProgramAction &action, bool isHeld) {
+    return any_of(action.stores, [&](const ProgramAction::Store &store) {
+      return store.variable == release.variable && valueAndIndexOf(store) == std::pair(terms.boolean(isHeld), index);
+    });
+  };
+  if (value != terms.boolean(false) || (index && !isConstant(index)) || !sets(releasing, false))
     return false;
-  auto takes = [&, index = index](const ProgramAction::Store &store) {
-    return store.variable == release.variable && valueAndIndexOf(store) == std::pair(terms.boolean(true), index);
+  auto takes = [&, index = index](const ProgramAction &action) {
+    return sets(action, true) &&
+           waitsUntilFree(action, program.variables[release.variable], release.variable, index, terms);
   };
   SetVector<Location> unheld;
   auto visit = [&](Location location) { return location != ErrorLocation && unheld.insert(location); };
   visit(program.initial);
   for (const ProgramTransition &step : program.transitions)
-    if (is_contained(step.action.stores, release))
+    if (sets(step.action, false))
       visit(step.to);
   for (size_t next = 0; next != unheld.size();)
     for (const ProgramTransition &step : program.from(unheld[next++])) {
-      if (is_contained(step.action.stores, release))
+      if (sets(step.action, false))
         return false;
-      if (none_of(step.action.stores, takes))
+      if (!takes(step.action))
         visit(step.to);
     }
   return true;
@@ -89,9 +105,8 @@ static std::vector<std::pair<ProgramAction::Store, VariableId>> storesOf(const P
 static void addChanges(const ComponentModel &component, const Model &model,
                        MutableArrayRef<ChangedVariable> variables) {
   TermContext terms;
-  std::optional<Diagnostic> unheard;
-  Program program = lowerComponent(component, model, terms, {.problem = &unheard});
-  for (VariableId id : storesBeyondTransitions(program, component, model))
+  Program program = lowerAsPartner(component, model, terms);
+  for (VariableId id : storesBeyondTransitions(program, component))
     for (ChangedVariable &changed : variables)
       changed.isWhole |= changed.declared->name == program.variables[id].name;
   // A loop that is not written out seems to change whole arrays.
@@ -100,8 +115,9 @@ static void addChanges(const ComponentModel &component, const Model &model,
   for (const ProgramTransition &step : program.transitions)
     for (const auto &[store, before] : storesOf(step.action)) {
       const ProgramVariable &variable = program.variables[store.variable];
-      bool onlyDelays = variable.written && variable.written->isMutex &&
-                        (valueAndIndexOf(store).first == terms.boolean(true) || isHeldWhenFreed(program, store, terms));
+      bool onlyDelays =
+          variable.written && variable.written->isMutex &&
+          (valueAndIndexOf(store).first == terms.boolean(true) || isHeldWhenFreed(program, step.action, store, terms));
       for (ChangedVariable &changed : variables)
         if (variable.isShared && !onlyDelays && changed.declared->name == variable.name)
           addStore(store, before, changed);

@@ -43,7 +43,7 @@ static std::vector<VariableId> variablesLookedAt(ProgramAction action) {
 
 static void addOutsideUses(const ComponentModel &other, const Model &model, OutsideUses &uses) {
   TermContext terms;
-  Program program = lowerComponent(other, model, terms);
+  Program program = lowerAsPartner(other, model, terms);
   auto note = [&](ArrayRef<VariableId> ids, bool OutsideUse::*way) {
     for (VariableId id : ids)
       if (const ProgramVariable &variable = program.variables[id];
@@ -54,7 +54,7 @@ static void addOutsideUses(const ComponentModel &other, const Model &model, Outs
     note(variablesLookedAt(step.action), &OutsideUse::reads);
     note(step.action.variablesWritten(), &OutsideUse::writes);
   }
-  note(storesBeyondTransitions(program, other, model), &OutsideUse::writes);
+  note(storesBeyondTransitions(program, other), &OutsideUse::writes);
   auto noteQueue = [&](const ir::Stmt &s) {
     using Kind = ir::Stmt::Kind;
     if (!s.usesQueue())
