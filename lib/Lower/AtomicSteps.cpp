@@ -11,6 +11,7 @@
 #include "llvm/Support/SaveAndRestore.h"
 
 #include <map>
+#include <set>
 
 using namespace llvm;
 
@@ -69,6 +70,7 @@ public:
 
   std::vector<PlaceAccess> earlyReads; ///< As ProgramLocation::reads.
   bool leavesRange = false;            ///< That is why the steps cannot have halves.
+  std::set<VariableId> returning;      ///< As in JointStep.
 
 private:
   using Kind = ir::Stmt::Kind;
@@ -391,6 +393,8 @@ private:
                                      : id < elastic.size() && elastic[id] ? RangeTest::AtEnd
                                                                           : RangeTest::Late);
       storing = {id, index, running};
+      if (id >= ownVariables && is_contained(map_range(way.stretched, std::mem_fn(&Stretched::variable)), id))
+        returning.insert(id);
       if (sort.kind == SortKind::Array)
         value = storedArray(way, variables[id], value, checks);
       else if (checks)
@@ -1028,10 +1032,12 @@ std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Mode
         leavesRange |= runner.leavesRange;
         if (obstacle)
           continue;
-        if (notes)
-          *notes = {std::move(runner.earlyReads), withHalves    ? JointStep::Obstacle::None
-                                                  : leavesRange ? JointStep::Obstacle::Range
-                                                                : JointStep::Obstacle::Control};
+        if (notes) {
+          notes->reads = std::move(runner.earlyReads);
+          notes->returning.assign(runner.returning.begin(), runner.returning.end());
+          if (!withHalves)
+            notes->obstacle = leavesRange ? JointStep::Obstacle::Range : JointStep::Obstacle::Control;
+        }
         return all;
       }
   problem = obstacle;

@@ -42,6 +42,7 @@ struct AtomicStep {
 struct StepNotes {
   std::vector<PlaceAccess> reads;                           ///< They belong into ProgramLocation::reads.
   JointStep::Obstacle obstacle = JointStep::Obstacle::None; ///< It is None if the steps have their halves.
+  std::vector<VariableId> returning = {};                   ///< As in JointStep.
 };
 
 /// How an `assert` fails, without the condition.

@@ -57,8 +57,8 @@ static void addSharedCode(const StepPath &path, const ir::Stmt &meeting, const C
     walkWaysThrough(meeting, codeOfPiece(piece), {addTargets, addName});
 }
 
-std::vector<JointStep> jointStepsOf(const StepPath &path, SMRange range, JointStep::Obstacle obstacle,
-                                    bool mayEndOutOfRange, const ComponentModel &component, const Model &model) {
+std::vector<JointStep> jointStepsOf(const StepPath &path, SMRange range, const StepNotes &notes, bool mayEndOutOfRange,
+                                    const ComponentModel &component, const Model &model) {
   using Kind = ir::Stmt::Kind;
   std::vector<JointStep> steps;
   if (component.shared.empty())
@@ -69,12 +69,12 @@ std::vector<JointStep> jointStepsOf(const StepPath &path, SMRange range, JointSt
     ActionKind kind = meeting.kind == Kind::Action    ? ActionKind::Event
                       : meeting.kind == Kind::Receive ? ActionKind::Read
                                                       : ActionKind::Write;
-    JointStep step{LabelTable::Tau, kind, range, obstacle};
+    JointStep step{LabelTable::Tau, kind, range, notes.obstacle};
     if (kind == ActionKind::Read && model.channels[meeting.channel].isOperation())
       step.obstacle = mayEndOutOfRange ? JointStep::Obstacle::Range : JointStep::Obstacle::None;
     addSharedCode(path, meeting, component, step);
-    if (step.named.empty())
-      return;
+    copy_if(notes.returning, std::back_inserter(step.returning),
+            [&](VariableId id) { return is_contained(step.stored, id); });
     for (LabelId label :
          kind == ActionKind::Event ? meeting.labels : std::vector{model.channels[meeting.channel].label})
       steps.emplace_back(step).label = label;

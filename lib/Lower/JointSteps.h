@@ -3,6 +3,7 @@
 #ifndef TENON_LIB_LOWER_JOINTSTEPS_H
 #define TENON_LIB_LOWER_JOINTSTEPS_H
 
+#include "AtomicSteps.h"
 #include "StepPaths.h"
 
 #include "tenon/Core/Program/Program.h"
@@ -10,10 +11,10 @@
 
 namespace tenon {
 
-/// Lists a step for each communication, call and action in the code of a path, if the ways through it name shared
-/// variables. `obstacle` says why the path has no halves. An operation needs none, because it runs in one piece, so it
+/// Lists a step for each communication, call and action in the code of a path, if the component has shared
+/// variables. The `notes` are those of the path. An operation needs no halves, because it runs in one piece, so it
 /// has an obstacle only if it `mayEndOutOfRange`. The time is the size of the code times the number of its meetings.
-std::vector<JointStep> jointStepsOf(const StepPath &path, llvm::SMRange range, JointStep::Obstacle obstacle,
+std::vector<JointStep> jointStepsOf(const StepPath &path, llvm::SMRange range, const StepNotes &notes,
                                     bool mayEndOutOfRange, const ComponentModel &component, const Model &model);
 
 } // namespace tenon

@@ -260,7 +260,7 @@ std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path)
       atomicSteps(path.pieces, model, component, withTemporaries, terms, problem, rules, &notes);
   addAccesses(reads, notes.reads, terms.boolean(true), terms);
   bool mayEndOutOfRange = any_of(steps, [](const AtomicStep &step) { return step.action.fits != nullptr; });
-  append_range(jointSteps, jointStepsOf(path, range, notes.obstacle, mayEndOutOfRange, component, model));
+  append_range(jointSteps, jointStepsOf(path, range, notes, mayEndOutOfRange, component, model));
   for (AtomicStep &step : steps) {
     if (path.onlyFails && (step.isAttempt || !keepOnlyFailure(step.action, path.awaitsPartner, terms)))
       continue;

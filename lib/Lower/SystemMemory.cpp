@@ -46,6 +46,24 @@ static void addSharedNames(const JointStep &step, const Program &user, SharedNam
     names[user.variables[id].name] |= is_contained(step.stored, id);
 }
 
+/// Whether a step takes a variable out of its range and back, beside a partner that uses it anywhere.
+static bool returnsBesideUser(const JointStep &step, const Program &own, const ProgramSystem &system) {
+  auto isUser = [&](const Program &other) {
+    return any_of(other.variables, [&](const ProgramVariable &variable) {
+      return variable.isShared &&
+             any_of(step.returning, [&](VariableId id) { return own.variables[id].name == variable.name; });
+    });
+  };
+  auto takesPart = [&](const Program &other) {
+    return any_of(other.jointSteps, [&](const JointStep &theirs) {
+      return theirs.label == step.label && (theirs.kind != step.kind || step.kind == ActionKind::Event);
+    });
+  };
+  return !step.returning.empty() && any_of(system.components, [&](const Program &other) {
+    return &other != &own && takesPart(other) && isUser(other);
+  });
+}
+
 /// Reports the first step that cannot let a partner use its shared variables, and has such a partner.
 static bool checkJointSteps(const ProgramSystem &system, DiagnosticEngine &diagnostics) {
   std::map<LabelId, UsersOfLabel> users;
@@ -58,7 +76,7 @@ static bool checkJointSteps(const ProgramSystem &system, DiagnosticEngine &diagn
         continue;
       SharedNames own;
       addSharedNames(step, program, own);
-      if (!isContested(own, step.kind, program, users[step.label]))
+      if (!isContested(own, step.kind, program, users[step.label]) && !returnsBesideUser(step, program, system))
         continue;
       StringRef name = system.labels->plainText(step.label);
       if (step.obstacle == JointStep::Obstacle::Range)

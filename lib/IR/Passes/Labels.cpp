@@ -23,11 +23,16 @@ std::vector<LabelCase> casesOf(const Name &name, LabelTable &labels, ExprRef *wi
     return (all.high - all.low + 1) * std::max<int64_t>(std::ssize(cases), 1) <= MaxLabelCases;
   };
   for (auto [number, part] : enumerate(name.parts)) {
-    std::optional<Interval> all = part.index ? part.index->bounds : std::nullopt;
+    // An index may be computed from a stretched value, but the types decide the alphabet.
+    ExprRef plain = part.index ? withoutStretching(part.index) : nullptr;
+    std::optional<Interval> all = plain ? plain->bounds : std::nullopt;
     if (channels && part.index && part.index->type == DataType() && !(all && areFew(*all))) {
       all = channels->declaredIndices(name, number);
       if (all)
         isDeclared = bothOf(isDeclared, isWithin(part.index, DataType::range(all->low, all->high)));
+    } else if (all && plain != part.index && plain->type == DataType()) {
+      ExprRef stretched = make({Op::ToInt, {}, {part.index}, part.index->range});
+      isDeclared = bothOf(isDeclared, isWithin(stretched, DataType::range(all->low, all->high)));
     }
     std::vector<LabelCase> ends;
     if (!part.index) {
@@ -71,17 +76,15 @@ public:
   bool hasFailed = false;
 
 private:
-  /// A parameter may have brought a stretched value here, but the types decide the alphabet.
-  NameRef name(const NameRef &written) override { return mapIndices(Rewriter::name(written), withoutStretching); }
-
   StmtRef resolve(const Stmt &s) {
     ExprRef widest;
     std::vector<StmtRef> branches;
     bool communicates = s.kind == Kind::Send || s.kind == Kind::Receive;
     for (const LabelCase &one : casesOf(*s.name, *context.labels, &widest, communicates ? context.ports : nullptr)) {
-      StmtRef own = s.kind == Kind::Action   ? action(s, one.labels)
-                    : s.kind == Kind::Invoke ? call(s, one.labels)
-                                             : communication(s, one.labels);
+      StmtRef own = one.labels.empty() && one.condition ? atomic(s.range, {compound(Kind::Fail, s.range)})
+                    : s.kind == Kind::Action            ? action(s, one.labels)
+                    : s.kind == Kind::Invoke            ? call(s, one.labels)
+                                                        : communication(s, one.labels);
       if (!one.condition)
         return own;
       branches.push_back(block(s.range, {simple(Kind::Branch, {}, nullptr, one.condition), own}));

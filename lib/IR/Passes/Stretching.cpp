@@ -91,7 +91,7 @@ public:
   StmtRef statement(const StmtRef &s) override {
     std::optional<SaveAndRestore<Variables>> outerStep;
     if (!isWithinStep)
-      outerStep.emplace(stretched, stretchedByPartners(*s));
+      outerStep.emplace(stretched, Variables());
     else if (s->isLoop())
       noteStores(*s);
     SaveAndRestore outerLabels(hasLabels, isWithinStep ? hasLabels : s->isAtomic() && usesLabels(*s));
@@ -114,22 +114,13 @@ public:
 private:
   using Variables = std::set<const Variable *>;
 
-  /// The types of the indices decide the alphabet, and a step fails if it gets to another label.
-  NameRef name(const NameRef &written) override { return written; }
-
-  /// A partner runs in the middle of a step, and may stretch any shared variable. Lowering refuses that if the step
-  /// names the variable, so no pass may drop a test of it before.
-  Variables stretchedByPartners(const Stmt &step) const {
-    Variables shared;
-    auto receives = [](const Stmt &s) { return s.kind == Kind::Receive; }; // That of an operation has no name.
-    if (step.isAtomic() && (usesLabels(step) || contains(step, receives)))
-      walk(step, {.expression =
-                      [&](const Expr &e) {
-                        if (e.variable && e.variable->storage == Storage::Shared && mayStretch(*e.variable))
-                          shared.insert(e.variable.get());
-                      },
-                  .entersCalls = true});
-    return shared;
+  /// The types of the indices decide the alphabet, and a step fails if it gets to another label. Only the calls and
+  /// quantifiers in an index would compute something else without the marks.
+  NameRef name(const NameRef &written) override {
+    SaveAndRestore reads(isAtTarget, false);
+    return mapIndices(written, [&](const ExprRef &index) {
+      return index->effects.has(Effects::Calls | Effects::Binds) ? expression(index) : index;
+    });
   }
 
   bool stretches(const Stmt &s) const {

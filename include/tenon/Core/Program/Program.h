@@ -275,6 +275,9 @@ struct JointStep {
   llvm::SMRange range;
   Obstacle obstacle;
   std::vector<VariableId> named = {}, stored = {}; ///< They have the ids of its own component.
+  /// Those that it may take out of their ranges and back. The passes drop what the ranges make needless, so a partner
+  /// may depend on these although its step no longer names them.
+  std::vector<VariableId> returning = {};
 };
 
 /// An automaton. Transitions are sorted by `from`, and as written within it.

@@ -16,9 +16,9 @@
 namespace tenon::ir {
 
 /// Marks the values in a checked unit that may be stretched: what a step reads from such a variable after a store that
-/// may not fit or beside a partner, and what it stores in an own scalar. `mayStretch` is asked about own and shared
-/// variables. Other code stays as it is. Each function is copied once for each set of stretched variables that it is
-/// called with.
+/// may not fit, and what it stores in an own scalar. `mayStretch` is asked about own and shared variables. Code without
+/// such a store stays as it is. Each function is copied once for each set of stretched variables that it is called
+/// with.
 void markStretchedValues(Unit &unit, llvm::function_ref<bool(const Variable &)> mayStretch);
 
 inline bool isStretchedValue(const Expr &e) {
