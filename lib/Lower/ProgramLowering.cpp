@@ -47,20 +47,39 @@ Program tenon::lowerComponent(const ComponentModel &component, const Model &mode
                          terms, options);
 }
 
-Program tenon::lowerAsPartner(const ComponentModel &component, const Model &model, TermContext &terms) {
+/// The variables of a component that a bound reads in some system with a copy of it, whatever the arguments are.
+static llvm::BitVector elasticAnywhere(const ComponentModel &component, const Model &model) {
+  auto columnsOf = [](const ComponentModel &one) {
+    return llvm::concat<const VariableModel>(one.variables, one.shared);
+  };
   for (const CompositeModel &composite : model.composites)
     model.systemOf(composite); // A system has its leaves only when it is taken apart.
-  StepRules rules;
+  llvm::StringSet<> names;
   for (const SystemModel &system : llvm::make_filter_range(model.systems, std::mem_fn(&SystemModel::hasBound)))
-    for (const SystemLeaf &leaf : system.leaves)
-      if (leaf.component == &component)
-        rules.elastic |= elasticVariablesOf(leaf, system);
-  if (rules.elastic.any())
-    rules.tests = RangeTests::AfterBound;
-  std::optional<Diagnostic> unheard;
-  return cleanedIfWanted(lowerBody(
-                             component, model, terms, unheard, [](llvm::SMRange) { return true; }, rules),
-                         terms, {});
+    for (const SystemLeaf &leaf : system.leaves) {
+      if (!leaf.component || leaf.component->range.Start != component.range.Start)
+        continue;
+      llvm::BitVector elastic = elasticVariablesOf(leaf, system);
+      for (auto [id, column] : llvm::enumerate(columnsOf(*leaf.component)))
+        if (elastic[id])
+          names.insert(column.name);
+    }
+  llvm::BitVector elastic;
+  for (const VariableModel &column : columnsOf(component))
+    elastic.push_back(names.contains(column.name));
+  return elastic;
+}
+
+Program tenon::lowerAsPartner(const ComponentModel &component, const Model &model, TermContext &terms) {
+  if (llvm::BitVector elastic = elasticAnywhere(component, model); elastic.any()) {
+    std::optional<Diagnostic> problem;
+    Program program = lowerBody(component, model, terms, problem, [](llvm::SMRange) { return true; },
+                                {RangeTests::AfterBound, elastic});
+    // A component that is refused under a bound can still run in the systems without one.
+    if (!problem)
+      return cleanedIfWanted(std::move(program), terms, {});
+  }
+  return lowerComponent(component, model, terms);
 }
 
 static Lowered<Program> programWithinBudget(const ComponentModel &component, Lowering &lowering, TermContext &terms,

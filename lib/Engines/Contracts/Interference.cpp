@@ -22,9 +22,12 @@ static std::pair<Term, Term> valueAndIndexOf(const ProgramAction::Store &store) 
 /// Whether a step waits for a mutex, or this element of an array of them, to be free.
 static bool waitsUntilFree(const ProgramAction &action, const ProgramVariable &mutex, VariableId id, Term index,
                            TermContext &terms) {
-  Term whole = terms.variable(id, mutex.sort), isFree = terms.notOf(index ? terms.select(whole, index) : whole);
-  return action.guard == isFree ||
-         (action.guard && action.guard->op() == TermOp::And && is_contained(action.guard->operands(), isFree));
+  Term held = index ? terms.store(terms.variable(id, mutex.sort), index, terms.boolean(true)) : terms.boolean(true);
+  auto isFalseIfHeld = [&](Term guard) {
+    return guard && terms.substitute(guard, [&](VariableId other) { return other == id ? held : nullptr; }) ==
+                        terms.boolean(false);
+  };
+  return isFalseIfHeld(action.guard) || isFalseIfHeld(action.guardAfter);
 }
 
 /// Whether each way to a step that frees this mutex has taken it, and has not freed it since. That is not known of a
