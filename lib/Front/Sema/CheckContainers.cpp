@@ -3,6 +3,7 @@
 #include "ExprChecker.h"
 
 #include "tenon/IR/Code/Containers.h"
+#include "tenon/IR/Code/Walk.h"
 #include "tenon/Support/NameSuggestion.h"
 
 using namespace llvm;
@@ -65,11 +66,13 @@ ExprRef fittingMembersOf(const ExprRef &set, DataType flags) {
                   filtered(Op::Collect, ir::binary(Op::In, own, all), ir::make({Op::SetOf, flags, {own}})), set->range);
 }
 
-ExprRef withAnyIntegers(const ast::Expr &written, const ExprRef &value) {
+ExprRef withAnyIntegers(const ast::Expr &written, const ExprRef &value, const Analyzer &analyzer) {
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&written))
-    return withAnyIntegers(*paren->inner, value);
+    return withAnyIntegers(*paren->inner, value, analyzer);
+  // A variable that a bound reads may be outside of its range within a step.
+  auto mayStretch = [&](const ir::Variable &variable) { return analyzer.namedByBounds.contains(variable.name); };
   if (!isa<ast::ListExpr>(written) || value->op != Op::SetOf || !value->type.element().is(DataType::Kind::Range) ||
-      !failsByItself(*value) || value->operands.size() > ir::MaxElements)
+      !(failsByItself(*value) || mentions(*value, mayStretch)) || value->operands.size() > ir::MaxElements)
     return nullptr;
   auto size = static_cast<uint32_t>(value->operands.size());
   DataType type = value->type.isList() ? DataType::list({}, size) : DataType::sortedSet({}, size);
@@ -108,7 +111,8 @@ ExprRef ExprChecker::onOperands(const ast::BinaryExpr &e, const ExprRef &a, cons
   bool isSymmetric = e.compares() || e.op == ast::BinaryOperator::BitAnd;
   if (!a || !b || (!isSymmetric && e.op != ast::BinaryOperator::Subtract))
     return apply(a, b);
-  ExprRef left = isSymmetric ? withAnyIntegers(*e.lhs, a) : nullptr, right = withAnyIntegers(*e.rhs, b);
+  ExprRef left = isSymmetric ? withAnyIntegers(*e.lhs, a, analyzer) : nullptr,
+          right = withAnyIntegers(*e.rhs, b, analyzer);
   DataType other = (left ? b : a)->type;
   if (!left == !right || !other.isSet() || !other.element().is(DataType::Kind::Range) || (left ? a : b)->type.isList())
     return apply(left ? left : a, right ? right : b);

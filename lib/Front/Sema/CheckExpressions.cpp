@@ -377,7 +377,7 @@ ExprRef ExprChecker::isListed(const ast::BinaryExpr &e) {
     ExprRef listed = check(*item, typeBeside(*item, *e.lhs, value));
     if (!listed || refusesEmptyBeside(*item, *e.lhs, *value) || refusesEmptyBeside(*e.lhs, *item, *listed))
       return nullptr;
-    if (ExprRef wider = withAnyIntegers(*item, listed))
+    if (ExprRef wider = withAnyIntegers(*item, listed, analyzer))
       listed = wider;
     if (!tests.emplace_back(operators().binary(ast::BinaryOperator::Equal, item->range, use(sought), listed)))
       return nullptr;

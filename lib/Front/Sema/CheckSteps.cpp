@@ -109,7 +109,7 @@ StmtRef StatementChecker::assignment(const ast::SimpleStatement &written) {
   if (written.op >= ast::BinaryOperator::Add)
     operand = values.promoted(operand);
   if (operand && written.op == ast::BinaryOperator::BitAnd)
-    if (ExprRef wider = withAnyIntegers(*written.value, operand))
+    if (ExprRef wider = withAnyIntegers(*written.value, operand, analyzer))
       operand = wider;
   if (operand && type.isContainer() && !type.isList() && ir::commonType(operand->type, type))
     operand = values.operators().convert(

@@ -255,7 +255,7 @@ std::optional<ir::ExprRef> checkBuiltin(const WrittenCall &call, ExprChecker &va
 ir::ExprRef expandMacro(const Expression &body, llvm::ArrayRef<ir::ExprRef> arguments, DiagnosticEngine &diagnostics);
 
 /// Braces whose numbers may lie outside of their range, as a set or list of any integers. It is null for other values.
-ir::ExprRef withAnyIntegers(const ast::Expr &written, const ir::ExprRef &value);
+ir::ExprRef withAnyIntegers(const ast::Expr &written, const ir::ExprRef &value, const Analyzer &analyzer);
 
 /// The members of a set that fit into a type of flags, as a value of that type.
 ir::ExprRef fittingMembersOf(const ir::ExprRef &set, DataType flags);

@@ -114,13 +114,10 @@ public:
 private:
   using Variables = std::set<const Variable *>;
 
-  /// The types of the indices decide the alphabet, and a step fails if it gets to another label. Only the calls and
-  /// quantifiers in an index would compute something else without the marks.
+  /// A name comes before the target of its statement, and its indices are read.
   NameRef name(const NameRef &written) override {
     SaveAndRestore reads(isAtTarget, false);
-    return mapIndices(written, [&](const ExprRef &index) {
-      return index->effects.has(Effects::Calls | Effects::Binds) ? expression(index) : index;
-    });
+    return Rewriter::name(written);
   }
 
   bool stretches(const Stmt &s) const {
