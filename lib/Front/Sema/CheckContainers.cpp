@@ -114,6 +114,11 @@ ExprRef ExprChecker::onOperands(const ast::BinaryExpr &e, const ExprRef &a, cons
   ExprRef left = isSymmetric ? withAnyIntegers(*e.lhs, a, analyzer) : nullptr,
           right = withAnyIntegers(*e.rhs, b, analyzer);
   DataType other = (left ? b : a)->type;
+  // What is left of a set has its type, whatever the braces hold.
+  if (!left != !right && other.isSortedSet() && !e.compares()) {
+    ExprRef part = apply(left ? left : a, right ? right : b);
+    return part ? converted(part, other) : nullptr;
+  }
   if (!left == !right || !other.isSet() || !other.element().is(DataType::Kind::Range) || (left ? a : b)->type.isList())
     return apply(left ? left : a, right ? right : b);
   if (!e.compares())
