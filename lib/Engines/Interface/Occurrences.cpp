@@ -12,6 +12,13 @@ using namespace llvm;
 
 namespace tenon {
 
+static void addStartedThreads(const SystemModel &system, Occurrence &copy) {
+  for (const SystemLeaf &leaf : system.leaves)
+    for (const SystemLeaf *child = &leaf; child->parent; child = &system.leaves[*child->parent])
+      if (copy.leaves.contains(&system.leaves[*child->parent]))
+        copy.leaves.insert(&leaf);
+}
+
 std::vector<Occurrence> occurrencesIn(const SystemModel &system, StringRef name) {
   auto isBorder = [&](const LabelOperation *operation) {
     return operation->kind == LabelOperation::Kind::Enclose && operation->composite->name.text == name;
@@ -38,17 +45,16 @@ std::vector<Occurrence> occurrencesIn(const SystemModel &system, StringRef name)
     copy.leaves.insert(&leaf);
   }
   append_range(copies, make_second_range(byBorder));
+  for (Occurrence &copy : copies)
+    addStartedThreads(system, copy);
   return copies;
 }
 
 Neighborhood neighborhoodOf(Occurrence copy, const SystemModel &whole, const Model &model) {
   Neighborhood place{std::move(copy)};
   for (const SystemLeaf &leaf : whole.leaves) {
-    const SystemLeaf *starter = &leaf;
-    while (starter->parent && !place.copy.leaves.contains(starter))
-      starter = &whole.leaves[*starter->parent];
     bool isMemory = leaf.component && (leaf.component->isShared || leaf.component->isBuffer);
-    if (!isMemory && !isDeclaredProperty(leaf.definition, model) && !place.copy.leaves.contains(starter))
+    if (!isMemory && !isDeclaredProperty(leaf.definition, model) && !place.copy.leaves.contains(&leaf))
       place.partners.push_back(&leaf);
   }
   return place;

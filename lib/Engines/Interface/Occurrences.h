@@ -11,16 +11,16 @@ namespace tenon {
 
 /// One copy of the component in a system.
 struct Occurrence {
-  SystemLeaf outside; ///< It has only the operations that are applied to the copy as a whole.
-  llvm::DenseSet<const SystemLeaf *> leaves;
-  bool isPlain = true;   ///< It has neither a prefix nor arguments.
-  bool isNested = false; ///< Another composite stands between it and the system.
+  SystemLeaf outside;                        ///< It has only the operations that are applied to the copy as a whole.
+  llvm::DenseSet<const SystemLeaf *> leaves; ///< With the threads that they start.
+  bool isPlain = true;                       ///< It has neither a prefix nor arguments.
+  bool isNested = false;                     ///< Another composite stands between it and the system.
 };
 
 /// One copy of a definition, and what runs beside it.
 struct Neighborhood {
   Occurrence copy;
-  /// The components and processes that are no part of the copy, and that no part of it starts.
+  /// The components and processes that are no part of the copy.
   std::vector<const SystemLeaf *> partners = {};
 };
 

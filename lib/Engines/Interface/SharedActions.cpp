@@ -184,7 +184,7 @@ static LoweredInPlace listSystems(ModelUsers &known, Lowering &lowering) {
   return IsLowered;
 }
 
-/// The component among the definitions of the file, where a composite stands for its parts.
+/// The component among the definitions of the file, where a system stands for its parts.
 static Occurrence occurrenceInFile(const ModelUsers &known, StringRef name, const SystemModel *parts) {
   StringSet<> own{name};
   if (parts)
@@ -221,7 +221,7 @@ Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef
     }
   if (!isPart) {
     std::shared_ptr<ActionUsers> composite = known.composites.lookup(name);
-    Occurrence copy = occurrenceInFile(known, name, composite ? &composite->system : nullptr);
+    Occurrence copy = occurrenceInFile(known, name, composite ? &composite->system : model.findSystem(name));
     if (LoweredInPlace added = known.file->addShared(copy, labels, lowering, shared); !added)
       return added.failure();
   }
