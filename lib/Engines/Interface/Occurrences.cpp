@@ -12,28 +12,28 @@ using namespace llvm;
 
 namespace tenon {
 
-static void addStartedThreads(const SystemModel &system, Occurrence &copy) {
+static void addStartedThreads(const SystemModel &system, ComponentCopy &copy) {
   for (const SystemLeaf &leaf : system.leaves)
     for (const SystemLeaf *child = &leaf; child->parent; child = &system.leaves[*child->parent])
       if (copy.leaves.contains(&system.leaves[*child->parent]))
         copy.leaves.insert(&leaf);
 }
 
-std::vector<Occurrence> occurrencesIn(const SystemModel &system, StringRef name) {
+std::vector<ComponentCopy> occurrencesIn(const SystemModel &system, StringRef name) {
   auto isBorder = [&](const LabelOperation *operation) {
     return operation->kind == LabelOperation::Kind::Enclose && operation->composite->name.text == name;
   };
   auto addsPrefix = [](const LabelOperation *operation) {
     return operation->kind == LabelOperation::Kind::Prefix || operation->kind == LabelOperation::Kind::Share;
   };
-  std::vector<Occurrence> copies;
-  MapVector<const LabelOperation *, Occurrence> byBorder;
+  std::vector<ComponentCopy> copies;
+  MapVector<const LabelOperation *, ComponentCopy> byBorder;
   for (const SystemLeaf &leaf : system.leaves) {
     bool isWhole = leaf.definition == name;
     auto border = isWhole ? leaf.operations.begin() : find_if(leaf.operations, isBorder);
     if (!isWhole && border == leaf.operations.end())
       continue;
-    Occurrence &copy = isWhole ? copies.emplace_back() : byBorder[*border];
+    ComponentCopy &copy = isWhole ? copies.emplace_back() : byBorder[*border];
     if (copy.leaves.empty()) {
       copy.outside.operations.assign(border, leaf.operations.end());
       bool hasArguments = isWhole ? !leaf.arguments.empty() : (*border)->instance != name;
@@ -45,12 +45,12 @@ std::vector<Occurrence> occurrencesIn(const SystemModel &system, StringRef name)
     copy.leaves.insert(&leaf);
   }
   append_range(copies, make_second_range(byBorder));
-  for (Occurrence &copy : copies)
+  for (ComponentCopy &copy : copies)
     addStartedThreads(system, copy);
   return copies;
 }
 
-Neighborhood neighborhoodOf(Occurrence copy, const SystemModel &whole, const Model &model) {
+Neighborhood neighborhoodOf(ComponentCopy copy, const SystemModel &whole, const Model &model) {
   Neighborhood place{std::move(copy)};
   for (const SystemLeaf &leaf : whole.leaves) {
     bool isMemory = leaf.component && (leaf.component->isShared || leaf.component->isBuffer);
@@ -63,7 +63,7 @@ Neighborhood neighborhoodOf(Occurrence copy, const SystemModel &whole, const Mod
 std::vector<Neighborhood> neighborhoodsOf(StringRef name, const Model &model) {
   std::vector<Neighborhood> places;
   for (const SystemModel *whole : compositionsOf(model))
-    for (Occurrence &copy : occurrencesIn(*whole, name))
+    for (ComponentCopy &copy : occurrencesIn(*whole, name))
       places.push_back(neighborhoodOf(std::move(copy), *whole, model));
   return places;
 }

@@ -10,7 +10,7 @@
 namespace tenon {
 
 /// One copy of the component in a system.
-struct Occurrence {
+struct ComponentCopy {
   SystemLeaf outside;                        ///< It has only the operations that are applied to the copy as a whole.
   llvm::DenseSet<const SystemLeaf *> leaves; ///< With the threads that they start.
   bool isPlain = true;                       ///< It has neither a prefix nor arguments.
@@ -19,15 +19,15 @@ struct Occurrence {
 
 /// One copy of a definition, and what runs beside it.
 struct Neighborhood {
-  Occurrence copy;
+  ComponentCopy copy;
   /// The components and processes that are no part of the copy.
   std::vector<const SystemLeaf *> partners = {};
 };
 
 /// The copies of a definition in a system. They point into that.
-std::vector<Occurrence> occurrencesIn(const SystemModel &system, llvm::StringRef name);
+std::vector<ComponentCopy> occurrencesIn(const SystemModel &system, llvm::StringRef name);
 
-Neighborhood neighborhoodOf(Occurrence copy, const SystemModel &whole, const Model &model);
+Neighborhood neighborhoodOf(ComponentCopy copy, const SystemModel &whole, const Model &model);
 
 /// Lists each copy of a definition with data in the composites of the model, and in the components that start threads.
 std::vector<Neighborhood> neighborhoodsOf(llvm::StringRef name, const Model &model);

@@ -21,7 +21,7 @@ public:
   ActionUsers(SystemModel flattened, const Model &model) : system(std::move(flattened)), model(model) {}
 
   /// Adds those of the copy's `labels` to `shared` in which a leaf outside of it takes part.
-  LoweredInPlace addShared(const Occurrence &copy, ArrayRef<LabelId> labels, Lowering &lowering,
+  LoweredInPlace addShared(const ComponentCopy &copy, ArrayRef<LabelId> labels, Lowering &lowering,
                            DenseSet<LabelId> &shared);
 
   const SystemModel system;
@@ -107,7 +107,7 @@ LoweredInPlace ActionUsers::findUsers(Lowering &lowering) {
   return IsLowered;
 }
 
-LoweredInPlace ActionUsers::addShared(const Occurrence &copy, ArrayRef<LabelId> labels, Lowering &lowering,
+LoweredInPlace ActionUsers::addShared(const ComponentCopy &copy, ArrayRef<LabelId> labels, Lowering &lowering,
                                       DenseSet<LabelId> &shared) {
   if (LoweredInPlace found = findUsers(lowering); !found)
     return found;
@@ -185,12 +185,12 @@ static LoweredInPlace listSystems(ModelUsers &known, Lowering &lowering) {
 }
 
 /// The component among the definitions of the file, where a system stands for its parts.
-static Occurrence occurrenceInFile(const ModelUsers &known, StringRef name, const SystemModel *parts) {
+static ComponentCopy occurrenceInFile(const ModelUsers &known, StringRef name, const SystemModel *parts) {
   StringSet<> own{name};
   if (parts)
     for (const SystemLeaf &leaf : parts->leaves)
       own.insert(leaf.definition);
-  Occurrence copy;
+  ComponentCopy copy;
   for (const SystemLeaf &leaf : known.file->system.leaves)
     if (own.contains(leaf.definition))
       copy.leaves.insert(&leaf);
@@ -207,7 +207,7 @@ Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef
   DenseSet<LabelId> shared, sharedByVariants, sharedFurtherOut;
   bool isPart = false;
   for (ActionUsers *users : known.containing.lookup(name))
-    for (const Occurrence &copy : occurrencesIn(users->system, name)) {
+    for (const ComponentCopy &copy : occurrencesIn(users->system, name)) {
       auto isPartner = [&](const SystemLeaf &leaf) {
         bool isMemory = leaf.component && leaf.component->isShared;
         return !isMemory && !copy.leaves.contains(&leaf) && !isDeclaredProperty(leaf.definition, model);
@@ -221,7 +221,7 @@ Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef
     }
   if (!isPart) {
     std::shared_ptr<ActionUsers> composite = known.composites.lookup(name);
-    Occurrence copy = occurrenceInFile(known, name, composite ? &composite->system : model.findSystem(name));
+    ComponentCopy copy = occurrenceInFile(known, name, composite ? &composite->system : model.findSystem(name));
     if (LoweredInPlace added = known.file->addShared(copy, labels, lowering, shared); !added)
       return added.failure();
   }
@@ -230,7 +230,7 @@ Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef
     return shared;
   bool seesParts = isMayMust && component.kind == DefinitionKind::Composite;
   if (seesParts)
-    if (LoweredInPlace added = known.file->addShared(Occurrence(), labels, lowering, shared); !added)
+    if (LoweredInPlace added = known.file->addShared(ComponentCopy(), labels, lowering, shared); !added)
       return added.failure();
   if (!isPart || seesParts)
     shared.insert(sharedFurtherOut.begin(), sharedFurtherOut.end());
