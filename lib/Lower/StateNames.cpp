@@ -146,9 +146,12 @@ bool isDeclaredProperty(const Lts &lts, const Model &model) {
 
 bool isDeclaredProperty(StringRef instance, const Model &model) {
   StringRef name = instance.split('(').first;
-  const ProcessModel *process = model.findProcess(name);
+  if (const ProcessModel *process = model.findProcess(name))
+    return process->modifiers.property;
+  if (const AssertionModel *formula = model.findAssertion(name); formula && formula->property)
+    return true;
   const CompositeModel *composite = model.findComposite(name);
-  return process ? process->modifiers.property : composite && composite->modifiers.property;
+  return composite && composite->modifiers.property;
 }
 
 } // namespace tenon
