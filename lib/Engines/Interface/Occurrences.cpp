@@ -8,9 +8,24 @@
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/STLExtras.h"
 
+#include <deque>
+
 using namespace llvm;
 
 namespace tenon {
+
+SetVector<LabelId> channelsOfLeaf(const SystemLeaf &leaf, const Model &model) {
+  SetVector<LabelId> names;
+  if (leaf.component)
+    for (uint32_t number : concat<const uint32_t>(leaf.component->reads, leaf.component->writes))
+      for (LabelId name : labelsInSystem(model.channels[number].label, leaf, *model.labels))
+        names.insert(name);
+  return names;
+}
+
+bool isBufferLeaf(const SystemLeaf &leaf) {
+  return leaf.component && leaf.component->isBuffer;
+}
 
 static void addStartedThreads(const SystemModel &system, ComponentCopy &copy) {
   for (const SystemLeaf &leaf : system.leaves)
@@ -19,7 +34,39 @@ static void addStartedThreads(const SystemModel &system, ComponentCopy &copy) {
         copy.leaves.insert(&leaf);
 }
 
-std::vector<ComponentCopy> occurrencesIn(const SystemModel &system, StringRef name) {
+static void addOwnBuffers(const SystemModel &system, const Model &model, ComponentCopy &copy) {
+  DenseSet<LabelId> used;
+  for (const SystemLeaf *leaf : copy.leaves)
+    if (!isBufferLeaf(*leaf))
+      for (LabelId name : channelsOfLeaf(*leaf, model))
+        used.insert(name);
+  for (const SystemLeaf &buffer : make_filter_range(system.leaves, isBufferLeaf))
+    if (count_if(channelsOfLeaf(buffer, model), [&](LabelId end) { return used.contains(end); }) > 1)
+      copy.leaves.insert(&buffer);
+}
+
+/// A system numbers all threads of one name together. So those of the copy are paired in order with those of the
+/// definition by itself.
+static void addActionsOfThreads(const SystemModel &system, const SystemModel &alone, LabelTable &labels,
+                                ComponentCopy &copy) {
+  StringMap<std::deque<const SystemLeaf *>> started;
+  for (const SystemLeaf &leaf : system.leaves)
+    if (leaf.parent && copy.leaves.contains(&system.leaves[*leaf.parent]))
+      started[leaf.definition].push_back(&leaf);
+  for (const SystemLeaf &thread : alone.leaves) {
+    if (!thread.parent)
+      continue;
+    std::deque<const SystemLeaf *> &namesakes = started[thread.definition];
+    for (LabelId action : thread.component->alphabet)
+      for (LabelId own : labelsInSystem(action, thread, labels))
+        append_range(copy.actionsOfThreads[own],
+                     namesakes.empty() ? std::vector<LabelId>() : labelsInSystem(action, *namesakes.front(), labels));
+    if (!namesakes.empty())
+      namesakes.pop_front();
+  }
+}
+
+std::vector<ComponentCopy> occurrencesIn(const SystemModel &system, StringRef name, const Model &model) {
   auto isBorder = [&](const LabelOperation *operation) {
     return operation->kind == LabelOperation::Kind::Enclose && operation->composite->name.text == name;
   };
@@ -45,8 +92,12 @@ std::vector<ComponentCopy> occurrencesIn(const SystemModel &system, StringRef na
     copy.leaves.insert(&leaf);
   }
   append_range(copies, make_second_range(byBorder));
-  for (ComponentCopy &copy : copies)
+  for (ComponentCopy &copy : copies) {
     addStartedThreads(system, copy);
+    addOwnBuffers(system, model, copy);
+    if (const SystemModel *alone = model.findSystem(name))
+      addActionsOfThreads(system, *alone, *model.labels, copy);
+  }
   return copies;
 }
 
@@ -63,7 +114,7 @@ Neighborhood neighborhoodOf(ComponentCopy copy, const SystemModel &whole, const 
 std::vector<Neighborhood> neighborhoodsOf(StringRef name, const Model &model) {
   std::vector<Neighborhood> places;
   for (const SystemModel *whole : compositionsOf(model))
-    for (ComponentCopy &copy : occurrencesIn(*whole, name))
+    for (ComponentCopy &copy : occurrencesIn(*whole, name, model))
       places.push_back(neighborhoodOf(std::move(copy), *whole, model));
   return places;
 }

@@ -6,15 +6,19 @@
 #include "tenon/Front/Sema/Model.h"
 
 #include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/SetVector.h"
 
 namespace tenon {
 
 /// One copy of the component in a system.
 struct ComponentCopy {
-  SystemLeaf outside;                        ///< It has only the operations that are applied to the copy as a whole.
-  llvm::DenseSet<const SystemLeaf *> leaves; ///< With the threads that they start.
-  bool isPlain = true;                       ///< It has neither a prefix nor arguments.
-  bool isNested = false;                     ///< Another composite stands between it and the system.
+  SystemLeaf outside; ///< It has only the operations that are applied to the copy as a whole.
+  llvm::DenseSet<const SystemLeaf *>
+      leaves; ///< With the threads that they start, and the buffers of which they have both ends.
+  /// For each action of a thread that the definition starts by itself, these are its names in the system.
+  llvm::DenseMap<LabelId, std::vector<LabelId>> actionsOfThreads;
+  bool isPlain = true;   ///< It has neither a prefix nor arguments.
+  bool isNested = false; ///< Another composite stands between it and the system.
 };
 
 /// One copy of a definition, and what runs beside it.
@@ -24,8 +28,13 @@ struct Neighborhood {
   std::vector<const SystemLeaf *> partners = {};
 };
 
+/// The names in the system of the channels and operations of which a leaf has an end.
+llvm::SetVector<LabelId> channelsOfLeaf(const SystemLeaf &leaf, const Model &model);
+
+bool isBufferLeaf(const SystemLeaf &leaf);
+
 /// The copies of a definition in a system. They point into that.
-std::vector<ComponentCopy> occurrencesIn(const SystemModel &system, llvm::StringRef name);
+std::vector<ComponentCopy> occurrencesIn(const SystemModel &system, llvm::StringRef name, const Model &model);
 
 Neighborhood neighborhoodOf(ComponentCopy copy, const SystemModel &whole, const Model &model);
 

@@ -116,10 +116,12 @@ LoweredInPlace ActionUsers::addShared(const ComponentCopy &copy, ArrayRef<LabelI
     return entry != table.end() &&
            any_of(entry->second, [&](const SystemLeaf *leaf) { return !copy.leaves.contains(leaf); });
   };
-  for (LabelId label : labels)
-    for (LabelId name : namesOf(label, copy.outside))
+  for (LabelId label : labels) {
+    auto ofThread = copy.actionsOfThreads.find(label);
+    for (LabelId name : ofThread != copy.actionsOfThreads.end() ? ofThread->second : namesOf(label, copy.outside))
       if (hasPartner(users, name) || hasPartner(usersOfValues, name) || hasPartner(users, channels.channelOf(name)))
         shared.insert(label);
+  }
   return IsLowered;
 }
 
@@ -207,7 +209,7 @@ Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef
   DenseSet<LabelId> shared, sharedByVariants, sharedFurtherOut;
   bool isPart = false;
   for (ActionUsers *users : known.containing.lookup(name))
-    for (const ComponentCopy &copy : occurrencesIn(users->system, name)) {
+    for (const ComponentCopy &copy : occurrencesIn(users->system, name, model)) {
       auto isPartner = [&](const SystemLeaf &leaf) {
         bool isMemory = leaf.component && leaf.component->isShared;
         return !isMemory && !copy.leaves.contains(&leaf) && !isDeclaredProperty(leaf.definition, model);
@@ -236,20 +238,6 @@ Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef
     shared.insert(sharedFurtherOut.begin(), sharedFurtherOut.end());
   shared.insert(sharedByVariants.begin(), sharedByVariants.end());
   return shared;
-}
-
-/// The names in the system of the channels and operations of which a leaf has an end.
-static SetVector<LabelId> channelsOfLeaf(const SystemLeaf &leaf, const Model &model) {
-  SetVector<LabelId> names;
-  if (leaf.component)
-    for (uint32_t number : concat<const uint32_t>(leaf.component->reads, leaf.component->writes))
-      for (LabelId name : labelsInSystem(model.channels[number].label, leaf, *model.labels))
-        names.insert(name);
-  return names;
-}
-
-static bool isBufferLeaf(const SystemLeaf &leaf) {
-  return leaf.component && leaf.component->isBuffer;
 }
 
 static InnerChannels innerChannels(const SystemModel &system, const Model &model) {
