@@ -14,15 +14,6 @@ using namespace llvm;
 
 namespace tenon {
 
-SetVector<LabelId> channelsOfLeaf(const SystemLeaf &leaf, const Model &model) {
-  SetVector<LabelId> names;
-  if (leaf.component)
-    for (uint32_t number : concat<const uint32_t>(leaf.component->reads, leaf.component->writes))
-      for (LabelId name : labelsInSystem(model.channels[number].label, leaf, *model.labels))
-        names.insert(name);
-  return names;
-}
-
 bool isBufferLeaf(const SystemLeaf &leaf) {
   return leaf.component && leaf.component->isBuffer;
 }
@@ -32,17 +23,6 @@ static void addStartedThreads(const SystemModel &system, ComponentCopy &copy) {
     for (const SystemLeaf *child = &leaf; child->parent; child = &system.leaves[*child->parent])
       if (copy.leaves.contains(&system.leaves[*child->parent]))
         copy.leaves.insert(&leaf);
-}
-
-static void addOwnBuffers(const SystemModel &system, const Model &model, ComponentCopy &copy) {
-  DenseSet<LabelId> used;
-  for (const SystemLeaf *leaf : copy.leaves)
-    if (!isBufferLeaf(*leaf))
-      for (LabelId name : channelsOfLeaf(*leaf, model))
-        used.insert(name);
-  for (const SystemLeaf &buffer : make_filter_range(system.leaves, isBufferLeaf))
-    if (count_if(channelsOfLeaf(buffer, model), [&](LabelId end) { return used.contains(end); }) > 1)
-      copy.leaves.insert(&buffer);
 }
 
 /// A system numbers all threads of one name together. So those of the copy are paired in order with those of the
@@ -94,7 +74,6 @@ std::vector<ComponentCopy> occurrencesIn(const SystemModel &system, StringRef na
   append_range(copies, make_second_range(byBorder));
   for (ComponentCopy &copy : copies) {
     addStartedThreads(system, copy);
-    addOwnBuffers(system, model, copy);
     if (const SystemModel *alone = model.findSystem(name))
       addActionsOfThreads(system, *alone, *model.labels, copy);
   }

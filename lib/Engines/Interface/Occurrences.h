@@ -6,15 +6,13 @@
 #include "tenon/Front/Sema/Model.h"
 
 #include "llvm/ADT/DenseSet.h"
-#include "llvm/ADT/SetVector.h"
 
 namespace tenon {
 
 /// One copy of the component in a system.
 struct ComponentCopy {
-  SystemLeaf outside; ///< It has only the operations that are applied to the copy as a whole.
-  llvm::DenseSet<const SystemLeaf *>
-      leaves; ///< With the threads that they start, and the buffers of which they have both ends.
+  SystemLeaf outside;                        ///< It has only the operations that are applied to the copy as a whole.
+  llvm::DenseSet<const SystemLeaf *> leaves; ///< With the threads that they start.
   /// For each action of a thread that the definition starts by itself, these are its names in the system.
   llvm::DenseMap<LabelId, std::vector<LabelId>> actionsOfThreads;
   bool isPlain = true;   ///< It has neither a prefix nor arguments.
@@ -27,9 +25,6 @@ struct Neighborhood {
   /// The components and processes that are no part of the copy.
   std::vector<const SystemLeaf *> partners = {};
 };
-
-/// The names in the system of the channels and operations of which a leaf has an end.
-llvm::SetVector<LabelId> channelsOfLeaf(const SystemLeaf &leaf, const Model &model);
 
 bool isBufferLeaf(const SystemLeaf &leaf);
 

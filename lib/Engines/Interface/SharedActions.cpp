@@ -29,6 +29,7 @@ public:
 private:
   LoweredInPlace findUsers(Lowering &lowering);
   std::vector<LabelId> namesOf(LabelId label, const SystemLeaf &leaf) const;
+  bool isUsedBy(const DenseSet<const SystemLeaf *> &leaves, ArrayRef<LabelId> names) const;
 
   const Model &model;
   ChannelNames channels{*model.labels};
@@ -107,20 +108,37 @@ LoweredInPlace ActionUsers::findUsers(Lowering &lowering) {
   return IsLowered;
 }
 
+/// Whether one of the leaves takes part in an action with one of these names, or in one of its values.
+bool ActionUsers::isUsedBy(const DenseSet<const SystemLeaf *> &leaves, ArrayRef<LabelId> names) const {
+  auto hasUser = [&](const auto &table, LabelId name) {
+    auto entry = table.find(name);
+    return entry != table.end() && any_of(entry->second, [&](const SystemLeaf *leaf) { return leaves.contains(leaf); });
+  };
+  return any_of(names, [&](LabelId name) {
+    return hasUser(users, name) || hasUser(usersOfValues, name) || hasUser(users, channels.channelOf(name));
+  });
+}
+
 LoweredInPlace ActionUsers::addShared(const ComponentCopy &copy, ArrayRef<LabelId> labels, Lowering &lowering,
                                       DenseSet<LabelId> &shared) {
   if (LoweredInPlace found = findUsers(lowering); !found)
     return found;
-  auto hasPartner = [&](const auto &table, LabelId name) {
-    auto entry = table.find(name);
-    return entry != table.end() &&
-           any_of(entry->second, [&](const SystemLeaf *leaf) { return !copy.leaves.contains(leaf); });
-  };
+  DenseSet<const SystemLeaf *> partners;
+  for (const SystemLeaf &leaf : system.leaves)
+    if (!isBufferLeaf(leaf) && !copy.leaves.contains(&leaf))
+      partners.insert(&leaf);
+  // A buffer only stands for the partners that use it.
+  std::vector<const SystemLeaf *> buffers;
+  for (const SystemLeaf &buffer : make_filter_range(system.leaves, isBufferLeaf))
+    for (LabelId label :
+         copy.leaves.contains(&buffer) ? std::vector<LabelId>() : declaredLabels(*buffer.component, model))
+      if (isUsedBy(partners, namesOf(label, buffer)))
+        buffers.push_back(&buffer);
+  partners.insert(buffers.begin(), buffers.end());
   for (LabelId label : labels) {
     auto ofThread = copy.actionsOfThreads.find(label);
-    for (LabelId name : ofThread != copy.actionsOfThreads.end() ? ofThread->second : namesOf(label, copy.outside))
-      if (hasPartner(users, name) || hasPartner(usersOfValues, name) || hasPartner(users, channels.channelOf(name)))
-        shared.insert(label);
+    if (isUsedBy(partners, ofThread != copy.actionsOfThreads.end() ? ofThread->second : namesOf(label, copy.outside)))
+      shared.insert(label);
   }
   return IsLowered;
 }
@@ -210,13 +228,9 @@ Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef
   bool isPart = false;
   for (ActionUsers *users : known.containing.lookup(name))
     for (const ComponentCopy &copy : occurrencesIn(users->system, name, model)) {
-      auto isPartner = [&](const SystemLeaf &leaf) {
-        bool isMemory = leaf.component && leaf.component->isShared;
-        return !isMemory && !copy.leaves.contains(&leaf) && !isDeclaredProperty(leaf.definition, model);
-      };
       bool ignoresNesting = users->system.isFlat || (isMayMust && model.findSystem(users->system.name));
       bool isDirect = !copy.isNested || ignoresNesting;
-      isPart |= isDirect && copy.isPlain && any_of(users->system.leaves, isPartner);
+      isPart |= isDirect && copy.isPlain && !neighborhoodOf(copy, users->system, model).partners.empty();
       DenseSet<LabelId> &found = !isDirect ? sharedFurtherOut : copy.isPlain ? shared : sharedByVariants;
       if (LoweredInPlace added = users->addShared(copy, labels, lowering, found); !added)
         return added.failure();
@@ -238,6 +252,16 @@ Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef
     shared.insert(sharedFurtherOut.begin(), sharedFurtherOut.end());
   shared.insert(sharedByVariants.begin(), sharedByVariants.end());
   return shared;
+}
+
+/// The names in the system of the channels and operations of which a leaf has an end.
+static SetVector<LabelId> channelsOfLeaf(const SystemLeaf &leaf, const Model &model) {
+  SetVector<LabelId> names;
+  if (leaf.component)
+    for (uint32_t number : concat<const uint32_t>(leaf.component->reads, leaf.component->writes))
+      for (LabelId name : labelsInSystem(model.channels[number].label, leaf, *model.labels))
+        names.insert(name);
+  return names;
 }
 
 static InnerChannels innerChannels(const SystemModel &system, const Model &model) {
