@@ -47,10 +47,10 @@ struct ModelUsers {
 
 /// The visible labels by which somebody outside could take part in what the parts of a system say to each other.
 struct InnerChannels {
-  /// The channels and operations that several components have, and the ends of the buffers that the system both fills
-  /// and empties.
+  /// The channels and operations that several components have, and the ends of its buffers that the system uses.
   SetVector<LabelId> ends;
-  SetVector<LabelId> clearings; ///< Of those buffers.
+  SetVector<LabelId> clearings;  ///< Of its buffers.
+  SetVector<LabelId> bufferEnds; ///< Also those that it leaves to the environment.
 };
 
 } // namespace
@@ -273,16 +273,35 @@ static InnerChannels innerChannels(const SystemModel &system, const Model &model
         if (!used.insert(name).second)
           inner.ends.insert(name);
   for (const SystemLeaf &buffer : make_filter_range(system.leaves, isBufferLeaf)) {
-    SetVector<LabelId> ends = channelsOfLeaf(buffer, model);
-    if (count_if(ends, [&](LabelId end) { return used.contains(end); }) <= 1)
-      continue;
-    inner.ends.insert(ends.begin(), ends.end());
+    for (LabelId end : channelsOfLeaf(buffer, model)) {
+      inner.bufferEnds.insert(end);
+      if (used.contains(end))
+        inner.ends.insert(end);
+    }
     for (LabelId clearing : labelsInSystem(buffer.component->alphabet.front(), buffer, *model.labels))
       inner.clearings.insert(clearing);
   }
   for (SetVector<LabelId> *labels : {&inner.ends, &inner.clearings})
     labels->remove_if([&](LabelId name) { return model.labels->isTagged(name); });
   return inner;
+}
+
+/// The ends that a partner has, and both ends of each buffer that it brings along. A relabelling may join the far end
+/// of that to another channel. `taken` has the ends of the buffers that are not its own.
+static std::vector<LabelId> endsOfPartner(const SystemLeaf &partner, const DenseSet<LabelId> &taken,
+                                          const Model &model) {
+  std::vector<LabelId> ends;
+  if (!partner.component)
+    return ends;
+  for (uint32_t number : concat<const uint32_t>(partner.component->reads, partner.component->writes)) {
+    const ChannelModel &channel = model.channels[number];
+    std::vector<LabelId> near = labelsInSystem(channel.label, partner, *model.labels);
+    append_range(ends, near);
+    if (channel.buffer && none_of(near, [&](LabelId end) { return taken.contains(end); }))
+      for (uint32_t end : concat<const uint32_t>(channel.buffer->reads, channel.buffer->writes))
+        append_range(ends, labelsInSystem(model.channels[end].label, partner, *model.labels));
+  }
+  return ends;
 }
 
 /// The names in the system of the plain actions of a leaf.
@@ -319,8 +338,12 @@ Lowered<std::vector<LabelId>> innerChannelsUsedOutside(Lowering &lowering, const
           if (is_contained(used, name))
             found.insert(label);
     };
+    DenseSet<LabelId> taken;
+    for (LabelId end : inner.bufferEnds)
+      for (LabelId name : labelsInSystem(end, place.copy.outside, *model.labels))
+        taken.insert(name);
     for (const SystemLeaf *partner : place.partners) {
-      addUsed(inner.ends, channelsOfLeaf(*partner, model).getArrayRef());
+      addUsed(inner.ends, endsOfPartner(*partner, taken, model));
       if (inner.clearings.empty())
         continue;
       Lowered<std::vector<LabelId>> actions = actionsOfLeaf(*partner, lowering);
