@@ -198,7 +198,7 @@ static Composition::Way wayOf(const Members &ports) {
 }
 
 /// A buffer is never cleared by itself, and any one of the components that have `c.clear` can do it. If the action was
-/// renamed, it synchronizes like any other.
+/// renamed, or a channel has got its name, it synchronizes like any other.
 static void addWay(const Composition::Way &way, std::vector<Composition::Way> &ways) {
   auto has = [&](Port::Owner owner) {
     return any_of(way.joiners, [&](const Port *port) { return port->owner == owner; });
@@ -213,6 +213,8 @@ static void addWay(const Composition::Way &way, std::vector<Composition::Way> &w
     llvm::erase_if(rest.joiners, isOwn);
     return rest.ends.empty() && all_of(rest.joiners, watches) ? void() : addWay(rest, ways);
   }
+  if (!way.ends.empty())
+    return ways.push_back(way);
   if (has(Port::Owner::Buffer) && !has(Port::Owner::Component) && !has(Port::Owner::Process))
     return;
   if (!has(Port::Owner::Component) || none_of(way.joiners, std::mem_fn(&Port::isClearing)))
