@@ -4,10 +4,10 @@
 
 #include "InterfaceAlphabet.h"
 #include "InterfaceNames.h"
+#include "JoinedChannels.h"
 #include "MessageSource.h"
 #include "OpenPart.h"
 #include "OutsideAccesses.h"
-#include "SharedActions.h"
 
 #include "tenon/Check/Goals/OpenConditions.h"
 #include "tenon/Core/Formats/Formats.h"
@@ -441,19 +441,17 @@ static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<Interfa
     append_range(shared, make_pointer_range(component.shared));
   if (std::string obstacle = whyConditionsAreOpen(*data, question.observer, shared, model); !obstacle.empty())
     return declinedInterface(std::move(obstacle));
-  Lowered<std::vector<LabelId>> channels = innerChannelsUsedOutside(lowering, *data);
-  if (!channels && !channels.failure().isLimit())
+  Lowered<std::vector<LabelId>> joined = joinedChannels(lowering, question, *data);
+  if (!joined && !joined.failure().isLimit())
     return std::nullopt;
-  if (channels && channels->empty())
+  if (joined && joined->empty())
     return found;
-  InterfaceEvidence unknown;
+  InterfaceEvidence unknown = declinedInterface(
+      !joined ? joined.failure().reason
+              : "'" + model.labels->text(joined->front()).str() + "' is used both within " + data->name +
+                    " and outside of it, which an interface cannot tell apart; ask about a composition that "
+                    "has all its users");
   unknown.technique = found->technique;
-  unknown.verdict = Verdict::Unknown;
-  unknown.reason = !channels
-                       ? channels.failure().reason
-                       : "'" + model.labels->text(channels->front()).str() + "' is used both within " + data->name +
-                             " and by a component outside, which an interface cannot tell apart; ask about a "
-                             "composition that has all its users";
   return unknown;
 }
 

@@ -18,6 +18,41 @@ bool isBufferLeaf(const SystemLeaf &leaf) {
   return leaf.component && leaf.component->isBuffer;
 }
 
+std::vector<LabelId> namesOfChannel(LabelId name, const ChannelModel &channel, const SystemLeaf &leaf,
+                                    LabelTable &labels) {
+  std::vector<LabelId> names = labelsInSystem(name, leaf, labels);
+  for (const LongerLabel &longer : longerLabels(name, leaf, labels))
+    if (channel.valuesNamed(longer.parts))
+      append_range(names, labelsInSystem(labels.extended(name, longer.parts), leaf, labels));
+  return names;
+}
+
+SystemModel leavesOfFile(const Model &model) {
+  SystemModel system;
+  for (const DefinitionRef &definition : model.definitions) {
+    if (definition.kind == DefinitionKind::Composite)
+      continue;
+    SystemLeaf &leaf = system.leaves.emplace_back();
+    leaf.kind = definition.kind;
+    leaf.definition = model.definitionName(definition).str();
+    if (definition.kind == DefinitionKind::Component)
+      leaf.component = &model.components[definition.index];
+  }
+  return system;
+}
+
+ComponentCopy occurrenceInFile(const SystemModel &file, StringRef name, const SystemModel *parts) {
+  StringSet<> own{name};
+  if (parts)
+    for (const SystemLeaf &leaf : parts->leaves)
+      own.insert(leaf.definition);
+  ComponentCopy copy;
+  for (const SystemLeaf &leaf : file.leaves)
+    if (own.contains(leaf.definition))
+      copy.leaves.insert(&leaf);
+  return copy;
+}
+
 static void addStartedThreads(const SystemModel &system, ComponentCopy &copy) {
   for (const SystemLeaf &leaf : system.leaves)
     for (const SystemLeaf *child = &leaf; child->parent; child = &system.leaves[*child->parent])
@@ -81,7 +116,7 @@ std::vector<ComponentCopy> occurrencesIn(const SystemModel &system, StringRef na
 }
 
 Neighborhood neighborhoodOf(ComponentCopy copy, const SystemModel &whole, const Model &model) {
-  Neighborhood place{std::move(copy)};
+  Neighborhood place{&whole, std::move(copy)};
   for (const SystemLeaf &leaf : whole.leaves) {
     bool isMemory = leaf.component && (leaf.component->isShared || leaf.component->isBuffer);
     if (!isMemory && !isDeclaredProperty(leaf.definition, model) && !place.copy.leaves.contains(&leaf))

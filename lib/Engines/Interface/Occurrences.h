@@ -21,12 +21,23 @@ struct ComponentCopy {
 
 /// One copy of a definition, and what runs beside it.
 struct Neighborhood {
+  const SystemModel *whole;
   ComponentCopy copy;
   /// The components and processes that are no part of the copy.
   std::vector<const SystemLeaf *> partners = {};
 };
 
 bool isBufferLeaf(const SystemLeaf &leaf);
+
+/// The names in the system of a channel that a leaf calls `name`. Single values may have got names of their own.
+std::vector<LabelId> namesOfChannel(LabelId name, const ChannelModel &channel, const SystemLeaf &leaf,
+                                    LabelTable &labels);
+
+/// A system with a leaf for each definition of the file that is no composite. It has no buffers.
+SystemModel leavesOfFile(const Model &model);
+
+/// A definition among the leavesOfFile(). If it has `parts`, these stand for it.
+ComponentCopy occurrenceInFile(const SystemModel &file, llvm::StringRef name, const SystemModel *parts);
 
 /// The copies of a definition in a system. They point into that.
 std::vector<ComponentCopy> occurrencesIn(const SystemModel &system, llvm::StringRef name, const Model &model);

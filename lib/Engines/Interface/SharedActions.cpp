@@ -7,7 +7,6 @@
 #include "tenon/Lower/StateNames.h"
 
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/SetVector.h"
 
 using namespace llvm;
 
@@ -45,14 +44,6 @@ struct ModelUsers {
   std::shared_ptr<ActionUsers> file;                ///< It has a leaf for each definition that is no composite.
 };
 
-/// The visible labels by which somebody outside could take part in what the parts of a system say to each other.
-struct InnerChannels {
-  /// The channels and operations that several components have, and the ends of its buffers that the system uses.
-  SetVector<LabelId> ends;
-  SetVector<LabelId> clearings;  ///< Of its buffers.
-  SetVector<LabelId> bufferEnds; ///< Also those that it leaves to the environment.
-};
-
 } // namespace
 
 /// Whoever uses one end of a buffer also has a say in what happens at the other.
@@ -67,15 +58,11 @@ static std::vector<LabelId> declaredLabels(const ComponentModel &component, cons
   return labels;
 }
 
-/// The names that a label of a leaf has in the system. Single values of a channel may have got names of their own.
+/// The names that a label of a leaf has in the system.
 std::vector<LabelId> ActionUsers::namesOf(LabelId label, const SystemLeaf &leaf) const {
-  LabelTable &table = *model.labels;
-  std::vector<LabelId> names = labelsInSystem(label, leaf, table);
   if (auto channel = model.findChannel(label))
-    for (const LongerLabel &longer : longerLabels(label, leaf, table))
-      if (model.channels[*channel].valuesNamed(longer.parts))
-        append_range(names, labelsInSystem(table.extended(label, longer.parts), leaf, table));
-  return names;
+    return namesOfChannel(label, model.channels[*channel], leaf, *model.labels);
+  return labelsInSystem(label, leaf, *model.labels);
 }
 
 LoweredInPlace ActionUsers::findUsers(Lowering &lowering) {
@@ -164,20 +151,6 @@ static Lowered<SystemModel> leavesOfComposite(const CompositeModel &composite, L
   return std::move(*system);
 }
 
-static SystemModel leavesOfFile(const Model &model) {
-  SystemModel system;
-  for (const DefinitionRef &definition : model.definitions) {
-    if (definition.kind == DefinitionKind::Composite)
-      continue;
-    SystemLeaf &leaf = system.leaves.emplace_back();
-    leaf.kind = definition.kind;
-    leaf.definition = model.definitionName(definition).str();
-    if (definition.kind == DefinitionKind::Component)
-      leaf.component = &model.components[definition.index];
-  }
-  return system;
-}
-
 static LoweredInPlace listSystems(ModelUsers &known, Lowering &lowering) {
   if (known.file)
     return IsLowered;
@@ -204,19 +177,6 @@ static LoweredInPlace listSystems(ModelUsers &known, Lowering &lowering) {
   return IsLowered;
 }
 
-/// The component among the definitions of the file, where a system stands for its parts.
-static ComponentCopy occurrenceInFile(const ModelUsers &known, StringRef name, const SystemModel *parts) {
-  StringSet<> own{name};
-  if (parts)
-    for (const SystemLeaf &leaf : parts->leaves)
-      own.insert(leaf.definition);
-  ComponentCopy copy;
-  for (const SystemLeaf &leaf : known.file->system.leaves)
-    if (own.contains(leaf.definition))
-      copy.leaves.insert(&leaf);
-  return copy;
-}
-
 Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef &component, ArrayRef<LabelId> labels,
                                          bool isMayMust) {
   const Model &model = lowering.theModel();
@@ -237,7 +197,8 @@ Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef
     }
   if (!isPart) {
     std::shared_ptr<ActionUsers> composite = known.composites.lookup(name);
-    ComponentCopy copy = occurrenceInFile(known, name, composite ? &composite->system : model.findSystem(name));
+    ComponentCopy copy =
+        occurrenceInFile(known.file->system, name, composite ? &composite->system : model.findSystem(name));
     if (LoweredInPlace added = known.file->addShared(copy, labels, lowering, shared); !added)
       return added.failure();
   }
@@ -252,107 +213,6 @@ Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef
     shared.insert(sharedFurtherOut.begin(), sharedFurtherOut.end());
   shared.insert(sharedByVariants.begin(), sharedByVariants.end());
   return shared;
-}
-
-/// The names in the system of the channels and operations of which a leaf has an end.
-static SetVector<LabelId> channelsOfLeaf(const SystemLeaf &leaf, const Model &model) {
-  SetVector<LabelId> names;
-  if (leaf.component)
-    for (uint32_t number : concat<const uint32_t>(leaf.component->reads, leaf.component->writes))
-      for (LabelId name : labelsInSystem(model.channels[number].label, leaf, *model.labels))
-        names.insert(name);
-  return names;
-}
-
-static InnerChannels innerChannels(const SystemModel &system, const Model &model) {
-  DenseSet<LabelId> used;
-  InnerChannels inner;
-  for (const SystemLeaf &leaf : system.leaves)
-    if (!isBufferLeaf(leaf))
-      for (LabelId name : channelsOfLeaf(leaf, model))
-        if (!used.insert(name).second)
-          inner.ends.insert(name);
-  for (const SystemLeaf &buffer : make_filter_range(system.leaves, isBufferLeaf)) {
-    for (LabelId end : channelsOfLeaf(buffer, model)) {
-      inner.bufferEnds.insert(end);
-      if (used.contains(end))
-        inner.ends.insert(end);
-    }
-    for (LabelId clearing : labelsInSystem(buffer.component->alphabet.front(), buffer, *model.labels))
-      inner.clearings.insert(clearing);
-  }
-  for (SetVector<LabelId> *labels : {&inner.ends, &inner.clearings})
-    labels->remove_if([&](LabelId name) { return model.labels->isTagged(name); });
-  return inner;
-}
-
-/// The ends that a partner has, and both ends of each buffer that it brings along. A relabelling may join the far end
-/// of that to another channel. `taken` has the ends of the buffers that are not its own.
-static std::vector<LabelId> endsOfPartner(const SystemLeaf &partner, const DenseSet<LabelId> &taken,
-                                          const Model &model) {
-  std::vector<LabelId> ends;
-  if (!partner.component)
-    return ends;
-  for (uint32_t number : concat<const uint32_t>(partner.component->reads, partner.component->writes)) {
-    const ChannelModel &channel = model.channels[number];
-    std::vector<LabelId> near = labelsInSystem(channel.label, partner, *model.labels);
-    append_range(ends, near);
-    if (channel.buffer && none_of(near, [&](LabelId end) { return taken.contains(end); }))
-      for (uint32_t end : concat<const uint32_t>(channel.buffer->reads, channel.buffer->writes))
-        append_range(ends, labelsInSystem(model.channels[end].label, partner, *model.labels));
-  }
-  return ends;
-}
-
-/// The names in the system of the plain actions of a leaf.
-static Lowered<std::vector<LabelId>> actionsOfLeaf(const SystemLeaf &leaf, Lowering &lowering) {
-  std::vector<LabelId> actions, names;
-  if (leaf.component)
-    actions = leaf.component->alphabet;
-  else if (LoweredLts process = lowering.process(leaf))
-    actions = process->alphabet().labels();
-  else
-    return process.failure();
-  for (LabelId action : actions)
-    append_range(names, labelsInSystem(action, leaf, *lowering.theModel().labels));
-  return names;
-}
-
-Lowered<std::vector<LabelId>> innerChannelsUsedOutside(Lowering &lowering, const SystemModel &system) {
-  const Model &model = lowering.theModel();
-  InnerChannels inner = innerChannels(system, model);
-  if (inner.ends.empty() && inner.clearings.empty())
-    return std::vector<LabelId>();
-  std::vector<Neighborhood> places = neighborhoodsOf(system.name, model);
-  if (none_of(places, [](const Neighborhood &place) { return place.copy.isPlain && !place.partners.empty(); })) {
-    auto &known = lowering.memo<ModelUsers>();
-    if (LoweredInPlace listed = listSystems(known, lowering); !listed)
-      return listed.failure();
-    places.push_back(neighborhoodOf(occurrenceInFile(known, system.name, &system), known.file->system, model));
-  }
-  SetVector<LabelId> found;
-  for (const Neighborhood &place : places) {
-    auto addUsed = [&](const SetVector<LabelId> &labels, ArrayRef<LabelId> used) {
-      for (LabelId label : labels)
-        for (LabelId name : labelsInSystem(label, place.copy.outside, *model.labels))
-          if (is_contained(used, name))
-            found.insert(label);
-    };
-    DenseSet<LabelId> taken;
-    for (LabelId end : inner.bufferEnds)
-      for (LabelId name : labelsInSystem(end, place.copy.outside, *model.labels))
-        taken.insert(name);
-    for (const SystemLeaf *partner : place.partners) {
-      addUsed(inner.ends, endsOfPartner(*partner, taken, model));
-      if (inner.clearings.empty())
-        continue;
-      Lowered<std::vector<LabelId>> actions = actionsOfLeaf(*partner, lowering);
-      if (!actions)
-        return actions.failure();
-      addUsed(inner.clearings, *actions);
-    }
-  }
-  return std::vector<LabelId>(found.begin(), found.end());
 }
 
 } // namespace tenon

@@ -16,11 +16,6 @@ namespace tenon {
 Lowered<llvm::DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef &component,
                                                llvm::ArrayRef<LabelId> labels, bool isMayMust);
 
-/// Returns the channels and operations on which the parts of `system` communicate with each other, and which a
-/// partner outside of it uses too. The system by itself lacks the steps with that partner. Partners are what some
-/// composition or `spawn` puts beside the system, or else the other components of the file.
-Lowered<std::vector<LabelId>> innerChannelsUsedOutside(Lowering &lowering, const SystemModel &system);
-
 } // namespace tenon
 
 #endif // TENON_LIB_ENGINES_INTERFACE_SHAREDACTIONS_H
