@@ -503,7 +503,7 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
 /// As a plain action, `c.clear` would happen by itself without a user, and would wait for all of several users.
 void SystemChannels::settleClearing(std::vector<Program> &programs, size_t buffer, LabelId clear) const {
   static const auto Call = std::make_shared<const MessageType>(true, std::vector<DataType>(), std::nullopt);
-  if (known.find(clear)) // A channel has got the same name, and the clearing joins its messages.
+  if (known.find(known.channelOf(clear))) // It has got the name of a channel or a message, and joins those.
     return;
   std::vector<size_t> users{buffer};
   bool isUsed = false;

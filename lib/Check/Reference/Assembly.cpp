@@ -212,8 +212,11 @@ Ports Assembler::component(const ast::ComponentDefinition &definition, ArrayRef<
                           usesOf(definition, arguments)});
   const Uses &uses = result.parts.back().uses;
   Ports ports;
-  for (Name action : uses.actions)
-    ports.emplace_back(Port{number, Port::Owner::Component, Role::Joins, action}).isStep = uses.steps.contains(action);
+  for (Name action : uses.actions) {
+    Port &port = ports.emplace_back(Port{number, Port::Owner::Component, Role::Joins, action});
+    port.isStep = uses.steps.contains(action);
+    port.clears = file.isClearing(action);
+  }
   for (Role role : {Role::Reads, Role::Writes})
     for (auto [name, channel] : role == Role::Reads ? uses.reads : uses.writes) {
       ports.push_back({number, Port::Owner::Component, role, name, channel});
@@ -249,8 +252,7 @@ void Assembler::addThreadsOfLast(Ports &ports) {
       name.push_back(std::to_string(numbered[{prefix, planned.component}]++));
     size_t leaf = result.parts.size();
     for (Port &port : component(*file.find<ast::ComponentDefinition>(planned.component), planned.arguments)) {
-      const Channel *cleared = file.channel(WordsRef(port.name).drop_back());
-      if (port.leaf == leaf && !port.channel && !(cleared && cleared->input && file.clearingOf(*cleared) == port.own))
+      if (port.leaf == leaf && !port.channel && !file.isClearing(port.own))
         port.name = followedBy(name, port.name);
       ports.push_back(std::move(port));
     }

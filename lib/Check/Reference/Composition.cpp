@@ -217,7 +217,10 @@ static void addWay(const Composition::Way &way, std::vector<Composition::Way> &w
     return ways.push_back(way);
   if (has(Port::Owner::Buffer) && !has(Port::Owner::Component) && !has(Port::Owner::Process))
     return;
-  if (!has(Port::Owner::Component) || none_of(way.joiners, std::mem_fn(&Port::isClearing)))
+  auto isClearing = [&](const Port *port) {
+    return has(Port::Owner::Buffer) ? port->isClearing : port->clears && port->name.back() == port->own->back();
+  };
+  if (!has(Port::Owner::Component) || none_of(way.joiners, isClearing))
     return ways.push_back(way);
   for (const Port *user : way.joiners)
     if (user->owner == Port::Owner::Component)

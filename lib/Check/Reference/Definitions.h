@@ -160,6 +160,13 @@ public:
   Name clearingOf(const Channel &channel) {
     return nameOf(followedBy(channel.input->name, {channel.freeWord("clear")}));
   }
+  /// Whether an action is the clearingOf() some channel.
+  bool isClearing(Name action) {
+    const Channel *cleared = channel(WordsRef(*action).drop_back());
+    return cleared && cleared->input && clearingOf(*cleared) == action;
+  }
+  /// Whether an action is written like `c[i].clear` for some channel with a buffer. The prefix of a call may go first.
+  bool isIndexedClearing(const ast::LabelElement &action, bool hasPrefix);
   const Process &keep(Process process) { return kept.emplace_back(std::move(process)); }
   /// Calls Source::translate. If that fails, there is an obstacle.
   Process translate(const ast::Definition &definition, llvm::ArrayRef<Words> arguments, const Messages &named = {});

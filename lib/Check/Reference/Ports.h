@@ -41,6 +41,7 @@ struct Port {
   };
   Candidate candidate = {};
   bool isClearing = false; ///< It is the `clear` of a buffer, and has been renamed only along with its channel.
+  bool clears = false;     ///< Its component has it as the `clear` of a channel with a buffer.
   bool isStep = false;     ///< It is the name of a `step`.
   bool isLook = false;     ///< It only finds the buffer that its leaf looks into.
 

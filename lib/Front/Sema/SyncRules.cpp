@@ -206,6 +206,33 @@ static Ways withStepsApart(Ways ways, const SystemModel &system) {
   return ways;
 }
 
+/// Components do not wait for each other to clear a channel, even where the system lacks its buffer. So each gets a
+/// rule of its own there. A buffer would serve them one by one.
+static Ways withClearersApart(Ways ways, const SystemModel &system, const Model &model) {
+  const LabelTable &labels = *model.labels;
+  auto componentOf = [&](const NamedAction *named) { return system.leaves[named->action.leaf].component; };
+  auto isServed = [&](const NamedAction *named) {
+    return named->action.role != LeafAction::Role::Joins || (componentOf(named) && componentOf(named)->isBuffer);
+  };
+  auto clears = [&](const NamedAction *named) {
+    return componentOf(named) && isDeclaredClearing(named->action.label, model) &&
+           labels.path(named->image).back() == labels.path(named->action.label).back();
+  };
+  for (Together &way : std::exchange(ways, {})) {
+    if (any_of(way, isServed) || none_of(way, clears)) {
+      ways.push_back(std::move(way));
+      continue;
+    }
+    Together processes;
+    std::map<uint32_t, Together> clearers;
+    for (const NamedAction *named : way)
+      (componentOf(named) ? clearers[named->action.leaf] : processes).push_back(named);
+    for (Together &clearer : make_second_range(clearers))
+      append_range(ways.emplace_back(std::move(clearer)), processes);
+  }
+  return ways;
+}
+
 std::optional<SyncRules> resolveRules(const SystemModel &system, ArrayRef<LeafAction> actions, const Model &model,
                                       function_ref<LabelId(LabelId)> channelOf, const Budget &budget) {
   LabelTable &labels = *model.labels;
@@ -224,6 +251,7 @@ std::optional<SyncRules> resolveRules(const SystemModel &system, ArrayRef<LeafAc
   uint32_t number = system.scopes;
   for (const auto &[name, members] : byName) {
     Ways ways = withStepsApart(WayFinder(name, labels, rules).find(Together(make_pointer_range(members)), 0), system);
+    ways = withClearersApart(std::move(ways), system, model);
     auto numbered = [&](LabelId label) {
       return ways.size() == 1 ? label : labels.scoped(labels.plain(label), number);
     };

@@ -103,6 +103,14 @@ std::vector<LabelId> labelsInSystem(LabelId label, const SystemLeaf &leaf, Label
   return {images.begin(), images.end()};
 }
 
+bool isDeclaredClearing(LabelId action, const Model &model) {
+  LabelPath owner = model.labels->path(action).drop_back();
+  std::optional<LabelId> name = owner.empty() ? std::nullopt : model.labels->find(owner);
+  std::optional<uint32_t> channel = name ? model.findChannel(*name) : std::nullopt;
+  const ComponentModel *buffer = channel ? model.channels[*channel].buffer.get() : nullptr;
+  return buffer && buffer->alphabet.front() == action;
+}
+
 bool isClearing(LabelId label, const SystemLeaf &leaf, const Model &model, size_t levels) {
   if (!leaf.component || !leaf.component->isBuffer)
     return false;

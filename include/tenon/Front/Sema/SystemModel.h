@@ -157,6 +157,9 @@ std::vector<LabelId> labelsInSystem(LabelId label, const SystemLeaf &leaf, Label
 void followLabel(LabelId label, const SystemLeaf &leaf, LabelTable &labels,
                  llvm::function_ref<void(llvm::ArrayRef<LabelId> way, size_t hiddenAt)> visit);
 
+/// Whether an action of a component is `c.clear` for a channel `c` with a buffer.
+bool isDeclaredClearing(LabelId action, const Model &model);
+
 /// Whether a label is the action that clears a buffer, as it is called after the first `levels` operations on that
 /// leaf. If a relabelling has parted it from the name of the channel, it is an action like any other.
 bool isClearing(LabelId label, const SystemLeaf &leaf, const Model &model, size_t levels = SIZE_MAX);
