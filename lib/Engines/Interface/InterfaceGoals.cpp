@@ -4,7 +4,7 @@
 
 #include "InterfaceAlphabet.h"
 #include "InterfaceNames.h"
-#include "JoinedChannels.h"
+#include "JoinedNames.h"
 #include "MessageSource.h"
 #include "OpenPart.h"
 #include "OutsideAccesses.h"
@@ -426,29 +426,36 @@ static bool needsPredicates(Lowering &lowering, const InterfaceQuestion &questio
   return observer || isOpenComposite(lowering, question);
 }
 
+/// Why the steps or the conditions of a system with data need more than an interface can say, or else nothing.
+static std::string whyNotCovered(const InterfaceReport &report, const InterfaceQuestion &question,
+                                 const SystemModel &data, const Model &model) {
+  if (std::string obstacle = whyStepsMatter(report, data, *model.labels); !obstacle.empty())
+    return obstacle;
+  std::vector<const VariableModel *> shared;
+  for (const ComponentModel &component : model.components)
+    append_range(shared, make_pointer_range(component.shared));
+  return whyConditionsAreOpen(data, question.observer, shared, model);
+}
+
 /// An environment can only watch and block what the parts of a system say to each other. If the model has one that
 /// joins in, a run to ERROR still stands, but no claim of safety does.
 static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<InterfaceEvidence> found, Lowering &lowering,
                                                            const InterfaceQuestion &question) {
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.componentName(model));
-  if (!data || !found || !found->report || (!found->report->safe && !found->report->bestSafe))
+  if (!found || !found->report || (!found->report->safe && !found->report->bestSafe))
     return found;
-  if (std::string obstacle = whyStepsMatter(*found->report, *data, *model.labels); !obstacle.empty())
+  if (std::string obstacle = data ? whyNotCovered(*found->report, question, *data, model) : ""; !obstacle.empty())
     return declinedInterface(std::move(obstacle));
-  std::vector<const VariableModel *> shared;
-  for (const ComponentModel &component : model.components)
-    append_range(shared, make_pointer_range(component.shared));
-  if (std::string obstacle = whyConditionsAreOpen(*data, question.observer, shared, model); !obstacle.empty())
-    return declinedInterface(std::move(obstacle));
-  Lowered<std::vector<LabelId>> joined = joinedChannels(lowering, question, *data);
+  Lowered<std::vector<LabelId>> joined = joinedNames(lowering, question);
   if (!joined && !joined.failure().isLimit())
     return std::nullopt;
   if (joined && joined->empty())
     return found;
   InterfaceEvidence unknown = declinedInterface(
       !joined ? joined.failure().reason
-              : "'" + model.labels->text(joined->front()).str() + "' is used both within " + data->name +
+              : "'" + model.labels->text(joined->front()).str() + "' is used both within " +
+                    question.componentName(model).str() +
                     " and outside of it, which an interface cannot tell apart; ask about a composition that "
                     "has all its users");
   unknown.technique = found->technique;

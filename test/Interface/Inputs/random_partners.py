@@ -40,6 +40,8 @@ class RandomModel:
 
     def label(self):
         suffixes = {"plain": ["", "", "", "[1]"], "buffer": ["", "", "", ".out", ".out", ".clear"], "operation": [""]}
+        if self.chance(0.15):
+            return self.random.choice(["a", "b"])
         return self.channel() + self.random.choice(suffixes[self.kind])
 
     def statement(self, is_own, offered):
@@ -47,9 +49,9 @@ class RandomModel:
         name = self.channel()
         value = 0 if is_own else 1
         test = " assert(x == 0);" if is_own and self.chance(0.5) else ""
-        if self.chance(0.15):
-            label = self.random.choice(["a", "b"] + ([f"{name}.clear"] if self.kind == "buffer" else []))
-            text = f"{label};"
+        if self.chance(0.3):
+            label = self.random.choice(["a", "b"] + ([f"{name}.clear"] * 2 if self.kind == "buffer" else []))
+            text = f"step {label} {{}}" if label in ("a", "b") and self.chance(0.3) else f"{label};"
         elif self.chance(0.5) or name in offered:
             label = name
             text = f"{name}({value});" if self.kind == "operation" else f"{name}!{value};"
@@ -72,8 +74,12 @@ class RandomModel:
         return name
 
     def process(self, name, is_own):
-        label = self.label()
-        self.lines.append(f"{name} = ({label} -> {'ERROR' if is_own and self.chance(0.3) else name}).")
+        label = self.random.choice(self.labels) if is_own and self.labels else self.label()
+        forms = [f"{name} = ({label} -> {name})."]
+        if is_own:
+            self.labels.append(label)
+            forms += [f"{name} = ({label} -> {label} -> ERROR).", f"property {name} = ({label} -> STOP)."]
+        self.lines.append(self.random.choice(forms))
         return name
 
     def relabelled(self, text, probability):
@@ -83,7 +89,7 @@ class RandomModel:
         return f"{text}/{{{', '.join(pairs)}}}"
 
     def part(self, name, is_own):
-        return self.process(name, is_own) if self.chance(0.1) else self.component(name, is_own)
+        return self.process(name, is_own) if self.chance(0.2) else self.component(name, is_own)
 
     def subject(self):
         """Returns whether it can be spawned."""
