@@ -447,17 +447,21 @@ static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<Interfa
     return found;
   if (std::string obstacle = data ? whyNotCovered(*found->report, question, *data, model) : ""; !obstacle.empty())
     return declinedInterface(std::move(obstacle));
-  Lowered<std::vector<LabelId>> joined = joinedNames(lowering, question);
+  Lowered<JoinedNames> joined = joinedNames(lowering, question);
   if (!joined && !joined.failure().isLimit())
     return std::nullopt;
-  if (joined && joined->empty())
+  std::string name = question.componentName(model).str();
+  if (joined && !joined->inSubject) {
+    if (joined->inProperty)
+      found->notes.push_back("it does not cover a composition in which '" +
+                             model.labels->text(*joined->inProperty).str() + "' can happen without " + name);
     return found;
-  InterfaceEvidence unknown = declinedInterface(
-      !joined ? joined.failure().reason
-              : "'" + model.labels->text(joined->front()).str() + "' is used both within " +
-                    question.componentName(model).str() +
-                    " and outside of it, which an interface cannot tell apart; ask about a composition that "
-                    "has all its users");
+  }
+  InterfaceEvidence unknown =
+      declinedInterface(!joined ? joined.failure().reason
+                                : "'" + model.labels->text(*joined->inSubject).str() + "' is used both within " + name +
+                                      " and outside of it, which an interface cannot tell apart; ask about a "
+                                      "composition that has all its users");
   unknown.technique = found->technique;
   return unknown;
 }

@@ -99,24 +99,6 @@ static Lowered<std::vector<LabelId>> actionsOfProperty(const InterfaceQuestion &
   return property->alphabet().labels();
 }
 
-/// The names of the subject and the property, except for those that the subject hides.
-static Lowered<UsesByName> usesOfSubject(const InterfaceQuestion &question, const SystemModel &subject,
-                                         Lowering &lowering) {
-  const ChannelNames &names = lowering.channelsOf(subject.name);
-  Leaves leaves;
-  append_range(leaves, make_pointer_range(subject.leaves));
-  Lowered<UsesByName> all = usesOf(leaves, names, lowering);
-  if (!all)
-    return all;
-  Lowered<std::vector<LabelId>> watched = actionsOfProperty(question, subject, lowering);
-  if (!watched)
-    return watched.failure();
-  for (LabelId label : *watched)
-    (*all)[names.channelOf(label)].hasProperty = true;
-  all->remove_if([&](const auto &entry) { return lowering.theModel().labels->isTagged(entry.first); });
-  return all;
-}
-
 //===----------------------------------------------------------------------===//
 // What is outside of the subject
 //===----------------------------------------------------------------------===//
@@ -219,29 +201,50 @@ static Lowered<std::vector<LabelId>> joinedAt(const UsesByName &own, const Syste
   return joined;
 }
 
-static Lowered<std::vector<LabelId>> joinedInModel(const InterfaceQuestion &question, const SystemModel &subject,
-                                                   Lowering &lowering) {
-  const Model &model = lowering.theModel();
-  Lowered<UsesByName> own = usesOfSubject(question, subject, lowering);
-  if (!own)
-    return own.failure();
+static std::vector<Neighborhood> placesOf(const SystemModel &subject, const SystemModel &file, const Model &model) {
   std::vector<Neighborhood> places = neighborhoodsOf(subject.name, model);
-  SystemModel file = leavesOfFile(model);
   if (none_of(places, [](const Neighborhood &place) { return place.copy.isPlain && !place.partners.empty(); }))
     places.push_back(neighborhoodOf(occurrenceInFile(file, subject.name, &subject), file, model));
-  for (const Neighborhood &place : places)
-    if (Lowered<std::vector<LabelId>> joined = joinedAt(*own, subject, place, lowering); !joined || !joined->empty())
-      return joined;
-  return std::vector<LabelId>();
+  return places;
 }
 
-Lowered<std::vector<LabelId>> joinedNames(Lowering &lowering, const InterfaceQuestion &question) {
+static Lowered<JoinedNames> joinedInModel(const InterfaceQuestion &question, const SystemModel &subject,
+                                          Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  const ChannelNames &names = lowering.channelsOf(subject.name);
+  Leaves leaves;
+  append_range(leaves, make_pointer_range(subject.leaves));
+  Lowered<UsesByName> alone = usesOf(leaves, names, lowering);
+  if (!alone)
+    return alone.failure();
+  alone->remove_if([&](const auto &entry) { return model.labels->isTagged(entry.first); });
+  Lowered<std::vector<LabelId>> ofProperty = actionsOfProperty(question, subject, lowering);
+  if (!ofProperty)
+    return ofProperty.failure();
+  UsesByName watched = *alone;
+  for (LabelId label : *ofProperty)
+    watched[names.channelOf(label)].hasProperty = true;
+
+  JoinedNames result;
+  SystemModel file = leavesOfFile(model);
+  for (const Neighborhood &place : placesOf(subject, file, model))
+    for (auto [own, found] : {std::pair(&*alone, &result.inSubject), {&watched, &result.inProperty}}) {
+      Lowered<std::vector<LabelId>> joined = joinedAt(*own, subject, place, lowering);
+      if (!joined)
+        return joined.failure();
+      if (!joined->empty() && !*found)
+        *found = joined->front();
+    }
+  return result;
+}
+
+Lowered<JoinedNames> joinedNames(Lowering &lowering, const InterfaceQuestion &question) {
   const Model &model = lowering.theModel();
   if (const SystemModel *data = model.findSystem(question.componentName(model)))
     return joinedInModel(question, *data, lowering);
   // Processes have no ends and clear nothing, so only the steps of a component can get past them.
   if (all_of(model.components, [](const ComponentModel &component) { return component.steps.empty(); }))
-    return std::vector<LabelId>();
+    return JoinedNames();
   std::optional<SystemModel> processes =
       flattenToProcesses(question.componentName(model), model, lowering.theEvaluator());
   if (!processes)

@@ -13,12 +13,17 @@
 
 namespace tenon {
 
-/// Returns some channels, operations and actions of the subject that the model uses in a way that no environment can,
-/// if there are any. It looks at each composition and `spawn` that has the subject, or else at the rest of the file.
+/// Channels, operations or actions that the model uses in a way that no environment can.
+struct JoinedNames {
+  std::optional<LabelId> inSubject;  ///< It gives the subject steps that this lacks by itself.
+  std::optional<LabelId> inProperty; ///< The property sees it although the subject takes no part in it.
+};
+
+/// It looks at each composition and `spawn` that has the subject, or else at the rest of the file.
 ///
 /// It lowers the processes that it needs the alphabets of, and fails if that fails. The time for each copy of the
 /// subject is linear in the size of the system around it, times the number of the subject's buffers.
-Lowered<std::vector<LabelId>> joinedNames(Lowering &lowering, const InterfaceQuestion &question);
+Lowered<JoinedNames> joinedNames(Lowering &lowering, const InterfaceQuestion &question);
 
 } // namespace tenon
 

@@ -147,6 +147,8 @@ def outcome(tenon, seed, path):
         return "FAILED"
     if alone.returncode != 0 or "holds     in every environment" not in alone.stdout:
         return "declined" if "is used both within" in alone.stdout else "other"
+    if "it does not cover a composition" in alone.stdout:
+        return "declined"
     whole = subprocess.run([tenon, "check", path, "--format=json"], capture_output=True, text=True, check=False)
     if whole.returncode not in EXIT_CODES:
         return "FAILED"
