@@ -251,26 +251,6 @@ const Channel *Definitions::channel(const Words &name) const {
   return found == channels.end() ? nullptr : &found->second;
 }
 
-bool Definitions::isIndexedClearing(const ast::LabelElement &action, bool hasPrefix) {
-  size_t indices = 0;
-  for (const ast::LabelPart &part : action.parts) {
-    if (part.kind == ast::LabelPart::Kind::Set || part.index.high || part.index.variable)
-      return false;
-    indices += part.kind == ast::LabelPart::Kind::Index ? 1 : 0;
-  }
-  if (indices == 0 || action.parts.back().kind != ast::LabelPart::Kind::Name)
-    return false;
-  for (const Channel &buffered : make_second_range(channels)) {
-    WordsRef clearing = buffered.input ? WordsRef(*clearingOf(buffered)) : WordsRef();
-    bool fits = hasPrefix ? clearing.size() > action.parts.size() : clearing.size() == action.parts.size();
-    for (auto [part, word] : zip(reverse(action.parts), reverse(clearing)))
-      fits &= part.kind == ast::LabelPart::Kind::Index || part.name == word;
-    if (fits)
-      return true;
-  }
-  return false;
-}
-
 std::vector<Datum> Definitions::channelIndices() const {
   std::vector<Datum> numbers;
   StringSet<> known;

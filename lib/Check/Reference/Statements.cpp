@@ -483,14 +483,7 @@ void Machine::act(Frame &frame, const ast::SimpleStatement &simple) {
     push(simple.target);
     return;
   }
-  Communication wanted{Communication::Kind::Action, frame.values.front()};
-  // "A wrong index of a channel … fails at once", as it does in a send.
-  const Frame *called = activation();
-  if (const Words &label = wanted.label.label;
-      !label.empty() && !file().isClearing(file().nameOf(label)) &&
-      file().isIndexedClearing(*simple.target, called && !called->values.front().label.empty()))
-    wanted.kind = Communication::Kind::Write;
-  if (!communicate(std::move(wanted)))
+  if (!communicate({Communication::Kind::Action, frame.values.front()}))
     return;
   drop();
   endStep();

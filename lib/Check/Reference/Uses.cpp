@@ -106,18 +106,16 @@ void Machine::UseFinder::forEach(ArrayRef<ast::LabelPart> parts, Labels labels,
 }
 
 /// "All actions, channels and calls in its body get the prefix `m`, except for shared channels."
-void Machine::UseFinder::addLabel(ast::SimpleStatement::Kind kind, const Words &label, bool isChannel) {
+void Machine::UseFinder::addLabel(ast::SimpleStatement::Kind kind, const Words &label) {
   using Kind = ast::SimpleStatement::Kind;
   for (const Words &prefix : prefixes) {
     const Channel *channel = file.channel(file.sharedChannels.contains(label) ? label : followedBy(prefix, label));
     if (channel && channel->output && kind == Kind::Read)
       channel = channel->output;
-    if (Name action = file.nameOf(followedBy(prefix, label)); kind == Kind::Label) {
-      if (!isChannel || file.isClearing(action))
-        found.actions.insert(action);
-    } else if (channel) {
+    if (kind == Kind::Label)
+      found.actions.insert(file.nameOf(followedBy(prefix, label)));
+    else if (channel)
       (kind == Kind::Read ? found.reads : found.writes)[file.nameOf(channel->name)] = channel;
-    }
   }
 }
 
@@ -194,11 +192,9 @@ void Machine::UseFinder::visit(const ast::SimpleStatement &simple, function_ref<
     visitIndices(*simple.target);
     return visitCall(*simple.target, simple.arguments);
   }
-  bool hasPrefix = any_of(prefixes, [](const Words &prefix) { return !prefix.empty(); });
-  bool isChannel = simple.kind != Kind::Label || file.isIndexedClearing(*simple.target, hasPrefix);
   auto finish = [&](const Labels &labels) {
     for (const Words &label : labels)
-      addLabel(simple.kind, label, isChannel);
+      addLabel(simple.kind, label);
     visitIndices(*simple.target);
     visit(simple.value);
     if (simple.place)
@@ -206,7 +202,7 @@ void Machine::UseFinder::visit(const ast::SimpleStatement &simple, function_ref<
     then();
   };
   if (simple.kind != Kind::Assign && simple.kind != Kind::Step && !machine.queueOf(*simple.target))
-    return forEach(simple.target->parts, Labels(1), finish, isChannel);
+    return forEach(simple.target->parts, Labels(1), finish, /*isChannel=*/simple.kind != Kind::Label);
   noteName(simple.target->parts.front().name);
   finish({});
   if (isInFormula)

@@ -50,6 +50,19 @@ static bool isSameAction(const ProgramAction &own, const ProgramAction *their) {
   return their && own == *their;
 }
 
+/// Whether a part offers the same operations at each of its locations, and stays there. A thread that has not been
+/// started, or has crashed, offers none.
+static bool hasConstantOffers(const Program &part) {
+  auto offersAt = [&](Location at) { return make_filter_range(part.from(at), isOfferedOperation); };
+  for (Location at = 0; at < part.locations.size(); ++at)
+    if (!std::equal(offersAt(at).begin(), offersAt(at).end(), offersAt(part.initial).begin(),
+                    offersAt(part.initial).end(), [](const ProgramTransition &own, const ProgramTransition &first) {
+                      return own.action == first.action && own.to == own.from;
+                    }))
+      return false;
+  return true;
+}
+
 namespace {
 
 /// Teaches the traces of a component. The operations that it offers are no part of them, as they are always there.
@@ -64,9 +77,8 @@ public:
 
   /// The first conjecture that has all traces of the component, and is enough for the proof or has no others.
   Program learn(LearnerKind kind, function_ref<bool(const Program &)> isEnough, RuleEvidence &result) {
-    // Traces do not tell of failures where nothing is accepted any more, nor that a crash ends the operations.
-    if (part.initial == ErrorLocation || alphabet.size() == 0 || hasDeadPart(automaton) ||
-        (any_of(part.transitions, isOfferedOperation) && any_of(part.locations, std::mem_fn(&ProgramLocation::end))))
+    // Traces do not tell of failures where nothing is accepted any more, nor when the operations are offered.
+    if (part.initial == ErrorLocation || alphabet.size() == 0 || hasDeadPart(automaton) || !hasConstantOffers(part))
       return part;
     Word letters;
     while (letters.size() < alphabet.size())
@@ -360,12 +372,13 @@ private:
     }
     result.iterations = result.equivalenceQueries;
     result.notes.push_back("assumption about: " + namesOf(done, " || "));
-    if (decide(assumed).verdict != Verdict::Holds) {
+    // The learner should make premise 2 true, but a proof must not rest on that.
+    auto breaksAssumption = [&](size_t i) {
+      return findRowOutside(parts.programs[i], assumed.programs[i], isSameAction).has_value();
+    };
+    if (any_of(done, breaksAssumption) || decide(assumed).verdict != Verdict::Holds) {
       result.assumptions.clear();
       decideWhole();
-    } else if (result.certified == true) {
-      result.certified =
-          none_of(done, [&](size_t i) { return findRowOutside(parts.programs[i], assumed.programs[i], isSameAction); });
     }
     return true;
   }

@@ -61,20 +61,9 @@ StmtRef StatementChecker::action(const ast::SimpleStatement &written) {
     diagnostics.error(label.range, "a variable is no statement").note("an assignment is written `" + root + " = …;`");
   else if (unit.seesComponent() && unit.ownFunction(root))
     diagnostics.error(label.range, "'" + root + "' is a function: call it with its arguments, `" + root + "(…);`");
-  else if (ir::NameRef name = nameOfAction(label); name && unit.ports()->checkAction(*name))
+  else if (ir::NameRef name = values.withPrefix(values.nameOf(label)); name && unit.ports()->checkAction(*name))
     return ir::make(ir::Stmt{.kind = Kind::Action, .range = written.range, .name = name});
   return nullptr;
-}
-
-ir::NameRef StatementChecker::nameOfAction(const ast::LabelElement &label) {
-  if (!unit.ports()->isIndexedClearing(label, values.situation.prefix != nullptr))
-    return values.withPrefix(values.nameOf(label));
-  std::shared_ptr<ir::Name> name = values.withPrefix(values.nameOf({label.range, label.parts.drop_back()}));
-  if (name) {
-    name->parts.push_back({{analyzer.model->labels->intern(label.parts.back().name)}});
-    name->clearsBuffer = true;
-  }
-  return name;
 }
 
 StmtRef StatementChecker::changeMember(const ast::SimpleStatement &written, const ExprRef &set) {

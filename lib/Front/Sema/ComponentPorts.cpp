@@ -52,22 +52,6 @@ bool ComponentPorts::checkAction(const ir::Name &name) {
          all_of(casesOf(name, labels).front().labels, [&](LabelId label) { return checkAction(label, name.range); });
 }
 
-bool ComponentPorts::isIndexedClearing(const ast::LabelElement &label, bool hasPrefix) const {
-  auto isWord = [](const ast::LabelPart &part) { return !part.name.empty(); };
-  auto isWordOrIndex = [&](const ast::LabelPart &part) { return isWord(part) || isSingleIndex(part); };
-  if (!isWord(label.parts.back()) || all_of(label.parts, isWord) || !all_of(label.parts, isWordOrIndex))
-    return false;
-  return any_of(channels, [&](const ChannelModel &channel) {
-    LabelPath clearing = channel.buffer ? labels.path(channel.buffer->alphabet.front()) : LabelPath();
-    if (hasPrefix ? clearing.size() <= label.parts.size() : clearing.size() != label.parts.size())
-      return false;
-    return all_of(zip(label.parts, clearing.take_back(label.parts.size())), [&](const auto &pair) {
-      const auto &[written, declared] = pair;
-      return !isWord(written) || declared.text() == written.name;
-    });
-  });
-}
-
 bool ComponentPorts::addStep(LabelId label, const ir::Name &name) {
   StringRef word = labels.path(label).back().text();
   if (analyzer.findChannel(label) || analyzer.operations.contains(word)) {
@@ -120,7 +104,7 @@ std::optional<PathBuffer> ComponentPorts::indicesIn(const ChannelModel &channel,
       name.prefixParts != 0 && is_contained(analyzer.model->unprefixed, channel.label) ? name.prefixParts : 0;
   PathBuffer found(first, PathPart(""));
   LabelPath rest = labels.path(channel.label);
-  for (const ir::Name::Part &part : ArrayRef(name.parts).drop_front(first).drop_back(name.clearsBuffer ? 1 : 0)) {
+  for (const ir::Name::Part &part : drop_begin(name.parts, first)) {
     LabelPath own = part.index ? rest.take_front() : labels.path(part.labels.front());
     if (rest.empty() || rest.take_front(own.size()) != own)
       return std::nullopt;
@@ -181,8 +165,7 @@ std::optional<ir::Ports::Channel> ComponentPorts::channel(LabelId label, const i
   bool reads = use.kind == ir::Stmt::Kind::Receive;
   uint32_t number =
       reads && found->buffer ? found->buffer->writes.front() : analyzer.channelNumbers.lookup(found->label);
-  if (!use.name->clearsBuffer)
-    (reads ? component.reads : component.writes).push_back(number);
+  (reads ? component.reads : component.writes).push_back(number);
   return Channel{number, found->type};
 }
 

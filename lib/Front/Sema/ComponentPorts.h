@@ -17,8 +17,6 @@ public:
   /// These return false after an error. The labels of a name with data in it are checked when the passes know them.
   bool checkAction(const ir::Name &name);
   bool checkAction(LabelId label, llvm::SMRange range);
-  /// Whether an action has the form `c[i].clear` of some buffer's clearing, whatever values its indices have.
-  bool isIndexedClearing(const ast::LabelElement &label, bool hasPrefix) const;
   /// Gives a name its signature and its site.
   bool addCall(ir::Name &name, llvm::StringRef operation);
   std::optional<uint32_t> operationChannel(LabelId label, llvm::SMRange range);

@@ -66,7 +66,6 @@ private:
   ir::StmtRef changeMember(const ast::SimpleStatement &written, const ir::ExprRef &set);
   /// Gives a communication its target or its value.
   ir::StmtRef withMessage(ir::Stmt use, const ast::SimpleStatement &written, const ChannelModel &channel);
-  ir::NameRef nameOfAction(const ast::LabelElement &label);
   ir::StmtRef useQueue(const ast::SimpleStatement &written);
 
   // CheckStepMarks.cpp

@@ -79,8 +79,8 @@ private:
   StmtRef resolve(const Stmt &s) {
     ExprRef widest;
     std::vector<StmtRef> branches;
-    bool namesChannel = s.kind == Kind::Send || s.kind == Kind::Receive || s.name->clearsBuffer;
-    for (const LabelCase &one : casesOf(*s.name, *context.labels, &widest, namesChannel ? context.ports : nullptr)) {
+    bool communicates = s.kind == Kind::Send || s.kind == Kind::Receive;
+    for (const LabelCase &one : casesOf(*s.name, *context.labels, &widest, communicates ? context.ports : nullptr)) {
       StmtRef own = one.labels.empty() && one.condition ? atomic(s.range, {compound(Kind::Fail, s.range)})
                     : s.kind == Kind::Action            ? action(s, one.labels)
                     : s.kind == Kind::Invoke            ? call(s, one.labels)
@@ -105,11 +105,6 @@ private:
   }
 
   StmtRef action(const Stmt &s, ArrayRef<LabelId> labels) {
-    auto hasChannel = [&](LabelId clearing) {
-      return context.ports->channel(context.labels->intern(context.labels->path(clearing).drop_back()), s).has_value();
-    };
-    if (s.name->clearsBuffer && none_of(labels, hasChannel))
-      return atomic(s.range, {compound(Kind::Fail, s.range)});
     hasFailed |= !all_of(labels, [&](LabelId label) { return context.ports->action(label, *s.name); });
     return make(Stmt{.kind = Kind::Action,
                      .range = s.range,

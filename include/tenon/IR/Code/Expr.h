@@ -181,8 +181,7 @@ struct Name {
   llvm::SMRange range;
   std::shared_ptr<const MessageType> signature = {}; ///< Of an operation or a `step`.
   uint32_t site = 0;                                 ///< The copies of one call of an operation have the same number.
-  size_t prefixParts = 0;    ///< So many parts are the prefix of a call, which a shared channel does not take.
-  bool clearsBuffer = false; ///< All parts but the last name a channel, which has to be declared.
+  size_t prefixParts = 0; ///< So many parts are the prefix of a call, which a shared channel does not take.
 };
 
 struct Expr {

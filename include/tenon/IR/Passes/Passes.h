@@ -23,7 +23,7 @@ public:
 
   /// Returns false after an error.
   virtual bool action(LabelId label, const Name &name) = 0;
-  /// The end that a Send or a Receive uses, or the channel that an Action clears, if the channel is declared.
+  /// The end that a Send or a Receive uses, if the channel is declared.
   virtual std::optional<Channel> channel(LabelId label, const Stmt &use) = 0;
   /// The numbers that declared channels have in the place of one part of a name.
   virtual std::optional<Interval> declaredIndices(const Name &name, size_t part) const = 0;
