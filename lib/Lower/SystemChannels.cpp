@@ -500,33 +500,13 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
 // Calls
 //===----------------------------------------------------------------------===//
 
-/// As a plain action, `c.clear` would happen by itself without a user, and would wait for all of several users.
-void SystemChannels::settleClearing(std::vector<Program> &programs, size_t buffer, LabelId clear) const {
-  static const auto Call = std::make_shared<const MessageType>(true, std::vector<DataType>(), std::nullopt);
-  if (known.find(known.channelOf(clear))) // It has got the name of a channel or a message, and joins those.
-    return;
-  std::vector<size_t> users{buffer};
-  bool isUsed = false;
-  for (auto [i, leaf] : enumerate(system.leaves))
-    if (binary_search(programs[i].events, clear) && !leaf.isProperty && !(leaf.component && leaf.component->isBuffer)) {
-      isUsed = true;
-      if (leaf.component)
-        users.push_back(i);
-    }
+/// As a plain action, `c.clear` would happen by itself without a user.
+void SystemChannels::dropUnusedClearing(std::vector<Program> &programs, size_t buffer, LabelId clear) const {
+  bool isUsed = known.find(known.channelOf(clear)); // It may have got the name of a channel or a message.
+  for (auto [leaf, program] : zip(system.leaves, programs))
+    isUsed |= !leaf.isProperty && !(leaf.component && leaf.component->isBuffer) && binary_search(program.events, clear);
   if (!isUsed)
     erase_if(programs[buffer].transitions, [&](const ProgramTransition &t) { return t.action.label == clear; });
-  // One that was renamed is meant to happen together with something else.
-  if (isUsed && (users.size() <= 2 || !isClearing(clear, system.leaves[buffer], model)))
-    return;
-  for (size_t i : users) {
-    llvm::erase(programs[i].events, clear);
-    programs[i].channels.insert(lower_bound(programs[i].channels, clear), clear);
-    for (ProgramTransition &transition : programs[i].transitions)
-      if (transition.action.label == clear) {
-        transition.action.kind = i == buffer ? ActionKind::Read : ActionKind::Write;
-        transition.action.message = Call;
-      }
-  }
 }
 
 void SystemChannels::settleCalls(std::vector<Program> &programs, bool isOpen, TermContext &terms) const {
@@ -553,8 +533,8 @@ void SystemChannels::settleCalls(std::vector<Program> &programs, bool isOpen, Te
   }
   for (auto [i, leaf] : enumerate(system.leaves))
     if (leaf.component && leaf.component->isBuffer)
-      for (LabelId clear : std::vector(programs[i].events))
-        settleClearing(programs, i, clear);
+      for (LabelId clear : programs[i].events)
+        dropUnusedClearing(programs, i, clear);
 }
 
 } // namespace tenon

@@ -50,7 +50,7 @@ private:
     /// For numbers, these bounds hold all that the leaves of the rule can write or read, by their own channels.
     std::optional<ProgramVariable> passing;
   };
-  void settleClearing(std::vector<Program> &programs, size_t buffer, LabelId clear) const;
+  void dropUnusedClearing(std::vector<Program> &programs, size_t buffer, LabelId clear) const;
 
   /// One value of a leaf's channel that a relabelling or hiding names, and that is therefore an action of its own.
   struct SingleValue {

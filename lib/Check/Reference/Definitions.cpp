@@ -251,6 +251,27 @@ const Channel *Definitions::channel(const Words &name) const {
   return found == channels.end() ? nullptr : &found->second;
 }
 
+bool Definitions::clearsUndeclared(WordsRef action) {
+  if (action.empty() || channel(action.drop_back()))
+    return false;
+  auto isNumber = [](const std::string &word) { return Datum::ofIndex(word).kind == Datum::Kind::Number; };
+  for (const Channel &buffered : make_second_range(channels)) {
+    if (buffered.input != &buffered || buffered.name.size() + 1 != action.size() ||
+        clearingOf(buffered)->back() != action.back())
+      continue;
+    bool fits = true;
+    for (auto [at, word] : enumerate(buffered.name)) {
+      bool isIndex = isNumber(word);
+      for (const Channel &sibling : make_second_range(channels))
+        isIndex |= sibling.range.Start == buffered.range.Start && at < sibling.name.size() && sibling.name[at] != word;
+      fits &= word == action[at] || (isIndex && isNumber(word) == isNumber(action[at]));
+    }
+    if (fits)
+      return true;
+  }
+  return false;
+}
+
 std::vector<Datum> Definitions::channelIndices() const {
   std::vector<Datum> numbers;
   StringSet<> known;

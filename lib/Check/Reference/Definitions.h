@@ -165,8 +165,8 @@ public:
     const Channel *cleared = channel(WordsRef(*action).drop_back());
     return cleared && cleared->input && clearingOf(*cleared) == action;
   }
-  /// Whether an action is written like `c[i].clear` for some channel with a buffer. The prefix of a call may go first.
-  bool isIndexedClearing(const ast::LabelElement &action, bool hasPrefix);
+  /// Whether an action differs from the clearingOf() some channel only in indices, for which none is declared.
+  bool clearsUndeclared(WordsRef action);
   const Process &keep(Process process) { return kept.emplace_back(std::move(process)); }
   /// Calls Source::translate. If that fails, there is an obstacle.
   Process translate(const ast::Definition &definition, llvm::ArrayRef<Words> arguments, const Messages &named = {});

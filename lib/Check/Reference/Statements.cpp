@@ -483,7 +483,9 @@ void Machine::act(Frame &frame, const ast::SimpleStatement &simple) {
     push(simple.target);
     return;
   }
-  if (!communicate({Communication::Kind::Action, frame.values.front()}))
+  // "A wrong index of a channel … fails at once", as it does in a send.
+  bool isLost = file().clearsUndeclared(frame.values.front().label);
+  if (!communicate({isLost ? Communication::Kind::Write : Communication::Kind::Action, frame.values.front()}))
     return;
   drop();
   endStep();

@@ -112,6 +112,8 @@ void Machine::UseFinder::addLabel(ast::SimpleStatement::Kind kind, const Words &
     const Channel *channel = file.channel(file.sharedChannels.contains(label) ? label : followedBy(prefix, label));
     if (channel && channel->output && kind == Kind::Read)
       channel = channel->output;
+    if (kind == Kind::Label && file.clearsUndeclared(followedBy(prefix, label)))
+      continue;
     if (kind == Kind::Label)
       found.actions.insert(file.nameOf(followedBy(prefix, label)));
     else if (channel)
@@ -201,8 +203,9 @@ void Machine::UseFinder::visit(const ast::SimpleStatement &simple, function_ref<
       visitPlace(*simple.place);
     then();
   };
+  bool mayBeChannel = simple.kind != Kind::Label || simple.target->parts.back().name.ends_with("clear");
   if (simple.kind != Kind::Assign && simple.kind != Kind::Step && !machine.queueOf(*simple.target))
-    return forEach(simple.target->parts, Labels(1), finish, /*isChannel=*/simple.kind != Kind::Label);
+    return forEach(simple.target->parts, Labels(1), finish, mayBeChannel);
   noteName(simple.target->parts.front().name);
   finish({});
   if (isInFormula)

@@ -5,6 +5,8 @@
 
 #include "tenon/Support/NameSuggestion.h"
 
+#include "llvm/ADT/Sequence.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -91,6 +93,32 @@ bool ComponentPorts::action(LabelId label, const ir::Name &name) {
   return checkAction(label, name.range);
 }
 
+bool ComponentPorts::clearsUndeclared(LabelId label) {
+  LabelPath path = labels.path(label);
+  if (path.size() < 3 || !path.back().text().ends_with("clear"))
+    return false;
+  if (std::optional<LabelId> owner = labels.find(path.drop_back()); owner && analyzer.findChannel(*owner))
+    return false;
+  // A word is an index where the channels of one declaration differ.
+  auto isIndexWord = [&](const ChannelModel &channel, size_t at) {
+    return any_of(channels, [&](const ChannelModel &sibling) {
+      LabelPath other = labels.path(sibling.label);
+      return sibling.range.Start == channel.range.Start && at < other.size() &&
+             other[at] != labels.path(channel.label)[at];
+    });
+  };
+  return any_of(channels, [&](const ChannelModel &channel) {
+    LabelPath declared = channel.buffer ? labels.path(channel.buffer->alphabet.front()) : LabelPath();
+    if (declared.size() != path.size() || declared.back() != path.back())
+      return false;
+    return all_of(seq(path.size() - 1), [&](size_t at) {
+      bool isNumber = declared[at].number().has_value();
+      return declared[at] == path[at] ||
+             (isNumber == path[at].number().has_value() && (isNumber || isIndexWord(channel, at)));
+    });
+  });
+}
+
 const ChannelModel *ComponentPorts::channelMeant(LabelId label, const ir::Name &name) const {
   LabelPath rest = labels.path(label);
   for (const ir::Name::Part &part : ArrayRef(name.parts).take_front(name.prefixParts))
@@ -99,11 +127,12 @@ const ChannelModel *ComponentPorts::channelMeant(LabelId label, const ir::Name &
   return analyzer.findChannel(own && is_contained(analyzer.model->unprefixed, *own) ? *own : label);
 }
 
-std::optional<PathBuffer> ComponentPorts::indicesIn(const ChannelModel &channel, const ir::Name &name) const {
+std::optional<PathBuffer> ComponentPorts::indicesIn(const ChannelModel &channel, LabelId label,
+                                                    const ir::Name &name) const {
   size_t first =
       name.prefixParts != 0 && is_contained(analyzer.model->unprefixed, channel.label) ? name.prefixParts : 0;
   PathBuffer found(first, PathPart(""));
-  LabelPath rest = labels.path(channel.label);
+  LabelPath rest = labels.path(label);
   for (const ir::Name::Part &part : drop_begin(name.parts, first)) {
     LabelPath own = part.index ? rest.take_front() : labels.path(part.labels.front());
     if (rest.empty() || rest.take_front(own.size()) != own)
@@ -117,9 +146,10 @@ std::optional<PathBuffer> ComponentPorts::indicesIn(const ChannelModel &channel,
 std::optional<ir::Interval> ComponentPorts::declaredIndices(const ir::Name &name, size_t part) const {
   std::vector<int64_t> all;
   for (const ChannelModel &channel : channels)
-    if (std::optional<PathBuffer> indices = indicesIn(channel, name))
-      if (std::optional<int64_t> value = (*indices)[part].number())
-        all.push_back(*value);
+    for (LabelId label : {channel.label, channel.buffer ? channel.buffer->alphabet.front() : channel.label})
+      if (std::optional<PathBuffer> indices = indicesIn(channel, label, name))
+        if (std::optional<int64_t> value = (*indices)[part].number())
+          all.push_back(*value);
   if (all.empty())
     return std::nullopt;
   return ir::Interval{DynamicAPInt(*llvm::min_element(all)), DynamicAPInt(*llvm::max_element(all))};
@@ -133,7 +163,7 @@ SmallVector<const ChannelModel *, 1> ComponentPorts::findChannels(const ir::Name
       found.push_back(channel);
   // There are no cases if the types do not bound an index.
   for (const ChannelModel &channel : cases.empty() ? ArrayRef(channels) : ArrayRef<ChannelModel>())
-    if (indicesIn(channel, name))
+    if (indicesIn(channel, channel.label, name))
       found.push_back(&channel);
   return found;
 }

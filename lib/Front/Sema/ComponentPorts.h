@@ -30,6 +30,7 @@ public:
 
   bool action(LabelId label, const ir::Name &name) override;
   std::optional<Channel> channel(LabelId label, const ir::Stmt &use) override;
+  bool clearsUndeclared(LabelId label) override;
   std::optional<ir::Interval> declaredIndices(const ir::Name &name, size_t part) const override;
   std::optional<uint32_t> operation(LabelId label, const ir::Name &name) override;
   bool changesState(llvm::StringRef operation) const override {
@@ -45,8 +46,9 @@ private:
 
   /// The channel that one of the labels of a name means.
   const ChannelModel *channelMeant(LabelId label, const ir::Name &name) const;
-  /// What a channel's label has where each part of a name begins, if the name may mean that channel.
-  std::optional<PathBuffer> indicesIn(const ChannelModel &channel, const ir::Name &name) const;
+  /// What a channel's label has where each part of a name begins, if the name may mean that channel. The
+  /// `label` is that of the channel, or of its clearing.
+  std::optional<PathBuffer> indicesIn(const ChannelModel &channel, LabelId label, const ir::Name &name) const;
   void warnIfOfChannel(LabelPath action, llvm::SMRange range);
 
   Analyzer &analyzer;

@@ -206,29 +206,27 @@ static Ways withStepsApart(Ways ways, const SystemModel &system) {
   return ways;
 }
 
-/// Components do not wait for each other to clear a channel, even where the system lacks its buffer. So each gets a
-/// rule of its own there. A buffer would serve them one by one.
+/// Components do not wait for each other to clear a buffer, so each does it by a rule of its own. An action that has
+/// got the name `c.clear` counts too. All else that has the name takes part in each of these rules.
 static Ways withClearersApart(Ways ways, const SystemModel &system, const Model &model) {
-  const LabelTable &labels = *model.labels;
-  auto componentOf = [&](const NamedAction *named) { return system.leaves[named->action.leaf].component; };
-  auto isServed = [&](const NamedAction *named) {
-    return named->action.role != LeafAction::Role::Joins || (componentOf(named) && componentOf(named)->isBuffer);
-  };
-  auto clears = [&](const NamedAction *named) {
-    return componentOf(named) && isDeclaredClearing(named->action.label, model) &&
-           labels.path(named->image).back() == labels.path(named->action.label).back();
-  };
+  auto leafOf = [&](const NamedAction *named) -> const SystemLeaf & { return system.leaves[named->action.leaf]; };
+  auto communicates = [](const NamedAction *named) { return named->action.role != LeafAction::Role::Joins; };
   for (Together &way : std::exchange(ways, {})) {
-    if (any_of(way, isServed) || none_of(way, clears)) {
+    bool isOfBuffer =
+        any_of(way, [&](const NamedAction *named) { return isClearing(named->image, leafOf(named), model); });
+    Together others;
+    std::map<uint32_t, Together> clearers;
+    for (const NamedAction *named : way) {
+      const ComponentModel *component = leafOf(named).component;
+      bool clears = component && !component->isBuffer && (isOfBuffer || isDeclaredClearing(named->action.label, model));
+      (clears ? clearers[named->action.leaf] : others).push_back(named);
+    }
+    if (clearers.size() < 2 || any_of(way, communicates)) { // checkChannels() refuses several beside a channel.
       ways.push_back(std::move(way));
       continue;
     }
-    Together processes;
-    std::map<uint32_t, Together> clearers;
-    for (const NamedAction *named : way)
-      (componentOf(named) ? clearers[named->action.leaf] : processes).push_back(named);
     for (Together &clearer : make_second_range(clearers))
-      append_range(ways.emplace_back(std::move(clearer)), processes);
+      append_range(ways.emplace_back(std::move(clearer)), others);
   }
   return ways;
 }

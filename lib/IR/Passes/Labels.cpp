@@ -79,8 +79,8 @@ private:
   StmtRef resolve(const Stmt &s) {
     ExprRef widest;
     std::vector<StmtRef> branches;
-    bool communicates = s.kind == Kind::Send || s.kind == Kind::Receive;
-    for (const LabelCase &one : casesOf(*s.name, *context.labels, &widest, communicates ? context.ports : nullptr)) {
+    const Ports *channels = s.kind == Kind::Invoke ? nullptr : context.ports;
+    for (const LabelCase &one : casesOf(*s.name, *context.labels, &widest, channels)) {
       StmtRef own = one.labels.empty() && one.condition ? atomic(s.range, {compound(Kind::Fail, s.range)})
                     : s.kind == Kind::Action            ? action(s, one.labels)
                     : s.kind == Kind::Invoke            ? call(s, one.labels)
@@ -104,7 +104,15 @@ private:
     return make(std::move(s));
   }
 
-  StmtRef action(const Stmt &s, ArrayRef<LabelId> labels) {
+  StmtRef action(const Stmt &s, std::vector<LabelId> labels) {
+    if (std::erase_if(labels, [&](LabelId label) { return context.ports->clearsUndeclared(label); }) == 0)
+      return plainAction(s, labels);
+    StmtRef failure = atomic(s.range, {compound(Kind::Fail, s.range)});
+    return labels.empty() ? failure
+                          : atomic(s.range, {compound(Kind::Select, s.range, {plainAction(s, labels), failure})});
+  }
+
+  StmtRef plainAction(const Stmt &s, ArrayRef<LabelId> labels) {
     hasFailed |= !all_of(labels, [&](LabelId label) { return context.ports->action(label, *s.name); });
     return make(Stmt{.kind = Kind::Action,
                      .range = s.range,

@@ -22,6 +22,12 @@ std::optional<Ports::Channel> RecordedPorts::channel(LabelId label, const Stmt &
   return answer;
 }
 
+bool RecordedPorts::clearsUndeclared(LabelId label) {
+  if (source)
+    undeclaredClearings[label] = source->clearsUndeclared(label);
+  return undeclaredClearings[label];
+}
+
 std::optional<Interval> RecordedPorts::declaredIndices(const Name &name, size_t part) const {
   std::optional<Interval> &answer = indices[{keyOf(name), part}];
   if (source)
