@@ -213,9 +213,10 @@ Ports Assembler::component(const ast::ComponentDefinition &definition, ArrayRef<
   const Uses &uses = result.parts.back().uses;
   Ports ports;
   for (Name action : uses.actions) {
-    Port &port = ports.emplace_back(Port{number, Port::Owner::Component, Role::Joins, action});
-    port.isStep = uses.steps.contains(action);
-    port.clears = file.isClearing(action);
+    ports.emplace_back(Port{number, Port::Owner::Component, Role::Joins, action}).isStep = uses.steps.contains(action);
+    if (const Channel *cleared = file.isClearing(action) ? file.channel(WordsRef(*action).drop_back()) : nullptr)
+      ports.emplace_back(Port{number, Port::Owner::Buffer, Role::Writes, file.nameOf(cleared->name), cleared})
+          .isCleared = true;
   }
   for (Role role : {Role::Reads, Role::Writes})
     for (auto [name, channel] : role == Role::Reads ? uses.reads : uses.writes) {
@@ -291,10 +292,10 @@ static bool isSameBuffer(Port::Candidate one, Port::Candidate other) {
 void Assembler::addBuffers() {
   std::map<uint32_t, Ports> brought;
   std::map<Port::Candidate, Ports> inputs;
-  Ports looks;
+  Ports looks, cleared;
   for (Port &port : std::exchange(result.ports, {})) {
-    if (port.isLook) {
-      looks.push_back(std::move(port));
+    if (port.isLook || port.isCleared) {
+      (port.isLook ? looks : cleared).push_back(std::move(port));
       continue;
     }
     if (port.owner == Port::Owner::Buffer && port.role == Port::Role::Reads)
@@ -318,6 +319,10 @@ void Assembler::addBuffers() {
         {.kind = Port::Owner::Buffer, .prefix = names.front().name, .buffered = names.front().channel});
   }
   followLooks(looks);
+  for (const Port &channel : cleared)
+    for (Port &port : result.ports)
+      port.clears |= port.leaf == channel.leaf && port.own == file.clearingOf(*channel.channel) &&
+                     port.name == followedBy(channel.name, port.own->back());
 }
 
 /// "A look goes to the buffer that a send of the same component would use."

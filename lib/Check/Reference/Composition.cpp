@@ -197,8 +197,14 @@ static Composition::Way wayOf(const Members &ports) {
   return way;
 }
 
-/// A buffer is never cleared by itself, and any one of the components that have `c.clear` can do it. That stays so
-/// under another name, where it synchronizes with the other actions of that name.
+bool Composition::isClearing(ArrayRef<const Member *> ports) {
+  bool hasBuffer = any_of(ports, [](const Port *port) { return port->owner == Port::Owner::Buffer; });
+  return none_of(ports, [](const Port *port) { return port->channel; }) &&
+         any_of(ports, [&](const Port *port) { return hasBuffer ? port->isClearing : port->clears; });
+}
+
+/// A buffer is never cleared by itself, and any one of the components that have `c.clear` can do it. If the action was
+/// renamed, or a channel has got its name, it synchronizes like any other.
 static void addWay(const Composition::Way &way, std::vector<Composition::Way> &ways) {
   auto has = [&](Port::Owner owner) {
     return any_of(way.joiners, [&](const Port *port) { return port->owner == owner; });
@@ -217,15 +223,13 @@ static void addWay(const Composition::Way &way, std::vector<Composition::Way> &w
     return ways.push_back(way);
   if (has(Port::Owner::Buffer) && !has(Port::Owner::Component) && !has(Port::Owner::Process))
     return;
-  auto clears = [&](const Port *port) {
-    return port->clears ||
-           (port->owner == Port::Owner::Component && any_of(way.joiners, std::mem_fn(&Port::isClearing)));
-  };
-  if (none_of(way.joiners, clears))
+  if (!has(Port::Owner::Component) || !Composition::isClearing(way.joiners))
     return ways.push_back(way);
-  for (const Port *user : make_filter_range(way.joiners, clears))
-    llvm::erase_if(ways.emplace_back(way).joiners,
-                   [&](const Port *other) { return clears(other) && other->leaf != user->leaf; });
+  for (const Port *user : way.joiners)
+    if (user->owner == Port::Owner::Component)
+      llvm::erase_if(ways.emplace_back(way).joiners, [&](const Port *other) {
+        return other->owner == Port::Owner::Component && other->leaf != user->leaf;
+      });
 }
 
 /// "A process or property that has the action `ch[v]` takes part only in the communications of that value."

@@ -28,6 +28,9 @@ public:
   };
   using Members = llvm::SmallVector<const Member *, 2>;
 
+  /// Whether the ports of one name clear a buffer, which the system may lack. Its components then take turns.
+  static bool isClearing(llvm::ArrayRef<const Member *> ports);
+
   /// One way in which a label can happen.
   struct Way {
     Members ends;    ///< A step takes one of these that writes, and another that reads.

@@ -255,17 +255,18 @@ bool Definitions::clearsUndeclared(WordsRef action) {
   if (action.empty() || channel(action.drop_back()))
     return false;
   auto isNumber = [](const std::string &word) { return Datum::ofIndex(word).kind == Datum::Kind::Number; };
+  auto areOfOneType = [&](const std::string &one, const std::string &other) {
+    return (isNumber(one) && isNumber(other)) || any_of(source.sets, [&](const auto &set) {
+             return is_contained(set.second, Words{one}) && is_contained(set.second, Words{other}) &&
+                    membersOf(set.second).front().type && !isNumber(one) && !isNumber(other);
+           });
+  };
   for (const Channel &buffered : make_second_range(channels)) {
-    if (buffered.input != &buffered || buffered.name.size() + 1 != action.size() ||
-        clearingOf(buffered)->back() != action.back())
-      continue;
-    bool fits = true;
-    for (auto [at, word] : enumerate(buffered.name)) {
-      bool isIndex = isNumber(word);
-      for (const Channel &sibling : make_second_range(channels))
-        isIndex |= sibling.range.Start == buffered.range.Start && at < sibling.name.size() && sibling.name[at] != word;
-      fits &= word == action[at] || (isIndex && isNumber(word) == isNumber(action[at]));
-    }
+    WordsRef declared = buffered.input ? WordsRef(*clearingOf(buffered)) : WordsRef();
+    bool fits =
+        declared.size() == action.size() && declared.front() == action.front() && declared.back() == action.back();
+    for (auto [word, written] : zip(declared, action))
+      fits = fits && (word == written || areOfOneType(word, written));
     if (fits)
       return true;
   }

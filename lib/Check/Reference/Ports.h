@@ -41,7 +41,8 @@ struct Port {
   };
   Candidate candidate = {};
   bool isClearing = false; ///< It is the `clear` of a buffer, and has been renamed only along with its channel.
-  bool clears = false;     ///< Its component has it as the `clear` of a channel with a buffer.
+  bool clears = false;     ///< The same for the `clear` of a component. It is known once the buffers are.
+  bool isCleared = false;  ///< It is no port, and only follows the name of a channel that its component clears.
   bool isStep = false;     ///< It is the name of a `step`.
   bool isLook = false;     ///< It only finds the buffer that its leaf looks into.
 

@@ -50,11 +50,19 @@ static bool areServersReady(const DenseSet<uint32_t> &servers, const Composition
   return all_of(within, [&](uint32_t leaf) { return ready.contains(connected.findLeader(leaf)); });
 }
 
-/// Steps of one name are no partners, since "a step makes nobody wait".
+/// Steps of one name are no partners, since "a step makes nobody wait". Neither are the components that clear a buffer.
 static bool hasEndedPartner(const Composition::Member &port, ArrayRef<Prospect> prospects) {
   auto hasEnded = [&](const Port *partner) { return !partner->isStep && prospects[partner->leaf].hasEnded; };
-  return all_of(port.junction->partners,
-                [&](const Composition::Members &way) { return !is_contained(way, &port) || any_of(way, hasEnded); });
+  auto isComponent = [](const Port *one) { return one->owner == Port::Owner::Component; };
+  return all_of(port.junction->partners, [&](const Composition::Members &way) {
+    if (!is_contained(way, &port))
+      return true;
+    if (!Composition::isClearing(way) || none_of(way, isComponent))
+      return any_of(way, hasEnded);
+    bool hasClearer =
+        isComponent(&port) || any_of(way, [&](const Port *one) { return isComponent(one) && !hasEnded(one); });
+    return !hasClearer || any_of(way, [&](const Port *one) { return !isComponent(one) && hasEnded(one); });
+  });
 }
 
 /// Each leaf is at its END, or idle, or no longer needed. "That is so if it has no END and no idle state anywhere, at

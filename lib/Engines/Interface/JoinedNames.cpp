@@ -22,13 +22,14 @@ struct NameUses {
   const SystemLeaf *firstEnd = nullptr; ///< It reads or writes. Buffers and operations have ends too.
   bool hasSeveralEnds = false;
   bool isRead = false, isWritten = false;
-  bool isAction = false; ///< A component has it as a plain action.
+  const SystemLeaf *firstActor = nullptr; ///< A component that has it as a plain action.
+  bool hasSeveralActors = false;
   bool isStep = false;
   bool isClearing = false;
   bool hasBuffer = false, hasProcess = false, hasProperty = false;
 
   bool isWatched() const { return hasBuffer || hasProcess || hasProperty; }
-  bool canHappen() const { return firstEnd || isAction || isStep || hasProcess; }
+  bool canHappen() const { return firstEnd || firstActor || isStep || hasProcess; }
 };
 using UsesByName = MapVector<LabelId, NameUses>;
 
@@ -59,7 +60,12 @@ static void addComponent(const SystemLeaf &leaf, const ChannelNames &names, cons
   for (LabelId action : component.alphabet)
     for (LabelId name : labelsInSystem(action, leaf, *model.labels)) {
       NameUses &uses = all[names.channelOf(name)];
-      (component.isBuffer ? uses.hasBuffer : component.isStep(action) ? uses.isStep : uses.isAction) = true;
+      if (component.isBuffer || component.isStep(action))
+        (component.isBuffer ? uses.hasBuffer : uses.isStep) = true;
+      else if (!uses.firstActor)
+        uses.firstActor = &leaf;
+      else
+        uses.hasSeveralActors |= uses.firstActor != &leaf;
       uses.isClearing |= isDeclaredClearing(action, model);
     }
 }
@@ -153,8 +159,8 @@ static Leaves leavesOutside(const Neighborhood &place, const SystemModel &subjec
 /// Whether the `others` can do something under the name without the subject's `own` users of it.
 static bool competes(const NameUses &own, const NameUses &others) {
   if ((own.isRead && others.isRead) || (own.isWritten && others.isWritten))
-    return own.isWatched() || own.isAction;
-  if (own.isClearing && own.isAction && others.isAction)
+    return own.isWatched() || own.firstActor;
+  if (own.isClearing && own.firstActor && others.firstActor)
     return own.isWatched();
   // Only properties take part in a step.
   return own.hasProperty && ((others.isStep && own.canHappen()) || (own.isStep && others.canHappen()));
@@ -170,8 +176,17 @@ static bool joinsIn(const NameUses &own, const NameUses &others) {
   bool communicatesWithin = own.hasSeveralEnds && others.firstEnd;
   bool clearsBuffer = own.isClearing && own.hasBuffer && others.canHappen();
   // The components of the subject then no longer wait for each other.
-  bool makesClearing = others.isClearing && !own.isClearing && own.isAction;
+  bool makesClearing = others.isClearing && !own.isClearing && own.firstActor;
   return communicatesWithin || clearsBuffer || makesClearing || competes(own, others);
+}
+
+/// Whether several clearers of the subject may wait for each other in only one of the two systems. That depends on the
+/// name that the clearing has in the end, and on what else has it.
+static bool mayChangeClearing(const NameUses &own, const NameUses &others, const ComponentCopy &copy) {
+  auto relabels = [](const LabelOperation *operation) { return operation->kind == LabelOperation::Kind::Relabel; };
+  return own.isClearing && own.hasSeveralActors &&
+         (others.hasBuffer || others.firstEnd || (others.isClearing && !own.hasBuffer) ||
+          any_of(copy.outside.operations, relabels));
 }
 
 static Lowered<std::vector<LabelId>> joinedAt(const UsesByName &own, const SystemModel &subject,
@@ -191,7 +206,7 @@ static Lowered<std::vector<LabelId>> joinedAt(const UsesByName &own, const Syste
     for (LabelId image : uses.channel ? namesOfChannel(label, *uses.channel, place.copy.outside, *model.labels)
                                       : labelsInSystem(label, place.copy.outside, *model.labels)) {
       LabelId name = names.channelOf(image);
-      if (joinsIn(uses, others->lookup(name)))
+      if (NameUses rest = others->lookup(name); joinsIn(uses, rest) || mayChangeClearing(uses, rest, place.copy))
         joined.push_back(label);
       for (LabelId other : namesakes[name])
         if (other != label && (joinsIn(uses, own.lookup(other)) || joinsIn(own.lookup(other), uses)))

@@ -99,23 +99,20 @@ bool ComponentPorts::clearsUndeclared(LabelId label) {
     return false;
   if (std::optional<LabelId> owner = labels.find(path.drop_back()); owner && analyzer.findChannel(*owner))
     return false;
-  // A word is an index where the channels of one declaration differ.
-  auto isIndexWord = [&](const ChannelModel &channel, size_t at) {
-    return any_of(channels, [&](const ChannelModel &sibling) {
-      LabelPath other = labels.path(sibling.label);
-      return sibling.range.Start == channel.range.Start && at < other.size() &&
-             other[at] != labels.path(channel.label)[at];
+  auto areOfOneType = [&](const PathPart &declared, const PathPart &written) {
+    if (declared.number() || written.number())
+      return declared.number() && written.number();
+    return any_of(analyzer.sets, [&](const auto &set) {
+      std::optional<DataType> type = analyzer.enumerationOf(set.getKey(), set.getValue());
+      return type && type->find(declared.text()) && type->find(written.text());
     });
   };
   return any_of(channels, [&](const ChannelModel &channel) {
     LabelPath declared = channel.buffer ? labels.path(channel.buffer->alphabet.front()) : LabelPath();
-    if (declared.size() != path.size() || declared.back() != path.back())
+    if (declared.size() != path.size() || declared.front() != path.front() || declared.back() != path.back())
       return false;
-    return all_of(seq(path.size() - 1), [&](size_t at) {
-      bool isNumber = declared[at].number().has_value();
-      return declared[at] == path[at] ||
-             (isNumber == path[at].number().has_value() && (isNumber || isIndexWord(channel, at)));
-    });
+    return all_of(seq(path.size()),
+                  [&](size_t at) { return declared[at] == path[at] || areOfOneType(declared[at], path[at]); });
   });
 }
 

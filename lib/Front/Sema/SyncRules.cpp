@@ -175,7 +175,7 @@ static NamedAction namedAction(const LeafAction &action, const SystemLeaf &leaf,
     if (operation->kind != LabelOperation::Kind::Enclose || !std::exchange(isRelabelled, false))
       continue;
     // Clearing belongs to the one buffer of its name, until a relabelling makes it an action like any other.
-    if (isClearing(way[i], leaf, model, i))
+    if (leaf.component && leaf.component->isBuffer && isClearing(action.label, way[i], leaf, model, i))
       break;
     named.borders.emplace_back(operation, way[i]);
   }
@@ -206,25 +206,33 @@ static Ways withStepsApart(Ways ways, const SystemModel &system) {
   return ways;
 }
 
-/// Components do not wait for each other to clear a buffer, so each does it by a rule of its own. An action that has
-/// got the name `c.clear` counts too. All else that has the name takes part in each of these rules.
-static Ways withClearersApart(Ways ways, const SystemModel &system, const Model &model) {
+/// Whether the name of a way is `c.clear` for a buffer `c`. If the system lacks the buffer, the clearers tell.
+static bool isWayOfClearing(const Together &way, const SystemModel &system, const Model &model) {
   auto leafOf = [&](const NamedAction *named) -> const SystemLeaf & { return system.leaves[named->action.leaf]; };
-  auto communicates = [](const NamedAction *named) { return named->action.role != LeafAction::Role::Joins; };
+  auto isBuffer = [&](const NamedAction *named) {
+    return leafOf(named).component && leafOf(named).component->isBuffer;
+  };
+  if (any_of(way, [](const NamedAction *named) { return named->action.role != LeafAction::Role::Joins; }))
+    return false;
+  bool hasBuffer = any_of(way, isBuffer);
+  return any_of(way, [&](const NamedAction *named) {
+    return isBuffer(named) == hasBuffer && isClearing(named->action.label, named->image, leafOf(named), model);
+  });
+}
+
+/// Components do not wait for each other to clear a buffer, so each does it by a rule of its own. The buffer and the
+/// processes take part in each of these rules.
+static Ways withClearersApart(Ways ways, const SystemModel &system, const Model &model) {
   for (Together &way : std::exchange(ways, {})) {
-    bool isOfBuffer =
-        any_of(way, [&](const NamedAction *named) { return isClearing(named->image, leafOf(named), model); });
     Together others;
     std::map<uint32_t, Together> clearers;
-    for (const NamedAction *named : way) {
-      const ComponentModel *component = leafOf(named).component;
-      bool clears = component && !component->isBuffer && (isOfBuffer || isDeclaredClearing(named->action.label, model));
-      (clears ? clearers[named->action.leaf] : others).push_back(named);
-    }
-    if (clearers.size() < 2 || any_of(way, communicates)) { // checkChannels() refuses several beside a channel.
+    if (way.size() > 1 && isWayOfClearing(way, system, model))
+      for (const NamedAction *named : way) {
+        const ComponentModel *component = system.leaves[named->action.leaf].component;
+        (component && !component->isBuffer ? clearers[named->action.leaf] : others).push_back(named);
+      }
+    if (clearers.empty())
       ways.push_back(std::move(way));
-      continue;
-    }
     for (Together &clearer : make_second_range(clearers))
       append_range(ways.emplace_back(std::move(clearer)), others);
   }

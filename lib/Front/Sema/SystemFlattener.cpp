@@ -574,33 +574,6 @@ static void checkNoValues(const SystemLeaf &leaf, const ChannelModel &channel, L
     }
 }
 
-/// A message has the same partners each time, while several clearers take turns.
-static void checkClearers(const SystemModel &system, const std::map<LabelId, const ChannelModel *> &channels,
-                          const Model &model, DiagnosticEngine &diagnostics) {
-  LabelTable &labels = *model.labels;
-  auto isOfChannel = [&](LabelId label) {
-    return channels.contains(label) || any_of(labels.prefixes(label), [&](LabelId name) {
-             return channels.contains(name) && channels.at(name)->messageNamed(labels.after(name, label));
-           });
-  };
-  std::map<LabelId, const SystemLeaf *> clearers;
-  for (const SystemLeaf &leaf : system.leaves) {
-    if (!leaf.component || leaf.component->isBuffer)
-      continue;
-    for (LabelId action : leaf.component->alphabet)
-      for (LabelId name :
-           isDeclaredClearing(action, model) ? labelsInSystem(action, leaf, labels) : std::vector<LabelId>())
-        if (const SystemLeaf *other = clearers.emplace(name, &leaf).first->second;
-            other != &leaf && isOfChannel(name)) {
-          diagnostics
-              .error(system.range, "in '" + system.name + "' both " + other->name + " and " + leaf.name +
-                                       " clear a buffer by " + quotedLabel(name, labels) + ", which is also a channel")
-              .note("only a single clearing can happen together with a message; give them different names");
-          return;
-        }
-  }
-}
-
 void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngine &diagnostics) {
   std::map<LabelId, const SystemLeaf *> crashes;
   std::map<LabelId, ChannelUse> uses;
@@ -658,7 +631,6 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
     for (uint32_t number : leaf.component->writes)
       add(number, false);
   }
-  checkClearers(system, firstChannels, model, diagnostics);
   for (const auto &[unwritten, input] : uses)
     for (auto output = uses.begin();
          input.declared->buffer && input.writers.empty() && !system.isAlone && output != uses.end(); ++output)

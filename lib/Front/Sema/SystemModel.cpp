@@ -111,12 +111,12 @@ bool isDeclaredClearing(LabelId action, const Model &model) {
   return buffer && buffer->alphabet.front() == action;
 }
 
-bool isClearing(LabelId label, const SystemLeaf &leaf, const Model &model, size_t levels) {
-  if (!leaf.component || !leaf.component->isBuffer)
+bool isClearing(LabelId action, LabelId label, const SystemLeaf &leaf, const Model &model, size_t levels) {
+  if (!leaf.component || !isDeclaredClearing(action, model))
     return false;
   LabelTable &labels = *model.labels;
-  LabelId input = model.channels[leaf.component->reads.front()].label;
-  LabelPath verb = labels.after(input, leaf.component->alphabet.front());
+  LabelId input = labels.intern(labels.path(action).drop_back());
+  LabelPath verb = labels.after(input, action);
   bool isFound = false;
   followLabel(input, leaf, labels, [&](ArrayRef<LabelId> way, size_t) {
     isFound |= labels.path(label).equals(joinedPath(labels.path(way[std::min(levels, way.size() - 1)]), verb));

@@ -105,7 +105,8 @@ private:
   }
 
   StmtRef action(const Stmt &s, std::vector<LabelId> labels) {
-    if (std::erase_if(labels, [&](LabelId label) { return context.ports->clearsUndeclared(label); }) == 0)
+    auto fails = [&](LabelId label) { return !s.name->signature && context.ports->clearsUndeclared(label); };
+    if (std::erase_if(labels, fails) == 0)
       return plainAction(s, labels);
     StmtRef failure = atomic(s.range, {compound(Kind::Fail, s.range)});
     return labels.empty() ? failure

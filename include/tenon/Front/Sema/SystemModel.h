@@ -160,9 +160,9 @@ void followLabel(LabelId label, const SystemLeaf &leaf, LabelTable &labels,
 /// Whether an action of a component is `c.clear` for a channel `c` with a buffer.
 bool isDeclaredClearing(LabelId action, const Model &model);
 
-/// Whether a label is the action that clears a buffer, as it is called after the first `levels` operations on that
-/// leaf. If a relabelling has parted it from the name of the channel, it is an action like any other.
-bool isClearing(LabelId label, const SystemLeaf &leaf, const Model &model, size_t levels = SIZE_MAX);
+/// Whether an `action` of a leaf clears a buffer under the `label` that it has after the leaf's first `levels`
+/// operations. If a relabelling has parted it from the name of the channel, it is an action like any other.
+bool isClearing(LabelId action, LabelId label, const SystemLeaf &leaf, const Model &model, size_t levels = SIZE_MAX);
 
 /// A label that a relabelling or hiding lists and that is longer than an action, as `c.1` is for `c`.
 struct LongerLabel {

@@ -112,7 +112,9 @@ void compareAlgorithms(LoweredText &text, const std::string &system, const std::
 /// `simulates` and `tenon compare` take either form, so the two must agree in END, idle states and initial choices.
 TEST(Refinement, ThePartsAndTheStepsOfASideAreBisimilar) {
   Tally tally;
-  for (uint64_t seed = 0; tally["models"] < systemsToTry(200) && !HasFailure(); ++seed) {
+  // Few of the models can end, so a short run may have to go on until one does.
+  auto isEnough = [&] { return tally["models"] >= (tally["end"] > 0 ? 1 : 10) * systemsToTry(200); };
+  for (uint64_t seed = 0; !isEnough() && !HasFailure(); ++seed) {
     std::string source = modelWithSides(seed);
     SCOPED_TRACE("// model " + std::to_string(seed) + "\n" + source);
     LoweredText text(source);
