@@ -214,9 +214,12 @@ Ports Assembler::component(const ast::ComponentDefinition &definition, ArrayRef<
   Ports ports;
   for (Name action : uses.actions) {
     ports.emplace_back(Port{number, Port::Owner::Component, Role::Joins, action}).isStep = uses.steps.contains(action);
-    if (const Channel *cleared = file.isClearing(action) ? file.channel(WordsRef(*action).drop_back()) : nullptr)
-      ports.emplace_back(Port{number, Port::Owner::Buffer, Role::Writes, file.nameOf(cleared->name), cleared})
-          .isCleared = true;
+    if (!file.isClearing(action))
+      continue;
+    const Channel *cleared = ports.back().cleared = file.channel(WordsRef(*action).drop_back());
+    ports.back().isClearing = true;
+    ports.emplace_back(Port{number, Port::Owner::Buffer, Role::Writes, file.nameOf(cleared->name), cleared}).isCleared =
+        true;
   }
   for (Role role : {Role::Reads, Role::Writes})
     for (auto [name, channel] : role == Role::Reads ? uses.reads : uses.writes) {
@@ -226,6 +229,7 @@ Ports Assembler::component(const ast::ComponentDefinition &definition, ArrayRef<
       ports.push_back({number, Port::Owner::Buffer, Role::Reads, file.nameOf(channel->input->name), channel->input});
       ports.push_back({number, Port::Owner::Buffer, Role::Writes, file.nameOf(channel->output->name), channel->output});
       ports.push_back({number, Port::Owner::Buffer, Role::Joins, file.clearingOf(*channel)});
+      ports.back().cleared = channel->input;
       ports.back().isClearing = true;
       for (Port &port : MutableArrayRef(ports).take_back(3))
         port.candidate = {role, number, channel->position};
@@ -292,10 +296,12 @@ static bool isSameBuffer(Port::Candidate one, Port::Candidate other) {
 void Assembler::addBuffers() {
   std::map<uint32_t, Ports> brought;
   std::map<Port::Candidate, Ports> inputs;
-  Ports looks, cleared;
+  Ports looks;
   for (Port &port : std::exchange(result.ports, {})) {
-    if (port.isLook || port.isCleared) {
-      (port.isLook ? looks : cleared).push_back(std::move(port));
+    if (port.isCleared)
+      continue;
+    if (port.isLook) {
+      looks.push_back(std::move(port));
       continue;
     }
     if (port.owner == Port::Owner::Buffer && port.role == Port::Role::Reads)
@@ -319,10 +325,6 @@ void Assembler::addBuffers() {
         {.kind = Port::Owner::Buffer, .prefix = names.front().name, .buffered = names.front().channel});
   }
   followLooks(looks);
-  for (const Port &channel : cleared)
-    for (Port &port : result.ports)
-      port.clears |= port.leaf == channel.leaf && port.own == file.clearingOf(*channel.channel) &&
-                     port.name == followedBy(channel.name, port.own->back());
 }
 
 /// "A look goes to the buffer that a send of the same component would use."

@@ -199,8 +199,9 @@ static Composition::Way wayOf(const Members &ports) {
 
 bool Composition::isClearing(ArrayRef<const Member *> ports) {
   bool hasBuffer = any_of(ports, [](const Port *port) { return port->owner == Port::Owner::Buffer; });
-  return none_of(ports, [](const Port *port) { return port->channel; }) &&
-         any_of(ports, [&](const Port *port) { return hasBuffer ? port->isClearing : port->clears; });
+  return none_of(ports, [](const Port *port) { return port->channel; }) && any_of(ports, [&](const Port *port) {
+           return port->isClearing && (!hasBuffer || port->owner == Port::Owner::Buffer);
+         });
 }
 
 /// A buffer is never cleared by itself, and any one of the components that have `c.clear` can do it. If the action was

@@ -251,25 +251,26 @@ const Channel *Definitions::channel(const Words &name) const {
   return found == channels.end() ? nullptr : &found->second;
 }
 
-bool Definitions::clearsUndeclared(WordsRef action) {
+bool Definitions::clearsUndeclared(WordsRef action, bool mayHaveComputedWords) {
   if (action.empty() || channel(action.drop_back()))
     return false;
   auto isNumber = [](const std::string &word) { return Datum::ofIndex(word).kind == Datum::Kind::Number; };
-  auto areOfOneType = [&](const std::string &one, const std::string &other) {
-    return (isNumber(one) && isNumber(other)) || any_of(source.sets, [&](const auto &set) {
-             return is_contained(set.second, Words{one}) && is_contained(set.second, Words{other}) &&
-                    membersOf(set.second).front().type && !isNumber(one) && !isNumber(other);
-           });
-  };
+  bool isUnclear = false;
   for (const Channel &buffered : make_second_range(channels)) {
     WordsRef declared = buffered.input ? WordsRef(*clearingOf(buffered)) : WordsRef();
-    bool fits =
-        declared.size() == action.size() && declared.front() == action.front() && declared.back() == action.back();
-    for (auto [word, written] : zip(declared, action))
-      fits = fits && (word == written || areOfOneType(word, written));
-    if (fits)
+    if (declared.size() != action.size() || declared.back() != action.back())
+      continue;
+    bool differsInWords = false, differsInKind = false;
+    for (auto [word, written] : zip(declared, action)) {
+      differsInKind |= isNumber(word) != isNumber(written);
+      differsInWords |= word != written && !isNumber(word);
+    }
+    if (!differsInKind && !differsInWords)
       return true;
+    isUnclear |= !differsInKind && mayHaveComputedWords;
   }
+  if (isUnclear)
+    giveUp("it is unclear whether a word is a wrong index of a channel");
   return false;
 }
 

@@ -165,8 +165,9 @@ public:
     const Channel *cleared = channel(WordsRef(*action).drop_back());
     return cleared && cleared->input && clearingOf(*cleared) == action;
   }
-  /// Whether an action differs from the clearingOf() some channel only in indices, for which none is declared.
-  bool clearsUndeclared(WordsRef action);
+  /// Whether an action differs from the clearingOf() some channel only in numbers, for which none is declared. If
+  /// a computed word may be the wrong index, that is an obstacle.
+  bool clearsUndeclared(WordsRef action, bool mayHaveComputedWords = false);
   const Process &keep(Process process) { return kept.emplace_back(std::move(process)); }
   /// Calls Source::translate. If that fails, there is an obstacle.
   Process translate(const ast::Definition &definition, llvm::ArrayRef<Words> arguments, const Messages &named = {});

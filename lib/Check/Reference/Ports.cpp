@@ -75,14 +75,22 @@ void applyRenaming(Ports &ports, const Renaming &renaming) {
   for (const Port &port : std::exchange(ports, {}))
     for (Words &image : port.scope == 0 ? renaming.imagesOf(port.name) : std::vector<Words>{port.name})
       ports.emplace_back(port).name = std::move(image);
-  std::set<std::pair<Port::Candidate, Words>> buffers;
-  for (const Port &port : ports)
-    if (port.owner == Port::Owner::Buffer && port.role == Port::Role::Reads)
-      buffers.emplace(port.candidate, port.name);
-  for (Port &port : ports)
-    if (port.owner == Port::Owner::Buffer && port.role == Port::Role::Joins && port.scope == 0)
-      port.isClearing =
-          port.name.back() == port.own->back() && buffers.contains({port.candidate, WordsRef(port.name).drop_back()});
+  // A clearing and its channel can only be parted, or come together again, while neither is hidden.
+  for (Port &port : ports) {
+    if (port.role != Port::Role::Joins || port.scope != 0 || !port.cleared)
+      continue;
+    bool isVisible = false, isAlong = false;
+    for (const Port &input : ports) {
+      bool isOwn = port.owner == Port::Owner::Buffer
+                       ? input.owner == Port::Owner::Buffer && input.role == Port::Role::Reads &&
+                             input.candidate == port.candidate
+                       : input.isCleared && input.leaf == port.leaf && input.channel == port.cleared;
+      isVisible |= isOwn && input.scope == 0;
+      isAlong |= isOwn && input.scope == 0 && port.name == followedBy(input.name, port.own->back());
+    }
+    if (isVisible)
+      port.isClearing = isAlong;
+  }
 }
 
 void applyDefinition(Ports &ports, uint32_t number, Concealment concealment) {
@@ -102,7 +110,7 @@ void applyDefinition(Ports &ports, uint32_t number, Concealment concealment) {
       continue;
     if (labelOf(port.name, whole).channel ? !concealment.exposes : concealment.hides(port.name))
       port.scope = number;
-    else if (port.isClearing || (port.channel && port.channel->isOnePerName()))
+    else if ((port.isClearing && port.owner == Port::Owner::Buffer) || (port.channel && port.channel->isOnePerName()))
       port.borders.clear();
     else
       port.borders.emplace_back(number, port.name);

@@ -40,11 +40,11 @@ struct Port {
     friend auto operator<=>(const Candidate &, const Candidate &) = default;
   };
   Candidate candidate = {};
-  bool isClearing = false; ///< It is the `clear` of a buffer, and has been renamed only along with its channel.
-  bool clears = false;     ///< The same for the `clear` of a component. It is known once the buffers are.
-  bool isCleared = false;  ///< It is no port, and only follows the name of a channel that its component clears.
-  bool isStep = false;     ///< It is the name of a `step`.
-  bool isLook = false;     ///< It only finds the buffer that its leaf looks into.
+  const Channel *cleared = nullptr; ///< It is the `clear` of this channel, in a buffer or a component.
+  bool isClearing = false;          ///< It is such a `clear`, and has been renamed only along with its channel.
+  bool isCleared = false; ///< It is no port, and only follows the name of a channel that its component clears.
+  bool isStep = false;    ///< It is the name of a `step`.
+  bool isLook = false;    ///< It only finds the buffer that its leaf looks into.
 
   /// Whether it passes this message of its leaf.
   bool passes(const Message &message) const { return only ? message == *only : !exceptions.contains(message); }

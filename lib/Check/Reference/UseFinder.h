@@ -44,7 +44,7 @@ private:
   void visitIndices(const ast::LabelElement &label);
   void visitPlace(const ast::LabelElement &place);
   void noteName(llvm::StringRef name);
-  void addLabel(ast::SimpleStatement::Kind kind, const Words &label);
+  void addLabel(ast::SimpleStatement::Kind kind, const Words &label, bool isComputed);
   void addCalls(llvm::ArrayRef<ast::LabelPart> provider, llvm::StringRef operation);
   void visitCall(const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments,
                  std::vector<Bounds> *results = nullptr);

@@ -106,13 +106,13 @@ void Machine::UseFinder::forEach(ArrayRef<ast::LabelPart> parts, Labels labels,
 }
 
 /// "All actions, channels and calls in its body get the prefix `m`, except for shared channels."
-void Machine::UseFinder::addLabel(ast::SimpleStatement::Kind kind, const Words &label) {
+void Machine::UseFinder::addLabel(ast::SimpleStatement::Kind kind, const Words &label, bool isComputed) {
   using Kind = ast::SimpleStatement::Kind;
   for (const Words &prefix : prefixes) {
     const Channel *channel = file.channel(file.sharedChannels.contains(label) ? label : followedBy(prefix, label));
     if (channel && channel->output && kind == Kind::Read)
       channel = channel->output;
-    if (kind == Kind::Label && file.clearsUndeclared(followedBy(prefix, label)))
+    if (kind == Kind::Label && file.clearsUndeclared(followedBy(prefix, label), isComputed || !prefix.empty()))
       continue;
     if (kind == Kind::Label)
       found.actions.insert(file.nameOf(followedBy(prefix, label)));
@@ -194,9 +194,13 @@ void Machine::UseFinder::visit(const ast::SimpleStatement &simple, function_ref<
     visitIndices(*simple.target);
     return visitCall(*simple.target, simple.arguments);
   }
+  auto isComputed = [&](const ast::LabelPart &part) {
+    return part.kind == ast::LabelPart::Kind::Index && !machine.standsForSeveral(part.index) &&
+           !machine.isPlain(*part.index.low);
+  };
   auto finish = [&](const Labels &labels) {
     for (const Words &label : labels)
-      addLabel(simple.kind, label);
+      addLabel(simple.kind, label, any_of(simple.target->parts, isComputed));
     visitIndices(*simple.target);
     visit(simple.value);
     if (simple.place)

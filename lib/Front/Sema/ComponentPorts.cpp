@@ -93,26 +93,25 @@ bool ComponentPorts::action(LabelId label, const ir::Name &name) {
   return checkAction(label, name.range);
 }
 
-bool ComponentPorts::clearsUndeclared(LabelId label) {
+bool ComponentPorts::clearsUndeclared(LabelId label, const ir::Name &name) {
   LabelPath path = labels.path(label);
-  if (path.size() < 3 || !path.back().text().ends_with("clear"))
+  if (path.size() < 2 || !path.back().text().ends_with("clear"))
     return false;
   if (std::optional<LabelId> owner = labels.find(path.drop_back()); owner && analyzer.findChannel(*owner))
     return false;
-  auto areOfOneType = [&](const PathPart &declared, const PathPart &written) {
-    if (declared.number() || written.number())
-      return declared.number() && written.number();
-    return any_of(analyzer.sets, [&](const auto &set) {
-      std::optional<DataType> type = analyzer.enumerationOf(set.getKey(), set.getValue());
-      return type && type->find(declared.text()) && type->find(written.text());
-    });
-  };
+  // A number is always an index. A word is one only if it is computed, since `c[all]` is the label `c.all`.
+  std::map<size_t, DataType> computed;
+  for (size_t at = 0; const ir::Name::Part &part : name.parts) {
+    if (part.index && part.index->type.isEnum())
+      computed[at] = part.index->type;
+    at += part.index || part.labels.empty() ? 1 : labels.path(part.labels.front()).size();
+  }
   return any_of(channels, [&](const ChannelModel &channel) {
     LabelPath declared = channel.buffer ? labels.path(channel.buffer->alphabet.front()) : LabelPath();
-    if (declared.size() != path.size() || declared.front() != path.front() || declared.back() != path.back())
-      return false;
-    return all_of(seq(path.size()),
-                  [&](size_t at) { return declared[at] == path[at] || areOfOneType(declared[at], path[at]); });
+    return declared.size() == path.size() && declared.back() == path.back() && all_of(seq(path.size()), [&](size_t at) {
+             return declared[at] == path[at] || (declared[at].isNumber() && path[at].isNumber()) ||
+                    (computed.contains(at) && !declared[at].isNumber() && computed.at(at).find(declared[at].text()));
+           });
   });
 }
 

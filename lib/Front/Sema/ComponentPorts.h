@@ -30,7 +30,7 @@ public:
 
   bool action(LabelId label, const ir::Name &name) override;
   std::optional<Channel> channel(LabelId label, const ir::Stmt &use) override;
-  bool clearsUndeclared(LabelId label) override;
+  bool clearsUndeclared(LabelId label, const ir::Name &name) override;
   std::optional<ir::Interval> declaredIndices(const ir::Name &name, size_t part) const override;
   std::optional<uint32_t> operation(LabelId label, const ir::Name &name) override;
   bool changesState(llvm::StringRef operation) const override {

@@ -118,8 +118,14 @@ bool isClearing(LabelId action, LabelId label, const SystemLeaf &leaf, const Mod
   LabelId input = labels.intern(labels.path(action).drop_back());
   LabelPath verb = labels.after(input, action);
   bool isFound = false;
-  followLabel(input, leaf, labels, [&](ArrayRef<LabelId> way, size_t) {
-    isFound |= labels.path(label).equals(joinedPath(labels.path(way[std::min(levels, way.size() - 1)]), verb));
+  followLabel(action, leaf, labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
+    if (way[std::min(levels, way.size() - 1)] != label)
+      return;
+    followLabel(input, leaf, labels, [&](ArrayRef<LabelId> wayOfInput, size_t inputHiddenAt) {
+      // Once one of the two is hidden, a change of the other cannot part them.
+      size_t level = std::min({levels, hiddenAt, inputHiddenAt});
+      isFound |= labels.path(way[level]).equals(joinedPath(labels.path(wayOfInput[level]), verb));
+    });
   });
   return isFound;
 }

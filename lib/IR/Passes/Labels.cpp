@@ -105,7 +105,7 @@ private:
   }
 
   StmtRef action(const Stmt &s, std::vector<LabelId> labels) {
-    auto fails = [&](LabelId label) { return !s.name->signature && context.ports->clearsUndeclared(label); };
+    auto fails = [&](LabelId label) { return !s.name->signature && context.ports->clearsUndeclared(label, *s.name); };
     if (std::erase_if(labels, fails) == 0)
       return plainAction(s, labels);
     StmtRef failure = atomic(s.range, {compound(Kind::Fail, s.range)});

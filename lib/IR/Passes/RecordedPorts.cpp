@@ -22,10 +22,11 @@ std::optional<Ports::Channel> RecordedPorts::channel(LabelId label, const Stmt &
   return answer;
 }
 
-bool RecordedPorts::clearsUndeclared(LabelId label) {
+bool RecordedPorts::clearsUndeclared(LabelId label, const Name &name) {
+  bool &answer = undeclaredClearings[{label, keyOf(name)}];
   if (source)
-    undeclaredClearings[label] = source->clearsUndeclared(label);
-  return undeclaredClearings[label];
+    answer = source->clearsUndeclared(label, name);
+  return answer;
 }
 
 std::optional<Interval> RecordedPorts::declaredIndices(const Name &name, size_t part) const {

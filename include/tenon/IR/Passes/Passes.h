@@ -26,7 +26,7 @@ public:
   /// The end that a Send or a Receive uses, if the channel is declared.
   virtual std::optional<Channel> channel(LabelId label, const Stmt &use) = 0;
   /// Whether an action would clear a buffer, if an index of it were not outside of the declaration.
-  virtual bool clearsUndeclared(LabelId label) = 0;
+  virtual bool clearsUndeclared(LabelId label, const Name &name) = 0;
   /// The numbers that declared channels, or their clearings, have in the place of one part of a name.
   virtual std::optional<Interval> declaredIndices(const Name &name, size_t part) const = 0;
   /// The channel of an operation that is called. There is none after an error.

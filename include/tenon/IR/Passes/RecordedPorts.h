@@ -20,7 +20,7 @@ public:
 
   bool action(LabelId label, const Name &name) override;
   std::optional<Channel> channel(LabelId label, const Stmt &use) override;
-  bool clearsUndeclared(LabelId label) override;
+  bool clearsUndeclared(LabelId label, const Name &name) override;
   std::optional<Interval> declaredIndices(const Name &name, size_t part) const override;
   std::optional<uint32_t> operation(LabelId label, const Name &name) override;
   bool changesState(llvm::StringRef operation) const override;
@@ -32,7 +32,7 @@ private:
 
   Ports *source;
   std::map<std::tuple<LabelId, Stmt::Kind, NameKey>, std::optional<Channel>> channels;
-  std::map<LabelId, bool> undeclaredClearings;
+  std::map<std::pair<LabelId, NameKey>, bool> undeclaredClearings;
   mutable std::map<std::pair<NameKey, size_t>, std::optional<Interval>> indices;
   std::map<LabelId, std::optional<uint32_t>> operations;
   mutable llvm::StringMap<bool> changing;
