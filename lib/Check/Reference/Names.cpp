@@ -205,9 +205,9 @@ Machine::Place Machine::locate(const ast::Identifier &root, ArrayRef<ast::PathSt
   }
   for (const ast::PathStep &step : steps) {
     Datum index = step.index ? std::exchange(indices, indices.drop_front()).front() : Datum();
-    if (size_t depth = place.cell.path.size();
-        depth < declared.size() && index.kind == Datum::Kind::Number &&
-        index.number < Machine(file().outside).valuesOf(declared[depth]).front().number)
+    if (size_t depth = place.cell.path.size(); depth < declared.size() && index.kind == Datum::Kind::Number &&
+                                               none_of(Machine(file().outside).valuesOf(declared[depth]),
+                                                       [&](const Datum &one) { return one.number == index.number; }))
       index = Datum::ofInt(-1);
     descend(place, step, index);
   }

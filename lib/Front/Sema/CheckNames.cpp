@@ -188,17 +188,21 @@ ExprRef ExprChecker::index(const ast::Expr &e, DataType array, StringRef root, E
   DataType all = DataType::range(declared ? declared->low() : own.low(), own.high());
   ExprRef position =
       index && own.low() != 0 ? ir::binary(Op::Subtract, index, ir::number(own.low()), index->range) : index;
-  if (!index || staysWithin(*index, all))
+  bool hasGaps = declared && declared->hasGaps();
+  if (!index || (staysWithin(*index, all) && !hasGaps))
     return position;
-  if (index->constant && !situation.defersFailures)
+  if (index->constant && !staysWithin(*index, all) && !situation.defersFailures)
     return operators().reject(index->range, "there is no element " + printInteger(index->number()) + " in '" + root +
                                                 "', which has the elements " + printInteger(all.low()) + " to " +
                                                 printInteger(all.high()));
-  if (all.low() == own.low())
+  if (all.low() == own.low() && !hasGaps)
     return position;
-  // The array of a shared channel begins at 0 even if its indices do not, so a lower index is moved out of the array.
+  // The array of a shared channel begins at 0 and has no gaps, so an index that it lacks is moved out of the array.
   ir::VariableRef kept = ir::newVariable("index", index->type, ir::Storage::Bound);
-  return let(kept, index, choiceOf(ir::binary(Op::Less, use(kept), ir::number(all.low())), ir::number(-1), use(kept)));
+  ExprRef isDeclared = ir::binary(Op::LessEqual, ir::number(all.low()), use(kept));
+  if (hasGaps)
+    isDeclared = ir::bothOf(isDeclared, ir::avoidsGaps(use(kept), *declared));
+  return let(kept, index, choiceOf(isDeclared, use(kept), ir::number(-1)));
 }
 
 ExprRef ExprChecker::follow(ExprRef whole, ArrayRef<ast::PathStep> steps, StringRef root, SMRange range,

@@ -7,6 +7,7 @@
 #include "PassList.h"
 
 #include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Code/Rewriter.h"
 #include "tenon/IR/Passes/QueueCode.h"
 
@@ -19,8 +20,10 @@ static QueueCode codeOfQueue(const ExprRef &place, std::vector<StmtRef> &parts) 
   const DataType *declared = rootOf(*place)->indexTypes.data();
   ExprRef queue = mapIndices(place, [&](const ExprRef &index, DataType) {
     ExprRef kept = temporary("index", DataType::range(declared->low(), declared->high()), index->range);
-    ++declared;
     parts.push_back(assign(kept, index, index->range));
+    if (declared->hasGaps())
+      parts.push_back(simple(Kind::Assert, index->range, nullptr, avoidsGaps(kept, *declared)));
+    ++declared;
     return kept;
   });
   std::vector<ExprRef> fields;
