@@ -15,15 +15,35 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// The code for a queue, whose indices `parts` check and keep.
-static QueueCode codeOfQueue(const ExprRef &place, std::vector<StmtRef> &parts) {
+/// Adds to `parts` the failure at an index that is not declared, and returns the place with its indices computed. It
+/// fails as an array does, because a bound would excuse a value that only leaves the range of a variable.
+static ExprRef withDeclaredIndices(const ExprRef &place, SMRange use, std::vector<StmtRef> &parts) {
   const DataType *declared = rootOf(*place)->indexTypes.data();
-  ExprRef queue = mapIndices(place, [&](const ExprRef &index, DataType) {
+  std::vector<ExprRef> tests;
+  ExprRef computed = mapIndices(place, [&](const ExprRef &index, DataType) {
+    DataType type = *declared++, all = DataType::range(type.low(), type.high());
+    if (staysWithin(*index, all) && !type.hasGaps())
+      return index;
+    ExprRef kept =
+        parts.emplace_back(assign(temporary("index", DataType(), index->range), index, index->range))->target;
+    tests.push_back(bothOf(isWithin(kept, all), avoidsGaps(kept, type)));
+    return kept;
+  });
+  if (tests.empty())
+    return place;
+  ExprRef tested = mapIndices(
+      computed, [&](const ExprRef &, DataType) { return choiceOf(joinAll(tests, bothOf), number(0), number(-1)); });
+  parts.push_back(simple(Kind::Evaluate, use, nullptr, memberOf(tested, 0)));
+  return computed;
+}
+
+/// The code for a queue, whose indices `parts` check and keep.
+static QueueCode codeOfQueue(const ExprRef &place, SMRange use, std::vector<StmtRef> &parts) {
+  const DataType *declared = rootOf(*place)->indexTypes.data();
+  ExprRef queue = mapIndices(withDeclaredIndices(place, use, parts), [&](const ExprRef &index, DataType) {
     ExprRef kept = temporary("index", DataType::range(declared->low(), declared->high()), index->range);
-    parts.push_back(assign(kept, index, index->range));
-    if (declared->hasGaps())
-      parts.push_back(simple(Kind::Assert, index->range, nullptr, avoidsGaps(kept, *declared)));
     ++declared;
+    parts.push_back(assign(kept, index, index->range));
     return kept;
   });
   std::vector<ExprRef> fields;
@@ -38,7 +58,7 @@ static StmtRef anyOfWays(const std::vector<StmtRef> &ways) {
 
 static StmtRef lowerQueueUse(const Stmt &s) {
   std::vector<StmtRef> parts, ways;
-  QueueCode queue = codeOfQueue(s.value(), parts);
+  QueueCode queue = codeOfQueue(s.value(), s.range, parts);
   ExprRef message = temporary("message", s.value()->type.element(), s.value()->range);
   if (s.kind == Kind::Clear) {
     parts.push_back(queue.clear());
