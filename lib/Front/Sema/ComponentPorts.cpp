@@ -3,6 +3,7 @@
 #include "ComponentPorts.h"
 #include "ExprChecker.h"
 
+#include "tenon/IR/Types/ValueText.h"
 #include "tenon/Support/NameSuggestion.h"
 
 #include "llvm/ADT/Sequence.h"
@@ -93,6 +94,26 @@ bool ComponentPorts::action(LabelId label, const ir::Name &name) {
   return checkAction(label, name.range);
 }
 
+/// For each part of one label of a name, the words that an index with data could put there.
+static std::vector<StringSet<>> computedWords(LabelPath label, const ir::Name &name, const LabelTable &labels) {
+  std::vector<StringSet<>> words(label.size());
+  size_t at = 0;
+  for (const ir::Name::Part &part : name.parts) {
+    if (at >= label.size())
+      break;
+    DataType type = part.index ? part.index->type : DataType();
+    if (type.isEnum() || type == DataType::boolean())
+      for (DynamicAPInt value(0); value < type.valueCount(); ++value)
+        words[at].insert(textOf(type, Rational(value)));
+    size_t length = 1;
+    for (LabelId written : part.labels)
+      if (startsWith(label.drop_front(at), labels.path(written)))
+        length = std::max(length, labels.path(written).size());
+    at += length;
+  }
+  return words;
+}
+
 bool ComponentPorts::clearsUndeclared(LabelId label, const ir::Name &name) {
   LabelPath path = labels.path(label);
   if (path.size() < 2 || !path.back().text().ends_with("clear"))
@@ -100,17 +121,12 @@ bool ComponentPorts::clearsUndeclared(LabelId label, const ir::Name &name) {
   if (std::optional<LabelId> owner = labels.find(path.drop_back()); owner && analyzer.findChannel(*owner))
     return false;
   // A number is always an index. A word is one only if it is computed, since `c[all]` is the label `c.all`.
-  std::map<size_t, DataType> computed;
-  for (size_t at = 0; const ir::Name::Part &part : name.parts) {
-    if (part.index && part.index->type.isEnum())
-      computed[at] = part.index->type;
-    at += part.index || part.labels.empty() ? 1 : labels.path(part.labels.front()).size();
-  }
+  std::vector<StringSet<>> computed = computedWords(path, name, labels);
   return any_of(channels, [&](const ChannelModel &channel) {
     LabelPath declared = channel.buffer ? labels.path(channel.buffer->alphabet.front()) : LabelPath();
     return declared.size() == path.size() && declared.back() == path.back() && all_of(seq(path.size()), [&](size_t at) {
              return declared[at] == path[at] || (declared[at].isNumber() && path[at].isNumber()) ||
-                    (computed.contains(at) && !declared[at].isNumber() && computed.at(at).find(declared[at].text()));
+                    (!declared[at].isNumber() && computed[at].contains(declared[at].text()));
            });
   });
 }
