@@ -189,7 +189,9 @@ ExprRef ExprChecker::index(const ast::Expr &e, DataType array, StringRef root, E
   ExprRef position =
       index && own.low() != 0 ? ir::binary(Op::Subtract, index, ir::number(own.low()), index->range) : index;
   bool hasGaps = declared && declared->hasGaps();
-  if (!index || (staysWithin(*index, all) && !hasGaps))
+  // Within a step, a variable that a bound reads may be below its range.
+  bool mayBeStretched = index && !index->constant && !analyzer.namedByBounds.empty();
+  if (!index || (staysWithin(*index, all) && !hasGaps && !mayBeStretched))
     return position;
   if (index->constant && !staysWithin(*index, all) && !situation.defersFailures)
     return operators().reject(index->range, "there is no element " + printInteger(index->number()) + " in '" + root +
