@@ -6,6 +6,7 @@
 #include "InterfaceNames.h"
 #include "JoinedNames.h"
 #include "MessageSource.h"
+#include "Occurrences.h"
 #include "OpenPart.h"
 #include "OutsideAccesses.h"
 
@@ -437,6 +438,18 @@ static std::string whyNotCovered(const InterfaceReport &report, const InterfaceQ
   return whyConditionsAreOpen(data, question.observer, shared, model);
 }
 
+/// An interface allows a clearing that its subject never does, like any action that the subject refuses.
+static void noteClearings(InterfaceEvidence &found, const SystemModel &data, LabelTable &labels) {
+  std::vector<std::string> seen;
+  for (const SystemLeaf &buffer : make_filter_range(data.leaves, isBufferLeaf))
+    for (LabelId clearing : labelsInSystem(buffer.component->alphabet.front(), buffer, labels))
+      if (StringRef name = labels.text(clearing); is_contained(found.report->alphabet, name))
+        seen.push_back(name.str());
+  if (!seen.empty())
+    found.notes.push_back("it does not cover an environment that clears a buffer by itself, with " +
+                          join(seen, " or "));
+}
+
 /// An environment can only watch and block what the parts of a system say to each other. If the model has one that
 /// joins in, a run to ERROR still stands, but no claim of safety does.
 static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<InterfaceEvidence> found, Lowering &lowering,
@@ -452,6 +465,8 @@ static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<Interfa
     return std::nullopt;
   std::string name = question.componentName(model).str();
   if (joined && !joined->inSubject) {
+    if (data)
+      noteClearings(*found, *data, *model.labels);
     if (joined->inProperty)
       found->notes.push_back("it does not cover a composition in which '" +
                              model.labels->text(*joined->inProperty).str() + "' can happen without " + name);
