@@ -2,12 +2,15 @@
 
 #include "AtomicSteps.h"
 
+#include "LoopBounds.h"
+
 #include "tenon/Core/Program/ArrayTerms.h"
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/IR/Code/Walk.h"
 #include "tenon/IR/Passes/Stretching.h"
 
+#include "llvm/ADT/SmallPtrSet.h"
 #include "llvm/Support/SaveAndRestore.h"
 
 #include <map>
@@ -28,26 +31,33 @@ public:
     ArrayRef<ChannelModel> channels = {};
     StepRules rules = {};
     bool rangesEndLoops = false; ///< They do so even on a way on which a value may have left its range.
+    bool keepsLoops = true;      ///< Otherwise each is written out, which may make more of its results constant.
   };
 
   AtomicRunner(const Frame &frame, TermContext &terms, std::optional<Diagnostic> &problem)
       : channels(frame.channels), rangeTests(frame.rules.tests), elastic(frame.rules.elastic),
-        makesAttempts(frame.rules.makesAttempts), rangesEndLoops(frame.rangesEndLoops), ownVariables(frame.firstShared),
-        stateVariables(frame.firstTemporary), variables(frame.variables), terms(terms), problem(problem),
-        expressions(terms, variables, frame.idOf), unranged(terms, variables, frame.idOf) {
+        makesAttempts(frame.rules.makesAttempts), rangesEndLoops(frame.rangesEndLoops), keepsLoops(frame.keepsLoops),
+        ownVariables(frame.firstShared), stateVariables(frame.firstTemporary), variables(frame.variables), terms(terms),
+        problem(problem), expressions(terms, variables, frame.idOf), unranged(terms, variables, frame.idOf) {
     unranged.trustsRanges = false;
   }
 
-  DefinedTerm compute(const ir::Expr &computation, FailureCauses &causes) {
+  ComputedBody compute(const ir::Stmt &body, const DenseMap<const ir::Variable *, VariableId> &own) {
     Way start;
     start.now.failure = never;
-    Ways ways = run(*computation.body, std::move(start));
-    if (problem)
-      return {terms.number(sortOf(computation.type), {}), never};
-    assert(ways.size() == 1 && "the function neither waits nor chooses");
-    Term value = valueOf(computation.operand(0), ways.front());
-    causes = ways.front().step.action.causes;
-    return {value, terms.notOf(ways.front().now.failure)};
+    Ways ways = run(body, std::move(start));
+    assert((problem || ways.size() == 1) && "the function neither waits nor chooses");
+    Way way = problem ? Way() : std::move(ways.front());
+    ComputedBody result{.defined = problem ? never : terms.notOf(way.now.failure),
+                        .causes = way.step.action.causes,
+                        .reads = earlyReads};
+    // The order of the ids keeps that of the terms free of addresses.
+    std::map<VariableId, const ir::Variable *> byId;
+    for (auto [variable, id] : own)
+      byId[id] = variable;
+    for (auto [id, variable] : byId)
+      result.values[variable] = current(way, id);
+    return result;
   }
 
   std::vector<AtomicStep> steps(ArrayRef<StepPath::Piece> pieces, bool withHalves, bool withConstants) {
@@ -105,6 +115,10 @@ private:
   };
   using Ways = std::vector<Way>;
 
+  ArrayRef<ProgramVariable> trustedVariables() const {
+    return rangeTests == RangeTests::Never ? ArrayRef<ProgramVariable>() : variables;
+  }
+
   Term simplified(Term term) const { return ranges.simplified(term); }
   Diagnostic &refuse(SMRange where, const Twine &message) {
     return problem.emplace(Diagnostic{Severity::Error, where, message.str(), {}});
@@ -120,24 +134,6 @@ private:
     return id < stateVariables ? terms.variable(id, variables[id].sort) : constantOf(terms, leastValue(variables[id]));
   }
 
-  /// An element in terms of the variables' own elements, so that no engine has to build the arrays in between.
-  Term elementOf(Term array, Term index) {
-    if (Term known = elements.lookup({array, index}))
-      return known;
-    Term element = terms.select(array, index);
-    if (element->op() == TermOp::Select) {
-      Term rest = element->operand(0), at = element->operand(1);
-      if (rest->op() == TermOp::Fill)
-        element = rest->operand(0);
-      else if (rest->op() == TermOp::Store)
-        element =
-            terms.ifThenElse(terms.equal(at, rest->operand(1)), rest->operand(2), elementOf(rest->operand(0), at));
-      else if (rest->op() == TermOp::IfThenElse)
-        element = terms.ifThenElse(rest->operand(0), elementOf(rest->operand(1), at), elementOf(rest->operand(2), at));
-    }
-    return elements[{array, index}] = element;
-  }
-
   Term substituted(Term term, const Way &way, DenseMap<Term, Term> &done) {
     if (term->operands().empty())
       return term->op() != TermOp::Variable ? term : current(way, term->variable());
@@ -149,7 +145,7 @@ private:
     // Sums are flat, so one that is added to itself would double in length each time.
     if (term->op() == TermOp::Add && operands.size() == 2 && operands[0] == operands[1])
       return done[term] = terms.multiply(terms.number(term->sort(), DynamicAPInt(2)), operands[0]);
-    return done[term] = term->op() == TermOp::Select ? elementOf(operands[0], operands[1])
+    return done[term] = term->op() == TermOp::Select ? elements.of(operands[0], operands[1])
                                                      : terms.make(term->op(), operands, term->sort());
   }
 
@@ -222,7 +218,7 @@ private:
   std::vector<Term> scalarsOf(Term value) {
     std::vector<Term> scalars;
     for (uint64_t i = 0; i < value->sort().length; ++i)
-      scalars.push_back(elementOf(value, terms.integer(static_cast<int64_t>(i))));
+      scalars.push_back(elements.of(value, terms.integer(static_cast<int64_t>(i))));
     return scalars.empty() ? std::vector{value} : scalars;
   }
 
@@ -282,7 +278,7 @@ private:
       if (index)
         checkRange(way, type,
                    terms.ifThenElse(simplified(expressions.isInside(index, type.sort)),
-                                    elementOf(current(way, id), index), terms.number(Sort::integer(), *type.low)));
+                                    elements.of(current(way, id), index), terms.number(Sort::integer(), *type.low)));
       else if (type.sort.kind == SortKind::Array)
         storedArray(way, type, current(way, id), /*checks=*/true);
       else
@@ -345,18 +341,61 @@ private:
     isBranch ? assume(way, outcome) : await(way, outcome);
   }
 
-  /// The value that a whole array gets. A short one is made of its elements, and a long one is checked by a loop.
+  /// Whether the elements of an array stand at positions that only a run can tell.
+  static bool hasComputedPositions(Term array, SmallPtrSetImpl<Term> &seen) {
+    for (; array->op() == TermOp::Store; array = array->operand(0))
+      if (!isConstant(array->operand(1)))
+        return true;
+    if (array->op() == TermOp::IfThenElse)
+      return seen.insert(array).second &&
+             (hasComputedPositions(array->operand(1), seen) || hasComputedPositions(array->operand(2), seen));
+    return is_contained({TermOp::Copy, TermOp::Result, TermOp::Index}, array->op());
+  }
+
+  /// A condition without loops that holds wherever an array has an element outside of a range.
+  Term mayLeaveRange(const ProgramVariable &type, Term array, DenseMap<Term, Term> &done) {
+    if (Term known = done.lookup(array))
+      return known;
+    auto isOutside = [&](Term value) {
+      return simplified(terms.notOf(withinRange(terms, type, value, /*element=*/true)));
+    };
+    auto of = [&](unsigned operand) { return mayLeaveRange(type, array->operand(operand), done); };
+    TermBounds bounds = ranges.bounds(array);
+    Term result = terms.boolean(true);
+    if (bounds.low && bounds.high && !(*bounds.low < *type.low) && !(*type.high < *bounds.high))
+      result = never;
+    else if (array->op() == TermOp::Store)
+      result = terms.orOf({isOutside(array->operand(2)), of(0)});
+    else if (array->op() == TermOp::Fill)
+      result = isOutside(array->operand(0));
+    else if (array->op() == TermOp::IfThenElse)
+      result = terms.orOf({of(1), of(2)});
+    else if (array->op() == TermOp::Copy)
+      result = terms.orOf({of(0), mayLeaveRange(type, CopyParts(array).source, done)});
+    return done[array] = result;
+  }
+
+  void checkByLoop(Way &way, const ProgramVariable &type, Term array) {
+    if (!type.low || rangeTests == RangeTests::Never)
+      return;
+    Term last = terms.integer(static_cast<int64_t>(type.sort.length) - 1),
+         inside = terms.number(Sort::integer(), *type.low);
+    Term at = terms.index(FirstOwnIndex, DynamicAPInt(0), last->constant().numerator),
+         element = terms.select(array, at);
+    Term isOutside = simplified(terms.notOf(withinRange(terms, type, element, /*element=*/true)));
+    DenseMap<Term, Term> done;
+    checkRange(way, type,
+               terms.ifThenElse(mayLeaveRange(type, array, done),
+                                terms.bind(TermOp::First, at, terms.integer(0), last, isOutside, element, inside),
+                                inside));
+  }
+
+  /// The value that a whole array gets. A short one is made of its elements, and any other is checked by a loop.
   Term storedArray(Way &way, const ProgramVariable &type, Term array, bool checks) {
-    constexpr int64_t Short = 64;
-    if (auto length = static_cast<int64_t>(type.sort.length); length > Short) {
-      if (!checks || !type.low)
-        return array;
-      Term at = terms.index(FirstOwnIndex, DynamicAPInt(0), DynamicAPInt(length - 1)),
-           element = terms.select(array, at);
-      Term isOutside = simplified(terms.notOf(withinRange(terms, type, element, /*element=*/true)));
-      checkRange(way, type,
-                 terms.bind(TermOp::First, at, terms.integer(0), terms.integer(length - 1), isOutside, element,
-                            terms.number(Sort::integer(), *type.low)));
+    constexpr uint64_t Short = 64;
+    if (SmallPtrSet<Term, 8> seen; type.sort.length > Short || hasComputedPositions(array, seen)) {
+      if (checks)
+        checkByLoop(way, type, array);
       return array;
     }
     std::vector<Term> scalars = scalarsOf(array);
@@ -717,8 +756,17 @@ private:
     return taken;
   }
 
-  Ways runLoop(const ir::Stmt &loop, Ways ways) {
-    constexpr unsigned MaxRounds = 256;
+  /// Runs the body of a loop and what follows it, and returns the ways that come to its next test.
+  Ways runBody(const ir::Stmt &loop, Ways ways, Ways &left) {
+    for (Way &way : joined(advance(*loop.loopBody(), std::exchange(ways, {})), Kind::Continue))
+      (way.step.exit == Kind::Block ? ways : left).push_back(std::move(way));
+    // Once a way has failed, more rounds could only change its partner. So a counter's range bounds its loop.
+    for (Way &way : advance(*loop.loopStep(), std::exchange(ways, {})))
+      (way.surelyFails && (!needsPartner || way.step.communication) ? left : ways).push_back(std::move(way));
+    return ways;
+  }
+
+  Ways writeOutLoop(const ir::Stmt &loop, Ways ways) {
     Ways left;
     if (loop.kind == Kind::While)
       ways = branch(loop, std::move(ways), left);
@@ -735,15 +783,231 @@ private:
       if (isEndless)
         refuse(loop.range, "within one step a loop needs a constant bound, of at most " + Twine(MaxRounds) + " rounds")
             .note("count them in a variable that is set within the step: `for (int i = 0; i < N; i++)`");
-      for (Way &way : joined(advance(*loop.loopBody(), std::exchange(ways, {})), Kind::Continue))
-        (way.step.exit == Kind::Block ? ways : left).push_back(std::move(way));
-      // Once a way has failed, more rounds could only change its partner. So a counter's range bounds its loop.
-      for (Way &way : advance(*loop.loopStep(), std::exchange(ways, {})))
-        (way.surelyFails && (!needsPartner || way.step.communication) ? left : ways).push_back(std::move(way));
-      ways = branch(loop, std::move(ways), left);
+      ways = branch(loop, runBody(loop, std::move(ways), left), left);
     }
     return problem ? Ways() : joined(std::move(left), Kind::Break);
   }
+
+  //===--------------------------------------------------------------------===//
+  // Loops that stay loops
+  //===--------------------------------------------------------------------===//
+
+  /// The conditions that a way keeps beside its variables, and that a loop may have to carry as well.
+  static std::array<Term *, 5> flagsOf(Way &way) {
+    return {&way.now.failure, &way.overflow, &way.lateFailure, &way.hasRead, &way.overwrites};
+  }
+
+  /// One round of a loop, which begins with an index in the place of each value that it may change.
+  struct Round {
+    std::map<VariableId, Term> indices;
+    std::array<Term, 5> flagIndices = {};
+    std::vector<Stretched> stretched = {};
+
+    Term test = nullptr;
+    std::vector<CarriedValue> values = {}; ///< First come those of `indices`.
+    /// These leave the loop. The last is the way that goes on, with the values from before the round.
+    Ways ways = {};
+  };
+
+  /// The id tells the index from all that can be free in a value. A function has more variables than its caller.
+  Term carriedIndex(size_t number, const Sort &sort, const IndexRange &range) {
+    return terms.index(FirstCarriedIndex + number * MaxLoopDepth + loopDepth, sort, range);
+  }
+
+  /// The variables that a loop stores to, each with an index that has its declared range.
+  std::map<VariableId, Term> indicesFor(const ir::Stmt &loop) {
+    std::map<VariableId, Term> indices;
+    contains(loop, [&](const ir::Stmt &s) {
+      for (const ir::ExprRef &part : s.target ? partsOf(s.target) : ArrayRef<ir::ExprRef>()) {
+        VariableId id = expressions.idOf(*rootOf(*part));
+        const ProgramVariable &variable = variables[id];
+        indices[id] =
+            carriedIndex(2 * id, variable.sort,
+                         variable.low ? IndexRange{variable.low->numerator, variable.high->numerator} : IndexRange());
+      }
+      return false;
+    });
+    return indices;
+  }
+
+  /// The way at the beginning of a round.
+  Way wayInto(const Round &round, Way way) const {
+    for (auto [id, index] : round.indices)
+      way.values[id] = index;
+    for (auto [flag, index] : zip(flagsOf(way), round.flagIndices))
+      *flag = index ? index : *flag;
+    way.stretched = round.stretched;
+    return way;
+  }
+
+  /// Fills in the rest of a round. It is false unless exactly one way goes on, and none has an access to note.
+  bool runRound(const ir::Stmt &loop, Way &before, Round &round) {
+    SaveAndRestore deeper(loopDepth, loopDepth + 1);
+    SaveAndRestore sameReads(earlyReads);
+    SaveAndRestore sameCount(statements);
+    std::vector<PlaceAccess> readsBefore = earlyReads;
+    Ways &left = round.ways = {}, ways = only(wayInto(round, before));
+    if (loop.kind == Kind::While)
+      ways = runBody(loop, branch(loop, std::move(ways), left), left);
+    else
+      ways = branch(loop, runBody(loop, std::move(ways), left), left);
+    ways = joined(std::move(ways));
+    auto hasAccessed = [&](const Way &way) { return way.step.action.accesses != before.step.action.accesses; };
+    if (std::exchange(problem, std::nullopt) || ways.size() != 1 || earlyReads != readsBefore ||
+        any_of(concat<Way>(ways, left), hasAccessed))
+      return false;
+    Way &goesOn = left.emplace_back(std::move(ways.front()));
+    round.test = terms.andOf(ArrayRef(goesOn.now.guard).drop_front(before.now.guard.size()));
+    round.values.clear();
+    for (auto [id, index] : round.indices)
+      round.values.push_back({index, current(before, id), std::exchange(goesOn.values[id], index)});
+    for (auto [index, first, next] : zip(round.flagIndices, flagsOf(before), flagsOf(goesOn)))
+      if (index)
+        round.values.push_back({index, orNever(*first), orNever(*next)});
+    return true;
+  }
+
+  /// A round is run on the guess that ranges hold and flags stay. This withdraws what it has refuted, and says whether
+  /// there was anything.
+  bool correctGuesses(Way &before, Round &round) {
+    bool hasChanged = false;
+    LoopBounds bounds(round.test, trustedVariables(), terms);
+    for (auto [index, value] : zip_first(make_second_range(round.indices), round.values))
+      if (!bounds.keepsRange(value)) {
+        index = terms.index(index->variable(), index->sort(), {});
+        hasChanged = true;
+      }
+    Way &after = round.ways.back();
+    for (auto [number, index, first, next] : enumerate(round.flagIndices, flagsOf(before), flagsOf(after)))
+      if (!index && orNever(*first) != orNever(*next)) {
+        index = carriedIndex(2 * (variables.size() * round.flagIndices.size() + number) + 1, Sort::boolean(), {});
+        hasChanged = true;
+      }
+    for (Stretched place : after.stretched) {
+      place.index = is_contained(before.stretched, place) ? place.index : nullptr;
+      if (!is_contained(round.stretched, place)) {
+        round.stretched.push_back(place);
+        hasChanged = true;
+      }
+    }
+    return hasChanged;
+  }
+
+  /// It is empty if the loop has no known bound.
+  std::optional<int64_t> mostRoundsOf(const ir::Stmt &loop, const Round &round) {
+    constexpr int64_t MostRounds = 1 << 20;
+    std::optional<DynamicAPInt> least;
+    LoopBounds bounds(round.test, trustedVariables(), terms);
+    for (const CarriedValue &value : round.values)
+      if (std::optional<DynamicAPInt> rounds = bounds.roundsBy(value); rounds && (!least || *rounds < *least))
+        least = rounds;
+    if (!least && loop.type.isFinite())
+      least = loop.type.valueCount() - 1;
+    return least && *least <= MostRounds ? std::optional(static_cast<int64_t>(*least)) : std::nullopt;
+  }
+
+  /// Copies of a round have constants in the place of its counter, which makes them quicker and tells the reductions
+  /// more. That pays for few rounds, for plain ones, and for those that all run anyway.
+  static bool isWorthWritingOut(const Round &round, int64_t rounds) {
+    constexpr int64_t FewRounds = 4, FewPlainRounds = 32;
+    if (round.test->hasBinders() ||
+        any_of(round.values, [](const CarriedValue &one) { return one.next->hasBinders(); }))
+      return rounds <= FewRounds;
+    return rounds <= (round.test->hasVariables() ? FewPlainRounds : MaxRounds);
+  }
+
+  /// The results of a loop that ends where a test fails. The temporaries that belong to its body are mostly of no use
+  /// behind it, so they come from a second loop, which then never runs.
+  std::vector<Term> resultsOf(const Round &round, Term test, int64_t rounds, const Way &before) {
+    SmallPtrSet<Term, 16> needed(test->freeIndices().begin(), test->freeIndices().end());
+    for (auto [id, index] : round.indices)
+      if (id < stateVariables || before.values.contains(id))
+        needed.insert(index);
+    needed.insert(round.flagIndices.begin(), round.flagIndices.end());
+    for (size_t known = 0; std::exchange(known, needed.size()) != needed.size();)
+      for (const CarriedValue &one : round.values)
+        if (needed.contains(one.index))
+          needed.insert(one.next->freeIndices().begin(), one.next->freeIndices().end());
+    std::vector<CarriedValue> lasting;
+    copy_if(round.values, std::back_inserter(lasting),
+            [&](const CarriedValue &one) { return needed.contains(one.index); });
+    std::vector<Term> results = terms.loop(rounds, test, round.values);
+    std::vector<Term> ofLasting = terms.loop(rounds, test, lasting);
+    for (auto next = ofLasting.begin(); auto [value, result] : zip(round.values, results))
+      if (needed.contains(value.index))
+        result = *next++;
+    return results;
+  }
+
+  /// Puts values in the place of the indices of a round.
+  void instantiate(ArrayRef<Term *> places, const Round &round, ArrayRef<Term> values) {
+    std::vector<Term> indices, all;
+    for (const CarriedValue &value : round.values)
+      indices.push_back(value.index);
+    for (Term *place : places)
+      all.push_back(orNever(*place));
+    terms.instantiate(all, indices, values);
+    for (auto [place, term] : zip(places, all))
+      *place = *place ? term : nullptr;
+  }
+
+  /// The ways behind a loop are those that leave its last round. A failure is explained by the first round that has
+  /// one.
+  Ways waysBehind(Round round, int64_t rounds, const Way &before) {
+    size_t earlierCauses = before.step.action.causes.all.size();
+    std::vector<Term> isSound{round.test};
+    for (const Cause &cause : drop_begin(round.ways.back().step.action.causes.all, earlierCauses))
+      isSound.push_back(terms.notOf(cause.condition));
+    Ways ways = joined(std::move(round.ways), Kind::Break);
+    std::vector<Term *> places, explanations;
+    for (Way &way : ways) {
+      append_range(places, make_pointer_range(way.now.guard));
+      append_range(places, flagsOf(way));
+      for (auto &[id, value] : way.values)
+        places.push_back(&value);
+      for (Stretched &place : way.stretched)
+        places.push_back(&place.index);
+      for (Cause &cause : drop_begin(way.step.action.causes.all, earlierCauses))
+        append_range(explanations, std::array{&cause.condition, &cause.value});
+    }
+    instantiate(places, round, resultsOf(round, round.test, rounds, before));
+    instantiate(explanations, round, terms.loop(rounds, terms.andOf(isSound), round.values));
+    return ways;
+  }
+
+  /// Whether each round continues the one way on which it begins.
+  static bool hasPlainRounds(const ir::Stmt &loop, const Way &way) {
+    return !contains(loop, [&](const ir::Stmt &s) {
+      // Behind a message, a wait may move in front of it (see assume()).
+      return s.meetsPartner() || s.asksFairness() ||
+             is_contained({Kind::Pick, Kind::Select, Kind::Confined, Kind::Reply}, s.kind) ||
+             (s.kind == Kind::Assume && way.step.action.communicates());
+    });
+  }
+
+  /// The ways behind a loop that becomes a term of its own. There is no result if it has to be written out.
+  std::optional<Ways> keepLoop(const ir::Stmt &loop, Way &way) {
+    if (!keepsLoops || loopDepth == MaxLoopDepth || way.surelyFails || !hasPlainRounds(loop, way))
+      return std::nullopt;
+    Round round{.indices = indicesFor(loop), .stretched = way.stretched};
+    do
+      if (!runRound(loop, way, round))
+        return std::nullopt;
+    while (correctGuesses(way, round));
+    std::optional<int64_t> rounds = mostRoundsOf(loop, round);
+    if (!rounds || isWorthWritingOut(round, *rounds))
+      return std::nullopt;
+    return waysBehind(std::move(round), *rounds, way);
+  }
+
+  Ways runLoop(const ir::Stmt &loop, Way way) {
+    std::optional<Ways> ways = keepLoop(loop, way);
+    return ways ? std::move(*ways) : writeOutLoop(loop, only(std::move(way)));
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Statements
+  //===--------------------------------------------------------------------===//
 
   /// A name with data in it is a `select` with a Branch for each value that the types of its indices allow. This is the
   /// condition that an index has none of these, because a value has left its range earlier in the step.
@@ -845,7 +1109,7 @@ private:
     }
     case Kind::While:
     case Kind::DoWhile:
-      return runLoop(statement, only(std::move(way)));
+      return runLoop(statement, std::move(way));
     case Kind::Select:
     case Kind::Confined:
       return runSelect(statement, std::move(way));
@@ -935,25 +1199,27 @@ private:
   }
 
   /// The layout numbers the indices of binders from 0.
-  static constexpr uint32_t FirstOwnIndex = 1 << 30;
+  static constexpr uint32_t FirstOwnIndex = 1 << 30, FirstCarriedIndex = 3U << 30;
+  /// Loops that lie deeper within each other are written out, and then have at most so many rounds.
+  static constexpr unsigned MaxLoopDepth = 4, MaxRounds = 256;
 
   ArrayRef<ChannelModel> channels;
   RangeTests rangeTests;
   BitVector elastic;
-  bool makesAttempts, rangesEndLoops;
+  bool makesAttempts, rangesEndLoops, keepsLoops;
   VariableId ownVariables;
   VariableId stateVariables; ///< How many of `variables` are no temporaries.
   ArrayRef<ProgramVariable> variables;
   TermContext &terms;
-  mutable RangeSimplifier ranges{rangeTests == RangeTests::Never ? ArrayRef<ProgramVariable>() : variables, terms};
+  mutable RangeSimplifier ranges{trustedVariables(), terms};
   RangeSimplifier declaredRanges{variables, terms};
   Term never = terms.boolean(false);
   Term withheldFailure = never; ///< What evaluateBranch() has taken from the way at work.
   std::optional<Diagnostic> &problem;
   DataTerms expressions, unranged;
-  DenseMap<std::pair<Term, Term>, Term> elements;
+  ArrayElements elements{terms};
   SMRange running; ///< The innermost statement that is being run.
-  unsigned choices = 0, statements = 0;
+  unsigned choices = 0, statements = 0, loopDepth = 0;
   bool needsPartner = false; ///< Some way through the step has a communication, a call or an action.
   enum class RangeTest { Now, Late, AtEnd } rangeTest = RangeTest::Now; ///< It is Now except within a store.
   Stretched storing{};
@@ -969,8 +1235,7 @@ FailureCauses::Cause causeOf(const ir::Stmt &assertion) {
   return {FailureCauses::Kind::Assertion, nullptr, assertion.range};
 }
 
-DefinedTerm computedTerm(const ir::Expr &computation, DataTerms &outer, FailureCauses &causes,
-                         std::vector<PlaceAccess> &reads) {
+ComputedBody computeBody(const ir::Expr &computation, DataTerms &outer) {
   std::vector<ProgramVariable> variables = outer.variables;
   auto first = static_cast<VariableId>(variables.size());
   DenseMap<const ir::Variable *, VariableId> own;
@@ -992,9 +1257,17 @@ DefinedTerm computedTerm(const ir::Expr &computation, DataTerms &outer, FailureC
          if (const ir::Variable *root = isStretchedValue(e) ? rootOf(e.operand(0)) : nullptr)
            variables[idOf(*root)].low = variables[idOf(*root)].high = std::nullopt;
        }});
-  AtomicRunner runner({variables, first, first, idOf}, outer.terms, outer.problem);
-  DefinedTerm result = runner.compute(computation, causes);
-  reads = std::move(runner.earlyReads);
+  std::optional<Diagnostic> obstacle;
+  ComputedBody result;
+  for (bool keepsLoops : {true, false}) {
+    obstacle = outer.problem;
+    AtomicRunner runner({variables, first, first, idOf, {}, {}, /*rangesEndLoops=*/false, keepsLoops}, outer.terms,
+                        obstacle);
+    result = runner.compute(*computation.body, own);
+    if (!obstacle)
+      break;
+  }
+  outer.problem = obstacle;
   return result;
 }
 
@@ -1018,16 +1291,22 @@ std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Mode
   // it has them only because of what it has stored in shared variables. It then gets no halves, and is still good in a
   // system whose partners leave these alone.
   // Under a bound, the ranges end a loop only if nothing else does.
+  // A loop may be bounded only by the result of an earlier one that is written out.
+  constexpr std::pair<bool, bool> Attempts[] = {{false, true}, {false, false}, {true, true}, {true, false}};
+  bool hasLoops = any_of(pieces, [](const StepPath::Piece &piece) {
+    return piece.edge->action && contains(*piece.edge->action, std::mem_fn(&ir::Stmt::isLoop));
+  });
   std::optional<Diagnostic> obstacle = problem;
   bool leavesRange = false;
   for (bool rangesEndLoops : {false, true})
     for (bool withHalves : {true, false})
-      for (bool withConstants : {false, true}) {
-        if (problem || (withHalves && own == state) || (withConstants && !picks) ||
+      for (auto [withConstants, keepsLoops] : Attempts) {
+        if (problem || (withHalves && own == state) || (withConstants && !picks) || (!keepsLoops && !hasLoops) ||
             (rangesEndLoops && rules.tests != RangeTests::AfterBound))
           continue;
         obstacle.reset();
-        AtomicRunner runner({variables, own, state, idOf, model.channels, rules, rangesEndLoops}, terms, obstacle);
+        AtomicRunner runner({variables, own, state, idOf, model.channels, rules, rangesEndLoops, keepsLoops}, terms,
+                            obstacle);
         std::vector<AtomicStep> all = runner.steps(pieces, withHalves, withConstants);
         leavesRange |= runner.leavesRange;
         if (obstacle)

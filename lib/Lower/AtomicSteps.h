@@ -48,9 +48,8 @@ struct StepNotes {
 /// How an `assert` fails, without the condition.
 FailureCauses::Cause causeOf(const ir::Stmt &assertion);
 
-/// The value of an ir::Op::Do among the variables of `outer`, which also gets the problem if there is one.
-DefinedTerm computedTerm(const ir::Expr &computation, DataTerms &outer, FailureCauses &causes,
-                         std::vector<PlaceAccess> &reads);
+/// Runs the body of an ir::Op::Do among the variables of `outer`, which also gets the problem if there is one.
+ComputedBody computeBody(const ir::Expr &computation, DataTerms &outer);
 
 /// The steps that run the pieces of a path one after the other. `variables` are those of the component, followed by the
 /// shared ones that it uses and its temporaries. It sets `problem` if a way has two communications, or one and a shared

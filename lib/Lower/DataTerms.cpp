@@ -101,24 +101,30 @@ DefinedTerm DataTerms::compute(const ir::Expr &e) {
     touched[&e] = {access};
     return {terms.boolean(true), terms.boolean(true)};
   }
-  case ir::Op::Do: {
-    FailureCauses causes;
-    std::vector<PlaceAccess> reads;
-    DefinedTerm result = computedTerm(e, *this, causes, reads);
-    if (!reads.empty())
-      touched[&e] = std::move(reads);
-    for (const FailureCauses::Cause &cause : causes.all) {
-      llvm::StringRef why = cause.kind == FailureCauses::Kind::OutOfRange  ? "a value in a function is out of range"
-                            : cause.kind == FailureCauses::Kind::Assertion ? "an assertion in a function fails"
-                                                                           : cause.detail;
-      result.defined =
-          terms.orOf({result.defined, terms.andOf({unlessIgnored(why, terms.boolean(false)), cause.condition})});
-    }
-    return result;
-  }
+  case ir::Op::Do:
+    return lowerComputation(e);
   default:
     return lowerOperator(e);
   }
+}
+
+DefinedTerm DataTerms::lowerComputation(const ir::Expr &e) {
+  assert(e.operand(0).op == ir::Op::Variable && "the layout asks for whole columns of the result");
+  const ir::Variable *column = e.operand(0).variable.get();
+  ComputedBody &body = bodies[e.body.get()];
+  if (!body.values.contains(column))
+    body = computeBody(e, *this);
+  DefinedTerm result{body.values.lookup(column), body.defined};
+  if (!body.reads.empty())
+    touched[&e] = body.reads;
+  for (const FailureCauses::Cause &cause : body.causes.all) {
+    llvm::StringRef why = cause.kind == FailureCauses::Kind::OutOfRange  ? "a value in a function is out of range"
+                          : cause.kind == FailureCauses::Kind::Assertion ? "an assertion in a function fails"
+                                                                         : cause.detail;
+    result.defined =
+        terms.orOf({result.defined, terms.andOf({unlessIgnored(why, terms.boolean(false)), cause.condition})});
+  }
+  return result;
 }
 
 Term DataTerms::unlessIgnored(llvm::StringRef failure, Term defined) {
@@ -247,6 +253,8 @@ Term DataTerms::apply(const ir::Expr &expression, llvm::ArrayRef<Term> operands)
     return arrayOfElements(operands, terms);
   case ir::Op::Fill:
     return terms.fill(a, sort.length);
+  case ir::Op::Copy:
+    return terms.make(TermOp::Copy, operands, sort);
   case ir::Op::Element:
     return terms.select(a, b);
   case ir::Op::Then:
@@ -268,7 +276,7 @@ Term DataTerms::apply(const ir::Expr &expression, llvm::ArrayRef<Term> operands)
   case ir::Op::GreaterEqual:
     return terms.lessEqual(b, a);
   case ir::Op::Subtract:
-    return terms.subtract(a, b);
+    return a == b ? terms.number(sort, {}) : terms.subtract(a, b);
   case ir::Op::BitOr:
   case ir::Op::BitAnd:
   case ir::Op::BitXor:

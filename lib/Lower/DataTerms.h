@@ -21,6 +21,14 @@ struct DefinedTerm {
   Term defined = nullptr; ///< The constant `true` where it always is.
 };
 
+/// What the statements of an ir::Op::Do leave in their variables, and how they fail.
+struct ComputedBody {
+  llvm::DenseMap<const ir::Variable *, Term> values = decltype(values)();
+  Term defined = nullptr;
+  FailureCauses causes = {};
+  std::vector<PlaceAccess> reads = {};
+};
+
 using VariableIds = std::function<VariableId(const ir::Variable &)>;
 
 /// Turns expressions that have been laid out into terms. Shared nodes are done once.
@@ -48,6 +56,7 @@ public:
 private:
   DefinedTerm compute(const ir::Expr &e);
   DefinedTerm lowerOperator(const ir::Expr &e);
+  DefinedTerm lowerComputation(const ir::Expr &e);
   DefinedTerm lowerLazily(const ir::Expr &e);
   DefinedTerm lowerBinder(const ir::Expr &e);
   Term termOf(const ir::Variable &variable);
@@ -57,7 +66,8 @@ private:
   std::vector<PlaceAccess> accessesOfBinder(const ir::Expr &e);
 
   llvm::DenseMap<const ir::Expr *, DefinedTerm> done;
-  std::vector<llvm::StringRef> failures; ///< Those that have been lowered so far.
+  llvm::DenseMap<const ir::Stmt *, ComputedBody> bodies; ///< The columns of one value share theirs.
+  std::vector<llvm::StringRef> failures;                 ///< Those that have been lowered so far.
   llvm::StringRef ignoredFailure;
   /// It is empty until something with a Touch is lowered.
   llvm::DenseMap<const ir::Expr *, std::vector<PlaceAccess>> touched;

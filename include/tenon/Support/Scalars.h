@@ -80,17 +80,20 @@ enum class TermOp : uint8_t {
   Select,     ///< array, index (Int); outside the array: unspecified, the step must exclude it
   Store,      ///< array, index, value
   Fill,       ///< the array whose elements all are the operand
+  Copy,       ///< array, at, count, source, shift (see TermContext::copy())
   IntToReal,  ///<
   BitsToInt,  ///<
   IntToBits,  ///< modulo 2^width
   Power,      ///< base (Int, Real or Bits), exponent (Int); 0 for a negative exponent
-  Index,      ///< an Int that a binder or the choice of a step gives its values
+  Index,      ///< a binder, a loop or the choice of a step gives it its values; only that of a loop need not be an Int
   Exists,     ///< index, low, high, filter, body; it is the first binder (see TermContext::bind())
   Sum,        ///< likewise
   Minimum,    ///< likewise; 0 without a value
   Maximum,    ///< likewise
   First,      ///< index, low, high, filter, body, otherwise
   Tabulate,   ///< index, element; it is the last binder
+  Loop,       ///< rounds, test, and then index, first, next for each value that it carries; only a Result has it
+  Result,     ///< loop, the number of one of its values
 };
 
 /// A shift or a power is not computed if it makes a number longer by more than about so many binary digits.

@@ -24,7 +24,8 @@ static Verdict isNeverMet(const SystemModel &system, Work spent, Lowering &lower
   Budget share;
   share.inherit(lowering.theBudget());
   share.limitWork(2 * spent + options.engines->schedule().openingWork);
-  return known = decide({.aim = SafetyAim(), .programs = &*programs, .jobs = options.jobs}, *options.engines, share)
+  return known = decide({.aim = SafetyAim(), .programs = &*programs, .jobs = options.jobs, .wantsOnlyProof = true},
+                        *options.engines, share)
                      .verdict();
 }
 

@@ -22,6 +22,8 @@ static uint64_t evaluationCost(Term term) {
   uint64_t cost = parts.size();
   for (Term part : parts) {
     cost = SaturatingAdd(cost, part->sort().length);
+    if (part->op() == TermOp::Loop)
+      cost = SaturatingMultiply<uint64_t>(cost, LoopParts(part).rounds + 1);
     if (!isBinder(part->op()))
       continue;
     const auto &[least, most] = part->operand(0)->range();

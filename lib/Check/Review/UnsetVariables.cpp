@@ -41,7 +41,8 @@ void remarkOnUnsetVariables(const Answer &invariant, Lowering &lowering, const C
   share.inherit(lowering.theBudget());
   share.limitWork(2 * invariant.work + options.engines->schedule().firstRound);
   if (watched.empty() ||
-      decide({.aim = SafetyAim(), .programs = &*system}, *options.engines, share).verdict() != Verdict::Holds)
+      decide({.aim = SafetyAim(), .programs = &*system, .wantsOnlyProof = true}, *options.engines, share).verdict() !=
+          Verdict::Holds)
     return;
   Diagnostic &remark = lowering.theDiagnostics().remark(Warning::NeverSet, observer.range,
                                                         "'" + invariant.property + "' holds in " + invariant.system +

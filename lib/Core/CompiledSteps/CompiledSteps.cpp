@@ -64,13 +64,28 @@ private:
   size_t words() const { return Words ? Words : wordCount; }
   /// The rules of a station share a table until that gets large, or has cost much and still misses most of the time.
   /// Then each half gets its own, with fewer bits.
-  static bool isToBeSplit(const Memo &memo) {
+  bool isToBeSplit(const Memo &memo) const {
     constexpr Work MuchWork = 200'000;
     constexpr size_t FewRules = 4;
-    if (memo.isGivenUp || memo.rules.size() < 2)
-      return false;
-    return memo.size() >= FewEntries || (memo.rules.size() > FewRules && memo.work >= MuchWork && memo.missesOneIn(2));
+    bool isDue =
+        memo.size() >= FewEntries || (memo.rules.size() > FewRules && memo.work >= MuchWork && memo.missesOneIn(2));
+    return !memo.isGivenUp && isDue && middleOf(memo.rules) != 0;
   }
+
+  /// The position nearest to the middle that is not within a bundle. It is 0 if there is none.
+  size_t middleOf(ArrayRef<uint32_t> rules) const {
+    auto distanceOf = [&](size_t position) {
+      return std::abs(std::ssize(rules) / 2 - static_cast<ptrdiff_t>(position));
+    };
+    size_t best = 0;
+    for (size_t position = 1; position < rules.size(); ++position)
+      if (std::optional<uint32_t> bundle = table.rules[rules[position]].bundle;
+          (!bundle || bundle != table.rules[rules[position - 1]].bundle) &&
+          (best == 0 || distanceOf(position) < distanceOf(best)))
+        best = position;
+    return best;
+  }
+
   LLVM_ATTRIBUTE_ALWAYS_INLINE
   StepOutcomes outcomesOf(Memo &memo, const StepTable::Station *eager, const uint64_t *state) {
     StepOutcomes outcomes;
@@ -158,8 +173,8 @@ LLVM_ATTRIBUTE_NOINLINE void StepGenerator<Words, Records>::regroup(std::vector<
   for (Memo &memo : std::exchange(parts, {})) {
     if (isToBeSplit(memo)) {
       bytes -= memo.bytes();
-      addMemo(parts, memo.rules.take_front(memo.rules.size() / 2));
-      addMemo(parts, memo.rules.drop_front(memo.rules.size() / 2));
+      addMemo(parts, memo.rules.take_front(middleOf(memo.rules)));
+      addMemo(parts, memo.rules.drop_front(middleOf(memo.rules)));
     } else if (memo.isGivenUp && !parts.empty() && parts.back().isGivenUp) {
       bytes -= memo.bytes();
       static_cast<RuleGroup &>(parts.back()) = RuleGroup({parts.back().rules.begin(), memo.rules.end()});
@@ -384,7 +399,7 @@ bool CompiledSteps::isIncomplete() const {
 }
 
 bool CompiledSteps::hasLists() const {
-  return any_of(table->layout.flags, [](const PackedFlags &set) { return !set.list.empty(); });
+  return table->layout.isShortened;
 }
 
 uint64_t CompiledSteps::initialCount() const {

@@ -1,35 +1,88 @@
 //===- FusedRules.cpp - One routine for many steps ------------------------===//
+//
+// The branches of one `choose` are many steps, and each has one more that fails. Fused, they share the loop over the
+// values and all that they test.
+//
+//===----------------------------------------------------------------------===//
 
 #include "StepRunner.h"
-
-#include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-/// A rule can be fused with its neighbors if it always has the same steps, and each of them has at most one outcome.
-std::vector<RuleGroup::Part> StepRunner::fuse(ArrayRef<uint32_t> rules, const uint64_t *state) {
+/// The conditions that one part of the guard has in all steps.
+static std::vector<Term> commonConditions(ArrayRef<const PackedStep *> steps, PackedCode::Root PackedStep::*part) {
+  std::vector<Term> common = steps.empty() ? ArrayRef<Term>() : conjunctsOf(steps.front()->*part);
+  for (const PackedStep *step : steps)
+    std::erase_if(common, [&](Term condition) { return !is_contained(conjunctsOf(step->*part), condition); });
+  return common;
+}
+
+/// It leaves the part without code if its steps have choices, and nothing in common that narrows these down.
+void StepRunner::compile(RuleGroup::Part &part, const uint64_t *state) {
+  for (uint32_t rule : part.rules)
+    append_range(part.steps, make_pointer_range(table.stepsWithoutCode(rule, state)));
+  std::vector<Term> guards = commonConditions(part.steps, &PackedStep::guard),
+                    filters = commonConditions(part.steps, &PackedStep::filter);
+  std::vector<PackedCode::Command> commands;
+  for (const PackedStep *step : part.steps) {
+    uint64_t head = uint64_t(step->wakes) << 32 | commands.size() | (step->fails ? SuccessorBuffer::ErrorFlag : 0);
+    commands.push_back({{}, head, step->cleared, step->raised, step->updates});
+    for (ArrayRef<Term> own = conjunctsOf(step->guard), late = conjunctsOf(step->filter);
+         Term condition : concat<const Term>(own, late))
+      if (!is_contained(guards, condition) && !is_contained(filters, condition))
+        commands.back().conditions.push_back(condition);
+  }
+  ArrayRef<StepInput> inputs = part.steps.empty() ? ArrayRef<StepInput>() : ArrayRef(part.steps.front()->source.inputs);
+  auto code = std::make_shared<PackedCode>(table.layout, inputs);
+  if (!inputs.empty()) {
+    constexpr uint64_t FewRows = 64;
+    for (auto [choice, input] : zip_equal(part.steps.front()->choices, inputs))
+      part.choices.push_back({code->addScan(filters, input.name, FirstInput), choice.values});
+    if (any_of(part.choices, [](PackedStep::Choice one) { return one.scan == 0; }) && countValues(inputs) > FewRows)
+      return;
+    for (Term guard : guards)
+      part.commonGuards.push_back(code->add(guard));
+  }
+  part.routine = code->addCommands(inputs.empty() ? guards : filters, commands);
+  part.code = std::move(code);
+}
+
+/// A rule can be fused if it always has the same steps, and these receive nothing. Its neighbors need the same choices.
+/// A bundle keeps its code when the groups change. With `onlyBundles`, the other rules get none.
+std::vector<RuleGroup::Part> StepRunner::fuse(ArrayRef<uint32_t> rules, const uint64_t *state, bool onlyBundles) {
+  if (table.plan.namesSteps || table.asksWholePlace || keepsTrails)
+    return {{rules}};
+  auto inputsOf = [&](uint32_t rule) {
+    ArrayRef<PackedStep> steps = table.stepsWithoutCode(rule, state);
+    return steps.empty() ? ArrayRef<StepInput>() : ArrayRef(steps.front().source.inputs);
+  };
   auto canBeFused = [&](uint32_t rule) {
-    return !table.plan.namesSteps && !table.asksWholePlace && table.rules[rule].partners.empty() &&
-           all_of(stepsOf(rule, state), [](const PackedStep &step) { return step.source.inputs.empty(); });
+    return table.rules[rule].partners.empty() && (!onlyBundles || table.rules[rule].bundle) &&
+           all_of(table.stepsWithoutCode(rule, state), [&](const PackedStep &step) {
+             return step.received().empty() && inputsOf(rule).equals(step.source.inputs);
+           });
   };
   std::vector<RuleGroup::Part> parts;
   for (; !rules.empty(); rules = rules.drop_front(parts.back().rules.size())) {
-    if (!canBeFused(rules.front())) {
+    uint32_t first = rules.front();
+    if (!canBeFused(first)) {
       parts.push_back({rules.take_until(canBeFused)});
       continue;
     }
-    RuleGroup::Part &part = parts.emplace_back(RuleGroup::Part{rules.take_while(canBeFused)});
-    std::vector<PackedCode::Command> commands;
-    for (uint32_t rule : part.rules)
-      for (const PackedStep &step : stepsOf(rule, state)) {
-        uint64_t head = uint64_t(step.wakes) << 32 | commands.size() | (step.fails ? SuccessorBuffer::ErrorFlag : 0);
-        commands.push_back({step.guard.term, head, step.cleared, step.raised, step.updates});
-        part.steps.push_back(&step);
-      }
-    part.code = std::make_shared<PackedCode>(table.layout, ArrayRef<StepInput>());
-    part.routine = part.code->addCommands(commands);
+    RuleGroup::Part part{rules.take_while([&](uint32_t rule) {
+      return canBeFused(rule) && table.rules[rule].bundle == table.rules[first].bundle &&
+             inputsOf(rule) == inputsOf(first);
+    })};
+    bool isWatched = any_of(part.rules, [&](uint32_t rule) { return table.rules[rule].isWatched; });
+    int64_t monitor = isWatched ? table.layout.locations.back().get(state) : 0;
+    auto [known, isNew] = bundles.try_emplace({part.rules.vec(), monitor}, part);
+    if (isNew)
+      compile(known->second, state);
+    parts.push_back(known->second);
+    if (!table.rules[first].bundle)
+      bundles.erase(known);
   }
   return parts;
 }

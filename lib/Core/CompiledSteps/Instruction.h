@@ -13,19 +13,20 @@ namespace tenon {
 /// its array reads as 0, and is not written.
 enum class Opcode : uint8_t {
   // These set the register `to`.
-  Constant,     ///< x
-  Cell,         ///< the bits x of word b, moved down by `bits`, plus y
-  Element,      ///< element [a] of the x cells from cell b on
-  ListedFlag,   ///< element [a] of variable b, which is a list with x possible members
-  Input,        ///< number b of the inputs
-  InputElement, ///< element [a] of the x numbers of the inputs from b on
-  Scale,        ///< [a] * x + y
-  ScaleAndAdd,  ///< [a] * x + [b] + y
-  Operate,      ///< `op` of [a] and [b], which wraps around unless `bits` is 0
-  SetIndex,     ///< [a], and the clock `bits` ticks
-  Demand,       ///< the result of routine b, which runs only if that is not known since the clocks x have ticked
-  Call,         ///< the result of routine b, which gets [a] in register x
-  GiveUp,       ///< any value, and the run is not exact
+  Constant,      ///< x
+  Cell,          ///< the bits x of word b, moved down by `bits`, plus y
+  Element,       ///< element [a] of the x cells from cell b on
+  ListedFlag,    ///< element [a] of variable b, which is a list with x possible members
+  BufferElement, ///< element [a] of the x elements of buffer [b]
+  Input,         ///< number b of the inputs
+  InputElement,  ///< element [a] of the x numbers of the inputs from b on
+  Scale,         ///< [a] * x + y
+  ScaleAndAdd,   ///< [a] * x + [b] + y
+  Operate,       ///< `op` of [a] and [b], which wraps around unless `bits` is 0
+  SetIndex,      ///< [a], and the clock `bits` ticks
+  Demand,        ///< the result of routine b, which runs only if that is not known since the clocks x have ticked
+  Call,          ///< the result of routine b, which gets [a] in register x
+  GiveUp,        ///< any value, and the run is not exact
 
   // These go on at `yes` or at `no`.
   Jump,        ///< always
@@ -46,6 +47,17 @@ enum class Opcode : uint8_t {
   WriteElement, ///< Element [b] of the x cells from cell y on becomes [a].
   WriteFlag,    ///< Element [b] of variable y, which has x flags, becomes [a].
   ClearFlags,   ///< All flags of variable y become false.
+
+  MoveCells,   ///< The [b] elements of variable y from [a] on become those that lie [to] further in it.
+  WriteBuffer, ///< Variable y, which has its old value, becomes buffer [a].
+
+  // These change buffer y (ArrayBuffer.h).
+  BufferFills,   ///< All elements become [a].
+  BufferLoads,   ///< It becomes variable b.
+  BufferCopies,  ///< It becomes buffer [a].
+  BufferStores,  ///< Element [b] of its x elements becomes [a].
+  BufferMoves,   ///< As with MoveCells. It has x elements.
+  BufferCommits, ///< It becomes the buffer behind it, which has its next value.
 
   Return, ///< The routine ends with the result [a].
 };

@@ -35,6 +35,7 @@ struct MachineFrame {
   uint64_t epoch = 0, loadedAt = 0;
   uint64_t changedAt[ClocksOfMachine + 1] = {}; ///< Nothing depends on the last clock.
   size_t outcomesLeft = 0;
+  int64_t roundsLeft = 0;
   Work work = 0; ///< The machine adds what it does.
   bool isExact = true;
   /// Runs an instruction that has no machine code. It returns the outcome of a test.

@@ -41,23 +41,28 @@ bool PackedCode::fitsRegisters(Term term) const {
 PackedCode::Usage PackedCode::analyze(Term term) {
   constexpr uint16_t MaxDepth = 500; // The compiler recurses, and so do routines.
   if (term->op() == TermOp::Index)
-    return {.clocks = uint32_t(2) << indexCount++ % (Clocks - 1), .argument = registerCount++};
+    return {.clocks = uint32_t(2) << indexCount++ % (Clocks - 1),
+            .argument = registerCount++,
+            .isTooHard = !fitsRegisters(term)};
   Usage usage{.clocks = term->op() == TermOp::Variable && term->variable() >= FirstInput};
-  bool loops =
-      isBinder(term->op()) || (term->op() == TermOp::Equal && term->operand(0)->sort().kind == SortKind::Array);
+  bool loops = isBinder(term->op()) || term->op() == TermOp::Loop ||
+               (term->op() == TermOp::Equal && term->operand(0)->sort().kind == SortKind::Array);
   usage.weight = loops ? UINT8_MAX : !isConstant(term);
+  if (term->op() == TermOp::Loop)
+    usage.argument = std::exchange(registerCount, registerCount + LoopParts(term).values.size());
   for (Term index : term->freeIndices())
     usage.clocks |= usageOf(index).clocks;
   for (Term operand : term->operands()) {
     const Usage &part = usageOf(operand);
     usage.depth = std::clamp<uint16_t>(part.depth + 1, usage.depth, MaxDepth);
-    usage.weight = SaturatingAdd(usage.weight, part.weight);
+    // A result only asks for its loop, which has a routine of its own.
+    usage.weight = SaturatingAdd<uint8_t>(usage.weight, term->op() == TermOp::Result ? 0 : part.weight);
     usage.clocks |= part.clocks & 1;
   }
   for (Term operand : term->operands()) {
     Usage &part = usageOf(operand);
     part.isShared = std::exchange(part.isUsed, true);
-    part.isInvariant |= (usage.clocks & ~part.clocks) != 0 && !isBinder(term->op());
+    part.isInvariant |= (usage.clocks & ~part.clocks) != 0 && !isBinder(term->op()) && term->op() != TermOp::Loop;
   }
   usage.isTooHard = usage.depth == MaxDepth || !fitsRegisters(term);
   return usage;
@@ -91,11 +96,12 @@ uint32_t PackedCode::routineOf(Term term) {
   return usage.routine;
 }
 
-uint32_t PackedCode::assignmentOf(VariableId variable, Term value) {
-  if (auto found = assignments.find({variable, value}); found != assignments.end())
+uint32_t PackedCode::assignmentOf(Target target, Term value) {
+  std::tuple<uint32_t, unsigned, Term> key{target.number, target.isBuffer, value};
+  if (auto found = assignments.find(key); found != assignments.end())
     return found->second;
-  uint32_t routine = RoutineBuilder(*this).buildAssignment(variable, value);
-  return assignments[{variable, value}] = routine;
+  uint32_t routine = RoutineBuilder(*this).buildAssignment(target, value);
+  return assignments[key] = routine;
 }
 
 PackedCode::Root PackedCode::add(Term term) {
@@ -105,7 +111,7 @@ PackedCode::Root PackedCode::add(Term term) {
 
 PackedCode::Root PackedCode::addAssignment(VariableId variable, Term value) {
   analyzeAll(value);
-  return {value, RoutineBuilder(*this).buildAssignment(variable, value)};
+  return {value, RoutineBuilder(*this).buildAssignment({variable}, value)};
 }
 
 void PackedCode::translate(bool notesBits) {
@@ -114,14 +120,16 @@ void PackedCode::translate(bool notesBits) {
       instructions, to_vector(map_range(routines, [](Routine one) { return one.start; })), layout, notesBits);
 }
 
-uint32_t PackedCode::addCommands(ArrayRef<Command> commands) {
+uint32_t PackedCode::addCommands(ArrayRef<Term> common, ArrayRef<Command> commands) {
+  for (Term condition : common)
+    announce(condition);
   for (const Command &command : commands) {
-    if (command.guard)
-      announce(command.guard);
+    for (Term condition : command.conditions)
+      announce(condition);
     for (Root value : make_second_range(command.updates))
       announce(value.term);
   }
-  return RoutineBuilder(*this).buildCommands(commands);
+  return RoutineBuilder(*this).buildCommands(common, commands);
 }
 
 } // namespace tenon

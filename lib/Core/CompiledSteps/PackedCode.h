@@ -26,9 +26,9 @@ public:
     Term term = nullptr;
     uint32_t routine = 0;
   };
-  /// A step without inputs.
+  /// A step with one row of values for its inputs.
   struct Command {
-    Term guard;    ///< It is null if it always holds.
+    llvm::SmallVector<Term, 2> conditions;
     uint64_t head; ///< This word stands before the successor.
     llvm::ArrayRef<uint64_t> cleared, raised;
     llvm::ArrayRef<std::pair<VariableId, Root>> updates; ///< Only their terms matter.
@@ -44,11 +44,11 @@ public:
   /// The result is for PackedMachine::assign().
   Root addAssignment(VariableId variable, Term value);
   /// Compiles one routine for PackedMachine::runCommands(), in which each command uses what those before have found
-  /// out.
-  uint32_t addCommands(llvm::ArrayRef<Command> commands);
-  /// Compiles the search for the values of an input with which a condition may hold. Only the inputs from `firstKnown`
-  /// up to the one before it have their values by then. The result is for PackedMachine::nextCandidate().
-  uint32_t addScan(Term condition, Term input, VariableId firstKnown);
+  /// out. It has no outcomes unless the `common` conditions hold.
+  uint32_t addCommands(llvm::ArrayRef<Term> common, llvm::ArrayRef<Command> commands);
+  /// Compiles the search for the values of an input with which all conditions may hold. Only the inputs from
+  /// `firstKnown` up to the one before it have their values by then. The result is for PackedMachine::nextCandidate().
+  uint32_t addScan(llvm::ArrayRef<Term> conditions, Term input, VariableId firstKnown);
   /// Counts the work of a run. Once that is about what machine code costs, it adds that for all routines, if the host
   /// has any. The code must not be changed or copied after the first call.
   void noteRun(Work work, bool notesBits) {
@@ -75,8 +75,10 @@ private:
   struct Usage {
     uint32_t clocks = 0;     ///< It has a bit for the clock of each index and input that the value depends on.
     uint32_t routine = None; ///< It computes the value, or an element of an array.
-    uint32_t argument = 0;   ///< This register has the value of an index, or the position for the routine of an array.
-    uint32_t scan = None;    ///< It finds the members of an array.
+    /// This register has the value of an index, or the position for the routine of an array. A loop has its results
+    /// from here on. The value of an array that a loop carries is the number of its buffer.
+    uint32_t argument = 0;
+    uint32_t scan = None; ///< It finds the members of an array.
     uint16_t depth = 0;
     uint8_t weight = 0; ///< About so many instructions run if nothing is shared. It saturates.
     uint8_t copies = 0; ///< A condition has been written in place so often.
@@ -84,6 +86,12 @@ private:
     bool isInvariant = false; ///< It is a part of a term that changes more often.
     bool isTooHard = false;
   };
+  /// What an assignment writes: a variable of the successor, or a buffer.
+  struct Target {
+    uint32_t number;
+    bool isBuffer = false;
+  };
+
   struct Routine {
     uint32_t start, clocks;
   };
@@ -94,6 +102,7 @@ private:
       All,     ///< All of `parts`, which are scans, let it pass.
       Some,    ///< One of them does.
       Flag,    ///< The variable `subject` is true at the value.
+      Buffer,  ///< So may be the buffer in the register `subject`, once the routines `parts` have run.
       Either,  ///< The first of `parts` lets it pass if the routine `subject` gives true, and otherwise the second.
       Fixed,   ///< The routine `subject` gives `shift`.
       Shifted, ///< The scan `subject` lets the sum of the value, `shift` and `parts` pass, which are routines.
@@ -119,7 +128,8 @@ private:
   void analyzeAll(Term term);
   bool fitsRegisters(Term term) const;
   uint32_t routineOf(Term term);
-  uint32_t assignmentOf(VariableId variable, Term value);
+  uint32_t assignmentOf(Target target, Term value);
+  uint32_t registerOfResult(Term result) { return usageOf(result->operand(0)).argument + positionOfResult(result); }
   uint32_t scanOfLoop(Term binder);
   uint32_t scanOfMembers(Term array);
   uint32_t addScan(Scan scan);
@@ -136,7 +146,8 @@ private:
   uint32_t registerCount = 1,
            indexCount = 0; ///< The first register stands for operands and results that do not matter.
   llvm::SmallDenseMap<Term, Usage, 16> usages;
-  llvm::DenseMap<std::pair<VariableId, Term>, uint32_t> assignments;
+  uint32_t bufferCount = 0;
+  llvm::DenseMap<std::tuple<uint32_t, unsigned, Term>, uint32_t> assignments;
 };
 
 } // namespace tenon

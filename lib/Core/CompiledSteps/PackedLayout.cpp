@@ -11,10 +11,35 @@ using namespace llvm;
 
 namespace tenon {
 
+/// Appends a bit for each element of a column of a type.
+static void addSpareElements(DataType type, uint32_t column, unsigned listLength, BitVector &spare) {
+  uint32_t length = type.columns()[column].length();
+  if (!type.isPadded())
+    return spare.resize(spare.size() + length);
+  if (type.isArray() || (type.isSequence() && column != 0)) {
+    size_t end = spare.size() + length;
+    for (uint32_t item = 0; item < (type.isArray() ? type.size() : std::min(type.size(), listLength)); ++item)
+      addSpareElements(type.element(), column - !type.isArray(), listLength, spare);
+    return spare.resize(end, true);
+  }
+  uint32_t field = 0;
+  for (; column >= type.part(field).columns().size(); ++field)
+    column -= type.part(field).columns().size();
+  addSpareElements(type.part(field), column, listLength, spare);
+}
+
+BitVector spareElementsOf(const ProgramVariable &variable, unsigned listLength) {
+  BitVector spare;
+  if (const WrittenVariable *written = variable.written.get(); listLength != 0 && written && written->type.isPadded())
+    addSpareElements(written->type, written->column, listLength, spare);
+  return spare.size() == variable.sort.length ? spare : BitVector(variable.sort.length);
+}
+
 PackedLayout::PackedLayout(const ProgramSystem &system, unsigned listLength, const BitVector &pinned,
                            ArrayRef<SmallDomain> domains)
     : variables(system.variables), rows(variables),
-      cells(rows.offset(static_cast<VariableId>(system.variables.size()))), flags(variables.size()) {
+      cells(rows.offset(static_cast<VariableId>(system.variables.size()))), flags(variables.size()),
+      rooms(variables.size()) {
   unsigned used = 0;
   auto fieldFor = [&](SmallDomain domain) {
     unsigned bits = Log2_64_Ceil(domain.size());
@@ -32,16 +57,20 @@ PackedLayout::PackedLayout(const ProgramSystem &system, unsigned listLength, con
     constexpr uint64_t LeastSaving = 4;
     const Sort &sort = variables[id].sort;
     PackedFlags &set = flags[id];
-    set.length = sort.element == SortKind::Bool ? static_cast<int64_t>(sort.length) : 0;
+    bool mayShorten = !(id < pinned.size() && pinned[id]);
+    BitVector spare = spareElementsOf(variables[id], mayShorten ? listLength : 0);
+    set.length = sort.element == SortKind::Bool && spare.none() ? static_cast<int64_t>(sort.length) : 0;
     set.firstBit = static_cast<int64_t>(64 * (words() - 1) + used);
-    if (set.length != 0 && !(id < pinned.size() && pinned[id]) &&
-        LeastSaving * listLength * Log2_64_Ceil(sort.length + 1) <= sort.length)
+    if (set.length != 0 && mayShorten && LeastSaving * listLength * Log2_64_Ceil(sort.length + 1) <= sort.length)
       while (set.list.size() < listLength)
         set.list.push_back(fieldFor({0, set.length}));
+    isShortened |= spare.any() || !set.list.empty();
     SmallDomain domain = *FiniteStates::domainOf(variables[id]);
+    Room &room = rooms[id] = {spare.find_last_unset() + 1, std::clamp<int64_t>(0, domain.low, domain.high)};
     for (size_t i = 0; set.list.empty() && i < rows.size(id); ++i)
-      cells[rows.offset(id) + i] =
-          fieldFor(domains.empty() ? domain : domains.take_back(cells.size())[rows.offset(id) + i]);
+      cells[rows.offset(id) + i] = fieldFor(i < spare.size() && spare[i] ? SmallDomain{room.padding, room.padding}
+                                            : domains.empty()            ? domain
+                                                              : domains.take_back(cells.size())[rows.offset(id) + i]);
   };
   hasBegun = fieldFor({0, 1});
   for (auto [component, program] : enumerate(system.components)) {
@@ -56,7 +85,7 @@ PackedLayout::PackedLayout(const ProgramSystem &system, unsigned listLength, con
 
 PackedLayout::PackedLayout(ArrayRef<ProgramVariable> rowVariables)
     : variables(rowVariables), rows(variables), cells(rows.offset(static_cast<VariableId>(variables.size()))),
-      flags(variables.size()), ends(cells.size(), uint64_t(1) << 63) {
+      flags(variables.size()), rooms(variables.size()), ends(cells.size(), uint64_t(1) << 63) {
   for (auto [word, cell] : enumerate(cells))
     cell = {static_cast<uint32_t>(word), 0, UINT64_MAX, {}};
 }

@@ -9,10 +9,14 @@
 
 namespace tenon {
 
+/// The elements of a variable that belong to later items of a sequence than the first `listLength`.
+llvm::BitVector spareElementsOf(const ProgramVariable &variable, unsigned listLength);
+
 /// The fields of a component lie side by side. No component is ever stored in ERROR, but the monitor may be.
 struct PackedLayout {
-  /// An array of truth values is a list of `listLength` entries if that is much shorter, unless it is `pinned`.
-  /// `domains` is StepPlan::domains.
+  /// Unless `listLength` is 0, an array of truth values is a list of so many entries if that is much shorter, and a
+  /// sequence has bits for only so many items. A variable that is `pinned` keeps all its bits. `domains` is
+  /// StepPlan::domains.
   explicit PackedLayout(const ProgramSystem &system, unsigned listLength = 0, const llvm::BitVector &pinned = {},
                         llvm::ArrayRef<SmallDomain> domains = {});
   /// The layout of a row, in which each number is a whole word. It has no locations, and serves only for reading.
@@ -32,12 +36,19 @@ struct PackedLayout {
   }
   Place placeOf(const uint64_t *state) const;
 
+  /// The elements of a variable from `end` on have no bits, and can only be `padding`.
+  struct Room {
+    int64_t end = 0, padding = 0;
+  };
+
   llvm::ArrayRef<ProgramVariable> variables;
   RowLayout rows;
   BitField hasBegun;               ///< It is 0 only in the state before the initial ones.
   std::vector<BitField> locations; ///< As in a Place.
   std::vector<BitField> cells;     ///< As in a row. Those of a list have no bits.
   std::vector<PackedFlags> flags;  ///< By variable.
+  std::vector<Room> rooms;         ///< By variable.
+  bool isShortened = false;        ///< Some variable has no room for all its values.
   std::vector<uint64_t> ends{0};   ///< The highest bit of each field.
 };
 

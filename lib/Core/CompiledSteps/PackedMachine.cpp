@@ -155,9 +155,13 @@ LLVM_ATTRIBUTE_NOINLINE void PackedMachine::runRare(const Instruction &instructi
   case Opcode::ClearFlags:
     layout.flags[instruction.y].clear(successor, touched.data());
     break;
-  default:
-    assert(instruction.code == Opcode::GiveUp);
+  case Opcode::GiveUp:
     giveUp();
+    break;
+  default:
+    // After the machine has given up, a register may name a buffer that does not exist.
+    if (isExact)
+      runOnArrays(instruction);
   }
 }
 
@@ -276,6 +280,11 @@ int64_t PackedMachine::nextOfLeaf(const PackedCode::Scan &scan, int64_t from, in
   using Form = PackedCode::Scan::Form;
   if (scan.form == Form::Fixed)
     return demand(scan.subject) == scan.shift ? from : last + 1;
+  if (scan.form == Form::Buffer) {
+    for (uint32_t loop : scan.parts)
+      demand(loop);
+    return isExact ? nextInBuffer(buffers[registers[scan.subject]], from, last) : from;
+  }
   if (scan.form == Form::Either)
     return nextCandidate(scan.parts[demand(scan.subject) != 0 ? 0 : 1], from, last);
   int64_t shift = scan.shift;
@@ -334,6 +343,8 @@ void PackedMachine::load(const PackedCode &source, const uint64_t *before, const
   if (results.size() < source.routines.size())
     results.resize(source.routines.size());
   known = results.data();
+  if (buffers.size() < source.bufferCount)
+    buffers.resize(source.bufferCount);
   noted = touched.data();
 }
 

@@ -3,6 +3,7 @@
 #ifndef TENON_LIB_CORE_COMPILEDSTEPS_PACKEDMACHINE_H
 #define TENON_LIB_CORE_COMPILEDSTEPS_PACKEDMACHINE_H
 
+#include "ArrayBuffer.h"
 #include "PackedCode.h"
 
 #include "tenon/Support/Budget.h"
@@ -70,6 +71,14 @@ private:
   void write(const BitField &field, int64_t value);
   void writeElement(VariableId variable, int64_t index, int64_t value);
   int64_t nextFlag(VariableId variable, int64_t from, int64_t last);
+
+  // Runs of elements, and buffers (PackedArrays.cpp)
+  void runOnArrays(const Instruction &instruction);
+  int64_t elementIn(const uint64_t *from, VariableId variable, int64_t position);
+  int64_t elementOf(const ArrayBuffer *buffer, int64_t position);
+  int64_t nextInBuffer(const ArrayBuffer &buffer, int64_t from, int64_t last);
+  void writeBuffer(VariableId variable, const ArrayBuffer &buffer);
+
   int64_t nextOfLeaf(const PackedCode::Scan &scan, int64_t from, int64_t last);
   /// The routine goes on with any value, but its loops end and it demands nothing more.
   int64_t giveUp() {
@@ -81,7 +90,7 @@ private:
   const PackedCode *code = nullptr;
   std::vector<int64_t> registerFile;
   std::vector<KnownResult> results;
-  int64_t roundsLeft = 0;
+  std::vector<ArrayBuffer> buffers;
 };
 
 } // namespace tenon

@@ -105,16 +105,25 @@ uint32_t PackedCode::ScanBuilder::of(Term condition, bool wanted) {
   return scan;
 }
 
-uint32_t PackedCode::addScan(Term condition, Term input, VariableId firstKnown) {
-  analyzeAll(condition);
-  DenseSet<Term> open;
-  for (Term part : subtermsOf(condition))
-    if (VariableId id = part->variable();
-        part->op() == TermOp::Variable ? id >= input->variable() || (id >= FirstInput && id < firstKnown)
-                                       : any_of(part->operands(), [&](Term operand) { return open.contains(operand); }))
-      open.insert(part);
-  auto isKnown = [&](Term term) { return !open.contains(term); };
-  return ScanBuilder(*this, input, isKnown).of(condition, true);
+uint32_t PackedCode::addScan(ArrayRef<Term> conditions, Term input, VariableId firstKnown) {
+  DenseMap<Term, bool> known;
+  std::function<bool(Term)> isKnown = [&](Term term) {
+    if (VariableId id = term->variable(); term->op() == TermOp::Variable)
+      return id < input->variable() && (id < FirstInput || id >= firstKnown);
+    if (!(usageOf(term).clocks & 1) || usageOf(term).isTooHard)
+      return !(usageOf(term).clocks & 1);
+    if (auto found = known.find(term); found != known.end())
+      return found->second;
+    bool result = all_of(term->operands(), isKnown);
+    return known[term] = result;
+  };
+  ScanBuilder builder(*this, input, isKnown);
+  SmallVector<uint32_t, 8> parts;
+  for (Term condition : conditions) {
+    analyzeAll(condition);
+    parts.push_back(builder.of(condition, true));
+  }
+  return builder.join(Scan::Form::All, parts);
 }
 
 uint32_t PackedCode::addScan(Scan scan) {
@@ -149,6 +158,12 @@ uint32_t PackedCode::scanOfMembers(Term array) {
     return usage.scan = array->variable() < FirstInput ? addScan({Form::Flag, array->variable()}) : 0;
   case TermOp::Tabulate:
     return usage.scan = scanOfLoop(array);
+  case TermOp::Index:
+    return usage.scan = addScan({Form::Buffer, usage.argument});
+  case TermOp::Result:
+    return usage.scan = addScan({Form::Buffer, registerOfResult(array), 0, {routineOf(parts[0])}});
+  case TermOp::Copy:
+    return usage.scan = 0;
   case TermOp::Fill:
     return usage.scan = addScan({Form::Fixed, routineOf(parts[0]), 1});
   case TermOp::IfThenElse:

@@ -1,4 +1,4 @@
-//===- RoutineArrays.cpp - The code of elements and assignments -----------===//
+//===- RoutineArrays.cpp - The code of elements --------------------------===//
 
 #include "RoutineBuilder.h"
 
@@ -21,13 +21,33 @@ RoutineBuilder::Register RoutineBuilder::registerOf(Position position) {
   return position.constant ? load(*position.constant, fresh()) : position.number;
 }
 
-void RoutineBuilder::computeSelect(Term array, Term index, Register to) {
+RoutineBuilder::Position RoutineBuilder::shifted(Position position, Term shift) {
+  std::optional<int64_t> known = constantOf(shift);
+  if (known == 0)
+    return position;
+  Register sum = fresh();
+  if (known)
+    out.write({.code = Opcode::Scale, .to = sum, .a = registerOf(position), .x = 1, .y = *known});
+  else
+    out.write({.code = Opcode::ScaleAndAdd, .to = sum, .a = registerOf(position), .b = valueOf(shift), .x = 1});
+  return {std::nullopt, sum};
+}
+
+RoutineBuilder::Edges RoutineBuilder::requireCopied(const CopyParts &copy, Position position) {
+  Register offset = fresh();
+  out.write({.code = Opcode::ScaleAndAdd, .to = offset, .a = valueOf(copy.at), .b = registerOf(position), .x = -1});
+  Edges outside = out.test({.code = Opcode::IfLessThan, .a = offset}, false);
+  CodeWriter::append(outside, out.test({.code = Opcode::IfLess, .a = offset, .b = valueOf(copy.count)}, true));
+  return outside;
+}
+
+/// The position may be outside of the array.
+void RoutineBuilder::selectInto(Term array, Position position, Register to) {
   auto length = static_cast<int64_t>(array->sort().length);
-  Position position = positionOf(index);
   Edges outside;
   if (position.constant && (*position.constant < 0 || *position.constant >= length)) {
     outside = out.leave();
-  } else if (!position.constant && array->op() != TermOp::Variable) {
+  } else if (!position.constant && !is_contained({TermOp::Variable, TermOp::Index, TermOp::Result}, array->op())) {
     outside = out.test({.code = Opcode::IfLessThan, .a = position.number}, false);
     CodeWriter::append(outside, out.test({.code = Opcode::IfLessThan, .a = position.number, .x = length}, true));
   }
@@ -71,10 +91,28 @@ void RoutineBuilder::computeElement(Term array, Position position, Register to) 
   switch (array->op()) {
   case TermOp::Variable:
     return readElement(array, position, to);
+  case TermOp::Index:
+  case TermOp::Result: {
+    Register buffer = carriedValueOf(array);
+    return out.write({.code = Opcode::BufferElement,
+                      .to = to,
+                      .a = registerOf(position),
+                      .b = buffer,
+                      .x = static_cast<int64_t>(array->sort().length)});
+  }
+  case TermOp::Copy: {
+    CopyParts copy(array);
+    return fork(requireCopied(copy, position), [&](bool isCopied) {
+      if (isCopied)
+        selectInto(copy.source, shifted(position, copy.shift), to);
+      else
+        elementInto(copy.array, position, to);
+    });
+  }
   case TermOp::Fill:
     return valueInto(parts[0], to);
   case TermOp::Tabulate:
-    return withIndex(parts[0], [&] {
+    return withIndices(parts[0], [&] {
       setIndex(parts[0], registerOf(position));
       valueInto(parts[1], to);
     });
@@ -107,64 +145,6 @@ RoutineBuilder::Edges RoutineBuilder::requireSameElements(Term left, Term right)
     differing = out.test({.code = Opcode::IfEqual, .a = one, .b = other}, true);
   });
   return differing;
-}
-
-void RoutineBuilder::writeElement(VariableId variable, Register position, Register value) {
-  bool isListed = layout.isListed(variable);
-  out.write({.code = isListed ? Opcode::WriteFlag : Opcode::WriteElement,
-             .a = value,
-             .b = position,
-             .x = static_cast<int64_t>(layout.rows.size(variable)),
-             .y = static_cast<int64_t>(isListed ? variable : layout.rows.offset(variable))});
-}
-
-void RoutineBuilder::assignElement(VariableId variable, Position position, Term value) {
-  if (layout.isListed(variable) ||
-      static_cast<uint64_t>(position.constant.value_or(-1)) >= layout.rows.size(variable)) {
-    Register number = registerOf(position);
-    return writeElement(variable, number, valueOf(value));
-  }
-  auto cell = static_cast<uint32_t>(layout.rows.offset(variable) + *position.constant);
-  const BitField &field = layout.cells[cell];
-  if (std::optional<int64_t> constant = constantOf(value); constant && field.domain.contains(value->constant()))
-    out.write({.code = Opcode::WriteBits,
-               .b = field.word,
-               .x = static_cast<int64_t>(field.mask),
-               .y = (*constant - field.domain.low) << field.shift});
-  else
-    out.write({.code = Opcode::WriteCell, .a = valueOf(value), .b = cell});
-}
-
-void RoutineBuilder::assignPart(VariableId variable, Term array) {
-  if (isCalled(array))
-    out.write({.code = Opcode::Call, .b = code.assignmentOf(variable, array)});
-  else
-    assign(variable, array);
-}
-
-/// Most assignments to an array change a few elements, for which the others need not be looked at.
-void RoutineBuilder::assign(VariableId variable, Term value) {
-  ArrayRef<Term> parts = value->operands();
-  if (code.usageOf(value).isTooHard)
-    return out.write({.code = Opcode::GiveUp});
-  if (value->op() == TermOp::Variable && value->variable() == variable)
-    return;
-  if (value->sort().kind != SortKind::Array)
-    return assignElement(variable, {0}, value);
-  if (value->op() == TermOp::IfThenElse)
-    return fork(require(parts[0], true), [&](bool holds) { assignPart(variable, parts[holds ? 1 : 2]); });
-  if (value->op() == TermOp::Store) {
-    assignPart(variable, parts[0]);
-    return assignElement(variable, positionOf(parts[1]), parts[2]);
-  }
-  bool isSet = layout.flags[variable].length != 0;
-  if (isSet)
-    out.write({.code = Opcode::ClearFlags, .y = variable});
-  forEachPosition(value, isSet ? code.scanOfMembers(value) : 0, [&](Position position) {
-    Register element = fresh();
-    computeElement(value, position, element);
-    writeElement(variable, position.number, element);
-  });
 }
 
 } // namespace tenon

@@ -24,15 +24,16 @@ uint32_t RoutineBuilder::buildValue(Term term) {
   return finish(result, usage.clocks);
 }
 
-uint32_t RoutineBuilder::buildAssignment(VariableId variable, Term value) {
-  assign(variable, value);
+uint32_t RoutineBuilder::buildAssignment(Target target, Term value) {
+  assign(target, value);
   return finish(0, 0);
 }
 
-uint32_t RoutineBuilder::buildCommands(ArrayRef<PackedCode::Command> commands) {
+uint32_t RoutineBuilder::buildCommands(ArrayRef<Term> common, ArrayRef<PackedCode::Command> commands) {
   isOfCommands = true;
+  Edges allDisabled = requireAll(common, true);
   for (const PackedCode::Command &command : commands) {
-    Edges disabled = command.guard ? require(command.guard, true) : Edges();
+    Edges disabled = requireAll(command.conditions, true);
     out.write({.code = Opcode::Open, .x = static_cast<int64_t>(command.head)});
     for (uint32_t word = 0; word < command.cleared.size(); ++word)
       if (command.cleared[word] != 0)
@@ -41,15 +42,16 @@ uint32_t RoutineBuilder::buildCommands(ArrayRef<PackedCode::Command> commands) {
                    .x = static_cast<int64_t>(command.cleared[word]),
                    .y = static_cast<int64_t>(command.raised[word])});
     for (auto [variable, value] : command.updates)
-      assign(variable, value.term);
+      assign({variable}, value.term);
     out.resume(std::move(disabled));
   }
+  out.resume(std::move(allDisabled));
   return finish(0, 0);
 }
 
 RoutineBuilder::Scope &RoutineBuilder::scopeOf(Term term) {
   size_t level = scopes.size() - 1;
-  while (level != 0 && !term->mentionsIndex(scopes[level].index))
+  while (level != 0 && none_of(scopes[level].indices, [&](Term index) { return term->mentionsIndex(index); }))
     --level;
   return scopes[level];
 }
@@ -186,19 +188,22 @@ void RoutineBuilder::compute(Term term, Register to) {
     load(*constantOf(term), to);
     return;
   case TermOp::Index:
-    copy(valueOf(term), to);
+  case TermOp::Result:
+    copy(carriedValueOf(term), to);
     return;
+  case TermOp::Loop:
+    return computeLoop(term);
   case TermOp::Variable:
     return out.write({.code = Opcode::Input, .to = to, .b = inputOf(term)});
   case TermOp::IfThenElse:
     return fork(require(parts[0], true), [&](bool holds) { valueInto(parts[holds ? 1 : 2], to); });
   case TermOp::Select:
-    return computeSelect(parts[0], parts[1], to);
+    return selectInto(parts[0], positionOf(parts[1]), to);
   default:
     break;
   }
   if (isBinder(term->op()))
-    return computeLoop(term, to);
+    return computeBinder(term, to);
   if (term->sort().kind == SortKind::Bool)
     return fork(requireOperator(term, true), [&](bool holds) { load(holds, to); });
   auto width = static_cast<uint8_t>(term->sort().kind == SortKind::Bits ? term->sort().width : 0);

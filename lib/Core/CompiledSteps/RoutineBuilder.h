@@ -17,20 +17,21 @@ public:
   explicit RoutineBuilder(PackedCode &target) : code(target), layout(target.layout), scopes(1) {}
 
   uint32_t buildValue(Term term);
-  uint32_t buildAssignment(VariableId variable, Term value);
-  uint32_t buildCommands(llvm::ArrayRef<PackedCode::Command> commands);
+  uint32_t buildAssignment(PackedCode::Target target, Term value);
+  uint32_t buildCommands(llvm::ArrayRef<Term> common, llvm::ArrayRef<PackedCode::Command> commands);
 
 private:
   using Register = uint32_t;
   using Edges = CodeWriter::Edges;
+  using Target = PackedCode::Target;
   /// A position in an array. It has no register if it is a constant.
   struct Position {
     std::optional<int64_t> constant;
     Register number = 0;
   };
-  /// The routine or a loop. It has the terms that mention its index, and none of a loop further in.
+  /// The routine or a loop. It has the terms that mention one of its indices, and none of a loop further in.
   struct Scope {
-    Term index = nullptr;
+    llvm::SmallVector<Term, 1> indices = {};
     llvm::SmallDenseMap<Term, Register, 16> registers{};
   };
 
@@ -68,29 +69,39 @@ private:
   /// Writes `branch(true)` here, and `branch(false)` for the other ways.
   void fork(Edges others, llvm::function_ref<void(bool)> branch);
 
-  // Arrays and assignments (RoutineArrays.cpp)
+  // Arrays (RoutineArrays.cpp)
   bool isCalled(Term array);
   Position positionOf(Term index);
   Register registerOf(Position position);
-  void computeSelect(Term array, Term index, Register to);
+  Position shifted(Position position, Term shift);
+  void selectInto(Term array, Position position, Register to);
   void elementInto(Term array, Position position, Register to);
   void computeElement(Term array, Position position, Register to);
   void readElement(Term variable, Position position, Register to);
   Edges requireSame(Position one, Position other);
   Edges requireSameElements(Term left, Term right);
-  void assign(VariableId variable, Term value);
-  void assignPart(VariableId variable, Term array);
-  void assignElement(VariableId variable, Position position, Term value);
-  void writeElement(VariableId variable, Register position, Register value);
+  Edges requireCopied(const CopyParts &copy, Position position);
+
+  // Assignments (RoutineAssignments.cpp)
+  void assign(Target target, Term value);
+  void assignPart(Target target, Term array);
+  void assignCopy(Target target, Term copy);
+  void assignWhole(Target target, Term array);
+  bool fillWithConstant(VariableId variable, Term array);
+  void assignElement(Target target, const Sort &array, Position position, Term value);
+  void writeElement(Target target, const Sort &array, Register position, Register value);
 
   // Loops (RoutineLoops.cpp)
   uint8_t clockOf(Term index);
   void setIndex(Term index, Register value);
-  void withIndex(Term index, llvm::function_ref<void()> body);
+  void withIndices(llvm::ArrayRef<Term> indices, llvm::function_ref<void()> body);
   void repeat(const Instruction &next, llvm::function_ref<void()> body);
   void forEachPosition(Term array, uint32_t scan, llvm::function_ref<void(Position)> body);
   Register boundOf(Term bound, TermOp op, const std::optional<llvm::DynamicAPInt> &limit);
-  void computeLoop(Term binder, Register to);
+  void computeBinder(Term binder, Register to);
+  void forEachFrom(Register from, Register last, uint32_t scan, llvm::function_ref<void(Position)> body);
+  void computeLoop(Term loop);
+  Register carriedValueOf(Term term);
 
   PackedCode &code;
   const PackedLayout &layout;

@@ -49,7 +49,7 @@ RoutineBuilder::Edges RoutineBuilder::require(Term condition, bool wanted) {
 RoutineBuilder::Edges RoutineBuilder::requireAll(ArrayRef<Term> conditions, bool wanted) {
   Edges others;
   // A way on which a later part is known to fail need not test the earlier ones.
-  for (Term part : conditions.drop_front()) {
+  for (Term part : drop_begin(conditions, !conditions.empty())) {
     bool isNegated = part->op() == TermOp::Not;
     out.divert(hasTruth(registerOf(isNegated ? part->operand(0) : part), isNegated == wanted), others);
   }

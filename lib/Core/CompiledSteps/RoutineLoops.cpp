@@ -16,13 +16,16 @@ void RoutineBuilder::setIndex(Term index, Register value) {
   out.write({.code = Opcode::SetIndex, .bits = clockOf(index), .to = valueOf(index), .a = value});
 }
 
-/// The index gets its old value back afterwards, which may be that of a binder further out.
-void RoutineBuilder::withIndex(Term index, function_ref<void()> body) {
-  Register outer = copy(valueOf(index), fresh());
-  scopes.push_back({index});
+/// The indices get their old values back afterwards, which may be those of a binder further out.
+void RoutineBuilder::withIndices(ArrayRef<Term> indices, function_ref<void()> body) {
+  SmallVector<Register, 8> outer;
+  for (Term index : indices)
+    outer.push_back(copy(valueOf(index), fresh()));
+  scopes.push_back({SmallVector<Term, 1>(indices)});
   body();
   scopes.pop_back();
-  setIndex(index, outer);
+  for (auto [index, value] : zip(indices, outer))
+    setIndex(index, value);
 }
 
 void RoutineBuilder::repeat(const Instruction &next, function_ref<void()> body) {
@@ -35,8 +38,13 @@ void RoutineBuilder::repeat(const Instruction &next, function_ref<void()> body) 
 }
 
 void RoutineBuilder::forEachPosition(Term array, uint32_t scan, function_ref<void(Position)> body) {
-  Register position = fresh(), from = load(0, fresh()),
-           last = load(static_cast<int64_t>(array->sort().length) - 1, fresh());
+  Register from = load(0, fresh());
+  forEachFrom(from, load(static_cast<int64_t>(array->sort().length) - 1, fresh()), scan, body);
+}
+
+/// It changes the register `from`.
+void RoutineBuilder::forEachFrom(Register from, Register last, uint32_t scan, function_ref<void(Position)> body) {
+  Register position = fresh();
   scopes.emplace_back();
   repeat({.code = Opcode::IfNext, .bits = PackedCode::Clocks, .to = position, .a = from, .b = last, .x = scan}, [&] {
     body({std::nullopt, position});
@@ -55,7 +63,7 @@ RoutineBuilder::Register RoutineBuilder::boundOf(Term bound, TermOp op, const st
   return result;
 }
 
-void RoutineBuilder::computeLoop(Term binder, Register to) {
+void RoutineBuilder::computeBinder(Term binder, Register to) {
   BinderParts parts(binder);
   TermOp op = binder->op();
   Instruction next{.code = Opcode::IfNext,
@@ -96,7 +104,7 @@ void RoutineBuilder::computeLoop(Term binder, Register to) {
     }
     out.resume(std::move(skipping));
   };
-  withIndex(parts.index, [&] {
+  withIndices(parts.index, [&] {
     repeat(next, round);
     out.resume(std::move(done));
   });
@@ -105,6 +113,61 @@ void RoutineBuilder::computeLoop(Term binder, Register to) {
     valueInto(parts.otherwise, to);
     out.resume(std::move(found));
   }
+}
+
+/// The register of an index, or of the result of a loop, which has run by then.
+RoutineBuilder::Register RoutineBuilder::carriedValueOf(Term term) {
+  if (term->op() == TermOp::Index)
+    return valueOf(term);
+  // It is asked for each time, because a binder further in may have run it with another value of an index.
+  Term loop = term->operand(0);
+  out.write({.code = Opcode::Demand, .b = code.routineOf(loop), .x = code.usageOf(loop).clocks});
+  return code.registerOfResult(term);
+}
+
+/// A number is computed into the register of its result, and an array into its second buffer. Only when all have been
+/// computed do the indices take them.
+void RoutineBuilder::computeLoop(Term loop) {
+  LoopParts parts(loop);
+  SmallVector<Term, 8> indices;
+  SmallVector<std::optional<uint32_t>, 8> buffers;
+  Register results = code.usageOf(loop).argument;
+  auto compute = [&](size_t number, Term value, bool isNext) {
+    if (buffers[number])
+      assignPart({*buffers[number] + isNext, /*isBuffer=*/true}, value);
+    else
+      valueInto(value, results + number);
+  };
+  for (auto [number, value] : enumerate(parts.values)) {
+    indices.push_back(value.index);
+    buffers.emplace_back();
+    if (value.index->sort().kind == SortKind::Array)
+      load(buffers.back().emplace(std::exchange(code.bufferCount, code.bufferCount + 2)), results + number);
+    compute(number, value.first, /*isNext=*/false);
+  }
+  auto setIndices = [&] {
+    for (auto [number, index] : enumerate(indices))
+      setIndex(index, results + number);
+  };
+  Instruction next{.code = Opcode::IfNext,
+                   .bits = PackedCode::Clocks,
+                   .to = fresh(),
+                   .a = load(1, fresh()),
+                   .b = load(parts.rounds, fresh()),
+                   .y = 1};
+  Edges done;
+  withIndices(indices, [&] {
+    repeat(next, [&] {
+      setIndices();
+      done = require(parts.test, true);
+      for (auto [number, value] : enumerate(parts.values))
+        compute(number, value.next, /*isNext=*/true);
+      for (std::optional<uint32_t> buffer : buffers)
+        if (buffer)
+          out.write({.code = Opcode::BufferCommits, .y = *buffer});
+    });
+    out.resume(std::move(done));
+  });
 }
 
 } // namespace tenon

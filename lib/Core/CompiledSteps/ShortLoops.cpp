@@ -2,38 +2,32 @@
 
 #include "ShortLoops.h"
 
-#include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/Expansion.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-namespace {
-
-struct ShortLoopUnroller {
-  Term unrolled(Term term);
-  /// The term with its binders written out, or null if one of them is not short.
-  Term writtenOut(Term binder);
-
-  const ProgramSystem &system;
-  RangeSimplifier ranges{system.variables, *system.terms};
-  DenseMap<Term, Term> results{};
-};
-
-} // namespace
-
 Term ShortLoopUnroller::writtenOut(Term binder) {
   constexpr uint64_t FewInstances = 32;
   // A scan for the members of a set pays only if there are more than a handful of flags.
   constexpr int64_t FewFlags = 6;
+  // A loop over a list ends at its length, where its copies would go on to its capacity.
+  constexpr int64_t FewItems = 2;
   auto isFiltered = [](Term part) {
-    if (!isBinder(part->op()) || part->op() == TermOp::Tabulate || !BinderParts(part).filter->hasVariables())
+    if (part->op() == TermOp::Copy || part->op() == TermOp::Loop)
+      return true;
+    if (!isBinder(part->op()) || part->op() == TermOp::Tabulate)
       return false;
-    const auto &[least, most] = part->operand(0)->range();
-    return !least || !most || *most - *least >= FewFlags;
+    const IndexRange &range = part->operand(0)->range();
+    auto hasMoreThan = [&](int64_t count) {
+      return !range.least || !range.most || *range.most - *range.least >= count;
+    };
+    BinderParts parts(part);
+    return (parts.filter->hasVariables() && hasMoreThan(FewFlags)) ||
+           ((parts.low->hasVariables() || parts.high->hasVariables()) && hasMoreThan(FewItems));
   };
-  if (any_of(subtermsOf(binder), isFiltered) ||
+  if (isFiltered(binder) || any_of(subtermsOf(binder), isFiltered) ||
       expandBinders(binder, system.variables, *system.terms, Budget(), {.maxInstances = FewInstances}))
     return nullptr;
   return ranges.simplified(binder);
@@ -62,11 +56,10 @@ Term ShortLoopUnroller::unrolled(Term term) {
   return results[term] = plain ? plain : result;
 }
 
-void unrollShortLoops(SystemStep &step, const ProgramSystem &system) {
-  ShortLoopUnroller unroller{system};
-  step.guard = unroller.unrolled(step.guard);
+void ShortLoopUnroller::unroll(SystemStep &step) {
+  step.guard = unrolled(step.guard);
   for (SystemStep::Update &update : step.updates)
-    update.value = unroller.unrolled(update.value);
+    update.value = unrolled(update.value);
 }
 
 } // namespace tenon

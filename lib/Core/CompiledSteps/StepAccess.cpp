@@ -138,6 +138,11 @@ public:
       read(value->operand(0));
       write(variable, value->operand(1));
       write(variable, value->operand(2));
+    } else if (value->op() == TermOp::Copy) {
+      CopyParts parts(value);
+      write(variable, parts.array);
+      readCopied(parts);
+      mark(access.writes, variable, positionsOf(parts, value, {Rational(), Rational()}));
     } else if (value->op() == TermOp::Store) {
       write(variable, value->operand(0));
       read(value->operand(1));
@@ -156,12 +161,32 @@ private:
 
   /// Those that an index can pick, or else all. A number has one.
   Elements elementsOf(Term value, Term index) const {
+    return elementsWithin(value, index ? boundsOf(index, variables) : TermBounds());
+  }
+
+  static Elements elementsWithin(Term value, const TermBounds &bounds) {
     auto length = static_cast<int64_t>(std::max<uint64_t>(value->sort().length, 1));
-    TermBounds bounds = index ? boundsOf(index, variables) : TermBounds();
     auto inside = [&](const DynamicAPInt &number) {
       return number < 0 ? 0 : number > length ? length : static_cast<int64_t>(number);
     };
-    return {bounds.low ? inside(bounds.low->numerator) : 0, bounds.high ? inside(bounds.high->numerator + 1) : length};
+    int64_t first = bounds.low ? inside(bounds.low->numerator) : 0;
+    return {first, std::max(first, bounds.high ? inside(bounds.high->numerator + 1) : length)};
+  }
+
+  /// The positions that a copy can write, moved by a shift.
+  Elements positionsOf(const CopyParts &copy, Term array, const TermBounds &shift) const {
+    TermBounds at = boundsOf(copy.at, variables), count = boundsOf(copy.count, variables), all;
+    if (at.low && shift.low)
+      all.low = *at.low + *shift.low;
+    if (at.high && count.high && shift.high)
+      all.high = *at.high + *count.high + *shift.high - Rational(DynamicAPInt(1));
+    return elementsWithin(array, all);
+  }
+
+  void readCopied(const CopyParts &copy) {
+    for (Term number : {copy.at, copy.count, copy.shift})
+      read(number);
+    read(copy.source, positionsOf(copy, copy.source, boundsOf(copy.shift, variables)));
   }
 
   void mark(BitVector &set, VariableId variable, Elements elements) const {
@@ -174,8 +199,12 @@ private:
       return mark(access.reads, term->variable(), elements);
     if (isConstant(term) || !visited.insert({term, elements}).second)
       return;
+    if (term->op() == TermOp::Copy) {
+      read(CopyParts(term).array, elements);
+      return readCopied(CopyParts(term));
+    }
     for (Term operand : term->operands())
-      if (operand->sort().kind != SortKind::Array || term->op() == TermOp::Equal)
+      if (operand->sort().kind != SortKind::Array || term->op() == TermOp::Equal || term->op() == TermOp::Loop)
         read(operand);
       else
         read(operand, term->op() == TermOp::Select ? elementsOf(operand, term->operand(1)) : elements);

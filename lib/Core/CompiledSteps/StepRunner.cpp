@@ -42,19 +42,19 @@ static constexpr uint64_t MaxInputs = 3'000'000;
 
 /// The first `settled` choices have their values in `sent`. It is false if there are too many values, or too large
 /// ones.
-bool StepRunner::addRows(const PackedStep &step, size_t settled, Chosen &rows, uint64_t &tries) {
-  MutableArrayRef<int64_t> row = MutableArrayRef(sent).take_back(step.choices.size());
+bool StepRunner::addRows(ArrayRef<PackedStep::Choice> choices, size_t settled, Chosen &rows, uint64_t &tries) {
+  MutableArrayRef<int64_t> row = MutableArrayRef(sent).take_back(choices.size());
   if (settled == row.size()) {
     append_range(rows.values, row);
     ++rows.count;
     return true;
   }
-  auto [scan, values] = step.choices[settled];
+  auto [scan, values] = choices[settled];
   for (int64_t value = machine.nextCandidate(scan, values.low, values.high); value <= values.high;
        value = machine.nextCandidate(scan, value + 1, values.high)) {
     row[settled] = value;
     machine.resend(sent.data());
-    if (++tries > MaxInputs || std::abs(value) == PackedMachine::Reach || !addRows(step, settled + 1, rows, tries))
+    if (++tries > MaxInputs || std::abs(value) == PackedMachine::Reach || !addRows(choices, settled + 1, rows, tries))
       return false;
   }
   return true;
@@ -62,15 +62,15 @@ bool StepRunner::addRows(const PackedStep &step, size_t settled, Chosen &rows, u
 
 void StepRunner::listChoices(const PackedStep &step, const uint64_t *state, Chosen &rows) {
   machine.load(step.code, state, nullptr);
-  listChoicesOfLoaded(step, rows);
+  listChoicesOfLoaded(step.choices, step.code.inputDomains().size(), rows);
 }
 
-void StepRunner::listChoicesOfLoaded(const PackedStep &step, Chosen &rows) {
+void StepRunner::listChoicesOfLoaded(ArrayRef<PackedStep::Choice> choices, size_t inputs, Chosen &rows) {
   rows.values.clear();
   rows.count = 0;
-  sent.resize(step.code.inputDomains().size());
+  sent.resize(inputs);
   machine.resend(sent.data());
-  if (uint64_t tries = 0; !addRows(step, 0, rows, tries)) {
+  if (uint64_t tries = 0; !addRows(choices, 0, rows, tries)) {
     table.isIncomplete = true;
     rows.count = 0;
   }
@@ -181,7 +181,7 @@ void StepRunner::collect(const PackedStep &step, uint32_t action, const uint64_t
 
 /// The step is loaded, and its guard holds.
 void StepRunner::collectWithInputs(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into) {
-  listChoicesOfLoaded(step, chosen);
+  listChoicesOfLoaded(step.choices, step.code.inputDomains().size(), chosen);
   if (SaturatingMultiply(chosen.count, step.inputCount) > MaxInputs) {
     table.isIncomplete = true;
     return;
@@ -249,29 +249,62 @@ StepOutcomes StepRunner::run(ArrayRef<uint32_t> rules, const StepTable::Station 
   return finish(begin(eager, state, found) ? collect(rules, 0, state, found) : 0, state);
 }
 
+/// The part is loaded. It is false if the machine cannot compute the outcomes with its own numbers.
+LLVM_ATTRIBUTE_ALWAYS_INLINE bool StepRunner::runCommands(const RuleGroup::Part &part, uint32_t action, Found &into) {
+  size_t at = into.steps.size() * (words + 1), room = at + (part.steps.size() + 1) * (words + 1);
+  if (into.data.size() < room)
+    into.data.resize(room);
+  uint64_t *head = &into.data[at], *end = machine.runCommands(part.routine, head, into.enough - into.steps.size());
+  for (; end && head != end; head += words + 1) {
+    into.steps.push_back(part.steps[*head % SuccessorBuffer::ErrorFlag]);
+    *head += action;
+  }
+  return end != nullptr;
+}
+
+/// The outcomes come row by row, and are then sorted by their actions.
+bool StepRunner::runCommandsWithChoices(const RuleGroup::Part &part, uint32_t action, Found &into) {
+  if (!all_of(part.commonGuards, [&](PackedCode::Root guard) { return machine.holds(guard); }))
+    return true;
+  listChoicesOfLoaded(part.choices, part.choices.size(), chosen);
+  size_t first = into.steps.size(), length = words + 1;
+  for (uint64_t row = 0; row < chosen.count && into.steps.size() < into.enough; ++row) {
+    machine.resend(&chosen.values[row * part.choices.size()]);
+    if (!runCommands(part, action, into)) {
+      into.steps.resize(first);
+      return false;
+    }
+  }
+  auto isEarlier = [&](size_t a, size_t b) {
+    return into.data[a * length] % SuccessorBuffer::ErrorFlag < into.data[b * length] % SuccessorBuffer::ErrorFlag;
+  };
+  auto order = to_vector<16>(seq(first, into.steps.size()));
+  if (is_sorted(order, isEarlier))
+    return true;
+  stable_sort(order, isEarlier);
+  SmallVector<uint64_t, 64> data(ArrayRef(into.data).slice(first * length, order.size() * length));
+  SmallVector<const PackedStep *, 16> steps(ArrayRef(into.steps).drop_front(first));
+  for (auto [place, number] : enumerate(order)) {
+    std::copy_n(&data[(number - first) * length], length, &into.data[(first + place) * length]);
+    into.steps[first + place] = steps[number - first];
+  }
+  return true;
+}
+
 LLVM_ATTRIBUTE_ALWAYS_INLINE uint32_t StepRunner::collect(const RuleGroup::Part &part, uint32_t action,
                                                           const uint64_t *state, Found &into) {
   if (into.steps.size() >= into.enough)
     return action;
   if (!part.code)
     return collect(part.rules, action, state, into);
-  size_t at = into.steps.size() * (words + 1), room = at + (part.steps.size() + 1) * (words + 1);
-  if (into.data.size() < room)
-    into.data.resize(room);
   Work before = machine.work;
   machine.load(*part.code, state, nullptr);
-  uint64_t *head = &into.data[at], *end = machine.runCommands(part.routine, head, into.enough - into.steps.size());
+  bool isExact = part.choices.empty() ? runCommands(part, action, into) : runCommandsWithChoices(part, action, into);
   part.code->noteRun(machine.work - before, machine.notesBits);
-  if (!end)
-    return collect(part.rules, action, state, into);
-  for (; head != end; head += words + 1) {
-    into.steps.push_back(part.steps[*head % SuccessorBuffer::ErrorFlag]);
-    *head += action;
-  }
-  return action + part.steps.size();
+  return isExact ? action + part.steps.size() : collect(part.rules, action, state, into);
 }
 
-/// There are none until the group has run for about as long as it takes to compile them.
+/// Only bundles are fused until the group has run for about as long as it takes to compile the others.
 LLVM_ATTRIBUTE_ALWAYS_INLINE ArrayRef<RuleGroup::Part> StepRunner::partsOf(RuleGroup &group, const uint64_t *state) {
   constexpr unsigned RunsBeforeFusing = 200;
   if (group.versions.empty())
@@ -280,15 +313,14 @@ LLVM_ATTRIBUTE_ALWAYS_INLINE ArrayRef<RuleGroup::Part> StepRunner::partsOf(RuleG
   if (group.versions.size() <= number)
     group.versions.resize(number + 1);
   RuleGroup::Version &version = group.versions[number];
-  if (version.parts.empty() && ++version.runs == RunsBeforeFusing)
-    version.parts = fuse(group.rules, state);
+  if (version.runs < RunsBeforeFusing && (++version.runs == 1 || version.runs == RunsBeforeFusing))
+    version.parts = fuse(group.rules, state, /*onlyBundles=*/version.runs == 1);
   return version.parts;
 }
 
 uint32_t StepRunner::collect(RuleGroup &group, const uint64_t *state, Found &into) {
-  ArrayRef<RuleGroup::Part> parts = partsOf(group, state);
-  uint32_t action = parts.empty() ? collect(group.rules, 0, state, into) : 0;
-  for (const RuleGroup::Part &part : parts)
+  uint32_t action = 0;
+  for (const RuleGroup::Part &part : partsOf(group, state))
     action = collect(part, action, state, into);
   return action;
 }

@@ -42,6 +42,9 @@ private:
     std::vector<const PackedStep *> steps = {};
     std::shared_ptr<PackedCode> code = {}; ///< Without it, the steps run one by one.
     uint32_t routine = 0;
+    /// If the steps have choices, the routine runs for each row of values that these conditions leave.
+    std::vector<PackedCode::Root> commonGuards = {};
+    llvm::SmallVector<PackedStep::Choice, 1> choices = {};
   };
   struct Version {
     uint64_t runs = 0;
@@ -110,7 +113,7 @@ private:
     std::vector<const PackedStep *> steps = {};
   };
 
-  /// A step with inputs cannot be fused. Once it has run for long, it gets a copy of its code to translate.
+  /// A step that receives values cannot be fused. Once it has run for long, it gets a copy of its code to translate.
   struct OwnCode {
     Work work = 0;
     std::unique_ptr<PackedCode> copy;
@@ -125,7 +128,10 @@ private:
   };
 
   bool begin(const StepTable::Station *eager, const uint64_t *state, Found &into);
-  std::vector<RuleGroup::Part> fuse(llvm::ArrayRef<uint32_t> rules, const uint64_t *state);
+  std::vector<RuleGroup::Part> fuse(llvm::ArrayRef<uint32_t> rules, const uint64_t *state, bool onlyBundles);
+  void compile(RuleGroup::Part &part, const uint64_t *state);
+  bool runCommands(const RuleGroup::Part &part, uint32_t action, Found &into);
+  bool runCommandsWithChoices(const RuleGroup::Part &part, uint32_t action, Found &into);
   llvm::ArrayRef<RuleGroup::Part> partsOf(RuleGroup &group, const uint64_t *state);
   /// These two get the action of their first step, and return the one behind their last.
   uint32_t collect(llvm::ArrayRef<uint32_t> rules, uint32_t action, const uint64_t *state, Found &into);
@@ -133,8 +139,8 @@ private:
   uint32_t collect(RuleGroup &group, const uint64_t *state, Found &into);
   void collect(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into);
   void collectWithInputs(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into);
-  void listChoicesOfLoaded(const PackedStep &step, Chosen &rows);
-  bool addRows(const PackedStep &step, size_t settled, Chosen &rows, uint64_t &tries);
+  void listChoicesOfLoaded(llvm::ArrayRef<PackedStep::Choice> choices, size_t inputs, Chosen &rows);
+  bool addRows(llvm::ArrayRef<PackedStep::Choice> choices, size_t settled, Chosen &rows, uint64_t &tries);
   void addOutcome(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into);
   Result complete(const PackedStep &step, const uint64_t *state, uint64_t *after);
   Action nameOf(const PackedStep &step, const uint64_t *state, const uint64_t *after);
@@ -151,6 +157,8 @@ private:
   llvm::StringMap<Action> names; ///< It spares the lock of the table.
   std::vector<KnownGuard> guards;
   llvm::DenseMap<const PackedStep *, OwnCode> ownCodes;
+  /// By their rules and the location of the monitor.
+  std::map<std::pair<std::vector<uint32_t>, int64_t>, RuleGroup::Part> bundles;
   bool isEager = false;
   std::vector<int64_t> sent;
   Chosen chosen;

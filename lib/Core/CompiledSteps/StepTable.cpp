@@ -2,40 +2,48 @@
 
 #include "StepTable.h"
 
-#include "ShortLoops.h"
 #include "StepReductions.h"
 #include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Core/Program/StepParts.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SetVector.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-/// The variables that a symmetry moves, which it does bit by bit.
-static BitVector movedVariables(const ProgramSystem &system, const StepPlan &plan) {
-  BitVector moved(system.variables.size());
-  if (!plan.reductions)
-    return moved;
+/// The variables that a symmetry needs in full. It moves flags bit by bit, and elements only to others with bits.
+static BitVector pinnedVariables(const ProgramSystem &system, const StepPlan &plan) {
+  BitVector pinned(system.variables.size());
+  if (!plan.reductions || plan.reductions->symmetries.empty())
+    return pinned;
   const StepSlots &slots = *plan.reductions->slots;
-  for (const StepSymmetry &symmetry : plan.reductions->symmetries)
-    for (VariableId id = 0; id < moved.size(); ++id)
-      for (unsigned slot = slots.slotOf(id); slot < slots.slotOf(id + 1); ++slot)
-        if (symmetry.images[slot].slot != slot || !symmetry.images[slot].values.empty())
-          moved.set(id);
-  // The columns of a variable with variants depend on each other.
+  BitVector isSpare(slots.size());
   for (auto [id, variable] : enumerate(system.variables))
-    if (!plan.reductions->symmetries.empty() && variable.written && variable.written->type.isPadded())
-      moved.set(id);
-  return moved;
+    for (BitVector spare = spareElementsOf(variable, plan.listLength); unsigned element : spare.set_bits())
+      isSpare.set(slots.slotOf(id) + element);
+  for (auto [id, variable] : enumerate(system.variables)) {
+    // The columns of a variable with variants depend on each other.
+    bool isMoved = variable.written && variable.written->type.isPadded();
+    for (const StepSymmetry &symmetry : plan.reductions->symmetries)
+      for (unsigned slot = slots.slotOf(id); slot < slots.slotOf(id + 1); ++slot) {
+        const StepSymmetry::Image &image = symmetry.images[slot];
+        if (isSpare[slot] != isSpare[image.slot] ||
+            (isSpare[slot] && !image.values.empty() && image.exemptions.empty()))
+          return pinned.set();
+        isMoved |= image.slot != slot || !image.values.empty();
+      }
+    pinned[id] = isMoved && isSpare.find_first_in(slots.slotOf(id), slots.slotOf(id + 1)) < 0;
+  }
+  return pinned;
 }
 
 StepTable::StepTable(const ProgramSystem &source, StepPlan given, bool stopsAtViolation)
     : system(source), plan(std::move(given)),
-      layout(source, plan.listLength, movedVariables(source, plan), plan.domains), rest(source),
-      failsAtViolation(stopsAtViolation) {
+      layout(source, plan.listLength, pinnedVariables(source, plan), plan.domains), rest(source),
+      failsAtViolation(stopsAtViolation), unroller(source) {
   for (const BitField &field : layout.locations) {
     firstStation.push_back(stations.size());
     stations.resize(stations.size() + field.domain.size());
@@ -59,6 +67,8 @@ StepTable::StepTable(const ProgramSystem &source, StepPlan given, bool stopsAtVi
     for (auto [location, at] : enumerate(locations))
       if (!at.safe.empty())
         addEagerRules(component, location);
+  for (const Station &station : stations)
+    findBundles(station.rules);
   addStart();
 }
 
@@ -113,6 +123,23 @@ void StepTable::addRules(uint32_t component, const ProgramTransition &transition
   for (const Partner &reader : ofLabel.readers)
     if (reader.component != component)
       add(&reader);
+}
+
+void StepTable::findBundles(ArrayRef<uint32_t> rest) {
+  constexpr size_t ManyWays = 4;
+  while (!rest.empty()) {
+    const ProgramTransition &first = *rules[rest.front()].transition;
+    ArrayRef<uint32_t> bundle = rest.take_while([&](uint32_t number) {
+      const ProgramTransition &other = *rules[number].transition;
+      return other.action.choices == first.action.choices &&
+             (!first.action.choices.empty() || other.range.Start == first.range.Start);
+    });
+    if (!first.action.choices.empty() || (bundle.size() >= ManyWays && first.range.isValid()))
+      for (uint32_t number : bundle)
+        if (rules[number].partners.empty())
+          rules[number].bundle = bundle.front();
+    rest = rest.drop_front(bundle.size());
+  }
 }
 
 void StepTable::addEagerRules(uint32_t component, Location location) {
@@ -177,7 +204,7 @@ void StepTable::addStart() {
   }
   if (system.initially)
     step.guard = conditionAfter(system.initially, step, system);
-  beginning.emplace(compile(std::move(step), nullptr));
+  compile(beginning.emplace(prepare(std::move(step), nullptr, /*isInBundle=*/false)));
   if (system.initialRows)
     takeInitialRows(*beginning, system);
   layout.hasBegun.set(beginning->raised.data(), 1);
@@ -194,12 +221,51 @@ void StepTable::addWakes(PackedStep &step, uint32_t component) const {
       step.wakes |= uint32_t(1) << end % 32;
 }
 
-void StepTable::compileGuard(PackedStep &step) const {
+using Conjuncts = SmallSetVector<Term, 8>;
+
+/// Adds conditions whose conjunction is the given one. Those that all cases of a disjunction have come in front of it.
+/// A step that fails has such a guard, with one case for each of its tests.
+static void addConjuncts(Term condition, Conjuncts &found, TermContext &terms, unsigned depth = 0) {
+  constexpr unsigned MaxDepth = 3;
+  bool isNegated = condition->op() == TermOp::Not;
+  Term junction = isNegated ? condition->operand(0) : condition;
+  if (junction->op() != TermOp::And && junction->op() != TermOp::Or) {
+    found.insert(condition);
+    return;
+  }
+  auto parts = map_range(junction->operands(), [&](Term part) { return isNegated ? terms.notOf(part) : part; });
+  if ((junction->op() == TermOp::And) != isNegated) {
+    for (Term part : parts)
+      addConjuncts(part, found, terms, depth);
+    return;
+  }
+  std::optional<Conjuncts> common;
+  for (Term part : parts) {
+    if (depth == MaxDepth || (common && common->empty()))
+      break;
+    Conjuncts own;
+    addConjuncts(part, own, terms, depth + 1);
+    if (common)
+      common->remove_if([&](Term known) { return !own.contains(known); });
+    else
+      common = std::move(own);
+  }
+  if (common)
+    found.set_union(*common);
+  found.insert(condition);
+}
+
+void StepTable::divideGuard(PackedStep &step, bool isInBundle) const {
   TermContext &terms = *system.terms;
   Term guard = step.source.guard;
   ArrayRef<StepInput> chosen = ArrayRef(step.source.inputs).take_back(choiceCountOf(system, step.source.movers));
   SmallVector<Term, 4> early, late;
-  for (Term part : guard->op() == TermOp::And && !step.source.inputs.empty() ? guard->operands() : ArrayRef(guard))
+  Conjuncts parts;
+  if (step.source.inputs.empty() && !isInBundle)
+    parts.insert(guard);
+  else
+    addConjuncts(guard, parts, terms);
+  for (Term part : parts)
     (!step.source.inputs.empty() && mentionsInputs(part) ? late : early).push_back(part);
   // A loop keeps to the bounds of its choice anyway.
   for (const StepInput &input : chosen)
@@ -207,39 +273,52 @@ void StepTable::compileGuard(PackedStep &step) const {
       for (Term bound : input.admits(terms, input.name)->operands())
         erase(late, bound);
   Term first = early.size() == 1 ? early.front() : terms.andOf(early), filter = terms.andOf(late);
-  step.code.announce(first);
-  step.code.announce(filter);
   if (first != terms.boolean(true))
-    step.guard = step.code.add(first);
+    step.guard.term = first;
   if (!late.empty())
-    step.filter = step.code.add(filter);
+    step.filter.term = filter;
   for (const StepInput &input : chosen) {
     SmallDomain values{-PackedMachine::Reach, PackedMachine::Reach};
     if (input.low)
       chooseValues(input, [&](SmallDomain domain) { return (values = domain).low; });
-    step.choices.push_back({step.code.addScan(filter, input.name, chosen.front().name->variable()), values});
+    step.choices.push_back({0, values});
   }
 }
 
-/// Without a place to come from, it is the step to the initial states.
-PackedStep StepTable::compile(SystemStep source, const Place *from) const {
-
-  unrollShortLoops(source, system);
-  PackedStep step(layout, std::move(source));
-  const Place &target = step.source.target;
-  for (const SystemStep::Update &update : step.source.updates)
-    if (isLive(target, update.variable))
-      step.code.announce(update.value);
-  compileGuard(step);
+/// It writes only the code and the numbers of routines and scans, so other threads may fuse the step meanwhile.
+void StepTable::compile(PackedStep &step) const {
+  for (const auto &[variable, value] : step.updates)
+    step.code.announce(value.term);
+  for (const PackedCode::Root *condition : {&step.guard, &step.filter})
+    if (condition->term)
+      step.code.announce(condition->term);
+  for (PackedCode::Root *condition : {&step.guard, &step.filter})
+    if (condition->term)
+      condition->routine = step.code.add(condition->term).routine;
+  ArrayRef<StepInput> chosen = ArrayRef(step.source.inputs).take_back(step.choices.size());
+  for (auto [choice, input] : zip(step.choices, chosen))
+    choice.scan = step.code.addScan(conjunctsOf(step.filter), input.name, chosen.front().name->variable());
+  for (auto &[variable, value] : step.updates)
+    value.routine = step.code.addAssignment(variable, value.term).routine;
+  if (!plan.namesSteps || step.source.movers.empty())
+    return;
   // The arguments of a step are only shown.
-  bool namesValues = plan.namesSteps && from && transitionAt(system, step.source.movers.front()).action.communicates();
-  for (Term value : namesValues ? ArrayRef(step.source.message) : ArrayRef<Term>())
-    step.message.push_back(step.code.add(value));
-  for (const StepDuty &duty : plan.namesSteps ? ArrayRef(step.source.duties) : ArrayRef<StepDuty>())
+  if (transitionAt(system, step.source.movers.front()).action.communicates())
+    for (Term value : step.source.message)
+      step.message.push_back(step.code.add(value));
+  for (const StepDuty &duty : step.source.duties)
     for (std::vector<PackedCode::Root> &values = step.duties.emplace_back(); Term value : duty.values)
       values.push_back(step.code.add(value));
-  if (plan.namesSteps && step.source.overwrites)
+  if (step.source.overwrites)
     step.overwrites = step.code.add(step.source.overwrites);
+}
+
+/// Without a place to come from, it is the step to the initial states.
+PackedStep StepTable::prepare(SystemStep source, const Place *from, bool isInBundle) {
+  unroller.unroll(source);
+  PackedStep step(layout, std::move(source));
+  const Place &target = step.source.target;
+  divideGuard(step, isInBundle);
   step.inputCount = countValues(step.received());
   step.cleared.resize(layout.words());
   step.raised.resize(layout.words());
@@ -257,7 +336,7 @@ PackedStep StepTable::compile(SystemStep source, const Place *from) const {
   }
   for (const SystemStep::Update &update : step.source.updates)
     if (isLive(target, update.variable))
-      step.updates.emplace_back(update.variable, step.code.addAssignment(update.variable, update.value));
+      step.updates.emplace_back(update.variable, PackedCode::Root{update.value});
   for (uint32_t component = 0; component < system.components.size(); ++component) {
     if (from && !is_contained(make_first_range(step.source.movers), component))
       continue;
@@ -271,7 +350,8 @@ PackedStep StepTable::compile(SystemStep source, const Place *from) const {
   return step;
 }
 
-const std::vector<PackedStep> &StepTable::stepsOf(uint32_t number, const uint64_t *state) {
+/// The caller holds the lock.
+std::vector<PackedStep> &StepTable::preparedSteps(uint32_t number, const uint64_t *state) {
   const Rule &rule = rules[number];
   Place place = layout.placeOf(state);
   SmallVector<uint32_t, 4> key{number};
@@ -279,12 +359,25 @@ const std::vector<PackedStep> &StepTable::stepsOf(uint32_t number, const uint64_
     key.push_back(place[partner->component]);
   if (rule.isWatched)
     key.push_back(place.back());
-  std::lock_guard guard(lock);
   auto [entry, isNew] = compiled.try_emplace(key);
   if (isNew)
     for (SystemStep &step : stepsLedBy(system, place, rule.component, *rule.transition, rule.reader, rule.reads))
-      entry->second.push_back(compile(std::move(step), &place));
+      entry->second.push_back(prepare(std::move(step), &place, rule.bundle.has_value()));
   return entry->second;
+}
+
+const std::vector<PackedStep> &StepTable::stepsWithoutCode(uint32_t rule, const uint64_t *state) {
+  std::lock_guard guard(lock);
+  return preparedSteps(rule, state);
+}
+
+const std::vector<PackedStep> &StepTable::stepsOf(uint32_t rule, const uint64_t *state) {
+  std::lock_guard guard(lock);
+  std::vector<PackedStep> &steps = preparedSteps(rule, state);
+  for (PackedStep &step : steps)
+    if (!std::exchange(step.hasCode, true))
+      compile(step);
+  return steps;
 }
 
 uint32_t StepTable::ruleOf(const StaticStep &step) const {

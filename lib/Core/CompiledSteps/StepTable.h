@@ -9,6 +9,7 @@
 #define TENON_LIB_CORE_COMPILEDSTEPS_STEPTABLE_H
 
 #include "PackedMachine.h"
+#include "ShortLoops.h"
 
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
 #include "tenon/Core/CompiledSteps/StepAccess.h"
@@ -50,7 +51,15 @@ struct PackedStep {
   llvm::SmallVector<Choice, 1> choices;
   uint64_t inputCount = 1; ///< The environment has so many rows of values to send.
   bool fails = false;
+  bool hasCode = false; ///< Until then, its roots have only their terms.
 };
+
+/// The operands of a condition that is a conjunction, or else that condition, if there is one.
+inline llvm::ArrayRef<Term> conjunctsOf(const PackedCode::Root &condition) {
+  if (!condition.term)
+    return {};
+  return condition.term->op() == TermOp::And ? condition.term->operands() : llvm::ArrayRef(condition.term);
+}
 
 /// Threads share it.
 class StepTable {
@@ -67,6 +76,9 @@ public:
     llvm::SmallVector<const Partner *, 1> partners;       ///< All must be ready. Those that always are are left out.
     bool isWatched;                                       ///< The location of the monitor matters.
     llvm::ArrayRef<const ProgramTransition *> reads = {}; ///< Those of the reader.
+    /// The branches of one `choose`, and the many ways through one statement, have most of their terms in common. They
+    /// are compiled together, and all have the number of the first one here.
+    std::optional<uint32_t> bundle = {};
   };
   /// What one component can do at one location.
   struct Station {
@@ -92,6 +104,8 @@ public:
   const PackedStep &compiledOf(const StaticStep &step);
   /// The steps of a rule whose partners are ready in this state. It takes a lock.
   const std::vector<PackedStep> &stepsOf(uint32_t rule, const uint64_t *state);
+  /// The same for those who only fuse them.
+  const std::vector<PackedStep> &stepsWithoutCode(uint32_t rule, const uint64_t *state);
   /// Its inputs are the live variables without initializers.
   const PackedStep &start() const { return *beginning; }
   bool isLive(const Place &place, VariableId variable) const;
@@ -118,11 +132,15 @@ private:
   void addRules(uint32_t component, const ProgramTransition &transition, bool isEverUrgent);
   void addEagerRules(uint32_t component, Location location);
   void addStart();
-  void compileGuard(PackedStep &step) const;
-  PackedStep compile(SystemStep source, const Place *from) const;
+  void findBundles(llvm::ArrayRef<uint32_t> rest);
+  std::vector<PackedStep> &preparedSteps(uint32_t number, const uint64_t *state);
+  PackedStep prepare(SystemStep source, const Place *from, bool isInBundle);
+  void divideGuard(PackedStep &step, bool isInBundle) const;
+  void compile(PackedStep &step) const;
   void addWakes(PackedStep &step, uint32_t component) const;
 
   bool failsAtViolation;
+  ShortLoopUnroller unroller;
   std::vector<size_t> firstStation;
   struct Users {
     std::vector<Partner> readers, followers;

@@ -3,6 +3,8 @@
 #include "TermCircuits.h"
 #include "tenon/Core/Program/OrderMarks.h"
 
+#include "llvm/Support/SaveAndRestore.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -27,7 +29,7 @@ Circuit::Number TermCircuits::of(Term term, int64_t element) {
   if (circuit.hasGivenUp())
     return 0;
   if (term->op() == TermOp::Index)
-    return indices.at(term);
+    return term->sort().kind == SortKind::Array ? tables[indices.at(term)][element] : indices.at(term);
   if (term->op() == TermOp::Variable)
     return term->variable() < FirstInput ? state[slots.slotOf(term->variable()) + element]
                                          : inputs[term->variable() - FirstInput];
@@ -141,6 +143,52 @@ Circuit::Number TermCircuits::bind(Term binder) {
   return circuit.numberOf(std::move(cases));
 }
 
+Circuit::Number TermCircuits::copied(const CopyParts &copy, int64_t element) {
+  auto add = [&](Number a, Number b) { return circuit.apply(TermOp::Add, Sort::integer(), a, b); };
+  Number position = circuit.constant(element), at = of(copy.at);
+  Circuit::Wire isCopied =
+      circuit.all({Circuit::negated(circuit.less(position, at)), circuit.less(position, add(at, of(copy.count)))});
+  Number fresh = isCopied == 0 ? 0 : select(copy.source, add(position, of(copy.shift)));
+  return circuit.choose(isCopied, fresh, isCopied == 1 ? 0 : of(copy.array, element));
+}
+
+std::vector<Circuit::Number> TermCircuits::elementsOf(Term term) {
+  std::vector<Number> all;
+  while (all.size() < std::max<uint64_t>(term->sort().length, 1))
+    all.push_back(of(term, std::ssize(all)));
+  return all;
+}
+
+/// The results are the tables from the returned position on. As in an expansion, each round goes on as if its test had
+/// held.
+Circuit::Number TermCircuits::run(Term loop) {
+  LoopParts parts(loop);
+  std::vector<std::vector<Number>> running;
+  for (const CarriedValue &value : parts.values)
+    running.push_back(elementsOf(value.first));
+  std::vector<std::vector<Number>> results = running;
+  SaveAndRestore outer(indices);
+  Circuit::Wire goesOn = 1;
+  for (int64_t round = 0; round < parts.rounds && !circuit.hasGivenUp(); ++round) {
+    for (auto [value, elements] : zip(parts.values, running)) {
+      bool isArray = value.index->sort().kind == SortKind::Array;
+      indices[value.index] = isArray ? tables.size() : elements.front();
+      if (isArray)
+        tables.push_back(elements);
+    }
+    goesOn = circuit.all({goesOn, of(parts.test)});
+    if (goesOn == 0)
+      break;
+    for (auto [value, elements, result] : zip(parts.values, running, results)) {
+      elements = elementsOf(value.next);
+      for (auto [element, kept] : zip(elements, result))
+        kept = circuit.choose(goesOn, element, kept);
+    }
+  }
+  append_range(tables, results);
+  return tables.size() - results.size();
+}
+
 Circuit::Number TermCircuits::translate(Term term, int64_t element) {
   ArrayRef<Term> parts = term->operands();
   SmallVector<Number, 8> operands;
@@ -175,6 +223,14 @@ Circuit::Number TermCircuits::translate(Term term, int64_t element) {
   }
   case TermOp::Select:
     return select(parts[0], of(parts[1]));
+  case TermOp::Copy:
+    return copied(CopyParts(term), element);
+  case TermOp::Loop:
+    return run(term);
+  case TermOp::Result: {
+    Number first = of(parts[0]);
+    return circuit.hasGivenUp() ? 0 : tables[first + positionOfResult(term)][element];
+  }
   case TermOp::Tabulate:
     return withIndex(parts[0], element, [&] { return of(parts[1]); });
   default:

@@ -41,12 +41,17 @@ private:
   Number select(Term array, Number index);
   Number withIndex(Term index, int64_t value, llvm::function_ref<Number()> compute);
   Number bind(Term binder);
+  Number copied(const CopyParts &copy, int64_t element);
+  Number run(Term loop);
+  std::vector<Number> elementsOf(Term term);
   Number extreme(Circuit::Cases offered, bool isMaximum);
   Number sum(llvm::MutableArrayRef<Number> parts, const Sort &sort);
 
   Circuit &circuit;
   const StepSlots &slots;
+  /// The value of an array that a loop carries, and that of a loop, is a position in `tables`.
   llvm::SmallDenseMap<Term, Number, 16> indices;
+  std::vector<std::vector<Number>> tables;
   llvm::DenseMap<Term, uint64_t> mentioned;
   llvm::DenseMap<std::pair<uint32_t, Number>, uint32_t> rows; ///< It numbers the rows of values, as a tree.
   llvm::DenseMap<std::pair<Term, uint32_t>, Number> known;

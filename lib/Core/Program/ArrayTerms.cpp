@@ -35,4 +35,21 @@ Term arrayOfElements(ArrayRef<Term> elements, TermContext &terms) {
   return array;
 }
 
+Term ArrayElements::of(Term array, Term index) {
+  if (Term found = known.lookup({array, index}))
+    return found;
+  Term element = terms.select(array, index);
+  // Whoever takes binders also takes such an array, and shares its code among all indices.
+  if (element->op() == TermOp::Select && (isConstant(index) || !array->hasBinders())) {
+    Term rest = element->operand(0), at = element->operand(1);
+    if (rest->op() == TermOp::Fill)
+      element = rest->operand(0);
+    else if (rest->op() == TermOp::Store)
+      element = terms.ifThenElse(terms.equal(at, rest->operand(1)), rest->operand(2), of(rest->operand(0), at));
+    else if (rest->op() == TermOp::IfThenElse)
+      element = terms.ifThenElse(rest->operand(0), of(rest->operand(1), at), of(rest->operand(2), at));
+  }
+  return known[{array, index}] = element;
+}
+
 } // namespace tenon

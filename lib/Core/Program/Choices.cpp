@@ -28,7 +28,12 @@ size_t choiceCountOf(const ProgramSystem &system, ArrayRef<std::pair<uint32_t, u
 ProgramAction withFirstChoice(ProgramAction action, Term value, TermContext &terms) {
   StepChoice choice = std::move(action.choices.front());
   action.choices.erase(action.choices.begin());
-  action.rewrite([&](Term term) { return terms.instantiate(term, choice.index, value); });
+  // The terms have most of their parts in common, so all get the value together.
+  std::vector<Term> all;
+  action.rewrite([&](Term term) { return all.emplace_back(term); });
+  terms.instantiate(all, choice.index, value);
+  auto next = all.begin();
+  action.rewrite([&](Term) { return *next++; });
   for (ProgramAction &half : action.halves)
     if (!half.choices.empty())
       half = withFirstChoice(std::move(half), value, terms);

@@ -164,12 +164,23 @@ private:
     return hull(stored, of(array));
   }
 
+  /// A choice that compares its two values is their minimum or maximum.
+  TermBounds ofChoice(Term choice) {
+    Term test = choice->operand(0), a = choice->operand(1), b = choice->operand(2);
+    TermBounds both = hull(of(a), of(b));
+    if (test->op() != TermOp::Less && test->op() != TermOp::LessEqual)
+      return both;
+    if (test->operand(0) == a && test->operand(1) == b)
+      return {both.low, intersection(of(a), of(b)).high};
+    if (test->operand(0) == b && test->operand(1) == a)
+      return {intersection(of(a), of(b)).low, both.high};
+    return both;
+  }
+
   /// Of the operators whose bounds are known only for the sort Int.
   TermBounds ofInteger(Term term) {
     auto operand = [&](unsigned position) { return of(term->operand(position)); };
     switch (term->op()) {
-    case TermOp::Index:
-      return {term->range().least, term->range().most};
     case TermOp::Sum:
       return ofSum(BinderParts(term));
     case TermOp::Minimum:
@@ -207,8 +218,14 @@ private:
       return of(term->operand(0));
     case TermOp::Store:
       return ofStores(term);
+    case TermOp::Copy:
+      return hull(of(CopyParts(term).array), of(CopyParts(term).source));
     case TermOp::Tabulate:
       return of(term->operand(1));
+    case TermOp::Index:
+      return {term->range().least, term->range().most};
+    case TermOp::Result:
+      return {carriedBy(term).index->range().least, carriedBy(term).index->range().most};
     case TermOp::Add: {
       TermBounds sum{Rational(), Rational()};
       for (Term operand : term->operands()) {
@@ -233,7 +250,7 @@ private:
     case TermOp::ShiftRight:
       return shiftedRight(of(term->operand(0)), of(term->operand(1)));
     case TermOp::IfThenElse:
-      return hull(of(term->operand(1)), of(term->operand(2)));
+      return ofChoice(term);
     case TermOp::BitsToInt:
       return of(term->operand(0));
     default:

@@ -68,6 +68,9 @@ void DecisiveReader::add(Term term) {
     } else if ((op == TermOp::And || op == TermOp::Or) && values.holds(part) == (op == TermOp::Or)) {
       needed.insert(
           *find_if(part->operands(), [&](Term operand) { return values.holds(operand) == (op == TermOp::Or); }));
+    } else if (op == TermOp::Loop) { // Any round may decide.
+      for (Term variable : variableTermsOf(part))
+        needed.insert(variable);
     } else if (isBinder(op)) {
       addRounds(part);
     } else {

@@ -7,6 +7,7 @@
 #include "tenon/Core/Program/StepConditions.h"
 
 #include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/SmallPtrSet.h"
 #include "llvm/Support/SourceMgr.h"
 
 using namespace llvm;
@@ -84,7 +85,7 @@ void ProgramExpander::addCopies(const ProgramTransition &transition, ProgramActi
     return;
   }
   const StepChoice &choice = action.general().choices.front();
-  SmallDomain values = valuesOf(choice.index, choice.low, choice.high, copiesLeft);
+  SmallDomain values = valuesOf(choice.index, expanded(choice.low), expanded(choice.high), copiesLeft);
   for (int64_t value = values.low; value <= values.high && goesOn(WorkOfCopy); ++value) {
     chosen.push_back(value);
     if (ProgramAction rest = withFirstChoice(action, terms.integer(value), terms); !isImpossible(rest.general()))
@@ -176,18 +177,40 @@ struct ExpansionCounter {
     return std::exchange(expander.failure, {}) ? double(UINT64_MAX) : count;
   }
 
+  /// What the outermost operator makes. It notes how many values the indices of that take.
+  double instancesOf(Term term) {
+    if (term->op() == TermOp::Loop) {
+      LoopParts parts(term);
+      for (const CarriedValue &value : parts.values)
+        rounds[value.index] = {parts.values.front().index, double(parts.rounds)};
+      return double(parts.rounds) * double(parts.values.size());
+    }
+    if (term->op() == TermOp::Copy)
+      return double(term->sort().length);
+    if (!isBinder(term->op()))
+      return 0;
+    return widths[term->operand(0)] = term->op() == TermOp::Tabulate
+                                          ? double(term->sort().length)
+                                          : valuesOf(term->operand(0), term->operand(1), term->operand(2));
+  }
+
+  /// The indices of one loop change together, and so count once.
+  double copiesOf(Term term) const {
+    double count = 1;
+    SmallPtrSet<Term, 2> loops;
+    for (Term index : term->freeIndices())
+      if (auto found = rounds.find(index); found == rounds.end())
+        count *= widths.lookup(index);
+      else if (loops.insert(found->second.first).second)
+        count *= found->second.second;
+    return count;
+  }
+
   /// A binder is written out once for each combination of values of its free indices.
   void add(Term term) {
     if (!term->hasBinders() || !seen.insert(term).second)
       return;
-    if (isBinder(term->op())) {
-      double count = widths[term->operand(0)] = term->op() == TermOp::Tabulate
-                                                    ? double(term->sort().length)
-                                                    : valuesOf(term->operand(0), term->operand(1), term->operand(2));
-      for (Term index : term->freeIndices())
-        count *= widths.lookup(index);
-      size.instances += count;
-    }
+    size.instances += instancesOf(term) * copiesOf(term);
     for (Term operand : term->operands())
       add(operand);
   }
@@ -207,6 +230,8 @@ struct ExpansionCounter {
 
   TermExpander expander;
   DenseMap<Term, double> widths{};
+  /// For each index of a loop, this has the first index of that loop, and its rounds.
+  DenseMap<Term, std::pair<Term, double>> rounds{};
   DenseSet<Term> seen{};
   ExpansionSize size = {};
 };

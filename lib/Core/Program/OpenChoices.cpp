@@ -43,20 +43,22 @@ void OpenChoices::close(SystemStep &step) const {
       Term index = indexOf(mover.first, position, choice);
       Term name = terms.variable(FirstInput + step.inputs.size(), Sort::integer());
       step.inputs.push_back(inputFor(choice, name, system.variables));
+      std::vector<Term *> places{&step.guard};
+      append_range(places, make_pointer_range(step.message));
+      for (StepDuty &duty : step.duties)
+        append_range(places, make_pointer_range(duty.values));
+      if (step.overwrites)
+        places.push_back(&step.overwrites);
+      for (SystemStep::Update &update : step.updates)
+        places.push_back(&update.value);
+      auto all = to_vector(make_pointee_range(places));
+      terms.instantiate(all, index, name);
+      for (auto [place, term] : zip(places, all))
+        *place = term;
       // The conditions may have been simplified with the range of the index.
       const auto &[least, most] = index->range();
       step.guard = terms.andOf({terms.lessEqual(least ? terms.number(Sort::integer(), *least) : name, name),
-                                terms.lessEqual(name, most ? terms.number(Sort::integer(), *most) : name),
-                                terms.instantiate(step.guard, index, name)});
-      for (Term &value : step.message)
-        value = terms.instantiate(value, index, name);
-      for (StepDuty &duty : step.duties)
-        for (Term &value : duty.values)
-          value = terms.instantiate(value, index, name);
-      if (step.overwrites)
-        step.overwrites = terms.instantiate(step.overwrites, index, name);
-      for (SystemStep::Update &update : step.updates)
-        update.value = terms.instantiate(update.value, index, name);
+                                terms.lessEqual(name, most ? terms.number(Sort::integer(), *most) : name), step.guard});
     }
 }
 

@@ -4,6 +4,7 @@
 
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SmallPtrSet.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace tenon;
@@ -149,9 +150,16 @@ llvm::SmallVector<Term, 4> ProgramAction::terms() const {
 
 std::vector<VariableId> ProgramAction::variablesRead() const {
   std::vector<VariableId> ids;
-  for (Term term : terms())
-    llvm::copy_if(variablesOf(term), std::back_inserter(ids), [](VariableId id) { return id < FirstInput; });
-  llvm::transform(ids, ids.begin(), declaredVariable);
+  // The terms of a step have most of their parts in common.
+  llvm::SmallVector<Term, 4> pending = terms();
+  llvm::SmallPtrSet<Term, 32> seen;
+  while (!pending.empty())
+    if (Term term = pending.pop_back_val(); term->hasVariables() && seen.insert(term).second) {
+      llvm::append_range(pending, term->operands());
+      if (term->op() == TermOp::Variable && term->variable() < FirstInput)
+        ids.push_back(declaredVariable(term->variable()));
+    }
+  llvm::sort(ids);
   return ids;
 }
 

@@ -2,6 +2,7 @@
 
 #include "tenon/Core/Program/StepConditions.h"
 
+#include "tenon/Core/Program/ArrayTerms.h"
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Support/Numbers.h"
 
@@ -47,37 +48,21 @@ namespace {
 
 /// Reads the elements of arrays through the stores into them, so that no engine has to build these arrays.
 struct StoreReader {
-  Term elementOf(Term array, Term index) {
-    if (Term known = done.lookup({array, index}))
-      return known;
-    Term element = terms.select(array, index);
-    if (element->op() == TermOp::Select) {
-      Term rest = element->operand(0), at = element->operand(1);
-      if (rest->op() == TermOp::Fill)
-        element = rest->operand(0);
-      else if (rest->op() == TermOp::Store)
-        element =
-            terms.ifThenElse(terms.equal(at, rest->operand(1)), rest->operand(2), elementOf(rest->operand(0), at));
-      else if (rest->op() == TermOp::IfThenElse)
-        element = terms.ifThenElse(rest->operand(0), elementOf(rest->operand(1), at), elementOf(rest->operand(2), at));
-    }
-    return done[{array, index}] = element;
-  }
-
   Term read(Term term) {
     if (term->operands().empty())
       return term;
-    if (Term known = done.lookup({term, nullptr}))
+    if (Term known = done.lookup(term))
       return known;
     SmallVector<Term, 4> operands;
     for (Term operand : term->operands())
       operands.push_back(read(operand));
-    return done[{term, nullptr}] = term->op() == TermOp::Select ? elementOf(operands[0], operands[1])
-                                                                : terms.make(term->op(), operands, term->sort());
+    return done[term] = term->op() == TermOp::Select ? elements.of(operands[0], operands[1])
+                                                     : terms.make(term->op(), operands, term->sort());
   }
 
   TermContext &terms;
-  DenseMap<std::pair<Term, Term>, Term> done{};
+  ArrayElements elements{terms};
+  DenseMap<Term, Term> done{};
 };
 
 } // namespace

@@ -119,7 +119,7 @@ private:
   /// Notes in a new node what its subterms have.
   void summarize(TermNode &node) {
     node.holdsVariables = node.op() == TermOp::Variable;
-    node.holdsBinders = isBinder(node.op());
+    node.holdsBinders = isBinder(node.op()) || node.op() == TermOp::Loop || node.op() == TermOp::Copy;
     node.holdsWideArithmetic = isWideArithmetic(&node);
     llvm::SmallVector<Term, 4> unbound;
     if (node.op() == TermOp::Index)
@@ -129,7 +129,7 @@ private:
       node.holdsBinders |= operand->holdsBinders;
       node.holdsWideArithmetic |= operand->holdsWideArithmetic;
       for (Term index : operand->freeIndices())
-        if (!(bindsOperand(node.op(), position) && index == node.operand(0)) && !llvm::is_contained(unbound, index))
+        if (!bindsIndex(&node, position, index) && !llvm::is_contained(unbound, index))
           unbound.push_back(index);
     }
     node.indexCount = static_cast<uint32_t>(unbound.size());
@@ -181,8 +181,11 @@ Term TermContext::variable(VariableId id, const Sort &sort) {
 }
 
 Term TermContext::index(uint32_t id, std::optional<Integer> least, std::optional<Integer> most) {
-  IndexRange range{std::move(least), std::move(most)};
-  return storage->unique({TermOp::Index, Sort::integer(), {}, id, nullptr, &range});
+  return index(id, Sort::integer(), {std::move(least), std::move(most)});
+}
+
+Term TermContext::index(uint32_t id, const Sort &sort, const IndexRange &range) {
+  return storage->unique({TermOp::Index, sort, {}, id, nullptr, &range});
 }
 
 Term TermContext::unfolded(TermOp op, llvm::ArrayRef<Term> operands, const Sort &result) {
@@ -378,6 +381,12 @@ Term TermContext::make(TermOp op, llvm::ArrayRef<Term> operands, const Sort &res
     return select(operands[0], operands[1]);
   case TermOp::Store:
     return store(operands[0], operands[1], operands[2]);
+  case TermOp::Copy:
+    return copy(operands[0], operands[1], operands[2], operands[3], operands[4]);
+  case TermOp::Loop:
+    return unfolded(op, operands, result);
+  case TermOp::Result:
+    return resultOf(operands[0], operands[1]);
   case TermOp::Add:
     return sumOf(operands, result);
   case TermOp::Tabulate:
@@ -417,6 +426,12 @@ Term TermContext::select(Term array, Term index) {
     if (isConstant(array->operand(1)) && isConstant(index))
       return select(array->operand(0), index);
   }
+  if (array->op() == TermOp::Copy && isConstant(index)) {
+    CopyParts parts(array);
+    Term isCopied = andOf({lessEqual(parts.at, index), less(index, add(parts.at, parts.count))});
+    if (isConstant(isCopied))
+      return isTrue(isCopied->constant()) ? select(parts.source, add(index, parts.shift)) : select(parts.array, index);
+  }
   return storage->unique({TermOp::Select, array->sort().elementSort(), {array, index}, 0, nullptr});
 }
 
@@ -426,6 +441,16 @@ Term TermContext::store(Term array, Term index, Term value) {
   if (array->op() == TermOp::Store && array->operand(1) == index)
     array = array->operand(0);
   return storage->unique({TermOp::Store, array->sort(), {array, index, value}, 0, nullptr});
+}
+
+Term TermContext::copy(Term array, Term at, Term count, Term source, Term shift) {
+  assert(array->sort().kind == SortKind::Array && array->sort().elementSort() == source->sort().elementSort());
+  if (less(integer(0), count) == boolean(false) || (array == source && isNumber(shift, 0)) ||
+      (array->op() == TermOp::Fill && source->op() == TermOp::Fill && array->operand(0) == source->operand(0)))
+    return array;
+  if (isNumber(count, 1))
+    return store(array, at, source->op() == TermOp::Fill ? source->operand(0) : select(source, add(at, shift)));
+  return unfolded(TermOp::Copy, {array, at, count, source, shift}, array->sort());
 }
 
 Term TermContext::fill(Term element, uint64_t length) {
@@ -448,8 +473,8 @@ Term TermContext::substitute(Term term, llvm::function_ref<Term(VariableId)> rep
         result = replaced;
         llvm::append_range(brought, replaced->freeIndices());
       }
-    } else if (isBinder(node->op()) && llvm::is_contained(brought, node->operand(0))) {
-      result = substitute(withIndexOtherThan(node, brought), replacement);
+    } else if (Term renamed = withIndicesOtherThan(node, brought); renamed != node) {
+      result = substitute(renamed, replacement);
     } else if (!node->operands().empty()) {
       operands.clear();
       for (Term operand : node->operands())

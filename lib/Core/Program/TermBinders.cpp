@@ -1,6 +1,7 @@
 //===- TermBinders.cpp - Making binders, and giving indices values --------===//
 
 #include "tenon/Core/Program/OrderMarks.h"
+#include "tenon/Core/Program/Program.h"
 #include "tenon/Core/Program/Term.h"
 #include "tenon/Core/Program/TermInterpreter.h"
 
@@ -10,15 +11,53 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The value of a binder without variables and free indices, if a short loop finds it.
+static constexpr size_t FirstCarried = 2, OperandsOfCarried = 3;
+
+LoopParts::LoopParts(Term loop)
+    : rounds(static_cast<int64_t>(loop->operand(0)->constant().numerator)), test(loop->operand(1)) {
+  for (ArrayRef<Term> rest = loop->operands().drop_front(FirstCarried); !rest.empty();
+       rest = rest.drop_front(OperandsOfCarried))
+    values.push_back({rest[0], rest[1], rest[2]});
+}
+
+size_t positionOfResult(Term result) {
+  return static_cast<size_t>(static_cast<int64_t>(result->operand(1)->constant().numerator));
+}
+
+CarriedValue carriedBy(Term result) {
+  return LoopParts(result->operand(0)).values[positionOfResult(result)];
+}
+
+/// The indices of a binder or a loop. Other terms have none.
+static SmallVector<Term, 8> indicesOf(Term term) {
+  SmallVector<Term, 8> indices;
+  if (isBinder(term->op()))
+    indices.push_back(term->operand(0));
+  for (size_t i = FirstCarried; term->op() == TermOp::Loop && i < term->operands().size(); i += OperandsOfCarried)
+    indices.push_back(term->operand(i));
+  return indices;
+}
+
+/// Whether an operand of a binder or a loop is an index of it, or is evaluated in each round.
+static bool isWithinRounds(TermOp op, size_t position) {
+  if (op == TermOp::Loop)
+    return position < FirstCarried || (position - FirstCarried) % OperandsOfCarried != 1;
+  return op == TermOp::Tabulate || position == 0 || position == 3 || position == 4;
+}
+
+bool bindsIndex(Term term, size_t position, Term index) {
+  return is_contained(indicesOf(term), index) && isWithinRounds(term->op(), position);
+}
+
+/// The value of a binder or a result without variables and free indices, if a short loop finds it.
 static Term foldedBinder(Term binder, TermContext &terms) {
   constexpr uint64_t FewRounds = 1 << 17;
   if (binder->hasVariables() || !binder->freeIndices().empty() || hasMark(binder, OrderMark::Sorts) ||
       hasMark(binder, OrderMark::NeedsOrder))
     return binder;
   TermInterpreter interpreter(nullptr, FewRounds);
-  Rational value = interpreter.numberOf(binder);
-  return interpreter.hasGivenUp() ? binder : terms.number(binder->sort(), value);
+  DataValue value = interpreter.valueOf(binder);
+  return interpreter.hasGivenUp() ? binder : constantOf(terms, value);
 }
 
 Term TermContext::bind(TermOp op, Term index, Term low, Term high, Term filter, Term body, Term otherwise) {
@@ -40,6 +79,8 @@ Term TermContext::bind(TermOp op, Term index, Term low, Term high, Term filter, 
     Term counts = instantiate(filter, index, low), value = instantiate(body, index, low);
     return op == TermOp::Exists ? andOf({counts, value}) : ifThenElse(counts, value, withoutValue);
   }
+  if (op == TermOp::Minimum && body == index)
+    return bind(TermOp::First, index, low, high, filter, body, withoutValue);
   SmallVector<Term, 6> operands{index, low, high, filter, body};
   if (otherwise)
     operands.push_back(otherwise);
@@ -57,27 +98,60 @@ Term TermContext::tabulate(Term index, uint64_t length, Term element) {
   return unfolded(TermOp::Tabulate, {index, element}, sort);
 }
 
-Term TermContext::withIndexOtherThan(Term binder, ArrayRef<Term> taken) {
-  Term old = binder->operand(0);
+std::vector<Term> TermContext::loop(int64_t rounds, Term test, ArrayRef<CarriedValue> values) {
+  SmallVector<Term, 32> operands{integer(rounds), test};
+  for (const CarriedValue &value : values) {
+    assert(value.index->op() == TermOp::Index &&
+           all_equal({value.index->sort(), value.first->sort(), value.next->sort()}));
+    operands.append({value.index, value.first, value.next});
+  }
+  Term whole = unfolded(TermOp::Loop, operands, Sort::integer());
+  std::vector<Term> results;
+  while (results.size() < values.size())
+    results.push_back(resultOf(whole, integer(std::ssize(results))));
+  return results;
+}
+
+Term TermContext::resultOf(Term loop, Term position) {
+  LoopParts parts(loop);
+  const CarriedValue &value = parts.values[static_cast<int64_t>(position->constant().numerator)];
+  if (parts.rounds == 0 || parts.test == boolean(false) || value.next == value.index)
+    return value.first;
+  return foldedBinder(unfolded(TermOp::Result, {loop, position}, value.index->sort()), *this);
+}
+
+/// The term is returned as it is unless it binds one of these indices.
+Term TermContext::withIndicesOtherThan(Term binder, ArrayRef<Term> taken) {
+  SmallVector<Term, 8> own = indicesOf(binder), old, fresh;
+  copy_if(own, std::back_inserter(old), [&](Term index) { return is_contained(taken, index); });
+  if (old.empty())
+    return binder;
   uint32_t id = 0;
-  for (ArrayRef<Term> others : {taken, binder->freeIndices()})
+  for (ArrayRef<Term> others : {taken, binder->freeIndices(), ArrayRef<Term>(own)})
     for (Term other : others)
       id = std::max(id, other->variable() + 1);
-  Term fresh = index(id, old->range().least, old->range().most);
-  SmallVector<Term, 6> operands;
-  for (auto [position, operand] : enumerate(binder->operands()))
-    operands.push_back(bindsOperand(binder->op(), position) ? instantiate(operand, old, fresh) : operand);
+  for (Term one : old)
+    fresh.push_back(index(id++, one->sort(), one->range()));
+  SmallVector<Term, 6> operands(binder->operands());
+  for (auto [position, operand] : enumerate(operands))
+    if (isWithinRounds(binder->op(), position))
+      instantiate(operand, old, fresh);
   return unfolded(binder->op(), operands, binder->sort());
 }
 
 class TermContext::Instantiation {
 public:
-  Instantiation(TermContext &terms, Term index, Term value) : terms(terms), index(index), value(value) {}
+  Instantiation(TermContext &terms, ArrayRef<Term> indices, ArrayRef<Term> values)
+      : terms(terms), indices(indices), values(values) {
+    for (auto [index, value] : zip_equal(indices, values)) {
+      assert(index->op() == TermOp::Index && value->sort() == index->sort());
+      results[index] = value;
+      append_range(brought, value->freeIndices());
+    }
+  }
 
   Term of(Term term) {
-    if (term == index)
-      return value;
-    if (!term->mentionsIndex(index))
+    if (none_of(term->freeIndices(), [&](Term index) { return is_contained(indices, index); }))
       return term;
     if (Term known = results.lookup(term))
       return known;
@@ -86,15 +160,28 @@ public:
   }
 
 private:
+  /// An operand of a binder that hides some of the indices.
+  Term withoutHidden(Term operand, ArrayRef<Term> hidden) {
+    SmallVector<Term, 8> visible, theirValues;
+    for (auto [index, value] : zip(indices, values))
+      if (!is_contained(hidden, index)) {
+        visible.push_back(index);
+        theirValues.push_back(value);
+      }
+    terms.instantiate(operand, visible, theirValues);
+    return operand;
+  }
+
   Term rebuilt(Term term) {
     TermOp op = term->op();
     if (op == TermOp::IfThenElse && isConstant(of(term->operand(0))))
       return of(term->operand(isTrue(of(term->operand(0))->constant()) ? 1 : 2));
-    if (isBinder(op) && value->mentionsIndex(term->operand(0)))
-      term = terms.withIndexOtherThan(term, value->freeIndices());
+    term = terms.withIndicesOtherThan(term, brought);
+    SmallVector<Term, 8> own = indicesOf(term);
+    bool hidesSome = any_of(own, [&](Term index) { return is_contained(indices, index); });
     SmallVector<Term, 6> operands;
     for (auto [position, operand] : enumerate(term->operands()))
-      operands.push_back(bindsOperand(op, position) && term->operand(0) == index ? operand : of(operand));
+      operands.push_back(hidesSome && isWithinRounds(op, position) ? withoutHidden(operand, own) : of(operand));
     // With this value, a store may put back what the array has.
     if (op == TermOp::Store && operands[2]->op() == TermOp::Select && operands[2]->operand(1) == operands[1] &&
         operands[2] == terms.select(operands[0], operands[1]))
@@ -103,13 +190,19 @@ private:
   }
 
   TermContext &terms;
-  Term index, value;
+  ArrayRef<Term> indices, values;
+  SmallVector<Term, 4> brought; ///< These indices are free in the values.
   SmallDenseMap<Term, Term, 32> results;
 };
 
 Term TermContext::instantiate(Term term, Term index, Term value) {
-  assert(index->op() == TermOp::Index && value->sort() == Sort::integer());
-  return index == value ? term : Instantiation(*this, index, value).of(term);
+  return index == value || !term->mentionsIndex(index) ? term : Instantiation(*this, index, value).of(term);
+}
+
+void TermContext::instantiate(MutableArrayRef<Term> terms, ArrayRef<Term> indices, ArrayRef<Term> values) {
+  Instantiation instantiation(*this, indices, values);
+  for (Term &term : terms)
+    term = instantiation.of(term);
 }
 
 } // namespace tenon

@@ -7,6 +7,7 @@
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SmallPtrSet.h"
 #include "llvm/Support/ErrorHandling.h"
 
 using namespace tenon;
@@ -109,9 +110,8 @@ DataValue tenon::evaluate(Term term, llvm::function_ref<DataValue(VariableId)> v
 
 std::vector<VariableId> tenon::variablesOf(Term term) {
   std::vector<VariableId> variables;
-  for (Term node : subtermsOf(term))
-    if (node->op() == TermOp::Variable)
-      variables.push_back(node->variable());
+  for (Term variable : variableTermsOf(term))
+    variables.push_back(variable->variable());
   llvm::sort(variables);
   variables.erase(llvm::unique(variables), variables.end());
   return variables;
@@ -119,7 +119,13 @@ std::vector<VariableId> tenon::variablesOf(Term term) {
 
 std::vector<Term> tenon::variableTermsOf(Term term) {
   std::vector<Term> variables;
-  llvm::copy_if(subtermsOf(term), std::back_inserter(variables),
-                [](Term node) { return node->op() == TermOp::Variable; });
+  llvm::SmallPtrSet<Term, 32> seen;
+  for (llvm::SmallVector<Term, 16> pending{term}; !pending.empty();)
+    if (Term part = pending.pop_back_val(); part->hasVariables() && seen.insert(part).second) {
+      llvm::append_range(pending, part->operands());
+      if (part->op() == TermOp::Variable)
+        variables.push_back(part);
+    }
+  llvm::sort(variables, [](Term a, Term b) { return a->id() < b->id(); });
   return variables;
 }

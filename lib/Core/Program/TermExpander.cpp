@@ -47,6 +47,9 @@ SmallDomain TermExpander::valuesOf(Term index, Term low, Term high, uint64_t &al
 
 std::vector<TermExpander::Instance> TermExpander::instancesOf(Term binder) {
   BinderParts parts(binder);
+  // What a loop comes to may have bounds only when it is written out.
+  parts.low = expanded(parts.low);
+  parts.high = expanded(parts.high);
   SmallDomain values = valuesOf(parts.index, parts.low, parts.high, instancesLeft);
   std::vector<Instance> instances;
   for (int64_t number = values.low; number <= values.high && goesOn(WorkOfInstance); ++number) {
@@ -97,18 +100,84 @@ Term TermExpander::ofBinder(Term binder, bool isNegated) {
   return terms.ifThenElse(best.counts, best.value, otherwise);
 }
 
+bool TermExpander::takeInstances(uint64_t count) {
+  if (count > instancesLeft)
+    fail(ExpansionFailure::Kind::TooMany);
+  instancesLeft -= std::min(count, instancesLeft);
+  return !failure;
+}
+
 Term TermExpander::ofTable(Term table) {
   uint64_t length = table->sort().length;
-  if (length > instancesLeft)
-    fail(ExpansionFailure::Kind::TooMany);
-  instancesLeft -= std::min(length, instancesLeft);
-  std::vector<Term> elements;
-  while (elements.size() < length && goesOn(WorkOfInstance))
-    elements.push_back(expanded(terms.select(table, terms.integer(std::ssize(elements)))));
-  return failure ? table : arrayOfElements(elements, terms);
+  takeInstances(length);
+  std::vector<Term> all;
+  while (all.size() < length && goesOn(WorkOfInstance))
+    all.push_back(expanded(terms.select(table, terms.integer(std::ssize(all)))));
+  return failure ? table : arrayOfElements(all, terms);
+}
+
+Term TermExpander::ofCopy(Term copy) {
+  CopyParts parts(copy);
+  for (Term *part : {&parts.array, &parts.at, &parts.count, &parts.source, &parts.shift})
+    *part = expanded(*part);
+  uint64_t length = copy->sort().length;
+  takeInstances(length);
+  Term end = terms.add(parts.at, parts.count), sourceLength = terms.integer(int64_t(parts.source->sort().length));
+  std::vector<Term> all;
+  while (all.size() < length && goesOn(WorkOfInstance)) {
+    Term position = terms.integer(std::ssize(all)), from = terms.add(position, parts.shift);
+    Term isCopied =
+        ranges.simplified(terms.andOf({terms.lessEqual(parts.at, position), terms.less(position, end),
+                                       terms.lessEqual(terms.integer(0), from), terms.less(from, sourceLength)}));
+    Term old = elements.of(parts.array, position);
+    all.push_back(isCopied == terms.boolean(false) ? old
+                                                   : terms.ifThenElse(isCopied, elements.of(parts.source, from), old));
+  }
+  return failure ? copy : arrayOfElements(all, terms);
+}
+
+/// Each round goes on from the one before as if its test had held, so that counters stay constants. The first test that
+/// fails then picks the results.
+std::vector<Term> TermExpander::resultsOf(Term loop) {
+  LoopParts parts(loop);
+  std::vector<Term> indices, round;
+  std::vector<std::vector<Term>> rows(1); // The values before each round.
+  for (const CarriedValue &value : parts.values) {
+    indices.push_back(value.index);
+    round.push_back(value.next);
+    rows.back().push_back(expanded(value.first));
+  }
+  std::vector<Term> tests;
+  while (std::ssize(tests) < parts.rounds && takeInstances(1) && goesOn(WorkOfInstance * indices.size())) {
+    std::vector<Term> next = round;
+    Term test = parts.test;
+    terms.instantiate(test, indices, rows.back());
+    test = ranges.simplified(expanded(test));
+    if (test == terms.boolean(false))
+      break;
+    terms.instantiate(next, indices, rows.back());
+    for (Term &value : next)
+      value = ranges.simplified(expanded(value));
+    tests.push_back(test);
+    rows.push_back(std::move(next));
+  }
+  std::vector<Term> values = rows.back();
+  for (size_t number = tests.size(); number-- > 0 && goesOn(WorkOfInstance);)
+    for (auto [value, before] : zip(values, rows[number]))
+      value = terms.ifThenElse(tests[number], value, before);
+  return values;
 }
 
 Term TermExpander::rebuilt(Term term) {
+  if (term->op() == TermOp::Copy)
+    return ofCopy(term);
+  if (term->op() == TermOp::Result) {
+    if (Term loop = term->operand(0); !loops.contains(loop)) {
+      std::vector<Term> values = resultsOf(loop);
+      loops[loop] = std::move(values);
+    }
+    return loops[term->operand(0)][positionOfResult(term)];
+  }
   if (term->op() == TermOp::Tabulate)
     return ofTable(term);
   if (isBinder(term->op()))
@@ -118,6 +187,8 @@ Term TermExpander::rebuilt(Term term) {
   SmallVector<Term, 4> operands;
   for (Term operand : term->operands())
     operands.push_back(expanded(operand));
+  if (term->op() == TermOp::Select && term->operand(0)->hasBinders())
+    return elements.of(operands[0], operands[1]);
   Term result = terms.make(term->op(), operands, term->sort());
   if (failure || !options.arithmetic || !result->hasWideArithmetic())
     return result;

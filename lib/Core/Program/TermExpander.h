@@ -3,6 +3,7 @@
 #ifndef TENON_LIB_CORE_PROGRAM_TERMEXPANDER_H
 #define TENON_LIB_CORE_PROGRAM_TERMEXPANDER_H
 
+#include "tenon/Core/Program/ArrayTerms.h"
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/FiniteValues.h"
@@ -16,7 +17,7 @@ public:
   TermExpander(llvm::ArrayRef<ProgramVariable> variables, TermContext &terms, const Budget &budget,
                const ExpansionOptions &options)
       : terms(terms), options(options), ranges(variables, terms), meter(budget), instancesLeft(options.maxInstances),
-        termsPaid(terms.size()) {}
+        termsPaid(terms.size()), elements(terms) {}
 
   Term expanded(Term term);
   /// The values that an index may have, whose number is taken off `allowance`. There are none after a failure.
@@ -39,13 +40,18 @@ private:
   std::vector<Instance> instancesOf(Term binder);
   Instance bestOf(TermOp op, llvm::ArrayRef<Instance> instances);
   Term ofBinder(Term binder, bool isNegated);
+  bool takeInstances(uint64_t count);
   Term ofTable(Term table);
+  Term ofCopy(Term copy);
+  std::vector<Term> resultsOf(Term loop);
   void fail(ExpansionFailure::Kind kind);
 
   WorkMeter meter;
   uint64_t instancesLeft;
   size_t termsPaid;
+  ArrayElements elements;
   llvm::DenseMap<Term, Term> results;
+  llvm::DenseMap<Term, std::vector<Term>> loops;
 };
 
 inline bool isToBeExpanded(Term term, const ExpansionOptions &options) {

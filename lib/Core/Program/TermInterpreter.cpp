@@ -15,16 +15,21 @@ DataValue TermInterpreter::valueOf(Term term) {
   return array;
 }
 
-Rational TermInterpreter::numberOf(Term term) {
-  if (isConstant(term))
-    return term->constant();
+/// The innermost scope whose index the term mentions. The reference lasts until another scope is opened.
+TermInterpreter::Scope &TermInterpreter::scopeOf(Term term) {
   size_t level = scopes.size() - 1;
   while (level != 0 && !term->mentionsIndex(scopes[level].index))
     --level;
-  if (auto found = scopes[level].known.find(term); found != scopes[level].known.end())
-    return found->second;
+  return scopes[level];
+}
+
+Rational TermInterpreter::numberOf(Term term) {
+  if (isConstant(term))
+    return term->constant();
+  if (const auto &known = scopeOf(term).known; known.contains(term))
+    return known.at(term);
   Rational value = compute(term);
-  return scopes[level].known[term] = value;
+  return scopeOf(term).known[term] = value;
 }
 
 void TermInterpreter::forEach(Term index, Integer low, Integer high, function_ref<bool()> visit) {
@@ -59,6 +64,38 @@ Rational TermInterpreter::runBinder(Term binder) {
   return result ? *result : parts.otherwise ? numberOf(parts.otherwise) : Rational();
 }
 
+std::vector<DataValue> TermInterpreter::runLoop(Term loop) {
+  LoopParts parts(loop);
+  std::vector<DataValue> values;
+  for (const CarriedValue &carried : parts.values)
+    values.push_back(valueOf(carried.first));
+  size_t outer = scopes.size();
+  for (int64_t round = 0; round < parts.rounds && !isLost; ++round) {
+    isLost = roundsLeft-- == 0;
+    scopes.resize(outer);
+    for (auto [carried, value] : zip(parts.values, values))
+      if (Scope &scope = scopes.emplace_back(Scope{carried.index}); value.sort.kind == SortKind::Array)
+        scope.array = value;
+      else
+        scope.known[carried.index] = value.scalar();
+    if (!holds(parts.test))
+      break;
+    for (auto [carried, value] : zip(parts.values, values))
+      value = valueOf(carried.next);
+  }
+  scopes.resize(outer);
+  return values;
+}
+
+const DataValue &TermInterpreter::resultOf(Term result) {
+  Term loop = result->operand(0);
+  if (!scopeOf(loop).results.contains(loop)) {
+    std::vector<DataValue> values = runLoop(loop);
+    scopeOf(loop).results[loop] = std::move(values);
+  }
+  return scopeOf(loop).results[loop][positionOfResult(result)];
+}
+
 Rational TermInterpreter::elementOf(Term array, const Integer &position) {
   if (position < 0 || position >= static_cast<int64_t>(array->sort().length))
     return {};
@@ -71,6 +108,18 @@ Rational TermInterpreter::elementOf(Term array, const Integer &position) {
       Rational element = numberOf(array->operand(1));
       scopes.pop_back();
       return element;
+    }
+    if (array->op() == TermOp::Index || array->op() == TermOp::Result) {
+      const DataValue &value = array->op() == TermOp::Index ? scopeOf(array).array : resultOf(array);
+      return value.elements[static_cast<size_t>(static_cast<int64_t>(position))];
+    }
+    if (array->op() == TermOp::Copy) {
+      CopyParts parts(array);
+      if (Integer offset = position - numberOf(parts.at).numerator;
+          offset >= 0 && offset < numberOf(parts.count).numerator)
+        return elementOf(parts.source, position + numberOf(parts.shift).numerator);
+      array = parts.array;
+      continue;
     }
     if (array->op() == TermOp::Store && numberOf(array->operand(1)).numerator == position)
       return numberOf(array->operand(2));
@@ -89,6 +138,8 @@ Rational TermInterpreter::compute(Term term) {
     llvm_unreachable("a free index has no value");
   case TermOp::Variable:
     return valueOfVariable(term->variable()).scalar();
+  case TermOp::Result:
+    return resultOf(term).scalar();
   case TermOp::And:
     return truth(all_of(term->operands(), isMet));
   case TermOp::Or:

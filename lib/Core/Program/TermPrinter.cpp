@@ -133,6 +133,9 @@ private:
     case TermOp::Select:
     case TermOp::Store:
     case TermOp::Fill:
+    case TermOp::Copy:
+    case TermOp::Loop:
+    case TermOp::Result:
     case TermOp::IntToReal:
     case TermOp::BitsToInt:
     case TermOp::IntToBits:
@@ -215,6 +218,27 @@ private:
     printCall("] ", parts.body);
     if (parts.otherwise)
       printCall(" else ", parts.otherwise);
+  }
+
+  void printOperands(llvm::StringRef name, Term term) {
+    out << name << '(';
+    llvm::interleaveComma(term->operands(), out, [&](Term operand) { print(operand, ConditionalLevel); });
+    out << ')';
+  }
+
+  /// `(loop [8 if i0 < n] (i0 = 0 then i0+1))`
+  void printLoop(const LoopParts &loop) {
+    out << "(loop [" << loop.rounds << " if ";
+    print(loop.test, ConditionalLevel);
+    out << "] (";
+    llvm::interleaveComma(loop.values, out, [&](const CarriedValue &value) {
+      printBare(value.index);
+      out << " = ";
+      print(value.first, ConditionalLevel);
+      out << " then ";
+      print(value.next, ConditionalLevel);
+    });
+    out << "))";
   }
 
   void printBare(Term term) {
@@ -300,6 +324,14 @@ private:
       return;
     case TermOp::Fill:
       return printCall("all", term->operand(0));
+    case TermOp::Copy:
+      return printOperands("copy", term);
+    case TermOp::Loop:
+      return printLoop(LoopParts(term));
+    case TermOp::Result:
+      printBare(term->operand(0));
+      out << '.';
+      return printBare(carriedBy(term).index);
     case TermOp::IntToReal:
       return printCall("real", term->operand(0));
     case TermOp::BitsToInt:

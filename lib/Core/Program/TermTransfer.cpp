@@ -98,7 +98,7 @@ bool TermReader::node() {
     auto boundOf = [](StringRef bound) { return bound == "*" ? std::nullopt : std::optional(integerOf(bound)); };
     StringRef least = word(), most = word();
     number();
-    term = terms.index(id, boundOf(least), boundOf(most));
+    term = terms.index(id, own, {boundOf(least), boundOf(most)});
   } else {
     SmallVector<Term, 4> operands;
     for (uint64_t count = number(); good && count > 0; --count) {

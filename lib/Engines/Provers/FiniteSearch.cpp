@@ -13,7 +13,7 @@ using namespace llvm;
 namespace tenon {
 
 static constexpr uint64_t FewInputsOfStep = 256;
-static constexpr unsigned FirstListLength = 4, GrowthOfLists = 4;
+static constexpr unsigned FirstListLength = 32, GrowthOfLists = 4;
 
 FiniteSearch::FiniteSearch(const ProgramSystem &source, Options wanted, const Budget &limits)
     : system(source), options(std::move(wanted)), opening(statesBeforePasses(system)),

@@ -103,7 +103,7 @@ public:
     FiniteSearch search(*task.programs,
                         {aim.wantError, aim.wantDeadlock, task.jobs,
                          visitsAll && !task.wantsPasses ? StepPasses() : passesOf(options.reductions),
-                         !task.wantsPasses, options.sharedSteps, !isGlance, task.wantsOnlyProof},
+                         !task.wantsPasses, options.sharedSteps, !isGlance, task.wantsOnlyProof && task.question},
                         budget);
     FiniteSearch::Status status = search.finish(task.maxStates);
     if (search.isIncomplete())

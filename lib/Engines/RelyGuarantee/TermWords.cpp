@@ -2,6 +2,8 @@
 
 #include "TermWords.h"
 
+#include "tenon/Core/Program/Expansion.h"
+
 using namespace llvm;
 
 namespace tenon::rely {
@@ -19,11 +21,21 @@ const Words &TermWords::of(Term term) {
     value.resize(length);
   else if (term->op() == TermOp::Variable)
     value = ofVariable(term->variable());
+  else if (term->op() == TermOp::Copy || term->op() == TermOp::Result)
+    value = computeWrittenOut(term);
   else if (sort.kind == SortKind::Array)
     value = computeArray(term);
   else
     value = {sort.kind == SortKind::Bits ? computeScalar(term).lowDigits(sort.width) : computeScalar(term)};
   return known[term] = std::move(value);
+}
+
+Words TermWords::computeWrittenOut(Term term) {
+  Term plain = term;
+  if (!expandBinders(plain, {}, terms, context.lowering.theBudget()))
+    return of(plain);
+  context.decline("a loop or a list is too long to be written out");
+  return Words(std::max<uint64_t>(term->sort().length, 1));
 }
 
 Words TermWords::computeArray(Term term) {

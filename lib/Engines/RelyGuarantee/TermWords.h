@@ -20,6 +20,7 @@ public:
 
 private:
   const Word &operand(Term term, unsigned position) { return of(term->operand(position)).front(); }
+  Words computeWrittenOut(Term term);
   Words computeArray(Term term);
   Word computeScalar(Term term);
   Word computeBinder(Term term);

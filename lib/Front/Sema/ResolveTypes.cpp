@@ -234,7 +234,7 @@ std::optional<DataType> Analyzer::resolveContainer(const ast::TypeName &type, Ex
     return std::nullopt;
   }
   std::optional<uint32_t> size = resolveCount(
-      *type.capacity, isList ? "the capacity of a list" : "the capacity of a set", ir::MaxElements, checker);
+      *type.capacity, isList ? "the capacity of a list" : "the capacity of a set", ir::MaxCapacity, checker);
   if (!size || !checkScalars(member->scalarCount() * *size, type.range))
     return std::nullopt;
   return isList ? DataType::list(*member, *size) : DataType::sortedSet(*member, *size);

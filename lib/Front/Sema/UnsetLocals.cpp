@@ -68,7 +68,8 @@ private:
       if (e->op == ir::Op::Variable && e->variable->storage != ir::Storage::Bound &&
           unset.contains(e->variable->number))
         warn(e->variable->number, e->range);
-      if (e->op == ir::Op::Tabulate) // It also reads the elements that an assignment leaves as they are.
+      // These also read the elements that an assignment leaves as they are.
+      if (e->op == ir::Op::Tabulate || e->op == ir::Op::Copy)
         continue;
       if (e->body)
         follow(*e->body);

@@ -176,7 +176,7 @@ namespace {
 /// Makes the loops of one `for`. Their own variables are declared in front of the outermost.
 struct LoopBuilder {
   ExprRef newCursor(DataType type) {
-    std::shared_ptr<Variable> variable = newVariable("_cursor", type, Storage::Local, range);
+    std::shared_ptr<Variable> variable = newVariable("_cursor", type, traits.storage, range);
     variable->initial = leastOf(type)->constant;
     variable->isAssigned = variable->isCursor = true;
     return declared(variable);
@@ -190,9 +190,11 @@ struct LoopBuilder {
     return ifElse(range, condition, block(range, {std::move(before), compound(jump, range)}), block(range));
   }
 
-  /// What a set lacks takes no step. Within one, it is better that each round has a constant position.
+  /// What a set lacks takes no step and no time. Within a step, a few rounds are better at constant positions.
   StmtRef skipToMember(const Values &values, const ExprRef &next, const ExprRef &last) const {
-    if (traits.isWithinStep || isRangeOrType(*values.whole) || !choosesDirectly(values))
+    constexpr int64_t FewValues = 32;
+    if (isRangeOrType(*values.whole) || !choosesDirectly(values) ||
+        (traits.isWithinStep && values.type().valueCount() <= FewValues))
       return nullptr;
     ExprRef rest = binary(Op::Span, next, last);
     VariableRef position = newPosition(*rest);
@@ -228,9 +230,11 @@ struct LoopBuilder {
                        simple(Stmt::Kind::Store, range, variable, valueAmong(values, next)),
                        simple(Stmt::Kind::Store, range, next, binary(Op::Add, next, number(1))),
                        jumpIf(negation(countsAmong(values, variable, index.filter)), nullptr, Stmt::Kind::Continue)});
-    return block(range, {atomic(range, start), compound(Stmt::Kind::While, range,
-                                                        {simple(Stmt::Kind::Test, range, nullptr, truth(true)),
-                                                         block(range, {round, body}), block(range)})});
+    Stmt loop{Stmt::Kind::While,
+              range,
+              {simple(Stmt::Kind::Test, range, nullptr, truth(true)), block(range, {round, body}), block(range)}};
+    loop.type = positions;
+    return block(range, {atomic(range, start), make(std::move(loop))});
   }
 
   SMRange range;

@@ -53,8 +53,8 @@ ExprRef isWellFormed(const ExprRef &value) {
     for (uint32_t part : seq(type.partCount()))
       tests.push_back(isWellFormed(partOf(value, part)));
   for (uint32_t slot : seq(type.slotCount())) {
-    ExprRef part = type.isSequence() ? itemOf(value, slot) : memberOf(value, slot + 1);
-    ExprRef ascends = type.isSortedSet() && slot > 0 ? isBefore(itemOf(value, slot - 1), part) : truth(true);
+    ExprRef part = type.isSequence() ? itemAt(value, number(slot)) : memberOf(value, slot + 1);
+    ExprRef ascends = type.isSortedSet() && slot > 0 ? isBefore(itemAt(value, number(slot - 1)), part) : truth(true);
     tests.push_back(choiceOf(isSlotPresent(value, slot), bothOf(ascends, isWellFormed(part)),
                              binary(Op::Equal, part, leastOf(type.slot(slot)))));
   }
@@ -75,11 +75,8 @@ static Expansion expandLiteral(const Expr &e, const ExprRef &sorts) {
   for (const ExprRef &member : e.operands)
     fits = bothOf(fits, fitsInto(member, e.type.element()));
   if (!e.type.isList())
-    return {sortedResult(e, sorts), fits, "a value does not fit into its set"};
-  auto itemAt = [&](uint32_t place) {
-    return place < e.operands.size() ? e.operands[place] : leastOf(e.type.element());
-  };
-  return {sequenceOf(e.type, number(std::ssize(e.operands)), itemAt), fits, "a value does not fit into its list"};
+    return {accumulated(e, sorts), fits, "a value does not fit into its set"};
+  return {listOf(e.type, e.operands), fits, "a value does not fit into its list"};
 }
 
 static ExprRef overMembers(Op binder, const ExprRef &container, function_ref<ExprRef(const ExprRef &)> body) {
@@ -108,25 +105,25 @@ static ExprRef expandConversion(const Expr &e, const ExprRef &sorts) {
     return overMembers(Op::Collect, from, [&](const ExprRef &member) {
       return make({Op::SetOf, e.type, {converted(member, element)}});
     });
-  if (from->type.isSet() || (e.type.isSortedSet() && !keepsOrder(from->type.element(), element)))
-    return sortedResult(e, sorts);
-  auto slotAt = [&](uint32_t slot) {
-    ExprRef old = e.type.isOption() ? memberOf(from, 1) : itemOf(from, slot), fresh = converted(old, element);
-    bool hasSamePadding = fresh == old && from->type.element().leastValue() == element.leastValue();
-    return hasSamePadding ? old : choiceOf(isSlotPresent(from, slot), fresh, leastOf(element));
-  };
-  return e.type.isOption() ? make({Op::Aggregate, e.type, {memberOf(from, 0), slotAt(0)}})
-                           : sequenceOf(e.type, lengthOf(from), slotAt);
+  if (e.type.isSequence())
+    return from->type.isSequence() && from->type.element().valueType() == element.valueType() ? resized(e.type, from)
+                                                                                              : accumulated(e, sorts);
+  ExprRef old = memberOf(from, 1), fresh = converted(old, element);
+  bool hasSamePadding = fresh == old && from->type.element().leastValue() == element.leastValue();
+  return make({Op::Aggregate,
+               e.type,
+               {memberOf(from, 0), hasSamePadding ? old : choiceOf(isSlotPresent(from, 0), fresh, leastOf(element))}});
 }
 
 /// `a < b` or `a <= b`
 static ExprRef expandOrder(const ExprRef &a, const ExprRef &b, bool isStrict) {
   if (!a->type.isSequence())
     return isStrict ? isBefore(a, b) : negation(isBefore(b, a));
-  return bothOf(
-      binary(isStrict ? Op::Less : Op::LessEqual, lengthOf(a), lengthOf(b)), forAllPlaces(a, [&](uint32_t place) {
-        return a->type.isList() ? binary(Op::Equal, itemOf(a, place), itemOf(b, place)) : hasItem(b, itemOf(a, place));
-      }));
+  return bothOf(binary(isStrict ? Op::Less : Op::LessEqual, lengthOf(a), lengthOf(b)),
+                overPlaces(Op::Forall, a, [&](const ExprRef &place) {
+                  return a->type.isList() ? binary(Op::Equal, itemAt(a, place), itemAt(b, place))
+                                          : hasItem(b, itemAt(a, place));
+                }));
 }
 
 static ExprRef areIndicesOf(const ExprRef &list, const ExprRef &first, const ExprRef &last) {
@@ -172,8 +169,20 @@ Expansion expansionOf(const Expr &e, const ExprRef &sorts) {
   case Op::ValueAt:
     return {valueAtPosition(a->type.element(), b)};
   default:
-    return {sortedResult(e, sorts)};
+    return {accumulated(e, sorts)};
   }
+}
+
+ExprRef areEqualByParts(const ExprRef &a, const ExprRef &b) {
+  auto areEqual = [](const ExprRef &x, const ExprRef &y) { return binary(Op::Equal, x, y); };
+  if (a->type.isSequence())
+    return bothOf(areEqual(lengthOf(a), lengthOf(b)), overPlaces(Op::Forall, a, [&](const ExprRef &place) {
+                    return areEqual(itemAt(a, place), itemAt(b, place));
+                  }));
+  std::vector<ExprRef> parts(a->type.partCount());
+  for (auto [part, test] : enumerate(parts))
+    test = areEqual(partOf(a, part), partOf(b, part));
+  return joinAll(parts, bothOf);
 }
 
 ExprRef withMember(const ExprRef &sequence, const ExprRef &member, bool adds, const ExprRef &sorts) {

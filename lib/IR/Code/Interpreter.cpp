@@ -26,6 +26,8 @@ public:
       return values.lookup(e.variable.get());
     if (isBinder(e.op))
       return e.operand(0).op == Op::Span && e.operand(0).operands.size() == 3 ? nullptr : runBinder(e);
+    if (e.op == Op::Do && runsAll)
+      return run(*e.body) == Kind::Block ? valueOf(e.operand(0)) : nullptr;
     if (e.name || e.body || e.site ||
         is_contained({Op::Fail, Op::Span, Op::Every, Op::Tuple, Op::Sorts, Op::NeedsOrder}, e.op))
       return nullptr;
@@ -106,8 +108,8 @@ private:
     return exit == Kind::Return && function.result->holds(*returned) ? returned : nullptr;
   }
 
-  bool store(const Expr &place, const ConstantRef &value) {
-    if (!value || !storedType(place).holds(*value))
+  bool store(const Expr &place, const ConstantRef &value, bool isChecked = true) {
+    if (!value || (isChecked && !storedType(place).holds(*value)))
       return false;
     if (place.op == Op::Variable) {
       values[place.variable.get()] = value;
@@ -176,7 +178,7 @@ private:
     case Kind::Update:
     case Kind::Insert:
     case Kind::Remove:
-      return store(*s.target, assigned(s)) ? Kind::Block : Kind::Fail;
+      return store(*s.target, assigned(s), /*isChecked=*/s.kind != Kind::Store) ? Kind::Block : Kind::Fail;
     case Kind::Evaluate:
     case Kind::Assert: {
       ConstantRef value = valueOf(*s.value());

@@ -1,80 +1,129 @@
-//===- Lists.cpp - The operators of lists, place by place -----------------===//
+//===- Lists.cpp - The operators of lists ---------------------------------===//
+//
+// They copy runs of items, and loop over the items that a list has.
+//
+//===----------------------------------------------------------------------===//
 
 #include "Sequences.h"
+
+#include "tenon/IR/Code/Containers.h"
 
 using namespace llvm;
 
 namespace tenon::ir {
 
-ExprRef itemOf(const ExprRef &sequence, uint32_t place) {
-  return place < sequence->type.size() ? partOf(memberOf(sequence, 1), place) : leastOf(sequence->type.element());
+static ExprRef plus(const ExprRef &a, int64_t b) {
+  return binary(Op::Add, a, number(b));
+}
+
+static ExprRef atMost(const ExprRef &a, int64_t most) {
+  return binary(Op::Lesser, a, number(most));
+}
+
+static ExprRef itemsOf(const ExprRef &sequence) {
+  return memberOf(sequence, 1);
+}
+
+static ExprRef copied(const ExprRef &items, const ExprRef &at, const ExprRef &count, const ExprRef &source,
+                      const ExprRef &shift) {
+  return make({Op::Copy, items->type, {items, at, count, source, shift}});
+}
+
+static ExprRef withItem(const ExprRef &items, const ExprRef &place, const ExprRef &value) {
+  ExprRef alone = make({Op::Fill, DataType::array(items->type.element(), 1), {value}});
+  return copied(items, place, number(1), alone, binary(Op::Subtract, number(0), place));
+}
+
+/// The items of a type that begin with `count` of a sequence, from the place `first` on.
+static ExprRef itemsFrom(DataType type, const ExprRef &sequence, const ExprRef &first, const ExprRef &count) {
+  return copied(leastOf(type.part(1)), number(0), atMost(count, type.size()), itemsOf(sequence), first);
+}
+
+ExprRef keptLengthOf(const ExprRef &sequence) {
+  return atMost(lengthOf(sequence), sequence->type.size());
+}
+
+ExprRef itemAt(const ExprRef &sequence, const ExprRef &place) {
+  return surely(elementOf(itemsOf(sequence), place));
 }
 
 ExprRef isFilled(const ExprRef &sequence, uint32_t place) {
   return place < sequence->type.size() ? binary(Op::Less, number(place), lengthOf(sequence)) : truth(false);
 }
 
-ExprRef sequenceOf(DataType type, const ExprRef &length, function_ref<ExprRef(uint32_t)> itemAt) {
-  std::vector<ExprRef> items(type.size());
-  for (auto [place, item] : enumerate(items))
-    item = itemAt(place);
-  return make({Op::Aggregate, type, {length, make({Op::Aggregate, type.part(1), std::move(items)})}});
+ExprRef sequenceOf(DataType type, const ExprRef &length, const ExprRef &items) {
+  return make({Op::Aggregate, type, {length, items}});
 }
 
-ExprRef forAllPlaces(const ExprRef &sequence, function_ref<ExprRef(uint32_t)> holdsIfFilled) {
-  std::vector<ExprRef> tests(sequence->type.size());
-  for (auto [place, test] : enumerate(tests))
-    test = eitherOf(negation(isFilled(sequence, place)), holdsIfFilled(place));
-  return joinAll(tests, bothOf);
+ExprRef overPlaces(Op binder, const ExprRef &sequence, function_ref<ExprRef(const ExprRef &)> instance) {
+  VariableRef place = newVariable("place", DataType::positions(sequence->type.size()), Storage::Bound);
+  ExprRef places = binary(Op::Span, number(0), plus(keptLengthOf(sequence), -1));
+  return make({binder, binder < Op::Sum ? DataType::boolean() : DataType(), {places, instance(use(place))}, {}, place});
 }
 
 ExprRef hasItem(const ExprRef &sequence, const ExprRef &value) {
-  return negation(
-      forAllPlaces(sequence, [&](uint32_t place) { return binary(Op::NotEqual, itemOf(sequence, place), value); }));
+  return overPlaces(Op::Exists, sequence,
+                    [&](const ExprRef &place) { return binary(Op::Equal, itemAt(sequence, place), value); });
+}
+
+ExprRef itemsWith(const ExprRef &sequence, const ExprRef &place, const ExprRef &value) {
+  int64_t capacity = sequence->type.size();
+  ExprRef items = itemsOf(sequence);
+  ExprRef later = binary(Op::Subtract, atMost(lengthOf(sequence), capacity - 1), place);
+  return choiceOf(binary(Op::Less, place, number(capacity)),
+                  withItem(copied(items, plus(place, 1), later, items, number(-1)), place, value), items);
 }
 
 ExprRef withoutFirst(const ExprRef &sequence, const ExprRef &value, const ExprRef &clearsLast) {
-  std::vector<ExprRef> movesUp{truth(false)};
-  for (uint32_t place : seq(sequence->type.size()))
-    movesUp.push_back(
-        eitherOf(movesUp.back(), bothOf(isFilled(sequence, place), binary(Op::Equal, itemOf(sequence, place), value))));
-  ExprRef length = lengthOf(sequence);
-  // Under a bound, a step goes on with items that are only counted. If the value might be one of them, the bound must
-  // not cut the step for its sake.
-  ExprRef isFound = eitherOf(movesUp.back(), binary(Op::Less, number(sequence->type.size()), length));
-  // The second test lets the ranges show that the new length is not negative.
-  ExprRef shorter = choiceOf(bothOf(isFound, isFilled(sequence, 0)), binary(Op::Subtract, length, number(1)), length);
-  movesUp.back() = bothOf(clearsLast, movesUp.back());
-  return sequenceOf(sequence->type, shorter, [&](uint32_t place) {
-    return choiceOf(movesUp[place + 1], itemOf(sequence, place + 1), itemOf(sequence, place));
+  ExprRef first = overPlaces(Op::First, sequence,
+                             [&](const ExprRef &place) { return binary(Op::Equal, itemAt(sequence, place), value); });
+  return withValue(first, [&](const ExprRef &found) {
+    ExprRef isKept = make({Op::HasValue, DataType::boolean(), {found}}), place = valueIfPresent(found);
+    ExprRef length = lengthOf(sequence), items = itemsOf(sequence), last = plus(keptLengthOf(sequence), -1);
+    // If the value might be one of the items that are only counted, the bound must not cut the step for its sake.
+    ExprRef isFound = eitherOf(isKept, binary(Op::Less, number(sequence->type.size()), length));
+    // The maximum lets the ranges show that the new length is not negative.
+    ExprRef shorter = choiceOf(isFound, binary(Op::Larger, plus(length, -1), number(0)), length);
+    ExprRef moved = copied(items, place, binary(Op::Subtract, last, place), items, number(1));
+    ExprRef cleared = choiceOf(clearsLast, withItem(moved, last, leastOf(sequence->type.element())), moved);
+    return sequenceOf(sequence->type, shorter, choiceOf(isKept, cleared, items));
   });
 }
 
-ExprRef appended(const ExprRef &list, const ExprRef &value) {
-  return sequenceOf(list->type, binary(Op::Add, lengthOf(list), number(1)), [&](uint32_t place) {
-    return choiceOf(binary(Op::Equal, lengthOf(list), number(place)), value, itemOf(list, place));
-  });
+ExprRef appended(const ExprRef &sequence, const ExprRef &value) {
+  ExprRef length = lengthOf(sequence), items = itemsOf(sequence);
+  return sequenceOf(
+      sequence->type, plus(length, 1),
+      choiceOf(binary(Op::Less, length, number(sequence->type.size())), withItem(items, length, value), items));
 }
 
-/// The item at a computed place, or the least value beyond the capacity.
-static ExprRef itemOrLeast(const ExprRef &list, const ExprRef &place) {
-  return choiceOf(isWithin(place, DataType::positions(list->type.size())), elementOf(memberOf(list, 1), place),
-                  leastOf(list->type.element()));
+ExprRef resized(DataType type, const ExprRef &sequence) {
+  if (type == sequence->type)
+    return sequence;
+  return sequenceOf(type, lengthOf(sequence), itemsFrom(type, sequence, number(0), keptLengthOf(sequence)));
+}
+
+ExprRef listOf(DataType type, ArrayRef<ExprRef> items) {
+  ArrayRef<ExprRef> kept = items.take_front(type.size());
+  ExprRef all = leastOf(type.part(1));
+  if (!kept.empty())
+    all = copied(all, number(0), number(std::ssize(kept)),
+                 make({Op::Aggregate, DataType::array(type.element(), kept.size()), kept.vec()}), number(0));
+  return sequenceOf(type, number(std::ssize(items)), all);
 }
 
 ExprRef concatenated(DataType type, const ExprRef &a, const ExprRef &b) {
-  return sequenceOf(type, binary(Op::Add, lengthOf(a), lengthOf(b)), [&](uint32_t place) {
-    return choiceOf(isFilled(a, place), itemOf(a, place),
-                    itemOrLeast(b, binary(Op::Subtract, number(place), lengthOf(a))));
-  });
+  ExprRef front = keptLengthOf(a), at = lengthOf(a);
+  ExprRef count = binary(Op::Lesser, keptLengthOf(b), binary(Op::Subtract, number(type.size()), at));
+  return sequenceOf(
+      type, binary(Op::Add, at, lengthOf(b)),
+      copied(itemsFrom(type, a, number(0), front), at, count, itemsOf(b), binary(Op::Subtract, number(0), at)));
 }
 
 ExprRef sliced(const ExprRef &list, const ExprRef &first, const ExprRef &last) {
-  ExprRef count = binary(Op::Add, binary(Op::Subtract, last, first), number(1));
-  return sequenceOf(list->type, binary(Op::Larger, count, number(0)), [&](uint32_t place) {
-    ExprRef from = binary(Op::Add, first, number(place));
-    return choiceOf(binary(Op::LessEqual, from, last), itemOrLeast(list, from), leastOf(list->type.element()));
-  });
+  auto countUpTo = [&](const ExprRef &end) { return plus(binary(Op::Subtract, end, first), 1); };
+  return sequenceOf(list->type, binary(Op::Larger, countUpTo(last), number(0)),
+                    itemsFrom(list->type, list, first, countUpTo(atMost(last, int64_t(list->type.size()) - 1))));
 }
 
 /// The digits of the number in the factorial system are the Lehmer code of the permutation. Those of free places are 0.
@@ -88,9 +137,12 @@ ExprRef permuted(DataType type, const ExprRef &sequence, const ExprRef &code) {
     for (ExprRef &later : drop_begin(sources, place + 1))
       later = binary(Op::Add, later, ordinalOf(binary(Op::GreaterEqual, later, sources[place])));
   }
-  return sequenceOf(type, lengthOf(sequence), [&](uint32_t place) {
-    return choiceOf(isFilled(sequence, place), itemOrLeast(sequence, sources[place]), leastOf(type.element()));
-  });
+  std::vector<ExprRef> items;
+  for (auto [place, source] : enumerate(sources))
+    items.push_back(choiceOf(isFilled(sequence, place),
+                             itemAt(sequence, atMost(source, int64_t(sequence->type.size()) - 1)),
+                             leastOf(type.element())));
+  return sequenceOf(type, lengthOf(sequence), make({Op::Aggregate, type.part(1), std::move(items)}));
 }
 
 } // namespace tenon::ir

@@ -101,7 +101,22 @@ static ConstantRef applyExpansion(Expr e, ArrayRef<ConstantRef> operands) {
   for (auto [operand, value] : zip(e.operands, operands))
     operand = literal(operand->type, *value);
   Expansion expansion = expansionOf(e);
-  return !expansion.requirement || expansion.requirement->isSurely(true) ? expansion.value->constant : nullptr;
+  return !expansion.requirement || expansion.requirement->isSurely(true) ? computeConstant(*expansion.value) : nullptr;
+}
+
+/// The copy within a sequence that a failing operator makes has no value.
+static ConstantRef applyCopy(const Expr &e, ArrayRef<ConstantRef> operands) {
+  const DynamicAPInt &at = operands[1]->front().numerator, &count = operands[2]->front().numerator,
+                     from = at + operands[4]->front().numerator;
+  if (count <= 0)
+    return operands.front();
+  if (at < 0 || at + count > int64_t(e.type.size()) || from < 0 || from + count > int64_t(e.operand(3).type.size()))
+    return nullptr;
+  auto width = static_cast<int64_t>(e.type.element().scalarCount());
+  std::vector<Rational> scalars = *operands.front();
+  std::copy_n(operands[3]->begin() + int64_t(from) * width, int64_t(count) * width,
+              scalars.begin() + int64_t(at) * width);
+  return constantFrom(scalars);
 }
 
 ConstantRef applyOperator(const Expr &e, ArrayRef<ConstantRef> operands) {
@@ -119,6 +134,8 @@ ConstantRef applyOperator(const Expr &e, ArrayRef<ConstantRef> operands) {
     return constantFrom(a.slice(e.operand(0).type.offsetOf(int64_t(b.front().numerator)), e.type.scalarCount()));
   case Op::Member:
     return constantFrom(a.slice(e.operand(0).type.offsetOf(e.field), e.type.scalarCount()));
+  case Op::Copy:
+    return applyCopy(e, operands);
   case Op::ToInt:
   case Op::ToEnum:
   case Op::Then:

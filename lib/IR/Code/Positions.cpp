@@ -30,7 +30,7 @@ static ExprRef decodedVariant(DataType type, uint32_t variant, const ExprRef &po
     parts[slot + 1] =
         type.hasSlot(variant, slot) ? decoded(type.slot(slot), position, stride) : leastOf(type.slot(slot));
   if (type.isSequence())
-    return sequenceOf(type, parts.front(), [&](uint32_t place) { return parts[place + 1]; });
+    return sequenceOf(type, parts.front(), make({Op::Aggregate, type.part(1), {parts.begin() + 1, parts.end()}}));
   return make({Op::Aggregate, type, std::move(parts)});
 }
 

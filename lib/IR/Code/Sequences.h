@@ -16,16 +16,25 @@ namespace tenon::ir {
 inline ExprRef lengthOf(const ExprRef &sequence) {
   return memberOf(sequence, 0);
 }
-/// A place beyond the capacity counts as free.
-ExprRef itemOf(const ExprRef &sequence, uint32_t place);
-ExprRef isFilled(const ExprRef &sequence, uint32_t place);
-ExprRef sequenceOf(DataType type, const ExprRef &length, llvm::function_ref<ExprRef(uint32_t place)> itemAt);
-ExprRef forAllPlaces(const ExprRef &sequence, llvm::function_ref<ExprRef(uint32_t place)> holdsIfFilled);
-
 // Lists.cpp
+
+/// The number of items that it keeps. Under a bound, a step goes on with further ones, which are only counted.
+ExprRef keptLengthOf(const ExprRef &sequence);
+/// The place has to be within the capacity.
+ExprRef itemAt(const ExprRef &sequence, const ExprRef &place);
+ExprRef isFilled(const ExprRef &sequence, uint32_t place);
+ExprRef sequenceOf(DataType type, const ExprRef &length, const ExprRef &items);
+/// A binder over the places of the items that a sequence keeps.
+ExprRef overPlaces(Op binder, const ExprRef &sequence, llvm::function_ref<ExprRef(const ExprRef &place)> instance);
+
 ExprRef hasItem(const ExprRef &sequence, const ExprRef &value);
+/// The items of a sequence, with one more at a place up to its keptLengthOf().
+ExprRef itemsWith(const ExprRef &sequence, const ExprRef &place, const ExprRef &value);
 ExprRef withoutFirst(const ExprRef &sequence, const ExprRef &value, const ExprRef &clearsLast);
-ExprRef appended(const ExprRef &list, const ExprRef &value);
+ExprRef appended(const ExprRef &sequence, const ExprRef &value);
+/// The same items in a type that differs only in its capacity or its ranges.
+ExprRef resized(DataType type, const ExprRef &sequence);
+ExprRef listOf(DataType type, llvm::ArrayRef<ExprRef> items);
 ExprRef concatenated(DataType type, const ExprRef &a, const ExprRef &b);
 ExprRef sliced(const ExprRef &list, const ExprRef &first, const ExprRef &last);
 ExprRef permuted(DataType type, const ExprRef &sequence, const ExprRef &number);
@@ -33,11 +42,12 @@ ExprRef permuted(DataType type, const ExprRef &sequence, const ExprRef &number);
 // SortedSets.cpp
 /// The order of values of any type, in which the first scalar that differs decides.
 ExprRef isBefore(const ExprRef &a, const ExprRef &b);
-/// Whether values are in the same order after a conversion. Sets of flags have another one than sorted sets.
-bool keepsOrder(DataType from, DataType to);
 ExprRef inserted(const ExprRef &set, const ExprRef &value, const ExprRef &sorts);
-/// The value of an operator whose result is a sorted set.
-ExprRef sortedResult(const Expr &e, const ExprRef &sorts);
+
+// Accumulation.cpp
+
+/// The value of an operator that puts a list or a sorted set together member by member.
+ExprRef accumulated(const Expr &e, const ExprRef &sorts);
 
 } // namespace tenon::ir
 

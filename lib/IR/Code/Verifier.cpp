@@ -44,6 +44,7 @@ static bool hasFittingKinds(const Expr &e) {
   case Op::Member:
     return e.operand(0).type.hasFields();
   case Op::Fill:
+  case Op::Copy:
   case Op::Tabulate:
     return e.type.isArray();
   case Op::SetOf:
@@ -108,6 +109,9 @@ static bool hasFittingTypes(const Expr &e) {
   case Op::Fill:
   case Op::SetOf:
     return areOf(std::vector(e.operands.size(), e.type.element()));
+  case Op::Copy:
+    return areOf(std::array{e.type, DataType(), DataType(), e.operand(3).type, DataType()}) &&
+           e.operand(3).type.element() == e.type.element();
   case Op::In:
     return e.operand(1).type.isContainer() && e.operand(1).type.element().valueType() == e.operand(0).type;
   case Op::Call:

@@ -22,6 +22,11 @@ bool hasMembersInOrder(DataType type) {
   return type.sortedCapacity() > 1;
 }
 
+bool holdsSequence(DataType type) {
+  type = type.innermost();
+  return type.isSequence() || (type.isPadded() && any_of(type.parts(), holdsSequence));
+}
+
 bool dropsPaddedResult(const Stmt &s) {
   return s.kind == Kind::Invoke && !s.target && s.signature->result.value_or(DataType()).isPadded();
 }
@@ -160,24 +165,27 @@ private:
     return placed(expansion.value, place->range);
   }
 
-  /// Values are equal if they are so place by place, provided that their sets are sorted.
-  ExprRef lowerEquality(const ExprRef &e) {
-    const ExprRef &a = e->operands[0], &b = e->operands[1];
-    ExprRef byPlaces = rewriteParts(e);
-    if (!a->type.isSortedSet())
-      return binary(e->op, inOrder(byPlaces->operands[0]), inOrder(byPlaces->operands[1]));
-    ExprRef byMembers = bothOf(binary(Op::LessEqual, b, a), binary(Op::Equal, sizeOf(a), sizeOf(b)));
-    return choiceOf(sorts, byPlaces, expression(e->op == Op::Equal ? byMembers : negation(byMembers)));
+  /// Sets are equal if they are so place by place, provided that they are sorted.
+  ExprRef equalityOf(const Expr &e) const {
+    const ExprRef &a = e.operands[0], &b = e.operands[1];
+    ExprRef same = areEqualByParts(a, b);
+    if (a->type.isSortedSet() && hasMembersInOrder(a->type))
+      same = choiceOf(sorts, same, bothOf(binary(Op::LessEqual, b, a), binary(Op::Equal, sizeOf(a), sizeOf(b))));
+    return e.op == Op::Equal ? same : negation(same);
+  }
+
+  Expansion expansionWithin(const Expr &e) const {
+    if ((e.op == Op::Equal || e.op == Op::NotEqual) && holdsSequence(e.operand(0).type))
+      return {equalityOf(e)};
+    return needsExpansion(e) ? expansionOf(e, sorts) : Expansion();
   }
 
   ExprRef lower(const ExprRef &e) {
-    if ((e->op == Op::Equal || e->op == Op::NotEqual) && hasMembersInOrder(e->operand(0).type))
-      return lowerEquality(e);
     if (e->op == Op::Let) // An expansion has made it.
       return expression(substitute(e->operands[1], {{e->variable.get(), e->operands[0]}}));
-    if (!needsExpansion(*e) && e->op != Op::Collect)
+    Expansion expansion = expansionWithin(*e);
+    if (!expansion.value && e->op != Op::Collect)
       return rewriteParts(e);
-    Expansion expansion = needsExpansion(*e) ? expansionOf(*e, sorts) : Expansion();
     ExprRef test = testOf(expansion);
     if (e->op == Op::Collect && e->mayFail)
       test = make({Op::Sum, {}, {e->operands[0], after(e->operands[1], number(0))}, {}, e->variable});

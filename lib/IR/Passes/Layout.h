@@ -55,6 +55,13 @@ public:
   ExprRef elementAt(const ExprRef &e, uint32_t column, const ExprRef &position);
   /// A whole column, for which the same goes.
   ExprRef columnOf(const ExprRef &e, uint32_t column);
+  /// How many elements at the front of a column are in use, if it has the items of one sequence. Otherwise it is null.
+  ExprRef usedLengthOf(const ExprRef &e, uint32_t column);
+  /// The array `whole`, which has a column of `e` from the position `first` on. Of that, it takes `count` elements.
+  ExprRef overwritten(const ExprRef &whole, const ExprRef &first, const ExprRef &count, const ExprRef &e,
+                      uint32_t column);
+  /// A column with a usedLengthOf(), as a copy of so many elements.
+  ExprRef usedPartOf(const ExprRef &e, uint32_t column);
   /// All elements, in the order of DataType::scalars().
   std::vector<ExprRef> scalarsOf(const ExprRef &e);
   /// `value`, which fails if `e` does.
@@ -70,6 +77,15 @@ public:
   StmtRef statement(const StmtRef &s);
 
 private:
+  /// A column of a value that lies within a longer array.
+  struct Window {
+    ExprRef whole, first;
+  };
+
+  static std::pair<ExprRef, uint32_t> holderOf(ExprRef e, uint32_t column);
+  Window windowOf(const ExprRef &e, uint32_t column);
+  ExprRef withCopy(const ExprRef &whole, const ExprRef &first, const Expr &copy, uint32_t column);
+  ExprRef computeColumn(const ExprRef &e, uint32_t column);
   ExprRef computeScalar(const ExprRef &e);
   ExprRef constantAt(const Expr &e, uint32_t column, const ExprRef &position);
   ExprRef aggregateAt(const Expr &e, uint32_t column, const ExprRef &position);
@@ -86,6 +102,7 @@ private:
   ColumnTable table;
   /// These keep their keys alive.
   llvm::DenseMap<const Expr *, std::pair<ExprRef, ExprRef>> scalars;
+  llvm::DenseMap<std::pair<const Expr *, uint32_t>, std::pair<ExprRef, ExprRef>> wholeColumns;
   llvm::DenseMap<const Stmt *, std::pair<StmtRef, StmtRef>> bodies;
   uint32_t indices = 0;
 };

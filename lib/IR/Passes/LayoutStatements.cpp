@@ -3,6 +3,7 @@
 #include "Layout.h"
 
 #include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Code/Walk.h"
 
 using namespace llvm;
@@ -24,6 +25,19 @@ static ExprRef withSlice(ValueLayout &layout, const ExprRef &whole, const ExprRe
   });
 }
 
+/// The new value of a column that has the items of a sequence. It costs only as much as these are many.
+static ExprRef storedItems(ValueLayout &layout, const ExprRef &target, const ExprRef &value, uint32_t column) {
+  ValueLayout::Place place = layout.placeOf(target).value_or(ValueLayout::Place());
+  if (!place.index) {
+    bool isCopy = rootOf(*value) && rootOf(*target)->storage != Storage::Temporary;
+    return isCopy ? layout.usedPartOf(value, column) : layout.columnOf(value, column);
+  }
+  ExprRef first = surely(folded(binary(Op::Multiply, number(target->type.columns()[column].length()), place.index)));
+  ExprRef before = layout.usedLengthOf(target, column), now = layout.usedLengthOf(value, column);
+  return layout.overwritten(use(place.columns[column], target->range), first,
+                            choiceOf(binary(Op::Less, before, now), now, before), value, column);
+}
+
 /// All parts are stored at once.
 static StmtRef layOutStore(ValueLayout &layout, Kind kind, SMRange range, const ExprRef &target, const ExprRef &value) {
   if (target->type.isScalar())
@@ -33,7 +47,8 @@ static StmtRef layOutStore(ValueLayout &layout, Kind kind, SMRange range, const 
   for (uint32_t column = 0; column < target->type.columns().size(); ++column) {
     uint32_t length = target->type.columns()[column].length();
     auto valueAt = [&](const ExprRef &at) { return layout.elementAt(value, column, at); };
-    if (place.index && length <= ValueLayout::ShortColumn) {
+    bool hasItems = layout.usedLengthOf(target, column) != nullptr;
+    if (place.index && length <= ValueLayout::ShortColumn && !hasItems) {
       for (uint32_t i = 0; i < length; ++i) {
         places.push_back(layout.elementAt(target, column, number(i)));
         values.push_back(valueAt(number(i)));
@@ -41,8 +56,9 @@ static StmtRef layOutStore(ValueLayout &layout, Kind kind, SMRange range, const 
       continue;
     }
     ExprRef whole = places.emplace_back(use(place.columns[column], target->range));
-    ExprRef fresh =
-        place.index ? withSlice(layout, whole, place.index, length, valueAt) : layout.columnOf(value, column);
+    ExprRef fresh = hasItems      ? storedItems(layout, target, value, column)
+                    : place.index ? withSlice(layout, whole, place.index, length, valueAt)
+                                  : layout.columnOf(value, column);
     values.push_back(kind == Kind::Assign ? layout.checked(target, fresh) : fresh);
   }
   values.front() = layout.checked(value, values.front());

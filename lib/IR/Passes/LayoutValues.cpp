@@ -179,8 +179,11 @@ ExprRef ValueLayout::elementAt(const ExprRef &e, uint32_t column, const ExprRef 
     return surely(elementAt(e->operands[0], column, position));
   case Op::Collect:
     return collectedAt(*e, position);
+  case Op::Copy:
+    return surely(elementOf(columnOf(e, column), position));
   case Op::Do:
-    return within(*e, elementAt(e->operands[0], column, position));
+    return e->type.columns()[column].type.isArray() ? elementOf(columnOf(e, column), position)
+                                                    : within(*e, elementAt(e->operands[0], column, position));
   case Op::Fail:
     return leastOf(e->type.columns()[column].type.innermost());
   default:
@@ -189,9 +192,17 @@ ExprRef ValueLayout::elementAt(const ExprRef &e, uint32_t column, const ExprRef 
 }
 
 ExprRef ValueLayout::columnOf(const ExprRef &e, uint32_t column) {
-  DataType type = e->type.columns()[column].type;
-  if (!type.isArray())
+  if (!e->type.columns()[column].type.isArray())
     return elementAt(e, column, number(0));
+  if (auto known = wholeColumns.find({e.get(), column}); known != wholeColumns.end())
+    return known->second.second;
+  ExprRef result = computeColumn(e, column);
+  wholeColumns[{e.get(), column}] = {e, result};
+  return result;
+}
+
+ExprRef ValueLayout::computeColumn(const ExprRef &e, uint32_t column) {
+  DataType type = e->type.columns()[column].type;
   if (std::optional<Place> place = placeOf(e); place && !place->index)
     return use(place->columns[column], e->range);
   if (e->constant) {
@@ -202,11 +213,22 @@ ExprRef ValueLayout::columnOf(const ExprRef &e, uint32_t column) {
       elements.push_back((*e->constant)[offset]);
     return literal(type, std::move(elements), e->range);
   }
+  if (auto [holder, inner] = holderOf(e, column); holder != e)
+    return surely(columnOf(holder, inner));
+  if (e->op == Op::Do)
+    return within(*e, columnOf(e->operands[0], column));
+  if (e->op == Op::Copy)
+    return withCopy(columnOf(e->operands[0], column), number(0), *e, column);
   if (e->op == Op::Conditional)
     return placed(choiceOf(scalar(e->operands[0]), columnOf(e->operands[1], column), columnOf(e->operands[2], column)),
                   e->range);
   if (e->op == Op::Fill && type.size() == e->type.size())
     return make({Op::Fill, type, {elementAt(e, column, number(0))}, e->range});
+  // The items of a sequence are in use only as far as that is long.
+  if (ExprRef owner = e->op == Op::Member ? e->operands.front() : e;
+      owner->type.isPadded() && (rootOf(*e) || e->op == Op::Element))
+    if (uint32_t own = e->op == Op::Member ? owner->type.columnOf(e->field) + column : column; usedLengthOf(owner, own))
+      return usedPartOf(owner, own);
   if (type.size() > ShortColumn)
     return overPositions(Op::Tabulate, type.size(), [&](const ExprRef &at) { return elementAt(e, column, at); });
   std::vector<ExprRef> elements;

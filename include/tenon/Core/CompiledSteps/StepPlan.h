@@ -71,8 +71,8 @@ struct StepPlan {
   bool namesSteps = false;
   /// If it is set, the members above are about this system, in which the binders and choices are written out.
   std::shared_ptr<const ProgramSystem> copies;
-  /// A set with very many possible members is kept as a list of at most so many, unless it is 0. A step that needs more
-  /// makes the search CompiledSteps::isIncomplete().
+  /// Unless it is 0, a state has room for only so many members of a list, a sorted set, or a set with very many
+  /// possible ones. A step that needs more makes the search CompiledSteps::isIncomplete().
   unsigned listLength = 0;
 };
 

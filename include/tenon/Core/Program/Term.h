@@ -9,7 +9,9 @@
 // wrap around.
 //
 // A binder is a loop within a term. Its first operand is its index, which it hides from any binder further out. No
-// function here lets a binder capture an index that was free. Expansion.h writes binders out.
+// function here lets a binder capture an index that was free. A Loop has several indices, and its rounds depend on each
+// other. Binders, loops and copies of elements keep terms short however long their arrays are. Expansion.h writes all
+// three out.
 //
 //===----------------------------------------------------------------------===//
 
@@ -67,6 +69,7 @@ public:
   llvm::ArrayRef<const TermNode *> freeIndices() const { return {indices, indexCount}; }
   bool mentionsIndex(const TermNode *index) const { return llvm::is_contained(freeIndices(), index); }
   bool hasVariables() const { return holdsVariables; }
+  /// Whether it has a binder, a Loop or a Copy.
   bool hasBinders() const { return holdsBinders; }
   /// Whether it has a power, an operator on the bits of an Int, or a shift by another sort. Solvers have none of these.
   bool hasWideArithmetic() const { return holdsWideArithmetic; }
@@ -95,10 +98,8 @@ inline bool isBinder(TermOp op) {
   return op >= TermOp::Exists && op <= TermOp::Tabulate;
 }
 
-/// Whether the index of a binder is bound in the operand at this position.
-inline bool bindsOperand(TermOp op, size_t position) {
-  return isBinder(op) && (op == TermOp::Tabulate || position == 0 || position == 3 || position == 4);
-}
+/// Whether a term is a binder or a loop that gives this index its values in the operand at this position.
+bool bindsIndex(Term term, size_t position, Term index);
 
 /// The operands of a binder other than Tabulate, by their names.
 struct BinderParts {
@@ -107,6 +108,31 @@ struct BinderParts {
         body(binder->operand(4)), otherwise(binder->op() == TermOp::First ? binder->operand(5) : nullptr) {}
   Term index, low, high, filter, body, otherwise;
 };
+
+/// The operands of a Copy, by their names.
+struct CopyParts {
+  explicit CopyParts(Term copy)
+      : array(copy->operand(0)), at(copy->operand(1)), count(copy->operand(2)), source(copy->operand(3)),
+        shift(copy->operand(4)) {}
+  Term array, at, count, source, shift;
+};
+
+/// A value that a loop carries from round to round. Its index stands for it in the test and in each `next`.
+struct CarriedValue {
+  Term index, first, next;
+};
+
+/// The operands of a Loop, by their names.
+struct LoopParts {
+  explicit LoopParts(Term loop);
+  int64_t rounds;
+  Term test;
+  llvm::SmallVector<CarriedValue, 8> values;
+};
+
+/// The value of its loop that a Result is about, and the position of that among all.
+CarriedValue carriedBy(Term result);
+size_t positionOfResult(Term result);
 
 /// Owns terms. Not safe for use by several threads at once.
 class TermContext {
@@ -143,16 +169,26 @@ public:
   Term select(Term array, Term index);
   Term store(Term array, Term index, Term value);
   Term fill(Term element, uint64_t length);
+  /// The array in which each of the `count` positions from `at` on has the element that lies `shift` further in
+  /// `source`. The two may differ in length. Positions outside of the array are left out.
+  Term copy(Term array, Term at, Term count, Term source, Term shift);
 
   /// An Int for a binder or a StepChoice. It is no variable. Two are the same if all three arguments are.
   Term index(uint32_t id, std::optional<llvm::DynamicAPInt> least, std::optional<llvm::DynamicAPInt> most);
+  /// The same for a loop, with any sort. The range is that of a number, or of the elements of an array.
+  Term index(uint32_t id, const Sort &sort, const IndexRange &range);
   /// Exists, Sum, Minimum, Maximum or First of `body`, over the values from `low` up to `high` for which `filter`
   /// holds. Only First has `otherwise`, which is its value if there are none.
   Term bind(TermOp op, Term index, Term low, Term high, Term filter, Term body, Term otherwise = nullptr);
   /// The array that has `element` for each value of the index from 0 to `length` - 1.
   Term tabulate(Term index, uint64_t length, Term element);
+  /// What the values come to if all of them take their `next` at once for as long as the test holds, but at most for so
+  /// many rounds. No value may leave the range of its index. There is a result for each value, in their order.
+  std::vector<Term> loop(int64_t rounds, Term test, llvm::ArrayRef<CarriedValue> values);
   /// `term` with `value` wherever the index is free. The time is linear in the subterms that mention the index.
   Term instantiate(Term term, Term index, Term value);
+  /// The same for several terms and several indices at once.
+  void instantiate(llvm::MutableArrayRef<Term> terms, llvm::ArrayRef<Term> indices, llvm::ArrayRef<Term> values);
 
   /// `term` with each variable replaced by what `replacement` says (null: unchanged). Linear in the number of
   /// different subterms.
@@ -166,7 +202,8 @@ private:
 
   class Instantiation;
   Term unfolded(TermOp op, llvm::ArrayRef<Term> operands, const Sort &result);
-  Term withIndexOtherThan(Term binder, llvm::ArrayRef<Term> taken);
+  Term withIndicesOtherThan(Term binder, llvm::ArrayRef<Term> taken);
+  Term resultOf(Term loop, Term position);
 
   std::unique_ptr<Storage> storage;
 };

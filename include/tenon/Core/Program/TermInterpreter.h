@@ -35,9 +35,14 @@ private:
   struct Scope {
     Term index = nullptr;
     llvm::DenseMap<Term, Rational> known{};
+    DataValue array = {}; ///< The value of an index that is an array.
+    llvm::DenseMap<Term, std::vector<DataValue>> results = decltype(results)(); ///< Those of each loop.
   };
 
+  Scope &scopeOf(Term term);
   Rational compute(Term term);
+  std::vector<DataValue> runLoop(Term loop);
+  const DataValue &resultOf(Term result);
   Rational runBinder(Term binder);
   Rational elementOf(Term array, const Integer &position);
 

@@ -15,7 +15,10 @@
 
 namespace tenon::ir {
 
-/// A list or a sorted set can be declared for so many elements. Its operators are written out for each of them.
+/// A list or a sorted set can be declared for so many elements.
+constexpr uint32_t MaxCapacity = 4096;
+
+/// One that is written with braces or made by an index can have so many.
 constexpr uint32_t MaxElements = 256;
 
 /// The least type to which values of both can be converted without loss, if there is one.
@@ -49,9 +52,11 @@ struct Expansion {
   llvm::StringRef problem = {};
 };
 bool needsExpansion(const Expr &e);
-/// It is linear in the capacities, except that sorting takes their square. The node need not have its attributes.
+/// It has loops over the members, so its size does not depend on the capacities. The node need not have its attributes.
 /// Where the condition `sorts` is false, the members of sets may have any order, in the operands and in the result.
 Expansion expansionOf(const Expr &e, const ExprRef &sorts = truth(true));
+/// The equality of two values with parts, in which sequences are compared only as far as they have items.
+ExprRef areEqualByParts(const ExprRef &a, const ExprRef &b);
 /// A list or a sorted set after `+=` or `-=`. If it was full, its length is outside of its range.
 ExprRef withMember(const ExprRef &sequence, const ExprRef &member, bool adds, const ExprRef &sorts = truth(true));
 /// The condition that the scalars of a value are those of some value of its type.

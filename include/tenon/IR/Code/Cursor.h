@@ -49,8 +49,10 @@ bool choosesDirectly(const Values &values);
 StmtRef chooseAmong(const Loop &index, const StmtRef &body, llvm::SMRange range, bool isWithinStep);
 struct LoopTraits {
   bool hasBreak = false, isWithinStep = false;
+  Storage storage = Storage::Local; ///< That of the variables which keep the positions.
 };
-/// The body for each value in turn. The variables are Local. A `break` in the body leaves all the indices.
+/// The body for each value in turn. A `break` in the body leaves all the indices. The `type` of each While is that of
+/// its positions, of which it takes each at most once.
 StmtRef forEach(llvm::ArrayRef<Loop> indices, const StmtRef &body, llvm::SMRange range, LoopTraits traits);
 
 } // namespace tenon::ir

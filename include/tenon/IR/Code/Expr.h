@@ -126,7 +126,10 @@ enum class Op : uint8_t {
   Subset,      ///< The subset of the sorted set a that has the number b.
   Permutation, ///< Likewise, a list of all that a holds.
   ValueAt,     ///< The value with the position b. The constant a is an option of its type, which may be a range.
-  Sorts,       ///< This and the next are true. Program/OrderMarks.h says what they tell the proof of symmetry.
+  /// The array a, in which each of the c positions from b on has the element that lies e further in the array d. It is
+  /// known that all of these exist.
+  Copy,
+  Sorts, ///< This and the next are true. Program/OrderMarks.h says what they tell the proof of symmetry.
   NeedsOrder,
 
   // A binder joins the values of b for all values of `variable` in the domain a, in ascending order. A domain is a set,

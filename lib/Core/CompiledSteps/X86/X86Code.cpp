@@ -49,6 +49,9 @@ private:
   void writeEntry();
   void note(uint32_t word, uint64_t mask);
   void demand(const Instruction &i);
+  void tick(unsigned clock);
+  void advance(const Instruction &i);
+  void call(const Instruction &i);
   void operate(const Instruction &i);
   void leave(const Instruction &i);
   void withConstant(Id operation, const x86::Gp &target, int64_t constant);
@@ -131,6 +134,53 @@ void X86Writer::demand(const Instruction &i) {
   out.mov(epoch, rax);
   out.bind(isKnown);
   out.mov(rax, value);
+  out.mov(valueOf(i.to), rax);
+}
+
+/// It changes rax.
+void X86Writer::tick(unsigned clock) {
+  x86::Mem epoch = member(offsetof(MachineFrame, epoch));
+  out.mov(rax, epoch);
+  out.inc(rax);
+  out.mov(epoch, rax);
+  out.mov(wordAt(FramePointer, offsetof(MachineFrame, changedAt) / 8 + clock), rax);
+}
+
+/// The machine takes over for a scan, for numbers beyond 32 bits, and when the rounds have run out.
+void X86Writer::advance(const Instruction &i) {
+  asmjit::Label isHard = out.newLabel();
+  if (i.x == 0) {
+    out.cmp(x86::byte_ptr(FramePointer, offsetof(MachineFrame, isExact)), 0);
+    out.je(isHard);
+    out.cmp(member(offsetof(MachineFrame, roundsLeft)), 0);
+    out.jl(isHard);
+    for (auto [number, own] : {std::pair(i.a, rax), std::pair(i.b, rdx)}) {
+      out.movsxd(own, x86::dword_ptr(Registers, static_cast<int32_t>(8 * number)));
+      out.cmp(own, valueOf(number));
+      out.jne(isHard);
+    }
+    out.cmp(rax, rdx);
+    out.jg(labelAt(i.no));
+    out.sub(member(offsetof(MachineFrame, roundsLeft)), i.y);
+    out.mov(valueOf(i.to), rax);
+    out.inc(rax);
+    out.mov(valueOf(i.a), rax);
+    tick(i.bits);
+    out.jmp(labelAt(i.yes));
+  }
+  out.bind(isHard);
+  interpret(i);
+  out.test(x86::al, x86::al);
+  branch(i, CondCode::kNotEqual);
+}
+
+void X86Writer::call(const Instruction &i) {
+  out.mov(rax, valueOf(i.a));
+  out.mov(valueOf(i.x), rax);
+  out.add(Count, WorkOfRoutine);
+  out.push(rdx); // It aligns the stack.
+  out.call(labels[starts[i.b]]);
+  out.pop(rdx);
   out.mov(valueOf(i.to), rax);
 }
 
@@ -308,6 +358,8 @@ void X86Writer::write(const Instruction &i) {
     return;
   case Opcode::Demand:
     return demand(i);
+  case Opcode::Call:
+    return call(i);
   case Opcode::Operate:
     return operate(i);
   case Opcode::Scale:
@@ -332,9 +384,11 @@ void X86Writer::write(const Instruction &i) {
     out.cmp(rax, valueOf(i.b));
     return branch(i, i.code == Opcode::IfEqual ? CondCode::kEqual : CondCode::kSignedLT);
   case Opcode::IfNext:
-    interpret(i);
-    out.test(x86::al, x86::al);
-    return branch(i, CondCode::kNotEqual);
+    return advance(i);
+  case Opcode::SetIndex:
+    out.mov(rax, valueOf(i.a));
+    out.mov(valueOf(i.to), rax);
+    return tick(i.bits);
   case Opcode::Open:
     return open(i);
   case Opcode::WriteBits:

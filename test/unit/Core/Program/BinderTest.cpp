@@ -51,7 +51,8 @@ TEST(Binders, AgreeWithTheirExpansion) {
 
 TEST(Binders, CaptureNothing) {
   TermContext terms;
-  Term i = terms.index(0, {}, {}), k = terms.index(1, {}, {}), x = terms.variable(0, Sort::integer());
+  Term i = terms.index(0, std::nullopt, std::nullopt), k = terms.index(1, std::nullopt, std::nullopt),
+       x = terms.variable(0, Sort::integer());
   auto sumOf = [&](Term body) {
     return terms.bind(TermOp::Sum, i, terms.integer(1), terms.integer(3), terms.boolean(true), body);
   };
@@ -66,7 +67,7 @@ TEST(Binders, ChoicesBecomeCopiesOrNameTheirLine) {
   sources.AddNewSourceBuffer(llvm::MemoryBuffer::getMemBuffer(text), {});
   llvm::SMLoc start = llvm::SMLoc::getFromPointer(text.data() + 1);
   TermContext terms;
-  Term i = terms.index(0, {}, {});
+  Term i = terms.index(0, std::nullopt, std::nullopt);
   ProgramAction action = ProgramAction::constraint(terms.notEqual(i, terms.integer(1)));
   action.isCompound = true;
   action.choices.push_back({i, terms.integer(0), terms.variable(0, Sort::integer()), "i"});

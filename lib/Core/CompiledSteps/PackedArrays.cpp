@@ -1,0 +1,123 @@
+//===- PackedArrays.cpp - The instructions for runs of elements -----------===//
+
+#include "PackedMachine.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static constexpr Work WorkOfElement = 4;
+
+/// Gives each of `count` positions from `at` on the element that lies `shift` further, in an order in which none is
+/// overwritten before it is read. Returns how many there were.
+template <typename Read, typename Write>
+static int64_t moveElements(int64_t length, int64_t at, int64_t count, int64_t shift, Read read, Write write) {
+  auto near = [&](int64_t number) { return std::clamp(number, -PackedMachine::Reach, PackedMachine::Reach); };
+  int64_t first = std::max<int64_t>(at, 0), end = std::min(near(at) + near(count), length);
+  for (int64_t done = 0; done < end - first; ++done) {
+    int64_t position = shift > 0 ? first + done : end - 1 - done, from = position + near(shift);
+    write(position, from >= 0 && from < length ? read(from) : 0);
+  }
+  return std::max<int64_t>(end - first, 0);
+}
+
+int64_t PackedMachine::elementIn(const uint64_t *from, VariableId variable, int64_t position) {
+  if (layout.isListed(variable))
+    return layout.flags[variable].next(from, position, position, touched.data()) == position;
+  return read(layout.cellsOf(variable)[position], from);
+}
+
+int64_t PackedMachine::elementOf(const ArrayBuffer *buffer, int64_t position) {
+  for (;; --buffer) {
+    if (std::optional<int64_t> value = buffer->changeAt(position))
+      return *value;
+    if (buffer->base != ArrayBuffer::Base::Previous)
+      return buffer->base == ArrayBuffer::Base::Filled ? buffer->number : elementIn(state, buffer->number, position);
+  }
+}
+
+/// The least position up to `last` at which a buffer of truth values may be true, or else a greater number.
+int64_t PackedMachine::nextInBuffer(const ArrayBuffer &buffer, int64_t from, int64_t last) {
+  int64_t ofBase = buffer.base == ArrayBuffer::Base::Variable ? nextFlag(buffer.number, from, last)
+                   : buffer.number != 0                       ? from
+                                                              : last + 1;
+  ArrayRef<ArrayBuffer::Change> later = buffer.changesFrom(from);
+  return later.empty() ? ofBase : std::min(ofBase, later.front().position);
+}
+
+void PackedMachine::writeBuffer(VariableId variable, const ArrayBuffer &buffer) {
+  auto length = static_cast<int64_t>(layout.rows.size(variable));
+  auto writeBase = [&](int64_t position) {
+    work += WorkOfElement;
+    if (!buffer.changeAt(position))
+      writeElement(variable, position, elementOf(&buffer, position));
+  };
+  bool isOwn = buffer.base == ArrayBuffer::Base::Variable && buffer.number == variable;
+  if (!isOwn && layout.flags[variable].length != 0) {
+    layout.flags[variable].clear(successor, touched.data());
+    for (int64_t at = nextInBuffer(buffer, 0, length - 1); at < length; at = nextInBuffer(buffer, at + 1, length - 1))
+      writeBase(at);
+  } else if (!isOwn) {
+    // Where neither has bits, the variable needs no store if its fixed elements are those of the base.
+    bool isFilled = buffer.base == ArrayBuffer::Base::Filled;
+    const PackedLayout::Room &room = layout.rooms[variable];
+    bool isSame =
+        isFilled ? room.padding == buffer.number
+                 : room.padding == layout.rooms[buffer.number].padding && room.end == layout.rooms[buffer.number].end;
+    for (int64_t position = 0; position < (isSame ? room.end : length); ++position)
+      writeBase(position);
+  }
+  // A list has room only for what it has in the end.
+  for (bool isSet : {false, true})
+    for (auto [position, value] : buffer.changes())
+      if ((value != 0) == isSet)
+        writeElement(variable, position, value);
+  work += WorkOfElement * buffer.changes().size();
+}
+
+void PackedMachine::runOnArrays(const Instruction &i) {
+  int64_t a = registers[i.a];
+  auto move = [&](int64_t length, auto read, auto write) {
+    work += WorkOfElement * moveElements(length, a, registers[i.b], registers[i.to], read, write);
+  };
+  auto isInside = [&](int64_t position) { return position >= 0 && position < i.x; };
+  switch (i.code) {
+  case Opcode::BufferElement:
+    registers[i.to] = isInside(a) ? elementOf(&buffers[registers[i.b]], a) : 0;
+    break;
+  case Opcode::MoveCells:
+    move(
+        static_cast<int64_t>(layout.rows.size(i.y)), [&](int64_t from) { return elementIn(successor, i.y, from); },
+        [&](int64_t position, int64_t value) { writeElement(i.y, position, value); });
+    break;
+  case Opcode::WriteBuffer:
+    writeBuffer(i.y, buffers[a]);
+    break;
+  case Opcode::BufferFills:
+    buffers[i.y].reset(ArrayBuffer::Base::Filled, a);
+    break;
+  case Opcode::BufferLoads:
+    buffers[i.y].reset(ArrayBuffer::Base::Variable, i.b);
+    break;
+  case Opcode::BufferCopies:
+    if (a + 1 == i.y)
+      buffers[i.y].reset(ArrayBuffer::Base::Previous, 0);
+    else
+      buffers[i.y] = buffers[a];
+    break;
+  case Opcode::BufferStores:
+    if (isInside(registers[i.b]))
+      buffers[i.y].store(registers[i.b], a);
+    break;
+  case Opcode::BufferMoves:
+    move(
+        i.x, [&](int64_t from) { return elementOf(&buffers[i.y], from); },
+        [&](int64_t position, int64_t value) { buffers[i.y].store(position, value); });
+    break;
+  default:
+    assert(i.code == Opcode::BufferCommits);
+    buffers[i.y].commit(buffers[i.y + 1]);
+  }
+}
+
+} // namespace tenon

@@ -1,0 +1,138 @@
+//===- Accumulation.cpp - Containers that a loop puts together ------------===//
+//
+// A union, a difference and their like become statements that change a temporary one member at a time.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Sequences.h"
+
+#include "tenon/IR/Code/Containers.h"
+#include "tenon/IR/Code/Cursor.h"
+#include "tenon/IR/Code/Rewriter.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+namespace {
+
+using MemberCode = function_ref<StmtRef(const ExprRef &)>;
+
+/// Writes the statements. None of them fails, because the operands have been tested before.
+class Accumulator {
+public:
+  Accumulator(const Expr &e, ExprRef sorts)
+      : e(e), sorts(std::move(sorts)), result(temporary("members", e.type, e.range)) {}
+
+  ExprRef run();
+
+private:
+  StmtRef becomes(const ExprRef &value) const { return simple(Stmt::Kind::Store, e.range, result, surely(value)); }
+  StmtRef onlyIf(const ExprRef &condition, const StmtRef &code) const {
+    return ifElse(e.range, surely(condition), code, block(e.range));
+  }
+  StmtRef forEachValue(const ExprRef &domain, MemberCode body) const;
+  StmtRef forEachMember(const ExprRef &set, MemberCode body) const;
+  StmtRef forEachPart(const Expr &set, MemberCode body) const;
+  StmtRef insert(const ExprRef &member) const;
+  StmtRef takeSubset() const;
+  std::vector<StmtRef> statements() const;
+
+  const Expr &e;
+  ExprRef sorts, result;
+};
+
+} // namespace
+
+StmtRef Accumulator::forEachValue(const ExprRef &domain, MemberCode body) const {
+  Values values{domain->op == Op::Span
+                    ? withOperands(domain, {surely(domain->operands[0]), surely(domain->operands[1])})
+                    : surely(domain)};
+  ExprRef value = temporary("member", values.type(), e.range);
+  return forEach(Loop{values, value->variable, nullptr}, body(value), e.range,
+                 {.isWithinStep = true, .storage = Storage::Temporary});
+}
+
+/// It is null unless the set is made of others. These are not put together first, so a member may come several times.
+StmtRef Accumulator::forEachPart(const Expr &set, MemberCode body) const {
+  std::vector<StmtRef> all;
+  switch (set.op) {
+  case Op::SetOf:
+    for (const ExprRef &member : set.operands)
+      all.push_back(body(member));
+    return block(e.range, std::move(all));
+  case Op::Union:
+    return block(e.range, {forEachMember(set.operands[0], body), forEachMember(set.operands[1], body)});
+  case Op::Then:
+    return forEachMember(set.operands[1], body);
+  case Op::Conditional:
+    return ifElse(e.range, surely(set.operands[0]), forEachMember(set.operands[1], body),
+                  forEachMember(set.operands[2], body));
+  case Op::Collect:
+    return forEachValue(set.operands[0], [&](const ExprRef &value) {
+      return forEachMember(substitute(set.operands[1], {{set.variable.get(), value}}), body);
+    });
+  default:
+    return nullptr;
+  }
+}
+
+StmtRef Accumulator::forEachMember(const ExprRef &set, MemberCode body) const {
+  if (set->constant && *set->constant == set->type.leastValue())
+    return block(e.range);
+  StmtRef parts = set->constant ? nullptr : forEachPart(*set, body);
+  return parts ? parts : forEachValue(set, body);
+}
+
+StmtRef Accumulator::insert(const ExprRef &member) const {
+  return becomes(withMember(result, converted(member, e.type.element()), /*adds=*/true, sorts));
+}
+
+/// The last member has the lowest bit of the number, so subsets come in the same order as those of a set of flags.
+StmtRef Accumulator::takeSubset() const {
+  const ExprRef &set = e.operands[0], &mask = e.operands[1];
+  ExprRef last = binary(Op::Subtract, keptLengthOf(set), number(1));
+  return forEachValue(binary(Op::Span, number(0), last), [&](const ExprRef &place) {
+    ExprRef bit = number(0);
+    for (uint32_t later : seq(set->type.size()))
+      bit = choiceOf(binary(Op::Equal, binary(Op::Subtract, last, place), number(later)),
+                     binary(Op::Remainder, binary(Op::Divide, mask, number(int64_t(1) << later)), number(2)), bit);
+    return onlyIf(binary(Op::Equal, bit, number(1)), becomes(appended(result, itemAt(set, place))));
+  });
+}
+
+std::vector<StmtRef> Accumulator::statements() const {
+  StmtRef empty = becomes(leastOf(e.type));
+  auto inserts = [&](const ExprRef &member) { return insert(member); };
+  if (e.op == Op::SetOf || e.op == Op::Collect)
+    return {empty, forEachPart(e, inserts)};
+  const ExprRef &a = e.operands.front(), &b = e.operands.back();
+  switch (e.op) {
+  case Op::Union:
+    return {becomes(resized(e.type, a)), forEachMember(b, inserts)};
+  case Op::Difference:
+    return {becomes(resized(e.type, a)), forEachMember(b, [&](const ExprRef &member) {
+              return becomes(withMember(result, member, /*adds=*/false, sorts));
+            })};
+  case Op::Intersection:
+    return {empty, forEachValue(a, [&](const ExprRef &member) {
+              return onlyIf(hasItem(b, member), becomes(appended(result, member)));
+            })};
+  case Op::Subset:
+    return {empty, takeSubset()};
+  default:
+    assert(e.op == Op::Convert && "the other operators need no loop");
+    return {empty, forEachValue(a, inserts)};
+  }
+}
+
+ExprRef Accumulator::run() {
+  return surely(make(Expr{
+      .op = Op::Do, .type = e.type, .operands = {result}, .range = e.range, .body = block(e.range, statements())}));
+}
+
+ExprRef accumulated(const Expr &e, const ExprRef &sorts) {
+  return Accumulator(e, sorts).run();
+}
+
+} // namespace tenon::ir

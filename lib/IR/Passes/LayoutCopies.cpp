@@ -1,0 +1,109 @@
+//===- LayoutCopies.cpp - The columns of lists and sorted sets ------------===//
+//
+// A column of items is long, and mostly free. So it is made of copies of the runs that are in use, and never of single
+// elements.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Layout.h"
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Containers.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+static ExprRef scaled(const ExprRef &count, uint32_t factor) {
+  return factor == 1 ? count : folded(binary(Op::Multiply, number(factor), count));
+}
+
+static ExprRef sumOf(const ExprRef &a, const ExprRef &b) {
+  return a->isSurely(false) ? b : b->isSurely(false) ? a : folded(binary(Op::Add, a, b));
+}
+
+static ExprRef copyOf(const ExprRef &whole, const ExprRef &at, const ExprRef &count, const ExprRef &source,
+                      const ExprRef &shift) {
+  return surely(make({Op::Copy, whole->type, {whole, at, count, source, shift}}));
+}
+
+/// The field of a type that has a column, and the number of that column within the field.
+static std::pair<uint32_t, uint32_t> fieldWithColumn(DataType type, uint32_t column) {
+  uint32_t field = 0;
+  for (; column >= type.part(field).columns().size(); ++field)
+    column -= type.part(field).columns().size();
+  return {field, column};
+}
+
+/// Looks through the nodes that only pass a column on, and leaves their failures behind.
+std::pair<ExprRef, uint32_t> ValueLayout::holderOf(ExprRef e, uint32_t column) {
+  while (!e->constant && !rootOf(*e)) {
+    if (e->op == Op::Member) {
+      column += e->operand(0).type.columnOf(e->field);
+      e = ExprRef(e->operands.front());
+    } else if (e->op == Op::Aggregate && e->type.hasFields()) {
+      auto [field, inner] = fieldWithColumn(e->type, column);
+      e = ExprRef(e->operands[field]);
+      column = inner;
+    } else if (e->op == Op::Then || e->op == Op::Sure) {
+      e = ExprRef(e->operands.back());
+    } else {
+      break;
+    }
+  }
+  return {e, column};
+}
+
+ExprRef ValueLayout::usedLengthOf(const ExprRef &e, uint32_t column) {
+  if (!e->type.hasFields() || !e->type.isPadded())
+    return nullptr;
+  auto [field, inner] = fieldWithColumn(e->type, column);
+  if (!e->type.isSequence())
+    return usedLengthOf(memberOf(e, field), inner);
+  if (field == 0)
+    return nullptr;
+  ExprRef length = surely(scalar(binary(Op::Lesser, memberOf(e, 0), number(e->type.size()))));
+  return scaled(length, e->type.element().columns()[inner].length());
+}
+
+ValueLayout::Window ValueLayout::windowOf(const ExprRef &given, uint32_t givenColumn) {
+  auto [e, column] = holderOf(given, givenColumn);
+  uint32_t length = e->type.columns()[column].length();
+  if (std::optional<Place> place = e->constant ? std::nullopt : placeOf(e))
+    return {use(place->columns[column], e->range), place->index ? surely(scaled(place->index, length)) : number(0)};
+  if (e->op == Op::Fill && e->type.size() == 1 && length > 1)
+    return windowOf(e->operands.front(), column);
+  if (e->op != Op::Element || e->constant)
+    return {columnOf(e, column), number(0)};
+  Window all = windowOf(e->operands.front(), column);
+  return {all.whole, sumOf(all.first, surely(scaled(scalar(e->operands.back()), length)))};
+}
+
+/// The array `whole` has a column of the first operand of a Copy from the position `first` on.
+ExprRef ValueLayout::withCopy(const ExprRef &whole, const ExprRef &first, const Expr &copy, uint32_t column) {
+  uint32_t width = copy.type.element().columns()[column].length();
+  auto operand = [&](size_t number) { return scaled(scalar(copy.operands[number]), width); };
+  Window source = windowOf(copy.operands[3], column);
+  return copyOf(whole, sumOf(first, operand(1)), operand(2), source.whole,
+                sumOf(folded(binary(Op::Subtract, source.first, first)), operand(4)));
+}
+
+ExprRef ValueLayout::overwritten(const ExprRef &whole, const ExprRef &first, const ExprRef &count, const ExprRef &given,
+                                 uint32_t givenColumn) {
+  auto [e, column] = holderOf(given, givenColumn);
+  auto with = [&, column = column](const ExprRef &part) { return overwritten(whole, first, count, part, column); };
+  if (e->op == Op::Conditional && !e->constant)
+    return choiceOf(scalar(e->operands[0]), with(e->operands[1]), with(e->operands[2]));
+  if (e->op == Op::Copy && !e->constant)
+    return withCopy(with(e->operands[0]), first, *e, column);
+  Window source = windowOf(e, column);
+  return copyOf(whole, first, count, source.whole, folded(binary(Op::Subtract, source.first, first)));
+}
+
+ExprRef ValueLayout::usedPartOf(const ExprRef &e, uint32_t column) {
+  Window source = windowOf(e, column);
+  return copyOf(leastOf(e->type.columns()[column].type), number(0), usedLengthOf(e, column), source.whole,
+                source.first);
+}
+
+} // namespace tenon::ir
