@@ -37,6 +37,8 @@ public:
   std::optional<SmallDomain> run();
 
 private:
+  static constexpr unsigned MaxGrowths = 12;
+
   void addThresholds(Term term);
   bool take(const ProgramTransition &step);
   void reach(Location location, SmallDomain values, bool goesBack);
@@ -68,12 +70,14 @@ void CounterAnalysis::reach(Location location, SmallDomain values, bool goesBack
     values = hullOf(values, *before);
     if (values.size() == before->size())
       return;
+    // A loop that spawns threads compares its counter with each value, so later steps go to the last threshold.
+    bool isLate = growths[location] >= MaxGrowths / 2;
     if (auto above = thresholds.lower_bound(values.high);
         goesBack && values.high > before->high && above != thresholds.end())
-      values.high = *above;
+      values.high = isLate ? *thresholds.rbegin() : *above;
     if (auto above = thresholds.upper_bound(values.low);
         goesBack && values.low < before->low && above != thresholds.begin())
-      values.low = *std::prev(above);
+      values.low = isLate ? *thresholds.begin() : *std::prev(above);
     growths[location] += goesBack;
   }
   reached[location] = values;
@@ -102,7 +106,6 @@ bool CounterAnalysis::take(const ProgramTransition &step) {
 }
 
 std::optional<SmallDomain> CounterAnalysis::run() {
-  constexpr unsigned MaxGrowths = 12;
   Term initial = program.variables[id].initial;
   std::optional<SmallDomain> first = initial ? domainWithin(boundsOf(initial, program.variables)) : SmallDomain();
   if (!first)

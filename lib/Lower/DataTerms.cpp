@@ -90,6 +90,8 @@ DefinedTerm DataTerms::compute(const ir::Expr &e) {
   case ir::Op::Or:
   case ir::Op::Conditional:
     return lowerLazily(e);
+  case ir::Op::Succeeds:
+    return {lower(e.operand(0)).defined};
   case ir::Op::Sorts:
     return {termOfMark(OrderMark::Sorts, terms)};
   case ir::Op::NeedsOrder:
@@ -276,7 +278,7 @@ Term DataTerms::apply(const ir::Expr &expression, llvm::ArrayRef<Term> operands)
   case ir::Op::GreaterEqual:
     return terms.lessEqual(b, a);
   case ir::Op::Subtract:
-    return a == b ? terms.number(sort, {}) : terms.subtract(a, b);
+    return terms.subtract(a, b);
   case ir::Op::BitOr:
   case ir::Op::BitAnd:
   case ir::Op::BitXor:

@@ -40,6 +40,16 @@ Lowering Lowering::withoutProperties(DiagnosticEngine &ownDiagnostics, const Bud
   return unwatched;
 }
 
+Lowering Lowering::sibling(const Budget &ownBudget) const {
+  Lowering other(model, diagnostics, ownBudget, options);
+  other.maxStates = maxStates;
+  other.jobs = jobs;
+  other.toleratesMissing = toleratesMissing;
+  other.composedOf = composedOf;
+  other.reuse(*this, {});
+  return other;
+}
+
 void Lowering::reuse(const Lowering &other, const StringSet<> &changed) {
   for (auto cache : {&Lowering::processCache, &Lowering::compositeCache})
     for (const auto &[instance, lts] : other.*cache)
@@ -81,10 +91,11 @@ LtsRef Lowering::bystander(const std::string &name) const {
 }
 
 Budget::Limit Lowering::pollBudget(uint64_t progress) {
-  if (++budgetCalls % 1024 != 0)
+  constexpr Work CallsOfPoll = 1024, WorkOfCall = 200;
+  if (++budgetCalls % CallsOfPoll != 0)
     return Budget::Limit::None;
   budget.progress({progress, 0, 0});
-  return budget.exceeded();
+  return budget.spend(CallsOfPoll * WorkOfCall);
 }
 
 bool Lowering::reportDeferred(const std::vector<Diagnostic> &deferred) {

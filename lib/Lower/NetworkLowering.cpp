@@ -324,7 +324,7 @@ bool Lowering::hasQuickParts(const SystemModel &system, Work work) {
 }
 
 OrFailure<std::shared_ptr<const SystemGraph>> Lowering::graph(const SystemModel &system, const GraphView &view) {
-  Lowered<ProgramSystem> programs = lowerSystem(system, *this);
+  Lowered<ProgramSystem> programs = lowerSystem(system, *this, {.isClosed = true});
   if (!programs)
     return programs.failure();
   GraphView limited = view;

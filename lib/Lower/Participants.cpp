@@ -3,6 +3,7 @@
 #include "tenon/Lower/Participants.h"
 
 #include "ComponentBuilder.h"
+#include "ComponentLabels.h"
 
 #include "tenon/Lower/ProgramLowering.h"
 
@@ -39,18 +40,12 @@ static std::optional<std::vector<Participant::Part>> writtenParts(const Particip
       parts.push_back({label, label, done.contains(label), isChannel});
   };
   if (participant.leaf.component) {
-    TermContext terms;
-    std::optional<Diagnostic> problem;
-    bool isWhole = true;
-    Program program = lowerBody(*participant.leaf.component, lowering.theModel(), terms, problem, [&](SMRange) {
-      return isWhole = lowering.theBudget().exceeded() == Budget::Limit::None;
-    });
-    if (problem || !isWhole) // An invalid step has no transitions, so its action would look blocked.
+    std::optional<ComponentLabels> labels = labelsOfComponent(*participant.leaf.component, lowering);
+    if (!labels)
       return std::nullopt;
-    for (const ProgramTransition &transition : program.transitions)
-      done.insert(transition.action.label);
-    add(program.events, false);
-    add(program.channels, true);
+    done = labels->done;
+    add(labels->events, false);
+    add(labels->channels, true);
     const ComponentModel &component = *participant.leaf.component;
     const Model &model = lowering.theModel();
     for (Participant::Part &part : parts)
@@ -61,7 +56,7 @@ static std::optional<std::vector<Participant::Part>> writtenParts(const Particip
     for (const ChannelModel &step : component.steps)
       for (Participant::Part &part : parts)
         part.isChannel |= step.message && part.written == step.label;
-    for (LabelId channel : program.channels)
+    for (LabelId channel : labels->channels)
       for (const LongerLabel &longer : longerLabels(channel, participant.leaf, *model.labels))
         if (model.channels[*model.findChannel(channel)].valuesNamed(longer.parts)) {
           LabelId value = model.labels->extended(channel, longer.parts);

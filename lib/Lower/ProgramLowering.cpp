@@ -21,6 +21,8 @@
 #include "tenon/Lower/VariableTypes.h"
 #include "tenon/Lower/WrittenOut.h"
 
+#include "ComponentLabels.h"
+#include "IdentityRanges.h"
 #include "Restrictions.h"
 #include "SystemChannels.h"
 #include "SystemMemory.h"
@@ -82,18 +84,78 @@ Program tenon::lowerAsPartner(const ComponentModel &component, const Model &mode
   return lowerComponent(component, model, terms);
 }
 
+namespace {
+
+/// Counts the work of a translation by the terms that it makes, and shows the statement that it is at.
+class TranslationMeter {
+public:
+  TranslationMeter(const TermContext &context, const Budget &limits, const llvm::SourceMgr &manager)
+      : terms(context), budget(limits), sources(manager) {}
+
+  Budget::Limit poll(llvm::SMRange statement) {
+    constexpr Work WorkOfPoll = 1000, WorkOfTerm = 2000, Portion = 10 * WorkPerMillisecond;
+    Work work = WorkOfPoll + WorkOfTerm * (terms.size() - counted);
+    counted = terms.size();
+    if ((unshown += work) >= Portion && statement.isValid()) {
+      unshown = 0;
+      budget.progress({.text = "translating line " + std::to_string(sources.FindLineNumber(statement.Start))});
+    }
+    return budget.spend(work);
+  }
+
+private:
+  const TermContext &terms;
+  const Budget &budget;
+  const llvm::SourceMgr &sources;
+  size_t counted = terms.size();
+  Work unshown = 0;
+};
+
+} // namespace
+
+static ComponentLabels labelsOf(const Program &program) {
+  ComponentLabels labels{program.events, program.channels, {}};
+  for (const ProgramTransition &transition : program.transitions)
+    labels.done.insert(transition.action.label);
+  return labels;
+}
+
+namespace {
+
+/// The review of a system asks for these, and its goals lower the same components.
+struct KnownLabels : llvm::DenseMap<const ComponentModel *, ComponentLabels> {};
+
+} // namespace
+
+std::optional<ComponentLabels> tenon::labelsOfComponent(const ComponentModel &component, Lowering &lowering) {
+  const KnownLabels &known = lowering.memo<KnownLabels>();
+  if (auto found = known.find(&component); found != known.end())
+    return found->second;
+
+  TermContext terms;
+  std::optional<Diagnostic> problem;
+  bool isWhole = true;
+  Program program = lowerBody(component, lowering.theModel(), terms, problem, [&](llvm::SMRange) {
+    return isWhole = lowering.theBudget().exceeded() == Budget::Limit::None;
+  });
+  return problem || !isWhole ? std::nullopt : std::optional(labelsOf(program));
+}
+
 static Lowered<Program> programWithinBudget(const ComponentModel &component, Lowering &lowering, TermContext &terms,
-                                            const ProgramOptions &options, const llvm::BitVector &elastic = {}) {
+                                            const ProgramOptions &options, const llvm::BitVector &elastic = {},
+                                            ComponentLabels *labels = nullptr) {
   std::optional<Diagnostic> problem;
   const Budget &budget = lowering.theBudget();
   ExpansionFailure stop{.limit = Budget::Limit::None, .range = {}};
-  Program lowered = lowerBody(component, lowering.theModel(), terms, problem,
-                              [&](llvm::SMRange statement) {
-                                stop.range = statement;
-                                stop.limit = budget.exceeded();
-                                return stop.limit == Budget::Limit::None;
-                              },
+  TranslationMeter meter(terms, budget, lowering.theDiagnostics().sourceManager());
+  auto mayGoOn = [&](llvm::SMRange statement) {
+    stop.range = statement;
+    stop.limit = meter.poll(statement);
+    return stop.limit == Budget::Limit::None;
+  };
+  Program lowered = lowerBody(component, lowering.theModel(), terms, problem, mayGoOn,
                               {options.ranges, elastic, options.makesAttempts});
+
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   if (problem) {
     diagnostics.error(problem->range, problem->message).notes = problem->notes;
@@ -101,6 +163,8 @@ static Lowered<Program> programWithinBudget(const ComponentModel &component, Low
   }
   if (stop.limit != Budget::Limit::None)
     return LoweringFailure{stop.limit, stop.describe(&diagnostics.sourceManager(), budget)};
+  if (labels)
+    *labels = labelsOf(lowered);
   return cleanedIfWanted(std::move(lowered), terms, options);
 }
 
@@ -144,9 +208,10 @@ static Lowered<SystemParts> lowerEachPart(const SystemModel &system, Lowering &l
   ChannelNames channels(system, lowering.theModel());
   for (const SystemLeaf &leaf : system.leaves) {
     Lowered<Program> program = std::nullopt;
+    ComponentLabels labels;
     if (leaf.component)
-      program =
-          programWithinBudget(*leaf.component, lowering, *result.terms, options, elasticVariablesOf(leaf, system));
+      program = programWithinBudget(*leaf.component, lowering, *result.terms, options, elasticVariablesOf(leaf, system),
+                                    &labels);
     else if (LoweredLts lts = lowering.process(leaf, channels))
       program = programOf(*lts, leaf.name);
     else
@@ -156,6 +221,9 @@ static Lowered<SystemParts> lowerEachPart(const SystemModel &system, Lowering &l
     if (Budget::Limit limit = lowering.pollBudget(result.programs.size()); limit != Budget::Limit::None)
       return LoweringFailure::at(limit, lowering.theBudget());
     result.programs.push_back(std::move(*program));
+    if (leaf.component && options.ranges == RangeTests::AtOnce && !options.makesAttempts &&
+        lowering.theModel().findSystem(system.name) == &system)
+      lowering.memo<KnownLabels>()[leaf.component] = std::move(labels);
   }
   return result;
 }
@@ -166,14 +234,20 @@ namespace {
 struct LatestParts {
   const SystemModel *system = nullptr;
   SystemParts parts;
+  std::optional<ProgramSystem> connected = {};
 };
 
 } // namespace
 
+/// The program of a process can be too large to keep twice.
+static bool areKept(const SystemModel &system, const Lowering &lowering, const ProgramOptions &options) {
+  return options.clean && options.ranges != RangeTests::Never &&
+         lowering.theModel().findSystem(system.name) == &system &&
+         llvm::all_of(system.leaves, std::mem_fn(&SystemLeaf::component));
+}
+
 Lowered<SystemParts> tenon::lowerParts(const SystemModel &system, Lowering &lowering, const ProgramOptions &options) {
-  // The program of a process can be too large to keep twice.
-  if (!options.clean || options.ranges == RangeTests::Never || lowering.theModel().findSystem(system.name) != &system ||
-      llvm::any_of(system.leaves, [](const SystemLeaf &leaf) { return !leaf.component; }))
+  if (!areKept(system, lowering, options))
     return lowerEachPart(system, lowering, options);
   LatestParts &latest = lowering.memo<LatestParts>();
   if (latest.system != &system) {
@@ -244,16 +318,11 @@ std::string tenon::printPart(Program part, const Model &model) {
   return printProgram(part, part.variables, 0, *model.labels);
 }
 
-Lowered<ProgramSystem> tenon::lowerSystem(const SystemModel &system, Lowering &lowering,
-                                          const ProgramOptions &options) {
-  Lowered<SystemParts> parts = lowerParts(system, lowering, options);
-  return parts ? joinParts(system, std::move(*parts), lowering, options) : parts.failure();
-}
-
-Lowered<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemParts parts, Lowering &lowering,
-                                        const ProgramOptions &options) {
+/// The part of joinParts() that depends on no other option.
+static Lowered<ProgramSystem> connectParts(const SystemModel &system, SystemParts parts, Lowering &lowering,
+                                           bool isOpen) {
   SystemChannels channels(system, lowering.theModel());
-  Lowered<ProgramSystem> result = channels.connect(std::move(parts), lowering, options.isOpen);
+  Lowered<ProgramSystem> result = channels.connect(std::move(parts), lowering, isOpen);
   if (!result)
     return result;
   for (auto [leaf, program] : llvm::zip(system.leaves, result->components)) {
@@ -267,13 +336,46 @@ Lowered<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemParts p
   if (!keepNeededHalves(*result, lowering.theDiagnostics()))
     return std::nullopt;
   gatherVariables(*result);
+  return result;
+}
+
+static Lowered<ProgramSystem> completed(Lowered<ProgramSystem> result, const SystemModel &system, Lowering &lowering,
+                                        const ProgramOptions &options) {
+  if (!result)
+    return result;
+  if (options.isClosed)
+    boundIdentities(*result, system);
   if (options.ranges != RangeTests::Never)
-    if (LoweredInPlace restricted = addRestrictions(*result, system, lowering); !restricted)
+    if (LoweredInPlace restricted = addRestrictions(*result, system, lowering, options.isHasty); !restricted)
       return restricted.failure();
   if (!options.keepsChoices && hasChoices(*result))
     if (LoweredInPlace copied = writeOut(*result, lowering, {.binders = false}); !copied)
       return copied.failure();
   return result;
+}
+
+Lowered<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemParts parts, Lowering &lowering,
+                                        const ProgramOptions &options) {
+  return completed(connectParts(system, std::move(parts), lowering, options.isOpen), system, lowering, options);
+}
+
+Lowered<ProgramSystem> tenon::lowerSystem(const SystemModel &system, Lowering &lowering,
+                                          const ProgramOptions &options) {
+  LatestParts &latest = lowering.memo<LatestParts>();
+  bool isKept = areKept(system, lowering, options) && !options.isOpen;
+  if (!isKept || latest.system != &system || !latest.connected) {
+    Lowered<SystemParts> parts = lowerParts(system, lowering, options);
+    if (!parts)
+      return parts.failure();
+    Lowered<ProgramSystem> connected = connectParts(system, std::move(*parts), lowering, options.isOpen);
+    if (!connected || !isKept || latest.system != &system)
+      return completed(std::move(connected), system, lowering, options);
+    latest.connected = std::move(*connected);
+  }
+
+  ProgramSystem copy = *latest.connected;
+  copy.terms = std::make_shared<TermContext>(copy.terms, copy.terms->size());
+  return completed(std::move(copy), system, lowering, options);
 }
 
 bool tenon::namesValues(const SystemModel &system, Lowering &lowering, const Lts *property) {

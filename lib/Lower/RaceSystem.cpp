@@ -49,7 +49,8 @@ Lowered<ProgramSystem> lowerWithAccesses(const SystemModel &system, Lowering &lo
       known->second = withSites(*leaf.component, lowering);
     leaf.component = &known->second;
   }
-  Lowered<ProgramSystem> programs = lowerSystem(marked, lowering, {.keepsChoices = true, .makesAttempts = true});
+  Lowered<ProgramSystem> programs =
+      lowerSystem(marked, lowering, {.keepsChoices = true, .makesAttempts = true, .isClosed = true});
   if (programs)
     addAttemptsOfWatchers(*programs);
   return programs;

@@ -3,6 +3,7 @@
 #include "Restrictions.h"
 
 #include "DataTerms.h"
+#include "InitialSolver.h"
 
 #include "tenon/Core/Program/ArrayTerms.h"
 #include "tenon/Core/Program/Clean.h"
@@ -88,112 +89,72 @@ std::optional<std::vector<Term>> mappedTerms(const ir::Expr &tuple, const System
 
 namespace {
 
-/// Lists the solutions of `initially`. It tries the values of one element after the other, and gives a branch up as
-/// soon as the condition folds to false. So `config[i] == config[0]` costs no more than it has solutions.
-class InitialSolver {
-public:
-  InitialSolver(const ProgramSystem &system, const Budget &budget)
-      : system(system), terms(system.terms, system.terms->size()), budget(budget) {}
-
-  /// It is null if there are too many values to try.
-  std::shared_ptr<const InitialRows> run() {
-    constexpr size_t MaxElements = 4096;
-    found.variables = variablesOf(system.initially);
-    DenseMap<VariableId, Term> wholes;
-    for (VariableId id : found.variables) {
-      const Sort &sort = system.variables[id].sort;
-      std::optional<SmallDomain> domain = smallDomainOf(system.variables[id]);
-      if (!domain || names.size() + sort.length > MaxElements)
-        return nullptr;
-      for (uint64_t i = 0; i < std::max<uint64_t>(sort.length, 1); ++i)
-        names.push_back(terms.variable(names.size(), sort.length == 0 ? sort : sort.elementSort()));
-      domains.resize(names.size(), *domain);
-      wholes[id] = sort.length == 0 ? names.back() : arrayOfElements(ArrayRef(names).take_back(sort.length), terms);
-    }
-    row.resize(names.size());
-    isOpen.resize(names.size(), true);
-    Term condition = withInstances(system.initially, system.variables, terms, 16 * MaxElements);
-    if (!extend(terms.substitute(condition, [&](VariableId id) { return wholes.lookup(id); })))
-      return nullptr;
-    llvm::sort(found.rows);
-    return std::make_shared<const InitialRows>(std::move(found));
-  }
-
-private:
-  bool extend(Term condition) {
-    constexpr size_t MaxNumbers = 1 << 24, MaxTries = 1 << 22;
-    if (!condition->hasVariables() && !isConstant(condition))
-      condition = constantOf(terms, evaluate(condition, {}));
-    if (condition == terms.boolean(false))
-      return true;
-    if (isOpen.none()) {
-      found.rows.push_back(row);
-      return found.rows.size() * row.size() <= MaxNumbers;
-    }
-    Term first = condition;
-    while (first->hasVariables() && first->op() != TermOp::Variable)
-      first = *find_if(first->operands(), std::mem_fn(&TermNode::hasVariables));
-    VariableId next = first->hasVariables() ? first->variable() : isOpen.find_first();
-    isOpen.reset(next);
-    for (row[next] = domains[next].low; row[next] <= domains[next].high; ++row[next]) {
-      Term value = terms.number(names[next]->sort(), DynamicAPInt(row[next]));
-      if (++tries > MaxTries || (tries % 1024 == 0 && budget.exceeded() != Budget::Limit::None) ||
-          !extend(terms.substitute(condition, [&](VariableId id) { return id == next ? value : nullptr; })))
-        return false;
-    }
-    isOpen.set(next);
-    return true;
-  }
-
-  const ProgramSystem &system;
-  TermContext terms;
-  const Budget &budget;
-  std::vector<Term> names;
-  std::vector<SmallDomain> domains;
-  std::vector<int64_t> row;
-  BitVector isOpen;
-  size_t tries = 0;
-  InitialRows found;
-};
-
 struct InitialSolutions {
   std::shared_ptr<const InitialRows> rows;
   bool isEmpty = false;
+  Work tried = 0; ///< So much work was too little for the rows. It is AnyWork if there is no more to try.
 };
+
+constexpr Work AnyWork = UINT64_MAX;
 
 } // namespace
 
-static InitialSolutions solveInitially(const ProgramSystem &programs, const Budget &budget) {
-  if (std::shared_ptr<const InitialRows> rows = InitialSolver(programs, budget).run())
-    return {rows, rows->rows.empty()};
+static Term conditionOfStart(const ProgramSystem &programs) {
+  constexpr uint64_t MaxInstances = 1 << 16;
+  return withInstances(programs.initially, programs.variables, *programs.terms, MaxInstances);
+}
+
+std::shared_ptr<const InitialRows> sampleInitialRows(const ProgramSystem &programs, size_t most, const Budget &budget) {
+  return randomInitialRows(programs, conditionOfStart(programs), most, budget);
+}
+
+static InitialSolutions solveInitially(const ProgramSystem &programs, const Budget &budget, Work most) {
+  Budget share;
+  share.inherit(budget);
+  share.limitWork(most);
+  budget.progress({.text = "listing the initial states"});
+  if (std::shared_ptr<const InitialRows> rows = allInitialRows(programs, conditionOfStart(programs), share))
+    return {rows, rows->rows.empty(), AnyWork};
+
+  Work tried = share.exceeded() == Budget::Limit::None ? AnyWork : most;
   TermContext &terms = *programs.terms;
   Term condition = programs.initially;
   if (expandBinders(condition, programs.variables, terms, budget, {.arithmetic = true}))
-    return {};
+    return {nullptr, false, tried};
   SmtContext context(terms);
   SmtSolver solver(context);
   for (Term variable : variableTermsOf(condition))
     solver.add(withinRange(terms, programs.variables[variable->variable()], variable));
-  return {nullptr, solver.checkWith(condition, budget) == SmtAnswer::Unsatisfiable};
+  return {nullptr, solver.checkWith(condition, budget) == SmtAnswer::Unsatisfiable, tried};
 }
 
 /// Solutions are remembered only for the model's own systems. A premise has the name of one, but other restrictions.
 /// The rows refer to variables by number, and the numbers change if a check adds variables to the parts.
-static InitialSolutions solutionsOf(const ProgramSystem &programs, const SystemModel &system, Lowering &lowering) {
+static InitialSolutions solutionsOf(const ProgramSystem &programs, const SystemModel &system, Lowering &lowering,
+                                    Work most) {
   const Budget &budget = lowering.theBudget();
   if (lowering.theModel().findSystem(system.name) != &system)
-    return solveInitially(programs, budget);
+    return solveInitially(programs, budget, most);
   auto &known = lowering.memo<std::map<std::pair<std::string, std::vector<VariableId>>, InitialSolutions>>();
   std::pair key(system.name, variablesOf(programs.initially));
-  if (auto found = known.find(key); found != known.end())
+  if (auto found = known.find(key); found != known.end() && found->second.tried >= most)
     return found->second;
-  InitialSolutions solutions = solveInitially(programs, budget);
+  InitialSolutions solutions = solveInitially(programs, budget, most);
   if (budget.exceeded() == Budget::Limit::None)
-    known.emplace(std::move(key), solutions);
+    known.insert_or_assign(std::move(key), solutions);
   return solutions;
 }
 
-LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &system, Lowering &lowering) {
+bool listInitialRows(ProgramSystem &programs, const SystemModel &system, Lowering &lowering, Work most) {
+  if (!programs.initially || programs.initialRows)
+    return true;
+  InitialSolutions solutions = solutionsOf(programs, system, lowering, most);
+  programs.initialRows = solutions.rows;
+  return solutions.tried == AnyWork;
+}
+
+LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &system, Lowering &lowering, bool isHasty) {
+  constexpr Work QuickListing = 200 * WorkPerMillisecond;
   if (system.restrictions.empty())
     return IsLowered;
   TermContext &terms = *programs.terms;
@@ -220,7 +181,7 @@ LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &syste
   if (places.empty())
     return IsLowered;
   programs.initially = terms.andOf(atFirst);
-  InitialSolutions solutions = solutionsOf(programs, system, lowering);
+  InitialSolutions solutions = solutionsOf(programs, system, lowering, isHasty ? QuickListing : AnyWork);
   if (lowering.theBudget().exceeded() != Budget::Limit::None)
     return LoweringFailure::outOf(lowering.theBudget());
   programs.initialRows = solutions.rows;

@@ -11,7 +11,8 @@ namespace tenon {
 
 /// Gives programs whose variables have been gathered the restrictions of their system. It is an error if these leave no
 /// initial state.
-LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &system, Lowering &lowering);
+LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &system, Lowering &lowering,
+                               bool isHasty = false);
 
 /// The StepRules::elastic of a leaf that is a component: those of its variables that a bound of the system reads.
 llvm::BitVector elasticVariablesOf(const SystemLeaf &leaf, const SystemModel &system);

@@ -32,7 +32,7 @@ SeenStep seenAs(const ProgramSystem &system, const NamedStep &named) {
 }
 
 ViewedSteps::ViewedSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model,
-                         const GraphView &view)
+                         const GraphView &view, const Budget *proofs)
     : system(programs), valuations{BitVector(view.conditions.size())}, strong(source.leaves.size()),
       leaves(source.leaves), isFair(view.threads == GraphView::Threads::Fair) {
   DataTerms expressions(*system.terms, system.variables, variablesOfLeaves(source));
@@ -42,7 +42,7 @@ ViewedSteps::ViewedSteps(const ProgramSystem &programs, const SystemModel &sourc
   }
   for (auto [leaf, program] : zip(leaves, system.components))
     passive.push_back(program.isBuffer || program.isShared || isWatcher(leaf, model));
-  compiled = std::make_shared<const CompiledSteps>(system, plan(view), /*stopsAtViolation=*/true);
+  compiled = std::make_shared<const CompiledSteps>(system, plan(view, proofs), /*stopsAtViolation=*/true);
   for (Term condition : conditions) {
     tests.push_back(compiled->testOf(condition));
     tree.emplace_back(tests.size() == conditions.size() ? 0 : tree.size() + 2);
@@ -113,8 +113,8 @@ void observeWrites(ProgramSystem &system) {
 }
 
 /// The passes keep whatever a monitor sees, so they are shown one that sees what the view does.
-StepPlan ViewedSteps::plan(const GraphView &view) const {
-  ProgramSystem watched = system;
+StepPlan ViewedSteps::plan(const GraphView &view, const Budget *proofs) {
+  ProgramSystem &watched = planned.emplace(system);
   if (!conditions.empty() || !view.labels.empty()) {
     Program &monitor = watched.monitor.emplace().program;
     monitor.locations.emplace_back();
@@ -143,12 +143,15 @@ StepPlan ViewedSteps::plan(const GraphView &view) const {
   if (view.threads == GraphView::Threads::Stuck)
     observeWrites(watched);
   // Whether a call has changed its provider shows only in the variables that are kept.
-  StepPlan steps =
-      planSteps(watched, {.resetDead = view.passes.resetDead,
-                          .dropUnused = view.passes.dropUnused && view.threads != GraphView::Threads::Stuck,
-                          .mergeLocal = view.passes.mergeLocal,
-                          .orderBuffers = view.passes.orderBuffers && (!isFair || hasExclusiveQueue(system)),
-                          .mergePrivate = view.passes.mergePrivate});
+  StepPasses passes{.resetDead = view.passes.resetDead,
+                    .dropUnused = view.passes.dropUnused && view.threads != GraphView::Threads::Stuck,
+                    .mergeLocal = view.passes.mergeLocal,
+                    .orderBuffers = view.passes.orderBuffers && (!isFair || hasExclusiveQueue(system)),
+                    .mergePrivate = view.passes.mergePrivate,
+                    .symmetry = proofs != nullptr,
+                    .keepsRoles = proofs != nullptr};
+  StepPlan steps = proofs ? planSteps(watched, passes, *proofs) : planSteps(watched, passes);
+  isSymmetric = hasSymmetry(steps);
   if (isFair)
     keepOrderAtContestedQueues(system, steps);
   // An eager component has to move, but it never has to crash or to take an unfair step.

@@ -5,8 +5,10 @@
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/Host/SystemLimits.h"
 
+#include <cassert>
 #include <cstdio>
 #include <memory>
+#include <utility>
 
 namespace tenon {
 
@@ -70,7 +72,26 @@ Budget::Limit Budget::spend(Work work) const {
   for (const Budget *budget = this; budget; budget = budget->parent)
     if (budget->onWork && !budget->spent && !budget->onWork(work))
       budget->spent = true;
+  pauseAfter(work);
   return exceeded();
+}
+
+void Budget::pauseAfter(Work work) const {
+  for (const Budget *budget = this; budget && !budget->isConcurrent; budget = budget->parent)
+    if (budget->onPause) {
+      std::function<void(Work)> interlude = std::exchange(budget->onPause, nullptr);
+      interlude(work);
+      budget->onPause = std::move(interlude);
+    }
+}
+
+Budget::Interludes::Interludes(const Budget &host, std::function<void(Work)> interlude) : budget(host) {
+  assert(!budget.onPause && "a budget has one kind of interlude");
+  budget.onPause = std::move(interlude);
+}
+
+Budget::Interludes::~Interludes() {
+  budget.onPause = nullptr;
 }
 
 Budget::Limit Budget::exceeded() const {

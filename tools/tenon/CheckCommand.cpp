@@ -19,12 +19,12 @@ static ExitCode exitCodeOf(ArrayRef<FileReport> reports) {
 }
 
 /// A goal that asks for a repair says how to get it.
-static void nameRepairs(const Model &model, FileReport &report) {
-  for (Answer &result : report.results)
+static void nameRepairs(const Model &model, const std::string &file, MutableArrayRef<Answer> results) {
+  for (Answer &result : results)
     for (const Goal &goal : model.goals)
       if (result.kind == CheckKind::Repair && result.verdict == Verdict::Violated && !result.asWanted() &&
           goal.kind == Goal::Kind::Repair && goal.system.text == result.system && goal.property.text == result.property)
-        result.notes.push_back("`tenon repair " + report.file + "` looks for a repair of " + goal.subject.text.str());
+        result.notes.push_back("`tenon repair " + file + "` looks for a repair of " + goal.subject.text.str());
 }
 
 /// False if the file has errors.
@@ -38,8 +38,17 @@ static bool checkFile(Session &session, const std::string &file, FileReport &rep
     session.fail(std::move(unknown));
     return false;
   }
-  report.results = workspace->check(system);
-  nameRepairs(workspace->model(), report);
+  auto keep = [&](const Question &, std::vector<Answer> answers) {
+    nameRepairs(workspace->model(), file, answers);
+    session.outcome().keep(file, answers);
+  };
+  auto print = [&](ArrayRef<Answer> open) {
+    session.clearProgressLine();
+    session.outcome().printKnown(open);
+  };
+  report.results = workspace->check(system, {keep, print});
+  nameRepairs(workspace->model(), file, report.results);
+  session.outcome().continueIn(report);
   if (session.options().coverage && !workspace->lowering().theDiagnostics().hasErrors())
     report.coverage = findCoverage(report.results, workspace->lowering());
   return !session.printDiagnostics(*workspace);

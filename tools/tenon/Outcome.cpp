@@ -46,8 +46,53 @@ void Outcome::keep(PlacedDiagnostic diagnostic) {
 
 void Outcome::keep(const FileReport &report) {
   std::scoped_lock lock(mutex);
+  if (std::exchange(isLastOpen, false))
+    reports.pop_back();
   reports.push_back(report);
   question.reset();
+}
+
+void Outcome::keep(StringRef file, ArrayRef<Answer> answers) {
+  std::scoped_lock lock(mutex);
+  if (!std::exchange(isLastOpen, true))
+    reports.push_back({file.str(), {}});
+  append_range(reports.back().results, answers);
+}
+
+void Outcome::printKnown(ArrayRef<Answer> open) {
+  std::scoped_lock lock(mutex);
+  if (options.command != Command::Check || options.json || options.output != "-" || !isLastOpen)
+    return;
+
+  if (std::vector<Answer> &outline = reports.back().outline; outline.empty())
+    append_range(outline, concat<const Answer>(reports.back().results, open));
+  ReportOptions how = style();
+  how.hasSummary = false;
+  // A failure to write shows again when the rest is written.
+  consumeError(writeOutput("-", [&](raw_ostream &os) {
+    writeRest(reports, how, 0, os);
+    return Error::success();
+  }));
+}
+
+void Outcome::continueIn(FileReport &report) {
+  std::scoped_lock lock(mutex);
+  if (!isLastOpen || reports.back().outline.empty())
+    return;
+  // The verdicts on controllers come first, and have not been kept.
+  report.results.resize(report.results.size() - reports.back().results.size());
+  report.results.insert(report.results.begin(), reports.back().results.begin(), reports.back().results.end());
+  report.outline = reports.back().outline;
+}
+
+void Outcome::writeRest(ArrayRef<FileReport> all, ReportOptions how, double seconds, raw_ostream &os) {
+  std::scoped_lock lock(mutex);
+  how.namesFiles =
+      options.command == Command::Check && !all_of(options.arguments, isCFile) && options.arguments.size() > 1;
+  std::string text;
+  raw_string_ostream whole(text);
+  writeText(all, how, seconds, whole);
+  os << StringRef(text).substr(std::exchange(printedBytes, text.size()));
 }
 
 void Outcome::ask(CheckKind kind, StringRef system, StringRef property, StringRef method) {
@@ -147,7 +192,7 @@ Error Outcome::close(double seconds) {
     protectOutput();
   return print([&](raw_ostream &os) {
     if (!hasJson)
-      writeText(reports, style(), seconds, os);
+      writeRest(reports, style(), seconds, os);
     else if (options.stats)
       writeStatisticsJson(options.arguments.front(), {}, diagnostics(), os);
     else

@@ -22,7 +22,16 @@ public:
   /// Replaces what was kept of the engine before.
   void keep(const DiagnosticEngine &engine);
   void keep(PlacedDiagnostic diagnostic);
+  /// Replaces the answers that were kept since the last report.
   void keep(const FileReport &report);
+  /// Some results of the report that comes next.
+  void keep(llvm::StringRef file, llvm::ArrayRef<Answer> answers);
+  /// Writes the text of the results that are kept, if it goes to standard output. `open` has those that are to come.
+  void printKnown(llvm::ArrayRef<Answer> open);
+  /// If printKnown() has begun the text of this report, its results are put in the order in which they were kept.
+  void continueIn(FileReport &report);
+  /// Writes a report in text, as far as printKnown() has not.
+  void writeRest(llvm::ArrayRef<FileReport> all, ReportOptions how, double seconds, llvm::raw_ostream &os);
   /// The question that is worked on. It is unknown if the run ends undecided before the next report is kept.
   void ask(CheckKind kind, llvm::StringRef system, llvm::StringRef property, llvm::StringRef method);
   std::vector<PlacedDiagnostic> diagnostics();
@@ -58,6 +67,8 @@ private:
   std::vector<Input> inputs;
   std::vector<PlacedDiagnostic> failures;
   std::vector<FileReport> reports;
+  bool isLastOpen = false; ///< The last report lacks some results.
+  size_t printedBytes = 0;
   std::optional<Answer> question;
   bool isWritten = false, isOutputRead = false;
 };

@@ -324,7 +324,7 @@ Error writeReport(const Session &session, ArrayRef<FileReport> reports, bool asS
     if (options.json)
       writeJson(reports, session.outcome().diagnostics(), session.seconds(), os);
     else
-      writeText(reports, session.outcome().style(asSource), session.seconds(), os);
+      session.outcome().writeRest(reports, session.outcome().style(asSource), session.seconds(), os);
   });
 }
 

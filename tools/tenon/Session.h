@@ -70,8 +70,9 @@ public:
   /// Writes what is known, if the command has written nothing, and ends the process. Any thread may call it.
   [[noreturn]] void exit(ExitCode code) const;
 
-private:
   void clearProgressLine() const;
+
+private:
   void tell(PlacedDiagnostic::Level severity, Warning kind, const std::string &message) const;
 
   const Options &settings;

@@ -134,6 +134,9 @@ public:
   /// would be if nothing watched it.
   Lowering withoutProperties(DiagnosticEngine &ownDiagnostics, const Budget &ownBudget) const;
 
+  /// A lowering of the same model with the same settings, which can be used while this one is in the middle of a call.
+  /// It has the transition systems that are finished.
+  Lowering sibling(const Budget &ownBudget) const;
   /// Takes over the transition systems of another version of the model with the same table of labels, except those of
   /// the `changed` definitions.
   void reuse(const Lowering &other, const llvm::StringSet<> &changed);

@@ -33,6 +33,10 @@ struct ProgramOptions {
   bool keepsChoices = false;
   RangeTests ranges = RangeTests::AtOnce; ///< In a system with a bound, lowerParts() makes AfterBound of AtOnce.
   bool makesAttempts = false;             ///< See ProgramTransition::isAttempt.
+  /// Nothing else will write the variables of the system, so the numbers of its threads get ranges.
+  bool isClosed = false;
+  /// The solutions of `initially` are listed only if that is quick. See listInitialRows().
+  bool isHasty = false;
 };
 
 /// Lowers one component by itself. The ids in its actions are positions in its own `variables`, which end with the
@@ -59,6 +63,12 @@ Program withOpenAccesses(Program program, LabelTable &labels, TermContext &terms
 ///
 /// It fails if a part cannot be lowered, or if a process names values of a channel that has too many.
 Lowered<ProgramSystem> lowerSystem(const SystemModel &system, Lowering &lowering, const ProgramOptions &options = {});
+
+/// Gives programs that lowerSystem() has made of `system` their ProgramSystem::initialRows, if these can be listed with
+/// so much work. It returns false if more work might do it.
+bool listInitialRows(ProgramSystem &programs, const SystemModel &system, Lowering &lowering, Work most);
+/// At most so many initial states, which it draws at random until the budget ends. It is null if it has found none.
+std::shared_ptr<const InitialRows> sampleInitialRows(const ProgramSystem &programs, size_t most, const Budget &budget);
 
 /// Whether a process in the system, or the `property` that is to watch it, has `ch.v` for a channel. It lowers the
 /// processes, but no component.

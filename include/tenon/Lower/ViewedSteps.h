@@ -30,8 +30,10 @@ void observeWrites(ProgramSystem &system);
 /// conditions. Both the graph and the search on the fly read them. Only the compiled steps may be shared by threads.
 class ViewedSteps {
 public:
-  /// lowerSystem() has made the programs of the source. Both must outlive this.
-  ViewedSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model, const GraphView &view);
+  /// lowerSystem() has made the programs of the source. Both must outlive this. With a budget for
+  /// `proofs`, a view of stuck threads also gets symmetry, and its steps then have NamedStep::images.
+  ViewedSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model, const GraphView &view,
+              const Budget *proofs = nullptr);
 
   ThreadRoles::Role roleOf(const NamedStep &named) const;
   /// The position in `valuations` of the conditions that hold in a state. None hold at position 0.
@@ -40,17 +42,19 @@ public:
   const ProgramSystem &system;
   std::shared_ptr<const CompiledSteps> compiled; ///< They are named.
   llvm::BitVector passive; ///< These are buffers, properties and the providers of shared variables.
+  bool isSymmetric = false;
   std::vector<llvm::BitVector> valuations;
   /// It has a bit for each leaf, and then for each duty that roleOf() has met. Those of `strong` are set.
   mutable llvm::BitVector strong;
 
 private:
   bool isAwaited(uint32_t component) const;
-  StepPlan plan(const GraphView &view) const;
+  StepPlan plan(const GraphView &view, const Budget *proofs);
   void addDuties(const NamedStep &named, ThreadRoles::Role &role) const;
 
   llvm::ArrayRef<SystemLeaf> leaves;
   bool isFair;
+  std::optional<ProgramSystem> planned; ///< The symmetries refer to it.
   mutable std::map<std::tuple<uint32_t, const char *, std::string>, unsigned> dutyNumbers;
   std::vector<Term> conditions;
   std::vector<std::function<bool(const uint64_t *)>> tests;

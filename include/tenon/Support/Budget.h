@@ -106,6 +106,24 @@ public:
 
   /// Called by spend(); may be empty. If it returns false, the budget has ended with Limit::States.
   std::function<bool(Work)> onWork;
+  /// Its work is done in a thread beside others. So no Interludes of outer budgets take place within its spend().
+  bool isConcurrent = false;
+  /// Tells the Interludes of work that concurrent budgets have counted already, once their threads wait.
+  void pauseAfter(Work work) const;
+
+  /// While it lives, spend() of a budget and of its heirs calls a function that may do unrelated work. That function is
+  /// not called again before it has returned. A budget has at most one at a time.
+  class Interludes {
+  public:
+    Interludes(const Budget &host, std::function<void(Work)> interlude);
+    ~Interludes();
+    Interludes(const Interludes &) = delete;
+    Interludes &operator=(const Interludes &) = delete;
+
+  private:
+    const Budget &budget;
+  };
+
   /// Called from long loops at the places where they ask `exceeded()`; may be empty.
   std::function<void(const SearchProgress &)> onProgress;
   /// The same for the loops around such searches.
@@ -139,6 +157,7 @@ private:
   std::optional<uint64_t> maxStates;
   std::atomic<bool> cancelled{false};
   mutable std::atomic<bool> spent{false};
+  mutable std::function<void(Work)> onPause;
   const Budget *parent = nullptr;
 };
 

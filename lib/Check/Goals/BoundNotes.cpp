@@ -12,12 +12,13 @@ namespace {
 struct BoundVerdicts : StringMap<Verdict> {};
 } // namespace
 
-/// A search of its own finds that out, so that no engine has to. It nearly always ends after a few states.
+/// Only the searches of single states meet the bound on their way. For the other methods, a search finds that out,
+/// which nearly always ends after a few states.
 static Verdict isNeverMet(const SystemModel &system, Work spent, Lowering &lowering, const CheckOptions &options) {
   Verdict &known = lowering.memo<BoundVerdicts>().try_emplace(system.name, Verdict::Unknown).first->second;
   if (known != Verdict::Unknown)
     return known;
-  std::optional<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true});
+  std::optional<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true, .isHasty = true});
   if (!programs)
     return known;
   programs->cuts = CutSteps::FailAlone;
@@ -45,8 +46,12 @@ static const SystemModel *searchedWhole(const Answer &result, const Question &qu
 void Checker::noteBound(const Question &question) {
   for (Answer &result : results) {
     const SystemModel *system = searchedWhole(result, question, lowering.theModel());
-    Verdict isIdle =
-        system && system->hasBound() ? isNeverMet(*system, result.work, lowering, options) : Verdict::Holds;
+    if (!system || !system->hasBound())
+      continue;
+    Verdict isIdle = !result.meetsBound || system->name != question.system
+                         ? isNeverMet(*system, result.work, lowering, options)
+                     : *result.meetsBound ? Verdict::Violated
+                                          : Verdict::Holds;
     if (isIdle != Verdict::Holds)
       result.reason += std::string(result.reason.empty() ? "" : "; ") + "within the bound" +
                        (system->name == question.system ? "" : " of " + system->name) +

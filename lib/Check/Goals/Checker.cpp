@@ -2,6 +2,7 @@
 
 #include "tenon/Check/Goals/Checker.h"
 
+#include "Agenda.h"
 #include "MessageLabels.h"
 #include "SourceCertificate.h"
 #include "WatchedVariables.h"
@@ -17,10 +18,13 @@
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/Targets.h"
 #include "tenon/Lower/UnboundedData.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/NameSuggestion.h"
+
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -98,6 +102,18 @@ std::vector<std::optional<DefinitionRef>> Checker::targets() const {
   return chosen;
 }
 
+/// Lowers the parts of the system that the first goal will need anyway, and returns where their components are
+/// declared. There are none after an error, so that those of all components are found.
+static DenseSet<const char *> componentsOfFirstGoal(Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  const SystemModel *system = model.goals.empty() ? nullptr : model.findSystem(systemOf(model.goals.front()));
+  DenseSet<const char *> places;
+  if (system && all_of(system->leaves, std::mem_fn(&SystemLeaf::component)) && lowerParts(*system, lowering, {}))
+    for (const SystemLeaf &leaf : system->leaves)
+      places.insert(leaf.component->range.Start.getPointer());
+  return places;
+}
+
 /// So that errors in definitions that no target needs are found too. LTSA and MTSA compile only what the target needs.
 bool Checker::compileEverything() {
   if (compiles || lowering.language().ltsa || !lowering.theModel().specs.empty())
@@ -117,8 +133,9 @@ bool Checker::compileEverything() {
           (definition.kind != DefinitionKind::Composite || !lowering.hasLowered(model.composites[definition.index])) &&
           (!isUsed || lowering.theDiagnostics().errorCount() == errors || retries-- > 0))
         lowering.network(definition);
+  DenseSet<const char *> lowered = componentsOfFirstGoal(lowering);
   for (const ComponentModel &component : lowering.theModel().components)
-    if (TermContext terms; component.extended.isValid())
+    if (TermContext terms; component.extended.isValid() && !lowered.contains(component.range.Start.getPointer()))
       lowering.program(component, terms, {});
   return compiles.emplace(lowering.theDiagnostics().errorCount() == errors);
 }
@@ -174,7 +191,8 @@ Task Checker::taskFor(const Question &question, decltype(Task::aim) aim, const N
           .lowering = &lowering,
           .jobs = options.jobs,
           .certify = options.certify,
-          .needsCertificate = options.certify && options.maxCertifiedMoves == UINT64_MAX && isSafety};
+          .needsCertificate = options.certify && options.maxCertifiedMoves == UINT64_MAX && isSafety,
+          .notesBound = options.review};
 }
 
 //===----------------------------------------------------------------------===//
@@ -204,6 +222,8 @@ void Checker::credit(Answer &result, const Finding &finding) const {
   if (result.verdict == Verdict::Unknown)
     result.attempts = finding.attempts;
   result.work = finding.work;
+  if (finding.meetsBound)
+    result.meetsBound = finding.meetsBound;
 }
 
 void Checker::setCertified(Answer &result, std::optional<bool> certified) const {
@@ -364,7 +384,6 @@ void Checker::diagnose() {
 
 std::vector<Answer> Checker::run(StringRef system, Listener listener) {
   const Model &model = lowering.theModel();
-  std::vector<Answer> all;
   fullSearches.clear();
   bool useGoals = !model.goals.empty() && system.empty() && !options.each;
   std::vector<std::optional<DefinitionRef>> chosen;
@@ -376,20 +395,16 @@ std::vector<Answer> Checker::run(StringRef system, Listener listener) {
     compileEverything();
   if (!useGoals && system.empty())
     requireInvariantsToFit(chosen);
-  auto keep = [&](const Question &question, std::vector<Answer> answers) {
-    if (listener)
-      listener(question, answers);
-    llvm::move(answers, std::back_inserter(all));
-  };
-  for (upcoming = useGoals ? ArrayRef(model.goals) : ArrayRef<Goal>(); !upcoming.empty();
-       upcoming = upcoming.drop_front()) {
-    Question question(options, upcoming.front());
-    keep(question, ask(question));
+  Agenda questions(*this, listener);
+  SaveAndRestore running(agenda, &questions);
+  for (const Goal &goal : useGoals ? ArrayRef(model.goals) : ArrayRef<Goal>()) {
+    Question question(options, goal);
+    questions.add(question, model.findDefinition(question.system));
   }
-  for (std::optional<DefinitionRef> target : chosen) {
-    Question question(options, nameOfTarget(model, target));
-    keep(question, answer(question, target));
-  }
+  for (std::optional<DefinitionRef> target : chosen)
+    questions.add({options, nameOfTarget(model, target)}, target);
+  std::vector<Answer> all = questions.answerAll();
+
   if (options.review) {
     std::vector<Answer> controllers = checkControllers(!useGoals && system.empty(), system);
     all.insert(all.begin(), controllers.begin(), controllers.end());
@@ -406,12 +421,23 @@ std::vector<Answer> Checker::run(StringRef system, Listener listener) {
 }
 
 std::vector<Answer> Checker::ask(const Question &question) {
-  if (upcoming.empty())
-    fullSearches.clear();
+  fullSearches.clear();
   lowering.tolerateMissingControllers();
   if (options.review)
     compileEverything();
-  std::optional<DefinitionRef> definition = lowering.theModel().findDefinition(question.system);
+  return answerWhole(question, lowering.theModel().findDefinition(question.system));
+}
+
+Answer Checker::outlineOf(const Question &question) const {
+  const ObserverModel *observer = lowering.theModel().findObserver(question.property);
+  Answer outline;
+  outline.kind = observer && observer->isInvariant ? CheckKind::Invariant : kindOf(question);
+  outline.system = question.system;
+  outline.property = question.property;
+  return outline;
+}
+
+std::vector<Answer> Checker::answerWhole(const Question &question, std::optional<DefinitionRef> definition) {
   if (!question.goal || !question.goal->isPart || question.expectation != Expectation::Violated)
     return answer(question, definition);
   // `check S expect violated;` wants any one of its parts to fail, so the first answers for all.
@@ -640,7 +666,7 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
   Lowered<ProgramSystem> programs;
   Lowered<Network> network;
   if (takesPrograms(question, lowering))
-    programs = lowerPrograms(question, lowering);
+    programs = lowerPrograms(question, lowering, /*isHasty=*/true);
   else
     network = isDeadlock ? networkOf(definition) : watchedNetwork(question, definition);
   if (!network && !programs) {
@@ -652,7 +678,7 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
   }
   task.network = network ? &*network : nullptr;
   task.programs = programs ? &*programs : nullptr;
-  Finding finding = programs ? decidePrograms(task, definition) : decide(task);
+  Finding finding = programs ? decidePrograms(task, *programs, definition) : decide(task);
   if (std::holds_alternative<LoweringFailure>(finding.found))
     return;
   Answer result = programs ? programResult(task, finding, definition) : safetyResult(task, finding, isDeadlock);
@@ -713,7 +739,7 @@ void Checker::checkDefaults(const Question &question, std::optional<DefinitionRe
 
 void Checker::checkDataDefaults(const Question &question, std::optional<DefinitionRef> definition) {
   const Model &model = lowering.theModel();
-  Lowered<ProgramSystem> programs = lowerPrograms(question, lowering);
+  Lowered<ProgramSystem> programs = lowerPrograms(question, lowering, /*isHasty=*/true);
   if (!programs && !programs.failure().isLimit())
     return;
   bool isUnsafe = false;
@@ -725,7 +751,7 @@ void Checker::checkDataDefaults(const Question &question, std::optional<Definiti
     Task task = taskFor(question, SafetyAim{!isDeadlock, isDeadlock});
     task.programs = &*programs;
     task.maxStates = isUnsafe && isProtocol(model, question.system) ? StatesBesideError : 0;
-    add(question, programResult(task, decidePrograms(task, definition), definition));
+    add(question, programResult(task, decidePrograms(task, *programs, definition), definition));
     if (task.maxStates != 0 && results.back().verdict == Verdict::Unknown)
       results.back().reason = "not searched to the end, because the system can reach ERROR; see its safety";
     isUnsafe |= !isDeadlock && results.back().verdict == Verdict::Violated;

@@ -28,6 +28,7 @@ public:
   Contestant(const Turn &given, Task own, const Budget &budget, double share, Venue &shared)
       : turn(given), task(std::move(own)), memoryShare(share), venue(shared) {
     outer.inherit(budget);
+    outer.isConcurrent = true;
   }
   /// Ends the run, and waits for that. The caller must not hold the mutex.
   ~Contestant();

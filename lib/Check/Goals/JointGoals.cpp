@@ -8,40 +8,47 @@
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/ProgramLowering.h"
 
+#include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/StringSet.h"
+
+#include "Agenda.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-namespace {
-
-/// What long searches have proved about one system. A small one is searched for each goal, which then has its own
+/// What long searches have found out about one system. A small one is searched for each goal, which then has its own
 /// counts and its own invariant.
-struct SystemProofs {
+struct Checker::SystemProofs {
   /// They are of no use to a question for other engines.
   std::shared_ptr<const EngineTable> engines;
   const Engine *method = nullptr;
   std::optional<Finding> noError = {}, noDeadlock = {};
   StringMap<Finding> properties{};
-  bool hasTriedAll = false;
+  StringSet<> violated{};  ///< These properties would end a search for the others.
+  bool hasGivenUp = false; ///< Each goal has to be searched by itself.
 
-  void keep(Finding finding, bool isDeadlock, ArrayRef<std::string> watching) {
+  void keep(Finding finding, bool isDeadlock, ArrayRef<const Question *> watching) {
     const auto *evidence = std::get_if<ProgramEvidence>(&finding.found);
     if (finding.verdict() != Verdict::Holds || !evidence || evidence->invariant)
       return;
+
     finding.work = 0;
     finding.notes.clear();
     if (!noError && (!isDeadlock || finding.isFaultless))
       noError = finding;
     if (!noDeadlock && (isDeadlock || finding.isFaultless))
       noDeadlock = finding;
-    for (const std::string &property : watching)
-      properties.try_emplace(property, finding);
+    for (const Question *question : watching)
+      properties.try_emplace(question->property, finding);
   }
 };
 
-} // namespace
+struct Checker::LaterGoals {
+  std::vector<const Question *> questions;
+  std::vector<Monitor> monitors; ///< One for each of those.
+  bool hasDeadlock = false;      ///< Some other goal asks about deadlock.
+};
 
 static bool addsStates(const Monitor &monitor) {
   return monitor.program.locations.size() > 1;
@@ -51,36 +58,32 @@ static bool asksAboutProperty(const Question &question) {
   return question.aim == Goal::Kind::Satisfies && !question.property.empty();
 }
 
-std::vector<Monitor> Checker::laterMonitors(const Question &question, const ProgramSystem &system,
-                                            std::vector<std::string> &names, size_t most) {
-  std::vector<Monitor> monitors;
-  const Model &model = lowering.theModel();
-  StringSet<> seen;
+Checker::LaterGoals Checker::laterGoals(const Task &task, const SystemProofs &proofs, size_t most) {
+  LaterGoals later;
+  const ProgramSystem &system = *task.programs;
+  StringSet<> seen{task.question->property};
   auto add = [&](const Question &other) {
-    if (other.system != question.system || !asksAboutProperty(other) || other.property == question.property ||
-        seen.contains(other.property) || kindOf(other) != CheckKind::Safety ||
-        other.expectation == Expectation::Violated || other.method.isBinding || other.method.mayDivide ||
-        !takesPrograms(other, lowering))
-      return;
+    if (other.system != task.question->system || other.expectation == Expectation::Violated || other.method.isBinding ||
+        other.method.mayDivide)
+      return true;
+    later.hasDeadlock |= other.aim == Goal::Kind::DeadlockFree;
+    if (!asksAboutProperty(other) || proofs.violated.contains(other.property) ||
+        proofs.properties.contains(other.property) || kindOf(other) != CheckKind::Safety ||
+        !takesPrograms(other, lowering) || !seen.insert(other.property).second)
+      return true;
+
     ProgramSystem watched = system;
-    if (addMonitor(watched, *model.findSystem(other.system), other.property, other.observer(), lowering) &&
+    if (addMonitor(watched, *lowering.theModel().findSystem(other.system), other.property, other.observer(),
+                   lowering) &&
         onlyWatches(*watched.monitor, system) && mayNotice(*watched.monitor, system)) {
-      seen.insert(other.property);
-      names.push_back(other.property);
-      monitors.push_back(std::move(*watched.monitor));
+      later.questions.push_back(&other);
+      later.monitors.push_back(std::move(*watched.monitor));
     }
+    return later.monitors.size() < most;
   };
-  if (!question.aim) {
-    for (const ObserverModel *invariant :
-         invariantsOf(question.system, model, lowering.theDiagnostics().sourceManager()))
-      if (monitors.size() < most)
-        add(Question(options, question.system, Goal::Kind::Satisfies, invariant->name));
-  } else if (!upcoming.empty() && question.goal == &upcoming.front()) {
-    ArrayRef<const Goal *> goals = model.goalsAbout(question.system);
-    for (const auto *goal = upper_bound(goals, question.goal); goal != goals.end() && monitors.size() < most; ++goal)
-      add(Question(options, **goal));
-  }
-  return monitors;
+  if (agenda)
+    agenda->forEachLater(add);
+  return later;
 }
 
 /// Whether the network of the question has the same answer as its programs.
@@ -90,13 +93,16 @@ static bool hasEqualNetwork(const Question &question, const ProgramSystem &syste
   return (isProcess || !system.monitor) && whyNotExplicit(*model.findSystem(question.system)).empty();
 }
 
-Finding Checker::decidePrograms(Task task, std::optional<DefinitionRef> definition) {
+Finding Checker::decidePrograms(Task task, ProgramSystem &programs, std::optional<DefinitionRef> definition) {
   const Question &question = *task.question;
   const ProgramSystem &system = *task.programs;
   const Model &model = lowering.theModel();
   if (auto check = options.engines->checkConstraints;
       check && model.findObserver(question.property) && !check(system, lowering.theDiagnostics(), lowering.theBudget()))
     return {};
+  if (std::optional<Finding> early = decideBeforeListing(task, programs))
+    return std::move(*early);
+
   auto lowerNetwork = [&] { return system.monitor ? watchedNetwork(question, definition) : networkOf(definition); };
   task.engines = options.engines.get();
   // A method that cannot take the programs may still take the transition systems of their components.
@@ -116,10 +122,17 @@ Finding Checker::decidePrograms(Task task, std::optional<DefinitionRef> definiti
         return std::nullopt;
       return lowerNetwork();
     };
+  return decideJointly(task);
+}
+
+Finding Checker::decideJointly(const Task &task, StringRef variant) {
+  const Question &question = *task.question;
+  const ProgramSystem &system = *task.programs;
   // A certificate is about one goal, and a goal that names its method gets the answer of that.
   if (task.certify || question.method.isBinding || (system.monitor && !onlyWatches(*system.monitor, system)))
     return decide(task);
-  SystemProofs &proofs = lowering.memo<StringMap<SystemProofs>>()[question.system];
+
+  SystemProofs &proofs = lowering.memo<StringMap<SystemProofs>>()[question.system + "\n" + variant.str()];
   if (proofs.engines != options.engines || proofs.method != question.method.engine)
     proofs = {options.engines, question.method.engine};
   bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
@@ -128,58 +141,113 @@ Finding Checker::decidePrograms(Task task, std::optional<DefinitionRef> definiti
   if (const std::optional<Finding> &known = isDeadlock ? proofs.noDeadlock : proofs.noError;
       known && !(system.monitor && mayNotice(*system.monitor, system)))
     return *known;
-  std::vector<std::string> watching;
-  std::optional<Finding> finding =
-      proofs.hasTriedAll ? std::nullopt : decideWithLater(task, watching, proofs.hasTriedAll);
+
+  std::optional<Finding> finding = proofs.hasGivenUp ? std::nullopt : decideWithLater(task, proofs);
   if (!finding)
     finding = decide(task);
+  if (finding->verdict() == Verdict::Violated && asksAboutProperty(question))
+    proofs.violated.insert(question.property);
+
   Finding kept = *finding;
   kept.hasForeignCounts |= system.monitor && addsStates(*system.monitor);
-  proofs.keep(std::move(kept), isDeadlock, watching);
+  proofs.keep(std::move(kept), isDeadlock, {});
   return std::move(*finding);
 }
 
-std::optional<Finding> Checker::decideWithLater(const Task &task, std::vector<std::string> &watching, bool &hasTried) {
+std::optional<Finding> Checker::decideWithLater(const Task &task, SystemProofs &proofs) {
   constexpr uint64_t FewStates = 20'000;
-  constexpr size_t MaxTransitions = 20'000;
   const Engine *named = task.question->method.engine, *search = options.engines->searchOfPrograms();
-  if (task.question->expectation == Expectation::Violated || !search || !search->objection(task).empty() ||
+  if (task.question->expectation == Expectation::Violated || proofs.violated.contains(task.question->property) ||
+      !search || !search->objection(task).empty() ||
       (named && named != &options.engines->direct() && named->input != Engine::Input::Programs))
     return std::nullopt;
-  // Each goal of a small system comes here, so it must not lower the monitors of all later ones.
-  if (std::vector<std::string> first; laterMonitors(*task.question, *task.programs, first, 1).empty())
+
+  // Each goal of a small system comes here, so it must not lower the monitors of all later ones. Without a bound, each
+  // search tells of deadlocks anyway.
+  if (LaterGoals first = laterGoals(task, proofs, 1);
+      first.monitors.empty() && !(first.hasDeadlock && task.programs->bound))
     return std::nullopt;
+
   Task glance = task;
   // A longer look would run the passes, which the joint search has to repeat.
-  glance.maxStates = std::min(FewStates, statesBeforePasses(*task.programs));
+  glance.maxStates =
+      std::min({FewStates, statesBeforePasses(*task.programs), task.maxStates ? task.maxStates : UINT64_MAX});
   if (Finding finding = decide(glance); finding.limit != Budget::Limit::States)
     return finding.verdict() == Verdict::Unknown ? std::nullopt : std::optional(std::move(finding));
-  hasTried = true;
-  std::vector<std::string> names;
-  std::vector<Monitor> monitors = laterMonitors(*task.question, *task.programs, names);
+
+  LaterGoals later = laterGoals(task, proofs);
+  std::optional<Finding> finding = searchWith(task, later, proofs);
+  agenda->setWatched({});
+  return finding;
+}
+
+/// The monitors that may be to blame for a violation of their product. There is none if the system itself has failed.
+static SmallVector<size_t, 2> suspectsOf(const Finding &finding, ArrayRef<Monitor> monitors) {
+  const std::optional<Run> &run = std::get<ProgramEvidence>(finding.found).counterexample;
+  if (monitors.empty() || !run || run->trace.empty())
+    return to_vector<2>(seq(monitors.size()));
+  if (run->ending == Run::Ending::Deadlock ||
+      (!run->culprit.empty() && run->culprit != run->programs->monitor->program.name))
+    return {};
+  return monitorsViolatedBy(run->trace.back().inPrograms.movers, *run->programs, monitors);
+}
+
+std::optional<Finding> Checker::searchWith(const Task &task, LaterGoals &later, SystemProofs &proofs) {
+  constexpr size_t MaxTransitions = 20'000;
+  std::vector<Monitor> monitors = later.monitors;
   if (task.programs->monitor)
     monitors.push_back(*task.programs->monitor);
-  std::optional<ProgramSystem> watched = watchedByAll(*task.programs, monitors, MaxTransitions);
+  std::optional<ProgramSystem> watched =
+      monitors.empty() ? *task.programs : watchedByAll(*task.programs, monitors, MaxTransitions);
+  proofs.hasGivenUp = !watched;
   if (!watched)
     return std::nullopt;
+  if (later.hasDeadlock)
+    watched->cuts = CutSteps::Stay;
+
   Task joint = task;
   joint.programs = &*watched;
-  joint.wantsOnlyProof = true;
+  joint.needsShortRun = false;
+  joint.hasHadGlance = true;
   auto &aim = std::get<SafetyAim>(joint.aim);
-  aim.wantError = true;
+  aim.wantError |= !monitors.empty();
+  agenda->setWatched(later.questions);
   Finding finding = decide(joint);
+
   // The other engines get the network of the present goal, and look for a deadlock without the monitors.
   if (finding.network || (finding.programs && aim.wantDeadlock))
     return finding;
-  bool hasForeignStates = any_of(ArrayRef(monitors).take_front(names.size()), addsStates);
+
+  if (finding.verdict() == Verdict::Violated) {
+    SmallVector<size_t, 2> suspects = suspectsOf(finding, monitors);
+    proofs.hasGivenUp = suspects.size() > 1;
+    if (suspects.size() != 1 || suspects.front() == later.monitors.size())
+      return std::nullopt;
+
+    const Question &violated = *later.questions[suspects.front()];
+    later.questions.erase(later.questions.begin() + ptrdiff_t(suspects.front()));
+    later.monitors.erase(later.monitors.begin() + ptrdiff_t(suspects.front()));
+    proofs.violated.insert(violated.property);
+    agenda->hurry(violated);
+    return searchWith(task, later, proofs);
+  }
+
+  bool hasForeignStates = any_of(later.monitors, addsStates);
   // The search for one goal may fit into the memory if the other monitors have multiplied the states.
-  if (finding.statesInMemory != 0 && !hasForeignStates && finding.verdict() == Verdict::Unknown)
+  if (finding.statesInMemory != 0 && !hasForeignStates && finding.verdict() == Verdict::Unknown) {
+    proofs.hasGivenUp = true;
     return finding;
-  if (aim.wantDeadlock ? !finding.isFaultless : finding.verdict() != Verdict::Holds)
+  }
+  if (aim.wantDeadlock ? !finding.isFaultless : finding.verdict() != Verdict::Holds) {
+    proofs.hasGivenUp = true;
     return is_contained({Budget::Limit::Time, Budget::Limit::Cancelled}, finding.limit) ? std::optional(finding)
                                                                                         : std::nullopt;
+  }
+
   finding.hasForeignCounts = hasForeignStates;
-  watching = std::move(names);
+  Finding kept = finding;
+  kept.hasForeignCounts |= task.programs->monitor && addsStates(*task.programs->monitor);
+  proofs.keep(std::move(kept), aim.wantDeadlock, later.questions);
   return finding;
 }
 

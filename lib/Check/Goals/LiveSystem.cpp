@@ -47,6 +47,8 @@ void LiveSystem::tidy(Run &run) const {
 }
 
 void LiveSystem::creditReduction(Answer &answer) const {
+  if (graph && !isPart())
+    answer.meetsBound = threads.beyond.has_value();
   if (isReduced() || isSearchReduced)
     answer.method = ReducedMethod;
   else if (!refusal.empty())
@@ -121,7 +123,7 @@ Lowered<LiveSystem> graphWithView(const Question &question, const GraphView &vie
 
 Lowered<LiveSystem> graphFor(const Question &question, GraphView view, Lowering &lowering, const CheckOptions &options,
                              function_ref<bool(const LiveSystem &)> isViolated,
-                             function_ref<bool(const LiveSystem &)> isEnough) {
+                             function_ref<bool(const LiveSystem &)> isEnough, function_ref<bool()> isSettled) {
   auto build = [&](StepPasses passes, uint64_t maxStates) {
     GraphView own = view;
     own.passes = passes;
@@ -152,6 +154,9 @@ Lowered<LiveSystem> graphFor(const Question &question, GraphView view, Lowering 
                                         : build({}, opening);
         !small.failure().hasTooManyStates())
       return small;
+  if (isSettled && isSettled())
+    return std::nullopt;
+
   const char *obstacle = nullptr;
   // The reduced graph is freed before the whole one is built.
   {

@@ -76,9 +76,10 @@ bool takesPrograms(const Question &question, Lowering &lowering) {
   return !watcher || !namesMissingValue(*watcher, *data, model);
 }
 
-Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowering) {
+Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowering, bool isHasty) {
   const SystemModel &data = *lowering.theModel().findSystem(question.system);
-  Lowered<ProgramSystem> system = lowerSystem(data, lowering, {.keepsChoices = true});
+  Lowered<ProgramSystem> system =
+      lowerSystem(data, lowering, {.keepsChoices = true, .isClosed = true, .isHasty = isHasty});
   if (!system)
     return system;
   system->reading = question.meaning.reading;

@@ -433,6 +433,7 @@ bool Tournament::playRound() {
   if (first == contestants.end()) {
     lock.unlock();
     handOver();
+    budget.pauseAfter(round);
     return internalError.empty() &&
            any_of(contestants, [this](const Contestant &one) { return isWorthWaitingFor(one); });
   }

@@ -86,8 +86,8 @@ void Checker::unwatch(Answer &result, std::optional<DefinitionRef> definition) {
         written->priority.has_value() == own.priority.has_value())
       own = std::move(*written);
     run = unwatchedRun(run, std::move(own));
-  } else if (auto system =
-                 lowerSystem(*lowering.theModel().findSystem(result.system), lowering, {.keepsChoices = true})) {
+  } else if (auto system = lowerSystem(*lowering.theModel().findSystem(result.system), lowering,
+                                       {.keepsChoices = true, .isHasty = true})) {
     run = unwatchedRun(run, std::make_shared<const ProgramSystem>(std::move(*system)));
   }
   if (run.condition)
@@ -114,7 +114,7 @@ void Checker::lookBesideError(const Question &question, std::optional<Definition
     return;
   double seconds = results.back().seconds;
   results.pop_back();
-  Lowered<ProgramSystem> programs = lowerPrograms(question, lowering);
+  Lowered<ProgramSystem> programs = lowerPrograms(question, lowering, /*isHasty=*/true);
   if (!programs)
     return addLimit(question, CheckKind::Invariant, "", programs.failure());
   blockFailures(*programs);
@@ -126,7 +126,8 @@ void Checker::lookBesideError(const Question &question, std::optional<Definition
   task.programs = &*programs;
   task.engines = options.engines.get();
   task.maxStates = maxStates;
-  add(question, safetyResult(task, decide(task), /*isDeadlock=*/false));
+  std::optional<Finding> early = decideBeforeListing(task, *programs);
+  add(question, safetyResult(task, early ? *early : decideJointly(task, "without failures"), /*isDeadlock=*/false));
   Answer &result = results.back();
   result.kind = CheckKind::Invariant;
   result.seconds += seconds;

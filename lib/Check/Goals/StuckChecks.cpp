@@ -4,12 +4,25 @@
 
 #include "tenon/Check/Goals/Checker.h"
 #include "tenon/Check/Goals/LiveSystem.h"
+#include "tenon/Check/Goals/MethodNames.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/SymmetricThreads.h"
 #include "tenon/Lower/UnboundedData.h"
 
 using namespace llvm;
 
 namespace tenon {
+
+static Answer answerFrom(const FreeThreads &proof) {
+  Answer result;
+  result.kind = CheckKind::Stuck;
+  result.verdict = Verdict::Holds;
+  result.method = ReducedMethod;
+  result.statistics = proof.statistics;
+  result.searched = true;
+  result.meetsBound = proof.meetsBound;
+  return result;
+}
 
 void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> definition) {
   const SystemModel *data = lowering.theModel().findSystem(question.system);
@@ -18,8 +31,17 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
   auto isViolated = [this](const LiveSystem &part) {
     return searchStuck(part.network, part.threads, lowering.theBudget(), {.jobs = options.jobs}).found.has_value();
   };
-  Lowered<LiveSystem> system = data ? graphFor(question, {GraphView::Threads::Stuck}, lowering, options, isViolated)
-                                    : liveSystemOf(networkOf(definition));
+  std::optional<FreeThreads> proof;
+  auto isProved = [&] {
+    if (options.engines->allowsSymmetry && !options.certify)
+      proof = proveNoneStuck(*data, lowering, StepPasses::all(options.engines->allowsPartialOrder));
+    return proof.has_value();
+  };
+  Lowered<LiveSystem> system =
+      data ? graphFor(question, {GraphView::Threads::Stuck}, lowering, options, isViolated, {}, isProved)
+           : liveSystemOf(networkOf(definition));
+  if (proof)
+    return add(question, answerFrom(*proof));
   if (!system)
     return addLimit(question, system.failure());
   if (!data)

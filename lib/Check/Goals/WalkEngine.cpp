@@ -4,6 +4,7 @@
 
 #include "tenon/Check/Goals/ProgramWalks.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Core/CompiledSteps/StepPlan.h"
 #include "tenon/Support/Advice.h"
 
 using namespace llvm;
@@ -82,6 +83,10 @@ private:
   Expected<Finding> walkPrograms(const Task &task, const WalkOptions &how, const Budget &budget) const {
     const ProgramSystem &system = *task.programs;
     bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
+    // Both kinds of walk compile the steps, and one of them does so step by step, which takes longer.
+    constexpr Work Compilations = 4;
+    if (task.hasRivals)
+      budget.spend(Compilations * workOfCompiling(system));
     ProgramWalks walks(system, isDeadlock, seed, budget);
     std::optional<ProgramRun> found = walks.run(how.maxWork, how.mayTire, task.afterTurns);
     ProgramEvidence result;

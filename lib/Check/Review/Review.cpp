@@ -231,7 +231,8 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
                                                       : (!result || result->kind == CheckKind::Repair) &&
                                                             takesPrograms({options, name}, lowering);
   if (isAboutPrograms || hasLargeParts(name, lowering)) {
-    std::optional<ProgramSystem> system = lowerSystem(*model.findSystem(name), lowering, {.keepsChoices = true});
+    std::optional<ProgramSystem> system =
+        lowerSystem(*model.findSystem(name), lowering, {.keepsChoices = true, .isHasty = true});
     if (!system)
       return false;
     system->monitor = monitorOf(*forbidding(labels), *system->terms);

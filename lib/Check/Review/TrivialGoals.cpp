@@ -67,7 +67,7 @@ private:
       return false;
     auto &last = lowering.memo<LastVariables>();
     if (std::exchange(last.of, data) != data) {
-      std::optional<ProgramSystem> system = lowerSystem(*data, lowering, {.keepsChoices = true});
+      std::optional<ProgramSystem> system = lowerSystem(*data, lowering, {.keepsChoices = true, .isHasty = true});
       // A range that Lower has found for an `int` follows from what the system does, and not from its types.
       for (ProgramVariable &variable : system ? MutableArrayRef(system->variables) : MutableArrayRef<ProgramVariable>())
         if (variable.item == DataType())

@@ -118,7 +118,7 @@ static std::optional<Run> dataRunToError(const SystemModel &data, const Answer *
   std::optional<bool> known = checked ? checked->reachesError : std::nullopt;
   if (known == false)
     return std::nullopt;
-  std::optional<ProgramSystem> system = lowerSystem(data, lowering, {.keepsChoices = true});
+  std::optional<ProgramSystem> system = lowerSystem(data, lowering, {.keepsChoices = true, .isHasty = true});
   if (!system)
     return std::nullopt;
   auto look = [&](uint64_t maxStates, uint64_t maxSets) {

@@ -10,10 +10,9 @@ namespace tenon {
 
 void Circuit::spend(size_t operations) {
   constexpr size_t Batch = 4096;
-  constexpr Work WorkOfOperation = 40;
+  constexpr Work WorkOfOperation = 100;
   if ((unpaid += operations) >= Batch)
-    isLost |= budget.spend(WorkOfOperation * std::exchange(unpaid, 0)) != Budget::Limit::None ||
-              outer.exceeded() != Budget::Limit::None;
+    isLost |= budget.spend(WorkOfOperation * std::exchange(unpaid, 0)) != Budget::Limit::None;
 }
 
 Circuit::Wire Circuit::all(ArrayRef<Wire> wires) {

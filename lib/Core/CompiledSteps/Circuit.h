@@ -30,8 +30,11 @@ public:
   /// The values of a number in ascending order, each with the condition under which it has that.
   using Cases = llvm::SmallVector<std::pair<int64_t, Wire>, 8>;
 
-  /// It gives up after so much work, or when `outer` ends, from which it spends nothing.
-  Circuit(Work most, const Budget &outer) : outer(outer) { budget.limitWork(most); }
+  /// It gives up after so much work, or when `outer` ends.
+  Circuit(Work most, const Budget &outer) {
+    budget.inherit(outer);
+    budget.limitWork(most);
+  }
 
   static Wire negated(Wire wire) { return wire ^ 1; }
   Wire all(llvm::ArrayRef<Wire> wires);
@@ -91,7 +94,6 @@ private:
   llvm::DenseMap<Operation, int64_t> opaqueResults;
   int64_t nextOpaque = FirstOpaque;
   Budget budget;
-  const Budget &outer;
   size_t unpaid = 0;
   bool isLost = false;
 };

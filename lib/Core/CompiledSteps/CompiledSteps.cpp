@@ -117,6 +117,12 @@ private:
     emit(Pending{outcomes.data, outcomes.count, firstAction}, outcomes.count, state, out);
   }
   bool goOn(uint64_t *state, uint32_t wakes, size_t successor);
+  LLVM_ATTRIBUTE_NOINLINE void representNamed(SuccessorBuffer &out, size_t successor) {
+    applied.clear();
+    reducers.representatives->choose<Words>(out.vector(successor), scratch.data(), &applied);
+    if (!applied.empty())
+      out.setAction(successor, runner.nameWithImages(out.action(successor), applied));
+  }
 
   StepTable &table;
   const StepReducers &reducers;
@@ -128,6 +134,7 @@ private:
   size_t wordCount = table.layout.words();
   std::optional<PersistentSteps> persistent;
   std::vector<uint64_t> scratch;
+  std::vector<uint32_t> applied;
   size_t bytes = 0;
   bool mayRegroup = false;
   std::vector<std::pair<size_t, uint32_t>> awake; ///< Successors in which components may be eager.
@@ -155,6 +162,7 @@ LLVM_ATTRIBUTE_NOINLINE StepOutcomes StepGenerator<Words, Records>::learn(Memo &
   // A large table is slower than quick rules, because it does not fit the processor's cache.
   constexpr Work EntriesForWork = 64;
   if (memo.size() > std::clamp<Work>(EntriesForWork * memo.workOfRun(), FewEntries, MaxEntries) ||
+      (memo.size() == FewEntries && memo.hasLongKeys() && !memo.pays()) ||
       (memo.size() != 0 && bytes + 2 * memo.bytes() > MaxBytes)) {
     memo.isGivenUp = !memo.pays();
     memo.clear();
@@ -317,11 +325,14 @@ void StepGenerator<Words, Records>::expand(const uint64_t *state, SuccessorBuffe
       out.markError(successor);
   if constexpr (Records)
     symmetries.assign(out.size() - first, {});
-  if (reducers.representatives && (!postpones || reducers.representsAll))
+  if (reducers.representatives && (!postpones || reducers.representsAll)) {
     for (size_t i = first; i < out.size(); ++i)
-      if (!out.isError(i))
+      if (!out.isError(i) && table.plan.namesSteps)
+        representNamed(out, i);
+      else if (!out.isError(i))
         reducers.representatives->choose<Words>(out.vector(i), scratch.data(),
                                                 Records ? &symmetries[i - first] : nullptr);
+  }
   out.reductionWork += std::exchange(work, 0);
 }
 
@@ -396,6 +407,10 @@ bool CompiledSteps::reduces() const {
 
 bool CompiledSteps::isIncomplete() const {
   return (loops ? loops : table)->isIncomplete;
+}
+
+bool CompiledSteps::hasSeenCut() const {
+  return (loops ? loops : table)->hasSeenCut;
 }
 
 bool CompiledSteps::hasLists() const {

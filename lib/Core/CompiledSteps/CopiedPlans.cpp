@@ -18,7 +18,8 @@ static bool hasTwins(const ProgramSystem &system) {
   });
 }
 
-Work workOfCopies(const ProgramSystem &system, StepPasses passes) {
+/// About what planWithCopies() costs beyond planSteps(). It is 0 if it would make no copies.
+static Work workOfCopies(const ProgramSystem &system, StepPasses passes) {
   constexpr double MaxInstances = 1e6, WorkOfCopy = 100'000, WorkOfInstance = 3000; // The passes are included.
   if (!(passes.mergeLocal || passes.persistentSets || passes.symmetry))
     return 0;
@@ -34,15 +35,35 @@ Work workOfCopies(const ProgramSystem &system, StepPasses passes) {
              : static_cast<Work>(WorkOfCopy * copies + WorkOfInstance * instances);
 }
 
+Work workOfCompiling(const ProgramSystem &system) {
+  constexpr Work WorkOfTerm = 2000;
+  return WorkOfTerm * system.terms->size();
+}
+
+bool needsCopies(const ProgramSystem &system, StepPasses passes) {
+  return workOfCopies(system, passes) != 0;
+}
+
+bool hasSymmetry(const StepPlan &plan) {
+  return plan.reductions && !plan.reductions->symmetries.empty();
+}
+
+bool gainsByProofs(const StepPlan &plan) {
+  return hasSymmetry(plan) || (plan.copies && (plan.reduces || (plan.reductions && plan.reductions->advances)));
+}
+
 StepPlan planWithCopies(const ProgramSystem &system, StepPasses passes, const Budget &budget) {
-  auto copies = workOfCopies(system, passes) == 0 ? nullptr : std::make_shared<ProgramSystem>(system);
+  // The passes cannot pause, so they pay in advance.
+  Work work = workOfCopies(system, passes);
+  auto copies =
+      work == 0 || budget.spend(work) != Budget::Limit::None ? nullptr : std::make_shared<ProgramSystem>(system);
   if (!copies || expandBinders(*copies, budget))
     return planSteps(system, passes, budget);
+
   StepPlan plan = planSteps(*copies, passes, budget);
   // Narrowed fields show that the steps were few enough to be listed. If not, those with loops may be.
   if (passes.symmetry && !plan.reductions && plan.domains.empty())
-    if (StepPlan withLoops = planSteps(system, passes, budget);
-        withLoops.reductions && !withLoops.reductions->symmetries.empty())
+    if (StepPlan withLoops = planSteps(system, passes, budget); hasSymmetry(withLoops))
       return withLoops;
   plan.copies = std::move(copies);
   return plan;

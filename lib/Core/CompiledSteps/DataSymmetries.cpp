@@ -16,6 +16,7 @@
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/StringExtras.h"
 
+#include <cmath>
 #include <numeric>
 
 using namespace llvm;
@@ -54,6 +55,14 @@ static std::vector<Family> familiesOfCopies(const ProgramSystem &system) {
   return families;
 }
 
+double bitsOfSymmetry(const ProgramSystem &system) {
+  double bits = 0;
+  for (const Family &family : familiesOfCopies(system))
+    for (size_t members = 2; members <= family.size(); ++members)
+      bits += std::log2(double(members));
+  return bits;
+}
+
 /// Where two copies first have different steps.
 static SMRange firstDifference(const Program &a, const Program &b) {
   for (auto [one, other] : {std::pair(&a, &b), std::pair(&b, &a)})
@@ -82,9 +91,9 @@ public:
   ExchangeFinder(const ProgramSystem &source, const StepPlan &given, const StepReductions &reductions,
                  const Budget &budget)
       : system(source), slots(*reductions.slots), steps(withEmptyStarts(source, reductions.steps)),
-        data(source, given, slots, reductions.steps), graph(source, steps), places(source, given, slots, formulas),
-        circuit(MaxWork, budget), proof(source, given, slots, steps, data, places, circuit),
-        owned(source.components.size()) {
+        data(source, given, slots, reductions.steps), graph(source, steps), formulas(budget),
+        places(source, given, slots, formulas), circuit(MaxWork, budget),
+        proof(source, given, slots, steps, data, places, circuit), owned(source.components.size()) {
     for (auto [number, variable] : enumerate(data.variables))
       owned[system.variables[variable.first].component].push_back(number);
   }
@@ -97,7 +106,7 @@ public:
 private:
   using Wire = Circuit::Wire;
   using Guess = std::vector<Wire>;
-  static constexpr Work MaxWork = 4000 * WorkPerMillisecond;
+  static constexpr Work MaxWork = 10'000 * WorkPerMillisecond;
 
   std::vector<StepSymmetry::Image> placesFor(ArrayRef<Family> families, size_t position);
   bool addTargets(DataExchange &map) const;
@@ -334,6 +343,8 @@ void ExchangeFinder::run(ArrayRef<Family> families) {
 void addSymmetries(const ProgramSystem &system, const StepPlan &plan, StepReductions &reductions,
                    const Budget &budget) {
   constexpr unsigned MaxSlots = 4096;
+  if (budget.exceeded() != Budget::Limit::None)
+    return;
   std::vector<Family> families = familiesOfCopies(system);
   IntEqClasses orbits = orbitsUnder(system, {});
   auto isApart = [&](const Family &family) {
@@ -349,7 +360,7 @@ void addSymmetries(const ProgramSystem &system, const StepPlan &plan, StepReduct
   bool isWrittenOut = !needsExpansion(system),
        beginsWithTypes = (hasVariants(system) || system.bound) && !families.empty();
   if (isWrittenOut && !beginsWithTypes)
-    offer(findSymmetries(system, plan, *reductions.slots, reductions.steps));
+    offer(findSymmetries(system, plan, *reductions.slots, reductions.steps, budget));
   auto apart = find_if(families, isApart);
   if (apart == families.end() || !FiniteStates::canEnumerate(system))
     return;
@@ -361,7 +372,7 @@ void addSymmetries(const ProgramSystem &system, const StepPlan &plan, StepReduct
     offer(std::move(finder.found));
   }
   if (isWrittenOut && beginsWithTypes && any_of(families, isApart))
-    offer(findSymmetries(system, plan, *reductions.slots, reductions.steps));
+    offer(findSymmetries(system, plan, *reductions.slots, reductions.steps, budget));
   for (const Asymmetry &failure : failures)
     if (orbits[failure.first] != orbits[failure.second] && none_of(reductions.asymmetries, [&](const Asymmetry &known) {
           return known.statement.Start == failure.statement.Start;

@@ -16,10 +16,14 @@ static bool hasItems(DataType type) {
   return type.isSequence() || type.is(DataType::Kind::Queue);
 }
 
+/// The site of an `int` goes from -Largest to Largest, and all others lie within that.
+static constexpr int64_t Largest = 1 << 16;
+
 static std::vector<SmallDomain> sitesOf(DataType type) {
-  constexpr int64_t Largest = 1 << 16;
   if (type.hasBounds() && type.low() > -Largest && type.high() < Largest)
     return {{int64_t(type.low()), int64_t(type.high())}};
+  if (type.isScalar() && !type.hasBounds() && sortOf(type) == Sort::integer()) // Its variable may have got a range.
+    return {{-Largest, Largest}};
   if (type.isSet() || hasItems(type))
     return sitesOf(type.element());
   std::vector<SmallDomain> sites;
@@ -130,8 +134,9 @@ static DataType typeOfFirst(ArrayRef<ProgramVariable> variables) {
     DataType scalar = columns[number].type.innermost();
     return variable.written && variable.written->type == first.written->type && variable.written->column == number &&
            variable.written->root == first.written->root && variable.component == first.component &&
-           variable.sort == sortOf(columns[number].type) && scalar.hasBounds() == variable.low.has_value() &&
-           (!variable.low || (variable.low->numerator == scalar.low() && variable.high->numerator == scalar.high()));
+           variable.sort == sortOf(columns[number].type) &&
+           (!scalar.hasBounds() ||
+            (variable.low && variable.low->numerator == scalar.low() && variable.high->numerator == scalar.high()));
   };
   if (!columns.empty() && columns.size() <= variables.size() && all_of(seq(columns.size()), isAsDeclared))
     return first.written->type;
@@ -212,6 +217,10 @@ DeclaredData::DeclaredData(const ProgramSystem &system, const StepPlan &plan, co
     declared.end = numbers.slotOf(id);
     if (isWritten.find_first_in(declared.begin, declared.end) >= 0 || !fixInitialValues(declared, system, slots)) {
       declared.sites = sitesOf(declared.type);
+      for (auto [site, values] : enumerate(declared.sites))
+        if (values.high == Largest)
+          for (unsigned slot : declared.exchangeAt(site, 0).renamed)
+            values = {std::max(values.low, slots[slot].domain.low), std::min(values.high, slots[slot].domain.high)};
       addVariants(declared, plan.components[system.variables[declared.first].component], slots);
     }
     variables.push_back(std::move(declared));

@@ -38,10 +38,11 @@ ExchangeProof::ExchangeProof(const ProgramSystem &source, const StepPlan &given,
   std::map<std::pair<Movement, const char *>, size_t> known;
   for (const StaticStep &step : steps) {
     Movement movement;
-    for (auto [component, from, to] : step.parts)
-      if (from != to || component == system.components.size() || system.components[component].locations.size() > 1 ||
-          !system.components[component].isShared)
-        movement.push_back({component, from, to});
+    for (const StaticStep::Part &part : step.parts)
+      if (auto [component, from, to] = part; from != to || component == system.components.size() ||
+                                             system.components[component].locations.size() > 1 ||
+                                             !system.components[component].isShared || step.roleOf(part) != 0)
+        movement.push_back({component, from, to, step.roleOf(part)});
     llvm::sort(movement);
     SMRange statement = transitionAt(system, step.step.movers.front()).range;
     auto [entry, isNew] = known.try_emplace({movement, statement.Start.getPointer()}, groups.size());
@@ -223,9 +224,9 @@ std::vector<ExchangeProof::Outcome> ExchangeProof::counterparts(const Group &gro
                                                                 bool ofAllStatements) {
   ArrayRef<StepSymmetry::Image> images = mapped.map.places;
   Movement movement;
-  for (auto [component, from, to] : group.movement)
+  for (auto [component, from, to, role] : group.movement)
     movement.push_back(
-        {images[component].slot, places.imageOf(images, component, from), places.imageOf(images, component, to)});
+        {images[component].slot, places.imageOf(images, component, from), places.imageOf(images, component, to), role});
   llvm::sort(movement);
   auto startOf = [&](const Group &one) { return transitionAt(system, one.steps[0]->step.movers[0]).range.Start; };
   std::vector<Outcome> outcomes;

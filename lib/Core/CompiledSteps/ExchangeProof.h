@@ -52,8 +52,8 @@ public:
   llvm::SMRange statement() const { return groups[current].statement; }
 
 private:
-  /// The components that a step needs, in their order, each with its locations before and after.
-  using Movement = std::vector<std::array<uint32_t, 3>>;
+  /// The components that a step needs, in their order, each with its locations before and after, and its role.
+  using Movement = std::vector<std::array<uint32_t, 4>>;
   struct Outcome {
     const StaticStep *step;
     llvm::SmallVector<Circuit::Number, 4> inputs;

@@ -1,8 +1,10 @@
 //===- NamedSteps.cpp - Transitions that say what they do -----------------===//
 
+#include "StepReductions.h"
 #include "StepRunner.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/Support/LEB128.h"
 
@@ -41,6 +43,26 @@ Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const u
         NamedStep{&step.source, {}, isEager, changesReader, overwrites, changesState, std::move(dutyValues)});
     for (Term value : ArrayRef(step.source.message).take_front(step.message.size()))
       named.message.push_back(machine.slowly(value));
+  }
+  return names[key] = entry->second;
+}
+
+Action StepRunner::nameWithImages(Action plain, ArrayRef<uint32_t> symmetries) {
+  // No address of a step is odd, so the key differs from those of nameOf().
+  SmallString<64> key("\1");
+  key += StringRef(reinterpret_cast<const char *>(&plain), sizeof(plain));
+  key += StringRef(reinterpret_cast<const char *>(symmetries.data()), symmetries.size() * sizeof(uint32_t));
+  if (auto own = names.find(key); own != names.end())
+    return own->second;
+
+  std::lock_guard guard(table.named.lock);
+  auto [entry, isNew] = table.named.actions.try_emplace(key, table.named.steps.size());
+  if (isNew) {
+    NamedStep &named = table.named.steps.emplace_back(NamedStep(table.named.steps[plain]));
+    append_range(named.images, seq<uint32_t>(table.system.components.size()));
+    for (uint32_t symmetry : symmetries)
+      for (uint32_t &component : named.images)
+        component = table.plan.reductions->symmetries[symmetry].images[component].slot;
   }
   return names[key] = entry->second;
 }

@@ -12,9 +12,17 @@ namespace tenon {
 static constexpr TermOp SignedSlot = TermOp::Variable;
 
 /// The formulas 0 and 1 are these numbers.
-SlotFormulas::SlotFormulas() {
+SlotFormulas::SlotFormulas(const Budget &limits) : budget(limits) {
   constant(0);
   constant(1);
+}
+
+void SlotFormulas::spend(uint64_t operations) {
+  constexpr uint64_t Portion = 10'000, WorkOfOperation = 60;
+  work += operations;
+  if (work >= paid + Portion && !hasGivenUp() &&
+      budget.spend(WorkOfOperation * (work - std::exchange(paid, work))) != Budget::Limit::None)
+    giveUp();
 }
 
 SlotFormulas::Formula SlotFormulas::constant(int64_t value) {
@@ -69,7 +77,7 @@ SlotFormulas::Formula SlotFormulas::store(Node node) {
 }
 
 SlotFormulas::Formula SlotFormulas::make(Node node) {
-  work += node.operands.size();
+  spend(node.operands.size());
   if (hasGivenUp())
     return 0;
   if (node.kind == Kind::Cases)
@@ -212,7 +220,7 @@ SlotFormulas::Formula SlotFormulas::restrict(Formula formula, Case given) {
     return restrict(node.operands[given.second], given);
   if (auto found = restricted.find({formula, given}); found != restricted.end())
     return found->second;
-  work += node.operands.size();
+  spend(node.operands.size());
   SmallVector<Formula, 16> operands;
   for (Formula operand : node.operands)
     operands.push_back(restrict(operand, given));
@@ -314,7 +322,7 @@ bool SlotFormulas::agree(Formula condition, Formula a, Formula b) {
   Node cases = nodes[*split];
   for (size_t value = 0; value < cases.operands.size(); ++value) {
     Case one(cases.number, value);
-    ++work;
+    spend(1);
     Formula given = restrict(condition, one);
     Formula left = given == 0 ? 0 : restrict(a, one);
     if (!agree(given, left, given == 0 ? 0 : restrict(b, one)))
@@ -325,7 +333,7 @@ bool SlotFormulas::agree(Formula condition, Formula a, Formula b) {
 }
 
 void SlotFormulas::forEachCase(Formula condition, Formula formula, SmallVectorImpl<Case> &path, CaseVisitor visit) {
-  work += path.size();
+  spend(path.size());
   if (hasGivenUp() || condition == 0)
     return;
   if (nodes[formula].kind == Kind::Constant)

@@ -10,6 +10,7 @@
 #define TENON_LIB_CORE_COMPILEDSTEPS_SLOTFORMULAS_H
 
 #include "tenon/Core/CompiledSteps/StepAccess.h"
+#include "tenon/Support/Budget.h"
 
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/Support/Allocator.h"
@@ -25,7 +26,8 @@ public:
   /// A slot with more values cannot be split into cases.
   static constexpr uint64_t MaxCases = 64;
 
-  SlotFormulas();
+  /// It spends its work from the budget, and gives up when that ends.
+  explicit SlotFormulas(const Budget &limits);
 
   Formula constant(int64_t value);
   /// The value of a slot, which must be in the domain. Values outside `bounds` are taken for the least within.
@@ -70,6 +72,7 @@ private:
     llvm::ArrayRef<Formula> operands;
   };
 
+  void spend(uint64_t operations);
   Formula make(Node node);
   Formula store(Node node);
   Formula simplify(Node node);
@@ -91,7 +94,8 @@ private:
   llvm::DenseMap<Key, Formula> made;
   llvm::DenseSet<std::tuple<Formula, Formula, Formula>> proved;
   llvm::DenseMap<std::pair<Formula, Case>, Formula> restricted;
-  uint64_t work = 0, limit = FirstWork;
+  const Budget &budget;
+  uint64_t work = 0, paid = 0, limit = FirstWork;
 };
 
 /// Makes formulas of the terms of a step. The slots of its inputs follow those of the system.

@@ -61,6 +61,8 @@ public:
     return (lookUps - std::min(lookUps, entries)) * workOfRun() / SpeedOfMachineCode >
            lookUps * WorkOfLookUp * (keyWords() + 1) + entries * WorkOfEntry;
   }
+  /// Then each look-up costs about as much as a quick rule.
+  bool hasLongKeys() const { return keyWords() > 4; }
   /// Whether more than one in so many look-ups has made an entry.
   bool missesOneIn(unsigned count) const { return entries * count > lookUps; }
   Work workOfRun() const { return work / std::max<uint64_t>(runs, 1); }

@@ -450,8 +450,15 @@ void Planner::reduce() {
   }
   if (passes.persistentSets && mayReorder && reductions->steps.size() <= MaxPersistentSteps)
     reductions->advances = findAdvancingSteps(system, *reductions);
+  if (passes.keepsRoles) {
+    addRoles(system, reductions->steps);
+    reductions->canFail = true; // A thread that never got its turn could be the stuck one.
+  }
   if (passes.symmetry)
     addSymmetries(system, plan, *reductions, budget);
+  if (passes.keepsRoles)
+    erase_if(reductions->symmetries,
+             [&](const StepSymmetry &symmetry) { return !keepsKinds(system, *reductions->slots, symmetry); });
   plan.reduces |= !reductions->symmetries.empty();
   if (reductions->advances || !reductions->symmetries.empty() || !reductions->asymmetries.empty())
     plan.reductions = reductions;

@@ -77,15 +77,17 @@ llvm::BitVector findAdvancingSteps(const ProgramSystem &system, const StepReduct
 
 /// Finds exchanges and rotations of copies of a component, and proves them. Its work is bounded.
 std::vector<StepSymmetry> findSymmetries(const ProgramSystem &system, const StepPlan &plan, const StepSlots &slots,
-                                         llvm::ArrayRef<StaticStep> steps);
+                                         llvm::ArrayRef<StaticStep> steps, const Budget &budget);
 
 /// Fills the symmetries and asymmetries. It takes those of findSymmetries(), or else exchanges that follow the declared
 /// types of the variables, whichever join more copies. For the latter, binders and choices may stay. Its work is
 /// bounded.
 void addSymmetries(const ProgramSystem &system, const StepPlan &plan, StepReductions &reductions, const Budget &budget);
 
-/// As the public planSteps(), but a proof of symmetry also ends with the budget.
-StepPlan planSteps(const ProgramSystem &system, StepPasses passes, const Budget &budget);
+/// Fills StaticStep::roles.
+void addRoles(const ProgramSystem &system, llvm::MutableArrayRef<StaticStep> steps);
+/// Whether a symmetry maps shared variables, buffers and the marks of locations to their like.
+bool keepsKinds(const ProgramSystem &system, const StepSlots &slots, const StepSymmetry &symmetry);
 
 /// Threads are started one after the other, so they are alike only once all have begun. Representatives applies no
 /// symmetry before that, and their first steps need no counterparts. Here these do nothing.

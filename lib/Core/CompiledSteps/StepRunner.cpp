@@ -230,7 +230,23 @@ void StepRunner::goOn(uint32_t component, size_t outcome) {
   }
 }
 
+void StepRunner::noteCuts(Found &outcomes) {
+  size_t kept = 0, length = words + 1;
+  for (auto [outcome, step] : enumerate(outcomes.steps)) {
+    if (step->source.isCut && !table.hasSeenCut.load(std::memory_order_relaxed))
+      table.hasSeenCut = true;
+    if (step->source.isCut && table.plan.dropsCuts)
+      continue;
+    if (kept != outcome)
+      std::copy_n(&outcomes.data[outcome * length], length, &outcomes.data[kept * length]);
+    outcomes.steps[kept++] = step;
+  }
+  outcomes.steps.resize(kept);
+}
+
 StepOutcomes StepRunner::finish(uint32_t actions, const uint64_t *state) {
+  if (table.system.bound)
+    noteCuts(found);
   trails.clear();
   machine.work += (WorkOfOutcome + words) * (found.steps.size() + 1);
   for (auto [outcome, step] : enumerate(found.steps)) {

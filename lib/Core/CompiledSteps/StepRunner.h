@@ -80,6 +80,9 @@ public:
   /// If it records, these are the steps of an outcome.
   const Trail &trail(size_t outcome) const { return trails[outcome]; }
 
+  /// The name of a named step after which these symmetries were applied.
+  Action nameWithImages(Action plain, llvm::ArrayRef<uint32_t> symmetries);
+
   enum class Result { Disabled, Taken, Failed };
 
   Result takeWith(const PackedStep &step, const int64_t *inputs, const uint64_t *state, uint64_t *after);
@@ -144,6 +147,7 @@ private:
   void addOutcome(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into);
   Result complete(const PackedStep &step, const uint64_t *state, uint64_t *after);
   Action nameOf(const PackedStep &step, const uint64_t *state, const uint64_t *after);
+  void noteCuts(Found &outcomes);
   void goOn(uint32_t component, size_t outcome);
   StepOutcomes finish(uint32_t actions, const uint64_t *state);
 

@@ -16,9 +16,10 @@ namespace {
 class SymmetryFinder {
 public:
   SymmetryFinder(const ProgramSystem &source, const StepPlan &given, const StepSlots &numbers, ArrayRef<StaticStep> all,
-                 PlaceMatching &matching)
-      : system(source), slots(numbers), steps(all), places(matching), proof(source, given, numbers, formulas),
-        values(source, numbers, all, proof, formulas), isWritten(numbers.size()), orbits(source.components.size()) {
+                 PlaceMatching &matching, const Budget &budget)
+      : system(source), slots(numbers), steps(all), places(matching), formulas(budget),
+        proof(source, given, numbers, formulas), values(source, numbers, all, proof, formulas),
+        isWritten(numbers.size()), orbits(source.components.size()) {
     for (const StaticStep &step : steps)
       isWritten |= step.access.writes;
   }
@@ -303,6 +304,7 @@ std::vector<StaticStep> withEmptyStarts(const ProgramSystem &system, std::vector
       step.step.guard = system.terms->boolean(false);
       step.step.updates.clear();
       step.parts.truncate(1);
+      step.roles.clear();
       for (BitVector *slots : {&step.access.reads, &step.access.writes})
         slots->reset().set(step.parts.front().component);
     }
@@ -310,13 +312,13 @@ std::vector<StaticStep> withEmptyStarts(const ProgramSystem &system, std::vector
 }
 
 std::vector<StepSymmetry> findSymmetries(const ProgramSystem &system, const StepPlan &plan, const StepSlots &slots,
-                                         ArrayRef<StaticStep> steps) {
+                                         ArrayRef<StaticStep> steps, const Budget &budget) {
   std::vector<StaticStep> changed;
   if (any_of(system.components, std::mem_fn(&Program::isSpawned)))
     steps = changed = withEmptyStarts(system, steps);
   PlaceMatching places(system, steps);
   return places.copies().empty() ? std::vector<StepSymmetry>()
-                                 : SymmetryFinder(system, plan, slots, steps, places).run();
+                                 : SymmetryFinder(system, plan, slots, steps, places, budget).run();
 }
 
 } // namespace tenon

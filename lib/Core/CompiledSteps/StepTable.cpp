@@ -175,13 +175,16 @@ bool StepTable::isLive(const Place &place, VariableId variable) const {
 static void takeInitialRows(PackedStep &start, const ProgramSystem &system) {
   std::vector<StepInput> others;
   const StepInput *input = start.source.inputs.data();
-  uint32_t column = 0;
+  DenseMap<VariableId, uint32_t> firstColumns;
+  for (uint32_t column = 0; VariableId id : system.initialRows->variables)
+    firstColumns[id] = std::exchange(column, column + std::max<uint64_t>(system.variables[id].sort.length, 1));
+
   for (const SystemStep::Update &update : start.source.updates) {
     if (system.variables[update.variable].initial)
       continue;
-    bool isListed = is_contained(system.initialRows->variables, update.variable);
+    bool isListed = firstColumns.contains(update.variable);
     for (uint64_t i = 0; i < std::max<uint64_t>(input->name->sort().length, 1); ++i)
-      start.columns.push_back(isListed ? std::optional(column++) : std::nullopt);
+      start.columns.push_back(isListed ? std::optional<uint32_t>(firstColumns[update.variable] + i) : std::nullopt);
     if (!isListed)
       others.push_back(*input);
     ++input;

@@ -119,7 +119,7 @@ public:
   std::vector<uint32_t> leaders, eagerComponents; ///< The components with rules, and those with eager ones.
   /// Whether a step violates depends on the whole place, because some locations of components do not accept.
   bool asksWholePlace = false;
-  std::atomic<bool> isIncomplete = false;
+  std::atomic<bool> isIncomplete = false, hasSeenCut = false;
   struct {
     std::mutex lock;
     llvm::StringMap<Action> actions;

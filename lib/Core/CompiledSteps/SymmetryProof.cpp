@@ -180,7 +180,7 @@ bool SymmetryProof::keepsPlaces(const StepSymmetry &symmetry) const {
 bool SymmetryProof::movesAlike(SlotImages images, const StaticStep &step, const StaticStep &image) const {
   return step.parts.size() == image.parts.size() && all_of(step.parts, [&](const StaticStep::Part &part) {
            return any_of(image.parts, [&](const StaticStep::Part &other) {
-             return other.component == images[part.component].slot &&
+             return other.component == images[part.component].slot && image.roleOf(other) == step.roleOf(part) &&
                     other.from == imageOf(images, part.component, part.from) &&
                     other.to == imageOf(images, part.component, part.to);
            });

@@ -143,4 +143,20 @@ std::optional<ProgramSystem> watchedByAll(ProgramSystem system, ArrayRef<Monitor
   return system;
 }
 
+SmallVector<size_t, 2> monitorsViolatedBy(ArrayRef<std::pair<uint32_t, uint32_t>> movers, const ProgramSystem &joint,
+                                          ArrayRef<Monitor> monitors) {
+  const ProgramTransition &last = transitionAt(joint, movers.back());
+  LabelId label = joint.visible(transitionAt(joint, movers.front()).action.label);
+  bool isConstraint = movers.back().first == joint.components.size() && last.action.kind == ActionKind::Constraint;
+  auto isSame = [&](const ProgramTransition &own) {
+    return own.action.kind == ActionKind::Constraint && own.range.Start == last.range.Start;
+  };
+
+  SmallVector<size_t, 2> found;
+  for (auto [position, monitor] : enumerate(monitors))
+    if (isConstraint ? any_of(monitor.program.transitions, isSame) : hasInAlphabet(monitor.program, label))
+      found.push_back(position);
+  return found;
+}
+
 } // namespace tenon

@@ -19,6 +19,7 @@
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/UnboundedData.h"
 #include "tenon/Support/Advice.h"
+#include "tenon/Support/LabelSets.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -440,14 +441,19 @@ static std::string whyNotCovered(const InterfaceReport &report, const InterfaceQ
 
 /// An interface allows a clearing that its subject never does, like any action that the subject refuses.
 static void noteClearings(InterfaceEvidence &found, const SystemModel &data, LabelTable &labels) {
-  std::vector<std::string> seen;
+  std::vector<LabelId> seen;
   for (const SystemLeaf &buffer : make_filter_range(data.leaves, isBufferLeaf))
-    for (LabelId clearing : labelsInSystem(buffer.component->alphabet.front(), buffer, labels))
-      if (StringRef name = labels.text(clearing); is_contained(found.report->alphabet, name))
-        seen.push_back(name.str());
+    for (LabelId clearing : labelsInSystem(buffer.component->alphabet.front(), buffer, labels)) {
+      // A clearing that is renamed to a channel is listed with the values of that.
+      auto names = [&](StringRef action) {
+        return action.consume_front(labels.text(clearing)) && (action.empty() || action.front() == '.');
+      };
+      if (any_of(found.report->alphabet, names) && !is_contained(seen, clearing))
+        seen.push_back(clearing);
+    }
   if (!seen.empty())
     found.notes.push_back("it does not cover an environment that clears a buffer by itself, with " +
-                          join(seen, " or "));
+                          describeActions(seen, labels));
 }
 
 /// An environment can only watch and block what the parts of a system say to each other. If the model has one that

@@ -15,6 +15,11 @@ namespace tenon {
 static constexpr uint64_t FewInputsOfStep = 256;
 static constexpr unsigned FirstListLength = 32, GrowthOfLists = 4;
 
+static bool hasLargeLoops(const ProgramSystem &system) {
+  constexpr Work Noticeable = 100 * WorkPerMillisecond;
+  return workOfCompiling(system) > Noticeable && needsExpansion(system);
+}
+
 FiniteSearch::FiniteSearch(const ProgramSystem &source, Options wanted, const Budget &limits)
     : system(source), options(std::move(wanted)), opening(statesBeforePasses(system)),
       listLength(options.shared ? 0 : FirstListLength) {
@@ -26,6 +31,9 @@ FiniteSearch::FiniteSearch(const ProgramSystem &source, Options wanted, const Bu
   options.passes.narrowFields = true;
   // A search that is too short for copies is also too short for a proof of symmetry on loops.
   options.passes.symmetry &= options.makesCopies || options.shared || !needsExpansion(system);
+  if (options.notesBound && system.bound && system.cuts == CutSteps::Vanish && !options.shared)
+    withCuts.emplace(system).cuts = CutSteps::Stay;
+
   budget.inherit(limits);
   // The search also stores the state before the initial ones.
   if (limits.stateLimit() != UINT64_MAX)
@@ -57,9 +65,9 @@ static const Budget &watchingSteps(Budget &own, const Budget &limits, const Comp
 }
 
 FiniteSearch::Stage::Stage(const ProgramSystem &system, StepPlan given, const SafetyOptions &options,
-                           const Budget &limits)
-    : plan(std::move(given)), steps(system, plan, options.wantError),
-      search(steps, options, watchingSteps(budget, limits, steps, work)) {}
+                           const Budget &limits, Work &done)
+    : searched(system), how(options), plan(std::move(given)), steps(system, plan, options.wantError),
+      search(steps, options, watchingSteps(budget, limits, steps, done)) {}
 
 SearchStatistics FiniteSearch::Stage::statistics() const {
   SearchStatistics result = seen.statistics;
@@ -69,11 +77,13 @@ SearchStatistics FiniteSearch::Stage::statistics() const {
   return result;
 }
 
-void FiniteSearch::Stage::advance(bool inPortions) {
-  // Portions grow, because each starts the threads again.
-  constexpr uint64_t LeastPortion = 20'000, GreatestPortion = 1'000'000;
-  StateSearch::Status reached =
-      search.advance(inPortions ? std::clamp(statistics().transitions / 8, LeastPortion, GreatestPortion) : UINT64_MAX);
+uint64_t FiniteSearch::Stage::portion(uint64_t least) const {
+  constexpr uint64_t GreatestPortion = 1'000'000;
+  return std::clamp(statistics().transitions / 8, least, GreatestPortion);
+}
+
+void FiniteSearch::Stage::advance(uint64_t transitions) {
+  StateSearch::Status reached = search.advance(transitions);
   seen = {reached, search.statistics(), search.hasSeenError(), search.hasSeenDeadlock(), steps.isIncomplete()};
 }
 
@@ -84,40 +94,37 @@ FiniteSearch::Status FiniteSearch::Stage::status() const {
                                                                               : Status::Running;
 }
 
-void FiniteSearch::open(std::optional<Stage> &stage, StepPlan plan, bool isLarge) {
+void FiniteSearch::open(std::optional<Stage> &stage, const ProgramSystem &searched, StepPlan plan, SafetyOptions how) {
   plan.listLength = listLength;
-  stage.emplace(system, std::move(plan), searchOptions(isLarge), budget);
+  plan.dropsCuts = &searched != &system;
+  stage.emplace(searched, std::move(plan), how, budget, searchWork);
+}
+
+void FiniteSearch::openPlain() {
+  open(plain, systemToSearch(), planSteps(systemToSearch(), {}), searchOptions(/*isLarge=*/false));
 }
 
 /// A stage begins again if a set may have outgrown its list.
-void FiniteSearch::advance(std::optional<Stage> &stage, bool inPortions) {
-  stage->advance(inPortions);
+void FiniteSearch::advance(std::optional<Stage> &stage, uint64_t transitions) {
+  stage->advance(transitions);
+  hasSeenCut |= stage->steps.hasSeenCut();
   if (!stage->seen.isIncomplete || !stage->steps.hasLists())
     return;
   listLength = std::max(listLength, GrowthOfLists * stage->plan.listLength);
-  open(stage, std::move(stage->plan), /*isLarge=*/&stage == &large);
+  open(stage, stage->searched, std::move(stage->plan), stage->how);
 }
 
-/// About what a proof of symmetry takes on loops that are too long to be written out.
-static Work workOfProof(const ProgramSystem &system) {
-  constexpr double WorkOfRound = 150'000, MostWork = 2000 * WorkPerMillisecond;
-  DenseSet<const char *> sources;
-  for (const Program &component : system.components)
-    if (!component.transitions.empty() && !sources.insert(component.transitions.back().range.Start.getPointer()).second)
-      return static_cast<Work>(std::min(WorkOfRound * sizeOfExpansion(system).copies, MostWork));
-  return 0;
-}
-
-/// If the passes need many copies or a long proof, the opening first gets as much work as these would take.
+/// Each stage compiles the steps anew, which takes longer than the opening if they are very large.
 bool FiniteSearch::isOpeningOver() const {
-  constexpr Work Trifle = 300 * WorkPerMillisecond;
-  if (counts.states <= opening && !(options.hasHadGlance && hasCompoundSteps(system)))
-    return false;
-  Work done = plain ? plain->work : 0;
-  if (!options.makesCopies)
+  return counts.states > opening || (options.hasHadGlance && hasCompoundSteps(system)) ||
+         (options.isAsked && hasLargeLoops(system));
+}
+
+std::optional<bool> FiniteSearch::meetsBound() const {
+  if (hasSeenCut)
     return true;
-  Work planning = workOfCopies(system, options.passes);
-  return done + Trifle >= (planning == 0 && options.passes.symmetry ? workOfProof(system) : planning);
+  bool hasLooked = (plain || large) && present().searched.cuts == CutSteps::Stay && !options.shared;
+  return hasLooked && present().status() == Status::Exhausted ? std::optional(false) : std::nullopt;
 }
 
 bool FiniteSearch::isDescribable() const {
@@ -126,18 +133,84 @@ bool FiniteSearch::isDescribable() const {
   return counts.states <= opening && !isReduced() && (numbers <= FewNumbers || numbers * counts.states <= FewInAll);
 }
 
+/// Searches without the passes that take long, until all stages together have done so much work. It is false if the
+/// planning has become needless. At a limit, the planning goes on alone, since it may keep the search within that.
+bool FiniteSearch::searchInterim(const ProgramSystem &searched, Work due) {
+  constexpr uint64_t SmallPortion = 1000;
+  if (!large && searchWork < due) {
+    StepPasses quick = options.passes;
+    quick.symmetry = false;
+    // To find out whether persistent sets pay, each step is compiled once more.
+    quick.persistentSets &= !hasLargeLoops(searched);
+    // How far several threads get in a portion depends on the machine.
+    SafetyOptions alone = searchOptions(/*isLarge=*/true);
+    alone.jobs = 1;
+    open(large, searched, planSteps(searched, quick), alone);
+  }
+  while (searchWork < due && large->status() == Status::Running)
+    advance(large, large->portion(SmallPortion));
+  return !large || (large->status() != Status::Violated && large->status() != Status::Exhausted);
+}
+
+/// About what a proof of symmetry takes on loops that are too long to be written out.
+static Work workOfProof(const ProgramSystem &system) {
+  constexpr double WorkOfRound = 150'000, MostWork = 5000 * WorkPerMillisecond;
+  // A circuit has each term once for each place of a container.
+  uint64_t places = 1;
+  for (const ProgramVariable &variable : system.variables)
+    if (variable.written && variable.written->type.isPadded())
+      places = std::max(places, variable.sort.length);
+  double work = WorkOfRound * sizeOfExpansion(system).copies + double(places * workOfCompiling(system));
+  return static_cast<Work>(std::min(work, MostWork));
+}
+
+/// The planning gets a share of the search's work that grows with what it can save. There is no plan if the search has
+/// ended first.
+std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched) {
+  constexpr Work HeadStart = 100 * WorkPerMillisecond, LongProof = 300 * WorkPerMillisecond;
+  constexpr double BitsOfEvenShare = 10, LeastShare = 0.2, GreatestShare = 8;
+  double bits = options.passes.symmetry ? bitsOfSymmetry(searched) : 0;
+  bool makesCopies = needsCopies(searched, options.passes);
+  double share = std::clamp(bits / BitsOfEvenShare, makesCopies && !searched.bound ? 1 : LeastShare, GreatestShare);
+
+  Work planned = 0, before = searchWork;
+  // A proof that is cut short is all in vain. So one that will be long begins only after as much of the search.
+  Work expected = bits == 0 || makesCopies ? 0 : workOfProof(searched);
+  bool isNeeded =
+      expected <= LongProof || searchInterim(searched, before + Work(double(expected) / std::max(share, 1.0)));
+  if (!isNeeded)
+    return std::nullopt;
+
+  Budget planning;
+  planning.inherit(budget);
+  planning.onWork = [&](Work work) {
+    planned += work;
+    budget.progress(
+        {.text = "looking for symmetry" +
+                 (large ? ", beside a search of " + std::to_string(large->statistics().states) + " states" : "")});
+    return isNeeded =
+               planned <= HeadStart || searchInterim(searched, before + Work(double(planned - HeadStart) / share));
+  };
+  StepPlan plan = planWithCopies(searched, options.passes, planning);
+  return isNeeded ? std::optional(std::move(plan)) : std::nullopt;
+}
+
 void FiniteSearch::endOpening() {
-  open(large,
-       options.makesCopies || options.shared ? planWithCopies(system, options.passes, budget)
-                                             : planSteps(system, options.passes),
-       /*isLarge=*/true);
+  constexpr Work WorkOfPlannedTransition = 30'000;
+  const ProgramSystem &searched = systemToSearch();
+  std::optional<StepPlan> plan = options.shared        ? planWithCopies(searched, options.passes, budget)
+                                 : options.makesCopies ? planInTurns(searched)
+                                                       : planSteps(searched, options.passes);
+  if (plan) {
+    failedProofs = asymmetriesOf(*plan);
+    if (!large || gainsByProofs(*plan) || (options.jobs > 1 && large->status() == Status::Running))
+      open(large, searched, std::move(*plan), searchOptions(/*isLarge=*/true));
+  }
   if (!large->steps.reduces())
     plain.reset();
-  constexpr Work WorkOfPlannedTransition = 30'000;
-  Work planning = large->plan.copies ? workOfCopies(system, options.passes) : 0;
+
   for (const Program &component : system.components)
-    planning += WorkOfPlannedTransition * component.transitions.size();
-  budget.spend(planning);
+    budget.spend(WorkOfPlannedTransition * component.transitions.size());
   if (options.shared)
     large->seen = options.shared(system, options.passes, searchOptions(true), budget);
 }
@@ -148,7 +221,7 @@ FiniteSearch::Status FiniteSearch::advance(bool inPortions) {
   else if (!plain && !large)
     openPlain();
   if (present().status() == Status::Running)
-    advance(large ? large : plain, inPortions || !large);
+    advance(large ? large : plain, inPortions || !large ? present().portion() : UINT64_MAX);
   if (present().status() != Status::GivenUp || present().statistics().states > counts.states)
     counts = present().statistics();
   // The passes may keep the search within a limit on states that the opening has passed.
@@ -183,14 +256,14 @@ bool FiniteSearch::isFaultless() const {
          !present().seen.hasSeenDeadlock;
 }
 
-std::optional<ProgramRun> FiniteSearch::run() {
+std::optional<ProgramRun> FiniteSearch::run(bool isShort) {
   constexpr uint64_t StatesForShortest = uint64_t(1) << 20, StepsOfState = 16;
   auto runOf = [&](Stage &stage) {
     bool isShared = options.shared && large && &stage == &*large;
     std::optional<StatePath> path = isShared ? std::move(stage.seen.path) : stage.search.path();
     return path ? stage.steps.runAlong(*path, budget) : std::nullopt;
   };
-  if (!isReduced())
+  if (!isReduced() || !isShort)
     return runOf(large ? *large : *plain);
   std::optional<ProgramRun> found = runOf(*large);
   isShortening = true;
@@ -199,7 +272,7 @@ std::optional<ProgramRun> FiniteSearch::run() {
   uint64_t most = StatesForShortest + counts.states;
   while (plain->status() == Status::Running && plain->statistics().states < most &&
          plain->statistics().transitions < StepsOfState * most)
-    advance(plain, /*inPortions=*/true);
+    advance(plain, plain->portion());
   std::optional<ProgramRun> shortest = plain->status() == Status::Violated ? runOf(*plain) : std::nullopt;
   return shortest ? std::move(shortest) : std::move(found);
 }

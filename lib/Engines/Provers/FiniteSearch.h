@@ -13,6 +13,7 @@ namespace tenon {
 
 /// Runs the search of processes on the compiled steps of a system. It opens with all steps, so that a small system has
 /// its own counts and its canonical run. A larger one is then searched with the passes, the compact store and threads.
+/// The passes that take long, which are copies of loops and proofs of symmetry, take turns with a search without them.
 class FiniteSearch {
 public:
   enum class Status { Running, Violated, Exhausted, GivenUp };
@@ -25,6 +26,8 @@ public:
     SharedStepsSearch shared = {}; ///< If it is set, it does the search after the opening.
     bool makesCopies = true;       ///< The passes may write loops out. A shared search always does.
     bool hasHadGlance = false;     ///< An earlier search has shown that the system is not tiny.
+    bool notesBound = false;       ///< meetsBound() is wanted.
+    bool isAsked = false;          ///< The user asks this. A side question mostly ends in its first states.
   };
 
   FiniteSearch(const ProgramSystem &system, Options options, const Budget &limits);
@@ -43,28 +46,31 @@ public:
   const SearchStatistics &statistics() const { return counts; }
   size_t stateCount() const { return counts.states; }
   bool isReduced() const { return large && large->steps.reduces(); }
-  llvm::ArrayRef<Asymmetry> asymmetries() const {
-    return large ? asymmetriesOf(large->plan) : llvm::ArrayRef<Asymmetry>();
-  }
+  llvm::ArrayRef<Asymmetry> asymmetries() const { return failedProofs; }
+  /// Whether the bound leaves out a step, if the search has seen one, or is exhausted and has looked for them.
+  std::optional<bool> meetsBound() const;
   bool reachesError() const { return (plain || large) && present().seen.hasSeenError; }
   /// Exhausted: whether it has also shown that the system without its monitor reaches neither ERROR nor a deadlock.
   bool isFaultless() const;
 
-  /// Violated: the run, which is canonical (ProgramAnswer::run) unless only the passes bring it within reach. Nullopt
-  /// if the budget ends.
-  std::optional<ProgramRun> run();
+  /// Violated: the run. If it is to be short, it is canonical (ProgramAnswer::run) unless only the passes bring it
+  /// within reach. Nullopt if the budget ends.
+  std::optional<ProgramRun> run(bool isShort = true);
 
 private:
   struct Stage {
-    Stage(const ProgramSystem &system, StepPlan given, const SafetyOptions &options, const Budget &limits);
-    /// Without portions, the threads never pause.
-    void advance(bool inPortions);
+    Stage(const ProgramSystem &system, StepPlan given, const SafetyOptions &options, const Budget &limits, Work &done);
+    /// Goes on for about so many transitions.
+    void advance(uint64_t transitions);
+    /// Portions grow, because each starts the threads again.
+    uint64_t portion(uint64_t least = 20'000) const;
     Status status() const;
     /// These leave out the state before the initial ones.
     SearchStatistics statistics() const;
 
+    const ProgramSystem &searched;
+    SafetyOptions how;
     StepPlan plan;
-    Work work = 0;
     Budget budget; ///< It ends as soon as the steps are incomplete.
     CompiledSteps steps;
     StateSearch search;
@@ -73,18 +79,25 @@ private:
 
   const Stage &present() const { return large ? *large : *plain; }
   SafetyOptions searchOptions(bool isLarge) const;
-  void open(std::optional<Stage> &stage, StepPlan plan, bool isLarge);
-  void openPlain() { open(plain, planSteps(system, {}), /*isLarge=*/false); }
-  void advance(std::optional<Stage> &stage, bool inPortions);
+  const ProgramSystem &systemToSearch() const { return withCuts && !hasSeenCut ? *withCuts : system; }
+  void open(std::optional<Stage> &stage, const ProgramSystem &searched, StepPlan plan, SafetyOptions how);
+  void openPlain();
+  void advance(std::optional<Stage> &stage, uint64_t transitions);
   bool isOpeningOver() const;
+  bool searchInterim(const ProgramSystem &searched, Work due);
+  std::optional<StepPlan> planInTurns(const ProgramSystem &searched);
   void endOpening();
   Status advance(bool inPortions);
 
   const ProgramSystem &system;
   Options options;
+  /// The system with the steps that its bound cuts, if these are to be noted. It is searched until one is seen.
+  std::optional<ProgramSystem> withCuts;
   uint64_t opening;    ///< The opening ends after so many states.
   unsigned listLength; ///< For StepPlan::listLength. It grows whenever it turns out to be too small.
-  bool isShortening = false;
+  bool isShortening = false, hasSeenCut = false;
+  Work searchWork = 0; ///< Of all stages.
+  std::vector<Asymmetry> failedProofs;
   Budget budget;
   std::optional<Stage> plain, large;
   SearchStatistics counts;

@@ -103,7 +103,8 @@ public:
     FiniteSearch search(*task.programs,
                         {aim.wantError, aim.wantDeadlock, task.jobs,
                          visitsAll && !task.wantsPasses ? StepPasses() : passesOf(options.reductions),
-                         !task.wantsPasses, options.sharedSteps, !isGlance, task.wantsOnlyProof && task.question},
+                         !task.wantsPasses, options.sharedSteps, !isGlance, task.hasHadGlance, task.notesBound,
+                         task.question && task.maxStates == 0},
                         budget);
     FiniteSearch::Status status = search.finish(task.maxStates);
     if (search.isIncomplete())
@@ -112,13 +113,14 @@ public:
     answer.states = search.stateCount();
     auto conclude = [&] {
       Finding finding = findingOf(answer, task, budget);
+      finding.meetsBound = search.meetsBound();
       for (const Asymmetry &asymmetry : search.asymmetries())
         std::get<ProgramEvidence>(finding.found)
             .verboseNotes.push_back(asymmetry.describe(*task.programs, sourcesOf(task)));
       return finding;
     };
     if (status == FiniteSearch::Status::Violated && !task.wantsOnlyProof)
-      answer.run = search.run();
+      answer.run = search.run(task.needsShortRun);
     if (hasWrongTrace(answer, task))
       return wrongTrace();
     if (status == FiniteSearch::Status::Exhausted) {

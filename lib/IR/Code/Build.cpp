@@ -17,7 +17,8 @@ ExprRef make(Expr e) {
     e.constant = constantOf(e);
   e.bounds = boundsOf(e);
   e.effects = effectsOf(e);
-  e.mayFail = !e.constant && e.op != Op::Sure && (failsByItself(e) || any_of(e.operands, std::mem_fn(&Expr::mayFail)));
+  e.mayFail = !e.constant && e.op != Op::Sure && e.op != Op::Succeeds &&
+              (failsByItself(e) || any_of(e.operands, std::mem_fn(&Expr::mayFail)));
   return std::make_shared<const Expr>(std::move(e));
 }
 

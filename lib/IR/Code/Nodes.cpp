@@ -73,6 +73,7 @@ NodeShape shapeOf(Op op) {
                                      until(Stage::Containers, "larger", 2),
                                      until(Stage::Containers, "has-value", 1),
                                      {"sure", 1},
+                                     {"succeeds", 1},
                                      until(Stage::Containers, "present", 1),
                                      until(Stage::Unroll, "let", 2),
                                      {"then", 2},

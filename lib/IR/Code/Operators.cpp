@@ -141,6 +141,8 @@ ConstantRef applyOperator(const Expr &e, ArrayRef<ConstantRef> operands) {
   case Op::Then:
   case Op::Sure:
     return operands.back();
+  case Op::Succeeds:
+    return countConstant(true);
   case Op::HasValue:
     return countConstant(!a.empty());
   case Op::Present:

@@ -208,6 +208,7 @@ bool lowerContainers(Unit &unit, const PassContext &) {
   walk(unit, {[&](const Stmt &s) { hasAny |= dropsPaddedResult(s); },
               [&](const Expr &e) { hasAny |= e.type.isPadded() || e.op == Op::Collect || needsExpansion(e); }});
   if (hasAny) {
+    divideQuantifiers(unit);
     OrderMarking().run(unit);
     ContainerLowering().run(unit);
   }

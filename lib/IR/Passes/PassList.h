@@ -20,6 +20,8 @@ bool resolveLabels(Unit &unit, const PassContext &context);
 bool rememberReadings(Unit &unit, const PassContext &context);
 bool shareScratch(Unit &unit, const PassContext &context);
 bool completeRestart(Unit &unit, const PassContext &context);
+/// The first part of lowerContainers().
+void divideQuantifiers(Unit &unit);
 bool lowerContainers(Unit &unit, const PassContext &context);
 bool layOut(Unit &unit, const PassContext &context);
 

@@ -492,7 +492,7 @@ static void writeAlternatives(ArrayRef<RepairReport::Alternative> alternatives, 
 
 static void writeFile(const FileReport &report, const ReportOptions &options, raw_ostream &os) {
   size_t systemWidth = 0, questionWidth = 0;
-  for (const Answer &result : report.results) {
+  for (const Answer &result : report.outline.empty() ? report.results : report.outline) {
     systemWidth = std::max(systemWidth, result.system.size());
     questionWidth = std::max(questionWidth, question(result).size());
   }
@@ -613,7 +613,7 @@ void writeText(ArrayRef<FileReport> reports, const ReportOptions &options, doubl
   if (options.asSource)
     return writeAsSource(reports, options, seconds, os);
   for (const FileReport &report : reports) {
-    if (reports.size() > 1)
+    if (reports.size() > 1 || options.namesFiles)
       os << report.file << ":\n";
     writeFile(report, options, os);
     if (report.coverage)

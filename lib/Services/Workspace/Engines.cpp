@@ -22,6 +22,7 @@ std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options)
   table->checkConstraints = checkMonitorConstraints;
   table->makeReviewer = makeReview;
   table->allowsPartialOrder = options.search.reductions.partialOrder;
+  table->allowsSymmetry = options.search.reductions.symmetry;
   table->isOnCluster = static_cast<bool>(options.search.sharedSearch);
   table->add(directEngine(options.search));
   table->add(saturationEngine(), Turn());

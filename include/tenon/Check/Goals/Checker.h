@@ -9,6 +9,8 @@
 
 namespace tenon {
 
+class Agenda;
+
 /// Answers questions about one model: it lowers the system to the form that the method needs, has the engines of the
 /// table decide, describes and certifies what they find, and has it reviewed.
 ///
@@ -19,9 +21,14 @@ public:
   Checker(const Checker &) = delete;
   ~Checker();
 
-  /// Hears the results of each question as soon as they are known. The verdicts on controllers that no goal asks for
-  /// are known last, and it does not hear them; they stand first among all results.
-  using Listener = llvm::function_ref<void(const Question &, llvm::ArrayRef<Answer>)>;
+  /// Who follows a run(). Each function may be empty.
+  struct Listener {
+    /// Hears each result once, as soon as it is known, which may be before those of earlier goals. The verdicts on
+    /// controllers that no goal asks for are known last, and it does not hear them; they stand first among all results.
+    llvm::function_ref<void(const Question &, llvm::ArrayRef<Answer>)> onAnswers;
+    /// The run takes long, and has found results since the last call. It gets an unknown one for each open question.
+    llvm::function_ref<void(llvm::ArrayRef<Answer>)> onDelay;
+  };
 
   /// Answers one question. The default checks and a family of progress tests have several results.
   std::vector<Answer> ask(const Question &question);
@@ -34,6 +41,8 @@ public:
   Reviewer &reviewer() { return *review; }
 
 private:
+  friend class Agenda;
+
   static constexpr const char *SettledByError = "not searched, because the system can reach ERROR; see its safety";
   /// A race that corrupts data has a great many states behind it, and they all go when it is mended. So the default
   /// checks visit only so many of a system that can reach ERROR.
@@ -44,6 +53,10 @@ private:
   /// The verdicts on the controllers that other checks have needed, and on all or on the wanted one.
   std::vector<Answer> checkControllers(bool wantsAll, llvm::StringRef wanted);
 
+  /// An unknown result of the kind that a question gets.
+  Answer outlineOf(const Question &question) const;
+  /// answer(), for all parts of a goal if it asks for them together.
+  std::vector<Answer> answerWhole(const Question &question, std::optional<DefinitionRef> definition);
   /// `definition` is that of the question's system. A name alone may stand for two.
   std::vector<Answer> answer(const Question &question, std::optional<DefinitionRef> definition);
   void dispatch(const Question &question, std::optional<DefinitionRef> definition);
@@ -118,16 +131,26 @@ private:
   void checkReaches(const Question &question, std::optional<DefinitionRef> definition);
   void requireInvariantsToFit(llvm::ArrayRef<std::optional<DefinitionRef>> systems);
 
+  // InitialStates.cpp
+  /// Lists the initial states of hasty programs, in turns with the engines that need no list. There is a result if
+  /// these decide first.
+  std::optional<Finding> decideBeforeListing(const Task &task, ProgramSystem &programs);
+
   // JointGoals.cpp
-  /// decide() for programs. What a search has shown about other goals is kept for them.
-  Finding decidePrograms(Task task, std::optional<DefinitionRef> definition);
-  /// Lets the properties of later goals watch, too, unless the system is small. Those that hold go to `watching`. There
-  /// is no result if the task is still open.
-  std::optional<Finding> decideWithLater(const Task &task, std::vector<std::string> &watching, bool &hasTried);
-  /// The monitors of later goals that can watch the search for this one, with the names of their properties. It stops
-  /// when it has `most`.
-  std::vector<Monitor> laterMonitors(const Question &question, const ProgramSystem &system,
-                                     std::vector<std::string> &names, size_t most = SIZE_MAX);
+  /// decide() for the programs of the task, which may get their initial rows. What a search has shown about other goals
+  /// is kept for them.
+  Finding decidePrograms(Task task, ProgramSystem &programs, std::optional<DefinitionRef> definition);
+  /// The part of that which shares searches. Only tasks with the same `variant` of a system have the same states.
+  Finding decideJointly(const Task &task, llvm::StringRef variant = "");
+  struct SystemProofs;
+  struct LaterGoals;
+  /// Lets the properties of later goals watch, too, unless the system is small. There is no result if the task is still
+  /// open.
+  std::optional<Finding> decideWithLater(const Task &task, SystemProofs &proofs);
+  /// The later goals that can be tested on the states of this task. It stops when it has `most` monitors.
+  LaterGoals laterGoals(const Task &task, const SystemProofs &proofs, size_t most = SIZE_MAX);
+  /// One search with all these goals. It leaves out those that turn out to be violated, and then begins again.
+  std::optional<Finding> searchWith(const Task &task, LaterGoals &later, SystemProofs &proofs);
 
   // LivenessChecks.cpp
   void checkLivenessGoal(const Question &question, std::optional<DefinitionRef> definition);
@@ -160,10 +183,10 @@ private:
   Lowering &lowering;
   const CheckOptions options;
   std::unique_ptr<Reviewer> review;
-  std::optional<bool> compiles;  ///< What compileEverything() has found.
-  bool isOnlyTarget = false;     ///< The default checks of the file are about one system.
-  std::vector<Answer> results;   ///< Of the question at hand.
-  llvm::ArrayRef<Goal> upcoming; ///< The goals that run() has yet to answer.
+  std::optional<bool> compiles; ///< What compileEverything() has found.
+  bool isOnlyTarget = false;    ///< The default checks of the file are about one system.
+  std::vector<Answer> results;  ///< Of the question at hand.
+  Agenda *agenda = nullptr;     ///< It is set during run().
   Stopwatch watch;
   /// A search for faults that has filled the memory during the present run() or ask().
   struct FullSearch {

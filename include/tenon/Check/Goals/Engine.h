@@ -66,6 +66,12 @@ struct Task {
   const EngineTable *engines = nullptr;
   /// Only a proof is of use, so a violation of programs may come without its run.
   bool wantsOnlyProof = false;
+  /// Without this, the run of a violation only has to tell what is violated.
+  bool needsShortRun = true;
+  /// An earlier search has shown that the programs have too many states for the opening of their search.
+  bool hasHadGlance = false;
+  /// Finding::meetsBound is wanted.
+  bool notesBound = false;
   /// Makes a network of the same question as `programs`, if about so much work is enough. The engines that need
   /// parts then have their turns on it. No engine is running during the call.
   std::function<std::optional<Network>(Work)> lowerParts = {};
@@ -114,6 +120,8 @@ struct Finding {
   bool isDeadlockEarlier = false;
   /// It has also shown that the programs without their monitor reach neither ERROR nor a deadlock.
   bool isFaultless = false;
+  /// Whether the bound of the programs leaves out a step, if it has seen one or has seen all.
+  std::optional<bool> meetsBound = {};
   /// The states that it has counted include those of the monitor of another goal.
   bool hasForeignCounts = false;
   /// What the engine was given, if the schedule has made that of the programs of the task.
@@ -274,6 +282,8 @@ public:
   std::unique_ptr<Reviewer> (*makeReviewer)(Lowering &, const CheckOptions &) = nullptr;
   /// Whether the graph of a system with data may leave out orders of steps. The checker builds it, and no engine.
   bool allowsPartialOrder = true;
+  /// The same for permutations of threads.
+  bool allowsSymmetry = true;
   /// Whether several machines share the direct search, which then takes the place of `auto`.
   bool isOnCluster = false;
 

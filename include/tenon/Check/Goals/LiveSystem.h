@@ -68,9 +68,11 @@ constexpr uint64_t MaxCertifiedGraph = uint64_t(1) << 22;
 /// The graph of a system with finite data. A small system keeps all its states, and so does one that can be certified
 /// with them or whose question names a method without the passes. Otherwise the passes are used, unless the graph then
 /// has ERROR or is not `enough`. For the default method, a large graph ends early with a part that `isViolated`.
+/// Before it uses the passes, it asks whether the question `isSettled` in another way, and then gives no graph.
 Lowered<LiveSystem> graphFor(const Question &question, GraphView view, Lowering &lowering, const CheckOptions &options,
                              llvm::function_ref<bool(const LiveSystem &)> isViolated = {},
-                             llvm::function_ref<bool(const LiveSystem &)> isEnough = {});
+                             llvm::function_ref<bool(const LiveSystem &)> isEnough = {},
+                             llvm::function_ref<bool()> isSettled = {});
 
 /// Whether the bad prefixes of a formula decide it for a system with these labels. `<>z` has one if the system lacks
 /// `z`, but without fairness that is no violation unless the run goes on for ever.

@@ -24,7 +24,7 @@ bool takesPrograms(const Question &question, Lowering &lowering);
 bool hasOutgrownParts(llvm::StringRef system, Lowering &lowering);
 
 /// The system of a question as programs, with the property as their monitor. They keep their choices.
-Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowering);
+Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowering, bool isHasty = false);
 
 /// Where an engine can look up lines. It is null without a model, and where other engines may run beside this one.
 const llvm::SourceMgr *sourcesOf(const Task &task);

@@ -29,6 +29,8 @@ struct NamedStep {
   bool overwrites = false;    ///< SystemStep::overwrites holds.
   bool changesState = false;  ///< It is only set for a step with duties.
   std::vector<std::string> dutyValues = {}; ///< For each duty of the step, a key for its values.
+  /// If symmetries were applied after the step, this has for each component the one that took its place.
+  std::vector<uint32_t> images = {};
 };
 
 /// Whether a change of the variable by this step counts for NamedStep::changesReader.
@@ -60,6 +62,8 @@ public:
   /// Whether successors were left out, because a number did not fit or a step had millions of inputs. Nothing that a
   /// search says can be trusted then.
   bool isIncomplete() const;
+  /// Whether some state so far has had a step that the bound cuts. With CutSteps::Vanish, there are none.
+  bool hasSeenCut() const;
   /// Whether StepPlan::listLength has had an effect.
   bool hasLists() const;
   /// The number of initial valuations that differ where it matters; at most 2^64 - 1.

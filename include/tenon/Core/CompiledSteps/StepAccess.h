@@ -47,6 +47,10 @@ struct StaticStep {
   StepAccess access;
   bool fails = false;   ///< It takes a component to ERROR, and then writes nothing.
   uint32_t variant = 0; ///< Its position among the steps of the same leading transition, reader and locations.
+  /// With StepPasses::keepsRoles, each part has a number here, which its counterpart under a symmetry must have too.
+  llvm::SmallVector<uint32_t, 2> roles = {};
+
+  uint32_t roleOf(const Part &part) const { return roles.empty() ? 0 : roles[&part - parts.data()]; }
 };
 
 /// Numbers the slots of a system, and finds those that steps use. The system must outlive it.

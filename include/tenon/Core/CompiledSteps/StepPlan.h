@@ -39,6 +39,9 @@ struct StepPasses {
   bool symmetry = false;
   /// A number gets only the bits for the values that it can reach. This changes no state and no step.
   bool narrowFields = false;
+  /// A symmetry also keeps the statement of each mover, and all that the role of a thread in a step depends on. So it
+  /// keeps what each thread can still do, if the search follows NamedStep::images.
+  bool keepsRoles = false;
 
   /// The four passes from mergeLocal to persistentSets make up the partial-order reduction.
   static StepPasses all(bool partialOrder = true, bool symmetry = true) {
@@ -69,6 +72,8 @@ struct StepPlan {
   bool reduces = false;
   /// Each step is a transition of its own, also an eager one, and its action is for CompiledSteps::namedSteps().
   bool namesSteps = false;
+  /// The steps that the bound cuts are only noted, and lead nowhere. See CompiledSteps::hasSeenCut().
+  bool dropsCuts = false;
   /// If it is set, the members above are about this system, in which the binders and choices are written out.
   std::shared_ptr<const ProgramSystem> copies;
   /// Unless it is 0, a state has room for only so many members of a list, a sorted set, or a set with very many
@@ -80,13 +85,23 @@ struct StepPlan {
 /// the transitions for each component and each level of nested loops. The last four passes list the steps, and do
 /// nothing if there are many thousands. The system must outlive the plan.
 StepPlan planSteps(const ProgramSystem &system, StepPasses passes);
+/// The same, but the proofs of symmetry spend their work from a budget, and end with it.
+StepPlan planSteps(const ProgramSystem &system, StepPasses passes, const Budget &budget);
+/// Whether the plan has found a symmetry.
+bool hasSymmetry(const StepPlan &plan);
 
 /// planSteps() finds fewer symmetries where there are binders or choices, and takes each loop for one that uses all
 /// that it could. So this function writes them out first, unless there are more copies than the passes could make use
-/// of, or the budget ends.
+/// of, or the budget ends. The copies and the proofs of symmetry spend their work from it.
 StepPlan planWithCopies(const ProgramSystem &system, StepPasses passes, const Budget &budget);
-/// About what planWithCopies() costs beyond planSteps(). It is 0 if it would make no copies.
-Work workOfCopies(const ProgramSystem &system, StepPasses passes);
+/// About what it takes to compile all steps, which a search does on its way without counting it.
+Work workOfCompiling(const ProgramSystem &system);
+/// Whether planWithCopies() would make any.
+bool needsCopies(const ProgramSystem &system, StepPasses passes);
+/// Whether a plan may leave fewer states than one of planSteps() without symmetry.
+bool gainsByProofs(const StepPlan &plan);
+/// The binary logarithm of the number of ways to permute the copies of each component. No symmetry saves more.
+double bitsOfSymmetry(const ProgramSystem &system);
 
 /// A line for each location, with the variables that are kept and the condition under which the component is eager.
 /// Then come the steps that no persistent set may consist of, the symmetries, and the narrowed variables.

@@ -20,6 +20,11 @@ bool mayNotice(const Monitor &monitor, const ProgramSystem &system);
 std::optional<ProgramSystem> watchedByAll(ProgramSystem system, llvm::ArrayRef<Monitor> monitors,
                                           size_t maxTransitions);
 
+/// The positions of the monitors that a step may have violated, which is the last of a violating run of `joint`, the
+/// result of watchedByAll(). A constraint belongs to one of them, and an event to all that watch it.
+llvm::SmallVector<size_t, 2> monitorsViolatedBy(llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers,
+                                                const ProgramSystem &joint, llvm::ArrayRef<Monitor> monitors);
+
 } // namespace tenon
 
 #endif // TENON_CORE_PROGRAM_JOINTMONITOR_H

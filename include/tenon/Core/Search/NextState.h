@@ -52,6 +52,7 @@ public:
     actions[to] = actions[from];
     std::copy_n(vectors.data() + from * words, words, vectors.data() + to * words);
   }
+  void setAction(size_t i, Action action) { actions[i] = action; }
   void markError(size_t i) { actions[i] |= ErrorFlag; }
 
   Work reductionWork = 0; ///< Reductions add what they have done, and the search takes it away.

@@ -147,8 +147,9 @@ enum class Op : uint8_t {
   Lesser,   ///< The minimum of a and b, each of which may have no value.
   Larger,
   HasValue,
-  Sure,    ///< The value of a, which is known not to fail.
-  Present, ///< The value of a. It fails if that has none.
+  Sure,     ///< The value of a, which is known not to fail.
+  Succeeds, ///< Whether a can be computed. It does not fail itself.
+  Present,  ///< The value of a. It fails if that has none.
 
   Let,     ///< b, where `variable` has the value of a.
   Then,    ///< b, after a has been evaluated for the sake of its failure.

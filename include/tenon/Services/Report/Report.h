@@ -23,6 +23,8 @@ struct FileReport {
   std::string file;
   std::vector<Answer> results;
   std::optional<Coverage> coverage = {};
+  /// If text is written before all results are known, its columns are made for these.
+  std::vector<Answer> outline = {};
 };
 
 /// One row of `tenon lts --stats`.
@@ -41,8 +43,9 @@ struct ReportOptions {
   /// Write the report as a comment followed by the interfaces, so that the output is valid FSP. With `quiet`, only the
   /// interfaces are written.
   bool asSource = false;
-  size_t warnings = 0;    ///< The closing line says how many warnings there were.
-  bool hasSummary = true; ///< Without this, there is no closing line.
+  size_t warnings = 0;     ///< The closing line says how many warnings there were.
+  bool hasSummary = true;  ///< Without this, there is no closing line.
+  bool namesFiles = false; ///< Even a single report begins with the name of its file.
 };
 
 /// Returns the end of a closing line, such as `; 2 warnings`, or nothing if there were none.

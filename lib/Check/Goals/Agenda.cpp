@@ -1,0 +1,188 @@
+//===- Agenda.cpp - The questions of one run take turns -------------------===//
+
+#include "Agenda.h"
+
+#include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Support/Host/Threads.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Answers later questions. It is replaced when a turn was too short, because it may remember that as a limit.
+struct Agenda::Guest {
+  explicit Guest(Checker &host) : lowering(host.lowering.sibling(budget)), checker(lowering, host.options) {
+    constexpr double SpareMemory = 0.5;
+    budget.inherit(host.lowering.theBudget(), SpareMemory);
+    budget.isConcurrent = true;
+    budget.onWork = [this](Work work) { return (spent += work) <= allowance; };
+    checker.compiles = host.compiles;
+  }
+
+  Budget budget;
+  Lowering lowering;
+  Checker checker;
+  std::atomic<Work> spent = 0;
+  Work allowance = 0;
+};
+
+Agenda::Agenda(Checker &checker, Checker::Listener given) : host(checker), listener(given) {}
+
+Agenda::~Agenda() = default;
+
+void Agenda::add(Question question, std::optional<DefinitionRef> definition) {
+  const Model &model = host.lowering.theModel();
+  auto append = [&](Entry entry) {
+    bySystem[entry.question.system].push_back(entries.size());
+    entries.push_back(std::move(entry));
+  };
+  append({question, definition});
+  if (question.aim || !model.hasData(question.system))
+    return;
+
+  append({Question(host.options, question.system, Goal::Kind::DeadlockFree), definition, /*isPart=*/true});
+  for (const ObserverModel *invariant :
+       invariantsOf(question.system, model, host.lowering.theDiagnostics().sourceManager()))
+    append({Question(host.options, question.system, Goal::Kind::Satisfies, invariant->name), definition, true});
+}
+
+std::vector<Answer> Agenda::answerAll() {
+  // Only a person waits for answers. The controllers that a guest builds would be missing from the report.
+  std::optional<Budget::Interludes> interludes;
+  if (host.options.review && host.lowering.theModel().specs.empty() && !host.options.engines->isOnCluster)
+    interludes.emplace(host.lowering.theBudget(), [this](Work work) { interlude(work); });
+
+  std::vector<Answer> all;
+  for (present = 0; present < entries.size(); ++present) {
+    Entry &entry = entries[present];
+    if (entry.isPart)
+      continue;
+    if (!entry.answers)
+      keepWithParts(host.answerWhole(entry.question, entry.definition));
+    llvm::move(*entry.answers, std::back_inserter(all));
+  }
+  return all;
+}
+
+void Agenda::forEachLater(function_ref<bool(const Question &)> visit) const {
+  const std::vector<size_t> &numbers = bySystem.at(entries[present].question.system);
+  for (size_t number : make_range(upper_bound(numbers, present), numbers.end()))
+    if (!entries[number].answers && !visit(entries[number].question))
+      return;
+}
+
+void Agenda::setWatched(ArrayRef<const Question *> questions) {
+  watched = questions;
+  nextLook = 0;
+}
+
+void Agenda::hurry(const Question &question) {
+  if (host.options.review && host.lowering.theModel().specs.empty())
+    giveTurn(*find_if(entries, [&](const Entry &entry) { return &entry.question == &question; }), NoTurn);
+}
+
+//===----------------------------------------------------------------------===//
+// Turns
+//===----------------------------------------------------------------------===//
+
+void Agenda::interlude(Work work) {
+  constexpr Work Patience = 250 * WorkPerMillisecond, WorkOfHostForOne = 5;
+  hostWork += work;
+  while (hostWork >= std::max(Patience, nextLook) && host.lowering.theBudget().exceeded() == Budget::Limit::None) {
+    Entry *entry = nextGuest();
+    nextLook = entry ? WorkOfHostForOne * (guestWork + entry->turn) : NoTurn;
+    if (hostWork >= nextLook)
+      giveTurn(*entry, entry->turn);
+  }
+  remind();
+}
+
+/// The first of those whose next turn is the shortest.
+Agenda::Entry *Agenda::nextGuest() {
+  Entry *best = nullptr;
+  for (Entry &entry : drop_begin(entries, present + 1))
+    if (!entry.answers && entry.turn < (best ? best->turn : NoTurn) && !is_contained(watched, &entry.question))
+      best = &entry;
+  return best;
+}
+
+/// An invariant that fails only by ERROR is left to the safety of the default checks.
+static bool showsOwnFault(const Answer &answer) {
+  return answer.verdict == Verdict::Violated &&
+         (answer.kind != CheckKind::Invariant || (answer.counterexample && answer.counterexample->condition));
+}
+
+void Agenda::giveTurn(Entry &entry, Work allowance) {
+  constexpr Work Growth = 4;
+  DiagnosticEngine &diagnostics = host.lowering.theDiagnostics();
+  size_t mark = diagnostics.all().size();
+  unsigned errors = diagnostics.errorCount();
+  if (!guest)
+    guest = std::make_unique<Guest>(host);
+  guest->spent = 0;
+  guest->allowance = allowance;
+
+  // The host may wait in one of its helper threads, whose stack is small.
+  std::vector<Answer> answers;
+  auto ask = [&] { answers = guest->checker.answerWhole(entry.question, entry.definition); };
+  if (!threadWithLargeStack(ask))
+    ask();
+  guestWork += guest->spent;
+
+  Budget::Limit limit = guest->budget.exceeded();
+  bool isDecided = !answers.empty() && diagnostics.errorCount() == errors &&
+                   none_of(answers, [](const Answer &answer) { return answer.verdict == Verdict::Unknown; }) &&
+                   (!entry.isPart || showsOwnFault(answers.front()));
+  if (isDecided && limit != Budget::Limit::States)
+    return keep(entry, std::move(answers));
+
+  diagnostics.takeSince(mark);
+  guest.reset();
+  entry.turn = limit == Budget::Limit::States ? Growth * allowance : NoTurn;
+  // Only the run or the review was cut short.
+  if (isDecided)
+    giveTurn(entry, NoTurn);
+}
+
+//===----------------------------------------------------------------------===//
+// Answers
+//===----------------------------------------------------------------------===//
+
+void Agenda::keep(Entry &entry, std::vector<Answer> answers) {
+  if (listener.onAnswers)
+    listener.onAnswers(entry.question, answers);
+  entry.answers = std::move(answers);
+  hasNews = true;
+}
+
+/// The listener has heard the parts that were answered before, and these take the place of the present answers.
+void Agenda::keepWithParts(std::vector<Answer> answers) {
+  std::vector<Answer> unheard;
+  ArrayRef<Entry> parts = ArrayRef(entries).drop_front(present + 1).take_while(std::mem_fn(&Entry::isPart));
+  for (Answer &answer : answers) {
+    const Entry *same = find_if(parts, [&](const Entry &part) {
+      return part.answers && part.answers->front().kind == answer.kind &&
+             (answer.kind == CheckKind::Deadlock || part.answers->front().property == answer.property);
+    });
+    if (same != parts.end())
+      answer = same->answers->front();
+    else
+      unheard.push_back(answer);
+  }
+  keep(entries[present], std::move(unheard));
+  entries[present].answers = std::move(answers);
+}
+
+void Agenda::remind() {
+  constexpr Work NoticeableWork = 1000 * WorkPerMillisecond;
+  if (!listener.onDelay || hostWork < NoticeableWork || !std::exchange(hasNews, false))
+    return;
+
+  std::vector<Answer> open;
+  for (const Entry &entry : drop_begin(entries, present))
+    if (!entry.answers)
+      open.push_back(host.outlineOf(entry.question));
+  listener.onDelay(open);
+}
+
+} // namespace tenon

@@ -1,0 +1,71 @@
+//===- InitialStates.cpp - Very many initial states -----------------------===//
+//
+// A proof by induction starts in each state that satisfies an invariant. It takes long to list these, or is impossible.
+// A solver needs no list, and a violation often shows from a few of them.
+//
+//===----------------------------------------------------------------------===//
+
+#include "tenon/Check/Goals/Checker.h"
+
+#include "tenon/Lower/ProgramLowering.h"
+
+namespace tenon {
+
+namespace {
+
+/// The limits of a check, for one turn.
+struct ShortBudget : Budget {
+  ShortBudget(const Budget &outer, Work work) {
+    inherit(outer);
+    onProgress = outer.onProgress;
+    limitWork(work);
+  }
+};
+
+} // namespace
+
+/// A violation that the search of states finds from a sample of the initial ones.
+static std::optional<Finding> violationFromSample(Task task, const EngineTable &engines, const Budget &budget,
+                                                  Work turn) {
+  constexpr Work PartOfSampling = 4, WorkOfSample = 10 * WorkPerMillisecond;
+  const Engine *search = engines.searchOfPrograms();
+  ProgramSystem sampled = *task.programs;
+  if (!search || !search->objection(task).empty())
+    return std::nullopt;
+  sampled.initialRows = sampleInitialRows(sampled, turn / WorkOfSample, ShortBudget(budget, turn / PartOfSampling));
+  if (!sampled.initialRows)
+    return std::nullopt;
+
+  task.programs = &sampled;
+  task.engines = &engines;
+  std::optional<Finding> finding = llvm::expectedToStdOptional(search->attempt(task, ShortBudget(budget, turn)));
+  return finding && finding->verdict() == Verdict::Violated ? finding : std::nullopt;
+}
+
+std::optional<Finding> Checker::decideBeforeListing(const Task &given, ProgramSystem &programs) {
+  constexpr Work FirstTurn = 500 * WorkPerMillisecond, Growth = 4;
+  const SystemModel &system = *lowering.theModel().findSystem(given.question->system);
+  const Budget &budget = lowering.theBudget();
+  const Engine *named = given.question->method.engine;
+  if (named && named->input != Engine::Input::Programs) {
+    listInitialRows(programs, system, lowering, UINT64_MAX);
+    return std::nullopt;
+  }
+
+  Task task = given;
+  task.jobs = 1;
+  for (Work turn = 0; !listInitialRows(programs, system, lowering, turn);) {
+    turn = std::max(FirstTurn, Growth * turn);
+    if (std::optional<Finding> violation = violationFromSample(task, *options.engines, budget, turn))
+      return violation;
+
+    ShortBudget share(budget, turn);
+    Finding finding = tenon::decide(task, *options.engines, share, named);
+    if ((finding.verdict() != Verdict::Unknown && share.exceeded() == Budget::Limit::None) ||
+        budget.exceeded() != Budget::Limit::None)
+      return finding;
+  }
+  return std::nullopt;
+}
+
+} // namespace tenon

@@ -1,0 +1,114 @@
+//===- UnionQuantifiers.cpp - Quantifiers over a union of sorted sets -----===//
+//
+// It takes far longer to put `a | b` together than to go through both sets. But a quantifier stops at its first
+// deciding member, so their order matters if the condition fails for one of them. Only then is the union needed.
+//
+//===----------------------------------------------------------------------===//
+
+#include "PassList.h"
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Containers.h"
+#include "tenon/IR/Code/Rewriter.h"
+#include "tenon/IR/Code/Walk.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+namespace {
+
+bool isMemberAt(const Expr &e, const Variable &position) {
+  return e.op == Op::Element && e.operand(1).op == Op::Variable && e.operand(1).variable.get() == &position;
+}
+
+/// Appends the sets that a union is made of. It is false if the members of one have another type.
+bool addOperands(const ExprRef &set, DataType member, SmallVectorImpl<ExprRef> &operands) {
+  if (!set->type.isSortedSet() || set->type.element() != member)
+    return false;
+  if (set->op == Op::Union)
+    return addOperands(set->operands[0], member, operands) && addOperands(set->operands[1], member, operands);
+  operands.push_back(surely(set));
+  return true;
+}
+
+/// Puts another member in the place of the one at a position.
+class MemberExchange final : public Rewriter {
+public:
+  MemberExchange(const Variable &old, ExprRef other) : position(old), member(std::move(other)) {}
+
+  ExprRef expression(const ExprRef &e) override {
+    if (isMemberAt(*e, position))
+      return member;
+    if (auto known = done.find(e.get()); known != done.end())
+      return known->second.second;
+    ExprRef result = rewriteParts(e);
+    done[e.get()] = {e, result};
+    return result;
+  }
+
+private:
+  const Variable &position;
+  ExprRef member;
+  DenseMap<const Expr *, std::pair<ExprRef, ExprRef>> done; ///< It keeps its keys alive.
+};
+
+class QuantifierDivision final : public Rewriter {
+public:
+  ExprRef expression(const ExprRef &e) override {
+    if (e->constant)
+      return e;
+    if (auto known = done.find(e.get()); known != done.end())
+      return known->second.second;
+    ExprRef result = rewriteParts(e);
+    if ((e->op == Op::Forall || e->op == Op::Exists) && !result->constant && e->variable->isAnyPosition)
+      result = divided(result);
+    done[e.get()] = {e, result};
+    return result;
+  }
+
+private:
+  /// The quantifier over one operand, with what `finish` makes of the condition.
+  static ExprRef over(const ExprRef &set, Op binder, const Expr &whole, function_ref<ExprRef(const ExprRef &)> finish) {
+    ExprRef span = binary(Op::Span, number(0), binary(Op::Subtract, sizeOf(set), number(1)));
+    std::shared_ptr<Variable> position = newVariable({}, memberType(*span), Storage::Bound);
+    position->isAnyPosition = true;
+    ExprRef member = make({Op::Element, set->type.element(), {set, use(position)}, whole.range});
+    ExprRef condition = MemberExchange(*whole.variable, member).expression(whole.operands[1]);
+    return make({binder, DataType::boolean(), {span, finish(condition)}, whole.range, position});
+  }
+
+  static ExprRef divided(const ExprRef &e) {
+    ExprRef set;
+    bool hasAccesses = false; // The search for races has to know at which member a quantifier stops.
+    walk(e->operand(1), {.expression = [&](const Expr &part) {
+           hasAccesses |= part.op == Op::Touch;
+           if (isMemberAt(part, *e->variable))
+             set = part.operands[0];
+         }});
+    SmallVector<ExprRef, 4> operands;
+    if (!set || set->op != Op::Union || hasAccesses || !set->type.isSortedSet() ||
+        !addOperands(set, set->type.element(), operands))
+      return e;
+
+    auto succeeds = [](const ExprRef &condition) { return make({Op::Succeeds, DataType::boolean(), {condition}}); };
+    ExprRef isSafe = truth(true), value = truth(e->op == Op::Forall);
+    for (const ExprRef &operand : operands) {
+      if (e->operand(1).mayFail)
+        isSafe = bothOf(isSafe, over(operand, Op::Forall, *e, succeeds));
+      ExprRef part = over(operand, e->op, *e, surely);
+      value = e->op == Op::Forall ? bothOf(value, part) : eitherOf(value, part);
+    }
+    return placed(choiceOf(isSafe, value, e), e->range);
+  }
+
+  DenseMap<const Expr *, std::pair<ExprRef, ExprRef>> done; ///< It keeps its keys alive.
+};
+
+} // namespace
+
+void divideQuantifiers(Unit &unit) {
+  QuantifierDivision().run(unit);
+}
+
+} // namespace tenon::ir

@@ -1,0 +1,146 @@
+//===- InitialSolver.cpp - The solutions of `initially` -------------------===//
+
+#include "InitialSolver.h"
+
+#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Support/WorkMeter.h"
+
+#include "llvm/ADT/BitVector.h"
+
+#include <random>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class InitialSolver {
+public:
+  InitialSolver(const ProgramSystem &system, const Budget &budget)
+      : system(system), terms(system.terms, system.terms->size()), meter(budget) {}
+
+  std::shared_ptr<const InitialRows> listAll(Term condition);
+  std::shared_ptr<const InitialRows> sample(Term condition, size_t most);
+
+private:
+  static constexpr size_t MaxNumbers = 1 << 24;
+
+  Term overElements(Term condition);
+  bool extend(Term condition);
+  std::shared_ptr<const InitialRows> takeRows();
+
+  const ProgramSystem &system;
+  TermContext terms;
+  WorkMeter meter;
+  std::vector<Term> names;
+  std::vector<SmallDomain> domains;
+  std::vector<int64_t> row;
+  BitVector isOpen;
+  size_t triesLeft = 0, termsOfElement = 1;
+  /// In a sample, an element begins with a random value once in so many times, and else with its least. It is 0 in a
+  /// list.
+  unsigned rarity = 0;
+  std::minstd_rand random; // NOLINT(cert-msc*): Each run must find the same.
+  InitialRows found;
+};
+
+} // namespace
+
+/// The condition with a variable for each element. It is null if these are too many, or have too many values.
+Term InitialSolver::overElements(Term condition) {
+  constexpr size_t MaxElements = 4096;
+  DenseMap<VariableId, Term> wholes;
+  for (VariableId id : found.variables) {
+    const Sort &sort = system.variables[id].sort;
+    std::optional<SmallDomain> domain = smallDomainOf(system.variables[id]);
+    if (!domain || names.size() + sort.length > MaxElements)
+      return nullptr;
+    for (uint64_t i = 0; i < std::max<uint64_t>(sort.length, 1); ++i)
+      names.push_back(terms.variable(names.size(), sort.length == 0 ? sort : sort.elementSort()));
+    domains.resize(names.size(), *domain);
+    wholes[id] = sort.length == 0 ? names.back() : arrayOfElements(ArrayRef(names).take_back(sort.length), terms);
+  }
+  row.resize(names.size());
+  isOpen.resize(names.size(), true);
+
+  condition = terms.substitute(condition, [&](VariableId id) { return wholes.lookup(id); });
+  termsOfElement += subtermsOf(condition).size() / std::max<size_t>(names.size(), 1);
+  return condition;
+}
+
+/// It is false if it has stopped, which a sample does at its first row.
+bool InitialSolver::extend(Term condition) {
+  constexpr Work WorkOfTerm = 50;
+  if (!condition->hasVariables() && !isConstant(condition))
+    condition = constantOf(terms, evaluate(condition, {}));
+  if (condition == terms.boolean(false))
+    return true;
+  if (isOpen.none()) {
+    found.rows.push_back(row);
+    return rarity == 0 && found.rows.size() * row.size() <= MaxNumbers;
+  }
+
+  Term first = condition;
+  while (first->hasVariables() && first->op() != TermOp::Variable)
+    first = *find_if(first->operands(), std::mem_fn(&TermNode::hasVariables));
+  VariableId next = first->hasVariables() ? first->variable() : isOpen.find_first();
+  isOpen.reset(next);
+
+  uint64_t count = domains[next].size(), start = rarity != 0 && random() % rarity == 0 ? random() % count : 0;
+  for (uint64_t tried = 0; tried < count; ++tried) {
+    row[next] = domains[next].low + static_cast<int64_t>((start + tried) % count);
+    Term value = terms.number(names[next]->sort(), DynamicAPInt(row[next]));
+    if (triesLeft-- == 0 || !meter.spend(WorkOfTerm * termsOfElement * (isOpen.count() + 1)) ||
+        !extend(terms.substitute(condition, [&](VariableId id) { return id == next ? value : nullptr; })))
+      return false;
+  }
+  isOpen.set(next);
+  return true;
+}
+
+std::shared_ptr<const InitialRows> InitialSolver::takeRows() {
+  llvm::sort(found.rows);
+  found.rows.erase(llvm::unique(found.rows), found.rows.end());
+  return std::make_shared<const InitialRows>(std::move(found));
+}
+
+std::shared_ptr<const InitialRows> InitialSolver::listAll(Term condition) {
+  constexpr size_t MaxTries = 1 << 22;
+  triesLeft = MaxTries;
+  found.variables = variablesOf(system.initially);
+  Term plain = overElements(condition);
+  return plain && extend(plain) ? takeRows() : nullptr;
+}
+
+/// Each attempt begins anew, so that no early choice that has no solution takes all the time. Some are sparse, because
+/// a large set seldom meets an invariant.
+std::shared_ptr<const InitialRows> InitialSolver::sample(Term condition, size_t most) {
+  constexpr size_t TriesOfElement = 8;
+  constexpr unsigned Rarities = 4;
+  // Any other variable would multiply the rows by all its values.
+  for (auto [id, variable] : enumerate(system.variables))
+    if (!variable.initial)
+      found.variables.push_back(id);
+
+  Term plain = overElements(condition);
+  for (unsigned attempt = 0; plain && !names.empty() && !meter.isStopped() && found.rows.size() < most; ++attempt) {
+    rarity = 1U << attempt % Rarities;
+    triesLeft = TriesOfElement * names.size();
+    isOpen.set();
+    if (extend(plain)) // It has tried everything, and there is no solution.
+      break;
+  }
+  return found.rows.empty() ? nullptr : takeRows();
+}
+
+std::shared_ptr<const InitialRows> allInitialRows(const ProgramSystem &system, Term condition, const Budget &budget) {
+  return InitialSolver(system, budget).listAll(condition);
+}
+
+std::shared_ptr<const InitialRows> randomInitialRows(const ProgramSystem &system, Term condition, size_t most,
+                                                     const Budget &budget) {
+  return InitialSolver(system, budget).sample(condition, most);
+}
+
+} // namespace tenon

@@ -1,0 +1,142 @@
+//===- SymmetricThreads.cpp - No stuck thread, by symmetry ----------------===//
+
+#include "tenon/Lower/SymmetricThreads.h"
+
+#include "tenon/Lower/FiniteProgram.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/ViewedSteps.h"
+#include "tenon/Support/WorkMeter.h"
+
+#include "llvm/ADT/Sequence.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// Finds out which threads can act or come to rest after each state of a quotient.
+class WaitingThreads {
+public:
+  WaitingThreads(const ViewedSteps &viewed, const StateGraph &states, const Budget &budget);
+
+  /// Whether all can, after all states. It is false if the budget ends.
+  bool areAllFreed();
+
+private:
+  static constexpr Work WorkOfLook = 5;
+
+  struct Move {
+    SmallVector<uint32_t, 2> acts;
+    ArrayRef<uint32_t> images;
+    bool leadsOn = false; ///< A thread can count on it: it is no crash, no spurious wakeup, and not cut.
+  };
+
+  ArrayRef<Transition> rowOf(StateId s) const {
+    return ArrayRef(graph.transitions).slice(graph.rowStart[s], graph.rowStart[s + 1] - graph.rowStart[s]);
+  }
+  void begin(StateId s);
+  bool follow(StateId s);
+
+  const ViewedSteps &steps;
+  const StateGraph &graph;
+  WorkMeter meter;
+  const size_t threads = steps.system.components.size();
+  std::vector<Move> moves; ///< By action.
+  std::vector<bool> waits; ///< By state and thread.
+  std::vector<uint32_t> waitingCount;
+};
+
+} // namespace
+
+WaitingThreads::WaitingThreads(const ViewedSteps &viewed, const StateGraph &states, const Budget &budget)
+    : steps(viewed), graph(states), meter(budget), waits(graph.size() * threads), waitingCount(graph.size()) {
+  for (const NamedStep &named : steps.compiled->namedSteps()) {
+    // The symmetries are not known to keep a condition under which a step overwrites.
+    NamedStep certain{.step = named.step, .message = {}, .changesReader = named.changesReader};
+    certain.overwrites = named.step->overwrites == steps.system.terms->boolean(true);
+    ThreadRoles::Role role = steps.roleOf(certain);
+
+    Move &move = moves.emplace_back(Move{{}, named.images, !role.isCrash && !role.isSpurious && !role.isCut});
+    if (!role.isCrash && !role.isSpurious)
+      for (unsigned thread : role.acts.set_bits())
+        move.acts.push_back(thread);
+  }
+}
+
+void WaitingThreads::begin(StateId s) {
+  for (auto [thread, program] : enumerate(steps.system.components)) {
+    const ProgramLocation &at = program.locations[steps.compiled->locationIn(graph.vector(s), thread)];
+    waits[s * threads + thread] = !steps.passive[thread] && !at.end && !at.idle;
+  }
+  for (const Transition &t : rowOf(s))
+    for (uint32_t thread : moves[t.action].acts)
+      waits[s * threads + thread] = false;
+  for (size_t thread : seq(threads))
+    waitingCount[s] += waits[s * threads + thread];
+}
+
+/// Frees the threads that are free in a successor, and says whether there were any.
+bool WaitingThreads::follow(StateId s) {
+  uint32_t before = waitingCount[s];
+  for (size_t thread = 0; thread < threads && waitingCount[s] != 0; ++thread) {
+    auto frees = [&](const Transition &t) {
+      const Move &move = moves[t.action];
+      meter.count(WorkOfLook);
+      return move.leadsOn && !waits[t.target * threads + (move.images.empty() ? thread : move.images[thread])];
+    };
+    if (waits[s * threads + thread] && any_of(rowOf(s), frees)) {
+      waits[s * threads + thread] = false;
+      --waitingCount[s];
+    }
+  }
+  return waitingCount[s] != before;
+}
+
+bool WaitingThreads::areAllFreed() {
+  // The zero vector is no state. What is learnt goes backwards, so the deepest states come first.
+  std::vector<StateId> open;
+  for (StateId s = graph.size(); --s > 0 && meter.spend(WorkOfLook * (threads + rowOf(s).size()));) {
+    begin(s);
+    open.push_back(s);
+  }
+
+  for (bool hasNews = true; std::exchange(hasNews, false);) {
+    for (StateId s : open)
+      hasNews |= meter.spend(threads) && follow(s);
+    erase_if(open, [&](StateId s) { return waitingCount[s] == 0; });
+  }
+  return open.empty() && !meter.isStopped();
+}
+
+std::optional<FreeThreads> proveNoneStuck(const SystemModel &system, Lowering &lowering, StepPasses passes) {
+  constexpr double WorkOfBit = 150 * WorkPerMillisecond;
+  const Budget &budget = lowering.theBudget();
+  std::optional<ProgramSystem> programs = lowerSystem(system, lowering, {.isClosed = true});
+  double bits = programs ? bitsOfSymmetry(*programs) : 0;
+  if (bits == 0)
+    return std::nullopt;
+
+  // The proofs get the more work, the more they can save.
+  Budget proofs;
+  proofs.inherit(budget);
+  proofs.limitWork(static_cast<Work>(WorkOfBit * bits));
+  ViewedSteps steps(*programs, system, lowering.theModel(), {.threads = GraphView::Threads::Stuck, .passes = passes},
+                    &proofs);
+  uint64_t maxStates = budget.stateLimit() == UINT64_MAX ? DefaultGraphStates : UINT64_MAX;
+  if (!steps.isSymmetric || steps.compiled->initialCount() > maxStates)
+    return std::nullopt;
+
+  StateGraph graph = exploreAll(*steps.compiled, maxStates, lowering.jobCount(), budget);
+  if (graph.limit != Budget::Limit::None || steps.compiled->isIncomplete() ||
+      any_of(graph.transitions, [](const Transition &t) { return t.target == ErrorState; }) ||
+      !WaitingThreads(steps, graph, budget).areAllFreed())
+    return std::nullopt;
+
+  FreeThreads proof{{}, steps.compiled->hasSeenCut()};
+  proof.statistics.states = graph.size() - 1;
+  proof.statistics.transitions = graph.transitions.size() - graph.rowStart[1];
+  return proof;
+}
+
+} // namespace tenon
