@@ -30,7 +30,7 @@ Agenda::Agenda(Checker &checker, Checker::Listener given) : host(checker), liste
 
 Agenda::~Agenda() = default;
 
-void Agenda::add(Question question, std::optional<DefinitionRef> definition) {
+void Agenda::add(const Question &question, std::optional<DefinitionRef> definition) {
   const Model &model = host.lowering.theModel();
   auto append = [&](Entry entry) {
     bySystem[entry.question.system].push_back(entries.size());

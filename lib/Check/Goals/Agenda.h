@@ -22,7 +22,7 @@ public:
   ~Agenda();
 
   /// Adds a question, and the parts of the default checks if it asks for these.
-  void add(Question question, std::optional<DefinitionRef> definition);
+  void add(const Question &question, std::optional<DefinitionRef> definition);
   /// The answers in the order of the questions.
   std::vector<Answer> answerAll();
 
