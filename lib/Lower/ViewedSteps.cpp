@@ -31,6 +31,13 @@ SeenStep seenAs(const ProgramSystem &system, const NamedStep &named) {
   return {seen == name ? rule : system.labels->plain(rule), seen};
 }
 
+BitVector passiveComponents(const ProgramSystem &system, ArrayRef<SystemLeaf> leaves, const Model &model) {
+  BitVector passive;
+  for (auto [leaf, program] : zip(leaves, system.components))
+    passive.push_back(program.isBuffer || program.isShared || isWatcher(leaf, model));
+  return passive;
+}
+
 ViewedSteps::ViewedSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model,
                          const GraphView &view, const Budget *proofs)
     : system(programs), valuations{BitVector(view.conditions.size())}, strong(source.leaves.size()),
@@ -40,8 +47,7 @@ ViewedSteps::ViewedSteps(const ProgramSystem &programs, const SystemModel &sourc
     DefinedTerm term = expressions.lower(*condition);
     conditions.push_back(system.terms->andOf({term.defined, term.value}));
   }
-  for (auto [leaf, program] : zip(leaves, system.components))
-    passive.push_back(program.isBuffer || program.isShared || isWatcher(leaf, model));
+  passive = passiveComponents(system, leaves, model);
   compiled = std::make_shared<const CompiledSteps>(system, plan(view, proofs), /*stopsAtViolation=*/true);
   for (Term condition : conditions) {
     tests.push_back(compiled->testOf(condition));

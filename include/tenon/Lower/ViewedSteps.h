@@ -18,6 +18,9 @@ struct SeenStep {
 };
 SeenStep seenAs(const ProgramSystem &system, const NamedStep &named);
 
+/// The buffers, properties and providers of shared variables.
+llvm::BitVector passiveComponents(const ProgramSystem &system, llvm::ArrayRef<SystemLeaf> leaves, const Model &model);
+
 /// Who moves and who acts in a step, before fairness has a say. `passive` is as in ViewedSteps.
 ThreadRoles::Role plainRoleOf(const NamedStep &named, const ProgramSystem &system, llvm::ArrayRef<SystemLeaf> leaves,
                               const llvm::BitVector &passive);

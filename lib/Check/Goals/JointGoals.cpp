@@ -3,6 +3,7 @@
 #include "tenon/Check/Goals/Checker.h"
 
 #include "tenon/Check/Goals/ProgramGoals.h"
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Core/Program/JointMonitor.h"
 #include "tenon/Core/Program/SystemTraits.h"
 #include "tenon/Front/Sema/Conditions.h"
@@ -157,8 +158,10 @@ Finding Checker::decideJointly(const Task &task, StringRef variant) {
 std::optional<Finding> Checker::decideWithLater(const Task &task, SystemProofs &proofs) {
   constexpr uint64_t FewStates = 20'000;
   const Engine *named = task.question->method.engine, *search = options.engines->searchOfPrograms();
+  // Threads mostly keep an `int` within small bounds, so their states are searched one by one all the same.
+  bool hasFewNumbers = startsThreads(*task.programs) && FiniteStates::canEnumerate(*task.programs);
   if (task.question->expectation == Expectation::Violated || proofs.violated.contains(task.question->property) ||
-      !search || !search->objection(task).empty() ||
+      !search || !(search->objection(task).empty() || hasFewNumbers) ||
       (named && named != &options.engines->direct() && named->input != Engine::Input::Programs))
     return std::nullopt;
 
@@ -172,8 +175,12 @@ std::optional<Finding> Checker::decideWithLater(const Task &task, SystemProofs &
   // A longer look would run the passes, which the joint search has to repeat.
   glance.maxStates =
       std::min({FewStates, statesBeforePasses(*task.programs), task.maxStates ? task.maxStates : UINT64_MAX});
-  if (Finding finding = decide(glance); finding.limit != Budget::Limit::States)
-    return finding.verdict() == Verdict::Unknown ? std::nullopt : std::optional(std::move(finding));
+  Finding first = decide(glance);
+  if (first.verdict() != Verdict::Unknown)
+    return first;
+  // The engines for unbounded data name no limit when they have had their states.
+  if (first.limit != Budget::Limit::States && first.limit != Budget::Limit::None)
+    return std::nullopt;
 
   LaterGoals later = laterGoals(task, proofs);
   std::optional<Finding> finding = searchWith(task, later, proofs);

@@ -13,35 +13,71 @@ using namespace llvm;
 
 namespace tenon {
 
-static Answer answerFrom(const FreeThreads &proof) {
+static constexpr StringLiteral SaturationMethod = "saturation";
+
+static Answer proofOfNoStuckThread(StringRef method, SearchStatistics statistics, std::optional<bool> meetsBound) {
   Answer result;
   result.kind = CheckKind::Stuck;
   result.verdict = Verdict::Holds;
-  result.method = ReducedMethod;
-  result.statistics = proof.statistics;
+  result.method = method;
+  result.statistics = std::move(statistics);
   result.searched = true;
-  result.meetsBound = proof.meetsBound;
+  result.meetsBound = meetsBound;
   return result;
+}
+
+/// Gives saturation a turn beside a graph of which this part has been built. It gets little work, unless it finds that
+/// the graph will have far more states.
+static std::optional<Answer> proofBySaturation(const SystemModel &system, const LiveSystem &part, Lowering &lowering,
+                                               const EngineTable &engines) {
+  constexpr double WorkOfTransition = 200, LeastShare = 0.3, WorkOfUnreducedState = 10;
+  double graphWork = WorkOfTransition * double(part.network.components.front().lts->transitionCount());
+  double spent = 0, reachable = 0;
+  Budget share;
+  share.inherit(lowering.theBudget());
+  share.onProgress = [&](const SearchProgress &progress) { reachable = std::max(reachable, progress.reachable); };
+  share.onWork = [&](Work work) {
+    return (spent += double(work)) <= std::clamp(WorkOfUnreducedState * reachable, LeastShare * graphWork,
+                                                 engines.schedule().greatestLead * graphWork);
+  };
+  std::optional<SearchStatistics> counts = engines.saturateThreads(system, lowering, share);
+  return counts ? std::optional(proofOfNoStuckThread(SaturationMethod, std::move(*counts), std::nullopt))
+                : std::nullopt;
 }
 
 void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> definition) {
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   if (std::string obstacle = data ? whyUnbounded(*data, lowering) : ""; !obstacle.empty())
     return addUnknown(question, CheckKind::Stuck, "", std::move(obstacle));
-  auto isViolated = [this](const LiveSystem &part) {
-    return searchStuck(part.network, part.threads, lowering.theBudget(), {.jobs = options.jobs}).found.has_value();
-  };
-  std::optional<FreeThreads> proof;
+  const Engine *named = question.method.engine;
+  bool asksForSaturation = data && named && named->name == SaturationMethod && !options.certify;
+  if (asksForSaturation)
+    if (std::optional<SearchStatistics> counts =
+            options.engines->saturateThreads(*data, lowering, lowering.theBudget()))
+      return add(question, proofOfNoStuckThread(SaturationMethod, std::move(*counts), std::nullopt));
+
+  // A large graph is built only if there is no proof by symmetry, and then takes turns with saturation.
+  std::optional<Answer> proof;
+  bool isLarge = false;
   auto isProved = [&] {
+    isLarge = true;
     if (options.engines->allowsSymmetry && !options.certify)
-      proof = proveNoneStuck(*data, lowering, StepPasses::all(options.engines->allowsPartialOrder));
+      if (auto free = proveNoneStuck(*data, lowering, StepPasses::all(options.engines->allowsPartialOrder)))
+        proof = proofOfNoStuckThread(ReducedMethod, free->statistics, free->meetsBound);
+    return proof.has_value();
+  };
+  auto isSettledBy = [&](const LiveSystem &part) {
+    if (searchStuck(part.network, part.threads, lowering.theBudget(), {.jobs = options.jobs}).found)
+      return true;
+    if (isLarge && options.engines->saturateThreads && !options.certify)
+      proof = proofBySaturation(*data, part, lowering, *options.engines);
     return proof.has_value();
   };
   Lowered<LiveSystem> system =
-      data ? graphFor(question, {GraphView::Threads::Stuck}, lowering, options, isViolated, {}, isProved)
+      data ? graphFor(question, {GraphView::Threads::Stuck}, lowering, options, isSettledBy, {}, isProved)
            : liveSystemOf(networkOf(definition));
   if (proof)
-    return add(question, answerFrom(*proof));
+    return add(question, std::move(*proof));
   if (!system)
     return addLimit(question, system.failure());
   if (!data)
@@ -52,9 +88,9 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
   result.statistics = search.statistics;
   result.searched = true;
   system->creditReduction(result);
-  if (const Engine *engine = question.method.engine;
-      engine && engine != &options.engines->direct() && !(data && asksForReduction(question)))
-    result.notes.push_back(engine->refusal(createStringError("it does not tell threads apart")));
+  if (named && named != &options.engines->direct() && !(data && asksForReduction(question)))
+    result.notes.push_back(named->refusal(createStringError(
+        asksForSaturation ? "it has found no proof, and shows no stuck thread" : "it does not tell threads apart")));
   if (search.limit != Budget::Limit::None) {
     result.reason = lowering.theBudget().describe(search.limit);
     return add(question, std::move(result));

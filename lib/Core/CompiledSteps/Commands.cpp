@@ -5,6 +5,7 @@
 #include "StepTable.h"
 #include "tenon/Core/Program/StepParts.h"
 
+#include "tenon/Core/CompiledSteps/CompiledSteps.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Support/Numbers.h"
 
@@ -56,7 +57,8 @@ class CommandSystem::Builder {
 public:
   Builder(CommandSystem &target, StepPasses passes, bool stopsAtViolation, Spend spend)
       : out(target), system(target.system), terms(target.terms),
-        table(system, planSteps(system, passes), stopsAtViolation), stopsAtViolation(stopsAtViolation), spend(spend) {}
+        table(system, planSteps(system, passes), stopsAtViolation), stopsAtViolation(stopsAtViolation),
+        keepsRoles(passes.keepsRoles), spend(spend) {}
 
   void run();
 
@@ -80,7 +82,7 @@ private:
   const ProgramSystem &system;
   TermContext &terms;
   StepTable table;
-  bool stopsAtViolation;
+  bool stopsAtViolation, keepsRoles;
   Spend spend;
 };
 
@@ -254,9 +256,17 @@ void CommandSystem::Builder::addCommand(const SystemStep &step, ArrayRef<DataVal
     return;
   command.fails = is_contained(ArrayRef(step.target).take_front(system.components.size()), ErrorLocation) ||
                   (stopsAtViolation && !table.asksWholePlace && isViolation(system, step.target));
-  for (const SystemStep::Update &update : step.updates)
+  SmallVector<Term, 4> changes;
+  for (const SystemStep::Update &update : step.updates) {
+    size_t first = command.writes.size();
     if (!command.fails && table.isLive(step.target, update.variable))
       addWrites(update.variable, translate(update.value, command), command);
+    if (keepsRoles && isOfReader(system.variables[update.variable], step))
+      for (auto [cell, value] : drop_begin(command.writes, first))
+        changes.push_back(terms.notEqual(out.cells[cell].name, value));
+  }
+  if (keepsRoles)
+    command.changesReader = terms.orOf(changes);
   for (auto [component, from, to] : hops) {
     if (command.fails || from == to)
       continue;
@@ -316,6 +326,15 @@ void CommandSystem::Builder::run() {
   Place place = initialPlace(system);
   for (const StepTable::Rule &rule : table.rules)
     addRule(rule, place, {});
+}
+
+Term CommandSystem::isResting(uint32_t component) {
+  std::vector<Term> places;
+  for (auto [location, at] : enumerate(system.components[component].locations))
+    if (at.end || at.idle)
+      places.push_back(
+          terms.equal(cells[locationCells[component]].name, terms.integer(static_cast<int64_t>(location))));
+  return terms.orOf(places);
 }
 
 CommandSystem::CommandSystem(const ProgramSystem &source, StepPasses passes, bool stopsAtViolation, Spend spend)

@@ -171,8 +171,32 @@ RelationId CellRelations::unite(std::vector<Residue> members) {
   return relation;
 }
 
+RelationId CellRelations::inverseOf(RelationId forward) {
+  if (forward <= Same)
+    return forward;
+  if (unions[forward].inverse == Never) {
+    unions.push_back({.forward = forward});
+    unions[forward].inverse = addRelation(top(forward));
+  }
+  return unions[forward].inverse;
+}
+
+void CellRelations::invert(RelationId forward, Rows &backward) {
+  const Rows &steps = rows(forward);
+  backward.skip = inverseOf(steps.skip);
+  for (uint32_t value = 0; value < levels[top(forward)].isNoted.size(); ++value)
+    if (levels[top(forward)].isNoted[value])
+      for (const Move &move : steps.of(value))
+        backward.moves.push_back({move.to, value, inverseOf(move.next)});
+  sort(backward.moves);
+  meter.spend(200 + 50 * backward.moves.size());
+}
+
 void CellRelations::expand(RelationId id, Rows &rows) {
   Union &whole = unions[id];
+  if (whole.forward != Never)
+    return invert(whole.forward, rows);
+
   rows.skip = whole.lower;
   rows.learn = [this, id](uint32_t value) { return movesOf(id, value); };
   for (Residue member : whole.members) {

@@ -37,6 +37,8 @@ public:
   Residue residueOf(const Command &command, bool writes);
   uint32_t topOfResidue(Residue residue) const { return residues[residue].top; }
   RelationId unite(std::vector<Residue> members);
+  /// The same steps backwards, as far as they begin with values that have been noted. No more may be noted afterwards.
+  RelationId inverseOf(RelationId forward);
 
   /// The values of a level are numbered in the order in which they turn up.
   uint32_t numberOf(uint32_t level, Term constant);
@@ -70,6 +72,8 @@ private:
     /// null.
     llvm::SmallDenseMap<Term, llvm::SmallVector<Residue, 2>, 2> byValue{};
     llvm::DenseMap<uint32_t, llvm::ArrayRef<Move>> moves{};
+    RelationId inverse = Never; ///< It is made on demand.
+    RelationId forward = Never; ///< If this is set, it has no members, and is the inverse of that relation.
   };
   struct Level {
     Term name = nullptr;
@@ -98,6 +102,7 @@ private:
   Term pivotOf(Term term);
   Residue intern(Term guard, Needs needs);
   void expand(RelationId id, Rows &rows) override;
+  void invert(RelationId forward, Rows &rows);
   llvm::ArrayRef<Move> movesOf(RelationId id, uint32_t value);
   void addMoves(Term guard, Needs needs, Lesson &lesson);
 

@@ -28,6 +28,8 @@ public:
   Node deadAmong(Node set);
   /// A run to one of these reachable states. There is none if the meter stops.
   std::optional<ProgramRun> runTo(Node targets, bool fails);
+  /// Whether each reachable state has a path of such commands to a state of each target.
+  bool leadToAll(Node reachable, const BitVector &usable, ArrayRef<std::vector<Command>> targets);
   SearchStatistics statistics(Node set);
   StateDiagram evidence(Node set);
 
@@ -92,6 +94,26 @@ Node CellSpace::deadAmong(Node set) {
   for (const Command &command : system.commands)
     excuses.push_back(relations.residueOf(command, false));
   return lacking(height(), set, relations.unite(std::move(excuses)));
+}
+
+bool CellSpace::leadToAll(Node reachable, const BitVector &usable, ArrayRef<std::vector<Command>> targets) {
+  std::vector<std::vector<CellRelations::Residue>> moving(frames.size());
+  for (unsigned number : usable.set_bits())
+    if (const Command &command = system.commands[number]; !command.writes.empty()) {
+      CellRelations::Residue residue = relations.residueOf(command, true);
+      moving[relations.topOfResidue(residue)].push_back(residue);
+    }
+  for (uint32_t level = 1; level <= height(); ++level)
+    if (!moving[level].empty())
+      frames[level].backward.push_back(relations.inverseOf(relations.unite(moving[level])));
+
+  return all_of(targets, [&](ArrayRef<Command> conditions) {
+    std::vector<CellRelations::Residue> residues;
+    for (const Command &condition : conditions)
+      residues.push_back(relations.residueOf(condition, false));
+    Node there = forest.subtract(reachable, lacking(height(), reachable, relations.unite(std::move(residues))));
+    return there != Empty && closure(there, reachable) == reachable && !meter.isStopped();
+  });
 }
 
 std::optional<ProgramRun> CellSpace::runTo(Node targets, bool fails) {
@@ -189,6 +211,16 @@ static ReachableIn<CellSpace> exploreCells(CommandSystem &system, bool stopsAtEr
     return std::make_unique<CellSpace>(system, std::move(order), hasOverflowed, meter, options.firstCollection);
   };
   return explore<CellSpace>(make, stopsAtError, options, meter);
+}
+
+std::optional<SearchStatistics> proveAlwaysReachable(CommandSystem &system, const BitVector &usable,
+                                                     ArrayRef<std::vector<Command>> targets, Meter &meter) {
+  bool hasOverflowed = false;
+  auto [space, states] = exploreCells(system, /*stopsAtError=*/true, hasOverflowed, {}, meter);
+  if (!space || space->failingAmong(states) != Empty || meter.isStopped() || !space->leadToAll(states, usable, targets))
+    return std::nullopt;
+  SearchStatistics counts = space->statistics(states);
+  return meter.isStopped() ? std::nullopt : std::optional(std::move(counts));
 }
 
 CommandSearch saturateCommands(CommandSystem &system, bool wantsDeadlock, Meter &meter,

@@ -12,6 +12,8 @@
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Engines/Saturation/Saturation.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/ViewedSteps.h"
 #include "tenon/Support/Problem.h"
 
 using namespace llvm;
@@ -177,6 +179,48 @@ public:
 };
 
 } // namespace
+
+std::optional<SearchStatistics> saturateThreads(const SystemModel &system, Lowering &lowering, const Budget &budget) {
+  std::optional<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true, .isClosed = true});
+  if (!programs)
+    return std::nullopt;
+  Task task{.aim = SafetyAim(), .programs = &*programs};
+  auto copies =
+      SaturationEngine().objection(task).empty() ? expectedToStdOptional(copiesFor(task, budget)) : std::nullopt;
+  if (!copies)
+    return std::nullopt;
+
+  ProgramSystem watched = **copies;
+  observeWrites(watched);
+  diagram::Meter meter(budget);
+  CommandSystem commands(watched, {.keepsRoles = true}, /*stopsAtViolation=*/true,
+                         [&](Work work) { return meter.spend(work); });
+  if (commands.isOpen || meter.isStopped())
+    return std::nullopt;
+
+  // A thread is free where it rests, or has a step with which it acts.
+  BitVector passive = passiveComponents(watched, system.leaves, lowering.theModel()), usable;
+  std::vector<std::vector<Command>> targets;
+  for (uint32_t thread = 0; thread < passive.size(); ++thread)
+    targets.push_back({{passive[thread] ? commands.terms.boolean(true) : commands.isResting(thread)}});
+  for (const Command &command : commands.commands) {
+    const SystemStep &step = commands.stepOf(command);
+    NamedStep named{.step = &step, .message = {}, .overwrites = step.overwrites == watched.terms->boolean(true)};
+    ThreadRoles::Role always = plainRoleOf(named, watched, system.leaves, passive);
+    usable.push_back(!always.isCrash && !always.isSpurious);
+    if (!usable.back())
+      continue;
+
+    named.changesReader = true;
+    BitVector ifChanging = plainRoleOf(named, watched, system.leaves, passive).acts;
+    for (unsigned thread : ifChanging.set_bits())
+      targets[thread].push_back(
+          {always.acts[thread] ? command.guard : commands.terms.andOf({command.guard, command.changesReader}),
+           {},
+           command.lookups});
+  }
+  return proveAlwaysReachable(commands, usable, targets, meter);
+}
 
 std::unique_ptr<Engine> saturationEngine() {
   return std::make_unique<SaturationEngine>();

@@ -21,6 +21,7 @@ std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options)
   auto table = std::make_shared<EngineTable>();
   table->checkConstraints = checkMonitorConstraints;
   table->makeReviewer = makeReview;
+  table->saturateThreads = saturateThreads;
   table->allowsPartialOrder = options.search.reductions.partialOrder;
   table->allowsSymmetry = options.search.reductions.symmetry;
   table->isOnCluster = static_cast<bool>(options.search.sharedSearch);

@@ -24,6 +24,7 @@ class DiagnosticEngine;
 class Lowering;
 class Reviewer;
 class Worker;
+struct SystemModel;
 
 /// A limit on states gives an engine that does not visit them one by one so much work for each.
 constexpr Work WorkOfLimitedState = 200;
@@ -280,6 +281,8 @@ public:
   /// Makes the reviewer of a checker, whose arguments outlive it. It comes from above, too; see makeReview(). Without
   /// it, there are no warnings and no result is vacuous.
   std::unique_ptr<Reviewer> (*makeReviewer)(Lowering &, const CheckOptions &) = nullptr;
+  /// Proves that no thread gets stuck, on sets of states. It comes from above, too; see saturateThreads().
+  std::optional<SearchStatistics> (*saturateThreads)(const SystemModel &, Lowering &, const Budget &) = nullptr;
   /// Whether the graph of a system with data may leave out orders of steps. The checker builds it, and no engine.
   bool allowsPartialOrder = true;
   /// The same for permutations of threads.

@@ -34,6 +34,7 @@ struct Command {
   bool fails = false; ///< It leads to ERROR, and has no writes.
   uint32_t origin = 0;
   std::vector<DataValue> inputs = {};
+  Term changesReader = nullptr; ///< With StepPasses::keepsRoles, the condition for NamedStep::changesReader.
 };
 
 /// The states and steps are those of CompiledSteps with the same plan, without the zero vector and eager steps.
@@ -54,6 +55,11 @@ public:
   /// it then takes a command that fails, unless it has come to a violation. There is none if `spend` says no.
   std::optional<ProgramRun> runAlong(std::vector<Term> state, llvm::ArrayRef<CellWrites> changes, bool fails,
                                      Spend spend) const;
+
+  /// The step that a command stands for, without its target.
+  const SystemStep &stepOf(const Command &command) const { return origins[command.origin].step; }
+  /// The condition that a component has ended or is idle.
+  Term isResting(uint32_t component);
 
   TermContext terms;       ///< It has the terms of all members.
   std::vector<Cell> cells; ///< Each component has its location and then its variables. The monitor comes last.

@@ -59,6 +59,13 @@ struct CommandSearch {
 CommandSearch saturateCommands(CommandSystem &system, bool wantsDeadlock, diagram::Meter &meter,
                                const SaturationOptions &options = {});
 
+/// Proves that no command fails, and that each reachable state has a path of `usable` commands to each target, by one
+/// backward closure for each. A target is where one of its commands is enabled. The result has the counts, and there is
+/// none if that is false, or if the meter stops.
+std::optional<SearchStatistics> proveAlwaysReachable(CommandSystem &system, const llvm::BitVector &usable,
+                                                     llvm::ArrayRef<std::vector<Command>> targets,
+                                                     diagram::Meter &meter);
+
 /// Finds one terminal set for each requirement that is violated, by closures within the reachable states. A set with
 /// more than INT64_MAX states is listed as not counted.
 ProgressSearch saturateProgress(const Network &network, llvm::ArrayRef<ProgressRequirement> requirements,
