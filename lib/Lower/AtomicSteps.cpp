@@ -910,6 +910,12 @@ private:
   /// more. That pays for few rounds, for plain ones, and for those that all run anyway.
   static bool isWorthWritingOut(const Round &round, int64_t rounds) {
     constexpr int64_t FewRounds = 4, FewPlainRounds = 32;
+    // Each copy of an inner loop would have those of all earlier rounds within it.
+    auto hasLoop = [](const CarriedValue &one) {
+      return any_of(subtermsOf(one.next), [](Term part) { return part->op() == TermOp::Loop; });
+    };
+    if (rounds > 1 && any_of(round.values, hasLoop))
+      return false;
     if (round.test->hasBinders() ||
         any_of(round.values, [](const CarriedValue &one) { return one.next->hasBinders(); }))
       return rounds <= FewRounds;

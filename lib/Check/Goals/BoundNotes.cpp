@@ -48,6 +48,9 @@ void Checker::noteBound(const Question &question) {
     const SystemModel *system = searchedWhole(result, question, lowering.theModel());
     if (!system || !system->hasBound())
       continue;
+    // These searches leave out the steps that fail, among which is one that would pass both a range and the bound.
+    if ((result.kind == CheckKind::Reachability || result.kind == CheckKind::Race) && result.meetsBound == false)
+      result.meetsBound.reset();
     Verdict isIdle = !result.meetsBound || system->name != question.system
                          ? isNeverMet(*system, result.work, lowering, options)
                      : *result.meetsBound ? Verdict::Violated

@@ -131,6 +131,8 @@ void Checker::lookBesideError(const Question &question, std::optional<Definition
   Answer &result = results.back();
   result.kind = CheckKind::Invariant;
   result.seconds += seconds;
+  if (result.meetsBound == false) // A step that would pass both a range and the bound was left out as one that fails.
+    result.meetsBound.reset();
   if (result.counterexample)
     unwatch(result, definition);
   else if (result.verdict == Verdict::Holds)
