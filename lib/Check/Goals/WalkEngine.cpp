@@ -84,9 +84,9 @@ private:
     const ProgramSystem &system = *task.programs;
     bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
     // Both kinds of walk compile the steps, and one of them does so step by step, which takes longer.
-    constexpr Work Compilations = 4;
-    if (task.hasRivals)
-      budget.spend(Compilations * workOfCompiling(system));
+    constexpr Work Compilations = 4, Trifle = 50 * WorkPerMillisecond;
+    if (Work compiling = Compilations * workOfCompiling(system); task.hasRivals && compiling > Trifle)
+      budget.spend(compiling - Trifle);
     ProgramWalks walks(system, isDeadlock, seed, budget);
     std::optional<ProgramRun> found = walks.run(how.maxWork, how.mayTire, task.afterTurns);
     ProgramEvidence result;

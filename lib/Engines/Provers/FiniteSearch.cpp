@@ -198,7 +198,9 @@ std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched)
 void FiniteSearch::endOpening() {
   constexpr Work WorkOfPlannedTransition = 30'000;
   const ProgramSystem &searched = systemToSearch();
-  std::optional<StepPlan> plan = options.shared        ? planWithCopies(searched, options.passes, budget)
+  // Whoever asks for the passes gets them, or hears why not, even if the search would end sooner without them.
+  bool plansAlone = options.shared || (!options.opens && options.makesCopies);
+  std::optional<StepPlan> plan = plansAlone            ? planWithCopies(searched, options.passes, budget)
                                  : options.makesCopies ? planInTurns(searched)
                                                        : planSteps(searched, options.passes);
   if (plan) {

@@ -101,9 +101,31 @@ StmtRef Accumulator::takeSubset() const {
   });
 }
 
+static const Expr &valueWithin(const Expr &e) {
+  return e.op == Op::Sure || e.op == Op::Then ? valueWithin(*e.operands.back()) : e;
+}
+
+/// Whether a part of a comprehension is empty, or is just the member of the sorted set that it goes through.
+static bool onlyFilters(const Expr &wrapped, const Expr &whole) {
+  const Expr &part = valueWithin(wrapped);
+  if (part.constant)
+    return *part.constant == part.type.leastValue();
+  if (part.op == Op::Conditional)
+    return onlyFilters(part.operand(1), whole) && onlyFilters(part.operand(2), whole);
+  if (part.op != Op::SetOf || part.operands.size() != 1)
+    return false;
+  const Expr &member = valueWithin(part.operand(0));
+  return member.op == Op::Element && member.operand(0).type.isSortedSet() &&
+         member.operand(0).type.element() == whole.type.element() && member.operand(1).op == Op::Variable &&
+         member.operand(1).variable == whole.variable && whole.variable->isAnyPosition;
+}
+
 std::vector<StmtRef> Accumulator::statements() const {
   StmtRef empty = becomes(leastOf(e.type));
   auto inserts = [&](const ExprRef &member) { return insert(member); };
+  // What a filter keeps is in order already.
+  if (e.op == Op::Collect && onlyFilters(e.operand(1), e))
+    return {empty, forEachPart(e, [&](const ExprRef &member) { return becomes(appended(result, member)); })};
   if (e.op == Op::SetOf || e.op == Op::Collect)
     return {empty, forEachPart(e, inserts)};
   const ExprRef &a = e.operands.front(), &b = e.operands.back();
