@@ -7,6 +7,7 @@
 #include "InitialValues.h"
 #include "Recorder.h"
 
+#include "tenon/Core/CompiledSteps/ExactSteps.h"
 #include "tenon/Core/Program/ChosenMoves.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Search/ComposedStates.h"
@@ -437,23 +438,25 @@ private:
             system.visible(transitionAt(system, step.movers.front()).action.label)};
   }
 
-  bool isPossible(const SystemStep &step) const {
+  bool isPossible(const FlatStep &step, const StateRow &row) const {
     constexpr uint64_t FewValues = 64;
-    const ConcreteState &now = recorder.state();
     if (countValues(step.inputs) > FewValues)
-      return holdsIn(now, !mentionsInputs(step.guard) ? step.guard : enabling ? enabling(step) : nullptr);
+      return holdsIn(recorder.state(), !mentionsInputs(step.guard) ? step.guard
+                                       : enabling                  ? enabling(step.original)
+                                                                   : nullptr);
     bool isFound = false;
     forEachValue(step.inputs,
-                 [&](ArrayRef<DataValue> inputs) { isFound = isFound || holdsIn(now, step.guard, inputs); });
+                 [&](ArrayRef<DataValue> inputs) { isFound = isFound || steps.isEnabled(step, row, inputs); });
     return isFound;
   }
 
   std::vector<SystemStep> possibleSteps() const {
-    const Place &place = recorder.state().place;
-    if (is_contained(place, ErrorLocation))
-      return {};
-    std::vector<SystemStep> possible = stepsFrom(system, place);
-    erase_if(possible, [&](const SystemStep &step) { return !isPossible(step); });
+    const ConcreteState &now = recorder.state();
+    StateRow row = *steps.rowOf(now);
+    std::vector<SystemStep> possible;
+    for (const FlatStep *step : steps.stepsAt(now.place))
+      if (isPossible(*step, row))
+        possible.push_back(step->at(now.place));
     return possible;
   }
 
@@ -541,6 +544,8 @@ private:
 
   const ProgramSystem &system; ///< The recorder keeps it.
   PlacesOfRest rest{system};
+  SystemRules rules{system};
+  mutable ExactSteps steps{rules, /*keepsAll=*/true};
   EnablingCondition enabling;
   std::shared_ptr<const ProgramSystem> followed; ///< Those of the run that it has begun as.
 };

@@ -15,10 +15,6 @@ namespace tenon {
 /// The work of one call of evaluate().
 static constexpr Work EvaluationWork = 1000;
 
-static bool isSmallInteger(const Rational &number) {
-  return number.denominator == 1 && number.numerator > INT64_MIN / 2 && number.numerator < INT64_MAX / 2;
-}
-
 ConcreteStates::ConcreteStates(const ProgramSystem &system, ValueSampler sampler, StateId first,
                                std::vector<ConcreteMove> known)
     : system(system), sampler(std::move(sampler)), first(first), known(std::move(known)),
@@ -40,28 +36,19 @@ bool ConcreteStates::isLive(const Place &place, VariableId id) const {
   return place[owner] != ErrorLocation && live[owner][place[owner]][id];
 }
 
-size_t ConcreteStates::HashOfNumber::operator()(const Rational &number) const {
-  return hash_combine(number.numerator, number.denominator);
-}
-
-/// A small integer has an even code. Other numbers get the odd ones as they are met.
-int64_t ConcreteStates::codeOf(const Rational &number) {
-  if (isSmallInteger(number))
-    return 2 * static_cast<int64_t>(number.numerator);
-  return 2 * largeNumbers.try_emplace(number, std::ssize(largeNumbers)).first->second + 1;
-}
-
-StateId ConcreteStates::numberOf(ConcreteState state) {
+StateId ConcreteStates::numberOf(StateRow row) {
   constexpr Work VariableWork = 600;
   work += VariableWork * (system.variables.size() + system.components.size() + 1);
-  StateKey key(state.place.begin(), state.place.end());
-  for (auto [id, value] : enumerate(state.values))
-    if (watched[id] || isLive(state.place, id))
-      for (const Rational &number : value.elements)
-        key.push_back(codeOf(number));
+  Place place = steps.placeOf(row);
+  StateKey key(place.begin(), place.end());
+  for (VariableId id = 0; id < system.variables.size(); ++id)
+    if (watched[id] || isLive(place, id))
+      append_range(key, steps.valuesIn(row).slice(layout.offset(id), layout.size(id)));
   StateId number = numbers.numberOf(key);
-  if (number - first == states.size())
-    states.push_back(std::move(state));
+  if (number - first == states.size()) {
+    states.push_back(steps.stateOf(row));
+    rows.push_back(std::move(row));
+  }
   return number;
 }
 
@@ -105,31 +92,33 @@ Extent ConcreteStates::initialStates(std::vector<ConcreteState> &found) const {
 // Steps
 //===----------------------------------------------------------------------===//
 
-ArrayRef<ConcreteStates::Offer> ConcreteStates::offersAt(StateId state) {
+std::vector<const FlatStep *> ConcreteStates::stepsAt(StateId state) {
   const Place &place = (*this)[state].place;
-  auto [entry, isNew] = offers.try_emplace(place);
-  if (!isNew || isViolation(system, place))
-    return entry->second;
-  for (SystemStep &step : stepsFrom(system, place)) {
-    ValueSampler::Choices inputs = sampler.choicesFor(step.inputs, *system.terms);
-    for (const ConcreteMove &move : known)
-      if (inputs.isSampled && move.inputs.size() == step.inputs.size() && move.movers.front() == step.movers.front() &&
-          !is_contained(inputs.rows, move.inputs))
-        inputs.rows.push_back(move.inputs);
-    entry->second.push_back({std::move(step), std::move(inputs)});
-    work += 8 * EvaluationWork;
-  }
-  return entry->second;
+  return isViolation(system, place) ? std::vector<const FlatStep *>() : steps.stepsAt(place);
+}
+
+const ValueSampler::Choices &ConcreteStates::inputsOf(const FlatStep &flat) {
+  auto [entry, isNew] = inputs.try_emplace(&flat);
+  ValueSampler::Choices &own = entry->second;
+  if (!isNew)
+    return own;
+  const SystemStep &step = flat.original;
+  own = sampler.choicesFor(step.inputs, *system.terms);
+  for (const ConcreteMove &move : known)
+    if (own.isSampled && move.inputs.size() == step.inputs.size() && move.movers.front() == step.movers.front() &&
+        !is_contained(own.rows, move.inputs))
+      own.rows.push_back(move.inputs);
+  work += 8 * EvaluationWork;
+  return own;
 }
 
 std::vector<ConcreteStates::Choice> ConcreteStates::choicesAt(StateId state) {
   std::vector<Choice> choices;
-  const ConcreteState &now = (*this)[state];
-  for (const Offer &offer : offersAt(state))
-    for (const ValueSampler::Row &inputs : offer.inputs.rows) {
-      work += offer.step.guard ? EvaluationWork : 0;
-      if (holdsIn(now, offer.step.guard, inputs))
-        choices.push_back({&offer.step, inputs});
+  for (const FlatStep *step : stepsAt(state))
+    for (const ValueSampler::Row &values : inputsOf(*step).rows) {
+      work += EvaluationWork;
+      if (steps.isEnabled(*step, rows[state - first], values))
+        choices.push_back({&step->original, values, step});
     }
   return choices;
 }
@@ -138,26 +127,28 @@ StateId ConcreteStates::follow(StateId state, const Choice &choice) {
   // Such numbers only grow, and each step with them takes longer than the last.
   static const DynamicAPInt Huge = powerOfTwo(1024);
   constexpr Work HugeWork = 200 * WorkPerMillisecond;
-  const ConcreteState &before = (*this)[state];
-  ConcreteState after{choice.step->target, before.values};
-  for (const SystemStep::Update &update : choice.step->updates) {
-    after.values[update.variable] = valueIn(before, choice.inputs, update.value);
-    work += EvaluationWork;
-    for (const Rational &number : after.values[update.variable].elements)
-      if (!isSmallInteger(number) && (abs(number.numerator) > Huge || number.denominator > Huge))
+  StateRow next;
+  steps.isEnabled(*choice.flat, rows[state - first], choice.inputs);
+  steps.follow(*choice.flat, next);
+  work += EvaluationWork * choice.step->updates.size();
+  if (isViolation(system, steps.placeOf(next)))
+    return ErrorState;
+  StateId target = numberOf(std::move(next));
+  for (const SystemStep::Update &update : choice.step->updates)
+    for (const Rational &number : (*this)[target].values[update.variable].elements)
+      if (abs(number.numerator) > Huge || number.denominator > Huge)
         work += HugeWork;
-  }
-  return isViolation(system, after.place) ? ErrorState : numberOf(std::move(after));
+  return target;
 }
 
 Extent ConcreteStates::extent(StateId state) {
-  bool isSampled = any_of(offersAt(state), [](const Offer &offer) { return offer.inputs.isSampled; });
+  bool isSampled = any_of(stepsAt(state), [&](const FlatStep *step) { return inputsOf(*step).isSampled; });
   return isSampled ? Extent::Sampled : Extent::Whole;
 }
 
 bool ConcreteStates::mayMissStep(StateId state) {
-  return any_of(offersAt(state),
-                [](const Offer &offer) { return offer.inputs.isSampled && mentionsInputs(offer.step.guard); });
+  return any_of(stepsAt(state),
+                [&](const FlatStep *step) { return inputsOf(*step).isSampled && mentionsInputs(step->guard); });
 }
 
 } // namespace tenon

@@ -434,9 +434,8 @@ private:
     if (state == 0) {
       std::vector<ConcreteState> initial;
       Extent tried = concrete->initialStates(initial);
-      for (ConcreteState &first : initial)
-        found.emplace_back().target =
-            isViolation(system, first.place) ? ErrorState : concrete->numberOf(std::move(first));
+      for (const ConcreteState &first : initial)
+        found.emplace_back().target = isViolation(system, first.place) ? ErrorState : concrete->numberOf(first);
       return tried;
     }
     for (const ConcreteStates::Choice &choice : concrete->choicesAt(state)) {

@@ -350,13 +350,10 @@ private:
       return Extent::Cut;
     Node node = nodeOf(number);
     Unpacked state = unpacked(node.first);
-    auto [known, isNew] = stepsAt.try_emplace(state.place);
-    if (isNew)
-      known->second = stepsFrom(system, state.place);
-    const std::vector<SystemStep> &possible = known->second;
     uint64_t most = MaxChoices;
     bool isWhole = states.successors(node.first, most, [&](const FiniteStates::Successor &successor) {
-      const SystemStep &step = possible[successor.position];
+      SystemStep step = successor.step;
+      step.target = states.place(successor.state);
       uint32_t label = labelOf(step, successor, state);
       found.push_back({label, numberOf(successor.state, follow(node, state, label, step, successor))});
     });
@@ -376,7 +373,6 @@ private:
   PlacesOfRest rest{system};
   FiniteStates states;
   RowLayout layout;
-  std::map<Place, std::vector<SystemStep>> stepsAt;
   json::Array labels;
   std::vector<std::string> texts;
   json::Object shownValues;

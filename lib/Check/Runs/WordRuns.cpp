@@ -118,8 +118,8 @@ static std::optional<Run> searchWordIn(const std::shared_ptr<const ProgramSystem
   ConcreteStates states(*system, ValueSampler({}, MaxInputs));
   std::vector<ConcreteState> initial;
   states.initialStates(initial);
-  for (ConcreteState &state : initial)
-    search.add({isViolation(*system, state.place) ? ErrorState : states.numberOf(std::move(state))});
+  for (const ConcreteState &state : initial)
+    search.add({isViolation(*system, state.place) ? ErrorState : states.numberOf(state)});
   while (std::optional<StateId> state = search.next(states.work)) {
     std::vector<ConcreteStates::Choice> choices = states.choicesAt(*state);
     for (size_t i = 0; i < choices.size(); ++i)
@@ -132,7 +132,8 @@ static std::optional<Run> searchWordIn(const std::shared_ptr<const ProgramSystem
   Recorder recorder(system, states[path.front().state].values);
   for (size_t i = 1; i < path.size(); ++i) {
     ConcreteStates::Choice choice = states.choicesAt(path[i - 1].state)[path[i].step];
-    recorder.add(*choice.step, choice.inputs, *successorOf(recorder.state(), *choice.step, choice.inputs));
+    SystemStep step = choice.flat->at(recorder.state().place);
+    recorder.add(step, choice.inputs, *successorOf(recorder.state(), step, choice.inputs));
   }
   Run run = std::move(recorder).endedBy(search.fails ? Run::Ending::Error : Run::Ending::Open);
   // The text of a statement does not tell the value that it has sent, but its label does.

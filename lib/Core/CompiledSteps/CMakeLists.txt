@@ -1,8 +1,9 @@
 tenon_add_library(CompiledSteps OPTIMIZE 2 DEPENDS Support Search Program Solver
-  COLD Asymmetry CodeWriter CopiedPlans DataSymmetries DeclaredData ElementLinks ExchangeProof
-       FusedRules PackedCode PackedLayout PackedScans PrivateCalls
+  COLD Asymmetry CodeWriter CopiedPlans DataSymmetries DeclaredData ElementLinks
+       FusedRules PackedCode PackedLayout PackedScans PlaceProof PrivateCalls
        ReachedValues RealSteps RoutineArrays RoutineBuilder RoutineConditions RoutineLoops
-       ShortLoops StepAccess StepPlan StepSymmetries StepTable SymmetryProof ValueMatching)
+       ShortLoops StateMap StepAccess StepPlan StepSymmetries StepTable Symmetries SymmetryProof SystemRules
+       ValueMatching)
 
 tenon_add_to_host(tenonPlainHost NoMachineCode NoMachineCode tenonCompiledSteps)
 if(TARGET tenon::asmjit)

@@ -55,6 +55,22 @@ Circuit::Number Circuit::input(SmallDomain domain) {
   return numberOf(std::move(cases));
 }
 
+Circuit::Number Circuit::wideInput(ArrayRef<int64_t> values) {
+  int64_t other = nextOpaque++;
+  if (values.empty())
+    return constant(other);
+  lacking[other] = values;
+  Cases cases = casesOf(input({0, std::ssize(values)}));
+  for (int64_t &value : make_first_range(cases))
+    value = value < std::ssize(values) ? values[value] : other;
+  return numberOf(std::move(cases));
+}
+
+bool Circuit::lacks(int64_t opaque, int64_t value) const {
+  auto known = lacking.find(opaque);
+  return known != lacking.end() && binary_search(known->second, value);
+}
+
 Circuit::Cases Circuit::casesOf(Number number) const {
   if (number >= FirstWide)
     return Cases(wide[number - FirstWide]);
@@ -107,6 +123,8 @@ Circuit::Wire Circuit::compareOpaque(TermOp op, int64_t a, int64_t b) {
     return op == TermOp::Equal;
   if (op == TermOp::Equal && a > b)
     std::swap(a, b);
+  if (op == TermOp::Equal && lacks(b, a))
+    return 0;
   Wire &wire = opaqueComparisons[{unsigned(op), a, b}];
   if (wire == 0)
     wire = input({0, 1});
@@ -172,7 +190,8 @@ Circuit::Number Circuit::apply(TermOp op, const Sort &sort, Number a, std::optio
     isLost |= !isComputable(op, sort, operands);
     return isLost ? 0 : smallValueOf(applyScalar(op, sort, operands));
   };
-  isLost |= left.size() * right.size() > MaxPairs;
+  if (left.size() * right.size() > MaxPairs) // This key has numbers in place of values, so it needs another code.
+    return results[key] = constant(opaqueResult({~code >> 1, a, b.value_or(0)}));
   if (isLost)
     return 0;
   for (auto [x, hasX] : left)
@@ -181,14 +200,24 @@ Circuit::Number Circuit::apply(TermOp op, const Sort &sort, Number a, std::optio
   return results[key] = numberOf(std::move(cases));
 }
 
-Circuit::Number Circuit::exchanged(Number number, int64_t value) {
-  Cases cases = casesOf(number);
-  for (int64_t &x : make_first_range(cases))
-    if (isOpaque(x))
-      x = opaqueResult({unsigned(TermOp::Select), x, value});
-    else if (x == value || x == value + 1)
-      x = 2 * value + 1 - x;
-  return numberOf(std::move(cases));
+void Circuit::rename(MutableArrayRef<Number> numbers, ArrayRef<Wire> conditions, const ValueRenaming &renaming) {
+  int64_t name = renamings.try_emplace(renaming, renamings.size()).first->second;
+  auto imageOf = [&](int64_t value) {
+    if (!isOpaque(value))
+      return renaming.contains(value) ? renaming.at(value) : value;
+    bool stays = all_of(make_first_range(renaming), [&](int64_t moved) { return lacks(value, moved); });
+    return stays ? value : opaqueResult({unsigned(TermOp::Select), value, name});
+  };
+  for (auto [number, condition] : zip(numbers, conditions)) {
+    Operation key(unsigned(TermOp::Select), number, name);
+    if (!results.contains(key)) {
+      Cases cases = casesOf(number);
+      for (int64_t &value : make_first_range(cases))
+        value = imageOf(value);
+      results[key] = numberOf(std::move(cases));
+    }
+    number = choose(condition, results[key], number);
+  }
 }
 
 //===----------------------------------------------------------------------===//

@@ -4,12 +4,15 @@
 // gate, whatever the order of their operands. So most of what a symmetry must keep is the same wire on both sides, and
 // a SAT solver decides the rest.
 //
-// A number with too many values is opaque: all that is known of it is that equal operations on it give equal results.
+// A number with too many values is opaque: all that is known of it is that equal operations on it give equal results,
+// and perhaps some values that it does not have.
 //
 //===----------------------------------------------------------------------===//
 
 #ifndef TENON_LIB_CORE_COMPILEDSTEPS_CIRCUIT_H
 #define TENON_LIB_CORE_COMPILEDSTEPS_CIRCUIT_H
+
+#include "StepReductions.h"
 
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Solver/Sat.h"
@@ -33,7 +36,7 @@ public:
   /// It gives up after so much work, or when `outer` ends.
   Circuit(Work most, const Budget &outer) {
     budget.inherit(outer);
-    budget.limitWork(most);
+    budget.onWork = [this, most](Work work) { return (spent += work) <= most; };
   }
 
   static Wire negated(Wire wire) { return wire ^ 1; }
@@ -44,7 +47,8 @@ public:
   Number constant(const Rational &value) { return constant(smallValueOf(value)); }
   /// A new input, which has any of these values.
   Number input(SmallDomain domain);
-  Number opaqueInput() { return constant(nextOpaque++); }
+  /// A new input, which has one of these ascending values, or else some other that is opaque.
+  Number wideInput(llvm::ArrayRef<int64_t> values);
   static bool isOpaque(int64_t value) { return value >= FirstOpaque; }
   Cases casesOf(Number number) const;
   /// The cases may have any order, and several may have one value. Exactly one value must apply.
@@ -57,13 +61,15 @@ public:
   Wire less(Number a, Number b);
   /// An operator of arithmetic with one or two operands.
   Number apply(TermOp op, const Sort &sort, Number a, std::optional<Number> b);
-  /// The number with `value` in the place of `value + 1`, and the reverse.
-  Number exchanged(Number number, int64_t value);
+  /// Replaces each number by its image, as far as its condition holds.
+  void rename(llvm::MutableArrayRef<Number> numbers, llvm::ArrayRef<Wire> conditions, const ValueRenaming &renaming);
 
   /// Counts operations that each take about one look-up in a table.
   void spend(size_t operations);
   void giveUp() { isLost = true; }
   bool hasGivenUp() const { return isLost; }
+  /// What it has counted so far, with its solvers.
+  Work work() const { return spent; }
 
   /// While it is set, comparisons of opaque numbers are constants, as in the last solution of this solver.
   CircuitSolver *oracle = nullptr;
@@ -81,6 +87,7 @@ private:
 
   int64_t smallValueOf(const Rational &value);
   int64_t opaqueResult(Operation operation);
+  bool lacks(int64_t opaque, int64_t value) const;
   Wire compare(TermOp op, Number a, Number b);
   Wire compareOpaque(TermOp op, int64_t a, int64_t b);
 
@@ -92,6 +99,9 @@ private:
   llvm::DenseMap<int64_t, Number> constants;
   llvm::DenseMap<Operation, Number> results, opaqueComparisons;
   llvm::DenseMap<Operation, int64_t> opaqueResults;
+  std::map<int64_t, std::vector<int64_t>> lacking; ///< The values that an opaque input does not have.
+  std::map<ValueRenaming, int64_t> renamings;
+  Work spent = 0;
   int64_t nextOpaque = FirstOpaque;
   Budget budget;
   size_t unpaid = 0;

@@ -70,55 +70,57 @@ struct VariantsOfType {
 
 } // namespace
 
-/// Swaps the flags of a set whose members undergo an exchange.
-static void exchangeFlags(DataType set, unsigned offset, const SiteExchange &inner, SiteExchange &exchange) {
+/// Moves the flags of a set whose members undergo a change.
+static void moveFlags(DataType set, unsigned offset, const SiteChange &inner, SiteChange &change) {
   VariantsOfType variants(set.element());
   for (uint32_t position : seq(set.size())) {
-    std::vector<Rational> member = set.element().valueAt(DynamicAPInt(position));
+    const std::vector<Rational> member = set.element().valueAt(DynamicAPInt(position));
+    std::vector<Rational> changed = member;
     auto applies = [&](const StepSymmetry::Exemption &one) { return one.values[int64_t(member[one.slot].numerator)]; };
     for (unsigned scalar : inner.renamed)
-      if (SmallDomain{inner.value, inner.value + 1}.contains(member[scalar]) &&
-          none_of(variants.unused[scalar], applies))
-        member[scalar] = 2 * inner.value + 1 - member[scalar].numerator;
-    for (auto [a, b] : inner.swapped)
-      std::swap(member[a], member[b]);
-    if (auto image = int64_t(*set.element().positionOf(member)); image > position)
-      exchange.swapped.emplace_back(offset + position, offset + image);
+      if (auto image = inner.values.find(int64_t(member[scalar].numerator));
+          image != inner.values.end() && none_of(variants.unused[scalar], applies))
+        changed[scalar] = DynamicAPInt(image->second);
+    for (auto [from, to] : inner.moved)
+      changed[to] = member[from];
+    if (auto image = int64_t(*set.element().positionOf(changed)); image != position)
+      change.moved.emplace_back(offset + position, offset + image);
   }
 }
 
-static void addExchange(DataType type, unsigned offset, size_t site, SiteExchange &exchange) {
+static void addChange(DataType type, unsigned offset, size_t site, SiteChange &change) {
   if (type.isScalar())
-    return exchange.renamed.push_back(offset);
+    return change.renamed.push_back(offset);
   if (type.isSet()) {
-    SiteExchange inner{exchange.value};
-    addExchange(type.element(), 0, site, inner);
-    return exchangeFlags(type, offset, inner, exchange);
+    SiteChange inner{change.values};
+    addChange(type.element(), 0, site, inner);
+    return moveFlags(type, offset, inner, change);
   }
   if (hasItems(type))
-    return addExchange(type.part(1), offset + 1, site + 1, exchange);
+    return addChange(type.part(1), offset + 1, site + 1, change);
   if (type.isArray() && site == 0) {
-    for (unsigned scalar : seq(type.offsetOf(exchange.value), type.offsetOf(exchange.value + 1)))
-      exchange.swapped.emplace_back(offset + scalar, offset + scalar + type.offsetOf(1));
+    for (auto [from, to] : change.values)
+      for (unsigned scalar : seq<unsigned>(type.element().scalarCount()))
+        change.moved.emplace_back(offset + type.offsetOf(from) + scalar, offset + type.offsetOf(to) + scalar);
   } else if (type.isArray()) {
     for (uint32_t element : seq(type.size()))
-      addExchange(type.element(), offset + type.offsetOf(element), site - 1, exchange);
+      addChange(type.element(), offset + type.offsetOf(element), site - 1, change);
   } else {
     uint32_t field = type.hasVariants();
     while (site >= sitesOf(type.part(field)).size())
       site -= sitesOf(type.part(field++)).size();
-    addExchange(type.part(field), offset + type.offsetOf(field), site, exchange);
+    addChange(type.part(field), offset + type.offsetOf(field), site, change);
   }
 }
 
-SiteExchange TypedSlots::exchangeAt(size_t site, int64_t value) const {
-  SiteExchange exchange{value};
-  addExchange(type, 0, site, exchange);
-  for (auto &pair : exchange.swapped)
+SiteChange TypedSlots::changeAt(size_t site, ValueRenaming values) const {
+  SiteChange change{std::move(values)};
+  addChange(type, 0, site, change);
+  for (auto &pair : change.moved)
     pair = {slots[pair.first], slots[pair.second]};
-  for (unsigned &scalar : exchange.renamed)
+  for (unsigned &scalar : change.renamed)
     scalar = slots[scalar];
-  return exchange;
+  return change;
 }
 
 //===----------------------------------------------------------------------===//
@@ -219,7 +221,7 @@ DeclaredData::DeclaredData(const ProgramSystem &system, const StepPlan &plan, co
       declared.sites = sitesOf(declared.type);
       for (auto [site, values] : enumerate(declared.sites))
         if (values.high == Largest)
-          for (unsigned slot : declared.exchangeAt(site, 0).renamed)
+          for (unsigned slot : declared.changeAt(site, {}).renamed)
             values = {std::max(values.low, slots[slot].domain.low), std::min(values.high, slots[slot].domain.high)};
       addVariants(declared, plan.components[system.variables[declared.first].component], slots);
     }

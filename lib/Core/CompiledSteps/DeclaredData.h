@@ -1,8 +1,8 @@
 //===- DeclaredData.h - Where the variables of the source can hold identities -===//
 //
 // A *site* is a place in a type at which the identity of a thread could stand: a scalar, or the index of an array. The
-// type `set<Message>[3]` has one for its index, and one for each member of Message. To exchange two identities at a
-// site moves some slots, or renames their values. Exchanges at different sites commute.
+// type `set<Message>[3]` has one for its index, and one for each member of Message. To permute the identities at a
+// site moves some slots, or renames their values. Permutations at different sites commute.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,17 +13,19 @@
 
 namespace tenon {
 
-/// What it does to exchange `value` and `value + 1` at one site.
-struct SiteExchange {
-  int64_t value = 0;
-  std::vector<std::pair<unsigned, unsigned>> swapped = {};
+/// What a permutation of identities does at one site.
+struct SiteChange {
+  ValueRenaming values;
+  std::vector<std::pair<unsigned, unsigned>> moved = {}; ///< The first of each pair goes to the second, all at once.
   std::vector<unsigned> renamed = {};
+  /// If there are any, each renamed slot has one, beside those that its type gives it.
+  std::vector<StepSymmetry::Exemption> exemptions = {};
 };
 
 /// A variable of the source, which is a run of the system's. Its slots are neighbors.
 struct TypedSlots {
   /// Its slots are those of the system.
-  SiteExchange exchangeAt(size_t site, int64_t value) const;
+  SiteChange changeAt(size_t site, ValueRenaming values) const;
 
   VariableId first = 0;
   DataType type;

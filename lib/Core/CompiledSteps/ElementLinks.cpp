@@ -2,6 +2,8 @@
 
 #include "ElementLinks.h"
 
+#include "StepCases.h"
+
 #include "tenon/Core/Program/StepParts.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -16,24 +18,24 @@ namespace {
 
 /// Finds the links of one step.
 struct ElementLinker {
-  using Formula = SlotFormulas::Formula;
   enum Use : uint32_t { Read = 1, Written, Copied };
 
   void run();
-  void visit(Term term, Formula context);
+  void visit(Term term);
   std::optional<VariableId> arrayAccessedBy(Term access) const;
-  void linkAccess(Term access, Formula context);
+  void linkAccess(Term access);
   void linkSources(Term store, Term source);
   uint32_t roleOf(Use use, VariableId array, std::optional<VariableId> other) const;
 
   const ProgramSystem &system;
   const ValueMatching &values;
-  SymmetryProof &proof;
-  SlotFormulas &formulas;
+  const PlaceProof &places;
   ArrayRef<uint32_t> ranks; ///< The position of each variable within its component, which copies have in common.
   const StaticStep &step;
   uint32_t number;
-  TermFormulas terms = proof.formulasOf(step);
+  StepCases terms;
+  /// The term that is being visited matters only where these are met. That keeps a computed index within its row.
+  SmallVector<StepCases::Condition, 8> context = {};
   DenseSet<Term> visited{};
   std::set<DataLink> links = {};
   std::optional<VariableId> assigned = {}; ///< The variable whose new value is being visited.
@@ -58,26 +60,26 @@ uint32_t ElementLinker::roleOf(Use use, VariableId array, std::optional<Variable
   return use + Copied * (ranks[array] + ranks.size() * (other ? ranks[*other] + 1 : 0));
 }
 
-void ElementLinker::linkAccess(Term access, Formula context) {
+void ElementLinker::linkAccess(Term access) {
   std::optional<VariableId> array = arrayAccessedBy(access);
-  Formula index = terms.of(access->operand(1));
-  bool isFixed = formulas.valuesOf(index).size() == 1;
+  Term index = access->operand(1);
+  bool isFixed = terms.valuesOf(index).size() == 1;
   // A step may fail just because a computed index has left its row.
   if (!array || (step.fails && !isFixed))
     return;
   Use use = access->op() == TermOp::Select ? Read : Written;
-  SmallVector<SlotFormulas::Case, 4> path;
-  formulas.forEachCase(isFixed ? 1 : context, index, path, [&](int64_t position, ArrayRef<SlotFormulas::Case> cases) {
-    if (static_cast<uint64_t>(position) >= system.variables[*array].sort.length)
-      return;
-    KindAndValue element(values.kindOfIndices(*array), position);
-    links.insert({number, roleOf(use, *array, std::nullopt), element, element});
-    for (auto [slot, value] : cases) {
-      KindAndValue cause(values.kindOfValues(number, slot), proof.domainOf(step, slot).low + value);
-      VariableId owner = slot < proof.domains.size() ? proof.variableOf(slot) : *array;
-      links.insert({number, roleOf(use, *array, owner), element, cause});
-    }
-  });
+  terms.forEachCase(index, ArrayRef(context).take_front(isFixed ? 0 : context.size()),
+                    [&](int64_t position, ArrayRef<StepCases::Case> cases) {
+                      if (static_cast<uint64_t>(position) >= system.variables[*array].sort.length)
+                        return;
+                      KindAndValue element(values.kindOfIndices(*array), position);
+                      links.insert({number, roleOf(use, *array, std::nullopt), element, element});
+                      for (auto [slot, value] : cases) {
+                        KindAndValue cause(values.kindOfValues(number, slot), value);
+                        VariableId owner = slot < places.domains.size() ? places.variableOf(slot) : *array;
+                        links.insert({number, roleOf(use, *array, owner), element, cause});
+                      }
+                    });
 }
 
 /// A loop within one step uses all elements, and only this tells which of them belong together.
@@ -86,7 +88,7 @@ void ElementLinker::linkSources(Term store, Term source) {
     std::optional<VariableId> array = access->op() == op ? arrayAccessedBy(access) : std::nullopt;
     if (!array)
       return std::nullopt;
-    SmallVector<int64_t, 4> positions = formulas.valuesOf(terms.of(access->operand(1)));
+    SmallVector<int64_t, 4> positions = terms.valuesOf(access->operand(1));
     if (positions.size() != 1)
       return std::nullopt;
     return KindAndValue(values.kindOfIndices(*array), positions.front());
@@ -103,32 +105,31 @@ void ElementLinker::linkSources(Term store, Term source) {
   }
 }
 
-/// The term matters only where the context holds. That keeps a computed index within its row.
-void ElementLinker::visit(Term term, Formula context) {
+void ElementLinker::visit(Term term) {
   if (term->operands().empty() || !visited.insert(term).second)
     return;
-  auto given = [&](Term condition, bool holds) {
-    Formula formula = terms.of(condition);
-    return formulas.apply(TermOp::And, {context, holds ? formula : formulas.apply(TermOp::Not, formula)});
-  };
   TermOp op = term->op();
   if (op == TermOp::IfThenElse) {
-    visit(term->operand(0), context);
+    visit(term->operand(0));
     for (unsigned branch : {2U, 1U}) {
       Term value = term->operand(branch);
-      visit(value, given(term->operand(0), branch == 1));
+      context.emplace_back(term->operand(0), branch == 1);
+      visit(value);
+      context.pop_back();
       if (value->op() == TermOp::Store && is_contained(term->operands(), value->operand(0)))
         linkSources(value, term->operand(0));
     }
     return;
   }
   if (op == TermOp::Select || op == TermOp::Store)
-    linkAccess(term, context);
+    linkAccess(term);
   if (op == TermOp::Store)
     linkSources(term, term->operand(2));
-  Formula inner = op == TermOp::And || op == TermOp::Or ? given(term, op == TermOp::And) : context;
+  bool isJunction = op == TermOp::And || op == TermOp::Or;
+  context.append(isJunction, {term, op == TermOp::And});
   for (Term operand : term->operands())
-    visit(operand, inner);
+    visit(operand);
+  context.pop_back_n(isJunction);
 }
 
 void ElementLinker::run() {
@@ -139,25 +140,32 @@ void ElementLinker::run() {
     for (Term conjunct : waits->op() == TermOp::And ? waits->operands() : ArrayRef(waits))
       visited.insert(conjunct);
   }
-  visit(step.step.guard, 1);
+  visit(step.step.guard);
+  context.emplace_back(step.step.guard, true);
   for (SystemStep::Update update : step.step.updates) {
     assigned = update.variable;
-    visit(update.value, terms.of(step.step.guard));
+    visit(update.value);
   }
 }
 
-std::vector<DataLink> linksToElements(const ProgramSystem &system, ArrayRef<StaticStep> steps,
-                                      const ValueMatching &values, SymmetryProof &proof, SlotFormulas &formulas) {
+std::vector<DataLink> linksToElements(const SymmetrySubject &subject, const ValueMatching &values,
+                                      const Budget &budget) {
   constexpr size_t MaxLinks = 200'000;
+  constexpr Work WorkOfTerm = 40, MaxWork = 300 * WorkPerMillisecond;
+  const ProgramSystem &system = subject.system;
   std::vector<uint32_t> counts(system.components.size()), ranks(system.variables.size());
   for (auto [variable, rank] : zip(system.variables, ranks))
     rank = counts[variable.component]++;
   std::vector<DataLink> links;
-  for (uint32_t number = 0; number < steps.size(); ++number) {
-    ElementLinker linker{system, values, proof, formulas, ranks, steps[number], number};
+  Work work = 0;
+  for (auto [number, step] : enumerate(subject.steps)) {
+    ElementLinker linker{
+        system, values, subject.places, ranks, step, uint32_t(number), {subject.slots, subject.places.domains, step}};
     linker.run();
     append_range(links, linker.links);
-    if (links.size() > MaxLinks || formulas.hasGivenUp())
+    work += WorkOfTerm * linker.terms.work;
+    if (links.size() > MaxLinks || work > MaxWork ||
+        budget.spend(WorkOfTerm * linker.terms.work) != Budget::Limit::None)
       return {};
   }
   return links;

@@ -2,14 +2,38 @@
 
 #include "RealSteps.h"
 
+#include "tenon/Core/Program/Expansion.h"
+
 using namespace llvm;
 
 namespace tenon {
 
+/// The counterpart of each step. It is empty unless these are a permutation. Steps without any fill the gaps.
+static std::vector<uint32_t> permutationOfSteps(const StepSymmetry &symmetry) {
+  BitVector isTaken(symmetry.counterparts.size());
+  for (ArrayRef<uint32_t> counterparts : symmetry.counterparts)
+    for (uint32_t other : counterparts) {
+      if (counterparts.size() > 1 || isTaken[other])
+        return {};
+      isTaken.set(other);
+    }
+  std::vector<uint32_t> images;
+  int gap = -1;
+  for (ArrayRef<uint32_t> counterparts : symmetry.counterparts) {
+    if (counterparts.empty())
+      gap = isTaken.find_first_unset_in(gap + 1, isTaken.size());
+    images.push_back(counterparts.empty() ? gap : counterparts.front());
+  }
+  return images;
+}
+
 RealSteps::RealSteps(StepTable &steps, const StepReducers &shared)
     : table(steps), reducers(shared), runner(steps, /*records=*/false) {
-  if (!reducers.representatives || table.plan.reductions->symmetries.front().steps.empty())
+  if (!reducers.representatives || needsExpansion(table.system))
     return;
+  for (const StepSymmetry &symmetry : table.plan.reductions->symmetries)
+    if (permutations.emplace_back(permutationOfSteps(symmetry)).empty())
+      return;
   for (const StaticStep &step : table.plan.reductions->steps) {
     real.push_back(&table.compiledOf(step));
     numbers[real.back()] = real.size() - 1;
@@ -90,7 +114,7 @@ void RealSteps::append(const StepRunner::Trail &taken, ArrayRef<uint32_t> symmet
     return append_range(applied, symmetries);
   for (uint32_t symmetry : symmetries) {
     std::vector<const PackedStep *> before = real;
-    for (auto [step, image] : zip(before, table.plan.reductions->symmetries[symmetry].steps))
+    for (auto [step, image] : zip(before, permutations[symmetry]))
       real[image] = step;
   }
 }

@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// Turns the steps between representatives into a run of the system. If the symmetries do not list the counterparts of
-/// steps, it maps each state back and looks for a step to it, in a time that is quadratic in the length of the run.
+/// Turns the steps between representatives into a run of the system. If the counterpart of a step depends on the
+/// state, it maps each state back and looks for a step to it, in a time that is quadratic in the length of the run.
 class RealSteps {
 public:
   using State = std::vector<uint64_t>;
@@ -30,6 +30,7 @@ private:
   StepTable &table;
   const StepReducers &reducers;
   StepRunner runner;
+  std::vector<std::vector<uint32_t>> permutations; ///< Those of the steps, by symmetry.
   llvm::DenseMap<const PackedStep *, uint32_t> numbers;
   std::vector<const PackedStep *> real; ///< By the number of a step of the present representative.
   std::vector<uint32_t> applied;        ///< Without `real`, these are all symmetries so far.

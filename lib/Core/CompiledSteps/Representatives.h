@@ -145,7 +145,7 @@ private:
           isTie = false;
         }
       }
-      if (renames || move.renamed.empty()) {
+      if (renames || (move.renamed.empty() && move.sets.empty())) {
         std::copy_n(least, words<Words>(), state);
         return best;
       }

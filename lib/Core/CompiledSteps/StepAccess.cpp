@@ -4,6 +4,7 @@
 
 #include "tenon/Core/Program/StepParts.h"
 
+#include "tenon/Core/CompiledSteps/SystemRules.h"
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Core/Program/StepConditions.h"
@@ -233,7 +234,7 @@ StepAccess StepSlots::accessOf(const SystemStep &step, ArrayRef<StaticStep::Boun
 //===----------------------------------------------------------------------===//
 
 /// The first choice is the leader's.
-void StepSlots::addSteps(const ProgramTransition &transition, ArrayRef<Choice> choices, std::optional<uint32_t> reader,
+void StepSlots::addSteps(const SystemRules &rules, const SystemRule &rule, ArrayRef<Choice> choices,
                          std::vector<StaticStep> &list) {
   Place place = initialPlace(system);
   for (uint64_t combination = 0;; ++combination) {
@@ -244,7 +245,7 @@ void StepSlots::addSteps(const ProgramTransition &transition, ArrayRef<Choice> c
     }
     if (rest != 0)
       return;
-    std::vector<SystemStep> steps = stepsLedBy(system, place, choices.front().component, transition, reader);
+    std::vector<SystemStep> steps = rules.stepsOf(rule, place);
     for (auto [variant, step] : enumerate(steps)) {
       auto parts = to_vector<4>(map_range(choices, std::mem_fn(&Choice::component)));
       for (uint32_t memory : memoriesOf(system, step.movers))
@@ -259,7 +260,7 @@ void StepSlots::addSteps(const ProgramTransition &transition, ArrayRef<Choice> c
       }
       if (step.guard == system.terms->boolean(false))
         continue;
-      StaticStep &added = list.emplace_back(StaticStep{std::move(step), {}, reader, bounds, {}});
+      StaticStep &added = list.emplace_back(StaticStep{std::move(step), {}, rule.reader, bounds, {}});
       added.variant = variant;
       added.access = accessOf(added.step, bounds);
       added.fails = is_contained(ArrayRef(added.step.target).take_front(system.components.size()), ErrorLocation);
@@ -277,65 +278,29 @@ std::optional<std::vector<StaticStep>> StepSlots::listSteps(size_t most) {
   std::vector<StaticStep> list;
   if (is_contained(ArrayRef<Location>(initialPlace(system)).take_front(count), ErrorLocation))
     return list;
-  std::map<LabelId, std::map<uint32_t, Choice>> readers, followers;
-  DenseMap<LabelId, unsigned> channelUsers;
-  for (uint32_t component = 0; component < count; ++component) {
-    const Program &program = system.components[component];
-    for (LabelId label : program.channels)
-      ++channelUsers[label];
-    for (LabelId label : program.events)
-      followers[label].emplace(component, Choice{component, {}});
-    for (const ProgramTransition &transition : program.transitions) {
-      const ProgramAction &action = transition.action;
-      if (action.kind != ActionKind::Read &&
-          (action.kind != ActionKind::Event || !binary_search(program.events, action.label)))
-        continue;
-      auto &users = (action.kind == ActionKind::Read ? readers : followers)[action.label];
-      Choice &choice = users.emplace(component, Choice{component, {}}).first->second;
-      if (choice.locations.empty() || choice.locations.back() != transition.from)
-        choice.locations.push_back(transition.from);
-    }
-  }
-  Choice monitor{count, {ErrorLocation}};
-  bool isEverUrgent = watchesSteps(system);
-  if (isEverUrgent) // No search goes on behind a breach.
-    monitor.locations.clear();
-  for (Location at = 0; system.monitor && at < system.monitor->program.locations.size(); ++at) {
+  Choice monitor{count, {}};
+  if (!watchesSteps(system)) // No search goes on behind a breach.
+    monitor.locations.push_back(ErrorLocation);
+  for (Location at = 0; system.monitor && at < system.monitor->program.locations.size(); ++at)
     monitor.locations.push_back(at);
-    isEverUrgent |= monitorWaits(system, at) != system.terms->boolean(true);
-  }
+
+  SystemRules rules(system);
   uint64_t tried = 0;
-  auto add = [&](uint32_t leader, const ProgramTransition &transition, const Choice *reader) {
-    LabelId label = transition.action.label, seen = system.visible(label);
-    SmallVector<Choice, 3> choices{{leader, {transition.from}}};
-    if (reader)
-      choices.push_back(*reader);
-    for (const auto &[component, follower] : followers[label])
-      if (label != LabelTable::Tau && component != leader && (!reader || component != reader->component))
-        choices.push_back(follower);
-    if (system.monitor && leader != count &&
-        (isEverUrgent || binary_search(system.monitor->program.events, seen) ||
-         binary_search(system.monitor->program.channels, seen)))
+  for (const SystemRule &rule : rules.all()) {
+    SmallVector<Choice, 3> choices{{rule.component, {rule.transition->from}}};
+    for (const SystemRule::Partner *partner : rule.partners)
+      choices.push_back({partner->component, SmallVector<Location, 2>(partner->isReady.set_bits())});
+    if (rule.isWatched && rule.component != count)
       choices.push_back(monitor);
     uint64_t combinations = 1;
     for (const Choice &choice : choices)
       combinations = SaturatingMultiply<uint64_t>(combinations, choice.locations.size());
-    tried = SaturatingAdd(tried, combinations);
-    if (combinations != 0 && tried <= most)
-      addSteps(transition, choices, reader ? std::optional(reader->component) : std::nullopt, list);
-  };
-  for (uint32_t leader = 0; leader < locationCount && tried <= most; ++leader)
-    for (const ProgramTransition &transition : programAt(system, leader).transitions) {
-      if (!leadsSteps(system, leader, transition.action))
-        continue;
-      if (transition.action.kind != ActionKind::Write || channelUsers.lookup(transition.action.label) < 2)
-        add(leader, transition, nullptr);
-      else
-        for (const auto &[component, reader] : readers[transition.action.label])
-          if (component != leader)
-            add(leader, transition, &reader);
-    }
-  return tried <= most ? std::optional(std::move(list)) : std::nullopt;
+    if ((tried = SaturatingAdd(tried, combinations)) > most)
+      return std::nullopt;
+    if (combinations != 0)
+      addSteps(rules, rule, choices, list);
+  }
+  return list;
 }
 
 } // namespace tenon

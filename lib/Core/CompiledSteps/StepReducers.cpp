@@ -80,8 +80,9 @@ StepReducers::StepReducers(StepTable &table) {
   representatives.emplace(table.system, table.layout, reductions->symmetries);
   const BitVector &ending = facts ? *reductions->advances : reductions->isEager;
   representsAll = !reductions->canFail || all_of(reductions->symmetries, [&](const StepSymmetry &symmetry) {
-    return all_of(ending.set_bits(),
-                  [&](unsigned step) { return !symmetry.steps.empty() && ending[symmetry.steps[step]]; });
+    return all_of(ending.set_bits(), [&](unsigned step) {
+      return all_of(symmetry.counterparts[step], [&](uint32_t other) { return ending[other]; });
+    });
   });
 }
 

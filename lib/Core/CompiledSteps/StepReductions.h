@@ -7,7 +7,12 @@
 #include "tenon/Core/CompiledSteps/StepAccess.h"
 #include "tenon/Core/CompiledSteps/StepPlan.h"
 
+#include <map>
+
 namespace tenon {
+
+/// A permutation of all numbers. It lists those that it moves, each with its image.
+using ValueRenaming = std::map<int64_t, int64_t>;
 
 /// A map of states under which each step has a counterpart that does the same. Values count from the least of their
 /// slot, so that the monitor's ERROR is 0.
@@ -34,8 +39,9 @@ struct StepSymmetry {
 
   std::vector<Image> images;   ///< By slot.
   std::vector<SortedSet> sets; ///< These are sorted again in the image, one after the other.
-  /// The counterpart of each step. This is a permutation, or empty if the counterparts may depend on the state.
-  std::vector<uint32_t> steps;
+  /// For each step, the steps that do to the image of a state what it does to the state. It may depend on the state
+  /// which of them does. A step that is never taken behind a symmetry may have none.
+  std::vector<llvm::SmallVector<uint32_t, 1>> counterparts;
   unsigned order = 2; ///< It exchanges two threads, or rotates so many.
   std::string description;
 };
@@ -75,23 +81,14 @@ std::vector<SmallDomain> findReachedValues(const ProgramSystem &system, const St
 /// Computes StepReductions::advances. Each loop loses the step that has the most conflicts.
 llvm::BitVector findAdvancingSteps(const ProgramSystem &system, const StepReductions &reductions);
 
-/// Finds exchanges and rotations of copies of a component, and proves them. Its work is bounded.
-std::vector<StepSymmetry> findSymmetries(const ProgramSystem &system, const StepPlan &plan, const StepSlots &slots,
-                                         llvm::ArrayRef<StaticStep> steps, const Budget &budget);
-
-/// Fills the symmetries and asymmetries. It takes those of findSymmetries(), or else exchanges that follow the declared
-/// types of the variables, whichever join more copies. For the latter, binders and choices may stay. Its work is
-/// bounded.
+/// Fills the symmetries and asymmetries. It guesses exchanges and rotations of the copies of a component, and proves
+/// them. Its work is bounded.
 void addSymmetries(const ProgramSystem &system, const StepPlan &plan, StepReductions &reductions, const Budget &budget);
 
 /// Fills StaticStep::roles.
 void addRoles(const ProgramSystem &system, llvm::MutableArrayRef<StaticStep> steps);
 /// Whether a symmetry maps shared variables, buffers and the marks of locations to their like.
 bool keepsKinds(const ProgramSystem &system, const StepSlots &slots, const StepSymmetry &symmetry);
-
-/// Threads are started one after the other, so they are alike only once all have begun. Representatives applies no
-/// symmetry before that, and their first steps need no counterparts. Here these do nothing.
-std::vector<StaticStep> withEmptyStarts(const ProgramSystem &system, std::vector<StaticStep> steps);
 
 } // namespace tenon
 

@@ -1,6 +1,8 @@
-//===- StepSymmetries.cpp - Finding the symmetries of threads -------------===//
+//===- StepSymmetries.cpp - Guessing symmetries from the constants of steps -===//
 
 #include "ElementLinks.h"
+#include "StepCases.h"
+#include "SymmetryProof.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -13,13 +15,11 @@ namespace tenon {
 
 namespace {
 
-class SymmetryFinder {
+class ConstantGuesser {
 public:
-  SymmetryFinder(const ProgramSystem &source, const StepPlan &given, const StepSlots &numbers, ArrayRef<StaticStep> all,
-                 PlaceMatching &matching, const Budget &budget)
-      : system(source), slots(numbers), steps(all), places(matching), formulas(budget),
-        proof(source, given, numbers, formulas), values(source, numbers, all, proof, formulas),
-        isWritten(numbers.size()), orbits(source.components.size()) {
+  ConstantGuesser(const SymmetrySubject &given, PlaceMatching &matching, const Budget &limits)
+      : subject(given), budget(limits), places(matching), circuit(SymmetryProof::MaxWork, limits),
+        proof(given, circuit), values(given), isWritten(slots.size()), orbits(system.components.size()) {
     for (const StaticStep &step : steps)
       isWritten |= step.access.writes;
   }
@@ -37,15 +37,18 @@ private:
   bool keepsConstants(const StepSymmetry &symmetry) const;
   std::map<VariableId, std::vector<SystemStep::Update>> findResets(const StepSymmetry &symmetry,
                                                                    const PlaceMatch &match) const;
-  void exempt(StepSymmetry &symmetry, VariableId variable, SystemStep::Update flag) const;
-  bool matchSteps(StepSymmetry &symmetry, const PlaceMatch &match);
+  void exempt(StateMap &map, VariableId variable, SystemStep::Update flag) const;
+  bool hasGivenUp() const;
 
-  const ProgramSystem &system;
-  const StepSlots &slots;
-  ArrayRef<StaticStep> steps;
+  const SymmetrySubject &subject;
+  const ProgramSystem &system = subject.system;
+  const StepSlots &slots = subject.slots;
+  ArrayRef<StaticStep> steps = subject.steps;
+  const Budget &budget;
   PlaceMatching &places;
-  SlotFormulas formulas;
+  Circuit circuit;
   SymmetryProof proof;
+  Work usefulWork = 0; ///< What the circuit had done when the limit on work in vain last began anew.
   ValueMatching values;
   BitVector isWritten;
   IntEqClasses orbits;                   ///< Of the components, under what has been found.
@@ -56,14 +59,14 @@ private:
 } // namespace
 
 /// If what never changes is not its own image, the image of a reachable state is never reachable, and nothing is saved.
-bool SymmetryFinder::keepsConstants(const StepSymmetry &symmetry) const {
+bool ConstantGuesser::keepsConstants(const StepSymmetry &symmetry) const {
   auto initialOf = [&](unsigned slot) -> std::optional<int64_t> {
-    VariableId id = proof.variableOf(slot);
+    VariableId id = subject.places.variableOf(slot);
     Term initial = system.variables[id].initial;
     if (!initial || !variablesOf(initial).empty())
       return std::nullopt;
     Rational value = evaluate(initial, [](VariableId) { return DataValue(); }).elements[slot - slots.slotOf(id)];
-    SmallDomain domain = proof.domains[slot];
+    SmallDomain domain = subject.places.domains[slot];
     return domain.contains(value) ? std::optional(static_cast<int64_t>(value.numerator) - domain.low) : std::nullopt;
   };
   for (unsigned slot = slots.slotOf(0); slot < slots.size(); ++slot) {
@@ -89,20 +92,21 @@ static Term constantStored(Term value) {
 
 /// A variable that holds identities is often reset to the first one, as in `locked = false; owner = 0;` or when a queue
 /// moves up. The result has such variables, each with the other assignments that may say that it means nothing now.
-std::map<VariableId, std::vector<SystemStep::Update>> SymmetryFinder::findResets(const StepSymmetry &symmetry,
-                                                                                 const PlaceMatch &match) const {
+std::map<VariableId, std::vector<SystemStep::Update>> ConstantGuesser::findResets(const StepSymmetry &symmetry,
+                                                                                  const PlaceMatch &match) const {
   std::map<VariableId, std::vector<SystemStep::Update>> resets;
   for (const auto &[sources, targets] : match.steps)
     for (auto [source, target] : zip(sources, targets))
       for (SystemStep::Update update : steps[source].step.updates) {
         const StepSymmetry::Image &image = symmetry.images[slots.slotOf(update.variable)];
-        SmallDomain domain = proof.domains[image.slot];
-        Term constant = image.values.empty() ? nullptr : constantStored(update.value);
+        SmallDomain domain = subject.places.domains[image.slot];
+        const DeclaredData::Slot &declared = subject.data.slots[image.slot];
+        Term constant = image.values.empty() || !declared.unused.empty() ? nullptr : constantStored(update.value);
         if (!constant || !domain.contains(constant->constant()))
           continue;
         auto value = static_cast<uint32_t>(static_cast<int64_t>(constant->constant().numerator) - domain.low);
         if (image(value) == value || none_of(steps[target].step.updates, [&](SystemStep::Update other) {
-              return other.variable == proof.variableOf(image.slot) && constantStored(other.value) == constant;
+              return other.variable == subject.places.variableOf(image.slot) && constantStored(other.value) == constant;
             }))
           continue;
         const ProgramVariable &variable = system.variables[update.variable];
@@ -110,7 +114,7 @@ std::map<VariableId, std::vector<SystemStep::Update>> SymmetryFinder::findResets
           unsigned slot = slots.slotOf(flag.variable);
           if (system.variables[flag.variable].component != variable.component ||
               flag.value->sort().kind == SortKind::Array || !symmetry.images[slot].values.empty() ||
-              proof.domains[slot].size() > SlotFormulas::MaxCases ||
+              subject.places.domains[slot].size() > StepCases::MaxCases ||
               (variable.sort.kind != SortKind::Array && !constantStored(flag.value)))
             continue;
           std::vector<SystemStep::Update> &flags = resets[update.variable];
@@ -122,116 +126,97 @@ std::map<VariableId, std::vector<SystemStep::Update>> SymmetryFinder::findResets
 }
 
 /// A number means nothing while the flag has the value that it got, and an element while the flag does not count it.
-void SymmetryFinder::exempt(StepSymmetry &symmetry, VariableId variable, SystemStep::Update flag) const {
+void ConstantGuesser::exempt(StateMap &map, VariableId variable, SystemStep::Update flag) const {
   unsigned first = slots.slotOf(variable), flagSlot = slots.slotOf(flag.variable);
-  SmallDomain domain = proof.domains[flagSlot];
+  SmallDomain domain = subject.places.domains[flagSlot];
+  std::vector<StepSymmetry::Exemption> exemptions;
   for (unsigned slot = first; slot < slots.slotOf(variable + 1); ++slot) {
     BitVector exempting(domain.size());
     for (int64_t value = domain.low; value <= domain.high; ++value)
       exempting[value - domain.low] = system.variables[variable].sort.kind == SortKind::Array
                                           ? value <= slot - first
                                           : constantStored(flag.value)->constant().numerator == value;
-    symmetry.images[slot].exemptions.push_back({flagSlot, std::move(exempting)});
+    exemptions.push_back({flagSlot, std::move(exempting)});
   }
+  for (std::vector<StateMap::Site> &sites : map.sites)
+    for (StateMap::Site &site : sites)
+      if (!site.change.renamed.empty() && site.change.renamed.front() == first)
+        site.change.exemptions = exemptions;
 }
 
-bool SymmetryFinder::matchSteps(StepSymmetry &symmetry, const PlaceMatch &match) {
-  BitVector concerned(slots.size());
-  for (auto [slot, image] : enumerate(symmetry.images)) {
-    if (image.slot != slot || !image.values.empty())
-      concerned.set(slot);
-    for (const StepSymmetry::Exemption &exemption : image.exemptions)
-      concerned.set(exemption.slot);
-  }
-  symmetry.steps.resize(steps.size());
-  for (const auto &group : match.steps) {
-    SmallVector<uint32_t, 2> targets = group.second;
-    for (uint32_t source : group.first) {
-      const StaticStep &step = steps[source];
-      bool stays = !step.access.reads.anyCommon(concerned) && !step.access.writes.anyCommon(concerned);
-      std::vector<StepSymmetry::Image> inputs = values.inputsOf(source);
-      auto *target = find_if(targets, [&](uint32_t number) {
-        return (stays && number == source) || proof.corresponds(symmetry.images, inputs, step, steps[number]);
-      });
-      if (target == targets.end())
-        return false;
-      symmetry.steps[source] = *target;
-      targets.erase(target);
-    }
-  }
-  return true;
+bool ConstantGuesser::hasGivenUp() const {
+  constexpr Work MaxWorkInVain = 250 * WorkPerMillisecond;
+  return circuit.hasGivenUp() || circuit.work() > usefulWork + MaxWorkInVain;
 }
 
-std::string SymmetryFinder::describeThreads(const StepSymmetry &symmetry, ArrayRef<uint32_t> cycle) const {
-  auto namesOf = [&](ArrayRef<uint32_t> threads, StringRef separator) {
-    return join(map_range(threads, [&](uint32_t thread) { return system.components[thread].name; }), separator) + "\n";
-  };
-  std::vector<uint32_t> others;
+std::string ConstantGuesser::describeThreads(const StepSymmetry &symmetry, ArrayRef<uint32_t> cycle) const {
+  std::vector<StringRef> others;
   for (ArrayRef<uint32_t> threads : places.copies())
     for (uint32_t thread : threads)
       if (symmetry.images[thread].slot != thread && !is_contained(cycle, thread))
-        others.push_back(thread);
-  return (cycle.size() == 2 ? "exchange " + namesOf(cycle, " and ") : "rotate " + namesOf(cycle, ", ")) +
-         (others.empty() ? "" : "  with the components " + namesOf(others, ", "));
+        others.push_back(system.components[thread].name);
+  return (cycle.size() == 2 ? "exchange " : "rotate ") + subject.namesOf(cycle) + "\n" +
+         (others.empty() ? "" : "  with the components " + join(others, ", ") + "\n");
 }
 
-std::optional<StepSymmetry> SymmetryFinder::prove(const PlaceMatch &match) {
-  std::optional<std::vector<StepSymmetry::Image>> guess = values.extend(match);
-  if (!guess)
+std::optional<StepSymmetry> ConstantGuesser::prove(const PlaceMatch &match) {
+  constexpr uint32_t AllSites = 1;
+  std::optional<StateMap> guess = values.extend(match);
+  std::optional<StepSymmetry> plain = guess ? subject.imagesUnder(*guess, AllSites) : std::nullopt;
+  if (!plain)
     return std::nullopt;
-  StepSymmetry plain;
-  plain.images = std::move(*guess);
   std::vector<uint32_t> key;
-  for (const StepSymmetry::Image &image : plain.images) {
+  for (const StepSymmetry::Image &image : plain->images) {
     key.push_back(image.slot);
     key.push_back(image.values.size());
     append_range(key, image.values);
   }
-  if (!tried.insert(std::move(key)).second || !proof.keepsPlaces(plain) || !keepsConstants(plain))
+  if (!tried.insert(std::move(key)).second || !keepsConstants(*plain))
     return std::nullopt;
-  proof.exemptDead(plain);
-  std::map<VariableId, std::vector<SystemStep::Update>> resets = findResets(plain, match);
+  std::map<VariableId, std::vector<SystemStep::Update>> resets = findResets(*plain, match);
   size_t choices = 0;
   for (const std::vector<SystemStep::Update> &flags : make_second_range(resets))
     choices = std::max(choices, flags.size());
   for (size_t choice = 0; choice <= choices; ++choice) { // The last choice exempts nothing.
-    StepSymmetry symmetry = plain;
+    StateMap map = *guess;
     for (const auto &[variable, flags] : resets)
       if (choice < choices)
-        exempt(symmetry, variable, flags[choice % flags.size()]);
-    if ((choice == choices || proof.keepsPlaces(symmetry)) && matchSteps(symmetry, match))
+        exempt(map, variable, flags[choice % flags.size()]);
+    if (std::optional<StepSymmetry> symmetry = subject.imagesUnder(map, AllSites); symmetry && proof.proves(map)) {
+      symmetry->counterparts = proof.counterpartsOfSteps();
       return symmetry;
+    }
   }
   return std::nullopt;
 }
 
 /// The match takes each thread of the cycle to the next. A symmetry saves so much that the limits on work start anew.
-bool SymmetryFinder::attempt(PlaceMatching &graph, const PlaceMatch &match, ArrayRef<uint32_t> cycle) {
+bool ConstantGuesser::attempt(PlaceMatching &graph, const PlaceMatch &match, ArrayRef<uint32_t> cycle) {
   std::optional<StepSymmetry> symmetry = prove(match);
   if (!symmetry)
     return false;
   symmetry->order = cycle.size();
-  symmetry->description = describeThreads(*symmetry, cycle) + proof.describeData(*symmetry);
+  symmetry->description = describeThreads(*symmetry, cycle) + subject.places.describeData(*symmetry);
   for (unsigned component = 0; component < system.components.size(); ++component)
     orbits.join(component, symmetry->images[component].slot);
   found.push_back(std::move(*symmetry));
-  formulas.allowMore();
+  usefulWork = circuit.work();
   graph.work = 0;
   return true;
 }
 
-bool SymmetryFinder::isOneOrbit(ArrayRef<uint32_t> threads) const {
+bool ConstantGuesser::isOneOrbit(ArrayRef<uint32_t> threads) const {
   return all_of(threads, [&](uint32_t thread) { return orbits.findLeader(thread) == orbits.findLeader(threads[0]); });
 }
 
-std::optional<PlaceMatch> SymmetryFinder::extend(PlaceMatching &graph, ArrayRef<uint32_t> threads,
-                                                 ArrayRef<uint32_t> images) const {
+std::optional<PlaceMatch> ConstantGuesser::extend(PlaceMatching &graph, ArrayRef<uint32_t> threads,
+                                                  ArrayRef<uint32_t> images) const {
   constexpr uint64_t MaxWorkInVain = 2'000'000;
-  return formulas.hasGivenUp() || graph.work > MaxWorkInVain ? std::nullopt : graph.extend(threads, images);
+  return hasGivenUp() || graph.work > MaxWorkInVain ? std::nullopt : graph.extend(threads, images);
 }
 
 /// Exchanges of neighbors generate all permutations. Where there is none, the copies may form a ring.
-void SymmetryFinder::permuteClass(PlaceMatching &graph, const std::vector<uint32_t> &threads) {
+void ConstantGuesser::permuteClass(PlaceMatching &graph, const std::vector<uint32_t> &threads) {
   std::vector<uint32_t> images = threads;
   bool hasExchange = false;
   for (size_t i = 1; i < threads.size(); ++i) {
@@ -242,7 +227,7 @@ void SymmetryFinder::permuteClass(PlaceMatching &graph, const std::vector<uint32
     std::swap(images[i - 1], images[i]);
     hasExchange |= isOneOrbit(pair);
   }
-  if (hasExchange || threads.size() == 2 || formulas.hasGivenUp())
+  if (hasExchange || threads.size() == 2 || hasGivenUp())
     return;
   std::rotate(images.begin(), images.begin() + 1, images.end());
   if (std::optional<PlaceMatch> match = graph.extend(threads, images))
@@ -251,7 +236,7 @@ void SymmetryFinder::permuteClass(PlaceMatching &graph, const std::vector<uint32
 
 /// In a family with several indices, other members move with the two. The fewest do if the two differ in one index
 /// only. Among those exchanges the nearest is tried first, because states are sorted by exchanges of neighbors.
-void SymmetryFinder::exchangeWithEarlier(PlaceMatching &graph, ArrayRef<uint32_t> threads, size_t position) {
+void ConstantGuesser::exchangeWithEarlier(PlaceMatching &graph, ArrayRef<uint32_t> threads, size_t position) {
   uint32_t thread = threads[position];
   ArrayRef<uint32_t> earlier = threads.take_front(position);
   if (any_of(earlier, [&](uint32_t other) { return isOneOrbit({other, thread}); }))
@@ -269,17 +254,17 @@ void SymmetryFinder::exchangeWithEarlier(PlaceMatching &graph, ArrayRef<uint32_t
 
 /// Links show more of what belongs together, but an accident of the terms can also make them hide a symmetry. So there
 /// are three graphs: one without links, which costs least, one with all, and one without those to constants.
-std::vector<StepSymmetry> SymmetryFinder::run() {
+std::vector<StepSymmetry> ConstantGuesser::run() {
   auto isDone = [&] {
-    return formulas.hasGivenUp() || all_of(places.copies(), [&](ArrayRef<uint32_t> all) { return isOneOrbit(all); });
+    return hasGivenUp() || all_of(places.copies(), [&](ArrayRef<uint32_t> all) { return isOneOrbit(all); });
   };
   for (const std::vector<uint32_t> &threads : places.copies())
     permuteClass(places, threads);
   places.keepCopiesOfOneText(); // The others are too often different to be worth the links.
   if (isDone())
     return std::move(found);
-  formulas.allowMore();
-  std::vector<DataLink> links = linksToElements(system, steps, values, proof, formulas);
+  usefulWork = circuit.work();
+  std::vector<DataLink> links = linksToElements(subject, values, budget);
   size_t elements = links.size();
   append_range(links, values.linksToConstants());
   for (size_t count : {links.size(), elements}) {
@@ -297,28 +282,9 @@ std::vector<StepSymmetry> SymmetryFinder::run() {
   return std::move(found);
 }
 
-std::vector<StaticStep> withEmptyStarts(const ProgramSystem &system, std::vector<StaticStep> steps) {
-  for (StaticStep &step : steps)
-    if (const Program &leader = programAt(system, step.parts.front().component);
-        leader.isSpawned && step.parts.front().from == leader.initial) {
-      step.step.guard = system.terms->boolean(false);
-      step.step.updates.clear();
-      step.parts.truncate(1);
-      step.roles.clear();
-      for (BitVector *slots : {&step.access.reads, &step.access.writes})
-        slots->reset().set(step.parts.front().component);
-    }
-  return steps;
-}
-
-std::vector<StepSymmetry> findSymmetries(const ProgramSystem &system, const StepPlan &plan, const StepSlots &slots,
-                                         ArrayRef<StaticStep> steps, const Budget &budget) {
-  std::vector<StaticStep> changed;
-  if (any_of(system.components, std::mem_fn(&Program::isSpawned)))
-    steps = changed = withEmptyStarts(system, steps);
-  PlaceMatching places(system, steps);
-  return places.copies().empty() ? std::vector<StepSymmetry>()
-                                 : SymmetryFinder(system, plan, slots, steps, places, budget).run();
+std::vector<StepSymmetry> symmetriesByConstants(const SymmetrySubject &subject, const Budget &budget) {
+  PlaceMatching places(subject.system, subject.steps);
+  return places.copies().empty() ? std::vector<StepSymmetry>() : ConstantGuesser(subject, places, budget).run();
 }
 
 } // namespace tenon

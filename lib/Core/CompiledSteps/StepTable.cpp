@@ -51,17 +51,12 @@ StepTable::StepTable(const ProgramSystem &source, StepPlan given, bool stopsAtVi
   asksWholePlace = failsAtViolation && system.monitor && any_of(system.components, [](const Program &program) {
                      return !all_of(program.locations, std::mem_fn(&ProgramLocation::accepting));
                    });
-  bool isEverUrgent = watchesSteps(system);
-  for (Location at = 0; system.monitor && at < system.monitor->program.locations.size(); ++at)
-    isEverUrgent |= monitorWaits(system, at) != system.terms->boolean(true);
-  findPartners();
-  for (uint32_t component = 0; component < layout.locations.size(); ++component) {
-    size_t before = rules.size();
-    for (const ProgramTransition &transition : programAt(system, component).transitions)
-      if (leadsSteps(system, component, transition.action))
-        addRules(component, transition, isEverUrgent);
-    if (rules.size() != before)
-      leaders.push_back(component);
+  for (const SystemRule &rule : systemRules.all()) {
+    stationAt(rule.component, rule.transition->from).rules.push_back(static_cast<uint32_t>(rules.size()));
+    erase_if(rules.emplace_back(Rule{rule}).partners,
+             [](const Partner *partner) { return partner->isReady.size() == 1 && partner->isReady[0]; });
+    if (leaders.empty() || leaders.back() != rule.component)
+      leaders.push_back(rule.component);
   }
   for (auto [component, locations] : enumerate(plan.components))
     for (auto [location, at] : enumerate(locations))
@@ -75,55 +70,6 @@ StepTable::StepTable(const ProgramSystem &source, StepPlan given, bool stopsAtVi
 //===----------------------------------------------------------------------===//
 // Rules
 //===----------------------------------------------------------------------===//
-
-void StepTable::findPartners() {
-  for (uint32_t component = 0; component < system.components.size(); ++component) {
-    const Program &program = system.components[component];
-    auto partnerIn = [&](std::vector<Partner> &list) -> Partner & {
-      if (list.empty() || list.back().component != component)
-        list.push_back({component, BitVector(program.locations.size())});
-      return list.back();
-    };
-    for (LabelId label : program.channels)
-      ++users[label].ofChannel;
-    for (LabelId label : program.events)
-      partnerIn(users[label].followers);
-    for (const ProgramTransition &transition : program.transitions)
-      if (LabelId label = transition.action.label; transition.action.kind == ActionKind::Read) {
-        Partner &reader = partnerIn(users[label].readers);
-        reader.isReady.set(transition.from);
-        reader.reads.push_back(&transition);
-      } else if (transition.action.kind == ActionKind::Event && binary_search(program.events, label)) {
-        partnerIn(users[label].followers).isReady.set(transition.from);
-      }
-  }
-}
-
-void StepTable::addRules(uint32_t component, const ProgramTransition &transition, bool isEverUrgent) {
-  const ProgramAction &action = transition.action;
-  LabelId seen = system.visible(action.label);
-  bool isWatched = system.monitor && (isEverUrgent || binary_search(system.monitor->program.events, seen) ||
-                                      binary_search(system.monitor->program.channels, seen));
-  const Users &ofLabel = users[action.label];
-  auto add = [&](const Partner *reader) {
-    Rule rule{component, &transition, reader ? std::optional(reader->component) : std::nullopt, {}, isWatched};
-    if (reader) {
-      rule.partners.push_back(reader);
-      rule.reads = reader->reads;
-    }
-    for (const Partner &follower : ofLabel.followers)
-      if (action.label != LabelTable::Tau && follower.component != component && follower.component != rule.reader)
-        rule.partners.push_back(&follower);
-    erase_if(rule.partners, [](const Partner *partner) { return partner->isReady.size() == 1 && partner->isReady[0]; });
-    stationAt(component, transition.from).rules.push_back(static_cast<uint32_t>(rules.size()));
-    rules.push_back(std::move(rule));
-  };
-  if (action.kind != ActionKind::Write || ofLabel.ofChannel < 2)
-    return add(nullptr);
-  for (const Partner &reader : ofLabel.readers)
-    if (reader.component != component)
-      add(&reader);
-}
 
 void StepTable::findBundles(ArrayRef<uint32_t> rest) {
   constexpr size_t ManyWays = 4;
@@ -358,13 +304,10 @@ std::vector<PackedStep> &StepTable::preparedSteps(uint32_t number, const uint64_
   const Rule &rule = rules[number];
   Place place = layout.placeOf(state);
   SmallVector<uint32_t, 4> key{number};
-  for (const Partner *partner : rule.partners)
-    key.push_back(place[partner->component]);
-  if (rule.isWatched)
-    key.push_back(place.back());
+  append_range(key, rule.locationsIn(place));
   auto [entry, isNew] = compiled.try_emplace(key);
   if (isNew)
-    for (SystemStep &step : stepsLedBy(system, place, rule.component, *rule.transition, rule.reader, rule.reads))
+    for (SystemStep &step : systemRules.stepsOf(systemRules.all()[number], place))
       entry->second.push_back(prepare(std::move(step), &place, rule.bundle.has_value()));
   return entry->second;
 }

@@ -1,7 +1,6 @@
 //===- StepTable.h - The steps of a system, compiled on demand --*- C++ -*-===//
 //
-// A rule is a transition that leads steps (see leadsSteps()), together with one component that reads what it writes.
-// Its steps depend only on the locations of its partners, so they are compiled once for each combination that turns up.
+// The steps of a rule (SystemRules.h) are compiled once for each combination of locations that turns up.
 //
 //===----------------------------------------------------------------------===//
 
@@ -10,6 +9,8 @@
 
 #include "PackedMachine.h"
 #include "ShortLoops.h"
+
+#include "tenon/Core/CompiledSteps/SystemRules.h"
 
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
 #include "tenon/Core/CompiledSteps/StepAccess.h"
@@ -64,18 +65,9 @@ inline llvm::ArrayRef<Term> conjunctsOf(const PackedCode::Root &condition) {
 /// Threads share it.
 class StepTable {
 public:
-  struct Partner {
-    uint32_t component;
-    llvm::BitVector isReady; ///< By location.
-    std::vector<const ProgramTransition *> reads = {};
-  };
-  struct Rule {
-    uint32_t component;
-    const ProgramTransition *transition;
-    std::optional<uint32_t> reader;
-    llvm::SmallVector<const Partner *, 1> partners;       ///< All must be ready. Those that always are are left out.
-    bool isWatched;                                       ///< The location of the monitor matters.
-    llvm::ArrayRef<const ProgramTransition *> reads = {}; ///< Those of the reader.
+  using Partner = SystemRule::Partner;
+  /// It has the number of its SystemRule, and lacks the partners that have only one location and are ready there.
+  struct Rule : SystemRule {
     /// The branches of one `choose`, and the many ways through one statement, have most of their terms in common. They
     /// are compiled together, and all have the number of the first one here.
     std::optional<uint32_t> bundle = {};
@@ -128,8 +120,6 @@ public:
 
 private:
   Station &stationAt(uint32_t component, Location location) { return stations[stationNumber(component, location)]; }
-  void findPartners();
-  void addRules(uint32_t component, const ProgramTransition &transition, bool isEverUrgent);
   void addEagerRules(uint32_t component, Location location);
   void addStart();
   void findBundles(llvm::ArrayRef<uint32_t> rest);
@@ -142,11 +132,7 @@ private:
   bool failsAtViolation;
   ShortLoopUnroller unroller;
   std::vector<size_t> firstStation;
-  struct Users {
-    std::vector<Partner> readers, followers;
-    unsigned ofChannel = 0;
-  };
-  std::map<LabelId, Users> users;
+  const SystemRules systemRules{system};
   std::optional<PackedStep> beginning;
   std::mutex lock;
   std::map<llvm::SmallVector<uint32_t, 4>, std::vector<PackedStep>>

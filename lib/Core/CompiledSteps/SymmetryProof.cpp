@@ -2,281 +2,463 @@
 
 #include "SymmetryProof.h"
 
-#include "PackedLayout.h"
-
-#include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/StringExtras.h"
+#include "tenon/Core/Program/OrderMarks.h"
+#include "llvm/ADT/Sequence.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-using SlotImages = ArrayRef<StepSymmetry::Image>;
-
-std::vector<SmallDomain> domainsOfSlots(const ProgramSystem &system) {
-  PackedLayout layout(system);
-  std::vector<SmallDomain> domains;
-  for (const BitField &field : concat<BitField>(layout.locations, layout.cells))
-    domains.push_back(field.domain);
-  return domains;
-}
-
-static RestRule restRuleOf(const ProgramSystem &system) {
-  std::vector<RestProfile> profiles(system.components.size());
-  for (auto [component, profile] : enumerate(profiles))
-    profile = restProfileOf(system, component);
-  return RestRule(profiles);
-}
-
-static bool isSameDomain(SmallDomain a, SmallDomain b) {
-  return a.low == b.low && a.high == b.high;
-}
-
-static bool permutesValues(const StepSymmetry::Image &image, SmallDomain domain) {
-  BitVector hit(image.values.size());
-  for (uint32_t value : image.values)
-    if (value < hit.size())
-      hit.set(value);
-  return image.values.empty() || (hit.size() == domain.size() && hit.all());
-}
-
-SymmetryProof::SymmetryProof(const ProgramSystem &source, const StepPlan &given, const StepSlots &numbers,
-                             SlotFormulas &owner)
-    : domains(domainsOfSlots(source)), system(source), plan(given), slots(numbers), formulas(owner),
-      rest(restRuleOf(source)), owners(slots.slotOf(0)) {
-  for (VariableId id = 0; id < system.variables.size(); ++id)
-    owners.resize(slots.slotOf(id + 1), id);
-}
-
-Location SymmetryProof::imageOf(SlotImages images, uint32_t component, Location location) const {
-  auto low = static_cast<Location>(domains[component].low);
-  return location == ErrorLocation ? location : images[component](location - low) + low;
-}
-
-//===----------------------------------------------------------------------===//
-// Places
-//===----------------------------------------------------------------------===//
-
-void SymmetryProof::exemptDead(StepSymmetry &symmetry) const {
-  for (unsigned slot = slots.slotOf(0); slot < slots.size(); ++slot) {
-    StepSymmetry::Image &image = symmetry.images[slot];
-    if (image(0) == 0)
-      continue;
-    VariableId id = variableOf(slot);
-    uint32_t component = system.variables[id].component;
-    BitVector isDead;
-    for (const StepPlan::AtLocation &at : plan.components[component])
-      isDead.push_back(!at.live[id]);
-    if (isDead.any())
-      image.exemptions.push_back({component, std::move(isDead)});
-  }
-}
-
-std::string SymmetryProof::describeData(const StepSymmetry &symmetry) const {
-  std::vector<std::string> locations, elements, numbers;
-  for (auto [slot, image] : enumerate(symmetry.images)) {
-    if (slot < slots.slotOf(0)) {
-      if (!image.values.empty())
-        locations.push_back(programAt(system, slot).name);
-      continue;
-    }
-    VariableId id = variableOf(slot);
-    const std::string &name = system.variables[id].name;
-    if (image.slot - slots.slotOf(variableOf(image.slot)) != slot - slots.slotOf(id) && !is_contained(elements, name))
-      elements.push_back(name);
-    if (image.values.empty() || slot != slots.slotOf(id))
-      continue;
-    numbers.push_back(name);
-    for (const StepSymmetry::Exemption &exemption : image.exemptions)
-      if (exemption.slot >= slots.slotOf(0))
-        numbers.back() += " (depending on " + system.variables[variableOf(exemption.slot)].name + ")";
-  }
-  auto line = [](const std::string &what, ArrayRef<std::string> names) {
-    return names.empty() ? "" : "  with the " + what + " of " + join(names, ", ") + "\n";
-  };
-  return line("locations", locations) + line("elements", elements) + line("values", numbers);
-}
-
-bool SymmetryProof::keepsRest(SlotImages images) const {
-  for (auto [component, program] : enumerate(system.components)) {
-    unsigned target = images[component].slot;
-    if (rest.allowed(component) != rest.allowed(target))
-      return false;
-    for (auto [location, one] : enumerate(program.locations)) {
-      Location there = images[component](location);
-      const ProgramLocation &other = system.components[target].locations[there];
-      if (rest.standing(component, location, one.end, one.idle) != rest.standing(target, there, other.end, other.idle))
-        return false;
+/// Components without any mark may have had them written out.
+static bool needsSortedSets(ArrayRef<StaticStep> steps, const DeclaredData &data) {
+  if (data.flatSets.empty() || any_of(data.variables, std::mem_fn(&TypedSlots::nestsSets)))
+    return true;
+  auto needsOrder = [](Term term) { return hasMark(term, OrderMark::NeedsOrder); };
+  bool isMarked = false;
+  for (const StaticStep &one : steps) {
+    if (needsOrder(one.step.guard))
+      return true;
+    for (auto [variable, value] : one.step.updates) {
+      if (needsOrder(value))
+        return true;
+      isMarked = isMarked || hasMark(value, OrderMark::Sorts);
     }
   }
-  return all_of(rest.covers(), [&](RestRule::Cover cover) {
-    for (auto &member : cover)
-      member.first = images[member.first].slot;
-    sort(cover);
-    return rest.covers().contains(cover);
-  });
+  return !isMarked;
 }
 
-/// Dead variables must stay at their least values, and what exempts a live one must be kept too.
-bool SymmetryProof::keepsVariables(SlotImages images, uint32_t component, Location location) const {
-  uint32_t target = images[component].slot;
-  Location there = imageOf(images, component, location);
-  const BitVector &live = plan.components[component][location].live, &liveThere = plan.components[target][there].live;
-  if (live.count() != liveThere.count())
-    return false;
-  for (unsigned id : live.set_bits())
-    for (unsigned slot = slots.slotOf(id); slot < slots.slotOf(id + 1); ++slot)
-      if (!liveThere[owners[images[slot].slot]] ||
-          any_of(images[slot].exemptions, [&](const StepSymmetry::Exemption &exemption) {
-            return exemption.slot == component ? exemption.values[location] : !live[owners[exemption.slot]];
-          }))
-        return false;
-  auto isWithin = [&](const StaticStep::Bounds &given, SmallDomain wanted) {
-    unsigned slot = slots.slotOf(given.variable);
-    int64_t low = domains[slot].low;
-    for (int64_t value = given.values.low; value <= given.values.high; ++value)
-      if (int64_t image = low + images[slot](value - low); image < wanted.low || image > wanted.high)
-        return false;
-    return all_of(images[slot].exemptions, [&](const StepSymmetry::Exemption &one) { return one.slot == component; });
-  };
-  return all_of(slots.boundsAt(target, there), [&](const StaticStep::Bounds &wanted) {
-    return !liveThere[wanted.variable] ||
-           any_of(slots.boundsAt(component, location), [&](const StaticStep::Bounds &given) {
-             return images[slots.slotOf(given.variable)].slot == slots.slotOf(wanted.variable) &&
-                    isWithin(given, wanted.values);
-           });
-  });
-}
-
-bool SymmetryProof::keepsPlaces(const StepSymmetry &symmetry) const {
-  SlotImages images = symmetry.images;
-  size_t count = system.components.size(), locations = slots.slotOf(0);
-  BitVector hit(images.size());
-  for (auto [slot, image] : enumerate(images)) {
-    hit.set(image.slot);
-    bool isOfItsKind = slot < count ? image.slot < count
-                       : slot < locations
-                           ? image.slot == slot && image(0) == 0
-                           : image.slot >= locations && system.variables[owners[image.slot]].component ==
-                                                            images[system.variables[owners[slot]].component].slot;
-    if (!isOfItsKind || !isSameDomain(domains[slot], domains[image.slot]) || !permutesValues(image, domains[slot]))
-      return false;
+SymmetryProof::SymmetryProof(const SymmetrySubject &given, Circuit &owner)
+    : subject(given), circuit(owner), sorts(needsSortedSets(given.steps, given.data)) {
+  std::map<std::pair<Movement, const char *>, size_t> known;
+  for (const StaticStep &step : subject.steps) {
+    Movement movement;
+    for (const StaticStep::Part &part : step.parts)
+      if (auto [component, from, to] = part; from != to || component == system.components.size() ||
+                                             system.components[component].locations.size() > 1 ||
+                                             !system.components[component].isShared || step.roleOf(part) != 0)
+        movement.push_back({component, from, to, step.roleOf(part)});
+    llvm::sort(movement);
+    SMRange statement = transitionAt(system, step.step.movers.front()).range;
+    auto [entry, isNew] = known.try_emplace({movement, statement.Start.getPointer()}, groups.size());
+    if (isNew) {
+      const ProgramTransition &last = transitionAt(system, step.step.movers.back());
+      byMovement[movement].push_back(groups.size());
+      groups.push_back({std::move(movement), last.breach ? last.range : statement});
+    }
+    groups[entry->second].steps.push_back(&step);
   }
-  if (!hit.all())
-    return false;
-  for (uint32_t component = 0; component < locations; ++component)
-    for (auto [location, at] : enumerate(programAt(system, component).locations))
-      if (at.accepting !=
-              programAt(system, images[component].slot).locations[imageOf(images, component, location)].accepting ||
-          (component < count && !keepsVariables(images, component, location)))
-        return false;
-  return keepsRest(images);
 }
 
 //===----------------------------------------------------------------------===//
-// Steps
+// States
 //===----------------------------------------------------------------------===//
 
-bool SymmetryProof::movesAlike(SlotImages images, const StaticStep &step, const StaticStep &image) const {
-  return step.parts.size() == image.parts.size() && all_of(step.parts, [&](const StaticStep::Part &part) {
-           return any_of(image.parts, [&](const StaticStep::Part &other) {
-             return other.component == images[part.component].slot && image.roleOf(other) == step.roleOf(part) &&
-                    other.from == imageOf(images, part.component, part.from) &&
-                    other.to == imageOf(images, part.component, part.to);
-           });
-         });
+/// Makes `own` a state in which each slot has any value. A wide slot needs cases of its own only for the values that
+/// the map renames, and for those that it has as the counter of a loop.
+void SymmetryProof::chooseState(const StateMap &map) {
+  // Sorting needs the order of numbers, so those in a sorted set may have more values before they are wide.
+  constexpr uint64_t MaxValues = 64, MaxSortedValues = 1024;
+  BitVector isWide(slots.size());
+  std::map<unsigned, std::set<int64_t>> wanted;
+  for (auto [variable, sites] : zip(data.variables, map.sites)) {
+    for (unsigned slot : seq(variable.begin, variable.end))
+      isWide[slot] = data.slots[slot].domain.size() > (variable.sets.empty() || !sorts ? MaxValues : MaxSortedValues);
+    for (const StateMap::Site &site : sites)
+      for (unsigned slot : site.change.renamed)
+        for (int64_t value : make_first_range(site.change.values))
+          if (isWide[slot])
+            wanted[slot].insert(value);
+  }
+  for (const StaticStep &step : subject.steps)
+    for (auto [variable, values] : step.bounds)
+      if (unsigned slot = slots.slotOf(variable); isWide[slot] && values.size() <= MaxValues)
+        for (int64_t value : seq_inclusive(values.low, values.high))
+          wanted[slot].insert(value);
+  if (own && wanted == listed)
+    return;
+  listed = wanted;
+  CircuitState state(slots.size());
+  for (unsigned number : seq(slots.slotOf(0), slots.size())) {
+    const DeclaredData::Slot &slot = data.slots[number];
+    state[number] = slot.fixed       ? circuit.constant(*slot.fixed)
+                    : isWide[number] ? circuit.wideInput(to_vector(wanted[number]))
+                                     : circuit.input(slot.domain);
+  }
+  own.emplace(circuit, slots, std::move(state), sorts ? TermCircuits::Order::Sorted : TermCircuits::Order::Worst);
+  wellFormed = isWellFormed(own->state);
 }
 
-/// A step changes only the variables of its parts.
-bool SymmetryProof::isLiveAfter(const StaticStep &step, unsigned slot) const {
-  VariableId id = owners[slot];
-  return any_of(step.parts, [&](const StaticStep::Part &part) {
-    return part.component == system.variables[id].component && plan.components[part.component][part.to].live[id];
-  });
+/// PlaceProof shows that the image of a state within the bounds of its locations is within them too.
+Circuit::Wire SymmetryProof::isWithinBounds(const StaticStep &step) {
+  SmallVector<Wire, 4> parts;
+  for (auto [variable, values] : step.bounds) {
+    Circuit::Cases cases = circuit.casesOf(own->state[slots.slotOf(variable)]);
+    SmallVector<Wire, 16> ways;
+    for (auto [value, wire] : cases)
+      if (value >= values.low && value <= values.high)
+        ways.push_back(wire);
+    if (ways.size() == values.size())
+      parts.push_back(circuit.any(ways));
+  }
+  return circuit.all(parts);
 }
 
-SmallDomain SymmetryProof::domainOf(const StaticStep &step, unsigned slot) const {
-  if (slot < slots.size())
-    return domains[slot];
-  SmallDomain found;
-  chooseValues(step.step.inputs[slot - slots.size()], [&](SmallDomain domain) { return (found = domain).low; });
-  return found;
+/// Operators that do not sort a set do not read its free places either. So these can be renamed like the others.
+Circuit::Wire SymmetryProof::isUnused(const CircuitState &state, unsigned slot) {
+  SmallVector<Wire, 8> ways;
+  for (const StepSymmetry::Exemption &exemption : data.slots[slot].unused)
+    if (sorts || !data.slots[exemption.slot].isSizeOfFlatSet)
+      for (unsigned variant : exemption.values.set_bits())
+        ways.push_back(circuit.equal(state[exemption.slot], circuit.constant(variant)));
+  return circuit.any(ways);
 }
 
-TermFormulas SymmetryProof::formulasOf(const StaticStep &step) {
-  return {formulas, slots, [this, &step](unsigned slot) {
-            SmallDomain domain = domainOf(step, slot), bounds = domain;
-            for (const StaticStep::Bounds &known : step.bounds)
-              if (slots.slotOf(known.variable) == slot)
-                bounds = known.values;
-            return formulas.slot(slot, domain, bounds);
-          }};
-}
-
-SymmetryProof::Formula SymmetryProof::after(const StaticStep &step, TermFormulas &terms, unsigned slot) {
-  for (auto [variable, value] : step.step.updates)
-    if (variable == owners[slot])
-      return terms.of(value, slot - slots.slotOf(variable));
-  return terms.valueOf(slot);
-}
-
-/// The exemptions by locations are left out, because they concern dead variables only.
-SymmetryProof::Formula SymmetryProof::renamed(const StepSymmetry::Image &image, SmallDomain domain, Formula value,
-                                              function_ref<Formula(unsigned)> valueOf) {
-  if (image.values.empty())
-    return value;
-  SlotFormulas::Renaming renaming;
-  for (uint32_t from = 0; from < image.values.size(); ++from)
-    if (image.values[from] != from)
-      renaming[domain.low + from] = domain.low + image.values[from];
-  Formula result = formulas.rename(value, renaming);
-  for (const StepSymmetry::Exemption &exemption : image.exemptions) {
-    if (exemption.slot < slots.slotOf(0))
-      continue;
-    SmallVector<Formula, 16> entries;
-    for (unsigned i = 0; i < exemption.values.size(); ++i)
-      entries.push_back(exemption.values[i] ? value : result);
-    result = formulas.pick(valueOf(exemption.slot), domains[exemption.slot].low, entries);
+Circuit::Wire SymmetryProof::isBefore(const CircuitState &state, const StepSymmetry::SortedSet &set, size_t item,
+                                      size_t other) {
+  Wire result = 0;
+  for (size_t scalar = set.width; scalar-- > 0;) {
+    Circuit::Number a = state[set.items[item * set.width + scalar]], b = state[set.items[other * set.width + scalar]];
+    result = circuit.any({circuit.less(a, b), circuit.all({circuit.equal(a, b), result})});
   }
   return result;
 }
 
-bool SymmetryProof::corresponds(SlotImages images, SlotImages inputs, const StaticStep &step, const StaticStep &image) {
-  if (!movesAlike(images, step, image) || step.step.inputs != image.step.inputs ||
-      countValues(step.step.inputs) == UINT64_MAX)
-    return false;
-  for (auto [number, input] : enumerate(inputs))
-    if (!permutesValues(input, domainOf(step, slots.size() + number)))
-      return false;
-  TermFormulas own = formulasOf(step);
-  auto sourceOf = [&](unsigned slot) {
-    unsigned source = slot;
-    while (images[source].slot != slot)
-      source = images[source].slot;
-    return source;
-  };
-  TermFormulas other(formulas, slots, [&](unsigned slot) {
-    unsigned source = slot < slots.size() ? sourceOf(slot) : slot;
-    return renamed(slot < slots.size() ? images[source] : inputs[slot - slots.size()], domainOf(step, source),
-                   own.valueOf(source), own.valueOf);
-  });
-  Formula guard = own.of(step.step.guard);
-  if (!formulas.agree(1, guard, other.of(image.step.guard)))
-    return false;
-  if (step.fails)
-    return true;
-  auto afterStep = [&](unsigned slot) { return after(step, own, slot); };
-  auto isChanged = [&](const StepSymmetry::Exemption &exemption) { return step.access.writes[exemption.slot]; };
-  for (unsigned slot = slots.slotOf(0); slot < slots.size(); ++slot) {
-    const StepSymmetry::Image &to = images[slot];
-    if ((!step.access.writes[slot] && !image.access.writes[to.slot] && none_of(to.exemptions, isChanged)) ||
-        !isLiveAfter(step, slot))
+Circuit::Wire SymmetryProof::isWellFormed(const CircuitState &state) {
+  std::vector<Wire> parts;
+  for (auto [number, slot] : enumerate(data.slots))
+    if (slot.padding && !slot.unused.empty())
+      parts.push_back(circuit.any(
+          {Circuit::negated(isUnused(state, number)), circuit.equal(state[number], circuit.constant(*slot.padding))}));
+  for (const TypedSlots &variable : data.variables)
+    for (const StepSymmetry::SortedSet &set : variable.sets)
+      for (int64_t item = 1; sorts && item < set.capacity(); ++item)
+        parts.push_back(circuit.any(
+            {circuit.less(state[set.length], circuit.constant(item + 1)), isBefore(state, set, item - 1, item)}));
+  return circuit.all(parts);
+}
+
+static void swapNumbersIf(Circuit &circuit, Circuit::Wire condition, Circuit::Number &a, Circuit::Number &b) {
+  Circuit::Number first = circuit.choose(condition, b, a);
+  b = circuit.choose(condition, a, b);
+  a = first;
+}
+
+void SymmetryProof::change(CircuitState &state, const SiteChange &site, Wire condition) {
+  SmallVector<Circuit::Number, 16> numbers;
+  for (auto [from, to] : site.moved)
+    numbers.push_back(circuit.choose(condition, state[from], state[to]));
+  for (auto [to, number] : zip(make_second_range(site.moved), numbers))
+    state[to] = number;
+  if (site.renamed.empty())
+    return;
+  numbers.clear();
+  SmallVector<Wire, 16> renames;
+  for (auto [position, slot] : enumerate(site.renamed)) {
+    SmallVector<Wire, 8> parts{condition};
+    if (std::optional<int64_t> padding = data.slots[slot].padding; !padding || site.values.contains(*padding))
+      parts.push_back(Circuit::negated(isUnused(state, slot)));
+    if (!site.exemptions.empty()) {
+      const auto &[flag, values] = site.exemptions[position];
+      for (unsigned value : values.set_bits())
+        parts.push_back(
+            Circuit::negated(circuit.equal(state[flag], circuit.constant(data.slots[flag].domain.low + value))));
+    }
+    numbers.push_back(state[slot]);
+    renames.push_back(circuit.all(parts));
+  }
+  circuit.rename(numbers, renames, site.values);
+  for (auto [slot, number] : zip(site.renamed, numbers))
+    state[slot] = number;
+}
+
+void SymmetryProof::sortSet(CircuitState &state, const StepSymmetry::SortedSet &set) {
+  for (int64_t last = 1; last < set.capacity() && !circuit.hasGivenUp(); ++last)
+    for (int64_t item = last; item > 0; --item) {
+      Wire swaps =
+          circuit.all({circuit.less(circuit.constant(last), state[set.length]), isBefore(state, set, item, item - 1)});
+      for (size_t scalar : seq(item * set.width, (item + 1) * set.width))
+        swapNumbersIf(circuit, swaps, state[set.items[scalar]], state[set.items[scalar - set.width]]);
+    }
+}
+
+CircuitState SymmetryProof::imageOf(CircuitState state, const Mapped &mapped) {
+  CircuitState image = mapped.image ? mapped.image->state : state;
+  for (auto [variable, target, sites] : zip(data.variables, mapped.map.targets, mapped.map.sites)) {
+    ArrayRef<Circuit::Number> values = ArrayRef(state).slice(variable.begin, variable.slots.size());
+    bool readsOthers = any_of(sites, [](const StateMap::Site &site) { return !site.change.exemptions.empty(); });
+    if (data.slots[variable.begin].fixed ||
+        (mapped.image && !readsOthers && values == ArrayRef(mapped.source.state).slice(variable.begin, values.size())))
       continue;
-    Formula expected = renamed(to, domains[slot], afterStep(slot), afterStep);
-    if (!formulas.agree(guard, expected, after(image, other, to.slot)))
+    bool isChanged = false;
+    for (const StateMap::Site &site : sites)
+      if (mapped.wires[site.unknown] != 0) {
+        change(state, site.change, mapped.wires[site.unknown]);
+        isChanged = true;
+      }
+    if (isChanged && variable.nestsSets)
+      for (const StepSymmetry::SortedSet &set : variable.sets)
+        sortSet(state, set);
+    llvm::copy(values, image.begin() + data.variables[target].begin);
+  }
+  return image;
+}
+
+Circuit::Wire SymmetryProof::isSubset(const CircuitState &a, const CircuitState &b,
+                                      const StepSymmetry::SortedSet &set) {
+  SmallVector<Wire, 8> members;
+  for (int64_t item : seq(set.capacity())) {
+    SmallVector<Wire, 8> ways{Circuit::negated(circuit.less(circuit.constant(item), a[set.length]))};
+    for (int64_t other : seq(set.capacity())) {
+      SmallVector<Wire, 8> parts{circuit.less(circuit.constant(other), b[set.length])};
+      for (unsigned i : seq(set.width))
+        parts.push_back(circuit.equal(a[set.items[item * set.width + i]], b[set.items[other * set.width + i]]));
+      ways.push_back(circuit.all(parts));
+    }
+    members.push_back(circuit.any(ways));
+  }
+  return circuit.all(members);
+}
+
+Circuit::Wire SymmetryProof::hasSamePlaces(const CircuitState &a, const CircuitState &b,
+                                           const StepSymmetry::SortedSet &set) {
+  SmallVector<Wire, 16> parts;
+  for (auto [position, slot] : enumerate(set.items))
+    if (a[slot] != b[slot])
+      parts.push_back(circuit.any({circuit.less(a[set.length], circuit.constant(int64_t(position / set.width) + 1)),
+                                   circuit.equal(a[slot], b[slot])}));
+  return circuit.all(parts);
+}
+
+/// A set that has only moved is sorted already.
+void SymmetryProof::addImage(Mapped &mapped) {
+  const CircuitState &state = mapped.source.state;
+  CircuitState image = imageOf(state, mapped);
+  auto isSame = [&](unsigned slot, unsigned source) { return image[slot] == state[source]; };
+  for (const StepSymmetry::SortedSet &set : data.flatSets)
+    if (sorts && none_of(data.flatSets, [&](const StepSymmetry::SortedSet &source) {
+          return set.width == source.width && isSame(set.length, source.length) &&
+                 llvm::equal(set.items, source.items, isSame);
+        }))
+      sortSet(image, set);
+  mapped.image.emplace(circuit, slots, std::move(image),
+                       sorts ? TermCircuits::Order::Sorted : TermCircuits::Order::Any);
+}
+
+//===----------------------------------------------------------------------===//
+// Outcomes
+//===----------------------------------------------------------------------===//
+
+void SymmetryProof::addOutcomes(const Group &group, TermCircuits &terms, std::vector<Outcome> &outcomes) {
+  constexpr uint64_t MaxRows = 1 << 14, MaxInputsOfStep = 64;
+  for (const StaticStep *step : group.steps) {
+    ArrayRef<StepInput> inputs = step->step.inputs;
+    if (countValues(inputs) > MaxRows || inputs.size() > MaxInputsOfStep ||
+        any_of(inputs, [](const StepInput &input) { return input.name->sort().kind == SortKind::Array; }))
+      circuit.giveUp();
+    if (circuit.hasGivenUp())
+      return;
+    forEachValue(inputs, [&](ArrayRef<DataValue> values) {
+      terms.inputs.clear();
+      for (const DataValue &value : values)
+        terms.inputs.push_back(circuit.constant(value.scalar()));
+      if (Wire guard = terms.of(step->step.guard))
+        outcomes.push_back({step, terms.inputs, guard});
+    });
+  }
+}
+
+std::vector<SymmetryProof::Outcome> SymmetryProof::counterparts(const Group &group, Mapped &mapped,
+                                                                bool ofAllStatements) {
+  ArrayRef<StepSymmetry::Image> images = mapped.map.places;
+  Movement movement;
+  for (auto [component, from, to, role] : group.movement)
+    movement.push_back({images[component].slot, subject.places.imageOf(images, component, from),
+                        subject.places.imageOf(images, component, to), role});
+  llvm::sort(movement);
+  auto startOf = [&](const Group &one) { return transitionAt(system, one.steps[0]->step.movers[0]).range.Start; };
+  std::vector<Outcome> outcomes;
+  for (size_t other : byMovement[movement])
+    if (ofAllStatements || startOf(groups[other]) == startOf(group))
+      addOutcomes(groups[other], *mapped.image, outcomes);
+  return outcomes;
+}
+
+/// It is true for a variable whose component may be anywhere.
+bool SymmetryProof::isLiveAfter(const StaticStep &step, VariableId variable) const {
+  if (step.fails)
+    return false;
+  uint32_t owner = system.variables[variable].component;
+  for (const StaticStep::Part &part : step.parts)
+    if (part.component == owner)
+      return plan.components[owner][part.to].live[variable];
+  return plan.components[owner].size() != 1 || plan.components[owner].front().live[variable];
+}
+
+const CircuitState &SymmetryProof::stateAfter(Outcome &outcome, TermCircuits &terms) {
+  if (!outcome.after.empty())
+    return outcome.after;
+  circuit.spend(slots.size() / 4);
+  outcome.after = terms.state;
+  terms.inputs = outcome.inputs;
+  for (auto [variable, value] : outcome.step->step.updates)
+    if (unsigned first = slots.slotOf(variable); isLiveAfter(*outcome.step, variable))
+      for (unsigned slot : seq(first, slots.slotOf(variable + 1)))
+        if (outcome.step->access.writes[slot])
+          outcome.after[slot] = terms.of(value, slot - first);
+  return outcome.after;
+}
+
+/// Asks about each live slot for which the two states do not have the very same number. Sets of one length are equal if
+/// one includes the other. With `byPlaces`, they also need the same order, which is easier to prove.
+bool SymmetryProof::agreesOnLive(Outcome &outcome, TermCircuits &terms, const CircuitState &wanted, bool byPlaces,
+                                 function_ref<bool(Circuit::Number, Circuit::Number)> agree) {
+  const CircuitState &after = stateAfter(outcome, terms);
+  circuit.spend(1 + after.size() / 32);
+  for (size_t slot = 0; slot < after.size(); ++slot)
+    if (after[slot] != wanted[slot] && !data.slots[slot].isInFlatSet &&
+        isLiveAfter(*outcome.step, data.slots[slot].variable) && !agree(after[slot], wanted[slot]))
       return false;
+  return all_of(data.flatSets, [&](const StepSymmetry::SortedSet &set) {
+    return all_of(set.items, [&](unsigned item) { return after[item] == wanted[item]; }) ||
+           !isLiveAfter(*outcome.step, data.slots[set.items.front()].variable) ||
+           agree(byPlaces ? hasSamePlaces(wanted, after, set) : isSubset(wanted, after, set), 1);
+  });
+}
+
+Circuit::Wire SymmetryProof::leadsTo(Outcome &outcome, TermCircuits &terms, const CircuitState &wanted, bool byPlaces) {
+  SmallVector<Wire, 16> parts{outcome.guard};
+  agreesOnLive(outcome, terms, wanted, byPlaces,
+               [&](Circuit::Number a, Circuit::Number b) { return parts.emplace_back(circuit.equal(a, b)) != 0; });
+  return circuit.all(parts);
+}
+
+void SymmetryProof::noteMatch(const StaticStep &step, const StaticStep &counterpart) {
+  SmallVectorImpl<uint32_t> &known = matches[&step - subject.steps.data()];
+  if (uint32_t number = &counterpart - subject.steps.data(); !is_contained(known, number))
+    known.push_back(number);
+}
+
+/// It asks for a state that the counterparts so far do not cover, and adds one that covers it. If there is none, the
+/// solver is left with that state. Most outcomes need no solver.
+bool SymmetryProof::isMatched(Outcome &outcome, std::vector<Outcome> &others, Mapped &mapped,
+                              std::optional<CircuitSolver> &made) {
+  CircuitState wanted = imageOf(stateAfter(outcome, *own), mapped);
+  TermCircuits &terms = *mapped.image;
+  circuit.spend(others.size() / 16);
+  for (Outcome &other : others)
+    if (other.guard == outcome.guard && agreesOnLive(other, terms, wanted, /*byPlaces=*/true, std::equal_to<>())) {
+      noteMatch(*outcome.step, *other.step);
+      return true;
+    }
+  CircuitSolver &solver = made ? *made : made.emplace(circuit);
+  auto areEqual = [&](Circuit::Number a, Circuit::Number b) { return solver.holds(circuit.equal(a, b)); };
+  solver.require(wellFormed);
+  std::vector<Wire> uncovered{outcome.guard, isWithinBounds(*outcome.step)};
+  while (solver.solve(uncovered)) {
+    bool byPlaces = !sorts;
+    auto covers = [&](Outcome &other) {
+      return solver.holds(other.guard) && agreesOnLive(other, terms, wanted, byPlaces, areEqual);
+    };
+    auto covering = find_if(others, covers);
+    if (covering == others.end() && std::exchange(byPlaces, false))
+      covering = find_if(others, covers);
+    if (covering == others.end())
+      return false;
+    noteMatch(*outcome.step, *covering->step);
+    uncovered.push_back(Circuit::negated(leadsTo(*covering, terms, wanted, byPlaces)));
   }
   return true;
+}
+
+/// The condition that an outcome of the current group has a counterpart in the state that the solver has found.
+Circuit::Wire SymmetryProof::demandOf(Outcome outcome, const StateMap &map, ArrayRef<Wire> unknowns,
+                                      CircuitSolver &solver) {
+  SaveAndRestore<CircuitSolver *> oracle(circuit.oracle, &solver);
+  CircuitState state;
+  for (Circuit::Number number : own->state)
+    state.push_back(circuit.constant(solver.valueOf(number)));
+  TermCircuits source(circuit, slots, state, own->order);
+  Mapped mapped{map, unknowns, source};
+  addImage(mapped);
+  outcome.after.clear();
+  CircuitState wanted = imageOf(stateAfter(outcome, source), mapped);
+  SmallVector<Wire, 16> ways;
+  for (Outcome &other : counterparts(groups[current], mapped, /*ofAllStatements=*/true))
+    ways.push_back(leadsTo(other, *mapped.image, wanted, /*byPlaces=*/false));
+  return circuit.any(ways);
+}
+
+/// The slots that the map changes or depends on. A step that uses none of them is its own counterpart.
+BitVector SymmetryProof::slotsConcerned(const Mapped &mapped) const {
+  BitVector concerned(slots.size());
+  for (auto [slot, image] : enumerate(mapped.map.places))
+    concerned[slot] = image.slot != slot || !image.values.empty();
+  for (auto [number, variable, target, sites] : enumerate(data.variables, mapped.map.targets, mapped.map.sites)) {
+    if (target != number)
+      concerned.set(variable.begin, variable.end);
+    for (const auto &[unknown, site] : sites) {
+      if (mapped.wires[unknown] == 0)
+        continue;
+      if (!variable.sets.empty() || !site.renamed.empty()) // Lengths and tags say what is renamed.
+        concerned.set(variable.begin, variable.end);
+      for (unsigned slot : make_first_range(site.moved))
+        concerned.set(slot);
+      for (const StepSymmetry::Exemption &exemption : site.exemptions)
+        concerned.set(exemption.slot);
+    }
+  }
+  return concerned;
+}
+
+std::optional<SymmetryProof::Demand> SymmetryProof::refute(const StateMap &map, ArrayRef<Wire> guess,
+                                                           ArrayRef<Wire> unknowns) {
+  chooseState(map);
+  Mapped mapped{map, guess, *own};
+  addImage(mapped);
+  SmallVector<Wire, 32> asGuessed;
+  for (auto [value, unknown] : zip(guess, unknowns))
+    asGuessed.push_back(circuit.equal(value, unknown));
+  BitVector concerned = slotsConcerned(mapped);
+  auto isConcerned = [&](const StaticStep *step) {
+    return step->access.reads.anyCommon(concerned) || step->access.writes.anyCommon(concerned);
+  };
+  matches.assign(subject.steps.size(), {});
+  for (size_t done = 0; done < groups.size(); ++done, current = (current + 1) % groups.size()) {
+    const Group &group = groups[current];
+    if (none_of(group.steps, isConcerned)) {
+      for (const StaticStep *step : group.steps)
+        noteMatch(*step, *step);
+      continue;
+    }
+    bool hasAll = false; // Mostly the counterpart belongs to the same statement.
+    std::vector<Outcome> outcomes, others = counterparts(group, mapped, hasAll);
+    addOutcomes(group, *own, outcomes);
+    if (others.empty() && !outcomes.empty())
+      others = counterparts(group, mapped, hasAll = true);
+    std::optional<CircuitSolver> solver;
+    for (Outcome &outcome : outcomes)
+      while (!circuit.hasGivenUp() && !isMatched(outcome, others, mapped, solver)) {
+        Wire demand = demandOf(outcome, map, unknowns, *solver);
+        if (!CircuitSolver(circuit).solve({circuit.all(asGuessed), demand}))
+          return Demand{group.statement, demand};
+        if (std::exchange(hasAll, true))
+          return Demand{group.statement, 0, /*isInDoubt=*/true};
+        others = counterparts(group, mapped, hasAll);
+      }
+    if (circuit.hasGivenUp())
+      break;
+  }
+  return std::nullopt;
+}
+
+bool SymmetryProof::proves(const StateMap &map) {
+  constexpr Wire Always = 1;
+  chooseState(map);
+  Wire staysWellFormed = wellFormed == 1 ? 1 : isWellFormed(imageOf(own->state, {map, Always, *own}));
+  if (staysWellFormed != wellFormed && CircuitSolver(circuit).solve({wellFormed, Circuit::negated(staysWellFormed)}))
+    return false;
+  return !refute(map, Always, Always) && !circuit.hasGivenUp();
 }
 
 } // namespace tenon

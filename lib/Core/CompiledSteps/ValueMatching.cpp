@@ -2,26 +2,23 @@
 
 #include "ValueMatching.h"
 
+#include "StepCases.h"
+
 #include "tenon/Core/Program/Clean.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/Sequence.h"
 
 #include <array>
-#include <numeric>
 #include <set>
 
 using namespace llvm;
 
 namespace tenon {
 
-ValueMatching::ValueMatching(const ProgramSystem &source, const StepSlots &numbers, ArrayRef<StaticStep> all,
-                             SymmetryProof &prover, SlotFormulas &owner)
-    : system(source), slots(numbers), steps(all), proof(prover), formulas(owner), variables(source.components.size()),
-      uses(all.size()) {
-  for (auto [id, variable] : enumerate(system.variables)) {
-    variables[variable.component].push_back(id);
+ValueMatching::ValueMatching(const SymmetrySubject &given) : subject(given), uses(given.steps.size()) {
+  for (size_t id = 0; id < system.variables.size(); ++id)
     newKind();
-  }
   for (size_t number = 0; number < steps.size(); ++number)
     addStep(number);
 }
@@ -46,7 +43,7 @@ void ValueMatching::addStep(size_t number) {
   auto isCounter = [&](VariableId id) {
     return any_of(step.bounds, [&](const StaticStep::Bounds &bounds) { return bounds.variable == id; });
   };
-  TermFormulas terms = proof.formulasOf(step);
+  StepCases cases(slots, subject.places.domains, step);
   SmallDenseMap<Term, std::optional<Kind>, 32> found;
   auto join = [&](Kind kind, Term term) {
     if (term->sort().kind == SortKind::Bool)
@@ -56,7 +53,7 @@ void ValueMatching::addStep(size_t number) {
       if (term->sort().kind == SortKind::Array)
         written.join(kind + 1, *other + 1);
     } else if (term->sort().kind == SortKind::Int) {
-      for (int64_t value : formulas.valuesOf(terms.of(term)))
+      for (int64_t value : cases.valuesOf(term))
         uses[number].push_back({kind, value});
     }
   };
@@ -92,7 +89,7 @@ void ValueMatching::addStep(size_t number) {
 }
 
 unsigned ValueMatching::kindOfValues(size_t step, unsigned slot) const {
-  return written.findLeader(slot < slots.size() ? 2 * proof.variableOf(slot)
+  return written.findLeader(slot < slots.size() ? 2 * subject.places.variableOf(slot)
                                                 : firstInput[step] + 2 * (slot - slots.size()));
 }
 
@@ -175,82 +172,63 @@ void ValueMatching::findRenamings(const PlaceMatch &match) {
   }
 }
 
-int64_t ValueMatching::renamed(Kind kind, int64_t value) const {
-  auto renaming = renamings.find(kinds[kind]);
-  return renaming == renamings.end() || !renaming->second.contains(value) ? value : renaming->second.at(value);
-}
-
-/// What is no permutation of the domain is left for the proof to refuse.
-std::vector<uint32_t> ValueMatching::tableOf(Kind kind, SmallDomain domain) const {
-  constexpr uint64_t MaxTable = 1024; // Each element of an array has one for each symmetry.
-  std::vector<uint32_t> table;
-  if (!renamings.contains(kinds[kind]) || domain.size() > MaxTable)
-    return table;
-  bool renames = false;
-  for (int64_t value = domain.low; value <= domain.high; ++value) {
-    table.push_back(renamed(kind, value) - domain.low);
-    renames |= renamed(kind, value) != value;
+/// A variable keeps its values if it has too many, and the proof then shows whether that will do.
+bool ValueMatching::addSites(VariableId column, std::vector<StateMap::Site> &sites) {
+  unsigned first = slots.slotOf(column), end = slots.slotOf(column + 1);
+  auto within = [&](Kind kind, SmallDomain domain) -> std::optional<ValueRenaming> {
+    ValueRenaming values;
+    for (auto [from, to] : renamings[kinds[kind]])
+      if (from != to && domain.contains(DynamicAPInt(from))) {
+        if (!domain.contains(DynamicAPInt(to)))
+          return std::nullopt;
+        values[from] = to;
+      }
+    return values;
+  };
+  SmallDomain domain = subject.places.domains[first];
+  std::optional<ValueRenaming> values = domain.size() > SymmetrySubject::MaxRenamedValues ? ValueRenaming()
+                                                                                          : within(2 * column, domain),
+                               indices = within(2 * column + 1, {0, int64_t(end - first) - 1});
+  if (!values || !indices)
+    return false;
+  if (!values->empty()) { // Exemptions are about the slots before they move, so this site comes first.
+    SiteChange change{std::move(*values)};
+    append_range(change.renamed, seq(first, end));
+    sites.insert(sites.begin(), {0, std::move(change)});
   }
-  return renames ? table : std::vector<uint32_t>();
+  if (!indices->empty()) {
+    SiteChange change;
+    for (auto [from, to] : *indices)
+      change.moved.emplace_back(first + from, first + to);
+    sites.push_back({0, std::move(change)});
+  }
+  return true;
 }
 
-/// The value of a variable that has the same one at all locations.
-std::optional<int64_t> ValueMatching::constantOf(VariableId variable) const {
-  uint32_t component = system.variables[variable].component;
-  const Program &program = system.components[component];
-  for (const ProgramTransition &transition : program.transitions)
-    if (any_of(transition.action.stores, [&](const ProgramAction::Store &store) { return store.variable == variable; }))
-      return std::nullopt;
-  for (const StaticStep::Bounds &bounds : slots.boundsAt(component, program.initial))
-    if (bounds.variable == variable && bounds.values.size() == 1)
-      return bounds.values.low;
-  return std::nullopt;
-}
-
-std::optional<std::vector<StepSymmetry::Image>> ValueMatching::extend(const PlaceMatch &match) {
-  std::vector<VariableId> targets(system.variables.size());
+std::optional<StateMap> ValueMatching::extend(const PlaceMatch &match) {
+  std::optional<StateMap> map = subject.mapFor(match.images);
+  if (!map)
+    return std::nullopt;
+  ArrayRef<TypedSlots> variables = subject.data.variables;
+  auto columnsOf = [](const TypedSlots &variable) {
+    return seq<VariableId>(variable.first, variable.first + variable.type.columns().size());
+  };
   kinds = written;
-  for (auto [own, image] : zip_first(variables, match.images)) {
-    if (image.slot >= variables.size() || own.size() != variables[image.slot].size())
-      return std::nullopt;
-    for (auto [id, target] : zip(own, variables[image.slot])) {
-      if (system.variables[id].sort != system.variables[target].sort)
-        return std::nullopt;
-      targets[id] = target;
-      kinds.join(2 * id, 2 * target);
-      kinds.join(2 * id + 1, 2 * target + 1);
+  for (auto [variable, target] : zip(variables, map->targets))
+    for (auto [column, other] : zip(columnsOf(variable), columnsOf(variables[target]))) {
+      kinds.join(2 * column, 2 * other);
+      kinds.join(2 * column + 1, 2 * other + 1);
     }
-  }
   kinds.compress();
   findRenamings(match);
-  std::vector<StepSymmetry::Image> images = match.images;
-  for (auto [id, target] : enumerate(targets)) {
-    SmallDomain domain = proof.domains[slots.slotOf(id)];
-    std::vector<uint32_t> table = tableOf(2 * id, domain);
-    std::optional<int64_t> from = id == target ? std::nullopt : constantOf(id), to = from ? constantOf(target) : from;
-    if (to && from != to && domain.contains(DynamicAPInt(*to))) {
-      table.resize(domain.size());
-      std::iota(table.begin(), table.end(), 0);
-      std::swap(table[*from - domain.low], table[*to - domain.low]);
-    }
-    int64_t length = slots.slotOf(id + 1) - slots.slotOf(id);
-    for (int64_t element = 0; element < length; ++element) {
-      int64_t there = renamed(2 * id + 1, element);
-      if (there < 0 || there >= length)
+  for (auto [variable, sites] : zip(variables, map->sites)) {
+    if (subject.data.slots[variable.begin].fixed)
+      continue;
+    for (VariableId column : columnsOf(variable))
+      if (!addSites(column, sites) || (!sites.empty() && !variable.sets.empty()))
         return std::nullopt;
-      images.push_back({static_cast<unsigned>(slots.slotOf(target) + there), table});
-    }
   }
-  return images;
-}
-
-std::vector<StepSymmetry::Image> ValueMatching::inputsOf(size_t step) const {
-  std::vector<StepSymmetry::Image> images;
-  for (auto [number, input] : enumerate(steps[step].step.inputs)) {
-    std::optional<SmallDomain> domain = smallDomainOf(input.type());
-    images.push_back({0, domain ? tableOf(firstInput[step] + 2 * number, *domain) : std::vector<uint32_t>()});
-  }
-  return images;
+  return map;
 }
 
 } // namespace tenon

@@ -11,7 +11,7 @@
 #define TENON_LIB_CORE_COMPILEDSTEPS_VALUEMATCHING_H
 
 #include "PlaceMatching.h"
-#include "SymmetryProof.h"
+#include "StateMap.h"
 
 #include "llvm/ADT/IntEqClasses.h"
 
@@ -21,14 +21,12 @@ namespace tenon {
 
 class ValueMatching {
 public:
-  /// The arguments must outlive it.
-  ValueMatching(const ProgramSystem &source, const StepSlots &numbers, llvm::ArrayRef<StaticStep> all,
-                SymmetryProof &prover, SlotFormulas &owner);
+  /// The subject must outlive it.
+  explicit ValueMatching(const SymmetrySubject &given);
 
-  /// Guesses the images of all slots, without exemptions. There are none if the variables do not fit each other.
-  std::optional<std::vector<StepSymmetry::Image>> extend(const PlaceMatch &match);
-  /// After extend(), these are the images of the inputs of a step.
-  std::vector<StepSymmetry::Image> inputsOf(size_t step) const;
+  /// Guesses what becomes of the variables. All sites have the unknown 0, and no exemptions. There is no guess if the
+  /// variables do not fit each other, or if it would change a sorted set.
+  std::optional<StateMap> extend(const PlaceMatch &match);
 
   /// The kind of the values of a slot, which may be an input of the step.
   unsigned kindOfValues(size_t step, unsigned slot) const;
@@ -50,21 +48,17 @@ private:
   void learn(llvm::ArrayRef<Use> one, llvm::ArrayRef<Use> other, bool trustsOrder,
              std::vector<std::tuple<size_t, Kind, int64_t, int64_t>> &votes) const;
   void findRenamings(const PlaceMatch &match);
-  int64_t renamed(Kind kind, int64_t value) const;
-  std::vector<uint32_t> tableOf(Kind kind, SmallDomain domain) const;
-  std::optional<int64_t> constantOf(VariableId variable) const;
+  bool addSites(VariableId column, std::vector<StateMap::Site> &sites);
 
-  const ProgramSystem &system;
-  const StepSlots &slots;
-  llvm::ArrayRef<StaticStep> steps;
-  SymmetryProof &proof;
-  SlotFormulas &formulas;
-  std::vector<llvm::SmallVector<VariableId, 4>> variables; ///< By component.
-  llvm::IntEqClasses written, kinds;                       ///< As the steps join them, and with the present match.
+  const SymmetrySubject &subject;
+  const ProgramSystem &system = subject.system;
+  const StepSlots &slots = subject.slots;
+  llvm::ArrayRef<StaticStep> steps = subject.steps;
+  llvm::IntEqClasses written, kinds; ///< As the steps join them, and with the present match.
   unsigned kindCount = 0;
   std::vector<std::vector<Use>> uses; ///< By step: the constants, in the order of its terms.
   std::vector<Kind> firstInput;       ///< By step.
-  std::map<Kind, std::map<int64_t, int64_t>> renamings;
+  std::map<Kind, ValueRenaming> renamings;
 };
 
 } // namespace tenon

@@ -105,7 +105,7 @@ void LogSearch::addStart(Row state, const Node *origin) {
 std::optional<uint64_t> LogSearch::deadlineAfter(const NeededSteps::Successor &successor, uint64_t rank) {
   if (!foresight || !successor.step || successor.event || row[steps.comparing] != 0)
     return Never;
-  const StepRule &rule = *successor.step->rule;
+  const StepRule &rule = subject.rules.of(*successor.step);
   Foresight::Outlook outlook = foresight->outlookOf(rule.leader(), successor.row, rank);
   if (!outlook.isPrivate || (outlook.deadline == rank && layers[rank - firstRank].nodes.size() < Crowd))
     return outlook.deadline;
@@ -178,7 +178,8 @@ void LogSearch::expand(Node &node, bool mayPutOff) {
   SmallVector<std::pair<uint64_t, size_t>, 16> byUrgency;
   for (auto [position, successor] : enumerate(steps.successors())) {
     bool canWait = foresight && successor.step && !successor.event;
-    byUrgency.emplace_back(canWait ? foresight->nextEventOf(successor.step->rule->leader(), rankOf(row)) : 0, position);
+    byUrgency.emplace_back(
+        canWait ? foresight->nextEventOf(subject.rules.of(*successor.step).leader(), rankOf(row)) : 0, position);
   }
   if (foresight)
     llvm::sort(byUrgency);

@@ -121,25 +121,25 @@ void RefusalFinder::noteFailure(Nearness how, const FlatStep &step) {
   for (auto mover : step.original.movers)
     if (step.original.target[mover.first] == ErrorLocation)
       note(how, mover.first, transitionAt(programs, mover).range,
-           [&] { return "goes to ERROR" + valuesRead(*step.rule); });
+           [&] { return "goes to ERROR" + valuesRead(subject.rules.of(step)); });
 }
 
 /// The last step before a state that may have stored into the slot, or else its last step of all.
-static const StepRule &lastRuleFor(unsigned slot, const Node &state) {
+static const StepRule &lastRuleFor(unsigned slot, const Node &state, const Rules &rules) {
   const Node *last = &state;
   while (!last->step)
     last = last->parent.get();
   for (const Node *past = last; past; past = past->parent.get())
-    if (past->step && past->step->rule->access.writes[slot])
-      return *past->step->rule;
-  return *last->step->rule;
+    if (past->step && rules.of(*past->step).access.writes[slot])
+      return rules.of(*past->step);
+  return rules.of(*last->step);
 }
 
 void RefusalFinder::compareState() {
   for (const auto &given : event.state)
     if (int64_t own = (*row)[given.first];
         own != given.second && (own != Open || !subject.stepper.admits(given.first, given.second))) {
-      const StepRule &rule = lastRuleFor(given.first, *node);
+      const StepRule &rule = lastRuleFor(given.first, *node, subject.rules);
       nearness = Nearness::None; // A later state has done more of what follows the event.
       return note(Nearness::OtherState, rule.leader(), rule.transition->range, [&] {
         return "leaves " + (own == Open ? "another value" : valueText(given.first, own)) + ", but the log has " +
@@ -192,7 +192,7 @@ void RefusalFinder::visit(const NodeRef &state, const Row &values) {
   ArrayRef<uint32_t> leaders = event.kind->leaders;
   if (values[subject.rules.width] != 0) {
     if (nearness < Nearness::OtherState ||
-        (state->parent == nearest && state->step && is_contained(leaders, state->step->rule->leader())))
+        (state->parent == nearest && state->step && is_contained(leaders, subject.rules.of(*state->step).leader())))
       compareState();
     return;
   }

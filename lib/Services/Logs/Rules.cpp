@@ -8,6 +8,8 @@
 
 #include "llvm/ADT/StringExtras.h"
 
+#include <set>
+
 using namespace llvm;
 
 namespace tenon::logs {
@@ -42,24 +44,14 @@ void addAccess(StepAccess &sum, const StepAccess &part) {
 }
 
 Rules::Rules(const ProgramSystem &programs, ArrayRef<Watcher> watchers, ArrayRef<std::string> unlogged)
-    : system(programs), slots(programs), width(slots.size() + watchers.size()), components(programs.components.size()),
-      watched(width) {
-  findUsers();
+    : system(programs), source(programs), slots(programs), width(slots.size() + watchers.size()),
+      components(programs.components.size()), watched(width) {
   for (auto [number, program] : enumerate(system.components)) {
     components[number].at.resize(program.locations.size());
     components[number].alwaysAccepts = all_of(program.locations, std::mem_fn(&ProgramLocation::accepting));
-    for (const ProgramTransition &transition : program.transitions) {
-      const ProgramAction &action = transition.action;
-      const auto &[ofChannel, ofEvent] = users[action.label];
-      if (action.communicates() ? ofChannel.size() < 2
-                                : ofChannel.empty() && (ofEvent.empty() || ofEvent.begin()->first == number))
-        addRule(number, transition, std::nullopt);
-      else if (action.kind == ActionKind::Write)
-        for (const auto &[reader, reads] : ofChannel)
-          if (reader != number && !reads.empty())
-            addRule(number, transition, reader);
-    }
   }
+  for (const SystemRule &rule : source.all())
+    addRule(rule);
   for (auto [number, watcher] : enumerate(watchers))
     addWatcher(watcher.programs->monitor->program, slots.size() + number);
   DenseSet<LabelId> led, unseen;
@@ -70,7 +62,11 @@ Rules::Rules(const ProgramSystem &programs, ArrayRef<Watcher> watchers, ArrayRef
     if (rule.isUnseen)
       unseen.insert(rule.transition->action.label);
   }
-  for (const auto &[label, user] : users) // An action that never happens is still one of the model.
+  std::set<LabelId> labels;
+  for (const Program &program : system.components)
+    for (LabelId label : concat<const LabelId>(program.channels, program.events))
+      labels.insert(label);
+  for (LabelId label : labels) // An action that never happens is still one of the model.
     if (!led.contains(label))
       actionOf(label, {});
   for (auto [id, variable] : enumerate(system.variables)) {
@@ -81,21 +77,6 @@ Rules::Rules(const ProgramSystem &programs, ArrayRef<Watcher> watchers, ArrayRef
   for (uint32_t component = 0; component < components.size(); ++component)
     describeLocations(component, unseen);
   findPrivateSteps();
-}
-
-void Rules::findUsers() {
-  for (auto [number, program] : enumerate(system.components)) {
-    for (LabelId label : program.channels)
-      users[label].ofChannel.try_emplace(number);
-    for (LabelId label : program.events)
-      users[label].ofEvent.try_emplace(number);
-    for (const ProgramTransition &transition : program.transitions)
-      if (transition.action.kind == ActionKind::Read)
-        users[transition.action.label].ofChannel[number].push_back(&transition);
-      else if (transition.action.kind == ActionKind::Event)
-        users[transition.action.label].ofEvent[number].push_back(&transition);
-  }
-  users.erase(LabelTable::Tau);
 }
 
 static std::shared_ptr<const MessageType> messageTypeOf(const ProgramAction &action) {
@@ -123,58 +104,19 @@ NamedAction *Rules::actionOf(LabelId label, const ProgramAction &action) {
   return &actions.try_emplace(name, std::move(named)).first->second;
 }
 
-void Rules::addRule(uint32_t leader, const ProgramTransition &transition, std::optional<uint32_t> reader) {
-  StepRule rule{&transition, {leader}, reader, nullptr, true, transition.action.kind == ActionKind::Read, noAccess()};
-  touch(rule.access, leader, transition);
-  auto join = [&](uint32_t partner, ArrayRef<const ProgramTransition *> transitions) {
-    if (is_contained(rule.partners, partner))
-      return;
-    rule.partners.push_back(partner);
-    for (const ProgramTransition *own : transitions)
-      touch(rule.access, partner, *own);
-  };
-  Users &others = users[transition.action.label];
-  if (reader)
-    join(*reader, others.ofChannel[*reader]);
-  for (const auto &[follower, transitions] : others.ofEvent)
-    join(follower, transitions);
+void Rules::addRule(const SystemRule &given) {
+  const ProgramTransition &transition = *given.transition;
+  StepRule rule{&transition, {given.component}, given.reader, nullptr, true, transition.action.kind == ActionKind::Read,
+                noAccess()};
+  addAccess(rule.access, source.accessOf(given, slots));
+  for (const SystemRule::Partner *partner : given.partners)
+    rule.partners.push_back(partner->component);
   if (NamedAction *action = actionOf(transition.action.label, transition.action)) {
     action->rules.push_back(all.size());
     rule.action = action;
   }
-  components[leader].at[transition.from].led.push_back(all.size());
+  components[given.component].at[transition.from].led.push_back(all.size());
   all.push_back(std::move(rule));
-}
-
-void Rules::touch(StepAccess &access, uint32_t component, const ProgramTransition &transition) {
-  TermContext &terms = *system.terms;
-  const ProgramAction &action = transition.action;
-  access.reads.set(component);
-  if (transition.from != transition.to)
-    access.writes.set(component);
-  for (VariableId id : system.bound ? variablesOf(system.bound) : std::vector<VariableId>())
-    access.reads.set(slots.slotOf(id), slots.slotOf(id + 1));
-  if (!action.halves.empty()) { // Its partners may decide which elements it uses.
-    for (VariableId id : action.variablesRead())
-      access.reads.set(slots.slotOf(id), slots.slotOf(id + 1));
-    for (VariableId id : action.variablesWritten())
-      access.writes.set(slots.slotOf(id), slots.slotOf(id + 1));
-    return;
-  }
-  SystemStep part;
-  for (const ProgramAction::Store &store : action.stores) {
-    Term whole = terms.variable(store.variable, system.variables[store.variable].sort);
-    part.updates.push_back({store.variable, store.index ? terms.store(whole, store.index, store.value) : store.value});
-  }
-  SmallVector<Term, 8> read{action.guard ? action.guard : terms.boolean(true), action.defined, action.guardAfter,
-                            action.definedAfter, action.fits};
-  append_range(read, concat<const Term>(action.sent, action.arguments));
-  for (Term term : read)
-    if (term) {
-      part.guard = term;
-      addAccess(access, slots.accessOf(part));
-      part.updates.clear();
-    }
 }
 
 void Rules::addWatcher(const Program &monitor, unsigned slot) {

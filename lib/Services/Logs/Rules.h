@@ -4,7 +4,7 @@
 #define TENON_LIB_SERVICES_LOGS_RULES_H
 
 #include "tenon/Check/Runs/Watchers.h"
-#include "tenon/Core/CompiledSteps/StepAccess.h"
+#include "tenon/Core/CompiledSteps/ExactSteps.h"
 
 namespace tenon::logs {
 
@@ -24,7 +24,7 @@ struct NamedAction {
   std::vector<uint32_t> rules = {};
 };
 
-/// A transition that leads steps, with one choice of its reader.
+/// What logs need to know of a SystemRule, whose number it has.
 struct StepRule {
   const ProgramTransition *transition = nullptr;
   llvm::SmallVector<uint32_t, 2> partners; ///< The leader comes first.
@@ -69,7 +69,10 @@ public:
   /// The locations from which unseen steps can take a component to one of the marked ones.
   llvm::BitVector leadingTo(uint32_t component, llvm::BitVector marked) const;
 
+  const StepRule &of(const FlatStep &step) const { return all[step.rule]; }
+
   const ProgramSystem &system;
+  const SystemRules source;
   StepSlots slots;
   const unsigned width;
   std::map<std::string, NamedAction> actions;
@@ -78,20 +81,11 @@ public:
   llvm::BitVector watched; ///< The slots that watchers read.
 
 private:
-  /// The transitions with one label, for each component that has it.
-  struct Users {
-    std::map<uint32_t, std::vector<const ProgramTransition *>> ofChannel, ofEvent;
-  };
-
-  void findUsers();
   NamedAction *actionOf(LabelId label, const ProgramAction &action);
-  void addRule(uint32_t leader, const ProgramTransition &transition, std::optional<uint32_t> reader);
-  void touch(StepAccess &access, uint32_t component, const ProgramTransition &transition);
+  void addRule(const SystemRule &given);
   void addWatcher(const Program &monitor, unsigned slot);
   void findPrivateSteps();
   void describeLocations(uint32_t component, const llvm::DenseSet<LabelId> &unseen);
-
-  std::map<LabelId, Users> users;
 };
 
 } // namespace tenon::logs

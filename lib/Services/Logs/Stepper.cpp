@@ -9,8 +9,7 @@ using namespace llvm;
 namespace tenon::logs {
 
 Stepper::Stepper(const Rules &table, ArrayRef<Rational> numbers, uint64_t maxWhole)
-    : rules(table), evaluator(table.system.variables), terms(*table.system.terms), sampler(numbers, maxWhole),
-      compiled(table.all.size()) {}
+    : rules(table), steps(table.source, /*keepsAll=*/false), terms(*table.system.terms), sampler(numbers, maxWhole) {}
 
 static Sort scalarSortOf(const Sort &sort) {
   return sort.kind == SortKind::Array ? sort.elementSort() : sort;
@@ -79,16 +78,6 @@ std::vector<Row> Stepper::initialRows() {
   return rows;
 }
 
-ConcreteState Stepper::concrete(const Row &row) const {
-  ConcreteState state{Place(ArrayRef(row).take_front(rules.components.size())), {}};
-  const int64_t *number = valuesIn(row).begin();
-  for (const ProgramVariable &variable : rules.system.variables)
-    for (Rational &element : state.values.emplace_back(leastValue(variable)).elements)
-      if (int64_t value = *number++; value != Open)
-        element.numerator = DynamicAPInt(value);
-  return state;
-}
-
 std::optional<unsigned> Stepper::firstOpen(const BitVector &slots, const Row &row) {
   for (unsigned slot : slots.set_bits())
     if (row[slot] == Open)
@@ -123,110 +112,28 @@ Numbers Stepper::choicesAt(unsigned slot) {
   return numbers;
 }
 
-void Stepper::addStores(FlatStep &flat, VariableId variable, Term value) const {
-  unsigned slot = rules.slots.slotOf(variable), length = value->sort().length;
-  if (value->op() == TermOp::Variable && value->variable() == variable)
-    return;
-  if (length == 0) {
-    flat.stores.push_back({slot, 1, nullptr, value});
-  } else if (value->op() == TermOp::Store) {
-    addStores(flat, variable, value->operand(0));
-    flat.stores.push_back({slot, length, value->operand(1), value->operand(2)});
-  } else {
-    for (unsigned i = 0; i < length; ++i)
-      flat.stores.push_back({slot + i, 1, nullptr, terms.select(value, terms.integer(i))});
-  }
-}
-
-FlatStep Stepper::flatten(const StepRule &rule, SystemStep step) const {
-  FlatStep flat;
-  std::vector<Term> given;
-  for (const StepInput &input : step.inputs) {
-    const Sort &sort = input.name->sort();
-    Term whole = nullptr;
-    for (unsigned i = 0; i < std::max<uint64_t>(sort.length, 1); ++i) {
-      Term name = terms.variable(FirstInput + flat.inputs.size(), scalarSortOf(sort));
-      flat.inputs.push_back({name, input.low, input.high});
-      whole = sort.length == 0 ? name
-              : whole          ? terms.store(whole, terms.integer(i), name)
-                               : terms.fill(name, sort.length);
-    }
-    given.push_back(whole);
-  }
-  auto flattened = [&](Term term) { return given.empty() ? term : withInputs(terms, term, given); };
-  flat.guard = flattened(step.guard);
-  flat.usesInputs = mentionsInputs(step.guard);
-  for (const SystemStep::Update &update : step.updates) {
-    addStores(flat, update.variable, flattened(update.value));
-    flat.usesInputs |= mentionsInputs(update.value);
-  }
-  size_t sent = rule.isInput ? 0 : rule.transition->action.sent.size();
-  for (auto [position, part] : enumerate(step.message)) {
-    if (position == sent)
-      flat.firstInput = flat.message.size();
-    flat.usesInputs |= position >= sent + given.size() && mentionsInputs(part);
-    if (part->sort().length == 0)
-      flat.message.push_back(flattened(part));
-    for (unsigned i = 0; i < part->sort().length; ++i)
-      flat.message.push_back(terms.select(flattened(part), terms.integer(i)));
-  }
-  flat.usesInputs |= rule.access.writes.find_last() >= static_cast<int>(rules.slots.size());
-  flat.fails = is_contained(step.target, ErrorLocation);
-  flat.rule = &rule;
-  flat.original = std::move(step);
-  return flat;
-}
-
-ArrayRef<FlatStep> Stepper::stepsOf(const StepRule &rule, const Row &row) {
-  Place locations;
-  for (uint32_t partner : drop_begin(rule.partners))
-    locations.push_back(row[partner]);
-  auto [known, isNew] = compiled[&rule - rules.all.data()].try_emplace(locations);
-  if (isNew) {
-    Place place(ValueRow{row}.take_front(rules.components.size()));
-    for (SystemStep &step : stepsLedBy(rules.system, place, rule.leader(), *rule.transition, rule.reader))
-      known->second.push_back(flatten(rule, std::move(step)));
-  }
-  return known->second;
-}
-
-/// `number` has the old value, since an Open element of an array may be copied onto itself.
-bool Stepper::compute(Term term, const Row &row, int64_t &number) {
-  Rational value = evaluator.scalar(term, valuesIn(row));
-  if (!fitsWord(value) && (number != Open || value.numerator != Open)) {
-    omission = TooLong;
-    return false;
-  }
-  number = static_cast<int64_t>(value.numerator);
-  return true;
-}
-
 void Stepper::tryInputs(const FlatStep &step, const Row &row, ArrayRef<int64_t> wanted,
                         function_ref<void(const Move &)> visit) {
-  evaluator.setInputs(ArrayRef(inputs).take_front(step.inputs.size()));
-  if (!isConstant(step.guard) ? !evaluator.holds(step.guard, valuesIn(row)) : step.guard->constant().numerator == 0)
+  if (!steps.isEnabled(step, row, ArrayRef(inputs).take_front(step.inputs.size())))
     return;
-  message.assign(step.rule->action || !step.inputs.empty() ? step.message.size() : 0, 0);
-  for (size_t i = 0; i < message.size(); ++i)
-    if (!compute(step.message[i], row, message[i]) ||
-        (i < wanted.size() && wanted[i] != Open && wanted[i] != message[i]))
+  message.assign(rules.of(step).action || !step.inputs.empty() ? step.message.size() : 0, 0);
+  for (size_t i = 0; i < message.size(); ++i) {
+    std::optional<int64_t> number = steps.numberOf(step.message[i]);
+    if (!number)
+      omission = TooLong;
+    if (!number || (i < wanted.size() && wanted[i] != Open && wanted[i] != number))
       return;
-  next = row;
-  for (const FlatStep::Store &store : step.stores) {
-    int64_t index = 0;
-    if (store.index && !compute(store.index, row, index))
-      return;
-    if (index >= 0 && index < store.length && !compute(store.value, row, next[store.slot + index]))
-      return;
+    message[i] = *number;
   }
-  for (uint32_t partner : step.rule->partners)
-    next[partner] = step.original.target[partner];
-  visit({step, message, next});
+  if (steps.follow(step, next))
+    visit({step, message, next});
+  else
+    omission = TooLong;
 }
 
 void Stepper::take(const StepRule &rule, const Row &row, ArrayRef<int64_t> wanted,
                    function_ref<void(const Move &)> visit) {
-  for (const FlatStep &step : stepsOf(rule, row)) {
+  for (const FlatStep &step : steps.stepsOf(&rule - rules.all.data(), steps.placeOf(row))) {
     while (inputs.size() < step.inputs.size())
       inputs.push_back({{}, {Rational()}});
     Numbers open;
@@ -248,7 +155,8 @@ void Stepper::take(const StepRule &rule, const Row &row, ArrayRef<int64_t> wante
     if (isNew)
       known->second =
           sampler.choicesFor(to_vector<1>(map_range(open, [&](int64_t i) { return step.inputs[i]; })), terms);
-    if (known->second.isSampled && step.usesInputs)
+    bool isWatched = rule.access.writes.find_last() >= static_cast<int>(rules.slots.size());
+    if (known->second.isSampled && (step.usesInputs || isWatched))
       omission = "a value that the log leaves out has too many possibilities to try them all";
     for (const ValueSampler::Row &values : known->second.rows) {
       for (size_t i = 0; i < open.size(); ++i)

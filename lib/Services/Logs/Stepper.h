@@ -6,32 +6,16 @@
 #include "Rules.h"
 
 #include "tenon/Check/Runs/ValueSampler.h"
-#include "tenon/Core/CompiledSteps/RowEvaluator.h"
+#include "tenon/Core/CompiledSteps/ExactSteps.h"
 
 namespace tenon::logs {
 
 /// A number for each slot of the Rules. A search appends slots of its own.
-using Row = std::vector<int64_t>;
+using Row = StateRow;
 /// The single values of a message.
 using Numbers = llvm::SmallVector<int64_t, 4>;
 /// A value that a log leaves out, or an arbitrary initial value that no step has needed yet.
 constexpr int64_t Open = INT64_MIN;
-
-/// A step in which each input and each part of the message is one number.
-struct FlatStep {
-  const StepRule *rule = nullptr;
-  SystemStep original;
-  Term guard = nullptr;
-  std::vector<StepInput> inputs;
-  std::vector<Term> message;
-  struct Store {
-    unsigned slot, length;
-    Term index, value; ///< The index may be null.
-  };
-  std::vector<Store> stores;
-  size_t firstInput = 0; ///< The place of the inputs in the message.
-  bool fails = false, usesInputs = false;
-};
 
 /// A step that is possible. It is valid while it is visited.
 struct Move {
@@ -40,7 +24,7 @@ struct Move {
   Row &next; ///< It means nothing if the step fails.
 };
 
-/// Compiles the steps of a rule when they are first needed, and takes them.
+/// Takes the steps of a rule with the values that a log gives, and tries those that it leaves out.
 class Stepper {
 public:
   /// Where the environment has more than `maxWhole` messages, only values near the `numbers` are tried.
@@ -58,28 +42,24 @@ public:
   /// The first of these slots that is Open.
   static std::optional<unsigned> firstOpen(const llvm::BitVector &slots, const Row &row);
   VariableId variableAt(unsigned slot) const;
-  ValueRow valuesIn(const Row &row) const { return ValueRow(row).drop_front(rules.components.size()); }
+  ValueRow valuesIn(const Row &row) const { return steps.valuesIn(row); }
   /// An Open slot gets the value nearest to zero.
-  ConcreteState concrete(const Row &row) const;
+  ConcreteState concrete(const Row &row) const { return steps.stateOf(row); }
 
   const Rules &rules;
-  RowEvaluator evaluator;
+  ExactSteps steps;
+  RowEvaluator &evaluator = steps.evaluator;
   /// It is set when a step is left out, and then says why.
   const char *omission = nullptr;
 
 private:
   Row rowOfInitializers();
-  llvm::ArrayRef<FlatStep> stepsOf(const StepRule &rule, const Row &row);
-  FlatStep flatten(const StepRule &rule, SystemStep step) const;
-  void addStores(FlatStep &flat, VariableId variable, Term value) const;
   void tryInputs(const FlatStep &step, const Row &row, llvm::ArrayRef<int64_t> wanted,
                  llvm::function_ref<void(const Move &)> visit);
-  bool compute(Term term, const Row &row, int64_t &number);
   StepInput typeAt(unsigned slot) const;
 
   TermContext &terms;
   ValueSampler sampler;
-  std::vector<std::map<Place, std::vector<FlatStep>>> compiled; ///< By the rule, and the locations of its partners.
   std::map<std::pair<const FlatStep *, Numbers>, ValueSampler::Choices> openInputs;
   std::vector<DataValue> inputs;
   Numbers message;

@@ -63,7 +63,7 @@ bool Watch::isBreach(const Program &monitor, const Row &before, const Row &after
 }
 
 void Watch::follow(const Row &before, const Move &move) {
-  const StepRule &rule = *move.step.rule;
+  const StepRule &rule = stepper.rules.of(move.step);
   for (size_t i = 0; i < watchers.size() && !broken(move.next); ++i) {
     if (!rule.access.writes[first + i])
       continue;

@@ -101,13 +101,14 @@ LoggedRun shownRunTo(const Node &end, Subject &subject, size_t most) {
 }
 
 /// Whether a move from a state has the name and the values of an event.
-static bool isStepOf(const Event &event, const Node &node, const ConcreteMove &move, const ConcreteState &before) {
+static bool isStepOf(const Event &event, const Node &node, const ConcreteMove &move, const ConcreteState &before,
+                     const Rules &rules) {
   std::vector<Rational> message;
   auto valueOf = [&](VariableId id) { return id < FirstInput ? before.values[id] : move.inputs[id - FirstInput]; };
   for (Term part : node.step->original.message)
     append_range(message, evaluate(part, valueOf).elements);
   return any_of(event.ways, [&](const Event::Way &way) {
-    return way.reading->action == node.step->rule->action && way.message.size() <= message.size() &&
+    return way.reading->action == rules.of(*node.step).action && way.message.size() <= message.size() &&
            std::equal(
                way.message.begin(), way.message.end(), message.begin(),
                [](int64_t logged, const Rational &value) { return logged == Open || value.numerator == logged; });
@@ -127,11 +128,11 @@ static bool explainsLog(const Node &end, const BareRun &run, const EventOrder &o
   for (const Node *node : pathTo(end)) {
     if (!node->step)
       continue;
-    bool isAllowed = node->isBeforeLog ? explained == 0 : node->line == 0 && node->step->rule->isUnseen;
+    bool isAllowed = node->isBeforeLog ? explained == 0 : node->line == 0 && subject.rules.of(*node->step).isUnseen;
     for (size_t chain = 0; chain < done.size() && !isAllowed && awaited.empty(); ++chain) {
       const Event *event = done[chain] < order.chains[chain].size() ? &order.chains[chain][done[chain]] : nullptr;
       isAllowed = event && event->line == node->line && event->source == node->source &&
-                  isStepOf(*event, *node, *move, now) &&
+                  isStepOf(*event, *node, *move, now, subject.rules) &&
                   std::equal(event->needs.begin(), event->needs.end(), done.begin(), std::less_equal<>());
       if (isAllowed) {
         ++done[chain];

@@ -11,6 +11,7 @@
 #include "tenon/Check/Runs/LazyGraph.h"
 #include "tenon/Check/Runs/StateNumbers.h"
 #include "tenon/Check/Runs/ValueSampler.h"
+#include "tenon/Core/CompiledSteps/ExactSteps.h"
 #include "tenon/Core/Program/Replay.h"
 #include "tenon/Support/Budget.h"
 
@@ -18,7 +19,6 @@
 
 #include <deque>
 #include <map>
-#include <unordered_map>
 
 namespace tenon {
 
@@ -32,7 +32,7 @@ public:
                  std::vector<ConcreteMove> known = {});
 
   /// A violation gets a number too, and has no steps.
-  StateId numberOf(ConcreteState state);
+  StateId numberOf(const ConcreteState &state) { return numberOf(*steps.rowOf(state)); }
   /// Returns the first state that got this number. It stays valid as long as this object lives.
   const ConcreteState &operator[](StateId state) const { return states[state - first]; }
 
@@ -41,8 +41,9 @@ public:
 
   /// A step whose guard holds with these inputs. It stays valid as long as this object lives.
   struct Choice {
-    const SystemStep *step;
+    const SystemStep *step; ///< Its target is right only for its movers.
     llvm::ArrayRef<DataValue> inputs;
+    const FlatStep *flat = nullptr;
   };
   /// Lists the choices of a state in the order of stepsFrom(), and then by their inputs.
   std::vector<Choice> choicesAt(StateId state);
@@ -57,29 +58,24 @@ public:
   Work work = 0; ///< The work of numbering states, listing choices and following them.
 
 private:
-  struct Offer {
-    SystemStep step;
-    ValueSampler::Choices inputs;
-  };
-  /// To order large fractions takes two products, so they are hashed.
-  struct HashOfNumber {
-    size_t operator()(const Rational &number) const;
-  };
-
-  llvm::ArrayRef<Offer> offersAt(StateId state);
+  std::vector<const FlatStep *> stepsAt(StateId state);
+  const ValueSampler::Choices &inputsOf(const FlatStep &step);
+  StateId numberOf(StateRow row);
   bool isLive(const Place &place, VariableId id) const;
-  int64_t codeOf(const Rational &number);
 
   const ProgramSystem &system;
+  SystemRules rules{system};
+  ExactSteps steps{rules, /*keepsAll=*/true};
+  RowLayout layout{system.variables};
   ValueSampler sampler;
   StateId first;
   std::vector<ConcreteMove> known;
   std::vector<std::vector<llvm::BitVector>> live; ///< By component and location.
   llvm::BitVector watched;                        ///< The monitor reads these variables.
-  std::map<Place, std::vector<Offer>> offers;
+  std::map<const FlatStep *, ValueSampler::Choices> inputs;
   StateNumbers numbers;
   std::deque<ConcreteState> states;
-  std::unordered_map<Rational, int64_t, HashOfNumber> largeNumbers;
+  std::deque<StateRow> rows; ///< Those of the states.
 };
 
 } // namespace tenon

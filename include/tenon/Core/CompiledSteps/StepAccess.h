@@ -13,6 +13,9 @@
 
 namespace tenon {
 
+struct SystemRule;
+class SystemRules;
+
 /// Sets of slots. A slot that is only written gets a value that does not depend on its old one, or keeps that.
 struct StepAccess {
   llvm::BitVector reads, writes;
@@ -83,7 +86,7 @@ private:
 
   void findBounds(VariableId variable);
   void narrow(llvm::ArrayRef<StaticStep::Bounds> bounds, bool isOn);
-  void addSteps(const ProgramTransition &transition, llvm::ArrayRef<Choice> choices, std::optional<uint32_t> reader,
+  void addSteps(const SystemRules &rules, const SystemRule &rule, llvm::ArrayRef<Choice> choices,
                 std::vector<StaticStep> &list);
 
   const ProgramSystem &system;

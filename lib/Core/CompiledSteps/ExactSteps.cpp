@@ -1,0 +1,232 @@
+//===- ExactSteps.cpp - Single steps on rows of numbers -------------------===//
+
+#include "tenon/Core/CompiledSteps/ExactSteps.h"
+
+#include "tenon/Core/Program/TermInterpreter.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/Sequence.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Codes count up from just above the mark, and the numbers from here down get one too.
+static constexpr int64_t MarkOfSlot = INT64_MIN, GreatestCode = INT64_MIN / 2;
+
+ExactSteps::ExactSteps(const SystemRules &given, bool keepsAll)
+    : evaluator(given.system.variables), rules(given), system(given.system), hasCodes(keepsAll),
+      locationCount(initialPlace(system).size()), layout(system.variables), compiled(given.all().size()) {}
+
+//===----------------------------------------------------------------------===//
+// Rows
+//===----------------------------------------------------------------------===//
+
+size_t ExactSteps::HashOfNumber::operator()(const Rational &number) const {
+  return hash_combine(number.numerator, number.denominator);
+}
+
+bool ExactSteps::isCode(int64_t number) const {
+  return hasCodes && number <= GreatestCode;
+}
+
+std::optional<int64_t> ExactSteps::codeOf(const Rational &number) {
+  if (number.denominator == 1 && number.numerator > (hasCodes ? GreatestCode : MarkOfSlot) &&
+      number.numerator <= INT64_MAX)
+    return static_cast<int64_t>(number.numerator);
+  if (!hasCodes)
+    return std::nullopt;
+  auto [entry, isNew] = codes.try_emplace(number, MarkOfSlot + 1 + std::ssize(coded));
+  if (isNew)
+    coded.push_back(&entry->first);
+  return entry->second;
+}
+
+std::optional<StateRow> ExactSteps::rowOf(const ConcreteState &state) {
+  StateRow row(state.place.begin(), state.place.end());
+  for (const DataValue &value : state.values)
+    for (const Rational &number : value.elements) {
+      std::optional<int64_t> code = codeOf(number);
+      if (!code)
+        return std::nullopt;
+      row.push_back(*code);
+    }
+  return row;
+}
+
+DataValue ExactSteps::variableIn(ArrayRef<int64_t> row, VariableId variable) const {
+  ValueRow numbers = valuesIn(row).slice(layout.offset(variable), layout.size(variable));
+  DataValue value = layout.valueOf(variable, valuesIn(row));
+  for (auto [element, number] : zip(value.elements, numbers))
+    if (number == MarkOfSlot)
+      element = leastValue(system.variables[variable]).elements.front();
+    else if (isCode(number))
+      element = *coded[number - MarkOfSlot - 1];
+  return value;
+}
+
+ConcreteState ExactSteps::stateOf(ArrayRef<int64_t> row) const {
+  ConcreteState state{placeOf(row), {}};
+  for (VariableId id : seq<VariableId>(system.variables.size()))
+    state.values.push_back(variableIn(row, id));
+  return state;
+}
+
+//===----------------------------------------------------------------------===//
+// Compiling
+//===----------------------------------------------------------------------===//
+
+SystemStep FlatStep::at(Place place) const {
+  SystemStep step = original;
+  for (auto [component, location] : targets)
+    place[component] = location;
+  step.target = std::move(place);
+  return step;
+}
+
+/// An array that a loop makes is computed once, and not for each element.
+void ExactSteps::addStores(FlatStep &flat, VariableId variable, Term value) const {
+  TermContext &terms = *system.terms;
+  unsigned slot = locationCount + layout.offset(variable), length = value->sort().length;
+  if (value->op() == TermOp::Variable && value->variable() == variable)
+    return;
+  if (value->op() == TermOp::Store) {
+    addStores(flat, variable, value->operand(0));
+    flat.stores.push_back({slot, length, value->operand(1), value->operand(2)});
+  } else if (length == 0 || needsInterpreter(value)) {
+    flat.stores.push_back({slot, 1, nullptr, value});
+  } else {
+    for (unsigned i = 0; i < length; ++i)
+      flat.stores.push_back({slot + i, 1, nullptr, terms.select(value, terms.integer(i))});
+  }
+}
+
+FlatStep ExactSteps::flatten(uint32_t rule, SystemStep step, const Place &place) const {
+  TermContext &terms = *system.terms;
+  const ProgramAction &action = rules.all()[rule].transition->action;
+  FlatStep flat;
+  std::vector<Term> given;
+  for (const StepInput &input : step.inputs) {
+    const Sort &sort = input.name->sort();
+    Term whole = nullptr;
+    for (unsigned i = 0; i < std::max<uint64_t>(sort.length, 1); ++i) {
+      Term name = terms.variable(FirstInput + flat.inputs.size(), sort.length == 0 ? sort : sort.elementSort());
+      flat.inputs.push_back({name, input.low, input.high});
+      whole = sort.length == 0 ? name
+              : whole          ? terms.store(whole, terms.integer(i), name)
+                               : terms.fill(name, sort.length);
+    }
+    given.push_back(whole);
+  }
+  auto flattened = [&](Term term) { return given.empty() ? term : withInputs(terms, term, given); };
+  flat.guard = flattened(step.guard);
+  flat.usesInputs = mentionsInputs(step.guard);
+  for (const SystemStep::Update &update : step.updates) {
+    addStores(flat, update.variable, flattened(update.value));
+    flat.usesInputs |= mentionsInputs(update.value);
+  }
+  size_t sent = action.kind == ActionKind::Read ? 0 : action.sent.size();
+  for (auto [position, part] : enumerate(step.message)) {
+    if (position == sent)
+      flat.firstInput = flat.message.size();
+    flat.usesInputs |= position >= sent + given.size() && mentionsInputs(part);
+    if (part->sort().length == 0)
+      flat.message.push_back(flattened(part));
+    for (unsigned i = 0; i < part->sort().length; ++i)
+      flat.message.push_back(terms.select(flattened(part), terms.integer(i)));
+  }
+  for (auto [component, location] : enumerate(step.target))
+    if (location != place[component])
+      flat.targets.emplace_back(component, location);
+  flat.fails = is_contained(ArrayRef(step.target).take_front(system.components.size()), ErrorLocation);
+  flat.rule = rule;
+  flat.original = std::move(step);
+  return flat;
+}
+
+ArrayRef<FlatStep> ExactSteps::stepsOf(uint32_t number, const Place &place) {
+  const SystemRule &rule = rules.all()[number];
+  if (!rule.isReadyAt(place))
+    return {};
+  auto [known, isNew] = compiled[number].try_emplace(rule.locationsIn(place));
+  if (isNew)
+    for (SystemStep &step : rules.stepsOf(rule, place))
+      known->second.push_back(flatten(number, std::move(step), place));
+  return known->second;
+}
+
+std::vector<const FlatStep *> ExactSteps::stepsAt(const Place &place) {
+  std::vector<const FlatStep *> steps;
+  if (is_contained(ArrayRef(place).take_front(system.components.size()), ErrorLocation))
+    return steps;
+  for (auto [component, location] : enumerate(place))
+    for (uint32_t rule : location == ErrorLocation ? ArrayRef<uint32_t>() : rules.ledFrom(component, location))
+      append_range(steps, make_pointer_range(stepsOf(rule, place)));
+  return steps;
+}
+
+//===----------------------------------------------------------------------===//
+// Running
+//===----------------------------------------------------------------------===//
+
+DataValue ExactSteps::valueOf(Term term) {
+  if (!isPresentCoded)
+    return evaluator.evaluate(term, valuesIn(present));
+  return evaluate(term,
+                  [&](VariableId id) { return id < FirstInput ? variableIn(present, id) : inputs[id - FirstInput]; });
+}
+
+Rational ExactSteps::scalarOf(Term term) {
+  if (isConstant(term))
+    return term->constant();
+  return isPresentCoded ? valueOf(term).scalar() : evaluator.scalar(term, valuesIn(present));
+}
+
+bool ExactSteps::isEnabled(const FlatStep &step, ArrayRef<int64_t> row, ArrayRef<DataValue> values) {
+  inputs = values;
+  if (any_of(values, [](const DataValue &value) { return value.sort.kind == SortKind::Array; })) {
+    scalars.clear();
+    for (const DataValue &value : values)
+      for (const Rational &number : value.elements)
+        scalars.push_back({step.inputs[scalars.size()].name->sort(), {number}});
+    inputs = scalars;
+  }
+  evaluator.setInputs(inputs);
+  present = row;
+  isPresentCoded = !coded.empty() && any_of(row, [&](int64_t number) { return isCode(number); });
+  return isTrue(scalarOf(step.guard));
+}
+
+std::optional<int64_t> ExactSteps::numberOf(Term term) {
+  return codeOf(scalarOf(term));
+}
+
+/// A marked element of an array may be copied onto itself.
+bool ExactSteps::store(const Rational &value, int64_t &slot) {
+  if (slot == MarkOfSlot && value.numerator == MarkOfSlot)
+    return true;
+  std::optional<int64_t> code = codeOf(value);
+  slot = code.value_or(slot);
+  return code.has_value();
+}
+
+bool ExactSteps::follow(const FlatStep &step, StateRow &next) {
+  next.assign(present.begin(), present.end());
+  for (const auto &[slot, length, index, value] : step.stores) {
+    if (value->sort().kind == SortKind::Array) {
+      DataValue array = valueOf(value);
+      for (auto [element, number] : enumerate(array.elements))
+        if (!store(number, next[slot + element]))
+          return false;
+    } else if (Rational position = index ? scalarOf(index) : Rational();
+               SmallDomain{0, length - 1}.contains(position) &&
+               !store(scalarOf(value), next[slot + static_cast<int64_t>(position.numerator)])) {
+      return false;
+    }
+  }
+  for (auto [component, location] : step.targets)
+    next[component] = location;
+  return true;
+}
+
+} // namespace tenon

@@ -1,0 +1,176 @@
+//===- PlaceProof.cpp - What a symmetry must keep beside the steps --------===//
+
+#include "PlaceProof.h"
+
+#include "PackedLayout.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+using SlotImages = ArrayRef<StepSymmetry::Image>;
+
+std::vector<SmallDomain> domainsOfSlots(const ProgramSystem &system) {
+  PackedLayout layout(system);
+  std::vector<SmallDomain> domains;
+  for (const BitField &field : concat<BitField>(layout.locations, layout.cells))
+    domains.push_back(field.domain);
+  return domains;
+}
+
+static RestRule restRuleOf(const ProgramSystem &system) {
+  std::vector<RestProfile> profiles(system.components.size());
+  for (auto [component, profile] : enumerate(profiles))
+    profile = restProfileOf(system, component);
+  return RestRule(profiles);
+}
+
+static bool isSameDomain(SmallDomain a, SmallDomain b) {
+  return a.low == b.low && a.high == b.high;
+}
+
+static bool permutesValues(const StepSymmetry::Image &image, SmallDomain domain) {
+  BitVector hit(image.values.size());
+  for (uint32_t value : image.values)
+    if (value < hit.size())
+      hit.set(value);
+  return image.values.empty() || (hit.size() == domain.size() && hit.all());
+}
+
+PlaceProof::PlaceProof(const ProgramSystem &source, const StepPlan &given, const StepSlots &numbers)
+    : domains(domainsOfSlots(source)), system(source), plan(given), slots(numbers), rest(restRuleOf(source)),
+      owners(slots.slotOf(0)) {
+  for (VariableId id = 0; id < system.variables.size(); ++id)
+    owners.resize(slots.slotOf(id + 1), id);
+}
+
+Location PlaceProof::imageOf(SlotImages images, uint32_t component, Location location) const {
+  auto low = static_cast<Location>(domains[component].low);
+  return location == ErrorLocation ? location : images[component](location - low) + low;
+}
+
+void PlaceProof::exemptDead(StepSymmetry &symmetry) const {
+  for (unsigned slot = slots.slotOf(0); slot < slots.size(); ++slot) {
+    StepSymmetry::Image &image = symmetry.images[slot];
+    if (image(0) == 0)
+      continue;
+    VariableId id = variableOf(slot);
+    uint32_t component = system.variables[id].component;
+    BitVector isDead;
+    for (const StepPlan::AtLocation &at : plan.components[component])
+      isDead.push_back(!at.live[id]);
+    if (isDead.any())
+      image.exemptions.push_back({component, std::move(isDead)});
+  }
+}
+
+std::string PlaceProof::describeData(const StepSymmetry &symmetry) const {
+  std::vector<std::string> locations, elements, numbers;
+  for (auto [slot, image] : enumerate(symmetry.images)) {
+    if (slot < slots.slotOf(0)) {
+      if (!image.values.empty())
+        locations.push_back(programAt(system, slot).name);
+      continue;
+    }
+    VariableId id = variableOf(slot);
+    const std::string &name = system.variables[id].name;
+    if (image.slot - slots.slotOf(variableOf(image.slot)) != slot - slots.slotOf(id) && !is_contained(elements, name))
+      elements.push_back(name);
+    if (image.values.empty() || slot != slots.slotOf(id))
+      continue;
+    numbers.push_back(name);
+    for (const StepSymmetry::Exemption &exemption : image.exemptions)
+      if (exemption.slot >= slots.slotOf(0))
+        numbers.back() += " (depending on " + system.variables[variableOf(exemption.slot)].name + ")";
+  }
+  auto line = [](const std::string &what, ArrayRef<std::string> names) {
+    return names.empty() ? "" : "  with the " + what + " of " + join(names, ", ") + "\n";
+  };
+  return line("locations", locations) + line("elements", elements) + line("values", numbers);
+}
+
+bool PlaceProof::keepsRest(SlotImages images) const {
+  for (auto [component, program] : enumerate(system.components)) {
+    unsigned target = images[component].slot;
+    if (rest.allowed(component) != rest.allowed(target))
+      return false;
+    for (auto [location, one] : enumerate(program.locations)) {
+      Location there = images[component](location);
+      const ProgramLocation &other = system.components[target].locations[there];
+      if (rest.standing(component, location, one.end, one.idle) != rest.standing(target, there, other.end, other.idle))
+        return false;
+    }
+  }
+  return all_of(rest.covers(), [&](RestRule::Cover cover) {
+    for (auto &member : cover)
+      member.first = images[member.first].slot;
+    sort(cover);
+    return rest.covers().contains(cover);
+  });
+}
+
+/// Dead variables must stay at their least values, and what exempts a live one must be kept too.
+bool PlaceProof::keepsVariables(SlotImages images, uint32_t component, Location location) const {
+  uint32_t target = images[component].slot;
+  Location there = imageOf(images, component, location);
+  const BitVector &live = plan.components[component][location].live, &liveThere = plan.components[target][there].live;
+  if (live.count() != liveThere.count())
+    return false;
+  for (unsigned id : live.set_bits())
+    for (unsigned slot = slots.slotOf(id); slot < slots.slotOf(id + 1); ++slot)
+      if (!liveThere[owners[images[slot].slot]] ||
+          any_of(images[slot].exemptions, [&](const StepSymmetry::Exemption &exemption) {
+            return exemption.slot == component ? exemption.values[location] : !live[owners[exemption.slot]];
+          }))
+        return false;
+  auto isWithin = [&](const StaticStep::Bounds &given, SmallDomain wanted) {
+    unsigned slot = slots.slotOf(given.variable);
+    int64_t low = domains[slot].low;
+    for (int64_t value = given.values.low; value <= given.values.high; ++value)
+      if (int64_t image = low + images[slot](value - low); image < wanted.low || image > wanted.high)
+        return false;
+    return all_of(images[slot].exemptions, [&](const StepSymmetry::Exemption &one) { return one.slot == component; });
+  };
+  return all_of(slots.boundsAt(target, there), [&](const StaticStep::Bounds &wanted) {
+    return !liveThere[wanted.variable] ||
+           any_of(slots.boundsAt(component, location), [&](const StaticStep::Bounds &given) {
+             return images[slots.slotOf(given.variable)].slot == slots.slotOf(wanted.variable) &&
+                    isWithin(given, wanted.values);
+           });
+  });
+}
+
+bool PlaceProof::keepsPlaces(const StepSymmetry &symmetry) const {
+  SlotImages images = symmetry.images;
+  size_t count = system.components.size(), locations = slots.slotOf(0);
+  BitVector hit(images.size());
+  for (auto [slot, image] : enumerate(images)) {
+    hit.set(image.slot);
+    bool isOfItsKind = slot < count ? image.slot < count
+                       : slot < locations
+                           ? image.slot == slot && image(0) == 0
+                           : image.slot >= locations && system.variables[owners[image.slot]].component ==
+                                                            images[system.variables[owners[slot]].component].slot;
+    if (!isOfItsKind || !isSameDomain(domains[slot], domains[image.slot]) || !permutesValues(image, domains[slot]))
+      return false;
+    // The map can only be undone if the image still shows which values were exempt.
+    if (any_of(image.exemptions, [&](const StepSymmetry::Exemption &exemption) {
+          return exemption.slot >= locations && !images[exemption.slot].values.empty();
+        }))
+      return false;
+  }
+  if (!hit.all())
+    return false;
+  for (uint32_t component = 0; component < locations; ++component)
+    for (auto [location, at] : enumerate(programAt(system, component).locations))
+      if (at.accepting !=
+              programAt(system, images[component].slot).locations[imageOf(images, component, location)].accepting ||
+          (component < count && !keepsVariables(images, component, location)))
+        return false;
+  return keepsRest(images);
+}
+
+} // namespace tenon

@@ -1,0 +1,93 @@
+//===- Symmetries.cpp - Choosing the symmetries of a system with data -----===//
+
+#include "StateMap.h"
+
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Core/Program/Expansion.h"
+
+#include "llvm/ADT/Sequence.h"
+#include "llvm/ADT/StringExtras.h"
+
+#include <cmath>
+
+using namespace llvm;
+
+namespace tenon {
+
+/// A condition on a parameter can give copies different statements. Then their names tell that they belong together.
+static bool areCopies(const Program &a, const Program &b) {
+  auto stemOf = [](std::string name) {
+    std::erase_if(name, isDigit);
+    return name;
+  };
+  if (stemOf(a.name) == stemOf(b.name))
+    return any_of(a.transitions, [&](const ProgramTransition &t) { return hasStatementAt(b, t.range); });
+  return a.locations.size() == b.locations.size() &&
+         a.transitions.front().range.Start == b.transitions.front().range.Start &&
+         a.transitions.back().range.Start == b.transitions.back().range.Start;
+}
+
+static std::vector<ThreadFamily> familiesOfCopies(const ProgramSystem &system) {
+  std::vector<ThreadFamily> families;
+  for (uint32_t component : seq<uint32_t>(system.components.size())) {
+    const Program &program = system.components[component];
+    if (program.isBuffer || program.transitions.empty() || !program.transitions.front().range.isValid())
+      continue;
+    auto own =
+        find_if(families, [&](const ThreadFamily &one) { return areCopies(system.components[one.front()], program); });
+    (own == families.end() ? families.emplace_back() : *own).push_back(component);
+  }
+  std::erase_if(families, [](const ThreadFamily &family) { return family.size() < 2; });
+  return families;
+}
+
+double bitsOfSymmetry(const ProgramSystem &system) {
+  double bits = 0;
+  for (const ThreadFamily &family : familiesOfCopies(system))
+    for (size_t members = 2; members <= family.size(); ++members)
+      bits += std::log2(double(members));
+  return bits;
+}
+
+/// It takes the guesses of the source that joins more copies. Those of both together would be sound, but sorting by
+/// exchanges of neighbors only finds one representative if they all treat the data alike.
+void addSymmetries(const ProgramSystem &system, const StepPlan &plan, StepReductions &reductions,
+                   const Budget &budget) {
+  constexpr unsigned MaxSlots = 4096;
+  if (budget.exceeded() != Budget::Limit::None || !FiniteStates::canEnumerate(system))
+    return;
+  std::vector<ThreadFamily> families = familiesOfCopies(system);
+  SymmetrySubject subject(system, plan, reductions);
+  IntEqClasses orbits = orbitsUnder(system, {});
+  auto isApart = [&](const ThreadFamily &family) {
+    return any_of(family, [&](uint32_t member) { return orbits[member] != orbits[family.front()]; });
+  };
+  auto offer = [&](std::vector<StepSymmetry> symmetries) {
+    if (IntEqClasses own = orbitsUnder(system, symmetries); own.getNumClasses() < orbits.getNumClasses()) {
+      reductions.symmetries = std::move(symmetries);
+      orbits = std::move(own);
+    }
+  };
+  // The constants lead there sooner on plain data, but mostly in vain on variants and on the guards that a bound makes.
+  bool isWrittenOut = !needsExpansion(system),
+       beginsWithTypes = (hasVariants(system) || system.bound) && !families.empty();
+  if (isWrittenOut && !beginsWithTypes)
+    offer(symmetriesByConstants(subject, budget));
+  auto apart = find_if(families, isApart);
+  if (apart == families.end())
+    return;
+  std::vector<Asymmetry> failures;
+  if (reductions.slots->size() <= MaxSlots)
+    offer(symmetriesByTypes(subject, families, failures, budget));
+  else
+    failures.push_back({apart->front(), apart->back(), {}, /*isUndecided=*/true});
+  if (isWrittenOut && beginsWithTypes && any_of(families, isApart))
+    offer(symmetriesByConstants(subject, budget));
+  for (const Asymmetry &failure : failures)
+    if (orbits[failure.first] != orbits[failure.second] && none_of(reductions.asymmetries, [&](const Asymmetry &known) {
+          return known.statement.Start == failure.statement.Start;
+        }))
+      reductions.asymmetries.push_back(failure);
+}
+
+} // namespace tenon
