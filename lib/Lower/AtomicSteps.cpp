@@ -40,6 +40,7 @@ public:
         ownVariables(frame.firstShared), stateVariables(frame.firstTemporary), variables(frame.variables), terms(terms),
         problem(problem), expressions(terms, variables, frame.idOf), unranged(terms, variables, frame.idOf) {
     unranged.trustsRanges = false;
+    expressions.mayGoOn = unranged.mayGoOn = frame.rules.mayGoOn;
   }
 
   ComputedBody compute(const ir::Stmt &body, const DenseMap<const ir::Variable *, VariableId> &own) {
@@ -894,15 +895,19 @@ private:
   }
 
   /// It is empty if the loop has no known bound.
-  std::optional<int64_t> mostRoundsOf(const ir::Stmt &loop, const Round &round) {
+  std::optional<int64_t> mostRoundsOf(const ir::Stmt &loop, const Round &round, const Way &before) {
     constexpr int64_t MostRounds = 1 << 20;
-    std::optional<DynamicAPInt> least;
     LoopBounds bounds(round.test, trustedVariables(), terms);
-    for (const CarriedValue &value : round.values)
-      if (std::optional<DynamicAPInt> rounds = bounds.roundsBy(value); rounds && (!least || *rounds < *least))
-        least = rounds;
+    std::optional<DynamicAPInt> least = bounds.rounds(round.values);
     if (!least && loop.type.isFinite())
       least = loop.type.valueCount() - 1;
+    // A way on which a variable has left its range has failed, and what its loops do after that does not matter.
+    if (!least && rangeTests == RangeTests::AtOnce) {
+      for (auto [id, value] : concat<const std::pair<const VariableId, Term>>(before.values, round.indices))
+        if (variables[id].low && !isConstant(value) && value->sort() == Sort::integer())
+          bounds.assume(value, {variables[id].low, variables[id].high});
+      least = bounds.rounds(round.values);
+    }
     return least && *least <= MostRounds ? std::optional(static_cast<int64_t>(*least)) : std::nullopt;
   }
 
@@ -978,6 +983,13 @@ private:
     }
     instantiate(places, round, resultsOf(round, round.test, rounds, before));
     instantiate(explanations, round, terms.loop(rounds, terms.andOf(isSound), round.values));
+    // A step fails in a loop only if it gets there. With that in front, most states need not run the loop. A branch in
+    // it may have given an earlier failure to only some of the ways.
+    bool keepsEarlier = !needsPartner || before.step.communication;
+    for (Way &way : ways)
+      if (Term &failure = way.now.failure; failure != before.now.failure)
+        failure = terms.orOf({keepsEarlier ? before.now.failure : terms.andOf({before.now.failure, failure}),
+                              terms.andOf({terms.andOf(before.now.guard), failure})});
     return ways;
   }
 
@@ -1000,7 +1012,7 @@ private:
       if (!runRound(loop, way, round))
         return std::nullopt;
     while (correctGuesses(way, round));
-    std::optional<int64_t> rounds = mostRoundsOf(loop, round);
+    std::optional<int64_t> rounds = mostRoundsOf(loop, round, way);
     if (!rounds || isWorthWritingOut(round, *rounds))
       return std::nullopt;
     return waysBehind(std::move(round), *rounds, way);
@@ -1068,6 +1080,12 @@ private:
     if (++statements > MaxStatements && !problem)
       refuse(statement.range.isValid() ? statement.range : running,
              "with its loops and choices written out, this step has more than " + Twine(MaxStatements) + " statements");
+    constexpr size_t TermsBetweenPolls = 2000;
+    if (expressions.mayGoOn && terms.size() >= polledTerms + TermsBetweenPolls) {
+      polledTerms = terms.size();
+      if (!expressions.mayGoOn(running))
+        refuse(running, "the translation has reached a limit");
+    }
     return !problem;
   }
 
@@ -1225,6 +1243,7 @@ private:
   DataTerms expressions, unranged;
   ArrayElements elements{terms};
   SMRange running; ///< The innermost statement that is being run.
+  size_t polledTerms = terms.size();
   unsigned choices = 0, statements = 0, loopDepth = 0;
   bool needsPartner = false; ///< Some way through the step has a communication, a call or an action.
   enum class RangeTest { Now, Late, AtEnd } rangeTest = RangeTest::Now; ///< It is Now except within a store.
@@ -1267,8 +1286,9 @@ ComputedBody computeBody(const ir::Expr &computation, DataTerms &outer) {
   ComputedBody result;
   for (bool keepsLoops : {true, false}) {
     obstacle = outer.problem;
-    AtomicRunner runner({variables, first, first, idOf, {}, {}, /*rangesEndLoops=*/false, keepsLoops}, outer.terms,
-                        obstacle);
+    AtomicRunner runner(
+        {variables, first, first, idOf, {}, {.mayGoOn = outer.mayGoOn}, /*rangesEndLoops=*/false, keepsLoops},
+        outer.terms, obstacle);
     result = runner.compute(*computation.body, own);
     if (!obstacle)
       break;

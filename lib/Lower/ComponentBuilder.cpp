@@ -154,6 +154,7 @@ std::vector<ComponentBuilder::Draft> ComponentBuilder::drafts() {
 
 Program ComponentBuilder::build(const StepRules &rules) {
   transitions.rules = rules;
+  transitions.rules.mayGoOn = mayGoOn;
   std::vector<Draft> all = drafts();
   std::vector<Location> locationOf(graph.points.size());
   for (auto [number, draft] : llvm::enumerate(all))

@@ -16,16 +16,12 @@ using namespace llvm;
 
 namespace tenon {
 
-static std::optional<SmallDomain> domainWithin(const TermBounds &bounds) {
+std::optional<SmallDomain> smallDomainWithin(const TermBounds &bounds) {
   ProgramVariable type;
   type.sort = Sort::integer();
   type.low = bounds.low;
   type.high = bounds.high;
   return bounds.low && bounds.high ? smallDomainOf(type) : std::nullopt;
-}
-
-static SmallDomain hullOf(SmallDomain a, SmallDomain b) {
-  return {std::min(a.low, b.low), std::max(a.high, b.high)};
 }
 
 namespace {
@@ -60,7 +56,7 @@ void CounterAnalysis::addThresholds(Term term) {
     return;
   RangeSimplifier intervals(program.variables, terms);
   for (Term part : subtermsOf(term))
-    if (auto values = part->sort().kind == SortKind::Int ? domainWithin(intervals.bounds(part)) : std::nullopt)
+    if (auto values = part->sort().kind == SortKind::Int ? smallDomainWithin(intervals.bounds(part)) : std::nullopt)
       for (int64_t bound : {values->low, values->high})
         thresholds.insert({bound - 1, bound, bound + 1});
 }
@@ -96,7 +92,7 @@ bool CounterAnalysis::take(const ProgramTransition &step) {
   for (const ProgramAction::Store &store : action.stores)
     if (store.variable == id)
       value = store.value;
-  std::optional<SmallDomain> values = domainWithin(intervals.bounds(value));
+  std::optional<SmallDomain> values = smallDomainWithin(intervals.bounds(value));
   if (!values)
     return false;
   all = hullOf(all, *values);
@@ -107,7 +103,7 @@ bool CounterAnalysis::take(const ProgramTransition &step) {
 
 std::optional<SmallDomain> CounterAnalysis::run() {
   Term initial = program.variables[id].initial;
-  std::optional<SmallDomain> first = initial ? domainWithin(boundsOf(initial, program.variables)) : SmallDomain();
+  std::optional<SmallDomain> first = initial ? smallDomainWithin(boundsOf(initial, program.variables)) : SmallDomain();
   if (!first)
     return std::nullopt;
   for (const ProgramTransition &step : program.transitions) {
@@ -121,7 +117,7 @@ std::optional<SmallDomain> CounterAnalysis::run() {
         !all_of(program.from(at), [&](const ProgramTransition &step) { return take(step); }))
       return std::nullopt;
   }
-  return domainWithin({DynamicAPInt(all.low), DynamicAPInt(all.high)});
+  return smallDomainWithin({DynamicAPInt(all.low), DynamicAPInt(all.high)});
 }
 
 void boundCounters(Program &program, const ComponentModel &source, TermContext &terms) {

@@ -51,6 +51,7 @@ public:
   const VariableIds idOf;
   /// It is set if a loop in a function has no bound. The call is undefined then.
   std::optional<Diagnostic> problem;
+  llvm::function_ref<bool(llvm::SMRange statement)> mayGoOn = {}; ///< As in StepRules, for the bodies of functions.
   bool trustsRanges = true; ///< An index that the types keep inside of its array is not tested.
 
 private:

@@ -2,6 +2,8 @@
 
 #include "IdentityRanges.h"
 
+#include "CounterRanges.h"
+
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/SharedMemory.h"
@@ -54,14 +56,6 @@ private:
 
 static bool holdsIntegers(const Sort &sort) {
   return (sort.kind == SortKind::Array ? sort.element : sort.kind) == SortKind::Int;
-}
-
-static std::optional<SmallDomain> smallDomainWithin(const TermBounds &bounds) {
-  ProgramVariable type;
-  type.sort = Sort::integer();
-  type.low = bounds.low;
-  type.high = bounds.high;
-  return bounds.low && bounds.high ? smallDomainOf(type) : std::nullopt;
 }
 
 bool CopyFlow::lacksRange(VariableId id) const {
@@ -205,13 +199,34 @@ void CopyFlow::run() {
     }
 }
 
+/// boundCounters() finds a range for each copy of a component by itself, and different ranges would tell them apart.
+static void joinRangesOfCopies(ProgramSystem &system, const SystemModel &source) {
+  std::map<const char *, SmallVector<ProgramVariable *, 4>> copies;
+  ProgramVariable *variable = system.variables.data();
+  for (const SystemLeaf &leaf : source.leaves)
+    for (const VariableModel &declared :
+         leaf.component ? ArrayRef(leaf.component->variables) : ArrayRef<VariableModel>())
+      if (ProgramVariable *own = variable++; declared.type == DataType() && own->low)
+        copies[own->range.Start.getPointer()].push_back(own);
+  for (ArrayRef<ProgramVariable *> all : make_second_range(copies)) {
+    SmallDomain values = *smallDomainOf(*all.front());
+    for (const ProgramVariable *copy : all)
+      values = hullOf(values, *smallDomainOf(*copy));
+    TermBounds bounds{DynamicAPInt(values.low), DynamicAPInt(values.high)};
+    for (ProgramVariable *copy : smallDomainWithin(bounds) ? all : all.take_front(0))
+      std::tie(copy->low, copy->high) = std::tie(bounds.low, bounds.high);
+  }
+}
+
 void boundIdentities(ProgramSystem &system, const SystemModel &source) {
   DenseSet<const char *> declarations;
   if (any_of(source.leaves, [&](const SystemLeaf &leaf) {
         return leaf.component && !leaf.component->isShared &&
                !declarations.insert(leaf.component->range.Start.getPointer()).second;
-      }))
+      })) {
+    joinRangesOfCopies(system, source);
     CopyFlow(system, source).run();
+  }
 }
 
 } // namespace tenon

@@ -7,7 +7,7 @@ using namespace llvm;
 namespace tenon {
 
 LoopBounds::LoopBounds(Term test, ArrayRef<ProgramVariable> variables, TermContext &terms)
-    : terms(terms), before(variables, terms), within(variables, terms), isNeverRun(!within.assume(test)) {}
+    : test(test), terms(terms), before(variables, terms), within(variables, terms), isNeverRun(!within.assume(test)) {}
 
 static bool liesWithin(const TermBounds &bounds, const IndexRange &range) {
   return (!range.least || (bounds.low && bounds.low->numerator >= *range.least)) &&
@@ -17,6 +17,20 @@ static bool liesWithin(const TermBounds &bounds, const IndexRange &range) {
 bool LoopBounds::keepsRange(const CarriedValue &value) {
   const IndexRange &range = value.index->range();
   return liesWithin(before.bounds(value.first), range) && (isNeverRun || liesWithin(within.bounds(value.next), range));
+}
+
+void LoopBounds::assume(Term number, const TermBounds &limits) {
+  before.assume(number, limits);
+  within.assume(number, limits);
+  within.assume(test);
+}
+
+std::optional<DynamicAPInt> LoopBounds::rounds(ArrayRef<CarriedValue> values) {
+  std::optional<DynamicAPInt> least;
+  for (const CarriedValue &value : values)
+    if (std::optional<DynamicAPInt> own = roundsBy(value); own && (!least || *own < *least))
+      least = own;
+  return least;
 }
 
 std::optional<DynamicAPInt> LoopBounds::roundsBy(const CarriedValue &value) {

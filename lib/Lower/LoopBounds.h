@@ -15,10 +15,15 @@ public:
 
   /// Whether a value starts within the range of its index, and no round takes it out of that.
   bool keepsRange(const CarriedValue &value);
-  /// If the value is a counter that each round moves towards a limit, there are at most so many rounds.
-  std::optional<llvm::DynamicAPInt> roundsBy(const CarriedValue &value);
+  /// If some value is a counter that each round moves towards a limit, there are at most so many rounds.
+  std::optional<llvm::DynamicAPInt> rounds(llvm::ArrayRef<CarriedValue> values);
+  /// Lets later results rely on these bounds of a number.
+  void assume(Term number, const TermBounds &limits);
 
 private:
+  std::optional<llvm::DynamicAPInt> roundsBy(const CarriedValue &value);
+
+  Term test;
   TermContext &terms;
   RangeSimplifier before, within;
   bool isNeverRun;

@@ -11,6 +11,7 @@
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/WholeSystem.h"
+#include "tenon/Support/Activity.h"
 
 #include "llvm/Support/Path.h"
 
@@ -203,6 +204,8 @@ Lowered<Network> Lowering::networkNamed(StringRef name) {
 }
 
 LoweredLts Lowering::process(const ProcessModel &process, ArrayRef<Value> arguments) {
+  Activity activity("translating", &theDiagnostics().sourceManager());
+  Activity::reach(process.name.range.Start);
   std::string name = instanceName(process.name.text, arguments, *model.labels);
   if (auto cached = processCache.find(name); cached != processCache.end())
     return cached->second;

@@ -8,6 +8,7 @@
 
 #include "Restrictions.h"
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Lower/InferredRanges.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/SystemGraph.h"
 #include "tenon/Lower/SystemParts.h"
@@ -387,6 +388,8 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
   noteUnits(system, {});
   // An integer that takes few values in the whole system may take any in a part.
   std::string infinite = whole.empty() ? whyInfinite(system) : whole;
+  if (whole.empty() && !infinite.empty() && !extend && outer.empty())
+    addInferredRanges(*programs, system, *this);
   if (whole.empty() && !infinite.empty() && boundParts(*programs, system))
     infinite.clear();
   if (extend && infinite.empty())

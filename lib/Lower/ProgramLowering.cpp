@@ -20,6 +20,7 @@
 #include "tenon/Lower/UnboundedData.h"
 #include "tenon/Lower/VariableTypes.h"
 #include "tenon/Lower/WrittenOut.h"
+#include "tenon/Support/Activity.h"
 
 #include "ComponentLabels.h"
 #include "IdentityRanges.h"
@@ -93,11 +94,12 @@ public:
       : terms(context), budget(limits), sources(manager) {}
 
   Budget::Limit poll(llvm::SMRange statement) {
-    constexpr Work WorkOfPoll = 1000, WorkOfTerm = 2000, Portion = 10 * WorkPerMillisecond;
+    constexpr Work WorkOfPoll = 1000, WorkOfTerm = 4000, Portion = 10 * WorkPerMillisecond;
     Work work = WorkOfPoll + WorkOfTerm * (terms.size() - counted);
     counted = terms.size();
     if ((unshown += work) >= Portion && statement.isValid()) {
       unshown = 0;
+      Activity::reach(statement.Start);
       budget.progress({.text = "translating line " + std::to_string(sources.FindLineNumber(statement.Start))});
     }
     return budget.spend(work);
@@ -136,7 +138,7 @@ std::optional<ComponentLabels> tenon::labelsOfComponent(const ComponentModel &co
   std::optional<Diagnostic> problem;
   bool isWhole = true;
   Program program = lowerBody(component, lowering.theModel(), terms, problem, [&](llvm::SMRange) {
-    return isWhole = lowering.theBudget().exceeded() == Budget::Limit::None;
+    return isWhole = isWhole && lowering.theBudget().exceeded() == Budget::Limit::None;
   });
   return problem || !isWhole ? std::nullopt : std::optional(labelsOf(program));
 }
@@ -144,25 +146,28 @@ std::optional<ComponentLabels> tenon::labelsOfComponent(const ComponentModel &co
 static Lowered<Program> programWithinBudget(const ComponentModel &component, Lowering &lowering, TermContext &terms,
                                             const ProgramOptions &options, const llvm::BitVector &elastic = {},
                                             ComponentLabels *labels = nullptr) {
+  Activity activity("translating", &lowering.theDiagnostics().sourceManager());
   std::optional<Diagnostic> problem;
   const Budget &budget = lowering.theBudget();
   ExpansionFailure stop{.limit = Budget::Limit::None, .range = {}};
   TranslationMeter meter(terms, budget, lowering.theDiagnostics().sourceManager());
   auto mayGoOn = [&](llvm::SMRange statement) {
-    stop.range = statement;
-    stop.limit = meter.poll(statement);
+    if (stop.limit == Budget::Limit::None) {
+      stop.range = statement;
+      stop.limit = meter.poll(statement);
+    }
     return stop.limit == Budget::Limit::None;
   };
   Program lowered = lowerBody(component, lowering.theModel(), terms, problem, mayGoOn,
                               {options.ranges, elastic, options.makesAttempts});
 
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
+  if (stop.limit != Budget::Limit::None)
+    return LoweringFailure{stop.limit, stop.describe(&diagnostics.sourceManager(), budget)};
   if (problem) {
     diagnostics.error(problem->range, problem->message).notes = problem->notes;
     return std::nullopt;
   }
-  if (stop.limit != Budget::Limit::None)
-    return LoweringFailure{stop.limit, stop.describe(&diagnostics.sourceManager(), budget)};
   if (labels)
     *labels = labelsOf(lowered);
   return cleanedIfWanted(std::move(lowered), terms, options);
@@ -361,6 +366,7 @@ Lowered<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemParts p
 
 Lowered<ProgramSystem> tenon::lowerSystem(const SystemModel &system, Lowering &lowering,
                                           const ProgramOptions &options) {
+  Activity activity("translating");
   LatestParts &latest = lowering.memo<LatestParts>();
   bool isKept = areKept(system, lowering, options) && !options.isOpen;
   if (!isKept || latest.system != &system || !latest.connected) {

@@ -2,6 +2,7 @@
 
 #include "tenon/Support/Budget.h"
 
+#include "tenon/Support/Activity.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/Host/SystemLimits.h"
 
@@ -69,6 +70,7 @@ void Budget::limitWork(Work work) {
 }
 
 Budget::Limit Budget::spend(Work work) const {
+  Activity::count(work);
   for (const Budget *budget = this; budget; budget = budget->parent)
     if (budget->onWork && !budget->spent && !budget->onWork(work))
       budget->spent = true;

@@ -11,6 +11,7 @@
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Lower/UnboundedData.h"
 #include "tenon/Repair/Selection/HoleRepair.h"
+#include "tenon/Support/Activity.h"
 #include "tenon/Support/Host/Supervisor.h"
 #include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/Input.h"
@@ -26,6 +27,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <mutex>
 
 using namespace llvm;
 
@@ -38,6 +40,9 @@ namespace {
 class ProgressLine {
 public:
   void show(const SearchProgress &p) {
+    std::unique_lock lock(mutex, std::try_to_lock);
+    if (!lock)
+      return;
     // Fewer states than before belong to another search.
     if (p.states != 0 && p.states < std::exchange(latestStates, p.states))
       takeRate(p.states);
@@ -51,18 +56,31 @@ public:
       line += formatv(", {0:F0} states/s", takeRate(p.states));
     if (p.queued != 0)
       line += formatv(", {0} in the queue", p.queued);
+    if (unsigned slow = p.states != 0 ? Activity::latestLine() : 0)
+      line += formatv(", mostly in line {0}", slow);
     print(line, others);
   }
   void show(const ProofProgress &p) {
-    if (isDue())
+    if (std::unique_lock lock(mutex, std::try_to_lock); lock && isDue())
       print(formatv("assumption of {0} states over {1} actions, {2} conjectures{3}", p.assumptionStates, p.actions,
                     p.conjectures, p.queries ? ", " + std::to_string(p.queries) + " queries" : std::string()));
+  }
+  /// Says what the program is doing, if nothing else has been heard of it for a while.
+  void showActivity() {
+    std::unique_lock lock(mutex, std::try_to_lock);
+    if (!lock || sinceHeard.seconds() < 1)
+      return;
+    Stopwatch silence = sinceHeard;
+    if (std::string activity = Activity::latest(); !activity.empty() && isDue())
+      print(activity);
+    sinceHeard = silence;
   }
 
 private:
   using Time = Budget::Clock::time_point;
   double elapsed() const { return std::chrono::duration<double>(last - begin).count(); }
   bool isDue() {
+    sinceHeard = {};
     auto now = Budget::Clock::now();
     if (now - last < std::chrono::duration<double>(isTerminal ? 0.2 : std::clamp(elapsed() / 4, 1.0, 60.0)))
       return false;
@@ -92,15 +110,18 @@ private:
   Time begin = Budget::Clock::now();
   Time last = begin + std::chrono::milliseconds(800);
   uint64_t latestStates = 0, ratedStates = 0;
-  Stopwatch sinceRate;
+  Stopwatch sinceRate, sinceHeard;
+  std::mutex mutex; ///< Nobody waits for it, since a worker process may never see it released.
 };
 
 } // namespace
 
-static void showProgress(Budget &budget) {
+/// The result is to be called now and then.
+static std::function<void()> showProgress(Budget &budget) {
   auto line = std::make_shared<ProgressLine>();
   budget.onProgress = [line](const SearchProgress &p) { line->show(p); };
   budget.onProofProgress = [line](const ProofProgress &p) { line->show(p); };
+  return [line] { line->showActivity(); };
 }
 
 void Session::clearProgressLine() const {
@@ -109,10 +130,10 @@ void Session::clearProgressLine() const {
 }
 
 void Session::logProgress(void (*listener)(const SearchProgress &)) {
-  limits.onProgress = [this, listener, line = ProgressLine()](const SearchProgress &p) mutable {
+  limits.onProgress = [this, listener, line = std::make_shared<ProgressLine>()](const SearchProgress &p) {
     listener(p);
     if (!settings.quiet)
-      line.show(p);
+      line->show(p);
   };
 }
 
@@ -147,10 +168,11 @@ Session::Session(const Options &options, raw_ostream &messages)
   if (options.command != Command::View) // There it limits the graphs, and leaves the verdicts alone.
     limits.setMaxStates(options.searchStates);
   if (messages.is_displayed() || (options.verbose && &messages == &errs()))
-    showProgress(limits);
+    showActivity = showProgress(limits);
 }
 
 void Session::exit(ExitCode code) const {
+  Activity::logTotals();
   if (Error error = known.close(seconds()))
     fail(std::move(error));
   // Freeing a large model piece by piece would take longer than some checks.
@@ -175,14 +197,16 @@ void supervise(Session &session, ExitCode (*command)(Session &)) {
   std::function<std::string()> progress;
   if (is_contained({Command::Check, Command::Verify, Command::Compare}, options.command))
     progress = session.rememberProgress();
-  auto giveUp = [&](const std::string &reason) {
+  auto giveUp = [&](std::string reason) {
+    if (std::string activity = Activity::latest(); !activity.empty())
+      reason += "; it was " + activity;
     if (auto *report = session.onGiveUp.load())
       session.exit(report(session, reason));
     session.exit(session.undecided(progress ? reason + progress() : reason));
   };
   // A server has nothing to tell before its end, and its limits are those of each check.
   runSupervised({run, cancel, giveUp, &session.budget(), options.timeout, /*isWatched=*/options.command != Command::Lsp,
-                 /*readsTerminal=*/options.command == Command::Animate});
+                 /*readsTerminal=*/options.command == Command::Animate, session.showActivity});
 }
 
 void Session::tell(PlacedDiagnostic::Level severity, Warning kind, const std::string &message) const {

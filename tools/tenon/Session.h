@@ -38,6 +38,8 @@ public:
   std::function<std::string()> rememberProgress();
   /// Called by the supervisor as soon as an ending signal has come; may be null.
   void (*onInterrupt)() = nullptr;
+  /// Called by the supervisor now and then. It is empty unless progress is shown.
+  std::function<void()> showActivity;
   /// Called by the supervisor when it gives up on the command. It writes what is known, and returns the exit code.
   std::atomic<ExitCode (*)(const Session &, const std::string &reason)> onGiveUp = nullptr;
 

@@ -15,6 +15,7 @@ namespace tenon {
 enum class LogTopic {
   Schedule, ///< Which engine gets a turn, how much work it gets, and how the turn ends.
   Repair,   ///< How edits are ranked, and why one is rejected.
+  Work,     ///< How much work each activity has counted, and how long it has taken.
 };
 
 /// Whether TENON_LOG names the topic. It is cheap, so ask it before putting a line together.

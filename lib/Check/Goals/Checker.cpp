@@ -21,6 +21,7 @@
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/Targets.h"
 #include "tenon/Lower/UnboundedData.h"
+#include "tenon/Support/Activity.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/NameSuggestion.h"
 
@@ -116,6 +117,7 @@ static DenseSet<const char *> componentsOfFirstGoal(Lowering &lowering) {
 
 /// So that errors in definitions that no target needs are found too. LTSA and MTSA compile only what the target needs.
 bool Checker::compileEverything() {
+  Activity activity("translating", &lowering.theDiagnostics().sourceManager());
   if (compiles || lowering.language().ltsa || !lowering.theModel().specs.empty())
     return compiles.value_or(true);
   unsigned errors = lowering.theDiagnostics().errorCount();
@@ -243,6 +245,7 @@ void Checker::setCertified(Answer &result, std::optional<bool> certified) const 
 }
 
 void Checker::certifyInSource(Answer &result, const Question &question) const {
+  Activity activity("certifying");
   const Model &model = lowering.theModel();
   if (result.certified != true || (question.goal && !question.goal->mapping.empty()))
     return;
@@ -456,6 +459,7 @@ std::vector<Answer> Checker::answerWhole(const Question &question, std::optional
 }
 
 std::vector<Answer> Checker::answer(const Question &question, std::optional<DefinitionRef> definition) {
+  Activity activity("checking", &lowering.theDiagnostics().sourceManager());
   if (question.isAboutClosedSystem() && refuseWatchedVariables(question, lowering))
     return {};
   if (refuseMisspeltMessages(question, lowering))
@@ -467,10 +471,11 @@ std::vector<Answer> Checker::answer(const Question &question, std::optional<Defi
   translate(question, definition);
   for (Answer &result : results)
     certifyInSource(result, question);
-  if (options.review)
+  if (options.review) {
+    Activity reviewing("reviewing the verdict");
     review->run(results, question);
-  if (options.review)
     noteBound(question);
+  }
   return std::exchange(results, {});
 }
 

@@ -4,6 +4,7 @@
 
 #include "tenon/Lower/Lower.h"
 #include "tenon/Lower/ModelFeatures.h"
+#include "tenon/Support/Activity.h"
 #include "tenon/Support/Problem.h"
 
 using namespace llvm;
@@ -44,6 +45,7 @@ std::string Engine::objection(const Task &task, bool isInSchedule) const {
 }
 
 Expected<Finding> Engine::attempt(const Task &task, const Budget &budget) const {
+  Activity activity("searching");
   if (std::string why = objection(task); !why.empty())
     return problem(why);
   Expected<Finding> finding = run(task, budget);

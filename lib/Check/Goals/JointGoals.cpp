@@ -7,6 +7,7 @@
 #include "tenon/Core/Program/JointMonitor.h"
 #include "tenon/Core/Program/SystemTraits.h"
 #include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/InferredRanges.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/Sequence.h"
@@ -88,10 +89,11 @@ Checker::LaterGoals Checker::laterGoals(const Task &task, const SystemProofs &pr
 }
 
 /// Whether the network of the question has the same answer as its programs.
-static bool hasEqualNetwork(const Question &question, const ProgramSystem &system, const Model &model) {
+static bool hasEqualNetwork(const Question &question, const ProgramSystem &system, Lowering &lowering) {
+  const Model &model = lowering.theModel();
   bool isProcess =
       asksAboutProperty(question) && model.findDefinition(question.property) && !model.findObserver(question.property);
-  return (isProcess || !system.monitor) && whyNotExplicit(*model.findSystem(question.system)).empty();
+  return (isProcess || !system.monitor) && whyNotFiniteParts(*model.findSystem(question.system), lowering).empty();
 }
 
 Finding Checker::decidePrograms(Task task, ProgramSystem &programs, std::optional<DefinitionRef> definition) {
@@ -109,7 +111,7 @@ Finding Checker::decidePrograms(Task task, ProgramSystem &programs, std::optiona
   // A method that cannot take the programs may still take the transition systems of their components.
   if (const Engine *named = question.method.engine;
       named && (named->alsoReadsPrograms() || named == &options.engines->direct()) &&
-      hasEqualNetwork(question, system, model) && !named->objection(task).empty()) {
+      hasEqualNetwork(question, system, lowering) && !named->objection(task).empty()) {
     if (std::optional<Network> network = lowerNetwork()) {
       auto parts = std::make_shared<const Network>(std::move(*network));
       Finding finding = decide(taskFor(question, task.aim, parts.get()));
@@ -117,7 +119,7 @@ Finding Checker::decidePrograms(Task task, ProgramSystem &programs, std::optiona
       return finding;
     }
   }
-  if (hasEqualNetwork(question, system, model))
+  if (hasEqualNetwork(question, system, lowering))
     task.lowerParts = [&](Work work) -> std::optional<Network> {
       if (!lowering.hasQuickParts(*model.findSystem(question.system), work))
         return std::nullopt;

@@ -3,6 +3,7 @@
 #include "tenon/Check/Goals/ProgramGoals.h"
 
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
+#include "tenon/Lower/InferredRanges.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 using namespace llvm;
@@ -48,7 +49,7 @@ bool hasOutgrownParts(StringRef system, Lowering &lowering) {
 }
 
 static bool getsNetwork(const Engine &engine, const SystemModel &data, Lowering &lowering) {
-  if (engine.input != Engine::Input::Network || !whyNotExplicit(data).empty())
+  if (engine.input != Engine::Input::Network || !whyNotFiniteParts(data, lowering).empty())
     return false;
   if (!engine.needsParts())
     return lowering.hasQuickParts(data, WorkOfQuickParts);

@@ -8,6 +8,7 @@
 #include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Core/Search/Compositional.h"
+#include "tenon/Lower/InferredRanges.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/Problem.h"
 
@@ -295,7 +296,7 @@ Finding decideFormula(const Network &network, const FormulaQuestion &question, c
 
 std::string whyNoNetwork(const Task &task) {
   const SystemModel *data = task.question ? task.lowering->theModel().findSystem(task.question->system) : nullptr;
-  std::string why = data ? whyNotExplicit(*data) : "";
+  std::string why = data ? whyNotFiniteParts(*data, *task.lowering) : "";
   if (why.empty() && data && task.lowering->theModel().findObserver(task.question->property))
     return "the property has constraints on data";
   if (why.empty() && data)

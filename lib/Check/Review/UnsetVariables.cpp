@@ -33,8 +33,16 @@ void remarkOnUnsetVariables(const Answer &invariant, Lowering &lowering, const C
   SmallVector<SMRange> setters;
   for (Program &component : system->components)
     for (ProgramTransition &transition : component.transitions)
-      if (any_of(transition.action.stores, [&](const auto &store) { return watched.contains(store.variable); })) {
+      if (ProgramAction &action = transition.action;
+          any_of(action.stores, [&](const auto &store) { return watched.contains(store.variable); })) {
         transition.to = ErrorLocation;
+        // What the step would store, and whether it fails by itself, would only take time to compile.
+        if (!action.communicates() && action.halves.empty() && !system->bound) {
+          action.stores.clear();
+          action.defined = nullptr;
+          if (action.kind == ActionKind::Assign)
+            action.kind = ActionKind::Event;
+        }
         if (transition.range.isValid() && !component.isBuffer && statements.insert(transition.range.Start.getPointer()))
           setters.push_back(transition.range);
       }

@@ -1,6 +1,6 @@
 tenon_add_library(CompiledSteps OPTIMIZE 2 DEPENDS Support Search Program Solver
-  COLD Asymmetry CodeWriter CopiedPlans DataSymmetries DeclaredData ElementLinks
-       FusedRules PackedCode PackedLayout PackedScans PlaceProof PrivateCalls
+  COLD Asymmetry CodeWriter Conjugates CopiedPlans DataSymmetries DeclaredData ElementLinks
+       FactoredGuards FusedRules ListLengths PackedCode PackedLayout PackedScans PlaceProof PrivateCalls
        ReachedValues RealSteps RoutineArrays RoutineBuilder RoutineConditions RoutineLoops
        ShortLoops StateMap StepAccess StepPlan StepSymmetries StepTable Symmetries SymmetryProof SystemRules
        ValueMatching)

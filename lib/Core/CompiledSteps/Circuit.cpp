@@ -55,20 +55,33 @@ Circuit::Number Circuit::input(SmallDomain domain) {
   return numberOf(std::move(cases));
 }
 
-Circuit::Number Circuit::wideInput(ArrayRef<int64_t> values) {
-  int64_t other = nextOpaque++;
-  if (values.empty())
-    return constant(other);
-  lacking[other] = values;
-  Cases cases = casesOf(input({0, std::ssize(values)}));
+Circuit::Number Circuit::wideInput(SmallDomain domain, ArrayRef<int64_t> values) {
+  SmallVector<int64_t, 8> all;
+  int64_t next = domain.low;
+  auto addGapBelow = [&](int64_t end) {
+    if (next < end)
+      gaps[all.emplace_back(nextOpaque++)] = {next, end - 1};
+  };
+  for (int64_t value : values)
+    if (value >= domain.low && value <= domain.high) {
+      addGapBelow(value);
+      all.push_back(value);
+      next = value + 1;
+    }
+  addGapBelow(domain.high + 1);
+  if (all.size() == 1)
+    return constant(all.front());
+  Cases cases = casesOf(input({0, std::ssize(all) - 1}));
   for (int64_t &value : make_first_range(cases))
-    value = value < std::ssize(values) ? values[value] : other;
+    value = all[value];
   return numberOf(std::move(cases));
 }
 
-bool Circuit::lacks(int64_t opaque, int64_t value) const {
-  auto known = lacking.find(opaque);
-  return known != lacking.end() && binary_search(known->second, value);
+std::optional<SmallDomain> Circuit::boundsOf(int64_t value) const {
+  if (!isOpaque(value))
+    return SmallDomain{value, value};
+  auto gap = gaps.find(value);
+  return gap == gaps.end() ? std::nullopt : std::optional(gap->second);
 }
 
 Circuit::Cases Circuit::casesOf(Number number) const {
@@ -123,8 +136,12 @@ Circuit::Wire Circuit::compareOpaque(TermOp op, int64_t a, int64_t b) {
     return op == TermOp::Equal;
   if (op == TermOp::Equal && a > b)
     std::swap(a, b);
-  if (op == TermOp::Equal && lacks(b, a))
-    return 0;
+  if (std::optional<SmallDomain> left = boundsOf(a), right = boundsOf(b); left && right) {
+    if (left->high < right->low)
+      return op == TermOp::Less;
+    if (op == TermOp::Less ? left->low >= right->high : left->low > right->high)
+      return 0;
+  }
   Wire &wire = opaqueComparisons[{unsigned(op), a, b}];
   if (wire == 0)
     wire = input({0, 1});
@@ -205,7 +222,8 @@ void Circuit::rename(MutableArrayRef<Number> numbers, ArrayRef<Wire> conditions,
   auto imageOf = [&](int64_t value) {
     if (!isOpaque(value))
       return renaming.contains(value) ? renaming.at(value) : value;
-    bool stays = all_of(make_first_range(renaming), [&](int64_t moved) { return lacks(value, moved); });
+    std::optional<SmallDomain> gap = boundsOf(value);
+    bool stays = gap && renaming.lower_bound(gap->low) == renaming.upper_bound(gap->high);
     return stays ? value : opaqueResult({unsigned(TermOp::Select), value, name});
   };
   for (auto [number, condition] : zip(numbers, conditions)) {

@@ -5,7 +5,7 @@
 // a SAT solver decides the rest.
 //
 // A number with too many values is opaque: all that is known of it is that equal operations on it give equal results,
-// and perhaps some values that it does not have.
+// and, for an input, between which bounds it lies.
 //
 //===----------------------------------------------------------------------===//
 
@@ -47,8 +47,8 @@ public:
   Number constant(const Rational &value) { return constant(smallValueOf(value)); }
   /// A new input, which has any of these values.
   Number input(SmallDomain domain);
-  /// A new input, which has one of these ascending values, or else some other that is opaque.
-  Number wideInput(llvm::ArrayRef<int64_t> values);
+  /// A new input with a case for each of the ascending values that is in the domain. Each gap between them is opaque.
+  Number wideInput(SmallDomain domain, llvm::ArrayRef<int64_t> values);
   static bool isOpaque(int64_t value) { return value >= FirstOpaque; }
   Cases casesOf(Number number) const;
   /// The cases may have any order, and several may have one value. Exactly one value must apply.
@@ -87,7 +87,7 @@ private:
 
   int64_t smallValueOf(const Rational &value);
   int64_t opaqueResult(Operation operation);
-  bool lacks(int64_t opaque, int64_t value) const;
+  std::optional<SmallDomain> boundsOf(int64_t value) const;
   Wire compare(TermOp op, Number a, Number b);
   Wire compareOpaque(TermOp op, int64_t a, int64_t b);
 
@@ -99,7 +99,7 @@ private:
   llvm::DenseMap<int64_t, Number> constants;
   llvm::DenseMap<Operation, Number> results, opaqueComparisons;
   llvm::DenseMap<Operation, int64_t> opaqueResults;
-  std::map<int64_t, std::vector<int64_t>> lacking; ///< The values that an opaque input does not have.
+  llvm::DenseMap<int64_t, SmallDomain> gaps; ///< The bounds of the opaque values of inputs.
   std::map<ValueRenaming, int64_t> renamings;
   Work spent = 0;
   int64_t nextOpaque = FirstOpaque;

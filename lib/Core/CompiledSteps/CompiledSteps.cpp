@@ -413,6 +413,10 @@ bool CompiledSteps::hasSeenCut() const {
   return (loops ? loops : table)->hasSeenCut;
 }
 
+Work CompiledSteps::takeWorkOfCompiling() {
+  return std::exchange((loops ? loops : table)->workOfCompiling, 0);
+}
+
 bool CompiledSteps::hasLists() const {
   return table->layout.isShortened;
 }

@@ -48,8 +48,18 @@ bool hasSymmetry(const StepPlan &plan) {
   return plan.reductions && !plan.reductions->symmetries.empty();
 }
 
-bool gainsByProofs(const StepPlan &plan) {
-  return hasSymmetry(plan) || (plan.copies && (plan.reduces || (plan.reductions && plan.reductions->advances)));
+static size_t countSafeSteps(const StepPlan &plan) {
+  size_t count = 0;
+  for (ArrayRef<StepPlan::AtLocation> locations : plan.components)
+    for (const StepPlan::AtLocation &at : locations)
+      count += at.safe.size();
+  return count;
+}
+
+bool leavesFewerStates(const StepPlan &plan, const StepPlan &other) {
+  if (plan.copies)
+    return plan.reduces || (plan.reductions && plan.reductions->advances);
+  return hasSymmetry(plan) || countSafeSteps(plan) > countSafeSteps(other);
 }
 
 StepPlan planWithCopies(const ProgramSystem &system, StepPasses passes, const Budget &budget) {

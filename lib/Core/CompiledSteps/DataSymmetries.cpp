@@ -6,6 +6,7 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "Conjugates.h"
 #include "PlaceMatching.h"
 #include "SymmetryProof.h"
 
@@ -62,7 +63,11 @@ private:
   void addSites(StateMap &map, int64_t count, FamilyCycle cycle);
   std::optional<Guess> leastGuess(ArrayRef<SymmetryProof::Demand> demands, std::optional<SMLoc> without);
   SMRange culpritAmong(ArrayRef<SymmetryProof::Demand> demands);
+  std::optional<StateMap> mapFor(std::vector<StepSymmetry::Image> places, const ThreadFamily &family,
+                                 FamilyCycle cycle);
+  std::optional<StepSymmetry> symmetryOf(const StateMap &map, ArrayRef<ThreadFamily> families, FamilyCycle cycle) const;
   bool attempt(ArrayRef<ThreadFamily> families, FamilyCycle cycle, Asymmetry &failure);
+  void addEarlierExchanges(ArrayRef<ThreadFamily> families);
 
   std::vector<Asymmetry> &failures;
   const SymmetrySubject &subject;
@@ -160,11 +165,36 @@ SMRange TypeGuesser::culpritAmong(ArrayRef<SymmetryProof::Demand> demands) {
   return culprit;
 }
 
-bool TypeGuesser::attempt(ArrayRef<ThreadFamily> families, FamilyCycle cycle, Asymmetry &failure) {
-  std::optional<StateMap> map = circuit.hasGivenUp() ? std::nullopt : subject.mapFor(placesFor(families, cycle));
+std::optional<StateMap> TypeGuesser::mapFor(std::vector<StepSymmetry::Image> places, const ThreadFamily &family,
+                                            FamilyCycle cycle) {
+  std::optional<StateMap> map = subject.mapFor(std::move(places));
   if (!map || !subject.imagesUnder(*map, {}))
+    return std::nullopt;
+  addSites(*map, std::ssize(family), cycle);
+  return map;
+}
+
+/// It has the sites of `proved`, and the counterparts of the last proof.
+std::optional<StepSymmetry> TypeGuesser::symmetryOf(const StateMap &map, ArrayRef<ThreadFamily> families,
+                                                    FamilyCycle cycle) const {
+  std::optional<StepSymmetry> symmetry = subject.imagesUnder(map, proved);
+  if (!symmetry)
+    return std::nullopt;
+  symmetry->counterparts = proof.counterpartsOfSteps();
+  symmetry->order = cycle.length;
+  symmetry->description =
+      (cycle.length == 2 ? "exchange " : "rotate ") + subject.namesOf(cycle.of(families.front())) + "\n";
+  for (const ThreadFamily &family : drop_begin(families))
+    symmetry->description += "  with the components " + subject.namesOf(cycle.of(family)) + "\n";
+  symmetry->description += subject.places.describeData(*symmetry);
+  return symmetry;
+}
+
+bool TypeGuesser::attempt(ArrayRef<ThreadFamily> families, FamilyCycle cycle, Asymmetry &failure) {
+  std::optional<StateMap> map =
+      circuit.hasGivenUp() ? std::nullopt : mapFor(placesFor(families, cycle), families.front(), cycle);
+  if (!map)
     return false;
-  addSites(*map, std::ssize(families.front()), cycle);
   std::optional<Guess> guess = proved;
   guess->resize(unknowns.size());
   std::vector<SymmetryProof::Demand> demands;
@@ -184,19 +214,35 @@ bool TypeGuesser::attempt(ArrayRef<ThreadFamily> families, FamilyCycle cycle, As
     return false;
   }
 
-  std::optional<StepSymmetry> symmetry = subject.imagesUnder(*map, *guess);
-  if (!symmetry)
-    return false;
   proved = std::move(*guess);
-  symmetry->counterparts = proof.counterpartsOfSteps();
-  symmetry->order = cycle.length;
-  symmetry->description =
-      (cycle.length == 2 ? "exchange " : "rotate ") + subject.namesOf(cycle.of(families.front())) + "\n";
-  for (const ThreadFamily &family : drop_begin(families))
-    symmetry->description += "  with the components " + subject.namesOf(cycle.of(family)) + "\n";
-  symmetry->description += subject.places.describeData(*symmetry);
-  found.push_back(std::move(*symmetry));
-  return true;
+  std::optional<StepSymmetry> symmetry = symmetryOf(*map, families, cycle);
+  if (symmetry)
+    found.push_back(std::move(*symmetry));
+  return symmetry.has_value();
+}
+
+/// The last two members have just been exchanged. If the same sites also rotate the family, the other exchanges need
+/// no proofs.
+void TypeGuesser::addEarlierExchanges(ArrayRef<ThreadFamily> families) {
+  const ThreadFamily &family = families.front();
+  FamilyCycle all{0, family.size()}, pair{family.size() - 2, 2};
+  std::optional<StateMap> exchange =
+                              mapFor(ArrayRef(found.back().images).take_front(subject.slots.slotOf(0)), family, pair),
+                          turn = mapFor(placesFor(families, all), family, all);
+  if (!exchange || !turn || proof.refute(*turn, proved, unknowns) || circuit.hasGivenUp())
+    return;
+  std::optional<StepSymmetry> rotation = symmetryOf(*turn, families, all);
+  if (!rotation)
+    return;
+  Conjugates conjugates(*rotation, *turn);
+  while (pair.first-- > 0 && conjugates.applyTo(*exchange)) {
+    exchange = mapFor(conjugates.placesBefore(exchange->places), family, pair);
+    std::optional<StepSymmetry> symmetry = exchange ? symmetryOf(*exchange, families, pair) : std::nullopt;
+    if (!symmetry)
+      return;
+    symmetry->counterparts = conjugates.counterpartsBefore(found.back().counterparts);
+    found.push_back(std::move(*symmetry));
+  }
 }
 
 /// Families of one size may share their index, and then move together. These are the sets that are tried.
@@ -231,6 +277,8 @@ void TypeGuesser::permute(const ThreadFamily &family, ArrayRef<ThreadFamily> fam
     Asymmetry failure{first, second, firstDifference(system.components[first], system.components[second])};
     if (!succeeds({position, 2}, failure))
       failures.push_back(failure);
+    else if (position == family.size() - 2 && position > 1)
+      addEarlierExchanges(companies.front());
   }
   std::reverse(found.begin() + foundBefore, found.end());
   std::reverse(failures.begin() + failedBefore, failures.end());

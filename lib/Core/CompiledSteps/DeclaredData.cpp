@@ -201,12 +201,25 @@ static void addVariants(TypedSlots &declared, ArrayRef<StepPlan::AtLocation> loc
     declared.nestsSets |= is_contained(next.items, inner.length);
 }
 
-DeclaredData::DeclaredData(const ProgramSystem &system, const StepPlan &plan, const StepSlots &numbers,
-                           ArrayRef<StaticStep> steps) {
+static void shortenLists(const ProgramSystem &system, unsigned longest, MutableArrayRef<DeclaredData::Slot> slots) {
+  BitVector isShortened(slots.size());
+  for (LengthSlot length : lengthSlotsOf(system))
+    if (DeclaredData::Slot &slot = slots[length.slot]; !slot.fixed && slot.domain.high > longest) {
+      slot.domain.high = longest;
+      isShortened.set(length.slot);
+    }
+  for (DeclaredData::Slot &slot : slots)
+    slot.isSpare = slot.padding && any_of(slot.unused, [&](const StepSymmetry::Exemption &exemption) {
+                     return isShortened[exemption.slot] && exemption.values.find_first_unset_in(0, longest + 1) < 0;
+                   });
+}
+
+DeclaredData::DeclaredData(const ProgramSystem &system, const StepPlan &plan, const StepReductions &reductions) {
+  const StepSlots &numbers = *reductions.slots;
   for (SmallDomain domain : domainsOfSlots(system))
     slots.push_back({0, domain});
   BitVector isWritten(slots.size());
-  for (const StaticStep &step : steps)
+  for (const StaticStep &step : reductions.steps)
     isWritten |= step.access.writes;
   for (VariableId id = 0; id < system.variables.size();) {
     TypedSlots declared{id, typeOfFirst(ArrayRef(system.variables).drop_front(id)), numbers.slotOf(id)};
@@ -227,6 +240,8 @@ DeclaredData::DeclaredData(const ProgramSystem &system, const StepPlan &plan, co
     }
     variables.push_back(std::move(declared));
   }
+  if (reductions.longestList != 0)
+    shortenLists(system, reductions.longestList, slots);
   for (const TypedSlots &variable : variables)
     if (!variable.nestsSets)
       append_range(flatSets, variable.sets);

@@ -47,11 +47,12 @@ struct DeclaredData {
     std::optional<int64_t> padding = {};                       ///< Then it has this value, if that is certain.
     /// It always has this value, and the rest of its declared variable does not change either. That has no sites.
     std::optional<int64_t> fixed = {};
+    bool isSpare = false; ///< No list gets so long that it is in use, so it has its padding.
     bool isInFlatSet = false, isSizeOfFlatSet = false;
   };
 
-  DeclaredData(const ProgramSystem &system, const StepPlan &plan, const StepSlots &numbers,
-               llvm::ArrayRef<StaticStep> steps);
+  /// The domains of lengths end with StepReductions::longestList.
+  DeclaredData(const ProgramSystem &system, const StepPlan &plan, const StepReductions &reductions);
 
   std::vector<TypedSlots> variables;
   std::vector<Slot> slots;

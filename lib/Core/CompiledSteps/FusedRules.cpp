@@ -7,6 +7,8 @@
 
 #include "StepRunner.h"
 
+#include "tenon/Support/Activity.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -21,6 +23,7 @@ static std::vector<Term> commonConditions(ArrayRef<const PackedStep *> steps, Pa
 
 /// It leaves the part without code if its steps have choices, and nothing in common that narrows these down.
 void StepRunner::compile(RuleGroup::Part &part, const uint64_t *state) {
+  Activity activity("compiling");
   for (uint32_t rule : part.rules)
     append_range(part.steps, make_pointer_range(table.stepsWithoutCode(rule, state)));
   std::vector<Term> guards = commonConditions(part.steps, &PackedStep::guard),
@@ -64,6 +67,11 @@ std::vector<RuleGroup::Part> StepRunner::fuse(ArrayRef<uint32_t> rules, const ui
              return step.received().empty() && inputsOf(rule).equals(step.source.inputs);
            });
   };
+  // A slow statement gains nothing from its neighbors, and by itself it can be named in the progress.
+  auto isApart = [&](uint32_t one, uint32_t other) {
+    return !table.rules[one].bundle && statementOf(one) != statementOf(other) &&
+           (slow.contains(statementOf(one)) || slow.contains(statementOf(other)));
+  };
   std::vector<RuleGroup::Part> parts;
   for (; !rules.empty(); rules = rules.drop_front(parts.back().rules.size())) {
     uint32_t first = rules.front();
@@ -73,7 +81,7 @@ std::vector<RuleGroup::Part> StepRunner::fuse(ArrayRef<uint32_t> rules, const ui
     }
     RuleGroup::Part part{rules.take_while([&](uint32_t rule) {
       return canBeFused(rule) && table.rules[rule].bundle == table.rules[first].bundle &&
-             inputsOf(rule) == inputsOf(first);
+             inputsOf(rule) == inputsOf(first) && !isApart(first, rule);
     })};
     bool isWatched = any_of(part.rules, [&](uint32_t rule) { return table.rules[rule].isWatched; });
     int64_t monitor = isWatched ? table.layout.locations.back().get(state) : 0;

@@ -86,6 +86,12 @@ void PackedMachine::runOnArrays(const Instruction &i) {
     registers[i.to] = isInside(a) ? elementOf(&buffers[registers[i.b]], a) : 0;
     break;
   case Opcode::MoveCells:
+    if (!layout.isListed(i.y)) {
+      ArrayRef<BitField> cells = layout.cellsOf(i.y);
+      return move(
+          std::ssize(cells), [&](int64_t from) { return read(cells[from], successor); },
+          [&](int64_t position, int64_t value) { write(cells[position], value); });
+    }
     move(
         static_cast<int64_t>(layout.rows.size(i.y)), [&](int64_t from) { return elementIn(successor, i.y, from); },
         [&](int64_t position, int64_t value) { writeElement(i.y, position, value); });

@@ -71,14 +71,6 @@ int64_t PackedMachine::combine(TermOp op, unsigned width, int64_t a, int64_t b) 
   }
 }
 
-inline void PackedMachine::write(const BitField &field, int64_t value) {
-  touched.data()[field.word] |= field.mask;
-  if (value < field.domain.low || value > field.domain.high)
-    giveUp();
-  else
-    field.set(successor, value);
-}
-
 void PackedMachine::writeElement(VariableId variable, int64_t index, int64_t value) {
   if (!layout.isListed(variable))
     write(layout.cellsOf(variable)[index], value);

@@ -68,7 +68,13 @@ private:
   int64_t add(int64_t a, int64_t b) { return __builtin_add_overflow(a, b, &a) ? giveUp() : a; }
   int64_t multiply(int64_t a, int64_t b) { return __builtin_mul_overflow(a, b, &a) ? giveUp() : a; }
   int64_t combine(TermOp op, unsigned width, int64_t a, int64_t b);
-  void write(const BitField &field, int64_t value);
+  void write(const BitField &field, int64_t value) {
+    touched.data()[field.word] |= field.mask;
+    if (value < field.domain.low || value > field.domain.high)
+      giveUp();
+    else
+      field.set(successor, value);
+  }
   void writeElement(VariableId variable, int64_t index, int64_t value);
   int64_t nextFlag(VariableId variable, int64_t from, int64_t last);
 

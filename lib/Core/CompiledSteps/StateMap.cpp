@@ -25,7 +25,7 @@ static std::vector<StaticStep> withEmptyStarts(const ProgramSystem &system, std:
 
 SymmetrySubject::SymmetrySubject(const ProgramSystem &source, const StepPlan &given, const StepReductions &reductions)
     : system(source), plan(given), slots(*reductions.slots), steps(withEmptyStarts(source, reductions.steps)),
-      data(source, given, slots, reductions.steps), places(source, given, slots), owned(source.components.size()) {
+      data(source, given, reductions), places(source, given, slots), owned(source.components.size()) {
   for (auto [number, variable] : enumerate(data.variables))
     owned[system.variables[variable.first].component].push_back(number);
 }

@@ -9,6 +9,7 @@
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Core/Program/TermInterpreter.h"
+#include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/MathExtras.h"
@@ -126,8 +127,10 @@ namespace {
 
 class AccessFinder {
 public:
-  AccessFinder(const StepSlots &numbers, ArrayRef<ProgramVariable> table)
-      : access{BitVector(numbers.size()), BitVector(numbers.size())}, slots(numbers), variables(table) {}
+  AccessFinder(const StepSlots &numbers, ArrayRef<ProgramVariable> variables, TermContext &terms)
+      : access{BitVector(numbers.size()), BitVector(numbers.size())}, slots(numbers), intervals(variables, terms) {}
+
+  size_t termsVisited() const { return visited.size() + written.size(); }
 
   void read(Term term) { read(term, elementsOf(term, nullptr)); }
 
@@ -162,7 +165,7 @@ private:
 
   /// Those that an index can pick, or else all. A number has one.
   Elements elementsOf(Term value, Term index) const {
-    return elementsWithin(value, index ? boundsOf(index, variables) : TermBounds());
+    return elementsWithin(value, index ? intervals.bounds(index) : TermBounds());
   }
 
   static Elements elementsWithin(Term value, const TermBounds &bounds) {
@@ -176,7 +179,7 @@ private:
 
   /// The positions that a copy can write, moved by a shift.
   Elements positionsOf(const CopyParts &copy, Term array, const TermBounds &shift) const {
-    TermBounds at = boundsOf(copy.at, variables), count = boundsOf(copy.count, variables), all;
+    TermBounds at = intervals.bounds(copy.at), count = intervals.bounds(copy.count), all;
     if (at.low && shift.low)
       all.low = *at.low + *shift.low;
     if (at.high && count.high && shift.high)
@@ -187,7 +190,7 @@ private:
   void readCopied(const CopyParts &copy) {
     for (Term number : {copy.at, copy.count, copy.shift})
       read(number);
-    read(copy.source, positionsOf(copy, copy.source, boundsOf(copy.shift, variables)));
+    read(copy.source, positionsOf(copy, copy.source, intervals.bounds(copy.shift)));
   }
 
   void mark(BitVector &set, VariableId variable, Elements elements) const {
@@ -212,7 +215,7 @@ private:
   }
 
   const StepSlots &slots;
-  ArrayRef<ProgramVariable> variables;
+  mutable RangeSimplifier intervals;
   SmallDenseSet<std::pair<Term, Elements>, 32> visited;
   SmallDenseSet<std::pair<Term, VariableId>, 8> written;
 };
@@ -221,11 +224,13 @@ private:
 
 StepAccess StepSlots::accessOf(const SystemStep &step, ArrayRef<StaticStep::Bounds> bounds) {
   narrow(bounds, true);
-  AccessFinder finder(*this, narrowed);
+  AccessFinder finder(*this, narrowed, *system.terms);
   finder.read(step.guard);
   for (const SystemStep::Update &update : step.updates)
     finder.write(update.variable, update.value);
   narrow(bounds, false);
+  constexpr Work WorkOfStep = 3000, WorkOfTerm = 400; // They include what it takes to make the step.
+  work += WorkOfStep + WorkOfTerm * finder.termsVisited();
   return std::move(finder.access);
 }
 
@@ -273,7 +278,7 @@ void StepSlots::addSteps(const SystemRules &rules, const SystemRule &rule, Array
   }
 }
 
-std::optional<std::vector<StaticStep>> StepSlots::listSteps(size_t most) {
+std::optional<std::vector<StaticStep>> StepSlots::listSteps(size_t most, const Budget &budget) {
   auto count = static_cast<uint32_t>(system.components.size());
   std::vector<StaticStep> list;
   if (is_contained(ArrayRef<Location>(initialPlace(system)).take_front(count), ErrorLocation))
@@ -285,6 +290,7 @@ std::optional<std::vector<StaticStep>> StepSlots::listSteps(size_t most) {
     monitor.locations.push_back(at);
 
   SystemRules rules(system);
+  WorkMeter meter(budget);
   uint64_t tried = 0;
   for (const SystemRule &rule : rules.all()) {
     SmallVector<Choice, 3> choices{{rule.component, {rule.transition->from}}};
@@ -299,6 +305,8 @@ std::optional<std::vector<StaticStep>> StepSlots::listSteps(size_t most) {
       return std::nullopt;
     if (combinations != 0)
       addSteps(rules, rule, choices, list);
+    if (!meter.spend(std::exchange(work, 0)))
+      return std::nullopt;
   }
   return list;
 }

@@ -12,6 +12,7 @@
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Core/Program/StepConditions.h"
+#include "tenon/Support/Activity.h"
 
 #include "llvm/ADT/SCCIterator.h"
 #include "llvm/ADT/STLExtras.h"
@@ -164,6 +165,7 @@ private:
   void addConditions(uint32_t component);
   void findEager();
   void reduce();
+  void limitLists();
   const ProgramTransition &transitionOf(const SafeStep &step) const {
     return system.components[step.component].transitions[step.position];
   }
@@ -454,6 +456,7 @@ void Planner::reduce() {
     addRoles(system, reductions->steps);
     reductions->canFail = true; // A thread that never got its turn could be the stuck one.
   }
+  reductions->longestList = passes.longestList;
   if (passes.symmetry)
     addSymmetries(system, plan, *reductions, budget);
   if (passes.keepsRoles)
@@ -464,7 +467,18 @@ void Planner::reduce() {
     plan.reductions = reductions;
 }
 
+void Planner::limitLists() {
+  if (plan.domains.empty())
+    plan.domains = domainsOfSlots(system);
+  for (LengthSlot length : lengthSlotsOf(system))
+    if (plan.domains[length.slot].high > passes.longestList) {
+      plan.domains[length.slot] = {0, passes.longestList};
+      plan.limitsLists = true;
+    }
+}
+
 StepPlan Planner::run() {
+  Activity activity("planning the search");
   for (uint32_t component = 0; component < system.components.size(); ++component)
     keepVariables(component);
   bool comparesSteps =
@@ -472,7 +486,8 @@ StepPlan Planner::run() {
   bool narrows = passes.narrowFields && !system.variables.empty() && FiniteStates::canEnumerate(system);
   if (comparesSteps || narrows) {
     auto slots = std::make_unique<StepSlots>(system);
-    if (std::optional<std::vector<StaticStep>> steps = slots->listSteps(MaxListedSteps); steps && !steps->empty()) {
+    if (std::optional<std::vector<StaticStep>> steps = slots->listSteps(MaxListedSteps, budget);
+        steps && !steps->empty()) {
       reductions = std::make_shared<StepReductions>();
       reductions->slots = std::move(slots);
       reductions->steps = std::move(*steps);
@@ -482,8 +497,10 @@ StepPlan Planner::run() {
     findEager();
   if (reductions && comparesSteps)
     reduce();
-  if (reductions && narrows)
+  if (reductions && narrows && budget.exceeded() == Budget::Limit::None)
     plan.domains = findReachedValues(system, *reductions);
+  if (hasSymmetry(plan) && passes.longestList != 0)
+    limitLists();
   return std::move(plan);
 }
 

@@ -37,11 +37,13 @@ struct StepSymmetry {
     int64_t capacity() const { return std::ssize(items) / width; }
   };
 
+  using Counterparts = std::vector<llvm::SmallVector<uint32_t, 1>>;
+
   std::vector<Image> images;   ///< By slot.
   std::vector<SortedSet> sets; ///< These are sorted again in the image, one after the other.
   /// For each step, the steps that do to the image of a state what it does to the state. It may depend on the state
   /// which of them does. A step that is never taken behind a symmetry may have none.
-  std::vector<llvm::SmallVector<uint32_t, 1>> counterparts;
+  Counterparts counterparts;
   unsigned order = 2; ///< It exchanges two threads, or rotates so many.
   std::string description;
 };
@@ -60,6 +62,7 @@ struct StepReductions {
   /// It is set if persistent sets are wanted. It has the eager steps and more, and no endless run has only these
   /// either.
   std::optional<llvm::BitVector> advances;
+  unsigned longestList = 0; ///< As in StepPasses.
   std::vector<StepSymmetry> symmetries;
   std::vector<Asymmetry> asymmetries;
 };
@@ -70,6 +73,12 @@ std::optional<StepPlan> planForLoops(const ProgramSystem &system, StepPlan plan)
 
 /// Whether some variable has a list, a sorted set, an option or a union in it.
 bool hasVariants(const ProgramSystem &system);
+
+/// A slot that has the length of a list or a sorted set.
+struct LengthSlot {
+  unsigned slot, capacity;
+};
+std::vector<LengthSlot> lengthSlotsOf(const ProgramSystem &system);
 
 /// The values of each slot.
 std::vector<SmallDomain> domainsOfSlots(const ProgramSystem &system);

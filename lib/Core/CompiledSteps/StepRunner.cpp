@@ -205,9 +205,13 @@ bool StepRunner::begin(const StepTable::Station *eager, const uint64_t *state, F
 
 uint32_t StepRunner::collect(ArrayRef<uint32_t> rules, uint32_t action, const uint64_t *state, Found &into) {
   machine.work += WorkOfRule * rules.size();
-  for (uint32_t rule : rules)
+  for (uint32_t rule : rules) {
+    Work before = machine.work;
     for (const PackedStep &step : stepsOf(rule, state))
       collect(step, action++, state, into);
+    if (machine.work - before >= SlowStatements::LeastWork)
+      slow.add(statementOf(rule), machine.work - before);
+  }
   return action;
 }
 
@@ -317,6 +321,9 @@ LLVM_ATTRIBUTE_ALWAYS_INLINE uint32_t StepRunner::collect(const RuleGroup::Part 
   machine.load(*part.code, state, nullptr);
   bool isExact = part.choices.empty() ? runCommands(part, action, into) : runCommandsWithChoices(part, action, into);
   part.code->noteRun(machine.work - before, machine.notesBits);
+  if (machine.work - before >= SlowStatements::LeastWork &&
+      statementOf(part.rules.front()) == statementOf(part.rules.back()))
+    slow.add(statementOf(part.rules.front()), machine.work - before);
   return isExact ? action + part.steps.size() : collect(part.rules, action, state, into);
 }
 

@@ -3,6 +3,7 @@
 #ifndef TENON_LIB_CORE_COMPILEDSTEPS_STEPRUNNER_H
 #define TENON_LIB_CORE_COMPILEDSTEPS_STEPRUNNER_H
 
+#include "SlowStatements.h"
 #include "StepTable.h"
 
 namespace tenon {
@@ -76,7 +77,10 @@ public:
   /// Any state that has these bits as in the last run() has the same outcomes.
   llvm::ArrayRef<uint64_t> footprint() const { return machine.touched; }
   /// What it has done since the last call.
-  Work takeWork() { return std::exchange(machine.work, 0); }
+  Work takeWork() {
+    slow.count(machine.work);
+    return std::exchange(machine.work, 0);
+  }
   /// If it records, these are the steps of an outcome.
   const Trail &trail(size_t outcome) const { return trails[outcome]; }
 
@@ -147,6 +151,7 @@ private:
   void addOutcome(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into);
   Result complete(const PackedStep &step, const uint64_t *state, uint64_t *after);
   Action nameOf(const PackedStep &step, const uint64_t *state, const uint64_t *after);
+  llvm::SMLoc statementOf(uint32_t rule) const { return table.rules[rule].transition->range.Start; }
   void noteCuts(Found &outcomes);
   void goOn(uint32_t component, size_t outcome);
   StepOutcomes finish(uint32_t actions, const uint64_t *state);
@@ -163,6 +168,7 @@ private:
   llvm::DenseMap<const PackedStep *, OwnCode> ownCodes;
   /// By their rules and the location of the monitor.
   std::map<std::pair<std::vector<uint32_t>, int64_t>, RuleGroup::Part> bundles;
+  SlowStatements slow;
   bool isEager = false;
   std::vector<int64_t> sent;
   Chosen chosen;

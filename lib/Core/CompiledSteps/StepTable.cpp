@@ -6,6 +6,8 @@
 #include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Core/Program/StepParts.h"
+#include "tenon/Core/Program/TermInterpreter.h"
+#include "tenon/Support/Activity.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SetVector.h"
@@ -264,6 +266,7 @@ void StepTable::compile(PackedStep &step) const {
 
 /// Without a place to come from, it is the step to the initial states.
 PackedStep StepTable::prepare(SystemStep source, const Place *from, bool isInBundle) {
+  source.guard = factorizer.factored(source.guard);
   unroller.unroll(source);
   PackedStep step(layout, std::move(source));
   const Place &target = step.source.target;
@@ -299,6 +302,15 @@ PackedStep StepTable::prepare(SystemStep source, const Place *from, bool isInBun
   return step;
 }
 
+/// What it takes to make a step, and its code.
+static Work workOfStep(const PackedStep &step) {
+  constexpr Work WorkOfStep = 10'000, WorkOfTerm = 1000;
+  SmallVector<Term, 8> roots{step.source.guard};
+  for (const PackedCode::Root &value : make_second_range(step.updates))
+    roots.push_back(value.term);
+  return WorkOfStep + WorkOfTerm * countSubterms(roots);
+}
+
 /// The caller holds the lock.
 std::vector<PackedStep> &StepTable::preparedSteps(uint32_t number, const uint64_t *state) {
   const Rule &rule = rules[number];
@@ -306,9 +318,13 @@ std::vector<PackedStep> &StepTable::preparedSteps(uint32_t number, const uint64_
   SmallVector<uint32_t, 4> key{number};
   append_range(key, rule.locationsIn(place));
   auto [entry, isNew] = compiled.try_emplace(key);
-  if (isNew)
-    for (SystemStep &step : systemRules.stepsOf(systemRules.all()[number], place))
-      entry->second.push_back(prepare(std::move(step), &place, rule.bundle.has_value()));
+  if (!isNew)
+    return entry->second;
+  Activity activity("compiling");
+  Activity::reach(rule.transition->range.Start);
+  for (SystemStep &step : systemRules.stepsOf(systemRules.all()[number], place))
+    workOfCompiling +=
+        workOfStep(entry->second.emplace_back(prepare(std::move(step), &place, rule.bundle.has_value())));
   return entry->second;
 }
 

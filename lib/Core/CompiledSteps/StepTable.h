@@ -7,6 +7,7 @@
 #ifndef TENON_LIB_CORE_COMPILEDSTEPS_STEPTABLE_H
 #define TENON_LIB_CORE_COMPILEDSTEPS_STEPTABLE_H
 
+#include "FactoredGuards.h"
 #include "PackedMachine.h"
 #include "ShortLoops.h"
 
@@ -111,6 +112,8 @@ public:
   std::vector<uint32_t> leaders, eagerComponents; ///< The components with rules, and those with eager ones.
   /// Whether a step violates depends on the whole place, because some locations of components do not accept.
   bool asksWholePlace = false;
+  /// It counts each step once, although each thread makes its own code of it.
+  Work workOfCompiling = 0;
   std::atomic<bool> isIncomplete = false, hasSeenCut = false;
   struct {
     std::mutex lock;
@@ -131,6 +134,7 @@ private:
 
   bool failsAtViolation;
   ShortLoopUnroller unroller;
+  GuardFactorizer factorizer{*system.terms};
   std::vector<size_t> firstStation;
   const SystemRules systemRules{system};
   std::optional<PackedStep> beginning;

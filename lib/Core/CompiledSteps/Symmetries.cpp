@@ -4,6 +4,7 @@
 
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Core/Program/Expansion.h"
+#include "tenon/Support/Activity.h"
 
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/StringExtras.h"
@@ -53,6 +54,7 @@ double bitsOfSymmetry(const ProgramSystem &system) {
 /// exchanges of neighbors only finds one representative if they all treat the data alike.
 void addSymmetries(const ProgramSystem &system, const StepPlan &plan, StepReductions &reductions,
                    const Budget &budget) {
+  Activity activity("looking for symmetry");
   constexpr unsigned MaxSlots = 4096;
   if (budget.exceeded() != Budget::Limit::None || !FiniteStates::canEnumerate(system))
     return;

@@ -4,6 +4,7 @@
 
 #include "tenon/Core/Program/OrderMarks.h"
 #include "llvm/ADT/Sequence.h"
+#include "llvm/ADT/SetVector.h"
 #include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
@@ -28,8 +29,43 @@ static bool needsSortedSets(ArrayRef<StaticStep> steps, const DeclaredData &data
   return !isMarked;
 }
 
+/// A slot with more values is wide.
+static constexpr uint64_t MaxValues = 64;
+
+/// For each variable with many values, those that it has as the counter of a loop or as the index of an array.
+static std::map<VariableId, std::set<int64_t>> meaningfulValuesOf(const SymmetrySubject &subject) {
+  std::map<VariableId, std::set<int64_t>> found;
+  auto isWide = [&](VariableId id) { return subject.places.domains[subject.slots.slotOf(id)].size() > MaxValues; };
+  auto add = [&](VariableId id, SmallDomain values) {
+    if (id < FirstInput && isWide(id) && values.size() <= MaxValues)
+      for (int64_t value : seq_inclusive(values.low, values.high))
+        found[id].insert(value);
+  };
+  if (none_of(seq<VariableId>(subject.system.variables.size()), isWide))
+    return found;
+  SetVector<Term> terms;
+  for (const StaticStep &step : subject.steps) {
+    for (auto [variable, values] : step.bounds)
+      add(variable, values);
+    terms.insert(step.step.guard);
+    for (const SystemStep::Update &update : step.step.updates)
+      terms.insert(update.value);
+  }
+  for (size_t next = 0; next < terms.size(); ++next) {
+    Term term = terms[next];
+    terms.insert(term->operands().begin(), term->operands().end());
+    if (term->op() != TermOp::Select && term->op() != TermOp::Store)
+      continue;
+    Term index = term->operand(1)->op() == TermOp::Select ? term->operand(1)->operand(0) : term->operand(1);
+    if (index->op() == TermOp::Variable)
+      add(index->variable(), {0, static_cast<int64_t>(term->operand(0)->sort().length) - 1});
+  }
+  return found;
+}
+
 SymmetryProof::SymmetryProof(const SymmetrySubject &given, Circuit &owner)
-    : subject(given), circuit(owner), sorts(needsSortedSets(given.steps, given.data)) {
+    : subject(given), circuit(owner), sorts(needsSortedSets(given.steps, given.data)),
+      meaningful(meaningfulValuesOf(given)) {
   std::map<std::pair<Movement, const char *>, size_t> known;
   for (const StaticStep &step : subject.steps) {
     Movement movement;
@@ -55,10 +91,10 @@ SymmetryProof::SymmetryProof(const SymmetrySubject &given, Circuit &owner)
 //===----------------------------------------------------------------------===//
 
 /// Makes `own` a state in which each slot has any value. A wide slot needs cases of its own only for the values that
-/// the map renames, and for those that it has as the counter of a loop.
+/// the map renames, and for those of `meaningful`.
 void SymmetryProof::chooseState(const StateMap &map) {
   // Sorting needs the order of numbers, so those in a sorted set may have more values before they are wide.
-  constexpr uint64_t MaxValues = 64, MaxSortedValues = 1024;
+  constexpr uint64_t MaxSortedValues = 1024;
   BitVector isWide(slots.size());
   std::map<unsigned, std::set<int64_t>> wanted;
   for (auto [variable, sites] : zip(data.variables, map.sites)) {
@@ -70,11 +106,10 @@ void SymmetryProof::chooseState(const StateMap &map) {
           if (isWide[slot])
             wanted[slot].insert(value);
   }
-  for (const StaticStep &step : subject.steps)
-    for (auto [variable, values] : step.bounds)
-      if (unsigned slot = slots.slotOf(variable); isWide[slot] && values.size() <= MaxValues)
-        for (int64_t value : seq_inclusive(values.low, values.high))
-          wanted[slot].insert(value);
+  for (auto [variable, values] : meaningful)
+    for (unsigned slot : seq(slots.slotOf(variable), slots.slotOf(variable + 1)))
+      if (isWide[slot])
+        wanted[slot].insert(values.begin(), values.end());
   if (own && wanted == listed)
     return;
   listed = wanted;
@@ -82,7 +117,8 @@ void SymmetryProof::chooseState(const StateMap &map) {
   for (unsigned number : seq(slots.slotOf(0), slots.size())) {
     const DeclaredData::Slot &slot = data.slots[number];
     state[number] = slot.fixed       ? circuit.constant(*slot.fixed)
-                    : isWide[number] ? circuit.wideInput(to_vector(wanted[number]))
+                    : slot.isSpare   ? circuit.constant(*slot.padding)
+                    : isWide[number] ? circuit.wideInput(slot.domain, to_vector(wanted[number]))
                                      : circuit.input(slot.domain);
   }
   own.emplace(circuit, slots, std::move(state), sorts ? TermCircuits::Order::Sorted : TermCircuits::Order::Worst);
@@ -124,6 +160,11 @@ Circuit::Wire SymmetryProof::isBefore(const CircuitState &state, const StepSymme
   return result;
 }
 
+/// The most members that the set can have in the state.
+int64_t SymmetryProof::longestOf(const CircuitState &state, const StepSymmetry::SortedSet &set) const {
+  return std::clamp<int64_t>(circuit.casesOf(state[set.length]).back().first, 0, set.capacity());
+}
+
 Circuit::Wire SymmetryProof::isWellFormed(const CircuitState &state) {
   std::vector<Wire> parts;
   for (auto [number, slot] : enumerate(data.slots))
@@ -132,7 +173,7 @@ Circuit::Wire SymmetryProof::isWellFormed(const CircuitState &state) {
           {Circuit::negated(isUnused(state, number)), circuit.equal(state[number], circuit.constant(*slot.padding))}));
   for (const TypedSlots &variable : data.variables)
     for (const StepSymmetry::SortedSet &set : variable.sets)
-      for (int64_t item = 1; sorts && item < set.capacity(); ++item)
+      for (int64_t item = 1; sorts && item < longestOf(state, set); ++item)
         parts.push_back(circuit.any(
             {circuit.less(state[set.length], circuit.constant(item + 1)), isBefore(state, set, item - 1, item)}));
   return circuit.all(parts);
@@ -173,7 +214,7 @@ void SymmetryProof::change(CircuitState &state, const SiteChange &site, Wire con
 }
 
 void SymmetryProof::sortSet(CircuitState &state, const StepSymmetry::SortedSet &set) {
-  for (int64_t last = 1; last < set.capacity() && !circuit.hasGivenUp(); ++last)
+  for (int64_t last = 1; last < longestOf(state, set) && !circuit.hasGivenUp(); ++last)
     for (int64_t item = last; item > 0; --item) {
       Wire swaps =
           circuit.all({circuit.less(circuit.constant(last), state[set.length]), isBefore(state, set, item, item - 1)});
@@ -207,9 +248,9 @@ CircuitState SymmetryProof::imageOf(CircuitState state, const Mapped &mapped) {
 Circuit::Wire SymmetryProof::isSubset(const CircuitState &a, const CircuitState &b,
                                       const StepSymmetry::SortedSet &set) {
   SmallVector<Wire, 8> members;
-  for (int64_t item : seq(set.capacity())) {
+  for (int64_t item : seq(longestOf(a, set))) {
     SmallVector<Wire, 8> ways{Circuit::negated(circuit.less(circuit.constant(item), a[set.length]))};
-    for (int64_t other : seq(set.capacity())) {
+    for (int64_t other : seq(longestOf(b, set))) {
       SmallVector<Wire, 8> parts{circuit.less(circuit.constant(other), b[set.length])};
       for (unsigned i : seq(set.width))
         parts.push_back(circuit.equal(a[set.items[item * set.width + i]], b[set.items[other * set.width + i]]));

@@ -47,7 +47,7 @@ public:
   /// given up, the steps keep the map. That must take values of the declared types to such values.
   std::optional<Demand> refute(const StateMap &map, llvm::ArrayRef<Wire> guess, llvm::ArrayRef<Wire> unknowns);
   /// StepSymmetry::counterparts of the map that it has just proved.
-  const std::vector<llvm::SmallVector<uint32_t, 1>> &counterpartsOfSteps() const { return matches; }
+  const StepSymmetry::Counterparts &counterpartsOfSteps() const { return matches; }
   /// The statement that it has looked at last.
   llvm::SMRange statement() const { return groups[current].statement; }
 
@@ -80,6 +80,7 @@ private:
   void noteMatch(const StaticStep &step, const StaticStep &counterpart);
   Wire isUnused(const CircuitState &state, unsigned slot);
   Wire isBefore(const CircuitState &state, const StepSymmetry::SortedSet &set, size_t item, size_t other);
+  int64_t longestOf(const CircuitState &state, const StepSymmetry::SortedSet &set) const;
   Wire isWellFormed(const CircuitState &state);
   void change(CircuitState &state, const SiteChange &site, Wire condition);
   void sortSet(CircuitState &state, const StepSymmetry::SortedSet &set);
@@ -106,11 +107,12 @@ private:
   const DeclaredData &data = subject.data;
   Circuit &circuit;
   bool sorts;
+  const std::map<VariableId, std::set<int64_t>> meaningful;
   /// The values that the state of `own` tells apart in the slots that have too many to list them all.
   std::map<unsigned, std::set<int64_t>> listed;
   std::optional<TermCircuits> own;
   Wire wellFormed = 0;
-  std::vector<llvm::SmallVector<uint32_t, 1>> matches;
+  StepSymmetry::Counterparts matches;
   std::vector<Group> groups;
   std::map<Movement, std::vector<size_t>> byMovement;
   size_t current = 0; ///< The next proof begins with the group at which the last one has failed.

@@ -7,6 +7,8 @@
 #include "llvm/ADT/SmallPtrSet.h"
 #include "llvm/ADT/StringExtras.h"
 
+#include "SeenTerms.h"
+
 using namespace tenon;
 
 llvm::ArrayRef<ProgramTransition> Program::from(Location location) const {
@@ -152,9 +154,9 @@ std::vector<VariableId> ProgramAction::variablesRead() const {
   std::vector<VariableId> ids;
   // The terms of a step have most of their parts in common.
   llvm::SmallVector<Term, 4> pending = terms();
-  llvm::SmallPtrSet<Term, 32> seen;
+  SeenTerms seen;
   while (!pending.empty())
-    if (Term term = pending.pop_back_val(); term->hasVariables() && seen.insert(term).second) {
+    if (Term term = pending.pop_back_val(); term->hasVariables() && seen.insert(term)) {
       llvm::append_range(pending, term->operands());
       if (term->op() == TermOp::Variable && term->variable() < FirstInput)
         ids.push_back(declaredVariable(term->variable()));

@@ -37,14 +37,19 @@ struct Shape {
   }
 };
 
-struct ShapeInfo {
-  static Term getEmptyKey() { return llvm::DenseMapInfo<Term>::getEmptyKey(); }
-  static Term getTombstoneKey() { return llvm::DenseMapInfo<Term>::getTombstoneKey(); }
-  static unsigned getHashValue(const Shape &shape) {
+/// A term in the table of its context. With its hash and its id beside it, the table can be searched, grown and copied
+/// without a look at terms that lie all over the memory.
+struct TableEntry {
+  Term term;
+  uint32_t hash, id;
+};
+
+struct HashedShape {
+  explicit HashedShape(const Shape &given) : shape(given) {
     // llvm::hash_combine would take a third of the time that lowering a component takes.
     constexpr uint64_t GoldenRatio = 0x9E3779B97F4A7C15;
-    uint64_t hash = 0;
-    auto add = [&](uint64_t part) { hash = ((hash >> 32 ^ hash) + part) * GoldenRatio; };
+    uint64_t sum = 0;
+    auto add = [&](uint64_t part) { sum = ((sum >> 32 ^ sum) + part) * GoldenRatio; };
     add(static_cast<uint64_t>(shape.op) << 32 | shape.variable);
     add(uint64_t(shape.sort.width) << 32 | shape.sort.length);
     for (Term operand : shape.operands)
@@ -53,18 +58,27 @@ struct ShapeInfo {
       add(hashOf(shape.constant->numerator));
       add(hashOf(shape.constant->denominator));
     }
-    return static_cast<unsigned>(hash >> 32);
+    hash = static_cast<uint32_t>(sum >> 32);
   }
-  static unsigned getHashValue(Term term) { return getHashValue(Shape::of(term)); }
-  static bool isEqual(const Shape &shape, Term term) {
-    if (term == getEmptyKey() || term == getTombstoneKey())
+
+  const Shape &shape;
+  uint32_t hash;
+};
+
+struct ShapeInfo {
+  static TableEntry getEmptyKey() { return {llvm::DenseMapInfo<Term>::getEmptyKey(), 0, 0}; }
+  static TableEntry getTombstoneKey() { return {llvm::DenseMapInfo<Term>::getTombstoneKey(), 0, 0}; }
+  static unsigned getHashValue(const HashedShape &wanted) { return wanted.hash; }
+  static unsigned getHashValue(const TableEntry &entry) { return entry.hash; }
+  static bool isEqual(const HashedShape &wanted, const TableEntry &entry) {
+    if (wanted.hash != entry.hash || isEqual(entry, getEmptyKey()) || isEqual(entry, getTombstoneKey()))
       return false;
-    Shape other = Shape::of(term);
+    const Shape &shape = wanted.shape, other = Shape::of(entry.term);
     return shape.op == other.op && shape.sort == other.sort && shape.operands == other.operands &&
            shape.variable == other.variable && (!shape.constant || *shape.constant == *other.constant) &&
            (!shape.range || *shape.range == *other.range);
   }
-  static bool isEqual(Term a, Term b) { return a == b; }
+  static bool isEqual(const TableEntry &a, const TableEntry &b) { return a.term == b.term; }
 };
 
 } // namespace tenon::uniquing
@@ -84,9 +98,10 @@ static bool isWideArithmetic(Term term) {
 class TermContext::Storage {
 public:
   Term unique(const Shape &shape) {
-    auto found = terms.find_as(shape);
+    HashedShape wanted(shape);
+    auto found = terms.find_as(wanted);
     if (found != terms.end())
-      return *found;
+      return found->term;
     TermNode *node = new (allocator.Allocate<TermNode>()) TermNode();
     node->operation = shape.op;
     node->resultSort = shape.sort;
@@ -100,7 +115,7 @@ public:
       node->indexRange = &ranges.emplace_front(*shape.range);
     summarize(*node);
     node->number = static_cast<uint32_t>(terms.size());
-    terms.insert(node);
+    terms.insert({node, wanted.hash, node->number});
     return node;
   }
 
@@ -108,9 +123,9 @@ public:
   void adopt(std::shared_ptr<const TermContext> from, size_t count) {
     origin = std::move(from);
     terms.reserve(count);
-    for (Term term : origin->storage->terms)
-      if (term->id() < count)
-        terms.insert(term);
+    for (const TableEntry &entry : origin->storage->terms)
+      if (entry.id < count)
+        terms.insert(entry);
   }
 
   Term truths[2] = {}; ///< `false` and `true`, once they have been made.
@@ -141,7 +156,7 @@ private:
   llvm::BumpPtrAllocator allocator;
   std::deque<Rational> constants;
   std::forward_list<IndexRange> ranges;
-  llvm::DenseSet<Term, ShapeInfo> terms;
+  llvm::DenseSet<TableEntry, ShapeInfo> terms;
 };
 
 TermContext::TermContext() : storage(std::make_unique<Storage>()) {}

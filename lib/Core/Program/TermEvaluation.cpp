@@ -10,14 +10,28 @@
 #include "llvm/ADT/SmallPtrSet.h"
 #include "llvm/Support/ErrorHandling.h"
 
+#include "SeenTerms.h"
+
 using namespace tenon;
+
+size_t tenon::countSubterms(llvm::ArrayRef<Term> terms) {
+  size_t count = 0;
+  SeenTerms seen;
+  for (llvm::SmallVector<Term, 16> pending(terms); !pending.empty();)
+    if (Term term = pending.pop_back_val(); seen.insert(term)) {
+      llvm::append_range(pending, term->operands());
+      ++count;
+    }
+  return count;
+}
 
 std::vector<Term> tenon::subtermsOf(Term term) {
   std::vector<Term> found{term};
-  llvm::SmallDenseSet<Term, 16> seen{term};
+  SeenTerms seen;
+  seen.insert(term);
   for (size_t next = 0; next < found.size(); ++next)
     for (Term operand : found[next]->operands())
-      if (seen.insert(operand).second)
+      if (seen.insert(operand))
         found.push_back(operand);
   llvm::sort(found, [](Term a, Term b) { return a->id() < b->id(); }); // Operands are older.
   return found;
@@ -119,9 +133,9 @@ std::vector<VariableId> tenon::variablesOf(Term term) {
 
 std::vector<Term> tenon::variableTermsOf(Term term) {
   std::vector<Term> variables;
-  llvm::SmallPtrSet<Term, 32> seen;
+  SeenTerms seen;
   for (llvm::SmallVector<Term, 16> pending{term}; !pending.empty();)
-    if (Term part = pending.pop_back_val(); part->hasVariables() && seen.insert(part).second) {
+    if (Term part = pending.pop_back_val(); part->hasVariables() && seen.insert(part)) {
       llvm::append_range(pending, part->operands());
       if (part->op() == TermOp::Variable)
         variables.push_back(part);

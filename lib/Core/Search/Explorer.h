@@ -96,6 +96,8 @@ private:
     return 128;
   }
   static constexpr size_t CheckInterval = 4096;
+  /// A search with fewer states ends its level before it stops at a limit on states.
+  static constexpr size_t SmallSearch = 200'000;
   /// Smaller levels are left to one thread.
   static constexpr size_t LevelForMany = 512;
   /// A search of fewer states takes less time than it does to start the threads.
@@ -272,6 +274,8 @@ template <typename Store> template <typename Visitor> void Explorer<Store>::work
       showProgress(states.states().size(), w.transitions * jobs());
       if (Budget::Limit reached = budget.exceeded(); reached != Budget::Limit::None)
         return halt(reached);
+      if (size_t found = states.states().size(); found > SmallSearch && !budget.allowsStates(found - found / 8))
+        return halt(Budget::Limit::Memory);
     }
     auto s = states.states().state(w.owner, w.next++);
     if constexpr (Forgets)

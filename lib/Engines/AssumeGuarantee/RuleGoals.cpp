@@ -7,6 +7,7 @@
 #include "WatchedSystem.h"
 
 #include "tenon/Engines/AssumeGuarantee/DataRule.h"
+#include "tenon/Lower/InferredRanges.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/Problem.h"
 
@@ -94,7 +95,7 @@ public:
     if ((!namesProperty && !isAboutStates) || (!isProbed && !hasPlainProperty(*question, task.lowering->theModel())))
       return "it is for safety properties that are processes";
     const SystemModel *data = task.lowering->theModel().findSystem(question->system);
-    return data ? whyInfinite(*data) : "";
+    return data && !whyNotFiniteParts(*data, *task.lowering).empty() ? whyInfinite(*data) : "";
   }
 
   FeatureSet features(const Task &task) const override {
@@ -161,7 +162,7 @@ bool resolveSplit(Question &question, Lowering &lowering, const VerifyOptions &o
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.system);
   if (options.split.items.empty() || model.findObserver(question.property) || !hasPlainProperty(question, model) ||
-      (data && (!whyNotExplicit(*data).empty() || !whyNoSides(question.system, lowering).empty())))
+      (data && (!whyNotFiniteParts(*data, lowering).empty() || !whyNoSides(question.system, lowering).empty())))
     return true;
   std::optional<WatchedSystem> system = cantFail(watchedSystemOf(question, lowering, options));
   if (!system)

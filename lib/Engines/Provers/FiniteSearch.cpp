@@ -5,8 +5,11 @@
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/JointMonitor.h"
+#include "tenon/Support/Activity.h"
 
 #include "llvm/ADT/STLExtras.h"
+
+#include <cmath>
 
 using namespace llvm;
 
@@ -104,10 +107,24 @@ void FiniteSearch::openPlain() {
   open(plain, systemToSearch(), planSteps(systemToSearch(), {}), searchOptions(/*isLarge=*/false));
 }
 
-/// A stage begins again if a set may have outgrown its list.
+void FiniteSearch::payForCompiling(Stage &stage) {
+  Activity activity("compiling");
+  Work work = stage.steps.takeWorkOfCompiling();
+  searchWork += work;
+  budget.spend(work);
+}
+
+/// A stage begins again if a list may have outgrown its room, or the proof of symmetry.
 void FiniteSearch::advance(std::optional<Stage> &stage, uint64_t transitions) {
   stage->advance(transitions);
+  payForCompiling(*stage);
   hasSeenCut |= stage->steps.hasSeenCut();
+  if (stage->seen.isIncomplete && stage->plan.limitsLists) {
+    options.passes.longestList += std::max(2U, options.passes.longestList / 2);
+    listLength = std::max(listLength, options.passes.longestList);
+    large.reset();
+    return endOpening();
+  }
   if (!stage->seen.isIncomplete || !stage->steps.hasLists())
     return;
   listLength = std::max(listLength, GrowthOfLists * stage->plan.listLength);
@@ -134,18 +151,21 @@ bool FiniteSearch::isDescribable() const {
 }
 
 /// Searches without the passes that take long, until all stages together have done so much work. It is false if the
-/// planning has become needless. At a limit, the planning goes on alone, since it may keep the search within that.
+/// planning has become needless. At a limit, the planning goes on alone for a while, since it may keep the search
+/// within that.
 bool FiniteSearch::searchInterim(const ProgramSystem &searched, Work due) {
   constexpr uint64_t SmallPortion = 1000;
+  Activity activity("searching");
   if (!large && searchWork < due) {
     StepPasses quick = options.passes;
     quick.symmetry = false;
-    // To find out whether persistent sets pay, each step is compiled once more.
-    quick.persistentSets &= !hasLargeLoops(searched);
+    // These passes make and look at each step once more.
+    if (hasLargeLoops(searched))
+      quick.persistentSets = quick.mergePrivate = quick.narrowFields = false;
     // How far several threads get in a portion depends on the machine.
     SafetyOptions alone = searchOptions(/*isLarge=*/true);
     alone.jobs = 1;
-    open(large, searched, planSteps(searched, quick), alone);
+    open(large, searched, planSteps(searched, quick, budget), alone);
   }
   while (searchWork < due && large->status() == Status::Running)
     advance(large, large->portion(SmallPortion));
@@ -155,24 +175,38 @@ bool FiniteSearch::searchInterim(const ProgramSystem &searched, Work due) {
 /// About what a proof of symmetry takes on loops that are too long to be written out.
 static Work workOfProof(const ProgramSystem &system) {
   constexpr double WorkOfRound = 150'000, MostWork = 5000 * WorkPerMillisecond;
-  // A circuit has each term once for each place of a container.
-  uint64_t places = 1;
-  for (const ProgramVariable &variable : system.variables)
-    if (variable.written && variable.written->type.isPadded())
-      places = std::max(places, variable.sort.length);
+  // A circuit has each term once for each member that a container can have.
+  constexpr unsigned UsualLength = 12;
+  uint64_t places = std::clamp(greatestCapacityOf(system), 1U, UsualLength);
   double work = WorkOfRound * sizeOfExpansion(system).copies + double(places * workOfCompiling(system));
   return static_cast<Work>(std::min(work, MostWork));
+}
+
+/// Lets a proof of symmetry keep to the lengths that lists really get, if their capacity is much greater.
+void FiniteSearch::guessLongestList() {
+  constexpr unsigned ShortList = 4;
+  unsigned capacity = greatestCapacityOf(system);
+  if (!options.passes.symmetry || options.shared || options.passes.longestList != 0 || capacity <= ShortList ||
+      bitsOfSymmetry(system) == 0)
+    return;
+  if (!plain && !large)
+    openPlain();
+  unsigned longest = std::max((large ? large : plain)->steps.longestListOnWalks(), 1U);
+  options.passes.longestList = 2 * capacity > 3 * longest ? longest : capacity;
 }
 
 /// The planning gets a share of the search's work that grows with what it can save. There is no plan if the search has
 /// ended first.
 std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched) {
-  constexpr Work HeadStart = 100 * WorkPerMillisecond, LongProof = 300 * WorkPerMillisecond;
-  constexpr double BitsOfEvenShare = 10, LeastShare = 0.2, GreatestShare = 8;
+  constexpr Work LongProof = 300 * WorkPerMillisecond, WorkBeyondLimit = 1000 * WorkPerMillisecond;
+  constexpr double BitsOfEvenShare = 6, LeastShare = 0.2, GreatestShare = 8;
   double bits = options.passes.symmetry ? bitsOfSymmetry(searched) : 0;
   bool makesCopies = needsCopies(searched, options.passes);
-  double share = std::clamp(bits / BitsOfEvenShare, makesCopies && !searched.bound ? 1 : LeastShare, GreatestShare);
+  double share =
+      std::clamp(std::pow(bits / BitsOfEvenShare, 2), makesCopies && !searched.bound ? 1 : LeastShare, GreatestShare);
 
+  // The search would have to compile the steps for its turns, and again for the plan.
+  Work headStart = 100 * WorkPerMillisecond + workOfCompiling(searched);
   Work planned = 0, before = searchWork;
   // A proof that is cut short is all in vain. So one that will be long begins only after as much of the search.
   Work expected = bits == 0 || makesCopies ? 0 : workOfProof(searched);
@@ -181,38 +215,41 @@ std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched)
   if (!isNeeded)
     return std::nullopt;
 
+  guessLongestList();
   Budget planning;
   planning.inherit(budget);
   planning.onWork = [&](Work work) {
     planned += work;
     budget.progress(
-        {.text = "looking for symmetry" +
+        {.text = (bits == 0 ? "planning the search" : "looking for symmetry") +
                  (large ? ", beside a search of " + std::to_string(large->statistics().states) + " states" : "")});
+    // A limit on states is meant to keep a run short.
+    if (large && large->status() == Status::GivenUp && budget.stateLimit() != UINT64_MAX && planned > WorkBeyondLimit)
+      return isNeeded = false;
     return isNeeded =
-               planned <= HeadStart || searchInterim(searched, before + Work(double(planned - HeadStart) / share));
+               planned <= headStart || searchInterim(searched, before + Work(double(planned - headStart) / share));
   };
   StepPlan plan = planWithCopies(searched, options.passes, planning);
   return isNeeded ? std::optional(std::move(plan)) : std::nullopt;
 }
 
 void FiniteSearch::endOpening() {
-  constexpr Work WorkOfPlannedTransition = 30'000;
   const ProgramSystem &searched = systemToSearch();
   // Whoever asks for the passes gets them, or hears why not, even if the search would end sooner without them.
   bool plansAlone = options.shared || (!options.opens && options.makesCopies);
+  if (plansAlone)
+    guessLongestList();
   std::optional<StepPlan> plan = plansAlone            ? planWithCopies(searched, options.passes, budget)
                                  : options.makesCopies ? planInTurns(searched)
-                                                       : planSteps(searched, options.passes);
+                                                       : planSteps(searched, options.passes, budget);
   if (plan) {
     failedProofs = asymmetriesOf(*plan);
-    if (!large || gainsByProofs(*plan) || (options.jobs > 1 && large->status() == Status::Running))
+    if (!large || leavesFewerStates(*plan, large->plan) || (options.jobs > 1 && large->status() == Status::Running))
       open(large, searched, std::move(*plan), searchOptions(/*isLarge=*/true));
   }
   if (!large->steps.reduces())
     plain.reset();
 
-  for (const Program &component : system.components)
-    budget.spend(WorkOfPlannedTransition * component.transitions.size());
   if (options.shared)
     large->seen = options.shared(system, options.passes, searchOptions(true), budget);
 }

@@ -82,8 +82,10 @@ private:
   const ProgramSystem &systemToSearch() const { return withCuts && !hasSeenCut ? *withCuts : system; }
   void open(std::optional<Stage> &stage, const ProgramSystem &searched, StepPlan plan, SafetyOptions how);
   void openPlain();
+  void payForCompiling(Stage &stage);
   void advance(std::optional<Stage> &stage, uint64_t transitions);
   bool isOpeningOver() const;
+  void guessLongestList();
   bool searchInterim(const ProgramSystem &searched, Work due);
   std::optional<StepPlan> planInTurns(const ProgramSystem &searched);
   void endOpening();

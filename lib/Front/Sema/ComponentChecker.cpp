@@ -9,6 +9,7 @@
 #include "tenon/IR/Passes/Builtins.h"
 #include "tenon/IR/Passes/RecordedPorts.h"
 #include "tenon/IR/Passes/Stretching.h"
+#include "tenon/Support/Activity.h"
 
 using namespace llvm;
 
@@ -18,6 +19,8 @@ using ir::ExprRef;
 using ir::StmtRef;
 
 void ComponentChecker::run() {
+  Activity activity("analyzing");
+  Activity::reach(definition.name.range.Start);
   unsigned errors = diagnostics.errorCount();
   component.isAutomaton = definition.isAutomaton;
   declareFunctions();
@@ -54,6 +57,8 @@ void ComponentChecker::run() {
 }
 
 bool ComponentChecker::compile() {
+  Activity activity("analyzing");
+  Activity::reach(definition.name.range.Start);
   // A hole in a function is reported only for the first component that calls it.
   if (!component.checked || (analyzer.options.meanings && diagnostics.hasErrors()))
     return false;

@@ -52,6 +52,7 @@ bool Frontend::parseText(StringRef text, StringRef name) {
 }
 
 bool Frontend::parseBuffer(std::unique_ptr<MemoryBuffer> buffer) {
+  Activity activity("reading");
   std::string path = buffer->getBufferIdentifier().str();
   InputFormat format = inputFormatOf(path, buffer->getBuffer());
   if (format == InputFormat::Source)
@@ -153,6 +154,7 @@ ErrorOr<std::unique_ptr<MemoryBuffer>> Frontend::read(StringRef path) const {
 static std::unique_ptr<MemoryBuffer> libraryFile(const ast::Identifier &file, DiagnosticEngine &diagnostics) {
   static const std::map<StringRef, StringRef> Library = {
 #include "tenon/Config/Library.inc"
+#include "tenon/Support/Activity.h"
   };
   if (auto found = Library.find(file.name); found != Library.end())
     return MemoryBuffer::getMemBufferCopy(found->second, "<" + file.name + ">");
@@ -191,6 +193,7 @@ void Frontend::include(const ast::IncludeDefinition &definition, unsigned includ
 }
 
 const Model *Frontend::analyze(SemaOptions options) {
+  Activity activity("analyzing", &sources);
   if (diagnostics.hasErrors())
     return nullptr;
   std::vector<const ast::SourceFile *> list;

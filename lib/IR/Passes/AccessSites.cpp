@@ -3,6 +3,7 @@
 #include "tenon/IR/Passes/AccessSites.h"
 
 #include "PassList.h"
+#include "RewrittenExprs.h"
 
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Containers.h"
@@ -69,11 +70,7 @@ public:
   ExprRef expression(const ExprRef &e) override {
     if (!e->effects.has(Effects::ReadsShared | Effects::Calls))
       return e;
-    if (auto known = done.find(e.get()); known != done.end())
-      return known->second.second;
-    ExprRef result = canRace(*e) ? read(withIndices(e)) : rewriteParts(e);
-    done[e.get()] = {e, result};
-    return result;
+    return done.once(e, [&] { return canRace(*e) ? read(withIndices(e)) : rewriteParts(e); });
   }
 
 protected:
@@ -91,7 +88,7 @@ protected:
     return make(std::move(s));
   }
 
-  DenseMap<const Expr *, std::pair<ExprRef, ExprRef>> done; ///< It keeps its keys alive.
+  RewrittenExprs done;
 };
 
 /// Gives the variable of each place a site, while the code still shows its calls and what is atomic.
@@ -105,7 +102,7 @@ public:
   }
 
   StmtRef statement(const StmtRef &s) override {
-    SaveAndRestore fresh(done, decltype(done)());
+    SaveAndRestore fresh(done, RewrittenExprs());
     SaveAndRestore outerStatement(range, s->range.isValid() ? s->range : range);
     SaveAndRestore outerCalls(calls);
     if (auto call = callOf.find(s.get()); call != callOf.end())

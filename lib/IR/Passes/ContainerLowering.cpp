@@ -6,6 +6,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "PassList.h"
+#include "RewrittenExprs.h"
 
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Containers.h"
@@ -56,16 +57,15 @@ public:
   ExprRef expression(const ExprRef &e) override {
     if (e->constant)
       return e;
-    if (auto known = done.find(e.get()); known != done.end())
-      return known->second.second;
-    ExprRef result = rewriteParts(withCertainPositions(e));
-    if (is_contained({Op::Element, Op::Subset, Op::Permutation}, e->op) && e->operand(0).type.isSortedSet() &&
-        !(e->operand(1).op == Op::Variable && e->operand(1).variable->isAnyPosition))
-      result = withOperands(result, {inOrder(result->operands[0]), result->operands[1]});
-    if (isComparison(e->op) && e->op > Op::NotEqual && !e->operand(0).type.isContainer())
-      result = withOperands(result, {inOrder(result->operands[0]), inOrder(result->operands[1])});
-    done[e.get()] = {e, result};
-    return result;
+    return done.once(e, [&] {
+      ExprRef result = rewriteParts(withCertainPositions(e));
+      if (is_contained({Op::Element, Op::Subset, Op::Permutation}, e->op) && e->operand(0).type.isSortedSet() &&
+          !(e->operand(1).op == Op::Variable && e->operand(1).variable->isAnyPosition))
+        result = withOperands(result, {inOrder(result->operands[0]), result->operands[1]});
+      if (isComparison(e->op) && e->op > Op::NotEqual && !e->operand(0).type.isContainer())
+        result = withOperands(result, {inOrder(result->operands[0]), inOrder(result->operands[1])});
+      return result;
+    });
   }
 
   StmtRef statement(const StmtRef &s) override {
@@ -78,7 +78,7 @@ public:
   }
 
 private:
-  DenseMap<const Expr *, std::pair<ExprRef, ExprRef>> done;
+  RewrittenExprs done;
 };
 
 class ContainerLowering final : public Rewriter {
@@ -86,11 +86,7 @@ public:
   ExprRef expression(const ExprRef &e) override {
     if (e->constant || (e->operands.empty() && !e->body))
       return folded(e);
-    if (auto known = done.find(e.get()); known != done.end())
-      return known->second.second;
-    ExprRef result = placed(lower(e), e->range);
-    done[e.get()] = {e, result};
-    return result;
+    return done.once(e, [&] { return placed(lower(e), e->range); });
   }
 
   StmtRef statement(const StmtRef &s) override {
@@ -197,8 +193,7 @@ private:
   }
 
   ExprRef sorts = make({Op::Sorts, DataType::boolean()});
-  /// It keeps its keys alive.
-  DenseMap<const Expr *, std::pair<ExprRef, ExprRef>> done;
+  RewrittenExprs done;
 };
 
 } // namespace

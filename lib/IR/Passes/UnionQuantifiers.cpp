@@ -6,6 +6,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "PassList.h"
+#include "RewrittenExprs.h"
 
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Containers.h"
@@ -40,17 +41,13 @@ public:
   ExprRef expression(const ExprRef &e) override {
     if (isMemberAt(*e, position))
       return member;
-    if (auto known = done.find(e.get()); known != done.end())
-      return known->second.second;
-    ExprRef result = rewriteParts(e);
-    done[e.get()] = {e, result};
-    return result;
+    return done.once(e, [&] { return rewriteParts(e); });
   }
 
 private:
   const Variable &position;
   ExprRef member;
-  DenseMap<const Expr *, std::pair<ExprRef, ExprRef>> done; ///< It keeps its keys alive.
+  RewrittenExprs done;
 };
 
 class QuantifierDivision final : public Rewriter {
@@ -58,13 +55,12 @@ public:
   ExprRef expression(const ExprRef &e) override {
     if (e->constant)
       return e;
-    if (auto known = done.find(e.get()); known != done.end())
-      return known->second.second;
-    ExprRef result = rewriteParts(e);
-    if ((e->op == Op::Forall || e->op == Op::Exists) && !result->constant && e->variable->isAnyPosition)
-      result = divided(result);
-    done[e.get()] = {e, result};
-    return result;
+    return done.once(e, [&] {
+      ExprRef result = rewriteParts(e);
+      if ((e->op == Op::Forall || e->op == Op::Exists) && !result->constant && e->variable->isAnyPosition)
+        result = divided(result);
+      return result;
+    });
   }
 
 private:
@@ -102,7 +98,7 @@ private:
     return placed(choiceOf(isSafe, value, e), e->range);
   }
 
-  DenseMap<const Expr *, std::pair<ExprRef, ExprRef>> done; ///< It keeps its keys alive.
+  RewrittenExprs done;
 };
 
 } // namespace

@@ -64,6 +64,10 @@ public:
   bool isIncomplete() const;
   /// Whether some state so far has had a step that the bound cuts. With CutSteps::Vanish, there are none.
   bool hasSeenCut() const;
+  /// What it has taken to compile the steps that were first needed since the last call. No search may run meanwhile.
+  Work takeWorkOfCompiling();
+  /// The most members that a list or a sorted set has on a few seeded walks. No search may run meanwhile.
+  unsigned longestListOnWalks();
   /// Whether StepPlan::listLength has had an effect.
   bool hasLists() const;
   /// The number of initial valuations that differ where it matters; at most 2^64 - 1.

@@ -10,6 +10,7 @@
 #define TENON_CORE_COMPILEDSTEPS_STEPACCESS_H
 
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Support/Budget.h"
 
 namespace tenon {
 
@@ -74,8 +75,8 @@ public:
 
   /// All steps that a reachable state can have, by leader and then as written. There is a step for each combination of
   /// the locations of its parts, so an event of many components can have very many. There is no list if more than
-  /// `most` combinations would have to be tried.
-  std::optional<std::vector<StaticStep>> listSteps(size_t most);
+  /// `most` combinations would have to be tried, or if the budget ends, from which it spends its work.
+  std::optional<std::vector<StaticStep>> listSteps(size_t most, const Budget &budget);
 
 private:
   /// A component whose location matters to a transition of another, and the locations at which it can take part.
@@ -90,6 +91,7 @@ private:
                 std::vector<StaticStep> &list);
 
   const ProgramSystem &system;
+  Work work = 0; ///< Of accessOf().
   RowLayout rows;
   size_t locationCount;
   std::vector<ProgramVariable> narrowed;

@@ -42,6 +42,9 @@ struct StepPasses {
   /// A symmetry also keeps the statement of each mover, and all that the role of a thread in a step depends on. So it
   /// keeps what each thread can still do, if the search follows NamedStep::images.
   bool keepsRoles = false;
+  /// Unless it is 0, symmetries are proved only for the states in which no list or sorted set has more members. The
+  /// proof then costs the same for each greater capacity.
+  unsigned longestList = 0;
 
   /// The four passes from mergeLocal to persistentSets make up the partial-order reduction.
   static StepPasses all(bool partialOrder = true, bool symmetry = true) {
@@ -79,14 +82,20 @@ struct StepPlan {
   /// Unless it is 0, a state has room for only so many members of a list, a sorted set, or a set with very many
   /// possible ones. A step that needs more makes the search CompiledSteps::isIncomplete().
   unsigned listLength = 0;
+  /// The symmetries rest on StepPasses::longestList. So `domains` ends there, and a longer list makes the search
+  /// incomplete too.
+  bool limitsLists = false;
 };
 
 /// Runs the passes. For a deadlock to be preserved, the monitor must have no constraints. It takes a few passes over
 /// the transitions for each component and each level of nested loops. The last four passes list the steps, and do
 /// nothing if there are many thousands. The system must outlive the plan.
 StepPlan planSteps(const ProgramSystem &system, StepPasses passes);
-/// The same, but the proofs of symmetry spend their work from a budget, and end with it.
+/// The same, but the passes that list the steps spend their work from a budget, and end with it.
 StepPlan planSteps(const ProgramSystem &system, StepPasses passes, const Budget &budget);
+/// The greatest capacity of a list or a sorted set, which is 0 if there is none.
+unsigned greatestCapacityOf(const ProgramSystem &system);
+
 /// Whether the plan has found a symmetry.
 bool hasSymmetry(const StepPlan &plan);
 
@@ -98,8 +107,8 @@ StepPlan planWithCopies(const ProgramSystem &system, StepPasses passes, const Bu
 Work workOfCompiling(const ProgramSystem &system);
 /// Whether planWithCopies() would make any.
 bool needsCopies(const ProgramSystem &system, StepPasses passes);
-/// Whether a plan may leave fewer states than one of planSteps() without symmetry.
-bool gainsByProofs(const StepPlan &plan);
+/// Whether a plan may leave fewer states than another, which planSteps() has made without symmetry.
+bool leavesFewerStates(const StepPlan &plan, const StepPlan &other);
 /// The binary logarithm of the number of ways to permute the copies of each component. No symmetry saves more.
 double bitsOfSymmetry(const ProgramSystem &system);
 

@@ -53,6 +53,9 @@ private:
   bool isLost = false;
 };
 
+/// How many different subterms these terms have together.
+size_t countSubterms(llvm::ArrayRef<Term> terms);
+
 /// Whether it could take very long, or be impossible, to compute all subterms from the leaves upwards.
 inline bool needsInterpreter(Term term) {
   return term->hasBinders() || term->hasWideArithmetic() || !term->freeIndices().empty();

@@ -14,7 +14,8 @@ struct Supervision {
   const Budget *budget = nullptr;                        ///< It words the reasons.
   double timeout = 0;                                    ///< The seconds of the budget, or 0 for no limit.
   bool isWatched = true;                                 ///< If false, signals end the process at once.
-  bool readsTerminal = false; ///< If true, the command waits for input and would not notice `cancel`.
+  bool readsTerminal = false;      ///< If true, the command waits for input and would not notice `cancel`.
+  std::function<void()> tick = {}; ///< If it is set, it is called many times a second, beside the command.
 };
 
 /// Runs a command, and gives up if it does not notice an interrupt or a limit, or if the system refuses memory or a

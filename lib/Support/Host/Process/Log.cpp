@@ -17,7 +17,7 @@ using namespace llvm;
 namespace tenon {
 
 /// The names of the topics, in the order of LogTopic.
-static constexpr StringLiteral TopicNames[] = {"schedule", "repair"};
+static constexpr StringLiteral TopicNames[] = {"schedule", "repair", "work"};
 using LoggedTopics = std::bitset<std::size(TopicNames)>;
 
 static const Stopwatch SinceProgramBegan;

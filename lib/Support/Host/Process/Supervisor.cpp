@@ -120,15 +120,20 @@ static bool awaitSignal() {
   return sigtimedwait(&signals, nullptr, &tick) > 0;
 }
 
-/// A search gets the time to tell how far it has got, and to free its tables. A second interrupt ends the process, but
+/// A search gets the time to tell how far it has got, and to free its tables.
+static double secondsToEnd() {
+  constexpr double BytesFreedInSecond = 4e9;
+  return 0.75 + static_cast<double>(Budget::residentBytes()) / BytesFreedInSecond;
+}
+
+/// A second interrupt ends the process, but
 /// `timeout` and some shells send one to the process and one to its group: what comes at once is the first.
 [[noreturn]] static void interrupt() {
-  constexpr double BytesFreedInSecond = 4e9;
   constexpr unsigned SecondsToReport = 2;
   supervised.cancel();
   Budget atOnce;
   atOnce.setTimeout(0.25);
-  std::chrono::duration<double> patience(0.75 + static_cast<double>(Budget::residentBytes()) / BytesFreedInSecond);
+  std::chrono::duration<double> patience(secondsToEnd());
   while (atOnce.exceeded() == Budget::Limit::None)
     awaitSignal();
   maskEndingSignals(SIG_UNBLOCK);
@@ -138,11 +143,21 @@ static bool awaitSignal() {
   giveUp(supervised.budget->describe(Budget::Limit::Cancelled));
 }
 
+/// A command that computes on behind its time limit is ended soon. One that waits, as it does on a busy machine or for
+/// a worker, gets longer.
 [[noreturn]] static void watchLimits() {
-  Budget grace;
-  if (supervised.timeout > 0)
+  Budget due, grace;
+  if (supervised.timeout > 0) {
+    due.setTimeout(supervised.timeout);
     grace.setTimeout(supervised.timeout * 1.1 + 3);
-  while (!awaitSignal()) {
+  }
+  for (bool isOver = false; !awaitSignal();) {
+    if (supervised.tick)
+      supervised.tick();
+    if (!isOver && due.exceeded() != Budget::Limit::None) {
+      isOver = true;
+      grace.limitTo(secondsToEnd() + 0.25);
+    }
     bool isLate = grace.exceeded() != Budget::Limit::None;
     if (!isLate && Budget::residentBytes() < systemLimits().container / 100 * 95)
       continue;

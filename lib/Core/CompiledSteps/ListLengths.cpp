@@ -1,0 +1,70 @@
+//===- ListLengths.cpp - How long the lists of a system get ---------------===//
+
+#include "StepReductions.h"
+#include "StepTable.h"
+
+#include "tenon/Core/CompiledSteps/CompiledSteps.h"
+
+#include <random>
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The capacity of the list whose length a column of a type has, or else 0.
+static unsigned capacityOfColumn(DataType type, uint32_t column) {
+  if (!type.isPadded())
+    return 0;
+  if (type.isSequence() && column == 0)
+    return type.size();
+  if (type.isArray() || type.isSequence())
+    return capacityOfColumn(type.element(), column - !type.isArray());
+  uint32_t field = 0;
+  for (; column >= type.part(field).columns().size(); ++field)
+    column -= type.part(field).columns().size();
+  return capacityOfColumn(type.part(field), column);
+}
+
+std::vector<LengthSlot> lengthSlotsOf(const ProgramSystem &system) {
+  std::vector<LengthSlot> found;
+  RowLayout rows(system.variables);
+  size_t locations = initialPlace(system).size();
+  for (auto [id, variable] : enumerate(system.variables))
+    if (unsigned capacity = variable.written ? capacityOfColumn(variable.written->type, variable.written->column) : 0)
+      for (size_t element = 0; element < rows.size(id); ++element)
+        found.push_back({static_cast<unsigned>(locations + rows.offset(id) + element), capacity});
+  return found;
+}
+
+unsigned greatestCapacityOf(const ProgramSystem &system) {
+  unsigned greatest = 0;
+  for (LengthSlot length : lengthSlotsOf(system))
+    greatest = std::max(greatest, length.capacity);
+  return greatest;
+}
+
+unsigned CompiledSteps::longestListOnWalks() {
+  constexpr unsigned Steps = 2000, StepsOfWalk = 500;
+  StepTable &walked = loops ? *loops : *table;
+  std::vector<LengthSlot> lengths = lengthSlotsOf(walked.system);
+  bool wasIncomplete = walked.isIncomplete;
+  std::unique_ptr<Generator> walker = generator();
+  SuccessorBuffer successors(walked.layout.words());
+  std::vector<uint64_t> state(walked.layout.words());
+  std::minstd_rand random; // NOLINT(cert-msc*): Each call must give the same result.
+  int64_t longest = 0;
+  for (unsigned step = 1; step <= Steps; ++step) {
+    successors.clear();
+    walker->expand(state.data(), successors);
+    size_t next = random() % std::max<size_t>(successors.size(), 1);
+    bool ends = successors.size() == 0 || successors.isError(next) || step % StepsOfWalk == 0;
+    for (size_t word = 0; word < state.size(); ++word)
+      state[word] = ends ? 0 : successors.vector(next)[word];
+    for (LengthSlot length : lengths)
+      longest = std::max(longest, walked.layout.fieldOf(length.slot).get(state.data()));
+  }
+  walked.isIncomplete = wasIncomplete; // The search may end before it gets to where the walks have been.
+  return static_cast<unsigned>(longest);
+}
+
+} // namespace tenon

@@ -1,0 +1,113 @@
+//===- Activity.cpp - What the program is doing ---------------------------===//
+
+#include "tenon/Support/Activity.h"
+
+#include "tenon/Support/Host/SystemLimits.h"
+#include "tenon/Support/Log.h"
+
+#include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/SourceMgr.h"
+
+#include <map>
+#include <mutex>
+
+namespace tenon {
+
+static thread_local Activity *innermostActivity = nullptr;
+static std::atomic<const char *> latestName = nullptr;
+static std::atomic<unsigned> latestReachedLine = 0;
+
+namespace {
+
+/// What the log says about each activity.
+class ActivityAccounts {
+public:
+  /// Books the time since the last call.
+  void book(const char *name, Work work) {
+    if (!isLogged(LogTopic::Work))
+      return;
+    std::lock_guard lock(mutex);
+    double now = ownProcessorSeconds(), seconds = now - std::exchange(bookedUntil, now);
+    Account &account = accounts[name ? name : "other"];
+    account.seconds += seconds;
+    account.longest = std::max(account.longest, seconds);
+    account.work += work;
+  }
+
+  void log() {
+    std::lock_guard lock(mutex);
+    for (const auto &[name, account] : accounts)
+      writeLog(LogTopic::Work,
+               llvm::formatv("{0}: {1:f3} s taken, {2:f3} s counted, {3:f3} s at a stretch", name, account.seconds,
+                             double(account.work) / (1000 * WorkPerMillisecond), account.longest));
+  }
+
+private:
+  struct Account {
+    double seconds = 0, longest = 0;
+    Work work = 0;
+  };
+
+  std::mutex mutex;
+  std::map<llvm::StringRef, Account> accounts;
+  double bookedUntil = 0;
+};
+
+} // namespace
+
+static ActivityAccounts &activityAccounts() {
+  static ActivityAccounts accounts;
+  return accounts;
+}
+
+Activity::Activity(const char *doing, const llvm::SourceMgr *given)
+    : name(doing), sources(given || !innermostActivity ? given : innermostActivity->sources), outer(innermostActivity) {
+  count(0);
+  innermostActivity = this;
+  publish();
+}
+
+Activity::~Activity() {
+  count(0);
+  innermostActivity = outer;
+  if (outer)
+    outer->publish();
+  else
+    latestName = nullptr;
+}
+
+void Activity::publish() const {
+  latestName.store(name, std::memory_order_relaxed);
+  latestReachedLine.store(line, std::memory_order_relaxed);
+}
+
+/// The line of an included file would be taken for one of the file that the user has named.
+void Activity::reach(llvm::SMLoc place) {
+  Activity *own = innermostActivity;
+  if (!own || !own->sources)
+    return;
+  unsigned file = place.isValid() ? own->sources->FindBufferContainingLoc(place) : 0;
+  own->line = file != 0 && file == own->sources->getMainFileID() ? own->sources->FindLineNumber(place, file) : 0;
+  own->publish();
+}
+
+std::string Activity::latest() {
+  const char *doing = latestName;
+  unsigned reached = latestLine();
+  return !doing ? "" : reached == 0 ? doing : doing + (" line " + std::to_string(reached));
+}
+
+unsigned Activity::latestLine() {
+  return latestName ? latestReachedLine.load() : 0;
+}
+
+void Activity::count(Work work) {
+  activityAccounts().book(innermostActivity ? innermostActivity->name : nullptr, work);
+}
+
+void Activity::logTotals() {
+  count(0);
+  activityAccounts().log();
+}
+
+} // namespace tenon
