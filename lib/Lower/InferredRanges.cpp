@@ -7,26 +7,33 @@
 
 #include "tenon/Lower/FiniteProgram.h"
 #include "tenon/Lower/ModelFeatures.h"
+#include "tenon/Lower/UnboundedData.h"
 
 using namespace llvm;
 
 namespace tenon {
 
 namespace {
-/// For each system, the variables by their qualified names. There are none unless all are finite.
-struct RangesOfSystems : StringMap<StringMap<TermBounds>> {};
+
+struct SystemRanges {
+  StringMap<TermBounds> byName; ///< The names are qualified. There are none unless all variables are finite.
+  std::string whyInfinite;      ///< It names a variable for which no range was found.
+};
+
 } // namespace
 
-static const StringMap<TermBounds> &rangesOf(const SystemModel &system, Lowering &lowering) {
-  RangesOfSystems &known = lowering.memo<RangesOfSystems>();
+static const SystemRanges &rangesOf(const SystemModel &system, Lowering &lowering) {
+  auto &known = lowering.memo<StringMap<SystemRanges>>();
   if (auto [entry, isNew] = known.try_emplace(system.name); !isNew)
     return entry->second;
-  StringMap<TermBounds> ranges;
+  SystemRanges ranges;
   Lowered<ProgramSystem> whole =
       lowerSystem(system, lowering, {.keepsChoices = true, .isClosed = true, .isHasty = true});
-  if (whole && !findInfiniteVariable(whole->variables))
+  if (const ProgramVariable *infinite = whole ? findInfiniteVariable(whole->variables) : nullptr)
+    ranges.whyInfinite = infinite->written ? needsRange(*infinite) : "";
+  else if (whole)
     for (const ProgramVariable &variable : whole->variables)
-      ranges[variable.name] = {variable.low, variable.high};
+      ranges.byName[variable.name] = {variable.low, variable.high};
   return known[system.name] = std::move(ranges);
 }
 
@@ -41,11 +48,12 @@ std::string whyNotFiniteParts(const SystemModel &system, Lowering &lowering) {
   std::string why = whyNotExplicit(system);
   if (why.empty() || !featuresOf(system).isSubsetOf(FeaturesOfParts) || any_of(system.leaves, receivesIntegers))
     return why;
-  return rangesOf(system, lowering).empty() ? why : "";
+  const SystemRanges &ranges = rangesOf(system, lowering);
+  return ranges.byName.empty() && ranges.whyInfinite.empty() ? why : ranges.whyInfinite;
 }
 
 void addInferredRanges(ProgramSystem &parts, const SystemModel &system, Lowering &lowering) {
-  const StringMap<TermBounds> &ranges = rangesOf(system, lowering);
+  const StringMap<TermBounds> &ranges = rangesOf(system, lowering).byName;
   for (Program &part : parts.components)
     for (ProgramVariable &variable : part.variables)
       if (auto found = ranges.find(variable.isShared ? variable.name : part.name + "." + variable.name);

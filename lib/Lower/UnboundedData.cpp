@@ -23,7 +23,7 @@ static std::string hasTooManyValues(const ProgramVariable &variable) {
          toString(variable.item) + ")";
 }
 
-static std::string needsRange(const ProgramVariable &variable) {
+std::string needsRange(const ProgramVariable &variable) {
   return hasTooManyValues(variable) + "; it takes a range or a few bits, with up to 65,536 values";
 }
 

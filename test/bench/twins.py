@@ -18,6 +18,7 @@ import tempfile
 from timing import timed
 
 FACTOR, GRACE, LIMIT = 2, 0.1, 20
+UNDECIDED = 3
 ACCOUNT = re.compile(r"\[work [\d.]+\] (.+): ([\d.]+) s taken, ([\d.]+) s counted, ([\d.]+) s at a stretch")
 
 
@@ -122,7 +123,7 @@ $goal
         "select for any": {"work": "select { assert(owner == me); or { } }"},
         "composition": {"system": "||Main = (w[i:0..N-1]:Worker(i))."},
         "unstarted thread": {"declarations": "component Spare { while (true) inside = 2; }"},
-        "formula": {"goal": "assert Always = [](inside <= 1)\ncheck Main satisfies Always;"},
+        "formula": {"goal": "assert Always = [][inside <= 1]\ncheck Main satisfies Always;"},
     },
 )
 
@@ -146,7 +147,7 @@ def check(tenon: str, text: str, accounts: dict[str, Account]) -> tuple[float, i
         accounts[name].counted += float(counted)
         accounts[name].stretch = max(accounts[name].stretch, float(stretch))
     results = json.loads(run.output)["results"]
-    if not results:
+    if not results and run.exit_code != UNDECIDED:
         sys.exit(f"{text}\n{log}")
     return run.seconds, results[0].get("states", 0) if run.exit_code == 0 else None
 

@@ -12,6 +12,9 @@ namespace tenon {
 /// short search, whose result the lowering keeps. Such a system has a graph, and a network of one component.
 std::string whyUnbounded(const SystemModel &system, Lowering &lowering);
 
+/// Says that the variable has too many values, and what it would take.
+std::string needsRange(const ProgramVariable &variable);
+
 } // namespace tenon
 
 #endif // TENON_LOWER_UNBOUNDEDDATA_H

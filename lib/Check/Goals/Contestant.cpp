@@ -19,8 +19,10 @@ Contestant::~Contestant() {
 
 void Contestant::resume(Work share, std::unique_lock<std::mutex> &lock) {
   allowance += share;
-  if (hasEnded() || allowance < (thread.empty() ? 2 * spent : spent))
+  if (hasEnded() || allowance == 0 || allowance < (thread.empty() ? 2 * spent : spent))
     return;
+  if (prepare)
+    std::exchange(prepare, nullptr)();
   state = State::Running;
   sinceResumed = {};
   if (thread.empty()) {

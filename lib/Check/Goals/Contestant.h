@@ -47,6 +47,7 @@ public:
   /// What the task points to, if it was made for the contestants.
   std::shared_ptr<const Network> network;
   std::shared_ptr<const ProgramSystem> programs;
+  std::function<void()> prepare; ///< If it is set, resume() calls it before the first turn.
   SearchProgress progress;
   double seconds = 0;             ///< Its turns have taken so long. Only the log reads this.
   std::optional<Finding> finding; ///< It is set at the end, unless the engine has met an obstacle.

@@ -29,6 +29,7 @@ Answer answerFrom(ProgramEvidence evidence) {
   answer.searched = evidence.searched;
   answer.verboseNotes = std::move(evidence.verboseNotes);
   answer.reachesError = evidence.reachesError;
+  answer.changedVariables = std::move(evidence.changedVariables);
   return answer;
 }
 

@@ -161,7 +161,7 @@ std::optional<Finding> Checker::decideWithLater(const Task &task, SystemProofs &
   constexpr uint64_t FewStates = 20'000;
   const Engine *named = task.question->method.engine, *search = options.engines->searchOfPrograms();
   // Threads mostly keep an `int` within small bounds, so their states are searched one by one all the same.
-  bool hasFewNumbers = startsThreads(*task.programs) && FiniteStates::canEnumerate(*task.programs);
+  bool hasFewNumbers = hasThreads(*task.programs) && FiniteStates::canEnumerate(*task.programs);
   if (task.question->expectation == Expectation::Violated || proofs.violated.contains(task.question->property) ||
       !search || !(search->objection(task).empty() || hasFewNumbers) ||
       (named && named != &options.engines->direct() && named->input != Engine::Input::Programs))

@@ -20,6 +20,7 @@
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/UnboundedData.h"
 
+#include "tenon/Core/Program/SystemTraits.h"
 #include "tenon/IR/Code/Expr.h"
 #include "tenon/Lower/VariableTypes.h"
 
@@ -386,7 +387,7 @@ static Lowered<LiveSystem> systemForFormula(const Question &asked, const Tempora
 static Lowered<Answer> decideAsInvariant(const Question &asked, const AssertionModel &assertion, Lowering &lowering,
                                          function_ref<Answer(const ProgramSystem &)> decideSafety) {
   const SystemModel &data = *lowering.theModel().findSystem(asked.system);
-  Lowered<ProgramSystem> programs = lowerSystem(data, lowering, {.keepsChoices = true});
+  Lowered<ProgramSystem> programs = lowerSystem(data, lowering, {.keepsChoices = true, .isClosed = true});
   if (!programs)
     return programs.failure();
   auto ask = [&](Monitor::Role role) {
@@ -415,6 +416,11 @@ static Lowered<Answer> decideAsInvariant(const Question &asked, const AssertionM
   return result;
 }
 
+/// Whether each run is a part of one that counts, so that no formula holds for lack of runs.
+static bool allRunsCount(const Question &question, const SystemModel &system) {
+  return (question.meaning.fair == Choice::Fair || question.meaning.fair == Choice::Weak) && !system.hasBound();
+}
+
 void Checker::checkFormula(const Question &asked, const AssertionModel &assertion,
                            function_ref<Lowered<Network>()> parts) {
   const Model &model = lowering.theModel();
@@ -425,15 +431,27 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
   std::optional<std::vector<ir::ExprRef>> conditions =
       conditionsOf(*assertion.formula, system, model, isMeant ? lowering.theDiagnostics() : unheard);
   const SystemModel *source = conditions ? model.findSystem(system) : nullptr;
-  if (std::string obstacle = source ? whyUnbounded(*source, lowering) : ""; !obstacle.empty()) {
-    if (!isInvariantFormula(*assertion.formula, model))
-      return addUnknown(asked, CheckKind::Ltl, assertion.name.text, std::move(obstacle));
-    Lowered<Answer> result = decideAsInvariant(asked, assertion, lowering, [&](const ProgramSystem &programs) {
+  std::string obstacle = source ? whyUnbounded(*source, lowering) : "";
+  bool isInvariant = source && isInvariantFormula(*assertion.formula, model);
+  if (!obstacle.empty() && !isInvariant)
+    return addUnknown(asked, CheckKind::Ltl, assertion.name.text, std::move(obstacle));
+  auto askInvariant = [&](bool isGlance) {
+    return decideAsInvariant(asked, assertion, lowering, [&](const ProgramSystem &programs) {
       Task task = taskFor(asked, SafetyAim{/*wantError=*/true, /*wantDeadlock=*/false});
       task.programs = &programs;
       task.engines = options.engines.get();
+      task.maxStates = isGlance ? statesBeforePasses(programs) : 0;
       return safetyResult(task, decide(task), /*isDeadlock=*/false);
     });
+  };
+  // The graph has more to tell, but lacks the reductions of a search for safety. So it is left to small systems.
+  auto isLarge = [&] {
+    Lowered<Answer> glance = askInvariant(/*isGlance=*/true);
+    return glance && glance->verdict == Verdict::Unknown && glance->reason != ReachesError;
+  };
+  if (!obstacle.empty() || (isInvariant && !conditions->empty() && allRunsCount(asked, *source) &&
+                            !asked.method.engine && !options.certify && isLarge())) {
+    Lowered<Answer> result = askInvariant(/*isGlance=*/false);
     return result ? add(asked, std::move(*result))
                   : addLimit(asked, CheckKind::Ltl, assertion.name.text, result.failure());
   }

@@ -153,7 +153,8 @@ private:
   const Budget &budget;
   const ScheduleLog &log;
   const Engine *host, *excluded;
-  size_t termCount; ///< Those that the host makes depend on its threads, so the others do not get them.
+  double mergedStates = 1; ///< As in Task::onSymmetry.
+  size_t termCount;        ///< Those that the host makes depend on its threads, so the others do not get them.
   std::shared_ptr<const Network> parts;
   Work loweringWork = schedule.firstRound; ///< What the next attempt to get `parts` may take.
   double contestantsMemory = 0;
@@ -239,7 +240,6 @@ void Tournament::enter(const Turn &turn, Task own) {
   std::shared_ptr<ProgramSystem> programs;
   if (own.programs) {
     programs = std::make_shared<ProgramSystem>(*own.programs);
-    programs->terms = std::make_shared<TermContext>(programs->terms, termCount);
     if (ignoresMonitor)
       programs->monitor.reset();
     own.programs = programs.get();
@@ -247,6 +247,11 @@ void Tournament::enter(const Turn &turn, Task own) {
   Contestant &contestant = contestants.emplace_back(turn, std::move(own), budget, contestantsMemory, venue);
   contestant.network = programs ? nullptr : parts;
   contestant.programs = programs;
+  // Many never get a turn, and need no terms of their own.
+  if (programs)
+    contestant.prepare = [programs, count = termCount] {
+      programs->terms = std::make_shared<TermContext>(programs->terms, count);
+    };
 }
 
 /// Lowering changes the table of labels, so it takes place between rounds. It gets about a third of their work.
@@ -322,7 +327,7 @@ bool Tournament::isLarge() const {
 
 /// The work that the direct search is known to need.
 double Tournament::need() const {
-  double known = workOfStates(task.programs ? reachable / schedule.savedByPasses : reachable);
+  double known = workOfStates(task.programs ? reachable / std::max(schedule.savedByPasses, mergedStates) : reachable);
   if (task.maxStates != 0)
     known = std::min(known, double(task.maxStates) * WorkOfState * schedule.greatestLead);
   return std::max(double(hostWork), known);
@@ -532,6 +537,7 @@ Expected<Finding> Tournament::contest() {
   };
   log.write([&] { return host->title().str() + " begins, for " + describeAim(task); });
   Task hosted = task;
+  hosted.onSymmetry = [this](double states) { mergedStates = states; };
   if (host->needsProcess() && hasWorkers())
     hosted.startWorker = Worker::start; // No contestant runs while the host does.
   Expected<Finding> attempt = host->attempt(hosted, own);

@@ -86,7 +86,8 @@ private:
     // Both kinds of walk compile the steps, and one of them does so step by step, which takes longer.
     constexpr Work Compilations = 4, Trifle = 50 * WorkPerMillisecond;
     if (Work compiling = Compilations * workOfCompiling(system); task.hasRivals && compiling > Trifle)
-      budget.spend(compiling - Trifle);
+      if (Budget::Limit limit = budget.spend(compiling - Trifle); limit != Budget::Limit::None)
+        return problem(budget.describe(limit));
     ProgramWalks walks(system, isDeadlock, seed, budget);
     std::optional<ProgramRun> found = walks.run(how.maxWork, how.mayTire, task.afterTurns);
     ProgramEvidence result;

@@ -27,6 +27,9 @@ void remarkOnUnsetVariables(const Answer &invariant, Lowering &lowering, const C
        const ProgramTransition &test : monitor.program.transitions)
     for (VariableId id : test.action.variablesRead())
       watched.insert(id);
+  if (any_of(watched,
+             [&](VariableId id) { return is_contained(invariant.changedVariables, system->variables[id].name); }))
+    return;
 
   // The invariant holds, so the system has no way to ERROR but those that it gets here.
   SetVector<const char *> statements;

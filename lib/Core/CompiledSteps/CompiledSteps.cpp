@@ -413,6 +413,12 @@ bool CompiledSteps::hasSeenCut() const {
   return (loops ? loops : table)->hasSeenCut;
 }
 
+bool CompiledSteps::hasSeenChangeOf(VariableId variable) const {
+  const StepTable &searched = *(loops ? loops : table);
+  return any_of(searched.layout.cellsOf(variable),
+                [&](const BitField &field) { return (searched.changedBits[field.word] & field.mask) != 0; });
+}
+
 Work CompiledSteps::takeWorkOfCompiling() {
   return std::exchange((loops ? loops : table)->workOfCompiling, 0);
 }

@@ -48,6 +48,22 @@ bool hasSymmetry(const StepPlan &plan) {
   return plan.reductions && !plan.reductions->symmetries.empty();
 }
 
+/// An exchange that shares a component with the one before it adds a member to their family.
+double statesMergedBy(const StepPlan &plan) {
+  double states = 1;
+  unsigned members = 1;
+  BitVector before;
+  for (const StepSymmetry &symmetry : plan.reductions ? ArrayRef(plan.reductions->symmetries) : std::nullopt) {
+    BitVector moved(plan.components.size());
+    for (unsigned component = 0; component < moved.size(); ++component)
+      moved[component] = symmetry.images[component].slot != component;
+    members = moved.anyCommon(before) ? members + 1 : symmetry.order;
+    states *= members;
+    before = std::move(moved);
+  }
+  return states;
+}
+
 static size_t countSafeSteps(const StepPlan &plan) {
   size_t count = 0;
   for (ArrayRef<StepPlan::AtLocation> locations : plan.components)

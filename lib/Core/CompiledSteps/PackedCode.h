@@ -55,7 +55,7 @@ public:
     if (Translation &own = translations[notesBits]; !own.isMade && (own.work += work) > workOfTranslation())
       translate(notesBits);
   }
-  Work workOfTranslation() const { return 30'000 + 600 * size(); }
+  Work workOfTranslation() const { return 30'000 + 250 * size(); }
 
   /// The domain of each number of the inputs.
   llvm::ArrayRef<SmallDomain> inputDomains() const { return domains; }

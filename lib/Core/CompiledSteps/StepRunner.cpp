@@ -353,7 +353,20 @@ StepOutcomes StepRunner::run(RuleGroup &group, const StepTable::Station *eager, 
   SaveAndRestore notes(machine.notesBits, needsFootprint);
   if (needsFootprint)
     std::fill(machine.touched.begin(), machine.touched.end(), 0);
-  return finish(begin(eager, state, found) ? collect(group, state, found) : 0, state);
+  StepOutcomes outcomes = finish(begin(eager, state, found) ? collect(group, state, found) : 0, state);
+  if (needsFootprint)
+    noteChanges(outcomes);
+  return outcomes;
+}
+
+void StepRunner::noteChanges(StepOutcomes outcomes) {
+  for (size_t word = 0; word < words; ++word) {
+    uint64_t bits = 0;
+    for (size_t outcome = 0; outcome < outcomes.count; ++outcome)
+      bits |= outcomes.data[outcome * (words + 1) + 1 + word];
+    if ((bits & ~table.changedBits[word].load(std::memory_order_relaxed)) != 0)
+      table.changedBits[word].fetch_or(bits, std::memory_order_relaxed);
+  }
 }
 
 StepOutcomes StepRunner::start(const uint64_t *zero) {

@@ -153,6 +153,7 @@ private:
   Action nameOf(const PackedStep &step, const uint64_t *state, const uint64_t *after);
   llvm::SMLoc statementOf(uint32_t rule) const { return table.rules[rule].transition->range.Start; }
   void noteCuts(Found &outcomes);
+  void noteChanges(StepOutcomes outcomes);
   void goOn(uint32_t component, size_t outcome);
   StepOutcomes finish(uint32_t actions, const uint64_t *state);
 

@@ -115,6 +115,8 @@ public:
   /// It counts each step once, although each thread makes its own code of it.
   Work workOfCompiling = 0;
   std::atomic<bool> isIncomplete = false, hasSeenCut = false;
+  /// The bits of a state that some step has changed. The step to the initial states does not count.
+  std::vector<std::atomic<uint64_t>> changedBits = std::vector<std::atomic<uint64_t>>(layout.words());
   struct {
     std::mutex lock;
     llvm::StringMap<Action> actions;

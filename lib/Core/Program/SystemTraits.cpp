@@ -14,12 +14,20 @@ bool hasCompoundSteps(const ProgramSystem &system) {
   });
 }
 
-bool startsThreads(const ProgramSystem &system) {
-  return llvm::any_of(system.components, std::mem_fn(&Program::isSpawned));
+bool hasThreads(const ProgramSystem &system) {
+  if (llvm::any_of(system.components, std::mem_fn(&Program::isSpawned)))
+    return true;
+  llvm::DenseSet<const char *> beginnings;
+  auto isFurtherCopy = [&](const Program &component) {
+    return !component.isBuffer && !component.transitions.empty() && component.transitions.front().range.isValid() &&
+           !beginnings.insert(component.transitions.front().range.Start.getPointer()).second;
+  };
+  return llvm::any_of(system.variables, std::mem_fn(&ProgramVariable::isShared)) &&
+         llvm::any_of(system.components, isFurtherCopy);
 }
 
 uint64_t statesBeforePasses(const ProgramSystem &system) {
-  bool hasFewValues = llvm::all_of(system.variables, smallDomainOf) || startsThreads(system);
+  bool hasFewValues = llvm::all_of(system.variables, smallDomainOf) || hasThreads(system);
   return hasFewValues && hasCompoundSteps(system) ? 2'000 : 50'000;
 }
 

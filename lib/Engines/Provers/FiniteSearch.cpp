@@ -10,6 +10,7 @@
 #include "llvm/ADT/STLExtras.h"
 
 #include <cmath>
+#include <set>
 
 using namespace llvm;
 
@@ -144,6 +145,19 @@ std::optional<bool> FiniteSearch::meetsBound() const {
   return hasLooked && present().status() == Status::Exhausted ? std::optional(false) : std::nullopt;
 }
 
+std::vector<std::string> FiniteSearch::changedForMonitor() const {
+  std::set<VariableId> watched;
+  if (system.monitor && (plain || large))
+    for (const ProgramTransition &test : system.monitor->program.transitions)
+      for (VariableId id : test.action.variablesRead())
+        watched.insert(id);
+  std::vector<std::string> names;
+  for (VariableId id : watched)
+    if (present().steps.hasSeenChangeOf(id))
+      names.push_back(system.variables[id].name);
+  return names;
+}
+
 bool FiniteSearch::isDescribable() const {
   constexpr uint64_t FewNumbers = 512, FewInAll = 50'000;
   uint64_t numbers = RowLayout(system.variables).offset(system.variables.size());
@@ -216,6 +230,8 @@ std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched)
     return std::nullopt;
 
   guessLongestList();
+  if (options.onSymmetry)
+    options.onSymmetry(std::exp2(bits));
   Budget planning;
   planning.inherit(budget);
   planning.onWork = [&](Work work) {
@@ -230,6 +246,8 @@ std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched)
                planned <= headStart || searchInterim(searched, before + Work(double(planned - headStart) / share));
   };
   StepPlan plan = planWithCopies(searched, options.passes, planning);
+  if (options.onSymmetry)
+    options.onSymmetry(isNeeded ? statesMergedBy(plan) : 1);
   return isNeeded ? std::optional(std::move(plan)) : std::nullopt;
 }
 

@@ -28,6 +28,7 @@ public:
     bool hasHadGlance = false;     ///< An earlier search has shown that the system is not tiny.
     bool notesBound = false;       ///< meetsBound() is wanted.
     bool isAsked = false;          ///< The user asks this. A side question mostly ends in its first states.
+    std::function<void(double)> onSymmetry = {}; ///< As in Task.
   };
 
   FiniteSearch(const ProgramSystem &system, Options options, const Budget &limits);
@@ -49,6 +50,8 @@ public:
   llvm::ArrayRef<Asymmetry> asymmetries() const { return failedProofs; }
   /// Whether the bound leaves out a step, if the search has seen one, or is exhausted and has looked for them.
   std::optional<bool> meetsBound() const;
+  /// The names of some of the variables that the monitor reads and a step has changed.
+  std::vector<std::string> changedForMonitor() const;
   bool reachesError() const { return (plain || large) && present().seen.hasSeenError; }
   /// Exhausted: whether it has also shown that the system without its monitor reaches neither ERROR nor a deadlock.
   bool isFaultless() const;

@@ -63,7 +63,7 @@ static bool isHardForSolvers(const ProgramSystem &system) {
 static bool suitsSingleStates(const ProgramSystem &system, const Budget &budget) {
   constexpr size_t ManyPlaces = 1000;
   auto isBounded = [](const ProgramVariable &variable) { return variable.low || smallDomainOf(variable); };
-  if (all_of(system.variables, isBounded) || startsThreads(system) || isHardForSolvers(system))
+  if (all_of(system.variables, isBounded) || hasThreads(system) || isHardForSolvers(system))
     return true;
   ProgramSystem copies = system;
   return expandForSolver(copies, budget) ||
@@ -121,7 +121,7 @@ static ProgramAnswer searchSingleStates(const ProgramSystem &system, const Progr
     answer.verdict = Verdict::Violated;
   if (answer.verdict != Verdict::Unknown) {
     answer.engine = ProgramEngine::States;
-    if (all_of(system.variables, smallDomainOf) || startsThreads(system))
+    if (all_of(system.variables, smallDomainOf) || hasThreads(system))
       answer.searched = search.statistics();
     return answer;
   }
@@ -154,8 +154,8 @@ static ProgramAnswer searchAnyData(Task task, const ProgramCheckOptions &options
   if (!hasSolver())
     return searchWithoutSolver(system, options, std::nullopt, budget);
   constexpr size_t StatesOfThreads = 100'000;
-  size_t opening = startsThreads(system) && options.maxSets == 0 ? StatesOfThreads : 0;
-  if (all_of(system.variables, smallDomainOf) || startsThreads(system) || isHardForSolvers(system))
+  size_t opening = hasThreads(system) && options.maxSets == 0 ? StatesOfThreads : 0;
+  if (all_of(system.variables, smallDomainOf) || hasThreads(system) || isHardForSolvers(system))
     if (ProgramAnswer first = searchSingleStates(system, options, opening, budget); first.engine)
       return first;
   if (options.maxSets != 0)

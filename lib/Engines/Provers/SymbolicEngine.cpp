@@ -104,7 +104,7 @@ public:
                         {aim.wantError, aim.wantDeadlock, task.jobs,
                          visitsAll && !task.wantsPasses ? StepPasses() : passesOf(options.reductions),
                          !task.wantsPasses, options.sharedSteps, !isGlance, task.hasHadGlance, task.notesBound,
-                         task.question && task.maxStates == 0},
+                         task.question && task.maxStates == 0, task.onSymmetry},
                         budget);
     FiniteSearch::Status status = search.finish(task.maxStates);
     if (search.isIncomplete())
@@ -114,9 +114,10 @@ public:
     auto conclude = [&] {
       Finding finding = findingOf(answer, task, budget);
       finding.meetsBound = search.meetsBound();
+      auto &evidence = std::get<ProgramEvidence>(finding.found);
+      evidence.changedVariables = search.changedForMonitor();
       for (const Asymmetry &asymmetry : search.asymmetries())
-        std::get<ProgramEvidence>(finding.found)
-            .verboseNotes.push_back(asymmetry.describe(*task.programs, sourcesOf(task)));
+        evidence.verboseNotes.push_back(asymmetry.describe(*task.programs, sourcesOf(task)));
       return finding;
     };
     if (status == FiniteSearch::Status::Violated && !task.wantsOnlyProof)

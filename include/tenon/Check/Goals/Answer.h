@@ -278,6 +278,8 @@ struct Answer {
   bool hasForeignCounts = false; ///< They are those of a search for another goal, so people are not shown them.
   /// Whether the bound of the system leaves out a step, if the search can tell.
   std::optional<bool> meetsBound = {};
+  /// The qualified names of variables that the search has seen change. It need not list all.
+  std::vector<std::string> changedVariables = {};
   std::optional<bool> certified; ///< With --certify: whether the independent check agreed.
   /// That check has started from the translation of components or of a C program, and not from their source.
   bool isAfterTranslation = false;

@@ -71,6 +71,8 @@ struct Task {
   bool needsShortRun = true;
   /// An earlier search has shown that the programs have too many states for the opening of their search.
   bool hasHadGlance = false;
+  /// If it is set, the engine that begins says with it how many states it hopes to merge into one by symmetry.
+  std::function<void(double states)> onSymmetry = {};
   /// Finding::meetsBound is wanted.
   bool notesBound = false;
   /// Makes a network of the same question as `programs`, if about so much work is enough. The engines that need

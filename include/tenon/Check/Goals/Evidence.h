@@ -30,6 +30,7 @@ struct ProgramEvidence : Claim {
   bool searched = false;
   std::optional<bool> reachesError;
   std::vector<std::string> verboseNotes = {};
+  std::vector<std::string> changedVariables = {}; ///< As in Answer.
 };
 
 /// The outcome of an assume-guarantee rule.

@@ -64,6 +64,8 @@ public:
   bool isIncomplete() const;
   /// Whether some state so far has had a step that the bound cuts. With CutSteps::Vanish, there are none.
   bool hasSeenCut() const;
+  /// Whether a step has been seen to change the variable. Long searches stop looking, and the passes reset dead ones.
+  bool hasSeenChangeOf(VariableId variable) const;
   /// What it has taken to compile the steps that were first needed since the last call. No search may run meanwhile.
   Work takeWorkOfCompiling();
   /// The most members that a list or a sorted set has on a few seeded walks. No search may run meanwhile.

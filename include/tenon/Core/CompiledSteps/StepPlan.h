@@ -98,6 +98,8 @@ unsigned greatestCapacityOf(const ProgramSystem &system);
 
 /// Whether the plan has found a symmetry.
 bool hasSymmetry(const StepPlan &plan);
+/// About so many states have one representative under its symmetries.
+double statesMergedBy(const StepPlan &plan);
 
 /// planSteps() finds fewer symmetries where there are binders or choices, and takes each loop for one that uses all
 /// that it could. So this function writes them out first, unless there are more copies than the passes could make use

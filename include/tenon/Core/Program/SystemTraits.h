@@ -11,8 +11,9 @@ namespace tenon {
 /// solvers are rarely faster than single states.
 bool hasCompoundSteps(const ProgramSystem &system);
 
-/// A system with `spawn` mostly has many orders of steps and few values, also if its numbers are of the type `int`.
-bool startsThreads(const ProgramSystem &system);
+/// Whether the system has `spawn`, or shared variables and several copies of a component. It then mostly has many
+/// orders of steps and few values, also if its numbers are of the type `int`.
+bool hasThreads(const ProgramSystem &system);
 
 /// A search of single states visits at least so many before it runs the passes that reduce them.
 uint64_t statesBeforePasses(const ProgramSystem &system);
