@@ -490,10 +490,13 @@ void Tournament::goOnWithoutHost(Limit limit) {
     return;
   isHopeless = true;
   Work most = UINT64_MAX;
-  if (lacksMemory && budget.stateLimit() != UINT64_MAX)
-    most = std::max(hostWork * schedule.greatestLead, hasSuitedRival() ? schedule.hopelessWork
-                                                      : task.programs  ? schedule.evenWork
-                                                                       : 0);
+  if (lacksMemory && budget.stateLimit() != UINT64_MAX) {
+    // What the host has spent on compiling and planning does not count.
+    constexpr double WorkOfSlowState = 20'000;
+    auto searched = static_cast<Work>(std::min(double(hostWork), double(budget.stateLimit()) * WorkOfSlowState));
+    Work least = hasSuitedRival() ? schedule.hopelessWork : task.programs ? schedule.evenWork : 0;
+    most = std::max(searched * schedule.greatestLead, least);
+  }
   if (lacksMemory || isOpening) {
     dismissAll();
     log.write([] { return "the others begin again, with all the memory"; });

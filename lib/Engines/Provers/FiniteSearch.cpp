@@ -196,6 +196,15 @@ static Work workOfProof(const ProgramSystem &system) {
   return static_cast<Work>(std::min(work, MostWork));
 }
 
+/// A limit on states is meant to keep a run short. So the planning may take only as long as the states would that it
+/// could bring within the limit, and a second at most.
+static double workOfPlanningAtLimit(const Budget &budget, double bitsOfSymmetry) {
+  constexpr double WorkOfState = 10'000, MostWork = 1000 * WorkPerMillisecond;
+  return budget.stateLimit() == UINT64_MAX
+             ? HUGE_VAL
+             : std::min(WorkOfState * double(budget.stateLimit()) * std::exp2(bitsOfSymmetry), MostWork);
+}
+
 /// Lets a proof of symmetry keep to the lengths that lists really get, if their capacity is much greater.
 void FiniteSearch::guessLongestList() {
   constexpr unsigned ShortList = 4;
@@ -212,7 +221,7 @@ void FiniteSearch::guessLongestList() {
 /// The planning gets a share of the search's work that grows with what it can save. There is no plan if the search has
 /// ended first.
 std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched) {
-  constexpr Work LongProof = 300 * WorkPerMillisecond, WorkBeyondLimit = 1000 * WorkPerMillisecond;
+  constexpr Work LongProof = 300 * WorkPerMillisecond;
   constexpr double BitsOfEvenShare = 6, LeastShare = 0.2, GreatestShare = 8;
   double bits = options.passes.symmetry ? bitsOfSymmetry(searched) : 0;
   bool makesCopies = needsCopies(searched, options.passes);
@@ -239,8 +248,7 @@ std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched)
     budget.progress(
         {.text = (bits == 0 ? "planning the search" : "looking for symmetry") +
                  (large ? ", beside a search of " + std::to_string(large->statistics().states) + " states" : "")});
-    // A limit on states is meant to keep a run short.
-    if (large && large->status() == Status::GivenUp && budget.stateLimit() != UINT64_MAX && planned > WorkBeyondLimit)
+    if (large && large->status() == Status::GivenUp && double(planned) > workOfPlanningAtLimit(budget, bits))
       return isNeeded = false;
     return isNeeded =
                planned <= headStart || searchInterim(searched, before + Work(double(planned - headStart) / share));
