@@ -5,6 +5,7 @@
 #include "BeyondBound.h"
 
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Core/CompiledSteps/ListRoom.h"
 #include "tenon/Lower/Lower.h"
 #include "tenon/Lower/ViewedSteps.h"
 #include "tenon/Lower/WholeSystem.h"
@@ -339,11 +340,9 @@ SystemGraph GraphBuilder::run(StateGraph found, const std::string &name) {
   return std::move(result);
 }
 
-SystemGraph lowerToGraph(std::shared_ptr<const ProgramSystem> programs, const SystemModel &system,
-                         const GraphView &view, Lowering &lowering) {
-  assert(FiniteStates::canEnumerate(*programs) && !programs->monitor && programs->cuts == CutSteps::Stay);
+static SystemGraph graphOf(ViewedSteps &steps, const std::shared_ptr<const ProgramSystem> &programs,
+                           const SystemModel &system, const GraphView &view, Lowering &lowering) {
   const Budget &budget = lowering.theBudget();
-  ViewedSteps steps(*programs, system, lowering.theModel(), view);
   auto beyondBound = std::make_shared<BeyondBound>(programs, system, steps.passive, lowering);
   auto build = [&](StateGraph states) {
     return GraphBuilder(programs, steps, view, beyondBound).run(std::move(states), system.name);
@@ -364,6 +363,17 @@ SystemGraph lowerToGraph(std::shared_ptr<const ProgramSystem> programs, const Sy
         return part.has_value();
       });
   return part ? std::move(*part) : build(std::move(whole));
+}
+
+SystemGraph lowerToGraph(std::shared_ptr<const ProgramSystem> programs, const SystemModel &system,
+                         const GraphView &view, Lowering &lowering) {
+  assert(FiniteStates::canEnumerate(*programs) && !programs->monitor && programs->cuts == CutSteps::Stay);
+  for (ListRoom room;;) {
+    ViewedSteps steps(*programs, system, lowering.theModel(), view, room.length());
+    SystemGraph graph = graphOf(steps, programs, system, view, lowering);
+    if (!room.growsFor(*steps.compiled))
+      return graph;
+  }
 }
 
 } // namespace tenon

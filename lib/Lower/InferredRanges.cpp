@@ -5,6 +5,7 @@
 #include "CounterRanges.h"
 #include "DataTerms.h"
 
+#include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Lower/FiniteProgram.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/UnboundedData.h"
@@ -22,6 +23,14 @@ struct SystemRanges {
 
 } // namespace
 
+/// By itself, a component has to take each value of the type of a message, even if it does not keep that.
+static bool hasWideInputs(const Program &component) {
+  return any_of(component.transitions, [](const ProgramTransition &step) {
+    return step.action.communicates() &&
+           any_of(step.action.inputs, [](const StepInput &input) { return !smallDomainOf(input.type()); });
+  });
+}
+
 static const SystemRanges &rangesOf(const SystemModel &system, Lowering &lowering) {
   auto &known = lowering.memo<StringMap<SystemRanges>>();
   if (auto [entry, isNew] = known.try_emplace(system.name); !isNew)
@@ -31,7 +40,7 @@ static const SystemRanges &rangesOf(const SystemModel &system, Lowering &lowerin
       lowerSystem(system, lowering, {.keepsChoices = true, .isClosed = true, .isHasty = true});
   if (const ProgramVariable *infinite = whole ? findInfiniteVariable(whole->variables) : nullptr)
     ranges.whyInfinite = infinite->written ? needsRange(*infinite) : "";
-  else if (whole)
+  else if (whole && none_of(whole->components, hasWideInputs))
     for (const ProgramVariable &variable : whole->variables)
       ranges.byName[variable.name] = {variable.low, variable.high};
   return known[system.name] = std::move(ranges);

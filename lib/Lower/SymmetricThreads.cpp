@@ -122,7 +122,7 @@ std::optional<FreeThreads> proveNoneStuck(const SystemModel &system, Lowering &l
   proofs.inherit(budget);
   proofs.limitWork(static_cast<Work>(WorkOfBit * bits));
   ViewedSteps steps(*programs, system, lowering.theModel(), {.threads = GraphView::Threads::Stuck, .passes = passes},
-                    &proofs);
+                    /*listLength=*/0, &proofs);
   uint64_t maxStates = budget.stateLimit() == UINT64_MAX ? DefaultGraphStates : UINT64_MAX;
   if (!steps.isSymmetric || steps.compiled->initialCount() > maxStates)
     return std::nullopt;

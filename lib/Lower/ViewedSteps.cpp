@@ -39,7 +39,7 @@ BitVector passiveComponents(const ProgramSystem &system, ArrayRef<SystemLeaf> le
 }
 
 ViewedSteps::ViewedSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model,
-                         const GraphView &view, const Budget *proofs)
+                         const GraphView &view, unsigned listLength, const Budget *proofs)
     : system(programs), valuations{BitVector(view.conditions.size())}, strong(source.leaves.size()),
       leaves(source.leaves), isFair(view.threads == GraphView::Threads::Fair) {
   DataTerms expressions(*system.terms, system.variables, variablesOfLeaves(source));
@@ -48,7 +48,9 @@ ViewedSteps::ViewedSteps(const ProgramSystem &programs, const SystemModel &sourc
     conditions.push_back(system.terms->andOf({term.defined, term.value}));
   }
   passive = passiveComponents(system, leaves, model);
-  compiled = std::make_shared<const CompiledSteps>(system, plan(view, proofs), /*stopsAtViolation=*/true);
+  StepPlan steps = plan(view, proofs);
+  steps.listLength = listLength;
+  compiled = std::make_shared<const CompiledSteps>(system, std::move(steps), /*stopsAtViolation=*/true);
   for (Term condition : conditions) {
     tests.push_back(compiled->testOf(condition));
     tree.emplace_back(tests.size() == conditions.size() ? 0 : tree.size() + 2);

@@ -38,15 +38,18 @@ static bool checkFile(Session &session, const std::string &file, FileReport &rep
     session.fail(std::move(unknown));
     return false;
   }
-  auto keep = [&](const Question &, std::vector<Answer> answers) {
+  auto keep = [&](const Question &question, std::vector<Answer> answers) {
     nameRepairs(workspace->model(), file, answers);
-    session.outcome().keep(file, answers);
+    session.outcome().keep(file, question, answers);
+  };
+  auto expect = [&](const Question &question, const Answer &unknown) {
+    session.outcome().expect(file, question, unknown);
   };
   auto print = [&](ArrayRef<Answer> open) {
     session.clearProgressLine();
     session.outcome().printKnown(open);
   };
-  report.results = workspace->check(system, {keep, print});
+  report.results = workspace->check(system, {keep, print, expect});
   nameRepairs(workspace->model(), file, report.results);
   session.outcome().continueIn(report);
   if (session.options().coverage && !workspace->lowering().theDiagnostics().hasErrors())

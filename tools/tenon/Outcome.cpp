@@ -2,6 +2,7 @@
 
 #include "Outcome.h"
 
+#include "tenon/Services/Workspace/ExitCodes.h"
 #include "tenon/Support/Input.h"
 #include "tenon/Support/Output.h"
 
@@ -50,13 +51,31 @@ void Outcome::keep(const FileReport &report) {
     reports.pop_back();
   reports.push_back(report);
   question.reset();
+  expected.clear();
 }
 
-void Outcome::keep(StringRef file, ArrayRef<Answer> answers) {
+void Outcome::keep(StringRef file, const Question &asked, ArrayRef<Answer> answers) {
   std::scoped_lock lock(mutex);
   if (!std::exchange(isLastOpen, true))
     reports.push_back({file.str(), {}});
   append_range(reports.back().results, answers);
+  expected[&asked].reset();
+}
+
+void Outcome::expect(StringRef file, const Question &asked, const Answer &unknown) {
+  std::scoped_lock lock(mutex);
+  expectedFile = file;
+  expected[&asked] = unknown;
+}
+
+bool Outcome::abandon(const std::string &reason) {
+  std::scoped_lock lock(mutex);
+  for (auto &[asked, unknown] : expected)
+    if (unknown) {
+      unknown->reason = reason;
+      keep(expectedFile, *asked, Answer(*unknown));
+    }
+  return any_of(reports, [](const FileReport &report) { return exitCodeOf(report.results) == ExitCode::Failure; });
 }
 
 void Outcome::printKnown(ArrayRef<Answer> open) {

@@ -7,7 +7,13 @@
 
 #include "tenon/Services/Report/Report.h"
 
+#include "llvm/ADT/MapVector.h"
+
 #include <mutex>
+
+namespace tenon {
+struct Question;
+} // namespace tenon
 
 namespace tenon::driver {
 
@@ -25,7 +31,11 @@ public:
   /// Replaces the answers that were kept since the last report.
   void keep(const FileReport &report);
   /// Some results of the report that comes next.
-  void keep(llvm::StringRef file, llvm::ArrayRef<Answer> answers);
+  void keep(llvm::StringRef file, const Question &asked, llvm::ArrayRef<Answer> answers);
+  /// A question of that report, with the result that it has until its answers are kept.
+  void expect(llvm::StringRef file, const Question &asked, const Answer &unknown);
+  /// The run ends now, so the questions without answers are unknown for this reason. Returns whether a goal has failed.
+  bool abandon(const std::string &reason);
   /// Writes the text of the results that are kept, if it goes to standard output. `open` has those that are to come.
   void printKnown(llvm::ArrayRef<Answer> open);
   /// If printKnown() has begun the text of this report, its results are put in the order in which they were kept.
@@ -68,6 +78,8 @@ private:
   std::vector<PlacedDiagnostic> failures;
   std::vector<FileReport> reports;
   bool isLastOpen = false; ///< The last report lacks some results.
+  std::string expectedFile;
+  llvm::MapVector<const Question *, std::optional<Answer>> expected; ///< The keys are only compared.
   size_t printedBytes = 0;
   std::optional<Answer> question;
   bool isWritten = false, isOutputRead = false;

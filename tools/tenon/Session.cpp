@@ -197,12 +197,15 @@ void supervise(Session &session, ExitCode (*command)(Session &)) {
   std::function<std::string()> progress;
   if (is_contained({Command::Check, Command::Verify, Command::Compare}, options.command))
     progress = session.rememberProgress();
-  auto giveUp = [&](std::string reason) {
+  auto giveUp = [&](const std::string &limit) {
+    std::string reason = limit;
     if (std::string activity = Activity::latest(); !activity.empty())
       reason += "; it was " + activity;
     if (auto *report = session.onGiveUp.load())
       session.exit(report(session, reason));
-    session.exit(session.undecided(progress ? reason + progress() : reason));
+    bool hasFailed = options.command == Command::Check && session.outcome().abandon(limit);
+    ExitCode undecided = session.undecided(progress ? reason + progress() : reason);
+    session.exit(hasFailed ? ExitCode::Failure : undecided);
   };
   // A server has nothing to tell before its end, and its limits are those of each check.
   runSupervised({run, cancel, giveUp, &session.budget(), options.timeout, /*isWatched=*/options.command != Command::Lsp,

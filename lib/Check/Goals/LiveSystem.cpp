@@ -154,7 +154,11 @@ Lowered<LiveSystem> graphFor(const Question &question, GraphView view, Lowering 
                                         : build({}, opening);
         !small.failure().hasTooManyStates())
       return small;
-  if (isSettled && isSettled())
+  auto isSmallIfReduced = [&] {
+    return !question.method.engine &&
+           !build(StepPasses::all(options.engines->allowsPartialOrder), opening).failure().hasTooManyStates();
+  };
+  if (isSettled && !isSmallIfReduced() && isSettled())
     return std::nullopt;
 
   const char *obstacle = nullptr;

@@ -10,6 +10,7 @@
 #include "PackedLayout.h"
 
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
+#include "tenon/Core/CompiledSteps/ListRoom.h"
 #include "tenon/Core/Search/Walkable.h"
 #include "tenon/Support/WorkMeter.h"
 
@@ -26,12 +27,14 @@ namespace {
 
 class GrowthSearch {
 public:
-  explicit GrowthSearch(const ProgramSystem &system);
+  GrowthSearch(const ProgramSystem &system, unsigned listLength);
+  const CompiledSteps &searched() const { return steps; }
   std::optional<GrowingVariable> run(const Budget &budget);
 
 private:
   struct Watched {
     VariableId variable;
+    std::vector<BitField> cells; ///< Those that have bits.
     DenseSet<int64_t> values{};
     int64_t magnitude = 0;
     size_t lastNews = 0; ///< The number of the last state that gave it a new value.
@@ -58,11 +61,19 @@ private:
 
 } // namespace
 
-GrowthSearch::GrowthSearch(const ProgramSystem &system)
-    : steps(system, planSteps(system, {}), /*stopsAtViolation=*/false), layout(system, /*listLength=*/0, {}, {}) {
+static StepPlan planWithRoom(const ProgramSystem &system, unsigned listLength) {
+  StepPlan plan = planSteps(system, {});
+  plan.listLength = listLength;
+  return plan;
+}
+
+GrowthSearch::GrowthSearch(const ProgramSystem &system, unsigned listLength)
+    : steps(system, planWithRoom(system, listLength), /*stopsAtViolation=*/false), layout(system, listLength, {}, {}) {
   for (auto [id, variable] : enumerate(system.variables))
-    if (!smallDomainOf(variable))
-      watched.push_back({static_cast<VariableId>(id)});
+    if (!smallDomainOf(variable)) {
+      watched.push_back({static_cast<VariableId>(id), layout.cellsOf(id).vec()});
+      std::erase_if(watched.back().cells, [](const BitField &cell) { return cell.mask == 0; });
+    }
 }
 
 void GrowthSearch::add(ArrayRef<uint64_t> words, int age) {
@@ -73,7 +84,7 @@ void GrowthSearch::add(ArrayRef<uint64_t> words, int age) {
     return;
   words = words.copy(memory);
   for (Watched &each : watched)
-    for (const BitField &cell : layout.cellsOf(each.variable))
+    for (const BitField &cell : each.cells)
       // A variable that is forgotten has its least value.
       if (int64_t value = cell.get(words.data()); value != cell.domain.low && each.values.insert(value).second) {
         each.magnitude = std::max(each.magnitude, std::abs(value));
@@ -110,7 +121,7 @@ std::optional<GrowingVariable> GrowthSearch::run(const Budget &budget) {
   for (size_t done = 0; mostValues <= MaxValues && states.size() < room && !steps.isIncomplete(); ++done) {
     if (done == states.size() ||
         states.size() > LeastStates + std::min(Patience * lastNews, MaxStates / FewValues * mostValues) ||
-        !meter.spend(WorkOfSuccessor * successors.size()))
+        !meter.spend(WorkOfSuccessor * successors.size() + std::exchange(successors.reductionWork, 0)))
       return std::nullopt;
     State state = takeNext(done / Turn % 2 == 0);
     successors.clear();
@@ -131,7 +142,12 @@ std::optional<GrowingVariable> GrowthSearch::run(const Budget &budget) {
 }
 
 std::optional<GrowingVariable> findGrowingVariable(const ProgramSystem &system, const Budget &budget) {
-  return GrowthSearch(system).run(budget);
+  for (ListRoom room;;) {
+    GrowthSearch search(system, room.length());
+    std::optional<GrowingVariable> found = search.run(budget);
+    if (!room.growsFor(search.searched()))
+      return found;
+  }
 }
 
 } // namespace tenon

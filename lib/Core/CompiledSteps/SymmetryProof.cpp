@@ -144,9 +144,15 @@ Circuit::Wire SymmetryProof::isWithinBounds(const StaticStep &step) {
 Circuit::Wire SymmetryProof::isUnused(const CircuitState &state, unsigned slot) {
   SmallVector<Wire, 8> ways;
   for (const StepSymmetry::Exemption &exemption : data.slots[slot].unused)
-    if (sorts || !data.slots[exemption.slot].isSizeOfFlatSet)
-      for (unsigned variant : exemption.values.set_bits())
+    if (sorts || !data.slots[exemption.slot].isSizeOfFlatSet) {
+      // A length mostly has far fewer values than its list has places.
+      int64_t greatest = circuit.casesOf(state[exemption.slot]).back().first;
+      for (unsigned variant : exemption.values.set_bits()) {
+        if (variant > greatest)
+          break;
         ways.push_back(circuit.equal(state[exemption.slot], circuit.constant(variant)));
+      }
+    }
   return circuit.any(ways);
 }
 

@@ -96,6 +96,9 @@ private:
     return 128;
   }
   static constexpr size_t CheckInterval = 4096;
+  /// Slow states are checked more often.
+  static constexpr Work WorkBetweenChecks = 20 * WorkPerMillisecond;
+  Work workAtCheck = 0;
   /// A search with fewer states ends its level before it stops at a limit on states.
   static constexpr size_t SmallSearch = 200'000;
   /// Smaller levels are left to one thread.
@@ -270,7 +273,9 @@ template <typename Store> template <typename Visitor> void Explorer<Store>::work
       settle(w, visitor);
       return;
     }
-    if (w.number == 0 && w.expansions++ % CheckInterval == 0) {
+    if (w.number == 0 &&
+        (w.expansions++ % CheckInterval == 0 || w.buffer.reductionWork > workAtCheck + WorkBetweenChecks)) {
+      workAtCheck = w.buffer.reductionWork;
       showProgress(states.states().size(), w.transitions * jobs());
       if (Budget::Limit reached = budget.exceeded(); reached != Budget::Limit::None)
         return halt(reached);

@@ -156,7 +156,8 @@ static ProgramAnswer searchAnyData(Task task, const ProgramCheckOptions &options
   constexpr size_t StatesOfThreads = 100'000;
   size_t opening = hasThreads(system) && options.maxSets == 0 ? StatesOfThreads : 0;
   if (all_of(system.variables, smallDomainOf) || hasThreads(system) || isHardForSolvers(system))
-    if (ProgramAnswer first = searchSingleStates(system, options, opening, budget); first.engine)
+    if (ProgramAnswer first = searchSingleStates(system, options, opening, budget);
+        first.engine || budget.exceeded() != Budget::Limit::None)
       return first;
   if (options.maxSets != 0)
     task.startWorker = nullptr;

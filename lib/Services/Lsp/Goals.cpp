@@ -219,7 +219,7 @@ static json::Object checkModel(const Snapshot &snapshot, std::optional<GoalNumbe
     return json::Object{{"results", std::move(results)}};
   }
   std::vector<Answer> answers =
-      workspace->check(wanted ? snapshot.parsed.definitions()[*wanted]->name.name : "", {hear, {}});
+      workspace->check(wanted ? snapshot.parsed.definitions()[*wanted]->name.name : "", {hear, {}, {}});
   for (const Answer &controller : reverse(ArrayRef(answers).drop_back(results.size())))
     results.insert(results.begin(), resultJson(snapshot, controller, placeOf(snapshot.parsed, controller)));
   json::Object all{{"results", std::move(results)}};

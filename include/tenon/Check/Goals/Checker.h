@@ -28,6 +28,8 @@ public:
     llvm::function_ref<void(const Question &, llvm::ArrayRef<Answer>)> onAnswers;
     /// The run takes long, and has found results since the last call. It gets an unknown one for each open question.
     llvm::function_ref<void(llvm::ArrayRef<Answer>)> onDelay;
+    /// Hears each question before any is answered, with an unknown result. onAnswers gets the same object later.
+    llvm::function_ref<void(const Question &, const Answer &)> onQuestion;
   };
 
   /// Answers one question. The default checks and a family of progress tests have several results.
