@@ -452,8 +452,12 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
   if (!obstacle.empty() || (isInvariant && !conditions->empty() && allRunsCount(asked, *source) &&
                             !asked.method.engine && !options.certify && isLarge())) {
     Lowered<Answer> result = askInvariant(/*isGlance=*/false);
-    return result ? add(asked, std::move(*result))
-                  : addLimit(asked, CheckKind::Ltl, assertion.name.text, result.failure());
+    if (!result)
+      return addLimit(asked, CheckKind::Ltl, assertion.name.text, result.failure());
+    // If the engines for safety have given up, the graph may still decide.
+    if (result->verdict != Verdict::Unknown || !obstacle.empty() || result->reason == ReachesError ||
+        lowering.theBudget().exceeded() != Budget::Limit::None)
+      return add(asked, std::move(*result));
   }
   if (!conditions ||
       (asked.meaning.fair == Choice::Fair && model.hasData(system) &&
