@@ -69,6 +69,8 @@ std::string tenon::sourceText(llvm::SMRange range) {
 }
 
 DefinedTerm DataTerms::lower(const ir::Expr &e) {
+  if (strict && !e.mayFail)
+    return {strict->lower(e).value, terms.boolean(true)};
   if (auto known = done.find(&e); known != done.end())
     return known->second;
   DefinedTerm result = compute(e);
@@ -113,7 +115,7 @@ DefinedTerm DataTerms::compute(const ir::Expr &e) {
 DefinedTerm DataTerms::lowerComputation(const ir::Expr &e) {
   assert(e.operand(0).op == ir::Op::Variable && "the layout asks for whole columns of the result");
   const ir::Variable *column = e.operand(0).variable.get();
-  ComputedBody &body = bodies[e.body.get()];
+  ComputedBody &body = (strict ? strict->bodies : bodies)[e.body.get()];
   if (!body.values.contains(column))
     body = computeBody(e, *this);
   DefinedTerm result{body.values.lookup(column), body.defined};
@@ -145,6 +147,7 @@ std::vector<FailureCauses::Cause> DataTerms::namedFailures(const ir::Expr &expre
   for (llvm::StringRef failure : failures) {
     DataTerms lenient(terms, variables, idOf);
     lenient.ignoredFailure = failure;
+    lenient.strict = this;
     if (Term otherwise = lenient.lower(expression).defined; otherwise != defined) {
       causes.emplace_back().condition = terms.andOf({otherwise, terms.notOf(defined)});
       causes.back().detail = failure;

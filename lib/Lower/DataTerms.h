@@ -70,6 +70,7 @@ private:
   llvm::DenseMap<const ir::Stmt *, ComputedBody> bodies; ///< The columns of one value share theirs.
   std::vector<llvm::StringRef> failures;                 ///< Those that have been lowered so far.
   llvm::StringRef ignoredFailure;
+  DataTerms *strict = nullptr; ///< With an ignored failure, this has lowered the same expressions without one.
   /// It is empty until something with a Touch is lowered.
   llvm::DenseMap<const ir::Expr *, std::vector<PlaceAccess>> touched;
 };

@@ -130,7 +130,7 @@ struct KnownLabels : llvm::DenseMap<const ComponentModel *, ComponentLabels> {};
 } // namespace
 
 std::optional<ComponentLabels> tenon::labelsOfComponent(const ComponentModel &component, Lowering &lowering) {
-  const KnownLabels &known = lowering.memo<KnownLabels>();
+  KnownLabels &known = lowering.memo<KnownLabels>();
   if (auto found = known.find(&component); found != known.end())
     return found->second;
 
@@ -140,7 +140,7 @@ std::optional<ComponentLabels> tenon::labelsOfComponent(const ComponentModel &co
   Program program = lowerBody(component, lowering.theModel(), terms, problem, [&](llvm::SMRange) {
     return isWhole = isWhole && lowering.theBudget().exceeded() == Budget::Limit::None;
   });
-  return problem || !isWhole ? std::nullopt : std::optional(labelsOf(program));
+  return problem || !isWhole ? std::nullopt : std::optional(known[&component] = labelsOf(program));
 }
 
 static Lowered<Program> programWithinBudget(const ComponentModel &component, Lowering &lowering, TermContext &terms,

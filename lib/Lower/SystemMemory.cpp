@@ -156,8 +156,10 @@ void gatherVariables(ProgramSystem &system) {
           return system.terms->substitute(
               term, [&](VariableId id) { return system.terms->variable(ids[id], system.variables[ids[id]].sort); });
         });
+    DenseMap<Term, Term> renumbered;
     for (ProgramTransition &step : program.transitions) {
-      step.action.renumber(*system.terms, [&](VariableId id) { return ids[id]; });
+      step.action.renumber(
+          *system.terms, [&](VariableId id) { return ids[id]; }, renumbered);
       if (isUser)
         noteMemories(step, system);
     }

@@ -392,11 +392,12 @@ static bool isSame(const ProgramTransition &a, const ProgramTransition &b) {
 static void simplify(Program &program, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms) {
   std::vector<ProgramTransition> kept;
   llvm::DenseMap<std::tuple<Location, LabelId, Term>, llvm::SmallVector<size_t, 1>> alike;
+  RangeSimplifier ranges(variables, terms);
   for (ProgramTransition &transition : program.transitions) {
     ProgramAction &action = transition.action;
     for (Term *condition : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter}) {
       if (*condition)
-        *condition = simplifiedByRanges(*condition, variables, terms);
+        *condition = ranges.simplified(*condition);
       if (*condition == terms.boolean(true) && (condition != &action.guard || action.kind != ActionKind::Constraint))
         *condition = nullptr;
     }

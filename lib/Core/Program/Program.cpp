@@ -198,7 +198,12 @@ void ProgramAction::rewrite(llvm::function_ref<Term(Term)> replacement) {
 }
 
 void ProgramAction::renumber(TermContext &context, llvm::function_ref<VariableId(VariableId)> newId) {
-  llvm::SmallDenseMap<Term, Term, 16> done; // The terms of a step have most of their parts in common.
+  llvm::DenseMap<Term, Term> done;
+  renumber(context, newId, done);
+}
+
+void ProgramAction::renumber(TermContext &context, llvm::function_ref<VariableId(VariableId)> newId,
+                             llvm::DenseMap<Term, Term> &done) {
   auto renamed = [&](Term term) {
     if (VariableId id = term->variable(); term->op() == TermOp::Variable && id < FirstInput)
       return context.variable(newId(declaredVariable(id)) + (isResumed(id) ? FirstResumed : 0), term->sort());
@@ -208,6 +213,8 @@ void ProgramAction::renumber(TermContext &context, llvm::function_ref<VariableId
     return term->operands() == llvm::ArrayRef<Term>(operands) ? term : context.make(term->op(), operands, term->sort());
   };
   rewrite([&](Term root) {
+    if (Term known = done.lookup(root))
+      return known;
     for (llvm::SmallVector<std::pair<Term, size_t>, 16> path{{root, 0}}; !path.empty();) {
       Term term = path.back().first;
       if (size_t next = path.back().second++; next == term->operands().size())

@@ -122,6 +122,10 @@ public:
   size_t size() const { return terms.size(); }
   void adopt(std::shared_ptr<const TermContext> from, size_t count) {
     origin = std::move(from);
+    if (count == origin->size()) {
+      terms = origin->storage->terms;
+      return;
+    }
     terms.reserve(count);
     for (const TableEntry &entry : origin->storage->terms)
       if (entry.id < count)

@@ -35,16 +35,24 @@ NameRef Rewriter::name(const NameRef &written) {
 }
 
 ExprRef Rewriter::rewriteParts(const ExprRef &e) {
-  Expr copy = *e;
-  copy.name = name(e->name);
-  for (ExprRef &operand : copy.operands)
-    operand = expression(operand);
+  // Most nodes stay as they are, and a copy of one is costly.
+  NameRef ownName = name(e->name);
+  SmallVector<ExprRef, 4> operands;
+  for (const ExprRef &operand : e->operands)
+    operands.push_back(expression(operand));
+  StmtRef body;
   if (e->body) {
     SaveAndRestore within(isWithinStep,
                           isWithinStep || e->op == Op::Do || e->function->form() == Function::Form::Computes);
-    copy.body = statement(e->body);
+    body = statement(e->body);
   }
-  return copy.name == e->name && copy.operands == e->operands && copy.body == e->body ? e : make(std::move(copy));
+  if (ownName == e->name && equal(operands, e->operands) && body == e->body)
+    return e;
+  Expr copy = *e;
+  copy.name = std::move(ownName);
+  llvm::move(operands, copy.operands.begin());
+  copy.body = std::move(body);
+  return make(std::move(copy));
 }
 
 StmtRef Rewriter::rewriteParts(const StmtRef &s) {

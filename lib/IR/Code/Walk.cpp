@@ -57,7 +57,9 @@ struct NodeWalker {
       return;
     if (visitor.expression)
       visitor.expression(e);
-    for (const ExprRef &part : expressionsOf(e))
+    for (const ExprRef &part : indicesOfName(e.name))
+      visit(*part);
+    for (const ExprRef &part : e.operands)
       visit(*part);
     if (e.body || (e.function && visitor.entersCalls))
       visit(e.body ? *e.body : *e.function->body);

@@ -17,6 +17,9 @@
 
 namespace tenon::ir {
 
+/// The field of a type that has a column, and the number of that column within the field.
+std::pair<uint32_t, uint32_t> fieldWithColumn(DataType type, uint32_t column);
+
 /// Gives the variables of a unit their columns.
 class ColumnTable {
 public:

@@ -27,8 +27,7 @@ static ExprRef copyOf(const ExprRef &whole, const ExprRef &at, const ExprRef &co
   return surely(make({Op::Copy, whole->type, {whole, at, count, source, shift}}));
 }
 
-/// The field of a type that has a column, and the number of that column within the field.
-static std::pair<uint32_t, uint32_t> fieldWithColumn(DataType type, uint32_t column) {
+std::pair<uint32_t, uint32_t> fieldWithColumn(DataType type, uint32_t column) {
   uint32_t field = 0;
   for (; column >= type.part(field).columns().size(); ++field)
     column -= type.part(field).columns().size();

@@ -55,12 +55,22 @@ std::optional<ValueLayout::Place> ValueLayout::placeOf(const ExprRef &e) {
   return Place{place->columns, index};
 }
 
+/// The number of the scalar of a value that stands at a position of a column.
+static uint64_t scalarInColumn(DataType type, uint32_t column, uint32_t position) {
+  if (type.columns().size() == 1)
+    return position;
+  if (type.hasFields()) {
+    auto [field, inner] = fieldWithColumn(type, column);
+    return type.offsetOf(field) + scalarInColumn(type.part(field), inner, position);
+  }
+  uint32_t length = type.part(0).columns()[column].length();
+  return type.offsetOf(position / length) + scalarInColumn(type.part(0), column, position % length);
+}
+
 ExprRef ValueLayout::constantAt(const Expr &e, uint32_t column, const ExprRef &position) {
   const Column &shape = e.type.columns()[column];
-  std::vector<uint32_t> offsets =
-      e.type.columns().size() == 1 ? std::vector<uint32_t>() : scalarsByColumn(e.type)[column];
   auto at = [&](uint32_t i) {
-    return literal(shape.type.innermost(), {(*e.constant)[offsets.empty() ? i : offsets[i]]}, e.range);
+    return literal(shape.type.innermost(), {(*e.constant)[scalarInColumn(e.type, column, i)]}, e.range);
   };
   if (position->constant)
     return at(int64_t(std::clamp(position->number(), DynamicAPInt(0), DynamicAPInt(shape.length() - 1))));
@@ -207,10 +217,9 @@ ExprRef ValueLayout::computeColumn(const ExprRef &e, uint32_t column) {
     return use(place->columns[column], e->range);
   if (e->constant) {
     std::vector<Rational> elements;
-    std::vector<uint32_t> offsets = scalarsByColumn(e->type)[column];
-    elements.reserve(offsets.size());
-    for (uint32_t offset : offsets)
-      elements.push_back((*e->constant)[offset]);
+    elements.reserve(type.size());
+    for (uint32_t position = 0; position < type.size(); ++position)
+      elements.push_back((*e->constant)[scalarInColumn(e->type, column, position)]);
     return literal(type, std::move(elements), e->range);
   }
   if (auto [holder, inner] = holderOf(e, column); holder != e)

@@ -347,6 +347,11 @@ bool DataType::holds(ArrayRef<Rational> value) const {
 }
 
 std::vector<Rational> DataType::leastValue() const {
+  auto hasZero = [](const Column &column) {
+    return column.type.innermost().low() <= 0 && column.type.innermost().high() >= 0;
+  };
+  if (all_of(columns(), hasZero))
+    return std::vector<Rational>(static_cast<size_t>(scalarCount()));
   std::vector<Rational> value;
   for (DataType scalar : scalars())
     value.emplace_back(std::clamp(DynamicAPInt(0), scalar.low(), scalar.high()));

@@ -201,6 +201,9 @@ struct ProgramAction {
   void rewrite(llvm::function_ref<Term(Term)> replacement);
   /// Makes it speak of other variables of the same sorts.
   void renumber(TermContext &context, llvm::function_ref<VariableId(VariableId)> newId);
+  /// The same for one of many actions, which have most of their terms in common. `done` has the results so far.
+  void renumber(TermContext &context, llvm::function_ref<VariableId(VariableId)> newId,
+                llvm::DenseMap<Term, Term> &done);
 
   friend bool operator==(const ProgramAction &, const ProgramAction &) = default;
 };

@@ -8,6 +8,7 @@
 
 #include "../MachineCode.h"
 
+#include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/MathExtras.h"
 
@@ -31,8 +32,8 @@ public:
       : out(&holder), instructions(instructions), starts(starts), layout(layout), notesBits(notesBits) {
     out.setErrorHandler(this);
     labels.resize(instructions.size() + 1);
-    for (asmjit::Label &label : labels)
-      label = out.newLabel();
+    refreshers.resize(starts.size());
+    findBlocks();
   }
   /// Returns the offsets of the routines, or none after an error.
   std::vector<size_t> run();
@@ -46,7 +47,9 @@ private:
   static x86::Mem member(int32_t offset) { return qword_ptr(FramePointer, offset); }
   asmjit::Label labelAt(int32_t distance) const { return labels[position + distance]; }
 
+  void findBlocks();
   void writeEntry();
+  void writeRefresher(size_t routine);
   void note(uint32_t word, uint64_t mask);
   void demand(const Instruction &i);
   void tick(unsigned clock);
@@ -72,13 +75,36 @@ private:
   llvm::ArrayRef<uint32_t> starts;
   const PackedLayout &layout;
   bool notesBits;
-  std::vector<asmjit::Label> labels;
+  llvm::BitVector beginsBlock;           ///< The instructions up to the next of these run one after the other.
+  std::vector<asmjit::Label> labels;     ///< They are valid where a block begins, and behind a slow way.
+  std::vector<asmjit::Label> refreshers; ///< They are valid for the routines that are demanded.
   std::vector<std::pair<size_t, asmjit::Label>> slowWays; ///< By the position of their instruction.
   size_t position = 0;
   bool hasFailed = false;
 };
 
 } // namespace
+
+void X86Writer::findBlocks() {
+  beginsBlock.resize(labels.size());
+  for (uint32_t start : starts)
+    beginsBlock.set(start);
+  for (auto [at, i] : llvm::enumerate(instructions)) {
+    bool isTest = llvm::is_contained({Opcode::IfBitsEqual, Opcode::IfBitsLess, Opcode::IfEqualTo, Opcode::IfLessThan,
+                                      Opcode::IfEqual, Opcode::IfLess, Opcode::IfNext},
+                                     i.code);
+    bool jumps = isTest || i.code == Opcode::Jump;
+    if (isTest)
+      beginsBlock.set(at + i.no);
+    if (jumps)
+      beginsBlock.set(at + i.yes);
+    if (jumps || i.code == Opcode::Open || i.code == Opcode::Return)
+      beginsBlock.set(at + 1);
+  }
+  beginsBlock.set(instructions.size());
+  for (unsigned at : beginsBlock.set_bits())
+    labels[at] = out.newLabel();
+}
 
 void X86Writer::writeEntry() {
   for (const x86::Gp &saved : SavedRegisters)
@@ -109,9 +135,28 @@ void X86Writer::note(uint32_t word, uint64_t mask) {
   out.or_(wordAt(Noted, word), rcx);
 }
 
+/// Runs a routine and keeps its result. All demands for it share this code, which leaves MachineFrame::known in rdx.
+void X86Writer::writeRefresher(size_t routine) {
+  x86::Mem isExact = x86::byte_ptr(FramePointer, offsetof(MachineFrame, isExact));
+  asmjit::Label end = out.newLabel();
+  out.bind(refreshers[routine]);
+  out.cmp(isExact, 0);
+  out.je(end);
+  out.add(Count, WorkOfRoutine);
+  out.call(labels[starts[routine]]);
+  out.mov(rdx, member(offsetof(MachineFrame, known)));
+  out.mov(wordAt(rdx, 2 * routine + 1), rax);
+  out.movzx(rax, isExact);
+  out.imul(rax, member(offsetof(MachineFrame, epoch)));
+  out.mov(wordAt(rdx, 2 * routine), rax);
+  out.bind(end);
+  out.ret();
+}
+
 void X86Writer::demand(const Instruction &i) {
-  x86::Mem epoch = wordAt(rdx, 2 * size_t(i.b)), value = wordAt(rdx, 2 * size_t(i.b) + 1),
-           isExact = x86::byte_ptr(FramePointer, offsetof(MachineFrame, isExact));
+  x86::Mem epoch = wordAt(rdx, 2 * size_t(i.b)), value = wordAt(rdx, 2 * size_t(i.b) + 1);
+  if (!refreshers[i.b].isValid())
+    refreshers[i.b] = out.newLabel();
   asmjit::Label isStale = out.newLabel(), isKnown = out.newLabel();
   out.mov(rdx, member(offsetof(MachineFrame, known)));
   out.mov(rax, epoch);
@@ -120,18 +165,9 @@ void X86Writer::demand(const Instruction &i) {
     out.jb(isStale);
   }
   out.cmp(rax, member(offsetof(MachineFrame, loadedAt)));
-  out.jae(isKnown);
+  out.short_().jae(isKnown);
   out.bind(isStale);
-  out.cmp(isExact, 0);
-  out.je(isKnown);
-  out.add(Count, WorkOfRoutine);
-  out.push(rdx);
-  out.call(labels[starts[i.b]]);
-  out.pop(rdx);
-  out.mov(value, rax);
-  out.movzx(rax, isExact);
-  out.imul(rax, member(offsetof(MachineFrame, epoch)));
-  out.mov(epoch, rax);
+  out.call(refreshers[i.b]);
   out.bind(isKnown);
   out.mov(rax, value);
   out.mov(valueOf(i.to), rax);
@@ -186,13 +222,17 @@ void X86Writer::call(const Instruction &i) {
 
 /// Loops add, and take the positions of members apart.
 void X86Writer::operate(const Instruction &i) {
-  if (i.bits != 0 || !llvm::is_contained({TermOp::Add, TermOp::Divide, TermOp::Remainder}, i.op))
+  if (i.bits != 0 ||
+      !llvm::is_contained({TermOp::Add, TermOp::Minimum, TermOp::Maximum, TermOp::Divide, TermOp::Remainder}, i.op))
     return interpret(i);
   out.mov(rax, valueOf(i.a));
   out.mov(rcx, valueOf(i.b));
   if (i.op == TermOp::Add) {
     out.add(rax, rcx);
     out.jo(slowWay());
+  } else if (i.op == TermOp::Minimum || i.op == TermOp::Maximum) {
+    out.cmp(rcx, rax);
+    out.cmov(i.op == TermOp::Minimum ? CondCode::kSignedLT : CondCode::kSignedGT, rax, rcx);
   } else {
     out.lea(rdx, qword_ptr(rcx, -1));
     out.or_(rdx, rax);
@@ -227,6 +267,8 @@ void X86Writer::branch(const Instruction &i, CondCode condition) {
 asmjit::Label X86Writer::slowWay() {
   if (slowWays.empty() || slowWays.back().first != position)
     slowWays.emplace_back(position, out.newLabel());
+  if (!labels[position + 1].isValid())
+    labels[position + 1] = out.newLabel();
   return slowWays.back().second;
 }
 
@@ -346,7 +388,8 @@ void X86Writer::write(const Instruction &i) {
   case Opcode::Cell:
     loadBits(i);
     out.shr(rax, i.bits);
-    withConstant(Id::kIdAdd, rax, i.y);
+    if (i.y != 0)
+      withConstant(Id::kIdAdd, rax, i.y);
     out.mov(valueOf(i.to), rax);
     return;
   case Opcode::Element:
@@ -421,10 +464,15 @@ std::vector<size_t> X86Writer::run() {
   out.bind(common);
   writeEntry();
   for (; position < instructions.size(); ++position) {
-    out.bind(labels[position]);
-    out.add(Count, notesBits ? WorkOfInstruction : 1);
+    if (labels[position].isValid())
+      out.bind(labels[position]);
+    if (beginsBlock[position])
+      out.add(Count, (beginsBlock.find_next(position) - position) * (notesBits ? WorkOfInstruction : 1));
     write(instructions[position]);
   }
+  for (auto [routine, label] : llvm::enumerate(refreshers))
+    if (label.isValid())
+      writeRefresher(routine);
   for (const auto &[at, label] : slowWays) {
     out.bind(label);
     interpret(instructions[at]);
