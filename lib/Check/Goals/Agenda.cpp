@@ -177,7 +177,7 @@ void Agenda::keepWithParts(std::vector<Answer> answers) {
 }
 
 void Agenda::remind() {
-  constexpr Work NoticeableWork = 1000 * WorkPerMillisecond;
+  constexpr Work NoticeableWork = 500 * WorkPerMillisecond;
   if (!listener.onDelay || hostWork < NoticeableWork || !std::exchange(hasNews, false))
     return;
 

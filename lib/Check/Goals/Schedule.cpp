@@ -134,6 +134,7 @@ private:
   void goOnWithoutHost(Limit limit);
   void explainUnknown(Finding &finding) const;
   std::string obstacleOf(const Engine &engine, const Task &own) const;
+  double lead() const;
   bool isRoundDue() const;
   void enter(double memoryShare);
   void enter(const Turn &turn, Task own);
@@ -333,14 +334,20 @@ double Tournament::need() const {
   return std::max(double(hostWork), known);
 }
 
+/// The others get at most so many times the work of the direct search.
+double Tournament::lead() const {
+  if (!task.programs || hasSuitedRival())
+    return schedule.greatestLead;
+  return std::min<double>(schedule.greatestLead,
+                          std::max(schedule.modestShare, need() / double(2 * schedule.hopelessWork)));
+}
+
 bool Tournament::isRoundDue() const {
   if (host->isOpenEnded())
     return nextClock() <= hostWork * count_if(contestants, [this](const Contestant &c) { return weightOf(c) != 0; });
-  double needed = need(), lead = schedule.greatestLead;
-  if (task.programs && !hasSuitedRival())
-    lead = std::min(lead, std::max(schedule.modestShare, needed / double(2 * schedule.hopelessWork)));
+  double needed = need();
   double allowed = std::sqrt(needed * std::sqrt(needed * double(schedule.evenWork)));
-  return double(nextClock()) <= std::min(allowed, double(hostWork) * lead);
+  return double(nextClock()) <= std::min(allowed, double(hostWork) * lead());
 }
 
 /// To check a proof state by state takes longer than the direct search, so such a proof does not end the contest.
@@ -489,20 +496,20 @@ void Tournament::goOnWithoutHost(Limit limit) {
   if (!lacksMemory && !(limit == Limit::States && host->isOpenEnded() && internalError.empty()))
     return;
   isHopeless = true;
-  Work most = UINT64_MAX;
-  if (lacksMemory && budget.stateLimit() != UINT64_MAX) {
+  auto isShortEnough = [&] {
     // What the host has spent on compiling and planning does not count.
     constexpr double WorkOfSlowState = 20'000;
-    auto searched = static_cast<Work>(std::min(double(hostWork), double(budget.stateLimit()) * WorkOfSlowState));
+    double searched = std::min(double(hostWork), double(budget.stateLimit()) * WorkOfSlowState);
     Work least = hasSuitedRival() ? schedule.hopelessWork : task.programs ? schedule.evenWork : 0;
-    most = std::max(searched * schedule.greatestLead, least);
-  }
+    return !lacksMemory || budget.stateLimit() == UINT64_MAX || nextClock() <= least ||
+           double(nextClock()) <= searched * lead();
+  };
   if (lacksMemory || isOpening) {
     dismissAll();
     log.write([] { return "the others begin again, with all the memory"; });
     enter(1);
   }
-  while (budget.exceeded() == Limit::None && nextClock() <= most && playRound())
+  while (budget.exceeded() == Limit::None && isShortEnough() && playRound())
     ;
 }
 

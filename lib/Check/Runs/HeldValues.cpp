@@ -72,6 +72,10 @@ std::optional<Rational> HeldValue::freeValue(Term part, bool wanted) const {
   for (const Run::Step &step : run.trace)
     if (const Rational *value = valueAfter(step); value && *value != *history.back())
       history.push_back(value);
+  // The thread cannot pass with the present value, and most elements of a large set never have another.
+  erase_if(history, [&](const Rational *value) { return *value == now; });
+  if (history.empty())
+    return std::nullopt;
   ConcreteState tried = run.stateOfLeaves;
   for (const Rational *value : reverse(history)) {
     tried.values[id].elements[position] = *value;

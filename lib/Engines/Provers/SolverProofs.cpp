@@ -18,7 +18,7 @@ namespace tenon {
 
 SolverProofs::SolverProofs(const Task &task, const ProgramCheckOptions &options, const Budget &budget)
     : task(task), system(*task.programs), options(options), budget(budget), smt(*system.terms) {
-  constexpr Work QuickExpansion = 100 * WorkPerMillisecond;
+  constexpr Work QuickExpansion = 100 * WorkPerMillisecond, QuickGraph = 200 * WorkPerMillisecond;
   constexpr size_t MaxPlaces = 100'000;
   Budget limits;
   limits.inherit(budget);
@@ -28,7 +28,10 @@ SolverProofs::SolverProofs(const Task &task, const ProgramCheckOptions &options,
     failure = expandForSolver(copies.emplace(system), limits);
   if (failure)
     return;
-  graph.emplace(copies ? *copies : system, options.goal).complete(MaxPlaces, budget);
+  Budget places;
+  places.inherit(budget);
+  places.limitWork(QuickGraph);
+  graph.emplace(copies ? *copies : system, options.goal).complete(MaxPlaces, options.maxSets != 0 ? places : budget);
   facts.resize(graph->size());
   if (const auto *bytes = std::any_cast<std::string>(&task.handover))
     takeFacts(EngineAnswer::unpack(*system.terms, *bytes).value_or(EngineAnswer()).lemmas);

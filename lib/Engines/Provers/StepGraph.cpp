@@ -197,9 +197,12 @@ void StepGraph::findRelevant() {
 }
 
 /// Adds what a node needs, given what its successors need, to `live`.
-void StepGraph::addUses(const GraphNode &node, BitVector &live) const {
+void StepGraph::addUses(const GraphNode &node, BitVector &live) {
   auto use = [&](Term term) {
-    for (VariableId id : variablesOf(term))
+    auto [used, isNew] = usedBy.try_emplace(term);
+    if (isNew)
+      used->second = variablesOf(term);
+    for (VariableId id : used->second)
       if (auto position = positions.find(id); position != positions.end())
         live.set(static_cast<unsigned>(position->second));
   };

@@ -76,7 +76,7 @@ private:
   Term freshInput(GraphStep &step, const Sort &sort);
   void findRelevant();
   void findLive();
-  void addUses(const GraphNode &node, llvm::BitVector &live) const;
+  void addUses(const GraphNode &node, llvm::BitVector &live);
 
   const ProgramSystem &system;
   PlacesOfRest rest{system};
@@ -88,6 +88,7 @@ private:
   llvm::StringMap<uint32_t> numbers; ///< By the bytes of the place.
   std::vector<Term> inputs;
   GraphStep initial;
+  llvm::DenseMap<Term, std::vector<VariableId>> usedBy; ///< The steps of many places have the same terms.
   bool completed = false;
 };
 
