@@ -5,6 +5,7 @@
 #include "OpenLabels.h"
 
 #include "tenon/Core/CompiledSteps/RowEvaluator.h"
+#include "tenon/Core/Program/TermInterpreter.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/WorkMeter.h"
 
@@ -132,6 +133,14 @@ private:
     if (limit == Budget::Limit::None && !meter.spend(work))
       limit = meter.limit();
     return limit == Budget::Limit::None;
+  }
+
+  Work workOfTermsOf(const ProgramAction &action) {
+    constexpr Work WorkOfTerm = 5;
+    auto [entry, isNew] = workOfActions.try_emplace(&action);
+    if (isNew)
+      entry->second = WorkOfTerm * countSubterms(action.terms());
+    return entry->second;
   }
 
   /// The variables with the most values, which a user would look at first.
@@ -290,7 +299,7 @@ private:
     bool defined = evaluator.holds(action.defined, state.row);
     if (defined && !evaluator.holds(action.guard, state.row))
       return;
-    if (!pay((WorkOfStep + WorkOfNumber * state.row.size()) * countValues(action.inputs)))
+    if (!pay((WorkOfStep + workOfTermsOf(action) + WorkOfNumber * state.row.size()) * countValues(action.inputs)))
       return;
     if (action.kind == ActionKind::Read)
       addReads(from, state, transition, defined);
@@ -302,6 +311,21 @@ private:
       addEdge(from, undefined(action.label, ChannelMark::Write), ErrorState);
   }
 
+  /// It is false if a value leaves its range.
+  bool apply(const ProgramAction::Store &store, ValueRow before, llvm::MutableArrayRef<int64_t> after) {
+    SmallDomain domain = domains[store.variable];
+    llvm::MutableArrayRef<int64_t> numbers = after.slice(layout.offset(store.variable), layout.size(store.variable));
+    if (!store.index)
+      return evaluator.assign(store.variable, store.value, before, after) &&
+             llvm::all_of(numbers, [&](int64_t number) { return number >= domain.low && number <= domain.high; });
+    Rational number = evaluator.scalar(store.value, before);
+    if (!domain.contains(number))
+      return false;
+    numbers[static_cast<int64_t>(evaluator.scalar(store.index, before).numerator)] =
+        static_cast<int64_t>(number.numerator);
+    return true;
+  }
+
   /// The state after the step with the evaluator's inputs; nothing if it does not take these.
   std::optional<StateId> finish(const State &state, const ProgramTransition &transition) {
     const ProgramAction &action = transition.action;
@@ -310,16 +334,9 @@ private:
     if (!evaluator.holds(action.guardAfter, state.row))
       return std::nullopt;
     std::vector<int64_t> row = state.row;
-    for (const ProgramAction::Store &store : action.stores) {
-      size_t place = layout.offset(store.variable);
-      if (store.index)
-        place += static_cast<size_t>(static_cast<int64_t>(evaluator.scalar(store.index, state.row).numerator));
-      for (const Rational &number : evaluator.evaluate(store.value, state.row).elements) {
-        if (!domains[store.variable].contains(number))
-          return ErrorState;
-        row[place++] = static_cast<int64_t>(number.numerator);
-      }
-    }
+    for (const ProgramAction::Store &store : action.stores)
+      if (!apply(store, state.row, row))
+        return ErrorState;
     return visit(transition.to, std::move(row));
   }
 
@@ -371,6 +388,7 @@ private:
   const Program &program;
   OpenLabels &opened;
   llvm::DenseMap<std::tuple<LabelId, LabelId, char>, LabelId> openNumbers;
+  llvm::DenseMap<const ProgramAction *, Work> workOfActions;
   std::shared_ptr<LabelTable> table;
   const Budget &budget;
   WorkMeter meter{budget};

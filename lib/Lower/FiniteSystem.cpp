@@ -118,13 +118,22 @@ Lts ExploredSystem::withEnd(const Lts &whole) const {
   return builder.build("system", LtsBuilder::Keep::All);
 }
 
-Expected<Lts> lowerToLts(const ProgramSystem &system, const Budget &budget, StateMeanings *meanings) {
-  assert(FiniteStates::canEnumerate(system));
+static std::shared_ptr<ExploredSystem> exploreWhole(const ProgramSystem &system, const Budget &budget) {
   StepPlan plan = planSteps(system, {});
   plan.namesSteps = true;
-  auto steps = std::make_shared<const CompiledSteps>(system, std::move(plan), /*stopsAtViolation=*/true);
-  auto explored = std::make_shared<ExploredSystem>(system, steps, exploreAll(*steps, UINT64_MAX, 1, budget));
-  if (steps->isIncomplete())
+  for (ListRoom room;;) {
+    plan.room = room.ofStates();
+    auto steps = std::make_shared<const CompiledSteps>(system, plan, /*stopsAtViolation=*/true);
+    StateGraph states = exploreAll(*steps, UINT64_MAX, 1, budget);
+    if (!room.growsFor(*steps))
+      return std::make_shared<ExploredSystem>(system, steps, std::move(states));
+  }
+}
+
+Expected<Lts> lowerToLts(const ProgramSystem &system, const Budget &budget, StateMeanings *meanings) {
+  assert(FiniteStates::canEnumerate(system));
+  std::shared_ptr<ExploredSystem> explored = exploreWhole(system, budget);
+  if (explored->steps->isIncomplete())
     return createStringError("the system has too many initial states, or too many steps in one state");
   if (Budget::Limit limit = explored->limit(); limit != Budget::Limit::None)
     return createStringError("states of the system: " + budget.describe(limit));
@@ -369,7 +378,7 @@ SystemGraph lowerToGraph(std::shared_ptr<const ProgramSystem> programs, const Sy
                          const GraphView &view, Lowering &lowering) {
   assert(FiniteStates::canEnumerate(*programs) && !programs->monitor && programs->cuts == CutSteps::Stay);
   for (ListRoom room;;) {
-    ViewedSteps steps(*programs, system, lowering.theModel(), view, room.length());
+    ViewedSteps steps(*programs, system, lowering.theModel(), view, room.ofStates());
     SystemGraph graph = graphOf(steps, programs, system, view, lowering);
     if (!room.growsFor(*steps.compiled))
       return graph;

@@ -46,7 +46,7 @@ static const SystemRanges &rangesOf(const SystemModel &system, Lowering &lowerin
   return known[system.name] = std::move(ranges);
 }
 
-/// By itself, a component has to take each value of the type of a message.
+/// The declarations show most wide inputs, so that the system need not be lowered.
 static bool receivesIntegers(const SystemLeaf &leaf) {
   return leaf.component && any_of(leaf.component->received, [](const VariableModel &message) {
            return findInfiniteVariable(variableOf({}, message.type)) != nullptr;

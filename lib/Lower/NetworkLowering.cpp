@@ -7,6 +7,7 @@
 #include "SystemMemory.h"
 
 #include "Restrictions.h"
+#include "tenon/Core/CompiledSteps/StepPlan.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Lower/InferredRanges.h"
 #include "tenon/Lower/ModelFeatures.h"
@@ -301,6 +302,9 @@ bool Lowering::hasSmallParts(const SystemModel &system, uint64_t maxTransitions)
     return dataCache.contains(system.name);
   Budget limits;
   limits.inherit(budget);
+  // A part with few transitions is not small either if each takes long to find.
+  constexpr Work MostWorkOfTransition = 5000;
+  limits.limitWork(SaturatingMultiply<Work>(MostWorkOfTransition, maxTransitions));
   limits.onProgress = [&](const SearchProgress &progress) {
     if (progress.transitions > maxTransitions)
       limits.cancel();
@@ -325,7 +329,7 @@ bool Lowering::hasQuickParts(const SystemModel &system, Work work) {
 }
 
 OrFailure<std::shared_ptr<const SystemGraph>> Lowering::graph(const SystemModel &system, const GraphView &view) {
-  Lowered<ProgramSystem> programs = lowerSystem(system, *this, {.isClosed = true});
+  Lowered<ProgramSystem> programs = lowerSystem(system, *this, {.keepsChoices = true, .isClosed = true});
   if (!programs)
     return programs.failure();
   GraphView limited = view;
@@ -352,7 +356,8 @@ Lowered<Network> Lowering::extendedNetwork(const SystemModel &system, function_r
 }
 
 /// Those who limit the lowering of parts count transitions, so the work of the expansion is shown to them as such.
-static LoweredInPlace writeOutParts(ProgramSystem &parts, Lowering &lowering, const Budget &limits) {
+/// Loops over long lists stay, unless a step has to be cut at its uses of shared variables.
+static LoweredInPlace writeOutParts(ProgramSystem &parts, bool areToBeCut, Lowering &lowering, const Budget &limits) {
   constexpr Work WorkOfTransition = 1000;
   Work spent = 0;
   Budget own;
@@ -361,9 +366,12 @@ static LoweredInPlace writeOutParts(ProgramSystem &parts, Lowering &lowering, co
     limits.progress({.transitions = (spent += work) / WorkOfTransition});
     return true;
   };
-  for (Program &part : parts.components)
-    if (std::optional<ExpansionFailure> failure = expandBinders(part, part.variables, *parts.terms, own))
+  for (Program &part : parts.components) {
+    bool isCut = areToBeCut && any_of(part.variables, std::mem_fn(&ProgramVariable::isShared));
+    if (std::optional<ExpansionFailure> failure =
+            expandBinders(part, part.variables, *parts.terms, own, {.binders = isCut || !hasLongLists(part.variables)}))
       return asLowered(failure, lowering);
+  }
   return IsLowered;
 }
 
@@ -394,7 +402,7 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
     infinite.clear();
   if (extend && infinite.empty())
     extend(*programs);
-  if (LoweredInPlace copied = writeOutParts(*programs, *this, limits); !copied)
+  if (LoweredInPlace copied = writeOutParts(*programs, /*areToBeCut=*/infinite.empty(), *this, limits); !copied)
     return copied.failure();
   auto following = std::make_shared<ProgramSystem>(*programs);
   for (Program &program : following->components)
@@ -409,8 +417,11 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
   };
   auto isChannel = [&](LabelId label) { return channels.names().find(channels.names().channelOf(label)) != nullptr; };
   if (Error obstacle =
-          infinite.empty() ? cutIntoProviders(*programs, system, isChannel) : createStringError(infinite)) {
-    std::string reason = indivisibleSystems[system.name] = toString(std::move(obstacle));
+          infinite.empty() ? cutIntoProviders(*programs, system, isChannel, limits) : createStringError(infinite)) {
+    std::string reason = toString(std::move(obstacle));
+    if (Budget::Limit limit = limits.exceeded(); limit != Budget::Limit::None && infinite.empty())
+      return LoweringFailure::at(limit, limits);
+    indivisibleSystems[system.name] = reason;
     if (!mayStayWhole)
       return LoweringFailure{Budget::Limit::States, reason, {}, /*isIndivisible=*/true};
     if (std::optional<Network> only = undividedNetwork(following, system.name, limits))

@@ -7,6 +7,7 @@
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/Core/Program/TermInterpreter.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/LabelMaps.h"
 #include "tenon/Support/Problem.h"
@@ -218,8 +219,9 @@ namespace {
 
 class SharedConnector {
 public:
-  SharedConnector(ProgramSystem &programs, const SystemModel &system, function_ref<bool(LabelId)> isChannel)
-      : programs(programs), system(system), isChannel(isChannel) {}
+  SharedConnector(ProgramSystem &programs, const SystemModel &system, function_ref<bool(LabelId)> isChannel,
+                  const Budget &budget)
+      : programs(programs), system(system), isChannel(isChannel), budget(budget) {}
 
   Error run();
 
@@ -239,10 +241,12 @@ private:
   void addStep(uint32_t user, uint32_t provider, ProgramTransition step, LabelId rule, AccessSides sides);
   void followJoints(uint32_t number);
   LabelId newRule(LabelId name);
+  Error payForCopies(const ProgramAction &action, uint64_t count) const;
 
   ProgramSystem &programs;
   const SystemModel &system;
   function_ref<bool(LabelId)> isChannel;
+  const Budget &budget;
   TermContext &terms = *programs.terms;
   LabelTable &labels = *programs.labels;
   StringMap<Home> homes;
@@ -258,6 +262,12 @@ LabelId SharedConnector::newRule(LabelId name) {
   for (unsigned &number = numbers[name];;)
     if (LabelId label = labels.scoped(name, ++number); taken.insert(label).second)
       return label;
+}
+
+Error SharedConnector::payForCopies(const ProgramAction &action, uint64_t count) const {
+  constexpr Work WorkOfTerm = 300;
+  Budget::Limit limit = budget.spend(WorkOfTerm * count * countSubterms(action.terms()));
+  return limit == Budget::Limit::None ? Error::success() : problem(budget.describe(limit));
 }
 
 void SharedConnector::addStep(uint32_t user, uint32_t provider, ProgramTransition step, LabelId rule,
@@ -283,6 +293,8 @@ Error SharedConnector::addEvents(uint32_t user, uint32_t provider, const Program
     return problem("several components use shared variables in the action " + name);
   if (countValues(fields) > MaxCases)
     return problem("more than " + Twine(MaxCases) + " values pass to and from shared variables in the action " + name);
+  if (Error limit = payForCopies(step.action, countValues(fields)))
+    return limit;
   forEachValue(fields, [&](ArrayRef<DataValue> values) {
     std::vector<Term> message;
     for (const DataValue &value : values)
@@ -314,6 +326,8 @@ Error SharedConnector::connect(uint32_t user, const ProgramTransition &step, Arr
                    labels.plainText(label) + "'");
   if (any_of(used, [&](VariableId id) { return homes.lookup(variables[id].name).provider != provider; }))
     return problem("a step of '" + programs.components[user].name + "' uses shared variables that are kept apart");
+  if (Error limit = payForCopies(step.action, 1))
+    return limit;
   AccessSides sides = cutter.cut(step.action, signatures);
   sides.provider.renumber(terms, [&](VariableId id) { return homes.lookup(variables[id].name).variable; });
   if (step.action.label != LabelTable::Tau)
@@ -375,10 +389,11 @@ Error SharedConnector::run() {
   return Error::success();
 }
 
-Error cutIntoProviders(ProgramSystem &programs, const SystemModel &system, function_ref<bool(LabelId)> isChannel) {
+Error cutIntoProviders(ProgramSystem &programs, const SystemModel &system, function_ref<bool(LabelId)> isChannel,
+                       const Budget &budget) {
   if (none_of(programs.components, std::mem_fn(&Program::isShared)))
     return Error::success();
-  return SharedConnector(programs, system, isChannel).run();
+  return SharedConnector(programs, system, isChannel, budget).run();
 }
 
 /// Makes a communication take what it receives from new shared variables.

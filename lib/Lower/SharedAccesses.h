@@ -13,6 +13,7 @@
 
 #include "tenon/Core/Program/ProgramSystem.h"
 #include "tenon/Front/Sema/SystemModel.h"
+#include "tenon/Support/Budget.h"
 
 #include "llvm/Support/Error.h"
 
@@ -25,10 +26,10 @@ namespace tenon {
 /// combination of the values that pass between the two. `isChannel` tells the labels for which that is not possible.
 ///
 /// It fails with a sentence if a step also communicates, if two partners use shared variables, or if there are too many
-/// combinations. The result serves only to build transition systems, and explains no failure. The time is linear in the
-/// programs and the combinations.
+/// combinations, or if the budget ends. The result serves only to build transition systems, and explains no failure.
+/// The time is linear in the programs and the combinations.
 llvm::Error cutIntoProviders(ProgramSystem &programs, const SystemModel &system,
-                             llvm::function_ref<bool(LabelId)> isChannel);
+                             llvm::function_ref<bool(LabelId)> isChannel, const Budget &budget);
 
 } // namespace tenon
 

@@ -2,6 +2,8 @@
 
 #include "tenon/Lower/SymmetricThreads.h"
 
+#include "tenon/Core/CompiledSteps/ListRoom.h"
+#include "tenon/Core/Program/Expansion.h"
 #include "tenon/Lower/FiniteProgram.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/ViewedSteps.h"
@@ -109,20 +111,8 @@ bool WaitingThreads::areAllFreed() {
   return open.empty() && !meter.isStopped();
 }
 
-std::optional<FreeThreads> proveNoneStuck(const SystemModel &system, Lowering &lowering, StepPasses passes) {
-  constexpr double WorkOfBit = 150 * WorkPerMillisecond;
+static std::optional<FreeThreads> searchQuotient(const ViewedSteps &steps, const Lowering &lowering) {
   const Budget &budget = lowering.theBudget();
-  std::optional<ProgramSystem> programs = lowerSystem(system, lowering, {.isClosed = true});
-  double bits = programs ? bitsOfSymmetry(*programs) : 0;
-  if (bits == 0)
-    return std::nullopt;
-
-  // The proofs get the more work, the more they can save.
-  Budget proofs;
-  proofs.inherit(budget);
-  proofs.limitWork(static_cast<Work>(WorkOfBit * bits));
-  ViewedSteps steps(*programs, system, lowering.theModel(), {.threads = GraphView::Threads::Stuck, .passes = passes},
-                    /*listLength=*/0, &proofs);
   uint64_t maxStates = budget.stateLimit() == UINT64_MAX ? DefaultGraphStates : UINT64_MAX;
   if (!steps.isSymmetric || steps.compiled->initialCount() > maxStates)
     return std::nullopt;
@@ -137,6 +127,36 @@ std::optional<FreeThreads> proveNoneStuck(const SystemModel &system, Lowering &l
   proof.statistics.states = graph.size() - 1;
   proof.statistics.transitions = graph.transitions.size() - graph.rowStart[1];
   return proof;
+}
+
+std::optional<FreeThreads> proveNoneStuck(const SystemModel &system, Lowering &lowering, StepPasses passes) {
+  constexpr double WorkOfBit = 150 * WorkPerMillisecond;
+  constexpr unsigned RoomOnWalks = 32;
+  std::optional<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true, .isClosed = true});
+  double bits = programs ? bitsOfSymmetry(*programs) : 0;
+  if (bits == 0)
+    return std::nullopt;
+  if (needsCopies(*programs, {.symmetry = true}) && expandBinders(*programs, lowering.theBudget(), {.binders = false}))
+    return std::nullopt;
+
+  ListRoom room;
+  if (room.lacksGuessFor(*programs)) {
+    StepPlan plan = planSteps(*programs, {});
+    plan.room = {RoomOnWalks, RoomOnWalks};
+    CompiledSteps walked(*programs, std::move(plan), /*stopsAtViolation=*/true);
+    room.guessLengths(*programs, walked);
+  }
+  for (;;) {
+    // The proofs get the more work, the more they can save.
+    Budget proofs;
+    proofs.inherit(lowering.theBudget());
+    proofs.limitWork(static_cast<Work>(WorkOfBit * bits));
+    passes.longestList = room.lengthInProofs();
+    ViewedSteps steps(*programs, system, lowering.theModel(), {.threads = GraphView::Threads::Stuck, .passes = passes},
+                      room.ofStates(), &proofs);
+    if (std::optional<FreeThreads> proof = searchQuotient(steps, lowering); proof || !room.growsFor(*steps.compiled))
+      return proof;
+  }
 }
 
 } // namespace tenon

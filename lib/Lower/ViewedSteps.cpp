@@ -39,7 +39,7 @@ BitVector passiveComponents(const ProgramSystem &system, ArrayRef<SystemLeaf> le
 }
 
 ViewedSteps::ViewedSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model,
-                         const GraphView &view, unsigned listLength, const Budget *proofs)
+                         const GraphView &view, StateRoom room, const Budget *proofs)
     : system(programs), valuations{BitVector(view.conditions.size())}, strong(source.leaves.size()),
       leaves(source.leaves), isFair(view.threads == GraphView::Threads::Fair) {
   DataTerms expressions(*system.terms, system.variables, variablesOfLeaves(source));
@@ -49,7 +49,7 @@ ViewedSteps::ViewedSteps(const ProgramSystem &programs, const SystemModel &sourc
   }
   passive = passiveComponents(system, leaves, model);
   StepPlan steps = plan(view, proofs);
-  steps.listLength = listLength;
+  steps.room = room;
   compiled = std::make_shared<const CompiledSteps>(system, std::move(steps), /*stopsAtViolation=*/true);
   for (Term condition : conditions) {
     tests.push_back(compiled->testOf(condition));
@@ -157,7 +157,8 @@ StepPlan ViewedSteps::plan(const GraphView &view, const Budget *proofs) {
                     .orderBuffers = view.passes.orderBuffers && (!isFair || hasExclusiveQueue(system)),
                     .mergePrivate = view.passes.mergePrivate,
                     .symmetry = proofs != nullptr,
-                    .keepsRoles = proofs != nullptr};
+                    .keepsRoles = proofs != nullptr,
+                    .longestList = proofs ? view.passes.longestList : 0};
   StepPlan steps = proofs ? planSteps(watched, passes, *proofs) : planSteps(watched, passes);
   isSymmetric = hasSymmetry(steps);
   if (isFair)

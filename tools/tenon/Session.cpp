@@ -51,7 +51,7 @@ public:
     auto [first, others] = StringRef(p.text).split('\n');
     std::string line = first.str();
     if (line.empty())
-      line = formatv("{0:F2} M states, {1:F2} M transitions, depth {2}", p.states / 1e6, p.transitions / 1e6, p.depth);
+      line = formatv("{0} states, {1} transitions, depth {2}", amountOf(p.states), amountOf(p.transitions), p.depth);
     if (p.states != 0)
       line += formatv(", {0:F0} states/s", takeRate(p.states));
     if (p.queued != 0)
@@ -78,6 +78,9 @@ public:
 
 private:
   using Time = Budget::Clock::time_point;
+  static std::string amountOf(uint64_t count) {
+    return count < 10'000 ? std::to_string(count) : formatv("{0:F2} M", double(count) / 1e6).str();
+  }
   double elapsed() const { return std::chrono::duration<double>(last - begin).count(); }
   bool isDue() {
     sinceHeard = {};
@@ -234,12 +237,14 @@ ExitCode Session::withWarnings(ExitCode code) const {
 }
 
 WorkspaceOptions Session::workspaceOptions() const {
-  WorkspaceOptions how{.check = {.engines = standardEngines(settings.engines),
-                                 .meaning = settings.meaning,
-                                 .jobs = settings.jobs,
-                                 .certify = settings.certify,
-                                 .each = settings.each},
-                       .maxStates = settings.maxStates};
+  WorkspaceOptions how{
+      .check = {.engines = standardEngines(settings.engines),
+                .meaning = settings.meaning,
+                .jobs = settings.jobs,
+                .certify = settings.certify,
+                .each = settings.each,
+                .showsInvariants = settings.verbose || settings.json || settings.command != Command::Check},
+      .maxStates = settings.maxStates};
   if (settings.method)
     how.check.method.engine = how.check.engines->findMethod(settings.method->name)->engine;
   how.sema.language = {settings.ltsa};

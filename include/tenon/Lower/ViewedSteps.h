@@ -35,9 +35,9 @@ class ViewedSteps {
 public:
   /// lowerSystem() has made the programs of the source. Both must outlive this. With a budget for
   /// `proofs`, a view of stuck threads also gets symmetry, and its steps then have NamedStep::images.
-  /// `listLength` is that of the StepPlan.
+  /// `room` is that of the StepPlan.
   ViewedSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model, const GraphView &view,
-              unsigned listLength, const Budget *proofs = nullptr);
+              StateRoom room, const Budget *proofs = nullptr);
 
   ThreadRoles::Role roleOf(const NamedStep &named) const;
   /// The position in `valuations` of the conditions that hold in a state. None hold at position 0.

@@ -194,7 +194,8 @@ Task Checker::taskFor(const Question &question, decltype(Task::aim) aim, const N
           .jobs = options.jobs,
           .certify = options.certify,
           .needsCertificate = options.certify && options.maxCertifiedMoves == UINT64_MAX && isSafety,
-          .notesBound = options.review};
+          .notesBound = options.review,
+          .showsInvariant = options.review && options.showsInvariants};
 }
 
 //===----------------------------------------------------------------------===//

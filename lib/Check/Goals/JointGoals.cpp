@@ -32,7 +32,7 @@ struct Checker::SystemProofs {
 
   void keep(Finding finding, bool isDeadlock, ArrayRef<const Question *> watching) {
     const auto *evidence = std::get_if<ProgramEvidence>(&finding.found);
-    if (finding.verdict() != Verdict::Holds || !evidence || evidence->invariant)
+    if (finding.verdict() != Verdict::Holds || !evidence || evidence->invariant || evidence->hasFewStates)
       return;
 
     finding.work = 0;

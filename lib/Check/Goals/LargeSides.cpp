@@ -7,6 +7,9 @@
 #include "tenon/Check/Runs/StateSpace.h"
 #include "tenon/Core/Search/LazyProduct.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/SharedLists.h"
+#include "tenon/Lower/SystemGraph.h"
+#include "tenon/Lower/UnboundedData.h"
 #include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -20,6 +23,8 @@ bool isLargeSide(const SimulationSide &side, uint64_t few) {
   const SystemModel *data = lowering.theModel().findSystem(side.name);
   if (!isPlainProduct(side.name, lowering.theModel()) || (data && !whyNotExplicit(*data).empty()))
     return false;
+  if (data && sharesLists(*data))
+    return !lowering.graph(*data, {.maxStates = few});
   if (data && !lowering.hasSmallParts(*data, few))
     return true;
   std::optional<Network> network = lowering.networkNamed(side.name);
@@ -191,9 +196,12 @@ LoweredLts behaviorOfSide(const SimulationSide &side) {
   Lowering &lowering = side.lowering;
   const SystemModel *data = lowering.theModel().findSystem(side.name);
   uint64_t few = Schedule().openingStates;
-  if (data && isPlainProduct(side.name, lowering.theModel()) && whyNotExplicit(*data).empty() &&
-      !lowering.hasSmallParts(*data, few))
-    if (std::optional<ProgramSystem> programs = lowerSystem(*data, lowering)) {
+  auto hasLargeParts = [&] {
+    return sharesLists(*data) ? whyUnbounded(*data, lowering).empty()
+                              : whyNotExplicit(*data).empty() && !lowering.hasSmallParts(*data, few);
+  };
+  if (data && isPlainProduct(side.name, lowering.theModel()) && hasLargeParts())
+    if (std::optional<ProgramSystem> programs = lowerSystem(*data, lowering, {.keepsChoices = true})) {
       Budget limited;
       limited.inherit(lowering.theBudget());
       limited.setMaxStates(std::min(DefaultMaxStates, lowering.theBudget().stateLimit()));

@@ -3,6 +3,7 @@
 #include "tenon/Check/Goals/LiveSystem.h"
 
 #include "tenon/Core/Ltl/SafetyMonitor.h"
+#include "tenon/Lower/SharedLists.h"
 #include "tenon/Lower/StateNames.h"
 
 using namespace llvm;
@@ -99,6 +100,8 @@ bool takesParts(const Question &question, Lowering &lowering, const CheckOptions
     return false;
   if (!data || (named && !isDirect && !asksForReduction(question)))
     return true;
+  if (!isDirect && sharesLists(*data))
+    return false;
   // It takes a second to find out that the parts are too large, so a small whole comes first.
   constexpr uint64_t Few = uint64_t(1) << 14;
   uint64_t most = TransitionsOfState * options.engines->schedule().openingStates;

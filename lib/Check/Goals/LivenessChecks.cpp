@@ -402,8 +402,11 @@ static Lowered<Answer> decideAsInvariant(const Question &asked, const AssertionM
   // A run to ERROR breaks an invariant, but no formula.
   if (result.counterexample && !result.counterexample->condition) {
     result = ask(Monitor::Role::Target);
-    if (result.verdict == Verdict::Holds)
-      (result = Answer()).reason = ReachesError;
+    if (result.verdict == Verdict::Holds) {
+      result = Answer();
+      result.reason = ReachesError;
+      result.reachesError = true;
+    }
   }
   if (result.counterexample) {
     result.counterexample->condition.reset();
@@ -447,7 +450,7 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
   // The graph has more to tell, but lacks the reductions of a search for safety. So it is left to small systems.
   auto isLarge = [&] {
     Lowered<Answer> glance = askInvariant(/*isGlance=*/true);
-    return glance && glance->verdict == Verdict::Unknown && glance->reason != ReachesError;
+    return glance && glance->verdict == Verdict::Unknown && glance->reachesError != true;
   };
   if (!obstacle.empty() || (isInvariant && !conditions->empty() && allRunsCount(asked, *source) &&
                             !asked.method.engine && !options.certify && isLarge())) {
@@ -455,7 +458,7 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
     if (!result)
       return addLimit(asked, CheckKind::Ltl, assertion.name.text, result.failure());
     // If the engines for safety have given up, the graph may still decide.
-    if (result->verdict != Verdict::Unknown || !obstacle.empty() || result->reason == ReachesError ||
+    if (result->verdict != Verdict::Unknown || !obstacle.empty() || result->reachesError == true ||
         lowering.theBudget().exceeded() != Budget::Limit::None)
       return add(asked, std::move(*result));
   }

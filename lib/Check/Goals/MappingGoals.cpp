@@ -5,6 +5,7 @@
 
 #include "tenon/Check/Goals/Checker.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Core/CompiledSteps/ListRoom.h"
 #include "tenon/IR/Types/ValueText.h"
 #include "tenon/Lower/MappedTerms.h"
 #include "tenon/Lower/ModelFeatures.h"
@@ -22,6 +23,84 @@ struct MappedSide {
   ProgramSystem programs;
   std::vector<Term> terms = {};                   ///< The mappedTerms() of each variable in turn.
   Term isDefined = programs.terms->boolean(true); ///< All of them are defined.
+};
+
+/// The compiled steps of a side, and the scalars of its mapped values but for the late places of lists. If a value
+/// fits, no other has the same scalars, since the lengths are among them.
+struct CompiledSide {
+  CompiledSide(const MappedSide &side, const Goal &goal, StateRoom room, unsigned places)
+      : steps(side.programs, planOf(side.programs, room), /*stopsAtViolation=*/false), terms(*side.programs.terms),
+        places(places) {
+    ArrayRef<Term> rest = side.terms;
+    for (const Goal::Mapped &one : goal.mapping) {
+      compared.push_back(rest.front());
+      add(one.type, rest.slice(1, one.value->operands.size()));
+      rest = rest.drop_front(1 + one.value->operands.size());
+    }
+  }
+
+  static StepPlan planOf(const ProgramSystem &programs, StateRoom room) {
+    StepPlan plan = planSteps(programs, {});
+    plan.room = room;
+    return plan;
+  }
+
+  void add(DataType type, ArrayRef<Term> scalars) {
+    if (!type.isPadded())
+      return append_range(compared, scalars);
+    uint32_t count = type.partCount();
+    if (type.isSequence() && type.size() > places) {
+      compared.push_back(scalars.front());
+      fits = terms.andOf({fits, terms.lessEqual(scalars.front(), terms.integer(places))});
+      scalars = scalars.drop_front();
+      type = type.part(1);
+      count = places;
+    }
+    for (uint32_t part = 0; part < count; ++part)
+      add(type.part(part), scalars.slice(type.offsetOf(part), type.part(part).scalarCount()));
+  }
+
+  CompiledSteps steps;
+  TermContext &terms;
+  unsigned places;
+  std::vector<Term> compared;
+  Term fits = terms.boolean(true);
+};
+
+/// A search of both sides, which also ends at a mapped value that does not fit.
+struct MappedSearch {
+  struct Room {
+    ListRoom system, specification;
+    unsigned places = system.ofStates().items;
+  };
+
+  MappedSearch(const MappedSide &own, const MappedSide &allowed, const Goal &goal, const Room &room,
+               const Budget &budget)
+      : system(own, goal, room.system.ofStates(), room.places),
+        specification(allowed, goal, room.specification.ofStates(), room.places),
+        both(system.steps, system.compared, system.terms.andOf({own.isDefined, system.fits}), specification.steps,
+             specification.compared, budget),
+        search(both, {.wantError = true, .wantDeadlock = false}, budget), status(search.advance(UINT64_MAX)),
+        path(status == StateSearch::Status::Found && !both.isCutShort() && !system.steps.isIncomplete() &&
+                     !specification.steps.isIncomplete()
+                 ? search.path()
+                 : std::nullopt) {}
+
+  /// Makes more room if the search may have lacked it, and says whether it has.
+  bool grows(Room &room) const {
+    if (room.system.growsFor(system.steps) || room.specification.growsFor(specification.steps))
+      return true;
+    if (!path || system.steps.testOf(system.fits)(path->states.back().data()))
+      return false;
+    room.places *= 2;
+    return true;
+  }
+
+  CompiledSide system, specification;
+  MappedSteps both;
+  StateSearch search;
+  StateSearch::Status status;
+  std::optional<StatePath> path;
 };
 
 } // namespace
@@ -95,29 +174,28 @@ void Checker::checkMapping(const Question &question) {
       own ? lowerMappedSide(question.property, *question.goal, &Goal::Mapped::target, lowering) : own;
   if (!allowed)
     return addLimit(question, allowed.failure());
-  CompiledSteps system(own->programs, planSteps(own->programs, {}), /*stopsAtViolation=*/false);
-  CompiledSteps specification(allowed->programs, planSteps(allowed->programs, {}), /*stopsAtViolation=*/false);
-  MappedSteps both(system, own->terms, own->isDefined, specification, allowed->terms, budget);
-  StateSearch search(both, {.wantError = true, .wantDeadlock = false}, budget);
-  StateSearch::Status status = search.advance(UINT64_MAX);
+  MappedSearch::Room room;
+  std::optional<MappedSearch> last;
+  do
+    last.emplace(*own, *allowed, *question.goal, room, budget);
+  while (last->grows(room));
+  const CompiledSteps &system = last->system.steps, &specification = last->specification.steps;
 
   Answer result;
   result.kind = CheckKind::Refinement;
-  result.statistics = search.statistics();
+  result.statistics = last->search.statistics();
   // The zero vector is no state, and the choice of initial values no step.
   result.statistics.states -= std::min<uint64_t>(result.statistics.states, 1);
   result.statistics.transitions -= std::min(result.statistics.transitions, system.initialCount());
   result.searched = true;
   if (const Engine *engine = question.method.engine; engine && engine != &options.engines->direct())
     result.notes.push_back(engine->refusal(createStringError("it does not follow a mapping of variables")));
-  std::optional<StatePath> path =
-      status == StateSearch::Status::Found && !both.isCutShort() ? search.path() : std::nullopt;
   std::optional<ProgramRun> run =
-      path ? system.runThrough(MappedSteps::pathOfSystem(std::move(*path)), budget) : std::nullopt;
+      last->path ? system.runThrough(MappedSteps::pathOfSystem(*last->path), budget) : std::nullopt;
   if (system.isIncomplete() || specification.isIncomplete()) {
     result.reason = "'" + (system.isIncomplete() ? question.system : question.property) +
                     "' has too many initial states, too many steps in one state, or a number beyond 32 bits";
-  } else if (status == StateSearch::Status::Exhausted) {
+  } else if (last->status == StateSearch::Status::Exhausted) {
     result.verdict = Verdict::Holds;
   } else if (!run) {
     result.reason = budget.describe(budget.causeOfFailure());

@@ -14,6 +14,7 @@
 #include "tenon/Check/Runs/WordRuns.h"
 #include "tenon/Core/Lts/Subsets.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/SharedLists.h"
 #include "tenon/Support/WorkMeter.h"
 
 using namespace llvm;
@@ -153,8 +154,8 @@ std::optional<Answer> Checker::refinesAsSafety(const Question &question) {
   Work most = options.engines->schedule().openingWork;
   if (std::optional<ProgramSystem> programs = watchedByTraces(question, most, lowering)) {
     // The trace of a violation consists of labels, so it comes from the network if that is at hand.
-    bool hasNetwork = lowering.hasSmallParts(*lowering.theModel().findSystem(question.system),
-                                             options.engines->schedule().openingStates);
+    const SystemModel &data = *lowering.theModel().findSystem(question.system);
+    bool hasNetwork = !sharesLists(data) && lowering.hasSmallParts(data, options.engines->schedule().openingStates);
     Finding finding = decide(
         {.aim = SafetyAim(), .programs = &*programs, .jobs = options.jobs, .wantsOnlyProof = hasNetwork}, nullptr);
     if (finding.verdict() == Verdict::Holds || (finding.verdict() == Verdict::Violated && !hasNetwork) ||
@@ -214,7 +215,9 @@ void Checker::checkRefines(const Question &question) {
   if (lowering.theDiagnostics().errorCount() != errors)
     return;
   if (!result) {
-    LoweredLts left = lowering.ltsNamed(question.system);
+    const SystemModel *data = lowering.theModel().findSystem(question.system);
+    LoweredLts left =
+        data && sharesLists(*data) ? behaviorOfSide({lowering, question.system}) : lowering.ltsNamed(question.system);
     LoweredLts right = left ? lowerSpecification(*lowering.theModel().findDefinition(question.property),
                                                  lowering.channelsOf(question.system), left->alphabet(), lowering)
                             : left;

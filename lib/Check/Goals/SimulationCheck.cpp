@@ -5,8 +5,10 @@
 #include "tenon/Support/Stopwatch.h"
 
 #include "tenon/Check/Certify/CertifySimulation.h"
+#include "tenon/Check/Goals/LargeSides.h"
 #include "tenon/Check/Goals/OpenVariables.h"
 #include "tenon/Check/Goals/Specification.h"
+#include "tenon/Lower/SharedLists.h"
 #include "tenon/Lower/WholeSystem.h"
 
 using namespace llvm;
@@ -70,9 +72,11 @@ static Lowered<Network> networkOf(const SimulationSide &side, const SimulationOp
   bool isComposed =
       definition && (definition->kind != DefinitionKind::Composite || !composite || composite->modifiers.property ||
                      composite->modifiers.deterministic || (composite->modifiers.minimal && !options.weak));
-  if (!isComposed)
+  const SystemModel *data = model.findSystem(side.name);
+  bool staysWhole = data && sharesLists(*data);
+  if (!isComposed && !staysWhole)
     return withChoiceAtStart(lowering.networkNamed(side.name), lowering.theBudget());
-  LoweredLts whole = lowering.lts(*definition);
+  LoweredLts whole = staysWhole ? behaviorOfSide(side) : lowering.lts(*definition);
   if (!whole)
     return whole.failure();
   return networkOfOne(whole);

@@ -32,6 +32,7 @@
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/SharedLists.h"
 #include "tenon/Lower/StepArguments.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -142,7 +143,7 @@ void Review::warnOfUnasked(const Question &question, Answer *result) {
 static bool hasLargeParts(StringRef system, Lowering &lowering) {
   constexpr uint64_t FewTransitions = 10'000;
   const SystemModel *data = lowering.theModel().findSystem(system);
-  return data && whyInfinite(*data).empty() && !lowering.hasSmallParts(*data, FewTransitions);
+  return data && whyInfinite(*data).empty() && (sharesLists(*data) || !lowering.hasSmallParts(*data, FewTransitions));
 }
 
 /// Formulas and progress tests have no alphabet of their own; LivenessReview.cpp looks at their actions.
@@ -237,8 +238,14 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
       return false;
     system->monitor = monitorOf(*forbidding(labels), *system->terms);
     followValues(system->monitor->program, *model.findSystem(name), model, *system->terms);
-    Task task{.aim = SafetyAim(), .programs = &*system, .maxSets = isAsked ? 0 : FewSets};
-    return decide(task, *options.engines, lowering.theBudget()).verdict() == Verdict::Holds;
+    auto look = [&](uint64_t maxStates, uint64_t maxSets) {
+      Task task{
+          .aim = SafetyAim(), .programs = &*system, .maxStates = maxStates, .maxSets = maxSets, .wantsOnlyProof = true};
+      return decide(task, *options.engines, lowering.theBudget()).verdict();
+    };
+    // Where single states have given the answer, they are also the quickest way to an action.
+    Verdict never = result && result->searched ? look(FewStates, 0) : Verdict::Unknown;
+    return (never == Verdict::Unknown ? look(0, isAsked ? 0 : FewSets) : never) == Verdict::Holds;
   }
   std::optional<Network> network = data && !whyInfinite(*data).empty() ? std::nullopt : lowering.networkNamed(name);
   if (!network)
@@ -435,18 +442,31 @@ std::optional<Answer> Review::hiddenDeadlock(const Subject &subject, bool mayRea
 // Results
 //===----------------------------------------------------------------------===//
 
+/// The names that the components of a system have in its network. A system with data is not lowered for that.
+static std::vector<std::string> componentNamesOf(StringRef system, Lowering &lowering) {
+  std::vector<std::string> names;
+  const Model &model = lowering.theModel();
+  if (const SystemModel *data = model.findSystem(system)) {
+    for (const SystemLeaf &leaf : data->leaves)
+      names.push_back(data->isFlat ? leaf.name : leaf.machineName(*model.labels));
+  } else if (std::optional<Network> network = lowering.networkNamed(system)) {
+    for (const Component &component : network->components)
+      names.push_back(component.name);
+  }
+  return names;
+}
+
 void Review::annotate(Answer &result, Subject &subject) {
   if (!result.counterexample)
     return;
   // The engines for data call components as properties do, which is short already.
   if (subject.shortNames.empty() && (result.searched || !lowering.theModel().findSystem(result.system)) &&
-      result.engine.empty() && !result.isAboutPrograms && !hasLargeParts(result.system, lowering))
-    if (std::optional<Network> network = lowering.networkNamed(result.system)) {
-      std::vector<StringRef> names{result.property};
-      for (const Component &component : network->components)
-        names.emplace_back(component.name);
-      subject.shortNames = shortNames(names);
-    }
+      result.engine.empty() && !result.isAboutPrograms) {
+    std::vector<std::string> components = componentNamesOf(result.system, lowering);
+    std::vector<StringRef> names{result.property};
+    append_range(names, components);
+    subject.shortNames = shortNames(names);
+  }
   std::vector<Run *> runs = result.runs();
   for (Run *run : runs)
     for (const Run::Leaf &leaf : run->leaves)

@@ -2,6 +2,8 @@
 
 #include "Recorder.h"
 
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Core/CompiledSteps/StepPlan.h"
 #include "tenon/Core/Program/ChosenMoves.h"
 #include "tenon/Core/Program/Expansion.h"
 
@@ -9,15 +11,105 @@ using namespace llvm;
 
 namespace tenon {
 
+/// Who waits for whom is told by the steps that are not taken, so a run gets all copies if these are few. Those for the
+/// empty places of long lists would tell nothing.
+static std::optional<ProgramSystem> withFewCopies(ProgramSystem system) {
+  constexpr double FewCopies = 8192, FewBesideLists = 64;
+  if (sizeOfExpansion(system).copies > (hasLongLists(system.variables) ? FewBesideLists : FewCopies) ||
+      expandBinders(system, Budget(), {.binders = false}))
+    return std::nullopt;
+  return system;
+}
+
 Run runOfCopies(const ProgramSystem &system, const ProgramRun &run) {
-  constexpr double FewCopies = 8192;
-  // Who waits for whom in a deadlock is told by the steps that are not taken.
-  if (!run.replay.isViolation && sizeOfExpansion(system).copies <= FewCopies)
-    if (ProgramSystem copies = system; !expandBinders(copies, Budget(), {.binders = false}))
-      return runOf(copies, sameRunIn(copies, system, run));
+  if (std::optional<ProgramSystem> copies = run.replay.isViolation ? std::nullopt : withFewCopies(system))
+    return runOf(*copies, sameRunIn(*copies, system, run));
   ProgramSystem excerpt = withCopiesFor(system, system, run.moves);
   Run told = runOf(excerpt, sameRunIn(excerpt, system, run));
   told.excerpted = std::make_shared<const ProgramSystem>(system);
+  return told;
+}
+
+namespace {
+
+/// Finds the choices that lead from one state of a graph to the next.
+class TakenChoices {
+public:
+  explicit TakenChoices(const ProgramSystem &system) : states(system, /*keepsAll=*/true), layout(system.variables) {}
+
+  /// ERROR and the state beyond a bound have no locations.
+  void add(const StateMeaning &from, const StateMeaning &to) {
+    if (from.locations.empty())
+      return;
+    std::vector<FiniteStates::Offer> offers;
+    states.offers(looseOf(from), offers);
+    const SystemStep *settled = nullptr;
+    for (const FiniteStates::Offer &offer : offers) {
+      if (offer.chosen.empty() || offer.source == settled || !mayLeadTo(offer, to))
+        continue;
+      moves.push_back({SmallVector<std::pair<uint32_t, uint32_t>, 2>(offer.movers), offer.withChosen({})});
+      // Other values with the same target matter only if they can give another label.
+      if (!offer.action->communicates() && !states.hasOverflowed())
+        settled = offer.source;
+    }
+  }
+
+  std::vector<ConcreteMove> moves; ///< They lack what the environment sends.
+
+private:
+  FiniteStates::Loose looseOf(const StateMeaning &meaning) const {
+    FiniteStates::Loose state{meaning.locations, {}};
+    for (auto [id, value] : enumerate(meaning.values)) {
+      SmallDomain domain = states.domain(id);
+      for (size_t i = 0; i < layout.size(id); ++i)
+        state.row.push_back(value ? static_cast<int64_t>(value->elements[i].numerator)
+                                  : std::clamp<int64_t>(0, domain.low, domain.high));
+    }
+    return state;
+  }
+
+  bool mayLeadTo(const FiniteStates::Offer &offer, const StateMeaning &target) {
+    if (target.locations.empty())
+      return offer.fails || offer.source->isCut;
+    FiniteStates::Loose after;
+    if (!offer.inputs.empty() || !states.follow(offer, {}, after))
+      return true;
+    for (auto [id, value] : enumerate(target.values))
+      if (value && layout.valueOf(id, after.row) != *value)
+        return false;
+    return equal(after.place, target.locations);
+  }
+
+  FiniteStates states;
+  RowLayout layout;
+};
+
+} // namespace
+
+static ProgramSystem excerptAlong(const ComponentOrigin &graph, ArrayRef<Step> trace, ArrayRef<Step> cycle) {
+  TakenChoices taken(*graph.system);
+  StateMeaning from = graph.meaningOf(Lts::initial());
+  for (const Step &step : concat<const Step>(trace, cycle))
+    for (auto [mover, target] : zip(step.movers, step.targets))
+      if (mover == 0) {
+        StateMeaning to = target == ErrorState ? StateMeaning() : graph.meaningOf(target);
+        taken.add(from, to);
+        from = std::move(to);
+      }
+  return withCopiesFor(*graph.system, *graph.system, taken.moves);
+}
+
+Run runOfCopies(const Network &graph, ArrayRef<Step> trace, ArrayRef<Step> cycle) {
+  const ComponentOrigin &whole = *graph.components.front().origin;
+  std::optional<ProgramSystem> copies = withFewCopies(*whole.system);
+  auto origin = std::make_shared<ComponentOrigin>(whole);
+  origin->system =
+      std::make_shared<const ProgramSystem>(copies ? std::move(*copies) : excerptAlong(whole, trace, cycle));
+  Network network = graph;
+  network.components.front().origin = std::move(origin);
+  Run told = runOf(network, trace, cycle);
+  if (told.programs && !copies)
+    told.excerpted = whole.system;
   return told;
 }
 
@@ -34,7 +126,7 @@ std::optional<Run> withAllCopies(Run run, const Budget &budget) {
   auto copies = std::make_shared<ProgramSystem>(*std::exchange(run.excerpted, nullptr));
   if (expandBinders(*copies, budget, {.binders = false}))
     return std::nullopt;
-  for (Run::Step &step : run.trace)
+  for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle))
     step.inPrograms = *sameMoveIn(*copies, *run.programs, step.inPrograms);
   run.programs = std::move(copies);
   return run;

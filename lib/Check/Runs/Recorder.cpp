@@ -6,6 +6,7 @@
 
 #include "tenon/Check/Runs/QueueTexts.h"
 #include "tenon/Core/Program/Choices.h"
+#include "tenon/Core/Program/ChosenMoves.h"
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/SharedMemory.h"
@@ -148,6 +149,11 @@ std::string hiddenNameOf(const ProgramSystem &system, const SystemStep &step) {
 /// Writes the binders of a term out if they are short, so that it shows which elements they read.
 static Term withFewInstances(Term term, const ProgramSystem &system) {
   constexpr uint64_t FewInstances = 256;
+  if (none_of(variablesOf(term), [&](VariableId id) {
+        return id < system.variables.size() && system.variables[id].sort.kind == SortKind::Array &&
+               isToldAsRead(id, system);
+      }))
+    return term;
   Term plain = term;
   return expandBinders(plain, system.variables, *system.terms, Budget(), {.maxInstances = FewInstances}) ? term : plain;
 }
@@ -163,10 +169,21 @@ std::string fewReadsOf(ArrayRef<std::string> reads) {
   return join(reads.take_front(FewReads), ", ") + (reads.size() > FewReads ? ", ..." : "");
 }
 
-/// Single flags of a set and places of a queue would tell people nothing.
+static bool isColumnOfSequence(DataType type, uint32_t column) {
+  type = type.innermost();
+  if (!type.is(DataType::Kind::Record))
+    return type.isSequence();
+  uint32_t field = type.partCount() - 1;
+  while (type.columnOf(field) > column)
+    --field;
+  return isColumnOfSequence(type.part(field), column - type.columnOf(field));
+}
+
+/// Single flags of a set and places of a list or a queue would tell people nothing.
 bool isToldAsRead(VariableId id, const ProgramSystem &system) {
   const ProgramVariable &variable = system.variables[id];
-  return variable.isShared && !variable.item.isSet() && !variable.isScratch && !belongsToQueue(id, system.variables);
+  return variable.isShared && !variable.item.isSet() && !variable.isScratch && !belongsToQueue(id, system.variables) &&
+         !(variable.written && isColumnOfSequence(variable.written->type, variable.written->column));
 }
 
 std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state,
@@ -336,6 +353,8 @@ bool Recorder::takeInPrograms(const Step &step, Run::Step &described) {
   LabelId wanted = system.labels->plain(step.visibleLabel);
   const auto &named = recorded.network->components[componentOf.front()].origin->moversOf;
   auto mayMove = [&](auto mover) {
+    if (isStandIn(transitionAt(system, mover)))
+      return false;
     if (auto movers = named.find(step.visibleLabel); movers != named.end())
       return is_contained(movers->second, mover.first);
     return transitionAt(system, mover).isBystander || is_contained(step.movers, componentOf[mover.first]);
@@ -469,6 +488,9 @@ Run Recorder::endedBy(Run::Ending ending) const & {
 }
 
 Run runOf(std::shared_ptr<const Network> network, ArrayRef<Step> trace, ArrayRef<Step> cycle) {
+  if (const ComponentOrigin *origin = network->components.empty() ? nullptr : network->components.front().origin.get();
+      origin && !origin->leaf && hasChoices(*origin->system))
+    return runOfCopies(*network, trace, cycle);
   Recorder recorder(std::move(network));
   for (const Step &step : concat<const Step>(trace, cycle))
     recorder.add(step);

@@ -94,6 +94,7 @@ Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &cons
 
 /// These are runOf() and unwatchedRun() for a system with choices. A Recorder takes only copies.
 Run runOfCopies(const ProgramSystem &system, const ProgramRun &run);
+Run runOfCopies(const Network &graph, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Step> cycle);
 Run unwatchedRunOfCopies(const Run &run, std::shared_ptr<const ProgramSystem> system);
 
 /// What the programs do at a position that counts on through the cycle.

@@ -159,7 +159,7 @@ void ValueNamer::nameStep(Run::Step &step) {
     std::vector<VariableElement> elements = step.readElements;
     llvm::erase_if(elements, [&](VariableElement one) {
       DataType type = declared.find(one.first) ? declared.cellOf(one).type : DataType();
-      return membersOfValue(type, type.leastValue()).has_value();
+      return type.isContainer() || type.is(DataType::Kind::Queue);
     });
     step.reads = fewReadsOf(describeCells(elements));
   }

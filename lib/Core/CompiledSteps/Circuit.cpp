@@ -90,6 +90,10 @@ Circuit::Cases Circuit::casesOf(Number number) const {
   return number < 2 ? Cases{{number, 1}} : Cases{{0, negated(number)}, {1, number}};
 }
 
+int64_t Circuit::greatestOf(Number number) const {
+  return number >= FirstWide ? wide[number - FirstWide].back().first : number != 0;
+}
+
 Circuit::Number Circuit::numberOf(Cases cases) {
   spend(cases.size());
   std::sort(cases.begin(), cases.end());

@@ -51,6 +51,8 @@ public:
   Number wideInput(SmallDomain domain, llvm::ArrayRef<int64_t> values);
   static bool isOpaque(int64_t value) { return value >= FirstOpaque; }
   Cases casesOf(Number number) const;
+  /// The value of its last case.
+  int64_t greatestOf(Number number) const;
   /// The cases may have any order, and several may have one value. Exactly one value must apply.
   Number numberOf(Cases cases);
   /// Appends the cases of a number, as far as a condition holds.

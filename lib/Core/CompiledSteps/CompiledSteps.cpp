@@ -149,7 +149,7 @@ template <unsigned Words, bool Records>
 LLVM_ATTRIBUTE_NOINLINE StepOutcomes StepGenerator<Words, Records>::learn(Memo &memo, const StepTable::Station *eager,
                                                                           const uint64_t *state) {
   // Such a search is in vain, and the states that are left of its level may each take long.
-  if (!Records && table.plan.listLength != 0 && table.isIncomplete)
+  if (!Records && table.plan.room.items != 0 && table.isIncomplete)
     return {};
   StepOutcomes outcomes = runner.run(memo, eager, state, /*needsFootprint=*/!memo.isGivenUp);
   Work done = runner.takeWork();
@@ -425,6 +425,10 @@ Work CompiledSteps::takeWorkOfCompiling() {
 
 bool CompiledSteps::hasLists() const {
   return table->layout.isShortened;
+}
+
+const StepPlan &CompiledSteps::plan() const {
+  return table->plan;
 }
 
 uint64_t CompiledSteps::initialCount() const {

@@ -27,6 +27,9 @@ static Work workOfCopies(const ProgramSystem &system, StepPasses passes) {
   if (any_of(system.variables,
              [](const ProgramVariable &one) { return one.written && one.written->type.sortedCapacity() > 1; }))
     return 0;
+  // Copies have a term for each place of a list, of which most stay empty as a rule.
+  if (hasLongLists(system.variables))
+    return 0;
   // A good part of the copies often turns out to be impossible.
   size_t most = 2 * (passes.symmetry && hasTwins(system) ? MaxListedSteps : MaxPersistentSteps);
   auto [copies, instances] = sizeOfExpansion(system);

@@ -124,7 +124,7 @@ void TypeGuesser::addSites(StateMap &map, int64_t count, FamilyCycle cycle) {
           if (isNew)
             unknowns.push_back(circuit.equal(chosen, circuit.constant(int64_t(option) + 1)));
           map.sites[number].push_back({first->second + option, variable.changeAt(site, cycle.renaming(start))});
-          circuit.spend(32 * variable.slots.size());
+          circuit.spend(32 * variable.slotsInUse + variable.slots.size() / 4);
         }
       }
     }

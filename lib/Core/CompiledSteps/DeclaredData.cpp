@@ -50,9 +50,12 @@ struct VariantsOfType {
       add(type.part(part), offset + type.offsetOf(part));
     bool isRow = hasItems(type);
     for (uint32_t slot : seq(isRow ? type.size() : type.slotCount())) {
-      BitVector lacks;
-      for (uint32_t variant : seq(isRow ? type.size() + 1 : type.variantCount()))
-        lacks.push_back(!type.hasSlot(variant, slot));
+      // The variants of a row are its lengths.
+      BitVector lacks(isRow ? type.size() + 1 : type.variantCount());
+      if (isRow)
+        lacks.set(0, slot + 1);
+      for (uint32_t variant : seq(isRow ? 0 : type.variantCount()))
+        lacks[variant] = !type.hasSlot(variant, slot);
       unsigned size = (isRow ? type.element() : type.slot(slot)).scalarCount();
       unsigned first = offset + (isRow ? 1 + slot * size : type.offsetOfSlot(slot));
       for (unsigned scalar : seq(first, first + size))
@@ -242,6 +245,9 @@ DeclaredData::DeclaredData(const ProgramSystem &system, const StepPlan &plan, co
   }
   if (reductions.longestList != 0)
     shortenLists(system, reductions.longestList, slots);
+  slotsInUse = slots.size() - count_if(slots, std::mem_fn(&Slot::isSpare));
+  for (TypedSlots &variable : variables)
+    variable.slotsInUse = count_if(variable.slots, [&](unsigned slot) { return !slots[slot].isSpare; });
   for (const TypedSlots &variable : variables)
     if (!variable.nestsSets)
       append_range(flatSets, variable.sets);

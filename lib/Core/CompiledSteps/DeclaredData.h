@@ -35,6 +35,7 @@ struct TypedSlots {
   /// An inner set comes before the one around it.
   std::vector<StepSymmetry::SortedSet> sets = {};
   bool nestsSets = false;
+  size_t slotsInUse = 0; ///< So many are not spare.
 };
 
 /// What becomes of a live slot depends only on slots that are live too. A length, a tag or an order that a search may
@@ -56,6 +57,7 @@ struct DeclaredData {
 
   std::vector<TypedSlots> variables;
   std::vector<Slot> slots;
+  size_t slotsInUse = 0;                         ///< So many are not spare.
   std::vector<StepSymmetry::SortedSet> flatSets; ///< Those of the variables that do not nest them.
 };
 

@@ -27,7 +27,7 @@ namespace {
 
 class GrowthSearch {
 public:
-  GrowthSearch(const ProgramSystem &system, unsigned listLength);
+  GrowthSearch(const ProgramSystem &system, StateRoom room);
   const CompiledSteps &searched() const { return steps; }
   std::optional<GrowingVariable> run(const Budget &budget);
 
@@ -61,14 +61,14 @@ private:
 
 } // namespace
 
-static StepPlan planWithRoom(const ProgramSystem &system, unsigned listLength) {
+static StepPlan planWithRoom(const ProgramSystem &system, StateRoom room) {
   StepPlan plan = planSteps(system, {});
-  plan.listLength = listLength;
+  plan.room = room;
   return plan;
 }
 
-GrowthSearch::GrowthSearch(const ProgramSystem &system, unsigned listLength)
-    : steps(system, planWithRoom(system, listLength), /*stopsAtViolation=*/false), layout(system, listLength, {}, {}) {
+GrowthSearch::GrowthSearch(const ProgramSystem &system, StateRoom room)
+    : steps(system, planWithRoom(system, room), /*stopsAtViolation=*/false), layout(system, room, {}, {}) {
   for (auto [id, variable] : enumerate(system.variables))
     if (!smallDomainOf(variable)) {
       watched.push_back({static_cast<VariableId>(id), layout.cellsOf(id).vec()});
@@ -143,7 +143,7 @@ std::optional<GrowingVariable> GrowthSearch::run(const Budget &budget) {
 
 std::optional<GrowingVariable> findGrowingVariable(const ProgramSystem &system, const Budget &budget) {
   for (ListRoom room;;) {
-    GrowthSearch search(system, room.length());
+    GrowthSearch search(system, room.ofStates());
     std::optional<GrowingVariable> found = search.run(budget);
     if (!room.growsFor(search.searched()))
       return found;

@@ -4,6 +4,7 @@
 #include "StepTable.h"
 
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
+#include "tenon/Core/CompiledSteps/ListRoom.h"
 
 #include <random>
 
@@ -25,12 +26,16 @@ static unsigned capacityOfColumn(DataType type, uint32_t column) {
   return capacityOfColumn(type.part(field), column);
 }
 
+unsigned capacityOfColumn(const ProgramVariable &variable) {
+  return variable.written ? capacityOfColumn(variable.written->type, variable.written->column) : 0;
+}
+
 std::vector<LengthSlot> lengthSlotsOf(const ProgramSystem &system) {
   std::vector<LengthSlot> found;
   RowLayout rows(system.variables);
   size_t locations = initialPlace(system).size();
   for (auto [id, variable] : enumerate(system.variables))
-    if (unsigned capacity = variable.written ? capacityOfColumn(variable.written->type, variable.written->column) : 0)
+    if (unsigned capacity = capacityOfColumn(variable))
       for (size_t element = 0; element < rows.size(id); ++element)
         found.push_back({static_cast<unsigned>(locations + rows.offset(id) + element), capacity});
   return found;
@@ -41,6 +46,18 @@ unsigned greatestCapacityOf(const ProgramSystem &system) {
   for (LengthSlot length : lengthSlotsOf(system))
     greatest = std::max(greatest, length.capacity);
   return greatest;
+}
+
+bool hasLongLists(ArrayRef<ProgramVariable> variables) {
+  constexpr unsigned ShortList = 4;
+  return any_of(variables, [](const ProgramVariable &variable) { return capacityOfColumn(variable) > ShortList; });
+}
+
+std::vector<ProgramVariable> withShortLists(std::vector<ProgramVariable> variables, unsigned longest) {
+  for (ProgramVariable &variable : variables)
+    if (capacityOfColumn(variable) > longest)
+      variable.high = Rational(DynamicAPInt(longest));
+  return variables;
 }
 
 unsigned CompiledSteps::longestListOnWalks() {
@@ -65,6 +82,29 @@ unsigned CompiledSteps::longestListOnWalks() {
   }
   walked.isIncomplete = wasIncomplete; // The search may end before it gets to where the walks have been.
   return static_cast<unsigned>(longest);
+}
+
+bool ListRoom::lacksGuessFor(const ProgramSystem &system) const {
+  return proved == 0 && room.items != 0 && hasLongLists(system.variables);
+}
+
+/// To begin again costs more than a few spare places, so a capacity that is nearly used up stays as it is.
+void ListRoom::guessLengths(const ProgramSystem &system, CompiledSteps &steps) {
+  unsigned capacity = greatestCapacityOf(system), longest = std::max(steps.longestListOnWalks(), 1U);
+  proved = 2 * capacity > 3 * longest ? longest : capacity;
+  room.items = proved + divideCeil(proved, 3);
+}
+
+bool ListRoom::growsFor(const CompiledSteps &steps) {
+  constexpr unsigned GrowthOfItems = 2, GrowthOfFlags = 4;
+  const StepPlan &plan = steps.plan();
+  if (!steps.isIncomplete() || !(plan.limitsLists || steps.hasLists()))
+    return false;
+  if (plan.limitsLists)
+    proved += std::max(2U, proved / 2);
+  room.items = std::max(room.items, plan.limitsLists ? proved : GrowthOfItems * plan.room.items);
+  room.flags = std::max(room.flags, SaturatingMultiply(GrowthOfFlags, plan.room.flags));
+  return true;
 }
 
 } // namespace tenon

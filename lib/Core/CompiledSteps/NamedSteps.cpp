@@ -15,10 +15,8 @@ namespace tenon {
 /// The step is loaded. All that its name depends on is touched, so the name can be remembered with the outcome.
 Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const uint64_t *after) {
   bool changesReader = false;
-  for (VariableId id : make_first_range(step.updates))
-    if (isOfReader(table.system.variables[id], step.source))
-      for (const BitField &field : table.layout.cellsOf(id))
-        changesReader |= field.get(state) != field.get(after);
+  for (auto [word, bits] : enumerate(step.bitsOfReader))
+    changesReader |= ((state[word] ^ after[word]) & bits) != 0;
   bool overwrites = step.source.overwrites && machine.holds(step.overwrites);
   auto address = reinterpret_cast<uintptr_t>(&step);
   SmallString<64> key(StringRef(reinterpret_cast<const char *>(&address), sizeof(address)));
@@ -34,6 +32,8 @@ Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const u
       machine.spell(value, key);
     dutyValues.emplace_back(key.substr(first));
   }
+  constexpr Work WorkOfName = 80;
+  machine.work += WorkOfName + key.size();
   if (auto own = names.find(key); own != names.end())
     return own->second;
   std::lock_guard guard(table.named.lock);

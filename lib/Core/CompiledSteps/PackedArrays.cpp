@@ -75,6 +75,24 @@ void PackedMachine::writeBuffer(VariableId variable, const ArrayBuffer &buffer) 
   work += WorkOfElement * buffer.changes().size();
 }
 
+/// Does what moveElements() would by one shift of bits, and says whether it has. Most lists are short enough for that.
+bool PackedMachine::moveWithinWord(VariableId variable, int64_t at, int64_t count, int64_t shift) {
+  const PackedLayout::Room &room = layout.rooms[variable];
+  if (!room.isEven || at < 0 || count > room.end - at || shift < -at || shift > room.end - at - count)
+    return false;
+  const BitField *to = &layout.cells[layout.rows.offset(variable) + at], *from = to + shift;
+  if (to->word != to[count - 1].word || from->word != to->word || from[count - 1].word != to->word)
+    return false;
+  auto bitsOf = [&](const BitField *run) {
+    return (run[count - 1].mask | (run[count - 1].mask - 1)) & UINT64_MAX << run->shift;
+  };
+  uint64_t &word = successor[to->word];
+  word = (word & ~bitsOf(to)) | (word & bitsOf(from)) >> from->shift << to->shift;
+  touched[to->word] |= bitsOf(to) | bitsOf(from);
+  work += WorkOfElement;
+  return true;
+}
+
 void PackedMachine::runOnArrays(const Instruction &i) {
   int64_t a = registers[i.a];
   auto move = [&](int64_t length, auto read, auto write) {
@@ -86,6 +104,8 @@ void PackedMachine::runOnArrays(const Instruction &i) {
     registers[i.to] = isInside(a) ? elementOf(&buffers[registers[i.b]], a) : 0;
     break;
   case Opcode::MoveCells:
+    if (registers[i.b] <= 0 || moveWithinWord(i.y, a, registers[i.b], registers[i.to]))
+      break;
     if (!layout.isListed(i.y)) {
       ArrayRef<BitField> cells = layout.cellsOf(i.y);
       return move(

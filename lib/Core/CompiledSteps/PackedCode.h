@@ -52,7 +52,10 @@ public:
   /// Counts the work of a run. Once that is about what machine code costs, it adds that for all routines, if the host
   /// has any. The code must not be changed or copied after the first call.
   void noteRun(Work work, bool notesBits) {
-    if (Translation &own = translations[notesBits]; !own.isMade && (own.work += work) > workOfTranslation())
+    // The code that notes bits can stand in for the other, which is only a little faster.
+    constexpr Work Patience = 8;
+    if (Translation &own = translations[notesBits];
+        !own.isMade && (own.work += work) > workOfTranslation() * (translations[1].isMade ? Patience : 1))
       translate(notesBits);
   }
   Work workOfTranslation() const { return 30'000 + 250 * size(); }

@@ -35,7 +35,7 @@ BitVector spareElementsOf(const ProgramVariable &variable, unsigned listLength) 
   return spare.size() == variable.sort.length ? spare : BitVector(variable.sort.length);
 }
 
-PackedLayout::PackedLayout(const ProgramSystem &system, unsigned listLength, const BitVector &pinned,
+PackedLayout::PackedLayout(const ProgramSystem &system, StateRoom wanted, const BitVector &pinned,
                            ArrayRef<SmallDomain> domains)
     : variables(system.variables), rows(variables),
       cells(rows.offset(static_cast<VariableId>(system.variables.size()))), flags(variables.size()),
@@ -58,11 +58,11 @@ PackedLayout::PackedLayout(const ProgramSystem &system, unsigned listLength, con
     const Sort &sort = variables[id].sort;
     PackedFlags &set = flags[id];
     bool mayShorten = !(id < pinned.size() && pinned[id]);
-    BitVector spare = spareElementsOf(variables[id], mayShorten ? listLength : 0);
+    BitVector spare = spareElementsOf(variables[id], mayShorten ? wanted.items : 0);
     set.length = sort.element == SortKind::Bool && spare.none() ? static_cast<int64_t>(sort.length) : 0;
     set.firstBit = static_cast<int64_t>(64 * (words() - 1) + used);
-    if (set.length != 0 && mayShorten && LeastSaving * listLength * Log2_64_Ceil(sort.length + 1) <= sort.length)
-      while (set.list.size() < listLength)
+    if (set.length != 0 && mayShorten && LeastSaving * wanted.flags * Log2_64_Ceil(sort.length + 1) <= sort.length)
+      while (set.list.size() < wanted.flags)
         set.list.push_back(fieldFor({0, set.length}));
     isShortened |= spare.any() || !set.list.empty();
     SmallDomain domain = *FiniteStates::domainOf(variables[id]);
@@ -71,6 +71,10 @@ PackedLayout::PackedLayout(const ProgramSystem &system, unsigned listLength, con
       cells[rows.offset(id) + i] = fieldFor(i < spare.size() && spare[i] ? SmallDomain{room.padding, room.padding}
                                             : domains.empty()            ? domain
                                                               : domains.take_back(cells.size())[rows.offset(id) + i]);
+    ArrayRef<BitField> own = ArrayRef(cells).slice(rows.offset(id), room.end);
+    room.isEven = all_of(own, [&](const BitField &cell) {
+      return cell.mask != 0 && cell.domain.low == own.front().domain.low && cell.domain.high == own.front().domain.high;
+    });
   };
   hasBegun = fieldFor({0, 1});
   for (auto [component, program] : enumerate(system.components)) {
@@ -87,7 +91,9 @@ PackedLayout::PackedLayout(ArrayRef<ProgramVariable> rowVariables)
     : variables(rowVariables), rows(variables), cells(rows.offset(static_cast<VariableId>(variables.size()))),
       flags(variables.size()), rooms(variables.size()), ends(cells.size(), uint64_t(1) << 63) {
   for (auto [word, cell] : enumerate(cells))
-    cell = {static_cast<uint32_t>(word), 0, UINT64_MAX, {}};
+    cell = {static_cast<uint32_t>(word), 0, UINT64_MAX, {0, INT64_MAX}};
+  for (auto [id, room] : enumerate(rooms))
+    room.end = static_cast<int64_t>(rows.size(id));
 }
 
 Place PackedLayout::placeOf(const uint64_t *state) const {

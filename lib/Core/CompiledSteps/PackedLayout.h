@@ -5,6 +5,8 @@
 
 #include "PackedFlags.h"
 
+#include "tenon/Core/CompiledSteps/StepPlan.h"
+
 #include "llvm/ADT/BitVector.h"
 
 namespace tenon {
@@ -14,12 +16,12 @@ llvm::BitVector spareElementsOf(const ProgramVariable &variable, unsigned listLe
 
 /// The fields of a component lie side by side. No component is ever stored in ERROR, but the monitor may be.
 struct PackedLayout {
-  /// Unless `listLength` is 0, an array of truth values is a list of so many entries if that is much shorter, and a
-  /// sequence has bits for only so many items. A variable that is `pinned` keeps all its bits. `domains` is
-  /// StepPlan::domains.
-  explicit PackedLayout(const ProgramSystem &system, unsigned listLength = 0, const llvm::BitVector &pinned = {},
+  /// An array of truth values is a list of `wanted.flags` entries if that is much shorter, and a sequence has bits for
+  /// `wanted.items` items. A variable that is `pinned` keeps all its bits. `domains` is StepPlan::domains.
+  explicit PackedLayout(const ProgramSystem &system, StateRoom wanted = {}, const llvm::BitVector &pinned = {},
                         llvm::ArrayRef<SmallDomain> domains = {});
-  /// The layout of a row, in which each number is a whole word. It has no locations, and serves only for reading.
+  /// The layout of a row, in which each number is a whole word. It has no locations, and no negative number can be
+  /// written to it.
   explicit PackedLayout(llvm::ArrayRef<ProgramVariable> rowVariables);
 
   size_t words() const { return ends.size(); }
@@ -39,6 +41,7 @@ struct PackedLayout {
   /// The elements of a variable from `end` on have no bits, and can only be `padding`.
   struct Room {
     int64_t end = 0, padding = 0;
+    bool isEven = false; ///< All others have the same values, and bits for them.
   };
 
   llvm::ArrayRef<ProgramVariable> variables;

@@ -242,12 +242,15 @@ template <bool IsSingle> int64_t PackedMachine::runFrom(const Instruction *next)
 }
 
 bool PackedMachine::runOne(MachineFrame *frame, const Instruction *instruction) {
-  return static_cast<PackedMachine *>(frame)->runFrom<true>(instruction) != 0;
+  auto &machine = *static_cast<PackedMachine *>(frame);
+  return instruction->code == Opcode::IfNext ? machine.advanceLoop(*instruction)
+                                             : machine.runFrom<true>(instruction) != 0;
 }
 
 int64_t PackedMachine::run(uint32_t routine) {
   work += WorkOfRoutine;
-  if (const MachineCode &translation = code->translations[notesBits].code; !translation.routines.empty())
+  if (const MachineCode &translation = code->translations[notesBits || !code->translations[0].isMade].code;
+      !translation.routines.empty())
     return translation.routines[routine](this);
   return runFrom<false>(&code->instructions[code->routines[routine].start]);
 }
@@ -256,14 +259,16 @@ int64_t PackedMachine::run(uint32_t routine) {
 // Scans
 //===----------------------------------------------------------------------===//
 
-/// The least position up to `last` at which an array of truth values is true, or else a greater number.
+/// The least position up to `last` at which an array of truth values may be true, or else a greater number.
 int64_t PackedMachine::nextFlag(VariableId variable, int64_t from, int64_t last) {
-  int64_t found = std::max<int64_t>(from, 0),
-          end = std::min(last, static_cast<int64_t>(layout.rows.size(variable)) - 1);
+  // The column of a list is mostly empty, and another part of the scan knows its length.
+  constexpr int64_t FewItems = 8;
+  int64_t found = std::max<int64_t>(from, 0), end = std::min(last, layout.rooms[variable].end - 1);
   if (found <= end && layout.flags[variable].length != 0)
     found = layout.flags[variable].next(state, found, end, touched.data());
   else
-    while (found <= end && read(layout.cellsOf(variable)[found], state) == 0)
+    while (found <= end && (found < from + FewItems || !layout.isShortened) &&
+           read(layout.cellsOf(variable)[found], state) == 0)
       ++found;
   return found <= end ? found : last + 1;
 }
@@ -398,11 +403,15 @@ void PackedMachine::spell(PackedCode::Root value, SmallVectorImpl<char> &bytes) 
     append_range(bytes, printValue(slowly(value.term)) + ";");
 }
 
-bool PackedMachine::assign(VariableId variable, PackedCode::Root value, uint64_t *after) {
+bool PackedMachine::assignQuickly(PackedCode::Root value, uint64_t *after) {
   isExact = true;
   successor = after;
   run(value.routine);
-  if (isExact)
+  return isExact;
+}
+
+bool PackedMachine::assign(VariableId variable, PackedCode::Root value, uint64_t *after) {
+  if (assignQuickly(value, after))
     return true;
   DataValue exact = slowly(value.term);
   isExact = true;

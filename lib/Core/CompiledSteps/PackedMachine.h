@@ -30,6 +30,8 @@ public:
   bool holds(PackedCode::Root condition);
   /// Sets the variable in `after`, where it must still have its old value. It is false if the new one does not fit.
   bool assign(VariableId variable, PackedCode::Root value, uint64_t *after);
+  /// The same, but it is also false if the machine cannot compute the value with its own numbers.
+  bool assignQuickly(PackedCode::Root value, uint64_t *after);
   /// Writes the head and the successor of each enabled command to `outcomes`, which has room for all, and returns their
   /// end. It returns null if the machine cannot compute them with its own numbers, or a value does not fit.
   /// It stops at outcome number `enough`, counted from 1, of which only the head is right.
@@ -80,6 +82,7 @@ private:
 
   // Runs of elements, and buffers (PackedArrays.cpp)
   void runOnArrays(const Instruction &instruction);
+  bool moveWithinWord(VariableId variable, int64_t at, int64_t count, int64_t shift);
   int64_t elementIn(const uint64_t *from, VariableId variable, int64_t position);
   int64_t elementOf(const ArrayBuffer *buffer, int64_t position);
   int64_t nextInBuffer(const ArrayBuffer &buffer, int64_t from, int64_t last);

@@ -14,6 +14,7 @@ struct RowEvaluator::Machinery {
   PackedLayout layout;
   PackedCode code;
   PackedMachine machine;
+  DenseMap<std::pair<VariableId, Term>, PackedCode::Root> assignments;
 };
 
 RowEvaluator::RowEvaluator(ArrayRef<ProgramVariable> variables) : machinery(std::make_unique<Machinery>(variables)) {}
@@ -55,6 +56,23 @@ Rational RowEvaluator::scalar(Term term, ValueRow row) {
   if (std::optional<int64_t> number = quickly(term, row))
     return DynamicAPInt(*number);
   return slowly(term, row).scalar();
+}
+
+bool RowEvaluator::assign(VariableId variable, Term value, ValueRow row, MutableArrayRef<int64_t> after) {
+  auto [entry, isNew] = machinery->assignments.try_emplace({variable, value});
+  if (isNew)
+    entry->second = machinery->code.addAssignment(variable, value);
+  machinery->machine.load(machinery->code, reinterpret_cast<const uint64_t *>(row.data()), inputNumbers.data());
+  if (areInputsSmall && machinery->machine.assignQuickly(entry->second, reinterpret_cast<uint64_t *>(after.data())))
+    return true;
+
+  size_t place = machinery->layout.rows.offset(variable);
+  for (DataValue exact = evaluate(value, row); const Rational &number : exact.elements) {
+    if (number.numerator < INT64_MIN || number.numerator > INT64_MAX)
+      return false;
+    after[place++] = static_cast<int64_t>(number.numerator);
+  }
+  return true;
 }
 
 bool RowEvaluator::holds(Term condition, ValueRow row) {

@@ -24,7 +24,7 @@ static BitVector pinnedVariables(const ProgramSystem &system, const StepPlan &pl
   const StepSlots &slots = *plan.reductions->slots;
   BitVector isSpare(slots.size());
   for (auto [id, variable] : enumerate(system.variables))
-    for (BitVector spare = spareElementsOf(variable, plan.listLength); unsigned element : spare.set_bits())
+    for (BitVector spare = spareElementsOf(variable, plan.room.items); unsigned element : spare.set_bits())
       isSpare.set(slots.slotOf(id) + element);
   for (auto [id, variable] : enumerate(system.variables)) {
     // The columns of a variable with variants depend on each other.
@@ -43,9 +43,8 @@ static BitVector pinnedVariables(const ProgramSystem &system, const StepPlan &pl
 }
 
 StepTable::StepTable(const ProgramSystem &source, StepPlan given, bool stopsAtViolation)
-    : system(source), plan(std::move(given)),
-      layout(source, plan.listLength, pinnedVariables(source, plan), plan.domains), rest(source),
-      failsAtViolation(stopsAtViolation), unroller(source) {
+    : system(source), plan(std::move(given)), layout(source, plan.room, pinnedVariables(source, plan), plan.domains),
+      rest(source), failsAtViolation(stopsAtViolation), unroller(source) {
   for (const BitField &field : layout.locations) {
     firstStation.push_back(stations.size());
     stations.resize(stations.size() + field.domain.size());
@@ -253,6 +252,11 @@ void StepTable::compile(PackedStep &step) const {
     value.routine = step.code.addAssignment(variable, value.term).routine;
   if (!plan.namesSteps || step.source.movers.empty())
     return;
+  step.bitsOfReader.resize(layout.words());
+  for (VariableId id : make_first_range(step.updates))
+    if (isOfReader(system.variables[id], step.source))
+      for (const BitField &field : layout.cellsOf(id))
+        step.bitsOfReader[field.word] |= field.mask;
   // The arguments of a step are only shown.
   if (transitionAt(system, step.source.movers.front()).action.communicates())
     for (Term value : step.source.message)

@@ -15,17 +15,11 @@ using namespace llvm;
 
 namespace tenon {
 
-/// A condition on a parameter can give copies different statements. Then their names tell that they belong together.
+/// A condition on a parameter can give copies different statements, but all threads of a component start at its head.
 static bool areCopies(const Program &a, const Program &b) {
-  auto stemOf = [](std::string name) {
-    std::erase_if(name, isDigit);
-    return name;
-  };
-  if (stemOf(a.name) == stemOf(b.name))
-    return any_of(a.transitions, [&](const ProgramTransition &t) { return hasStatementAt(b, t.range); });
-  return a.locations.size() == b.locations.size() &&
-         a.transitions.front().range.Start == b.transitions.front().range.Start &&
-         a.transitions.back().range.Start == b.transitions.back().range.Start;
+  bool beginAlike = a.transitions.front().range.Start == b.transitions.front().range.Start;
+  bool endAlike = a.transitions.back().range.Start == b.transitions.back().range.Start;
+  return beginAlike && (endAlike || (a.isSpawned && b.isSpawned));
 }
 
 static std::vector<ThreadFamily> familiesOfCopies(const ProgramSystem &system) {
@@ -79,7 +73,7 @@ void addSymmetries(const ProgramSystem &system, const StepPlan &plan, StepReduct
   if (apart == families.end())
     return;
   std::vector<Asymmetry> failures;
-  if (reductions.slots->size() <= MaxSlots)
+  if (subject.data.slotsInUse <= MaxSlots)
     offer(symmetriesByTypes(subject, families, failures, budget));
   else
     failures.push_back({apart->front(), apart->back(), {}, /*isUndecided=*/true});

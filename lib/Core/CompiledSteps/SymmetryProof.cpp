@@ -140,13 +140,18 @@ Circuit::Wire SymmetryProof::isWithinBounds(const StaticStep &step) {
   return circuit.all(parts);
 }
 
+/// Whether a renaming leaves a spare slot as it is. It needs no gates to tell, and long lists have many such slots.
+bool SymmetryProof::staysSpare(const CircuitState &state, unsigned slot, const ValueRenaming &renaming) const {
+  return data.slots[slot].isSpare && state[slot] == own->state[slot] && !renaming.contains(*data.slots[slot].padding);
+}
+
 /// Operators that do not sort a set do not read its free places either. So these can be renamed like the others.
 Circuit::Wire SymmetryProof::isUnused(const CircuitState &state, unsigned slot) {
   SmallVector<Wire, 8> ways;
   for (const StepSymmetry::Exemption &exemption : data.slots[slot].unused)
     if (sorts || !data.slots[exemption.slot].isSizeOfFlatSet) {
       // A length mostly has far fewer values than its list has places.
-      int64_t greatest = circuit.casesOf(state[exemption.slot]).back().first;
+      int64_t greatest = circuit.greatestOf(state[exemption.slot]);
       for (unsigned variant : exemption.values.set_bits()) {
         if (variant > greatest)
           break;
@@ -168,13 +173,13 @@ Circuit::Wire SymmetryProof::isBefore(const CircuitState &state, const StepSymme
 
 /// The most members that the set can have in the state.
 int64_t SymmetryProof::longestOf(const CircuitState &state, const StepSymmetry::SortedSet &set) const {
-  return std::clamp<int64_t>(circuit.casesOf(state[set.length]).back().first, 0, set.capacity());
+  return std::clamp<int64_t>(circuit.greatestOf(state[set.length]), 0, set.capacity());
 }
 
 Circuit::Wire SymmetryProof::isWellFormed(const CircuitState &state) {
   std::vector<Wire> parts;
   for (auto [number, slot] : enumerate(data.slots))
-    if (slot.padding && !slot.unused.empty())
+    if (slot.padding && !slot.unused.empty() && state[number] != circuit.constant(*slot.padding))
       parts.push_back(circuit.any(
           {Circuit::negated(isUnused(state, number)), circuit.equal(state[number], circuit.constant(*slot.padding))}));
   for (const TypedSlots &variable : data.variables)
@@ -201,7 +206,11 @@ void SymmetryProof::change(CircuitState &state, const SiteChange &site, Wire con
     return;
   numbers.clear();
   SmallVector<Wire, 16> renames;
+  SmallVector<unsigned, 16> renamed;
   for (auto [position, slot] : enumerate(site.renamed)) {
+    if (staysSpare(state, slot, site.values))
+      continue;
+    renamed.push_back(slot);
     SmallVector<Wire, 8> parts{condition};
     if (std::optional<int64_t> padding = data.slots[slot].padding; !padding || site.values.contains(*padding))
       parts.push_back(Circuit::negated(isUnused(state, slot)));
@@ -215,7 +224,7 @@ void SymmetryProof::change(CircuitState &state, const SiteChange &site, Wire con
     renames.push_back(circuit.all(parts));
   }
   circuit.rename(numbers, renames, site.values);
-  for (auto [slot, number] : zip(site.renamed, numbers))
+  for (auto [slot, number] : zip(renamed, numbers))
     state[slot] = number;
 }
 
@@ -345,14 +354,14 @@ bool SymmetryProof::isLiveAfter(const StaticStep &step, VariableId variable) con
 const CircuitState &SymmetryProof::stateAfter(Outcome &outcome, TermCircuits &terms) {
   if (!outcome.after.empty())
     return outcome.after;
-  circuit.spend(slots.size() / 4);
+  circuit.spend(data.slotsInUse / 4 + slots.size() / 64);
   outcome.after = terms.state;
   terms.inputs = outcome.inputs;
   for (auto [variable, value] : outcome.step->step.updates)
     if (unsigned first = slots.slotOf(variable); isLiveAfter(*outcome.step, variable))
-      for (unsigned slot : seq(first, slots.slotOf(variable + 1)))
-        if (outcome.step->access.writes[slot])
-          outcome.after[slot] = terms.of(value, slot - first);
+      for (std::vector<Circuit::Number> numbers = terms.elementsOf(value); auto [element, number] : enumerate(numbers))
+        if (outcome.step->access.writes[first + element])
+          outcome.after[first + element] = number;
   return outcome.after;
 }
 

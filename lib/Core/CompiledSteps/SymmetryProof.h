@@ -78,6 +78,7 @@ private:
   Wire isWithinBounds(const StaticStep &step);
   llvm::BitVector slotsConcerned(const Mapped &mapped) const;
   void noteMatch(const StaticStep &step, const StaticStep &counterpart);
+  bool staysSpare(const CircuitState &state, unsigned slot, const ValueRenaming &renaming) const;
   Wire isUnused(const CircuitState &state, unsigned slot);
   Wire isBefore(const CircuitState &state, const StepSymmetry::SortedSet &set, size_t item, size_t other);
   int64_t longestOf(const CircuitState &state, const StepSymmetry::SortedSet &set) const;

@@ -107,8 +107,8 @@ Circuit::Number TermCircuits::bind(Term binder) {
   bool needsAll = order == Order::Worst && op == TermOp::First && binder->sort() == Sort::boolean() &&
                   (!isConstant(parts.high) || hasMark(binder, OrderMark::Sorts));
   Number low = of(parts.low), high = of(parts.high);
-  int64_t first = circuit.casesOf(low).front().first, last = circuit.casesOf(high).back().first;
-  if (Circuit::isOpaque(circuit.casesOf(low).back().first) || Circuit::isOpaque(last))
+  int64_t first = circuit.casesOf(low).front().first, last = circuit.greatestOf(high);
+  if (Circuit::isOpaque(circuit.greatestOf(low)) || Circuit::isOpaque(last))
     circuit.giveUp();
   const auto &[least, most] = parts.index->range();
   SmallVector<Number, 16> values;
@@ -152,11 +152,57 @@ Circuit::Number TermCircuits::copied(const CopyParts &copy, int64_t element) {
   return circuit.choose(isCopied, fresh, isCopied == 1 ? 0 : of(copy.array, element));
 }
 
+/// Computes the elements of an array that may be among the `count` from `at` on.
+void TermCircuits::updateRun(Term array, Number at, Number count, MutableArrayRef<Number> elements) {
+  int64_t length = std::ssize(elements), most = circuit.greatestOf(count), position = 0;
+  Circuit::Cases starts = circuit.casesOf(at);
+  if (Circuit::isOpaque(starts.back().first) || most > length) {
+    starts = {{0, 1}};
+    most = length;
+  }
+  for (int64_t start : make_first_range(starts))
+    for (position = std::max(position, start); position < length && position - most < start; ++position)
+      elements[position] = of(array, position);
+}
+
+std::vector<Circuit::Number> TermCircuits::elementsOf(Term array, KnownArrays &done) {
+  if (auto found = done.find(array); found != done.end())
+    return found->second;
+  ArrayRef<Term> parts = array->operands();
+  std::vector<Number> all(array->sort().length);
+  circuit.spend(1 + all.size() / 64);
+  switch (array->op()) {
+  case TermOp::Fill:
+    all.assign(all.size(), of(parts[0]));
+    break;
+  case TermOp::Store:
+  case TermOp::Copy: {
+    all = elementsOf(parts[0], done);
+    Number at = of(parts[1]);
+    updateRun(array, at, array->op() == TermOp::Store ? circuit.constant(1) : of(parts[2]), all);
+    break;
+  }
+  case TermOp::IfThenElse: {
+    Circuit::Wire condition = of(parts[0]);
+    all = elementsOf(parts[condition == 0 ? 2 : 1], done);
+    if (condition > 1)
+      for (std::vector<Number> others = elementsOf(parts[2], done); auto [element, other] : zip(all, others))
+        element = circuit.choose(condition, element, other);
+    break;
+  }
+  case TermOp::Result:
+    if (Number first = of(parts[0]); !circuit.hasGivenUp())
+      all = tables[first + positionOfResult(array)];
+    break;
+  default:
+    updateRun(array, circuit.constant(0), circuit.constant(std::ssize(all)), all);
+  }
+  return done[array] = all;
+}
+
 std::vector<Circuit::Number> TermCircuits::elementsOf(Term term) {
-  std::vector<Number> all;
-  while (all.size() < std::max<uint64_t>(term->sort().length, 1))
-    all.push_back(of(term, std::ssize(all)));
-  return all;
+  KnownArrays done;
+  return term->sort().kind == SortKind::Array ? elementsOf(term, done) : std::vector{of(term)};
 }
 
 /// The results are the tables from the returned position on. As in an expansion, each round goes on as if its test had

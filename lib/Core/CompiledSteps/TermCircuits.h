@@ -30,6 +30,8 @@ public:
 
   /// A scalar, or an element of an array.
   Number of(Term term, int64_t element = 0);
+  /// All elements of an array, or one scalar. It makes gates only for the elements that the term may change.
+  std::vector<Number> elementsOf(Term term);
 
   const CircuitState state;
   const Order order;
@@ -43,7 +45,9 @@ private:
   Number bind(Term binder);
   Number copied(const CopyParts &copy, int64_t element);
   Number run(Term loop);
-  std::vector<Number> elementsOf(Term term);
+  using KnownArrays = llvm::DenseMap<Term, std::vector<Number>>;
+  std::vector<Number> elementsOf(Term array, KnownArrays &done);
+  void updateRun(Term array, Number at, Number count, llvm::MutableArrayRef<Number> elements);
   Number extreme(Circuit::Cases offered, bool isMaximum);
   Number sum(llvm::MutableArrayRef<Number> parts, const Sort &sort);
 

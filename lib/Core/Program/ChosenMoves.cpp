@@ -89,6 +89,13 @@ ProgramRun sameRunIn(const ProgramSystem &to, const ProgramSystem &from, Program
   return run;
 }
 
+/// No search gives a choice this value.
+static constexpr int64_t ValueOfStandIn = INT64_MIN + 1;
+
+bool isStandIn(const ProgramTransition &transition) {
+  return is_contained(transition.chosen, ValueOfStandIn);
+}
+
 /// What stands for the copies that are left out. A partner can fail only beside a step that is ready.
 static ProgramTransition standInFor(ProgramTransition transition, TermContext &terms) {
   ProgramAction &action = transition.action;
@@ -99,6 +106,7 @@ static ProgramTransition standInFor(ProgramTransition transition, TermContext &t
   action = withChoices(action, std::vector<int64_t>(action.choices.size()), terms);
   action.guard = isReady;
   action.defined = nullptr;
+  transition.chosen = {ValueOfStandIn};
   return transition;
 }
 

@@ -253,6 +253,27 @@ ExpansionSize sizeOfExpansion(const ProgramSystem &system) {
   return counter.size;
 }
 
+double countCopies(const ProgramSystem &system, ArrayRef<ProgramVariable> narrowed) {
+  double copies = 0;
+  for (const Program &program : system.components)
+    for (const ProgramTransition &transition : program.transitions) {
+      const ProgramAction &action = transition.action.general();
+      if (action.choices.empty())
+        continue;
+      RangeSimplifier ranges(narrowed, *system.terms);
+      if (action.guard)
+        ranges.assume(action.guard);
+      double own = 1;
+      for (const StepChoice &choice : action.choices) {
+        auto [low, high] = ranges.bounds(choice.index);
+        DynamicAPInt most(INT32_MAX), count = low && high ? high->numerator - low->numerator + 1 : most;
+        own *= double(int64_t(std::clamp(count, DynamicAPInt(1), most)));
+      }
+      copies += own;
+    }
+  return copies;
+}
+
 std::optional<ExpansionFailure> expandForSolver(ProgramSystem &system, const Budget &budget) {
   constexpr double FewCopies = 4096;
   return expandBinders(system, budget, {.choices = sizeOfExpansion(system).copies <= FewCopies, .arithmetic = true});

@@ -150,7 +150,11 @@ bool DutySearch::extend(std::vector<Edge> &path, function_ref<bool(const Edge &)
   std::vector<Edge> queue{path.back()};
   DenseMap<uint64_t, uint32_t> parents{{path.back().target.key(), 0}};
   for (size_t next = 0, shortcuts = 0; product.limit == Budget::Limit::None; ++next) {
-    assert(next < queue.size() && "the active pairs lead to a goal");
+    // A source that has given up leaves out successors that it had before.
+    if (next == queue.size()) {
+      product.limit = Budget::Limit::States;
+      break;
+    }
     Pair from = queue[next].target;
     if (next % CheckInterval == 0)
       product.limit = budget.exceeded();

@@ -17,7 +17,7 @@ using namespace llvm;
 namespace tenon {
 
 static constexpr uint64_t FewInputsOfStep = 256;
-static constexpr unsigned FirstListLength = 32, GrowthOfLists = 4;
+static constexpr unsigned FirstListLength = 32;
 
 static bool hasLargeLoops(const ProgramSystem &system) {
   constexpr Work Noticeable = 100 * WorkPerMillisecond;
@@ -26,7 +26,7 @@ static bool hasLargeLoops(const ProgramSystem &system) {
 
 FiniteSearch::FiniteSearch(const ProgramSystem &source, Options wanted, const Budget &limits)
     : system(source), options(std::move(wanted)), opening(statesBeforePasses(system)),
-      listLength(options.shared ? 0 : FirstListLength) {
+      room(options.shared ? 0 : FirstListLength) {
   if (!options.wantError && system.monitor)
     options.passes = {};
   // An eager step is tried behind each successor, so two with many inputs would cost their product in one state.
@@ -99,7 +99,7 @@ FiniteSearch::Status FiniteSearch::Stage::status() const {
 }
 
 void FiniteSearch::open(std::optional<Stage> &stage, const ProgramSystem &searched, StepPlan plan, SafetyOptions how) {
-  plan.listLength = listLength;
+  plan.room = room.ofStates();
   plan.dropsCuts = &searched != &system;
   stage.emplace(searched, std::move(plan), how, budget, searchWork);
 }
@@ -120,16 +120,13 @@ void FiniteSearch::advance(std::optional<Stage> &stage, uint64_t transitions) {
   stage->advance(transitions);
   payForCompiling(*stage);
   hasSeenCut |= stage->steps.hasSeenCut();
-  if (stage->seen.isIncomplete && stage->plan.limitsLists) {
-    options.passes.longestList += std::max(2U, options.passes.longestList / 2);
-    listLength = std::max(listLength, options.passes.longestList);
-    large.reset();
-    return endOpening();
-  }
-  if (!stage->seen.isIncomplete || !stage->steps.hasLists())
+  if (!room.growsFor(stage->steps))
     return;
-  listLength = std::max(listLength, GrowthOfLists * stage->plan.listLength);
-  open(stage, stage->searched, std::move(stage->plan), stage->how);
+  if (!stage->plan.limitsLists)
+    return open(stage, stage->searched, std::move(stage->plan), stage->how);
+  options.passes.longestList = room.lengthInProofs();
+  large.reset();
+  endOpening();
 }
 
 /// Each stage compiles the steps anew, which takes longer than the opening if they are very large.
@@ -192,7 +189,8 @@ static Work workOfProof(const ProgramSystem &system) {
   // A circuit has each term once for each member that a container can have.
   constexpr unsigned UsualLength = 12;
   uint64_t places = std::clamp(greatestCapacityOf(system), 1U, UsualLength);
-  double work = WorkOfRound * sizeOfExpansion(system).copies + double(places * workOfCompiling(system));
+  double work = WorkOfRound * countCopies(system, withShortLists(system.variables, places)) +
+                double(places * workOfCompiling(system));
   return static_cast<Work>(std::min(work, MostWork));
 }
 
@@ -205,17 +203,14 @@ static double workOfPlanningAtLimit(const Budget &budget, double bitsOfSymmetry)
              : std::min(WorkOfState * double(budget.stateLimit()) * std::exp2(bitsOfSymmetry), MostWork);
 }
 
-/// Lets a proof of symmetry keep to the lengths that lists really get, if their capacity is much greater.
+/// Fits the states and a proof of symmetry to the lengths that lists really get, if their capacity is much greater.
 void FiniteSearch::guessLongestList() {
-  constexpr unsigned ShortList = 4;
-  unsigned capacity = greatestCapacityOf(system);
-  if (!options.passes.symmetry || options.shared || options.passes.longestList != 0 || capacity <= ShortList ||
-      bitsOfSymmetry(system) == 0)
+  if (!room.lacksGuessFor(system))
     return;
   if (!plain && !large)
     openPlain();
-  unsigned longest = std::max((large ? large : plain)->steps.longestListOnWalks(), 1U);
-  options.passes.longestList = 2 * capacity > 3 * longest ? longest : capacity;
+  room.guessLengths(system, (large ? large : plain)->steps);
+  options.passes.longestList = room.lengthInProofs();
 }
 
 /// The planning gets a share of the search's work that grows with what it can save. There is no plan if the search has
@@ -238,7 +233,8 @@ std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched)
   if (!isNeeded)
     return std::nullopt;
 
-  guessLongestList();
+  if (bits != 0)
+    guessLongestList();
   if (options.onSymmetry)
     options.onSymmetry(std::exp2(bits));
   Budget planning;
@@ -263,7 +259,8 @@ void FiniteSearch::endOpening() {
   const ProgramSystem &searched = systemToSearch();
   // Whoever asks for the passes gets them, or hears why not, even if the search would end sooner without them.
   bool plansAlone = options.shared || (!options.opens && options.makesCopies);
-  if (plansAlone)
+  // The walks need compiled steps, and large ones are not compiled just for that.
+  if (plansAlone || (options.makesCopies && (plain || !hasLargeLoops(searched))))
     guessLongestList();
   std::optional<StepPlan> plan = plansAlone            ? planWithCopies(searched, options.passes, budget)
                                  : options.makesCopies ? planInTurns(searched)

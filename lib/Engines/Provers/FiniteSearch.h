@@ -5,6 +5,7 @@
 
 #include "tenon/Core/CompiledSteps/Asymmetry.h"
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
+#include "tenon/Core/CompiledSteps/ListRoom.h"
 #include "tenon/Core/CompiledSteps/SharedSteps.h"
 #include "tenon/Core/Program/SystemTraits.h"
 #include "tenon/Engines/Provers/ProgramChecker.h"
@@ -98,8 +99,8 @@ private:
   Options options;
   /// The system with the steps that its bound cuts, if these are to be noted. It is searched until one is seen.
   std::optional<ProgramSystem> withCuts;
-  uint64_t opening;    ///< The opening ends after so many states.
-  unsigned listLength; ///< For StepPlan::listLength. It grows whenever it turns out to be too small.
+  uint64_t opening; ///< The opening ends after so many states.
+  ListRoom room;
   bool isShortening = false, hasSeenCut = false;
   Work searchWork = 0; ///< Of all stages.
   std::vector<Asymmetry> failedProofs;

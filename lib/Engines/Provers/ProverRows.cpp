@@ -87,12 +87,13 @@ static void proveByStates(ProgramAnswer &answer, const FiniteSearch &search, con
     return leaveUnconfirmed(answer, Verdict::Holds, needsSolver("the certificate"));
   std::optional<ProgramInvariant> invariant;
   if (needsInvariant ? budget.spend(WorkOfDescribedState * search.stateCount()) == Budget::Limit::None
-                     : search.isDescribable())
+                     : options.describesFewStates && search.isDescribable())
     invariant = invariantOfStates(system, budget);
   if (needsInvariant && (!invariant || certifyInvariant(system, options.goal, *invariant, budget) != true))
     return;
   answer.verdict = Verdict::Holds;
   answer.invariant = std::move(invariant);
+  answer.hasFewStates = search.isDescribable();
   answer.isFaultless = search.isFaultless();
 }
 
@@ -153,10 +154,8 @@ static ProgramAnswer searchAnyData(Task task, const ProgramCheckOptions &options
     return searchSingleStates(system, options, options.maxStates, budget);
   if (!hasSolver())
     return searchWithoutSolver(system, options, std::nullopt, budget);
-  constexpr size_t StatesOfThreads = 100'000;
-  size_t opening = hasThreads(system) && options.maxSets == 0 ? StatesOfThreads : 0;
   if (all_of(system.variables, smallDomainOf) || hasThreads(system) || isHardForSolvers(system))
-    if (ProgramAnswer first = searchSingleStates(system, options, opening, budget);
+    if (ProgramAnswer first = searchSingleStates(system, options, 0, budget);
         first.engine || budget.exceeded() != Budget::Limit::None)
       return first;
   if (options.maxSets != 0)
@@ -239,6 +238,23 @@ public:
   }
 };
 
+/// The integers of threads mostly take few values, also if they have no bounds. So single states begin there too, but
+/// the solvers get as much work.
+class ThreadStatesRow : public SingleStatesRow {
+public:
+  using SingleStatesRow::SingleStatesRow;
+
+  bool isOpenEnded() const override { return true; }
+
+  std::string obstacle(const Task &task) const override {
+    if (task.maxStates != 0 || task.maxSets != 0 || !task.programs)
+      return SingleStatesRow::obstacle(task);
+    return !hasSolver()                 ? "without a solver, its search might never end"
+           : hasThreads(*task.programs) ? ""
+                                        : "the system has no threads";
+  }
+};
+
 class AnyDataRow : public ProverRow {
 public:
   explicit AnyDataRow(ProverCaller given)
@@ -294,6 +310,7 @@ void addProverRows(EngineTable &table, const ProverCaller &caller) {
   };
   if (!caller.hasSearchOfStates)
     table.add(std::make_unique<SingleStatesRow>(caller));
+  table.add(std::make_unique<ThreadStatesRow>(caller));
   table.add(std::make_unique<AnyDataRow>(caller));
   table.add(std::make_unique<SingleStatesRow>(caller), Turn());
   addSolver(ProgramEngine::Search);

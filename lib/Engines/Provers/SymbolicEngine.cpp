@@ -51,6 +51,7 @@ static Finding findingOf(const ProgramAnswer &answer, const Task &task, const Bu
   result.unconfirmed = answer.unconfirmed;
   result.statistics.states = answer.states;
   result.statistics = answer.searched.value_or(result.statistics);
+  result.hasFewStates = answer.hasFewStates;
   result.searched = answer.searched.has_value();
   if (answer.verdict == Verdict::Unknown)
     result.notes = answer.notes;
@@ -128,7 +129,8 @@ public:
       answer.verdict = Verdict::Holds;
       answer.reachesError = search.reachesError();
       answer.isFaultless = search.isFaultless();
-      if (search.isDescribable())
+      answer.hasFewStates = search.isDescribable();
+      if (answer.hasFewStates && task.showsInvariant)
         answer.invariant = invariantOfStates(*task.programs, budget);
     } else if (status == FiniteSearch::Status::Violated && (answer.run || task.wantsOnlyProof)) {
       answer.verdict = Verdict::Violated;
@@ -164,7 +166,8 @@ void addEnginesForData(EngineTable &table, Reductions reductions) {
                             .maxStates = asSize(task.maxStates),
                             .wantInvariant = task.certify,
                             .certifiesStates = task.certify && hasFewInputs(*task.programs),
-                            .passes = passesOf(reductions)};
+                            .passes = passesOf(reductions),
+                            .describesFewStates = task.showsInvariant};
     if (task.maxSets != 0)
       how.engines = {/*States=*/true, /*Search=*/true};
     return how;

@@ -75,6 +75,8 @@ struct Task {
   std::function<void(double states)> onSymmetry = {};
   /// Finding::meetsBound is wanted.
   bool notesBound = false;
+  /// ProgramEvidence::invariant is worth a second search of a small system.
+  bool showsInvariant = false;
   /// Makes a network of the same question as `programs`, if about so much work is enough. The engines that need
   /// parts then have their turns on it. No engine is running during the call.
   std::function<std::optional<Network>(Work)> lowerParts = {};

@@ -28,6 +28,7 @@ struct ProgramEvidence : Claim {
   std::optional<InvariantReport> invariant;
   SearchStatistics statistics;
   bool searched = false;
+  bool hasFewStates = false; ///< A search has visited them all without reductions, and could describe them.
   std::optional<bool> reachesError;
   std::vector<std::string> verboseNotes = {};
   std::vector<std::string> changedVariables = {}; ///< As in Answer.

@@ -45,6 +45,8 @@ struct CheckOptions {
   bool review = true;
   /// Every definition gets the default checks, in place of the model's goals.
   bool each = false;
+  /// The report shows Answer::invariant(). A search of states has to visit them all again for that.
+  bool showsInvariants = true;
 };
 
 /// A question about one system of a model. All names are the source's.

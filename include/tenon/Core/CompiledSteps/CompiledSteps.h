@@ -70,8 +70,9 @@ public:
   Work takeWorkOfCompiling();
   /// The most members that a list or a sorted set has on a few seeded walks. No search may run meanwhile.
   unsigned longestListOnWalks();
-  /// Whether StepPlan::listLength has had an effect.
+  /// Whether StepPlan::room has had an effect.
   bool hasLists() const;
+  const StepPlan &plan() const;
   /// The number of initial valuations that differ where it matters; at most 2^64 - 1.
   uint64_t initialCount() const;
   /// The run with all steps of a path to ERROR or to a deadlock. Of the values with which these steps lead to such a

@@ -12,22 +12,28 @@
 
 namespace tenon {
 
-/// The StepPlan::listLength of one attempt after the other.
+/// The StepPlan::room and the StepPasses::longestList of one attempt after the other.
 class ListRoom {
 public:
-  explicit ListRoom(unsigned first = 8) : members(first) {}
+  /// With a `first` of 0, states have room for the whole capacity.
+  explicit ListRoom(unsigned first = 8) : room{first, first} {}
 
-  unsigned length() const { return members; }
-  /// Makes more room if a list may have outgrown that of these steps, and says whether it has.
-  bool growsFor(const CompiledSteps &steps) {
-    constexpr unsigned Growth = 4;
-    bool isOutgrown = steps.isIncomplete() && steps.hasLists();
-    members *= isOutgrown ? Growth : 1;
-    return isOutgrown;
-  }
+  StateRoom ofStates() const { return room; }
+  /// The longest list that a proof of symmetry has to cover. It is 0 if that is the capacity.
+  unsigned lengthInProofs() const { return proved; }
+
+  /// Whether guessLengths() has not been called yet, and can save much.
+  bool lacksGuessFor(const ProgramSystem &system) const;
+  /// Fits states and proofs to the lengths that lists get on a few walks by these steps, on which no search may run.
+  void guessLengths(const ProgramSystem &system, CompiledSteps &steps);
+
+  /// Makes more room if a list may have outgrown the states of these steps or the proofs of their plan. It says whether
+  /// it has. If the steps rest on such proofs, they have to be planned anew.
+  bool growsFor(const CompiledSteps &steps);
 
 private:
-  unsigned members;
+  StateRoom room;
+  unsigned proved = 0;
 };
 
 } // namespace tenon

@@ -25,6 +25,9 @@ public:
 
   DataValue evaluate(Term term, ValueRow row);
   Rational scalar(Term term, ValueRow row);
+  /// Gives a variable a new value in `after`, where it still has that of `row`. It takes time for the elements that the
+  /// term changes. It is false if one of them has more than 64 bits.
+  bool assign(VariableId variable, Term value, ValueRow row, llvm::MutableArrayRef<int64_t> after);
   /// A null condition holds.
   bool holds(Term condition, ValueRow row);
 

@@ -52,6 +52,12 @@ struct StepPasses {
   }
 };
 
+/// How many members a state has room for in each container. 0 stands for as many as its type allows.
+struct StateRoom {
+  unsigned items = 0; ///< In a list or a sorted set.
+  unsigned flags = 0; ///< In a set of flags with very many possible members.
+};
+
 struct StepReductions;
 
 struct StepPlan {
@@ -79,9 +85,8 @@ struct StepPlan {
   bool dropsCuts = false;
   /// If it is set, the members above are about this system, in which the binders and choices are written out.
   std::shared_ptr<const ProgramSystem> copies;
-  /// Unless it is 0, a state has room for only so many members of a list, a sorted set, or a set with very many
-  /// possible ones. A step that needs more makes the search CompiledSteps::isIncomplete().
-  unsigned listLength = 0;
+  /// A step that needs more makes the search CompiledSteps::isIncomplete().
+  StateRoom room;
   /// The symmetries rest on StepPasses::longestList. So `domains` ends there, and a longer list makes the search
   /// incomplete too.
   bool limitsLists = false;
@@ -95,6 +100,12 @@ StepPlan planSteps(const ProgramSystem &system, StepPasses passes);
 StepPlan planSteps(const ProgramSystem &system, StepPasses passes, const Budget &budget);
 /// The greatest capacity of a list or a sorted set, which is 0 if there is none.
 unsigned greatestCapacityOf(const ProgramSystem &system);
+/// Whether there is a list or a sorted set with so many places that it pays to leave out the empty ones.
+bool hasLongLists(llvm::ArrayRef<ProgramVariable> variables);
+/// The capacity of the lists or sorted sets whose lengths a variable has. It is 0 for any other variable.
+unsigned capacityOfColumn(const ProgramVariable &variable);
+/// The variables with the ranges that they have while no list or sorted set has more than so many members.
+std::vector<ProgramVariable> withShortLists(std::vector<ProgramVariable> variables, unsigned longest);
 
 /// Whether the plan has found a symmetry.
 bool hasSymmetry(const StepPlan &plan);

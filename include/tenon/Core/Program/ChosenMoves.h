@@ -22,6 +22,8 @@ ProgramRun sameRunIn(const ProgramSystem &to, const ProgramSystem &from, Program
 /// An excerpt of the copies of `system`, which is enough to tell a run, but not to search for others. It has those that
 /// these moves of the form `from` take, and for each transition with choices one that is ready when any copy is.
 ProgramSystem withCopiesFor(ProgramSystem system, const ProgramSystem &from, llvm::ArrayRef<ConcreteMove> moves);
+/// Whether a transition of such an excerpt only says when the copies are ready. No run may take it.
+bool isStandIn(const ProgramTransition &transition);
 
 } // namespace tenon
 

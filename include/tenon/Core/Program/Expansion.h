@@ -69,6 +69,8 @@ struct ExpansionSize {
 };
 /// The time is linear in the system as it is.
 ExpansionSize sizeOfExpansion(const ProgramSystem &system);
+/// About how many copies the choices have that are possible if the variables have these narrower ranges.
+double countCopies(const ProgramSystem &system, llvm::ArrayRef<ProgramVariable> narrowed);
 
 /// Whether expandBinders() would change anything. It takes O(transitions) time.
 bool needsExpansion(const ProgramSystem &system, const ExpansionOptions &options = {});

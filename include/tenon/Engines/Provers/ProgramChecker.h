@@ -46,6 +46,8 @@ struct ProgramCheckOptions {
   /// With wantInvariant, States need not give one, because the caller will use certifyStates().
   bool certifiesStates = false;
   StepPasses passes = StepPasses::all(); ///< States uses these on a large system, unless an invariant is wanted.
+  /// States gives an invariant for a small system even without wantInvariant.
+  bool describesFewStates = true;
 };
 
 struct ProgramAnswer {
@@ -65,6 +67,7 @@ struct ProgramAnswer {
   std::optional<SearchStatistics> searched;  ///< The counts of States, if it has answered about finite data.
   /// Holds, by States: the system without its monitor reaches neither ERROR nor a deadlock, whichever was asked.
   bool isFaultless = false;
+  bool hasFewStates = false; ///< Holds, by States: it has visited them all without reductions, and could describe them.
   std::optional<Unconfirmed> unconfirmed = {};   ///< Unknown: the reason is made from this, if it is set.
   std::optional<ExpansionFailure> obstacle = {}; ///< Unknown: this has kept the solver from taking the system.
   /// Unknown, from one engine: why it has ended, if others may still decide. It is States if it has given up.

@@ -25,7 +25,7 @@ struct Wanderer {
 
   static StepPlan planOf(const ProgramSystem &system, unsigned listLength) {
     StepPlan plan = planSteps(system, {.resetDead = false});
-    plan.listLength = listLength;
+    plan.room = {listLength, listLength};
     return plan;
   }
 

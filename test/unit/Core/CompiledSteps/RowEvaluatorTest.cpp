@@ -34,3 +34,22 @@ TEST(RowEvaluator, AgreesWithEvaluateWhereNumbersDoNotFit) {
     EXPECT_EQ(evaluator.holds(terms.less(largest, terms.multiply(largest, sent)), row), number > 1);
   }
 }
+
+TEST(RowEvaluator, AssignsWholeArrays) {
+  Sort triple = Sort::array(Sort::integer(), 3);
+  std::vector<ProgramVariable> variables(2);
+  variables[1].sort = triple;
+  TermContext terms;
+  Term number = terms.variable(0, Sort::integer()), array = terms.variable(1, triple);
+  Term shifted = terms.copy(array, terms.integer(0), terms.integer(2), array, terms.integer(1));
+  Term value = terms.store(shifted, terms.integer(2), terms.add(number, number));
+
+  RowEvaluator evaluator(variables);
+  for (int64_t given : {4, -4}) {
+    std::vector<int64_t> row{given, 1, given, 3}, after = row;
+    EXPECT_TRUE(evaluator.assign(1, value, row, after));
+    EXPECT_EQ(after, (std::vector<int64_t>{given, given, 3, 2 * given}));
+  }
+  std::vector<int64_t> row{INT64_MAX, 1, 2, 3}, after = row;
+  EXPECT_FALSE(evaluator.assign(1, value, row, after));
+}
