@@ -2,22 +2,51 @@
 
 #include "tenon/Lower/SharedLists.h"
 
-#include "tenon/Front/Sema/ComponentModel.h"
+#include "tenon/Core/CompiledSteps/StepPlan.h"
+#include "tenon/Lower/SystemGraph.h"
+#include "tenon/Lower/UnboundedData.h"
+
+#include <map>
 
 using namespace llvm;
 
 namespace tenon {
+
+namespace {
+struct WholeSystems : std::map<std::pair<std::string, uint64_t>, bool> {};
+} // namespace
 
 static bool holdsList(DataType type) {
   type = type.innermost();
   return type.isSequence() || (type.isPadded() && any_of(type.parts(), holdsList));
 }
 
-bool sharesLists(const SystemModel &system) {
+static bool sharesLists(const SystemModel &system) {
   return any_of(system.leaves, [](const SystemLeaf &leaf) {
     return leaf.component &&
            any_of(leaf.component->shared, [](const VariableModel &column) { return holdsList(column.written.type); });
   });
+}
+
+static bool hasSmallerWhole(const SystemModel &system, Lowering &lowering, uint64_t maxStates) {
+  constexpr uint64_t FewTransitions = uint64_t(1) << 14;
+  auto graph = lowering.graph(system, {.maxStates = maxStates});
+  if (!graph)
+    return false;
+  // The parts tell more about the runs that end in ERROR, and those with short lists are often small too.
+  const Component &whole = graph->network.components.front();
+  bool mayPay = whole.lts->hasError() || !hasLongLists(whole.origin->system->variables);
+  return !mayPay || (!lowering.hasSmallParts(system, FewTransitions) && lowering.whyIndivisible(system.name).empty());
+}
+
+bool staysWhole(StringRef system, Lowering &lowering, uint64_t maxStates) {
+  const SystemModel *data = lowering.theModel().findSystem(system);
+  if (!data || !sharesLists(*data) || !whyUnbounded(*data, lowering).empty())
+    return false;
+  auto [known, isNew] = lowering.memo<WholeSystems>().try_emplace({system.str(), maxStates});
+  if (isNew)
+    known->second = hasSmallerWhole(*data, lowering, maxStates);
+  return known->second;
 }
 
 } // namespace tenon

@@ -3,13 +3,14 @@
 #ifndef TENON_LOWER_SHAREDLISTS_H
 #define TENON_LOWER_SHAREDLISTS_H
 
-#include "tenon/Front/Sema/SystemModel.h"
+#include "tenon/Lower/Lower.h"
 
 namespace tenon {
 
-/// Whether a shared variable of the system holds a list or a `set<T, N>`. As a part by itself, that takes every content
-/// up to its capacity, and mostly has far more states than the whole. So only a method that needs the parts tries them.
-bool sharesLists(const SystemModel &system);
+/// Whether a system has a list or a `set<T, N>` in a shared variable, and is better searched without translating its
+/// parts. By itself, such a variable takes every content up to its capacity, and mostly has far more states than the
+/// system. The first call builds a graph of up to `maxStates`, because a larger system may still need its parts.
+bool staysWhole(llvm::StringRef system, Lowering &lowering, uint64_t maxStates);
 
 } // namespace tenon
 

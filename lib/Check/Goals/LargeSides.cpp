@@ -8,8 +8,6 @@
 #include "tenon/Core/Search/LazyProduct.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/SharedLists.h"
-#include "tenon/Lower/SystemGraph.h"
-#include "tenon/Lower/UnboundedData.h"
 #include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -23,8 +21,6 @@ bool isLargeSide(const SimulationSide &side, uint64_t few) {
   const SystemModel *data = lowering.theModel().findSystem(side.name);
   if (!isPlainProduct(side.name, lowering.theModel()) || (data && !whyNotExplicit(*data).empty()))
     return false;
-  if (data && sharesLists(*data))
-    return !lowering.graph(*data, {.maxStates = few});
   if (data && !lowering.hasSmallParts(*data, few))
     return true;
   std::optional<Network> network = lowering.networkNamed(side.name);
@@ -196,11 +192,8 @@ LoweredLts behaviorOfSide(const SimulationSide &side) {
   Lowering &lowering = side.lowering;
   const SystemModel *data = lowering.theModel().findSystem(side.name);
   uint64_t few = Schedule().openingStates;
-  auto hasLargeParts = [&] {
-    return sharesLists(*data) ? whyUnbounded(*data, lowering).empty()
-                              : whyNotExplicit(*data).empty() && !lowering.hasSmallParts(*data, few);
-  };
-  if (data && isPlainProduct(side.name, lowering.theModel()) && hasLargeParts())
+  if (data && isPlainProduct(side.name, lowering.theModel()) &&
+      (staysWhole(side.name, lowering, few) || (whyNotExplicit(*data).empty() && !lowering.hasSmallParts(*data, few))))
     if (std::optional<ProgramSystem> programs = lowerSystem(*data, lowering, {.keepsChoices = true})) {
       Budget limited;
       limited.inherit(lowering.theBudget());

@@ -100,7 +100,7 @@ bool takesParts(const Question &question, Lowering &lowering, const CheckOptions
     return false;
   if (!data || (named && !isDirect && !asksForReduction(question)))
     return true;
-  if (!isDirect && sharesLists(*data))
+  if (!isDirect && staysWhole(question.system, lowering, options.engines->schedule().openingStates))
     return false;
   // It takes a second to find out that the parts are too large, so a small whole comes first.
   constexpr uint64_t Few = uint64_t(1) << 14;

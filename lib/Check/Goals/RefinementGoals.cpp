@@ -154,8 +154,8 @@ std::optional<Answer> Checker::refinesAsSafety(const Question &question) {
   Work most = options.engines->schedule().openingWork;
   if (std::optional<ProgramSystem> programs = watchedByTraces(question, most, lowering)) {
     // The trace of a violation consists of labels, so it comes from the network if that is at hand.
-    const SystemModel &data = *lowering.theModel().findSystem(question.system);
-    bool hasNetwork = !sharesLists(data) && lowering.hasSmallParts(data, options.engines->schedule().openingStates);
+    bool hasNetwork = lowering.hasSmallParts(*lowering.theModel().findSystem(question.system),
+                                             options.engines->schedule().openingStates);
     Finding finding = decide(
         {.aim = SafetyAim(), .programs = &*programs, .jobs = options.jobs, .wantsOnlyProof = hasNetwork}, nullptr);
     if (finding.verdict() == Verdict::Holds || (finding.verdict() == Verdict::Violated && !hasNetwork) ||
@@ -177,14 +177,19 @@ std::optional<Answer> Checker::refinesAsSafety(const Question &question) {
   return refinementAnswer(finding, &*network, question, lowering);
 }
 
+static LoweredLts behaviorOfSystem(StringRef system, Lowering &lowering, const Schedule &schedule) {
+  return staysWhole(system, lowering, schedule.openingStates) ? behaviorOfSide({lowering, system})
+                                                              : lowering.ltsNamed(system);
+}
+
 std::optional<Answer> Checker::refinesOnDemand(const Question &question) {
   uint64_t few = options.engines->schedule().openingStates;
-  bool isSystemLarge = isLargeSide({lowering, question.system}, few);
+  bool isSystemLarge = !staysWhole(question.system, lowering, few) && isLargeSide({lowering, question.system}, few);
   if (isSystemLarge == isLargeSide({lowering, question.property}, few))
     return std::nullopt;
   if (isSystemLarge)
     return refinesAsSafety(question);
-  LtsRef system = lowering.ltsNamed(question.system);
+  LtsRef system = behaviorOfSystem(question.system, lowering, options.engines->schedule());
   std::optional<Lts> part =
       system ? specificationAlong({lowering, question.property}, *system, lowering.channelsOf(question.system), few)
              : std::nullopt;
@@ -215,9 +220,7 @@ void Checker::checkRefines(const Question &question) {
   if (lowering.theDiagnostics().errorCount() != errors)
     return;
   if (!result) {
-    const SystemModel *data = lowering.theModel().findSystem(question.system);
-    LoweredLts left =
-        data && sharesLists(*data) ? behaviorOfSide({lowering, question.system}) : lowering.ltsNamed(question.system);
+    LoweredLts left = behaviorOfSystem(question.system, lowering, options.engines->schedule());
     LoweredLts right = left ? lowerSpecification(*lowering.theModel().findDefinition(question.property),
                                                  lowering.channelsOf(question.system), left->alphabet(), lowering)
                             : left;

@@ -5,6 +5,7 @@
 #include "tenon/Support/Stopwatch.h"
 
 #include "tenon/Check/Certify/CertifySimulation.h"
+#include "tenon/Check/Goals/Engine.h"
 #include "tenon/Check/Goals/LargeSides.h"
 #include "tenon/Check/Goals/OpenVariables.h"
 #include "tenon/Check/Goals/Specification.h"
@@ -72,11 +73,10 @@ static Lowered<Network> networkOf(const SimulationSide &side, const SimulationOp
   bool isComposed =
       definition && (definition->kind != DefinitionKind::Composite || !composite || composite->modifiers.property ||
                      composite->modifiers.deterministic || (composite->modifiers.minimal && !options.weak));
-  const SystemModel *data = model.findSystem(side.name);
-  bool staysWhole = data && sharesLists(*data);
-  if (!isComposed && !staysWhole)
+  bool isWhole = staysWhole(side.name, lowering, Schedule().openingStates);
+  if (!isComposed && !isWhole)
     return withChoiceAtStart(lowering.networkNamed(side.name), lowering.theBudget());
-  LoweredLts whole = staysWhole ? behaviorOfSide(side) : lowering.lts(*definition);
+  LoweredLts whole = isWhole ? behaviorOfSide(side) : lowering.lts(*definition);
   if (!whole)
     return whole.failure();
   return networkOfOne(whole);

@@ -32,7 +32,6 @@
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/SharedLists.h"
 #include "tenon/Lower/StepArguments.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -143,7 +142,7 @@ void Review::warnOfUnasked(const Question &question, Answer *result) {
 static bool hasLargeParts(StringRef system, Lowering &lowering) {
   constexpr uint64_t FewTransitions = 10'000;
   const SystemModel *data = lowering.theModel().findSystem(system);
-  return data && whyInfinite(*data).empty() && (sharesLists(*data) || !lowering.hasSmallParts(*data, FewTransitions));
+  return data && whyInfinite(*data).empty() && !lowering.hasSmallParts(*data, FewTransitions);
 }
 
 /// Formulas and progress tests have no alphabet of their own; LivenessReview.cpp looks at their actions.
