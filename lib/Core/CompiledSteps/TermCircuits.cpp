@@ -143,11 +143,30 @@ Circuit::Number TermCircuits::bind(Term binder) {
   return circuit.numberOf(std::move(cases));
 }
 
+/// The position behind those that a copy writes. Its count is mostly an end minus its start. Gates would not see that
+/// the start cancels out, and the solver would have to show that the copy stays within its array.
+Circuit::Number TermCircuits::endOf(const CopyParts &copy) {
+  auto summandsOf = [](const Term &term) { return term->op() == TermOp::Add ? term->operands() : ArrayRef(term); };
+  SmallVector<Term, 4> summands(summandsOf(copy.count));
+  for (Term part : summandsOf(copy.at)) {
+    auto *opposite =
+        find_if(summands, [&](Term other) { return other->op() == TermOp::Negate && other->operand(0) == part; });
+    if (opposite == summands.end())
+      summands.push_back(part);
+    else
+      summands.erase(opposite);
+  }
+  SmallVector<Number, 4> numbers;
+  for (Term summand : summands)
+    numbers.push_back(of(summand));
+  return sum(numbers, Sort::integer());
+}
+
 Circuit::Number TermCircuits::copied(const CopyParts &copy, int64_t element) {
   auto add = [&](Number a, Number b) { return circuit.apply(TermOp::Add, Sort::integer(), a, b); };
   Number position = circuit.constant(element), at = of(copy.at);
   Circuit::Wire isCopied =
-      circuit.all({Circuit::negated(circuit.less(position, at)), circuit.less(position, add(at, of(copy.count)))});
+      circuit.all({Circuit::negated(circuit.less(position, at)), circuit.less(position, endOf(copy))});
   Number fresh = isCopied == 0 ? 0 : select(copy.source, add(position, of(copy.shift)));
   return circuit.choose(isCopied, fresh, isCopied == 1 ? 0 : of(copy.array, element));
 }

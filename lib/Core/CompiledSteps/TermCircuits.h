@@ -43,6 +43,7 @@ private:
   Number select(Term array, Number index);
   Number withIndex(Term index, int64_t value, llvm::function_ref<Number()> compute);
   Number bind(Term binder);
+  Number endOf(const CopyParts &copy);
   Number copied(const CopyParts &copy, int64_t element);
   Number run(Term loop);
   using KnownArrays = llvm::DenseMap<Term, std::vector<Number>>;
