@@ -12,6 +12,7 @@
 #include "tenon/Core/Program/Term.h"
 #include "tenon/Support/LabelTable.h"
 
+#include "llvm/ADT/DenseMap.h"
 #include "llvm/Support/SMLoc.h"
 
 #include "tenon/IR/Code/Forward.h"
