@@ -2,11 +2,10 @@
 
 #include "Bench.h"
 #include "Methods.h"
+#include "SourceFolder.h"
 
 #include "tenon/Check/Goals/Checker.h"
 #include "tenon/Front/Sema/Frontend.h"
-
-#include "llvm/Support/FileSystem.h"
 
 #include <cstdio>
 
@@ -159,12 +158,12 @@ void printFamilies(const std::string &folder) {
           printRow(family.file, folder + "/" + family.file + ".lts", n, method);
 }
 
-void printNWay(const std::string &folder, bool hasFolder) {
+void printNWay(const std::string &folder) {
   std::printf(
       "\nEach component a side of its own; |A|: states, and how many assumptions. The ring's stations must not\n"
       "be in at a time: two of them, or any two.\n\n");
   printHead();
-  for (unsigned n = 4; n <= 12 && hasFolder; ++n)
+  for (unsigned n = 4; n <= 12; ++n)
     for (const Method &method : {Direct, NWay})
       printRow("client_server", folder + "/client_server.lts", n, method);
   for (auto [family, property] : {std::pair("ring, two", "TWO"), std::pair("ring, any", "ANY")})
@@ -175,13 +174,9 @@ void printNWay(const std::string &folder, bool hasFolder) {
 }
 
 void printAssumptions() {
-  std::string folder = corpusFolder() + "/acr";
-  bool hasFolder = llvm::sys::fs::is_directory(folder);
-  if (hasFolder)
-    printFamilies(folder);
-  else
-    std::printf("Families of models are skipped: set TENON_CORPUS\n\n");
-  printNWay(folder, hasFolder);
+  std::string folder = test::sourceFolder() + "/test/bench/Inputs/circular";
+  printFamilies(folder);
+  printNWay(folder);
   std::printf("\n");
 }
 

@@ -1,9 +1,6 @@
 //===- AcrCorpusTest.cpp - Known optima of four families ------------------===//
-//
-// The models are in the folder `acr` of the corpus that the environment variable TENON_CORPUS names; the tests are
-// skipped where there is none.
-//
-//===----------------------------------------------------------------------===//
+
+#include "SourceFolder.h"
 
 #include "tenon/Core/Lts/Transform.h"
 #include "tenon/Core/Search/Compose.h"
@@ -16,7 +13,6 @@
 
 #include <gtest/gtest.h>
 
-#include <cstdlib>
 #include <regex>
 
 using namespace tenon;
@@ -29,8 +25,8 @@ struct Sides {
 };
 
 std::optional<std::string> readModel(const std::string &name, unsigned scale) {
-  const char *root = std::getenv("TENON_CORPUS");
-  auto buffer = llvm::MemoryBuffer::getFile(std::string(root ? root : "") + "/acr/" + name + ".lts");
+  auto buffer =
+      llvm::MemoryBuffer::getFile(tenon::test::sourceFolder() + "/test/bench/Inputs/circular/" + name + ".lts");
   if (!buffer)
     return std::nullopt;
   return std::regex_replace((*buffer)->getBuffer().str(), std::regex("const N = [0-9]+"),
@@ -80,8 +76,7 @@ class AcrCorpus : public testing::TestWithParam<Case> {};
 TEST_P(AcrCorpus, SmallestAssumption) {
   auto [family, scale, coversM1, optimum] = GetParam();
   std::optional<std::string> text = readModel(family, scale);
-  if (!text)
-    GTEST_SKIP() << "no acr/" << family << ".lts in the folder that TENON_CORPUS names";
+  ASSERT_TRUE(text.has_value());
   Sides sides = lower(*text);
   ASSERT_TRUE(sides.m1 && sides.m2 && sides.property);
   ASSERT_TRUE(sides.property->hasError());
