@@ -52,8 +52,11 @@ endforeach()
 
 # Every example states what it shows as goals with their expected verdicts, so that it is its own test.
 if(TARGET tenon)
-  file(GLOB examples CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/examples/*.fsp)
+  file(GLOB examples CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/examples/*.fsp ${PROJECT_SOURCE_DIR}/examples/papers/*.fsp)
   foreach(example ${examples})
+    if(IS_SYMLINK ${example})
+      continue()
+    endif()
     cmake_path(GET example STEM name)
     add_test(NAME example.${name} COMMAND tenon check ${example})
     set_tests_properties(example.${name} PROPERTIES ENVIRONMENT "${TENON_TEST_ENVIRONMENT}" TIMEOUT 60)

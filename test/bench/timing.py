@@ -4,6 +4,7 @@ import dataclasses
 import os
 import pathlib
 import subprocess
+from typing import IO
 
 
 @dataclasses.dataclass
@@ -14,9 +15,9 @@ class Timed:
     mib: float
 
 
-def timed(command: list[str | pathlib.Path], folder: str | pathlib.Path = ".") -> Timed:
+def timed(command: list[str | pathlib.Path], folder: str | pathlib.Path = ".", errors: IO[str] | None = None) -> Timed:
     """Runs a command in a folder. The time includes the processes that the command has waited for."""
-    with subprocess.Popen(command, cwd=folder, stdout=subprocess.PIPE, text=True) as process:
+    with subprocess.Popen(command, cwd=folder, stdout=subprocess.PIPE, stderr=errors, text=True) as process:
         output = process.stdout.read()
         _, status, usage = os.wait4(process.pid, 0)
     return Timed(os.waitstatus_to_exitcode(status), output, usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024)

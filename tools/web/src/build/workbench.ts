@@ -21,7 +21,7 @@ function bundle(entry: string): { code: string; packages: string[] } {
 }
 
 function examples(): Assets['examples'] {
-  const files = filesIn('examples');
+  const files = ['examples', 'examples/papers'].flatMap(filesIn);
   return files.filter(({ name }) => name.endsWith('.fsp')).map((file) => withIncluded(file, files));
 }
 
