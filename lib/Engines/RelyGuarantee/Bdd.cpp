@@ -2,6 +2,9 @@
 
 #include "Bdd.h"
 
+#include "tenon/Support/ExpensiveChecks.h"
+
+#include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/STLExtras.h"
 
@@ -21,9 +24,14 @@ static size_t mixed(uint64_t a, uint64_t b) {
   return hash >> 32;
 }
 
+/// A dead node is often needed again, so a small table keeps all. The tests collect early, to show a missing handle.
+static size_t fewestNodesToCollect() {
+  return hasExpensiveChecks() ? 1 << 10 : 3 << 17;
+}
+
 BddTable::BddTable(const Budget &budget)
-    : budget(budget), nodes{{LevelOfConstants, 0, 0}, {LevelOfConstants, 1, 1}}, slots(FirstSlots),
-      results(FirstSlots / SlotsPerResult) {}
+    : budget(budget), nodes{{LevelOfConstants, 0, 0}, {LevelOfConstants, 1, 1}}, handles(2),
+      nextCollection(fewestNodesToCollect()), slots(FirstSlots), results(FirstSlots / SlotsPerResult) {}
 
 bool BddTable::spend(Work work) {
   unreported += work;
@@ -41,13 +49,52 @@ BddTable::Id &BddTable::slotOf(const Node &node) {
   }
 }
 
-void BddTable::grow() {
-  size_t count = 2 * slots.size();
-  if (count > MostSlots || !budget.allows(count * (sizeof(Id) + sizeof(Node) / 2 + sizeof(Result) / SlotsPerResult)))
-    return stop(Budget::Limit::Memory);
+void BddTable::fillSlots(size_t count) {
   slots.assign(count, 0);
   for (Id id = 2; id < nodes.size(); ++id)
-    slotOf(nodes[id]) = id;
+    if (nodes[id].low != nodes[id].high)
+      slotOf(nodes[id]) = id;
+}
+
+void BddTable::collectGarbage() {
+  BitVector isLive(nodes.size());
+  isLive.set(0, 2);
+  SmallVector<Id> pending;
+  for (Id id = 2; id < nodes.size(); ++id)
+    if (handles[id] > 0)
+      pending.push_back(id);
+  while (!pending.empty())
+    if (Id id = pending.pop_back_val(); !isLive[id]) {
+      isLive.set(id);
+      pending.append({nodes[id].low, nodes[id].high});
+    }
+  freed.clear();
+  for (Id id = nodes.size(); id-- > 0;)
+    if (!isLive[id]) {
+      nodes[id] = {};
+      freed.push_back(id);
+    }
+  fillSlots(slots.size());
+  for (Result &known : results)
+    if (!isLive[known.call.a] || !isLive[known.call.b] || !isLive[known.call.c] || !isLive[known.node])
+      known = {};
+  // A collection passes the whole table, so a fixed share of that has to fill up before the next one.
+  nextCollection = std::max({fewestNodesToCollect(), 2 * nodesInUse(), slots.size() / 8 * 3});
+}
+
+Bdd BddTable::finish(Id result) {
+  Bdd handle(this, result);
+  if (nodesInUse() >= nextCollection)
+    collectGarbage();
+  return handle;
+}
+
+void BddTable::grow() {
+  size_t count = 2 * slots.size();
+  if (count > MostSlots ||
+      !budget.allows(count * (sizeof(Id) + (sizeof(Node) + sizeof(uint32_t)) / 2 + sizeof(Result) / SlotsPerResult)))
+    return stop(Budget::Limit::Memory);
+  fillSlots(count);
   for (const Result &known : std::exchange(results, std::vector<Result>(count / SlotsPerResult)))
     resultOf(known.call) = known;
 }
@@ -55,13 +102,20 @@ void BddTable::grow() {
 BddTable::Id BddTable::make(Level level, Id low, Id high) {
   if (low == high || isSpent())
     return low;
-  if (2 * nodes.size() >= slots.size())
+  if (2 * nodesInUse() >= slots.size())
     grow();
   Id &slot = slotOf({level, low, high});
-  if (slot == 0) {
+  if (slot != 0)
+    return slot;
+  if (freed.empty()) {
     slot = nodes.size();
-    nodes.push_back({level, low, high});
+    nodes.emplace_back();
+    handles.push_back(0);
+  } else {
+    slot = freed.back();
+    freed.pop_back();
   }
+  nodes[slot] = {level, low, high};
   return slot;
 }
 
@@ -98,6 +152,19 @@ BddTable::Id BddTable::choose(Id condition, Id then, Id otherwise) {
   Id low = choose(branch(condition, top, false), branch(then, top, false), branch(otherwise, top, false));
   Id high = choose(branch(condition, top, true), branch(then, top, true), branch(otherwise, top, true));
   return remember(call, make(top, low, high));
+}
+
+bool BddTable::meets(Id a, Id b) {
+  if (a <= 1 || b <= 1 || a == b)
+    return a != 0 && b != 0;
+  Call call{Operation::Meets, a, b, 0};
+  if (const Result &known = resultOf(call); known.call == call)
+    return known.node;
+  if (!spend(WorkOfCall))
+    return false;
+  Level top = std::min(nodes[a].level, nodes[b].level);
+  return remember(call, meets(branch(a, top, false), branch(b, top, false)) ||
+                            meets(branch(a, top, true), branch(b, top, true)));
 }
 
 BddTable::Id BddTable::forget(Id bits, Id a, Id b) {
@@ -153,22 +220,36 @@ BddTable::Id BddTable::shift(Id node, Row row) {
   return remember(call, make((top.level & ~Level(After)) | row, low, high));
 }
 
-Bdd Bdd::choose(Bdd then, Bdd otherwise) const {
-  if (node <= 1)
+Bdd::Bdd(BddTable *owner, uint32_t node) : table(node > 1 ? owner : nullptr), node(node) {
+  if (table)
+    ++table->handles[node];
+}
+
+Bdd::~Bdd() {
+  if (table)
+    --table->handles[node];
+}
+
+bool Bdd::meets(const Bdd &other) const {
+  return table ? table->meets(node, other.node) : isTrue() && !other.isFalse();
+}
+
+Bdd Bdd::choose(const Bdd &then, const Bdd &otherwise) const {
+  if (!table)
     return isTrue() ? then : otherwise;
-  return {table, table->choose(node, then.node, otherwise.node)};
+  return table->finish(table->choose(node, then.node, otherwise.node));
 }
 
-Bdd Bdd::forget(Bdd bits, Bdd other) const {
-  return bits.table ? Bdd(bits.table, bits.table->forget(bits.node, node, other.node)) : *this & other;
+Bdd Bdd::forget(const Bdd &bits, const Bdd &other) const {
+  return bits.table ? bits.table->finish(bits.table->forget(bits.node, node, other.node)) : *this & other;
 }
 
-Bdd Bdd::simplifiedWithin(Bdd care) const {
-  return table ? Bdd(table, table->simplify(node, care.node)) : *this;
+Bdd Bdd::simplifiedWithin(const Bdd &care) const {
+  return table ? table->finish(table->simplify(node, care.node)) : *this;
 }
 
 Bdd Bdd::in(Row row) const {
-  return table ? Bdd(table, table->shift(node, row)) : *this;
+  return table ? table->finish(table->shift(node, row)) : *this;
 }
 
 APInt Bdd::count(unsigned bits) const {
@@ -183,10 +264,10 @@ APInt Bdd::count(unsigned bits) const {
 }
 
 Bdd allOf(std::vector<Bdd> parts) {
-  auto topOf = [](Bdd part) { return part.table ? part.table->nodes[part.node].level : LevelOfConstants; };
-  stable_sort(parts, [&](Bdd a, Bdd b) { return topOf(a) > topOf(b); });
+  auto topOf = [](const Bdd &part) { return part.table ? part.table->nodes[part.node].level : LevelOfConstants; };
+  stable_sort(parts, [&](const Bdd &a, const Bdd &b) { return topOf(a) > topOf(b); });
   Bdd all = Bdd::of(true);
-  for (Bdd part : parts)
+  for (const Bdd &part : parts)
     all = part & all;
   return all;
 }

@@ -13,6 +13,7 @@
 #include "llvm/ADT/APInt.h"
 #include "llvm/ADT/ArrayRef.h"
 
+#include <utility>
 #include <vector>
 
 namespace tenon::rely {
@@ -24,42 +25,52 @@ enum Row : uint8_t { Before, After };
 
 class BddTable;
 
-/// A Boolean function. Two are equal if they are the same function. The constants belong to no table.
+/// A Boolean function. Two are equal if they are the same function. The constants belong to no table. Any other
+/// function keeps its nodes alive, and must not outlive its table.
 class Bdd {
 public:
   Bdd() = default;
+  Bdd(const Bdd &other) : Bdd(other.table, other.node) {}
+  Bdd(Bdd &&other) noexcept : table(std::exchange(other.table, nullptr)), node(std::exchange(other.node, 0)) {}
+  Bdd &operator=(Bdd other) noexcept {
+    std::swap(table, other.table);
+    std::swap(node, other.node);
+    return *this;
+  }
+  ~Bdd();
+
   static Bdd of(bool value) { return {nullptr, value}; }
   bool isFalse() const { return node == 0; }
   bool isTrue() const { return node == 1; }
-  bool meets(Bdd other) const { return !(*this & other).isFalse(); }
+  bool meets(const Bdd &other) const;
 
   /// `then` where this holds, and `otherwise` elsewhere.
-  Bdd choose(Bdd then, Bdd otherwise) const;
-  Bdd implies(Bdd other) const { return choose(other, of(true)); }
-  Bdd iff(Bdd other) const { return choose(other, ~other); }
-  Bdd without(Bdd other) const { return other.choose(of(false), *this); }
+  Bdd choose(const Bdd &then, const Bdd &otherwise) const;
+  Bdd implies(const Bdd &other) const { return choose(other, of(true)); }
+  Bdd iff(const Bdd &other) const { return choose(other, ~other); }
+  Bdd without(const Bdd &other) const { return other.choose(of(false), *this); }
   /// Quantifies the bits of the conjunction `bits` existentially, in the conjunction of this and `other`.
-  Bdd forget(Bdd bits, Bdd other = of(true)) const;
+  Bdd forget(const Bdd &bits, const Bdd &other = of(true)) const;
   /// A function that is mostly smaller, and equal to this one where `care` holds. It is the operator "restrict" of
   /// Coudert and Madre ("A unified framework for the formal verification of sequential circuits", 1990).
-  Bdd simplifiedWithin(Bdd care) const;
+  Bdd simplifiedWithin(const Bdd &care) const;
   /// The same function of the bits in another row. It may have only one row of each bit.
   Bdd in(Row row) const;
   /// How many values of so many bits, among which are all of its own, make it true.
   llvm::APInt count(unsigned bits) const;
 
   Bdd operator~() const { return choose(of(false), of(true)); }
-  Bdd operator&(Bdd other) const { return choose(other, of(false)); }
-  Bdd operator|(Bdd other) const { return choose(of(true), other); }
-  Bdd operator^(Bdd other) const { return choose(~other, other); }
-  Bdd &operator&=(Bdd other) { return *this = *this & other; }
-  Bdd &operator|=(Bdd other) { return *this = *this | other; }
+  Bdd operator&(const Bdd &other) const { return choose(other, of(false)); }
+  Bdd operator|(const Bdd &other) const { return choose(of(true), other); }
+  Bdd operator^(const Bdd &other) const { return choose(~other, other); }
+  Bdd &operator&=(const Bdd &other) { return *this = *this & other; }
+  Bdd &operator|=(const Bdd &other) { return *this = *this | other; }
   bool operator==(const Bdd &other) const { return node == other.node; }
 
 private:
   friend class BddTable;
   friend Bdd allOf(std::vector<Bdd> parts);
-  Bdd(BddTable *table, uint32_t node) : table(table), node(node) {}
+  Bdd(BddTable *owner, uint32_t node);
 
   BddTable *table = nullptr;
   uint32_t node = 0;
@@ -68,8 +79,8 @@ private:
 /// The conjunction. It is made from the last level up, which takes linear time if the parts do not overlap.
 Bdd allOf(std::vector<Bdd> parts);
 
-/// Owns the nodes, and frees none before its own end. Once the budget has ended, all operations return at once, and
-/// their results mean nothing.
+/// Owns the nodes, and frees those that no Bdd leads to between two operations. Once the budget has ended, all
+/// operations return at once, and their results mean nothing.
 class BddTable {
 public:
   explicit BddTable(const Budget &budget);
@@ -91,7 +102,7 @@ private:
     Level level;
     Id low, high;
   };
-  enum class Operation : uint32_t { None, Choose, Forget, Simplify, Shift };
+  enum class Operation : uint32_t { None, Choose, Meets, Forget, Simplify, Shift };
   struct Call {
     Operation operation = Operation::None;
     Id a = 0, b = 0, c = 0;
@@ -104,12 +115,18 @@ private:
 
   Id make(Level level, Id low, Id high);
   Id &slotOf(const Node &node);
+  void fillSlots(size_t count);
   void grow();
+  size_t nodesInUse() const { return nodes.size() - freed.size(); }
+  /// The handle of an operation's result. No other Id is in use then, so this may collect garbage.
+  Bdd finish(Id result);
+  void collectGarbage();
   Result &resultOf(const Call &call);
   Id remember(const Call &call, Id node);
   Id branch(Id node, Level level, bool value) const;
 
   Id choose(Id condition, Id then, Id otherwise);
+  bool meets(Id a, Id b);
   Id forget(Id bits, Id a, Id b);
   Id simplify(Id node, Id care);
   Id shift(Id node, Row row);
@@ -118,6 +135,9 @@ private:
   Budget::Limit reached = Budget::Limit::None;
   Work unreported = 0;
   std::vector<Node> nodes;
+  std::vector<uint32_t> handles; ///< How many objects of the class Bdd name each node.
+  std::vector<Id> freed;         ///< Both branches of these nodes are 0.
+  size_t nextCollection;         ///< It takes place once so many nodes are in use.
   std::vector<Id> slots;
   std::vector<Result> results; ///< A later call takes the place of an earlier one.
 };

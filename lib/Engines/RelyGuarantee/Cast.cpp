@@ -8,6 +8,7 @@
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Front/Sema/ContractScope.h"
+#include "tenon/Lower/ClauseTerms.h"
 #include "tenon/Lower/SystemParts.h"
 
 #include <set>
@@ -117,6 +118,37 @@ static void assignRoles(Cast &cast, const SystemModel &system) {
   }
 }
 
+static void lowerClauses(Cast &cast, const Subject &subject, Context &context) {
+  for (const Goal *goal : subject.contracts)
+    for (const ContractModel::Condition &clause : goal->contract->conditions) {
+      ir::ExprRef bound = bindClause(clause, subject.arguments, subject.system, context.lowering.theDiagnostics());
+      Lowered<Term> term = bound ? clauseTerm(*bound, subject.system, cast.programs, context.lowering) : std::nullopt;
+      if (!term)
+        return context.fail(term.failure());
+      cast.clauses.push_back({goal, &clause, *term});
+    }
+}
+
+std::vector<Term> termsOfConditions(const Cast &cast) {
+  std::vector<Term> terms;
+  append_range(terms, map_range(cast.clauses, std::mem_fn(&LoweredClause::term)));
+  if (cast.invariant)
+    for (const ProgramTransition &test : cast.invariant->program.transitions) {
+      append_range(terms, test.action.terms());
+      if (test.breach)
+        terms.push_back(test.breach);
+    }
+  return terms;
+}
+
+std::set<VariableId> variablesInConditions(const Cast &cast) {
+  std::set<VariableId> variables;
+  for (Term term : termsOfConditions(cast))
+    for (VariableId id : variablesOf(term))
+      variables.insert(id % cast.programs.variables.size());
+  return variables;
+}
+
 static void lowerInto(Cast &cast, Subject &subject, Context &context) {
   SystemModel &system = subject.system;
   if (std::string why = whyDeclined(featuresOf(system), FeaturesOfPremises); !why.empty())
@@ -142,6 +174,7 @@ static void lowerInto(Cast &cast, Subject &subject, Context &context) {
     if (LoweredInPlace watched = watchGoal(cast.programs, system, *subject.question, context.lowering); !watched)
       return context.fail(watched.failure());
   checkJointSteps(cast, subject, context);
+  lowerClauses(cast, subject, context);
 }
 
 static bool picksValues(const Program &program) {

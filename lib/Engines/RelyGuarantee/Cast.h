@@ -32,10 +32,18 @@ struct ThreadChanges {
   std::vector<uint32_t> started, joined;
 };
 
+/// A condition of the subject's contracts, over the rows of Sema/ContractScope.h.
+struct LoweredClause {
+  const Goal *contract;
+  const ContractModel::Condition *written;
+  Term term;
+};
+
 /// The subject as programs. The leaves of each copy only do its actions, in any way that its guarantees allow. The last
 /// program has no steps, and stands for the environment in runs.
 struct Cast {
   ProgramSystem programs;
+  std::vector<LoweredClause> clauses;
   std::vector<VariableRole> roles;
   std::vector<VariableId> locals;         ///< The own variables that no clause or goal can name.
   std::vector<VariableId> firstVariables; ///< By leaf.
@@ -48,6 +56,11 @@ struct Cast {
   bool isClosed = false;   ///< It is the system of a goal, so nobody answers for what the environment sends.
   bool passesInts = false; ///< Some message, call or label of a step has a number without a range.
 };
+
+/// The terms of the clauses and of the invariant.
+std::vector<Term> termsOfConditions(const Cast &cast);
+/// The variables that these read, in any row.
+std::set<VariableId> variablesInConditions(const Cast &cast);
 
 /// Lowers a subject, whose system gets the variables that the clauses need. The result is of no use if the context has
 /// stopped.

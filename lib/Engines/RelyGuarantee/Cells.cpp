@@ -74,40 +74,71 @@ static std::pair<DynamicAPInt, DynamicAPInt> boundsOf(const ProgramVariable &var
   return {DynamicAPInt(0), powerOfTwo(sort.kind == SortKind::Bits ? sort.width : 1) - 1};
 }
 
-/// Short scalars come first, since they steer the rest. Long numbers have their digits interleaved, or else a
-/// comparison of two would need a node for each value. Arrays come last, with elements at like positions side by side.
-/// Aloof variables stand before all others, so that states which differ only in these have the rest in common.
-static Level levelOf(uint64_t cell, unsigned digit, unsigned digits, uint64_t element, uint64_t length, bool isAloof) {
-  constexpr unsigned ShortScalar = 4, ShortElement = 8;
-  constexpr unsigned DigitField = 13, CellField = 25, GroupField = 21;
-  uint64_t fromTop = (uint64_t(1) << DigitField) - 1 - digit, zone = 0, group = 0;
-  if (digits > (length == 0 ? ShortScalar : ShortElement)) {
-    zone = 1;
-    group = fromTop;
-  } else if (length > 0) {
-    zone = 2;
-    group = (element << GroupField) / length;
-  }
-  zone += isAloof ? 0 : 3;
-  return (((zone << GroupField | group) << CellField | cell) << DigitField | fromTop) << 1;
+constexpr unsigned DigitsOfShort = 4;
+
+/// A condition on each element by itself takes 2^length nodes by digits, and one between two elements takes 2^digits
+/// nodes by elements.
+Layout layoutOf(unsigned digits, uint64_t length) {
+  constexpr unsigned MostDigitsOfElement = 12;
+  if (digits <= DigitsOfShort)
+    return length > 1 ? Layout::ByElements : Layout::Short;
+  return length > digits && digits <= MostDigitsOfElement ? Layout::ByElements : Layout::ByDigits;
 }
 
-CellList Cells::of(const ProgramVariable &variable, bool isAloof) {
+static Level levelOf(const Placement &placement, uint64_t cell, unsigned digit, unsigned digits, uint64_t element,
+                     uint64_t length) {
+  constexpr unsigned Field = 13, LastField = 63 - Placement::BlockBits - 2 * Field;
+  bool isShort = digits <= DigitsOfShort;
+  uint64_t major = ((placement.share * length + element) << Field) / (placement.shares * length);
+  uint64_t minor = isShort ? 0 : (uint64_t(1) << Field) - 1 - digit;
+  if (placement.layout == Layout::ByDigits)
+    std::swap(major, minor);
+  uint64_t last = cell * DigitsOfShort + (isShort ? digits - 1 - digit : 0);
+  return (((uint64_t(placement.block) << Field | major) << Field | minor) << LastField | last) << 1;
+}
+
+std::string Cells::keyOf(const ProgramVariable &variable) const {
   auto [low, high] = boundsOf(variable, digitsOfInt);
-  hasInts |= lacksRange(variable);
   std::string key;
   raw_string_ostream(key) << variable.name << ' ' << variable.isShared << ' ' << variable.sort.length << ' ' << low
                           << ' ' << high;
-  std::vector<Cell> &cells = known[key];
-  for (uint64_t element = cells.size(); element < std::max<uint64_t>(variable.sort.length, 1); ++element, ++count) {
+  return key;
+}
+
+unsigned Cells::digitsOf(const ProgramVariable &variable) const {
+  auto [low, high] = boundsOf(variable, digitsOfInt);
+  return std::max(Word(low).width(), Word(high).width()) - (low >= 0);
+}
+
+void Cells::place(const ProgramVariable &variable, Placement placement) {
+  if (known.try_emplace(keyOf(variable), Entry{placement, count}).second)
+    count += std::max<uint64_t>(variable.sort.length, 1);
+}
+
+std::optional<Placement> Cells::placementOf(const ProgramVariable &variable) const {
+  auto entry = known.find(keyOf(variable));
+  return entry == known.end() ? std::nullopt : std::optional(entry->second.placement);
+}
+
+CellList Cells::of(const ProgramVariable &variable) {
+  hasInts |= lacksRange(variable);
+  uint64_t length = std::max<uint64_t>(variable.sort.length, 1);
+  std::string key = keyOf(variable);
+  if (!known.contains(key)) {
+    Layout layout = layoutOf(digitsOf(variable), length);
+    place(variable, {blocksOfInputs[layout], layout});
+  }
+  auto &[placement, firstNumber, cells] = known.at(key);
+  for (uint64_t element = cells.size(); element < length; ++element) {
+    auto [low, high] = boundsOf(variable, digitsOfInt);
     Cell &cell = cells.emplace_back();
     cell.low = Word(low);
     cell.high = Word(high);
-    cell.bitCount = std::max(cell.low.width(), cell.high.width()) - (low >= 0);
+    cell.bitCount = digitsOf(variable);
     for (Row row : {Before, After}) {
       std::vector<Bdd> digits(cell.bitCount);
       for (unsigned i = 0; i < cell.bitCount; ++i)
-        digits[i] = table.bit(levelOf(count, i, cell.bitCount, element, variable.sort.length, isAloof) | row);
+        digits[i] = table.bit(levelOf(placement, firstNumber + element, i, cell.bitCount, element, length) | row);
       cell.bits[row] = allOf(digits);
       if (low >= 0)
         digits.emplace_back();

@@ -40,20 +40,54 @@ Bdd oneStepOf(Bdd steps, llvm::ArrayRef<const Cell *> cells);
 /// Whether a variable holds numbers of the type `int` without a range.
 bool lacksRange(const ProgramVariable &variable);
 
+/// How the bits of the variables in one block of the order are mixed.
+enum class Layout : uint8_t {
+  Short,      ///< The bits of a scalar stand together.
+  ByDigits,   ///< Like digits stand side by side, or else a comparison would need a node for each value.
+  ByElements, ///< The elements at like positions of arrays stand side by side.
+};
+/// The layout for so many scalars with so many digits.
+Layout layoutOf(unsigned digits, uint64_t length);
+
+/// Where the bits of a variable stand in the order.
+struct Placement {
+  static constexpr unsigned BlockBits = 11;
+  uint32_t block = 0;
+  Layout layout = Layout::Short;
+  uint32_t share = 0, shares = 1; ///< It counts as this one of so many equal parts of an array.
+};
+
 /// Gives out the cells of all premises of a proof. Variables with the same name and type get the same ones, so the
 /// diagrams of two premises can be compared.
 class Cells {
 public:
   Cells(BddTable &table, unsigned digitsOfInt) : digitsOfInt(digitsOfInt), table(table) {}
-  /// A cell for each element. The first call says whether the variable has nothing to do with the shared ones.
-  CellList of(const ProgramVariable &variable, bool isAloof = false);
+  /// A cell for each element. A variable that has not been placed stands with the inputs.
+  CellList of(const ProgramVariable &variable);
+  /// Two variables have the same cells if they have the same key.
+  std::string keyOf(const ProgramVariable &variable) const;
+  unsigned digitsOf(const ProgramVariable &variable) const;
 
+  /// Only the first call for a variable counts. Within a block, it comes behind those that were placed earlier.
+  void place(const ProgramVariable &variable, Placement placement);
+  std::optional<Placement> placementOf(const ProgramVariable &variable) const;
+  /// A block in front of all that were given out so far. Once none is left, it is the foremost again.
+  uint32_t newBlock() { return firstBlock -= firstBlock > 0; }
+
+  std::map<Layout, uint32_t> blocksOfInputs;
   const unsigned digitsOfInt; ///< An `int` without a range gets the values from -2^this to 2^this - 1.
   bool hasInts = false;
 
 private:
+  struct Entry {
+    Placement placement;
+    uint64_t firstNumber = 0;
+    std::vector<Cell> cells = {}; ///< They are made at their first use.
+  };
+
   BddTable &table;
-  std::map<std::string, std::vector<Cell>> known;
+  std::map<std::string, Entry> known;
+  uint32_t firstBlock = (1 << Placement::BlockBits) - 1;
   uint64_t count = 0;
 };
 

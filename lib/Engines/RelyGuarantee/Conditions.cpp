@@ -2,9 +2,6 @@
 
 #include "Conditions.h"
 
-#include "tenon/Front/Sema/ContractScope.h"
-#include "tenon/Lower/ClauseTerms.h"
-
 using namespace llvm;
 
 namespace tenon::rely {
@@ -36,20 +33,13 @@ static void noteReads(Condition &condition, Term term, bool mayReadAbsent, const
   }
 }
 
-static Condition conditionOf(const ContractModel::Condition &clause, const Goal &contract, const Subject &subject,
-                             const Scene &scene, Context &context) {
-  Condition condition{clause.name.text.str(), &contract, clause.name.range};
-  ir::ExprRef bound = bindClause(clause, subject.arguments, subject.system, context.lowering.theDiagnostics());
-  Lowered<Term> term = bound ? clauseTerm(*bound, subject.system, scene.programs, context.lowering) : std::nullopt;
-  if (!term) {
-    context.fail(term.failure());
-    return condition;
-  }
-  noteReads(condition, *term, /*mayReadAbsent=*/false, scene, context);
-  if (clause.isAboutSteps)
-    condition.steps = scene.stepsOf(*term);
+static Condition conditionOf(const LoweredClause &clause, const Scene &scene, Context &context) {
+  Condition condition{clause.written->name.text.str(), clause.contract, clause.written->name.range};
+  noteReads(condition, clause.term, /*mayReadAbsent=*/false, scene, context);
+  if (clause.written->isAboutSteps)
+    condition.steps = scene.stepsOf(clause.term);
   else
-    condition.states = scene.statesOf(*term);
+    condition.states = scene.statesOf(clause.term);
   return condition;
 }
 
@@ -88,17 +78,15 @@ static Condition goalOf(const ProgramTransition &test, const Scene &scene, Conte
   return goal;
 }
 
-Conditions::Conditions(const Subject &subject, const Scene &scene, Context &context) {
+Conditions::Conditions(const Scene &scene, Context &context) {
   const Cast &cast = scene.cast;
   if (context.hasStopped())
     return;
-  for (const Goal *goal : subject.contracts)
-    for (const ContractModel::Condition &clause : goal->contract->conditions) {
-      Condition condition = conditionOf(clause, *goal, subject, scene, context);
-      readOwnVariables |=
-          any_of(condition.reads, [&](VariableId id) { return cast.roles[id] != VariableRole::Shared; });
-      (clause.isGuarantee ? guarantees : assumptions).push_back(std::move(condition));
-    }
+  for (const LoweredClause &clause : cast.clauses) {
+    Condition condition = conditionOf(clause, scene, context);
+    readOwnVariables |= any_of(condition.reads, [&](VariableId id) { return cast.roles[id] != VariableRole::Shared; });
+    (clause.written->isGuarantee ? guarantees : assumptions).push_back(std::move(condition));
+  }
   demandPreservation(*this, cast);
   for (auto [clauses, first, copy] : zip(cast.actionClauses, cast.firstVariables, cast.copyOfLeaf))
     for (const ActionClause &clause : clauses) {

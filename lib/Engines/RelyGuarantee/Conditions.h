@@ -18,7 +18,7 @@ struct Condition {
 };
 
 struct Conditions {
-  Conditions(const Subject &subject, const Scene &scene, Context &context);
+  Conditions(const Scene &scene, Context &context);
 
   std::vector<Condition> assumptions, guarantees, goals;
   /// What the copies with these numbers assume about actions.

@@ -12,6 +12,7 @@ CellList Mutexes::add(const ProgramVariable &mutex, Cells &cells) {
   ProgramVariable ghost = mutex;
   for (CellList &list : held) {
     ghost.name += "'";
+    cells.place(ghost, *cells.placementOf(mutex));
     append_range(list, cells.of(ghost));
   }
   return ArrayRef(of(Holder::Subject)).drop_front(first);

@@ -86,6 +86,16 @@ Bdd stepsAgainst(const Premise &outer, uint32_t copy, ArrayRef<Condition> assump
       .forget(bitsOf(around.mutexes.of(Holder::Relier), Before));
 }
 
+Bdd mutexesSparedBy(const Premise &outer, uint32_t copy) {
+  const Premise &part = *outer.partOf(copy).premise;
+  const Mutexes &mutexes = outer.scene.mutexes;
+  if (TrackedCells(outer, copy).inner.empty() || part.scene.mutexes.of(Holder::Subject).empty())
+    return Bdd::of(true);
+  Bdd spared =
+      seenAs(Holder::Relier, possibleStatesOf(part), outer, copy).forget(bitsOf(mutexes.of(Holder::Relier), Before));
+  return spared.simplifiedWithin(spared.forget(bitsOf(mutexes.of(Holder::Mover), Before)));
+}
+
 Bdd startsAgainst(const Premise &part, ArrayRef<Condition> assumptions) {
   const Scene &inner = part.scene;
   CellList hidden = cellsWithout(cellsWithout(inner.all, inner.shared), inner.arguments);

@@ -21,6 +21,9 @@ Bdd stepsAgainst(const Premise &outer, uint32_t copy, llvm::ArrayRef<Condition> 
 /// The values of shared variables and arguments with which they may be false at the part's start.
 Bdd startsAgainst(const Premise &part, llvm::ArrayRef<Condition> assumptions);
 
+/// The mutexes that another mover may hold, by what the tracked variables of the copy say about its own.
+Bdd mutexesSparedBy(const Premise &outer, uint32_t copy);
+
 /// The values that the shared and the tracked variables may have once a thread has ended.
 Bdd endsOf(const Premise &outer, uint32_t copy);
 

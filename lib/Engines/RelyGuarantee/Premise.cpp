@@ -3,14 +3,23 @@
 #include "Premise.h"
 
 #include "PartViews.h"
+#include "VariableOrder.h"
 
 using namespace llvm;
 
 namespace tenon::rely {
 
-Premise::Premise(Subject given, Context &context)
-    : context(context), original(std::move(given)), subject(original), cast(castOf(subject, context)),
-      scene(cast, context), conditions(subject, scene, context),
+static std::shared_ptr<PremisePlan> orderedPlanOf(Subject subject, Context &context) {
+  auto plan = std::make_shared<PremisePlan>(std::move(subject), context);
+  if (!context.hasStopped())
+    orderVariables(*plan, context);
+  return plan;
+}
+
+Premise::Premise(Subject given, Context &context) : Premise(orderedPlanOf(std::move(given), context), context) {}
+
+Premise::Premise(std::shared_ptr<PremisePlan> ordered, Context &context)
+    : context(context), plan(std::move(ordered)), scene(cast, context), conditions(scene, context),
       exploration(scene, context, subject.mayFail(),
                   [this](const Situation &situation) { return edgesFrom(situation); }) {
   ownStart = scene.initialValuesOf(VariableRole::Own) & scene.mutexes.holdsNone(Holder::Subject) &
@@ -20,25 +29,17 @@ Premise::Premise(Subject given, Context &context)
 }
 
 void Premise::addParts() {
-  StringMap<uint32_t> known;
   singles.resize(cast.copies.size());
   ends.resize(cast.copies.size());
-  for (auto [number, copy] : enumerate(cast.copies)) {
-    std::string key = instanceName(copy.definition, copy.arguments, *context.model.labels);
-    if (copy.isSpawned) // Each thread gets its open arguments in variables of its own.
-      key += hasOpenArgument(copy.arguments, context.model) ? " " + std::to_string(number) : " spawned";
-    auto [entry, isNew] = known.try_emplace(key, parts.size());
-    if (isNew) {
-      std::optional<Subject> alone = context.hasStopped() ? std::nullopt : subjectOf(copy, subject, context.lowering);
-      if (!alone)
-        return context.fail();
-      parts.push_back({std::make_unique<Premise>(std::move(*alone), context)});
-      const Premise &added = *parts.back().premise;
-      parts.back().wrongStarts = startsAgainst(added, added.conditions.assumptions);
-    }
-    partNumbers.push_back(entry->second);
-    parts[entry->second].copies.push_back(number);
+  for (const std::shared_ptr<PremisePlan> &part : plan->parts) {
+    if (context.hasStopped())
+      return;
+    parts.push_back({std::make_unique<Premise>(part, context)});
+    const Premise &added = *parts.back().premise;
+    parts.back().wrongStarts = startsAgainst(added, added.conditions.assumptions);
   }
+  for (auto [copy, part] : enumerate(plan->partNumbers))
+    parts[part].copies.push_back(copy);
 }
 
 void Premise::prepareSteps() {
@@ -93,8 +94,11 @@ Crowd Premise::crowdOf(ArrayRef<uint32_t> running) {
     uint32_t middle = running.back() & -llvm::bit_floor(running.front() ^ running.back());
     size_t count = lower_bound(running, middle) - running.begin();
     Crowd a = crowdOf(running.take_front(count)), b = crowdOf(running.drop_front(count));
-    entry->second = {a.steps | b.steps, a.disturbances | b.disturbances,
-                     a.clashes | b.clashes | (a.steps & b.disturbances) | (b.steps & a.disturbances)};
+    a.steps &= b.spares;
+    b.steps &= a.spares;
+    Bdd clashes =
+        (a.clashes & b.spares) | (b.clashes & a.spares) | (a.steps & b.disturbances) | (b.steps & a.disturbances);
+    entry->second = {a.steps | b.steps, a.disturbances | b.disturbances, clashes, a.spares & b.spares};
   }
   return entry->second;
 }
@@ -219,7 +223,10 @@ bool Premise::checkParts() {
         ends[copy] = ends[part.copies.front()];
         continue;
       }
-      singles[copy] = {stepsOfCopy(*this, copy), stepsAgainst(*this, copy, inner.conditions.assumptions), {}};
+      singles[copy] = {stepsOfCopy(*this, copy),
+                       stepsAgainst(*this, copy, inner.conditions.assumptions),
+                       {},
+                       mutexesSparedBy(*this, copy)};
       if (cast.copies[copy].isSpawned) {
         singles[copy].steps |= nothingChanges; // A thread starts by such a step.
         ends[copy] = endsOf(*this, copy);

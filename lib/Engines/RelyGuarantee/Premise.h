@@ -14,6 +14,7 @@
 
 #include "Conditions.h"
 #include "Exploration.h"
+#include "PremisePlan.h"
 
 #include "tenon/Check/Goals/Answer.h"
 
@@ -35,13 +36,16 @@ struct Part {
 /// What some copies may do together, over the cells of the premise around them.
 struct Crowd {
   Bdd steps;
-  Bdd disturbances; ///< The steps of others that break one of their assumptions.
-  Bdd clashes;      ///< The steps of one that break an assumption of another.
+  Bdd disturbances;           ///< The steps of others that break one of their assumptions.
+  Bdd clashes;                ///< The steps of one that break an assumption of another.
+  Bdd spares = Bdd::of(true); ///< Where this holds, they need none of the mutexes that another mover holds.
 };
 
 class Premise {
 public:
   Premise(Subject given, Context &context);
+  /// The variables of the plan must have their places in the order.
+  Premise(std::shared_ptr<PremisePlan> ordered, Context &context);
   Premise(const Premise &) = delete;
   Premise &operator=(const Premise &) = delete;
 
@@ -56,15 +60,15 @@ public:
   bool covers(Bdd start) const;
   /// The values of its shared variables and arguments that a part gets if it begins in these states.
   Bdd startsOf(const Premise &part, Bdd states) const;
-  Part &partOf(uint32_t copy) { return parts[partNumbers[copy]]; }
-  const Part &partOf(uint32_t copy) const { return parts[partNumbers[copy]]; }
+  Part &partOf(uint32_t copy) { return parts[plan->partNumbers[copy]]; }
+  const Part &partOf(uint32_t copy) const { return parts[plan->partNumbers[copy]]; }
   /// The states in which an invariant may be false, by what is known of the variables of the copies.
   Bdd statesAgainst(const Condition &goal, const Situation &situation) const;
 
   Context &context;
-  const Subject original;
-  Subject subject; ///< It has the variables that the clauses need.
-  const Cast cast;
+  const std::shared_ptr<PremisePlan> plan;
+  const Subject &original = plan->original, &subject = plan->subject;
+  const Cast &cast = plan->cast;
   Scene scene;
   const Conditions conditions;
   Exploration exploration;
@@ -92,7 +96,6 @@ private:
   Edge edgeOf(const Move &move, const Situation &situation, Bdd disturbances) const;
   std::vector<Edge> edgesFrom(const Situation &situation);
 
-  std::vector<uint32_t> partNumbers; ///< By copy.
   Bdd nothingChanges, environment, wrongForAll, wrongForPrograms;
   std::map<std::vector<uint32_t>, Crowd> crowds;
   std::map<std::vector<uint32_t>, std::array<Edge, 2>> edgesOfOthers; ///< By the running copies.

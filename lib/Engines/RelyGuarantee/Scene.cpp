@@ -8,8 +8,6 @@
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Lower/StateNames.h"
 
-#include "llvm/ADT/IntEqClasses.h"
-
 using namespace llvm;
 
 namespace tenon::rely {
@@ -20,37 +18,7 @@ static Words wordsIn(ArrayRef<const Cell *> cells, Row row) {
   return words;
 }
 
-/// The variables that no chain of steps relates to one that a clause can name. The counter of a loop around `spawn` is
-/// one.
-static std::vector<VariableId> aloofVariablesOf(const Cast &cast) {
-  auto named = static_cast<VariableId>(cast.roles.size());
-  IntEqClasses related(named + 1);
-  for (VariableId id = 0; id < named; ++id)
-    if (!binary_search(cast.locals, id) &&
-        !(cast.programs.variables[id].linksThreads && cast.roles[id] != VariableRole::Argument))
-      related.join(id, named);
-  for (const Program &program : cast.programs.components)
-    for (const ProgramTransition &transition : program.transitions) {
-      const ProgramAction &action = transition.action;
-      std::vector<VariableId> used = action.variablesRead();
-      for (const ProgramAction::Store &store : action.stores)
-        if (!isConstant(store.value))
-          used.push_back(store.variable);
-      if (!action.inputs.empty() || !action.choices.empty())
-        used.push_back(named);
-      for (VariableId id : used)
-        related.join(id, used.front());
-    }
-  std::vector<VariableId> aloof;
-  for (VariableId id = 0; id < named; ++id)
-    if (cast.roles[id] == VariableRole::Own && related.findLeader(id) != related.findLeader(named))
-      aloof.push_back(id);
-  return aloof;
-}
-
 Scene::Scene(const Cast &cast, Context &context) : cast(cast), context(context) {
-  for (VariableId id : aloofVariablesOf(cast))
-    context.cells.of(programs.variables[id], /*isAloof=*/true);
   std::vector<Bdd> forms;
   for (auto [id, variable, role] : enumerate(programs.variables, cast.roles)) {
     if (role == VariableRole::Absent)

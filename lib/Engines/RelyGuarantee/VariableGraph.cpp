@@ -1,0 +1,267 @@
+//===- VariableGraph.cpp - Which variables depend on each other -----------===//
+
+#include "VariableGraph.h"
+
+using namespace llvm;
+
+namespace tenon::rely {
+
+/// The variables that no chain of steps relates to one that a clause can name. The counter of a loop around `spawn` is
+/// one.
+static std::vector<VariableId> aloofVariablesOf(const Cast &cast) {
+  auto named = static_cast<VariableId>(cast.roles.size());
+  IntEqClasses related(named + 1);
+  for (VariableId id = 0; id < named; ++id)
+    if (!binary_search(cast.locals, id) &&
+        !(cast.programs.variables[id].linksThreads && cast.roles[id] != VariableRole::Argument))
+      related.join(id, named);
+  for (const Program &program : cast.programs.components)
+    for (const ProgramTransition &transition : program.transitions) {
+      const ProgramAction &action = transition.action;
+      std::vector<VariableId> used = action.variablesRead();
+      for (const ProgramAction::Store &store : action.stores)
+        if (!isConstant(store.value))
+          used.push_back(store.variable);
+      if (!action.inputs.empty() || !action.choices.empty())
+        used.push_back(named);
+      for (VariableId id : used)
+        related.join(id, used.front());
+    }
+  std::vector<VariableId> aloof;
+  for (VariableId id = 0; id < named; ++id)
+    if (cast.roles[id] == VariableRole::Own && related.findLeader(id) != related.findLeader(named))
+      aloof.push_back(id);
+  return aloof;
+}
+
+/// The variables of copies that an invariant or their own clauses read, by definition and name.
+static std::map<std::string, std::set<VariableId>> observedVariablesOf(const PremisePlan &plan) {
+  const Cast &cast = plan.cast;
+  std::set<VariableId> observed = variablesInConditions(cast);
+  for (auto [leaf, id] : plan.subject.tracked)
+    observed.insert(cast.firstVariables[leaf] + id);
+  for (auto [copy, part] : zip(cast.copies, plan.partNumbers))
+    for (VariableId id : variablesInConditions(plan.parts[part]->cast))
+      if (!copy.isGroup && plan.parts[part]->cast.roles[id] == VariableRole::Own)
+        observed.insert(cast.firstVariables[copy.leaves.front()] + id);
+  std::map<std::string, std::set<VariableId>> families;
+  for (VariableId id : observed)
+    if (uint32_t owner = cast.programs.variables[id].component; cast.copyOfLeaf[owner]) {
+      const SystemLeaf &leaf = plan.subject.system.leaves[owner];
+      families[leaf.definition + "." + leaf.component->variables[id - cast.firstVariables[owner]].name].insert(id);
+    }
+  return families;
+}
+
+namespace {
+
+class VariableGraphBuilder {
+public:
+  explicit VariableGraphBuilder(const Cells &cells) : cells(cells) {
+    for (Layout layout : {Layout::ByDigits, Layout::ByElements})
+      inputs.push_back(addVertex({"input", layout}));
+  }
+
+  VariableGraph run(const PremisePlan &plan) {
+    addPremise(plan);
+    for (const auto &[link, weight] : links)
+      addTies(link, weight);
+    // A loop can relate the elements of two arrays without a step that has both.
+    std::map<uint64_t, uint32_t> arrays;
+    for (auto [number, vertex] : enumerate(graph.vertices))
+      if (vertex.layout == Layout::ByElements)
+        graph.blocks.join(number, arrays.try_emplace(vertex.length, number).first->second);
+    graph.blocks.compress();
+    return std::move(graph);
+  }
+
+private:
+  /// A clause holds in all states, while a step only passes through some.
+  static constexpr uint64_t WeightOfStep = 1 << 12, WeightOfClause = 4 * WeightOfStep;
+  using Vertices = SmallVector<uint32_t, 4>;
+  using Naming = std::vector<std::optional<uint32_t>>; ///< The vertex of each variable of a premise.
+  struct Support {
+    Vertices all;
+    Vertices sources; ///< The digits of the term's value come from these.
+  };
+
+  uint32_t addVertex(VariableGraph::Vertex vertex) {
+    graph.vertices.push_back(std::move(vertex));
+    graph.blocks.grow(graph.vertices.size());
+    return graph.vertices.size() - 1;
+  }
+
+  void addVariables(const std::string &name, std::vector<const ProgramVariable *> variables) {
+    llvm::erase_if(variables, [&](const ProgramVariable *variable) {
+      return !vertexOfKey.try_emplace(cells.keyOf(*variable), graph.vertices.size()).second;
+    });
+    if (variables.empty())
+      return;
+    uint64_t length = variables.size() * std::max<uint64_t>(variables.front()->sort.length, 1);
+    addVertex({name, layoutOf(cells.digitsOf(*variables.front()), length), length, variables});
+  }
+
+  Naming addVertices(const PremisePlan &plan) {
+    ArrayRef<ProgramVariable> variables = plan.cast.programs.variables;
+    for (const auto &[name, ids] : observedVariablesOf(plan)) {
+      std::vector<const ProgramVariable *> family;
+      append_range(family, map_range(ids, [&](VariableId id) { return &variables[id]; }));
+      addVariables(name, std::move(family));
+    }
+    Naming vertices;
+    for (auto [variable, role] : zip(variables, plan.cast.roles)) {
+      if (role != VariableRole::Absent && role != VariableRole::Fixed)
+        addVariables(variable.name, {&variable});
+      auto known = vertexOfKey.find(cells.keyOf(variable));
+      vertices.push_back(known == vertexOfKey.end() ? std::nullopt : std::optional(known->second));
+    }
+    for (VariableId id : aloofVariablesOf(plan.cast))
+      graph.vertices[*vertices[id]].isAloof = true;
+    return vertices;
+  }
+
+  /// What ties the variables of a part also ties those of its copies in the premise around it.
+  Naming addPremise(const PremisePlan &plan) {
+    Naming outer = addVertices(plan);
+    addLinksOf(plan.cast, outer);
+    for (auto [number, part] : enumerate(plan.parts)) {
+      const ContractCopy &copy = plan.cast.copies[find(plan.partNumbers, number) - plan.partNumbers.begin()];
+      Naming inner = addPremise(*part), asCopy = inner;
+      const ComponentModel *component = plan.subject.system.leaves[copy.leaves.front()].component;
+      if (copy.isGroup || !component)
+        continue;
+      for (VariableId id = 0; id < component->variables.size(); ++id)
+        if (std::optional<uint32_t> twin = outer[plan.cast.firstVariables[copy.leaves.front()] + id];
+            twin && inner[id]) {
+          asCopy[id] = twin;
+          mix({*twin, *inner[id]}, Layout::ByDigits);
+          link({*twin, *inner[id]}, WeightOfStep);
+        }
+      if (asCopy != inner)
+        addLinksOf(part->cast, asCopy);
+    }
+    return outer;
+  }
+
+  void addLinksOf(const Cast &cast, const Naming &vertices) {
+    naming = vertices;
+    supports.clear();
+    for (Term condition : termsOfConditions(cast))
+      supportOf(condition, WeightOfClause);
+    supportOf(cast.programs.initially, WeightOfStep);
+    std::map<VariableId, Vertices> columns;
+    for (auto [id, variable] : enumerate(cast.programs.variables)) {
+      addStore({static_cast<VariableId>(id), nullptr, variable.initial});
+      if (variable.written && naming[id])
+        columns[id - variable.written->column].push_back(*naming[id]);
+    }
+    for (const Vertices &declared : make_second_range(columns))
+      link(declared, WeightOfStep);
+    for (const Program &program : cast.programs.components)
+      for (const ProgramTransition &transition : program.transitions)
+        addAction(transition.action);
+  }
+
+  void addAction(const ProgramAction &action) {
+    Vertices used;
+    for (Term term : action.terms())
+      append_range(used, supportOf(term, WeightOfStep).all);
+    for (const ProgramAction::Store &store : action.stores)
+      append_range(used, addStore(store));
+    link(used, WeightOfStep);
+    if (action.inputs.empty() && action.choices.empty() && action.sent.empty())
+      return;
+    append_range(used, inputs);
+    mix(used, Layout::ByDigits);
+    mix(used, Layout::ByElements);
+  }
+
+  Vertices addStore(const ProgramAction::Store &store) {
+    Support support = supportOf(store.value, WeightOfStep);
+    append_range(support.all, supportOf(store.index, WeightOfStep).all);
+    addVariable(store.variable, support);
+    mix(support.sources, Layout::ByDigits);
+    link(support.all, WeightOfStep);
+    return support.all;
+  }
+
+  void addVariable(VariableId id, Support &support) const {
+    if (std::optional<uint32_t> vertex =
+            id < FirstInput ? naming[declaredVariable(id) % naming.size()] : std::nullopt) {
+      support.all.push_back(*vertex);
+      support.sources.push_back(*vertex);
+    }
+  }
+
+  /// Links the variables of a term, which may be null, and those of each of its parts.
+  Support supportOf(Term term, uint64_t weight) {
+    if (!term || !term->hasVariables())
+      return {};
+    if (auto known = supports.find(term); known != supports.end())
+      return known->second;
+    Support support;
+    if (term->op() == TermOp::Variable)
+      addVariable(term->variable(), support);
+    for (auto [position, operand] : enumerate(term->operands())) {
+      Support part = supportOf(operand, weight);
+      append_range(support.all, part.all);
+      bool isIndex = position == 1 && (term->op() == TermOp::Select || term->op() == TermOp::Store);
+      if (term->op() == TermOp::Result)
+        append_range(support.sources, part.all);
+      else if (!isIndex && operand->sort().kind != SortKind::Bool)
+        append_range(support.sources, part.sources);
+    }
+    makeSet(support.all);
+    makeSet(support.sources);
+    mix(support.sources, Layout::ByDigits);
+    link(support.all, weight);
+    return supports[term] = support;
+  }
+
+  static void makeSet(Vertices &vertices) {
+    llvm::sort(vertices);
+    vertices.erase(llvm::unique(vertices), vertices.end());
+  }
+
+  /// Puts those with this layout into one block.
+  void mix(ArrayRef<uint32_t> vertices, Layout layout) {
+    std::optional<uint32_t> leader;
+    for (uint32_t vertex : vertices)
+      if (graph.vertices[vertex].layout == layout)
+        leader = graph.blocks.join(vertex, leader.value_or(vertex));
+  }
+
+  /// The same variables count once, however often they stand together.
+  void link(Vertices vertices, uint64_t weight) {
+    makeSet(vertices);
+    if (vertices.size() > 1)
+      links[vertices] = std::max(links[vertices], weight);
+  }
+
+  void addTies(ArrayRef<uint32_t> vertices, uint64_t weight) {
+    mix(vertices, Layout::ByElements);
+    uint64_t others = vertices.size() - 1, share = weight / (others * others);
+    if (share == 0)
+      return;
+    for (uint32_t a : vertices)
+      for (uint32_t b : vertices)
+        if (a != b)
+          graph.vertices[a].ties[b] += share;
+  }
+
+  const Cells &cells;
+  VariableGraph graph;
+  Vertices inputs;
+  StringMap<uint32_t> vertexOfKey;
+  std::map<Vertices, uint64_t> links;
+  Naming naming;
+  DenseMap<Term, Support> supports; ///< They belong to this naming.
+};
+
+} // namespace
+
+VariableGraph variableGraphOf(const PremisePlan &plan, const Cells &cells) {
+  return VariableGraphBuilder(cells).run(plan);
+}
+
+} // namespace tenon::rely
