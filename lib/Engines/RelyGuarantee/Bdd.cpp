@@ -18,6 +18,7 @@ namespace tenon::rely {
 constexpr Level LevelOfConstants = ~Level(0);
 constexpr Work WorkOfCall = 40;
 constexpr size_t FirstSlots = 1 << 12, MostSlots = 1 << 28, SlotsPerResult = 4;
+constexpr uint32_t IdMask = MostSlots - 1;
 
 static size_t mixed(uint64_t a, uint64_t b) {
   uint64_t hash = (a ^ (a >> 29)) * 0x9E3779B97F4A7C15 + (b ^ (b >> 31)) * 0xC2B2AE3D27D4EB4F;
@@ -40,11 +41,14 @@ bool BddTable::spend(Work work) {
   return !isSpent();
 }
 
-BddTable::Id &BddTable::slotOf(const Node &node) {
-  for (size_t hash = mixed(node.level, uint64_t(node.low) << 32 | node.high);; ++hash) {
-    Id &slot = slots[hash & (slots.size() - 1)];
-    const Node &other = nodes[slot];
-    if (slot == 0 || (other.level == node.level && other.low == node.low && other.high == node.high))
+static uint32_t hashOf(Level level, uint32_t low, uint32_t high) {
+  return mixed(level, uint64_t(low) << 32 | high);
+}
+
+uint32_t &BddTable::slotOf(const Node &node, uint32_t hash) {
+  for (size_t position = hash;; ++position) {
+    uint32_t &slot = slots[position & (slots.size() - 1)];
+    if (slot == 0 || ((slot ^ hash) <= IdMask && nodes[slot & IdMask] == node))
       return slot;
   }
 }
@@ -52,8 +56,10 @@ BddTable::Id &BddTable::slotOf(const Node &node) {
 void BddTable::fillSlots(size_t count) {
   slots.assign(count, 0);
   for (Id id = 2; id < nodes.size(); ++id)
-    if (nodes[id].low != nodes[id].high)
-      slotOf(nodes[id]) = id;
+    if (const Node &node = nodes[id]; node.low != node.high) {
+      uint32_t hash = hashOf(node.level, node.low, node.high);
+      slotOf(node, hash) = (hash & ~IdMask) | id;
+    }
 }
 
 void BddTable::collectGarbage() {
@@ -104,19 +110,19 @@ BddTable::Id BddTable::make(Level level, Id low, Id high) {
     return low;
   if (2 * nodesInUse() >= slots.size())
     grow();
-  Id &slot = slotOf({level, low, high});
+  uint32_t hash = hashOf(level, low, high), &slot = slotOf({level, low, high}, hash);
   if (slot != 0)
-    return slot;
+    return slot & IdMask;
   if (freed.empty()) {
-    slot = nodes.size();
+    freed.push_back(nodes.size());
     nodes.emplace_back();
     handles.push_back(0);
-  } else {
-    slot = freed.back();
-    freed.pop_back();
   }
-  nodes[slot] = {level, low, high};
-  return slot;
+  Id id = freed.back();
+  freed.pop_back();
+  nodes[id] = {level, low, high};
+  slot = (hash & ~IdMask) | id;
+  return id;
 }
 
 BddTable::Result &BddTable::resultOf(const Call &call) {

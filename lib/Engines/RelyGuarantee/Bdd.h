@@ -101,6 +101,7 @@ private:
   struct Node {
     Level level;
     Id low, high;
+    bool operator==(const Node &) const = default;
   };
   enum class Operation : uint32_t { None, Choose, Meets, Forget, Simplify, Shift };
   struct Call {
@@ -114,7 +115,8 @@ private:
   };
 
   Id make(Level level, Id low, Id high);
-  Id &slotOf(const Node &node);
+  /// The slot that has the node, or else the free one for it.
+  uint32_t &slotOf(const Node &node, uint32_t hash);
   void fillSlots(size_t count);
   void grow();
   size_t nodesInUse() const { return nodes.size() - freed.size(); }
@@ -138,7 +140,8 @@ private:
   std::vector<uint32_t> handles; ///< How many objects of the class Bdd name each node.
   std::vector<Id> freed;         ///< Both branches of these nodes are 0.
   size_t nextCollection;         ///< It takes place once so many nodes are in use.
-  std::vector<Id> slots;
+  /// Each has an Id, and above it some bits of the node's hash, so that a search need not load the other nodes.
+  std::vector<uint32_t> slots;
   std::vector<Result> results; ///< A later call takes the place of an earlier one.
 };
 

@@ -10,6 +10,7 @@
 #include "tenon/Front/Sema/ContractScope.h"
 #include "tenon/Lower/ClauseTerms.h"
 #include "tenon/Lower/SystemParts.h"
+#include "tenon/Lower/VariableTypes.h"
 
 #include <set>
 
@@ -31,7 +32,7 @@ static void addActionClauses(Cast &cast, SystemParts &parts, Subject &subject, C
     }
   if (none_of(subject.contracts, speaksOfActions))
     return;
-  if (countActiveLeaves(subject.system) > 1)
+  if (countActiveLeaves(subject.system) > 1 + subject.peers.size())
     return context.decline("'" + subject.system.name + "' has several parts, and its contract has clauses about both " +
                            "actions and variables; write one contract for each kind");
   ActionClauses own(leaves.front(), parts.programs.front(), subject.contracts, *parts.terms, context);
@@ -57,6 +58,8 @@ static void checkJointSteps(const Cast &cast, const Subject &subject, Context &c
     bool isContested = false;
   };
   const ProgramSystem &programs = cast.programs;
+  bool hidesCopies =
+      none_of(cast.copies, [](const ContractCopy &copy) { return any_of(copy.contracts, speaksOfPeers); });
   std::map<LabelId, Uses> labels;
   for (auto [number, program, copy] : enumerate(programs.components, cast.copyOfLeaf))
     for (const ProgramTransition &transition : program.transitions) {
@@ -66,7 +69,7 @@ static void checkJointSteps(const Cast &cast, const Subject &subject, Context &c
       uses.kinds.insert(action.kind);
       uses.users.insert(copy);
       uses.isContested |= !action.halves.empty();
-      if (copy ? storesShared(action, programs.variables) : !action.stores.empty())
+      if (copy && hidesCopies ? storesShared(action, programs.variables) : !action.stores.empty())
         uses.storers.insert(copy);
     }
   labels.erase(LabelTable::Tau);
@@ -118,10 +121,61 @@ static void assignRoles(Cast &cast, const SystemModel &system) {
   }
 }
 
+/// Lowering infers the range of an `int` from the code of its owner, which a peer lacks here.
+static void restoreRangesOfPeers(ProgramSystem &programs, const Subject &subject, ArrayRef<ProgramVariable> around) {
+  StringMap<const ProgramVariable *> originals;
+  for (const ProgramVariable &variable : around)
+    if (!variable.isShared)
+      originals[variable.name] = &variable;
+  auto variable = programs.variables.rbegin();
+  for (const SystemLeaf &peer : reverse(subject.peers))
+    for (const VariableModel &column : reverse(peer.component->variables)) {
+      ProgramVariable original = around.empty() ? variableOf(column.name, column.type) : *originals.at(variable->name);
+      variable->low = original.low;
+      variable->high = original.high;
+      ++variable;
+    }
+}
+
+/// A clause reads a list or a record as a whole, since only all of its columns together are a value.
+static void assignRolesOfPeers(Cast &cast, const Subject &subject) {
+  ArrayRef<ProgramVariable> variables = cast.programs.variables;
+  auto firstColumnOf = [&](VariableId id) { return id - (variables[id].written ? variables[id].written->column : 0); };
+  std::set<VariableId> read;
+  for (VariableId id : variablesInConditions(cast))
+    read.insert(firstColumnOf(id));
+  VariableId first = cast.firstVariables[subject.system.leaves.size() - subject.peers.size()];
+  llvm::erase_if(cast.locals, [&](VariableId id) { return id >= first; });
+  for (VariableId id = first; id < variables.size(); ++id) {
+    cast.roles[id] = read.contains(firstColumnOf(id)) ? VariableRole::Shared : VariableRole::Absent;
+    if (cast.roles[id] == VariableRole::Shared)
+      cast.ofPeers.push_back(id);
+  }
+}
+
+/// Some system has the peers that a clause names, so it is no mistake if this one lacks them.
+static ir::ExprRef boundClauseOf(const ContractModel::Condition &clause, const Subject &subject, Context &context) {
+  DiagnosticEngine &diagnostics = context.lowering.theDiagnostics();
+  if (!namesPeers(clause)) {
+    SystemModel alone = subject.system;
+    for (SystemLeaf &peer : MutableArrayRef(alone.leaves).take_back(subject.peers.size()))
+      peer.component = nullptr;
+    return bindClause(clause, subject.arguments, alone, diagnostics);
+  }
+  DiagnosticEngine unheard(diagnostics.sourceManager());
+  if (subject.identity)
+    if (ir::ExprRef bound =
+            bindClause(clause, subject.arguments, inPlaceOf(*subject.identity, subject.system), unheard))
+      return bound;
+  context.decline("the clause " + clause.name.text + " names a part that the system around '" + subject.system.name +
+                  "' does not have");
+  return nullptr;
+}
+
 static void lowerClauses(Cast &cast, const Subject &subject, Context &context) {
   for (const Goal *goal : subject.contracts)
     for (const ContractModel::Condition &clause : goal->contract->conditions) {
-      ir::ExprRef bound = bindClause(clause, subject.arguments, subject.system, context.lowering.theDiagnostics());
+      ir::ExprRef bound = boundClauseOf(clause, subject, context);
       Lowered<Term> term = bound ? clauseTerm(*bound, subject.system, cast.programs, context.lowering) : std::nullopt;
       if (!term)
         return context.fail(term.failure());
@@ -149,7 +203,7 @@ std::set<VariableId> variablesInConditions(const Cast &cast) {
   return variables;
 }
 
-static void lowerInto(Cast &cast, Subject &subject, Context &context) {
+static void lowerInto(Cast &cast, Subject &subject, ArrayRef<ProgramVariable> around, Context &context) {
   SystemModel &system = subject.system;
   if (std::string why = whyDeclined(featuresOf(system), FeaturesOfPremises); !why.empty())
     return context.decline(why);
@@ -159,6 +213,7 @@ static void lowerInto(Cast &cast, Subject &subject, Context &context) {
   for (const Goal *goal : concat<const Goal *>(subject.contracts, inner))
     addVariablesOf(*goal->contract, system);
   cast.copies = copiesIn(subject, context.model);
+  append_range(system.leaves, subject.peers);
   ProgramOptions options{.keepsChoices = true};
   Lowered<SystemParts> parts = lowerParts(system, context.lowering, options);
   if (!parts)
@@ -170,6 +225,8 @@ static void lowerInto(Cast &cast, Subject &subject, Context &context) {
   if (!joined)
     return context.fail(joined.failure());
   cast.programs = std::move(*joined);
+  if (!subject.peers.empty())
+    restoreRangesOfPeers(cast.programs, subject, around);
   if (subject.question)
     if (LoweredInPlace watched = watchGoal(cast.programs, system, *subject.question, context.lowering); !watched)
       return context.fail(watched.failure());
@@ -192,13 +249,15 @@ static bool passesInts(const Context &context) {
          (context.picksValues && any_of(context.model.components, hasSuchStep));
 }
 
-Cast castOf(Subject &subject, Context &context) {
+Cast castOf(Subject &subject, ArrayRef<ProgramVariable> around, Context &context) {
   Cast cast;
-  lowerInto(cast, subject, context);
+  lowerInto(cast, subject, around, context);
   if (context.hasStopped())
     return {};
   ProgramSystem &programs = cast.programs;
   assignRoles(cast, subject.system);
+  if (!subject.peers.empty())
+    assignRolesOfPeers(cast, subject);
   for (auto [leaf, variable] : subject.tracked)
     cast.roles[cast.firstVariables[leaf] + variable] = VariableRole::Own;
   cast.isClosed = subject.question != nullptr;

@@ -20,11 +20,11 @@ constexpr FeatureSet FeaturesOfPremises =
 constexpr llvm::StringLiteral EnvironmentName = "environment";
 
 enum class VariableRole {
-  Shared,
+  Shared,   ///< It is declared so, or it belongs to a peer and a clause reads it.
   Own,      ///< Only the programs of this premise use it.
   Argument, ///< It is like Own, but the parent of the thread gives it its first value.
   Fixed,    ///< It keeps its initial value, and the steps that would change it are left out.
-  Absent,   ///< It belongs to a part that its contract has replaced.
+  Absent,   ///< It belongs to a part that its contract has replaced, or to a peer.
 };
 
 /// The copies that a step starts and joins. A thread counts as running from the one to the other.
@@ -46,6 +46,8 @@ struct Cast {
   std::vector<LoweredClause> clauses;
   std::vector<VariableRole> roles;
   std::vector<VariableId> locals;         ///< The own variables that no clause or goal can name.
+  std::vector<VariableId> parameters;     ///< A spawned subject sets these in its start, which no guarantee describes.
+  std::vector<VariableId> ofPeers;        ///< The variables of peers that the clauses read.
   std::vector<VariableId> firstVariables; ///< By leaf.
   std::vector<ContractCopy> copies;
   std::vector<std::optional<uint32_t>> copyOfLeaf;
@@ -63,8 +65,8 @@ std::vector<Term> termsOfConditions(const Cast &cast);
 std::set<VariableId> variablesInConditions(const Cast &cast);
 
 /// Lowers a subject, whose system gets the variables that the clauses need. The result is of no use if the context has
-/// stopped.
-Cast castOf(Subject &subject, Context &context);
+/// stopped. A part of another premise gets the variables of that one.
+Cast castOf(Subject &subject, llvm::ArrayRef<ProgramVariable> around, Context &context);
 
 } // namespace tenon::rely
 

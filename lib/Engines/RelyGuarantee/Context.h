@@ -11,8 +11,8 @@ namespace tenon::rely {
 
 /// Whoever cannot go on says so here. The table then stops, and so all work ends soon, with results that mean nothing.
 struct Context {
-  /// The fewest digits that an `int` gets, and those that it gets once it has outgrown them.
-  static constexpr unsigned FewDigits = 7, ManyDigits = 14;
+  /// The fewest digits that an `int` gets, those that it gets once it has outgrown them, and the most for a constant.
+  static constexpr unsigned FewDigits = 7, ManyDigits = 14, MostDigits = 65;
 
   Context(Lowering &lowering, const Budget &budget, unsigned digitsOfInt = ManyDigits)
       : lowering(lowering), table(budget), cells(table, digitsOfInt) {}
@@ -22,6 +22,11 @@ struct Context {
   void noteSize(const llvm::DynamicAPInt &number) {
     if (llvm::DynamicAPInt size = powerOfTwo(cells.digitsOfInt); number != -size && number != size - 1)
       wantedDigits = std::max<unsigned>(wantedDigits, Word(number).width() + 1);
+  }
+
+  /// Whether the proof has to begin again with more digits.
+  bool needsMoreDigits() const {
+    return cells.hasInts && wantedDigits > cells.digitsOfInt && cells.digitsOfInt < MostDigits;
   }
 
   bool hasStopped() const { return table.isSpent(); }

@@ -96,11 +96,10 @@ private:
       if (!assumption.steps.meets(last.values))
         return blame(Diagnosis::Kind::Assumption, assumption, copy);
     for (uint32_t copy : last.from.running) {
-      const Part &part = premise.partOf(copy);
-      if (premise.singles[copy].disturbances.meets(last.values))
-        for (const Condition &assumption : part.premise->conditions.assumptions)
-          if (isTakenByOther(stepsAgainst(premise, copy, assumption), copy))
-            return blame(Diagnosis::Kind::Assumption, assumption, copy);
+      const std::map<std::string, Bdd> &disturbances = premise.singles[copy].disturbances;
+      for (const Condition &assumption : premise.partOf(copy).premise->conditions.assumptions)
+        if (!disturbances.empty() && isTakenByOther(disturbances.at(assumption.name), copy))
+          return blame(Diagnosis::Kind::Assumption, assumption, copy);
     }
     return false;
   }

@@ -14,6 +14,7 @@
 #include "Verdicts.h"
 
 #include "tenon/Engines/Contracts/ContractEngine.h"
+#include "tenon/Front/Sema/ContractScope.h"
 #include "tenon/Lower/SystemParts.h"
 
 using namespace llvm;
@@ -21,19 +22,29 @@ using namespace llvm;
 namespace tenon::rely {
 
 /// The first system that starts the definition of a contract as a thread, or gives it the arguments that the contract
-/// leaves open. By itself, the definition would start with other values than it ever does.
-static const SystemModel *hostOf(const Goal &contract, const Model &model) {
+/// leaves open. By itself, the definition would start with other values than it ever does. A contract that names
+/// peers needs a system that has them.
+static const SystemModel *hostOf(const Goal &contract, const Model &model, const SourceMgr &sources) {
   const ComponentModel *own = model.findComponent(contract.subject.text, ownArgumentsOf(*contract.contract));
   if (!own)
     return nullptr;
   bool needsArguments = hasOpenArgument(own->arguments, model) || !own->needsArguments.empty();
   auto isUse = [&](const SystemLeaf &leaf) {
-    return leaf.definition == contract.subject.text && (leaf.parent || (needsArguments && leaf.component != own));
+    return leaf.definition == contract.subject.text &&
+           (leaf.parent || speaksOfPeers(&contract) || (needsArguments && leaf.component != own));
+  };
+  auto isHost = [&](const SystemModel &system) {
+    auto use = find_if(system.leaves, isUse);
+    DiagnosticEngine unheard(sources);
+    return use != system.leaves.end() &&
+           all_of(contract.contract->conditions, [&](const ContractModel::Condition &clause) {
+             return !namesPeers(clause) || fitsAmongPeers(clause, *contract.contract, *use, system, unheard);
+           });
   };
   for (const Goal &goal : model.goals)
-    if (const SystemModel *system = model.findSystem(systemOf(goal)); system && any_of(system->leaves, isUse))
+    if (const SystemModel *system = model.findSystem(systemOf(goal)); system && isHost(*system))
       return system;
-  auto host = find_if(model.systems, [&](const SystemModel &system) { return any_of(system.leaves, isUse); });
+  auto host = find_if(model.systems, isHost);
   return host == model.systems.end() ? nullptr : &*host;
 }
 
@@ -56,14 +67,10 @@ static bool mayHaveLostStarts(const Premise &host) {
          any_of(host.parts, [](const Part &part) { return part.premise->exploration.hasLeftOutBreach(); });
 }
 
-/// Whether the guarantees of a copy have had a share in the starts so far.
-static bool mayHaveFalseStarts(const Premise &host) {
-  return any_of(host.singles, [](const Crowd &copy) { return !copy.steps.isFalse(); });
-}
-
 static bool holdsFromAllStarts(Premise &host) {
   Subject subject = host.original;
   subject.trustsParts = false;
+  subject.tracked.clear();
   Premise distrustful(std::move(subject), host.context);
   distrustful.findAllStarts();
   for (auto [part, wider] : zip(host.parts, distrustful.parts)) {
@@ -92,6 +99,7 @@ static Bdd statesAfterSpawn(const Premise &whole, uint32_t leaf) {
 static bool checkFromRealStarts(Premise &host) {
   Subject subject = host.original;
   subject.usesParts = subject.trustsParts = false;
+  subject.tracked.clear();
   Premise whole(std::move(subject), host.context);
   whole.check(whole.declaredStart(), FewSituations);
   if (host.context.hasStopped() || whole.verdict != Verdict::Holds || !overflowIn(whole).empty())
@@ -119,19 +127,25 @@ static bool checkFromRealStarts(Premise &host) {
 static bool restrictsOwnStart(const Premise &host, const Part &part) {
   const ProgramSystem &programs = host.cast.programs;
   return programs.initially && any_of(variablesOf(programs.initially), [&](VariableId id) {
-           return host.cast.roles[id] == VariableRole::Absent &&
-                  is_contained(part.copies, *host.cast.copyOfLeaf[programs.variables[id].component]);
+           std::optional<uint32_t> copy = host.cast.copyOfLeaf[programs.variables[id].component];
+           return copy && is_contained(part.copies, *copy);
          });
 }
 
-/// The premise of a copy that fails, or else of one that has checked something. It is null if no copy starts.
+/// The premise of a copy that fails, or else of one that has checked something. It may be null if no copy starts.
 static std::unique_ptr<Premise> checkInHost(Premise &host) {
   host.check(host.declaredStart());
   if (host.context.hasStopped())
     return nullptr;
+  bool isUnsettled = !host.failedPart && mayHaveLostStarts(host) && !holdsFromAllStarts(host);
+  if ((isUnsettled || mayFailFalsely(host)) && !host.context.hasStopped())
+    if (std::optional<Subject> finer = host.plan->finerSubject()) {
+      Premise tracking(std::move(*finer), host.context);
+      return checkInHost(tracking);
+    }
   if (host.failedPart && mayHaveFalseStarts(host))
     checkFromRealStarts(host);
-  else if (!host.failedPart && mayHaveLostStarts(host) && !holdsFromAllStarts(host) && !checkFromRealStarts(host))
+  else if (isUnsettled && !checkFromRealStarts(host))
     declineForStarts(*host.subject.focus, host.subject.system, host.context);
   if (host.failedPart && restrictsOwnStart(host, *host.failedPart))
     host.context.decline("'" + host.subject.focus->subject.text + "' breaks it if its variables start with any " +
@@ -143,6 +157,12 @@ static std::unique_ptr<Premise> checkInHost(Premise &host) {
     if (part.premise->subject.mayFail() && part.premise->verdict && (!chosen || !whyVacuous(*chosen).empty()))
       chosen = std::move(part.premise);
   }
+  // A copy that never starts has the declared values, but only its host can give it peers.
+  for (Part &part : host.parts)
+    if (!chosen && part.premise->subject.mayFail() && part.premise->subject.identity) {
+      chosen = std::move(part.premise);
+      chosen->check(chosen->declaredStart());
+    }
   return chosen;
 }
 
@@ -174,7 +194,7 @@ static Bdd startsOfGroup(const Premise &group, const Goal &contract, const Syste
 }
 
 std::unique_ptr<Premise> checkByItself(const Goal &contract, Context &context) {
-  const SystemModel *system = hostOf(contract, context.model);
+  const SystemModel *system = hostOf(contract, context.model, context.lowering.theDiagnostics().sourceManager());
   bool isReplaced = false; // No contract replaces a thread that starts others, so its host does not list its starts.
   if (system) {
     Premise host({.system = *system, .focus = &contract}, context);

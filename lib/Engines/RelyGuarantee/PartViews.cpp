@@ -16,32 +16,6 @@ static Bdd reachedBy(const Premise &part, ArrayRef<const Cell *> kept, bool isOn
   return states;
 }
 
-/// What is known of the own variables and the held mutexes that the clauses read.
-static Bdd possibleStatesOf(const Premise &part) {
-  const Conditions &clauses = part.conditions;
-  if (!clauses.readOwnVariables)
-    return part.scene.mutexes.holdsNone(Holder::Subject, part.scene.written.getArrayRef());
-  CellList read;
-  for (const Condition &clause : concat<const Condition>(clauses.assumptions, clauses.guarantees))
-    for (VariableId id : clause.reads)
-      append_range(read, part.scene.cellsOf(id));
-  return reachedBy(part, read);
-}
-
-std::set<std::pair<uint32_t, VariableId>> trackableVariablesOf(const Premise &outer) {
-  std::set<std::pair<uint32_t, VariableId>> variables;
-  for (auto [number, copy] : enumerate(outer.cast.copies)) {
-    const Premise &part = *outer.partOf(number).premise;
-    for (const Condition &clause : concat<const Condition>(part.conditions.assumptions, part.conditions.guarantees))
-      for (VariableId id : clause.reads)
-        // A parameter gets its value in a step that no guarantee describes.
-        if (Term initial = part.cast.programs.variables[id].initial;
-            !copy.isGroup && part.cast.roles[id] == VariableRole::Own && !(initial && initial->hasVariables()))
-          variables.emplace(copy.leaves.front(), id);
-  }
-  return variables;
-}
-
 namespace {
 /// The cells of a copy's tracked variables, in its own premise and in the one around it.
 struct TrackedCells {
@@ -56,6 +30,19 @@ struct TrackedCells {
 };
 } // namespace
 
+/// What is known of the held mutexes, and of the own variables that are tracked or that the clauses read.
+static Bdd possibleStatesOf(const Premise &outer, uint32_t copy) {
+  const Premise &part = *outer.partOf(copy).premise;
+  const Conditions &clauses = part.conditions;
+  CellList read = TrackedCells(outer, copy).inner;
+  if (!clauses.readOwnVariables && read.empty())
+    return part.scene.mutexes.holdsNone(Holder::Subject, part.scene.written.getArrayRef());
+  for (const Condition &clause : concat<const Condition>(clauses.assumptions, clauses.guarantees))
+    for (VariableId id : clause.reads)
+      append_range(read, part.scene.cellsOf(id));
+  return reachedBy(part, read);
+}
+
 static Bdd seenAs(Holder holder, Bdd steps, const Premise &outer, uint32_t copy) {
   const Scene &inner = outer.partOf(copy).premise->scene;
   const CellList &held = inner.mutexes.of(Holder::Subject);
@@ -69,7 +56,7 @@ static Bdd seenAs(Holder holder, Bdd steps, const Premise &outer, uint32_t copy)
 Bdd stepsOfCopy(const Premise &outer, uint32_t copy) {
   const Premise &part = *outer.partOf(copy).premise;
   const Scene &inner = part.scene, &around = outer.scene;
-  Bdd possible = possibleStatesOf(part);
+  Bdd possible = possibleStatesOf(outer, copy);
   Bdd steps = allStay(cellsWithout(inner.shared, inner.written.getArrayRef())) &
               stepsOfAll(part.conditions.guarantees) & inner.mutexes.follows(Holder::Subject) &
               inner.mutexes.freesOnlyOwn(Holder::Subject) & possible & possible.in(After)&inner.wellFormed;
@@ -78,21 +65,26 @@ Bdd stepsOfCopy(const Premise &outer, uint32_t copy) {
   return seenAs(Holder::Mover, steps, outer, copy) & allStay(untouched) & around.mutexes.follows(Holder::Subject);
 }
 
-Bdd stepsAgainst(const Premise &outer, uint32_t copy, ArrayRef<Condition> assumptions) {
-  const Premise &part = *outer.partOf(copy).premise;
-  const Scene &inner = part.scene, &around = outer.scene;
-  Bdd steps = allStay(cellsWithout(inner.all, inner.shared)).without(stepsOfAll(assumptions)) & possibleStatesOf(part);
-  return seenAs(Holder::Relier, steps.without(allStay(inner.shared)), outer, copy)
-      .forget(bitsOf(around.mutexes.of(Holder::Relier), Before));
+/// The steps say as little as they can, so that an invariant is the same diagram for all copies.
+Bdd stepsAgainst(const Premise &outer, uint32_t copy, const Condition &assumption) {
+  const Scene &inner = outer.partOf(copy).premise->scene;
+  CellList hidden = cellsWithout(cellsWithout(inner.all, inner.shared), TrackedCells(outer, copy).inner);
+  Bdd steps = ~assumption.steps, possible = possibleStatesOf(outer, copy);
+  if (steps.forget(bitsOf(hidden)) != steps)
+    steps &= allStay(hidden) & possible.simplifiedWithin(possible.forget(bitsOf(hidden, Before)));
+  // A clause with `old` is only about the steps of others that change something.
+  if (assumption.states.isTrue() && possible.meets(steps & allStay(inner.all)))
+    steps = steps.without(allStay(inner.shared));
+  return seenAs(Holder::Relier, steps, outer, copy).forget(bitsOf(outer.scene.mutexes.of(Holder::Relier), Before));
 }
 
 Bdd mutexesSparedBy(const Premise &outer, uint32_t copy) {
   const Premise &part = *outer.partOf(copy).premise;
   const Mutexes &mutexes = outer.scene.mutexes;
-  if (TrackedCells(outer, copy).inner.empty() || part.scene.mutexes.of(Holder::Subject).empty())
+  if (part.scene.mutexes.of(Holder::Subject).empty())
     return Bdd::of(true);
-  Bdd spared =
-      seenAs(Holder::Relier, possibleStatesOf(part), outer, copy).forget(bitsOf(mutexes.of(Holder::Relier), Before));
+  Bdd spared = seenAs(Holder::Relier, possibleStatesOf(outer, copy), outer, copy)
+                   .forget(bitsOf(mutexes.of(Holder::Relier), Before));
   return spared.simplifiedWithin(spared.forget(bitsOf(mutexes.of(Holder::Mover), Before)));
 }
 

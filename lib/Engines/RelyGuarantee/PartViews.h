@@ -16,12 +16,12 @@ namespace tenon::rely {
 /// say which mutexes it holds.
 Bdd stepsOfCopy(const Premise &outer, uint32_t copy);
 
-/// The steps of another mover that may break these assumptions of the part.
-Bdd stepsAgainst(const Premise &outer, uint32_t copy, llvm::ArrayRef<Condition> assumptions);
-/// The values of shared variables and arguments with which they may be false at the part's start.
+/// The steps of another mover that may break an assumption of the part, from the states that the part can be in.
+Bdd stepsAgainst(const Premise &outer, uint32_t copy, const Condition &assumption);
+/// The values of shared variables and arguments with which some may be false at the part's start.
 Bdd startsAgainst(const Premise &part, llvm::ArrayRef<Condition> assumptions);
 
-/// The mutexes that another mover may hold, by what the tracked variables of the copy say about its own.
+/// The mutexes that another mover may hold, by what the shared and the tracked variables say about those of the copy.
 Bdd mutexesSparedBy(const Premise &outer, uint32_t copy);
 
 /// The values that the shared and the tracked variables may have once a thread has ended.
@@ -29,9 +29,6 @@ Bdd endsOf(const Premise &outer, uint32_t copy);
 
 /// The values that some absent variables of a copy may have. The cells of Holder::Relier say which mutexes it holds.
 Bdd valuesOfCopy(const Premise &around, uint32_t copy, llvm::ArrayRef<VariableId> variables, bool isRunning);
-
-/// The variables of copies that their clauses read, for Subject::tracked.
-std::set<std::pair<uint32_t, VariableId>> trackableVariablesOf(const Premise &outer);
 
 } // namespace tenon::rely
 

@@ -96,9 +96,14 @@ Crowd Premise::crowdOf(ArrayRef<uint32_t> running) {
     Crowd a = crowdOf(running.take_front(count)), b = crowdOf(running.drop_front(count));
     a.steps &= b.spares;
     b.steps &= a.spares;
-    Bdd clashes =
-        (a.clashes & b.spares) | (b.clashes & a.spares) | (a.steps & b.disturbances) | (b.steps & a.disturbances);
-    entry->second = {a.steps | b.steps, a.disturbances | b.disturbances, clashes, a.spares & b.spares};
+    Crowd &both = entry->second;
+    both = {a.steps | b.steps, a.disturbances, (a.clashes & b.spares) | (b.clashes & a.spares), a.spares & b.spares};
+    for (const Bdd &against : make_second_range(a.disturbances))
+      both.clashes |= b.steps & against;
+    for (const auto &[clause, against] : b.disturbances) {
+      both.clashes |= a.steps & against;
+      both.disturbances[clause] |= against;
+    }
   }
   return entry->second;
 }
@@ -119,7 +124,7 @@ Edge Premise::startEdge() const {
   return {.kind = Edge::Kind::Start, .relation = nothingChanges, .faults = wrong & nothingChanges};
 }
 
-Edge Premise::edgeOf(const Move &move, const Situation &situation, Bdd disturbances) const {
+Edge Premise::edgeOf(const Move &move, const Situation &situation, ArrayRef<Bdd> disturbances) const {
   Edge edge{.kind = Edge::Kind::Program, .relation = move.relation, .move = &move};
   for (uint32_t copy : move.threads.joined)
     if (binary_search(situation.running, copy))
@@ -127,7 +132,7 @@ Edge Premise::edgeOf(const Move &move, const Situation &situation, Bdd disturban
   edge.forbidden = {Bdd::of(move.fails)};
   if (subject.trustsParts) {
     edge.forbidden.front() |= wrongForPrograms;
-    edge.forbidden.push_back(disturbances);
+    append_range(edge.forbidden, disturbances);
     for (uint32_t copy : move.threads.started)
       edge.forbidden.push_back(partOf(copy).wrongStarts.in(After));
   }
@@ -140,7 +145,9 @@ std::vector<Edge> Premise::edgesFrom(const Situation &situation) {
   for (const Condition &goal : conditions.goals)
     edges.push_back({.kind = Edge::Kind::Test, .faults = statesAgainst(goal, situation) & nothingChanges});
   Crowd crowd = crowdOf(situation.running);
-  Bdd disturbances = crowd.disturbances.forget(bitsOf(scene.mutexes.of(Holder::Mover), Before));
+  std::vector<Bdd> disturbances;
+  for (const Bdd &against : make_second_range(crowd.disturbances))
+    disturbances.push_back(against.forget(bitsOf(scene.mutexes.of(Holder::Mover), Before)));
   auto isThere = [&](auto mover) {
     std::optional<uint32_t> copy = mover.first < cast.copyOfLeaf.size() ? cast.copyOfLeaf[mover.first] : std::nullopt;
     return !copy || binary_search(situation.running, *copy);
@@ -149,9 +156,13 @@ std::vector<Edge> Premise::edgesFrom(const Situation &situation) {
     if (all_of(move.step.movers, isThere))
       edges.push_back(edgeOf(move, situation, disturbances));
   auto [others, isNew] = edgesOfOthers.try_emplace(situation.running);
-  if (isNew)
+  if (isNew) {
+    Bdd disturbing;
+    for (const Bdd &against : disturbances)
+      disturbing |= environment & against;
     others->second = {edgeOf(Edge::Kind::Copy, crowd.steps, (crowd.steps & wrongForAll) | crowd.clashes),
-                      edgeOf(Edge::Kind::Environment, environment, environment & disturbances)};
+                      edgeOf(Edge::Kind::Environment, environment, disturbing)};
+  }
   append_range(edges, others->second);
   return edges;
 }
@@ -223,10 +234,9 @@ bool Premise::checkParts() {
         ends[copy] = ends[part.copies.front()];
         continue;
       }
-      singles[copy] = {stepsOfCopy(*this, copy),
-                       stepsAgainst(*this, copy, inner.conditions.assumptions),
-                       {},
-                       mutexesSparedBy(*this, copy)};
+      singles[copy] = {stepsOfCopy(*this, copy), {}, {}, mutexesSparedBy(*this, copy)};
+      for (const Condition &assumption : inner.conditions.assumptions)
+        singles[copy].disturbances[assumption.name] |= stepsAgainst(*this, copy, assumption);
       if (cast.copies[copy].isSpawned) {
         singles[copy].steps |= nothingChanges; // A thread starts by such a step.
         ends[copy] = endsOf(*this, copy);
@@ -273,8 +283,13 @@ void Premise::findAllStarts() {
   assert(!subject.trustsParts && "only then the edges have no faults but ERROR");
   if (context.hasStopped())
     return;
+  CellList tracked;
+  for (auto [leaf, id] : subject.tracked)
+    append_range(tracked, scene.cellsOf(cast.firstVariables[leaf] + id));
+  CellList untracked = cellsWithout(scene.all, tracked);
   for (const Part &part : parts) {
-    Bdd steps = allStay(cellsWithout(scene.all, cellsStoredBy(*part.premise))) & scene.wellFormed;
+    Bdd steps =
+        allStay(cellsWithout(untracked, cellsStoredBy(*part.premise))) & scene.wellFormed & allInRange(tracked, After);
     for (uint32_t copy : part.copies) {
       singles[copy] = {steps, {}, {}};
       ends[copy] = Bdd::of(true);
@@ -286,16 +301,31 @@ void Premise::findAllStarts() {
   addStartsOfThreads();
 }
 
+bool mayHaveFalseStarts(const Premise &premise) {
+  return any_of(premise.singles, [](const Crowd &copy) { return !copy.steps.isFalse(); });
+}
+
+bool mayFailFalsely(const Premise &premise) {
+  if (!premise.failedPart)
+    return premise.fault.has_value();
+  return premise.cast.copies[premise.failedPart->copies.front()].isSpawned && mayHaveFalseStarts(premise);
+}
+
 void checkOrCompose(std::unique_ptr<Premise> &premise, Bdd start) {
   premise->check(start);
   if (premise->verdict == Verdict::Holds || premise->parts.empty() || premise->context.hasStopped())
     return;
   Subject subject = premise->original;
   subject.usesParts = false;
+  subject.tracked.clear();
   auto whole = std::make_unique<Premise>(std::move(subject), premise->context);
   whole->check(start, FewSituations);
-  if (whole->verdict != Verdict::Unknown)
+  if (whole->verdict != Verdict::Unknown) {
     premise = std::move(whole);
+  } else if (std::optional<Subject> finer = mayFailFalsely(*premise) ? premise->plan->finerSubject() : std::nullopt) {
+    premise = std::make_unique<Premise>(std::move(*finer), premise->context);
+    premise->check(start);
+  }
 }
 
 } // namespace tenon::rely

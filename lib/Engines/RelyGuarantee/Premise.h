@@ -7,6 +7,9 @@
 // all assumptions, so each copy is in a state that its own premise has reached. The last step therefore keeps the
 // guarantees of its mover. Then the run is one of this premise, which has found no such step.
 //
+// A variable that a clause of another part reads counts as a shared one that only its owner writes. This premise has it
+// from the beginning, so it keeps its initial value until its thread is spawned, and its last one after the join.
+//
 //===----------------------------------------------------------------------===//
 
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_PREMISE_H
@@ -36,7 +39,9 @@ struct Part {
 /// What some copies may do together, over the cells of the premise around them.
 struct Crowd {
   Bdd steps;
-  Bdd disturbances;           ///< The steps of others that break one of their assumptions.
+  /// The steps of others that break their assumptions, by the text of the clause. One diagram for several clauses could
+  /// have the product of their sizes.
+  std::map<std::string, Bdd> disturbances;
   Bdd clashes;                ///< The steps of one that break an assumption of another.
   Bdd spares = Bdd::of(true); ///< Where this holds, they need none of the mutexes that another mover holds.
 };
@@ -93,7 +98,7 @@ private:
   Crowd crowdOf(llvm::ArrayRef<uint32_t> running);
   Edge edgeOf(Edge::Kind kind, Bdd steps, Bdd faults) const;
   Edge startEdge() const;
-  Edge edgeOf(const Move &move, const Situation &situation, Bdd disturbances) const;
+  Edge edgeOf(const Move &move, const Situation &situation, llvm::ArrayRef<Bdd> disturbances) const;
   std::vector<Edge> edgesFrom(const Situation &situation);
 
   Bdd nothingChanges, environment, wrongForAll, wrongForPrograms;
@@ -101,8 +106,13 @@ private:
   std::map<std::vector<uint32_t>, std::array<Edge, 2>> edgesOfOthers; ///< By the running copies.
 };
 
+/// Whether the guarantees of a copy have had a share in the starts of threads so far.
+bool mayHaveFalseStarts(const Premise &premise);
+/// Whether a premise has failed in a way that more knowledge about its copies could rule out.
+bool mayFailFalsely(const Premise &premise);
+
 /// Checks a premise with contracts. If those of its parts do not suffice, a premise that has the parts themselves takes
-/// its place, provided that this one is small.
+/// its place, provided that this one is small. Otherwise, one that tracks their variables does.
 void checkOrCompose(std::unique_ptr<Premise> &premise, Bdd start);
 
 } // namespace tenon::rely

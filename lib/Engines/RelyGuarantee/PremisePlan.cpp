@@ -6,12 +6,14 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-PremisePlan::PremisePlan(Subject given, Context &context)
-    : original(std::move(given)), subject(original), cast(castOf(subject, context)) {
+PremisePlan::PremisePlan(Subject given, Context &context, ArrayRef<ProgramVariable> around)
+    : original(std::move(given)), subject(original), cast(castOf(subject, around, context)) {
   StringMap<uint32_t> known;
   for (auto [number, copy] : enumerate(cast.copies)) {
     std::string key = instanceName(copy.definition, copy.arguments, *context.model.labels);
-    if (copy.isSpawned) // Each thread gets its open arguments in variables of its own.
+    if (any_of(copy.contracts, speaksOfPeers)) // Such clauses can tell equal copies apart.
+      key += " " + std::to_string(number);
+    else if (copy.isSpawned) // Each thread gets its open arguments in variables of its own.
       key += hasOpenArgument(copy.arguments, context.model) ? " " + std::to_string(number) : " spawned";
     auto [entry, isNew] = known.try_emplace(key, parts.size());
     if (isNew) {
@@ -20,10 +22,59 @@ PremisePlan::PremisePlan(Subject given, Context &context)
         context.fail();
         return;
       }
-      parts.push_back(std::make_shared<PremisePlan>(std::move(*alone), context));
+      parts.push_back(std::make_shared<PremisePlan>(std::move(*alone), context, cast.programs.variables));
     }
     partNumbers.push_back(entry->second);
   }
+  if (!context.hasStopped())
+    trackVariablesOfPeers(context);
+}
+
+bool PremisePlan::canTrack(uint32_t copy, VariableId own) const {
+  const Cast &inner = parts[partNumbers[copy]]->cast;
+  return !cast.copies[copy].isGroup && inner.roles[own] == VariableRole::Own && !is_contained(inner.parameters, own);
+}
+
+/// To a part, the variable of a peer is a shared one. So this premise has to see each change of it.
+void PremisePlan::trackVariablesOfPeers(Context &context) {
+  StringMap<VariableId> ids;
+  for (auto [id, variable] : enumerate(cast.programs.variables))
+    if (!variable.isShared)
+      ids[variable.name] = id;
+  for (const std::shared_ptr<PremisePlan> &part : parts)
+    for (VariableId inPart : part->cast.ofPeers) {
+      const ProgramVariable &variable = part->cast.programs.variables[inPart];
+      VariableId id = ids.at(variable.name);
+      assert(context.cells.keyOf(variable) == context.cells.keyOf(cast.programs.variables[id]));
+      if (cast.roles[id] == VariableRole::Own)
+        continue;
+      uint32_t leaf = cast.programs.variables[id].component;
+      if (!cast.copyOfLeaf[leaf] || !canTrack(*cast.copyOfLeaf[leaf], id - cast.firstVariables[leaf]))
+        return context.decline("a clause of '" + part->subject.system.name + "' reads '" + variable.name +
+                               "', which changes in a step that no guarantee describes");
+      cast.roles[id] = VariableRole::Own;
+      subject.tracked.emplace(leaf, id - cast.firstVariables[leaf]);
+    }
+}
+
+std::set<std::pair<uint32_t, VariableId>> PremisePlan::observedVariables() const {
+  std::set<std::pair<uint32_t, VariableId>> observed = subject.tracked;
+  for (VariableId id : variablesInConditions(cast))
+    if (uint32_t leaf = cast.programs.variables[id].component; cast.copyOfLeaf[leaf])
+      observed.emplace(leaf, id - cast.firstVariables[leaf]);
+  for (auto [copy, part] : zip(cast.copies, partNumbers))
+    for (VariableId id : variablesInConditions(parts[part]->cast))
+      if (!copy.isGroup && parts[part]->cast.roles[id] == VariableRole::Own)
+        observed.emplace(copy.leaves.front(), id);
+  return observed;
+}
+
+std::optional<Subject> PremisePlan::finerSubject() const {
+  Subject finer = original;
+  for (auto [leaf, id] : observedVariables())
+    if (canTrack(*cast.copyOfLeaf[leaf], id))
+      finer.tracked.emplace(leaf, id);
+  return finer.tracked == subject.tracked ? std::nullopt : std::optional(std::move(finer));
 }
 
 } // namespace tenon::rely

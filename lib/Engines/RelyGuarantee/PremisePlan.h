@@ -10,13 +10,23 @@ namespace tenon::rely {
 /// The programs and clauses of a premise, and those of its parts. The order of the bits depends on all of them.
 struct PremisePlan {
   /// Lowers the subject and its parts. The plan may lack some if the context has stopped.
-  PremisePlan(Subject given, Context &context);
+  PremisePlan(Subject given, Context &context, llvm::ArrayRef<ProgramVariable> around = {});
 
   const Subject original;
   Subject subject; ///< It has the variables that the clauses need.
   Cast cast;
   std::vector<std::shared_ptr<PremisePlan>> parts; ///< Equal copies have one.
   std::vector<uint32_t> partNumbers;               ///< By copy.
+
+  /// Whether a variable of a copy changes only in steps that the copy's premise has.
+  bool canTrack(uint32_t copy, VariableId own) const;
+  /// The variables of copies that their clauses or the goal read, as Subject::tracked has them.
+  std::set<std::pair<uint32_t, VariableId>> observedVariables() const;
+  /// The subject with all of these tracked that can be, unless that adds none.
+  std::optional<Subject> finerSubject() const;
+
+private:
+  void trackVariablesOfPeers(Context &context);
 };
 
 } // namespace tenon::rely

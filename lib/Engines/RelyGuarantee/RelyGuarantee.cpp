@@ -4,7 +4,7 @@
 
 #include "GoalMonitor.h"
 #include "Hosts.h"
-#include "PartViews.h"
+#include "Overflows.h"
 #include "Verdicts.h"
 #include "WholeSearch.h"
 
@@ -53,8 +53,6 @@ public:
   }
 
 private:
-  static constexpr unsigned MaxDigitsOfInt = 64;
-
   /// The evidence, if the premises were decided.
   static RuleEvidence *reportedIn(Expected<Finding> &finding) {
     auto *evidence = finding ? std::get_if<RuleEvidence>(&finding->found) : nullptr;
@@ -107,11 +105,10 @@ private:
     for (unsigned digits = Context::FewDigits;;) {
       Context context(*task.lowering, budget, digits);
       Expected<Finding> finding = findingOf(check(context).get(), context, budget);
-      if (!context.cells.hasInts || context.wantedDigits <= digits || digits > MaxDigitsOfInt || context.failure ||
-          (finding && finding->verdict() == Verdict::Violated))
+      if (!context.needsMoreDigits() || context.failure || (finding && finding->verdict() == Verdict::Violated))
         return finding;
       consumeError(finding.takeError());
-      digits = std::min(context.wantedDigits, MaxDigitsOfInt + 1);
+      digits = std::min(context.wantedDigits, Context::MostDigits);
     }
   }
 
@@ -145,38 +142,57 @@ private:
     if (copiesIn(subject, model).empty()) {
       RuleEvidence evidence;
       evidence.rule = ContractsMethod;
-      addWholeSearch(evidence, task, budget, /*isUnlimited=*/true);
+      decideByWholeSearch(evidence, task, budget);
       evidence.notes.push_back("no part of " + subject.system.name +
                                " has a contract that can replace it, so all stand for themselves");
       return Finding{std::move(evidence)};
     }
-    decltype(Subject::tracked) trackable;
-    auto check = [&](Context &context) {
+    return proveByParts(std::move(subject), task, budget);
+  }
+
+  /// With the copies' own variables, the states grow with the number of copies. So these are tracked only once the
+  /// proof has failed without them. If that takes long, the short search looks for a violation meanwhile.
+  Expected<Finding> proveByParts(Subject subject, const Task &task, const Budget &budget) const {
+    constexpr Work WorkBeforeSearch = 4000 * WorkPerMillisecond;
+    std::optional<ProgramEvidence> searched;
+    auto isRefuted = [&] { return searched && searched->verdict == Verdict::Violated; };
+    Work tracking = 0;
+    Budget share;
+    share.inherit(budget);
+    share.onWork = [&](Work work) {
+      tracking += subject.tracked.empty() ? 0 : work;
+      if (tracking > WorkBeforeSearch && !searched)
+        searched = searchBriefly(task, budget);
+      return !isRefuted();
+    };
+    Expected<Finding> finding =
+        withEnoughDigits(task, share, [&](Context &context) { return checkOrTrack(subject, context); });
+    auto *evidence = finding ? std::get_if<RuleEvidence>(&finding->found) : nullptr;
+    if (!evidence || (evidence->verdict == Verdict::Holds && !task.certify))
+      return finding;
+    if (!searched && budget.exceeded() == Budget::Limit::None)
+      searched = searchBriefly(task, budget);
+    if (!evidence->contracts && !subject.tracked.empty() && !isRefuted())
+      evidence->notes.emplace_back(
+          "the proof has to follow the parts' own variables, so its cost grows with their number");
+    addBriefSearch(*evidence, std::move(searched).value_or(ProgramEvidence()), task, budget);
+    return finding;
+  }
+
+  /// The subject keeps the variables that had to be tracked.
+  static std::unique_ptr<Premise> checkOrTrack(Subject &subject, Context &context) {
+    while (true) {
       auto premise = std::make_unique<Premise>(subject, context);
       premise->check(premise->declaredStart());
-      if (!context.hasStopped() && !premise->failedPart)
-        trackable = trackableVariablesOf(*premise);
-      return premise;
-    };
-    Expected<Finding> finding = withEnoughDigits(task, budget, check);
-    RuleEvidence *evidence = reportedIn(finding);
-    if (evidence && evidence->verdict != Verdict::Holds && !trackable.empty()) {
-      // With their own variables, the states grow with the number of copies. So this comes second, and may give up.
-      constexpr Work WorkOfTracking = 4000 * WorkPerMillisecond;
-      Budget share;
-      share.inherit(budget);
-      share.limitWork(WorkOfTracking);
-      subject.tracked = trackable;
-      Expected<Finding> finer = withEnoughDigits(task, share, check);
-      if (RuleEvidence *better = reportedIn(finer))
-        *evidence = std::move(*better);
-      else
-        evidence->notes.emplace_back("the parts' own variables have too many values to be followed from step to step");
-      consumeError(finer.takeError());
+      if (context.hasStopped() || context.needsMoreDigits())
+        return premise;
+      bool isInDoubt = premise->verdict == Verdict::Holds ? context.cells.hasInts && !overflowIn(*premise).empty()
+                                                          : mayFailFalsely(*premise);
+      std::optional<Subject> finer = isInDoubt ? premise->plan->finerSubject() : std::nullopt;
+      if (!finer)
+        return premise;
+      subject = std::move(*finer);
     }
-    if (evidence && (evidence->verdict != Verdict::Holds || task.certify))
-      addWholeSearch(*evidence, task, budget, /*isUnlimited=*/false);
-    return finding;
   }
 
   std::unique_ptr<Engine> ofActions;

@@ -30,7 +30,7 @@ Scene::Scene(const Cast &cast, Context &context) : cast(cast), context(context) 
       append_range(arguments, cellsOf(id));
     if (role != VariableRole::Shared || !variable.written)
       continue;
-    if (variable.written->isMutex)
+    if (variable.written->isMutex && variable.isShared)
       held[id] = mutexes.add(variable, context.cells);
     if (variable.written->column == 0)
       forms.push_back(formOf(id));

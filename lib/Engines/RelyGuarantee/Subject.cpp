@@ -23,6 +23,10 @@ bool speaksOfActions(const Goal *contract) {
   return !clauses.assumptions.empty() || !clauses.guarantees.empty() || !clauses.followed.empty();
 }
 
+bool speaksOfPeers(const Goal *contract) {
+  return any_of(contract->contract->conditions, namesPeers);
+}
+
 bool hasOpenArgument(ArrayRef<Value> arguments, const Model &model) {
   return is_contained(arguments, Value::ofLabel(model.labels->intern(OpenArgument), *model.labels));
 }
@@ -145,6 +149,19 @@ static void chooseOpenVariables(Subject &subject, function_ref<std::vector<const
         open(condition.shared);
 }
 
+/// The variables of the subject get the names that they have around it, so that all premises have the same cells.
+static void addPeers(Subject &subject, const ContractCopy &copy, const SystemModel &host) {
+  std::vector<ContractModel::Condition> conditions;
+  for (const Goal *goal : subject.contracts)
+    copy_if(goal->contract->conditions, std::back_inserter(conditions), namesPeers);
+  const SystemLeaf &own = host.leaves[copy.leaves.front()];
+  subject.identity = own;
+  subject.peers = peersOf(own, host, conditions);
+  subject.system.name = copy.name;
+  subject.system.leaves.front().name = own.name;
+  subject.system.leaves.front().shownName = own.shownName;
+}
+
 std::optional<Subject> subjectOf(const ContractCopy &copy, const Subject &around, Lowering &lowering) {
   std::optional<SystemModel> alone =
       copy.isGroup ? flattenAlone(copy.definition, copy.arguments, lowering.theModel(), lowering.theEvaluator(), {})
@@ -160,6 +177,8 @@ std::optional<Subject> subjectOf(const ContractCopy &copy, const Subject &around
         others.push_back(leaf.component);
     return others;
   });
+  if (!copy.isGroup && any_of(copy.contracts, speaksOfPeers))
+    addPeers(subject, copy, around.system);
   return subject;
 }
 

@@ -26,6 +26,10 @@ struct Subject {
   bool trustsParts = true;
   /// These variables of copies, by leaf and number within it, are a part of the state. Only guarantees change them.
   std::set<std::pair<uint32_t, VariableId>> tracked = {};
+  /// If its clauses name peers, it is this one leaf of the system around it, and the environment changes the variables
+  /// of these others.
+  std::optional<SystemLeaf> identity = {};
+  std::vector<SystemLeaf> peers = {};
 
   bool mayFail() const { return !focus || llvm::is_contained(contracts, focus); }
 };
@@ -43,6 +47,7 @@ struct ContractCopy {
 std::vector<const Goal *> contractsWithin(const SystemModel &system, const Model &model);
 bool hasConditions(const Goal *contract);
 bool speaksOfActions(const Goal *contract);
+bool speaksOfPeers(const Goal *contract);
 /// Whether a parameter gets its value only in the run.
 bool hasOpenArgument(llvm::ArrayRef<Value> arguments, const Model &model);
 /// How many leaves are neither buffers nor memories.

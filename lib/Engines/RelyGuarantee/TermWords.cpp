@@ -32,9 +32,13 @@ const Words &TermWords::of(Term term) {
 
 Words TermWords::computeWrittenOut(Term term) {
   Term plain = term;
-  if (!expandBinders(plain, {}, terms, context.lowering.theBudget()))
+  std::optional<ExpansionFailure> failure = expandBinders(plain, {}, terms, context.lowering.theBudget());
+  if (!failure)
     return of(plain);
-  context.decline("a loop or a list is too long to be written out");
+  if (failure->kind == ExpansionFailure::Kind::OutOfBudget)
+    context.table.stop(failure->limit);
+  else
+    context.decline("a loop or a list is too long to be written out");
   return Words(std::max<uint64_t>(term->sort().length, 1));
 }
 

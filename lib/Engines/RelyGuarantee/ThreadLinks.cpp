@@ -97,8 +97,8 @@ void beginAfterStart(Cast &cast) {
   for (const ProgramAction::Store &store : start.action.stores)
     if (isLink(store.variable))
       cast.roles[store.variable] = VariableRole::Argument;
-    else
-      programs.variables[store.variable].initial = store.value;
+    else if (std::exchange(programs.variables[store.variable].initial, store.value) != store.value)
+      cast.parameters.push_back(store.variable);
   thread.initial = start.to;
   thread.isSpawned = false;
   for (ProgramTransition &transition : thread.transitions)

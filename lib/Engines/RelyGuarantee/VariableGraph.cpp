@@ -34,22 +34,14 @@ static std::vector<VariableId> aloofVariablesOf(const Cast &cast) {
   return aloof;
 }
 
-/// The variables of copies that an invariant or their own clauses read, by definition and name.
-static std::map<std::string, std::set<VariableId>> observedVariablesOf(const PremisePlan &plan) {
-  const Cast &cast = plan.cast;
-  std::set<VariableId> observed = variablesInConditions(cast);
-  for (auto [leaf, id] : plan.subject.tracked)
-    observed.insert(cast.firstVariables[leaf] + id);
-  for (auto [copy, part] : zip(cast.copies, plan.partNumbers))
-    for (VariableId id : variablesInConditions(plan.parts[part]->cast))
-      if (!copy.isGroup && plan.parts[part]->cast.roles[id] == VariableRole::Own)
-        observed.insert(cast.firstVariables[copy.leaves.front()] + id);
-  std::map<std::string, std::set<VariableId>> families;
-  for (VariableId id : observed)
-    if (uint32_t owner = cast.programs.variables[id].component; cast.copyOfLeaf[owner]) {
-      const SystemLeaf &leaf = plan.subject.system.leaves[owner];
-      families[leaf.definition + "." + leaf.component->variables[id - cast.firstVariables[owner]].name].insert(id);
-    }
+/// The observed variables of copies, by definition and name.
+static std::map<std::string, std::vector<const ProgramVariable *>> familiesOf(const PremisePlan &plan) {
+  std::map<std::string, std::vector<const ProgramVariable *>> families;
+  for (auto [owner, id] : plan.observedVariables()) {
+    const SystemLeaf &leaf = plan.subject.system.leaves[owner];
+    families[leaf.definition + "." + leaf.component->variables[id].name].push_back(
+        &plan.cast.programs.variables[plan.cast.firstVariables[owner] + id]);
+  }
   return families;
 }
 
@@ -103,11 +95,8 @@ private:
 
   Naming addVertices(const PremisePlan &plan) {
     ArrayRef<ProgramVariable> variables = plan.cast.programs.variables;
-    for (const auto &[name, ids] : observedVariablesOf(plan)) {
-      std::vector<const ProgramVariable *> family;
-      append_range(family, map_range(ids, [&](VariableId id) { return &variables[id]; }));
-      addVariables(name, std::move(family));
-    }
+    for (const auto &[name, family] : familiesOf(plan))
+      addVariables(name, family);
     Naming vertices;
     for (auto [variable, role] : zip(variables, plan.cast.roles)) {
       if (role != VariableRole::Absent && role != VariableRole::Fixed)

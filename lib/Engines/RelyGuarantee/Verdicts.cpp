@@ -95,9 +95,18 @@ static std::string clauseNamed(StringRef kind, const Diagnosis &found) {
   return ("its " + kind + " " + found.name).str();
 }
 
+/// How the reason begins if the parts together fail. A variable that the premise cannot track may be to blame.
+static std::string shortcomingOf(const Premise &premise) {
+  for (auto [leaf, id] : premise.plan->observedVariables())
+    if (!premise.plan->canTrack(*premise.cast.copyOfLeaf[leaf], id))
+      return "the proof cannot follow " + premise.cast.programs.variables[premise.cast.firstVariables[leaf] + id].name +
+             " from step to step, and without that the guarantees do not ";
+  return "the guarantees are too weak: they do not ";
+}
+
 /// `who` is the subject of the premise.
 static std::string reasonFor(const Diagnosis &found, const Premise &premise, const std::string &who) {
-  const std::string weak = "the guarantees are too weak: they do not ";
+  const std::string weak = shortcomingOf(premise);
   bool isAlone = premise.parts.empty();
   switch (found.kind) {
   case Diagnosis::Kind::Unseen:

@@ -33,35 +33,46 @@ static ProgramEvidence searchWhole(const Task &task, const Budget &budget) {
   return found;
 }
 
-void addWholeSearch(RuleEvidence &evidence, const Task &task, const Budget &budget, bool isUnlimited) {
+void decideByWholeSearch(RuleEvidence &evidence, const Task &task, const Budget &budget) {
+  Budget share;
+  share.inherit(budget);
+  ProgramEvidence found = searchWhole(task, share);
+  static_cast<Claim &>(evidence) = found;
+  evidence.contracts.emplace().premises.push_back(
+      {task.question->system, {}, {}, {}, found.verdict, found.statistics, {}, 0, {}});
+}
+
+ProgramEvidence searchBriefly(const Task &task, const Budget &budget) {
   constexpr Work WorkOfShortSearch = 1000 * WorkPerMillisecond;
   Budget share;
   share.inherit(budget);
-  if (!isUnlimited)
-    share.limitWork(WorkOfShortSearch);
-  ProgramEvidence found = searchWhole(task, share);
+  share.limitWork(WorkOfShortSearch);
+  return searchWhole(task, share);
+}
+
+void addBriefSearch(RuleEvidence &evidence, ProgramEvidence found, const Task &task, const Budget &budget) {
   const std::string &system = task.question->system;
+  Budget::Limit limit = budget.exceeded();
   if (evidence.verdict == Verdict::Holds) {
     evidence.certified = found.verdict == Verdict::Violated ? false : found.certified;
     if (!evidence.certified)
-      evidence.notes.push_back("not certified: " + system + " is too large for the independent check");
-  } else if (isUnlimited) {
-    static_cast<Claim &>(evidence) = found;
-    evidence.contracts.emplace().premises.push_back({system, {}, {}, {}, found.verdict, found.statistics, {}, 0, {}});
+      evidence.notes.push_back("not certified: " + (limit == Budget::Limit::None
+                                                        ? system + " is too large for the independent check"
+                                                        : budget.describe(limit)));
   } else if (found.verdict == Verdict::Violated) {
     evidence.verdict = Verdict::Violated;
-    // No guarantee could be strong enough, so the reason must not ask for one.
-    const ContractReport &report = *evidence.contracts;
-    if (report.premises.back().copies.empty())
+    // No limit or guarantee could help, so the reason must not ask for one.
+    if (!evidence.contracts)
+      evidence.reason.clear();
+    else if (evidence.contracts->premises.back().copies.empty())
       evidence.reason = "no part breaks its contract by itself";
     evidence.counterexample = std::move(found.counterexample);
     evidence.certified = found.certified;
     evidence.notes.push_back("a search of all of " + system + " has found the violation");
-  } else {
-    evidence.notes.push_back(found.verdict == Verdict::Holds
-                                 ? "a search of all of " + system +
-                                       " shows that the goal holds, so only the proof fails"
-                                 : "a short search of all of " + system + " has found no violation");
+  } else if (found.verdict == Verdict::Holds) {
+    evidence.notes.push_back("a search of all of " + system + " shows that the goal holds, so only the proof fails");
+  } else if (limit == Budget::Limit::None) {
+    evidence.notes.push_back("a short search of all of " + system + " has found no violation");
   }
 }
 

@@ -7,9 +7,14 @@
 
 namespace tenon::rely {
 
-/// Adds to the evidence of a proof what a short search of the task's system finds. That may be a violation where the
-/// proof has failed, or a certificate where it has not. A search that `isUnlimited` decides the goal.
-void addWholeSearch(RuleEvidence &evidence, const Task &task, const Budget &budget, bool isUnlimited);
+/// Lets a search of the task's system take the place of a proof.
+void decideByWholeSearch(RuleEvidence &evidence, const Task &task, const Budget &budget);
+
+/// Searches the task's system for about a second.
+ProgramEvidence searchBriefly(const Task &task, const Budget &budget);
+/// Adds to the evidence of a proof what that has found. It may be a violation where the proof has failed, or a
+/// certificate where it has not.
+void addBriefSearch(RuleEvidence &evidence, ProgramEvidence found, const Task &task, const Budget &budget);
 
 } // namespace tenon::rely
 

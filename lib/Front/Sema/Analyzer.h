@@ -329,7 +329,7 @@ public:
   std::vector<ContractModel::Clause> resolveClauses(llvm::ArrayRef<ast::GoalDefinition::Clause> clauses);
   bool isCondition(const ast::GoalDefinition::Clause &clause) const;
   void addConditions(llvm::ArrayRef<ast::GoalDefinition::Clause> clauses, bool areGuarantees, ContractModel &contract);
-  void checkFitOfConditions(const ContractModel &contract);
+  void checkFitOfConditions(ContractModel &contract);
   /// A condition in brackets, which sees the variables of the `owner` if there is one (ConditionChecker.cpp).
   UnboundConstraint unboundClause(const ast::Expr &e, const ComponentModel *owner);
   llvm::StringSet<> invariantsInContracts; ///< They need not fit any system.

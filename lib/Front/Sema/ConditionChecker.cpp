@@ -158,6 +158,16 @@ private:
     return nullptr;
   }
 
+  /// The leaves that may go by a name. An index that is no constant asks this for each thread.
+  ArrayRef<uint32_t> leavesNamedLike(LabelPath key) {
+    if (leavesByName.empty())
+      for (auto [number, leaf] : enumerate(system->leaves)) {
+        leavesByName[dottedText(leaf.prefix)].push_back(number);
+        leavesByName[dottedText(numberedNameOf(leaf))].push_back(number);
+      }
+    return leavesByName[dottedText(key)];
+  }
+
   /// `key` is what the path has named before these steps, and `nearest` the last leaf that went by a part of that. The
   /// longest names are tried last: `c[1].buffer[i]` is the element of an array, and `c[1]` the component.
   ExprRef find(const ast::PathExpr &path, ArrayRef<ast::PathStep> steps, LabelPath key, const SystemLeaf *nearest,
@@ -171,8 +181,8 @@ private:
     if (step.index)
       return select(*step.index, key, goOn, checker);
     SmallVector<std::pair<ExprRef, SMRange>, 2> found;
-    for (auto [number, leaf] : enumerate(system->leaves))
-      if (goesBy(leaf, key)) {
+    for (uint32_t number : leavesNamedLike(key))
+      if (const SystemLeaf &leaf = system->leaves[number]; goesBy(leaf, key)) {
         nearest = nearest && goesBy(*nearest, key) ? nearest : &leaf;
         if (ir::VariableRef variable = observe(number, step.name.name, checker.situation.isOld))
           found.emplace_back(use(variable), leaf.range);
@@ -256,6 +266,7 @@ private:
   }
 
   const SystemModel *system;
+  StringMap<SmallVector<uint32_t, 1>> leavesByName;
   DenseMap<std::pair<uint32_t, size_t>, std::shared_ptr<ir::Variable>> observed;
   StringMap<DataSymbol> own[2]; ///< After the step, and before it.
   const Situation *present = nullptr;

@@ -22,7 +22,8 @@ struct UnboundConstraint {
   bool isClause = false; ///< It stands in the brackets of a contract.
   bool hasOwner = false; ///< It sees the variables of the first leaf by their own names.
   std::vector<ast::Identifier> sharedUses = {};
-  bool isBound = false; ///< It is tested before the ranges are, so its variables may be outside of them.
+  bool isBound = false;    ///< It is tested before the ranges are, so its variables may be outside of them.
+  bool namesPeers = false; ///< It is a clause that needs the other parts of a system (ContractScope.h).
 };
 
 struct CheckedCondition {

@@ -5,6 +5,9 @@
 #include "ConditionChecker.h"
 #include "SharedVariables.h"
 
+#include "tenon/Front/Syntax/Walk.h"
+#include "tenon/IR/Code/Unit.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -39,12 +42,70 @@ void addVariablesOf(const ContractModel &contract, SystemModel &system) {
     system.leaves.push_back(providerOf(std::move(missing), taken));
 }
 
+bool namesPeers(const ContractModel::Condition &condition) {
+  return condition.unbound->namesPeers;
+}
+
+bool mayName(const ContractModel::Condition &condition, const SystemLeaf &leaf) {
+  return leaf.component && !leaf.component->isShared &&
+         anyPart(*condition.unbound->expression, [&](const ast::Expr &part) {
+           const auto *path = dyn_cast<ast::PathExpr>(&part);
+           return path && isRootOf(leaf, path->root.name);
+         });
+}
+
+static SystemLeaf withoutCode(SystemLeaf leaf) {
+  auto idle = std::make_shared<ComponentModel>();
+  idle->name = leaf.component->name;
+  idle->declaredName = leaf.component->declaredName;
+  idle->range = idle->definitionRange = idle->extended = leaf.component->range;
+  idle->variables = leaf.component->variables;
+  idle->constants = leaf.component->constants;
+  idle->isAutomaton = true;
+  idle->code = std::make_shared<const ir::Unit>(
+      ir::Unit{.name = idle->name, .stage = ir::Stage::Layout, .states = {{.name = "Peer", .isIdle = true}}});
+  leaf.component = idle.get();
+  leaf.operations.clear();
+  leaf.store = idle;
+  leaf.operand = 0;
+  if (leaf.parent)
+    leaf.parent = 0; // Its parent is not there, but it keeps the names of a thread.
+  return leaf;
+}
+
+std::vector<SystemLeaf> peersOf(const SystemLeaf &own, const SystemModel &host,
+                                ArrayRef<ContractModel::Condition> conditions) {
+  std::vector<SystemLeaf> peers;
+  for (const SystemLeaf &leaf : host.leaves)
+    if (&leaf != &own && any_of(conditions, [&](const ContractModel::Condition &one) { return mayName(one, leaf); }))
+      peers.push_back(withoutCode(leaf));
+  return peers;
+}
+
+SystemModel inPlaceOf(const SystemLeaf &own, SystemModel alone) {
+  SystemLeaf &first = alone.leaves.front();
+  first.name = own.name;
+  first.prefix = own.prefix;
+  if (own.parent)
+    first.parent = 0;
+  return alone;
+}
+
 ir::ExprRef bindClause(const ContractModel::Condition &condition, ArrayRef<Value> arguments, const SystemModel &alone,
                        DiagnosticEngine &diagnostics) {
   UnboundConstraint unbound = *condition.unbound;
   if (unbound.isClause)
     llvm::copy(arguments.take_front(unbound.scope.all().size()), unbound.environment.begin());
   return bindCondition(unbound, alone, diagnostics);
+}
+
+bool fitsAmongPeers(const ContractModel::Condition &condition, const ContractModel &contract, const SystemLeaf &own,
+                    const SystemModel &host, DiagnosticEngine &diagnostics) {
+  SystemModel scope = inPlaceOf(own, leafAlone(own));
+  scope.name = host.name;
+  addVariablesOf(contract, scope);
+  append_range(scope.leaves, peersOf(own, host, condition));
+  return bindClause(condition, own.component->arguments, scope, diagnostics) != nullptr;
 }
 
 } // namespace tenon

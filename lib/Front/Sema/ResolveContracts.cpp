@@ -86,19 +86,48 @@ void Analyzer::addConditions(ArrayRef<ast::GoalDefinition::Clause> clauses, bool
   }
 }
 
-void Analyzer::checkFitOfConditions(const ContractModel &contract) {
+/// Whether a condition has a meaning among the peers of its component in some system. If not, the errors become those
+/// in the first system that has a part which it names.
+static bool fitsSomeHost(const ContractModel::Condition &condition, const ContractModel &contract, const Model &model,
+                         const SourceMgr &sources, std::vector<Diagnostic> &errors) {
+  auto isCopy = [&](const SystemLeaf &leaf) {
+    return leaf.definition == contract.definition.text && leaf.component && leaf.component->threads.empty();
+  };
+  for (const SystemModel &host : reverse(model.systems)) {
+    auto own = find_if(host.leaves, isCopy);
+    if (own == host.leaves.end() || host.name == contract.definition.text ||
+        none_of(host.leaves, [&](const SystemLeaf &leaf) { return mayName(condition, leaf); }))
+      continue;
+    DiagnosticEngine attempt(sources);
+    if (fitsAmongPeers(condition, contract, *own, host, attempt))
+      return true;
+    errors = attempt.takeSince(0);
+  }
+  return false;
+}
+
+void Analyzer::checkFitOfConditions(ContractModel &contract) {
   std::optional<SystemModel> alone =
       flattenAlone(contract.definition.text, defaultsOf(contract), *model, evaluator, {});
   if (!alone)
     return;
   addVariablesOf(contract, *alone);
-  for (const ContractModel::Condition &condition : contract.conditions) {
+  for (ContractModel::Condition &condition : contract.conditions) {
     size_t mark = diagnostics.all().size();
-    if (checkCondition(*condition.unbound, *alone, diagnostics).value || !condition.isNamed)
+    if (checkCondition(*condition.unbound, *alone, diagnostics).value)
       continue;
-    for (Diagnostic &error : diagnostics.takeSince(mark))
-      diagnostics.add(
-          error.note(condition.name.range, "as a clause, it sees only the shared variables and '" + alone->name + "'"));
+    std::vector<Diagnostic> errors = diagnostics.takeSince(mark);
+    if (fitsSomeHost(condition, contract, *model, diagnostics.sourceManager(), errors)) {
+      auto marked = std::make_shared<UnboundConstraint>(*condition.unbound);
+      marked->namesPeers = true;
+      condition.unbound = marked;
+      continue;
+    }
+    for (Diagnostic &error : errors) {
+      if (condition.isNamed)
+        error.note(condition.name.range, "it is a clause of '" + alone->name + "' here");
+      diagnostics.add(error);
+    }
   }
 }
 

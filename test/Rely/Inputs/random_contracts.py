@@ -7,6 +7,7 @@ import json
 import random
 import subprocess
 import sys
+from collections.abc import Callable
 
 DECLARATIONS = """shared 0..2 x = 0, y = 0, owner = 0;
 shared bool flag[3] = false;
@@ -120,12 +121,12 @@ class Model:
         return text + f"{asked} using contracts;\n{asked} using direct;\n"
 
 
-def main():
+def compare(model_of: Callable[[int], str]) -> None:
     tenon, count = sys.argv[1], int(sys.argv[2])
     first = int(sys.argv[3]) if len(sys.argv) > 3 else 0
     verdicts = collections.Counter()
     for seed in range(first, first + count):
-        text = Model(seed).text()
+        text = model_of(seed)
         done = subprocess.run([tenon, "check", "-", "--format=json", "--jobs=1"], input=text, capture_output=True, text=True)
         if done.returncode not in (0, 1, 3) or "internal error" in done.stdout:
             sys.exit(f"seed {seed} fails:\n{text}{done.stderr}")
@@ -139,4 +140,4 @@ def main():
 
 
 if __name__ == "__main__":
-    main()
+    compare(lambda seed: Model(seed).text())
