@@ -13,13 +13,6 @@ Bdd statesOfAll(ArrayRef<Condition> conditions) {
   return all;
 }
 
-Bdd stepsOfAll(ArrayRef<Condition> conditions) {
-  Bdd all = Bdd::of(true);
-  for (const Condition &condition : conditions)
-    all &= condition.steps;
-  return all;
-}
-
 /// Declines a condition that reads the variables of a replaced part, unless it `mayReadAbsent`.
 static void noteReads(Condition &condition, Term term, bool mayReadAbsent, const Scene &scene, Context &context) {
   for (VariableId inRow : variablesOf(term)) {
@@ -61,7 +54,8 @@ static void demandPreservation(Conditions &clauses, const Cast &cast) {
       lasting.push_back(assumption.states);
   for (Condition &clause : concat<Condition>(clauses.assumptions, clauses.guarantees)) {
     Bdd after = clause.states.in(After);
-    clause.steps &= is_contained(lasting, clause.states) ? after : clause.states.implies(after);
+    clause.isLasting = clause.steps.isTrue() && is_contained(lasting, clause.states);
+    clause.steps &= clause.isLasting ? after : clause.states.implies(after);
   }
 }
 

@@ -15,6 +15,7 @@ struct Condition {
   std::vector<VariableId> reads = {};
   Bdd states = Bdd::of(true); ///< A clause without `old` has to hold at the start, and a goal everywhere.
   Bdd steps = Bdd::of(true);  ///< A step has to keep a clause without `old` true, if it was.
+  bool isLasting = false;     ///< It is always true before a step, so `steps` only says that it is true afterwards.
 };
 
 struct Conditions {
@@ -27,7 +28,6 @@ struct Conditions {
 };
 
 Bdd statesOfAll(llvm::ArrayRef<Condition> conditions);
-Bdd stepsOfAll(llvm::ArrayRef<Condition> conditions);
 
 } // namespace tenon::rely
 

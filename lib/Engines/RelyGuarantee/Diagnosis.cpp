@@ -84,7 +84,7 @@ private:
     if (steps.isFalse() || last.edge.kind != Edge::Kind::Copy)
       return !steps.isFalse();
     for (uint32_t other : last.from.running)
-      if (other != copy && premise.singles[other].steps.meets(steps)) {
+      if (other != copy && !premise.singles[other].stepsAmong(steps).isFalse()) {
         mover = other;
         return true;
       }

@@ -23,15 +23,17 @@ static Situation situationAfter(Situation situation, const Move &move) {
 
 static Bdd faultsFrom(Bdd states, const Edge &edge) {
   Bdd faults = states & edge.faults, steps = edge.forbidden.empty() ? Bdd() : states & edge.relation;
-  for (Bdd forbidden : edge.forbidden)
+  for (const Bdd &forbidden : edge.forbidden)
     faults |= steps & forbidden;
   return faults;
 }
 
-Bdd Exploration::after(Bdd states, const Edge &edge) const {
-  if (!mayFail)
-    states = states.without(faultsFrom(states, edge));
-  return states.forget(bitsBefore, edge.relation).in(Before)&edge.targets;
+Bdd Exploration::imageOf(const Bdd &steps, const Edge &edge) const {
+  return edge.targets & steps.forget(bitsBefore, edge.relation).in(Before);
+}
+
+Bdd Exploration::after(const Bdd &states, const Edge &edge) const {
+  return imageOf(mayFail ? states : states.without(faultsFrom(states, edge)), edge);
 }
 
 void Exploration::arrive(const Situation &situation, Arrival arrival) {
@@ -69,12 +71,13 @@ std::optional<Path> Exploration::run(const Situation &first, Bdd states, const E
       context.table.spend(WorkOfEdge);
       if (edge.move && !sources.meets(edge.relation))
         continue;
-      if (Bdd faults = faultsFrom(sources, edge); !faults.isFalse()) {
+      Bdd faults = faultsFrom(sources, edge);
+      if (!faults.isFalse()) {
         if (mayFail)
           return pathTo(entry, edge, faults, start);
         leftOutBreach |= !edge.move || !edge.move->fails;
       }
-      if (Bdd next = after(sources, edge); !next.isFalse())
+      if (Bdd next = imageOf(sources.without(faults), edge); !next.isFalse())
         arrive(edge.move ? situationAfter(situation, *edge.move) : situation, {next, sources, entry, &edge});
     }
   }

@@ -58,7 +58,7 @@ public:
   bool isComplete() const { return queue.empty() && later.empty(); }
   /// Whether it has left out a fault after which the real system goes on. ERROR is no such fault.
   bool hasLeftOutBreach() const { return leftOutBreach; }
-  Bdd after(Bdd states, const Edge &edge) const;
+  Bdd after(const Bdd &states, const Edge &edge) const;
 
   struct Node;
   using Entry = std::pair<const Situation, Node>;
@@ -76,6 +76,7 @@ public:
   const std::map<Situation, Node> &situations() const { return nodes; }
 
 private:
+  Bdd imageOf(const Bdd &steps, const Edge &edge) const;
   void arrive(const Situation &situation, Arrival arrival);
   Path pathTo(const Entry *entry, const Edge &last, Bdd steps, const Edge &start) const;
 

@@ -53,23 +53,36 @@ static Bdd seenAs(Holder holder, Bdd steps, const Premise &outer, uint32_t copy)
   return renamed(steps, held, inner.mutexes.of(holder)) & outer.scene.mutexes.isPossible(holder);
 }
 
-Bdd stepsOfCopy(const Premise &outer, uint32_t copy) {
+/// Where the invariants hold, the states of a part mostly say little more.
+static Crowd stepsOfCopy(const Premise &outer, uint32_t copy, const Bdd &possible) {
   const Premise &part = *outer.partOf(copy).premise;
   const Scene &inner = part.scene, &around = outer.scene;
-  Bdd possible = possibleStatesOf(outer, copy);
+  CellList unseen = cellsWithout(inner.all, inner.shared);
+  if (TrackedCells tracked(outer, copy); tracked.inner == tracked.outer)
+    unseen = cellsWithout(unseen, tracked.inner);
+  Crowd crowd{{}, {inner.wellFormed}};
   Bdd steps = allStay(cellsWithout(inner.shared, inner.written.getArrayRef())) &
-              stepsOfAll(part.conditions.guarantees) & inner.mutexes.follows(Holder::Subject) &
-              inner.mutexes.freesOnlyOwn(Holder::Subject) & possible & possible.in(After)&inner.wellFormed;
+              inner.mutexes.follows(Holder::Subject) & inner.mutexes.freesOnlyOwn(Holder::Subject);
+  for (const Condition &guarantee : part.conditions.guarantees)
+    if (guarantee.isLasting && guarantee.steps.forget(bitsOf(unseen)) == guarantee.steps)
+      crowd.invariants.push_back(guarantee.steps);
+    else
+      steps &= guarantee.steps;
+  Bdd more = possible.simplifiedWithin(allOf(crowd.invariants).in(Before));
+  steps = steps & more & more.in(After);
   CellList untouched = cellsWithout(cellsWithout(around.all, inner.shared), around.mutexes.of(Holder::Subject));
   untouched = cellsWithout(untouched, TrackedCells(outer, copy).outer);
-  return seenAs(Holder::Mover, steps, outer, copy) & allStay(untouched) & around.mutexes.follows(Holder::Subject);
+  crowd.relation =
+      seenAs(Holder::Mover, steps, outer, copy) & allStay(untouched) & around.mutexes.follows(Holder::Subject);
+  return crowd;
 }
 
-/// The steps say as little as they can, so that an invariant is the same diagram for all copies.
-Bdd stepsAgainst(const Premise &outer, uint32_t copy, const Condition &assumption) {
+/// The steps of another mover that may break an assumption, if the copy is in a possible state. They say as little as
+/// they can, so that an invariant is the same diagram for all copies.
+static Bdd stepsAgainst(const Premise &outer, uint32_t copy, const Bdd &possible, const Condition &assumption) {
   const Scene &inner = outer.partOf(copy).premise->scene;
   CellList hidden = cellsWithout(cellsWithout(inner.all, inner.shared), TrackedCells(outer, copy).inner);
-  Bdd steps = ~assumption.steps, possible = possibleStatesOf(outer, copy);
+  Bdd steps = ~assumption.steps;
   if (steps.forget(bitsOf(hidden)) != steps)
     steps &= allStay(hidden) & possible.simplifiedWithin(possible.forget(bitsOf(hidden, Before)));
   // A clause with `old` is only about the steps of others that change something.
@@ -78,14 +91,23 @@ Bdd stepsAgainst(const Premise &outer, uint32_t copy, const Condition &assumptio
   return seenAs(Holder::Relier, steps, outer, copy).forget(bitsOf(outer.scene.mutexes.of(Holder::Relier), Before));
 }
 
-Bdd mutexesSparedBy(const Premise &outer, uint32_t copy) {
+/// The mutexes that another mover may hold, by what the shared and the tracked variables say about those of the copy.
+static Bdd mutexesSparedBy(const Premise &outer, uint32_t copy, const Bdd &possible) {
   const Premise &part = *outer.partOf(copy).premise;
   const Mutexes &mutexes = outer.scene.mutexes;
   if (part.scene.mutexes.of(Holder::Subject).empty())
     return Bdd::of(true);
-  Bdd spared = seenAs(Holder::Relier, possibleStatesOf(outer, copy), outer, copy)
-                   .forget(bitsOf(mutexes.of(Holder::Relier), Before));
+  Bdd spared = seenAs(Holder::Relier, possible, outer, copy).forget(bitsOf(mutexes.of(Holder::Relier), Before));
   return spared.simplifiedWithin(spared.forget(bitsOf(mutexes.of(Holder::Mover), Before)));
+}
+
+Crowd crowdOfCopy(const Premise &outer, uint32_t copy) {
+  Bdd possible = possibleStatesOf(outer, copy);
+  Crowd crowd = stepsOfCopy(outer, copy, possible);
+  crowd.spares = mutexesSparedBy(outer, copy, possible);
+  for (const Condition &assumption : outer.partOf(copy).premise->conditions.assumptions)
+    crowd.disturbances[assumption.name] |= stepsAgainst(outer, copy, possible, assumption);
+  return crowd;
 }
 
 Bdd startsAgainst(const Premise &part, ArrayRef<Condition> assumptions) {

@@ -12,17 +12,12 @@
 
 namespace tenon::rely {
 
-/// The steps that the guarantees allow. They change only what the part's code can store to. The cells of Holder::Mover
-/// say which mutexes it holds.
-Bdd stepsOfCopy(const Premise &outer, uint32_t copy);
+/// A copy takes the steps that its guarantees allow. They change only what its code can store to. The cells of
+/// Holder::Mover say which mutexes it holds.
+Crowd crowdOfCopy(const Premise &outer, uint32_t copy);
 
-/// The steps of another mover that may break an assumption of the part, from the states that the part can be in.
-Bdd stepsAgainst(const Premise &outer, uint32_t copy, const Condition &assumption);
-/// The values of shared variables and arguments with which some may be false at the part's start.
+/// The values of shared variables and arguments with which some assumptions may be false at a part's start.
 Bdd startsAgainst(const Premise &part, llvm::ArrayRef<Condition> assumptions);
-
-/// The mutexes that another mover may hold, by what the shared and the tracked variables say about those of the copy.
-Bdd mutexesSparedBy(const Premise &outer, uint32_t copy);
 
 /// The values that the shared and the tracked variables may have once a thread has ended.
 Bdd endsOf(const Premise &outer, uint32_t copy);

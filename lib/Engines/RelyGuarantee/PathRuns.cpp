@@ -11,7 +11,8 @@ namespace tenon::rely {
 
 uint32_t moverOf(const PathStep &step, const Premise &premise) {
   ArrayRef<uint32_t> running = step.from.running;
-  return *find_if(running.drop_back(), [&](uint32_t copy) { return premise.singles[copy].steps.meets(step.values); });
+  return *find_if(running.drop_back(),
+                  [&](uint32_t copy) { return !premise.singles[copy].stepsAmong(step.values).isFalse(); });
 }
 
 std::vector<std::string> describeState(ArrayRef<VariableId> shown, ArrayRef<DataValue> values,

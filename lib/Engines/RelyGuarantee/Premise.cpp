@@ -49,15 +49,20 @@ void Premise::prepareSteps() {
       append_range(open, scene.cellsOf(id));
   nothingChanges = allStay(scene.all);
   if (!open.empty()) {
-    environment = allStay(cellsWithout(scene.all, open)) & scene.mutexes.sparesSubject();
+    environment.relation = allStay(cellsWithout(scene.all, open)) & scene.mutexes.sparesSubject();
+    environment.targets = scene.wellFormed.in(Before);
     for (const Condition &assumption : conditions.assumptions)
-      environment &= assumption.steps;
-    environment &= scene.wellFormed;
+      if (assumption.isLasting)
+        environment.targets &= assumption.states;
+      else
+        environment.relation &= assumption.steps;
   }
-  wrongForAll = ~(stepsOfAll(conditions.guarantees) & stepsOfAll(conditions.goals));
-  wrongForPrograms = wrongForAll | ~scene.mutexes.freesOnlyOwn(Holder::Programs);
+  for (const Condition &promise : concat<const Condition>(conditions.guarantees, conditions.goals))
+    wrongForAll.push_back(~promise.steps);
+  wrongForPrograms = wrongForAll;
+  wrongForPrograms.push_back(~scene.mutexes.freesOnlyOwn(Holder::Programs));
   for (const Condition &assumption : make_second_range(conditions.awaited))
-    wrongForPrograms |= ~assumption.steps;
+    wrongForPrograms.push_back(~assumption.steps);
 }
 
 Bdd Premise::declaredStart() const {
@@ -93,26 +98,18 @@ Crowd Premise::crowdOf(ArrayRef<uint32_t> running) {
   if (isNew) {
     uint32_t middle = running.back() & -llvm::bit_floor(running.front() ^ running.back());
     size_t count = lower_bound(running, middle) - running.begin();
-    Crowd a = crowdOf(running.take_front(count)), b = crowdOf(running.drop_front(count));
-    a.steps &= b.spares;
-    b.steps &= a.spares;
-    Crowd &both = entry->second;
-    both = {a.steps | b.steps, a.disturbances, (a.clashes & b.spares) | (b.clashes & a.spares), a.spares & b.spares};
-    for (const Bdd &against : make_second_range(a.disturbances))
-      both.clashes |= b.steps & against;
-    for (const auto &[clause, against] : b.disturbances) {
-      both.clashes |= a.steps & against;
-      both.disturbances[clause] |= against;
-    }
+    Crowd front = crowdOf(running.take_front(count));
+    entry->second = unionOf(std::move(front), crowdOf(running.drop_front(count)));
   }
   return entry->second;
 }
 
-Edge Premise::edgeOf(Edge::Kind kind, Bdd steps, Bdd faults) const {
-  Bdd moverBits = bitsOf(scene.mutexes.of(Holder::Mover), Before);
-  steps = steps.forget(moverBits);
-  Bdd targets = steps.forget(bitsOf(scene.all, Before));
-  return {kind, steps.simplifiedWithin(targets), targets.in(Before), faults.forget(moverBits)};
+Edge Premise::edgeOf(const Crowd &crowd) const {
+  Bdd moverBits = bitsOf(scene.mutexes.of(Holder::Mover), Before), faults = crowd.clashes;
+  for (const Bdd &wrong : wrongForAll)
+    faults |= crowd.stepsAmong(wrong);
+  return {Edge::Kind::Copy, crowd.relation.forget(moverBits), allOf(crowd.invariants).in(Before),
+          faults.forget(moverBits)};
 }
 
 Edge Premise::startEdge() const {
@@ -131,7 +128,7 @@ Edge Premise::edgeOf(const Move &move, const Situation &situation, ArrayRef<Bdd>
       edge.relation &= ends[copy];
   edge.forbidden = {Bdd::of(move.fails)};
   if (subject.trustsParts) {
-    edge.forbidden.front() |= wrongForPrograms;
+    append_range(edge.forbidden, wrongForPrograms);
     append_range(edge.forbidden, disturbances);
     for (uint32_t copy : move.threads.started)
       edge.forbidden.push_back(partOf(copy).wrongStarts.in(After));
@@ -157,11 +154,9 @@ std::vector<Edge> Premise::edgesFrom(const Situation &situation) {
       edges.push_back(edgeOf(move, situation, disturbances));
   auto [others, isNew] = edgesOfOthers.try_emplace(situation.running);
   if (isNew) {
-    Bdd disturbing;
+    others->second = {edgeOf(crowd), environment};
     for (const Bdd &against : disturbances)
-      disturbing |= environment & against;
-    others->second = {edgeOf(Edge::Kind::Copy, crowd.steps, (crowd.steps & wrongForAll) | crowd.clashes),
-                      edgeOf(Edge::Kind::Environment, environment, disturbing)};
+      others->second.back().faults |= environment.targets.in(After)&against & environment.relation;
   }
   append_range(edges, others->second);
   return edges;
@@ -234,11 +229,9 @@ bool Premise::checkParts() {
         ends[copy] = ends[part.copies.front()];
         continue;
       }
-      singles[copy] = {stepsOfCopy(*this, copy), {}, {}, mutexesSparedBy(*this, copy)};
-      for (const Condition &assumption : inner.conditions.assumptions)
-        singles[copy].disturbances[assumption.name] |= stepsAgainst(*this, copy, assumption);
+      singles[copy] = crowdOfCopy(*this, copy);
       if (cast.copies[copy].isSpawned) {
-        singles[copy].steps |= nothingChanges; // A thread starts by such a step.
+        singles[copy].relation |= nothingChanges; // A thread starts by such a step.
         ends[copy] = endsOf(*this, copy);
       }
     }
@@ -291,7 +284,7 @@ void Premise::findAllStarts() {
     Bdd steps =
         allStay(cellsWithout(untracked, cellsStoredBy(*part.premise))) & scene.wellFormed & allInRange(tracked, After);
     for (uint32_t copy : part.copies) {
-      singles[copy] = {steps, {}, {}};
+      singles[copy] = {steps};
       ends[copy] = Bdd::of(true);
     }
   }
@@ -302,7 +295,7 @@ void Premise::findAllStarts() {
 }
 
 bool mayHaveFalseStarts(const Premise &premise) {
-  return any_of(premise.singles, [](const Crowd &copy) { return !copy.steps.isFalse(); });
+  return any_of(premise.singles, [](const Crowd &copy) { return !copy.relation.isFalse(); });
 }
 
 bool mayFailFalsely(const Premise &premise) {

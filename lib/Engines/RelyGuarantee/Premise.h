@@ -16,6 +16,7 @@
 #define TENON_LIB_ENGINES_RELYGUARANTEE_PREMISE_H
 
 #include "Conditions.h"
+#include "Crowd.h"
 #include "Exploration.h"
 #include "PremisePlan.h"
 
@@ -34,16 +35,6 @@ struct Part {
   std::vector<uint32_t> copies = {};
   Bdd starts = {};      ///< The values of its shared variables and arguments with which a copy can begin.
   Bdd wrongStarts = {}; ///< With these, an assumption is false.
-};
-
-/// What some copies may do together, over the cells of the premise around them.
-struct Crowd {
-  Bdd steps;
-  /// The steps of others that break their assumptions, by the text of the clause. One diagram for several clauses could
-  /// have the product of their sizes.
-  std::map<std::string, Bdd> disturbances;
-  Bdd clashes;                ///< The steps of one that break an assumption of another.
-  Bdd spares = Bdd::of(true); ///< Where this holds, they need none of the mutexes that another mover holds.
 };
 
 class Premise {
@@ -96,12 +87,14 @@ private:
   void addStartsOfComposed(Bdd start);
   Situation firstSituation() const;
   Crowd crowdOf(llvm::ArrayRef<uint32_t> running);
-  Edge edgeOf(Edge::Kind kind, Bdd steps, Bdd faults) const;
+  Edge edgeOf(const Crowd &crowd) const;
   Edge startEdge() const;
   Edge edgeOf(const Move &move, const Situation &situation, llvm::ArrayRef<Bdd> disturbances) const;
   std::vector<Edge> edgesFrom(const Situation &situation);
 
-  Bdd nothingChanges, environment, wrongForAll, wrongForPrograms;
+  Bdd nothingChanges;
+  Edge environment{Edge::Kind::Environment};
+  std::vector<Bdd> wrongForAll, wrongForPrograms; ///< The steps that break each condition.
   std::map<std::vector<uint32_t>, Crowd> crowds;
   std::map<std::vector<uint32_t>, std::array<Edge, 2>> edgesOfOthers; ///< By the running copies.
 };
