@@ -1,11 +1,13 @@
 """Measures proofs and repairs by contracts: contracts.py TENON [SECONDS]
 
-For each system of Inputs/contracts, it prints the processor time of the proof and of the repair of one slip. With
-SECONDS, it also says what the default method answers within that time.
+For six systems of Inputs/contracts, it prints the processor time of the proof and of the repair of one slip. For five
+classic algorithms, it prints that of the proof with few threads. With SECONDS, it also tries more threads, and says
+what the default method answers within that time.
 """
 
 import json
 import pathlib
+import re
 import resource
 import subprocess
 import sys
@@ -21,6 +23,8 @@ SLIPS = {
     "seqlock": ("late = now;\n      seq++;", "seq++;\n      late = now;"),
     "workqueue": ("while (q.count == 0)", "if (q.count == 0)"),
 }
+ALGORITHMS = ["caslock", "rwlock", "refcount", "barrier", "ticket"]
+THREADS = [4, 8, 16, 32]
 
 
 def processor_time() -> float:
@@ -40,16 +44,34 @@ def run(command: str, text: str, seconds: str = "600") -> tuple[list[dict[str, A
     return results, f"{results[-1]['verdict']}, {processor_time() - before:.2f} s"
 
 
-def measure(name: str, right: str, wrong: str) -> list[str]:
+def read(name: str) -> tuple[str, str]:
+    """Returns the text of a system, and the part of it that has the contracts."""
     text = (pathlib.Path(__file__).parent / "Inputs" / "contracts" / f"{name}.fsp").read_text()
+    return text, text.partition("// Contracts\n")[2].partition("\ncheck ")[0]
+
+
+def by_default(text: str) -> str:
+    return run("check", text.replace(" using contracts", ""), sys.argv[2])[1] if sys.argv[2:] else "-"
+
+
+def compare(name: str, threads: int) -> list[str]:
+    text, contracts = read(name)
+    text = re.sub(r"const int N = \d+", f"const int N = {threads}", text)
+    return [name, str(threads), by_default(text.replace(contracts, "")), run("check", text)[1]]
+
+
+def measure(name: str, right: str, wrong: str) -> list[str]:
+    text, contracts = read(name)
     assert text.count(right) == 1
-    contracts = text.partition("// Contracts\n")[2].partition("\ncheck ")[0]
-    default = run("check", text.replace(" using contracts", ""), sys.argv[2])[1] if sys.argv[2:] else "-"
     repairs, repair = run("repair", text.replace(right, wrong))
     changes = "; ".join(repairs[0]["repaired"].get("remarks", []))
-    return [name, str(contracts.count("\n")), default, run("check", text)[1], repair, changes]
+    return [name, str(contracts.count("\n")), by_default(text), run("check", text)[1], repair, changes]
 
 
 print("| system | lines of contracts | default | contracts | repair | its change |\n|---|---|---|---|---|---|")
 for system, slip in SLIPS.items():
     print("|", " | ".join(measure(system, *slip)), "|", flush=True)
+print("\n| algorithm | threads | default | contracts |\n|---|---|---|---|")
+for algorithm in ALGORITHMS:
+    for count in THREADS if sys.argv[2:] else THREADS[:1]:
+        print("|", " | ".join(compare(algorithm, count)), "|", flush=True)

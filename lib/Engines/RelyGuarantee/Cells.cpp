@@ -79,10 +79,9 @@ constexpr unsigned DigitsOfShort = 4;
 /// A condition on each element by itself takes 2^length nodes by digits, and one between two elements takes 2^digits
 /// nodes by elements.
 Layout layoutOf(unsigned digits, uint64_t length) {
-  constexpr unsigned MostDigitsOfElement = 12;
   if (digits <= DigitsOfShort)
     return length > 1 ? Layout::ByElements : Layout::Short;
-  return length > digits && digits <= MostDigitsOfElement ? Layout::ByElements : Layout::ByDigits;
+  return length > digits && digits <= MostDigitsApart ? Layout::ByElements : Layout::ByDigits;
 }
 
 static Level levelOf(const Placement &placement, uint64_t cell, unsigned digit, unsigned digits, uint64_t element,

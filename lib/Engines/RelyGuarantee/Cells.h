@@ -46,6 +46,8 @@ enum class Layout : uint8_t {
   ByDigits,   ///< Like digits stand side by side, or else a comparison would need a node for each value.
   ByElements, ///< The elements at like positions of arrays stand side by side.
 };
+/// A diagram cannot afford a node for each value of a longer number.
+constexpr unsigned MostDigitsApart = 12;
 /// The layout for so many scalars with so many digits.
 Layout layoutOf(unsigned digits, uint64_t length);
 

@@ -137,28 +137,32 @@ Edge Premise::edgeOf(const Move &move, const Situation &situation, ArrayRef<Bdd>
   return edge;
 }
 
-std::vector<Edge> Premise::edgesFrom(const Situation &situation) {
-  std::vector<Edge> edges;
-  for (const Condition &goal : conditions.goals)
-    edges.push_back({.kind = Edge::Kind::Test, .faults = statesAgainst(goal, situation) & nothingChanges});
+const Premise::Surroundings &Premise::surroundingsOf(const Situation &situation) {
+  if (auto known = surroundings.find(situation.running); known != surroundings.end())
+    return known->second;
   Crowd crowd = crowdOf(situation.running);
-  std::vector<Bdd> disturbances;
-  for (const Bdd &against : make_second_range(crowd.disturbances))
-    disturbances.push_back(against.forget(bitsOf(scene.mutexes.of(Holder::Mover), Before)));
+  Surroundings around{{}, {}, edgeOf(crowd), environment};
+  for (const Condition &goal : conditions.goals)
+    around.tests.push_back({.kind = Edge::Kind::Test, .faults = statesAgainst(goal, situation) & nothingChanges});
+  for (const Bdd &against : make_second_range(crowd.disturbances)) {
+    around.disturbances.push_back(against.forget(bitsOf(scene.mutexes.of(Holder::Mover), Before)));
+    around.environment.faults |= environment.targets.in(After)&around.disturbances.back() & environment.relation;
+  }
+  return surroundings.emplace(situation.running, std::move(around)).first->second;
+}
+
+std::vector<Edge> Premise::edgesFrom(const Situation &situation) {
+  const Surroundings &around = surroundingsOf(situation);
+  std::vector<Edge> edges = around.tests;
   auto isThere = [&](auto mover) {
     std::optional<uint32_t> copy = mover.first < cast.copyOfLeaf.size() ? cast.copyOfLeaf[mover.first] : std::nullopt;
     return !copy || binary_search(situation.running, *copy);
   };
   for (const Move &move : scene.movesFrom(situation.place))
     if (all_of(move.step.movers, isThere))
-      edges.push_back(edgeOf(move, situation, disturbances));
-  auto [others, isNew] = edgesOfOthers.try_emplace(situation.running);
-  if (isNew) {
-    others->second = {edgeOf(crowd), environment};
-    for (const Bdd &against : disturbances)
-      others->second.back().faults |= environment.targets.in(After)&against & environment.relation;
-  }
-  append_range(edges, others->second);
+      edges.push_back(edgeOf(move, situation, around.disturbances));
+  edges.push_back(around.copies);
+  edges.push_back(around.environment);
   return edges;
 }
 
@@ -240,7 +244,7 @@ bool Premise::checkParts() {
         scene.written.insert(cell);
   }
   crowds.clear();
-  edgesOfOthers.clear();
+  surroundings.clear();
   return !context.hasStopped();
 }
 

@@ -79,6 +79,13 @@ public:
   std::optional<Path> fault;
 
 private:
+  /// What the situations with the same running copies have in common.
+  struct Surroundings {
+    std::vector<Edge> tests;
+    std::vector<Bdd> disturbances;
+    Edge copies, environment;
+  };
+
   void addParts();
   void prepareSteps();
   bool checkParts();
@@ -90,13 +97,14 @@ private:
   Edge edgeOf(const Crowd &crowd) const;
   Edge startEdge() const;
   Edge edgeOf(const Move &move, const Situation &situation, llvm::ArrayRef<Bdd> disturbances) const;
+  const Surroundings &surroundingsOf(const Situation &situation);
   std::vector<Edge> edgesFrom(const Situation &situation);
 
   Bdd nothingChanges;
   Edge environment{Edge::Kind::Environment};
   std::vector<Bdd> wrongForAll, wrongForPrograms; ///< The steps that break each condition.
   std::map<std::vector<uint32_t>, Crowd> crowds;
-  std::map<std::vector<uint32_t>, std::array<Edge, 2>> edgesOfOthers; ///< By the running copies.
+  std::map<std::vector<uint32_t>, Surroundings> surroundings; ///< By the running copies.
 };
 
 /// Whether the guarantees of a copy have had a share in the starts of threads so far.

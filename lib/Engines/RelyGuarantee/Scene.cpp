@@ -18,7 +18,7 @@ static Words wordsIn(ArrayRef<const Cell *> cells, Row row) {
   return words;
 }
 
-Scene::Scene(const Cast &cast, Context &context) : cast(cast), context(context) {
+Scene::Scene(const Cast &cast, Context &context) : cast(cast), context(context), knownCells(cast.roles.size()) {
   std::vector<Bdd> forms;
   for (auto [id, variable, role] : enumerate(programs.variables, cast.roles)) {
     if (role == VariableRole::Absent)
@@ -78,7 +78,9 @@ Bdd Scene::isCleared(VariableId id, Row row) const {
 }
 
 CellList Scene::cellsOf(VariableId id) const {
-  return cast.roles[id] == VariableRole::Fixed ? CellList() : context.cells.of(programs.variables[id]);
+  if (knownCells[id].empty() && cast.roles[id] != VariableRole::Fixed)
+    knownCells[id] = context.cells.of(programs.variables[id]);
+  return knownCells[id];
 }
 
 Words Scene::wordsOf(VariableId id, Row row) const {

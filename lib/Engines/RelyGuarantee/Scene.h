@@ -68,6 +68,7 @@ private:
 
   Context &context;
   llvm::DenseMap<VariableId, CellList> held;
+  mutable std::vector<CellList> knownCells;                      ///< By variable.
   mutable std::map<uint32_t, std::vector<llvm::BitVector>> live; ///< By program and location.
   std::map<Place, std::vector<Move>> moves;
 };

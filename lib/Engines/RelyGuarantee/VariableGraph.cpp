@@ -56,6 +56,8 @@ public:
 
   VariableGraph run(const PremisePlan &plan) {
     addPremise(plan);
+    mixTemporaries();
+    separateLoneElements();
     for (const auto &[link, weight] : links)
       addTies(link, weight);
     // A loop can relate the elements of two arrays without a step that has both.
@@ -106,6 +108,9 @@ private:
     }
     for (VariableId id : aloofVariablesOf(plan.cast))
       graph.vertices[*vertices[id]].isAloof = true;
+    for (VariableId id : plan.cast.locals)
+      if (variables[id].sort.length == 0 && cells.digitsOf(variables[id]) <= MostDigitsApart)
+        temporaries.try_emplace(*vertices[id]);
     return vertices;
   }
 
@@ -201,7 +206,11 @@ private:
         append_range(support.sources, part.sources);
     }
     makeSet(support.all);
+    size_t uses = support.sources.size();
     makeSet(support.sources);
+    bool hasRepeats = uses > support.sources.size() && term->op() != TermOp::IfThenElse && term->op() != TermOp::Equal;
+    if (hasRepeats || term->hasBinders())
+      meetThemselves.insert(support.sources.begin(), support.sources.end());
     mix(support.sources, Layout::ByDigits);
     link(support.all, weight);
     return supports[term] = support;
@@ -212,12 +221,51 @@ private:
     vertices.erase(llvm::unique(vertices), vertices.end());
   }
 
-  /// Puts those with this layout into one block.
-  void mix(ArrayRef<uint32_t> vertices, Layout layout) {
+  /// Puts those with this layout into one block. The temporaries among them wait for mixTemporaries().
+  void mix(Vertices vertices, Layout layout) {
+    llvm::erase_if(vertices, [&](uint32_t vertex) { return graph.vertices[vertex].layout != layout; });
     std::optional<uint32_t> leader;
     for (uint32_t vertex : vertices)
-      if (graph.vertices[vertex].layout == layout)
+      if (temporaries.contains(vertex))
+        temporaries[vertex].insert(vertices.begin(), vertices.end());
+      else
         leader = graph.blocks.join(vertex, leader.value_or(vertex));
+  }
+
+  /// A local number that serves many unrelated ones in turn stays apart, since each number in a block can double the
+  /// size of a diagram.
+  void mixTemporaries() {
+    constexpr size_t MostUnrelated = 3;
+    IntEqClasses before = graph.blocks;
+    for (const auto &[temporary, partners] : temporaries) {
+      std::set<uint32_t> blocks;
+      for (uint32_t partner : partners)
+        if (!temporaries.contains(partner))
+          blocks.insert(before.findLeader(partner));
+      if (blocks.size() <= MostUnrelated)
+        for (uint32_t partner : partners)
+          graph.blocks.join(temporary, partner);
+    }
+  }
+
+  /// An array gains nothing by mixing its digits if its elements meet neither each other nor another long number.
+  void separateLoneElements() {
+    std::vector<uint32_t> sizes(graph.vertices.size());
+    for (uint32_t number = 0; number < sizes.size(); ++number)
+      ++sizes[graph.blocks.findLeader(number)];
+    for (auto [number, vertex] : enumerate(graph.vertices))
+      if (vertex.length > 1 && sizes[number] == 1 && !meetThemselves.contains(number) &&
+          cells.digitsOf(*vertex.variables.front()) <= MostDigitsApart)
+        vertex.layout = Layout::ByElements;
+  }
+
+  /// The variables of copies can correspond only to an array that has an element for each copy.
+  void mixArrays(ArrayRef<uint32_t> vertices) {
+    for (uint32_t a : vertices)
+      for (uint32_t b : vertices)
+        if (const VariableGraph::Vertex &one = graph.vertices[a], &other = graph.vertices[b];
+            one.length >= other.variables.size() && other.length >= one.variables.size())
+          mix({a, b}, Layout::ByElements);
   }
 
   /// The same variables count once, however often they stand together.
@@ -228,10 +276,10 @@ private:
   }
 
   void addTies(ArrayRef<uint32_t> vertices, uint64_t weight) {
-    mix(vertices, Layout::ByElements);
     uint64_t others = vertices.size() - 1, share = weight / (others * others);
     if (share == 0)
       return;
+    mixArrays(vertices);
     for (uint32_t a : vertices)
       for (uint32_t b : vertices)
         if (a != b)
@@ -243,6 +291,8 @@ private:
   Vertices inputs;
   StringMap<uint32_t> vertexOfKey;
   std::map<Vertices, uint64_t> links;
+  std::map<uint32_t, std::set<uint32_t>> temporaries; ///< Each local scalar, with the long numbers that it meets.
+  std::set<uint32_t> meetThemselves;                  ///< A term computes with several elements of these arrays.
   Naming naming;
   DenseMap<Term, Support> supports; ///< They belong to this naming.
 };

@@ -12,7 +12,7 @@ namespace {
 
 /// What steers comes before what is steered, as an index comes before its array. Aloof variables stand before all
 /// others, so that states which differ only in these have the rest in common.
-enum class OrderStage : uint8_t { Aloof, Short, Long, LongArray, Array };
+enum class OrderStage : uint8_t { Aloof, Short, Long, LongArray, Array, Copies };
 
 /// A vertex or a block.
 struct OrderItem {
@@ -25,7 +25,7 @@ struct OrderItem {
 
 static OrderStage stageOf(const VariableGraph::Vertex &vertex) {
   if (vertex.layout == Layout::ByElements)
-    return OrderStage::Array;
+    return vertex.variables.size() > 1 ? OrderStage::Copies : OrderStage::Array;
   if (vertex.length > 1)
     return OrderStage::LongArray;
   if (vertex.isAloof)
