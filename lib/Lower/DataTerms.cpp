@@ -8,6 +8,7 @@
 #include "tenon/Core/Program/OrderMarks.h"
 #include "tenon/IR/Code/Interpreter.h"
 #include "tenon/IR/Code/Walk.h"
+#include "tenon/IR/Code/Zeros.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -81,6 +82,8 @@ DefinedTerm DataTerms::lower(const ir::Expr &e) {
 }
 
 DefinedTerm DataTerms::compute(const ir::Expr &e) {
+  if (e.constant && e.type.isArray() && ir::isAllZero(e.constant))
+    return {terms.fill(terms.number(sortOf(e.type.element()), {}), e.type.size())};
   if (e.constant)
     return {constantOf(terms, {sortOf(e.type), *e.constant})};
   if (isBinder(e.op))

@@ -7,6 +7,7 @@
 #include "Attributes.h"
 
 #include "tenon/IR/Code/Containers.h"
+#include "tenon/IR/Code/Zeros.h"
 
 #include "tenon/IR/Code/Interpreter.h"
 
@@ -70,7 +71,8 @@ bool staysWithin(const Expr &e, DataType type) {
     return !type.is(DataType::Kind::Range) ||
            (e.bounds && type.low() <= e.bounds->low && e.bounds->high <= type.high());
   if (e.constant)
-    return type.holds(*e.constant);
+    return (e.constant->size() == type.scalarCount() && isAllZero(e.constant) && admitsZeros(type)) ||
+           type.holds(*e.constant);
   if (e.op == Op::Aggregate)
     return equal(make_pointee_range(e.operands), type.parts(), staysWithin);
   return type.isSet() || checkedType(e) == type;

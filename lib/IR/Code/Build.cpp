@@ -6,6 +6,7 @@
 #include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Code/Interpreter.h"
 #include "tenon/IR/Code/Walk.h"
+#include "tenon/IR/Code/Zeros.h"
 
 using namespace llvm;
 
@@ -39,8 +40,7 @@ std::shared_ptr<Variable> newVariable(StringRef name, DataType type, Storage sto
 }
 
 ExprRef literal(DataType type, std::vector<Rational> value, SMRange range) {
-  return make(
-      Expr{.type = type, .range = range, .constant = std::make_shared<const std::vector<Rational>>(std::move(value))});
+  return make(Expr{.type = type, .range = range, .constant = constantWith(std::move(value))});
 }
 
 ExprRef number(const DynamicAPInt &value, SMRange range) {
@@ -56,6 +56,8 @@ ExprRef truth(bool value, SMRange range) {
 }
 
 ExprRef leastOf(DataType type) {
+  if (admitsZeros(type))
+    return make(Expr{.type = type, .constant = zeros(type.scalarCount())});
   return literal(type, type.leastValue());
 }
 

@@ -5,6 +5,7 @@
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Code/Interpreter.h"
+#include "tenon/IR/Code/Zeros.h"
 #include "tenon/Support/Numbers.h"
 
 using namespace llvm;
@@ -99,7 +100,7 @@ static ConstantRef buildConstant(const Expr &e, ArrayRef<ConstantRef> operands) 
 
 static ConstantRef applyExpansion(Expr e, ArrayRef<ConstantRef> operands) {
   for (auto [operand, value] : zip(e.operands, operands))
-    operand = literal(operand->type, *value);
+    operand = make(Expr{.type = operand->type, .constant = value});
   Expansion expansion = expansionOf(e);
   return !expansion.requirement || expansion.requirement->isSurely(true) ? computeConstant(*expansion.value) : nullptr;
 }
@@ -133,6 +134,8 @@ ConstantRef applyOperator(const Expr &e, ArrayRef<ConstantRef> operands) {
       return nullptr;
     return constantFrom(a.slice(e.operand(0).type.offsetOf(int64_t(b.front().numerator)), e.type.scalarCount()));
   case Op::Member:
+    if (!e.type.isScalar() && isAllZero(operands.front()))
+      return zeros(e.type.scalarCount());
     return constantFrom(a.slice(e.operand(0).type.offsetOf(e.field), e.type.scalarCount()));
   case Op::Copy:
     return applyCopy(e, operands);

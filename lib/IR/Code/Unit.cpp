@@ -2,6 +2,7 @@
 
 #include "tenon/IR/Code/Unit.h"
 #include "tenon/IR/Code/Walk.h"
+#include "tenon/IR/Code/Zeros.h"
 
 #include "llvm/ADT/DenseSet.h"
 
@@ -11,6 +12,7 @@ namespace tenon::ir {
 
 std::vector<VariableModel> columnsOf(const Variable &variable, const std::string &name) {
   std::vector<VariableModel> all;
+  bool startsWithZeros = variable.initial && isAllZero(variable.initial);
   for (const Column &column : variable.type.columns()) {
     VariableModel &model = all.emplace_back(VariableModel{name, column.type, column.item, variable.range});
     for (const PartStep &step : column.steps)
@@ -19,13 +21,15 @@ std::vector<VariableModel> columnsOf(const Variable &variable, const std::string
     model.isLocal = model.isScratch || variable.storage == Storage::Local;
     model.written = {model.isScratch ? name : variable.name, column.steps,      variable.isMutex, variable.type,
                      static_cast<uint32_t>(all.size() - 1),  variable.isChosen, variable.isCond};
-    if (column.isInVariant && !variable.isOpen) // Without an initializer, such a part starts as `{}`.
-      model.initial = column.type.leastValue();
+    if (startsWithZeros)
+      model.initial.emplace(column.length());
+    else if (column.isInVariant && !variable.isOpen && variable.storage != Storage::Temporary)
+      model.initial = column.type.leastValue(); // Without an initializer, such a part starts as `{}`.
     model.isScratch |= variable.isCond || variable.isCursor || variable.linksThreads;
     model.linksThreads = variable.linksThreads && variable.storage == Storage::Shared;
   }
   all.front().declared = variable.type;
-  if (variable.initial)
+  if (variable.initial && !startsWithZeros)
     for (auto [model, positions] : zip(all, scalarsByColumn(variable.type))) {
       std::vector<Rational> &initial = model.initial.emplace();
       for (uint32_t position : positions)

@@ -3,6 +3,7 @@
 #include "Layout.h"
 
 #include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Zeros.h"
 
 using namespace llvm;
 
@@ -35,16 +36,18 @@ ArrayRef<VariableRef> ColumnTable::of(const VariableRef &variable) {
   bool isLocal = storage == Storage::Local || storage == Storage::Scratch;
   std::vector<VariableModel> own = columnsOf(*variable, isLocal ? freshName(*variable) : variable->name);
   uint32_t next = variable->number;
+  ArrayRef<VariableModel> models = own;
   if (storage != Storage::Observed) {
     auto [list, first] = storage == Storage::Shared      ? std::pair(&columns.shared, FirstShared)
                          : storage == Storage::Temporary ? std::pair(&columns.temporaries, FirstTemporary)
                                                          : std::pair(&columns.own, uint32_t(0));
     next = first + static_cast<uint32_t>(list->size());
-    append_range(*list, own);
+    llvm::move(own, std::back_inserter(*list));
+    models = ArrayRef(*list).take_back(own.size());
   }
-  for (const VariableModel &column : own) {
+  for (const VariableModel &column : models) {
     std::shared_ptr<Variable> part = newVariable(column.name, column.type, storage, column.range);
-    part->initial = column.initial ? literal(column.type, *column.initial)->constant : nullptr;
+    part->initial = column.initial ? constantWith(*column.initial) : nullptr;
     part->number = next++;
     part->leaf = variable->leaf;
     parts.push_back(std::move(part));

@@ -5,6 +5,7 @@
 #include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Code/Interpreter.h"
 #include "tenon/IR/Code/Positions.h"
+#include "tenon/IR/Code/Zeros.h"
 
 #include "tenon/IR/Code/Build.h"
 
@@ -75,7 +76,7 @@ ExprRef ValueLayout::constantAt(const Expr &e, uint32_t column, const ExprRef &p
   if (position->constant)
     return at(int64_t(std::clamp(position->number(), DynamicAPInt(0), DynamicAPInt(shape.length() - 1))));
   if (!e.type.isSet())
-    return pickAmong(position, 0, all_equal(*e.constant) ? 1 : shape.length(), at);
+    return pickAmong(position, 0, isAllZero(e.constant) || all_equal(*e.constant) ? 1 : shape.length(), at);
   std::vector<ExprRef> members{truth(false)};
   constexpr int64_t LongRun = 4;
   ArrayRef<Rational> flags = *e.constant;
@@ -215,6 +216,8 @@ ExprRef ValueLayout::computeColumn(const ExprRef &e, uint32_t column) {
   DataType type = e->type.columns()[column].type;
   if (std::optional<Place> place = placeOf(e); place && !place->index)
     return use(place->columns[column], e->range);
+  if (e->constant && isAllZero(e->constant))
+    return make(Expr{.type = type, .range = e->range, .constant = zeros(type.size())});
   if (e->constant) {
     std::vector<Rational> elements;
     elements.reserve(type.size());

@@ -318,9 +318,12 @@ uint64_t DataType::scalarCount() const {
 std::vector<DataType> DataType::scalars() const {
   if (columns().size() == 1)
     return std::vector(static_cast<size_t>(scalarCount()), columns().front().type.innermost());
-  std::vector<DataType> all;
-  for (DataType inner : parts())
-    append_range(all, inner.scalars());
+  std::vector<DataType> all, ofPart;
+  for (uint32_t number = 0; number < partCount(); ++number) {
+    if (number == 0 || hasFields())
+      ofPart = part(number).scalars();
+    append_range(all, ofPart);
+  }
   return all;
 }
 

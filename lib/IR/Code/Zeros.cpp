@@ -1,0 +1,52 @@
+//===- Zeros.cpp - Long constants that are all zero -----------------------===//
+
+#include "tenon/IR/Code/Zeros.h"
+
+#include "llvm/ADT/DenseMap.h"
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+/// It is quicker to make or to read so few scalars than to look them up.
+static constexpr size_t FewScalars = 8;
+
+static ConstantRef::weak_type &sharedZeros(uint64_t count) {
+  thread_local DenseMap<uint64_t, ConstantRef::weak_type> byCount;
+  return byCount[count];
+}
+
+static bool isZero(const Rational &scalar) {
+  return scalar.numerator == 0;
+}
+
+ConstantRef zeros(uint64_t count) {
+  auto fresh = [&] { return std::make_shared<const std::vector<Rational>>(static_cast<size_t>(count)); };
+  if (count <= FewScalars)
+    return fresh();
+  ConstantRef known = sharedZeros(count).lock();
+  if (!known)
+    sharedZeros(count) = known = fresh();
+  return known;
+}
+
+ConstantRef constantWith(std::vector<Rational> scalars) {
+  if (scalars.size() > FewScalars && all_of(scalars, isZero))
+    return zeros(scalars.size());
+  return std::make_shared<const std::vector<Rational>>(std::move(scalars));
+}
+
+bool isAllZero(const ConstantRef &constant) {
+  return (constant->size() > FewScalars && sharedZeros(constant->size()).lock() == constant) ||
+         all_of(*constant, isZero);
+}
+
+bool admitsZeros(DataType type) {
+  return all_of(type.columns(), [](const Column &column) {
+    DataType scalar = column.type.innermost();
+    return scalar.low() <= 0 && scalar.high() >= 0;
+  });
+}
+
+} // namespace tenon::ir
