@@ -3,6 +3,7 @@
 #include "tenon/Lower/FiniteProgram.h"
 
 #include "OpenLabels.h"
+#include "RowRuns.h"
 
 #include "tenon/Core/CompiledSteps/RowEvaluator.h"
 #include "tenon/Core/Program/TermInterpreter.h"
@@ -15,7 +16,6 @@
 
 #include "llvm/ADT/SetVector.h"
 #include <cmath>
-#include <deque>
 
 using namespace tenon;
 
@@ -30,6 +30,13 @@ namespace {
 struct State {
   Location location = 0;
   std::vector<int64_t> row;
+  Work workOfRow = 0; ///< What it takes to make and to look up a row like this.
+};
+
+/// A state as it is kept. Its bytes come from appendRuns().
+struct StoredState {
+  Location location;
+  llvm::StringRef runs;
 };
 
 class Enumeration {
@@ -57,8 +64,11 @@ public:
         return tooLarge(describeInputs(action));
     collectChannels();
     StateId start = addInitialStates();
+    State state{0, std::vector<int64_t>(layout.offset(program.variables.size()))};
     for (size_t next = 0; next < states.size() && limit == Budget::Limit::None; ++next) {
-      const State &state = states[next];
+      state.location = states[next].location;
+      readRuns(states[next].runs, state.row);
+      state.workOfRow = WorkOfNumber * std::min(state.row.size(), states[next].runs.size()) + state.row.size();
       StateId from = numberOf[next];
       if (program.locations[state.location].end)
         builder.setEnd(from);
@@ -86,22 +96,24 @@ private:
   StateMeanings meaningsOf(llvm::ArrayRef<StateId> order) const {
     // Only the first state can be one that is no location.
     size_t extra = numberOf.empty() ? 1 : numberOf.front();
-    auto kept = std::make_shared<std::pair<std::vector<Location>, std::vector<uint16_t>>>();
-    std::vector<int64_t> lows;
-    for (VariableId id = 0; id < domains.size(); ++id)
-      lows.resize(lows.size() + layout.size(id), domains[id].low);
+    struct Kept {
+      std::vector<Location> locations;
+      std::vector<size_t> starts;
+      std::string runs;
+    };
+    auto kept = std::make_shared<Kept>();
     for (StateId old : order.drop_front(extra)) {
-      kept->first.push_back(states[old - extra].location);
-      for (auto [number, low] : llvm::zip(states[old - extra].row, lows))
-        kept->second.push_back(static_cast<uint16_t>(number - low));
+      kept->locations.push_back(states[old - extra].location);
+      kept->starts.push_back(kept->runs.size());
+      kept->runs += states[old - extra].runs;
     }
-    return [kept, lows, extra, rows = layout, matters = live](StateId state) -> StateMeaning {
+    size_t width = layout.offset(program.variables.size());
+    return [kept, width, extra, rows = layout, matters = live](StateId state) -> StateMeaning {
       if (state < extra)
         return {{}, {}, /*isChoosing=*/true};
-      StateMeaning meaning{{kept->first[state - extra]}};
-      std::vector<int64_t> row = lows;
-      for (size_t i = 0; i < row.size(); ++i)
-        row[i] += kept->second[(state - extra) * row.size() + i];
+      StateMeaning meaning{{kept->locations[state - extra]}};
+      std::vector<int64_t> row(width);
+      readRuns(llvm::StringRef(kept->runs).drop_front(kept->starts[state - extra]), row);
       const llvm::BitVector &isLive = matters[meaning.locations.front()];
       meaning.values.resize(isLive.size());
       for (VariableId id : isLive.set_bits())
@@ -181,14 +193,14 @@ private:
     for (VariableId id = 0; id < program.variables.size(); ++id)
       if (!live[location][id])
         std::fill_n(row.begin() + static_cast<ptrdiff_t>(layout.offset(id)), layout.size(id), domains[id].low);
-    llvm::StringRef bytes(reinterpret_cast<const char *>(row.data()), row.size() * sizeof(int64_t));
-    key.assign(bytes.begin(), bytes.end());
+    key.clear();
+    appendRuns(row, key);
     key.append(reinterpret_cast<const char *>(&location), sizeof(location));
     auto [entry, isNew] = known.try_emplace(key, 0);
     if (isNew) {
       entry->second = builder.addState();
       numberOf.push_back(entry->second);
-      states.push_back({location, std::move(row)});
+      states.push_back({location, entry->first().drop_back(sizeof(location))});
     }
     return entry->second;
   }
@@ -299,7 +311,7 @@ private:
     bool defined = evaluator.holds(action.defined, state.row);
     if (defined && !evaluator.holds(action.guard, state.row))
       return;
-    if (!pay((WorkOfStep + workOfTermsOf(action) + WorkOfNumber * state.row.size()) * countValues(action.inputs)))
+    if (!pay((WorkOfStep + workOfTermsOf(action) + state.workOfRow) * countValues(action.inputs)))
       return;
     if (action.kind == ActionKind::Read)
       addReads(from, state, transition, defined);
@@ -316,8 +328,7 @@ private:
     SmallDomain domain = domains[store.variable];
     llvm::MutableArrayRef<int64_t> numbers = after.slice(layout.offset(store.variable), layout.size(store.variable));
     if (!store.index)
-      return evaluator.assign(store.variable, store.value, before, after) &&
-             llvm::all_of(numbers, [&](int64_t number) { return number >= domain.low && number <= domain.high; });
+      return evaluator.assign(store.variable, store.value, before, after) && isWithin(numbers, domain);
     Rational number = evaluator.scalar(store.value, before);
     if (!domain.contains(number))
       return false;
@@ -401,8 +412,8 @@ private:
   std::vector<DataValue> initial;
   llvm::MapVector<LabelId, ChannelUse> channels;
   llvm::StringMap<StateId> known;
-  std::deque<State> states;
-  std::vector<StateId> numberOf; ///< Of the states in the LTS.
+  std::vector<StoredState> states; ///< Their bytes belong to `known`.
+  std::vector<StateId> numberOf;   ///< Of the states in the LTS.
   std::string key;
   uint64_t steps = 0, edgeCount = 0;
   Budget::Limit limit = Budget::Limit::None;
