@@ -59,8 +59,12 @@ Circuit::Number TermCircuits::select(Term array, Number index) {
   auto elementAt = [&](int64_t position) { return position < 0 || position >= length ? 0 : of(array, position); };
   Circuit::Cases positions = circuit.casesOf(index), cases;
   if (Circuit::isOpaque(positions.back().first)) {
+    // The free places of a list mostly give what a position outside does.
+    int64_t end = length;
+    while (end > 0 && of(array, end - 1) == 0)
+      --end;
     Number result = 0;
-    for (int64_t position = 0; position < length; ++position) {
+    for (int64_t position = 0; position < end; ++position) {
       Number there = of(array, position);
       result = circuit.choose(circuit.equal(index, circuit.constant(position)), there, result);
     }

@@ -9,9 +9,31 @@ namespace tenon {
 DataValue TermInterpreter::valueOf(Term term) {
   if (term->sort().kind != SortKind::Array)
     return {term->sort(), {numberOf(term)}};
-  DataValue array{term->sort(), {}};
-  for (uint64_t i = 0; i < term->sort().length; ++i)
-    array.elements.push_back(elementOf(term, Integer(static_cast<int64_t>(i))));
+  if (!needsInterpreter(term))
+    return evaluate(term, valueOfVariable);
+  auto length = static_cast<int64_t>(term->sort().length);
+  auto withRun = [&](DataValue array, const Integer &at, const Integer &count) {
+    for (Integer position = std::max(at, Integer(0)); position < length && position < at + count; ++position)
+      array.elements[static_cast<size_t>(static_cast<int64_t>(position))] = elementOf(term, position);
+    return array;
+  };
+  // Most arrays differ in a few elements from another, which is taken as a whole.
+  SmallVector<std::pair<Integer, Integer>, 4> changes;
+  Term base = term;
+  while (needsInterpreter(base) && is_contained({TermOp::Store, TermOp::Copy, TermOp::IfThenElse}, base->op())) {
+    if (base->op() == TermOp::Store)
+      changes.emplace_back(numberOf(base->operand(1)).numerator, 1);
+    else if (base->op() == TermOp::Copy)
+      changes.emplace_back(numberOf(CopyParts(base).at).numerator, numberOf(CopyParts(base).count).numerator);
+    base = base->operand(base->op() != TermOp::IfThenElse ? 0 : holds(base->operand(0)) ? 1 : 2);
+  }
+  if (needsInterpreter(base) && base->op() != TermOp::Index && base->op() != TermOp::Result)
+    return withRun({term->sort(), std::vector<Rational>(term->sort().length)}, Integer(0), Integer(length));
+  DataValue array = base->op() == TermOp::Index    ? scopeOf(base).array
+                    : base->op() == TermOp::Result ? resultOf(base)
+                                                   : valueOf(base);
+  for (const auto &[at, count] : changes)
+    array = withRun(std::move(array), at, count);
   return array;
 }
 
