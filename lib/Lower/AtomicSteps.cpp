@@ -3,6 +3,7 @@
 #include "AtomicSteps.h"
 
 #include "LoopBounds.h"
+#include "MessageRows.h"
 
 #include "tenon/Core/Program/ArrayTerms.h"
 #include "tenon/Core/Program/Clean.h"
@@ -234,11 +235,10 @@ private:
     return values;
   }
 
-  std::vector<Term> scalarsOf(const ir::ExprRef &row, Way &way) {
-    std::vector<Term> scalars;
-    for (Term value : valuesOf(row, way))
-      append_range(scalars, scalarsOf(value));
-    return scalars;
+  /// The scalars of a message whose parts have these types.
+  std::vector<Term> scalarsOf(const ir::ExprRef &row, ArrayRef<DataType> types, Way &way) {
+    std::vector<Term> values = valuesOf(row, way);
+    return row->op == ir::Op::Tuple ? scalarsOfRow(values, types, terms) : scalarsOf(values.front());
   }
 
   /// The way goes to ERROR unless the condition holds.
@@ -294,15 +294,25 @@ private:
     append_range(causes, more.take_front(MaxCauses - causes.size()));
   }
 
+  /// Whether the partner has tested what it sends against the signature. Under a bound, a writer may do so too late.
+  bool trustsInputs(const ProgramAction &action) const {
+    return action.isOperation() ||
+           (action.message && action.message->parameters.front().isPadded() && rangeTests == RangeTests::AtOnce);
+  }
+
+  /// Whether a number, or each element of an array, is within the range of a type without any test.
+  bool isKnownWithin(const Way &way, const ProgramVariable &type, Term value) const {
+    auto fits = [&](const auto &bounds) {
+      return bounds.low && bounds.high && !(*bounds.low < *type.low) && !(*type.high < *bounds.high);
+    };
+    if (value->op() == TermOp::Variable && value->variable() >= FirstInput)
+      return trustsInputs(way.step.action) && fits(way.step.action.inputs[value->variable() - FirstInput]);
+    return value->op() == TermOp::Select ? isKnownWithin(way, type, value->operand(0)) : fits(ranges.bounds(value));
+  }
+
   void checkRange(Way &way, const ProgramVariable &type, Term scalar) {
-    if (!type.low || rangeTests == RangeTests::Never)
+    if (!type.low || rangeTests == RangeTests::Never || isKnownWithin(way, type, scalar))
       return;
-    // The other side of a call has seen to the signature.
-    if (const ProgramAction &action = way.step.action;
-        action.isOperation() && scalar->op() == TermOp::Variable && scalar->variable() >= FirstInput)
-      if (const StepInput &input = action.inputs[scalar->variable() - FirstInput];
-          input.low && !(*input.low < *type.low) && !(*type.high < *input.high))
-        return;
     Cause cause{FailureCauses::Kind::OutOfRange, nullptr, {}, scalar, *type.low, *type.high};
     if (type.written && type.written->column == 0 && type.written->type.innermost().isSequence())
       cause.detail = type.written->type.innermost().isList() ? "the list has no room: its length "
@@ -354,39 +364,47 @@ private:
   }
 
   /// A condition without loops that holds wherever an array has an element outside of a range.
-  Term mayLeaveRange(const ProgramVariable &type, Term array, DenseMap<Term, Term> &done) {
+  Term mayLeaveRange(const Way &way, const ProgramVariable &type, Term array, DenseMap<Term, Term> &done) {
     if (Term known = done.lookup(array))
       return known;
-    auto isOutside = [&](Term value) {
-      return simplified(terms.notOf(withinRange(terms, type, value, /*element=*/true)));
+    if (isKnownWithin(way, type, array))
+      return never;
+    std::vector<Term> reasons;
+    auto addElement = [&](Term value) {
+      if (!isKnownWithin(way, type, value))
+        reasons.push_back(simplified(terms.notOf(withinRange(terms, type, value, /*element=*/true))));
     };
-    auto of = [&](unsigned operand) { return mayLeaveRange(type, array->operand(operand), done); };
-    TermBounds bounds = ranges.bounds(array);
-    Term result = terms.boolean(true);
-    if (bounds.low && bounds.high && !(*bounds.low < *type.low) && !(*type.high < *bounds.high))
-      result = never;
-    else if (array->op() == TermOp::Store)
-      result = terms.orOf({isOutside(array->operand(2)), of(0)});
+    auto of = [&](Term part) { return mayLeaveRange(way, type, part, done); };
+    Term base = array;
+    for (; base->op() == TermOp::Store; base = base->operand(0))
+      addElement(base->operand(2));
+    if (base != array)
+      reasons.push_back(of(base));
     else if (array->op() == TermOp::Fill)
-      result = isOutside(array->operand(0));
+      addElement(array->operand(0));
     else if (array->op() == TermOp::IfThenElse)
-      result = terms.orOf({of(1), of(2)});
+      reasons = {of(array->operand(1)), of(array->operand(2))};
     else if (array->op() == TermOp::Copy)
-      result = terms.orOf({of(0), mayLeaveRange(type, CopyParts(array).source, done)});
-    return done[array] = result;
+      reasons = {of(array->operand(0)), of(CopyParts(array).source)};
+    else
+      reasons = {terms.boolean(true)};
+    return done[array] = terms.orOf(reasons);
   }
 
   void checkByLoop(Way &way, const ProgramVariable &type, Term array) {
     if (!type.low || rangeTests == RangeTests::Never)
+      return;
+    DenseMap<Term, Term> done;
+    Term mayLeave = mayLeaveRange(way, type, array, done);
+    if (mayLeave == never)
       return;
     Term last = terms.integer(static_cast<int64_t>(type.sort.length) - 1),
          inside = terms.number(Sort::integer(), *type.low);
     Term at = terms.index(FirstOwnIndex, DynamicAPInt(0), last->constant().numerator),
          element = terms.select(array, at);
     Term isOutside = simplified(terms.notOf(withinRange(terms, type, element, /*element=*/true)));
-    DenseMap<Term, Term> done;
     checkRange(way, type,
-               terms.ifThenElse(mayLeaveRange(type, array, done),
+               terms.ifThenElse(mayLeave,
                                 terms.bind(TermOp::First, at, terms.integer(0), last, isOutside, element, inside),
                                 inside));
   }
@@ -519,7 +537,8 @@ private:
     ArrayRef<DataType> types = channel.message ? ArrayRef(channel.message->scalars) : ArrayRef(channel.type);
     size_t arguments = channel.message ? channel.message->argumentScalars : 1;
     if (!reads) {
-      action.sent = channel.message ? scalarsOf(source.value(), way) : valuesOf(source.value(), way);
+      action.sent =
+          channel.message ? scalarsOf(source.value(), channel.message->parameters, way) : valuesOf(source.value(), way);
       for (auto [value, type] : zip(action.sent, types))
         for (Term scalar : scalarsOf(value))
           checkRange(way, variableOf({}, type), scalar);
@@ -539,10 +558,15 @@ private:
     // An operation ends before its caller goes on, and so does a writer before its reader.
     if (reads != channel.isOperation())
       addAttemptsAtMeeting(way);
-    if (source.target)
-      store(way, source.target,
-            source.target->type.isArray() ? std::vector{arrayOfElements(received, terms)} : received,
-            /*checks=*/true, &beforeMeeting);
+    if (!source.target)
+      return;
+    auto oldValueOf = [&](const ir::Variable &column) { return current(way, expressions.idOf(column)); };
+    if (source.target->type.isArray())
+      received = {arrayOfElements(received, terms)};
+    else if (const MessageType *message = channel.message.get())
+      received = rowOfScalars(received, reads ? message->parameters : std::vector{message->result.value_or(DataType())},
+                              partsOf(source.target), oldValueOf, terms);
+    store(way, source.target, received, /*checks=*/true, &beforeMeeting);
   }
 
   /// A step fails even if it has no value to take, so a choice always has one, and the guard has the exact bounds.
@@ -622,7 +646,7 @@ private:
       communicate(way, s);
       break;
     case Kind::Reply:
-      way.step.action.sent = scalarsOf(s.value(), way);
+      way.step.action.sent = scalarsOf(s.value(), way.step.action.message->result.value_or(DataType()), way);
       break;
     case Kind::Assign:
     case Kind::Store:
@@ -1212,7 +1236,10 @@ private:
     for (const StepInput &input : action.inputs)
       alone.values[input.name->variable()] = input.name;
     DenseMap<Term, Term> done;
+    // What it sends was computed before the pause, and a list in it has to stay one array.
+    std::vector<Term> sent = std::exchange(action.sent, {});
     action.rewrite([&](Term term) { return substituted(term, alone, done); });
+    action.sent = std::move(sent);
     for (const ProgramAction::Store &store : std::exchange(action.stores, {}))
       stored[store.variable] = store.value;
     for (auto [id, value] : stored)

@@ -3,6 +3,7 @@
 #include "tenon/Lower/SharedLists.h"
 
 #include "tenon/Core/CompiledSteps/StepPlan.h"
+#include "tenon/IR/Code/LongMessages.h"
 #include "tenon/Lower/SystemGraph.h"
 #include "tenon/Lower/UnboundedData.h"
 
@@ -16,15 +17,10 @@ namespace {
 struct WholeSystems : std::map<std::pair<std::string, uint64_t>, bool> {};
 } // namespace
 
-static bool holdsList(DataType type) {
-  type = type.innermost();
-  return type.isSequence() || (type.isPadded() && any_of(type.parts(), holdsList));
-}
-
 static bool sharesLists(const SystemModel &system) {
   return any_of(system.leaves, [](const SystemLeaf &leaf) {
-    return leaf.component &&
-           any_of(leaf.component->shared, [](const VariableModel &column) { return holdsList(column.written.type); });
+    return leaf.component && any_of(leaf.component->shared,
+                                    [](const VariableModel &column) { return ir::holdsSequence(column.written.type); });
   });
 }
 

@@ -11,6 +11,7 @@
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Core/Program/StepConditions.h"
+#include "tenon/Core/Program/TermRows.h"
 #include "tenon/Core/Program/ValueParts.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Support/LabelMaps.h"
@@ -33,10 +34,8 @@ bool holdsIn(const ConcreteState &state, Term condition, ArrayRef<DataValue> inp
 }
 
 std::vector<DataValue> messageOf(const ConcreteState &state, const SystemStep &step, ArrayRef<DataValue> inputs) {
-  std::vector<DataValue> message;
-  for (Term value : step.message)
-    message.push_back(valueIn(state, inputs, value));
-  return message;
+  auto valueOf = [&](VariableId id) { return id < FirstInput ? state.values[id] : inputs[id - FirstInput]; };
+  return evaluateAll(step.message, valueOf);
 }
 
 std::optional<ConcreteState> successorOf(const ConcreteState &state, const SystemStep &step,

@@ -41,8 +41,11 @@ Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const u
   if (isNew) {
     NamedStep &named = table.named.steps.emplace_back(
         NamedStep{&step.source, {}, isEager, changesReader, overwrites, changesState, std::move(dutyValues)});
-    for (Term value : ArrayRef(step.source.message).take_front(step.message.size()))
-      named.message.push_back(machine.slowly(value));
+    for (PackedCode::Root value : step.message) {
+      const Sort &sort = value.term->sort();
+      std::optional<int64_t> number = sort.kind == SortKind::Array ? std::nullopt : machine.quickly(value);
+      named.message.push_back(number ? DataValue{sort, {Integer(*number)}} : machine.slowly(value.term));
+    }
   }
   return names[key] = entry->second;
 }

@@ -10,10 +10,16 @@
 #include "PackedCode.h"
 
 #include "llvm/ADT/DenseSet.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
 namespace tenon {
+
+static bool copiesToFront(Term copy) {
+  Term at = CopyParts(copy).at;
+  return isConstant(at) && at->constant().numerator == 0;
+}
 
 /// The code has analyzed all terms that it is given.
 class PackedCode::ScanBuilder {
@@ -31,10 +37,13 @@ public:
 private:
   uint32_t ofOperator(Term condition, bool wanted);
   uint32_t leaf(Form form, Term sum, Term other, int64_t shift);
+  uint32_t ofOthers(Term array, Term position, Term constant);
   /// `left + gap <= right`
   uint32_t order(Term left, Term right, int64_t gap) {
     return join(Form::All, {leaf(Form::AtMost, left, right, gap), leaf(Form::AtLeast, right, left, -gap)});
   }
+
+  static constexpr unsigned MaxDepth = 8; ///< A scan is a tree, and may be exponential in a term with shared parts.
 
   PackedCode &code;
   Term index;
@@ -63,6 +72,41 @@ uint32_t PackedCode::ScanBuilder::leaf(Form form, Term sum, Term other, int64_t 
   return form == Form::Shifted && scan.parts.empty() ? scan.subject : code.addScan(std::move(scan));
 }
 
+/// The scan for the positions at which an array may have another element than a constant. It skips the free places of
+/// a list.
+uint32_t PackedCode::ScanBuilder::ofOthers(Term array, Term position, Term constant) {
+  SaveAndRestore deeper(depth, depth + 1);
+  if (depth > MaxDepth || !SmallDomain{INT32_MIN, INT32_MAX}.contains(constant->constant()))
+    return 0;
+  auto number = static_cast<int64_t>(constant->constant().numerator);
+  // A leaf compares with a term, and the constant is the one at hand.
+  auto below = [&](int64_t end) { return leaf(Form::AtMost, position, constant, number + 1 - end); };
+  ArrayRef<Term> parts = array->operands();
+  auto ofPart = [&](unsigned part) { return ofOthers(parts[part], position, constant); };
+  switch (array->op()) {
+  case TermOp::Variable: {
+    if (array->variable() >= FirstInput)
+      return 0;
+    const PackedLayout::Room &room = code.layout.rooms[array->variable()];
+    return room.padding == number && room.end < static_cast<int64_t>(array->sort().length) ? below(room.end) : 0;
+  }
+  case TermOp::Fill:
+    return parts[0] == constant ? below(0) : 0;
+  case TermOp::IfThenElse:
+    return join(Form::Some, {ofPart(1), ofPart(2)});
+  case TermOp::Store:
+    if (uint32_t ofBase = ofPart(0))
+      return join(Form::Some, {ofBase, leaf(Form::Exactly, position, parts[1], 0)});
+    return 0;
+  case TermOp::Copy:
+    if (uint32_t ofBase = copiesToFront(array) ? ofPart(0) : 0)
+      return join(Form::Some, {ofBase, leaf(Form::AtMost, position, CopyParts(array).count, 1)});
+    return 0;
+  default:
+    return 0;
+  }
+}
+
 uint32_t PackedCode::ScanBuilder::ofOperator(Term condition, bool wanted) {
   ArrayRef<Term> parts = condition->operands();
   switch (TermOp op = condition->op()) {
@@ -83,6 +127,8 @@ uint32_t PackedCode::ScanBuilder::ofOperator(Term condition, bool wanted) {
   case TermOp::Equal:
     if (parts[0]->sort().kind == SortKind::Bool)
       return wanted ? 0 : join(Form::Some, {of(parts[0], true), of(parts[1], true)});
+    if (!wanted && parts[0]->op() == TermOp::Select && parts[1]->sort() == Sort::integer() && isConstant(parts[1]))
+      return ofOthers(parts[0]->operand(0), parts[0]->operand(1), parts[1]);
     return wanted ? join(Form::All,
                          {leaf(Form::Exactly, parts[0], parts[1], 0), leaf(Form::Exactly, parts[1], parts[0], 0)})
                   : 0;
@@ -95,7 +141,6 @@ uint32_t PackedCode::ScanBuilder::ofOperator(Term condition, bool wanted) {
 }
 
 uint32_t PackedCode::ScanBuilder::of(Term condition, bool wanted) {
-  constexpr unsigned MaxDepth = 8; // A scan is a tree, and may be exponential in a term with shared parts.
   if (isConstant(condition) && (condition->constant().numerator != 0) == wanted)
     return 0;
   if (isKnown(condition))
@@ -163,6 +208,9 @@ uint32_t PackedCode::scanOfMembers(Term array) {
   case TermOp::Result:
     return usage.scan = addScan({Form::Buffer, registerOfResult(array), 0, {routineOf(parts[0])}});
   case TermOp::Copy:
+    if (uint32_t ofBase = copiesToFront(array) ? scanOfMembers(parts[0]) : 0)
+      return usage.scan =
+                 addScan({Form::Some, 0, 0, {ofBase, addScan({Form::AtMost, routineOf(CopyParts(array).count), 1})}});
     return usage.scan = 0;
   case TermOp::Fill:
     return usage.scan = addScan({Form::Fixed, routineOf(parts[0]), 1});

@@ -92,6 +92,15 @@ void RoutineBuilder::assignCopy(Target target, Term copy) {
   });
 }
 
+/// From this position on, a variable has the elements of an array already, because neither has bits for them.
+static int64_t endOfChanges(const PackedLayout &layout, VariableId variable, Term array) {
+  if (array->op() == TermOp::Variable && array->variable() < FirstInput)
+    if (const PackedLayout::Room &own = layout.rooms[variable], &other = layout.rooms[array->variable()];
+        own.padding == other.padding)
+      return std::max(own.end, other.end);
+  return static_cast<int64_t>(array->sort().length);
+}
+
 /// The array does not come of another one by a change.
 void RoutineBuilder::assignWhole(Target target, Term array) {
   if (array->op() == TermOp::Index || array->op() == TermOp::Result)
@@ -109,7 +118,10 @@ void RoutineBuilder::assignWhole(Target target, Term array) {
     out.write({.code = Opcode::BufferFills, .a = load(0, fresh()), .y = target.number});
   else if (isSet)
     out.write({.code = Opcode::ClearFlags, .y = target.number});
-  forEachPosition(array, isSet ? code.scanOfMembers(array) : 0, [&](Position position) {
+  int64_t end =
+      target.isBuffer ? static_cast<int64_t>(array->sort().length) : endOfChanges(layout, target.number, array);
+  Register from = load(0, fresh()), last = load(end - 1, fresh());
+  forEachFrom(from, last, isSet ? code.scanOfMembers(array) : 0, [&](Position position) {
     Register element = fresh();
     computeElement(array, position, element);
     writeElement(target, array->sort(), position.number, element);

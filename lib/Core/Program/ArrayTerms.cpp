@@ -1,6 +1,7 @@
 //===- ArrayTerms.cpp - Arrays of given elements --------------------------===//
 
 #include "tenon/Core/Program/ArrayTerms.h"
+#include "tenon/Core/Program/TermRows.h"
 
 #include "llvm/ADT/MapVector.h"
 
@@ -33,6 +34,22 @@ Term arrayOfElements(ArrayRef<Term> elements, TermContext &terms) {
     if (holders[position] != base)
       array = terms.store(array, terms.integer(static_cast<int64_t>(position)), element);
   return array;
+}
+
+std::vector<Term> substituteAll(ArrayRef<Term> row, function_ref<Term(Term)> substitution, TermContext &terms) {
+  SmallDenseMap<Term, Term, 4> arrays;
+  std::vector<Term> results;
+  for (Term term : row) {
+    if (term->op() != TermOp::Select || !isConstant(term->operand(1))) {
+      results.push_back(substitution(term));
+      continue;
+    }
+    Term &array = arrays[term->operand(0)];
+    if (!array)
+      array = substitution(term->operand(0));
+    results.push_back(terms.select(array, term->operand(1)));
+  }
+  return results;
 }
 
 Term ArrayElements::of(Term array, Term index) {

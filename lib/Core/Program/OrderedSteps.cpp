@@ -5,6 +5,7 @@
 #include "OpenChoices.h"
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/Core/Program/TermRows.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -133,9 +134,9 @@ private:
     auto isOut = [&] { return terms.orOf({partner.hasFailed, isUndelivered}); };
     test(partner, isOut(), defined, seenBy(partner, half.guardAfter, received), deliveryAfter(action));
     store(partner, half, isOut(), received);
+    auto withArguments = [&](Term result) { return seenBy(partner, result, received); };
     if (reads)
-      for (Term result : action.sent)
-        message.push_back(seenBy(partner, result, received));
+      llvm::append_range(message, substituteAll(action.sent, withArguments, terms));
   }
 
   const ProgramSystem &system;

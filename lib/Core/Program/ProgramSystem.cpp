@@ -11,6 +11,7 @@
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/MessageText.h"
 #include "tenon/Core/Program/StepConditions.h"
+#include "tenon/Core/Program/TermRows.h"
 #include "tenon/Support/LabelMaps.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
@@ -467,8 +468,8 @@ private:
     }
     if (reader) {
       finish(step, *reader, step.message);
-      for (Term result : actionOf(*reader).sent)
-        step.message.push_back(withInputs(terms, result, step.message));
+      auto withArguments = [&](Term result) { return withInputs(terms, result, step.message); };
+      llvm::append_range(step.message, substituteAll(actionOf(*reader).sent, withArguments, terms));
     }
     if (writer)
       finish(step, *writer, llvm::ArrayRef(step.message).drop_front(action.sent.size()), /*hasBegun=*/true);

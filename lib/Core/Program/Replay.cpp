@@ -4,6 +4,7 @@
 
 #include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/StepConditions.h"
+#include "tenon/Core/Program/TermRows.h"
 #include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -50,9 +51,16 @@ bool fits(const ProgramVariable &variable, bool element, const DataValue &value)
   if (value.sort != sort || value.elements.size() != (isArray ? sort.length : 1))
     return false;
   Sort scalar = isArray ? sort.elementSort() : sort;
-  return llvm::all_of(value.elements, [&](const Rational &number) {
-    return hasSort(scalar, number) && isBetween(variable.low, variable.high, number);
-  });
+  // The free places of a list are all alike, so one of them is tested.
+  const Rational *previous = nullptr;
+  for (const Rational &number : value.elements) {
+    if (previous && number == *previous)
+      continue;
+    if (!hasSort(scalar, number) || !isBetween(variable.low, variable.high, number))
+      return false;
+    previous = &number;
+  }
+  return true;
 }
 
 /// One move in one state. The methods that answer a sentence say why the move is impossible; an empty one is no reason.
@@ -108,6 +116,10 @@ private:
 
   DataValue valueOf(Term term, llvm::ArrayRef<DataValue> inputs = {}) const {
     return evaluate(term, [&](VariableId id) { return id < FirstInput ? state.values[id] : inputs[id - FirstInput]; });
+  }
+  std::vector<DataValue> valuesOf(llvm::ArrayRef<Term> row, llvm::ArrayRef<DataValue> inputs = {}) const {
+    return evaluateAll(row,
+                       [&](VariableId id) { return id < FirstInput ? state.values[id] : inputs[id - FirstInput]; });
   }
   bool holds(Term condition, llvm::ArrayRef<DataValue> inputs = {}) const {
     return !condition || valueOf(condition, inputs).scalar().numerator != 0;
@@ -311,8 +323,7 @@ private:
       isWhole = holds(writer.defined);
       if (!isWhole)
         return fail(parts.front());
-      for (Term value : writer.sent)
-        message.push_back(valueOf(value));
+      llvm::append_range(message, valuesOf(writer.sent));
     }
     llvm::append_range(message, inputs);
     if (reader.kind == ActionKind::Read) {
@@ -320,8 +331,7 @@ private:
       isWhole = !failed || reader.sent.empty();
       if (failed || !reason.empty())
         return reason;
-      for (Term value : reader.sent)
-        message.push_back(valueOf(value, message));
+      llvm::append_range(message, valuesOf(reader.sent, message));
     }
     return writer.kind == ActionKind::Write
                ? perform(parts.front(), llvm::ArrayRef(message).drop_front(writer.sent.size()))
@@ -382,15 +392,16 @@ private:
     return llvm::any_of(leaders, [&](const Mover &mover) { return !actionOf(mover).halves.empty(); });
   }
 
-  DataValue valueFor(const Turn &turn, Term term) const {
+  std::vector<DataValue> valuesFor(const Turn &turn, llvm::ArrayRef<Term> row) const {
     const ProgramAction &action = actionOf(turn.mover);
     size_t firstReceived = action.kind == ActionKind::Write ? action.sent.size() : 0;
-    return evaluate(term, [&](VariableId id) {
+    return evaluateAll(row, [&](VariableId id) {
       return id >= FirstInput ? message[firstReceived + (id - FirstInput)]
              : isResumed(id)  ? next.values[declaredVariable(id)]
                               : turn.atStart[id];
     });
   }
+  DataValue valueFor(const Turn &turn, Term term) const { return std::move(valuesFor(turn, term).front()); }
 
   void dropOut(Turn &turn) {
     turn.hasFailed = true;
@@ -440,8 +451,8 @@ private:
       if (isCalled)
         runSecondHalf(turn);
       isWhole &= !turn.hasFailed || (!writes && action.sent.empty());
-      for (Term value : isWhole ? llvm::ArrayRef(action.sent) : llvm::ArrayRef<Term>())
-        message.push_back(valueFor(turn, value));
+      if (isWhole)
+        llvm::append_range(message, valuesFor(turn, action.sent));
       llvm::append_range(message, std::exchange(inputs, {}));
       if (!isCalled)
         unfinished.push_back(std::move(turn));

@@ -2,6 +2,7 @@
 
 #include "tenon/Core/Program/Term.h"
 
+#include "tenon/Core/Program/ArrayTerms.h"
 #include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/DenseMap.h"
@@ -462,6 +463,18 @@ Term TermContext::store(Term array, Term index, Term value) {
   return storage->unique({TermOp::Store, array->sort(), {array, index, value}, 0, nullptr});
 }
 
+/// The elements of an array that has a store for each position, in ascending order. Any other array gives none.
+static std::vector<Term> storedElementsOf(Term array) {
+  std::vector<Term> elements;
+  for (auto position = static_cast<int64_t>(array->sort().length); position-- > 0; array = array->operand(0)) {
+    if (array->op() != TermOp::Store || !isNumber(array->operand(1), position))
+      return {};
+    elements.push_back(array->operand(2));
+  }
+  std::ranges::reverse(elements);
+  return elements;
+}
+
 Term TermContext::copy(Term array, Term at, Term count, Term source, Term shift) {
   assert(array->sort().kind == SortKind::Array && array->sort().elementSort() == source->sort().elementSort());
   if (less(integer(0), count) == boolean(false) || (array == source && isNumber(shift, 0)) ||
@@ -469,6 +482,12 @@ Term TermContext::copy(Term array, Term at, Term count, Term source, Term shift)
     return array;
   if (isNumber(count, 1))
     return store(array, at, source->op() == TermOp::Fill ? source->operand(0) : select(source, add(at, shift)));
+  // A reader puts an array together from the scalars of a message. With those of a writer, it is the writer's again.
+  if (array->sort() == source->sort() && isNumber(count, static_cast<int64_t>(array->sort().length)) &&
+      isNumber(at, 0) && isNumber(shift, 0))
+    if (std::vector<Term> elements = storedElementsOf(source); !elements.empty())
+      if (Term shorter = arrayOfElements(elements, *this); shorter != source)
+        return shorter;
   return unfolded(TermOp::Copy, {array, at, count, source, shift}, array->sort());
 }
 

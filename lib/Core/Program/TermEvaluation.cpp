@@ -2,6 +2,7 @@
 
 #include "tenon/Core/Program/Term.h"
 #include "tenon/Core/Program/TermInterpreter.h"
+#include "tenon/Core/Program/TermRows.h"
 #include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/DenseMap.h"
@@ -120,6 +121,23 @@ DataValue tenon::evaluate(Term term, llvm::function_ref<DataValue(VariableId)> v
     valueOfTerm[node] = &values[i];
   }
   return std::move(values.back());
+}
+
+std::vector<DataValue> tenon::evaluateAll(llvm::ArrayRef<Term> row, llvm::function_ref<DataValue(VariableId)> valueOf) {
+  llvm::SmallDenseMap<Term, DataValue, 4> arrays;
+  std::vector<DataValue> values;
+  for (Term term : row) {
+    if (term->op() != TermOp::Select || term->hasWideArithmetic()) {
+      values.push_back(evaluate(term, valueOf));
+      continue;
+    }
+    auto [array, isNew] = arrays.try_emplace(term->operand(0));
+    if (isNew)
+      array->second = evaluate(term->operand(0), valueOf);
+    DataValue index = evaluate(term->operand(1), valueOf);
+    values.push_back(applyToArrays(term, {&array->second, &index}));
+  }
+  return values;
 }
 
 std::vector<VariableId> tenon::variablesOf(Term term) {

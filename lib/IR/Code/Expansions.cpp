@@ -5,6 +5,7 @@
 
 #include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Code/Cursor.h"
+#include "tenon/IR/Code/LongMessages.h"
 #include "tenon/IR/Code/Positions.h"
 
 using namespace llvm;
@@ -46,19 +47,66 @@ static ExprRef isSlotPresent(const ExprRef &whole, uint32_t slot) {
   return any;
 }
 
-ExprRef isWellFormed(const ExprRef &value) {
+bool holdsSequence(DataType type, uint32_t places) {
+  type = type.innermost();
+  return (type.isSequence() && type.size() >= places) ||
+         (type.isPadded() && any_of(type.parts(), [&](DataType part) { return holdsSequence(part, places); }));
+}
+
+bool holdsLongSequence(DataType type) {
+  constexpr uint32_t FewPlaces = 8;
+  return holdsSequence(type, FewPlaces + 1);
+}
+
+/// Whether all scalars have their least values. An equality of sequences would not look at their free places.
+static ExprRef isLeast(const ExprRef &value, DataType type) {
+  if (!holdsSequence(type))
+    return binary(Op::Equal, value, leastOf(type));
+  std::vector<ExprRef> tests(type.partCount());
+  for (auto [part, test] : enumerate(tests))
+    test = isLeast(partOf(value, part), type.part(part));
+  return joinAll(tests, bothOf);
+}
+
+/// A value is well formed if its parts pass a test, its sets ascend, and its free slots have their least values.
+static ExprRef isWellFormedByParts(const ExprRef &value, function_ref<ExprRef(const ExprRef &)> testOfPart) {
   DataType type = value->type;
   std::vector<ExprRef> tests{truth(true)};
   if (type.isPadded() && !type.hasVariants())
     for (uint32_t part : seq(type.partCount()))
-      tests.push_back(isWellFormed(partOf(value, part)));
+      tests.push_back(testOfPart(partOf(value, part)));
   for (uint32_t slot : seq(type.slotCount())) {
     ExprRef part = type.isSequence() ? itemAt(value, number(slot)) : memberOf(value, slot + 1);
     ExprRef ascends = type.isSortedSet() && slot > 0 ? isBefore(itemAt(value, number(slot - 1)), part) : truth(true);
-    tests.push_back(choiceOf(isSlotPresent(value, slot), bothOf(ascends, isWellFormed(part)),
-                             binary(Op::Equal, part, leastOf(type.slot(slot)))));
+    tests.push_back(
+        choiceOf(isSlotPresent(value, slot), bothOf(ascends, testOfPart(part)), isLeast(part, type.slot(slot))));
   }
   return joinAll(tests, bothOf);
+}
+
+ExprRef isWellFormed(const ExprRef &value) {
+  return isWellFormedByParts(value, isWellFormed);
+}
+
+ExprRef isWellFormedMessage(const ExprRef &value) {
+  DataType type = value->type;
+  if (!type.isSequence() || !holdsLongSequence(type))
+    return isWellFormedByParts(value, isWellFormedMessage);
+
+  VariableRef free = newVariable("place", DataType::positions(type.size()), Storage::Bound);
+  ExprRef freePlaces = binary(Op::Span, lengthOf(value), number(type.size() - 1));
+  ExprRef isBlank = isLeast(itemAt(value, use(free)), type.element());
+  ExprRef isPadded = make({Op::Forall, DataType::boolean(), {freePlaces, isBlank}, {}, free});
+  if (type.isList() && !type.element().isPadded())
+    return isPadded;
+
+  auto isGoodItem = [&](const ExprRef &place) {
+    ExprRef item = itemAt(value, place), previous = itemAt(value, binary(Op::Subtract, place, number(1)));
+    ExprRef ascends =
+        type.isList() ? truth(true) : eitherOf(binary(Op::Equal, place, number(0)), isBefore(previous, item));
+    return bothOf(ascends, isWellFormedMessage(item));
+  };
+  return bothOf(isPadded, overPlaces(Op::Forall, value, isGoodItem));
 }
 
 static ExprRef fitsInto(const ExprRef &value, DataType type) {

@@ -10,6 +10,7 @@
 
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Containers.h"
+#include "tenon/IR/Code/LongMessages.h"
 #include "tenon/IR/Code/Rewriter.h"
 #include "tenon/IR/Code/Walk.h"
 
@@ -23,13 +24,22 @@ bool hasMembersInOrder(DataType type) {
   return type.sortedCapacity() > 1;
 }
 
-bool holdsSequence(DataType type) {
-  type = type.innermost();
-  return type.isSequence() || (type.isPadded() && any_of(type.parts(), holdsSequence));
-}
-
 bool dropsPaddedResult(const Stmt &s) {
   return s.kind == Kind::Invoke && !s.target && s.signature->result.value_or(DataType()).isPadded();
+}
+
+bool readsShared(const Expr &e) {
+  return e.effects.has(Effects::ReadsShared);
+}
+
+/// An element has no columns of its own, so a long message gets there through a temporary. An index that the partner
+/// can change is then computed before the meeting, where it must not fail.
+bool takesLongMessageIntoElement(const Stmt &s) {
+  if ((s.kind != Kind::Receive && s.kind != Kind::Invoke) || !holdsLongSequence(s.target->type))
+    return false;
+  ExprList indices = indicesOf(*s.target);
+  return !indices.empty() &&
+         none_of(indices, [](const ExprRef &index) { return index->mayFail && readsShared(*index); });
 }
 
 /// The same value, with the mark that the order within its sets matters.
@@ -102,17 +112,23 @@ public:
     if ((s->kind == Kind::Insert || s->kind == Kind::Remove) && s->target->type.isSequence())
       own = *assign(own.target, withMember(own.target, s->value(), s->kind == Kind::Insert, sorts), s->range);
     std::vector<StmtRef> parts;
+    StmtRef delivery;
+    if (takesLongMessageIntoElement(own)) {
+      ExprRef message = temporary("message", storedType(*own.target), own.target->range);
+      ExprRef element = withKeptIndices(std::exchange(own.target, message), readsShared, parts);
+      delivery = rewriteParts(assign(element, message, s->range));
+    }
     // The environment could send or answer any row of scalars.
     if (s->kind == Kind::Receive || s->kind == Kind::Invoke)
       for (const ExprRef &part : own.target->op == Op::Tuple ? ArrayRef(own.target->operands) : ArrayRef(own.target))
         if (part->type.isPadded())
-          isValue = bothOf(isValue, isWellFormed(withLastingIndices(part, parts)));
+          isValue = bothOf(isValue, isWellFormedMessage(withLastingIndices(part, parts)));
     StmtRef result = rewriteParts(make(std::move(own)));
     if (exists->constant && isValue->constant)
       return result;
     parts.insert(parts.end(),
                  {exists->constant ? nullptr : simple(Kind::Evaluate, s->range, nullptr, expression(exists)), result,
-                  isValue->constant ? nullptr : assume(expression(surely(isValue)))});
+                  delivery, isValue->constant ? nullptr : assume(expression(surely(isValue)))});
     return compound(isWithinStep ? Kind::Block : Kind::Atomic, s->range, std::move(parts));
   }
 
@@ -134,8 +150,15 @@ private:
 
   /// The place as it can be named after a store to it. That needs some `stores` before, if its indices read it.
   ExprRef withLastingIndices(const ExprRef &place, std::vector<StmtRef> &stores) {
+    auto isRoot = [&](const Variable &variable) { return &variable == rootOf(*place); };
+    return withKeptIndices(
+        place, [&](const Expr &index) { return mentions(index, isRoot); }, stores);
+  }
+
+  ExprRef withKeptIndices(const ExprRef &place, function_ref<bool(const Expr &)> mayChange,
+                          std::vector<StmtRef> &stores) {
     return mapIndices(place, [&](const ExprRef &index, DataType) {
-      if (!mentions(*index, [&](const Variable &variable) { return &variable == rootOf(*place); }))
+      if (!mayChange(*index))
         return index;
       ExprRef kept = temporary("index", DataType(), index->range);
       stores.push_back(simple(Kind::Store, {}, kept, expression(surely(index))));

@@ -4,6 +4,7 @@
 
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Containers.h"
+#include "tenon/IR/Code/LongMessages.h"
 #include "tenon/IR/Code/Walk.h"
 
 using namespace llvm;
@@ -92,12 +93,26 @@ static StmtRef layOutPick(ValueLayout &layout, const Stmt &s) {
   return block(s.range, {make(std::move(pick)), layOutStore(layout, Kind::Store, s.range, s.target, domain.value)});
 }
 
-/// The scalars of several values or places in one row.
-static ExprRef rowOf(ValueLayout &layout, ArrayRef<ExprRef> parts, bool areValues) {
+/// What a row is made of. Those who send or receive a message can take the columns of a part in place of its scalars.
+enum class Row : uint8_t { Values, Sent, Received };
+
+static std::vector<ExprRef> piecesOf(ValueLayout &layout, const ExprRef &part, Row kind) {
+  if (part->type.isScalar())
+    return {layout.scalar(part)};
+  if (kind == Row::Values || !holdsLongSequence(part->type) || (kind == Row::Received && !indicesOf(*part).empty()))
+    return layout.scalarsOf(part);
+  std::vector<ExprRef> columns(part->type.columns().size());
+  for (auto [number, column] : enumerate(columns))
+    column = layout.columnOf(part, number);
+  return columns;
+}
+
+/// Several values or places in one row.
+static ExprRef rowOf(ValueLayout &layout, ArrayRef<ExprRef> parts, Row kind) {
   std::vector<ExprRef> row;
   for (const ExprRef &part : parts) {
-    std::vector<ExprRef> own = part->type.isScalar() ? std::vector{layout.scalar(part)} : layout.scalarsOf(part);
-    if (areValues && !part->type.isScalar())
+    std::vector<ExprRef> own = piecesOf(layout, part, kind);
+    if (kind != Row::Received && !part->type.isScalar())
       own.front() = layout.checked(part, own.front());
     append_range(row, own);
   }
@@ -111,14 +126,14 @@ static ExprRef layOutMessage(ValueLayout &layout, const ExprRef &value) {
   if (value->type.isScalar())
     return layout.scalar(value);
   return value->type.isFlat() ? placed(layout.checked(value, layout.columnOf(value, 0)), value->range)
-                              : rowOf(layout, value, /*areValues=*/true);
+                              : rowOf(layout, value, Row::Sent);
 }
 
 static ExprRef layOutReceiver(ValueLayout &layout, const ExprRef &target) {
   if (target->op == Op::Tuple)
-    return placed(rowOf(layout, target->operands, /*areValues=*/false), target->range);
+    return placed(rowOf(layout, target->operands, Row::Received), target->range);
   bool isWhole = target->type.isScalar() || (target->type.isFlat() && indicesOf(*target).empty());
-  return isWhole ? layout.columnOf(target, 0) : rowOf(layout, target, /*areValues=*/false);
+  return isWhole ? layout.columnOf(target, 0) : rowOf(layout, target, Row::Received);
 }
 
 StmtRef ValueLayout::statement(const StmtRef &s) {
@@ -146,7 +161,7 @@ StmtRef ValueLayout::statement(const StmtRef &s) {
   if (s->target)
     copy.target = layOutReceiver(*this, s->target);
   if (s->kind == Kind::Invoke || (!s->operands.empty() && (s->kind == Kind::Action || s->asksFairness())))
-    copy.operands = {rowOf(*this, s->operands, /*areValues=*/true)};
+    copy.operands = {rowOf(*this, s->operands, s->kind == Kind::Invoke ? Row::Sent : Row::Values)};
   else if (!s->operands.empty())
     copy.operands = {layOutMessage(*this, s->value())};
   if (s->kind == Kind::Block)
@@ -158,8 +173,7 @@ bool layOut(Unit &unit, const PassContext &) {
   struct UnitLayout final : Rewriter {
     explicit UnitLayout(Unit &unit) : layout(unit) {}
     ExprRef expression(const ExprRef &condition) override {
-      return condition->op == Op::Tuple ? rowOf(layout, condition->operands, /*areValues=*/true)
-                                        : layout.scalar(condition);
+      return condition->op == Op::Tuple ? rowOf(layout, condition->operands, Row::Values) : layout.scalar(condition);
     }
     StmtRef statement(const StmtRef &s) override { return layout.statement(s); }
     ValueLayout layout;

@@ -1,0 +1,20 @@
+//===- tenon/Core/Program/TermRows.h - The terms of a message -------------===//
+
+#ifndef TENON_CORE_PROGRAM_TERMROWS_H
+#define TENON_CORE_PROGRAM_TERMROWS_H
+
+#include "tenon/Core/Program/Term.h"
+
+namespace tenon {
+
+/// What evaluate() gives for each term. An array is computed once for all terms that are its elements, so a message
+/// with a list takes linear time.
+std::vector<DataValue> evaluateAll(llvm::ArrayRef<Term> row, llvm::function_ref<DataValue(VariableId)> valueOf);
+
+/// Applies a substitution to each term. It too gets an array once for all terms that are its elements.
+std::vector<Term> substituteAll(llvm::ArrayRef<Term> row, llvm::function_ref<Term(Term)> substitution,
+                                TermContext &terms);
+
+} // namespace tenon
+
+#endif // TENON_CORE_PROGRAM_TERMROWS_H
