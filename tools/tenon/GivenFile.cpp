@@ -1,6 +1,6 @@
 //===- GivenFile.cpp - An automaton in a file of its own ------------------===//
 
-#include "Session.h"
+#include "GivenFile.h"
 
 #include "tenon/Support/Problem.h"
 
@@ -37,10 +37,17 @@ static Expected<DefinitionRef> onlyDefinition(const Model &model, StringRef file
 }
 
 LtsRef loadGiven(Session &session, StringRef file, StringRef wanted, ExitCode &problem) {
+  std::unique_ptr<Workspace> workspace;
+  return loadGiven(session, file, wanted, problem, workspace);
+}
+
+LtsRef loadGiven(Session &session, StringRef file, StringRef wanted, ExitCode &problem,
+                 std::unique_ptr<Workspace> &workspace) {
   problem = ExitCode::BadInput;
   WorkspaceOptions how = session.workspaceOptions();
   how.sema.overrides.clear(); // They are for the model.
-  std::unique_ptr<Workspace> workspace = session.open(file, how);
+  if (!workspace)
+    workspace = session.open(file, how);
   if (!workspace)
     return nullptr;
   Expected<DefinitionRef> definition = onlyDefinition(workspace->model(), file, wanted);

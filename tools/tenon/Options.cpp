@@ -164,7 +164,7 @@ cl::opt<std::string> systemName("system",
                                          "goals and run the default checks on it"),
                                 cl::value_desc("name"), cl::sub(checkingCommands), cl::sub(verifyCommand),
                                 cl::sub(repairCommand), cl::sub(viewCommand), cl::sub(compareCommand),
-                                cl::sub(logCommands), cl::cat(category));
+                                cl::sub(interfaceCommand), cl::sub(logCommands), cl::cat(category));
 cl::opt<bool> each("each",
                    cl::desc("Ignore the goals, and run the default checks (deadlock, safety, progress, assertions and "
                             "invariants) on every process, component and composition"),
