@@ -1,9 +1,10 @@
 //===- InterfaceCommand.cpp - tenon interface -----------------------------===//
 
+#include "GivenFile.h"
 #include "IgnoredOptions.h"
 #include "Session.h"
 
-#include "tenon/Engines/Interface/InterfaceGoals.h"
+#include "tenon/Engines/Interface/ThreadInterfaces.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Support/Problem.h"
@@ -14,9 +15,9 @@ using namespace llvm;
 
 namespace tenon::driver {
 
-static Expected<InterfaceQuestion> questionOf(const Model &model, const Options &options) {
+static Expected<InterfaceQuestion> questionOf(const Model &model, const Options &options, StringRef definition) {
   InterfaceQuestion question;
-  Expected<DefinitionRef> component = findDefinition(model, options.component);
+  Expected<DefinitionRef> component = findDefinition(model, definition);
   if (!component)
     return component.takeError();
   question.component = *component;
@@ -49,14 +50,16 @@ static std::string withNegativeIndices(std::string list) {
 }
 
 /// The model has a say in the method, so only the result tells which options were of use.
-static void remarkOnOptionsOfMethods(const Session &session, StringRef method) {
+static void remarkOnOptionsOfMethods(const Session &session, StringRef method, bool isThread) {
   if (method == GivenMethod)
     return remarkIfGiven(session, {"method", "learner", "abstraction", "max-predicates"},
                          "--given checks an interface, and looks for none");
   if (method == ConstructMethod)
     remarkIfGiven(session, {"learner"}, "it is for the methods learn and maymust");
   if (method != MayMustMethod && session.options().engines.interface.method == InterfaceOptions::Method::MayMust)
-    remarkIfGiven(session, {"method"}, "the method maymust knows neither `initially`, `bound` nor `old`");
+    remarkIfGiven(session, {"method"},
+                  isThread ? "the method maymust takes a definition by itself, and this thread needs its system"
+                           : "the method maymust knows neither `initially`, `bound` nor `old`");
   if (method != MayMustMethod)
     remarkIfGiven(session, {"abstraction", "max-predicates"}, "it is for the method maymust");
   else if (session.options().engines.interface.method != InterfaceOptions::Method::MayMust)
@@ -67,13 +70,63 @@ static void remarkOnOptionsOfMethods(const Session &session, StringRef method) {
 // The command
 //===----------------------------------------------------------------------===//
 
+/// There are no answers after an error.
+static std::vector<Answer> answersTo(const InterfaceQuestion &question, const std::optional<SpawnedThreads> &threads,
+                                     InterfaceOptions how, const GivenInterfaces &given, Session &session,
+                                     Workspace &workspace) {
+  std::vector<Answer> answers;
+  if (!threads) {
+    LtsRef interface = given ? given(session.options().component + "Interface") : nullptr;
+    if (given && !interface)
+      return answers;
+    if (std::optional<Answer> answer = workspace.interface(question, how, interface.get()))
+      answers.push_back(std::move(*answer));
+    return answers;
+  }
+  CheckOptions check = session.workspaceOptions().check;
+  how.reading = check.meaning.reading;
+  how.certify = check.certify;
+  double start = session.seconds();
+  std::vector<ThreadInterface> all = interfacesOfThreads(*threads, workspace.lowering(), question, how, given);
+  if (session.options().json && !all.empty())
+    all = {{session.options().component, asOneAnswer(all)}};
+  for (ThreadInterface &one : all)
+    answers.push_back(answerFrom(std::move(one.evidence), one.name, question.propertyName(workspace.model())));
+  for (Answer &answer : answers)
+    answer.seconds = (session.seconds() - start) / static_cast<double>(answers.size());
+  return answers;
+}
+
+/// The interface of a thread follows the values of shared variables, and can be far too long to read. Whoever redirects
+/// the output probably wants to keep it, and so gets more.
+static void shortenForPeople(Answer &answer, const Options &options, size_t lengthOfModel) {
+  constexpr size_t MaxFactor = 100, AlwaysRedirected = 1'000'000;
+  auto *report = std::get_if<InterfaceReport>(&answer.evidence);
+  if (!report || options.json || options.quiet || options.verbose || options.givenNames.contains("o"))
+    return;
+  // The places and the variables of predicates are those of the translation.
+  if (options.engines.interface.method != InterfaceOptions::Method::MayMust)
+    report->predicates.clear();
+  size_t length = report->automaton ? report->automaton->source.size() : 0;
+  if (length / MaxFactor < lengthOfModel || (length <= AlwaysRedirected && !outs().is_displayed()))
+    return;
+  answer.notes.push_back("it is not printed, since it is " + std::to_string(length / lengthOfModel) +
+                         " times as long as the model; -o FILE writes it, and --alphabet can leave steps out");
+  report->automaton.reset();
+}
+
 ExitCode runInterface(Session &session) {
   const Options &options = session.options();
   std::unique_ptr<Workspace> workspace = session.open(options.arguments[0]);
   if (!workspace)
     return ExitCode::BadInput;
   const Model &model = workspace->model();
-  Expected<InterfaceQuestion> question = questionOf(model, options);
+  std::optional<SpawnedThreads> threads = findSpawnedThreads(model, options.component, options.system);
+  if (!threads && !options.system.empty())
+    return session.fail(
+        problem("--system: '" + options.system + "' is no system that spawns '" + options.component + "'"));
+  Expected<InterfaceQuestion> question =
+      questionOf(model, options, threads ? threads->first().definition : options.component);
   if (!question)
     return session.fail(question.takeError());
   InterfaceOptions how = options.engines.interface;
@@ -82,16 +135,29 @@ ExitCode runInterface(Session &session) {
       session.printDiagnostics(*workspace);
       return ExitCode::BadInput;
     }
-  LtsRef given;
-  if (ExitCode problem = ExitCode::BadInput; !options.given.empty())
-    if (given = loadGiven(session, options.given, options.component + "Interface", problem); !given)
-      return problem;
-  std::optional<Answer> result = workspace->interface(*question, how, given.get());
-  if (session.printDiagnostics(*workspace) || !result)
+  std::optional<ExitCode> unloaded;
+  std::unique_ptr<Workspace> givenFile;
+  GivenInterfaces given;
+  if (!options.given.empty())
+    given = [&](StringRef name) {
+      ExitCode code = ExitCode::BadInput;
+      LtsRef interface = loadGiven(session, options.given, name, code, givenFile);
+      if (!interface)
+        unloaded = code;
+      return interface;
+    };
+  std::vector<Answer> results = answersTo(*question, threads, how, given, session, *workspace);
+  if (unloaded)
+    return *unloaded;
+  if (session.printDiagnostics(*workspace) || results.empty())
     return ExitCode::BadInput;
-  result->isAfterTranslation = model.hasData(options.component) || model.hasData(options.property);
-  remarkOnOptionsOfMethods(session, result->method);
-  return conclude(session, {options.arguments[0], {std::move(*result)}}, /*asSource=*/options.given.empty());
+  for (Answer &result : results) {
+    result.isAfterTranslation = threads || model.hasData(options.component) || model.hasData(options.property);
+    if (threads)
+      shortenForPeople(result, options, workspace->text().size());
+  }
+  remarkOnOptionsOfMethods(session, results.front().method, threads.has_value());
+  return conclude(session, {options.arguments[0], std::move(results)}, /*asSource=*/options.given.empty());
 }
 
 } // namespace tenon::driver

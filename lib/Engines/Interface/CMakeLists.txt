@@ -1,1 +1,2 @@
-tenon_add_library(Interface OPTIMIZE 1 DEPENDS Support Sema Lts Formats Program Solver Lower Runs Goals Provers Learn)
+tenon_add_library(Interface OPTIMIZE 1
+                  DEPENDS Support Sema Lts Formats Program Solver CompiledSteps Lower Runs Goals Provers Learn)

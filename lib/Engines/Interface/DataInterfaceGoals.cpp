@@ -6,6 +6,7 @@
 #include "InterfaceAlphabet.h"
 #include "InterfaceNames.h"
 #include "LetterAutomata.h"
+#include "ListedInterfaces.h"
 #include "MessageSource.h"
 #include "OpenPart.h"
 
@@ -37,6 +38,8 @@ public:
 
   std::optional<InterfaceEvidence> find();
 
+  LtsRef legal; ///< As in ListedInterfaces.h.
+
 private:
   // The system and what is seen of it.
   LoweredInPlace lower();
@@ -51,6 +54,7 @@ private:
   void certify(const MayMustInterface &found, const OpenProgram &program);
   bool forbidsHarmless(const MayMustInterface &found, const OpenProgram &program);
   void showFailure();
+  bool hasPlainLetters(const LetterAutomaton &automaton) const;
   std::vector<std::string> lettersOf(const LetterAutomaton &automaton, const EnvironmentView &view) const;
   AutomatonReport write(const LetterAutomaton &automaton, const EnvironmentView &view, const std::string &name);
   std::string writeComponent(const LetterAutomaton &automaton, const std::string &name);
@@ -269,6 +273,11 @@ static std::string listing(const LetterAutomaton &automaton, ArrayRef<std::strin
   return text;
 }
 
+bool DataInterfaceTask::hasPlainLetters(const LetterAutomaton &automaton) const {
+  return all_of(automaton.letters,
+                [&](const InterfaceLetter &letter) { return !letter.condition && !uses[letter.label].isUndefined; });
+}
+
 /// As a property if no letter has a condition, otherwise as an environment that keeps to it.
 AutomatonReport DataInterfaceTask::write(const LetterAutomaton &automaton, const EnvironmentView &view,
                                          const std::string &name) {
@@ -278,9 +287,7 @@ AutomatonReport DataInterfaceTask::write(const LetterAutomaton &automaton, const
   report.transitions = static_cast<uint64_t>(
       count_if(automaton.next, [](uint32_t target) { return target != LetterAutomaton::Forbidden; }));
   report.alphabet = lettersOf(automaton, view);
-  bool isPlain = all_of(automaton.letters, [&](const InterfaceLetter &letter) {
-    return !letter.condition && !uses[letter.label].isUndefined;
-  });
+  bool isPlain = hasPlainLetters(automaton);
   // A component can send and receive only under the name that a channel is declared with.
   auto isActionOrPlainChannel = [&](const LabelUse &use) {
     std::optional<uint32_t> channel = model.findChannel(use.label);
@@ -338,6 +345,18 @@ void DataInterfaceTask::certify(const MayMustInterface &found, const OpenProgram
   result.reason += std::string("; it was not certified that it is ") + (safe ? "permissive" : "safe");
 }
 
+/// All that the automaton forbids leads to ERROR.
+static Lts withForbiddenLetters(const LetterAutomaton &automaton, ArrayRef<std::string> letters,
+                                const std::shared_ptr<LabelTable> &labels) {
+  static_assert(LetterAutomaton::Forbidden == ErrorState);
+  LtsBuilder builder(labels);
+  builder.reserveStates(automaton.stateCount());
+  for (uint32_t state = 0; state < automaton.stateCount(); ++state)
+    for (auto [position, letter] : enumerate(letters))
+      builder.add(state, labels->intern(letter), automaton.target(state, position));
+  return builder.build("legal");
+}
+
 void DataInterfaceTask::describe(const MayMustInterface &found, const EnvironmentView &view) {
   InterfaceReport &report = *result.report;
   for (const PredicateAbstraction::Predicate &predicate : found.predicates)
@@ -380,6 +399,9 @@ void DataInterfaceTask::describe(const MayMustInterface &found, const Environmen
                          : "in environments that keep to an interface of " + std::to_string(states) + " state" +
                                (states == 1 ? "" : "s");
   report.automaton = write(*found.interface, view, name);
+  if (hasPlainLetters(*found.interface))
+    legal =
+        std::make_shared<const Lts>(withForbiddenLetters(*found.interface, report.automaton->alphabet, model.labels));
 }
 
 /// Whether it has to be learned again, values told apart wherever they may differ: some of those that a letter stands
@@ -447,6 +469,14 @@ std::optional<InterfaceEvidence> DataInterfaceTask::find() {
 std::optional<InterfaceEvidence> findDataInterface(Lowering &lowering, const InterfaceQuestion &question,
                                                    const InterfaceOptions &options) {
   return DataInterfaceTask(lowering, question, options).find();
+}
+
+std::optional<InterfaceEvidence> findDataInterface(Lowering &lowering, const InterfaceQuestion &question,
+                                                   const InterfaceOptions &options, LtsRef &legal) {
+  DataInterfaceTask task(lowering, question, options);
+  std::optional<InterfaceEvidence> found = task.find();
+  legal = task.legal;
+  return found;
 }
 
 } // namespace tenon

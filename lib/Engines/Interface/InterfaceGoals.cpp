@@ -5,6 +5,7 @@
 #include "InterfaceAlphabet.h"
 #include "InterfaceNames.h"
 #include "JoinedNames.h"
+#include "ListedInterfaces.h"
 #include "MessageSource.h"
 #include "Occurrences.h"
 #include "OpenPart.h"
@@ -13,6 +14,7 @@
 #include "tenon/Check/Goals/OpenConditions.h"
 #include "tenon/Core/Formats/Formats.h"
 #include "tenon/Engines/Interface/CertifyInterface.h"
+#include "tenon/Engines/Interface/ThreadInterfaces.h"
 #include "tenon/Front/Sema/BufferViews.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ModelFeatures.h"
@@ -34,9 +36,11 @@ namespace {
 /// One question, from the model to the result.
 class InterfaceTask {
 public:
-  InterfaceTask(Lowering &lowering, const InterfaceQuestion &question, const InterfaceOptions &options)
+  /// Unless `thread` is null, it takes the place of the component and the property.
+  InterfaceTask(Lowering &lowering, const InterfaceQuestion &question, const InterfaceOptions &options,
+                const OpenThread *thread = nullptr)
       : lowering(lowering), model(lowering.theModel()), budget(lowering.theBudget()), question(question),
-        options(options) {}
+        options(options), thread(thread) {}
 
   std::optional<InterfaceEvidence> find();
   std::optional<InterfaceEvidence> check(Lts given);
@@ -44,6 +48,7 @@ public:
 private:
   /// `given` may be null. It gets the labels of the system.
   LoweredInPlace prepare(Lts *given);
+  void takeThread(Lts *given);
   bool isAbsentValue(LabelId label) const;
   Lts overSystemLabels(const Lts &given) const;
   LoweredLts lowerComponent();
@@ -68,9 +73,10 @@ private:
   const Budget &budget;
   const InterfaceQuestion &question;
   const InterfaceOptions &options;
-  const std::string componentName = question.componentName(model).str(),
+  const OpenThread *thread;
+  const std::string componentName = thread ? thread->name : question.componentName(model).str(),
                     propertyName = question.propertyName(model).str();
-  const ChannelNames &channels = lowering.channelsOf(componentName);
+  const ChannelNames &channels = lowering.channelsOf(question.componentName(model));
   InterfaceEvidence result;
   LtsRef component, property;
   LtsRef system;                ///< Both composed.
@@ -205,7 +211,20 @@ Lts InterfaceTask::overSystemLabels(const Lts &given) const {
   return builder.build(given.name());
 }
 
+void InterfaceTask::takeThread(Lts *given) {
+  system = thread->lts;
+  result.notes = thread->notes;
+  if (given)
+    *given = overSystemLabels(*given);
+  chooseAlphabet(thread->visible, nullptr);
+  result.report->internal = thread->internal;
+}
+
 LoweredInPlace InterfaceTask::prepare(Lts *given) {
+  if (thread) {
+    takeThread(given);
+    return IsLowered;
+  }
   if (LoweredInPlace composed = compose(); !composed)
     return composed;
   Lowered<std::vector<LabelId>> visible =
@@ -226,10 +245,16 @@ LoweredInPlace InterfaceTask::prepare(Lts *given) {
 // Interfaces that are found
 //===----------------------------------------------------------------------===//
 
-std::string freshInterfaceName(const Model &model, StringRef component) {
+std::string interfaceNameOf(StringRef component) {
   bool isUpper = none_of(component, [](char c) { return isLower(c); });
-  std::string base = unqualifiedName(component).str() + (isUpper && component.size() > 1 ? "_INTERFACE" : "Interface"),
-              name = base;
+  std::string name = unqualifiedName(component).str();
+  std::erase_if(name, [](char c) { return StringRef("[].#-").contains(c); });
+  name.front() = toUpper(name.front());
+  return name + (isUpper && component.size() > 1 ? "_INTERFACE" : "Interface");
+}
+
+std::string freshInterfaceName(const Model &model, StringRef component) {
+  std::string base = interfaceNameOf(component), name = base;
   for (unsigned i = 2; model.findDefinition(name); ++i)
     name = base + std::to_string(i);
   return name;
@@ -259,7 +284,10 @@ std::vector<std::string> InterfaceTask::texts(ArrayRef<Action> word) const {
 void InterfaceTask::setRun(ArrayRef<Action> run) {
   Run counterexample;
   for (Action action : run)
-    counterexample.trace.emplace_back().action = system->alphabet().text(action).str();
+    if (LabelId label = system->alphabet().label(action); thread && thread->statements.contains(label))
+      counterexample.trace.emplace_back().action = thread->statements.at(label);
+    else if (!thread || action != TauAction)
+      counterexample.trace.emplace_back().action = system->alphabet().text(action).str();
   result.counterexample = std::move(counterexample);
 }
 
@@ -502,11 +530,48 @@ std::optional<InterfaceEvidence> findInterface(Lowering &lowering, const Interfa
   return unlessOthersJoinIn(InterfaceTask(lowering, question, options).find(), lowering, question);
 }
 
+std::optional<InterfaceEvidence> judgeOpenThread(const OpenThread &thread, Lowering &lowering,
+                                                 const InterfaceQuestion &question, const InterfaceOptions &options,
+                                                 const Lts *given) {
+  InterfaceTask task(lowering, question, options, &thread);
+  return given ? task.check(*given) : task.find();
+}
+
+/// Compares an interface with the one that predicates find, if that has all its actions and no conditions on values.
+static std::optional<InterfaceEvidence> checkByPredicates(Lowering &lowering, const InterfaceQuestion &question,
+                                                          const Lts &given, const InterfaceOptions &options) {
+  OpenThread legal{question.componentName(lowering.theModel()).str()};
+  std::optional<InterfaceEvidence> found = findDataInterface(lowering, question, options, legal.lts);
+  auto isLetter = [&](Action action) { return legal.lts->alphabet().find(given.alphabet().text(action)).has_value(); };
+  if (!found || found->verdict != Verdict::Holds || found->certified == false || !legal.lts ||
+      !all_of(given.alphabet().actions(), isLetter))
+    return std::nullopt;
+  legal.visible = legal.lts->alphabet().labels();
+  legal.internal = found->report->internal;
+  legal.notes = found->notes;
+  return judgeOpenThread(legal, lowering, question, options, &given);
+}
+
 std::optional<InterfaceEvidence> checkInterface(Lowering &lowering, const InterfaceQuestion &question, const Lts &given,
                                                 const InterfaceOptions &options) {
   if (std::string why = whyNoInterface(question, lowering.theModel()); !why.empty())
     return declinedInterface(std::move(why));
+  const SystemModel *data = lowering.theModel().findSystem(question.componentName(lowering.theModel()));
+  if (data && !whyInfinite(*data).empty() && !outsideUsesOf(*data, lowering.theModel()).empty() &&
+      needsPredicates(lowering, question, options))
+    if (std::optional<InterfaceEvidence> checked = checkByPredicates(lowering, question, given, options))
+      return unlessOthersJoinIn(std::move(checked), lowering, question);
   return unlessOthersJoinIn(InterfaceTask(lowering, question, options).check(given), lowering, question);
+}
+
+static std::optional<InterfaceEvidence> findForGoal(Lowering &lowering, const InterfaceQuestion &question,
+                                                    const InterfaceOptions &options) {
+  const Model &model = lowering.theModel();
+  std::optional<SpawnedThreads> threads = findSpawnedThreads(model, question.componentName(model));
+  if (!threads)
+    return findInterface(lowering, question, options);
+  std::vector<ThreadInterface> all = interfacesOfThreads(*threads, lowering, question, options);
+  return all.empty() ? std::nullopt : std::optional(asOneAnswer(all));
 }
 
 namespace {
@@ -540,7 +605,7 @@ public:
       chosen.method = InterfaceOptions::Method::MayMust;
     std::optional<InterfaceEvidence> found;
     if (question.property || !question.observer.empty()) {
-      found = findInterface(*task.lowering, question, chosen);
+      found = findForGoal(*task.lowering, question, chosen);
     } else {
       found.emplace().reason = "interfaces are for properties that are processes";
     }

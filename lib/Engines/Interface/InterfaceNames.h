@@ -9,7 +9,9 @@
 
 namespace tenon {
 
-/// `InputInterface`, `INPUT_INTERFACE`: not yet the name of something in the model.
+/// `InputInterface`, `INPUT_INTERFACE`, or `Worker0Interface` for the thread `Worker[0]`.
+std::string interfaceNameOf(llvm::StringRef component);
+/// The same, with a number if the model has that name already.
 std::string freshInterfaceName(const Model &model, llvm::StringRef component);
 
 } // namespace tenon

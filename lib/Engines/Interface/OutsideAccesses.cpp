@@ -3,6 +3,7 @@
 #include "OutsideAccesses.h"
 
 #include "Occurrences.h"
+#include "StateCells.h"
 
 #include "tenon/Check/Runs/DeclaredVariables.h"
 #include "tenon/IR/Code/Unit.h"
@@ -136,10 +137,8 @@ private:
 
 CellAccesses::CellAccesses(const ProgramSystem &system, const DeclaredVariable &variable, const VariableCell &cell,
                            Program &others)
-    : system(system), terms(*system.terms), others(others), type(cell.type), name(variable.root + cell.path),
+    : system(system), terms(*system.terms), others(others), type(cell.type), name(withDots(variable.root + cell.path)),
       now(type.scalarCount()), homes(now.size()) {
-  std::erase(name, ']');
-  std::replace(name.begin(), name.end(), '[', '.');
   for (auto [id, positions] : zip(variable.columns, variable.positions))
     for (auto [element, position] : enumerate(positions)) {
       if (position < cell.offset || position >= cell.offset + now.size())

@@ -1,0 +1,341 @@
+//===- OtherThreads.cpp - The rest of a system, as one thread meets it ----===//
+
+#include "OtherThreads.h"
+
+#include "tenon/Core/CompiledSteps/SystemRules.h"
+#include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/IR/Code/Unit.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class LetterCollector {
+public:
+  LetterCollector(const SystemSurvey &survey, const SystemModel &whole, uint32_t thread)
+      : survey(survey), whole(whole), thread(thread) {}
+  Lowered<ThreadAmongOthers> run();
+
+private:
+  using Accesses = std::map<uint32_t, CellAccess>;
+  /// A letter before it has its guard and its stores.
+  struct Draft {
+    ThreadLetter::Kind kind = ThreadLetter::Kind::Access;
+    ProgramAction action = {};
+    bool isEarly = false;
+  };
+
+  void findOwnParts();
+  void findUsedCells();
+  std::string whyEntangled() const;
+  Accesses accessesOfOthers(const TakenStep &step) const;
+  std::string withAccesses(std::string name, const Accesses &accesses) const;
+  std::optional<ProgramAction> replayed(const ProgramAction &partner, ArrayRef<DataValue> message) const;
+  ProgramAction shownToMonitor(const ProgramAction &first, ArrayRef<DataValue> message);
+  void addDraft(const TakenStep &step);
+  ProgramTransition transitionOf(ProgramAction action, const Accesses &accesses);
+  Program replaceOthers();
+
+  const SystemSurvey &survey;
+  const SystemModel &whole;
+  uint32_t thread;
+  const ProgramSystem &system = survey.system;
+  TermContext &terms = *system.terms;
+  LabelTable &labels = *system.labels;
+  ArrayRef<StateCell> cells = survey.cells.all();
+  ThreadAmongOthers result{system};
+  BitVector &isOwn = result.isOwn;
+  std::set<LabelId> ownRules;
+  BitVector isUsed, isWritten; ///< By cell.
+  std::map<std::tuple<std::string, LabelId, ActionKind, Accesses>, Draft> drafts;
+};
+
+} // namespace
+
+bool isEverStarted(const SystemSurvey &survey, uint32_t thread) {
+  return any_of(survey.steps, [&](const TakenStep &step) { return step.movers.front().first == thread; });
+}
+
+//===----------------------------------------------------------------------===//
+// What concerns the thread
+//===----------------------------------------------------------------------===//
+
+static bool takesPartIn(const Program &program, LabelId rule) {
+  return binary_search(program.channels, rule) || binary_search(program.events, rule);
+}
+
+void LetterCollector::findOwnParts() {
+  for (auto [number, leaf] : enumerate(whole.leaves))
+    isOwn.push_back(number == thread || (leaf.parent && isOwn[*leaf.parent]));
+  for (size_t number = 0; const Program &buffer : system.components) {
+    auto isOtherUser = [&](const auto &other) {
+      return other.index() != number && !isOwn[other.index()] &&
+             any_of(concat<const LabelId>(buffer.channels, buffer.events),
+                    [&](LabelId rule) { return takesPartIn(other.value(), rule); });
+    };
+    if (buffer.isBuffer && none_of(enumerate(system.components), isOtherUser))
+      isOwn.set(number);
+    ++number;
+  }
+  for (unsigned own : isOwn.set_bits())
+    for (LabelId rule : concat<const LabelId>(system.components[own].channels, system.components[own].events))
+      ownRules.insert(rule);
+}
+
+void LetterCollector::findUsedCells() {
+  SystemRules rules(system);
+  StepSlots slots(system);
+  StepAccess all{BitVector(slots.size()), BitVector(slots.size())};
+  for (unsigned own : isOwn.set_bits())
+    for (const ProgramTransition &transition : system.components[own].transitions) {
+      StepAccess one = rules.accessOf({own, &transition, std::nullopt, {}, /*isWatched=*/false}, slots);
+      all.reads |= one.reads;
+      all.writes |= one.writes;
+    }
+  BitVector watched = watchedVariablesOf(system);
+  // Of the links, the others write only those that start the thread to any effect.
+  const Program &program = system.components[thread];
+  std::vector<VariableId> starting;
+  for (const ProgramTransition &start : program.from(program.initial))
+    append_range(starting, start.action.variablesRead());
+  for (const StateCell &cell : cells) {
+    bool reads = false, writes = false;
+    for (auto [id, element] : cell.scalars) {
+      reads |= watched[id] || all.reads[slots.slotOf(id) + element];
+      writes |= all.writes[slots.slotOf(id) + element];
+    }
+    bool isLink = cell.kind == StateCell::Kind::Link;
+    isUsed.push_back(isLink ? is_contained(starting, cell.scalars.front().first) : reads || writes);
+    isWritten.push_back(writes && !isLink);
+  }
+}
+
+std::string LetterCollector::whyEntangled() const {
+  for (LabelId rule : ownRules) {
+    bool isChannel = false, isEvent = false, hasHalves = false;
+    for (const Program &program : system.components) {
+      isChannel |= binary_search(program.channels, rule);
+      isEvent |= binary_search(program.events, rule);
+      for (const ProgramTransition &transition : program.transitions)
+        hasHalves |= transition.action.label == rule && !transition.action.halves.empty();
+    }
+    if (isChannel && isEvent)
+      return "'" + labels.plainText(rule).str() + "' is both a channel and an action of " + whole.name;
+    if (hasHalves)
+      return "the partners in '" + labels.plainText(rule).str() + "' use the same shared variables within that step";
+  }
+  return "";
+}
+
+/// Partners without halves have no variable in common that one of them writes, so the variables tell whose access it
+/// is.
+LetterCollector::Accesses LetterCollector::accessesOfOthers(const TakenStep &step) const {
+  std::vector<VariableId> theirs;
+  for (auto mover : step.movers)
+    if (const ProgramAction &action = transitionAt(system, mover).action; !isOwn[mover.first]) {
+      append_range(theirs, action.variablesRead());
+      append_range(theirs, action.variablesWritten());
+    }
+  Accesses kept;
+  for (auto [cell, access] : step.accesses) {
+    // An environment knows the value of what only it writes.
+    if (!isWritten[cell])
+      access.read.reset();
+    if (isUsed[cell] && (access.read || access.written) &&
+        any_of(cells[cell].scalars, [&](VariableElement scalar) { return is_contained(theirs, scalar.first); }))
+      kept[cell] = std::move(access);
+  }
+  return kept;
+}
+
+//===----------------------------------------------------------------------===//
+// Letters
+//===----------------------------------------------------------------------===//
+
+std::string LetterCollector::withAccesses(std::string name, const Accesses &accesses) const {
+  StringRef last;
+  for (const auto &[number, access] : accesses) {
+    const StateCell &cell = cells[number];
+    if (cell.kind == StateCell::Kind::Link)
+      continue;
+    if (std::exchange(last, cell.name) != cell.name)
+      name += (name.empty() ? "" : ".") + cell.name;
+    name += cell.suffixOf(access);
+  }
+  return name;
+}
+
+/// The part of a partner with just this message. There is none if the step has failed before it had sent its values.
+std::optional<ProgramAction> LetterCollector::replayed(const ProgramAction &partner,
+                                                       ArrayRef<DataValue> message) const {
+  ProgramAction action;
+  action.kind = partner.kind;
+  action.label = partner.label;
+  if (!partner.communicates())
+    return action;
+  action.message = partner.message;
+  action.inputs = partner.inputs;
+  bool reads = partner.kind == ActionKind::Read;
+  ArrayRef<DataValue> arguments = message.take_front(reads ? partner.inputs.size() : partner.sent.size());
+  ArrayRef<DataValue> results = message.drop_front(arguments.size());
+  for (const DataValue &value : reads ? results : arguments)
+    action.sent.push_back(constantOf(terms, value));
+  std::vector<Term> tests;
+  for (auto [input, value] : zip(action.inputs, reads ? arguments : results))
+    tests.push_back(terms.equal(input.name, constantOf(terms, value)));
+  // What the thread has failed to send matches no message.
+  action.guardAfter = tests.size() < action.inputs.size() ? terms.boolean(false) : terms.andOf(tests);
+  if (reads && arguments.size() < action.inputs.size())
+    for (Term owed : partner.sent)
+      action.sent.push_back(constantOf(terms, {owed->sort(), {Rational()}}));
+  return action.sent.size() == partner.sent.size() ? std::optional(action) : std::nullopt;
+}
+
+/// A step among the others gets a rule of its own, in which the thread takes no part.
+ProgramAction LetterCollector::shownToMonitor(const ProgramAction &first, ArrayRef<DataValue> message) {
+  ProgramAction action;
+  action.label = labels.variant(first.label, 0, "others");
+  result.system.seenAs[action.label] = system.visible(first.label);
+  if (first.communicates()) {
+    action.kind = ActionKind::Write;
+    for (const DataValue &value : message)
+      action.sent.push_back(constantOf(terms, value));
+  }
+  return action;
+}
+
+void LetterCollector::addDraft(const TakenStep &step) {
+  auto isOwnMove = [&](std::pair<uint32_t, uint32_t> mover) { return isOwn.test(mover.first); };
+  const ProgramAction &first = transitionAt(system, step.movers.front()).action;
+  const auto *other = find_if_not(step.movers, isOwnMove);
+  bool isJoint = any_of(step.movers, isOwnMove);
+  // A step that fails does not list all who would have followed its event.
+  auto isOtherUser = [&](const auto &part) { return !isOwn[part.index()] && takesPartIn(part.value(), first.label); };
+  bool hasFollower = step.fails && !first.communicates() && any_of(enumerate(system.components), isOtherUser);
+  if ((other == step.movers.end() && !hasFollower) || (step.fails && !isJoint))
+    return;
+
+  Accesses accesses = accessesOfOthers(step);
+  Draft draft;
+  std::string name;
+  if (isJoint || (system.monitor && takesPartIn(system.monitor->program, system.visible(first.label)))) {
+    const ProgramAction &partner = other == step.movers.end() ? first : transitionAt(system, *other).action;
+    std::optional<ProgramAction> action =
+        isJoint ? replayed(partner, step.message) : shownToMonitor(first, step.message);
+    if (!action)
+      return;
+    draft = {ThreadLetter::Kind::Action, std::move(*action)};
+    Delivery delivery = step.message.size() >= first.sent.size() + first.inputs.size() ? Delivery::Whole
+                        : step.message.size() >= first.sent.size()                     ? Delivery::Failed
+                                                                                       : Delivery::Undefined;
+    name = labels.plainText(valueLabel(labels, first, step.message, delivery));
+    if (!isJoint && ownRules.contains(first.label))
+      name = "others." + name;
+  }
+  // The flag of a start is the only link that its thread tests, and the others are arguments.
+  const Program &program = system.components[thread];
+  for (const auto &[number, access] : accesses) {
+    if (cells[number].kind != StateCell::Kind::Link)
+      continue;
+    if (std::exchange(draft.kind, ThreadLetter::Kind::Start) != ThreadLetter::Kind::Start)
+      name = "spawn";
+    Term waits = program.from(program.initial).front().action.guard;
+    if (!is_contained(variablesOf(waits), cells[number].scalars.front().first))
+      name += cells[number].suffixOf(*access.written);
+  }
+  if (name = withAccesses(name, accesses); !name.empty())
+    drafts.try_emplace({name, draft.action.label, draft.action.kind, accesses}, draft).first->second.isEarly |=
+        step.isEarly;
+}
+
+ProgramTransition LetterCollector::transitionOf(ProgramAction action, const Accesses &accesses) {
+  std::vector<Term> tests;
+  std::map<VariableId, Term> columns;
+  for (const auto &[cell, access] : accesses)
+    for (auto [position, scalar] : enumerate(cells[cell].scalars)) {
+      Term column = terms.variable(scalar.first, system.variables[scalar.first].sort);
+      Term index = column->sort().kind == SortKind::Array ? terms.integer(scalar.second) : nullptr;
+      Term old = index ? terms.select(column, index) : column;
+      auto constant = [&](int64_t number) { return constantOf(terms, {old->sort(), {DynamicAPInt(number)}}); };
+      if (access.read)
+        tests.push_back(terms.equal(old, constant((*access.read)[position])));
+      if (access.written) {
+        Term &after = columns.try_emplace(scalar.first, column).first->second;
+        Term value = constant((*access.written)[position]);
+        after = index ? terms.store(after, index, value) : value;
+      }
+    }
+  action.guard = terms.andOf(tests);
+  action.isCompound = true;
+  for (auto [id, value] : columns)
+    action.stores.push_back({id, nullptr, value});
+  std::set<uint32_t> memories;
+  for (VariableId id : sharedVariablesOf(action, result.system.variables))
+    memories.insert(system.variables[id].component);
+  ProgramTransition transition;
+  transition.action = std::move(action);
+  append_range(transition.memories, memories);
+  return transition;
+}
+
+/// Turns each other thread into a memory for its variables. The result has the rules that they share with the thread.
+Program LetterCollector::replaceOthers() {
+  Program idle;
+  idle.name = "Others";
+  idle.locations.push_back({"Others", /*accepting=*/true, /*end=*/false, {}, /*idle=*/true});
+  Program others = idle;
+  auto isOwnRule = [&](LabelId rule) { return ownRules.contains(rule); };
+  for (auto [number, program] : enumerate(result.system.components)) {
+    if (isOwn[number])
+      continue;
+    copy_if(program.channels, std::back_inserter(others.channels), isOwnRule);
+    copy_if(program.events, std::back_inserter(others.events), isOwnRule);
+    program = idle;
+    program.isShared = true;
+  }
+  for (ProgramVariable &variable : result.system.variables)
+    variable.isShared |= !isOwn[variable.component];
+  result.system.observed.clear();
+  return others;
+}
+
+Lowered<ThreadAmongOthers> LetterCollector::run() {
+  using Kind = ThreadLetter::Kind;
+  findOwnParts();
+  if (std::string why = whyEntangled(); !why.empty())
+    return LoweringFailure{Budget::Limit::States, why};
+  findUsedCells();
+  for (const TakenStep &step : survey.steps)
+    addDraft(step);
+  if (const ir::ThreadLinks &links = *whole.leaves[thread].component->links; links.isJoined || links.ended)
+    drafts[{"join", LabelTable::Tau, ActionKind::Event, {}}].kind = Kind::End;
+
+  Program others = replaceOthers();
+  bool startsEarly =
+      all_of(make_second_range(drafts), [](const Draft &draft) { return draft.kind != Kind::Start || draft.isEarly; });
+  DenseMap<LabelId, Kind> kinds;
+  for (const auto &[key, draft] : drafts) {
+    const auto &[name, rule, direction, accesses] = key;
+    LabelId label = draft.kind == Kind::Start && startsEarly ? LabelTable::Tau : labels.intern(name);
+    if (kinds.try_emplace(label, draft.kind).first->second != draft.kind)
+      return LoweringFailure{Budget::Limit::States, "'" + name + "' would name two kinds of steps"};
+    result.letters.push_back({draft.kind, label});
+    others.transitions.push_back(transitionOf(draft.action, accesses));
+    if (rule != LabelTable::Tau)
+      (draft.action.communicates() ? others.channels : others.events).push_back(rule);
+  }
+  for (std::vector<LabelId> *alphabet : {&others.channels, &others.events}) {
+    llvm::sort(*alphabet);
+    alphabet->erase(llvm::unique(*alphabet), alphabet->end());
+  }
+  result.system.components.push_back(std::move(others));
+  return std::move(result);
+}
+
+Lowered<ThreadAmongOthers> amongOthers(const SystemSurvey &survey, const SystemModel &whole, uint32_t thread) {
+  return LetterCollector(survey, whole, thread).run();
+}
+
+} // namespace tenon

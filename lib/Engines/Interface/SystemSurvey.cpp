@@ -1,0 +1,274 @@
+//===- SystemSurvey.cpp - The steps that the threads of a system take -----===//
+
+#include "SystemSurvey.h"
+
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Core/Program/TermInterpreter.h"
+#include "tenon/Support/Advice.h"
+#include "tenon/Support/WorkMeter.h"
+
+#include "llvm/ADT/SetVector.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+uint64_t stateLimitOfThreads(const Budget &budget) {
+  constexpr uint64_t ByDefault = 500'000;
+  return budget.stateLimit() == UINT64_MAX ? ByDefault : budget.stateLimit();
+}
+
+namespace {
+
+/// Finds the cells that one step uses in one state.
+class AccessFinder {
+public:
+  AccessFinder(const SystemSurvey &survey, ValueRow before, ArrayRef<DataValue> given);
+  std::map<uint32_t, CellAccess> run(const SystemStep &step, ValueRow after);
+
+private:
+  void addReads(Term term);
+  void addStores(VariableId id, Term value);
+  Rational read(Term term);
+
+  const StateCells &cells;
+  TermContext &terms;
+  ValueRow row;
+  std::vector<DataValue> values;
+  std::vector<Term> inputs;
+  std::map<uint32_t, CellAccess> accesses;
+  std::set<VariableElement> stored;
+};
+
+class SystemSurveyor {
+public:
+  explicit SystemSurveyor(SystemSurvey &result) : survey(result) {}
+  LoweredInPlace run(const std::string &name, const Budget &budget);
+
+private:
+  /// The runs of a symbolic step differ only in its inputs, and in the numbers at these positions of a row.
+  struct Instances {
+    SetVector<size_t> positions;
+    std::map<std::vector<int64_t>, size_t> known;
+  };
+
+  Instances &instancesOf(const SystemStep &step);
+  TakenStep &record(const FiniteStates::Successor &next, ValueRow row);
+  bool isAsAtFirst(const Place &place, ValueRow row) const;
+  std::optional<VariableId> widenRanges(const Place &place, ValueRow row);
+  bool isViolated(uint32_t state, ValueRow row);
+
+  SystemSurvey &survey;
+  const ProgramSystem &system = survey.system;
+  const StateCells &cells = survey.cells;
+  FiniteStates states{system};
+  std::vector<int64_t> firstRow;
+  DenseMap<const SystemStep *, Instances> instances;
+  std::map<VariableId, unsigned> widenings;
+};
+
+} // namespace
+
+//===----------------------------------------------------------------------===//
+// The accesses of a step
+//===----------------------------------------------------------------------===//
+
+AccessFinder::AccessFinder(const SystemSurvey &survey, ValueRow before, ArrayRef<DataValue> given)
+    : cells(survey.cells), terms(*survey.system.terms), row(before) {
+  for (VariableId id = 0; id < survey.system.variables.size(); ++id)
+    values.push_back(cells.layout.valueOf(id, row));
+  for (const DataValue &input : given)
+    inputs.push_back(constantOf(terms, input));
+}
+
+void AccessFinder::addReads(Term term) {
+  for (VariableElement element : decisiveReadsOf(term, values))
+    if (std::optional<uint32_t> cell = cells.find(element))
+      accesses[*cell].read = cells.valueOf(*cell, row);
+}
+
+Rational AccessFinder::read(Term term) {
+  addReads(term);
+  return evaluate(term, [&](VariableId id) { return values[id]; }).scalar();
+}
+
+/// To store an element does not read the others, although the new value of the array mentions the old one.
+void AccessFinder::addStores(VariableId id, Term value) {
+  if (value->op() == TermOp::IfThenElse) {
+    addStores(id, value->operand(isTrue(read(value->operand(0))) ? 1 : 2));
+  } else if (value->op() == TermOp::Store) {
+    addStores(id, value->operand(0));
+    stored.emplace(id, static_cast<int64_t>(read(value->operand(1)).numerator));
+    addReads(value->operand(2));
+  } else if (value->op() != TermOp::Variable || value->variable() != id) {
+    addReads(value);
+    for (size_t element = 0; element < cells.layout.size(id); ++element)
+      stored.emplace(id, element);
+  }
+}
+
+std::map<uint32_t, CellAccess> AccessFinder::run(const SystemStep &step, ValueRow after) {
+  addReads(withInputs(terms, step.guard, inputs));
+  for (Term part : step.message)
+    addReads(withInputs(terms, part, inputs));
+  for (const SystemStep::Update &update : step.updates)
+    addStores(update.variable, withInputs(terms, update.value, inputs));
+  for (VariableElement element : stored)
+    if (std::optional<uint32_t> cell = cells.find(element))
+      if (CellValue value = cells.valueOf(*cell, after); accesses[*cell].read != value)
+        accesses[*cell].written = std::move(value);
+  return std::move(accesses);
+}
+
+//===----------------------------------------------------------------------===//
+// The search
+//===----------------------------------------------------------------------===//
+
+SystemSurveyor::Instances &SystemSurveyor::instancesOf(const SystemStep &step) {
+  auto [entry, isNew] = instances.try_emplace(&step);
+  Instances &found = entry->second;
+  if (!isNew)
+    return found;
+  std::vector<VariableId> used = variablesOf(step.guard);
+  for (Term part : step.message)
+    append_range(used, variablesOf(part));
+  for (const SystemStep::Update &update : step.updates) {
+    append_range(used, variablesOf(update.value));
+    used.push_back(update.variable);
+  }
+  for (VariableId id : used)
+    for (size_t element = 0; id < FirstInput && element < cells.layout.size(id); ++element) {
+      found.positions.insert(cells.layout.offset(id) + element);
+      if (std::optional<uint32_t> cell = cells.find({id, element}))
+        for (auto [column, other] : cells.all()[*cell].scalars)
+          found.positions.insert(cells.layout.offset(column) + other);
+    }
+  return found;
+}
+
+TakenStep &SystemSurveyor::record(const FiniteStates::Successor &next, ValueRow row) {
+  Instances &all = instancesOf(next.step);
+  std::vector<int64_t> key;
+  key.reserve(all.positions.size());
+  for (size_t position : all.positions)
+    key.push_back(row[position]);
+  for (const DataValue &input : next.inputs)
+    for (const Rational &number : input.elements)
+      key.push_back(static_cast<int64_t>(number.numerator));
+  auto [entry, isNew] = all.known.try_emplace(std::move(key), survey.steps.size());
+  if (!isNew)
+    return survey.steps[entry->second];
+
+  TakenStep step{next.step.movers};
+  erase_if(step.movers, [&](auto mover) { return mover.first == system.components.size(); });
+  for (Term part : next.message)
+    step.message.push_back(states.evaluator().evaluate(part, row));
+  step.accesses = AccessFinder(survey, row, next.inputs).run(next.step, states.row(next.state));
+  Place place = states.place(next.state);
+  for (size_t component = 0; component < system.components.size(); ++component)
+    if (place[component] == ErrorLocation) {
+      survey.failing.set(component);
+      step.fails = true;
+    }
+  return survey.steps.emplace_back(std::move(step));
+}
+
+bool SystemSurveyor::isAsAtFirst(const Place &place, ValueRow row) const {
+  auto isUnchanged = [&](VariableElement scalar) {
+    size_t position = cells.layout.offset(scalar.first) + scalar.second;
+    return system.variables[scalar.first].initial && row[position] == firstRow[position];
+  };
+  return (!system.monitor || place.back() == system.monitor->program.initial) &&
+         all_of(cells.all(), [&](const StateCell &cell) {
+           return cell.kind == StateCell::Kind::Link || all_of(cell.scalars, isUnchanged);
+         });
+}
+
+/// Returns a variable whose range has grown so often that nobody would read an interface with all its values.
+std::optional<VariableId> SystemSurveyor::widenRanges(const Place &place, ValueRow row) {
+  constexpr unsigned MaxWidenings = 256;
+  for (auto &[id, count] : widenings) {
+    if (!states.isLive(place, id))
+      continue;
+    for (int64_t value : row.slice(cells.layout.offset(id), cells.layout.size(id))) {
+      SmallDomain &range = survey.ranges.try_emplace(id, SmallDomain{value, value}).first->second;
+      count += value < range.low || value > range.high;
+      range = {std::min(range.low, value), std::max(range.high, value)};
+    }
+    if (count > MaxWidenings && cells.find({id, 0}))
+      return id;
+  }
+  return std::nullopt;
+}
+
+/// An invariant is tested in a step of its own, and the threads could go on for ever instead.
+bool SystemSurveyor::isViolated(uint32_t state, ValueRow row) {
+  Place place = states.place(state);
+  return system.monitor && (isViolation(system, place) ||
+                            any_of(system.monitor->program.from(place.back()), [&](const ProgramTransition &test) {
+                              RowEvaluator &terms = states.evaluator();
+                              return test.action.kind == ActionKind::Constraint &&
+                                     (!terms.holds(test.action.defined, row) ||
+                                      (test.to == ErrorLocation && terms.holds(test.action.guard, row)));
+                            }));
+}
+
+LoweredInPlace SystemSurveyor::run(const std::string &name, const Budget &budget) {
+  constexpr Work WorkOfState = 5000;
+  uint64_t most = stateLimitOfThreads(budget);
+  LoweringFailure tooLarge{Budget::Limit::States, name + " has more than " + std::to_string(most) +
+                                                      " states or inputs" +
+                                                      optionAdvice("; --max-states raises the limit")};
+  if (states.initialCount() > most)
+    return tooLarge;
+  for (auto [id, variable] : enumerate(system.variables))
+    if (!variable.isScratch && !smallDomainOf(variable))
+      widenings[id] = 0;
+  states.initialStates([&](uint32_t state) {
+    firstRow = states.row(state);
+    return true;
+  });
+  WorkMeter meter(budget);
+  for (uint32_t state = 0; state < states.size(); ++state) {
+    Place place = states.place(state);
+    if (is_contained(ArrayRef(place).take_front(system.components.size()), ErrorLocation))
+      continue;
+    std::vector<int64_t> row = states.row(state);
+    if (std::optional<VariableId> growing = widenRanges(place, row))
+      return LoweringFailure{Budget::Limit::States,
+                             "'" + system.variables[*growing].name + "' takes hundreds of values in " + name};
+    if (isViolated(state, row)) {
+      survey.failing.set(system.components.size());
+      continue;
+    }
+    bool isEarly = isAsAtFirst(place, row);
+    auto visit = [&](const FiniteStates::Successor &next) {
+      if (!next.step.isCut && next.step.movers.front().first < system.components.size())
+        record(next, row).isEarly |= isEarly;
+    };
+    if (uint64_t steps = most; !states.successors(state, steps, visit) || states.size() > most)
+      return tooLarge;
+    if (states.hasOverflowed())
+      return LoweringFailure{Budget::Limit::States, "a number of " + name + " needs more than 32 bits"};
+    if (!meter.spend(WorkOfState))
+      return LoweringFailure::at(meter.limit(), budget);
+  }
+  return IsLowered;
+}
+
+Lowered<SystemSurvey> surveySystem(ProgramSystem system, const std::string &name, const Budget &budget) {
+  if (!FiniteStates::canEnumerate(system))
+    return LoweringFailure{Budget::Limit::States, "the values of " + name + " cannot be listed"};
+  SystemSurvey survey{std::move(system)};
+  survey.failing.resize(survey.system.components.size() + 1);
+  // A label has the whole value of a cell, even if the steps read only a part of it.
+  for (const StateCell &cell : survey.cells.all())
+    for (VariableId id : make_first_range(cell.scalars))
+      if (!is_contained(survey.system.observed, id))
+        survey.system.observed.push_back(id);
+  if (LoweredInPlace listed = SystemSurveyor(survey).run(name, budget); !listed)
+    return listed.failure();
+  return survey;
+}
+
+} // namespace tenon
