@@ -245,7 +245,8 @@ ExitCode runRepair(Session &session) {
     return runHoles(session, *workspace);
   const Model &model = workspace->model();
   Expected<std::vector<RepairTask>> tasks =
-      repairTasks(*workspace, {options.system, options.property, options.component});
+      repairTasks(*workspace, {options.system, options.property, options.component},
+                  options.repairMethod.value_or(RepairMethod::Best));
   if (workspace->diagnostics().hasErrors()) {
     consumeError(tasks.takeError());
     session.printDiagnostics(*workspace);

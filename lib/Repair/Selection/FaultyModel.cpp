@@ -10,6 +10,7 @@
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/UnboundedData.h"
 #include "tenon/Repair/Edits/Synchronization.h"
+#include "tenon/Repair/Selection/BriefAnswers.h"
 #include "tenon/Repair/Selection/ForbiddenTargets.h"
 
 #include "llvm/Support/FormatVariadic.h"
@@ -39,7 +40,9 @@ Error FaultyModel::prepare(const Answer *known) {
   for (const RepairQuestion &one : all) {
     if (any_of(aims, [&](const Aim &aim) { return one.asksTheSame(aim.question); }))
       continue;
-    std::optional<Answer> answer = known && aims.empty() ? *known : answerOf(one, original.lowering(), settings);
+    std::optional<Answer> answer = !aims.empty() ? answerInPassing(one, original.lowering(), settings)
+                                   : known       ? *known
+                                                 : answerOf(one, original.lowering(), settings);
     if (!answer)
       return original.failure();
     if (mustAvoidTarget(goal, one, original.theModel())) {

@@ -4,6 +4,8 @@
 #include "TextProver.h"
 #include "Vouching.h"
 
+#include "tenon/Lower/UnboundedData.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -23,7 +25,15 @@ Expected<std::optional<FoundRepair>> judgeRepair(StringRef before, StringRef aft
   revision.repair.counts = revision.counts();
   if (revision.outcome != Assessment::Outcome::Proved)
     return std::nullopt;
-  Vouching(faulty).explain(revision.repair);
+  // To list the runs of a system that is still endless would take seconds, and come to nothing.
+  LoadedModel repaired = faulty.load(after);
+  const SystemModel *data = repaired.isGood() ? repaired.theModel().findSystem(question.system) : nullptr;
+  if (data && !revision.repair.isCompared && !whyUnbounded(*data, repaired.lowering()).empty()) {
+    revision.repair.kind = RepairKind::Guess;
+    revision.repair.grounds = {"there are too many states or values to show that it keeps the good runs"};
+  } else {
+    Vouching(faulty).explain(revision.repair);
+  }
   return prover.certify(revision.repair) ? std::optional(revision.repair) : std::nullopt;
 }
 

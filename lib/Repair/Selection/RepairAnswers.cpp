@@ -3,7 +3,9 @@
 #include "RepairAnswers.h"
 
 #include "tenon/Engines/Contracts/ContractEngine.h"
+#include "tenon/Lower/UnboundedData.h"
 #include "tenon/Repair/Edits/FileDiff.h"
+#include "tenon/Repair/Selection/BriefAnswers.h"
 
 #include "llvm/Support/FormatVariadic.h"
 
@@ -108,6 +110,31 @@ std::optional<Answer> answerOf(const RepairQuestion &question, Lowering &lowerin
   if (answer && answer->vacuous)
     answer->verdict = Verdict::Violated;
   return answer;
+}
+
+bool isAskedBriefly(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings) {
+  const SystemModel *data = lowering.theModel().findSystem(question.system);
+  auto shares = [](const SystemLeaf &leaf) { return leaf.component && leaf.component->isShared; };
+  return settings.method <= RepairMethod::Aggressive && data && any_of(data->leaves, shares) &&
+         !whyUnbounded(*data, lowering).empty();
+}
+
+std::optional<Answer> answerInPassing(const RepairQuestion &question, Lowering &lowering,
+                                      const RepairSettings &settings) {
+  constexpr double Seconds = 0.5;
+  if (!isAskedBriefly(question, lowering, settings))
+    return answerOf(question, lowering, settings);
+  Budget limits;
+  limits.inherit(lowering.theBudget());
+  limits.limitTo(Seconds);
+  Lowering limited = lowering.sibling(limits);
+  std::optional<Answer> answer = answerOf(question, limited, settings);
+  if (!answer)
+    return std::nullopt;
+  Answer brief;
+  brief.verdict = answer->verdict;
+  brief.vacuous = answer->vacuous;
+  return brief;
 }
 
 std::map<std::string, Verdict> defaultVerdictsOf(StringRef system, Lowering &lowering, const RepairSettings &settings) {

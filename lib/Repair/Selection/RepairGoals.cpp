@@ -83,7 +83,7 @@ public:
         endedBy == Budget::Limit::None) {
       if ((isLoopNamed && isAsInPaper) || settings.needsAssumption)
         learnAssumption(attempt, budget);
-      else
+      else if (!isLoopNamed || !spawnsThreads())
         briefly([&](const Budget &limits) { learnAssumption(attempt, limits); });
     }
     if (!holds(attempt))
@@ -103,6 +103,12 @@ private:
   bool holds(const RepairAttempt &attempt) const {
     return attempt.outcome == Outcome::Verified || attempt.outcome == Outcome::Repaired ||
            (settings.allowTrivial && !attempt.repairs.empty());
+  }
+
+  /// An assumption about one of them takes seconds to learn, and only copies its code.
+  bool spawnsThreads() const {
+    const SystemModel *data = original.theModel().findSystem(question.system);
+    return data && any_of(data->leaves, [](const SystemLeaf &leaf) { return leaf.parent.has_value(); });
   }
 
   bool lacksController() {

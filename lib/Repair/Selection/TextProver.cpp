@@ -5,6 +5,8 @@
 #include "RepairAnswers.h"
 #include "RepairLog.h"
 
+#include "tenon/Repair/Selection/BriefAnswers.h"
+
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 
@@ -44,6 +46,8 @@ void TextProver::proveWithin(Revision &revision, const Budget &allowance) {
         noteForLog(revision, [&] { return aim.describeUntouched(); });
       continue;
     }
+    if (!isAsked && aim.before == Verdict::Unknown && isAskedBriefly(aim.question, loaded.lowering(), faulty.settings))
+      continue;
     std::optional<Answer> answer = worstResultOf(aim.question, loaded.lowering(), faulty.settings,
                                                  /*reviews=*/aim.question.kind != Goal::Kind::DeadlockFree, false);
     if (!answer)

@@ -6,6 +6,7 @@
 
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
+#include "tenon/Repair/Selection/BriefAnswers.h"
 #include "tenon/Repair/Selection/ForbiddenTargets.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
 #include "tenon/Services/Workspace/GivenNames.h"
@@ -195,9 +196,10 @@ static std::vector<RepairTask> takeForbiddenTargets(std::vector<RepairTask> &che
   return reached;
 }
 
-Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const RepairScope &scope) {
+Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const RepairScope &scope, RepairMethod method) {
   Lowering &lowering = workspace.lowering();
   RepairSettings settings = workspace.repairSettings();
+  settings.method = method;
   const Model &model = lowering.theModel();
   if (isAutomaton(workspace.frontend().format()))
     return problem("repair edits source text, and does not take a transition system in the format aut, dot or hoa; "
@@ -238,14 +240,21 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
   if (!hasRepairGoals)
     tasks = takeForbiddenTargets(checks, lowering, settings);
   // A file that says what to repair has its reasons for the other violations that it expects.
+  std::vector<RepairTask> postponed;
   auto isOpen = [&](const RepairTask &task) {
     if (isExpectedToFail(model, task.question) || (checks.size() == 1 && !hasRepairGoals))
       return !hasRepairGoals;
-    std::optional<Answer> answer = answerOf(task.question, lowering, settings);
+    std::optional<Answer> answer = answerInPassing(task.question, lowering, settings);
+    if (answer && answer->verdict == Verdict::Unknown && isAskedBriefly(task.question, lowering, settings)) {
+      postponed.push_back(task);
+      return false;
+    }
     return answer && answer->verdict != Verdict::Holds;
   };
   copy_if(checks, std::back_inserter(tasks),
           [&](const RepairTask &task) { return !isInterface(task) && isOpen(task); });
+  // The other repairs may leave a system in which these are easy to decide.
+  append_range(tasks, postponed);
   if (!tasks.empty())
     return tasks;
   if (all_of(checks, isInterface))

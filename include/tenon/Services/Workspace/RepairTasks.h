@@ -14,7 +14,8 @@ struct RepairScope {
 
 /// The `repair` goals and the violated checks that fit the scope, or what its names say where no goal fits. An error if
 /// they name what is not there, or do not say enough.
-llvm::Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const RepairScope &scope);
+llvm::Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const RepairScope &scope,
+                                                    RepairMethod method = RepairMethod::Best);
 
 /// Says whether the tasks are for Workspace::mutate() or else for repairInTurn(). An error if they disagree.
 llvm::Expected<bool> asksForMutations(llvm::ArrayRef<RepairTask> tasks);
