@@ -4,8 +4,12 @@
 
 #include "GuardedRuns.h"
 
+#include "tenon/Core/CompiledSteps/GrowingValues.h"
+#include "tenon/Engines/Provers/ProgramChecker.h"
 #include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/WrittenOut.h"
 #include "tenon/Support/Advice.h"
+#include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -23,6 +27,7 @@ struct GuardChange {
 
 struct GuardRound {
   bool run(RepairedText &written);
+  Error listStates();
   std::optional<GuardedRest> bestRest(BitVector usable) const;
   std::vector<GuardView> viewsAt(uint32_t site, const BitVector &among) const;
   std::optional<GuardChange> changeAt(uint32_t site, const GuardedRest &rest);
@@ -108,8 +113,34 @@ void GuardRound::report(uint32_t site, const GuardChange &change, const GuardedR
   removal.details.push_back(written.changes.back() + ", because of " + removal.steps.back().trace);
 }
 
+/// Where numbers grow without end, the first states have to do. Guards are then a guess from these, and the engines for
+/// unbounded data say in the next round whether an error trace is left.
+Error GuardRound::listStates() {
+  constexpr uint64_t FirstHorizon = 20'000;
+  uint64_t most = stateLimitOfGuards(budget), horizon = std::min(FirstHorizon, most);
+  if (Error error = runs.explore(states, horizon, budget); error || runs.isComplete())
+    return error;
+  bool isEndless = findInfiniteVariable(target.system.variables) && findGrowingVariable(target.system, budget);
+  if (isEndless && !runs.hasViolation()) {
+    ProgramSystem system = target.system;
+    if (LoweredInPlace copied = writeOut(system, searched.lowering()); !copied)
+      return searched.failure(copied.failure());
+    ProgramAnswer answer = checkProgram(system, options.loop.check, budget);
+    if (answer.verdict != Verdict::Violated)
+      return answer.verdict == Verdict::Holds ? Error::success() : problem(answer.reason);
+  }
+  while (!runs.isComplete() && !(isEndless && runs.hasViolation())) {
+    if (horizon == most)
+      return tooLargeForGuards(budget);
+    horizon = std::min(4 * horizon, most);
+    if (Error error = runs.explore(states, horizon, budget))
+      return error;
+  }
+  return Error::success();
+}
+
 bool GuardRound::run(RepairedText &written) {
-  if (Error error = runs.explore(states, budget)) {
+  if (Error error = listStates()) {
     removal.reason = toString(std::move(error));
     return false;
   }
@@ -158,7 +189,7 @@ static void keepReadableVariables(RepairTarget &target, const SystemModel &sourc
          leaf.component ? ArrayRef(leaf.component->variables) : ArrayRef<VariableModel>()) {
       bool isInScope =
           leaf.component->isShared || (leaf.component->declaredName == target.definition && !variable.isLocal);
-      if (isInScope && !variable.isScratch && variable.initial && smallDomainOf(target.system.variables[id]))
+      if (isInScope && !variable.isScratch && variable.initial)
         target.system.observed.push_back(id);
       ++id;
     }

@@ -41,6 +41,7 @@ private:
   void addTerms(const GuardTerm &term);
   void addElements(const GuardTerm &array);
   void addMemberships(const GuardTerm &set);
+  void addHeads(const GuardTerm &list);
   void addTest(const std::string &text, function_ref<bool(size_t view)> holdsIn);
   void compare(const GuardTerm &left, const std::string &right, function_ref<ArrayRef<int64_t>(size_t view)> valueIn);
   void addComparisons(size_t view);
@@ -145,11 +146,21 @@ void GuardWriter::addMemberships(const GuardTerm &container) {
     addTest("!(" + sought + " in " + container.text + ")", [&](size_t view) { return !isIn(view); });
   };
   for (const GuardTerm &root : roots)
-    if (fitsAsIndex(root.type, member))
+    if (fitsAsIndex(root.type, member) || (member == DataType() && root.type.valueType() == member))
       addBoth(root.text, [&](size_t view) { return has(view, root.values[view]); });
   for (uint32_t flag = 0; type.isSet() && flag < type.partCount(); ++flag)
     addBoth(textOf(member, member.valueAt(DynamicAPInt(flag))),
             [&](size_t view) { return container.values[view][flag] != 0; });
+}
+
+/// A thread often waits until it is the first in a queue.
+void GuardWriter::addHeads(const GuardTerm &list) {
+  for (const GuardTerm &root : roots)
+    if (root.type.valueType() == list.type.element().valueType())
+      addTest("#" + list.text + " > 0 && " + list.text + "[0] == " + root.text, [&](size_t view) {
+        ArrayRef<int64_t> all = list.values[view], sought = root.values[view];
+        return all.front() > 0 && all.drop_front(list.type.offsetOfSlot(0)).take_front(sought.size()) == sought;
+      });
 }
 
 void GuardWriter::compare(const GuardTerm &left, const std::string &right,
@@ -180,6 +191,8 @@ void GuardWriter::addComparisons(size_t view) {
     }
     if (term.type.isContainer())
       addMemberships(term);
+    if (term.type.isList())
+      addHeads(term);
     if (term.type.isSet()) {
       auto size = count(term.values[view], 1);
       addTest("#" + term.text + " < " + std::to_string(size),

@@ -40,24 +40,29 @@ std::vector<GuardedRuns::Edge> GuardedRuns::edgesOf(const FiniteStates::Successo
   return {edge};
 }
 
-Error GuardedRuns::explore(FiniteStates &states, const Budget &budget) {
+uint64_t stateLimitOfGuards(const Budget &budget) {
+  return budget.stateLimit() == UINT64_MAX ? DefaultMaxStates : budget.stateLimit();
+}
+
+Error tooLargeForGuards(const Budget &budget) {
+  return problem("traces of this system are removed state by state, and it has more than " +
+                 Twine(stateLimitOfGuards(budget)) + " states or inputs" +
+                 optionAdvice("; --max-states raises the limit, and --method=best has none"));
+}
+
+Error GuardedRuns::explore(FiniteStates &states, uint64_t horizon, const Budget &budget) {
   constexpr Work WorkOfStep = 1000;
-  uint64_t most = budget.stateLimit() == UINT64_MAX ? DefaultMaxStates : budget.stateLimit();
-  auto tooLarge = [&] {
-    return problem("traces of this system are removed state by state, and it has more than " + Twine(most) +
-                   " states or inputs" + optionAdvice("; --max-states raises the limit, and --method=best has none"));
-  };
+  uint64_t most = stateLimitOfGuards(budget);
   if (states.initialCount() > most)
-    return tooLarge();
-  SetVector<uint32_t> queue;
+    return tooLargeForGuards(budget);
   states.initialStates([&](uint32_t state) {
-    queue.insert(state);
+    if (found.insert(state))
+      initial.push_back(state);
     return true;
   });
-  initial.assign(queue.begin(), queue.end());
   WorkMeter meter(budget);
-  for (size_t next = 0; next < queue.size(); ++next) {
-    uint32_t state = queue[next];
+  while (!isComplete() && (expanded == 0 || states.size() <= horizon)) {
+    uint32_t state = found[expanded++];
     std::vector<Edge> edges;
     bool isLost = isViolation(system, states.place(state));
     std::vector<int64_t> row = states.row(state);
@@ -67,32 +72,38 @@ Error GuardedRuns::explore(FiniteStates &states, const Budget &budget) {
         edges.push_back(std::move(edge));
       }
     };
-    if (uint64_t steps = most;
-        (!isLost && !states.successors(state, steps, add)) || states.size() > most || states.hasOverflowed())
-      return tooLarge();
+    if (uint64_t steps = most; (!isLost && !states.successors(state, steps, add)) || states.hasOverflowed())
+      return tooLargeForGuards(budget);
     if (!meter.spend(WorkOfStep * (1 + edges.size())))
       return problem(budget.describe(meter.limit()));
     outgoing.resize(states.size());
+    depths.resize(states.size());
     violations.resize(states.size());
     violations[state] = isLost;
     if (isLost) // What lies behind it may be endless, and will be out of reach.
       continue;
     for (const Edge &edge : edges)
-      queue.insert(edge.to);
+      if (found.insert(edge.to))
+        depths[edge.to] = depths[state] + 1;
     outgoing[state] = std::move(edges);
   }
-  incoming.resize(outgoing.size());
+  incoming.assign(outgoing.size(), {});
   for (const std::vector<Edge> &edges : outgoing)
     for (const Edge &edge : edges)
       incoming[edge.to].push_back(&edge);
   return Error::success();
 }
 
+/// A state near the horizon may only seem harmless, because the failure behind it has not been listed.
+bool GuardedRuns::isWellKnown(uint32_t state) const {
+  return isComplete() || depths[state] <= depths[found.back()] / 2;
+}
+
 /// The first mover whose guard could hold the step back, or null.
 const GuardedRuns::Mover *GuardedRuns::holderOf(const Edge &edge, const BitVector &usable) const {
-  const Mover *found =
+  const Mover *holder =
       find_if(edge.movers, [&](const Mover &mover) { return mover.view && usable[guards.views[*mover.view].site]; });
-  return found == edge.movers.end() ? nullptr : found;
+  return holder == edge.movers.end() ? nullptr : holder;
 }
 
 void GuardedRuns::closeBackwards(BitVector &states, function_ref<bool(const Edge &)> follows) const {
@@ -121,6 +132,8 @@ bool GuardedRuns::addStalls(BitVector &doomed, const BitVector &usable) const {
   size_t before = doomed.count();
   for (auto [waiting, moving] : zip(waits, moves))
     if (waiting.any()) {
+      for (uint32_t unexpanded : drop_begin(found, expanded))
+        moving.set(unexpanded);
       closeBackwards(moving, [&](const Edge &edge) { return !doomed[edge.from]; });
       doomed |= waiting.reset(moving);
     }
@@ -147,14 +160,14 @@ GuardedRest GuardedRuns::restWithout(const BitVector &removed, const BitVector &
     for (const Mover &mover : edge.movers)
       if (mover.view && removed[*mover.view]) {
         rest.removed.set(*mover.view);
-        if (!doomed[edge.to])
+        if (!doomed[edge.to] && isWellKnown(edge.from))
           rest.harmless.set(*mover.view);
         firstHeld.try_emplace(guards.views[*mover.view].site, &edge, mover.move.first);
         return false;
       }
     for (const Mover &mover : edge.movers) {
       taken.insert(mover.move);
-      if (mover.view)
+      if (mover.view && isWellKnown(edge.from))
         rest.kept.set(*mover.view);
     }
     return true;

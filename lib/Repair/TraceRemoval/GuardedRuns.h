@@ -12,6 +12,7 @@
 #include "GuardViews.h"
 
 #include "llvm/ADT/BitVector.h"
+#include "llvm/ADT/SetVector.h"
 
 namespace tenon {
 
@@ -24,12 +25,18 @@ struct GuardedRest {
   std::map<uint32_t, std::vector<GuardedMove>> traces;
 };
 
+/// The most states that are listed, and the sentence for a system that has more.
+uint64_t stateLimitOfGuards(const Budget &budget);
+llvm::Error tooLargeForGuards(const Budget &budget);
+
 class GuardedRuns {
 public:
   GuardedRuns(const ProgramSystem &system, GuardViews &guards) : system(system), guards(guards) {}
 
-  /// Lists the states up to the violations. It fails with a sentence if they are too many.
-  llvm::Error explore(FiniteStates &states, const Budget &budget);
+  /// Lists the states up to the violations, breadth first, and pauses once it knows more than `horizon`. It fails with
+  /// a sentence if one state has too many steps, or if the budget ends.
+  llvm::Error explore(FiniteStates &states, uint64_t horizon, const Budget &budget);
+  bool isComplete() const { return expanded == found.size(); }
   bool hasViolation() const { return violations.any(); }
 
   /// Removes all error traces by guards at the `usable` sites. There is no result if one of them passes none of these.
@@ -52,6 +59,7 @@ private:
   };
 
   std::vector<Edge> edgesOf(const FiniteStates::Successor &step, FiniteStates &states, uint32_t from, ValueRow row);
+  bool isWellKnown(uint32_t state) const;
   const Mover *holderOf(const Edge &edge, const llvm::BitVector &usable) const;
   void closeBackwards(llvm::BitVector &states, llvm::function_ref<bool(const Edge &)> follows) const;
   bool addStalls(llvm::BitVector &doomed, const llvm::BitVector &usable) const;
@@ -61,6 +69,9 @@ private:
   const ProgramSystem &system;
   GuardViews &guards;
   std::vector<uint32_t> initial;
+  llvm::SetVector<uint32_t> found;
+  size_t expanded = 0;
+  std::vector<uint32_t> depths; ///< By state.
   std::vector<std::vector<Edge>> outgoing;
   std::vector<std::vector<const Edge *>> incoming;
   llvm::BitVector violations;

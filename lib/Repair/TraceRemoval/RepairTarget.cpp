@@ -2,6 +2,7 @@
 
 #include "RepairTarget.h"
 
+#include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Engines/Provers/MonitorConstraints.h"
 #include "tenon/Lower/WrittenOut.h"
 #include "tenon/Support/NameSuggestion.h"
@@ -62,6 +63,22 @@ void TargetFinder::addCopy(uint32_t position, StringRef name, StringRef definiti
   target.own.push_back(std::move(own));
 }
 
+static bool isLeftToSolver(const ProgramSystem &system) {
+  bool hasWideInput = false;
+  for (const Program &program : system.components) {
+    if (program.isShared || program.isBuffer)
+      return false;
+    for (const ProgramTransition &transition : program.transitions) {
+      const ProgramAction &action = transition.action;
+      if (action.label != LabelTable::Tau && (action.isCompound || action.message))
+        return false;
+      auto isUser = [&](const Program &other) { return binary_search(other.channels, action.label); };
+      hasWideInput |= countValues(action.inputs) == UINT64_MAX && count_if(system.components, isUser) == 1;
+    }
+  }
+  return hasWideInput;
+}
+
 Error TargetFinder::addComponents(const SystemModel &composite) {
   Lowered<ProgramSystem> system = lowerSystem(composite, loaded.lowering(), {.keepsChoices = true});
   if (!system)
@@ -74,6 +91,7 @@ Error TargetFinder::addComponents(const SystemModel &composite) {
       !checkMonitorConstraints(*system, loaded.lowering().theDiagnostics(), loaded.lowering().theBudget()))
     return loaded.failure();
   target.system = std::move(*system);
+  target.needsSolver = isLeftToSolver(target.system);
   for (auto [position, leaf] : enumerate(composite.leaves)) {
     Program own;
     if (leaf.component)
@@ -126,6 +144,7 @@ Expected<RepairTarget> TargetFinder::run() {
   const SystemModel *system = model.findSystem(question.system);
   if (Error error = system ? addComponents(*system) : addNetwork())
     return error;
+  target.model = &model;
   target.system.reading = question.reading;
   if (is_contained(target.editable, target.definition))
     return std::move(target);

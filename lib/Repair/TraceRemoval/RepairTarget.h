@@ -10,6 +10,7 @@ namespace tenon {
 
 /// What the paper's loop works on: a system, its property, and a component, of which it may have several copies.
 struct RepairTarget {
+  const Model *model = nullptr;
   ProgramSystem system;
   std::string definition;       ///< Of the component.
   std::vector<uint32_t> copies; ///< Their positions in the system.
@@ -20,8 +21,9 @@ struct RepairTarget {
   std::vector<std::string> editable; ///< All definitions of components that this text may change.
   bool isExtended = false;           ///< The system has constructs that the paper's programs do not have.
   bool hasPriority = false;          ///< `system` ignores it, and so has more traces.
+  bool needsSolver = false; ///< Its inputs cannot be listed, but its components meet only as those of the paper do.
 
-  bool needsGuards() const { return isExtended && !models.empty() && models.front(); }
+  bool needsGuards() const { return isExtended && !needsSolver && !models.empty() && models.front(); }
 };
 
 /// Lowers the system and finds the component, which may be named by its definition or by its place in the system.

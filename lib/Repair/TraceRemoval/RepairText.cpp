@@ -120,6 +120,8 @@ Error writeRepair(LoadedModel &loaded, const RepairTarget &target, size_t copy, 
       return problem("'" + target.definition + "' has steps that fairness would force if it were written anew");
     if (model && !model->steps.empty())
       return problem("'" + target.definition + "' has named steps, which would be actions if it were written anew");
+    if (model && model->extended.isValid())
+      return problem("'" + target.definition + "' has statements that would be lost if it were written anew");
     Expected<std::string> anew =
         model ? componentText(target, copy, repair) : processText(target, copy, repair, loaded.lowering().theBudget());
     if (!anew)
