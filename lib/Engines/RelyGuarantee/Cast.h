@@ -56,6 +56,7 @@ struct Cast {
   /// The monitor of a goal about variables. That of a goal about actions stays with the programs.
   std::optional<Monitor> invariant;
   bool isClosed = false;   ///< It is the system of a goal, so nobody answers for what the environment sends.
+  bool missesJoin = false; ///< Some step waits for a copy only on some of its paths, and here on none.
   bool passesInts = false; ///< Some message, call or label of a step has a number without a range.
 };
 

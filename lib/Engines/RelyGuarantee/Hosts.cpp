@@ -143,7 +143,7 @@ static std::unique_ptr<Premise> checkInHost(Premise &host) {
       Premise tracking(std::move(*finer), host.context);
       return checkInHost(tracking);
     }
-  if (host.failedPart && mayHaveFalseStarts(host))
+  if (host.failedPart && host.mayHaveFalseStarts)
     checkFromRealStarts(host);
   else if (isUnsettled && !checkFromRealStarts(host))
     declineForStarts(*host.subject.focus, host.subject.system, host.context);

@@ -207,13 +207,24 @@ void Premise::addStartsOfComposed(Bdd start) {
       addStarts(part.copies.front(), start);
 }
 
+/// Whether the real system may lack some steps of an edge.
+static bool restsOnStandIn(const Edge &edge, const Cast &cast) {
+  if (!edge.move)
+    return edge.kind == Edge::Kind::Copy && !edge.relation.isFalse();
+  return cast.missesJoin || any_of(edge.move->step.movers, [&](auto mover) {
+           return mover.first < cast.copyOfLeaf.size() && cast.copyOfLeaf[mover.first];
+         });
+}
+
 /// Says whether a thread can start in a way that its premise does not cover.
 bool Premise::addStartsOfThreads() {
   for (const Exploration::Node &node : make_second_range(exploration.situations()))
-    for (const Edge &edge : node.edges)
+    for (const Edge &edge : node.edges) {
+      mayHaveFalseStarts |= restsOnStandIn(edge, cast);
       for (uint32_t copy : edge.move ? ArrayRef(edge.move->threads.started) : ArrayRef<uint32_t>())
         if (Bdd states = exploration.after(node.reached, edge); !states.isFalse())
           addStarts(copy, states);
+    }
   return any_of(parts, [](const Part &part) { return !part.premise->covers(part.starts); });
 }
 
@@ -298,14 +309,10 @@ void Premise::findAllStarts() {
   addStartsOfThreads();
 }
 
-bool mayHaveFalseStarts(const Premise &premise) {
-  return any_of(premise.singles, [](const Crowd &copy) { return !copy.relation.isFalse(); });
-}
-
 bool mayFailFalsely(const Premise &premise) {
   if (!premise.failedPart)
     return premise.fault.has_value();
-  return premise.cast.copies[premise.failedPart->copies.front()].isSpawned && mayHaveFalseStarts(premise);
+  return premise.cast.copies[premise.failedPart->copies.front()].isSpawned && premise.mayHaveFalseStarts;
 }
 
 void checkOrCompose(std::unique_ptr<Premise> &premise, Bdd start) {

@@ -77,6 +77,7 @@ public:
   std::optional<Verdict> verdict;
   const Part *failedPart = nullptr;
   std::optional<Path> fault;
+  bool mayHaveFalseStarts = false; ///< What stands in for a copy has had a share in the starts of threads so far.
 
 private:
   /// What the situations with the same running copies have in common.
@@ -107,8 +108,6 @@ private:
   std::map<std::vector<uint32_t>, Surroundings> surroundings; ///< By the running copies.
 };
 
-/// Whether the guarantees of a copy have had a share in the starts of threads so far.
-bool mayHaveFalseStarts(const Premise &premise);
 /// Whether a premise has failed in a way that more knowledge about its copies could rule out.
 bool mayFailFalsely(const Premise &premise);
 

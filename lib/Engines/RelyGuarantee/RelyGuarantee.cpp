@@ -153,7 +153,7 @@ private:
   /// With the copies' own variables, the states grow with the number of copies. So these are tracked only once the
   /// proof has failed without them. If that takes long, the short search looks for a violation meanwhile.
   Expected<Finding> proveByParts(Subject subject, const Task &task, const Budget &budget) const {
-    constexpr Work WorkBeforeSearch = 4000 * WorkPerMillisecond;
+    constexpr Work WorkBeforeSearch = 500 * WorkPerMillisecond;
     std::optional<ProgramEvidence> searched;
     auto isRefuted = [&] { return searched && searched->verdict == Verdict::Violated; };
     Work tracking = 0;

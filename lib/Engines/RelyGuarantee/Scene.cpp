@@ -71,10 +71,13 @@ bool Scene::isLive(VariableId id, const Place &place) const {
 }
 
 Bdd Scene::isCleared(VariableId id, Row row) const {
+  if (auto known = cleared.find({id, row}); known != cleared.end())
+    return known->second;
   TermContext &terms = *programs.terms;
   const ProgramVariable &variable = programs.variables[id];
   TermWords words(terms, context, [&](VariableId) { return wordsOf(id, row); });
-  return words.truthOf(terms.equal(terms.variable(id, variable.sort), constantOf(terms, leastValue(variable))));
+  return cleared[{id, row}] =
+             words.truthOf(terms.equal(terms.variable(id, variable.sort), constantOf(terms, leastValue(variable))));
 }
 
 CellList Scene::cellsOf(VariableId id) const {

@@ -70,6 +70,7 @@ private:
   llvm::DenseMap<VariableId, CellList> held;
   mutable std::vector<CellList> knownCells;                      ///< By variable.
   mutable std::map<uint32_t, std::vector<llvm::BitVector>> live; ///< By program and location.
+  mutable std::map<std::pair<VariableId, Row>, Bdd> cleared;
   std::map<Place, std::vector<Move>> moves;
 };
 

@@ -72,6 +72,8 @@ void linkSpawnedCopies(Cast &cast, Context &context) {
       for (VariableId id : action.variablesRead())
         if (alwaysAwaits(action, id))
           append_range(changes.joined, joinedBy.lookup(id));
+        else
+          cast.missesJoin |= joinedBy.contains(id);
       for (const ProgramAction::Store &store : std::exchange(action.stores, {}))
         if (!startedBy.contains(store.variable))
           action.stores.push_back(store);

@@ -95,12 +95,14 @@ static std::string clauseNamed(StringRef kind, const Diagnosis &found) {
   return ("its " + kind + " " + found.name).str();
 }
 
-/// How the reason begins if the parts together fail. A variable that the premise cannot track may be to blame.
+/// How the reason begins if the parts together fail. What the premise cannot follow may be to blame.
 static std::string shortcomingOf(const Premise &premise) {
   for (auto [leaf, id] : premise.plan->observedVariables())
     if (!premise.plan->canTrack(*premise.cast.copyOfLeaf[leaf], id))
       return "the proof cannot follow " + premise.cast.programs.variables[premise.cast.firstVariables[leaf] + id].name +
              " from step to step, and without that the guarantees do not ";
+  if (premise.cast.missesJoin)
+    return "the proof cannot follow a join on only some paths of a step, and without that the guarantees do not ";
   return "the guarantees are too weak: they do not ";
 }
 
