@@ -41,7 +41,7 @@ Bdd renamed(Bdd function, ArrayRef<const Cell *> from, ArrayRef<const Cell *> to
 }
 
 Bdd oneStepOf(Bdd steps, ArrayRef<const Cell *> cells) {
-  auto prefer = [&](Bdd condition) {
+  auto prefer = [&](const Bdd &condition) {
     if (steps.meets(condition))
       steps &= condition;
   };

@@ -21,7 +21,7 @@ static Situation situationAfter(Situation situation, const Move &move) {
   return situation;
 }
 
-static Bdd faultsFrom(Bdd states, const Edge &edge) {
+static Bdd faultsFrom(const Bdd &states, const Edge &edge) {
   Bdd faults = states & edge.faults, steps = edge.forbidden.empty() ? Bdd() : states & edge.relation;
   for (const Bdd &forbidden : edge.forbidden)
     faults |= steps & forbidden;
@@ -49,7 +49,7 @@ void Exploration::arrive(const Situation &situation, Arrival arrival) {
   node.arrivals.push_back(arrival);
 }
 
-std::optional<Path> Exploration::run(const Situation &first, Bdd states, const Edge &start, size_t most) {
+std::optional<Path> Exploration::run(const Situation &first, const Bdd &states, const Edge &start, size_t most) {
   constexpr Work WorkOfEdge = 500;
   nodes.clear();
   queue.clear();
@@ -84,7 +84,7 @@ std::optional<Path> Exploration::run(const Situation &first, Bdd states, const E
   return std::nullopt;
 }
 
-Path Exploration::pathTo(const Entry *entry, const Edge &last, Bdd steps, const Edge &start) const {
+Path Exploration::pathTo(const Entry *entry, const Edge &last, const Bdd &steps, const Edge &start) const {
   Bdd bitsAfter = bitsOf(scene.all, After);
   Path path{{entry->first, last, oneStepOf(steps, scene.all)}};
   while (entry) {

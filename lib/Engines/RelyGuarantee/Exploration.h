@@ -54,7 +54,7 @@ public:
   Exploration(const Scene &scene, Context &context, bool mayFail, EdgeList edgesFrom);
 
   /// Returns a path whose last step is a fault. It also ends after more than `most` situations.
-  std::optional<Path> run(const Situation &first, Bdd states, const Edge &start, size_t most);
+  std::optional<Path> run(const Situation &first, const Bdd &states, const Edge &start, size_t most);
   bool isComplete() const { return queue.empty() && later.empty(); }
   /// Whether it has left out a fault after which the real system goes on. ERROR is no such fault.
   bool hasLeftOutBreach() const { return leftOutBreach; }
@@ -78,7 +78,7 @@ public:
 private:
   Bdd imageOf(const Bdd &steps, const Edge &edge) const;
   void arrive(const Situation &situation, Arrival arrival);
-  Path pathTo(const Entry *entry, const Edge &last, Bdd steps, const Edge &start) const;
+  Path pathTo(const Entry *entry, const Edge &last, const Bdd &steps, const Edge &start) const;
 
   const Scene &scene;
   Context &context;

@@ -49,7 +49,7 @@ static const SystemModel *hostOf(const Goal &contract, const Model &model, const
 }
 
 /// Whether a premise that has not failed yet also holds from these starts.
-static bool holdsFrom(std::unique_ptr<Premise> &premise, Bdd starts) {
+static bool holdsFrom(std::unique_ptr<Premise> &premise, const Bdd &starts) {
   if (premise->context.hasStopped() || premise->covers(starts))
     return true;
   checkOrCompose(premise, starts);

@@ -50,7 +50,7 @@ Bdd Mutexes::isPossible(Holder copy) const {
   });
 }
 
-Bdd Mutexes::withRelierAsMover(Bdd states) const {
+Bdd Mutexes::withRelierAsMover(const Bdd &states) const {
   Bdd united = forAll(
       [&](size_t i) { return holds(Holder::Mover, i, After).iff(holds(Holder::Mover, i) | holds(Holder::Relier, i)); });
   return states.forget(bitsOf(of(Holder::Mover), Before) & bitsOf(of(Holder::Relier), Before), united).in(Before);

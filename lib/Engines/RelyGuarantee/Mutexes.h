@@ -35,7 +35,7 @@ public:
   /// What the Mover or the Relier can hold beside the holders before it.
   Bdd isPossible(Holder copy) const;
   /// Makes a set of states say of the Mover that it also holds what the Relier did.
-  Bdd withRelierAsMover(Bdd states) const;
+  Bdd withRelierAsMover(const Bdd &states) const;
 
 private:
   Bdd holds(Holder holder, size_t mutex, Row row = Before) const { return of(holder)[mutex]->truth(row); }

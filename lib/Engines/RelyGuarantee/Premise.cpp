@@ -187,21 +187,21 @@ Bdd Premise::statesAgainst(const Condition &goal, const Situation &situation) co
 // Checking
 //===----------------------------------------------------------------------===//
 
-bool Premise::covers(Bdd start) const {
+bool Premise::covers(const Bdd &start) const {
   auto first = exploration.situations().find(firstSituation());
   Bdd states = exploration.after(start & ownStart & statesOfAll(conditions.assumptions), startEdge());
   return states.without(first == exploration.situations().end() ? Bdd() : first->second.reached).isFalse();
 }
 
-Bdd Premise::startsOf(const Premise &part, Bdd states) const {
+Bdd Premise::startsOf(const Premise &part, const Bdd &states) const {
   return states.forget(bitsOf(cellsWithout(cellsWithout(scene.all, part.scene.shared), part.scene.arguments), Before));
 }
 
-void Premise::addStarts(uint32_t copy, Bdd states) {
+void Premise::addStarts(uint32_t copy, const Bdd &states) {
   partOf(copy).starts |= startsOf(*partOf(copy).premise, states);
 }
 
-void Premise::addStartsOfComposed(Bdd start) {
+void Premise::addStartsOfComposed(const Bdd &start) {
   for (const Part &part : parts)
     if (!cast.copies[part.copies.front()].isSpawned)
       addStarts(part.copies.front(), start);
@@ -315,7 +315,7 @@ bool mayFailFalsely(const Premise &premise) {
   return premise.cast.copies[premise.failedPart->copies.front()].isSpawned && premise.mayHaveFalseStarts;
 }
 
-void checkOrCompose(std::unique_ptr<Premise> &premise, Bdd start) {
+void checkOrCompose(std::unique_ptr<Premise> &premise, const Bdd &start) {
   premise->check(start);
   if (premise->verdict == Verdict::Holds || premise->parts.empty() || premise->context.hasStopped())
     return;

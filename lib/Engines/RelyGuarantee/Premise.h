@@ -53,9 +53,9 @@ public:
   /// to the variables that its code writes.
   void findAllStarts();
   /// Whether check() has reached all states in which the subject begins with these values.
-  bool covers(Bdd start) const;
+  bool covers(const Bdd &start) const;
   /// The values of its shared variables and arguments that a part gets if it begins in these states.
-  Bdd startsOf(const Premise &part, Bdd states) const;
+  Bdd startsOf(const Premise &part, const Bdd &states) const;
   Part &partOf(uint32_t copy) { return parts[plan->partNumbers[copy]]; }
   const Part &partOf(uint32_t copy) const { return parts[plan->partNumbers[copy]]; }
   /// The states in which an invariant may be false, by what is known of the variables of the copies.
@@ -91,8 +91,8 @@ private:
   void prepareSteps();
   bool checkParts();
   bool addStartsOfThreads();
-  void addStarts(uint32_t copy, Bdd states);
-  void addStartsOfComposed(Bdd start);
+  void addStarts(uint32_t copy, const Bdd &states);
+  void addStartsOfComposed(const Bdd &start);
   Situation firstSituation() const;
   Crowd crowdOf(llvm::ArrayRef<uint32_t> running);
   Edge edgeOf(const Crowd &crowd) const;
@@ -113,7 +113,7 @@ bool mayFailFalsely(const Premise &premise);
 
 /// Checks a premise with contracts. If those of its parts do not suffice, a premise that has the parts themselves takes
 /// its place, provided that this one is small. Otherwise, one that tracks their variables does.
-void checkOrCompose(std::unique_ptr<Premise> &premise, Bdd start);
+void checkOrCompose(std::unique_ptr<Premise> &premise, const Bdd &start);
 
 } // namespace tenon::rely
 

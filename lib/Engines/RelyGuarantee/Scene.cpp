@@ -205,7 +205,7 @@ ArrayRef<Move> Scene::movesFrom(const Place &place) {
   return entry->second;
 }
 
-std::vector<DataValue> Scene::valuesIn(Bdd step, Row row) const {
+std::vector<DataValue> Scene::valuesIn(const Bdd &step, Row row) const {
   std::vector<DataValue> values;
   for (auto [id, variable] : enumerate(programs.variables)) {
     DataValue &value = values.emplace_back(leastValue(variable));

@@ -45,7 +45,7 @@ public:
   /// They stay valid as long as this does.
   llvm::ArrayRef<Move> movesFrom(const Place &place);
   /// The values of all variables in a single step. An absent variable has its least one.
-  std::vector<DataValue> valuesIn(Bdd step, Row row) const;
+  std::vector<DataValue> valuesIn(const Bdd &step, Row row) const;
 
   const Cast &cast;
   const ProgramSystem &programs = cast.programs;

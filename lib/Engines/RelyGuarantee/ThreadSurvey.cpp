@@ -147,7 +147,7 @@ private:
     return steps;
   }
 
-  Bdd before(Bdd states, const Edge &edge) const {
+  Bdd before(const Bdd &states, const Edge &edge) const {
     return (states & edge.targets).in(After).forget(bitsAfter, edge.relation);
   }
 
@@ -171,7 +171,7 @@ private:
       statement = statementOf(*edge.move);
       moving |= node.reached.forget(bitsAfter, edge.move->relation);
       Bdd steps = node.reached & edge.relation, faults = node.reached & edge.faults;
-      for (Bdd forbidden : edge.forbidden)
+      for (const Bdd &forbidden : edge.forbidden)
         faults |= steps & forbidden;
       // Nobody knows what the thread would do after a fault.
       if (Bdd failing = faults.forget(bitsAfter); !failing.isFalse()) {

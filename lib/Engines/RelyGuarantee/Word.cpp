@@ -44,19 +44,19 @@ Bdd Word::isLess(const Word &other) const {
   return isNegative().iff(other.isNegative()).choose(less, isNegative());
 }
 
-Word Word::digitwise(const Word &other, function_ref<Bdd(Bdd, Bdd)> combine) const {
+Word Word::digitwise(const Word &other, function_ref<Bdd(const Bdd &, const Bdd &)> combine) const {
   std::vector<Bdd> result(std::max(width(), other.width()));
   for (size_t i = 0; i < result.size(); ++i)
     result[i] = combine((*this)[i], other[i]);
   return Word(std::move(result));
 }
 
-Word Word::onlyIf(Bdd condition, const Word &otherwise) const {
-  return digitwise(otherwise, [&](Bdd a, Bdd b) { return condition.choose(a, b); });
+Word Word::onlyIf(const Bdd &condition, const Word &otherwise) const {
+  return digitwise(otherwise, [&](const Bdd &a, const Bdd &b) { return condition.choose(a, b); });
 }
 
 Word Word::operator~() const {
-  return digitwise({}, [](Bdd digit, Bdd) { return ~digit; });
+  return digitwise({}, [](const Bdd &digit, const Bdd &) { return ~digit; });
 }
 
 Word Word::lowDigits(size_t count) const {

@@ -19,7 +19,7 @@ public:
   explicit Word(int64_t constant) : Word(llvm::DynamicAPInt(constant)) {}
   /// The lowest digit comes first, and the last one is the sign.
   explicit Word(std::vector<Bdd> given);
-  static Word ofTruth(Bdd truth) { return Word(std::vector{truth, Bdd()}); }
+  static Word ofTruth(const Bdd &truth) { return Word(std::vector{truth, Bdd()}); }
 
   size_t width() const { return digits.size(); }
   Bdd operator[](size_t position) const { return digits[std::min(position, width() - 1)]; }
@@ -33,8 +33,8 @@ public:
   Bdd isWithin(const Word &low, const Word &high) const { return ~(isLess(low) | high.isLess(*this)); }
 
   /// This where the condition holds, and `otherwise` elsewhere.
-  Word onlyIf(Bdd condition, const Word &otherwise = {}) const;
-  Word digitwise(const Word &other, llvm::function_ref<Bdd(Bdd, Bdd)> combine) const;
+  Word onlyIf(const Bdd &condition, const Word &otherwise = {}) const;
+  Word digitwise(const Word &other, llvm::function_ref<Bdd(const Bdd &, const Bdd &)> combine) const;
   /// The number modulo 2 to the power of `count`.
   Word lowDigits(size_t count) const;
   /// The number times 2 to the power of `distance`, rounded down.
@@ -51,7 +51,7 @@ public:
 
 private:
   Word plus(const Word &other, Bdd carry) const;
-  Word negatedIf(Bdd condition) const { return condition.isFalse() ? *this : (-*this).onlyIf(condition, *this); }
+  Word negatedIf(const Bdd &condition) const { return condition.isFalse() ? *this : (-*this).onlyIf(condition, *this); }
 
   std::vector<Bdd> digits;
 };
