@@ -6,6 +6,7 @@
 #include "tenon/Core/Program/Program.h"
 #include "tenon/Front/Sema/SystemModel.h"
 #include "tenon/IR/Code/Stmt.h"
+#include "tenon/Lower/SourceText.h"
 #include "tenon/Lower/VariableTypes.h"
 
 #include "llvm/ADT/DenseMap.h"
@@ -80,9 +81,6 @@ void addAccesses(std::vector<PlaceAccess> &list, llvm::ArrayRef<PlaceAccess> mor
 
 /// The ids that the variables of the leaves have in what lowerSystem() makes of a system.
 VariableIds variablesOfLeaves(const SystemModel &system);
-
-/// What the source says at a place, on one line. An expression gets back the parentheses at its ends.
-std::string sourceText(llvm::SMRange range);
 
 } // namespace tenon
 

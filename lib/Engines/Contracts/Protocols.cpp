@@ -75,6 +75,10 @@ static const MessageType *returningOperation(LabelId label, const Copy &copy) {
 /// Whether the protocol would allow a call with the same arguments and some other result.
 static bool isWrongResult(const Lts &protocol, StateId s, LabelId label, const Copy &copy) {
   const MessageType *operation = returningOperation(label, copy);
+  // The bare name of an operation without parameters stands only for other results.
+  if (const ChannelModel *bare = copy.channels.find(label);
+      bare && bare->isOperation() && bare->message->result && bare->message->argumentScalars == 0)
+    operation = bare->message.get();
   if (!operation)
     return false;
   const Alphabet &named = protocol.alphabet();

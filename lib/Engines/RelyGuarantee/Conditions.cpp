@@ -72,15 +72,19 @@ static Condition goalOf(const ProgramTransition &test, const Scene &scene, Conte
   return goal;
 }
 
-Conditions::Conditions(const Scene &scene, Context &context) {
+Conditions::Conditions(const Scene &scene, Context &context, const TriedConditions *tried) {
   const Cast &cast = scene.cast;
   if (context.hasStopped())
     return;
-  for (const LoweredClause &clause : cast.clauses) {
-    Condition condition = conditionOf(clause, scene, context);
-    readOwnVariables |= any_of(condition.reads, [&](VariableId id) { return cast.roles[id] != VariableRole::Shared; });
-    (clause.written->isGuarantee ? guarantees : assumptions).push_back(std::move(condition));
+  if (tried) {
+    assumptions = tried->assumptions;
+    guarantees = tried->guarantees;
+  } else {
+    for (const LoweredClause &clause : cast.clauses)
+      (clause.written->isGuarantee ? guarantees : assumptions).push_back(conditionOf(clause, scene, context));
   }
+  for (const Condition &condition : concat<Condition>(assumptions, guarantees))
+    readOwnVariables |= any_of(condition.reads, [&](VariableId id) { return cast.roles[id] != VariableRole::Shared; });
   demandPreservation(*this, cast);
   for (auto [clauses, first, copy] : zip(cast.actionClauses, cast.firstVariables, cast.copyOfLeaf))
     for (const ActionClause &clause : clauses) {

@@ -16,10 +16,16 @@ struct Condition {
   Bdd states = Bdd::of(true); ///< A clause without `old` has to hold at the start, and a goal everywhere.
   Bdd steps = Bdd::of(true);  ///< A step has to keep a clause without `old` true, if it was.
   bool isLasting = false;     ///< It is always true before a step, so `steps` only says that it is true afterwards.
+  bool isTrusted = false;     ///< The proof relies on it, and does not check it. Only the search for drafts has these.
+};
+
+/// Conditions that take the place of the written ones.
+struct TriedConditions {
+  std::vector<Condition> assumptions, guarantees;
 };
 
 struct Conditions {
-  Conditions(const Scene &scene, Context &context);
+  Conditions(const Scene &scene, Context &context, const TriedConditions *tried = nullptr);
 
   std::vector<Condition> assumptions, guarantees, goals;
   /// What the copies with these numbers assume about actions.

@@ -106,7 +106,8 @@ Crowd crowdOfCopy(const Premise &outer, uint32_t copy) {
   Crowd crowd = stepsOfCopy(outer, copy, possible);
   crowd.spares = mutexesSparedBy(outer, copy, possible);
   for (const Condition &assumption : outer.partOf(copy).premise->conditions.assumptions)
-    crowd.disturbances[assumption.name] |= stepsAgainst(outer, copy, possible, assumption);
+    if (!assumption.isTrusted)
+      crowd.disturbances[assumption.name] |= stepsAgainst(outer, copy, possible, assumption);
   return crowd;
 }
 

@@ -19,7 +19,8 @@ static std::shared_ptr<PremisePlan> orderedPlanOf(Subject subject, Context &cont
 Premise::Premise(Subject given, Context &context) : Premise(orderedPlanOf(std::move(given), context), context) {}
 
 Premise::Premise(std::shared_ptr<PremisePlan> ordered, Context &context)
-    : context(context), plan(std::move(ordered)), scene(cast, context), conditions(scene, context),
+    : context(context), plan(std::move(ordered)), scene(cast, context),
+      conditions(scene, context, plan->tried ? &*plan->tried : nullptr),
       exploration(scene, context, subject.mayFail(),
                   [this](const Situation &situation) { return edgesFrom(situation); }) {
   ownStart = scene.initialValuesOf(VariableRole::Own) & scene.mutexes.holdsNone(Holder::Subject) &
@@ -58,7 +59,8 @@ void Premise::prepareSteps() {
         environment.relation &= assumption.steps;
   }
   for (const Condition &promise : concat<const Condition>(conditions.guarantees, conditions.goals))
-    wrongForAll.push_back(~promise.steps);
+    if (!promise.isTrusted)
+      wrongForAll.push_back(~promise.steps);
   wrongForPrograms = wrongForAll;
   wrongForPrograms.push_back(~scene.mutexes.freesOnlyOwn(Holder::Programs));
   for (const Condition &assumption : make_second_range(conditions.awaited))

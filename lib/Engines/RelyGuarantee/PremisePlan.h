@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_PREMISEPLAN_H
 #define TENON_LIB_ENGINES_RELYGUARANTEE_PREMISEPLAN_H
 
-#include "Cast.h"
+#include "Conditions.h"
 
 namespace tenon::rely {
 
@@ -17,6 +17,7 @@ struct PremisePlan {
   Cast cast;
   std::vector<std::shared_ptr<PremisePlan>> parts; ///< Equal copies have one.
   std::vector<uint32_t> partNumbers;               ///< By copy.
+  std::optional<TriedConditions> tried;
 
   /// Whether a variable of a copy changes only in steps that the copy's premise has.
   bool canTrack(uint32_t copy, VariableId own) const;

@@ -9,6 +9,7 @@
 #include "WholeSearch.h"
 
 #include "tenon/Engines/Contracts/ContractEngine.h"
+#include "tenon/Engines/RelyGuarantee/ThreadSurvey.h"
 
 using namespace llvm;
 
@@ -45,9 +46,10 @@ public:
       if (finding && finding->verdict() == Verdict::Violated && contractOf(task) &&
           !writtenInitiallyOf(task.question->system, task.lowering->theModel()).empty())
         return checkFromInitialStates(task, budget);
-      if (!finding.errorIsA<UnfitSystem>() || !canProve(*task.question, task.lowering->theModel()))
+      bool sharesVariables = finding.errorIsA<UnfitSystem>() && canProve(*task.question, task.lowering->theModel());
+      if (!sharesVariables && (finding || finding.errorIsA<InternalError>() || !isOfThreadWithInts(task)))
         return finding;
-      consumeError(finding.takeError()); // A part with a contract shares variables.
+      consumeError(finding.takeError());
     }
     return contractOf(task) ? checkContract(task, budget) : prove(task, budget);
   }
@@ -64,6 +66,13 @@ private:
     return question.aim == Goal::Kind::Contract
                ? findContract(task.lowering->theModel(), question.system, question.property)
                : nullptr;
+  }
+
+  /// The proofs about spawned threads follow an `int` up to a limit, so their contracts are checked like that, too.
+  static bool isOfThreadWithInts(const Task &task) {
+    const Model &model = task.lowering->theModel();
+    const SystemModel *alone = contractOf(task) ? model.findSystem(task.question->system) : nullptr;
+    return alone && !whyInfinite(*alone).empty() && !spawnedArgumentsOf(task.question->system, model).empty();
   }
 
   bool isAboutThreads(const Task &task) const {

@@ -1,0 +1,75 @@
+//===- ClauseText.cpp - Inferred clauses as source ------------------------===//
+
+#include "ClauseText.h"
+
+#include "tenon/Front/Syntax/Tokens.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon::rely {
+
+/// The tokens of a text outside of all brackets.
+static std::vector<StringRef> outerTokensOf(StringRef text) {
+  std::vector<StringRef> outer;
+  int depth = 0;
+  for (const TextToken &token : tokenize(text)) {
+    if (is_contained({"(", "[", "{"}, token.text))
+      ++depth;
+    else if (is_contained({")", "]", "}"}, token.text))
+      --depth;
+    else if (depth == 0)
+      outer.push_back(token.text);
+  }
+  return outer;
+}
+
+/// `<` is not the opposite of `>=` for sets, so only equations are turned round.
+static std::string negationOf(StringRef atom) {
+  std::vector<StringRef> outer = outerTokensOf(atom);
+  auto isEquation = [](StringRef token) { return token == "==" || token == "!="; };
+  if (count_if(outer, isEquation) != 1)
+    return outer.size() == 1 ? "!" + atom.str() : "!(" + atom.str() + ")";
+  StringRef sign = *find_if(outer, isEquation);
+  return atom.str().replace(sign.data() - atom.data(), sign.size(), sign == "==" ? "!=" : "==");
+}
+
+static std::string textOfLiteral(Literal literal, ArrayRef<Atom> atoms) {
+  std::string text = literal.isPositive ? atoms[literal.atom].text : negationOf(atoms[literal.atom].text);
+  return literal.time == Literal::Time::Old ? "old(" + text + ")" : text;
+}
+
+std::string textOfClauses(ArrayRef<DraftClause> clauses, ArrayRef<Atom> atoms) {
+  struct Implication {
+    std::string premise, conclusion;
+    bool hasOld;
+  };
+  std::vector<std::string> texts;
+  std::vector<Implication> implications;
+  for (DraftClause clause : clauses) {
+    if (const Atom &first = atoms[clause.front().atom]; first.isNamed) {
+      texts.push_back(first.text);
+      continue;
+    }
+    // What was before the step comes first, and what the step does comes last.
+    std::ranges::stable_sort(clause, {}, [](Literal literal) { return std::pair(literal.time, literal.isPositive); });
+    auto negated = [&](Literal literal) {
+      return textOfLiteral({literal.atom, literal.time, !literal.isPositive}, atoms);
+    };
+    Implication own{join(map_range(drop_end(clause), negated), " && "), textOfLiteral(clause.back(), atoms),
+                    !isAboutStates(clause)};
+    auto same = find_if(implications, [&](const Implication &other) {
+      return other.premise == own.premise && other.hasOld == own.hasOld;
+    });
+    if (same == implications.end())
+      implications.push_back(std::move(own));
+    else
+      same->conclusion += " && " + own.conclusion;
+  }
+  for (const Implication &one : implications)
+    texts.push_back("[" + one.premise + (one.premise.empty() ? "" : " ==> ") + one.conclusion + "]");
+  return join(texts, ", ");
+}
+
+} // namespace tenon::rely

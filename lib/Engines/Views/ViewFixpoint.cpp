@@ -1,0 +1,154 @@
+//===- ViewFixpoint.cpp - Threads under the steps of others ---------------===//
+
+#include "tenon/Engines/Views/ViewFixpoint.h"
+
+#include "ViewSteps.h"
+
+#include "llvm/ADT/DenseSet.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+StateRow ViewGraph::rowOf(const View &view) const {
+  StateRow row;
+  for (auto [number, own, values] : zip_equal(view, slots, pieces))
+    for (auto [slot, value] : zip_equal(own, values[number == Absent ? 0 : number])) {
+      row.resize(std::max<size_t>(row.size(), slot + 1));
+      row[slot] = value;
+    }
+  return row;
+}
+
+namespace {
+
+class ViewFixpoint {
+public:
+  using View = ViewGraph::View;
+
+  ViewFixpoint(const ProgramSystem &system, ViewGraph &graph, unsigned wanted, const Budget &budget)
+      : graph(graph), meter(budget), steps(system, graph, meter), size(std::min<size_t>(wanted, threadCount)) {}
+
+  void run();
+
+private:
+  bool isOver() const { return graph.outcome != ViewGraph::Outcome::Closed; }
+  void forEachPart(const View &whole, size_t count, function_ref<void(const View &)> visit);
+  void addThreads(const View &whole, View &part, size_t first, size_t missing, function_ref<void(const View &)> visit);
+  uint32_t numberOf(const View &view);
+  void takeSteps(const View &extended, size_t added);
+  void extend(View &view, size_t first, size_t added);
+
+  ViewGraph &graph;
+  WorkMeter meter;
+  ViewSteps steps;
+  const size_t threadCount = graph.threads.size(), size, mostMovers = steps.mostMovers();
+  std::map<View, uint32_t> numbers;
+  uint32_t current = 0; ///< This view is being extended, and those before it have been.
+  /// The pieces of a thread in these views, by the common piece and the thread.
+  std::map<std::pair<uint32_t, size_t>, std::set<uint32_t>> piecesBeside;
+  DenseSet<std::tuple<uint32_t, uint32_t, uint32_t>> edges;
+};
+
+} // namespace
+
+void ViewFixpoint::addThreads(const View &whole, View &part, size_t first, size_t missing,
+                              function_ref<void(const View &)> visit) {
+  constexpr Work WorkOfView = 300;
+  if (missing == 0) {
+    if (!meter.spend(WorkOfView))
+      graph.outcome = ViewGraph::Outcome::OutOfBudget;
+    return visit(part);
+  }
+  for (size_t thread = first; thread < threadCount && !isOver(); ++thread) {
+    if (whole[thread] == ViewGraph::Absent)
+      continue;
+    part[thread] = whole[thread];
+    addThreads(whole, part, thread + 1, missing - 1, visit);
+    part[thread] = ViewGraph::Absent;
+  }
+}
+
+/// Visits the views that have so many of the threads of another.
+void ViewFixpoint::forEachPart(const View &whole, size_t count, function_ref<void(const View &)> visit) {
+  View part(threadCount, ViewGraph::Absent);
+  part.push_back(whole.back());
+  addThreads(whole, part, 0, count, visit);
+}
+
+uint32_t ViewFixpoint::numberOf(const View &view) {
+  auto [entry, isNew] = numbers.try_emplace(view, graph.views.size());
+  if (isNew)
+    graph.views.push_back(view);
+  return entry->second;
+}
+
+/// A view is changed here only by the steps that involve all the other threads. It has met the others in a smaller
+/// extension.
+void ViewFixpoint::takeSteps(const View &extended, size_t added) {
+  auto apply = [&](const ViewSteps::Move &move, const View &before) {
+    View after = before;
+    for (size_t i = 0; i < after.size(); ++i) {
+      bool moves = move.after[i] != ViewGraph::Absent, isSeen = before[i] != ViewGraph::Absent;
+      if (!moves && !isSeen && extended[i] != ViewGraph::Absent)
+        return;
+      if (moves && isSeen)
+        after[i] = move.after[i];
+    }
+    if (after == before && graph.events[move.event].channel == LabelTable::Tau)
+      return;
+    ViewGraph::Edge edge{numberOf(before), numberOf(after), move.event};
+    if (edges.insert({edge.from, edge.to, edge.event}).second)
+      graph.edges.push_back(edge);
+  };
+  for (size_t movers = added; movers <= mostMovers; ++movers)
+    forEachPart(extended, movers, [&](const View &involved) {
+      for (const ViewSteps::Move &move : steps.movesOf(involved))
+        forEachPart(extended, size, [&](const View &before) { apply(move, before); });
+    });
+}
+
+/// Each extension is met once, from the last of its views.
+void ViewFixpoint::extend(View &view, size_t first, size_t added) {
+  takeSteps(view, added);
+  for (size_t thread = first; thread < threadCount && added < mostMovers && !isOver(); ++thread) {
+    if (view[thread] != ViewGraph::Absent)
+      continue;
+    for (uint32_t piece : piecesBeside[{view.back(), thread}]) {
+      view[thread] = piece;
+      bool isKnown = true;
+      forEachPart(view, size, [&](const View &part) {
+        auto found = numbers.find(part);
+        isKnown &= found != numbers.end() && found->second <= current;
+      });
+      if (isKnown && !isOver())
+        extend(view, thread + 1, added + 1);
+    }
+    view[thread] = ViewGraph::Absent;
+  }
+}
+
+void ViewFixpoint::run() {
+  for (const View &state : steps.initialStates())
+    forEachPart(state, size, [&](const View &view) { numberOf(view); });
+  graph.initialViews = graph.views.size();
+  for (; current < graph.views.size() && !isOver(); ++current) {
+    View view = graph.views[current];
+    for (size_t thread = 0; thread < threadCount; ++thread)
+      if (view[thread] != ViewGraph::Absent)
+        piecesBeside[{view.back(), thread}].insert(view[thread]);
+    extend(view, 0, 0);
+  }
+}
+
+ViewGraph closeViews(const ProgramSystem &system, ArrayRef<uint32_t> threads, unsigned size, const Budget &budget) {
+  assert(size > 0 && "a view without threads could not be extended");
+  ViewGraph graph;
+  graph.threads = threads;
+  ViewFixpoint(system, graph, size, budget).run();
+  return graph;
+}
+
+} // namespace tenon

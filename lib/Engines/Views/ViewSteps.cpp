@@ -1,0 +1,186 @@
+//===- ViewSteps.cpp - The steps of a few threads -------------------------===//
+
+#include "ViewSteps.h"
+
+#include "tenon/Core/Program/SharedMemory.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The start and each input are tried with all their values, if these are no more.
+constexpr uint64_t MaxTriedValues = 4096;
+
+ViewSteps::ViewSteps(const ProgramSystem &system, ViewGraph &graph, WorkMeter &meter)
+    : system(system), graph(graph), meter(meter), pieceNumbers(graph.threads.size() + 1) {
+  assert(!system.monitor && "a monitor would read threads that a view lacks");
+  auto pieceOf = [&](uint32_t component) { return find(graph.threads, component) - graph.threads.begin(); };
+  graph.slots.resize(pieceNumbers.size());
+  graph.pieces.resize(pieceNumbers.size());
+  unsigned slot = 0;
+  for (uint32_t component = 0; component < system.components.size(); ++component) {
+    graph.slots[pieceOf(component)].push_back(slot++);
+    live.push_back(liveVariables(system, component));
+  }
+  for (auto [id, variable] : enumerate(system.variables))
+    for (size_t element = 0; element < layout.size(id); ++element, ++slot) {
+      graph.slots[pieceOf(variable.component)].push_back(slot);
+      if (variable.written && variable.written->isMutex)
+        graph.holderSlots[slot] = 0;
+      if (variable.written && variable.written->isCond)
+        sleepers.push_back(slot);
+    }
+  for (unsigned &holder : make_second_range(graph.holderSlots))
+    holder = graph.slots.back().emplace_back(slot++);
+
+  for (auto [number, rule] : enumerate(rules.all())) {
+    std::vector<uint32_t> involved;
+    for (uint32_t position = 0; position < graph.threads.size(); ++position) {
+      auto isThread = [&](const SystemRule::Partner *partner) { return partner->component == graph.threads[position]; };
+      if (rule.component == graph.threads[position] || any_of(rule.partners, isThread))
+        involved.push_back(position);
+    }
+    rulesWith[involved].push_back(number);
+  }
+}
+
+size_t ViewSteps::mostMovers() const {
+  size_t most = 0;
+  for (const std::vector<uint32_t> &involved : make_first_range(rulesWith))
+    most = std::max(most, involved.size());
+  return most;
+}
+
+bool ViewSteps::isKept(VariableId id, ArrayRef<int64_t> row) const {
+  const ProgramVariable &variable = system.variables[id];
+  return variable.isShared || live[variable.component][row[variable.component]][id] ||
+         is_contained(system.observed, id);
+}
+
+/// The view of a row that has the same threads as another.
+ViewSteps::View ViewSteps::viewOf(StateRow row, const View &like) {
+  for (VariableId id = 0; id < system.variables.size(); ++id)
+    if (size_t first = system.components.size() + layout.offset(id); !isKept(id, row))
+      std::copy_n(&least[first], layout.size(id), &row[first]);
+  View view = like;
+  for (size_t owner = 0; owner < view.size(); ++owner) {
+    if (view[owner] == ViewGraph::Absent)
+      continue;
+    StateRow piece;
+    for (unsigned slot : graph.slots[owner])
+      piece.push_back(row[slot]);
+    auto [entry, isNew] = pieceNumbers[owner].try_emplace(piece, graph.pieces[owner].size());
+    if (isNew)
+      graph.pieces[owner].push_back(std::move(piece));
+    view[owner] = entry->second;
+  }
+  return view;
+}
+
+std::vector<ViewSteps::View> ViewSteps::initialStates() {
+  ConcreteState state{initialPlace(system), {}};
+  append_range(state.values, map_range(system.variables, leastValue));
+  least = steps.rowOf(state).value_or(StateRow());
+  if (isViolation(system, state.place) || least.empty()) {
+    graph.outcome = least.empty() ? ViewGraph::Outcome::TooManyValues : ViewGraph::Outcome::Fails;
+    return {};
+  }
+  std::vector<VariableId> restricted = system.initially ? variablesOf(system.initially) : std::vector<VariableId>();
+  std::vector<StepInput> open;
+  for (auto [id, variable] : enumerate(system.variables))
+    if (!variable.initial && (isKept(id, least) || is_contained(restricted, id)))
+      open.push_back({system.terms->variable(id, variable.sort), variable.low, variable.high});
+  if (countValues(open) > MaxTriedValues) {
+    graph.outcome = ViewGraph::Outcome::TooManyValues;
+    return {};
+  }
+
+  std::vector<View> states;
+  auto valueOf = [&](VariableId id) { return state.values[id]; };
+  forEachValue(open, [&](ArrayRef<DataValue> values) {
+    for (auto [variable, value] : zip(open, values))
+      state.values[variable.name->variable()] = value;
+    for (auto [variable, value] : zip(system.variables, state.values))
+      if (variable.initial)
+        value = evaluate(variable.initial, valueOf);
+    if (system.initially && evaluate(system.initially, valueOf).scalar() == Rational())
+      return;
+    std::optional<StateRow> row = steps.rowOf(state);
+    if (!row) {
+      graph.outcome = ViewGraph::Outcome::TooManyValues;
+      return;
+    }
+    row->resize(row->size() + graph.holderSlots.size(), -1);
+    states.push_back(viewOf(std::move(*row), View(pieceNumbers.size())));
+  });
+  return states;
+}
+
+uint32_t ViewSteps::eventOf(const FlatStep &step) {
+  ViewGraph::Event event;
+  append_range(event.movers, make_first_range(step.original.movers));
+  if (const ProgramAction &action = transitionAt(system, step.original.movers.front()).action; action.communicates()) {
+    std::vector<DataValue> message;
+    for (Term part : step.message) {
+      std::optional<int64_t> number = steps.numberOf(part);
+      if (!number)
+        graph.outcome = ViewGraph::Outcome::TooManyValues;
+      message.push_back({part->sort(), {Rational(DynamicAPInt(number.value_or(0)))}});
+    }
+    event.channel = action.label;
+    event.message = valueLabel(*system.labels, action, message);
+  }
+  auto [entry, isNew] = eventNumbers.try_emplace(event, graph.events.size());
+  if (isNew)
+    graph.events.push_back(std::move(event));
+  return entry->second;
+}
+
+/// Takes the step that was just found to be enabled.
+void ViewSteps::addMove(const FlatStep &step, const StateRow &row, const View &view, std::vector<Move> &moves) {
+  StateRow next;
+  if (step.fails || !steps.follow(step, next)) {
+    graph.outcome = step.fails ? ViewGraph::Outcome::Fails : ViewGraph::Outcome::TooManyValues;
+    return;
+  }
+  // A wait may always end without a signal. So nobody has to sleep, and no view has to count the sleepers.
+  if (step.original.isCut || any_of(sleepers, [&](unsigned slot) { return next[slot] != row[slot]; }))
+    return;
+  for (auto [mutex, holder] : graph.holderSlots)
+    if (next[mutex] != row[mutex])
+      next[holder] = next[mutex] != 0 ? static_cast<int64_t>(step.original.movers.front().first) : -1;
+  moves.push_back({viewOf(std::move(next), view), eventOf(step)});
+}
+
+ArrayRef<ViewSteps::Move> ViewSteps::movesOf(const View &view) {
+  constexpr Work WorkOfSlot = 50;
+  auto [entry, isNew] = known.try_emplace(view);
+  std::vector<Move> &moves = entry->second;
+  if (!isNew)
+    return moves;
+  std::vector<uint32_t> involved;
+  for (uint32_t position = 0; position < graph.threads.size(); ++position)
+    if (view[position] != ViewGraph::Absent)
+      involved.push_back(position);
+  StateRow row = graph.rowOf(view);
+  Place place = steps.placeOf(row);
+  for (uint32_t number : rulesWith[involved]) {
+    const SystemRule &rule = rules.all()[number];
+    if (place[rule.component] != rule.transition->from || !rule.isReadyAt(place))
+      continue;
+    for (const FlatStep &step : steps.stepsOf(number, place)) {
+      if (countValues(step.inputs) > MaxTriedValues) {
+        graph.outcome = ViewGraph::Outcome::TooManyValues;
+        return moves;
+      }
+      forEachValue(step.inputs, [&](ArrayRef<DataValue> inputs) {
+        meter.count(WorkOfSlot * row.size());
+        if (steps.isEnabled(step, row, inputs))
+          addMove(step, row, view, moves);
+      });
+    }
+  }
+  return moves;
+}
+
+} // namespace tenon
