@@ -242,16 +242,28 @@ static void reportUnbounded(const SystemModel &system, const std::string &why, D
       .note("`check` decides deadlock and properties of any data");
 }
 
-/// Whether each part has finitely many states by itself, once its counters have their ranges.
-static bool boundParts(ProgramSystem &parts, const SystemModel &system) {
+static void boundAllCounters(ProgramSystem &parts, const SystemModel &system) {
   for (auto [leaf, part] : zip(system.leaves, parts.components))
     if (leaf.component)
       boundCounters(part, *leaf.component, *parts.terms);
-  return all_of(parts.components, [](const Program &part) {
-    return !findInfiniteVariable(part.variables) && all_of(part.transitions, [](const ProgramTransition &step) {
-      return all_of(step.action.inputs, [](const StepInput &input) { return smallDomainOf(input.type()).has_value(); });
-    });
-  });
+}
+
+/// Why some part by itself has too many states or steps. It is empty if none has.
+static std::string whyInfiniteParts(const ProgramSystem &parts) {
+  for (const Program &part : parts.components) {
+    std::vector<ProgramVariable> variables = part.variables;
+    std::ranges::stable_partition(variables, std::mem_fn(&ProgramVariable::isShared));
+    if (const ProgramVariable *found = findInfiniteVariable(variables)) {
+      ProgramVariable named = *found;
+      named.name = found->isShared ? found->name : part.name + "." + found->name;
+      return needsRange(named);
+    }
+    for (const ProgramTransition &step : part.transitions)
+      if (any_of(step.action.inputs, [](const StepInput &input) { return !smallDomainOf(input.type()); }))
+        return "what '" + part.name + "' receives on '" + parts.labels->plainText(step.action.label).str() +
+               "' has too many values; it takes a range or a few bits, with up to 65,536 values";
+  }
+  return {};
 }
 
 Lowered<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel &system, ChannelValues outer) {
@@ -395,13 +407,14 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
     warnOfSlips(system, channels.leafActions());
   noteUnits(system, {});
   // An integer that takes few values in the whole system may take any in a part.
-  std::string infinite = whole.empty() ? whyInfinite(system) : whole;
-  if (whole.empty() && !infinite.empty() && !extend && outer.empty())
+  bool lacksRanges = whole.empty() && !whyInfinite(system).empty();
+  if (lacksRanges && !extend && outer.empty())
     addInferredRanges(*programs, system, *this);
-  if (whole.empty() && !infinite.empty() && boundParts(*programs, system))
-    infinite.clear();
-  if (extend && infinite.empty())
+  if (lacksRanges)
+    boundAllCounters(*programs, system);
+  if (extend)
     extend(*programs);
+  std::string infinite = lacksRanges ? whyInfiniteParts(*programs) : whole;
   if (LoweredInPlace copied = writeOutParts(*programs, /*areToBeCut=*/infinite.empty(), *this, limits); !copied)
     return copied.failure();
   auto following = std::make_shared<ProgramSystem>(*programs);
@@ -416,8 +429,9 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
     return extend || !outer.empty() ? made : dataCache[system.name] = made;
   };
   auto isChannel = [&](LabelId label) { return channels.names().find(channels.names().channelOf(label)) != nullptr; };
-  if (Error obstacle =
-          infinite.empty() ? cutIntoProviders(*programs, system, isChannel, limits) : createStringError(infinite)) {
+  if (Error obstacle = infinite.empty()
+                           ? cutIntoProviders(*programs, system, isChannel, limits, ruleMeaningsOf(system.name, *this))
+                           : createStringError(infinite)) {
     std::string reason = toString(std::move(obstacle));
     if (Budget::Limit limit = limits.exceeded(); limit != Budget::Limit::None && infinite.empty())
       return LoweringFailure::at(limit, limits);

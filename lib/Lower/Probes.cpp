@@ -4,11 +4,13 @@
 
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/RuleMeanings.h"
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
 
 #include <map>
 
@@ -21,8 +23,10 @@ namespace {
 class ProbeBuilder {
 public:
   /// The programs still have their own variables.
-  ProbeBuilder(ProgramSystem &programs, const BoundObserver &observer, const SystemModel &system)
-      : programs(programs), terms(*programs.terms), joined(programs), property(programs.labels) {
+  ProbeBuilder(ProgramSystem &programs, const BoundObserver &observer, const SystemModel &system,
+               RuleMeanings &meanings)
+      : programs(programs), system(system), meanings(meanings), terms(*programs.terms), joined(programs),
+        property(programs.labels) {
     gatherVariables(joined);
     std::vector<Term> ways;
     for (const ProgramTransition &transition : lowerMonitor(observer, system, joined).program.transitions) {
@@ -59,7 +63,17 @@ public:
 
 private:
   static constexpr uint64_t MaxValues = 4096;
+  static constexpr size_t MaxExamples = 3;
   static constexpr StateId Done = 1;
+
+  std::string textOfValues(ArrayRef<StepInput> variables, ArrayRef<DataValue> values) const {
+    std::vector<std::string> texts;
+    for (auto [shown, value] : zip(variables, values)) {
+      const ProgramVariable &variable = joined.variables[shown.name->variable()];
+      texts.push_back(variable.name + " = " + printValue(value, variable.item));
+    }
+    return join(texts, ", ");
+  }
 
   void addLevel(uint32_t component, ArrayRef<StepInput> variables) {
     auto offset = static_cast<VariableId>(
@@ -67,6 +81,7 @@ private:
         joined.variables.begin());
     MapVector<Term, StateId> before = std::exchange(level, {});
     std::map<std::vector<StateId>, std::vector<Term>> classes; // By where they take the states of the level before.
+    std::map<std::vector<StateId>, std::string> examples;
     forEachValue(variables, [&](ArrayRef<DataValue> values) {
       DenseMap<VariableId, Term> constants;
       std::vector<Term> tests;
@@ -77,6 +92,8 @@ private:
       std::vector<StateId> targets;
       for (Term rest : make_first_range(before))
         targets.push_back(stateOf(terms.substitute(rest, [&](VariableId id) { return constants.lookup(id); })));
+      if (size_t known = classes[targets].size(); known < MaxExamples)
+        examples[targets] += (known == 0 ? "the goal sees " : "; or ") + textOfValues(variables, values);
       classes[targets].push_back(terms.andOf(tests));
     });
     Program &program = programs.components[component];
@@ -89,6 +106,9 @@ private:
       ProgramAction probe;
       probe.label = probes.emplace_back(freshLabel("probe." + Twine(component) + "." + Twine(probes.size() - first)));
       probe.guard = terms.orOf(tests);
+      meanings[probe.label] = {actionPrefixOf(system.leaves[component]) + ".shows." +
+                                   std::to_string(probes.size() - first - 1),
+                               examples[targets] + (tests.size() > MaxExamples ? "; or others" : "")};
       program.events.push_back(probe.label);
       for (Location from = 0; from < stopped; ++from)
         program.transitions.push_back({from, probe, stopped, {}, {}});
@@ -118,6 +138,8 @@ private:
   }
 
   ProgramSystem &programs;
+  const SystemModel &system;
+  RuleMeanings &meanings;
   TermContext &terms;
   ProgramSystem joined;
   Term condition = nullptr;
@@ -129,27 +151,9 @@ private:
 
 } // namespace
 
-Expected<LoweredLts> addProbes(Network &network, MutableArrayRef<Operand> operands, const BoundObserver &observer,
-                               const SystemModel &system, Lowering &lowering) {
-  LtsRef property;
-  std::string obstacle;
-  Lowered<Network> probed = lowering.extendedNetwork(system, [&](ProgramSystem &programs) {
-    if (Error error = ProbeBuilder(programs, observer, system).run(observer.name).moveInto(property))
-      obstacle = toString(std::move(error));
-  });
-  if (!obstacle.empty())
-    return problem(obstacle);
-  if (probed.failure().isIndivisible)
-    return problem(probed.failure().reason);
-  if (!probed)
-    return probed.failure();
-  if (probed->components.size() != network.components.size())
-    return problem("the components are too large by themselves");
-  for (Operand &operand : operands)
-    for (Component &component : operand.components)
-      component = *std::ranges::find(probed->components, component.name, &Component::name);
-  network = std::move(*probed);
-  return property;
+Expected<LtsRef> addProbes(ProgramSystem &parts, const BoundObserver &observer, const SystemModel &system,
+                           Lowering &lowering) {
+  return ProbeBuilder(parts, observer, system, ruleMeaningsOf(system.name, lowering)).run(observer.name);
 }
 
 } // namespace tenon

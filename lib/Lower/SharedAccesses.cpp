@@ -220,8 +220,8 @@ namespace {
 class SharedConnector {
 public:
   SharedConnector(ProgramSystem &programs, const SystemModel &system, function_ref<bool(LabelId)> isChannel,
-                  const Budget &budget)
-      : programs(programs), system(system), isChannel(isChannel), budget(budget) {}
+                  const Budget &budget, RuleMeanings &meanings)
+      : programs(programs), system(system), isChannel(isChannel), budget(budget), meanings(meanings) {}
 
   Error run();
 
@@ -247,6 +247,7 @@ private:
   const SystemModel &system;
   function_ref<bool(LabelId)> isChannel;
   const Budget &budget;
+  RuleMeanings &meanings;
   TermContext &terms = *programs.terms;
   LabelTable &labels = *programs.labels;
   StringMap<Home> homes;
@@ -335,6 +336,8 @@ Error SharedConnector::connect(uint32_t user, const ProgramTransition &step, Arr
   const SystemLeaf &leaf = system.leaves[user];
   LabelId rule = newRule(labels.intern(joinedPath(leaf.prefix, readPath(variables[used.front()].name))));
   programs.hidden.push_back(rule);
+  meanings[rule] = {actionPrefixOf(leaf) + "." + accessNameOf(step, programs.components[user]), step.shownText(),
+                    step.range};
   addStep(user, provider, step, rule, std::move(sides));
   return Error::success();
 }
@@ -390,10 +393,10 @@ Error SharedConnector::run() {
 }
 
 Error cutIntoProviders(ProgramSystem &programs, const SystemModel &system, function_ref<bool(LabelId)> isChannel,
-                       const Budget &budget) {
+                       const Budget &budget, RuleMeanings &meanings) {
   if (none_of(programs.components, std::mem_fn(&Program::isShared)))
     return Error::success();
-  return SharedConnector(programs, system, isChannel, budget).run();
+  return SharedConnector(programs, system, isChannel, budget, meanings).run();
 }
 
 /// Makes a communication take what it receives from new shared variables.

@@ -13,6 +13,7 @@
 
 #include "tenon/Core/Program/ProgramSystem.h"
 #include "tenon/Front/Sema/SystemModel.h"
+#include "tenon/Lower/RuleMeanings.h"
 #include "tenon/Support/Budget.h"
 
 #include "llvm/Support/Error.h"
@@ -20,7 +21,8 @@
 namespace tenon {
 
 /// Takes the shared variables from the programs of the leaves, which have the labels of their rules and still their
-/// own variables, and gives the providers an operation for each step that used them. The labels of these are hidden.
+/// own variables, and gives the providers an operation for each step that used them. The labels of these are hidden,
+/// and `meanings` gets what they stand for.
 ///
 /// A step with a plain action cannot also be a call. So the provider takes part in the action, by a rule for each
 /// combination of the values that pass between the two. `isChannel` tells the labels for which that is not possible.
@@ -29,7 +31,7 @@ namespace tenon {
 /// combinations, or if the budget ends. The result serves only to build transition systems, and explains no failure.
 /// The time is linear in the programs and the combinations.
 llvm::Error cutIntoProviders(ProgramSystem &programs, const SystemModel &system,
-                             llvm::function_ref<bool(LabelId)> isChannel, const Budget &budget);
+                             llvm::function_ref<bool(LabelId)> isChannel, const Budget &budget, RuleMeanings &meanings);
 
 } // namespace tenon
 

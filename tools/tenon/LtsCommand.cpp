@@ -4,6 +4,7 @@
 #include "Session.h"
 
 #include "tenon/Core/Formats/Formats.h"
+#include "tenon/Engines/AssumeGuarantee/ActionNames.h"
 #include "tenon/Engines/Saturation/Saturation.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
@@ -183,7 +184,8 @@ static ExitCode emitPromela(Session &session, Workspace &workspace, StringRef na
     return ExitCode::BadInput;
   if (!network)
     return session.undecided(network.failure().reason, name);
-  return session.finish(session.outcome().write([&](raw_ostream &os) { return writePromela(*network, os); }));
+  Network named = ActionNames(*network, lowering).namedNetwork();
+  return session.finish(session.outcome().write([&](raw_ostream &os) { return writePromela(named, os); }));
 }
 
 /// A benchmark as the source that it is read as.

@@ -15,12 +15,11 @@
 
 namespace tenon {
 
-/// Gives the components of the network of a system with finite data, and those of its operands, their probes. Returns
-/// the property that goes to ERROR where a constraint of the observer, which is an invariant or a target, can be taken.
-/// It fails with a clause if the variables that one component shows have more than 4096 values together, and gives
-/// no property if the system cannot be lowered.
-llvm::Expected<LoweredLts> addProbes(Network &network, llvm::MutableArrayRef<Operand> operands,
-                                     const BoundObserver &observer, const SystemModel &system, Lowering &lowering);
+/// Gives the parts of a system their probes, for Lowering::extendedNetwork(). Returns the property that goes to ERROR
+/// where a constraint of the observer, which is an invariant or a target, can be taken. It fails with a clause if the
+/// variables that one component shows have more than 4096 values together.
+llvm::Expected<LtsRef> addProbes(ProgramSystem &parts, const BoundObserver &observer, const SystemModel &system,
+                                 Lowering &lowering);
 
 } // namespace tenon
 

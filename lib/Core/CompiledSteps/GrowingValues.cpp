@@ -30,6 +30,8 @@ public:
   GrowthSearch(const ProgramSystem &system, StateRoom room);
   const CompiledSteps &searched() const { return steps; }
   std::optional<GrowingVariable> run(const Budget &budget);
+  /// It is of use only if no variable is forgotten.
+  DenseMap<VariableId, SmallDomain> rangesSeen() const;
 
 private:
   struct Watched {
@@ -139,6 +141,34 @@ std::optional<GrowingVariable> GrowthSearch::run(const Budget &budget) {
   if (!overflows && (mostValues <= FewValues || Patience * worst.lastNews < states.size()))
     return std::nullopt;
   return GrowingVariable{worst.variable, worst.values.size(), overflows};
+}
+
+DenseMap<VariableId, SmallDomain> GrowthSearch::rangesSeen() const {
+  DenseMap<VariableId, SmallDomain> ranges;
+  for (const Watched &each : watched)
+    for (const State &state : drop_begin(states)) // The first one stands before the initial states.
+      for (const BitField &cell : each.cells) {
+        int64_t value = cell.get(state.words);
+        SmallDomain &range = ranges.try_emplace(each.variable, SmallDomain{value, value}).first->second;
+        range = {std::min(range.low, value), std::max(range.high, value)};
+      }
+  return ranges;
+}
+
+DenseMap<VariableId, SmallDomain> sampleRanges(ProgramSystem system, const Budget &budget) {
+  for (auto [id, variable] : enumerate(system.variables)) {
+    if (smallDomainOf(variable))
+      continue;
+    system.observed.push_back(static_cast<VariableId>(id));
+    if (!variable.initial)
+      variable.initial = constantOf(*system.terms, leastValue(variable));
+  }
+  for (ListRoom room;;) {
+    GrowthSearch search(system, room.ofStates());
+    search.run(budget);
+    if (!room.growsFor(search.searched()))
+      return search.rangesSeen();
+  }
 }
 
 std::optional<GrowingVariable> findGrowingVariable(const ProgramSystem &system, const Budget &budget) {

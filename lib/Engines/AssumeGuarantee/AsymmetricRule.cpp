@@ -3,6 +3,7 @@
 #include "RuleReport.h"
 #include "WordAutomaton.h"
 
+#include "tenon/Core/Lts/Minimize.h"
 #include "tenon/Core/Lts/Transform.h"
 #include "tenon/Engines/AssumeGuarantee/SeparatingAssumption.h"
 #include "tenon/Support/Problem.h"
@@ -33,6 +34,7 @@ private:
   SafetySearch search(std::vector<LtsRef> parts) const {
     return searchForError(std::move(parts), budget, options.jobs);
   }
+  void shrinkLearned(Lts &assumption);
   void reportProof(AssumptionResult found);
   std::string coveredName(size_t from) const;
   void certifyProof();
@@ -97,7 +99,7 @@ Error AsymmetricRule::order() {
 Error AsymmetricRule::composeSides() {
   std::vector<LtsRef> whole;
   for (const Decomposition::Side *side : sides) {
-    Expected<LtsRef> composed = composeSide(decomposition, *side, budget);
+    Expected<LtsRef> composed = composedSide(*side);
     if (!composed)
       return composed.takeError();
     bool isCovered = side != sides.front();
@@ -125,6 +127,27 @@ Error AsymmetricRule::composeSides() {
 
 std::string AsymmetricRule::coveredName(size_t from) const {
   return join(map_range(ArrayRef(sides).drop_front(from), [](const auto *side) { return side->name; }), " || ");
+}
+
+/// The learner approaches the weakest assumption, which also says what a thread might do behind a race. That can take
+/// far more states than the thread has. The thread's own traces over the learned alphabet will do, and often fewer.
+void AsymmetricRule::shrinkLearned(Lts &assumption) {
+  constexpr Work WorkOfShrinking = 200 * WorkPerMillisecond;
+  Budget share;
+  share.inherit(budget);
+  share.limitWork(WorkOfShrinking);
+  Alphabet letters = assumption.alphabet();
+  Lts traces = mapLabels(*covered.front(), [&](LabelId label, SmallVectorImpl<LabelId> &images) {
+    images.push_back(letters.contains(label) ? label : LabelTable::Tau);
+  });
+  LtsBuilder unmarked(letters);
+  unmarked.copy(traces);
+  std::optional<Lts> own = expectedToStdOptional(minimized(unmarked.build("traces"), Equivalence::Trace, share));
+  if (!own || own->stateCount() >= assumption.stateCount())
+    return;
+  result.notes.push_back("the learned assumption had " + std::to_string(assumption.stateCount()) +
+                         " states, more than its side, so a smaller one has taken its place");
+  assumption = findSeparatingAssumption({*checked, *own, letters}, share).assumption.value_or(*own);
 }
 
 void AsymmetricRule::reportProof(AssumptionResult found) {
@@ -163,21 +186,15 @@ void AsymmetricRule::certifyProof() {
 // An assumption that the user gives
 //===----------------------------------------------------------------------===//
 
-/// The labels, or the first of many.
-static std::string enumeration(const Alphabet &alphabet) {
-  constexpr Action Most = 12;
-  std::string text;
-  for (Action action = 1; action <= std::min<Action>(alphabet.size(), Most); ++action)
-    text += (action == 1 ? "" : ", ") + alphabet.text(action).str();
-  return alphabet.size() > Most ? text + ", …" : text;
-}
-
 Error AsymmetricRule::checkVocabulary(const Lts &given) const {
-  for (LabelId label : given.alphabet().labels())
-    if (!interface.contains(label))
-      return problem("the assumption '" + given.name() + "' speaks of '" + interface.table()->text(label) +
+  constexpr size_t Most = 12;
+  std::vector<Action> all = interface.actions();
+  std::string known = textOfWord(interface, ArrayRef(all).take_front(Most)) + (all.size() > Most ? ", …" : "");
+  for (Action action : given.alphabet().actions())
+    if (!interface.contains(given.alphabet().label(action)))
+      return problem("the assumption '" + given.name() + "' speaks of '" + textOfWord(given.alphabet(), action) +
                      "', which is no action between " + sides.front()->name + " and " + coveredName(1) +
-                     (interface.empty() ? "; they have none" : "; these are " + enumeration(interface)));
+                     (interface.empty() ? "; they have none" : "; these are " + known));
   return Error::success();
 }
 
@@ -194,7 +211,7 @@ Lts AsymmetricRule::forbiddingErrors(const Lts &given) const {
 std::string AsymmetricRule::explainFailure(unsigned premise, ArrayRef<Action> word) const {
   bool isOwnError = premise == 2 && !word.empty() && is_contained(errorLabels, interface.label(word.back()));
   ArrayRef<Action> shown = isOwnError ? word.drop_back() : word;
-  std::string actions = join(map_range(shown, [&](Action action) { return interface.text(action).str(); }), ", ");
+  std::string actions = textOfWord(interface, shown);
   std::string when = shown.empty() ? " at once" : " after " + actions;
   std::string start = "premise " + std::to_string(premise) + " fails: ";
   if (premise == 1)
@@ -259,6 +276,8 @@ Expected<RuleEvidence> AsymmetricRule::run() {
   if (options.rule == Rule::AsymLearn) {
     result.membershipQueries = found.membershipQueries;
     result.equivalenceQueries = found.equivalenceQueries;
+    if (found.assumption && covered.size() == 1 && any_of(decomposition.whole.components, isThreadLink))
+      shrinkLearned(*found.assumption);
   } else {
     result.satVariables = found.satVariables;
     result.satClauses = found.satClauses;

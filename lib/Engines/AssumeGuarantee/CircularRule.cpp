@@ -1,6 +1,8 @@
 //===- CircularRule.cpp - Circular rules applied to a system --------------===//
 
+#include "CircularPremises.h"
 #include "PlainPremises.h"
+#include "Projection.h"
 #include "RuleReport.h"
 
 #include "tenon/Support/Advice.h"
@@ -22,6 +24,7 @@ public:
 
 private:
   void reportProof(const CircularResult &found);
+  Expected<RuleEvidence> checkGiven();
 
   std::vector<LtsRef> sides; ///< Without ERROR.
   LtsRef property;           ///< With what watches for ERROR of the sides.
@@ -48,6 +51,59 @@ void CircularRule::reportProof(const CircularResult &found) {
     reportUncertified();
 }
 
+/// An assumption over the letters of its side. It allows those that it does not name.
+static Conjecture conjectureOf(const std::optional<Lts> &given, const Alphabet &letters) {
+  Conjecture conjecture{given ? given->stateCount() : 1, static_cast<Action>(letters.size()), {}};
+  for (StateId s = 0; s < conjecture.stateCount; ++s)
+    for (Action letter : letters.actions()) {
+      std::optional<Action> action = given ? given->alphabet().find(letters.label(letter)) : std::nullopt;
+      if (!action)
+        conjecture.next.push_back(s);
+      else if (ArrayRef<Transition> moves = given->successors(s, *action); moves.empty())
+        conjecture.next.push_back(Conjecture::Refused);
+      else
+        conjecture.next.push_back(moves.front().target);
+    }
+  return conjecture;
+}
+
+Expected<RuleEvidence> CircularRule::checkGiven() {
+  if (Error error = checkGivenSides([&](size_t side) -> const Alphabet & { return sides[side]->alphabet(); }))
+    return error;
+  CircularResult proof;
+  std::vector<std::optional<Lts>> &given = proof.assumptions.emplace(sides.size());
+  std::vector<LabelId> labels = property->alphabet().labels();
+  for (const auto &[number, assumption] : options.assumptionsOfSides) {
+    given[number - 1] = *assumption;
+    append_range(labels, assumption->alphabet().labels());
+  }
+  Alphabet letters(decomposition.whole.table, std::move(labels));
+  std::vector<Conjecture> conjectures;
+  for (auto [side, assumption] : zip(sides, given))
+    conjectures.push_back(conjectureOf(assumption, lettersOf(*side, letters)));
+
+  CircularPremises premises(sides, *property, letters, budget, /*countsWork=*/true);
+  for (uint32_t i = 0; i < premises.count(); ++i) {
+    CircularPremises::Outcome outcome = premises.check(i, conjectures, /*most=*/1, CircularEffort().premiseStates);
+    if (!outcome.words.empty()) {
+      std::string word = textOfWord(letters, outcome.words.front());
+      result.reason =
+          "premise " + std::to_string(i + 1) + " fails: " +
+          (i < sides.size() ? decomposition.sides[i].name + " can do " + word + ", which its assumption does not allow"
+                            : "the assumptions allow a violation " + (word.empty() ? "at once" : "after " + word));
+      return result;
+    }
+    if (outcome.limit != Budget::Limit::None)
+      return outOfBudget(Error::success());
+    std::vector<uint32_t> &used = proof.reliesOn.emplace_back();
+    for (uint32_t side = 0; side < sides.size(); ++side)
+      if (outcome.taking[side])
+        used.push_back(side);
+  }
+  reportProof(proof);
+  return result;
+}
+
 /// A violated system has no assumptions, and the solver may try ever larger ones before a premise shows that.
 static std::optional<SafetySearch::Finding> findNearViolation(const Network &whole, const VerifyOptions &options,
                                                               const Budget &budget) {
@@ -71,6 +127,8 @@ Expected<RuleEvidence> CircularRule::run() {
       return error;
     return outOfBudget(std::move(error));
   }
+  if (!options.assumptionsOfSides.empty())
+    return checkGiven();
   bool isNWay = options.rule == Rule::NWay;
   CircularOptions circular{options.encoding, !isNWay, isNWay && options.learning.refineAlphabet, options.jobs};
   CircularResult found = findCircularAssumptions({sides, *property}, circular, budget);

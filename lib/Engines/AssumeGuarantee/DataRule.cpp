@@ -5,6 +5,7 @@
 #include "AssumptionCheck.h"
 #include "WatchedSystem.h"
 
+#include "tenon/Engines/AssumeGuarantee/QuotedSteps.h"
 #include "tenon/Engines/AssumeGuarantee/TraceLanguage.h"
 #include "tenon/Engines/Provers/MonitorConstraints.h"
 #include "tenon/Engines/Provers/ProgramChecker.h"
@@ -293,7 +294,8 @@ private:
       if (std::string text = textOf(step, assumption); !is_contained(added.automaton.alphabet, text))
         added.automaton.alphabet.push_back(text);
     renameEvents(assumption, spellingsOf(leaves.front()));
-    added.automaton.source = printPart(std::move(assumption), model);
+    added.automaton.source = QuotedSteps(parts.programs[leaves.front()], *model.labels).quoteIn(assumption);
+    added.automaton.source += printPart(std::move(assumption), model);
   }
 
   /// Premise 1: the system has the property with these parts. `maxSets` makes it a quick look.
@@ -413,12 +415,17 @@ private:
     part.initial = assumption->initial;
     part.locations = std::move(assumption->locations);
     part.transitions = std::move(assumption->transitions);
+    QuotedSteps quoted(parts.programs[leaf], *model.labels);
     erase_if(part.transitions, [&](const ProgramTransition &t) {
-      return t.action.label != LabelTable::Tau &&
+      return t.action.label != LabelTable::Tau && !quoted.stepOf(t.action.label) &&
              !is_contained(t.action.communicates() ? part.channels : part.events, t.action.label);
     });
-    for (ProgramTransition &transition : part.transitions)
-      transition.action.renumber(*parts.terms, [&](VariableId id) { return ids[id]; });
+    for (ProgramTransition &transition : part.transitions) {
+      if (const ProgramTransition *step = quoted.stepOf(transition.action.label))
+        transition.action = step->action;
+      else
+        transition.action.renumber(*parts.terms, [&](VariableId id) { return ids[id]; });
+    }
     return true;
   }
 

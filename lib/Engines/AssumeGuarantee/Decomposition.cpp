@@ -24,12 +24,34 @@ struct Piece {
 
 } // namespace
 
+/// The program that a component was made of, if it is one leaf of a system with data.
+static const Program *programBehind(const Component &component) {
+  const ComponentOrigin *origin = component.origin.get();
+  return origin && origin->leaf ? &origin->system->components[*origin->leaf] : nullptr;
+}
+
+/// The shared variables that a component provides.
+static ArrayRef<ProgramVariable> providedBy(const Component &component) {
+  if (const Program *program = programBehind(component); !program || !program->isShared)
+    return {};
+  const ComponentOrigin &origin = *component.origin;
+  return ArrayRef(origin.system->variables).drop_front(origin.firstVariable).take_while([&](const auto &variable) {
+    return variable.component == origin.leaf;
+  });
+}
+
+bool isThreadLink(const Component &component) {
+  ArrayRef<ProgramVariable> variables = providedBy(component);
+  return !variables.empty() && all_of(variables, std::mem_fn(&ProgramVariable::linksThreads));
+}
+
 static std::string knownNames(ArrayRef<Operand> operands) {
   constexpr size_t Most = 12;
-  std::string names;
-  for (const Operand &operand : operands.take_front(Most))
-    names += (names.empty() ? "" : ", ") + operand.name;
-  return operands.size() > Most ? names + ", …" : names;
+  std::vector<StringRef> names;
+  for (const Operand &operand : operands)
+    if (!all_of(operand.components, isThreadLink))
+      names.push_back(operand.name);
+  return join(ArrayRef(names).take_front(Most), ", ") + (names.size() > Most ? ", …" : "");
 }
 
 /// The process that a component is an instance of: `P` for `{a,b}::P(2)`.
@@ -74,7 +96,12 @@ static Error take(StringRef name, StringRef item, std::vector<Piece> &pieces, Ar
     piece->isTaken = true;
     side.components.push_back(*piece->component);
   }
-  if (!found.empty())
+  // Variables that a step uses together are one component, which goes where its first variable is named.
+  auto providesIt = [&](const Piece &piece) {
+    return any_of(providedBy(*piece.component),
+                  [&](const ProgramVariable &variable) { return variable.written && variable.written->root == name; });
+  };
+  if (!found.empty() || (item != name && any_of(pieces, providesIt)))
     return Error::success();
   return problem("'" + name + "' of the split" + (item == name ? "" : " '" + item + "'") +
                  " is no operand of the system; its operands are " + knownNames(operands));
@@ -88,7 +115,7 @@ static std::vector<Piece> piecesOf(ArrayRef<Operand> operands) {
   return pieces;
 }
 
-Split splitAround(ArrayRef<Operand> operands, StringRef about) {
+Split splitAround(ArrayRef<Operand> operands, StringRef about, bool keepsLinks) {
   std::vector<Piece> pieces = piecesOf(operands);
   bool isSide = any_of(operands, [&](const Operand &operand) { return operand.name == about; });
   std::vector<Piece *> covered = named(about, pieces);
@@ -96,7 +123,7 @@ Split splitAround(ArrayRef<Operand> operands, StringRef about) {
     piece->isTaken = true;
   std::vector<StringRef> others;
   for (const Piece &piece : pieces)
-    if (!piece.isTaken) {
+    if (!piece.isTaken && (keepsLinks || !isThreadLink(*piece.component))) {
       others.push_back(piece.component->name);
       for (Piece *meant : named(others.back(), pieces)) // The name may also be that of its whole operand.
         meant->isTaken = true;
@@ -106,20 +133,40 @@ Split splitAround(ArrayRef<Operand> operands, StringRef about) {
   return {{join(others, "+"), about.str()}};
 }
 
+/// A parent stands before its threads, so it is the first user of their links.
+static void addToFirstUser(const Component &used, ArrayRef<Piece> pieces, MutableArrayRef<Decomposition::Side> sides) {
+  auto isCommon = [&](LabelId label) { return used.lts->alphabet().contains(label); };
+  for (const Piece &piece : pieces)
+    if (any_of(piece.component->lts->alphabet().labels(), isCommon))
+      for (Decomposition::Side &side : sides)
+        if (is_contained(map_range(side.components, std::mem_fn(&Component::name)), piece.component->name))
+          return side.components.push_back(used);
+  sides.front().components.push_back(used);
+}
+
 static Expected<std::vector<Decomposition::Side>> divide(ArrayRef<Operand> operands, const Split &split) {
   std::vector<Decomposition::Side> sides;
+  std::vector<Piece> pieces = piecesOf(operands);
   if (split.items.empty()) {
+    std::vector<Component> links;
+    auto addSide = [&](const std::string &name, ArrayRef<Component> components) {
+      if (!split.keepsLinks && !components.empty() && all_of(components, isThreadLink))
+        append_range(links, components);
+      else
+        sides.push_back({name, components});
+    };
     for (const Operand &operand : operands) {
       if (!split.leaves) {
-        sides.push_back({operand.name, operand.components});
+        addSide(operand.name, operand.components);
         continue;
       }
       for (const Component &component : operand.components)
-        sides.push_back({component.name, {component}});
+        addSide(component.name, component);
     }
+    for (const Component &link : links)
+      addToFirstUser(link, pieces, sides);
     return sides;
   }
-  std::vector<Piece> pieces = piecesOf(operands);
   for (const std::string &item : split.items) {
     Decomposition::Side &side = sides.emplace_back();
     side.name = item;
@@ -127,9 +174,15 @@ static Expected<std::vector<Decomposition::Side>> divide(ArrayRef<Operand> opera
       if (Error error = take(name.trim(), item, pieces, operands, side))
         return error;
   }
-  for (const Piece &piece : pieces)
-    if (!piece.isTaken)
+  bool hasThreads = any_of(pieces, [](const Piece &piece) { return isThreadLink(*piece.component); });
+  for (const Piece &piece : pieces) {
+    if (piece.isTaken)
+      continue;
+    if (const Program *program = programBehind(*piece.component);
+        !hasThreads || !program || !(program->isShared || program->isBuffer))
       return problem("'" + Twine(piece.component->name) + "' is on no side of the split");
+    addToFirstUser(*piece.component, pieces, sides);
+  }
   return sides;
 }
 

@@ -7,6 +7,7 @@
 #include "RuleReport.h"
 
 #include "tenon/Check/Goals/SearchEngines.h"
+#include "tenon/Engines/AssumeGuarantee/ActionNames.h"
 #include "tenon/Support/Problem.h"
 
 using namespace llvm;

@@ -2,6 +2,7 @@
 
 #include "tenon/Engines/AssumeGuarantee/RuleGoals.h"
 
+#include "AutomataProof.h"
 #include "RuleReport.h"
 #include "SimulationEngine.h"
 #include "WatchedSystem.h"
@@ -11,64 +12,9 @@
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/Problem.h"
 
-#include "llvm/ADT/Sequence.h"
-#include "llvm/ADT/StringExtras.h"
-
 using namespace llvm;
 
 namespace tenon {
-
-/// The rules that a label of an assumption stands for: those that show it, or else those that had it before they were
-/// hidden. One rule can also be spelled with its number.
-static StringMap<SmallVector<LabelId, 1>> rulesByName(const Network &network) {
-  StringMap<SmallVector<LabelId, 1>> rules;
-  Alphabet shown = network.alphabet();
-  for (LabelId rule : network.rules().labels()) {
-    const LabelTable &table = *network.table;
-    std::set<std::string> names{spellHidden(table.parts(rule)),
-                                spellHidden(table.parts(table.original(rule).value_or(rule))),
-                                table.plainText(rule).str()};
-    for (const std::string &name : names)
-      if (network.labelOf(rule) != LabelTable::Tau || !shown.find(name))
-        rules[name].push_back(rule);
-  }
-  return rules;
-}
-
-static LtsRef withRules(const Lts &assumption, const Network &network) {
-  StringMap<SmallVector<LabelId, 1>> rules = rulesByName(network);
-  return std::make_shared<const Lts>(mapLabels(assumption, [&](LabelId label, SmallVectorImpl<LabelId> &images) {
-    images = rules.try_emplace(network.table->text(label), size_t(1), label).first->second;
-  }));
-}
-
-/// Undoes withRules() where the assumption treats all rules of a name alike.
-static Lts withNames(const Lts &assumption, const Network &network) {
-  StringMap<SmallVector<LabelId, 1>> rules = rulesByName(network);
-  return withLabels(assumption, [&](Action own, LabelTable &table) {
-    auto isAlike = [&](LabelId rule) {
-      std::optional<Action> other = assumption.alphabet().find(rule);
-      return other && all_of(seq(assumption.stateCount()), [&](StateId s) {
-               return std::ranges::equal(assumption.successors(s, own), assumption.successors(s, *other), {},
-                                         &Transition::target, &Transition::target);
-             });
-    };
-    LabelParts label = assumption.alphabet().parts(own);
-    ArrayRef<LabelId> namesakes = rules[dottedText(label.path)];
-    bool isPlain = is_contained(namesakes, assumption.alphabet().label(own)) && all_of(namesakes, isAlike);
-    return isPlain ? table.intern(label.path) : table.intern(label);
-  });
-}
-
-AssumptionReport describeIn(const Network &network, const Lts &assumption, std::string about) {
-  return describe(network.seenAs.empty() ? assumption : withNames(assumption, network), std::move(about));
-}
-
-static void nameAssumptions(RuleEvidence &result, const Network &network) {
-  for (AssumptionReport &report : result.assumptions)
-    if (report.lts && !network.seenAs.empty())
-      report = describeIn(network, *report.lts, report.about);
-}
 
 namespace {
 
@@ -94,8 +40,7 @@ public:
     bool isAboutStates = question->aim == Goal::Kind::ErrorFree || question->aim == Goal::Kind::Reaches;
     if ((!namesProperty && !isAboutStates) || (!isProbed && !hasPlainProperty(*question, task.lowering->theModel())))
       return "it is for safety properties that are processes";
-    const SystemModel *data = task.lowering->theModel().findSystem(question->system);
-    return data && !whyNotFiniteParts(*data, *task.lowering).empty() ? whyInfinite(*data) : "";
+    return "";
   }
 
   FeatureSet features(const Task &task) const override {
@@ -108,7 +53,11 @@ public:
     VerifyOptions own = options;
     own.jobs = task.jobs;
     own.certify = task.certify;
+    own.assumption = question.assumption;
     if (takesData(task)) {
+      if (std::optional<Finding> finding =
+              prefersAutomata(task) ? proveBySmallAutomata(question, own, lowering, budget) : std::nullopt)
+        return std::move(*finding);
       auto isPart = [](const SystemLeaf &leaf) {
         return !leaf.component || !(leaf.component->isShared || leaf.component->isBuffer);
       };
@@ -117,24 +66,7 @@ public:
       std::optional<RuleEvidence> result = verifyWithData(question, lowering, own);
       return result ? Finding{std::move(*result)} : Finding();
     }
-    if (std::string why = whyNoSides(question.system, lowering); !why.empty())
-      return createStringError(why);
-    Lowered<WatchedSystem> system;
-    if (Error obstacle = watchedSystemOf(question, lowering, own).moveInto(system))
-      return obstacle;
-    if (!system)
-      return Finding{system.failure()};
-    if (question.assumption)
-      own.assumption = withRules(*question.assumption, system->network);
-    Expected<RuleEvidence> result =
-        verify(system->network, system->operands, question.property, system->monitor, own, budget);
-    if (!result)
-      return make_error<UnfitSystem>(toString(result.takeError()));
-    nameAssumptions(*result, system->network);
-    if (hasConditions(question, lowering.theModel()) && !result->assumptions.empty())
-      result->notes.emplace_back("in an assumption, `probe[N]` shows the variables of component N, counted from 0");
-    Budget::Limit limit = result->verdict == Verdict::Unknown ? budget.exceeded() : Budget::Limit::None;
-    return Finding{std::move(*result), limit};
+    return proveByAutomata(question, own, lowering, budget);
   }
 
 private:
@@ -142,9 +74,19 @@ private:
   bool takesData(const Task &task) const {
     const Model &model = task.lowering->theModel();
     const SystemModel *data = model.findSystem(task.question->system);
-    return options.rule == Rule::AsymLearn && !task.question->assumption && data &&
+    return options.rule == Rule::AsymLearn && !task.question->assumption && options.assumptionsOfSides.empty() &&
+           data &&
            (model.findObserver(task.question->property) ||
             (hasPlainProperty(*task.question, model) && !whyNotExplicit(*data).empty()));
+  }
+
+  /// The rule for data keeps all steps of a thread. An automaton has only those that matter to the others.
+  static bool prefersAutomata(const Task &task) {
+    const Model &model = task.lowering->theModel();
+    const Question &question = *task.question;
+    return spawnsThreads(*model.findSystem(question.system)) &&
+           featuresOf(question.system, question.property, model).isSubsetOf(FeaturesOfRules) &&
+           (hasConditions(question, model) || !model.findObserver(question.property));
   }
 
   VerifyOptions options;
@@ -181,7 +123,7 @@ bool resolveSplit(Question &question, Lowering &lowering, const VerifyOptions &o
   return true;
 }
 
-Expected<LtsRef> asAssumption(const Lts &given, const std::shared_ptr<LabelTable> &table) {
+LtsRef withoutFailures(const Lts &given, const std::shared_ptr<LabelTable> &table) {
   std::vector<LabelId> labels;
   for (LabelId label : given.alphabet().labels())
     labels.push_back(table->intern(given.alphabet().table()->parts(label)));
@@ -189,18 +131,21 @@ Expected<LtsRef> asAssumption(const Lts &given, const std::shared_ptr<LabelTable
   LtsBuilder builder(alphabet);
   builder.reserveStates(given.stateCount());
   for (StateId s = 0; s < given.stateCount(); ++s)
-    for (const Transition &t : given.successors(s)) {
-      if (s == Lts::initial() && t.action == TauAction && t.target == ErrorState)
-        return createStringError("the assumption '" + given.name() + "' comes to ERROR by itself and allows nothing");
+    for (const Transition &t : given.successors(s))
       if (t.target != ErrorState)
         builder.addAction(s, t.action == TauAction ? TauAction : *alphabet.find(given.alphabet().text(t.action)),
                           t.target);
-    }
-  Lts translated = builder.build(given.name());
-  if (!translated.isDeterministic())
+  return std::make_shared<const Lts>(builder.build(given.name()));
+}
+
+Expected<LtsRef> asAssumption(const Lts &given, const std::shared_ptr<LabelTable> &table) {
+  if (is_contained(given.successors(Lts::initial()), Transition{TauAction, ErrorState}))
+    return createStringError("the assumption '" + given.name() + "' comes to ERROR by itself and allows nothing");
+  LtsRef translated = withoutFailures(given, table);
+  if (!translated->isDeterministic())
     return createStringError("the assumption '" + given.name() +
                              "' has a choice between equal actions or a silent step; it must be deterministic");
-  return std::make_shared<const Lts>(std::move(translated));
+  return translated;
 }
 
 } // namespace tenon

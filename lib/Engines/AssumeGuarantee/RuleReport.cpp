@@ -6,6 +6,8 @@
 
 #include "tenon/Check/Certify/Certify.h"
 #include "tenon/Core/Formats/Formats.h"
+#include "tenon/Core/Lts/Minimize.h"
+#include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -73,9 +75,53 @@ LtsRef RuleApplication::errorWatcher() const {
   return std::make_shared<const Lts>(builder.build("errors"));
 }
 
+Expected<LtsRef> RuleApplication::composedSide(const Decomposition::Side &side) const {
+  Expected<LtsRef> composed = composeSide(decomposition, side, budget);
+  if (!composed || options.certify || none_of(decomposition.whole.components, isThreadLink))
+    return composed;
+  DenseSet<LabelId> seen;
+  auto addLabels = [&](const Lts &lts) {
+    for (LabelId label : lts.alphabet().labels())
+      seen.insert(label);
+  };
+  addLabels(*decomposition.property);
+  for (const Decomposition::Side &other : decomposition.sides)
+    for (const Component &component : &other == &side ? ArrayRef<Component>() : ArrayRef(other.components))
+      addLabels(*component.lts);
+  Lts outside = mapLabels(**composed, [&](LabelId label, SmallVectorImpl<LabelId> &images) {
+    images.push_back(seen.contains(label) ? label : LabelTable::Tau);
+  });
+  Expected<Lts> minimal = minimized(outside, Equivalence::Branching, budget);
+  if (!minimal)
+    return minimal.takeError();
+  return std::make_shared<const Lts>(std::move(*minimal));
+}
+
+Error RuleApplication::checkGivenSides(function_ref<const Alphabet &(size_t)> actionsOf) const {
+  for (const auto &[number, given] : options.assumptionsOfSides) {
+    if (number == 0 || number > decomposition.sides.size())
+      return problem("the assumption '" + given->name() + "' is for side " + Twine(number) + ", and the system has " +
+                     Twine(decomposition.sides.size()) + " sides; repeat the --split with which it was found");
+    if (!given->isDeterministic())
+      return problem("the assumption '" + given->name() + "' must be deterministic");
+    for (Action action : given->alphabet().actions())
+      if (!actionsOf(number - 1).contains(given->alphabet().label(action)))
+        return problem("the assumption '" + given->name() + "' speaks of '" + textOfWord(given->alphabet(), action) +
+                       "', which is no action for the side " + decomposition.sides[number - 1].name);
+  }
+  return Error::success();
+}
+
+std::string RuleApplication::textOfWord(const Alphabet &alphabet, ArrayRef<Action> word) const {
+  auto textOf = [&](Action action) {
+    return options.nameOf ? options.nameOf(alphabet.label(action)) : alphabet.text(action).str();
+  };
+  return join(map_range(word, textOf), ", ");
+}
+
 Expected<LtsRef> RuleApplication::composeAllSides(std::vector<LtsRef> &sides) {
   for (const Decomposition::Side &side : decomposition.sides) {
-    Expected<LtsRef> composed = composeSide(decomposition, side, budget);
+    Expected<LtsRef> composed = composedSide(side);
     if (!composed)
       return composed.takeError();
     sides.push_back(withoutError(*composed));

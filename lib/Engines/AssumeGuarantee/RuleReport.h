@@ -25,8 +25,6 @@ SafetySearch searchForError(std::vector<LtsRef> components, const Budget &budget
 
 /// An assumption, with its source.
 AssumptionReport describe(Lts assumption, std::string about);
-/// The same for an assumption about a part of this network, with names in place of its rules where they are enough.
-AssumptionReport describeIn(const Network &network, const Lts &assumption, std::string about);
 
 /// One application of a rule to a system of two or more sides. Each rule derives from it.
 class RuleApplication {
@@ -42,6 +40,13 @@ protected:
   LtsRef withoutError(const LtsRef &side);
   /// What takes these actions to ERROR; null if there are none.
   LtsRef errorWatcher() const;
+  /// The composition of a side. Threads have many steps that nobody else sees, so a side with threads is minimized,
+  /// unless the proof is to be certified.
+  llvm::Expected<LtsRef> composedSide(const Decomposition::Side &side) const;
+  /// Fails unless VerifyOptions::assumptionsOfSides are about existing sides, and have only their `actionsOf`.
+  llvm::Error checkGivenSides(llvm::function_ref<const Alphabet &(size_t side)> actionsOf) const;
+  /// The actions of a run, as people read them.
+  std::string textOfWord(const Alphabet &alphabet, llvm::ArrayRef<Action> word) const;
   /// Composes each side, without ERROR, and returns the property together with what watches for their ERROR.
   llvm::Expected<LtsRef> composeAllSides(std::vector<LtsRef> &sides);
 
@@ -72,9 +77,9 @@ llvm::Expected<RuleEvidence> applySymmetricRule(const Decomposition &system, con
                                                 const Budget &budget);
 llvm::Expected<RuleEvidence> applyCircularRule(const Decomposition &system, const VerifyOptions &options,
                                                const Budget &budget);
-/// This one also takes a single side. With `asksForRun`, the evidence is about safety, and a violation has no tree.
+/// This one also takes a single side.
 llvm::Expected<RuleEvidence> applySimulationRule(const Decomposition &system, const VerifyOptions &options,
-                                                 const Budget &budget, bool asksForRun = false);
+                                                 const Budget &budget);
 
 /// The division that the options ask for.
 Split splitFor(llvm::ArrayRef<Operand> operands, const VerifyOptions &options);

@@ -3,12 +3,16 @@
 #include "SimulationEngine.h"
 
 #include "AllowedStates.h"
+#include "AutomataProof.h"
 #include "RuleReport.h"
 #include "WatchedSystem.h"
 
+#include "tenon/Engines/AssumeGuarantee/ActionNames.h"
 #include "tenon/Engines/Provers/MonitorConstraints.h"
 #include "tenon/Engines/Provers/ProgramChecker.h"
 #include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/GuessedRanges.h"
+#include "tenon/Lower/InferredRanges.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Lower/Targets.h"
@@ -31,7 +35,9 @@ public:
     options.rule = Rule::Simulation;
     options.jobs = task.jobs;
     options.certify = task.certify;
-    options.allowsEnd = asksForRun || isDeclaredProperty(question.property, model);
+    options.assumption = question.assumption;
+    options.asksForRun = !model.findDefinition(question.property) || isTarget(question.property);
+    options.allowsEnd = options.asksForRun || isDeclaredProperty(question.property, model);
   }
 
   Expected<Finding> run();
@@ -39,6 +45,7 @@ public:
 private:
   bool isDividedByUser() const { return !options.assume.empty() || !options.split.items.empty(); }
   bool isWholeCheaper();
+  bool isLikeOtherRules();
   std::string whyUndivided();
   Lowered<WatchedSystem> lowerSides();
   Lowered<WatchedSystem> lowerWhole();
@@ -51,7 +58,6 @@ private:
   VerifyOptions options;
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.system);
-  bool asksForRun = !model.findDefinition(question.property) || isTarget(question.property);
   std::string undivided;                ///< Why the system is one side, if it is.
   std::optional<ProgramSystem> watched; ///< It is set if that side has the property in it.
 };
@@ -73,7 +79,7 @@ public:
     if (!is_contained({Aim::Satisfies, Aim::Repair, Aim::ErrorFree, Aim::Reaches}, question->aim) ||
         !(hasPlainProperty(*question, model) || (data && model.findObserver(question->property))))
       return "it is for ERROR, properties, invariants and targets";
-    return data ? whyUnbounded(*data, *task.lowering) : "";
+    return "";
   }
 
   /// A system with other features than FeaturesOfRules stays in one piece.
@@ -114,7 +120,13 @@ std::string SimulationTask::whyUndivided() {
     return "a `deterministic` composition has other choices than its parts";
   if (model.findObserver(question.property) && !hasConditions(question, model))
     return "the property has constraints on data";
-  return whyNoSides(question.system, lowering);
+  return "";
+}
+
+/// Safety is proved of threads and of integers without ranges as by the other rules.
+bool SimulationTask::isLikeOtherRules() {
+  return data && whyUndivided().empty() &&
+         (needsGuessedRanges(*data, lowering) ? options.allowsEnd : options.asksForRun && spawnsThreads(*data));
 }
 
 /// If this sets `undivided`, its result means nothing.
@@ -122,7 +134,11 @@ Lowered<WatchedSystem> SimulationTask::lowerSides() {
   Lowered<WatchedSystem> system;
   if (undivided = whyUndivided(); !undivided.empty())
     return system;
-  if (isWholeCheaper())
+  if (data && needsGuessedRanges(*data, lowering))
+    undivided = whyNotFiniteParts(*data, lowering);
+  else if (undivided = whyNoSides(question.system, lowering); !undivided.empty())
+    return system;
+  else if (isWholeCheaper())
     undivided = LargeParts;
   else if (Error obstacle = watchedSystemOf(question, lowering, options).moveInto(system))
     undivided = toString(std::move(obstacle));
@@ -185,12 +201,21 @@ void SimulationTask::showRunOfPrograms(RuleEvidence &result) const {
 }
 
 Expected<Finding> SimulationTask::run() {
+  if (isLikeOtherRules()) {
+    options.asksForRun = true;
+    if (isDividedByUser())
+      return proveByAutomata(question, options, lowering, budget);
+    if (std::optional<Finding> finding = proveBySmallAutomata(question, options, lowering, budget))
+      return std::move(*finding);
+  }
+  if (std::string why = data ? whyUnbounded(*data, lowering) : ""; !why.empty())
+    return createStringError(why);
   Lowered<WatchedSystem> system = lowerSides();
   if (!undivided.empty()) {
     if (isDividedByUser())
       return make_error<UnfitSystem>("'" + question.system + "' cannot be divided: " + undivided);
     system = lowerWhole();
-    asksForRun |= options.allowsEnd;
+    options.asksForRun |= options.allowsEnd;
   }
   if (!system)
     return Finding{system.failure()};
@@ -198,9 +223,11 @@ Expected<Finding> SimulationTask::run() {
                                             splitFor(system->operands, options));
   if (!sides)
     return make_error<UnfitSystem>(toString(sides.takeError()));
-  Expected<RuleEvidence> result = applySimulationRule(*sides, options, budget, asksForRun);
+  ActionNames names(system->network, lowering);
+  Expected<RuleEvidence> result = applySimulationRule(*sides, names.withRules(options), budget);
   if (!result)
     return make_error<UnfitSystem>(toString(result.takeError()));
+  names.writeSources(*result, options);
   if (sides->sides.size() < 2)
     result->notes.push_back(oneSideNote(undivided.empty() ? "the split has no other" : undivided));
   if (watched && result->counterexample)

@@ -11,6 +11,7 @@
 #include "RuleReport.h"
 
 #include "tenon/Check/Goals/SimulationCheck.h"
+#include "tenon/Engines/AssumeGuarantee/ActionNames.h"
 #include "tenon/Engines/AssumeGuarantee/LearnedTreeAssumption.h"
 #include "tenon/Lower/WholeSystem.h"
 #include "tenon/Support/Problem.h"
@@ -28,8 +29,7 @@ namespace {
 /// into a result.
 class SimulationRule : RuleApplication {
 public:
-  SimulationRule(const Decomposition &system, const VerifyOptions &options, const Budget &budget, bool asksForRun)
-      : RuleApplication(system, options, budget), asksForRun(asksForRun) {}
+  using RuleApplication::RuleApplication;
   Expected<RuleEvidence> run();
 
 private:
@@ -49,6 +49,8 @@ private:
   bool decideByLearning(uint64_t allowance);
   bool decideByQuotients(uint64_t allowance);
   void decideWithFailures();
+  Expected<RuleEvidence> checkGiven();
+  void addProcess();
   AutomatonReport &reportProof();
   void reportLearned(const TreeDfa &automaton);
   void reportQuotient(const Lts &quotient);
@@ -59,7 +61,7 @@ private:
   bool replays(const LtsRef &lts, const SpelledTree &tree) const;
 
   const std::shared_ptr<LabelTable> &table = decomposition.whole.table;
-  bool asksForRun;
+  bool asksForRun = options.asksForRun;
   Side checked, covered;
   LtsRef specification = decomposition.property;
   LtsRef allowed;               ///< It is the specification without ERROR, and forbids that of the sides.
@@ -110,7 +112,7 @@ void SimulationRule::nameEnd() {
   RestRule rule = both.restRule();
   if (!rule.canEnd() || options.allowsEnd)
     return;
-  LabelId end = table->intern("END");
+  LabelId end = table->intern(EndAction);
   size_t number = 0;
   for (Component &component : concat<Component>(checked.components, covered.components)) {
     // A component without END is no obstacle to the end of the whole, where it may rest and has no silent step.
@@ -128,7 +130,7 @@ void SimulationRule::nameEnd() {
 void SimulationRule::nameInitialChoice() {
   if (specification->isDeterministic() || none_of(decomposition.whole.components, choosesValues))
     return;
-  LabelId choice = table->intern("(initial values)");
+  LabelId choice = table->intern(InitialChoiceAction);
   for (Component &component : concat<Component>(checked.components, covered.components)) {
     LtsBuilder builder(table);
     builder.copy(*component.lts);
@@ -277,7 +279,10 @@ void SimulationRule::reportLearned(const TreeDfa &automaton) {
   AutomatonReport &report = reportProof();
   report.states = automaton.stateCount();
   report.transitions = automaton.forward.size() + automaton.cross.size();
-  report.source = tables(automaton, report.alphabet);
+  std::vector<std::string> names = report.alphabet;
+  if (options.nameOf)
+    llvm::transform(letters, names.begin(), options.nameOf);
+  report.source = tables(automaton, names);
   if (!options.certify)
     return;
   std::optional<bool> first = certifyImplied(automaton, sideOf(checked.seen), sideOf(allowed), budget);
@@ -362,6 +367,47 @@ void SimulationRule::decideWithFailures() {
     noteCertificate(certifyPremise(both, *specification, found));
 }
 
+/// No process has the trees of a tree automaton, so a file gets a quotient that also carries the proof.
+void SimulationRule::addProcess() {
+  QuotientAssumption found = findQuotientAssumption(checked.minimal, covered.minimal, *allowed, budget);
+  if (found.premise.limit == Budget::Limit::None && found.premise.simulated)
+    result.assumptions.back().lts = found.assumption;
+}
+
+/// The given process forbids the actions of its side that it does not name.
+Expected<RuleEvidence> SimulationRule::checkGiven() {
+  const Alphabet &named = options.assumption->alphabet();
+  for (Action action : named.actions())
+    if (!covered.seen->alphabet().contains(named.label(action)))
+      return problem("the assumption '" + options.assumption->name() + "' speaks of '" + textOfWord(named, action) +
+                     "', which is no action that " + covered.name + " shares");
+  LtsBuilder builder(table);
+  builder.copy(*options.assumption);
+  for (LabelId label : covered.seen->alphabet().labels())
+    builder.addLabel(label);
+  auto given = std::make_shared<const Lts>(builder.build(options.assumption->name()));
+
+  SimulationSearch first =
+      searchSimulation(networkOf("premise", table, {checked.minimal, given}), *allowed, PremiseSimulation, budget);
+  SimulationSearch second = searchSimulation(networkOfOne(covered.minimal), *given, PremiseSimulation, budget);
+  if (first.limit != Budget::Limit::None || second.limit != Budget::Limit::None)
+    return outOfBudget(Error::success());
+  if (!first.simulated || !second.simulated) {
+    result.reason = first.simulated ? "premise 2 fails: the assumption does not simulate " + covered.name
+                                    : "premise 1 fails: the assumption allows more than the goal";
+    return result;
+  }
+  AutomatonReport &report = reportProof();
+  report.states = given->stateCount();
+  report.transitions = given->transitionCount();
+  result.assumptions.back().lts = given;
+  if (options.certify) {
+    std::optional<bool> isKept = certifySimulation(*covered.seen, *given, PremiseSimulation, budget);
+    noteCertificate(isKept == true ? certifyPremise({checked.seen, given}, *allowed, first) : isKept);
+  }
+  return result;
+}
+
 bool SimulationRule::decideByLearning(uint64_t allowance) {
   constexpr Work WorkOfState = 100;
   AllowedStates limits(budget, allowance);
@@ -374,6 +420,8 @@ bool SimulationRule::decideByLearning(uint64_t allowance) {
     return false;
   if (found.assumption) {
     reportLearned(*found.assumption);
+    if (options.savedAs)
+      addProcess();
   } else if (asksForRun || !errorLabels.empty()) {
     decideWithFailures();
   } else {
@@ -395,6 +443,10 @@ bool SimulationRule::decideByQuotients(uint64_t allowance) {
     return false;
   if (found.premise.simulated) {
     reportQuotient(*found.assumption);
+    if (options.savedAs) {
+      result.assumptions.back().lts = found.assumption;
+      result.assumptions.back().automaton.source.clear();
+    }
     if (options.certify) {
       std::optional<bool> second = certifySimulation(*covered.seen, *found.assumption, PremiseSimulation, budget);
       noteCertificate(second == true ? certifyPremise({checked.seen, found.assumption}, *allowed, found.premise)
@@ -436,6 +488,8 @@ Expected<RuleEvidence> SimulationRule::run() {
     decideWithFailures();
     return result;
   }
+  if (options.assumption)
+    return checkGiven();
   result.equivalenceQueries = result.membershipQueries = 0;
   for (uint64_t allowance = FirstAllowance; allowance <= LastAllowance && budget.exceeded() == Budget::Limit::None;
        allowance *= AllowanceGrowth) {
@@ -448,8 +502,8 @@ Expected<RuleEvidence> SimulationRule::run() {
 }
 
 Expected<RuleEvidence> applySimulationRule(const Decomposition &system, const VerifyOptions &options,
-                                           const Budget &budget, bool asksForRun) {
-  return SimulationRule(system, options, budget, asksForRun).run();
+                                           const Budget &budget) {
+  return SimulationRule(system, options, budget).run();
 }
 
 } // namespace tenon

@@ -3,6 +3,8 @@
 #include "RuleReport.h"
 #include "SharedLetters.h"
 #include "SymmetricLearning.h"
+#include "WatchedSystem.h"
+#include "WordAutomaton.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -20,7 +22,9 @@ public:
 
 private:
   Error composeSides();
-  void certifyProof();
+  std::vector<std::vector<LtsRef>> premisesOf(ArrayRef<Lts> assumptions) const;
+  void reportProof(ArrayRef<Lts> assumptions);
+  Expected<RuleEvidence> checkGiven();
 
   std::vector<LtsRef> sides; ///< Composed, without ERROR.
   SymmetricProblem problem;
@@ -39,22 +43,56 @@ Error SymmetricRule::composeSides() {
   return Error::success();
 }
 
-/// Premise by premise, with the interpreter that knows nothing of learners and searches.
-void SymmetricRule::certifyProof() {
+/// None of these compositions may come to ERROR.
+std::vector<std::vector<LtsRef>> SymmetricRule::premisesOf(ArrayRef<Lts> assumptions) const {
   std::vector<std::vector<LtsRef>> premises;
   std::vector<LtsRef> last{std::make_shared<const Lts>(complement(*problem.property, problem.done))};
   for (size_t i = 0; i < sides.size(); ++i) {
-    const LtsRef &assumption = result.assumptions[i].lts;
+    auto assumption = std::make_shared<const Lts>(assumptions[i]);
     premises.push_back({problem.property, sides[i], assumption});
     last.push_back(std::make_shared<const Lts>(complement(*assumption, problem.done)));
   }
   premises.push_back(std::move(last));
-  certifyPremises(std::move(premises));
+  return premises;
+}
+
+void SymmetricRule::reportProof(ArrayRef<Lts> assumptions) {
+  result.verdict = Verdict::Holds;
+  for (auto [i, assumption] : enumerate(assumptions))
+    result.assumptions.push_back(describe(assumption.renamed((AssumptionName + Twine(i + 1)).str()),
+                                          "the environment of " + decomposition.sides[i].name));
+  if (options.certify)
+    certifyPremises(premisesOf(assumptions));
+}
+
+Expected<RuleEvidence> SymmetricRule::checkGiven() {
+  if (Error error = checkGivenSides([&](size_t) -> const Alphabet & { return problem.interface; }))
+    return error;
+  std::vector<Lts> given(sides.size(), *emptyProperty(problem.interface.table()));
+  for (const auto &[number, assumption] : options.assumptionsOfSides)
+    given[number - 1] = *assumption;
+  for (auto [i, premise] : enumerate(premisesOf(given))) {
+    SafetySearch found = searchForError(premise, budget, options.jobs);
+    if (!found.error && found.limit == Budget::Limit::None)
+      continue;
+    if (!found.error)
+      return outOfBudget(Error::success());
+    std::string word = textOfWord(problem.interface, projection(found.error->trace, problem.interface));
+    result.reason = "premise " + std::to_string(i + 1) + " fails: " +
+                    (i < sides.size() ? "under its assumption, " + decomposition.sides[i].name + " allows a violation"
+                                      : "no assumption covers the violation") +
+                    (word.empty() ? " at once" : " after " + word);
+    return result;
+  }
+  reportProof(given);
+  return result;
 }
 
 Expected<RuleEvidence> SymmetricRule::run() {
   if (Error error = composeSides())
     return outOfBudget(std::move(error));
+  if (!options.assumptionsOfSides.empty())
+    return checkGiven();
   SymmetricResult found = learnSymmetricAssumptions(problem, options.learning, budget);
   result.iterations = found.iterations;
   result.membershipQueries = found.membershipQueries;
@@ -67,12 +105,7 @@ Expected<RuleEvidence> SymmetricRule::run() {
     result.reason = budget.describe(found.limit);
     return result;
   }
-  result.verdict = Verdict::Holds;
-  for (auto [i, assumption] : enumerate(found.assumptions))
-    result.assumptions.push_back(describe(assumption.renamed("Assumption" + std::to_string(i + 1)),
-                                          "the environment of " + decomposition.sides[i].name));
-  if (options.certify)
-    certifyProof();
+  reportProof(found.assumptions);
   return result;
 }
 

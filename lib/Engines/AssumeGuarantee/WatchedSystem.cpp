@@ -3,9 +3,12 @@
 #include "WatchedSystem.h"
 
 #include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/GuessedRanges.h"
+#include "tenon/Lower/InferredRanges.h"
 #include "tenon/Lower/Probes.h"
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/Targets.h"
+#include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -75,43 +78,115 @@ LtsRef emptyProperty(const std::shared_ptr<LabelTable> &table) {
   return std::make_shared<const Lts>(builder.build("errorfree"));
 }
 
-static Expected<LoweredLts> propertyOf(const Question &question, Network &network, MutableArrayRef<Operand> operands,
-                                       Lowering &lowering) {
-  const Model &model = lowering.theModel();
-  if (hasConditions(question, model)) {
-    const SystemModel &system = *model.findSystem(question.system);
-    auto bound = bindConditions(*model.findObserver(question.property), system, lowering.theDiagnostics());
-    return bound ? addProbes(network, operands, *bound, system, lowering) : nullptr;
+/// The components by the operands that their leaves belong to, or one by one if there is a single operand.
+static std::vector<Operand> operandsOfLeaves(const SystemModel &system, const Network &network) {
+  bool isSingle = all_equal(map_range(system.leaves, std::mem_fn(&SystemLeaf::operand)));
+  MapVector<size_t, Operand> operands;
+  for (auto [number, leaf, component] : enumerate(system.leaves, network.components)) {
+    std::string name = isSingle || system.isFlat ? component.name : leaf.operandName(*network.table);
+    operands.insert({isSingle ? number : leaf.operand, {name, {}}}).first->second.components.push_back(component);
   }
-  if (question.aim != Goal::Kind::ErrorFree)
-    return lowering.property(*lowering.theModel().findDefinition(question.property), network);
-  return emptyProperty(network.table);
+  std::vector<Operand> all;
+  append_range(all, make_second_range(operands));
+  return all;
 }
 
-Expected<Lowered<WatchedSystem>> watchedSystemOf(const Question &question, Lowering &lowering,
-                                                 const VerifyOptions &options) {
-  std::optional<DefinitionRef> system = lowering.theModel().findDefinition(question.system);
+static Lowered<WatchedSystem> plainSystemOf(StringRef name, Lowering &lowering) {
+  std::optional<DefinitionRef> system = lowering.theModel().findDefinition(name);
   Lowered<Network> network = system ? lowering.network(*system) : lowering.defaultNetwork();
   if (!network)
     return network.failure();
   Lowered<std::vector<Operand>> operands = operandsOf(lowering, *network, system);
   if (!operands)
     return operands.failure();
-  LoweredLts monitor;
-  if (Error obstacle = propertyOf(question, *network, *operands, lowering).moveInto(monitor))
+  return WatchedSystem{std::move(*network), std::move(*operands), nullptr};
+}
+
+/// The system with ranges for all integers. If the question has conditions, it also has their probes and their monitor.
+static Expected<Lowered<WatchedSystem>> extendedSystemOf(const Question &question, const SystemModel &system,
+                                                         const GuessedRanges *guessed, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  std::shared_ptr<const BoundObserver> conditions;
+  if (hasConditions(question, model)) {
+    conditions = bindConditions(*model.findObserver(question.property), system, lowering.theDiagnostics());
+    if (!conditions)
+      return LoweringFailure();
+  }
+  LtsRef monitor;
+  std::string obstacle;
+  Lowered<Network> network = lowering.extendedNetwork(system, [&](ProgramSystem &parts) {
+    if (guessed)
+      imposeRanges(parts, *guessed);
+    else if (!whyInfinite(system).empty())
+      addInferredRanges(parts, system, lowering);
+    if (conditions)
+      obstacle = toString(addProbes(parts, *conditions, system, lowering).moveInto(monitor));
+  });
+  if (network.failure().isIndivisible)
+    return problem(network.failure().reason);
+  if (!obstacle.empty())
+    return problem(obstacle);
+  if (!network)
+    return network.failure();
+  return WatchedSystem{*network, operandsOfLeaves(system, *network), monitor};
+}
+
+/// The result has a monitor only if the question has conditions.
+static Expected<Lowered<WatchedSystem>> partsFor(const Question &question, Lowering &lowering) {
+  const SystemModel *data = lowering.theModel().findSystem(question.system);
+  if (data && needsGuessedRanges(*data, lowering)) {
+    // The search for a target leaves out the steps to ERROR, so it would not confirm a guess.
+    if (isTarget(question.property))
+      return problem(whyNotFiniteParts(*data, lowering));
+    Expected<GuessedRanges> ranges = guessRanges(*data, lowering);
+    if (!ranges)
+      return ranges.takeError();
+    return extendedSystemOf(question, *data, &*ranges, lowering);
+  }
+
+  Lowered<WatchedSystem> plain = plainSystemOf(question.system, lowering);
+  if (!plain || !hasConditions(question, lowering.theModel()))
+    return plain;
+  Lowered<WatchedSystem> probed;
+  if (Error obstacle = extendedSystemOf(question, *data, nullptr, lowering).moveInto(probed))
     return obstacle;
-  if (!monitor)
-    return monitor.failure();
+  if (!probed)
+    return probed;
+  if (probed->network.components.size() != plain->network.components.size())
+    return problem("the components are too large by themselves");
+  probed->operands = std::move(plain->operands);
+  for (Operand &operand : probed->operands)
+    for (Component &component : operand.components)
+      component = *std::ranges::find(probed->network.components, component.name, &Component::name);
+  return probed;
+}
+
+Expected<Lowered<WatchedSystem>> watchedSystemOf(const Question &question, Lowering &lowering,
+                                                 const VerifyOptions &options) {
+  Lowered<WatchedSystem> system;
+  if (Error obstacle = partsFor(question, lowering).moveInto(system))
+    return obstacle;
+  if (!system)
+    return system;
+  auto &[network, operands, monitor] = *system;
+  if (question.aim == Goal::Kind::ErrorFree) {
+    monitor = emptyProperty(network.table);
+  } else if (!monitor) {
+    LoweredLts property = lowering.property(*lowering.theModel().findDefinition(question.property), network);
+    if (!property)
+      return property.failure();
+    monitor = property;
+  }
   if (isTarget(question.property))
-    blockFailures(*network, *monitor, *operands);
+    blockFailures(network, *monitor, operands);
   if (const SystemModel *data = lowering.theModel().findSystem(question.system); data && data->isFlat) {
     if (options.split.items.empty()) // In a split, the first leaf also stands for what is left of its operand.
-      nameNestedOperands(*data, lowering.theModel(), *operands);
+      nameNestedOperands(*data, lowering.theModel(), operands);
     for (StringRef side : options.split.items.empty() ? ArrayRef(options.assume) : ArrayRef(options.split.items))
       for (StringRef name : llvm::split(side, '+'))
-        gatherOperand(name.trim(), *data, lowering.theModel(), *operands);
+        gatherOperand(name.trim(), *data, lowering.theModel(), operands);
   }
-  return WatchedSystem{std::move(*network), std::move(*operands), std::move(monitor)};
+  return system;
 }
 
 std::string whyNoSides(StringRef system, Lowering &lowering) {

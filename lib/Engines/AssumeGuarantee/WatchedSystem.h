@@ -21,10 +21,15 @@ bool hasPlainProperty(const Question &question, const Model &model);
 /// Whether it is about an invariant, or a target with a condition.
 bool hasConditions(const Question &question, const Model &model);
 
+inline bool spawnsThreads(const SystemModel &system) {
+  return llvm::any_of(system.leaves, [](const SystemLeaf &leaf) { return leaf.parent.has_value(); });
+}
+
 /// The rules need a property. Where only ERROR is asked for, it is one without actions.
 LtsRef emptyProperty(const std::shared_ptr<LabelTable> &table);
 
-/// Lowers a question that has a plain property or conditions. The error is an obstacle.
+/// Lowers a question that has a plain property or conditions. The error is an obstacle. If the system
+/// needsGuessedRanges(), its network may have runs to ERROR that the system lacks.
 llvm::Expected<Lowered<WatchedSystem>> watchedSystemOf(const Question &question, Lowering &lowering,
                                                        const VerifyOptions &options);
 

@@ -162,7 +162,7 @@ void addInterference(ProgramSystem &system, ArrayRef<ChangedVariable> variables)
       const ProgramVariable &variable = provider.variables[id];
       const auto *changed =
           find_if(variables, [&](const ChangedVariable &one) { return one.declared->name == variable.name; });
-      if (changed == variables.end())
+      if (changed == variables.end() || findInfiniteVariable(variable)) // The latter gets no transition system.
         continue;
       Term whole = terms.variable(id, variable.sort);
       bool isArray = variable.sort.kind == SortKind::Array;

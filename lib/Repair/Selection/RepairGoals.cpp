@@ -83,8 +83,9 @@ public:
         endedBy == Budget::Limit::None) {
       if ((isLoopNamed && isAsInPaper) || settings.needsAssumption)
         learnAssumption(attempt, budget);
-      else if (!isLoopNamed || !spawnsThreads())
-        briefly([&](const Budget &limits) { learnAssumption(attempt, limits); });
+      else
+        briefly([&](const Budget &limits) { learnAssumption(attempt, limits); },
+                isLoopNamed && spawnsThreads() ? ShortSeconds : BriefSeconds);
     }
     if (!holds(attempt))
       endedBy = budget.exceeded();
@@ -105,7 +106,9 @@ private:
            (settings.allowTrivial && !attempt.repairs.empty());
   }
 
-  /// An assumption about one of them takes seconds to learn, and only copies its code.
+  static constexpr double BriefSeconds = 4, ShortSeconds = 0.5;
+
+  /// An assumption about one of them only copies its code, so it is not worth seconds of learning.
   bool spawnsThreads() const {
     const SystemModel *data = original.theModel().findSystem(question.system);
     return data && any_of(data->leaves, [](const SystemLeaf &leaf) { return leaf.parent.has_value(); });
@@ -117,11 +120,10 @@ private:
   }
 
   /// Runs what nobody has asked for. Its work is limited, and so is its time, since a solver does not count its work.
-  void briefly(function_ref<void(const Budget &)> task) const {
-    constexpr double Seconds = 4;
+  void briefly(function_ref<void(const Budget &)> task, double seconds = BriefSeconds) const {
     Budget limits;
     limits.inherit(budget);
-    limits.limitTo(Seconds);
+    limits.limitTo(seconds);
     if (limits.exceeded() == Budget::Limit::None)
       task(limits);
   }

@@ -4,7 +4,7 @@
 
 #include "tenon/Core/Formats/Formats.h"
 #include "tenon/Core/Program/Printer.h"
-#include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/Engines/AssumeGuarantee/QuotedSteps.h"
 #include "tenon/Lower/SystemParts.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -74,22 +74,6 @@ static void dropPrivateActions(Program &program, const ProgramSystem &system, ui
   });
 }
 
-/// A source has no names for the flags of threads and condition variables. A thread that starts at once can do all that
-/// it can later, so its start becomes an empty step. Returns false if any other step uses such a flag.
-static bool dropStart(Program &program, const Program &lowered, const ProgramSystem &system) {
-  auto isUnnamed = [&](VariableId id) { return system.variables[declaredVariable(id)].isScratch; };
-  for (ProgramTransition &transition : program.transitions) {
-    if (none_of(sharedVariablesOf(transition.action, system.variables), isUnnamed))
-      continue;
-    if (!lowered.isSpawned || transition.action != lowered.from(lowered.initial).front().action ||
-        !transition.action.stores.empty())
-      return false;
-    transition.action = ProgramAction::constraint(system.terms->boolean(true));
-    transition.text.clear();
-  }
-  return true;
-}
-
 std::optional<AssumptionReport> reportAssumption(const RepairTarget &target, size_t copy, const AgrResult &result) {
   if (!result.assumption)
     return std::nullopt;
@@ -115,18 +99,21 @@ std::optional<AssumptionReport> reportAssumption(const RepairTarget &target, siz
     return report;
   }
   std::optional<Program> own = withOwnLabels(program, lowered, target.own[copy], *system.labels);
-  if (!own || !dropStart(*own, lowered, system))
+  if (!own)
     return report;
   own->name = program.name;
+  Program part = lowered;
+  part.variables = system.variables;
+  report.automaton.source = QuotedSteps(part, *system.labels).quoteIn(*own);
   if (!lowered.isSpawned) {
-    report.automaton.source = printProgram(*own, variables, position, *system.labels);
+    report.automaton.source += printProgram(*own, variables, position, *system.labels);
     return report;
   }
   // A part declares the variables of the first component, and has the words for mutexes and buffers.
   own->variables = std::move(variables);
   for (ProgramVariable &variable : own->variables)
     variable.component = variable.component == position ? 0 : 1;
-  report.automaton.source = printPart(std::move(*own), *target.model);
+  report.automaton.source += printPart(std::move(*own), *target.model);
   return report;
 }
 

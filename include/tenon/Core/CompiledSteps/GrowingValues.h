@@ -8,7 +8,7 @@
 #ifndef TENON_CORE_COMPILEDSTEPS_GROWINGVALUES_H
 #define TENON_CORE_COMPILEDSTEPS_GROWINGVALUES_H
 
-#include "tenon/Core/Program/ProgramSystem.h"
+#include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Support/Budget.h"
 
 namespace tenon {
@@ -22,6 +22,11 @@ struct GrowingVariable {
 /// Looks for a variable without a small domain that keeps taking new values. It stops when none has come for a while,
 /// and visits about a million states at most. The system must suit CompiledSteps.
 std::optional<GrowingVariable> findGrowingVariable(const ProgramSystem &system, const Budget &budget);
+
+/// The least and the greatest value that the same search sees in each variable without a small domain, even where
+/// nobody reads it. Such a variable without an initializer starts with its value nearest to zero. A large system may
+/// have further values.
+llvm::DenseMap<VariableId, SmallDomain> sampleRanges(ProgramSystem system, const Budget &budget);
 
 } // namespace tenon
 

@@ -17,6 +17,9 @@ std::unique_ptr<Engine> ruleEngine(Rule rule, VerifyOptions options);
 /// after reporting an error, such as a name that the system does not have.
 bool resolveSplit(Question &question, Lowering &lowering, const VerifyOptions &options);
 
+/// A copy of a transition system with the labels of another table, and without its steps to ERROR.
+LtsRef withoutFailures(const Lts &given, const std::shared_ptr<LabelTable> &table);
+
 /// Converts a user's assumption to the labels of another table. It may be a property, which allows what it does not
 /// take to ERROR, or any deterministic process without silent steps.
 llvm::Expected<LtsRef> asAssumption(const Lts &given, const std::shared_ptr<LabelTable> &table);

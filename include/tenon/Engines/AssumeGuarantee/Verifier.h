@@ -11,6 +11,7 @@
 
 #include "llvm/Support/Error.h"
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -31,6 +32,9 @@ llvm::StringRef ruleName(Rule rule);
 /// Its line in the help.
 llvm::StringRef ruleSummary(Rule rule);
 
+/// The names of assumptions. Where each side has one, its number follows.
+constexpr llvm::StringLiteral AssumptionName = "Assumption", SimulatingName = "SimulatingAssumption";
+
 struct VerifyOptions {
   Rule rule = Rule::AsymLearn;
   Split split;
@@ -38,14 +42,24 @@ struct VerifyOptions {
   std::string assume;
   /// Check the rule with this assumption instead of looking for one. It is over actions between the sides,
   /// deterministic and without ERROR. Where the other side has ERROR of its own and the assumption does not speak of
-  /// it, it is forbidden.
+  /// it, it is forbidden. For Rule::Simulation, it is any process without ERROR.
   LtsRef assumption;
+  /// The same for the rules with an assumption for each side, by the number of the side, which counts from 1. A side
+  /// without one promises or needs nothing.
+  std::map<unsigned, LtsRef> assumptionsOfSides;
+  /// If this is set, the assumptions go into a file, and their names begin with it. The rule for simulation then also
+  /// finds a process that it can read back.
+  std::optional<std::string> savedAs;
   LearningOptions learning; ///< Its alphabet refinement is also the n-way rule's.
   SatEncoding encoding = SatEncoding::OneHot;
   /// A violation's trace is the shortest if the whole system has no more states than this.
   uint64_t shortestTraceStates = uint64_t(1) << 22;
   /// Rule::Simulation: the specification is a `property`, which has no opinion on where the system ends.
   bool allowsEnd = false;
+  /// Rule::Simulation: the evidence is about safety, and a violation has a run in place of a tree.
+  bool asksForRun = false;
+  /// What messages call an action. Without this, they print its label.
+  std::function<std::string(LabelId)> nameOf;
   unsigned jobs = 1;
   bool certify = false;
 };

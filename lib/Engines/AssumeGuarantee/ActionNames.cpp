@@ -1,0 +1,167 @@
+//===- ActionNames.cpp - What assumptions call the rules of a network -----===//
+
+#include "tenon/Engines/AssumeGuarantee/ActionNames.h"
+
+#include "RuleReport.h"
+
+#include "tenon/Core/Formats/Formats.h"
+
+#include "llvm/ADT/Sequence.h"
+#include "llvm/ADT/StringExtras.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The rules that a label of an assumption stands for: those that show it, or else those that had it before they were
+/// hidden. One rule can also be spelled with its number.
+static StringMap<SmallVector<LabelId, 1>> rulesByName(const Network &network) {
+  StringMap<SmallVector<LabelId, 1>> rules;
+  Alphabet shown = network.alphabet();
+  for (LabelId rule : network.rules().labels()) {
+    const LabelTable &table = *network.table;
+    std::set<std::string> names{spellHidden(table.parts(rule)),
+                                spellHidden(table.parts(table.original(rule).value_or(rule))),
+                                table.plainText(rule).str()};
+    for (const std::string &name : names)
+      if (network.labelOf(rule) != LabelTable::Tau || !shown.find(name))
+        rules[name].push_back(rule);
+  }
+  return rules;
+}
+
+/// The label of an action without its tags, if the assumption treats all rules of that name alike.
+static LabelParts plainestLabel(Action own, const Lts &assumption, const StringMap<SmallVector<LabelId, 1>> &rules) {
+  auto isAlike = [&](LabelId rule) {
+    std::optional<Action> other = assumption.alphabet().find(rule);
+    return other && all_of(seq(assumption.stateCount()), [&](StateId s) {
+             return std::ranges::equal(assumption.successors(s, own), assumption.successors(s, *other), {},
+                                       &Transition::target, &Transition::target);
+           });
+  };
+  LabelParts label = assumption.alphabet().parts(own);
+  SmallVector<LabelId, 1> namesakes = rules.lookup(dottedText(label.path));
+  bool isPlain = is_contained(namesakes, assumption.alphabet().label(own)) && all_of(namesakes, isAlike);
+  return isPlain ? LabelParts{label.path} : label;
+}
+
+AssumptionReport describeIn(const Network &network, const Lts &assumption, std::string about) {
+  if (network.seenAs.empty())
+    return describe(assumption, std::move(about));
+  StringMap<SmallVector<LabelId, 1>> rules = rulesByName(network);
+  auto rename = [&](Action own, LabelTable &table) { return table.intern(plainestLabel(own, assumption, rules)); };
+  return describe(withLabels(assumption, rename), std::move(about));
+}
+
+static std::string explanationOf(StringRef name, const RuleMeaning &meaning, const SourceMgr &sources) {
+  SmallVector<StringRef, 8> words;
+  SplitString(meaning.text, words);
+  std::string line = "//   " + sourceName(readPath(name)) + ": " + join(words, " ");
+  if (meaning.range.isValid() && sources.FindBufferContainingLoc(meaning.range.Start) == sources.getMainFileID())
+    line += ", line " + std::to_string(sources.FindLineNumber(meaning.range.Start));
+  return line + "\n";
+}
+
+ActionNames::ActionNames(const Network &network, Lowering &lowering) : network(network), rules(rulesByName(network)) {
+  LabelTable &table = *network.table;
+  RuleMeanings meanings = ruleMeaningsOf(network.name, lowering);
+  std::vector<LabelId> labels = network.rules().labels();
+  meanings[labels.emplace_back(table.intern(EndAction))] = {"all.ended", "the system is at its END"};
+  meanings[labels.emplace_back(table.intern(InitialChoiceAction))] = {"all.begin", "the initial values are chosen"};
+
+  StringSet<> taken;
+  for (StringRef name : rules.keys())
+    for (; !name.empty(); name = name.contains('.') ? name.rsplit('.').first : "")
+      taken.insert(name);
+  DenseMap<LabelId, Name> stems;
+  StringMap<unsigned> counts;
+  for (const auto &[label, meaning] : meanings) {
+    std::string name = meaning.name;
+    while (!taken.insert(name).second)
+      name = meaning.name + std::to_string(++counts[meaning.name] + 1);
+    stems[label] = {name, explanations.size()};
+    explanations.push_back(explanationOf(name, meaning, lowering.theDiagnostics().sourceManager()));
+  }
+
+  for (LabelId rule : labels) {
+    // The values that pass stand behind the tag of the rule.
+    LabelParts parts = table.parts(rule);
+    size_t length = parts.tags.empty() ? parts.path.size() : parts.tags.back().position;
+    auto stem = stems.find(table.find(LabelParts{parts.path.take_front(length), parts.tags}).value_or(rule));
+    if (stem == stems.end())
+      continue;
+    std::string text = dottedText(joinedPath(readPath(stem->second.text), parts.path.drop_front(length)));
+    names[rule] = {text, stem->second.explanation};
+    rules[text].push_back(rule);
+  }
+}
+
+LtsRef ActionNames::withRules(const Lts &assumption) const {
+  return std::make_shared<const Lts>(mapLabels(assumption, [&](LabelId label, SmallVectorImpl<LabelId> &images) {
+    images = rules.lookup(network.table->text(label));
+    if (images.empty())
+      images.push_back(label);
+  }));
+}
+
+VerifyOptions ActionNames::withRules(VerifyOptions options) const {
+  if (options.assumption)
+    options.assumption = withRules(*options.assumption);
+  for (LtsRef &assumption : make_second_range(options.assumptionsOfSides))
+    assumption = withRules(*assumption);
+  options.nameOf = [this](LabelId rule) {
+    return names.contains(rule) ? names.at(rule).text : network.table->text(rule).str();
+  };
+  return options;
+}
+
+Network ActionNames::namedNetwork() const {
+  Network named = network;
+  auto rename = [&](LabelId rule, SmallVectorImpl<LabelId> &images) {
+    images.push_back(names.contains(rule) ? named.table->intern(names.at(rule).text) : rule);
+    if (images.back() != rule)
+      named.seenAs[images.back()] = network.labelOf(rule);
+  };
+  for (Component &component : named.components) {
+    if (isThreadLink(component))
+      component.name = "the start and the end of threads";
+    if (component.origin)
+      component.lts = std::make_shared<const Lts>(mapLabels(*component.lts, rename));
+  }
+  return named;
+}
+
+/// It is empty if FSP cannot spell a label.
+std::string ActionNames::sourceOf(const Lts &assumption, const std::string &name, bool isProperty) const {
+  std::set<size_t> explained;
+  Lts named = withLabels(assumption, [&](Action action, LabelTable &table) {
+    if (auto known = names.find(assumption.alphabet().label(action)); known != names.end()) {
+      explained.insert(known->second.explanation);
+      return table.intern(known->second.text);
+    }
+    LabelParts label = plainestLabel(action, assumption, rules);
+    return label.tags.empty() ? table.intern(label) : table.intern(spellHidden(label));
+  });
+  std::string source;
+  raw_string_ostream os(source);
+  for (size_t number : explained)
+    os << explanations[number];
+  return errorToBool(writeFsp(named, name, os, {isProperty, true})) ? "" : source;
+}
+
+void ActionNames::writeSources(RuleEvidence &result, const VerifyOptions &options) const {
+  std::string prefix = options.savedAs.value_or("");
+  for (AssumptionReport &report : result.assumptions) {
+    LtsRef found = std::exchange(report.lts, nullptr);
+    if (found && options.rule == Rule::Simulation) {
+      report.automaton.source += sourceOf(*found, prefix + SimulatingName.str(), /*isProperty=*/false);
+    } else if (found) {
+      report = describeIn(network, *found, report.about);
+      report.automaton.source = sourceOf(*found, prefix + found->name(), /*isProperty=*/true);
+    }
+  }
+}
+
+} // namespace tenon

@@ -1,0 +1,104 @@
+//===- AutomataProof.cpp - A proof from the automata of the parts ---------===//
+
+#include "AutomataProof.h"
+
+#include "DivisionSearch.h"
+
+#include "tenon/Engines/Provers/ProgramChecker.h"
+#include "tenon/Lower/GuessedRanges.h"
+#include "tenon/Lower/ProgramLowering.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The evidence of a rule that has made no conjecture.
+static RuleEvidence evidenceWithoutWork(Rule rule) {
+  RuleEvidence evidence;
+  evidence.rule = ruleName(rule);
+  evidence.iterations = 0;
+  if (rule == Rule::AsymSat || rule == Rule::Circular || rule == Rule::NWay)
+    evidence.satVariables = evidence.satClauses = 0;
+  else
+    evidence.membershipQueries = evidence.equivalenceQueries = 0;
+  return evidence;
+}
+
+/// Looks for a violation in the programs as they are written. `maxStates` is as in ProgramCheckOptions.
+static std::optional<RuleEvidence> findRealViolation(const Question &question, const VerifyOptions &options,
+                                                     size_t maxStates, Lowering &lowering, const Budget &budget) {
+  const SystemModel &system = *lowering.theModel().findSystem(question.system);
+  Lowered<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true});
+  if (!programs || (question.aim != Goal::Kind::ErrorFree &&
+                    !addMonitor(*programs, system, question.property, question.observer(), lowering)))
+    return std::nullopt;
+  programs->reading = question.meaning.reading;
+  ProgramAnswer answer = checkProgram(*programs, {.maxStates = maxStates, .describesFewStates = false}, budget);
+  if (!answer.run)
+    return std::nullopt;
+
+  RuleEvidence evidence = evidenceWithoutWork(options.rule);
+  evidence.verdict = Verdict::Violated;
+  evidence.counterexample = runOf(*programs, *answer.run);
+  if (evidence.counterexample->culprit != question.property)
+    evidence.reason = "the system itself reaches ERROR, in " + evidence.counterexample->culprit;
+  if (options.certify)
+    evidence.certified = replays(*answer.run, /*isDeadlock=*/false);
+  return evidence;
+}
+
+Expected<Finding> proveByAutomata(const Question &question, const VerifyOptions &options, Lowering &lowering,
+                                  const Budget &budget) {
+  constexpr size_t FewStates = size_t(1) << 17;
+  const SystemModel *data = lowering.theModel().findSystem(question.system);
+  bool isGuessed = data && needsGuessedRanges(*data, lowering);
+  if (std::string why = isGuessed ? "" : whyNoSides(question.system, lowering); !why.empty())
+    return createStringError(why);
+  // Behind a race, a number often grows without end, and then no range can be guessed.
+  bool looksFirst = isGuessed || (data && spawnsThreads(*data));
+  std::optional<RuleEvidence> near =
+      looksFirst ? findRealViolation(question, options, FewStates, lowering, budget) : std::nullopt;
+  if (near)
+    return Finding{std::move(*near)};
+  if (looksFirst && lowering.theDiagnostics().hasErrors())
+    return Finding();
+
+  Lowered<WatchedSystem> system;
+  if (Error obstacle = watchedSystemOf(question, lowering, options).moveInto(system))
+    return obstacle;
+  if (!system)
+    return Finding{system.failure()};
+  Expected<RuleEvidence> result = verifyAnyDivision(*system, question, options, lowering, budget);
+  if (!result)
+    return make_error<UnfitSystem>(toString(result.takeError()));
+
+  if (isGuessed && (result->verdict == Verdict::Violated || result->unconfirmed)) {
+    if (std::optional<RuleEvidence> real = findRealViolation(question, options, 0, lowering, budget))
+      return Finding{std::move(*real)};
+    *result = evidenceWithoutWork(options.rule);
+    result->reason = budget.exceeded() != Budget::Limit::None
+                         ? budget.describe(budget.exceeded())
+                         : "an integer takes more values than a short search has seen; give the integers ranges";
+  }
+  Budget::Limit limit = result->verdict == Verdict::Unknown ? budget.exceeded() : Budget::Limit::None;
+  return Finding{std::move(*result), limit};
+}
+
+std::optional<Finding> proveBySmallAutomata(const Question &question, const VerifyOptions &options, Lowering &lowering,
+                                            const Budget &budget) {
+  constexpr Work WorkOfSmallAutomata = 3000 * WorkPerMillisecond;
+  Budget share;
+  share.inherit(budget);
+  share.limitWork(WorkOfSmallAutomata);
+  Lowering limited = lowering.sibling(share);
+  VerifyOptions own = options;
+  own.jobs = 1; // Only one job counts its work.
+  std::optional<Finding> finding = expectedToStdOptional(proveByAutomata(question, own, limited, share));
+  if (lowering.theDiagnostics().hasErrors())
+    return Finding();
+  // A given assumption that fits the automata is about them, whether or not it is good enough.
+  bool hasFailedPremise = finding && finding->claim() && options.assumption && finding->limit == Budget::Limit::None;
+  return finding && (finding->verdict() != Verdict::Unknown || hasFailedPremise) ? finding : std::nullopt;
+}
+
+} // namespace tenon

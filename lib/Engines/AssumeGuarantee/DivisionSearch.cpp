@@ -1,0 +1,132 @@
+//===- DivisionSearch.cpp - A rule on the divisions that suit a system ----===//
+
+#include "DivisionSearch.h"
+
+#include "tenon/Engines/AssumeGuarantee/ActionNames.h"
+#include "tenon/Support/Problem.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// One way to apply a rule.
+struct Division {
+  VerifyOptions options;
+  std::vector<Operand> operands;
+};
+
+} // namespace
+
+/// Whether a component does nothing with others but start and join them. The rest would be the whole system.
+static bool onlyStartsThreads(const Component &part, const WatchedSystem &system) {
+  auto shares = [&](const Lts &other) {
+    return any_of(part.lts->alphabet().labels(), [&](LabelId label) { return other.alphabet().contains(label); });
+  };
+  return !shares(*system.monitor) && none_of(system.network.components, [&](const Component &other) {
+    return &other != &part && !isThreadLink(other) && shares(*other.lts);
+  });
+}
+
+/// The last copy of each kind of thread, and then each buffer and each group of shared variables.
+static std::vector<const Component *> singleParts(const WatchedSystem &system, const SystemModel &source) {
+  std::vector<const Component *> threads, memories;
+  StringSet<> kinds;
+  for (size_t i = source.leaves.size(); i-- > 0;) {
+    const SystemLeaf &leaf = source.leaves[i];
+    const Component &part = system.network.components[i];
+    if (isThreadLink(part) || !kinds.insert(leaf.definition).second ||
+        (!threads.empty() && onlyStartsThreads(part, system)))
+      continue;
+    bool isMemory = leaf.component && (leaf.component->isShared || leaf.component->isBuffer);
+    (isMemory ? memories : threads).push_back(&part);
+  }
+  append_range(threads, memories);
+  return threads;
+}
+
+static void addDivisions(std::vector<Division> &all, const VerifyOptions &options, const WatchedSystem &system,
+                         const SystemModel *source) {
+  const Network &network = system.network;
+  size_t first = all.size();
+  all.push_back({options, system.operands});
+  if (none_of(network.components, isThreadLink) || !options.split.items.empty())
+    return;
+  if (options.assume.empty() && options.rule != Rule::NWay && source &&
+      source->leaves.size() == network.components.size()) {
+    for (const Component *part : singleParts(system, *source)) {
+      Operand rest{"the rest", {}};
+      copy_if(network.components, std::back_inserter(rest.components),
+              [&](const Component &other) { return &other != part; });
+      all.push_back({options, {std::move(rest), {part->name, {*part}}}});
+    }
+    // An assumption about one thread is the easiest to read, unless the user has written operands.
+    if (all_of(source->leaves, [](const SystemLeaf &leaf) { return leaf.operand == 0; }))
+      std::swap(all[first], all[first + 1]);
+  }
+  if (options.assumption || !options.assumptionsOfSides.empty())
+    all.emplace_back(Division{options, system.operands}).options.split.keepsLinks = true;
+}
+
+/// Numbered assumptions are for the rules with one for each side.
+static std::vector<Rule> rulesFor(const VerifyOptions &options) {
+  bool isAsymmetric = options.rule == Rule::AsymLearn || options.rule == Rule::AsymSat;
+  if (!isAsymmetric || options.assumptionsOfSides.empty())
+    return {options.rule};
+  std::vector<Rule> rules{Rule::Circular, Rule::NWay, Rule::Symmetric};
+  if (options.assumption)
+    rules.insert(rules.begin(), options.rule);
+  return rules;
+}
+
+static Expected<RuleEvidence> verifyInTurns(std::vector<Division> open, const WatchedSystem &system, StringRef property,
+                                            const Budget &budget) {
+  constexpr Work FirstTurn = 400 * WorkPerMillisecond, Growth = 4;
+  std::optional<RuleEvidence> undecided;
+  std::string obstacle;
+  for (Work turn = FirstTurn; !open.empty(); turn = SaturatingMultiply(turn, Growth)) {
+    bool isAlone = open.size() == 1;
+    for (Division &division : std::exchange(open, {})) {
+      Budget share;
+      share.inherit(budget);
+      share.onProofProgress = budget.onProofProgress;
+      share.limitWork(turn);
+      VerifyOptions options = division.options;
+      if (!isAlone)
+        options.jobs = 1; // Only one job counts its work.
+      Expected<RuleEvidence> result =
+          verify(system.network, division.operands, property, system.monitor, options, isAlone ? budget : share);
+      if (!result) {
+        std::string why = toString(result.takeError());
+        obstacle = obstacle.empty() ? why : obstacle;
+      } else if (result->verdict != Verdict::Unknown || budget.exceeded() != Budget::Limit::None) {
+        return result;
+      } else if (share.exceeded() != Budget::Limit::None) {
+        open.push_back(std::move(division));
+      } else if (!undecided) {
+        undecided = std::move(*result);
+      }
+    }
+  }
+  if (!undecided)
+    return problem(obstacle);
+  return std::move(*undecided);
+}
+
+Expected<RuleEvidence> verifyAnyDivision(const WatchedSystem &system, const Question &question,
+                                         const VerifyOptions &options, Lowering &lowering, const Budget &budget) {
+  ActionNames names(system.network, lowering);
+  VerifyOptions own = names.withRules(options);
+  std::vector<Division> divisions;
+  for (Rule rule : rulesFor(options)) {
+    own.rule = rule;
+    addDivisions(divisions, own, system, lowering.theModel().findSystem(question.system));
+  }
+  Expected<RuleEvidence> result = verifyInTurns(std::move(divisions), system, question.property, budget);
+  if (result)
+    names.writeSources(*result, options);
+  return result;
+}
+
+} // namespace tenon
