@@ -84,7 +84,7 @@ static Error checkNoNameIsHidden(const Frontend &frontend, size_t numModelFiles)
   return Error::success();
 }
 
-ExitCode verifyByGivenComponent(Session &session, Workspace &workspace, const Question &question) {
+ExitCode verifyByGivenComponent(Session &session, Workspace &workspace, const Question &question, Answer &answer) {
   const Options &options = session.options();
   if (!options.emitContracts.empty())
     return session.fail(problem("--emit-contracts: an assumption that is a component cannot become a contract"));
@@ -126,8 +126,8 @@ ExitCode verifyByGivenComponent(Session &session, Workspace &workspace, const Qu
                    /*isAsWritten=*/true);
   if (isInvariant(question.property, workspace.model()))
     result->kind = CheckKind::Invariant;
-  session.printDiagnostics(workspace);
-  return conclude(session, {options.arguments[0], {std::move(*result)}});
+  answer = std::move(*result);
+  return ExitCode::Success;
 }
 
 } // namespace tenon::driver

@@ -10,8 +10,8 @@ namespace tenon::driver {
 /// Whether the file of an assumption has a component, as the assumptions about components with data have.
 bool definesComponent(llvm::StringRef file);
 
-/// Runs `tenon verify --assumption` with such a file, which is read beside the model, and writes the report.
-ExitCode verifyByGivenComponent(Session &session, Workspace &workspace, const Question &question);
+/// Answers a question by such a file, which is read beside the model. Anything but success has been reported.
+ExitCode verifyByGivenComponent(Session &session, Workspace &workspace, const Question &question, Answer &answer);
 
 } // namespace tenon::driver
 

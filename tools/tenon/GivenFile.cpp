@@ -36,18 +36,17 @@ static Expected<DefinitionRef> onlyDefinition(const Model &model, StringRef file
                  "'");
 }
 
-LtsRef loadGiven(Session &session, StringRef file, StringRef wanted, ExitCode &problem) {
-  std::unique_ptr<Workspace> workspace;
-  return loadGiven(session, file, wanted, problem, workspace);
+std::unique_ptr<Workspace> openGiven(Session &session, StringRef file) {
+  WorkspaceOptions how = session.workspaceOptions();
+  how.sema.overrides.clear(); // They are for the model.
+  return session.open(file, how);
 }
 
 LtsRef loadGiven(Session &session, StringRef file, StringRef wanted, ExitCode &problem,
                  std::unique_ptr<Workspace> &workspace) {
   problem = ExitCode::BadInput;
-  WorkspaceOptions how = session.workspaceOptions();
-  how.sema.overrides.clear(); // They are for the model.
   if (!workspace)
-    workspace = session.open(file, how);
+    workspace = openGiven(session, file);
   if (!workspace)
     return nullptr;
   Expected<DefinitionRef> definition = onlyDefinition(workspace->model(), file, wanted);

@@ -83,7 +83,7 @@ void remarkOnOptionsOfProgram(const Session &session, bool hasThreads) {
 
 static void remarkOnOptionsOfRules(const Session &session) {
   const Options &options = session.options();
-  bool learns = (options.uses(Rule::AsymLearn) && options.assumptionFile.empty()) || options.uses(Rule::Symmetric);
+  bool learns = (options.uses(Rule::AsymLearn) || options.uses(Rule::Symmetric)) && options.assumptionFile.empty();
   if (!learns)
     remarkIfGiven(session, {"learner"}, "only the methods asym-learn and symmetric learn, if no assumption is given");
   if (!learns && !options.uses(Rule::NWay))

@@ -55,11 +55,11 @@ static bool checkRuleOptions(const Options &options) {
     return usageError("--split is for auto and for rules: " + names);
   if (!options.usesRule() && !options.emitAssumption.empty())
     return usageError("--emit-assumption is for rules: " + names);
-  bool mayAssume = options.uses(Rule::AsymLearn) || options.uses(Rule::AsymSat) ||
-                   (options.uses(Rule::Simulation) && options.assumptionFile.empty());
-  if (!mayAssume && (!rules.assume.empty() || !options.assumptionFile.empty()))
-    return usageError(
-        "--assume and --assumption are for the methods that begin with asym-, --assume for simulation, too");
+  if (!options.usesRule() && !options.assumptionFile.empty())
+    return usageError("--assumption is for rules: " + names);
+  bool mayAssume = options.uses(Rule::AsymLearn) || options.uses(Rule::AsymSat) || options.uses(Rule::Simulation);
+  if (!mayAssume && !rules.assume.empty())
+    return usageError("--assume is for the methods that begin with asym-, and for simulation");
   return true;
 }
 
@@ -302,8 +302,6 @@ static bool checkUsage(const Options &options) {
   case Command::Verify:
     if (count != 1)
       return usageError("one file is needed ('-' is standard input)");
-    if (options.system.empty() || options.property.empty())
-      return usageError("the system and the property are needed: --system NAME --property NAME");
     return checkRuleOptions(options);
   case Command::Synthesize:
     return count == 1 || count == 2 ? true : usageError("a file is needed, and at most the name of one controller");

@@ -45,7 +45,8 @@ constexpr double SecondsOfTest = 60, MemoryOfTest = 2;
 cl::SubCommand checkCommand("check", "Check the goals of a model, or the assertions of a C program");
 cl::SubCommand testCommand("test", "Check each model and C program under folders by itself, as a test suite");
 cl::SubCommand interfaceCommand("interface", "Find what a component needs from its environment");
-cl::SubCommand verifyCommand("verify", "Check one property of a system, directly or by assume-guarantee rules");
+cl::SubCommand verifyCommand("verify",
+                             "Prove the goals of a model, or one property, directly or by assume-guarantee rules");
 cl::SubCommand repairCommand("repair", "Edit a model or a C program until its checks pass");
 cl::SubCommand synthesizeCommand("synthesize", "Build a controller for a plant, or show why none exists");
 cl::SubCommand ltsCommand("lts", "Print the labelled transition system of a definition");
@@ -76,7 +77,7 @@ ArrayRef<CommandRow> commandTable() {
   static const CommandRow rows[] = {
       {Command::Check, runCheck, {&checkCommand, "FILE...", ""}},
       {Command::Test, runTest, {&testCommand, "PATH...", ""}},
-      {Command::Verify, runVerify, {&verifyCommand, "FILE --system S --property P", ""}},
+      {Command::Verify, runVerify, {&verifyCommand, "FILE [--system S] [--property P]", ""}},
       {Command::Interface, runInterface, {&interfaceCommand, "FILE --component M", ""}},
       {Command::Repair, runRepair, {&repairCommand, "FILE | PROGRAM.c...", ""}},
       {Command::Synthesize, runSynthesize, {&synthesizeCommand, "FILE [CONTROLLER]", ""}},
@@ -394,7 +395,7 @@ cl::opt<std::string> assume("assume",
                             cl::value_desc("side"), cl::sub(verifyCommand), cl::cat(category));
 cl::opt<std::string> assumptionFile(
     "assumption",
-    cl::desc("With the methods asym-learn and asym-sat: use the assumption in this file instead of searching for one"),
+    cl::desc("Check the premises of a rule with the assumptions in this file, instead of searching for some"),
     cl::value_desc("file"), cl::sub(verifyCommand), cl::cat(category));
 cl::opt<std::string> emitSource("emit-source",
                                 cl::desc("Also write the repaired source to this file, which may be the input itself"),

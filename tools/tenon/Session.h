@@ -111,11 +111,6 @@ ExitCode runMan(Session &session);
 /// The work of `tenon check`, without writing the reports. The result is its exit code apart from --strict.
 ExitCode checkArgumentFiles(Session &session, std::vector<FileReport> &reports);
 
-/// The automaton in a file of its own, with labels of its own: a transition system, or FSP with one definition, one
-/// property, or one definition that is named as wanted (`M1Interface`, also spelled `M1_INTERFACE`). Null, with what is
-/// wrong printed and the exit code in `problem`.
-LtsRef loadGiven(Session &session, llvm::StringRef file, llvm::StringRef wanted, ExitCode &problem);
-
 /// Prints what was found by mutation. 0 if everything is repaired, 1 if something is not, 3 if it is not known.
 ExitCode writeMutations(const Session &session, llvm::ArrayRef<MutationReport> reports);
 

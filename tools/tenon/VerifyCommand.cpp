@@ -1,13 +1,15 @@
 //===- VerifyCommand.cpp - tenon verify -----------------------------------===//
 
+#include "GivenAssumptions.h"
 #include "GivenComponent.h"
-#include "Session.h"
+#include "VerifyQuestions.h"
 
 #include "tenon/Engines/AssumeGuarantee/RuleGoals.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Services/Workspace/ContractDrafts.h"
 #include "tenon/Support/Output.h"
+#include "tenon/Support/Plural.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -16,62 +18,151 @@ using namespace llvm;
 
 namespace tenon::driver {
 
-static Error writeAssumptions(const Answer &result, StringRef file) {
-  return writeOutput(file, [&](raw_ostream &os) -> Error {
-    bool isFirst = true;
-    for (const AssumptionReport &assumption : result.assumptions) {
-      if (assumption.automaton.source.empty())
-        return problem("the assumption about " + assumption.about + " has an action that FSP cannot spell");
-      os << (isFirst ? "" : "\n") << "// What " << result.system << " needs of " << assumption.about << ".\n"
-         << assumption.automaton.source;
-      isFirst = false;
-    }
-    return Error::success();
-  });
+namespace {
+
+/// One call of the command, from its questions to its report and its files.
+class Verification {
+public:
+  Verification(Session &session, Workspace &workspace, VerifyQuestions questions);
+  ExitCode run();
+
+private:
+  struct Item {
+    Question question;
+    std::vector<Answer> answers = {};
+    /// If it asks for ERROR, this may be an invariant of the same system, whose proof also rules ERROR out.
+    const Item *stronger = nullptr;
+
+    bool hasOwnProof() const { return !stronger && !question.goal; }
+  };
+
+  ExitCode answer(Item &item);
+  Expected<std::string> draftContracts();
+  Expected<std::string> assumptionSource() const;
+
+  Session &session;
+  Workspace &workspace;
+  const Options &options = session.options();
+  const Model &model = workspace.model();
+  std::vector<Item> items;
+  size_t skipped;
+  bool hasSeveralProofs = false;
+  std::vector<std::unique_ptr<Engine>> rules; ///< Each has the files of one question.
+};
+
+} // namespace
+
+Verification::Verification(Session &session, Workspace &workspace, VerifyQuestions questions)
+    : session(session), workspace(workspace), skipped(questions.skipped) {
+  for (Question &question : questions.asked)
+    items.push_back({std::move(question)});
+  for (Item &item : items)
+    for (const Item &other : items)
+      if (item.hasOwnProof() && item.question.aim == Goal::Kind::ErrorFree && other.hasOwnProof() &&
+          other.question.system == item.question.system && isInvariant(other.question.property, model))
+        item.stronger = &other;
+  hasSeveralProofs = count_if(items, std::mem_fn(&Item::hasOwnProof)) > 1;
 }
 
-static Error checkQuestion(const Model &model, const Options &options) {
-  if (Error unknown = checkSystemName(model, options.system))
-    return unknown;
-  if (goalKindNamed(options.property) || model.findObserver(options.property))
-    return Error::success();
-  if (model.findDefinition(options.property) && options.uses(Rule::Simulation))
-    return Error::success(); // Any process specifies what may be done.
-  if (const AssertionModel *formula = model.findAssertion(options.property);
-      formula && formula->property && !options.usesRule())
-    return Error::success();
-  if (model.findDefinition(options.property))
-    return checkIsProperty(model, options.property);
-  bool isAssertion = model.findAssertion(options.property);
-  bool isProgress = !model.findProgressTests(options.property).empty();
-  if (!isAssertion && !isProgress)
-    return findDefinition(model, options.property).takeError();
-  if (!options.usesRule())
-    return Error::success();
-  return problem("--method=" + options.method->name + " is for properties that are processes; '" + options.property +
-                 "' is " + (isAssertion ? "an assertion" : "a progress test") + " (without --method it is checked)");
+static Rule ruleOf(const Options &options) {
+  for (Rule rule : {Rule::AsymSat, Rule::Symmetric, Rule::Circular, Rule::NWay, Rule::Simulation})
+    if (options.uses(rule))
+      return rule;
+  return Rule::AsymLearn;
+}
+
+/// The answer about ERROR that the proof of an invariant includes.
+static Answer errorFreeBy(const Answer &proof) {
+  Answer answer;
+  answer.kind = CheckKind::Safety;
+  answer.system = proof.system;
+  answer.verdict = Verdict::Holds;
+  answer.reason = "the proof of " + proof.property + " also rules out ERROR";
+  answer.method = proof.method;
+  answer.certified = proof.certified;
+  return answer;
+}
+
+/// Anything but success has been reported.
+ExitCode Verification::answer(Item &item) {
+  if (const Item *other = item.stronger; other && other->answers.front().verdict == Verdict::Holds) {
+    item.answers = {errorFreeBy(other->answers.front())};
+    return ExitCode::Success;
+  }
+  // Behind a violation, a number often grows without end. The search for ERROR would then hold the report back.
+  if (item.stronger && item.stronger->answers.front().verdict == Verdict::Violated) {
+    ++skipped;
+    return ExitCode::Success;
+  }
+  Question question = item.question;
+  bool isGiven = item.hasOwnProof() && !options.assumptionFile.empty();
+  if (isGiven && (options.uses(Rule::AsymLearn) || options.uses(Rule::AsymSat)) && model.findSystem(question.system) &&
+      definesComponent(options.assumptionFile))
+    return verifyByGivenComponent(session, workspace, question, item.answers.emplace_back());
+
+  if (item.hasOwnProof() && options.usesRule()) {
+    VerifyOptions how = options.engines.rules;
+    how.rule = ruleOf(options);
+    if (!options.emitAssumption.empty())
+      how.savedAs = hasSeveralProofs ? assumptionPrefixOf(question) : "";
+    if (ExitCode code = isGiven ? readAssumptions(session, model, question, how) : ExitCode::Success;
+        code != ExitCode::Success)
+      return code;
+    question.method.engine = rules.emplace_back(ruleEngine(how.rule, how)).get();
+  }
+  if (question.method.engine || resolveSplit(question, workspace.lowering(), options.engines.rules))
+    item.answers = workspace.ask(question);
+  // The first part of `check S expect violated;` answers for all.
+  if (!workspace.diagnostics().hasErrors() && (!item.answers.empty() || question.goal))
+    return ExitCode::Success;
+  session.printDiagnostics(workspace);
+  return ExitCode::BadInput;
 }
 
 /// Returns the source of contracts, which is empty if there are none. A result that was unknown becomes their proof.
-static Expected<std::string> contractsFor(Workspace &workspace, const Question &question, Answer &result) {
-  if (result.verdict == Verdict::Violated)
+Expected<std::string> Verification::draftContracts() {
+  std::vector<Question> questions;
+  std::vector<Answer *> results;
+  for (Item &item : make_filter_range(items, std::mem_fn(&Item::hasOwnProof))) {
+    if (item.answers.front().verdict == Verdict::Violated)
+      return "";
+    questions.push_back(item.question);
+    results.push_back(&item.answers.front());
+  }
+  if (questions.empty() || options.emitContracts.empty())
     return "";
-  Expected<ContractDraft> draft = provedDraft(workspace, question, result);
+  Expected<ContractDraft> draft = provedDraft(workspace, questions, *results.front());
   if (!draft) {
     std::string why = "no contracts were written: " + toString(draft.takeError());
-    if (result.verdict == Verdict::Holds)
+    if (all_of(results, [](const Answer *result) { return result->verdict == Verdict::Holds; }))
       return problem(why);
-    result.notes.push_back(why);
+    results.front()->notes.push_back(why);
     return "";
   }
-  if (result.verdict == Verdict::Unknown) {
-    result = std::move(draft->proof);
-    result.notes.emplace_back("the proof needs the contracts that were drafted");
-  }
+  for (auto [result, proof] : zip_equal(results, draft->proofs))
+    if (result->verdict == Verdict::Unknown) {
+      *result = std::move(proof);
+      result->notes.emplace_back("the proof needs the contracts that were drafted");
+    }
   return std::move(draft->source);
 }
 
-static Error writeContracts(StringRef source, StringRef file) {
+Expected<std::string> Verification::assumptionSource() const {
+  std::string source;
+  for (const Item &item : make_filter_range(items, std::mem_fn(&Item::hasOwnProof)))
+    for (const AssumptionReport &assumption : item.answers.front().assumptions) {
+      if (assumption.automaton.source.empty())
+        return problem("the assumption about " + assumption.about + " has an action that FSP cannot spell");
+      if (hasSeveralProofs && !assumption.lts && !options.uses(Rule::Simulation))
+        return problem("the assumption about " + assumption.about +
+                       " is a component, and a file can have those of only one goal; name it with --property");
+      source += (source.empty() ? "// What " : "\n// What ") + item.question.system + " needs of " + assumption.about +
+                ".\n" + assumption.automaton.source;
+    }
+  return source;
+}
+
+static Error writeUnlessEmpty(StringRef source, StringRef file) {
   if (source.empty())
     return Error::success();
   return writeOutput(file, [&](raw_ostream &os) {
@@ -80,52 +171,42 @@ static Error writeContracts(StringRef source, StringRef file) {
   });
 }
 
-ExitCode runVerify(Session &session) {
-  const Options &options = session.options();
-  std::unique_ptr<Workspace> workspace = session.open(options.arguments[0]);
-  if (!workspace)
-    return ExitCode::BadInput;
-  const Model &model = workspace->model();
-  if (Error unknown = checkQuestion(model, options))
-    return session.fail(std::move(unknown));
-  std::optional<Goal::Kind> named = goalKindNamed(options.property);
-  Goal::Kind aim = isTarget(options.property) ? Goal::Kind::Reaches : named.value_or(Goal::Kind::Satisfies);
-  Question question = workspace->question(options.system, aim, named ? "" : options.property);
-  question.method.isBinding = question.method.engine != nullptr;
-  question.method.mayDivide = question.method.engine == nullptr;
-  if (!options.assumptionFile.empty()) {
-    if (model.findSystem(options.system) && definesComponent(options.assumptionFile))
-      return verifyByGivenComponent(session, *workspace, question);
-    ExitCode problem;
-    LtsRef given = loadGiven(session, options.assumptionFile, "Assumption", problem);
-    if (!given)
-      return problem;
-    if (Error error = asAssumption(*given, model.labels).moveInto(question.assumption))
-      return session.fail(std::move(error));
+ExitCode Verification::run() {
+  for (Item &item : items)
+    if (ExitCode code = item.stronger ? ExitCode::Success : answer(item); code != ExitCode::Success)
+      return code;
+  std::string contracts, failure = toString(draftContracts().moveInto(contracts));
+  FileReport report{options.arguments[0], {}};
+  for (Item &item : items) {
+    if (ExitCode code = item.stronger ? answer(item) : ExitCode::Success; code != ExitCode::Success)
+      return code;
+    append_range(report.results, item.answers);
   }
-  if (!question.method.engine && !resolveSplit(question, workspace->lowering(), options.engines.rules)) {
-    session.printDiagnostics(*workspace);
+  if (session.printDiagnostics(workspace) || report.results.empty())
     return ExitCode::BadInput;
-  }
-  if (expectsVacuous(model, options.system, options.property))
-    question.expectation = Expectation::Vacuous;
-  FileReport report{options.arguments[0], workspace->ask(question)};
-  if (session.printDiagnostics(*workspace) || report.results.empty())
-    return ExitCode::BadInput;
-  Expected<std::string> contracts =
-      options.emitContracts.empty() ? std::string() : contractsFor(*workspace, question, report.results.front());
-  std::string failure = toString(contracts.takeError());
+  if (skipped > 0)
+    report.results.back().notes.push_back("`tenon check` decides " + countOf(skipped, "more goal") + " of the file");
+
   auto writeFiles = [&]() -> Error {
     if (!failure.empty())
       return problem(failure);
-    if (Error error = writeContracts(*contracts, options.emitContracts))
+    if (Error error = writeUnlessEmpty(contracts, options.emitContracts))
       return error;
-    if (options.emitAssumption.empty() || report.results.front().assumptions.empty())
-      return Error::success();
-    return writeAssumptions(report.results.front(), options.emitAssumption);
+    Expected<std::string> assumptions = options.emitAssumption.empty() ? std::string() : assumptionSource();
+    return assumptions ? writeUnlessEmpty(*assumptions, options.emitAssumption) : assumptions.takeError();
   };
   return writeWithFiles(
       session, exitCodeOf(report.results), [&] { return writeReport(session, report); }, writeFiles);
+}
+
+ExitCode runVerify(Session &session) {
+  std::unique_ptr<Workspace> workspace = session.open(session.options().arguments[0]);
+  if (!workspace)
+    return ExitCode::BadInput;
+  Expected<VerifyQuestions> questions = questionsToVerify(*workspace, session.options());
+  if (!questions)
+    return session.fail(questions.takeError());
+  return Verification(session, *workspace, std::move(*questions)).run();
 }
 
 } // namespace tenon::driver

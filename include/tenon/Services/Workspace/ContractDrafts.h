@@ -8,13 +8,14 @@
 namespace tenon {
 
 struct ContractDraft {
-  std::string source; ///< A formatted file that the model can include.
-  Answer proof;       ///< What `using contracts` says then.
+  std::string source;         ///< A formatted file that the model can include.
+  std::vector<Answer> proofs; ///< What `using contracts` says then, to each question.
 };
 
-/// Drafts contracts for a question that has this answer, reads them back beside the model, and proves the question
+/// Drafts contracts for questions of which the first has this answer, reads them back beside the model, and proves all
 /// by them. It costs and fails as draftContracts() does.
-llvm::Expected<ContractDraft> provedDraft(Workspace &workspace, const Question &question, const Answer &answer);
+llvm::Expected<ContractDraft> provedDraft(Workspace &workspace, llvm::ArrayRef<Question> questions,
+                                          const Answer &answer);
 
 } // namespace tenon
 

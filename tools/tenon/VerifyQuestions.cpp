@@ -1,0 +1,116 @@
+//===- VerifyQuestions.cpp - What tenon verify asks -----------------------===//
+
+#include "VerifyQuestions.h"
+
+#include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/SetVector.h"
+
+using namespace llvm;
+
+namespace tenon::driver {
+
+bool wantsProofByParts(const Options &options) {
+  return (options.method && options.method->input == Engine::Input::Source) || !options.emitContracts.empty();
+}
+
+static Error checkPropertyName(const Model &model, const Options &options) {
+  if (goalKindNamed(options.property) || model.findObserver(options.property))
+    return Error::success();
+  if (model.findDefinition(options.property) && options.uses(Rule::Simulation))
+    return Error::success(); // Any process specifies what may be done.
+  if (const AssertionModel *formula = model.findAssertion(options.property);
+      formula && formula->property && !options.usesRule())
+    return Error::success();
+  if (model.findDefinition(options.property))
+    return checkIsProperty(model, options.property);
+  bool isAssertion = model.findAssertion(options.property);
+  bool isProgress = !model.findProgressTests(options.property).empty();
+  if (!isAssertion && !isProgress)
+    return findDefinition(model, options.property).takeError();
+  if (!options.usesRule())
+    return Error::success();
+  return problem("--method=" + options.method->name + " is for properties that are processes; '" + options.property +
+                 "' is " + (isAssertion ? "an assertion" : "a progress test") + " (without --method it is checked)");
+}
+
+static Question namedQuestion(const Workspace &workspace, StringRef system, StringRef property) {
+  std::optional<Goal::Kind> named = goalKindNamed(property);
+  Goal::Kind aim = isTarget(property) ? Goal::Kind::Reaches : named.value_or(Goal::Kind::Satisfies);
+  Question question = workspace.question(system, aim, named ? "" : property);
+  question.method.isBinding = question.method.engine != nullptr;
+  question.method.mayDivide = question.method.engine == nullptr;
+  if (expectsVacuous(workspace.model(), system, property))
+    question.expectation = Expectation::Vacuous;
+  return question;
+}
+
+static bool hasProofByParts(const Goal &goal, const Model &model, const Options &options) {
+  if (goal.kind != Goal::Kind::Satisfies && goal.kind != Goal::Kind::Repair)
+    return goal.kind == Goal::Kind::ErrorFree;
+  StringRef property = goal.property.text;
+  const AssertionModel *formula = model.findAssertion(property);
+  return model.findDefinition(property) || model.findObserver(property) ||
+         (formula && formula->property && !options.usesRule());
+}
+
+static void addGoal(VerifyQuestions &questions, const Goal &goal, const Workspace &workspace, const Options &options) {
+  Question question = workspace.question(goal);
+  if (!wantsProofByParts(options)) {
+    questions.asked.push_back(std::move(question));
+    return;
+  }
+  if (!hasProofByParts(goal, workspace.model(), options)) {
+    ++questions.skipped;
+    return;
+  }
+  // A goal that is meant to fail has no proof. It is checked as it is written.
+  if (question.expectation != Expectation::Violated)
+    question = namedQuestion(workspace, question.system, question.property.empty() ? "errorfree" : question.property);
+  auto isSame = [&](const Question &other) {
+    return other.system == question.system && other.property == question.property;
+  };
+  if (none_of(questions.asked, isSame))
+    questions.asked.push_back(std::move(question));
+}
+
+Expected<VerifyQuestions> questionsToVerify(const Workspace &workspace, const Options &options) {
+  const Model &model = workspace.model();
+  if (Error unknown = options.system.empty() ? Error::success() : checkSystemName(model, options.system))
+    return unknown;
+  if (Error unknown = options.property.empty() ? Error::success() : checkPropertyName(model, options))
+    return unknown;
+  if (!options.system.empty() && !options.property.empty())
+    return VerifyQuestions{{namedQuestion(workspace, options.system, options.property)}};
+
+  VerifyQuestions questions;
+  SetVector<StringRef> systems, withProperty;
+  for (const Goal &goal : model.goals) {
+    StringRef system = systemOf(goal);
+    if (system.empty() || (!options.system.empty() && system != options.system))
+      continue;
+    systems.insert(system);
+    if (options.property.empty())
+      addGoal(questions, goal, workspace, options);
+    else if (goal.property.text == options.property || goalKindNamed(options.property) == goal.kind)
+      withProperty.insert(system);
+  }
+  if (!options.property.empty())
+    for (StringRef system : systems.size() == 1 ? systems : withProperty)
+      questions.asked.push_back(namedQuestion(workspace, system, options.property));
+  if (!questions.asked.empty())
+    return questions;
+
+  if (questions.skipped > 0)
+    return problem("no goal of the file is about ERROR, a property or an invariant, as a proof by parts has to be; "
+                   "name one with --system and --property");
+  if (!options.system.empty())
+    return problem("no goal of the file is about '" + options.system + "'; name a property with --property");
+  if (!options.property.empty())
+    return problem("no goal of the file has '" + options.property + "'; name a system with --system");
+  return problem("the file has no goal about a system, so the system and the property are needed: --system NAME "
+                 "--property NAME");
+}
+
+} // namespace tenon::driver
