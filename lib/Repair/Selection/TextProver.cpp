@@ -46,8 +46,11 @@ void TextProver::proveWithin(Revision &revision, const Budget &allowance) {
         noteForLog(revision, [&] { return aim.describeUntouched(); });
       continue;
     }
-    if (!isAsked && aim.before == Verdict::Unknown && isAskedBriefly(aim.question, loaded.lowering(), faulty.settings))
+    if (!isAsked && aim.before == Verdict::Unknown &&
+        isAskedBriefly(aim.question, loaded.lowering(), faulty.settings)) {
+      repair.costs.push_back("it was not checked again whether " + aim.question.statement());
       continue;
+    }
     std::optional<Answer> answer = worstResultOf(aim.question, loaded.lowering(), faulty.settings,
                                                  /*reviews=*/aim.question.kind != Goal::Kind::DeadlockFree, false);
     if (!answer)
