@@ -9,6 +9,7 @@
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Support/Problem.h"
 
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Regex.h"
 
 using namespace llvm;
@@ -39,6 +40,33 @@ static Expected<InterfaceQuestion> questionOf(const Model &model, const Options 
     return error;
   question.property = *property;
   return question;
+}
+
+/// For a name such as `Worker[2]` that stands for no thread, this lists those that its definition has.
+static Error explainMissingThread(const Model &model, const Options &options) {
+  StringRef name = options.component;
+  StringRef definition = name.take_front(name.find_last_of("[."));
+  std::optional<SpawnedThreads> others = findSpawnedThreads(model, definition, options.system);
+  if (others && !model.findDefinition(name)) {
+    std::vector<std::string> names;
+    for (uint32_t leaf : others->leaves)
+      names.push_back(others->system->leaves[leaf].name);
+    return problem(others->system->name + " has no thread '" + options.component + "'; it has " + join(names, ", "));
+  }
+  if (!options.system.empty())
+    return problem("--system: '" + options.system + "' is no system that spawns '" + options.component + "'");
+  return Error::success();
+}
+
+/// `check` takes the invariants of a file without being asked, so a user may expect the same here.
+static void noteIgnoredInvariants(Answer &answer, const SystemModel &system, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  for (const ObserverModel &observer : model.observers) {
+    DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
+    if (observer.isInvariant && !isTarget(observer.name) && bindObserver(observer, system, model, unheard))
+      answer.notes.push_back("it ignores the invariant " + observer.name + "; --property " + observer.name +
+                             " includes it");
+  }
 }
 
 /// Reports print `n[-1]` as `n.-1`, which is no label in a set.
@@ -122,9 +150,9 @@ ExitCode runInterface(Session &session) {
     return ExitCode::BadInput;
   const Model &model = workspace->model();
   std::optional<SpawnedThreads> threads = findSpawnedThreads(model, options.component, options.system);
-  if (!threads && !options.system.empty())
-    return session.fail(
-        problem("--system: '" + options.system + "' is no system that spawns '" + options.component + "'"));
+  if (!threads)
+    if (Error error = explainMissingThread(model, options))
+      return session.fail(std::move(error));
   Expected<InterfaceQuestion> question =
       questionOf(model, options, threads ? threads->first().definition : options.component);
   if (!question)
@@ -156,6 +184,9 @@ ExitCode runInterface(Session &session) {
     if (threads)
       shortenForPeople(result, options, workspace->text().size());
   }
+  if (const SystemModel *system = threads ? threads->system : model.findSystem(options.component);
+      system && options.property.empty())
+    noteIgnoredInvariants(results.front(), *system, workspace->lowering());
   remarkOnOptionsOfMethods(session, results.front().method, threads.has_value());
   return conclude(session, {options.arguments[0], std::move(results)}, /*asSource=*/options.given.empty());
 }

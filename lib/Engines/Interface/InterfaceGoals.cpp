@@ -248,7 +248,9 @@ LoweredInPlace InterfaceTask::prepare(Lts *given) {
 std::string interfaceNameOf(StringRef component) {
   bool isUpper = none_of(component, [](char c) { return isLower(c); });
   std::string name = unqualifiedName(component).str();
-  std::erase_if(name, [](char c) { return StringRef("[].#-").contains(c); });
+  std::erase_if(name, [](char c) { return !isAlnum(c) && c != '_'; });
+  if (name.empty() || !isAlpha(name.front()))
+    name.insert(0, isUpper ? "THREAD" : "Thread");
   name.front() = toUpper(name.front());
   return name + (isUpper && component.size() > 1 ? "_INTERFACE" : "Interface");
 }
@@ -308,6 +310,10 @@ void InterfaceTask::describe(const FoundInterface &found) {
     report.safe = false;
     result.verdict = Verdict::Violated;
     result.reason = "in every environment: " + componentName + " comes to ERROR by itself";
+    if (thread && thread->ownFailure) {
+      result.counterexample = thread->ownFailure;
+      return;
+    }
     LtsBuilder nothing(alphabet);
     nothing.addState();
     WordSearch search = findWronglyAllowed(*system, nothing.build("nothing"), budget);
@@ -557,8 +563,8 @@ std::optional<InterfaceEvidence> checkInterface(Lowering &lowering, const Interf
   if (std::string why = whyNoInterface(question, lowering.theModel()); !why.empty())
     return declinedInterface(std::move(why));
   const SystemModel *data = lowering.theModel().findSystem(question.componentName(lowering.theModel()));
-  if (data && !whyInfinite(*data).empty() && !outsideUsesOf(*data, lowering.theModel()).empty() &&
-      needsPredicates(lowering, question, options))
+  if (data && !whyInfinite(*data).empty() && needsPredicates(lowering, question, options) &&
+      (!outsideUsesOf(*data, lowering.theModel()).empty() || !whyUnbounded(*data, lowering).empty()))
     if (std::optional<InterfaceEvidence> checked = checkByPredicates(lowering, question, given, options))
       return unlessOthersJoinIn(std::move(checked), lowering, question);
   return unlessOthersJoinIn(InterfaceTask(lowering, question, options).check(given), lowering, question);

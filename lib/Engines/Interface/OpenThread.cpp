@@ -3,6 +3,8 @@
 #include "OpenThread.h"
 
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Core/Program/TermInterpreter.h"
+#include "tenon/Core/Program/TraceFormula.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/WorkMeter.h"
 
@@ -17,28 +19,40 @@ namespace {
 class ThreadExplorer {
 public:
   ThreadExplorer(const SystemSurvey &survey, const ThreadAmongOthers &open, uint32_t thread,
-                 ArrayRef<std::string> prefixes, const Budget &budget)
-      : survey(survey), open(open), thread(thread), prefixes(prefixes), budget(budget) {}
+                 ArrayRef<std::string> prefixes, uint64_t most, const Budget &budget)
+      : survey(survey), open(open), thread(thread), prefixes(prefixes), most(most), budget(budget) {}
+  void watchWideNumbers();
   Lowered<OpenThread> run(const SystemModel &whole);
 
 private:
   using Edges = std::vector<std::pair<LabelId, uint32_t>>;
 
+  /// How a search has first come to a state.
+  struct Arrival {
+    uint32_t from;
+    const SystemStep *step; ///< It is null for an initial state.
+    std::vector<DataValue> inputs;
+  };
+  using Arrivals = DenseMap<uint32_t, Arrival>;
+
   bool isListed(LabelId label) const;
+  void chooseLetters(std::vector<LabelId> &internal);
   LabelId statementOf(const SystemStep &step);
   std::optional<LabelId> labelOf(const FiniteStates::Successor &next, const Place &place, ValueRow row);
   std::optional<VariableId> findEscaped(const Place &place, ValueRow row) const;
   std::optional<Edges> edgesFrom(uint32_t state);
   LoweredInPlace explore();
+  Run runTo(uint32_t state, const Arrivals &arrivals) const;
+  std::optional<Run> findOwnFailure();
 
   const SystemSurvey &survey;
   const ThreadAmongOthers &open;
   uint32_t thread;
   ArrayRef<std::string> prefixes;
+  uint64_t most;
   const Budget &budget;
   const ProgramSystem &system = open.system;
   const Program &program = system.components[thread];
-  const uint64_t most = stateLimitOfThreads(budget);
   FiniteStates states{system};
   std::map<VariableId, SmallDomain> room; ///< The values that each wide number may take.
   std::set<VariableId> confined;          ///< It is an ERROR if one of these leaves its room.
@@ -128,9 +142,22 @@ std::optional<ThreadExplorer::Edges> ThreadExplorer::edgesFrom(uint32_t state) {
   return failures.empty() ? edges : failures;
 }
 
+static LtsRef withoutLabel(const Lts &lts, LabelId dropped, const std::shared_ptr<LabelTable> &labels) {
+  LtsBuilder builder(labels);
+  builder.reserveStates(lts.stateCount());
+  for (LabelId label : lts.alphabet().labels())
+    builder.addLabel(label);
+  for (StateId state = 0; state < lts.stateCount(); ++state)
+    for (const Transition &edge : lts.successors(state))
+      if (LabelId label = lts.alphabet().label(edge.action); label != dropped)
+        builder.add(state, label, edge.target);
+  return std::make_shared<const Lts>(builder.build(lts.name()));
+}
+
 /// It makes the transition system, or else confines one more variable.
 LoweredInPlace ThreadExplorer::explore() {
   constexpr Work WorkOfEdge = 500;
+  LabelId escape = system.labels->variant(LabelTable::Tau, 0, "statement");
   LtsBuilder builder(system.labels);
   std::vector<uint32_t> queue;
   DenseMap<uint32_t, StateId> numbers;
@@ -156,7 +183,7 @@ LoweredInPlace ThreadExplorer::explore() {
         room[*escaped] = survey.ranges.at(*escaped);
       return IsLowered;
     }
-    std::optional<Edges> edges = escaped ? Edges{{LabelTable::Tau, ErrorState}} : edgesFrom(state);
+    std::optional<Edges> edges = escaped ? Edges{{escape, ErrorState}} : edgesFrom(state);
     if (!edges || queue.size() > most)
       return LoweringFailure{Budget::Limit::States, "beside all that the other threads do, " + result.name +
                                                         " has more than " + std::to_string(most) + " states" +
@@ -171,16 +198,76 @@ LoweredInPlace ThreadExplorer::explore() {
   for (LabelId label : visible)
     builder.addLabel(label);
   result.lts = std::make_shared<const Lts>(builder.build(result.name));
+  if (!confined.empty())
+    result.withoutEscapes = withoutLabel(*result.lts, escape, system.labels);
   return IsLowered;
 }
 
-Lowered<OpenThread> ThreadExplorer::run(const SystemModel &whole) {
-  std::vector<LabelId> internal = whole.leaves[thread].component->alphabet;
-  for (const ThreadLetter &letter : open.letters)
-    if (letter.label != LabelTable::Tau && (letter.kind == ThreadLetter::Kind::Start || isListed(letter.label)))
+Run ThreadExplorer::runTo(uint32_t state, const Arrivals &arrivals) const {
+  ProgramRun run;
+  for (; arrivals.at(state).step; state = arrivals.at(state).from) {
+    const Arrival &arrival = arrivals.at(state);
+    run.steps.emplace_back(*arrival.step).target = states.place(state);
+    run.moves.push_back(moveOf(system, run.steps.back(), arrival.inputs));
+  }
+  std::ranges::reverse(run.steps);
+  std::ranges::reverse(run.moves);
+  // A row lacks the initial value of a variable that is written before it is read.
+  std::vector<int64_t> row = states.row(state);
+  auto inRow = [&](VariableId id) { return survey.cells.layout.valueOf(id, row); };
+  for (auto [id, variable] : enumerate(system.variables))
+    run.initialValues.push_back(variable.initial ? evaluate(variable.initial, inRow) : inRow(id));
+  run.replay = replayRun(system, run.initialValues, run.moves);
+  return runOf(system, run);
+}
+
+/// It visits only states that explore() has listed.
+std::optional<Run> ThreadExplorer::findOwnFailure() {
+  Arrivals arrivals;
+  std::vector<uint32_t> queue;
+  std::optional<uint32_t> failed;
+  auto arrive = [&](uint32_t state, Arrival arrival) {
+    if (arrivals.try_emplace(state, std::move(arrival)).second)
+      queue.push_back(state);
+    if (!failed && isViolation(system, states.place(state)))
+      failed = state;
+    return !failed;
+  };
+  states.initialStates([&](uint32_t state) { return arrive(state, {}); });
+  for (size_t position = 0; !failed && position < queue.size(); ++position) {
+    uint32_t state = queue[position];
+    Place place = states.place(state);
+    std::vector<int64_t> row = states.row(state);
+    if (findEscaped(place, row))
+      continue;
+    uint64_t steps = most;
+    states.successors(state, steps, [&](const FiniteStates::Successor &next) {
+      std::optional<LabelId> label = next.step.isCut ? std::nullopt : labelOf(next, place, row);
+      if (label && !visible.contains(*label))
+        arrive(next.state, {state, &next.step, next.inputs.vec()});
+    });
+  }
+  return failed ? std::optional(runTo(*failed, arrivals)) : std::nullopt;
+}
+
+void ThreadExplorer::chooseLetters(std::vector<LabelId> &internal) {
+  using Kind = ThreadLetter::Kind;
+  for (const ThreadLetter &letter : open.letters) {
+    bool isWanted = letter.kind == Kind::Start || isListed(letter.label) ||
+                    any_of(letter.parts, [&](LabelId part) { return isListed(part); });
+    if (isWanted && letter.label != LabelTable::Tau) {
       visible.insert(letter.label);
-    else if (letter.kind == ThreadLetter::Kind::Action)
+      if (letter.parts.size() > 1)
+        result.compounds[letter.label] = letter.parts;
+    } else if (letter.kind == Kind::Action) {
       internal.push_back(letter.label);
+    } else {
+      result.omitsAccesses |= letter.kind == Kind::Access;
+    }
+  }
+}
+
+void ThreadExplorer::watchWideNumbers() {
   // The thread may add all of its share to the greatest value that the others write, and still be finite.
   int64_t greatest = 1;
   for (const SmallDomain &range : make_second_range(survey.ranges))
@@ -188,7 +275,11 @@ Lowered<OpenThread> ThreadExplorer::run(const SystemModel &whole) {
   for (auto [id, variable] : enumerate(system.variables))
     if (!variable.isScratch && !smallDomainOf(variable))
       room[id] = {-2 * greatest - 1, 2 * greatest + 1};
+}
 
+Lowered<OpenThread> ThreadExplorer::run(const SystemModel &whole) {
+  std::vector<LabelId> internal = whole.leaves[thread].component->alphabet;
+  chooseLetters(internal);
   while (!result.lts)
     if (LoweredInPlace explored = explore(); !explored)
       return explored.failure();
@@ -204,6 +295,7 @@ Lowered<OpenThread> ThreadExplorer::run(const SystemModel &whole) {
     if (!visible.contains(label))
       result.internal.push_back(system.labels->text(label).str());
   result.visible.assign(visible.begin(), visible.end());
+  result.ownFailure = findOwnFailure();
   result.failsInSystem = survey.failing.back() || survey.failing.anyCommon(open.isOwn);
   return std::move(result);
 }
@@ -213,7 +305,16 @@ Lowered<OpenThread> openThread(const SystemSurvey &survey, const SystemModel &wh
   Lowered<ThreadAmongOthers> open = amongOthers(survey, whole, thread);
   if (!open)
     return open.failure();
-  return ThreadExplorer(survey, *open, thread, prefixes, budget).run(whole);
+  // A thread may bound its integers by itself, however far beyond the values of its system.
+  constexpr uint64_t MaxUnconfinedStates = 5000;
+  uint64_t most = stateLimitOfThreads(budget);
+  Lowered<OpenThread> exact =
+      ThreadExplorer(survey, *open, thread, prefixes, std::min(most, MaxUnconfinedStates), budget).run(whole);
+  if (exact || !exact.failure().hasTooManyStates())
+    return exact;
+  ThreadExplorer confining(survey, *open, thread, prefixes, most, budget);
+  confining.watchWideNumbers();
+  return confining.run(whole);
 }
 
 } // namespace tenon

@@ -5,6 +5,8 @@
 
 #include "OtherThreads.h"
 
+#include "tenon/Check/Runs/Run.h"
+
 namespace tenon {
 
 /// A thread with its property, as a transition system.
@@ -16,11 +18,16 @@ struct OpenThread {
   std::map<LabelId, std::string> statements = {};
   std::vector<std::string> internal = {}; ///< The actions that no environment sees.
   std::vector<std::string> notes = {};
+  std::map<LabelId, std::vector<LabelId>> compounds = {}; ///< The parts of each visible letter that has several.
+  /// If an integer had to be confined, this is `lts` without the ERROR for leaving its range. Otherwise it is null.
+  LtsRef withoutEscapes = {};
+  std::optional<Run> ownFailure = {}; ///< A shortest run to a real ERROR without a visible letter.
   bool failsInSystem = false;
+  bool omitsAccesses = false; ///< The prefixes have left out a step of the others.
 };
 
-/// Lists the states of the leaf `thread` beside the letters of OtherThreads.h. Unless `prefixes` is empty, an access
-/// that has none of them does not happen, and such an action is internal.
+/// Lists the states of the leaf `thread` beside the letters of OtherThreads.h. Unless `prefixes` is empty, a letter
+/// needs a part that has one of them. Any other access does not happen, and any other action is internal.
 ///
 /// An environment may repeat what the real threads do only a few times. An integer that keeps growing then gets the
 /// range that it has in the system, and a note says so. It fails with Limit::States if the states are still too many.

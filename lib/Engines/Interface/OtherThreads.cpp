@@ -25,6 +25,7 @@ private:
     ThreadLetter::Kind kind = ThreadLetter::Kind::Access;
     ProgramAction action = {};
     bool isEarly = false;
+    std::vector<LabelId> parts = {};
   };
 
   void findOwnParts();
@@ -32,6 +33,7 @@ private:
   std::string whyEntangled() const;
   Accesses accessesOfOthers(const TakenStep &step) const;
   std::string withAccesses(std::string name, const Accesses &accesses) const;
+  std::vector<LabelId> partsOf(StringRef action, const Accesses &accesses) const;
   std::optional<ProgramAction> replayed(const ProgramAction &partner, ArrayRef<DataValue> message) const;
   ProgramAction shownToMonitor(const ProgramAction &first, ArrayRef<DataValue> message);
   void addDraft(const TakenStep &step);
@@ -167,6 +169,22 @@ std::string LetterCollector::withAccesses(std::string name, const Accesses &acce
   return name;
 }
 
+std::vector<LabelId> LetterCollector::partsOf(StringRef action, const Accesses &accesses) const {
+  std::vector<LabelId> parts;
+  if (!action.empty())
+    parts.push_back(labels.intern(action));
+  for (const auto &[number, access] : accesses) {
+    const StateCell &cell = cells[number];
+    if (cell.kind == StateCell::Kind::Link)
+      continue;
+    if (access.read && (cell.kind != StateCell::Kind::Mutex || !access.written))
+      parts.push_back(labels.intern(cell.name + cell.suffixOf(CellAccess{access.read, std::nullopt})));
+    if (access.written)
+      parts.push_back(labels.intern(cell.name + cell.suffixOf(CellAccess{std::nullopt, access.written})));
+  }
+  return parts;
+}
+
 /// The part of a partner with just this message. There is none if the step has failed before it had sent its values.
 std::optional<ProgramAction> LetterCollector::replayed(const ProgramAction &partner,
                                                        ArrayRef<DataValue> message) const {
@@ -245,6 +263,7 @@ void LetterCollector::addDraft(const TakenStep &step) {
     if (!is_contained(variablesOf(waits), cells[number].scalars.front().first))
       name += cells[number].suffixOf(*access.written);
   }
+  draft.parts = partsOf(name, accesses);
   if (name = withAccesses(name, accesses); !name.empty())
     drafts.try_emplace({name, draft.action.label, draft.action.kind, accesses}, draft).first->second.isEarly |=
         step.isEarly;
@@ -321,8 +340,9 @@ Lowered<ThreadAmongOthers> LetterCollector::run() {
     LabelId label = draft.kind == Kind::Start && startsEarly ? LabelTable::Tau : labels.intern(name);
     if (kinds.try_emplace(label, draft.kind).first->second != draft.kind)
       return LoweringFailure{Budget::Limit::States, "'" + name + "' would name two kinds of steps"};
-    result.letters.push_back({draft.kind, label});
+    result.letters.push_back({draft.kind, label, draft.parts});
     others.transitions.push_back(transitionOf(draft.action, accesses));
+    others.transitions.back().text = name;
     if (rule != LabelTable::Tau)
       (draft.action.communicates() ? others.channels : others.events).push_back(rule);
   }

@@ -25,6 +25,7 @@ struct ThreadLetter {
   };
   Kind kind = Kind::Access;
   LabelId label = LabelTable::Tau; ///< A start that needs no preparation is silent.
+  std::vector<LabelId> parts = {}; ///< Its action and each of its reads and writes, as labels of their own.
 };
 
 struct ThreadAmongOthers {

@@ -60,10 +60,14 @@ public:
 private:
   bool hasPropertyNames(const SystemModel &system) const;
   bool canStandAlone() const;
+  bool watchesThreads() const;
+  bool hasOtherConstants() const;
   bool hasOtherArguments() const;
   bool sharesWholeValues() const;
-  bool mayHoldByItself(const Results &inSystem) const;
-  Results byDefinition();
+  Results byDefinition(Lowering &within);
+  Results tryDefinition(const Results &inSystem);
+  bool isFinal(const Results &inSystem) const;
+  bool isBetter(const InterfaceEvidence &general, const Results &inSystem) const;
   Results despite(const LoweringFailure &failure);
 
   Lowered<SystemSurvey> survey();
@@ -71,6 +75,7 @@ private:
   std::string whyForeign(const OpenThread &thread, const Lts &interface) const;
   void dropNeedlessLetters(OpenThread &thread, const Lts *interface) const;
   std::optional<InterfaceEvidence> judge(const OpenThread &thread, const Lts *interface);
+  void discountEscapes(InterfaceEvidence &found, OpenThread thread, const Lts *interface);
   Lowered<Results> bySystem();
 
   const SpawnedThreads &threads;
@@ -83,7 +88,10 @@ private:
   const std::string &definition = threads.first().definition;
   const SystemModel &whole = *threads.system;
   const SystemModel *alone = model.findSystem(definition);
-  bool isGivenByThread = false; ///< There may be several given interfaces, and none for the definition.
+  bool isGivenForSystem = false; ///< A given interface has the name of one thread, or names a compound letter.
+  bool isGivenForeign = false;   ///< It names an action that no other thread does.
+  bool isGivenRefuted = false;   ///< It allows a harmful word without a compound letter.
+  bool isConfined = false;       ///< An integer has got the range that it has in the system.
 };
 
 } // namespace
@@ -111,20 +119,35 @@ bool ThreadInterfaceTask::canStandAlone() const {
   if (threads.isChosen || !alone || !alone->leaves.front().component->needsArguments.empty() ||
       !hasPropertyNames(*alone))
     return false;
-  // By itself, a definition has its actions without the name of a thread.
+  std::vector<const VariableModel *> shared;
+  for (const ComponentModel &component : model.components)
+    append_range(shared, make_pointer_range(component.shared));
+  return !isGivenForSystem && (isGivenForeign || !watchesThreads()) &&
+         whyConditionsAreOpen(*alone, question.observer, shared, model).empty();
+}
+
+/// By itself, a definition has its actions without the name of a thread, so such a property would miss them.
+bool ThreadInterfaceTask::watchesThreads() const {
   const ObserverModel *observer = model.findObserver(question.observer);
   LtsRef process = question.property ? lowering.lts(*question.property) : nullptr;
   std::vector<LabelId> watched = process ? process->alphabet().labels() : std::vector<LabelId>();
   if (observer)
     watched = bindObserver(*observer, *alone, model, lowering.theDiagnostics())->alphabet;
-  for (const SystemLeaf &leaf : whole.leaves)
-    if (leaf.parent && leaf.definition == definition &&
-        any_of(watched, [&](LabelId label) { return startsWith(model.labels->path(label), leaf.prefix); }))
-      return false;
-  std::vector<const VariableModel *> shared;
-  for (const ComponentModel &component : model.components)
-    append_range(shared, make_pointer_range(component.shared));
-  return whyConditionsAreOpen(*alone, question.observer, shared, model).empty();
+  return any_of(whole.leaves, [&](const SystemLeaf &leaf) {
+    return leaf.parent && leaf.definition == definition &&
+           any_of(watched, [&](LabelId label) { return startsWith(model.labels->path(label), leaf.prefix); });
+  });
+}
+
+/// Then the runs of the definition do not include those of the threads.
+bool ThreadInterfaceTask::hasOtherConstants() const {
+  Value open = Value::ofLabel(model.labels->intern(OpenArgument), *model.labels);
+  for (uint32_t leaf : threads.leaves)
+    for (auto [general, passed] :
+         zip(alone->leaves.front().component->arguments, whole.leaves[leaf].component->arguments))
+      if (general != open && general != passed)
+        return true;
+  return false;
 }
 
 bool ThreadInterfaceTask::hasOtherArguments() const {
@@ -143,27 +166,53 @@ bool ThreadInterfaceTask::sharesWholeValues() const {
   });
 }
 
-bool ThreadInterfaceTask::mayHoldByItself(const Results &inSystem) const {
-  bool isFinite = whyInfinite(*alone).empty(), isViolated = hasVerdict(inSystem, Verdict::Violated);
-  // An interface that is right for the definition is not wrong because one system would allow more.
-  auto isSafe = [](const ThreadInterface &one) { return one.evidence.report && one.evidence.report->safe; };
-  if (given)
-    return isViolated && isFinite && !isGivenByThread && all_of(inSystem, isSafe);
-  // The environment of a definition can refuse its actions, and predicates need not follow each value.
-  return isViolated ? !threads.first().component->alphabet.empty()
-                    : !isFinite && hasVerdict(inSystem, Verdict::Unknown);
-}
-
-ThreadInterfaceTask::Results ThreadInterfaceTask::byDefinition() {
+ThreadInterfaceTask::Results ThreadInterfaceTask::byDefinition(Lowering &within) {
   LtsRef interface = given ? given(interfaceNameOf(definition)) : nullptr;
   if (given && !interface)
     return {};
   InterfaceOptions how = options;
-  if (outsideUsesOf(*alone, model).empty() && !whyUnbounded(*alone, lowering).empty())
+  if (outsideUsesOf(*alone, model).empty() && !whyUnbounded(*alone, within).empty())
     how.method = InterfaceOptions::Method::MayMust;
   std::optional<InterfaceEvidence> found =
-      interface ? checkInterface(lowering, question, *interface, how) : findInterface(lowering, question, how);
+      interface ? checkInterface(within, question, *interface, how) : findInterface(within, question, how);
   return found ? Results{{definition, std::move(*found)}} : Results();
+}
+
+/// There is an answer already, so this reports no errors, and gives up on predicates that take long.
+ThreadInterfaceTask::Results ThreadInterfaceTask::tryDefinition(const Results &inSystem) {
+  constexpr double SecondsToImprove = 1, SecondsToDecide = 5;
+  bool holds = !hasVerdict(inSystem, Verdict::Violated) && !hasVerdict(inSystem, Verdict::Unknown);
+  Budget limits;
+  limits.inherit(budget);
+  if (isConfined || (given && !whyInfinite(*alone).empty()))
+    limits.limitTo(holds ? SecondsToImprove : SecondsToDecide);
+  DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
+  Lowering quiet(model, unheard, limits, lowering.language());
+  return byDefinition(quiet);
+}
+
+/// Whether the definition by itself has nothing to add. Its environment can refuse its actions and takes a compound
+/// step as a row of accesses, and its predicates need no range.
+bool ThreadInterfaceTask::isFinal(const Results &inSystem) const {
+  bool isViolated = hasVerdict(inSystem, Verdict::Violated), isUnknown = hasVerdict(inSystem, Verdict::Unknown);
+  if (given)
+    return isGivenRefuted || (!isViolated && !isUnknown);
+  if (isViolated)
+    return threads.first().component->alphabet.empty();
+  return !isConfined && (!isUnknown || whyInfinite(*alone).empty());
+}
+
+/// What is safe for the definition is safe for its threads, and is not wrong because one system would allow more.
+bool ThreadInterfaceTask::isBetter(const InterfaceEvidence &general, const Results &inSystem) const {
+  if (general.verdict == Verdict::Unknown || !general.report || !general.report->safe)
+    return false;
+  if (any_of(inSystem, [](const ThreadInterface &one) { return !one.evidence.report || !one.evidence.report->safe; }))
+    return !hasOtherConstants();
+  if (given)
+    return general.verdict == Verdict::Holds;
+  // An interface with conditions on values could not be given back.
+  return !hasOtherConstants() && general.report->automaton &&
+         general.report->automaton->alphabet == general.report->alphabet;
 }
 
 /// What is left if the threads cannot be taken from their system.
@@ -171,9 +220,9 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::despite(const LoweringFailure 
   Results unknown{{threads.leaves.size() == 1 ? threads.first().name : definition, {}}};
   unknown.front().evidence.reason = failure.reason;
   unknown.front().evidence.technique = given ? GivenMethod : ConstructMethod;
-  if (!failure.hasTooManyStates() || !canStandAlone() || isGivenByThread)
+  if (!failure.hasTooManyStates() || !canStandAlone() || (isGivenForeign && hasOtherConstants()))
     return unknown;
-  Results results = byDefinition();
+  Results results = byDefinition(lowering);
   // The run to ERROR may need an argument that is never passed.
   if (!given && hasOtherArguments() && hasVerdict(results, Verdict::Violated))
     return unknown;
@@ -246,12 +295,17 @@ Lowered<std::vector<OpenThread>> ThreadInterfaceTask::openThreads() {
     return notInSystem("no run of " + whole.name + " starts " + threads.first().name + " before it ends or fails");
   for (const std::string &prefix : options.alphabet) {
     auto hasPrefix = [&](LabelId label) { return startsWith(model.labels->path(label), readPath(prefix)); };
-    if (none_of(all, [&](const OpenThread &thread) { return any_of(thread.visible, hasPrefix); }))
+    auto hasLetter = [&](const OpenThread &thread) {
+      return any_of(thread.visible, hasPrefix) ||
+             any_of(thread.compounds, [&](const auto &letter) { return any_of(letter.second, hasPrefix); });
+    };
+    if (none_of(all, hasLetter))
       return notInSystem("no step of the other threads that concerns " + definition + " begins with '" + prefix + "'");
   }
   if (all.size() > 1 && all_of(all, std::bind_front(haveSameStates, std::cref(all.front())))) {
     all.front().name = definition;
     all.front().failsInSystem = any_of(all, std::mem_fn(&OpenThread::failsInSystem));
+    all.front().omitsAccesses = any_of(all, std::mem_fn(&OpenThread::omitsAccesses));
     all.resize(1);
   }
   return all;
@@ -283,6 +337,14 @@ void ThreadInterfaceTask::dropNeedlessLetters(OpenThread &thread, const Lts *int
     thread = std::move(smaller);
 }
 
+static void withdraw(InterfaceEvidence &found, std::string reason) {
+  found.verdict = Verdict::Unknown;
+  found.reason = std::move(reason);
+  found.report.reset();
+  found.counterexample.reset();
+  found.certified.reset();
+}
+
 /// An interface can have exponentially many states, so the limit on states also limits the work for it.
 std::optional<InterfaceEvidence> ThreadInterfaceTask::judge(const OpenThread &thread, const Lts *interface) {
   constexpr Work WorkPerState = 4000;
@@ -299,6 +361,10 @@ std::optional<InterfaceEvidence> ThreadInterfaceTask::judge(const OpenThread &th
                     optionAdvice("; --alphabet can leave steps out, and --max-states raises the limit");
   if (!found->report || found->report->outcome == InterfaceReport::Outcome::None)
     return found;
+  if (found->report->outcome == InterfaceReport::Outcome::All && thread.failsInSystem && !thread.omitsAccesses) {
+    withdraw(*found, thread.name + " fails in " + whole.name + " in a way that no interface describes");
+    return found;
+  }
   if (found->report->outcome == InterfaceReport::Outcome::All && found->verdict == Verdict::Holds)
     found->reason = "whatever the order of the other threads' steps";
   found->notes.push_back("it covers only the steps and values that occur in " + whole.name +
@@ -306,6 +372,19 @@ std::optional<InterfaceEvidence> ThreadInterfaceTask::judge(const OpenThread &th
   if (thread.failsInSystem && found->report->safe)
     found->notes.push_back(whole.name + " does not keep to it");
   return found;
+}
+
+/// To leave the range of a confined integer is no fault, so only a run to a real ERROR refutes safety.
+void ThreadInterfaceTask::discountEscapes(InterfaceEvidence &found, OpenThread thread, const Lts *interface) {
+  if (!thread.withoutEscapes || !found.report || found.report->safe || (!interface && thread.ownFailure))
+    return;
+  thread.lts = thread.withoutEscapes;
+  std::optional<InterfaceEvidence> real = interface ? judge(thread, interface) : std::nullopt;
+  if (!real || !real->report || !real->report->allowed)
+    return withdraw(found,
+                    "an integer can leave the range that it has in " + whole.name + ", and is not followed further");
+  found.report->allowed = std::move(real->report->allowed);
+  found.counterexample = std::move(real->counterexample);
 }
 
 Lowered<ThreadInterfaceTask::Results> ThreadInterfaceTask::bySystem() {
@@ -318,14 +397,26 @@ Lowered<ThreadInterfaceTask::Results> ThreadInterfaceTask::bySystem() {
     LtsRef interface = given ? given(name) : nullptr;
     if (given && !interface)
       return std::nullopt;
-    isGivenByThread |= interface && thread.name != definition && interface->name() == name;
-    if (std::string why = interface ? whyForeign(thread, *interface) : ""; !why.empty())
-      return notInSystem(why);
+    auto hasCompound = [&](auto isMeant) {
+      return any_of(thread.compounds, [&](const auto &letter) { return isMeant(model.labels->text(letter.first)); });
+    };
+    if (interface) {
+      isGivenForSystem |= (thread.name != definition && interface->name() == name) ||
+                          hasCompound([&](StringRef letter) { return interface->alphabet().find(letter).has_value(); });
+      std::string why = whyForeign(thread, *interface);
+      isGivenForeign = !why.empty();
+      if (isGivenForeign)
+        return notInSystem(why);
+    }
     if (options.alphabet.empty())
       dropNeedlessLetters(thread, interface.get());
     std::optional<InterfaceEvidence> found = judge(thread, interface.get());
     if (!found)
       return std::nullopt;
+    discountEscapes(*found, thread, interface.get());
+    isConfined |= thread.withoutEscapes != nullptr;
+    if (found->report && found->report->allowed)
+      isGivenRefuted |= !hasCompound([&](StringRef letter) { return is_contained(*found->report->allowed, letter); });
     results.push_back({thread.name, std::move(*found)});
   }
   return results;
@@ -334,16 +425,16 @@ Lowered<ThreadInterfaceTask::Results> ThreadInterfaceTask::bySystem() {
 ThreadInterfaceTask::Results ThreadInterfaceTask::run() {
   bool standsAlone = canStandAlone();
   if (standsAlone && whyInfinite(*alone).empty() && !hasOtherArguments() && !sharesWholeValues())
-    return byDefinition();
+    return byDefinition(lowering);
   if (standsAlone && options.method == InterfaceOptions::Method::MayMust)
-    if (Results general = byDefinition(); !hasOtherArguments() || !hasVerdict(general, Verdict::Violated))
+    if (Results general = byDefinition(lowering); !hasOtherArguments() || !hasVerdict(general, Verdict::Violated))
       return general;
 
   Lowered<Results> results = bySystem();
   if (!results)
     return results.failure().isLimit() ? despite(results.failure()) : Results();
-  if (standsAlone && mayHoldByItself(*results))
-    if (Results general = byDefinition(); hasVerdict(general, Verdict::Holds))
+  if (canStandAlone() && !isFinal(*results))
+    if (Results general = tryDefinition(*results); !general.empty() && isBetter(general.front().evidence, *results))
       return general;
   return std::move(*results);
 }
