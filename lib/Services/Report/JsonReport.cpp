@@ -292,11 +292,10 @@ static void writeInterface(json::OStream &json, const InterfaceReport &report) {
       writeTexts(json, "wrongly_allowed", *report.allowed);
     if (report.forbidden)
       writeTexts(json, "wrongly_forbidden", *report.forbidden);
-    if (!report.predicates.empty())
-      writeObjects(json, "predicates", report.predicates, [&](const InterfaceReport::Predicate &predicate) {
-        json.attribute("place", utf8(predicate.place));
-        json.attribute("condition", utf8(predicate.condition));
-      });
+    writeObjects(json, "predicates", report.predicates, [&](const InterfaceReport::Predicate &predicate) {
+      json.attribute("place", utf8(predicate.place));
+      json.attribute("condition", utf8(predicate.condition));
+    });
     if (report.bestSafe)
       json.attributeObject("best_safe", [&] { writeAutomaton(json, *report.bestSafe); });
     if (report.bestPermissive)
@@ -476,10 +475,10 @@ static void writeResult(json::OStream &json, const Answer &result, StringRef fil
       writeAssumptions(json, result.assumptions);
     if (result.iterations)
       json.attribute("iterations", static_cast<int64_t>(*result.iterations));
-    if (result.membershipQueries)
-      json.attribute("membership_queries", static_cast<int64_t>(*result.membershipQueries));
-    if (result.equivalenceQueries)
-      json.attribute("equivalence_queries", static_cast<int64_t>(*result.equivalenceQueries));
+    if (result.membershipQueries || result.kind == CheckKind::Interface)
+      json.attribute("membership_queries", static_cast<int64_t>(result.membershipQueries.value_or(0)));
+    if (result.equivalenceQueries || result.kind == CheckKind::Interface)
+      json.attribute("equivalence_queries", static_cast<int64_t>(result.equivalenceQueries.value_or(0)));
     if (result.satVariables)
       json.attribute("sat_variables", static_cast<int64_t>(*result.satVariables));
     if (result.satClauses)
