@@ -101,7 +101,9 @@ void AtomCollector::addCode(const ComponentModel &component) {
     if (s.kind != ir::Stmt::Kind::Assign || s.target->type == DataType::boolean())
       return;
     const ir::Expr &value = *s.value();
-    bool isSimple = value.constant || is_contained({ir::Op::Variable, ir::Op::Element, ir::Op::Member}, value.op);
+    bool isSimple =
+        value.constant ||
+        is_contained({ir::Op::Variable, ir::Op::Element, ir::Op::Member, ir::Op::Add, ir::Op::Subtract}, value.op);
     if (isSimple && s.target->range.isValid() && value.range.isValid())
       add(sourceText(s.target->range) + " == " + sourceText(value.range));
   };
@@ -151,11 +153,11 @@ void AtomCollector::addNumber(const Part &part) {
       for (const char *relation : {" == ", " <= ", " >= "})
         add(other.text + relation + part.text);
   numbers.push_back(part);
-  if (!columnOf(part).isShared)
-    return;
   if (isQuantity(part.column, system.programs))
     for (const char *change : {"{0} >= old({0})", "{0} <= old({0})", "{0} == old({0}) + 1", "{0} == old({0}) - 1"})
       add(formatv(change, part.text));
+  if (!columnOf(part).isShared)
+    return;
   std::set<int64_t> values = system.valuesOf(part.column);
   int64_t least = *values.begin(), stride = 0;
   add(formatv("{0} >= {1}", part.text, least));

@@ -148,14 +148,16 @@ void ThreadDrafter::tryDefinitions(ArrayRef<StringRef> definitions, const Progra
   for (auto [number, leaf] : enumerate(system.leaves))
     if (is_contained(definitions, leaf.definition))
       threads.push_back(number);
-  for (unsigned size = 1; size <= std::min<size_t>(LargestView, threads.size()) && !isOver(); ++size) {
+  size_t largest = std::min<size_t>(LargestView, threads.size());
+  for (unsigned size = 1; size <= largest && !isOver(); ++size) {
     Budget share;
     share.inherit(budget);
     share.limitWork(WorkOfViews);
     ViewedSystem viewed{system, programs, closeViews(programs, threads, size, share)};
     if (viewed.graph.outcome == ViewGraph::Outcome::TooManyValues)
       obstacle = "a variable or a message has too many values to be tried; give it a range";
-    wasCutShort |= viewed.graph.outcome == ViewGraph::Outcome::OutOfBudget;
+    // Small views often count without end, although the system does not.
+    wasCutShort |= size == largest && viewed.graph.outcome == ViewGraph::Outcome::OutOfBudget;
     if (viewed.graph.outcome != ViewGraph::Outcome::Closed || viewed.graph.views.empty())
       continue;
     hasViews = true;
@@ -196,8 +198,8 @@ std::string ThreadDrafter::whyNone() const {
     return "those that were found are longer than the model";
   if (!obstacle.empty())
     return obstacle;
-  if (wasCutShort)
-    return "none were found within the few seconds that the search takes; smaller constants may help";
+  if (wasCutShort || budget.exceeded() != Budget::Limit::None)
+    return "none were found within the fixed work of the search; fewer threads or smaller numbers may help";
   if (!hasViews)
     return "a proof has to relate more than " + std::to_string(LargestView) + " threads at a time";
   return "the short clauses that were tried do not prove it; it may need longer ones, or a variable in a thread's "

@@ -12,7 +12,7 @@
 namespace tenon {
 
 /// Included files come first. But one that has only contracts and their properties is about the model that includes it,
-/// so this moves it to the end if it names a constant of a later file.
+/// so this moves it to the end if it names a constant, an enumerator or a tag of a later file.
 void deferContractFiles(std::vector<const ast::Definition *> &definitions, const llvm::SourceMgr &sources);
 
 } // namespace tenon

@@ -63,6 +63,18 @@ static std::optional<ContractDraft> readBack(StringRef contracts, Workspace &wor
   return draft;
 }
 
+/// By itself, the contract of a thread is checked in the file's first system that spawns it, and may be vacuous.
+static void noteFailingContracts(ContractDraft &draft, Workspace &workspace) {
+  Workspace both(workspace.options(), workspace.lowering().theBudget());
+  if (!readBeside(both, workspace, draft.source))
+    return;
+  for (const Goal &goal : both.model().goals)
+    for (const Answer &result : goal.contract ? both.ask(both.question(goal)) : std::vector<Answer>())
+      if (!result.asWanted())
+        draft.notes.push_back("the contract of " + result.system +
+                              " carries this proof, but as a goal by itself it is " + result.word().str());
+}
+
 Expected<ContractDraft> provedDraft(Workspace &workspace, ArrayRef<Question> questions, const Answer &answer) {
   const Question &first = questions.front();
   if (!all_equal(map_range(questions, std::mem_fn(&Question::system))))
@@ -94,6 +106,7 @@ Expected<ContractDraft> provedDraft(Workspace &workspace, ArrayRef<Question> que
   };
   if (Error error = draftThreadContracts(questions, workspace.lowering(), read, proves).takeError())
     return error;
+  noteFailingContracts(draft, workspace);
   return draft;
 }
 

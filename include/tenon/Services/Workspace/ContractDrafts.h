@@ -8,8 +8,9 @@
 namespace tenon {
 
 struct ContractDraft {
-  std::string source;         ///< A formatted file that the model can include.
-  std::vector<Answer> proofs; ///< What `using contracts` says then, to each question.
+  std::string source;             ///< A formatted file that the model can include.
+  std::vector<Answer> proofs;     ///< What `using contracts` says then, to each question.
+  std::vector<std::string> notes; ///< They name each contract that fails as a goal by itself.
 };
 
 /// Drafts contracts for questions of which the first has this answer, reads them back beside the model, and proves all
