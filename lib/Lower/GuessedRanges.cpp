@@ -5,10 +5,13 @@
 #include "CounterRanges.h"
 
 #include "tenon/Core/CompiledSteps/GrowingValues.h"
+#include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Lower/InferredRanges.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/UnboundedData.h"
 #include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/SetOperations.h"
 
 #include <map>
 
@@ -26,44 +29,84 @@ static TermBounds boundsOfRange(SmallDomain range) {
 
 /// A thread's copy of a shared variable gets all values of that. Otherwise a proof would have to show which of them the
 /// thread can read.
-static void widenCopies(DenseMap<VariableId, SmallDomain> &ranges, const ProgramSystem &whole) {
+static void widenCopies(std::map<VariableId, std::set<int64_t>> &values, const ProgramSystem &whole) {
   for (const Program &part : whole.components)
     for (const ProgramTransition &step : part.transitions)
       for (const ProgramAction::Store &store : step.action.stores) {
         Term source = store.value->op() == TermOp::Select ? store.value->operand(0) : store.value;
-        if (source->op() == TermOp::Variable && ranges.contains(source->variable()) &&
-            ranges.contains(store.variable) && whole.variables[source->variable()].isShared &&
+        if (source->op() == TermOp::Variable && values.contains(source->variable()) &&
+            values.contains(store.variable) && whole.variables[source->variable()].isShared &&
             !whole.variables[store.variable].isShared)
-          ranges[store.variable] = hullOf(ranges[store.variable], ranges[source->variable()]);
+          set_union(values[store.variable], values[source->variable()]);
       }
 }
 
-Expected<GuessedRanges> guessRanges(const SystemModel &system, Lowering &lowering) {
+/// Takes the initializers from the integers that are written before anybody reads them, since these would widen their
+/// ranges for nothing. It fails if another integer has none.
+static Error dropUnseenStarts(ProgramSystem &whole, ArrayRef<VariableId> watched) {
+  for (auto [number, part] : enumerate(whole.components)) {
+    std::vector<BitVector> live = liveVariables(whole, number);
+    for (auto [id, variable] : enumerate(whole.variables)) {
+      if (variable.component != number || smallDomainOf(variable))
+        continue;
+      bool isSeen = is_contained(watched, id) || (part.initial != ErrorLocation && live[part.initial][id]);
+      if (isSeen && !variable.initial)
+        return problem("'" + variable.name + "' starts with any of too many values; give it an initializer or a range");
+      if (!isSeen && !variable.isShared && variable.sort.kind != SortKind::Array)
+        variable.initial = nullptr;
+    }
+  }
+  return Error::success();
+}
+
+/// There is none if the range would be too wide.
+static std::optional<GuessedRange> rangeAround(std::set<int64_t> values, const ProgramVariable &variable,
+                                               const Program &owner) {
+  constexpr size_t Sparseness = 4, MostTests = 256;
+  // The search has no room for the unused places of a long list, but a part has.
+  if (variable.initial)
+    for (DataValue first = evaluate(variable.initial, [](VariableId) { return DataValue(); });
+         const Rational &element : first.elements) {
+      std::optional<SmallDomain> single = smallDomainWithin({element, element});
+      if (!single)
+        return std::nullopt;
+      values.insert(single->low);
+    }
+  GuessedRange guess{values.empty() ? SmallDomain() : SmallDomain{*values.begin(), *values.rbegin()}};
+  if (!smallDomainWithin(boundsOfRange(guess.range)))
+    return std::nullopt;
+  if ((owner.isShared || owner.isBuffer) && variable.initial && Sparseness * values.size() < guess.range.size() &&
+      values.size() * std::max<uint64_t>(variable.sort.length, 1) <= MostTests)
+    guess.sparse.assign(values.begin(), values.end());
+  return guess;
+}
+
+Expected<GuessedRanges> guessRanges(const SystemModel &system, const BoundObserver *goal, Lowering &lowering) {
   if (std::string why = whyUnbounded(system, lowering); !why.empty())
     return problem(why);
   Lowered<ProgramSystem> whole = lowerSystem(system, lowering, {.keepsChoices = true});
   if (!whole)
     return problem(whole.failure().reason);
-  DenseMap<VariableId, SmallDomain> seen = sampleRanges(*whole, lowering.theBudget());
+  std::vector<VariableId> watched;
+  if (goal)
+    for (Monitor monitor = lowerMonitor(*goal, system, *whole);
+         const ProgramTransition &test : monitor.program.transitions)
+      append_range(watched, test.action.variablesRead());
+  if (Error arbitrary = dropUnseenStarts(*whole, watched))
+    return arbitrary;
+  std::map<VariableId, std::set<int64_t>> seen = sampleValues(*whole, lowering.theBudget());
   widenCopies(seen, *whole);
 
   GuessedRanges ranges;
-  for (auto [id, variable] : enumerate(whole->variables)) {
-    if (smallDomainOf(variable))
-      continue;
-    // The search has no room for the unused places of a long list, but a part has.
-    SmallDomain range = seen.lookup(id);
-    DataValue first =
-        variable.initial ? evaluate(variable.initial, [](VariableId) { return DataValue(); }) : leastValue(variable);
-    for (const Rational &element : first.elements) {
-      std::optional<SmallDomain> single = smallDomainWithin({element, element});
-      if (!single)
-        return problem(needsRange(variable));
-      range = hullOf(range, *single);
-    }
-    if (!smallDomainWithin(boundsOfRange(range)))
+  for (const auto &[id, values] : seen) {
+    const ProgramVariable &variable = whole->variables[id];
+    bool isInteger =
+        (variable.sort.kind == SortKind::Array ? variable.sort.element : variable.sort.kind) == SortKind::Int;
+    std::optional<GuessedRange> guess =
+        isInteger ? rangeAround(values, variable, whole->components[variable.component]) : std::nullopt;
+    if (!guess)
       return problem(needsRange(variable));
-    ranges[variable.name] = range;
+    ranges[variable.name] = std::move(*guess);
   }
   return ranges;
 }
@@ -124,12 +167,50 @@ static void narrowMessagesOf(ActionKind senders, ProgramSystem &parts) {
     }
 }
 
+/// Whether each element of a variable is one of these numbers.
+static Term isAmong(Term variable, ArrayRef<int64_t> numbers, TermContext &terms) {
+  bool isArray = variable->sort().kind == SortKind::Array;
+  std::vector<Term> elements;
+  for (int64_t i = 0; i < static_cast<int64_t>(isArray ? variable->sort().length : 1); ++i) {
+    std::vector<Term> matches;
+    for (int64_t number : numbers)
+      matches.push_back(
+          terms.equal(isArray ? terms.select(variable, terms.integer(i)) : variable, terms.integer(number)));
+    elements.push_back(terms.orOf(matches));
+  }
+  return terms.andOf(elements);
+}
+
+/// Where the condition is false, the only step of the part leads to ERROR.
+static void failUnless(Term condition, Program &part, TermContext &terms) {
+  for (ProgramTransition &step : part.transitions)
+    step.action.guard = step.action.guard ? terms.andOf({condition, step.action.guard}) : condition;
+  for (Location at = 0; at < part.locations.size(); ++at)
+    part.transitions.push_back({at, ProgramAction::constraint(terms.notOf(condition)), ErrorLocation, {}, {}});
+  std::ranges::stable_sort(part.transitions, {}, &ProgramTransition::from);
+}
+
 void imposeRanges(ProgramSystem &parts, const GuessedRanges &ranges) {
-  for (Program &part : parts.components)
-    for (ProgramVariable &variable : part.variables)
-      if (auto found = ranges.find(variable.isShared ? variable.name : part.name + "." + variable.name);
-          found != ranges.end() && !smallDomainOf(variable))
-        narrowBounds(variable.low, variable.high, found->second);
+  TermContext &terms = *parts.terms;
+  for (Program &part : parts.components) {
+    std::vector<Term> tests;
+    for (auto [id, variable] : enumerate(part.variables)) {
+      auto found = ranges.find(variable.isShared ? variable.name : part.name + "." + variable.name);
+      if (found == ranges.end())
+        continue;
+      const auto &[range, sparse] = found->second;
+      if (!sparse.empty() && (part.isShared || !variable.isShared))
+        tests.push_back(isAmong(terms.variable(static_cast<VariableId>(id), variable.sort), sparse, terms));
+      if (smallDomainOf(variable))
+        continue;
+      narrowBounds(variable.low, variable.high, range);
+      // A range lacks the initial value only if nobody sees that.
+      if (variable.initial && isConstant(variable.initial) && !range.contains(variable.initial->constant()))
+        variable.initial = nullptr;
+    }
+    if (!tests.empty())
+      failUnless(terms.andOf(tests), part, terms);
+  }
   // The result of an operation depends on its arguments.
   narrowMessagesOf(ActionKind::Write, parts);
   narrowMessagesOf(ActionKind::Read, parts);

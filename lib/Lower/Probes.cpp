@@ -24,9 +24,9 @@ class ProbeBuilder {
 public:
   /// The programs still have their own variables.
   ProbeBuilder(ProgramSystem &programs, const BoundObserver &observer, const SystemModel &system,
-               RuleMeanings &meanings)
-      : programs(programs), system(system), meanings(meanings), terms(*programs.terms), joined(programs),
-        property(programs.labels) {
+               const GuessedRanges &imposed, RuleMeanings &meanings)
+      : programs(programs), system(system), imposed(imposed), meanings(meanings), terms(*programs.terms),
+        joined(programs), property(programs.labels) {
     gatherVariables(joined);
     std::vector<Term> ways;
     for (const ProgramTransition &transition : lowerMonitor(observer, system, joined).program.transitions) {
@@ -45,7 +45,10 @@ public:
     MapVector<uint32_t, std::vector<StepInput>> shown;
     for (VariableId id : variablesOf(condition)) {
       const ProgramVariable &variable = joined.variables[id];
-      shown[variable.component].push_back({terms.variable(id, variable.sort), variable.low, variable.high});
+      StepInput input{terms.variable(id, variable.sort), variable.low, variable.high};
+      if (auto count = static_cast<int64_t>(sparseValuesOf(input).size()); count > 0)
+        input = {input.name, Rational(), Rational(DynamicAPInt(count - 1))};
+      shown[variable.component].push_back(std::move(input));
     }
     for (const auto &[component, variables] : shown) {
       if (countValues(variables) > MaxValues)
@@ -66,6 +69,12 @@ private:
   static constexpr size_t MaxExamples = 3;
   static constexpr StateId Done = 1;
 
+  /// A variable with such values is counted by their positions. With any other, its part fails.
+  ArrayRef<int64_t> sparseValuesOf(const StepInput &shown) const {
+    auto found = imposed.find(joined.variables[shown.name->variable()].name);
+    return found == imposed.end() ? ArrayRef<int64_t>() : ArrayRef(found->second.sparse);
+  }
+
   std::string textOfValues(ArrayRef<StepInput> variables, ArrayRef<DataValue> values) const {
     std::vector<std::string> texts;
     for (auto [shown, value] : zip(variables, values)) {
@@ -82,7 +91,11 @@ private:
     MapVector<Term, StateId> before = std::exchange(level, {});
     std::map<std::vector<StateId>, std::vector<Term>> classes; // By where they take the states of the level before.
     std::map<std::vector<StateId>, std::string> examples;
-    forEachValue(variables, [&](ArrayRef<DataValue> values) {
+    forEachValue(variables, [&](std::vector<DataValue> values) {
+      for (auto [variable, value] : zip(variables, values))
+        if (ArrayRef<int64_t> numbers = sparseValuesOf(variable); !numbers.empty())
+          for (Rational &element : value.elements)
+            element = Rational(DynamicAPInt(numbers[static_cast<size_t>(static_cast<int64_t>(element.numerator))]));
       DenseMap<VariableId, Term> constants;
       std::vector<Term> tests;
       for (auto [variable, value] : zip(variables, values)) {
@@ -139,6 +152,7 @@ private:
 
   ProgramSystem &programs;
   const SystemModel &system;
+  const GuessedRanges &imposed;
   RuleMeanings &meanings;
   TermContext &terms;
   ProgramSystem joined;
@@ -152,8 +166,8 @@ private:
 } // namespace
 
 Expected<LtsRef> addProbes(ProgramSystem &parts, const BoundObserver &observer, const SystemModel &system,
-                           Lowering &lowering) {
-  return ProbeBuilder(parts, observer, system, ruleMeaningsOf(system.name, lowering)).run(observer.name);
+                           const GuessedRanges &imposed, Lowering &lowering) {
+  return ProbeBuilder(parts, observer, system, imposed, ruleMeaningsOf(system.name, lowering)).run(observer.name);
 }
 
 } // namespace tenon

@@ -274,6 +274,11 @@ Error SharedConnector::payForCopies(const ProgramAction &action, uint64_t count)
 void SharedConnector::addStep(uint32_t user, uint32_t provider, ProgramTransition step, LabelId rule,
                               AccessSides sides) {
   sides.caller.label = sides.provider.label = rule;
+  // A memory that is about to fail, because a guess about its values was wrong, needs no further states.
+  if (ArrayRef<ProgramTransition> own = programs.components[provider].transitions;
+      !own.empty() && own.front().to == ErrorLocation)
+    sides.provider.guard = terms.andOf(
+        {terms.notOf(own.front().action.guard), sides.provider.guard ? sides.provider.guard : terms.boolean(true)});
   for (uint32_t number : {user, provider})
     (sides.caller.communicates() ? programs.components[number].channels : programs.components[number].events)
         .push_back(rule);

@@ -2,6 +2,7 @@
 
 #include "GivenAssumptions.h"
 #include "GivenComponent.h"
+#include "IgnoredOptions.h"
 #include "VerifyQuestions.h"
 
 #include "tenon/Engines/AssumeGuarantee/RuleGoals.h"
@@ -36,6 +37,7 @@ private:
     bool hasOwnProof() const { return !stronger && !question.goal; }
   };
 
+  bool endsInError(const Item &item) const;
   ExitCode answer(Item &item);
   Expected<std::string> draftContracts();
   Expected<std::string> assumptionSource() const;
@@ -59,7 +61,8 @@ Verification::Verification(Session &session, Workspace &workspace, VerifyQuestio
   for (Item &item : items)
     for (const Item &other : items)
       if (item.hasOwnProof() && item.question.aim == Goal::Kind::ErrorFree && other.hasOwnProof() &&
-          other.question.system == item.question.system && isInvariant(other.question.property, model))
+          other.question.system == item.question.system && isInvariant(other.question.property, model) &&
+          model.hasData(item.question.system) && !model.findSystem(item.question.system)->hasBound())
         item.stronger = &other;
   hasSeveralProofs = count_if(items, std::mem_fn(&Item::hasOwnProof)) > 1;
 }
@@ -83,14 +86,27 @@ static Answer errorFreeBy(const Answer &proof) {
   return answer;
 }
 
+/// Whether the proof of an invariant has only met ERROR, for which the file has a goal of its own.
+bool Verification::endsInError(const Item &item) const {
+  auto asksForError = [&](const Item &other) {
+    return other.question.aim == Goal::Kind::ErrorFree && other.question.system == item.question.system;
+  };
+  if (!item.hasOwnProof() || !isInvariant(item.question.property, model) || none_of(items, asksForError))
+    return false;
+  const std::optional<Run> &run = item.answers.front().counterexample;
+  return run && !run->condition;
+}
+
 /// Anything but success has been reported.
 ExitCode Verification::answer(Item &item) {
   if (const Item *other = item.stronger; other && other->answers.front().verdict == Verdict::Holds) {
     item.answers = {errorFreeBy(other->answers.front())};
     return ExitCode::Success;
   }
-  // Behind a violation, a number often grows without end. The search for ERROR would then hold the report back.
-  if (item.stronger && item.stronger->answers.front().verdict == Verdict::Violated) {
+  // Behind a false invariant, a number often grows without end. The search for ERROR would then hold the report back.
+  if (const Item *other = item.stronger;
+      other && !endsInError(*other) &&
+      (other->answers.front().verdict == Verdict::Violated || !options.assumptionFile.empty())) {
     ++skipped;
     return ExitCode::Success;
   }
@@ -112,6 +128,9 @@ ExitCode Verification::answer(Item &item) {
   }
   if (question.method.engine || resolveSplit(question, workspace.lowering(), options.engines.rules))
     item.answers = workspace.ask(question);
+  if (!question.method.engine && question.sides.empty() && &item == &items.back() &&
+      !workspace.diagnostics().hasErrors())
+    remarkIfGiven(session, {"split"}, "the default method does not divide this goal; name a rule with --method");
   // The first part of `check S expect violated;` answers for all.
   if (!workspace.diagnostics().hasErrors() && (!item.answers.empty() || question.goal))
     return ExitCode::Success;
@@ -144,12 +163,17 @@ Expected<std::string> Verification::draftContracts() {
       *result = std::move(proof);
       result->notes.emplace_back("the proof needs the contracts that were drafted");
     }
+  append_range(results.front()->notes, draft->notes);
   return std::move(draft->source);
 }
 
 Expected<std::string> Verification::assumptionSource() const {
   std::string source;
-  for (const Item &item : make_filter_range(items, std::mem_fn(&Item::hasOwnProof)))
+  for (const Item &item : make_filter_range(items, std::mem_fn(&Item::hasOwnProof))) {
+    if (const Answer &proof = item.answers.front();
+        options.uses(Rule::NWay) && proof.verdict == Verdict::Holds && proof.assumptions.empty())
+      source += "// " + item.question.system + " needs nothing of its parts.\nproperty " +
+                (hasSeveralProofs ? assumptionPrefixOf(item.question) : "") + AssumptionName.str() + "1 = STOP.\n";
     for (const AssumptionReport &assumption : item.answers.front().assumptions) {
       if (assumption.automaton.source.empty())
         return problem("the assumption about " + assumption.about + " has an action that FSP cannot spell");
@@ -159,6 +183,7 @@ Expected<std::string> Verification::assumptionSource() const {
       source += (source.empty() ? "// What " : "\n// What ") + item.question.system + " needs of " + assumption.about +
                 ".\n" + assumption.automaton.source;
     }
+  }
   return source;
 }
 
@@ -180,7 +205,10 @@ ExitCode Verification::run() {
   for (Item &item : items) {
     if (ExitCode code = item.stronger ? answer(item) : ExitCode::Success; code != ExitCode::Success)
       return code;
-    append_range(report.results, item.answers);
+    if (endsInError(item) && exitCodeOf(report.results) == exitCodeOf(item.answers))
+      ++skipped;
+    else
+      append_range(report.results, item.answers);
   }
   if (session.printDiagnostics(workspace) || report.results.empty())
     return ExitCode::BadInput;

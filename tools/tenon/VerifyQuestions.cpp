@@ -47,6 +47,9 @@ static Question namedQuestion(const Workspace &workspace, StringRef system, Stri
 }
 
 static bool hasProofByParts(const Goal &goal, const Model &model, const Options &options) {
+  const SystemModel *data = model.findSystem(systemOf(goal));
+  if (model.findProcess(systemOf(goal)) || (data && data->leaves.size() < 2))
+    return false;
   if (goal.kind != Goal::Kind::Satisfies && goal.kind != Goal::Kind::Repair)
     return goal.kind == Goal::Kind::ErrorFree;
   StringRef property = goal.property.text;
@@ -69,7 +72,8 @@ static void addGoal(VerifyQuestions &questions, const Goal &goal, const Workspac
   if (question.expectation != Expectation::Violated)
     question = namedQuestion(workspace, question.system, question.property.empty() ? "errorfree" : question.property);
   auto isSame = [&](const Question &other) {
-    return other.system == question.system && other.property == question.property;
+    return other.system == question.system && other.property == question.property &&
+           other.expectation == question.expectation;
   };
   if (none_of(questions.asked, isSame))
     questions.asked.push_back(std::move(question));
@@ -103,7 +107,7 @@ Expected<VerifyQuestions> questionsToVerify(const Workspace &workspace, const Op
     return questions;
 
   if (questions.skipped > 0)
-    return problem("no goal of the file is about ERROR, a property or an invariant, as a proof by parts has to be; "
+    return problem("no goal of the file is about ERROR, a property or an invariant of a system with several parts; "
                    "name one with --system and --property");
   if (!options.system.empty())
     return problem("no goal of the file is about '" + options.system + "'; name a property with --property");

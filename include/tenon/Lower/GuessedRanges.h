@@ -14,15 +14,21 @@
 
 namespace tenon {
 
-/// The ranges by the qualified names of the variables.
-using GuessedRanges = llvm::StringMap<SmallDomain>;
+struct GuessedRange {
+  SmallDomain range;
+  /// Unless it is empty, a shared variable or a buffer has only these numbers of its range, as a balance has.
+  std::vector<int64_t> sparse = {};
+};
+/// By the qualified names of the variables.
+using GuessedRanges = llvm::StringMap<GuessedRange>;
 
 /// Whether the system has integers for which InferredRanges.h finds no range, and no other obstacle to its division.
 bool needsGuessedRanges(const SystemModel &system, Lowering &lowering);
 
 /// Takes the ranges from a search of about a million states at most. It fails with a clause about a variable that has
-/// too many values.
-llvm::Expected<GuessedRanges> guessRanges(const SystemModel &system, Lowering &lowering);
+/// too many values. No proof could confirm a guess about the start, so it also fails if a step or the `goal`, which may
+/// be null, can see an arbitrary initial value.
+llvm::Expected<GuessedRanges> guessRanges(const SystemModel &system, const BoundObserver *goal, Lowering &lowering);
 
 /// Gives the ranges to parts that still have their own variables, for Lowering::extendedNetwork(). Each part then
 /// expects only the messages that its partners can make of such values. The time is linear in the parts.

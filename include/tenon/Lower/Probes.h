@@ -11,7 +11,7 @@
 #ifndef TENON_LOWER_PROBES_H
 #define TENON_LOWER_PROBES_H
 
-#include "tenon/Lower/Lower.h"
+#include "tenon/Lower/GuessedRanges.h"
 
 namespace tenon {
 
@@ -19,7 +19,7 @@ namespace tenon {
 /// where a constraint of the observer, which is an invariant or a target, can be taken. It fails with a clause if the
 /// variables that one component shows have more than 4096 values together.
 llvm::Expected<LtsRef> addProbes(ProgramSystem &parts, const BoundObserver &observer, const SystemModel &system,
-                                 Lowering &lowering);
+                                 const GuessedRanges &imposed, Lowering &lowering);
 
 } // namespace tenon
 

@@ -10,6 +10,7 @@
 #include "PackedLayout.h"
 
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
+#include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Core/CompiledSteps/ListRoom.h"
 #include "tenon/Core/Search/Walkable.h"
 #include "tenon/Support/WorkMeter.h"
@@ -31,7 +32,7 @@ public:
   const CompiledSteps &searched() const { return steps; }
   std::optional<GrowingVariable> run(const Budget &budget);
   /// It is of use only if no variable is forgotten.
-  DenseMap<VariableId, SmallDomain> rangesSeen() const;
+  std::map<VariableId, std::set<int64_t>> valuesSeen() const;
 
 private:
   struct Watched {
@@ -143,31 +144,35 @@ std::optional<GrowingVariable> GrowthSearch::run(const Budget &budget) {
   return GrowingVariable{worst.variable, worst.values.size(), overflows};
 }
 
-DenseMap<VariableId, SmallDomain> GrowthSearch::rangesSeen() const {
-  DenseMap<VariableId, SmallDomain> ranges;
-  for (const Watched &each : watched)
+std::map<VariableId, std::set<int64_t>> GrowthSearch::valuesSeen() const {
+  std::map<VariableId, std::set<int64_t>> values;
+  for (const Watched &each : watched) {
+    std::set<int64_t> &own = values[each.variable];
     for (const State &state : drop_begin(states)) // The first one stands before the initial states.
-      for (const BitField &cell : each.cells) {
-        int64_t value = cell.get(state.words);
-        SmallDomain &range = ranges.try_emplace(each.variable, SmallDomain{value, value}).first->second;
-        range = {std::min(range.low, value), std::max(range.high, value)};
-      }
-  return ranges;
+      for (const BitField &cell : each.cells)
+        if (int64_t value = cell.get(state.words); value != cell.domain.low || layout.variables[each.variable].low)
+          own.insert(value);
+  }
+  return values;
 }
 
-DenseMap<VariableId, SmallDomain> sampleRanges(ProgramSystem system, const Budget &budget) {
+std::map<VariableId, std::set<int64_t>> sampleValues(ProgramSystem system, const Budget &budget) {
   for (auto [id, variable] : enumerate(system.variables)) {
     if (smallDomainOf(variable))
       continue;
     system.observed.push_back(static_cast<VariableId>(id));
-    if (!variable.initial)
-      variable.initial = constantOf(*system.terms, leastValue(variable));
+    if (variable.initial)
+      continue;
+    DataValue unset = leastValue(variable);
+    if (!variable.low)
+      unset.elements.assign(unset.elements.size(), Rational(DynamicAPInt(FiniteStates::domainOf(variable)->low)));
+    variable.initial = constantOf(*system.terms, unset);
   }
   for (ListRoom room;;) {
     GrowthSearch search(system, room.ofStates());
     search.run(budget);
     if (!room.growsFor(search.searched()))
-      return search.rangesSeen();
+      return search.valuesSeen();
   }
 }
 

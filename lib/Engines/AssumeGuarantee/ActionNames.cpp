@@ -112,9 +112,17 @@ VerifyOptions ActionNames::withRules(VerifyOptions options) const {
   for (LtsRef &assumption : make_second_range(options.assumptionsOfSides))
     assumption = withRules(*assumption);
   options.nameOf = [this](LabelId rule) {
-    return names.contains(rule) ? names.at(rule).text : network.table->text(rule).str();
+    return names.contains(rule) ? sourceName(readPath(names.at(rule).text)) : network.table->text(rule).str();
   };
   return options;
+}
+
+bool ActionNames::areUsedBy(const VerifyOptions &options) const {
+  auto usesName = [&](const LtsRef &given) {
+    return given && any_of(make_second_range(names),
+                           [&](const Name &name) { return given->alphabet().find(name.text).has_value(); });
+  };
+  return usesName(options.assumption) || any_of(make_second_range(options.assumptionsOfSides), usesName);
 }
 
 Network ActionNames::namedNetwork() const {

@@ -47,7 +47,7 @@ static std::vector<const Component *> singleParts(const WatchedSystem &system, c
 }
 
 static void addDivisions(std::vector<Division> &all, const VerifyOptions &options, const WatchedSystem &system,
-                         const SystemModel *source) {
+                         const SystemModel *source, bool mayBeOld) {
   const Network &network = system.network;
   size_t first = all.size();
   all.push_back({options, system.operands});
@@ -62,10 +62,13 @@ static void addDivisions(std::vector<Division> &all, const VerifyOptions &option
       all.push_back({options, {std::move(rest), {part->name, {*part}}}});
     }
     // An assumption about one thread is the easiest to read, unless the user has written operands.
+    // Where all threads compete for a call, their operand is nearly the whole system, and comes last.
+    auto isSide = [](const Operand &operand) { return !all_of(operand.components, isThreadLink); };
+    auto byOperands = all.begin() + static_cast<ptrdiff_t>(first);
     if (all_of(source->leaves, [](const SystemLeaf &leaf) { return leaf.operand == 0; }))
-      std::swap(all[first], all[first + 1]);
+      std::rotate(byOperands, byOperands + 1, count_if(system.operands, isSide) > 2 ? byOperands + 2 : all.end());
   }
-  if (options.assumption || !options.assumptionsOfSides.empty())
+  if (mayBeOld)
     all.emplace_back(Division{options, system.operands}).options.split.keepsLinks = true;
 }
 
@@ -118,14 +121,17 @@ Expected<RuleEvidence> verifyAnyDivision(const WatchedSystem &system, const Ques
                                          const VerifyOptions &options, Lowering &lowering, const Budget &budget) {
   ActionNames names(system.network, lowering);
   VerifyOptions own = names.withRules(options);
+  bool mayBeOld = (options.assumption || !options.assumptionsOfSides.empty()) && !names.areUsedBy(options);
   std::vector<Division> divisions;
   for (Rule rule : rulesFor(options)) {
     own.rule = rule;
-    addDivisions(divisions, own, system, lowering.theModel().findSystem(question.system));
+    addDivisions(divisions, own, system, lowering.theModel().findSystem(question.system), mayBeOld);
   }
   Expected<RuleEvidence> result = verifyInTurns(std::move(divisions), system, question.property, budget);
   if (result)
     names.writeSources(*result, options);
+  else if (names.areUsedBy(options))
+    return problem(toString(result.takeError()) + "; repeat any --assume or --split with which it was found");
   return result;
 }
 

@@ -39,7 +39,7 @@ public:
     bool namesProperty = question->aim == Goal::Kind::Satisfies || question->aim == Goal::Kind::Repair;
     bool isAboutStates = question->aim == Goal::Kind::ErrorFree || question->aim == Goal::Kind::Reaches;
     if ((!namesProperty && !isAboutStates) || (!isProbed && !hasPlainProperty(*question, task.lowering->theModel())))
-      return "it is for safety properties that are processes";
+      return "it is for assertions, invariants and property processes";
     return "";
   }
 

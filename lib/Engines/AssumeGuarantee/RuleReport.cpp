@@ -101,7 +101,7 @@ Error RuleApplication::checkGivenSides(function_ref<const Alphabet &(size_t)> ac
   for (const auto &[number, given] : options.assumptionsOfSides) {
     if (number == 0 || number > decomposition.sides.size())
       return problem("the assumption '" + given->name() + "' is for side " + Twine(number) + ", and the system has " +
-                     Twine(decomposition.sides.size()) + " sides; repeat the --split with which it was found");
+                     Twine(decomposition.sides.size()) + " sides");
     if (!given->isDeterministic())
       return problem("the assumption '" + given->name() + "' must be deterministic");
     for (Action action : given->alphabet().actions())

@@ -127,9 +127,10 @@ private:
 
 std::optional<bool> SideLearning::isMember(ArrayRef<Letter> word) {
   constexpr uint64_t CheckInterval = 4096;
+  constexpr Work WorkOfQuery = 400;
   bool answer = isLegal(word);
   if (++asked % CheckInterval == 0)
-    limitReached = budget.exceeded();
+    limitReached = budget.spend(CheckInterval * WorkOfQuery);
   return limit() == Budget::Limit::None ? std::optional(answer) : std::nullopt;
 }
 

@@ -104,7 +104,7 @@ static Lowered<WatchedSystem> plainSystemOf(StringRef name, Lowering &lowering) 
 
 /// The system with ranges for all integers. If the question has conditions, it also has their probes and their monitor.
 static Expected<Lowered<WatchedSystem>> extendedSystemOf(const Question &question, const SystemModel &system,
-                                                         const GuessedRanges *guessed, Lowering &lowering) {
+                                                         bool guesses, Lowering &lowering) {
   const Model &model = lowering.theModel();
   std::shared_ptr<const BoundObserver> conditions;
   if (hasConditions(question, model)) {
@@ -112,15 +112,21 @@ static Expected<Lowered<WatchedSystem>> extendedSystemOf(const Question &questio
     if (!conditions)
       return LoweringFailure();
   }
+  Expected<GuessedRanges> guessed = guesses ? guessRanges(system, conditions.get(), lowering) : GuessedRanges();
+  if (!guessed)
+    return guessed.takeError();
   LtsRef monitor;
   std::string obstacle;
   Lowered<Network> network = lowering.extendedNetwork(system, [&](ProgramSystem &parts) {
-    if (guessed)
+    if (guesses)
       imposeRanges(parts, *guessed);
     else if (!whyInfinite(system).empty())
       addInferredRanges(parts, system, lowering);
     if (conditions)
-      obstacle = toString(addProbes(parts, *conditions, system, lowering).moveInto(monitor));
+      obstacle = toString(addProbes(parts, *conditions, system, *guessed, lowering).moveInto(monitor));
+    if (!obstacle.empty()) // The network would be of no use, and might take long.
+      for (Program &part : parts.components)
+        part.transitions.clear();
   });
   if (network.failure().isIndivisible)
     return problem(network.failure().reason);
@@ -138,17 +144,14 @@ static Expected<Lowered<WatchedSystem>> partsFor(const Question &question, Lower
     // The search for a target leaves out the steps to ERROR, so it would not confirm a guess.
     if (isTarget(question.property))
       return problem(whyNotFiniteParts(*data, lowering));
-    Expected<GuessedRanges> ranges = guessRanges(*data, lowering);
-    if (!ranges)
-      return ranges.takeError();
-    return extendedSystemOf(question, *data, &*ranges, lowering);
+    return extendedSystemOf(question, *data, /*guesses=*/true, lowering);
   }
 
   Lowered<WatchedSystem> plain = plainSystemOf(question.system, lowering);
   if (!plain || !hasConditions(question, lowering.theModel()))
     return plain;
   Lowered<WatchedSystem> probed;
-  if (Error obstacle = extendedSystemOf(question, *data, nullptr, lowering).moveInto(probed))
+  if (Error obstacle = extendedSystemOf(question, *data, /*guesses=*/false, lowering).moveInto(probed))
     return obstacle;
   if (!probed)
     return probed;

@@ -8,8 +8,11 @@
 #ifndef TENON_CORE_COMPILEDSTEPS_GROWINGVALUES_H
 #define TENON_CORE_COMPILEDSTEPS_GROWINGVALUES_H
 
-#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/ProgramSystem.h"
 #include "tenon/Support/Budget.h"
+
+#include <map>
+#include <set>
 
 namespace tenon {
 
@@ -23,10 +26,10 @@ struct GrowingVariable {
 /// and visits about a million states at most. The system must suit CompiledSteps.
 std::optional<GrowingVariable> findGrowingVariable(const ProgramSystem &system, const Budget &budget);
 
-/// The least and the greatest value that the same search sees in each variable without a small domain, even where
-/// nobody reads it. Such a variable without an initializer starts with its value nearest to zero. A large system may
-/// have further values.
-llvm::DenseMap<VariableId, SmallDomain> sampleRanges(ProgramSystem system, const Budget &budget);
+/// The values that the same search sees in each variable without a small domain, even where nobody reads them. A large
+/// system may have more. Such a variable without an initializer must be written before it is read, and its first value
+/// counts only if it has a range.
+std::map<VariableId, std::set<int64_t>> sampleValues(ProgramSystem system, const Budget &budget);
 
 } // namespace tenon
 

@@ -23,6 +23,8 @@ public:
 
   /// Makes the given assumptions of the options speak of rules, and their messages of names. The result refers to this.
   VerifyOptions withRules(VerifyOptions options) const;
+  /// Whether a given assumption of the options has one of these names, and so is not from an earlier release.
+  bool areUsedBy(const VerifyOptions &options) const;
   /// Writes the sources of the assumptions that a rule has found with these options.
   void writeSources(RuleEvidence &result, const VerifyOptions &options) const;
   /// The same network with these names as its labels, for an export.

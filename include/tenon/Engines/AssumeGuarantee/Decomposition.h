@@ -38,7 +38,7 @@ struct Decomposition {
 struct Split {
   std::vector<std::string> items;
   bool leaves = false;
-  /// The flags that start and join threads are sides of their own, as in the assumptions of release a8fe1ae5. Otherwise
+  /// The flags that start and join threads are sides of their own, as in the assumptions of earlier releases. Otherwise
   /// they go with the parent.
   bool keepsLinks = false;
 };
