@@ -18,6 +18,7 @@
 #include "tenon/Support/Advice.h"
 
 #include "llvm/ADT/Sequence.h"
+#include "llvm/ADT/StringSet.h"
 
 using namespace llvm;
 
@@ -68,6 +69,9 @@ private:
   Results tryDefinition(const Results &inSystem);
   bool isFinal(const Results &inSystem) const;
   bool isBetter(const InterfaceEvidence &general, const Results &inSystem) const;
+  bool covers(const InterfaceReport &general, const OpenThread &thread) const;
+  bool isAboutSteps() const;
+  Results withNote(Results general, const Twine &cause) const;
   Results despite(const LoweringFailure &failure);
 
   Lowered<SystemSurvey> survey();
@@ -88,10 +92,10 @@ private:
   const std::string &definition = threads.first().definition;
   const SystemModel &whole = *threads.system;
   const SystemModel *alone = model.findSystem(definition);
-  bool isGivenForSystem = false; ///< A given interface has the name of one thread, or names a compound letter.
-  bool isGivenForeign = false;   ///< It names an action that no other thread does.
-  bool isGivenRefuted = false;   ///< It allows a harmful word without a compound letter.
-  bool isConfined = false;       ///< An integer has got the range that it has in the system.
+  std::vector<OpenThread> opened; ///< It is empty unless the system has been listed.
+  bool isGivenForSystem = false;  ///< A given interface has the name of one thread, or names a compound letter.
+  bool isGivenRefuted = false;    ///< It allows a harmful word without a compound letter.
+  bool isConfined = false;        ///< An integer has got the range that it has in the system.
 };
 
 } // namespace
@@ -114,7 +118,7 @@ bool ThreadInterfaceTask::hasPropertyNames(const SystemModel &system) const {
   return !observer || bindObserver(*observer, system, model, unheard);
 }
 
-/// Whether the question has a meaning for the definition by itself.
+/// Whether the question means for the definition by itself what it means for its threads.
 bool ThreadInterfaceTask::canStandAlone() const {
   if (threads.isChosen || !alone || !alone->leaves.front().component->needsArguments.empty() ||
       !hasPropertyNames(*alone))
@@ -122,21 +126,61 @@ bool ThreadInterfaceTask::canStandAlone() const {
   std::vector<const VariableModel *> shared;
   for (const ComponentModel &component : model.components)
     append_range(shared, make_pointer_range(component.shared));
-  return !isGivenForSystem && (isGivenForeign || !watchesThreads()) &&
+  return !isGivenForSystem && !hasOtherConstants() && !watchesThreads() &&
          whyConditionsAreOpen(*alone, question.observer, shared, model).empty();
 }
 
-/// By itself, a definition has its actions without the name of a thread, so such a property would miss them.
+static std::vector<LabelId> actionsAndChannelsOf(const ComponentModel &component, const Model &model) {
+  std::vector<LabelId> labels = component.alphabet;
+  for (uint32_t channel : concat<const uint32_t>(component.reads, component.writes))
+    labels.push_back(model.channels[channel].label);
+  return labels;
+}
+
+static bool descendsFrom(const SystemLeaf &leaf, ArrayRef<uint32_t> threads, const SystemModel &system) {
+  return leaf.parent &&
+         (is_contained(threads, *leaf.parent) || descendsFrom(system.leaves[*leaf.parent], threads, system));
+}
+
+/// The names that the actions of the threads and of their descendants have only in their system.
+static std::vector<LabelId> namesFromSystem(const SpawnedThreads &threads, const SystemModel &alone,
+                                            const Model &model) {
+  DenseSet<std::pair<LabelId, LabelId>> namedAlone;
+  for (const SystemLeaf &leaf : alone.leaves)
+    if (leaf.component)
+      for (LabelId label : actionsAndChannelsOf(*leaf.component, model))
+        for (LabelId name : labelsInSystem(label, leaf, *model.labels))
+          namedAlone.insert({label, name});
+  std::vector<LabelId> names;
+  for (auto [number, leaf] : enumerate(threads.system->leaves))
+    if (is_contained(threads.leaves, number) || descendsFrom(leaf, threads.leaves, *threads.system))
+      for (LabelId label : actionsAndChannelsOf(*leaf.component, model))
+        for (LabelId name : labelsInSystem(label, leaf, *model.labels))
+          if (!namedAlone.contains({label, name}))
+            names.push_back(name);
+  return names;
+}
+
+/// By itself, a definition has its actions without the prefixes and relabellings of a system, so a property that uses
+/// those would miss them.
 bool ThreadInterfaceTask::watchesThreads() const {
   const ObserverModel *observer = model.findObserver(question.observer);
   LtsRef process = question.property ? lowering.lts(*question.property) : nullptr;
   std::vector<LabelId> watched = process ? process->alphabet().labels() : std::vector<LabelId>();
   if (observer)
     watched = bindObserver(*observer, *alone, model, lowering.theDiagnostics())->alphabet;
-  return any_of(whole.leaves, [&](const SystemLeaf &leaf) {
-    return leaf.parent && leaf.definition == definition &&
-           any_of(watched, [&](LabelId label) { return startsWith(model.labels->path(label), leaf.prefix); });
+  return any_of(namesFromSystem(threads, *alone, model), [&](LabelId name) {
+    return any_of(watched, [&](LabelId label) {
+      LabelPath one = model.labels->path(label), other = model.labels->path(name);
+      return startsWith(one, other) || startsWith(other, one);
+    });
   });
+}
+
+/// An invariant with `old` can tell a compound step from the row of its accesses.
+bool ThreadInterfaceTask::isAboutSteps() const {
+  const ObserverModel *observer = model.findObserver(question.observer);
+  return observer && observer->isAboutSteps;
 }
 
 /// Then the runs of the definition do not include those of the threads.
@@ -202,17 +246,39 @@ bool ThreadInterfaceTask::isFinal(const Results &inSystem) const {
   return !isConfined && (!isUnknown || whyInfinite(*alone).empty());
 }
 
-/// What is safe for the definition is safe for its threads, and is not wrong because one system would allow more.
+/// Whether the environment of the definition can do all that the other threads do. Only then is what is safe for the
+/// definition known to be safe for the thread.
+bool ThreadInterfaceTask::covers(const InterfaceReport &general, const OpenThread &thread) const {
+  StringSet<> letters(general.alphabet), internal(general.internal);
+  auto isLetter = [&](LabelId label) { return letters.contains(model.labels->text(label)); };
+  auto isKnown = [&](LabelId label) { return isLetter(label) || internal.contains(model.labels->text(label)); };
+  return all_of(thread.accesses, isLetter) && all_of(thread.actions, isKnown) &&
+         (thread.compounds.empty() || !isAboutSteps());
+}
+
+/// An interface of the definition is not wrong because one system would allow more.
 bool ThreadInterfaceTask::isBetter(const InterfaceEvidence &general, const Results &inSystem) const {
   if (general.verdict == Verdict::Unknown || !general.report || !general.report->safe)
     return false;
+  for (const OpenThread &thread : opened)
+    if ((thread.withoutEscapes ? thread.withoutEscapes : thread.lts)->hasError() && !covers(*general.report, thread))
+      return false;
   if (any_of(inSystem, [](const ThreadInterface &one) { return !one.evidence.report || !one.evidence.report->safe; }))
-    return !hasOtherConstants();
+    return true;
   if (given)
     return general.verdict == Verdict::Holds;
   // An interface with conditions on values could not be given back.
-  return !hasOtherConstants() && general.report->automaton &&
-         general.report->automaton->alphabet == general.report->alphabet;
+  return general.report->automaton && general.report->automaton->alphabet == general.report->alphabet;
+}
+
+ThreadInterfaceTask::Results ThreadInterfaceTask::withNote(Results general, const Twine &cause) const {
+  for (ThreadInterface &result : general) {
+    std::vector<std::string> &notes = result.evidence.notes;
+    notes.push_back((definition + " is taken by itself, and not as " + whole.name + " starts it" + cause).str());
+    if (result.evidence.verdict == Verdict::Holds && any_of(opened, std::mem_fn(&OpenThread::failsInSystem)))
+      notes.push_back(whole.name + " does not keep to it");
+  }
+  return general;
 }
 
 /// What is left if the threads cannot be taken from their system.
@@ -220,16 +286,17 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::despite(const LoweringFailure 
   Results unknown{{threads.leaves.size() == 1 ? threads.first().name : definition, {}}};
   unknown.front().evidence.reason = failure.reason;
   unknown.front().evidence.technique = given ? GivenMethod : ConstructMethod;
-  if (!failure.hasTooManyStates() || !canStandAlone() || (isGivenForeign && hasOtherConstants()))
+  if (!failure.hasTooManyStates() || !canStandAlone())
     return unknown;
   Results results = byDefinition(lowering);
   // The run to ERROR may need an argument that is never passed.
   if (!given && hasOtherArguments() && hasVerdict(results, Verdict::Violated))
     return unknown;
-  for (ThreadInterface &result : results)
-    result.evidence.notes.push_back(definition + " is taken by itself, and not as " + whole.name +
-                                    " starts it, because " + failure.reason);
-  return results;
+  for (const auto &[name, found] : results)
+    for (const OpenThread &thread : opened)
+      if (found.report && found.report->safe && thread.failsInSystem && !covers(*found.report, thread))
+        return unknown;
+  return withNote(std::move(results), ", because " + failure.reason);
 }
 
 //===----------------------------------------------------------------------===//
@@ -293,6 +360,7 @@ Lowered<std::vector<OpenThread>> ThreadInterfaceTask::openThreads() {
   }
   if (all.empty())
     return notInSystem("no run of " + whole.name + " starts " + threads.first().name + " before it ends or fails");
+  opened = all;
   for (const std::string &prefix : options.alphabet) {
     auto hasPrefix = [&](LabelId label) { return startsWith(model.labels->path(label), readPath(prefix)); };
     auto hasLetter = [&](const OpenThread &thread) {
@@ -374,10 +442,19 @@ std::optional<InterfaceEvidence> ThreadInterfaceTask::judge(const OpenThread &th
   return found;
 }
 
-/// To leave the range of a confined integer is no fault, so only a run to a real ERROR refutes safety.
+/// To leave the range of a confined integer is no fault, so only a run to a real ERROR refutes safety, and a safe
+/// interface may forbid too much.
 void ThreadInterfaceTask::discountEscapes(InterfaceEvidence &found, OpenThread thread, const Lts *interface) {
-  if (!thread.withoutEscapes || !found.report || found.report->safe || (!interface && thread.ownFailure))
+  if (!thread.withoutEscapes || !found.report || (!interface && thread.ownFailure))
     return;
+  if (found.report->safe) {
+    if (found.verdict == Verdict::Holds) {
+      found.report->permissive = InterfaceReport::Permissive::Unknown;
+      found.reason +=
+          (interface ? " within the ranges of " : "; it is permissive only within the ranges of ") + whole.name;
+    }
+    return;
+  }
   thread.lts = thread.withoutEscapes;
   std::optional<InterfaceEvidence> real = interface ? judge(thread, interface) : std::nullopt;
   if (!real || !real->report || !real->report->allowed)
@@ -403,9 +480,7 @@ Lowered<ThreadInterfaceTask::Results> ThreadInterfaceTask::bySystem() {
     if (interface) {
       isGivenForSystem |= (thread.name != definition && interface->name() == name) ||
                           hasCompound([&](StringRef letter) { return interface->alphabet().find(letter).has_value(); });
-      std::string why = whyForeign(thread, *interface);
-      isGivenForeign = !why.empty();
-      if (isGivenForeign)
+      if (std::string why = whyForeign(thread, *interface); !why.empty())
         return notInSystem(why);
     }
     if (options.alphabet.empty())
@@ -423,7 +498,7 @@ Lowered<ThreadInterfaceTask::Results> ThreadInterfaceTask::bySystem() {
 }
 
 ThreadInterfaceTask::Results ThreadInterfaceTask::run() {
-  bool standsAlone = canStandAlone();
+  bool standsAlone = canStandAlone() && !isAboutSteps();
   if (standsAlone && whyInfinite(*alone).empty() && !hasOtherArguments() && !sharesWholeValues())
     return byDefinition(lowering);
   if (standsAlone && options.method == InterfaceOptions::Method::MayMust)
@@ -435,7 +510,7 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::run() {
     return results.failure().isLimit() ? despite(results.failure()) : Results();
   if (canStandAlone() && !isFinal(*results))
     if (Results general = tryDefinition(*results); !general.empty() && isBetter(general.front().evidence, *results))
-      return general;
+      return withNote(std::move(general), "");
   return std::move(*results);
 }
 
