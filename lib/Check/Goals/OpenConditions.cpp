@@ -37,6 +37,12 @@ static StringSet<> namesReadBy(std::vector<ast::Node> pending, const Model &mode
   return names;
 }
 
+StringSet<> namesReadBy(StringRef observer, const Model &model) {
+  std::vector<ast::Node> definitions;
+  addDefinitionsNamed(observer, model, definitions);
+  return namesReadBy(std::move(definitions), model);
+}
+
 std::string whyConditionsAreOpen(const SystemModel &system, StringRef observer,
                                  ArrayRef<const VariableModel *> ofOthers, const Model &model) {
   StringSet<> own;

@@ -467,6 +467,8 @@ static std::string whyNotCovered(const InterfaceReport &report, const InterfaceQ
                                  const SystemModel &data, const Model &model) {
   if (std::string obstacle = whyStepsMatter(report, data, *model.labels); !obstacle.empty())
     return obstacle;
+  if (std::string obstacle = whyJointStoresMatter(data, question.observer, model); !obstacle.empty())
+    return obstacle;
   std::vector<const VariableModel *> shared;
   for (const ComponentModel &component : model.components)
     append_range(shared, make_pointer_range(component.shared));

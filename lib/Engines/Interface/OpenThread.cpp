@@ -255,13 +255,6 @@ void ThreadExplorer::chooseLetters(std::vector<LabelId> &internal) {
   for (const ThreadLetter &letter : open.letters) {
     bool isWanted = letter.kind == Kind::Start || isListed(letter.label) ||
                     any_of(letter.parts, [&](LabelId part) { return isListed(part); });
-    ArrayRef<LabelId> accesses = letter.parts;
-    if (letter.kind == Kind::Action) {
-      result.actions.push_back(accesses.front());
-      accesses = accesses.drop_front();
-    }
-    if (letter.kind == Kind::Action || (isWanted && letter.kind == Kind::Access))
-      append_range(result.accesses, accesses);
     if (isWanted && letter.label != LabelTable::Tau) {
       visible.insert(letter.label);
       if (letter.parts.size() > 1)

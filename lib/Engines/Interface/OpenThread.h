@@ -19,8 +19,6 @@ struct OpenThread {
   std::vector<std::string> internal = {}; ///< The actions that no environment sees.
   std::vector<std::string> notes = {};
   std::map<LabelId, std::vector<LabelId>> compounds = {}; ///< The parts of each visible letter that has several.
-  std::vector<LabelId> accesses = {}; ///< The single reads and writes within the letters, apart from those of a start.
-  std::vector<LabelId> actions = {};  ///< The actions within them, visible or not.
   /// If an integer had to be confined, this is `lts` without the ERROR for leaving its range. Otherwise it is null.
   LtsRef withoutEscapes = {};
   std::optional<Run> ownFailure = {}; ///< A shortest run to a real ERROR without a visible letter.

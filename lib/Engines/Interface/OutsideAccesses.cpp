@@ -5,6 +5,7 @@
 #include "Occurrences.h"
 #include "StateCells.h"
 
+#include "tenon/Check/Goals/OpenConditions.h"
 #include "tenon/Check/Runs/DeclaredVariables.h"
 #include "tenon/IR/Code/Unit.h"
 #include "tenon/IR/Code/Walk.h"
@@ -70,22 +71,74 @@ static void addOutsideUses(const ComponentModel &other, const Model &model, Outs
   walk(*other.checked, {noteQueue, dropCondition, /*entersCalls=*/true});
 }
 
-OutsideUses outsideUsesOf(const SystemModel &part, const Model &model) {
+static std::set<std::string> sharedNamesOf(const SystemModel &part) {
   std::set<std::string> own;
   for (const SystemLeaf &leaf : part.leaves)
     if (leaf.component)
       for (const VariableModel &variable : leaf.component->shared)
         own.insert(variable.written.root);
+  return own;
+}
+
+static std::vector<const ComponentModel *> outsideUsersOf(const SystemModel &part, const Model &model) {
+  std::set<std::string> own = sharedNamesOf(part);
   auto isOwn = [&](const VariableModel &variable) { return own.contains(variable.written.root); };
   std::vector<const SystemLeaf *> partners;
   for (const Neighborhood &place : own.empty() ? std::vector<Neighborhood>() : neighborhoodsOf(part.name, model))
     append_range(partners, place.partners);
-  OutsideUses uses;
+  std::vector<const ComponentModel *> users;
   for (const ComponentModel &other : model.components) {
     auto isCopy = [&](const SystemLeaf &leaf) { return isCopyOf(other, leaf); };
     if (any_of(other.shared, isOwn) && (none_of(part.leaves, isCopy) || any_of(make_pointee_range(partners), isCopy)))
-      addOutsideUses(other, model, uses);
+      users.push_back(&other);
   }
+  return users;
+}
+
+/// Whether an atomic statement may store to several of the named variables, or to several elements or members of one.
+static bool storesSeveral(const ir::Stmt &step, const ComponentModel &component, const StringSet<> &names) {
+  std::set<std::string> roots;
+  unsigned elements = 0;
+  bool repeats = false;
+  auto noteStore = [&](const ir::Stmt &s) {
+    repeats |= s.isLoop();
+    const ir::Expr *place = s.target.get();
+    while (place && !place->variable && !place->operands.empty())
+      place = place->operands.front().get();
+    if (!place || !place->variable || place->variable->storage != ir::Storage::Shared)
+      return;
+    const auto &written = component.variable(place->variable->number).written;
+    if (!names.contains(written.root))
+      return;
+    roots.insert(written.root);
+    if (written.type.isArray() || written.type.isSet())
+      elements += s.target->type.isScalar() ? 1 : 2;
+  };
+  walk(step, {.statement = noteStore});
+  return roots.size() > 1 || elements > (repeats ? 0 : 1);
+}
+
+std::string whyJointStoresMatter(const SystemModel &part, StringRef invariant, const Model &model) {
+  const ObserverModel *observer = model.findObserver(invariant);
+  if (!observer || !observer->isAboutSteps)
+    return "";
+  StringSet<> names = namesReadBy(invariant, model);
+  for (const ComponentModel *other : outsideUsersOf(part, model)) {
+    bool isJoint = false;
+    auto noteStep = [&](const ir::Stmt &s) { isJoint |= s.isAtomic() && storesSeveral(s, *other, names); };
+    walk(*other->code, {.statement = noteStep});
+    if (isJoint)
+      return other->name + " changes several values in one step, and '" + invariant.str() +
+             "' can tell that from the single writes of an environment";
+  }
+  return "";
+}
+
+OutsideUses outsideUsesOf(const SystemModel &part, const Model &model) {
+  OutsideUses uses;
+  for (const ComponentModel *other : outsideUsersOf(part, model))
+    addOutsideUses(*other, model, uses);
+  std::set<std::string> own = sharedNamesOf(part);
   std::erase_if(uses, [&](const auto &use) { return !own.contains(use.first); });
   return uses;
 }

@@ -30,6 +30,10 @@ using OutsideUses = std::map<std::string, OutsideUse>;
 /// variables are left out: a wait may end without a signal, so a signal allows nothing new.
 OutsideUses outsideUsesOf(const SystemModel &part, const Model &model);
 
+/// An environment writes one value at a time. This says that the invariant has `old`, and that a component outside of
+/// the part changes several of its values at once. Otherwise it is empty.
+std::string whyJointStoresMatter(const SystemModel &part, llvm::StringRef invariant, const Model &model);
+
 /// A component for `system` that can make any of these accesses at any time. A number with too many values for labels
 /// passes on the channels `x.read` and `x.write`. It fails with a sentence if another type has too many, or if the
 /// system has an action with the name of an access.

@@ -66,12 +66,9 @@ private:
   bool hasOtherArguments() const;
   bool sharesWholeValues() const;
   Results byDefinition(Lowering &within);
-  Results tryDefinition(const Results &inSystem);
-  bool isFinal(const Results &inSystem) const;
-  bool isBetter(const InterfaceEvidence &general, const Results &inSystem) const;
-  bool covers(const InterfaceReport &general, const OpenThread &thread) const;
-  bool isAboutSteps() const;
-  Results withNote(Results general, const Twine &cause) const;
+  bool isRefutedInSystem(const InterfaceReport &general) const;
+  Results labelled(Results general, const Twine &cause) const;
+  Results unlessDefinitionHolds(Results inSystem);
   Results despite(const LoweringFailure &failure);
 
   Lowered<SystemSurvey> survey();
@@ -94,7 +91,7 @@ private:
   const SystemModel *alone = model.findSystem(definition);
   std::vector<OpenThread> opened; ///< It is empty unless the system has been listed.
   bool isGivenForSystem = false;  ///< A given interface has the name of one thread, or names a compound letter.
-  bool isGivenRefuted = false;    ///< It allows a harmful word without a compound letter.
+  bool isGivenRefuted = false;    ///< It allows a harmful word that the definition cannot excuse.
   bool isConfined = false;        ///< An integer has got the range that it has in the system.
 };
 
@@ -126,7 +123,7 @@ bool ThreadInterfaceTask::canStandAlone() const {
   std::vector<const VariableModel *> shared;
   for (const ComponentModel &component : model.components)
     append_range(shared, make_pointer_range(component.shared));
-  return !isGivenForSystem && !hasOtherConstants() && !watchesThreads() &&
+  return !isGivenForSystem && !watchesThreads() && whyJointStoresMatter(*alone, question.observer, model).empty() &&
          whyConditionsAreOpen(*alone, question.observer, shared, model).empty();
 }
 
@@ -142,22 +139,42 @@ static bool descendsFrom(const SystemLeaf &leaf, ArrayRef<uint32_t> threads, con
          (is_contained(threads, *leaf.parent) || descendsFrom(system.leaves[*leaf.parent], threads, system));
 }
 
-/// The names that the actions of the threads and of their descendants have only in their system.
-static std::vector<LabelId> namesFromSystem(const SpawnedThreads &threads, const SystemModel &alone,
-                                            const Model &model) {
-  DenseSet<std::pair<LabelId, LabelId>> namedAlone;
+/// Whether one of these threads starts another that has a different name in the definition by itself.
+static bool renamesDescendants(const SpawnedThreads &threads, const SystemModel &alone) {
+  std::vector<std::string> inSystem, byItself;
+  for (const SystemLeaf &leaf : threads.system->leaves)
+    if (descendsFrom(leaf, threads.leaves, *threads.system))
+      inSystem.push_back(leaf.name);
   for (const SystemLeaf &leaf : alone.leaves)
+    if (leaf.parent)
+      byItself.push_back(leaf.name);
+  return inSystem != byItself;
+}
+
+/// The names that do not mean the same in the system: those that it gives to the actions of the threads and their
+/// descendants, and those that it takes from their channels.
+static std::vector<LabelId> namesOfSystem(const SpawnedThreads &threads, const SystemModel &alone, const Model &model) {
+  DenseSet<std::pair<LabelId, LabelId>> namedAlone;
+  std::vector<LabelId> names;
+  bool renames = renamesDescendants(threads, alone);
+  for (const SystemLeaf &leaf : alone.leaves) {
+    if (leaf.parent && renames)
+      names.push_back(model.labels->intern(leaf.definition));
     if (leaf.component)
       for (LabelId label : actionsAndChannelsOf(*leaf.component, model))
         for (LabelId name : labelsInSystem(label, leaf, *model.labels))
           namedAlone.insert({label, name});
-  std::vector<LabelId> names;
+  }
   for (auto [number, leaf] : enumerate(threads.system->leaves))
     if (is_contained(threads.leaves, number) || descendsFrom(leaf, threads.leaves, *threads.system))
       for (LabelId label : actionsAndChannelsOf(*leaf.component, model))
-        for (LabelId name : labelsInSystem(label, leaf, *model.labels))
-          if (!namedAlone.contains({label, name}))
-            names.push_back(name);
+        for (LabelId name : labelsInSystem(label, leaf, *model.labels)) {
+          if (namedAlone.contains({label, name}))
+            continue;
+          names.push_back(name);
+          if (!is_contained(leaf.component->alphabet, label))
+            names.push_back(label);
+        }
   return names;
 }
 
@@ -169,18 +186,16 @@ bool ThreadInterfaceTask::watchesThreads() const {
   std::vector<LabelId> watched = process ? process->alphabet().labels() : std::vector<LabelId>();
   if (observer)
     watched = bindObserver(*observer, *alone, model, lowering.theDiagnostics())->alphabet;
-  return any_of(namesFromSystem(threads, *alone, model), [&](LabelId name) {
+  StringSet<> read = namesReadBy(question.observer, model);
+  auto isReadChild = [&](const SystemLeaf &leaf) { return leaf.parent && read.contains(leaf.definition); };
+  if (renamesDescendants(threads, *alone) && any_of(alone->leaves, isReadChild))
+    return true;
+  return any_of(namesOfSystem(threads, *alone, model), [&](LabelId name) {
     return any_of(watched, [&](LabelId label) {
       LabelPath one = model.labels->path(label), other = model.labels->path(name);
       return startsWith(one, other) || startsWith(other, one);
     });
   });
-}
-
-/// An invariant with `old` can tell a compound step from the row of its accesses.
-bool ThreadInterfaceTask::isAboutSteps() const {
-  const ObserverModel *observer = model.findObserver(question.observer);
-  return observer && observer->isAboutSteps;
 }
 
 /// Then the runs of the definition do not include those of the threads.
@@ -222,63 +237,47 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::byDefinition(Lowering &within)
   return found ? Results{{definition, std::move(*found)}} : Results();
 }
 
-/// There is an answer already, so this reports no errors, and gives up on predicates that take long.
-ThreadInterfaceTask::Results ThreadInterfaceTask::tryDefinition(const Results &inSystem) {
-  constexpr double SecondsToImprove = 1, SecondsToDecide = 5;
-  bool holds = !hasVerdict(inSystem, Verdict::Violated) && !hasVerdict(inSystem, Verdict::Unknown);
-  Budget limits;
-  limits.inherit(budget);
-  if (isConfined || (given && !whyInfinite(*alone).empty()))
-    limits.limitTo(holds ? SecondsToImprove : SecondsToDecide);
-  DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
-  Lowering quiet(model, unheard, limits, lowering.language());
-  return byDefinition(quiet);
+/// Whether the threads have shown a fault that this report on their definition denies.
+bool ThreadInterfaceTask::isRefutedInSystem(const InterfaceReport &general) const {
+  auto refutes = [&](const OpenThread &thread) {
+    bool allowsAll = general.outcome == InterfaceReport::Outcome::All && !thread.omitsAccesses;
+    // The definition takes a compound step as a row of accesses, from which an alphabet may drop some.
+    bool losesAccesses = !options.alphabet.empty() && !thread.compounds.empty();
+    return thread.failsInSystem && (allowsAll || losesAccesses);
+  };
+  return general.safe && any_of(opened, refutes);
 }
 
-/// Whether the definition by itself has nothing to add. Its environment can refuse its actions and takes a compound
-/// step as a row of accesses, and its predicates need no range.
-bool ThreadInterfaceTask::isFinal(const Results &inSystem) const {
-  bool isViolated = hasVerdict(inSystem, Verdict::Violated), isUnknown = hasVerdict(inSystem, Verdict::Unknown);
-  if (given)
-    return isGivenRefuted || (!isViolated && !isUnknown);
-  if (isViolated)
-    return threads.first().component->alphabet.empty();
-  return !isConfined && (!isUnknown || whyInfinite(*alone).empty());
-}
-
-/// Whether the environment of the definition can do all that the other threads do. Only then is what is safe for the
-/// definition known to be safe for the thread.
-bool ThreadInterfaceTask::covers(const InterfaceReport &general, const OpenThread &thread) const {
-  StringSet<> letters(general.alphabet), internal(general.internal);
-  auto isLetter = [&](LabelId label) { return letters.contains(model.labels->text(label)); };
-  auto isKnown = [&](LabelId label) { return isLetter(label) || internal.contains(model.labels->text(label)); };
-  return all_of(thread.accesses, isLetter) && all_of(thread.actions, isKnown) &&
-         (thread.compounds.empty() || !isAboutSteps());
-}
-
-/// An interface of the definition is not wrong because one system would allow more.
-bool ThreadInterfaceTask::isBetter(const InterfaceEvidence &general, const Results &inSystem) const {
-  if (general.verdict == Verdict::Unknown || !general.report || !general.report->safe)
-    return false;
-  for (const OpenThread &thread : opened)
-    if ((thread.withoutEscapes ? thread.withoutEscapes : thread.lts)->hasError() && !covers(*general.report, thread))
-      return false;
-  if (any_of(inSystem, [](const ThreadInterface &one) { return !one.evidence.report || !one.evidence.report->safe; }))
-    return true;
-  if (given)
-    return general.verdict == Verdict::Holds;
-  // An interface with conditions on values could not be given back.
-  return general.report->automaton && general.report->automaton->alphabet == general.report->alphabet;
-}
-
-ThreadInterfaceTask::Results ThreadInterfaceTask::withNote(Results general, const Twine &cause) const {
-  for (ThreadInterface &result : general) {
-    std::vector<std::string> &notes = result.evidence.notes;
-    notes.push_back((definition + " is taken by itself, and not as " + whole.name + " starts it" + cause).str());
-    if (result.evidence.verdict == Verdict::Holds && any_of(opened, std::mem_fn(&OpenThread::failsInSystem)))
-      notes.push_back(whole.name + " does not keep to it");
+/// An answer for the definition says that it is not one for the threads.
+ThreadInterfaceTask::Results ThreadInterfaceTask::labelled(Results general, const Twine &cause) const {
+  for (auto &[name, found] : general) {
+    if (hasOtherConstants())
+      found.reason += "; only for the default arguments of " + definition;
+    found.notes.push_back((definition + " is taken by itself, and not as " + whole.name + " starts it" + cause).str());
+    if (found.verdict == Verdict::Holds && any_of(opened, std::mem_fn(&OpenThread::failsInSystem)))
+      found.notes.push_back("it fails in " + whole.name + optionAdvice("; --system asks about its threads there"));
   }
   return general;
+}
+
+/// The definition may have an interface where its threads have none, because its environment can refuse its actions and
+/// its predicates need no range. This reports no errors, and gives up on predicates that take long.
+ThreadInterfaceTask::Results ThreadInterfaceTask::unlessDefinitionHolds(Results inSystem) {
+  constexpr double SecondsForPredicates = 5;
+  bool isViolated = hasVerdict(inSystem, Verdict::Violated), isInfinite = !whyInfinite(*alone).empty();
+  bool mayHold = given ? !isGivenRefuted : isViolated ? !threads.first().component->alphabet.empty() : isInfinite;
+  if (!mayHold)
+    return inSystem;
+  Budget limits;
+  limits.inherit(budget);
+  if (isConfined || (given && isInfinite))
+    limits.limitTo(SecondsForPredicates);
+  DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
+  Lowering quiet(model, unheard, limits, lowering.language());
+  Results general = byDefinition(quiet);
+  if (!hasVerdict(general, Verdict::Holds) || isRefutedInSystem(*general.front().evidence.report))
+    return inSystem;
+  return labelled(std::move(general), "");
 }
 
 /// What is left if the threads cannot be taken from their system.
@@ -293,10 +292,9 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::despite(const LoweringFailure 
   if (!given && hasOtherArguments() && hasVerdict(results, Verdict::Violated))
     return unknown;
   for (const auto &[name, found] : results)
-    for (const OpenThread &thread : opened)
-      if (found.report && found.report->safe && thread.failsInSystem && !covers(*found.report, thread))
-        return unknown;
-  return withNote(std::move(results), ", because " + failure.reason);
+    if (found.report && isRefutedInSystem(*found.report))
+      return unknown;
+  return labelled(std::move(results), ", because " + failure.reason);
 }
 
 //===----------------------------------------------------------------------===//
@@ -491,14 +489,15 @@ Lowered<ThreadInterfaceTask::Results> ThreadInterfaceTask::bySystem() {
     discountEscapes(*found, thread, interface.get());
     isConfined |= thread.withoutEscapes != nullptr;
     if (found->report && found->report->allowed)
-      isGivenRefuted |= !hasCompound([&](StringRef letter) { return is_contained(*found->report->allowed, letter); });
+      isGivenRefuted |= !options.alphabet.empty() || (alone && hasOtherConstants()) ||
+                        !hasCompound([&](StringRef letter) { return is_contained(*found->report->allowed, letter); });
     results.push_back({thread.name, std::move(*found)});
   }
   return results;
 }
 
 ThreadInterfaceTask::Results ThreadInterfaceTask::run() {
-  bool standsAlone = canStandAlone() && !isAboutSteps();
+  bool standsAlone = canStandAlone() && !hasOtherConstants();
   if (standsAlone && whyInfinite(*alone).empty() && !hasOtherArguments() && !sharesWholeValues())
     return byDefinition(lowering);
   if (standsAlone && options.method == InterfaceOptions::Method::MayMust)
@@ -508,9 +507,8 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::run() {
   Lowered<Results> results = bySystem();
   if (!results)
     return results.failure().isLimit() ? despite(results.failure()) : Results();
-  if (canStandAlone() && !isFinal(*results))
-    if (Results general = tryDefinition(*results); !general.empty() && isBetter(general.front().evidence, *results))
-      return withNote(std::move(general), "");
+  if (canStandAlone() && (hasVerdict(*results, Verdict::Violated) || hasVerdict(*results, Verdict::Unknown)))
+    return unlessDefinitionHolds(std::move(*results));
   return std::move(*results);
 }
 

@@ -10,7 +10,12 @@
 
 #include "tenon/Front/Sema/Model.h"
 
+#include "llvm/ADT/StringSet.h"
+
 namespace tenon {
+
+/// The names that occur in an observer or invariant, and in the functions that it calls.
+llvm::StringSet<> namesReadBy(llvm::StringRef observer, const Model &model);
 
 /// Says that a bound of the system, or the `observer`, names one of the shared variables `ofOthers` which the system
 /// does not use itself. It is empty if none does. The observer may be empty.
