@@ -48,6 +48,7 @@ private:
   const Model &model = workspace.model();
   std::vector<Item> items;
   size_t skipped;
+  std::set<std::string> undivided;
   bool hasSeveralProofs = false;
   std::vector<std::unique_ptr<Engine>> rules; ///< Each has the files of one question.
 };
@@ -55,7 +56,7 @@ private:
 } // namespace
 
 Verification::Verification(Session &session, Workspace &workspace, VerifyQuestions questions)
-    : session(session), workspace(workspace), skipped(questions.skipped) {
+    : session(session), workspace(workspace), skipped(questions.skipped), undivided(questions.undivided) {
   for (Question &question : questions.asked)
     items.push_back({std::move(question)});
   for (Item &item : items)
@@ -212,6 +213,8 @@ ExitCode Verification::run() {
   }
   if (session.printDiagnostics(workspace) || report.results.empty())
     return ExitCode::BadInput;
+  for (const std::string &system : undivided)
+    report.results.back().notes.push_back(system + " was not checked, because it has a single part");
   if (skipped > 0)
     report.results.back().notes.push_back("`tenon check` decides " + countOf(skipped, "more goal") + " of the file");
 

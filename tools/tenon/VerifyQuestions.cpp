@@ -46,10 +46,15 @@ static Question namedQuestion(const Workspace &workspace, StringRef system, Stri
   return question;
 }
 
+static bool hasSinglePart(StringRef system, const Model &model) {
+  auto isPart = [](const SystemLeaf &leaf) {
+    return !leaf.component || !(leaf.component->isShared || leaf.component->isBuffer);
+  };
+  const SystemModel *data = model.findSystem(system);
+  return model.findProcess(system) || (data && count_if(data->leaves, isPart) < 2);
+}
+
 static bool hasProofByParts(const Goal &goal, const Model &model, const Options &options) {
-  const SystemModel *data = model.findSystem(systemOf(goal));
-  if (model.findProcess(systemOf(goal)) || (data && data->leaves.size() < 2))
-    return false;
   if (goal.kind != Goal::Kind::Satisfies && goal.kind != Goal::Kind::Repair)
     return goal.kind == Goal::Kind::ErrorFree;
   StringRef property = goal.property.text;
@@ -66,6 +71,11 @@ static void addGoal(VerifyQuestions &questions, const Goal &goal, const Workspac
   }
   if (!hasProofByParts(goal, workspace.model(), options)) {
     ++questions.skipped;
+    return;
+  }
+  if (hasSinglePart(question.system, workspace.model())) {
+    ++questions.skipped;
+    questions.undivided.insert(question.system);
     return;
   }
   // A goal that is meant to fail has no proof. It is checked as it is written.

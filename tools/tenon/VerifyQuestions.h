@@ -5,11 +5,14 @@
 
 #include "Session.h"
 
+#include <set>
+
 namespace tenon::driver {
 
 struct VerifyQuestions {
   std::vector<Question> asked;
-  size_t skipped = 0; ///< So many goals of the file are not about safety, and the call wants a proof by parts.
+  size_t skipped = 0; ///< So many goals of the file have no proof by parts, although the call wants one.
+  std::set<std::string> undivided = {}; ///< The systems whose goals are skipped because they have a single part.
 };
 
 /// Whether the call names a rule or contracts.

@@ -131,7 +131,9 @@ Expected<RuleEvidence> verifyAnyDivision(const WatchedSystem &system, const Ques
   if (result)
     names.writeSources(*result, options);
   else if (names.areUsedBy(options))
-    return problem(toString(result.takeError()) + "; repeat any --assume or --split with which it was found");
+    return problem(
+        toString(result.takeError()) +
+        "; repeat any --assume or --split with which it was found, or find it anew if the model has changed");
   return result;
 }
 
