@@ -95,6 +95,18 @@ static std::vector<const ComponentModel *> outsideUsersOf(const SystemModel &par
   return users;
 }
 
+/// The passes turn a small set into one number, so only the code before them tells a member from a whole set.
+static bool storesWholeValues(const ComponentModel &component) {
+  using Kind = ir::Stmt::Kind;
+  bool stores = false;
+  auto note = [&](const ir::Stmt &s) {
+    stores |=
+        s.target && !s.target->type.isScalar() && !is_contained({Kind::Declare, Kind::Insert, Kind::Remove}, s.kind);
+  };
+  walk(*component.checked, {.statement = note, .entersCalls = true});
+  return stores;
+}
+
 /// Whether an atomic statement may store to several of the named variables, or to several elements or members of one.
 static bool storesSeveral(const ir::Stmt &step, const ComponentModel &component, const StringSet<> &names) {
   std::set<std::string> roots;
@@ -111,8 +123,8 @@ static bool storesSeveral(const ir::Stmt &step, const ComponentModel &component,
     if (!names.contains(written.root))
       return;
     roots.insert(written.root);
-    if (written.type.isArray() || written.type.isSet())
-      elements += s.target->type.isScalar() ? 1 : 2;
+    if (!written.type.isScalar() && !written.type.isList())
+      elements += s.target->type.isScalar() && !storesWholeValues(component) ? 1 : 2;
   };
   walk(step, {.statement = noteStore});
   return roots.size() > 1 || elements > (repeats ? 0 : 1);

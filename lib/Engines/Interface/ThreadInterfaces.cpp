@@ -62,7 +62,8 @@ private:
   bool hasPropertyNames(const SystemModel &system) const;
   bool canStandAlone() const;
   bool watchesThreads() const;
-  bool hasOtherConstants() const;
+  size_t countWithOtherConstants() const;
+  bool hasOtherConstants() const { return countWithOtherConstants() > 0; }
   bool hasOtherArguments() const;
   bool sharesWholeValues() const;
   Results byDefinition(Lowering &within);
@@ -198,15 +199,16 @@ bool ThreadInterfaceTask::watchesThreads() const {
   });
 }
 
-/// Then the runs of the definition do not include those of the threads.
-bool ThreadInterfaceTask::hasOtherConstants() const {
+/// The runs of the definition do not include those of such threads.
+size_t ThreadInterfaceTask::countWithOtherConstants() const {
   Value open = Value::ofLabel(model.labels->intern(OpenArgument), *model.labels);
-  for (uint32_t leaf : threads.leaves)
+  return count_if(threads.leaves, [&](uint32_t leaf) {
     for (auto [general, passed] :
          zip(alone->leaves.front().component->arguments, whole.leaves[leaf].component->arguments))
       if (general != open && general != passed)
         return true;
-  return false;
+    return false;
+  });
 }
 
 bool ThreadInterfaceTask::hasOtherArguments() const {
@@ -266,7 +268,10 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::unlessDefinitionHolds(Results 
   constexpr double SecondsForPredicates = 5;
   bool isViolated = hasVerdict(inSystem, Verdict::Violated), isInfinite = !whyInfinite(*alone).empty();
   bool mayHold = given ? !isGivenRefuted : isViolated ? !threads.first().component->alphabet.empty() : isInfinite;
-  if (!mayHold)
+  // A violation may come from the constants, unless a thread with the default ones has it too.
+  bool mayNeedConstants = isViolated && hasOtherConstants() &&
+                          (countWithOtherConstants() == threads.leaves.size() || hasVerdict(inSystem, Verdict::Holds));
+  if (!mayHold || mayNeedConstants)
     return inSystem;
   Budget limits;
   limits.inherit(budget);
