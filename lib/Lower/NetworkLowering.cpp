@@ -252,7 +252,7 @@ static void boundAllCounters(ProgramSystem &parts, const SystemModel &system) {
 static std::string whyInfiniteParts(const ProgramSystem &parts) {
   for (const Program &part : parts.components) {
     std::vector<ProgramVariable> variables = part.variables;
-    std::ranges::stable_partition(variables, std::mem_fn(&ProgramVariable::isShared));
+    std::stable_partition(variables.begin(), variables.end(), std::mem_fn(&ProgramVariable::isShared));
     if (const ProgramVariable *found = findInfiniteVariable(variables)) {
       ProgramVariable named = *found;
       named.name = found->isShared ? found->name : part.name + "." + found->name;

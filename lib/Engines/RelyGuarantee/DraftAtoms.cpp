@@ -201,12 +201,12 @@ void AtomCollector::addPart(const Part &part) {
     add(text + " == none");
   } else if (type.is(DataType::Kind::Record)) {
     for (auto [field, member] : enumerate(type.members()))
-      addPart({text + "." + member, type.part(field), column + type.columnOf(field)});
+      addPart({formatv("{0}.{1}", text, member).str(), type.part(field), column + type.columnOf(field)});
   } else if (type.isContainer()) {
     for (const char *change : {"{0} >= old({0})", "{0} <= old({0})", "#{0} >= old(#{0})", "#{0} <= old(#{0})"})
       add(formatv(change, text));
     for (const std::string &identity : identities) {
-      add(identity + " in " + text);
+      add(formatv("{0} in {1}", identity, text));
       add(formatv("({0} in {1}) == old({0} in {1})", identity, text));
       add(formatv("{1} - {{{0}} == old({1}) - {{{0}}", identity, text));
     }
