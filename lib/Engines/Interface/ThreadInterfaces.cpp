@@ -62,8 +62,7 @@ private:
   bool hasPropertyNames(const SystemModel &system) const;
   bool canStandAlone() const;
   bool watchesThreads() const;
-  size_t countWithOtherConstants() const;
-  bool hasOtherConstants() const { return countWithOtherConstants() > 0; }
+  bool hasOtherConstants() const;
   bool hasOtherArguments() const;
   bool sharesWholeValues() const;
   Results byDefinition(Lowering &within);
@@ -124,7 +123,8 @@ bool ThreadInterfaceTask::canStandAlone() const {
   std::vector<const VariableModel *> shared;
   for (const ComponentModel &component : model.components)
     append_range(shared, make_pointer_range(component.shared));
-  return !isGivenForSystem && !watchesThreads() && whyJointStoresMatter(*alone, question.observer, model).empty() &&
+  return !isGivenForSystem && !hasOtherConstants() && !watchesThreads() &&
+         whyJointStoresMatter(*alone, question.observer, model).empty() &&
          whyConditionsAreOpen(*alone, question.observer, shared, model).empty();
 }
 
@@ -191,6 +191,20 @@ bool ThreadInterfaceTask::watchesThreads() const {
   auto isReadChild = [&](const SystemLeaf &leaf) { return leaf.parent && read.contains(leaf.definition); };
   if (renamesDescendants(threads, *alone) && any_of(alone->leaves, isReadChild))
     return true;
+  // A property that watches an action of the system does not mean the bare names of a thread's actions.
+  auto isWatched = [&](LabelId label) { return is_contained(watched, label); };
+  auto isWatchedPart = [&](const SystemLeaf &leaf) {
+    return leaf.component && any_of(leaf.component->alphabet, [&](LabelId label) {
+             return any_of(labelsInSystem(label, leaf, *model.labels), isWatched);
+           });
+  };
+  auto losesName = [&](LabelId label) {
+    return isWatched(label) && any_of(threads.leaves, [&](uint32_t leaf) {
+             return !is_contained(labelsInSystem(label, whole.leaves[leaf], *model.labels), label);
+           });
+  };
+  if (any_of(threads.first().component->alphabet, losesName) && any_of(whole.leaves, isWatchedPart))
+    return true;
   return any_of(namesOfSystem(threads, *alone, model), [&](LabelId name) {
     return any_of(watched, [&](LabelId label) {
       LabelPath one = model.labels->path(label), other = model.labels->path(name);
@@ -200,9 +214,9 @@ bool ThreadInterfaceTask::watchesThreads() const {
 }
 
 /// The runs of the definition do not include those of such threads.
-size_t ThreadInterfaceTask::countWithOtherConstants() const {
+bool ThreadInterfaceTask::hasOtherConstants() const {
   Value open = Value::ofLabel(model.labels->intern(OpenArgument), *model.labels);
-  return count_if(threads.leaves, [&](uint32_t leaf) {
+  return any_of(threads.leaves, [&](uint32_t leaf) {
     for (auto [general, passed] :
          zip(alone->leaves.front().component->arguments, whole.leaves[leaf].component->arguments))
       if (general != open && general != passed)
@@ -253,8 +267,6 @@ bool ThreadInterfaceTask::isRefutedInSystem(const InterfaceReport &general) cons
 /// An answer for the definition says that it is not one for the threads.
 ThreadInterfaceTask::Results ThreadInterfaceTask::labelled(Results general, const Twine &cause) const {
   for (auto &[name, found] : general) {
-    if (hasOtherConstants())
-      found.reason += "; only for the default arguments of " + definition;
     found.notes.push_back((definition + " is taken by itself, and not as " + whole.name + " starts it" + cause).str());
     if (found.verdict == Verdict::Holds && any_of(opened, std::mem_fn(&OpenThread::failsInSystem)))
       found.notes.push_back("it fails in " + whole.name + optionAdvice("; --system asks about its threads there"));
@@ -268,10 +280,7 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::unlessDefinitionHolds(Results 
   constexpr double SecondsForPredicates = 5;
   bool isViolated = hasVerdict(inSystem, Verdict::Violated), isInfinite = !whyInfinite(*alone).empty();
   bool mayHold = given ? !isGivenRefuted : isViolated ? !threads.first().component->alphabet.empty() : isInfinite;
-  // A violation may come from the constants, unless a thread with the default ones has it too.
-  bool mayNeedConstants = isViolated && hasOtherConstants() &&
-                          (countWithOtherConstants() == threads.leaves.size() || hasVerdict(inSystem, Verdict::Holds));
-  if (!mayHold || mayNeedConstants)
+  if (!mayHold)
     return inSystem;
   Budget limits;
   limits.inherit(budget);
@@ -283,6 +292,21 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::unlessDefinitionHolds(Results 
   if (!hasVerdict(general, Verdict::Holds) || isRefutedInSystem(*general.front().evidence.report))
     return inSystem;
   return labelled(std::move(general), "");
+}
+
+/// Whether a letter goes on behind an access, as only those of a given interface for a thread do.
+static bool hasCompoundLetter(const InterfaceReport &report, const OutsideUses &uses) {
+  StringSet<> letters(report.alphabet);
+  for (StringRef letter : report.alphabet) {
+    if (!uses.contains(letter.split('.').first.str()))
+      continue;
+    while (letter.contains('.')) {
+      letter = letter.rsplit('.').first;
+      if (letters.contains(letter))
+        return true;
+    }
+  }
+  return false;
 }
 
 /// What is left if the threads cannot be taken from their system.
@@ -297,7 +321,8 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::despite(const LoweringFailure 
   if (!given && hasOtherArguments() && hasVerdict(results, Verdict::Violated))
     return unknown;
   for (const auto &[name, found] : results)
-    if (found.report && isRefutedInSystem(*found.report))
+    if (found.report &&
+        (isRefutedInSystem(*found.report) || (given && hasCompoundLetter(*found.report, outsideUsesOf(*alone, model)))))
       return unknown;
   return labelled(std::move(results), ", because " + failure.reason);
 }
@@ -494,7 +519,7 @@ Lowered<ThreadInterfaceTask::Results> ThreadInterfaceTask::bySystem() {
     discountEscapes(*found, thread, interface.get());
     isConfined |= thread.withoutEscapes != nullptr;
     if (found->report && found->report->allowed)
-      isGivenRefuted |= !options.alphabet.empty() || (alone && hasOtherConstants()) ||
+      isGivenRefuted |= !options.alphabet.empty() ||
                         !hasCompound([&](StringRef letter) { return is_contained(*found->report->allowed, letter); });
     results.push_back({thread.name, std::move(*found)});
   }
@@ -502,7 +527,7 @@ Lowered<ThreadInterfaceTask::Results> ThreadInterfaceTask::bySystem() {
 }
 
 ThreadInterfaceTask::Results ThreadInterfaceTask::run() {
-  bool standsAlone = canStandAlone() && !hasOtherConstants();
+  bool standsAlone = canStandAlone();
   if (standsAlone && whyInfinite(*alone).empty() && !hasOtherArguments() && !sharesWholeValues())
     return byDefinition(lowering);
   if (standsAlone && options.method == InterfaceOptions::Method::MayMust)
