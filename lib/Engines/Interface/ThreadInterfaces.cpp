@@ -9,6 +9,7 @@
 
 #include "tenon/Check/Goals/OpenConditions.h"
 #include "tenon/Check/Goals/OpenVariables.h"
+#include "tenon/Check/Goals/Question.h"
 #include "tenon/Engines/Provers/MonitorConstraints.h"
 #include "tenon/Front/Sema/BufferViews.h"
 #include "tenon/IR/Code/Unit.h"
@@ -29,7 +30,7 @@ std::optional<SpawnedThreads> findSpawnedThreads(const Model &model, StringRef n
     return std::nullopt;
   std::vector<const SystemModel *> systems, others = compositionsOf(model);
   for (const Goal &goal : model.goals)
-    systems.push_back(model.findSystem(goal.system.text));
+    systems.push_back(model.findSystem(systemOf(goal)));
   stable_sort(others, [](const SystemModel *a, const SystemModel *b) { return a->leaves.size() > b->leaves.size(); });
   append_range(systems, others);
   for (const SystemModel *whole : systems) {
@@ -153,7 +154,7 @@ static bool renamesDescendants(const SpawnedThreads &threads, const SystemModel 
 }
 
 /// The names that do not mean the same in the system: those that it gives to the actions of the threads and their
-/// descendants, and those that it takes from their channels.
+/// descendants, and those that it takes from their channels and from the descendants.
 static std::vector<LabelId> namesOfSystem(const SpawnedThreads &threads, const SystemModel &alone, const Model &model) {
   DenseSet<std::pair<LabelId, LabelId>> namedAlone;
   std::vector<LabelId> names;
@@ -175,6 +176,8 @@ static std::vector<LabelId> namesOfSystem(const SpawnedThreads &threads, const S
           names.push_back(name);
           if (!is_contained(leaf.component->alphabet, label))
             names.push_back(label);
+          else if (!is_contained(threads.leaves, number))
+            names.push_back(model.labels->intern(leaf.definition));
         }
   return names;
 }
@@ -194,9 +197,10 @@ bool ThreadInterfaceTask::watchesThreads() const {
   // A property that watches an action of the system does not mean the bare names of a thread's actions.
   auto isWatched = [&](LabelId label) { return is_contained(watched, label); };
   auto isWatchedPart = [&](const SystemLeaf &leaf) {
-    return leaf.component && any_of(leaf.component->alphabet, [&](LabelId label) {
-             return any_of(labelsInSystem(label, leaf, *model.labels), isWatched);
-           });
+    // A process may have any action.
+    return !leaf.component || any_of(leaf.component->alphabet, [&](LabelId label) {
+      return any_of(labelsInSystem(label, leaf, *model.labels), isWatched);
+    });
   };
   auto losesName = [&](LabelId label) {
     return isWatched(label) && any_of(threads.leaves, [&](uint32_t leaf) {
@@ -529,10 +533,10 @@ Lowered<ThreadInterfaceTask::Results> ThreadInterfaceTask::bySystem() {
 ThreadInterfaceTask::Results ThreadInterfaceTask::run() {
   bool standsAlone = canStandAlone();
   if (standsAlone && whyInfinite(*alone).empty() && !hasOtherArguments() && !sharesWholeValues())
-    return byDefinition(lowering);
+    return question.propertyName(model).empty() ? byDefinition(lowering) : labelled(byDefinition(lowering), "");
   if (standsAlone && options.method == InterfaceOptions::Method::MayMust)
     if (Results general = byDefinition(lowering); !hasOtherArguments() || !hasVerdict(general, Verdict::Violated))
-      return general;
+      return labelled(std::move(general), "");
 
   Lowered<Results> results = bySystem();
   if (!results)
