@@ -332,8 +332,10 @@ Lowered<ThreadAmongOthers> LetterCollector::run() {
     drafts[{"join", LabelTable::Tau, ActionKind::Event, {}}].kind = Kind::End;
 
   Program others = replaceOthers();
-  bool startsEarly =
-      all_of(make_second_range(drafts), [](const Draft &draft) { return draft.kind != Kind::Start || draft.isEarly; });
+  // The start is silent only if the environment has nothing to prepare or to choose with it.
+  auto isStart = [](const auto &entry) { return entry.second.kind == Kind::Start; };
+  auto start = find_if(drafts, isStart);
+  bool startsEarly = count_if(drafts, isStart) == 1 && start->second.isEarly && start->second.parts.size() == 1;
   DenseMap<LabelId, Kind> kinds;
   for (const auto &[key, draft] : drafts) {
     const auto &[name, rule, direction, accesses] = key;

@@ -30,7 +30,7 @@ std::optional<SpawnedThreads> findSpawnedThreads(const Model &model, StringRef n
     return std::nullopt;
   std::vector<const SystemModel *> systems, others = compositionsOf(model);
   for (const Goal &goal : model.goals)
-    systems.push_back(model.findSystem(systemOf(goal)));
+    systems.push_back(model.findSystem(systemOf(goal).empty() ? StringRef(goal.subject.text) : systemOf(goal)));
   stable_sort(others, [](const SystemModel *a, const SystemModel *b) { return a->leaves.size() > b->leaves.size(); });
   append_range(systems, others);
   for (const SystemModel *whole : systems) {
@@ -197,10 +197,13 @@ bool ThreadInterfaceTask::watchesThreads() const {
   // A property that watches an action of the system does not mean the bare names of a thread's actions.
   auto isWatched = [&](LabelId label) { return is_contained(watched, label); };
   auto isWatchedPart = [&](const SystemLeaf &leaf) {
-    // A process may have any action.
-    return !leaf.component || any_of(leaf.component->alphabet, [&](LabelId label) {
-      return any_of(labelsInSystem(label, leaf, *model.labels), isWatched);
-    });
+    LtsRef part = !leaf.component && leaf.arguments.empty() && model.findProcess(leaf.definition)
+                      ? lowering.lts(*model.findDefinition(leaf.definition))
+                      : nullptr;
+    if (!leaf.component && !part)
+      return true; // Its actions are not known here.
+    return any_of(part ? part->alphabet().labels() : leaf.component->alphabet,
+                  [&](LabelId label) { return any_of(labelsInSystem(label, leaf, *model.labels), isWatched); });
   };
   auto losesName = [&](LabelId label) {
     return isWatched(label) && any_of(threads.leaves, [&](uint32_t leaf) {
@@ -352,6 +355,10 @@ Lowered<SystemSurvey> ThreadInterfaceTask::survey() {
   StringRef property = question.propertyName(model);
   if (std::string why = whyDeclined(featuresOf(whole.name, property, model), Handled); !why.empty())
     return notInSystem(why);
+  auto isComposedCopy = [&](const SystemLeaf &leaf) { return !leaf.parent && leaf.definition == definition; };
+  if ((!threads.isChosen || threads.leaves.size() > 1 || threads.first().name == definition) &&
+      any_of(whole.leaves, isComposedCopy))
+    return notInSystem(whole.name + " also has a " + definition + " that is not spawned");
   if (looksIntoBuffers(whole))
     return notInSystem(whole.name + " looks into a buffer");
   if (!hasPropertyNames(whole) && alone && hasPropertyNames(*alone))
@@ -402,6 +409,10 @@ Lowered<std::vector<OpenThread>> ThreadInterfaceTask::openThreads() {
     if (none_of(all, hasLetter))
       return notInSystem("no step of the other threads that concerns " + definition + " begins with '" + prefix + "'");
   }
+  for (uint32_t leaf : threads.leaves)
+    if (!isEverStarted(*surveyed, leaf))
+      for (OpenThread &thread : all)
+        thread.notes.push_back("no run starts " + whole.leaves[leaf].name + " before it ends or fails");
   if (all.size() > 1 && all_of(all, std::bind_front(haveSameStates, std::cref(all.front())))) {
     all.front().name = definition;
     all.front().failsInSystem = any_of(all, std::mem_fn(&OpenThread::failsInSystem));
