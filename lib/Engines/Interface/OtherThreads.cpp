@@ -258,7 +258,7 @@ void LetterCollector::addDraft(const TakenStep &step) {
     if (cells[number].kind != StateCell::Kind::Link)
       continue;
     if (std::exchange(draft.kind, ThreadLetter::Kind::Start) != ThreadLetter::Kind::Start)
-      name = "spawn";
+      name += name.empty() ? "spawn" : ".spawn";
     Term waits = program.from(program.initial).front().action.guard;
     if (!is_contained(variablesOf(waits), cells[number].scalars.front().first))
       name += cells[number].suffixOf(*access.written);
@@ -332,10 +332,11 @@ Lowered<ThreadAmongOthers> LetterCollector::run() {
     drafts[{"join", LabelTable::Tau, ActionKind::Event, {}}].kind = Kind::End;
 
   Program others = replaceOthers();
-  // The start is silent only if the environment has nothing to prepare or to choose with it.
-  auto isStart = [](const auto &entry) { return entry.second.kind == Kind::Start; };
-  auto start = find_if(drafts, isStart);
-  bool startsEarly = count_if(drafts, isStart) == 1 && start->second.isEarly && start->second.parts.size() == 1;
+  // The start is silent only if the environment has nothing to prepare, and does nothing else in that step.
+  bool startsEarly = all_of(make_second_range(drafts), [](const Draft &draft) {
+    return draft.kind != Kind::Start ||
+           (draft.isEarly && draft.parts.size() == 1 && draft.action.label == LabelTable::Tau);
+  });
   DenseMap<LabelId, Kind> kinds;
   for (const auto &[key, draft] : drafts) {
     const auto &[name, rule, direction, accesses] = key;

@@ -356,8 +356,7 @@ Lowered<SystemSurvey> ThreadInterfaceTask::survey() {
   if (std::string why = whyDeclined(featuresOf(whole.name, property, model), Handled); !why.empty())
     return notInSystem(why);
   auto isComposedCopy = [&](const SystemLeaf &leaf) { return !leaf.parent && leaf.definition == definition; };
-  if ((!threads.isChosen || threads.leaves.size() > 1 || threads.first().name == definition) &&
-      any_of(whole.leaves, isComposedCopy))
+  if (any_of(whole.leaves, isComposedCopy))
     return notInSystem(whole.name + " also has a " + definition + " that is not spawned");
   if (looksIntoBuffers(whole))
     return notInSystem(whole.name + " looks into a buffer");
