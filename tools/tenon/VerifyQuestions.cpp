@@ -2,6 +2,7 @@
 
 #include "VerifyQuestions.h"
 
+#include "tenon/Engines/AssumeGuarantee/RuleGoals.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Support/Problem.h"
 
@@ -44,14 +45,6 @@ static Question namedQuestion(const Workspace &workspace, StringRef system, Stri
   if (expectsVacuous(workspace.model(), system, property))
     question.expectation = Expectation::Vacuous;
   return question;
-}
-
-static bool hasSinglePart(StringRef system, const Model &model) {
-  auto isPart = [](const SystemLeaf &leaf) {
-    return !leaf.component || !(leaf.component->isShared || leaf.component->isBuffer);
-  };
-  const SystemModel *data = model.findSystem(system);
-  return model.findProcess(system) || (data && count_if(data->leaves, isPart) < 2);
 }
 
 static bool hasProofByParts(const Goal &goal, const Model &model, const Options &options) {

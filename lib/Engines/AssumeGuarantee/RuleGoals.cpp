@@ -58,10 +58,7 @@ public:
       if (std::optional<Finding> finding =
               prefersAutomata(task) ? proveBySmallAutomata(question, own, lowering, budget) : std::nullopt)
         return std::move(*finding);
-      auto isPart = [](const SystemLeaf &leaf) {
-        return !leaf.component || !(leaf.component->isShared || leaf.component->isBuffer);
-      };
-      if (count_if(lowering.theModel().findSystem(question.system)->leaves, isPart) < 2)
+      if (hasSinglePart(question.system, lowering.theModel()))
         return make_error<UnfitSystem>("'" + question.system + "' cannot be divided: it has a single component");
       std::optional<RuleEvidence> result = verifyWithData(question, lowering, own);
       return result ? Finding{std::move(*result)} : Finding();
@@ -93,6 +90,14 @@ private:
 };
 
 } // namespace
+
+bool hasSinglePart(StringRef system, const Model &model) {
+  auto isPart = [](const SystemLeaf &leaf) {
+    return !leaf.component || !(leaf.component->isShared || leaf.component->isBuffer);
+  };
+  const SystemModel *data = model.findSystem(system);
+  return model.findProcess(system) || (data && count_if(data->leaves, isPart) < 2);
+}
 
 std::unique_ptr<Engine> ruleEngine(Rule rule, VerifyOptions options) {
   if (rule == Rule::Simulation)

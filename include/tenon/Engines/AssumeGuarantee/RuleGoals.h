@@ -13,6 +13,10 @@ namespace tenon {
 /// the rule cannot divide the system.
 std::unique_ptr<Engine> ruleEngine(Rule rule, VerifyOptions options);
 
+/// Whether the system is one process or component, so that no rule can divide it. Shared variables and buffers are no
+/// parts.
+bool hasSinglePart(llvm::StringRef system, const Model &model);
+
 /// Sets Question::sides to the split of the options, if there is one and the question is one for rules. Returns false
 /// after reporting an error, such as a name that the system does not have.
 bool resolveSplit(Question &question, Lowering &lowering, const VerifyOptions &options);
