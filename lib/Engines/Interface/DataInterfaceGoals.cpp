@@ -12,6 +12,7 @@
 
 #include "tenon/Core/Formats/Formats.h"
 #include "tenon/Core/Program/Printer.h"
+#include "tenon/Core/Program/TermInterpreter.h"
 #include "tenon/Core/Solver/ReadableTerm.h"
 #include "tenon/Engines/Provers/EnvironmentView.h"
 #include "tenon/Engines/Provers/ProgramChecker.h"
@@ -38,7 +39,9 @@ public:
 
   std::optional<InterfaceEvidence> find();
 
-  LtsRef legal; ///< As in ListedInterfaces.h.
+  // As in JudgedInterface.
+  LtsRef judged;
+  LetterByCondition byCondition;
 
 private:
   // The system and what is seen of it.
@@ -53,6 +56,7 @@ private:
   void describe(const MayMustInterface &found, const EnvironmentView &view);
   void certify(const MayMustInterface &found, const OpenProgram &program);
   bool forbidsHarmless(const MayMustInterface &found, const OpenProgram &program);
+  void keep(const LetterAutomaton &automaton, const OpenProgram &program);
   void showFailure();
   bool hasPlainLetters(const LetterAutomaton &automaton) const;
   std::vector<std::string> lettersOf(const LetterAutomaton &automaton, const EnvironmentView &view) const;
@@ -346,15 +350,44 @@ void DataInterfaceTask::certify(const MayMustInterface &found, const OpenProgram
 }
 
 /// All that the automaton forbids leads to ERROR.
-static Lts withForbiddenLetters(const LetterAutomaton &automaton, ArrayRef<std::string> letters,
-                                const std::shared_ptr<LabelTable> &labels) {
-  static_assert(LetterAutomaton::Forbidden == ErrorState);
-  LtsBuilder builder(labels);
+/// The values are the scalars of a message. One that has failed on its way lacks some, and meets no condition.
+static bool meetsCondition(Term condition, const LabelUse &use, ArrayRef<Rational> values) {
+  std::vector<DataValue> message;
+  for (Term value : use.values) {
+    size_t count = value->sort().kind == SortKind::Array ? value->sort().length : 1;
+    if (values.size() < count)
+      return false;
+    message.push_back({value->sort(), {values.begin(), values.begin() + count}});
+    values = values.drop_front(count);
+  }
+  return isTrue(evaluate(condition, [&](VariableId id) { return message[use.positionOf(id)]; }).scalar());
+}
+
+void DataInterfaceTask::keep(const LetterAutomaton &automaton, const OpenProgram &program) {
+  LtsBuilder builder(model.labels);
   builder.reserveStates(automaton.stateCount());
-  for (uint32_t state = 0; state < automaton.stateCount(); ++state)
-    for (auto [position, letter] : enumerate(letters))
-      builder.add(state, labels->intern(letter), automaton.target(state, position));
-  return builder.build("legal");
+  std::vector<std::pair<InterfaceLetter, LabelId>> conditional;
+  for (auto [position, letter] : enumerate(automaton.letters)) {
+    LabelId label = model.labels->intern(program.labels[letter.label].name);
+    if (letter.condition) {
+      label = model.labels->variant(label, position, "condition");
+      conditional.emplace_back(letter, label);
+    }
+    builder.addLabel(label);
+    for (uint32_t state = 0; state < automaton.stateCount(); ++state)
+      if (uint32_t target = automaton.target(state, position); target != LetterAutomaton::Forbidden)
+        builder.add(state, label, target);
+  }
+  judged = std::make_shared<const Lts>(builder.build("interface"));
+  if (hasPlainLetters(automaton))
+    return;
+  // The copy of the system keeps the terms of the conditions alive.
+  byCondition = [conditional, all = uses, owner = *system](LabelPath name, ArrayRef<Rational> values) {
+    for (const auto &[letter, label] : conditional)
+      if (owner.labels->path(label) == name && meetsCondition(letter.condition, all[letter.label], values))
+        return label;
+    return LabelTable::Tau;
+  };
 }
 
 void DataInterfaceTask::describe(const MayMustInterface &found, const EnvironmentView &view) {
@@ -399,9 +432,7 @@ void DataInterfaceTask::describe(const MayMustInterface &found, const Environmen
                          : "in environments that keep to an interface of " + std::to_string(states) + " state" +
                                (states == 1 ? "" : "s");
   report.automaton = write(*found.interface, view, name);
-  if (hasPlainLetters(*found.interface))
-    legal =
-        std::make_shared<const Lts>(withForbiddenLetters(*found.interface, report.automaton->alphabet, model.labels));
+  keep(*found.interface, view.program());
 }
 
 /// Whether it has to be learned again, values told apart wherever they may differ: some of those that a letter stands
@@ -471,12 +502,11 @@ std::optional<InterfaceEvidence> findDataInterface(Lowering &lowering, const Int
   return DataInterfaceTask(lowering, question, options).find();
 }
 
-std::optional<InterfaceEvidence> findDataInterface(Lowering &lowering, const InterfaceQuestion &question,
-                                                   const InterfaceOptions &options, LtsRef &legal) {
+std::optional<JudgedInterface> findByPredicates(Lowering &lowering, const InterfaceQuestion &question,
+                                                const InterfaceOptions &options) {
   DataInterfaceTask task(lowering, question, options);
   std::optional<InterfaceEvidence> found = task.find();
-  legal = task.legal;
-  return found;
+  return found ? std::optional(JudgedInterface{std::move(*found), task.judged, task.byCondition}) : std::nullopt;
 }
 
 } // namespace tenon

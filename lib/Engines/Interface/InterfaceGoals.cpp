@@ -13,6 +13,7 @@
 
 #include "tenon/Check/Goals/OpenConditions.h"
 #include "tenon/Core/Formats/Formats.h"
+#include "tenon/Core/Lts/Transform.h"
 #include "tenon/Engines/Interface/CertifyInterface.h"
 #include "tenon/Engines/Interface/ThreadInterfaces.h"
 #include "tenon/Front/Sema/BufferViews.h"
@@ -42,10 +43,12 @@ public:
       : lowering(lowering), model(lowering.theModel()), budget(lowering.theBudget()), question(question),
         options(options), thread(thread) {}
 
-  std::optional<InterfaceEvidence> find();
-  std::optional<InterfaceEvidence> check(Lts given);
+  /// Checks the given interface, or finds one if that is null.
+  std::optional<JudgedInterface> judge(const Lts *given);
 
 private:
+  std::optional<InterfaceEvidence> find();
+  std::optional<InterfaceEvidence> check(Lts given);
   /// `given` may be null. It gets the labels of the system.
   LoweredInPlace prepare(Lts *given);
   void takeThread(Lts *given);
@@ -82,6 +85,7 @@ private:
   LtsRef system;                ///< Both composed.
   std::vector<LabelId> outside; ///< As in OpenPart.
   Alphabet alphabet;
+  LtsRef judged; ///< The interface that was found or given.
 };
 
 } // namespace
@@ -366,6 +370,8 @@ std::optional<InterfaceEvidence> InterfaceTask::find() {
   describe(found);
   if (options.certify)
     certifyFound(found);
+  if (found.interface)
+    judged = std::make_shared<const Lts>(std::move(*found.interface));
   return std::move(result);
 }
 
@@ -411,7 +417,13 @@ std::optional<InterfaceEvidence> InterfaceTask::check(Lts given) {
                                 : "not known to be permissive: " + budget.describe(forbidden.limit);
   if (options.certify && isKnown)
     certifyGiven(*interface, allowed, forbidden);
+  judged = std::make_shared<const Lts>(std::move(*interface));
   return std::move(result);
+}
+
+std::optional<JudgedInterface> InterfaceTask::judge(const Lts *given) {
+  std::optional<InterfaceEvidence> found = given ? check(*given) : find();
+  return found ? std::optional(JudgedInterface{std::move(*found), judged}) : std::nullopt;
 }
 
 void InterfaceTask::certifyGiven(const Lts &interface, const WordSearch &allowed, const WordSearch &forbidden) {
@@ -529,47 +541,65 @@ static std::string whyNoInterface(const InterfaceQuestion &question, const Model
   return whyDeclined(featuresOf(question, model), FeaturesOfInterfaces);
 }
 
-std::optional<InterfaceEvidence> findInterface(Lowering &lowering, const InterfaceQuestion &question,
-                                               const InterfaceOptions &options) {
-  if (std::string why = whyNoInterface(question, lowering.theModel()); !why.empty())
-    return declinedInterface(std::move(why));
-  if (needsPredicates(lowering, question, options))
-    return unlessOthersJoinIn(findDataInterface(lowering, question, options), lowering, question);
-  return unlessOthersJoinIn(InterfaceTask(lowering, question, options).find(), lowering, question);
-}
-
-std::optional<InterfaceEvidence> judgeOpenThread(const OpenThread &thread, Lowering &lowering,
-                                                 const InterfaceQuestion &question, const InterfaceOptions &options,
-                                                 const Lts *given) {
-  InterfaceTask task(lowering, question, options, &thread);
-  return given ? task.check(*given) : task.find();
+std::optional<JudgedInterface> judgeOpenThread(const OpenThread &thread, Lowering &lowering,
+                                               const InterfaceQuestion &question, const InterfaceOptions &options,
+                                               const Lts *given) {
+  return InterfaceTask(lowering, question, options, &thread).judge(given);
 }
 
 /// Compares an interface with the one that predicates find, if that has all its actions and no conditions on values.
-static std::optional<InterfaceEvidence> checkByPredicates(Lowering &lowering, const InterfaceQuestion &question,
-                                                          const Lts &given, const InterfaceOptions &options) {
-  OpenThread legal{question.componentName(lowering.theModel()).str()};
-  std::optional<InterfaceEvidence> found = findDataInterface(lowering, question, options, legal.lts);
+static std::optional<JudgedInterface> checkByPredicates(Lowering &lowering, const InterfaceQuestion &question,
+                                                        const Lts &given, const InterfaceOptions &options) {
+  std::optional<JudgedInterface> found = findByPredicates(lowering, question, options);
+  if (!found || found->evidence.verdict != Verdict::Holds || found->evidence.certified == false || found->byCondition)
+    return std::nullopt;
+  // With ERROR for all that it forbids, the interface has the same legal words as the component.
+  OpenThread legal{question.componentName(lowering.theModel()).str(),
+                   std::make_shared<const Lts>(completedProperty(*found->automaton))};
   auto isLetter = [&](Action action) { return legal.lts->alphabet().find(given.alphabet().text(action)).has_value(); };
-  if (!found || found->verdict != Verdict::Holds || found->certified == false || !legal.lts ||
-      !all_of(given.alphabet().actions(), isLetter))
+  if (!all_of(given.alphabet().actions(), isLetter))
     return std::nullopt;
   legal.visible = legal.lts->alphabet().labels();
-  legal.internal = found->report->internal;
-  legal.notes = found->notes;
+  legal.internal = found->evidence.report->internal;
+  legal.notes = found->evidence.notes;
   return judgeOpenThread(legal, lowering, question, options, &given);
+}
+
+static std::optional<JudgedInterface> judgeByFittingMethod(Lowering &lowering, const InterfaceQuestion &question,
+                                                           const InterfaceOptions &options, const Lts *given) {
+  if (!given && needsPredicates(lowering, question, options))
+    return findByPredicates(lowering, question, options);
+  const SystemModel *data = lowering.theModel().findSystem(question.componentName(lowering.theModel()));
+  if (given && data && !whyInfinite(*data).empty() && needsPredicates(lowering, question, options) &&
+      (!outsideUsesOf(*data, lowering.theModel()).empty() || !whyUnbounded(*data, lowering).empty()))
+    if (std::optional<JudgedInterface> checked = checkByPredicates(lowering, question, *given, options))
+      return checked;
+  return InterfaceTask(lowering, question, options).judge(given);
+}
+
+std::optional<JudgedInterface> judgeDefinition(Lowering &lowering, const InterfaceQuestion &question,
+                                               const InterfaceOptions &options, const Lts *given) {
+  if (std::string why = whyNoInterface(question, lowering.theModel()); !why.empty())
+    return JudgedInterface{declinedInterface(std::move(why))};
+  std::optional<JudgedInterface> judged = judgeByFittingMethod(lowering, question, options, given);
+  std::optional<InterfaceEvidence> found =
+      judged ? unlessOthersJoinIn(std::move(judged->evidence), lowering, question) : std::nullopt;
+  if (!found)
+    return std::nullopt;
+  judged->evidence = std::move(*found);
+  return judged;
+}
+
+std::optional<InterfaceEvidence> findInterface(Lowering &lowering, const InterfaceQuestion &question,
+                                               const InterfaceOptions &options) {
+  std::optional<JudgedInterface> judged = judgeDefinition(lowering, question, options, nullptr);
+  return judged ? std::optional(std::move(judged->evidence)) : std::nullopt;
 }
 
 std::optional<InterfaceEvidence> checkInterface(Lowering &lowering, const InterfaceQuestion &question, const Lts &given,
                                                 const InterfaceOptions &options) {
-  if (std::string why = whyNoInterface(question, lowering.theModel()); !why.empty())
-    return declinedInterface(std::move(why));
-  const SystemModel *data = lowering.theModel().findSystem(question.componentName(lowering.theModel()));
-  if (data && !whyInfinite(*data).empty() && needsPredicates(lowering, question, options) &&
-      (!outsideUsesOf(*data, lowering.theModel()).empty() || !whyUnbounded(*data, lowering).empty()))
-    if (std::optional<InterfaceEvidence> checked = checkByPredicates(lowering, question, given, options))
-      return unlessOthersJoinIn(std::move(checked), lowering, question);
-  return unlessOthersJoinIn(InterfaceTask(lowering, question, options).check(given), lowering, question);
+  std::optional<JudgedInterface> judged = judgeDefinition(lowering, question, options, &given);
+  return judged ? std::optional(std::move(judged->evidence)) : std::nullopt;
 }
 
 static std::optional<InterfaceEvidence> findForGoal(Lowering &lowering, const InterfaceQuestion &question,

@@ -4,20 +4,31 @@
 #define TENON_LIB_ENGINES_INTERFACE_LISTEDINTERFACES_H
 
 #include "OpenThread.h"
+#include "SystemRuns.h"
 
 #include "tenon/Engines/Interface/InterfaceGoals.h"
 
 namespace tenon {
 
-/// This is checkInterface() for a thread, or findInterface() if `given` is null.
-std::optional<InterfaceEvidence> judgeOpenThread(const OpenThread &thread, Lowering &lowering,
-                                                 const InterfaceQuestion &question, const InterfaceOptions &options,
-                                                 const Lts *given);
+struct JudgedInterface {
+  InterfaceEvidence evidence;
+  /// The found or given interface, as Interface.h takes it. It is null if there is none.
+  LtsRef automaton = {};
+  LetterByCondition byCondition = {}; ///< It is empty if each letter is a plain label.
+};
 
-/// This is findDataInterface(). If the interface has no conditions on values, `legal` gets it as a transition system in
-/// which all that it forbids leads to ERROR. That has the same legal words as the component.
-std::optional<InterfaceEvidence> findDataInterface(Lowering &lowering, const InterfaceQuestion &question,
-                                                   const InterfaceOptions &options, LtsRef &legal);
+/// This is checkInterface(), or findInterface() if `given` is null.
+std::optional<JudgedInterface> judgeDefinition(Lowering &lowering, const InterfaceQuestion &question,
+                                               const InterfaceOptions &options, const Lts *given);
+
+/// The same for a thread.
+std::optional<JudgedInterface> judgeOpenThread(const OpenThread &thread, Lowering &lowering,
+                                               const InterfaceQuestion &question, const InterfaceOptions &options,
+                                               const Lts *given);
+
+/// This is findDataInterface().
+std::optional<JudgedInterface> findByPredicates(Lowering &lowering, const InterfaceQuestion &question,
+                                                const InterfaceOptions &options);
 
 } // namespace tenon
 

@@ -2,6 +2,8 @@
 
 #include "OpenThread.h"
 
+#include "SystemRuns.h"
+
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Core/Program/TermInterpreter.h"
 #include "tenon/Core/Program/TraceFormula.h"
@@ -35,7 +37,6 @@ private:
   };
   using Arrivals = DenseMap<uint32_t, Arrival>;
 
-  bool isListed(LabelId label) const;
   void chooseLetters(std::vector<LabelId> &internal);
   LabelId statementOf(const SystemStep &step);
   std::optional<LabelId> labelOf(const FiniteStates::Successor &next, const Place &place, ValueRow row);
@@ -62,11 +63,6 @@ private:
 };
 
 } // namespace
-
-bool ThreadExplorer::isListed(LabelId label) const {
-  return prefixes.empty() ||
-         any_of(prefixes, [&](StringRef prefix) { return startsWith(system.labels->path(label), readPath(prefix)); });
-}
 
 LabelId ThreadExplorer::statementOf(const SystemStep &step) {
   const ProgramTransition &transition = transitionAt(system, step.movers.front());
@@ -110,7 +106,7 @@ std::optional<LabelId> ThreadExplorer::labelOf(const FiniteStates::Successor &ne
   for (Term part : next.message)
     message.push_back(states.evaluator().evaluate(part, row));
   LabelId label = system.labels->plain(valueLabel(*system.labels, next.action, message, next.delivery));
-  if (!isListed(label))
+  if (!hasListedPrefix(label, prefixes, *system.labels))
     return statementOf(next.step);
   visible.insert(label);
   return label;
@@ -253,16 +249,14 @@ std::optional<Run> ThreadExplorer::findOwnFailure() {
 void ThreadExplorer::chooseLetters(std::vector<LabelId> &internal) {
   using Kind = ThreadLetter::Kind;
   for (const ThreadLetter &letter : open.letters) {
-    bool isWanted = letter.kind == Kind::Start || isListed(letter.label) ||
-                    any_of(letter.parts, [&](LabelId part) { return isListed(part); });
-    if (isWanted && letter.label != LabelTable::Tau) {
+    if (letter.isListedBy(prefixes, *system.labels) && letter.label != LabelTable::Tau) {
       visible.insert(letter.label);
+      if (letter.kind == Kind::Start)
+        result.starts.push_back(letter.label);
       if (letter.parts.size() > 1)
         result.compounds[letter.label] = letter.parts;
     } else if (letter.kind == Kind::Action) {
       internal.push_back(letter.label);
-    } else {
-      result.omitsAccesses |= letter.kind == Kind::Access;
     }
   }
 }
@@ -296,7 +290,8 @@ Lowered<OpenThread> ThreadExplorer::run(const SystemModel &whole) {
       result.internal.push_back(system.labels->text(label).str());
   result.visible.assign(visible.begin(), visible.end());
   result.ownFailure = findOwnFailure();
-  result.failsInSystem = survey.failing.back() || survey.failing.anyCommon(open.isOwn);
+  if (failsInSystem(survey, open.isOwn))
+    result.failingRuns.push_back(runsOverLetters(survey, open, prefixes, result.visible));
   return std::move(result);
 }
 

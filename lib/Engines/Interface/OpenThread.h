@@ -22,8 +22,9 @@ struct OpenThread {
   /// If an integer had to be confined, this is `lts` without the ERROR for leaving its range. Otherwise it is null.
   LtsRef withoutEscapes = {};
   std::optional<Run> ownFailure = {}; ///< A shortest run to a real ERROR without a visible letter.
-  bool failsInSystem = false;
-  bool omitsAccesses = false; ///< The prefixes have left out a step of the others.
+  std::vector<LabelId> starts = {};   ///< The visible letters that start it.
+  /// For each thread that this one stands for and that fails in its system, these are the runs of SystemRuns.h.
+  std::vector<LtsRef> failingRuns = {};
 };
 
 /// Lists the states of the leaf `thread` beside the letters of OtherThreads.h. Unless `prefixes` is empty, a letter

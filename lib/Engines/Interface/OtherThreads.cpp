@@ -26,6 +26,7 @@ private:
     ProgramAction action = {};
     bool isEarly = false;
     std::vector<LabelId> parts = {};
+    std::vector<uint32_t> steps = {};
   };
 
   void findOwnParts();
@@ -36,7 +37,7 @@ private:
   std::vector<LabelId> partsOf(StringRef action, const Accesses &accesses) const;
   std::optional<ProgramAction> replayed(const ProgramAction &partner, ArrayRef<DataValue> message) const;
   ProgramAction shownToMonitor(const ProgramAction &first, ArrayRef<DataValue> message);
-  void addDraft(const TakenStep &step);
+  void addDraft(uint32_t stepNumber);
   ProgramTransition transitionOf(ProgramAction action, const Accesses &accesses);
   Program replaceOthers();
 
@@ -56,6 +57,23 @@ private:
 
 } // namespace
 
+bool hasListedPrefix(LabelId label, ArrayRef<std::string> prefixes, const LabelTable &labels) {
+  return prefixes.empty() ||
+         any_of(prefixes, [&](StringRef prefix) { return startsWith(labels.path(label), readPath(prefix)); });
+}
+
+bool ThreadLetter::isListedBy(ArrayRef<std::string> prefixes, const LabelTable &labels) const {
+  auto isListed = [&](LabelId part) { return hasListedPrefix(part, prefixes, labels); };
+  return kind == Kind::Start || isListed(label) || any_of(parts, isListed);
+}
+
+BitVector familyOf(uint32_t thread, const SystemModel &whole) {
+  BitVector family;
+  for (auto [number, leaf] : enumerate(whole.leaves))
+    family.push_back(number == thread || (leaf.parent && family[*leaf.parent]));
+  return family;
+}
+
 bool isEverStarted(const SystemSurvey &survey, uint32_t thread) {
   return any_of(survey.steps, [&](const TakenStep &step) { return step.movers.front().first == thread; });
 }
@@ -69,8 +87,7 @@ static bool takesPartIn(const Program &program, LabelId rule) {
 }
 
 void LetterCollector::findOwnParts() {
-  for (auto [number, leaf] : enumerate(whole.leaves))
-    isOwn.push_back(number == thread || (leaf.parent && isOwn[*leaf.parent]));
+  isOwn = familyOf(thread, whole);
   for (size_t number = 0; const Program &buffer : system.components) {
     auto isOtherUser = [&](const auto &other) {
       return other.index() != number && !isOwn[other.index()] &&
@@ -142,8 +159,12 @@ LetterCollector::Accesses LetterCollector::accessesOfOthers(const TakenStep &ste
     }
   Accesses kept;
   for (auto [cell, access] : step.accesses) {
-    // An environment knows the value of what only it writes.
-    if (!isWritten[cell])
+    // An environment knows the value of what only it writes, if that starts with a fixed value.
+    auto isFixedAtFirst = [&](VariableElement scalar) {
+      Term initial = system.variables[scalar.first].initial;
+      return initial && variablesOf(initial).empty();
+    };
+    if (!isWritten[cell] && (cells[cell].kind == StateCell::Kind::Link || all_of(cells[cell].scalars, isFixedAtFirst)))
       access.read.reset();
     if (isUsed[cell] && (access.read || access.written) &&
         any_of(cells[cell].scalars, [&](VariableElement scalar) { return is_contained(theirs, scalar.first); }))
@@ -224,7 +245,8 @@ ProgramAction LetterCollector::shownToMonitor(const ProgramAction &first, ArrayR
   return action;
 }
 
-void LetterCollector::addDraft(const TakenStep &step) {
+void LetterCollector::addDraft(uint32_t stepNumber) {
+  const TakenStep &step = survey.steps[stepNumber];
   auto isOwnMove = [&](std::pair<uint32_t, uint32_t> mover) { return isOwn.test(mover.first); };
   const ProgramAction &first = transitionAt(system, step.movers.front()).action;
   const auto *other = find_if_not(step.movers, isOwnMove);
@@ -245,10 +267,7 @@ void LetterCollector::addDraft(const TakenStep &step) {
     if (!action)
       return;
     draft = {ThreadLetter::Kind::Action, std::move(*action)};
-    Delivery delivery = step.message.size() >= first.sent.size() + first.inputs.size() ? Delivery::Whole
-                        : step.message.size() >= first.sent.size()                     ? Delivery::Failed
-                                                                                       : Delivery::Undefined;
-    name = labels.plainText(valueLabel(labels, first, step.message, delivery));
+    name = labels.text(survey.actionOf(step));
     if (!isJoint && ownRules.contains(first.label))
       name = "others." + name;
   }
@@ -258,15 +277,17 @@ void LetterCollector::addDraft(const TakenStep &step) {
     if (cells[number].kind != StateCell::Kind::Link)
       continue;
     if (std::exchange(draft.kind, ThreadLetter::Kind::Start) != ThreadLetter::Kind::Start)
-      name += name.empty() ? "spawn" : ".spawn";
+      name.append(name.empty() ? "" : ".").append(StartLetter);
     Term waits = program.from(program.initial).front().action.guard;
     if (!is_contained(variablesOf(waits), cells[number].scalars.front().first))
       name += cells[number].suffixOf(*access.written);
   }
   draft.parts = partsOf(name, accesses);
-  if (name = withAccesses(name, accesses); !name.empty())
-    drafts.try_emplace({name, draft.action.label, draft.action.kind, accesses}, draft).first->second.isEarly |=
-        step.isEarly;
+  if (name = withAccesses(name, accesses); name.empty())
+    return;
+  Draft &kept = drafts.try_emplace({name, draft.action.label, draft.action.kind, accesses}, draft).first->second;
+  kept.isEarly |= step.isEarly;
+  kept.steps.push_back(stepNumber);
 }
 
 ProgramTransition LetterCollector::transitionOf(ProgramAction action, const Accesses &accesses) {
@@ -326,10 +347,10 @@ Lowered<ThreadAmongOthers> LetterCollector::run() {
   if (std::string why = whyEntangled(); !why.empty())
     return LoweringFailure{Budget::Limit::States, why};
   findUsedCells();
-  for (const TakenStep &step : survey.steps)
+  for (uint32_t step = 0; step < survey.steps.size(); ++step)
     addDraft(step);
-  if (const ir::ThreadLinks &links = *whole.leaves[thread].component->links; links.isJoined || links.ended)
-    drafts[{"join", LabelTable::Tau, ActionKind::Event, {}}].kind = Kind::End;
+  if (const auto &links = whole.leaves[thread].component->links; links && (links->isJoined || links->ended))
+    drafts[{EndLetter, LabelTable::Tau, ActionKind::Event, {}}].kind = Kind::End;
 
   Program others = replaceOthers();
   // The start is silent only if the environment has nothing to prepare, and does nothing else in that step.
@@ -343,7 +364,7 @@ Lowered<ThreadAmongOthers> LetterCollector::run() {
     LabelId label = draft.kind == Kind::Start && startsEarly ? LabelTable::Tau : labels.intern(name);
     if (kinds.try_emplace(label, draft.kind).first->second != draft.kind)
       return LoweringFailure{Budget::Limit::States, "'" + name + "' would name two kinds of steps"};
-    result.letters.push_back({draft.kind, label, draft.parts});
+    result.letters.push_back({draft.kind, label, draft.parts, partsOf("", accesses), draft.steps});
     others.transitions.push_back(transitionOf(draft.action, accesses));
     others.transitions.back().text = name;
     if (rule != LabelTable::Tau)

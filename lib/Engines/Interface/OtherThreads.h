@@ -16,6 +16,8 @@
 
 namespace tenon {
 
+constexpr const char *StartLetter = "spawn", *EndLetter = "join";
+
 struct ThreadLetter {
   enum class Kind {
     Access,
@@ -24,9 +26,17 @@ struct ThreadLetter {
     End, ///< It changes nothing, and is possible once the thread has ended.
   };
   Kind kind = Kind::Access;
-  LabelId label = LabelTable::Tau; ///< A start that needs no preparation is silent.
-  std::vector<LabelId> parts = {}; ///< Its action and each of its reads and writes, as labels of their own.
+  LabelId label = LabelTable::Tau;    ///< A start that needs no preparation is silent.
+  std::vector<LabelId> parts = {};    ///< Its action and each of its reads and writes, as labels of their own.
+  std::vector<LabelId> accesses = {}; ///< The parts without the action.
+  std::vector<uint32_t> steps = {};   ///< The steps of the survey that it stands for.
+
+  /// Whether an alphabet of these prefixes has the letter. It needs a part that has one of them, unless it is a start.
+  bool isListedBy(llvm::ArrayRef<std::string> prefixes, const LabelTable &labels) const;
 };
+
+/// Whether the label has one of these prefixes, or there are none.
+bool hasListedPrefix(LabelId label, llvm::ArrayRef<std::string> prefixes, const LabelTable &labels);
 
 struct ThreadAmongOthers {
   /// The other threads have no steps in it. One more component, the last, has a loop for each of the letters.
@@ -34,6 +44,9 @@ struct ThreadAmongOthers {
   std::vector<ThreadLetter> letters = {};
   llvm::BitVector isOwn = {}; ///< The thread, the threads that it starts, and the buffers that only these use.
 };
+
+/// A bit for each leaf, which is set for `thread` and for the threads that it starts, directly or through others.
+llvm::BitVector familyOf(uint32_t thread, const SystemModel &whole);
 
 /// Whether some run starts the leaf with this number.
 bool isEverStarted(const SystemSurvey &survey, uint32_t thread);

@@ -18,6 +18,14 @@ uint64_t stateLimitOfThreads(const Budget &budget) {
   return budget.stateLimit() == UINT64_MAX ? ByDefault : budget.stateLimit();
 }
 
+LabelId SystemSurvey::actionOf(const TakenStep &step) const {
+  const ProgramAction &first = transitionAt(system, step.movers.front()).action;
+  Delivery delivery = step.message.size() >= first.sent.size() + first.inputs.size() ? Delivery::Whole
+                      : step.message.size() >= first.sent.size()                     ? Delivery::Failed
+                                                                                     : Delivery::Undefined;
+  return system.labels->plain(valueLabel(*system.labels, first, step.message, delivery));
+}
+
 namespace {
 
 /// Finds the cells that one step uses in one state.
@@ -53,10 +61,11 @@ private:
   };
 
   Instances &instancesOf(const SystemStep &step);
-  TakenStep &record(const FiniteStates::Successor &next, ValueRow row);
+  uint32_t record(const FiniteStates::Successor &next, ValueRow row);
   bool isAsAtFirst(const Place &place, ValueRow row) const;
   std::optional<VariableId> widenRanges(const Place &place, ValueRow row);
   bool isViolated(uint32_t state, ValueRow row);
+  bool noteFailures(uint32_t state, ValueRow row);
 
   SystemSurvey &survey;
   const ProgramSystem &system = survey.system;
@@ -146,7 +155,8 @@ SystemSurveyor::Instances &SystemSurveyor::instancesOf(const SystemStep &step) {
   return found;
 }
 
-TakenStep &SystemSurveyor::record(const FiniteStates::Successor &next, ValueRow row) {
+/// Returns the number of the step in the survey.
+uint32_t SystemSurveyor::record(const FiniteStates::Successor &next, ValueRow row) {
   Instances &all = instancesOf(next.step);
   std::vector<int64_t> key;
   key.reserve(all.positions.size());
@@ -157,7 +167,7 @@ TakenStep &SystemSurveyor::record(const FiniteStates::Successor &next, ValueRow 
       key.push_back(static_cast<int64_t>(number.numerator));
   auto [entry, isNew] = all.known.try_emplace(std::move(key), survey.steps.size());
   if (!isNew)
-    return survey.steps[entry->second];
+    return entry->second;
 
   TakenStep step{next.step.movers};
   erase_if(step.movers, [&](auto mover) { return mover.first == system.components.size(); });
@@ -165,12 +175,9 @@ TakenStep &SystemSurveyor::record(const FiniteStates::Successor &next, ValueRow 
     step.message.push_back(states.evaluator().evaluate(part, row));
   step.accesses = AccessFinder(survey, row, next.inputs).run(next.step, states.row(next.state));
   Place place = states.place(next.state);
-  for (size_t component = 0; component < system.components.size(); ++component)
-    if (place[component] == ErrorLocation) {
-      survey.failing.set(component);
-      step.fails = true;
-    }
-  return survey.steps.emplace_back(std::move(step));
+  step.fails = is_contained(ArrayRef(place).take_front(system.components.size()), ErrorLocation);
+  survey.steps.push_back(std::move(step));
+  return entry->second;
 }
 
 bool SystemSurveyor::isAsAtFirst(const Place &place, ValueRow row) const {
@@ -213,6 +220,22 @@ bool SystemSurveyor::isViolated(uint32_t state, ValueRow row) {
                             }));
 }
 
+/// Returns whether a component or the monitor has failed in this state.
+bool SystemSurveyor::noteFailures(uint32_t state, ValueRow row) {
+  Place place = states.place(state);
+  SmallVector<uint32_t, 2> failed;
+  for (uint32_t component = 0; component < system.components.size(); ++component)
+    if (place[component] == ErrorLocation)
+      failed.push_back(component);
+  if (failed.empty() && isViolated(state, row))
+    failed.push_back(system.components.size());
+  for (uint32_t who : failed) {
+    survey.failing.set(who);
+    survey.failures.emplace_back(state, who);
+  }
+  return !failed.empty();
+}
+
 LoweredInPlace SystemSurveyor::run(const std::string &name, const Budget &budget) {
   constexpr Work WorkOfState = 5000;
   uint64_t most = stateLimitOfThreads(budget);
@@ -228,28 +251,36 @@ LoweredInPlace SystemSurveyor::run(const std::string &name, const Budget &budget
     firstRow = states.row(state);
     return true;
   });
+  survey.stateCount = survey.initialCount = states.size();
   WorkMeter meter(budget);
   for (uint32_t state = 0; state < states.size(); ++state) {
     Place place = states.place(state);
+    std::vector<int64_t> row = states.row(state);
+    bool hasFailed = noteFailures(state, row);
     if (is_contained(ArrayRef(place).take_front(system.components.size()), ErrorLocation))
       continue;
-    std::vector<int64_t> row = states.row(state);
     if (std::optional<VariableId> growing = widenRanges(place, row))
       return LoweringFailure{Budget::Limit::States,
                              "'" + system.variables[*growing].name + "' takes hundreds of values in " + name};
-    if (isViolated(state, row)) {
-      survey.failing.set(system.components.size());
+    if (hasFailed)
       continue;
-    }
     bool isEarly = isAsAtFirst(place, row);
+    SmallVector<SystemSurvey::Edge> edges;
     auto visit = [&](const FiniteStates::Successor &next) {
-      if (!next.step.isCut && next.step.movers.front().first < system.components.size())
-        record(next, row).isEarly |= isEarly;
+      if (next.step.isCut)
+        return;
+      edges.push_back({state, next.state, std::nullopt});
+      if (next.step.movers.front().first < system.components.size()) {
+        edges.back().step = record(next, row);
+        survey.steps[*edges.back().step].isEarly |= isEarly;
+      }
     };
     if (uint64_t steps = most; !states.successors(state, steps, visit) || states.size() > most)
       return tooLarge;
     if (states.hasOverflowed())
       return LoweringFailure{Budget::Limit::States, "a number of " + name + " needs more than 32 bits"};
+    append_range(survey.edges, edges);
+    survey.stateCount = states.size();
     if (!meter.spend(WorkOfState))
       return LoweringFailure::at(meter.limit(), budget);
   }
@@ -267,7 +298,7 @@ Lowered<SystemSurvey> surveySystem(ProgramSystem system, const std::string &name
       if (!is_contained(survey.system.observed, id))
         survey.system.observed.push_back(id);
   if (LoweredInPlace listed = SystemSurveyor(survey).run(name, budget); !listed)
-    return listed.failure();
+    survey.gap = listed.failure();
   return survey;
 }
 

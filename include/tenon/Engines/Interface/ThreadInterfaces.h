@@ -22,7 +22,8 @@ struct SpawnedThreads {
 };
 
 /// The threads that a name such as `Worker` or `Worker[0]` stands for, if there are any. If `system` is empty, they are
-/// those of the first goal that has some, or else of the largest system.
+/// those of the first goal that has some. If no goal has the definition as a part, they are those of the largest
+/// system.
 std::optional<SpawnedThreads> findSpawnedThreads(const Model &model, llvm::StringRef name, llvm::StringRef system = "");
 
 struct ThreadInterface {
@@ -35,7 +36,10 @@ using GivenInterfaces = std::function<LtsRef(llvm::StringRef name)>;
 
 /// Finds an interface for each of the threads, or checks the given ones if `given` is not empty. Equal threads share
 /// one. The component of the question is their definition. That is taken by itself, as in InterfaceGoals.h, where it
-/// needs nothing from the system or where the system cannot be listed.
+/// needs nothing from the system, or where the threads get no interface. A note then says so.
+///
+/// Either kind of interface is compared with the runs of the system, as far as these have been searched. It is not
+/// called safe if it allows a run in which the thread fails.
 ///
 /// The time is linear in the transitions of the system, plus that of constructInterface() for each thread. The result
 /// is empty after an error.

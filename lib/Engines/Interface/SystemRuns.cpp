@@ -1,0 +1,116 @@
+//===- SystemRuns.cpp - The runs of a system, as an interface sees them ---===//
+
+#include "SystemRuns.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Gives the letters for a step. Its ThreadLetter is null if the step is the thread's own, or does not concern it.
+using WordOfStep = function_ref<std::vector<LabelId>(const TakenStep &, const ThreadLetter *)>;
+
+bool failsInSystem(const SystemSurvey &survey, const BitVector &isOwn) {
+  return survey.failing.back() || survey.failing.anyCommon(isOwn);
+}
+
+/// A step that the prefixes leave out has no word.
+static std::vector<std::optional<std::vector<LabelId>>> wordsOfSteps(const SystemSurvey &survey,
+                                                                     const ThreadAmongOthers &thread,
+                                                                     ArrayRef<std::string> prefixes,
+                                                                     WordOfStep wordOf) {
+  std::vector<const ThreadLetter *> letters(survey.steps.size());
+  for (const ThreadLetter &letter : thread.letters)
+    for (uint32_t step : letter.steps)
+      letters[step] = &letter;
+  std::vector<std::optional<std::vector<LabelId>>> words;
+  for (auto [step, letter] : zip(survey.steps, letters)) {
+    bool isLeftOut =
+        letter && letter->kind == ThreadLetter::Kind::Access && !letter->isListedBy(prefixes, *survey.system.labels);
+    words.push_back(isLeftOut ? std::nullopt : std::optional(wordOf(step, letter)));
+  }
+  return words;
+}
+
+static LtsRef runsOverWords(const SystemSurvey &survey, const ThreadAmongOthers &thread, ArrayRef<std::string> prefixes,
+                            ArrayRef<LabelId> letters, WordOfStep wordOf) {
+  std::vector<std::optional<std::vector<LabelId>>> words = wordsOfSteps(survey, thread, prefixes, wordOf);
+  LtsBuilder builder(survey.system.labels);
+  // A letter outside of the alphabet could happen at any time.
+  for (LabelId letter : letters)
+    builder.addLabel(letter);
+  builder.reserveStates(survey.stateCount);
+  StateId start = builder.addState();
+  for (StateId state = 0; state < survey.initialCount; ++state)
+    builder.add(start, LabelTable::Tau, state);
+  for (auto [from, to, step] : survey.edges) {
+    if (step && !words[*step])
+      continue;
+    ArrayRef<LabelId> word = step ? ArrayRef(*words[*step]) : ArrayRef<LabelId>();
+    for (; word.size() > 1; word = word.drop_front()) {
+      StateId between = builder.addState();
+      builder.add(std::exchange(from, between), word.front(), between);
+    }
+    builder.add(from, word.empty() ? LabelTable::Tau : word.front(), to);
+  }
+  for (auto [state, who] : survey.failures)
+    if (who == thread.isOwn.size() || thread.isOwn[who])
+      builder.add(state, LabelTable::Tau, ErrorState);
+  return std::make_shared<const Lts>(builder.build("runs", LtsBuilder::Keep::Reachable, start));
+}
+
+LtsRef runsOverLetters(const SystemSurvey &survey, const ThreadAmongOthers &thread, ArrayRef<std::string> prefixes,
+                       ArrayRef<LabelId> letters) {
+  auto wordOf = [&](const TakenStep &step, const ThreadLetter *letter) -> std::vector<LabelId> {
+    if (letter)
+      return {letter->label};
+    const ProgramAction &action = transitionAt(survey.system, step.movers.front()).action;
+    bool isOpenChannel = step.movers.size() == 1 && thread.isOwn[step.movers.front().first] && action.communicates() &&
+                         !action.signature && survey.system.visible(action.label) != LabelTable::Tau;
+    return {isOpenChannel ? survey.actionOf(step) : LabelTable::Tau};
+  };
+  return runsOverWords(survey, thread, prefixes, letters, wordOf);
+}
+
+/// The values end the path, behind a name of `length` parts. An interface that predicates have found has one letter for
+/// all values that it does not tell apart. The result is tau if the interface does not see this.
+static LabelId letterFor(LabelPath path, size_t length, ArrayRef<Rational> values, const Alphabet &alphabet,
+                         const LetterByCondition &byCondition) {
+  for (LabelPath name : {path, path.take_front(length)})
+    if (std::optional<LabelId> label = alphabet.table()->find(name); label && alphabet.contains(*label))
+      return *label;
+  return byCondition ? byCondition(path.take_front(length), values) : LabelTable::Tau;
+}
+
+LtsRef runsOverAccesses(const SystemSurvey &survey, const ThreadAmongOthers &thread, ArrayRef<std::string> prefixes,
+                        const NamesAlone &names, const Alphabet &alphabet, const LetterByCondition &byCondition) {
+  const LabelTable &labels = *survey.system.labels;
+  auto actionAlone = [&](const TakenStep &step) {
+    LabelId rule = labels.plain(transitionAt(survey.system, step.movers.front()).action.label);
+    bool isOwn = any_of(make_first_range(step.movers), [&](uint32_t mover) { return thread.isOwn[mover]; });
+    // The definition takes part in each of its actions, so a step of the others is none of these.
+    if (rule == LabelTable::Tau || (!isOwn && is_contained(make_second_range(names), rule)))
+      return LabelTable::Tau;
+    LabelPath name = labels.path(isOwn && names.contains(rule) ? names.at(rule) : rule);
+    LabelPath rest = labels.path(survey.actionOf(step)).drop_front(labels.path(rule).size());
+    std::vector<Rational> values;
+    for (const DataValue &value : step.message)
+      append_range(values, value.elements);
+    return letterFor(joinedPath(name, rest), name.size(), values, alphabet, byCondition);
+  };
+  auto accessAlone = [&](LabelPath path) {
+    std::vector<Rational> values;
+    if (std::optional<int64_t> number = path.back().number())
+      values.emplace_back(DynamicAPInt(*number));
+    return letterFor(path, path.size() - values.size(), values, alphabet, byCondition);
+  };
+  auto wordOf = [&](const TakenStep &step, const ThreadLetter *letter) {
+    std::vector<LabelId> word{actionAlone(step)};
+    for (LabelId access : letter ? ArrayRef(letter->accesses) : ArrayRef<LabelId>())
+      word.push_back(accessAlone(labels.path(access)));
+    std::erase(word, LabelTable::Tau);
+    return word;
+  };
+  return runsOverWords(survey, thread, prefixes, alphabet.labels(), wordOf);
+}
+
+} // namespace tenon

@@ -1,0 +1,325 @@
+//===- ThreadsInSystem.cpp - Interfaces over the steps that a system takes -===//
+
+#include "ThreadsInSystem.h"
+
+#include "DefinitionAlone.h"
+#include "InterfaceNames.h"
+#include "ListedInterfaces.h"
+#include "NeededLetters.h"
+
+#include "tenon/Engines/Provers/MonitorConstraints.h"
+#include "tenon/Front/Sema/BufferViews.h"
+#include "tenon/Lower/ModelFeatures.h"
+#include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Support/Advice.h"
+
+#include "llvm/ADT/Sequence.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class ThreadJudge {
+public:
+  ThreadJudge(const SpawnedThreads &threads, const SystemSurvey &survey, Lowering &lowering,
+              const InterfaceQuestion &question, const InterfaceOptions &options)
+      : threads(threads), survey(survey), lowering(lowering), question(question), options(options) {}
+  Lowered<std::vector<ThreadInterface>> run(const GivenInterfaces &given);
+
+  bool isFinal = false, isConfined = false; ///< As in InterfacesInSystem.
+
+private:
+  Lowered<std::vector<OpenThread>> openThreads();
+  std::string whyForeign(const OpenThread &thread, const Lts &interface) const;
+  void dropNeedlessLetters(OpenThread &thread, const Lts *interface) const;
+  std::string whyUnconfirmed(const OpenThread &thread, const Lts &interface) const;
+  void refuteEachStart(InterfaceEvidence &found, const OpenThread &thread, const Lts &interface);
+  std::optional<InterfaceEvidence> judge(const OpenThread &thread, const Lts *interface);
+  void discountEscapes(InterfaceEvidence &found, OpenThread thread, const Lts *interface);
+
+  const SpawnedThreads &threads;
+  const SystemSurvey &survey;
+  Lowering &lowering;
+  const InterfaceQuestion &question;
+  const InterfaceOptions &options;
+  const Model &model = lowering.theModel();
+  const Budget &budget = lowering.theBudget();
+  const std::string &definition = threads.first().definition;
+  const SystemModel &whole = *threads.system;
+};
+
+} // namespace
+
+static LoweringFailure notInSystem(const Twine &reason) {
+  return {Budget::Limit::States, reason.str()};
+}
+
+/// An action of the monitor that no component has.
+static std::optional<LabelId> findUnknownAction(const ProgramSystem &system) {
+  DenseSet<LabelId> known;
+  for (const Program &program : system.components)
+    for (LabelId rule : concat<const LabelId>(program.events, program.channels))
+      known.insert(system.visible(rule));
+  for (LabelId label : system.monitor->program.events)
+    if (!known.contains(label))
+      return label;
+  return std::nullopt;
+}
+
+Lowered<SystemSurvey> surveyForThreads(const SpawnedThreads &threads, Lowering &lowering,
+                                       const InterfaceQuestion &question, ConstraintReading reading) {
+  const Model &model = lowering.theModel();
+  const Budget &budget = lowering.theBudget();
+  const std::string &definition = threads.first().definition;
+  const SystemModel &whole = *threads.system, *alone = model.findSystem(definition);
+  constexpr FeatureSet Handled = FeaturesOfSteps | FeatureSet{Feature::Initially};
+  StringRef property = question.propertyName(model);
+  if (std::string why = whyDeclined(featuresOf(whole.name, property, model), Handled); !why.empty())
+    return notInSystem(why);
+  if (!hasPropertyNames(whole, question, lowering) && alone && hasPropertyNames(*alone, question, lowering))
+    return notInSystem(property + " does not use the names that the threads have in " + whole.name);
+  Lowered<ProgramSystem> system = lowerSystem(whole, lowering);
+  if (!system)
+    return system.failure();
+  system->reading = reading;
+  if (!property.empty()) {
+    if (LoweredInPlace watched = addMonitor(*system, whole, property, nullptr, lowering); !watched)
+      return watched.failure();
+    if (!checkMonitorConstraints(*system, lowering.theDiagnostics(), budget))
+      return std::nullopt;
+    if (std::optional<LabelId> action = findUnknownAction(*system))
+      return notInSystem(whole.name + " lacks the action '" + model.labels->text(*action) + "' of " + property);
+  }
+  return surveySystem(std::move(*system), whole.name, budget);
+}
+
+static bool haveSameStates(const OpenThread &one, const OpenThread &other) {
+  const Lts &a = *one.lts, &b = *other.lts;
+  return one.notes == other.notes && a.alphabet() == b.alphabet() && a.stateCount() == b.stateCount() &&
+         all_of(seq(a.stateCount()), [&](StateId s) { return a.successors(s) == b.successors(s); });
+}
+
+Lowered<std::vector<OpenThread>> ThreadJudge::openThreads() {
+  auto isComposedCopy = [&](const SystemLeaf &leaf) { return !leaf.parent && leaf.definition == definition; };
+  if (any_of(whole.leaves, isComposedCopy))
+    return notInSystem(whole.name + " also has a " + definition + " that is not spawned");
+  if (looksIntoBuffers(whole))
+    return notInSystem(whole.name + " looks into a buffer");
+  std::vector<OpenThread> all;
+  for (uint32_t leaf : threads.leaves) {
+    if (!isEverStarted(survey, leaf))
+      continue;
+    Lowered<OpenThread> thread = openThread(survey, whole, leaf, options.alphabet, budget);
+    if (!thread)
+      return thread.failure();
+    all.push_back(std::move(*thread));
+  }
+  if (all.empty())
+    return notInSystem("no run of " + whole.name + " starts " + threads.first().name + " before it ends or fails");
+  for (const std::string &prefix : options.alphabet) {
+    auto hasPrefix = [&](LabelId label) { return hasListedPrefix(label, prefix, *model.labels); };
+    auto hasLetter = [&](const OpenThread &thread) {
+      return any_of(thread.visible, hasPrefix) ||
+             any_of(thread.compounds, [&](const auto &letter) { return any_of(letter.second, hasPrefix); });
+    };
+    if (none_of(all, hasLetter))
+      return notInSystem("no step of the other threads that concerns " + definition + " begins with '" + prefix + "'");
+  }
+  for (uint32_t leaf : threads.leaves)
+    if (!isEverStarted(survey, leaf))
+      for (OpenThread &thread : all)
+        thread.notes.push_back("no run starts " + whole.leaves[leaf].name + " before it ends or fails");
+  if (all.size() > 1 && all_of(all, std::bind_front(haveSameStates, std::cref(all.front())))) {
+    all.front().name = definition;
+    for (const OpenThread &equal : drop_begin(all))
+      append_range(all.front().failingRuns, equal.failingRuns);
+    all.resize(1);
+  }
+  return all;
+}
+
+/// Nothing is known about an action that no other thread does, so an interface that names one cannot be judged here.
+std::string ThreadJudge::whyForeign(const OpenThread &thread, const Lts &interface) const {
+  for (Action action : interface.alphabet().actions()) {
+    LabelId label = model.labels->intern(interface.alphabet().parts(action));
+    if (!all_of(lowering.channelsOf(definition).overValues(label, thread.lts->alphabet()),
+                [&](LabelId message) { return is_contained(thread.visible, message); }))
+      return "'" + model.labels->text(label).str() + "' is no step of the other threads that concerns " + thread.name;
+  }
+  return "";
+}
+
+/// All letters stay if the given interface names a needless one.
+void ThreadJudge::dropNeedlessLetters(OpenThread &thread, const Lts *interface) const {
+  Budget limits;
+  limits.inherit(budget);
+  limits.limitWork(1000 * WorkPerMillisecond / threads.leaves.size());
+  OpenThread smaller = thread;
+  smaller.visible = neededLetters(*thread.lts, thread.visible, limits);
+  model.labels->sortUnique(thread.visible);
+  for (LabelId letter : thread.visible)
+    if (!is_contained(smaller.visible, letter))
+      smaller.internal.push_back(model.labels->text(letter).str());
+  if (!interface || whyForeign(smaller, *interface).empty())
+    thread = std::move(smaller);
+}
+
+static void withdraw(InterfaceEvidence &found, std::string reason) {
+  found.verdict = Verdict::Unknown;
+  found.reason = std::move(reason);
+  found.report.reset();
+  found.counterexample.reset();
+  found.certified.reset();
+}
+
+/// It is empty if the interface forbids each run of the system in which the thread fails.
+std::string ThreadJudge::whyUnconfirmed(const OpenThread &thread, const Lts &interface) const {
+  for (const LtsRef &runs : thread.failingRuns) {
+    WordSearch search = findWronglyAllowed(*runs, interface, budget);
+    if (search.limit != Budget::Limit::None)
+      return budget.describe(search.limit);
+    if (search.word)
+      return thread.name + " fails in " + whole.name + " in a way that no interface describes";
+  }
+  return "";
+}
+
+static bool forbidsEachStart(const OpenThread &thread, const Lts &interface, const Budget &budget) {
+  if (thread.starts.empty())
+    return false;
+  // The interface is safe, so the only ERROR that it can allow here is a start.
+  const Alphabet &alphabet = thread.lts->alphabet();
+  LtsBuilder marked(alphabet);
+  marked.copy(*thread.lts, [&](StateId, const Transition &edge) {
+    return is_contained(thread.starts, alphabet.label(edge.action)) ? ErrorState : edge.target;
+  });
+  return !findWronglyAllowed(marked.build(thread.name), interface, budget).word;
+}
+
+/// An environment that never starts the thread does not count. The run to ERROR has a start that the interface forbids.
+void ThreadJudge::refuteEachStart(InterfaceEvidence &found, const OpenThread &thread, const Lts &interface) {
+  LtsBuilder starting(interface.alphabet());
+  starting.copy(interface);
+  StateId started = starting.addState();
+  for (Action letter : interface.alphabet().actions())
+    if (is_contained(thread.starts, interface.alphabet().label(letter)))
+      for (StateId state : seq(interface.stateCount()))
+        starting.addAction(state, letter, started);
+  Lts withStarts = starting.build(interface.name());
+  std::optional<JudgedInterface> failed = judgeOpenThread(thread, lowering, question, options, &withStarts);
+  // A learned interface may forbid more than it has to.
+  std::optional<JudgedInterface> weakest = judgeOpenThread(thread, lowering, question, options, &interface);
+  if (!failed || !failed->evidence.counterexample || !weakest || weakest->evidence.verdict != Verdict::Holds ||
+      budget.exceeded() != Budget::Limit::None)
+    return withdraw(found, "no interface was found that lets " + thread.name + " start");
+  found.verdict = Verdict::Violated;
+  found.reason = "in every environment: " + thread.name + " comes to ERROR by itself, whenever it is started";
+  found.counterexample = std::move(failed->evidence.counterexample);
+  found.report->outcome = InterfaceReport::Outcome::None;
+  found.report->safe = false;
+  found.report->automaton.reset();
+}
+
+/// An interface can have exponentially many states, so the limit on states also limits the work for it.
+std::optional<InterfaceEvidence> ThreadJudge::judge(const OpenThread &thread, const Lts *interface) {
+  constexpr Work WorkPerState = 4000;
+  Budget limits;
+  limits.inherit(budget);
+  if (!interface && !options.certify)
+    limits.limitWork(SaturatingMultiply(stateLimitOfThreads(budget), WorkPerState / threads.leaves.size() + 1));
+  Lowering limited = lowering.sibling(limits);
+  std::optional<JudgedInterface> judged = judgeOpenThread(thread, limited, question, options, interface);
+  if (!judged)
+    return std::nullopt;
+  InterfaceEvidence found = std::move(judged->evidence);
+  if (found.verdict == Verdict::Unknown && limits.exceeded() == Budget::Limit::States)
+    found.reason = "the interface has to follow too many combinations of values" +
+                   optionAdvice("; --alphabet can leave steps out, and --max-states raises the limit");
+  if (!found.report || found.report->outcome == InterfaceReport::Outcome::None)
+    return found;
+  if (std::string why = found.report->safe ? whyUnconfirmed(thread, *judged->automaton) : ""; !why.empty()) {
+    withdraw(found, std::move(why));
+    return found;
+  }
+  if (found.report->outcome == InterfaceReport::Outcome::All && found.verdict == Verdict::Holds)
+    found.reason = "whatever the order of the other threads' steps";
+  found.notes.push_back("it covers only the steps and values that occur in " + whole.name +
+                        (options.alphabet.empty() ? "" : ", and only the accesses that the alphabet lists"));
+  if (found.verdict == Verdict::Holds && forbidsEachStart(thread, *judged->automaton, budget))
+    refuteEachStart(found, thread, *judged->automaton);
+  else if (!thread.failingRuns.empty() && found.report->safe)
+    found.notes.push_back(whole.name + " does not keep to it");
+  return found;
+}
+
+/// To leave the range of a confined integer is no fault, so only a run to a real ERROR refutes safety, and a safe
+/// interface may forbid too much.
+void ThreadJudge::discountEscapes(InterfaceEvidence &found, OpenThread thread, const Lts *interface) {
+  if (!thread.withoutEscapes || !found.report || (!interface && thread.ownFailure))
+    return;
+  if (found.report->safe) {
+    if (found.verdict == Verdict::Holds) {
+      found.report->permissive = InterfaceReport::Permissive::Unknown;
+      found.reason +=
+          (interface ? " within the ranges of " : "; it is permissive only within the ranges of ") + whole.name;
+    }
+    return;
+  }
+  thread.lts = thread.withoutEscapes;
+  std::optional<InterfaceEvidence> real = interface ? judge(thread, interface) : std::nullopt;
+  if (!real || !real->report || !real->report->allowed)
+    return withdraw(found,
+                    "an integer can leave the range that it has in " + whole.name + ", and is not followed further");
+  found.report->allowed = std::move(real->report->allowed);
+  found.counterexample = std::move(real->counterexample);
+}
+
+Lowered<std::vector<ThreadInterface>> ThreadJudge::run(const GivenInterfaces &given) {
+  Lowered<std::vector<OpenThread>> all = openThreads();
+  if (!all)
+    return all.failure();
+  std::vector<ThreadInterface> results;
+  for (OpenThread &thread : *all) {
+    std::string name = interfaceNameOf(thread.name);
+    LtsRef interface = given ? given(name) : nullptr;
+    if (given && !interface)
+      return std::nullopt;
+    auto hasCompound = [&](auto isMeant) {
+      return any_of(thread.compounds, [&](const auto &letter) { return isMeant(model.labels->text(letter.first)); });
+    };
+    if (interface) {
+      isFinal |= (thread.name != definition && interface->name() == name) ||
+                 hasCompound([&](StringRef letter) { return interface->alphabet().find(letter).has_value(); });
+      if (std::string why = whyForeign(thread, *interface); !why.empty())
+        return notInSystem(why);
+    }
+    if (options.alphabet.empty())
+      dropNeedlessLetters(thread, interface.get());
+    std::optional<InterfaceEvidence> found = judge(thread, interface.get());
+    if (!found)
+      return std::nullopt;
+    discountEscapes(*found, thread, interface.get());
+    isConfined |= thread.withoutEscapes != nullptr;
+    // The environment of a definition can refuse its actions, and takes a compound letter as a row of accesses.
+    isFinal |= !interface && thread.ownFailure && threads.first().component->alphabet.empty();
+    if (found->report && found->report->allowed)
+      isFinal |= !options.alphabet.empty() ||
+                 !hasCompound([&](StringRef letter) { return is_contained(*found->report->allowed, letter); });
+    results.push_back({thread.name, std::move(*found)});
+  }
+  return results;
+}
+
+InterfacesInSystem interfacesInSystem(const SpawnedThreads &threads, const SystemSurvey &survey, Lowering &lowering,
+                                      const InterfaceQuestion &question, const InterfaceOptions &options,
+                                      const GivenInterfaces &given) {
+  if (survey.gap)
+    return {*survey.gap};
+  ThreadJudge judge(threads, survey, lowering, question, options);
+  Lowered<std::vector<ThreadInterface>> all = judge.run(given);
+  return {std::move(all), judge.isFinal, judge.isConfined};
+}
+
+} // namespace tenon

@@ -1,0 +1,33 @@
+//===- ThreadsInSystem.h - Interfaces over the steps that a system takes --===//
+
+#ifndef TENON_LIB_ENGINES_INTERFACE_THREADSINSYSTEM_H
+#define TENON_LIB_ENGINES_INTERFACE_THREADSINSYSTEM_H
+
+#include "SystemSurvey.h"
+
+#include "tenon/Engines/Interface/ThreadInterfaces.h"
+
+namespace tenon {
+
+/// Searches the system of the threads beside the property. It fails with Limit::States and a sentence if the question
+/// cannot be asked of that system.
+Lowered<SystemSurvey> surveyForThreads(const SpawnedThreads &threads, Lowering &lowering,
+                                       const InterfaceQuestion &question, ConstraintReading reading);
+
+struct InterfacesInSystem {
+  /// It fails with Limit::States if the threads cannot be taken from their system.
+  Lowered<std::vector<ThreadInterface>> all = {};
+  /// No answer for the definition may replace this one. Either a given interface is written for the threads, or they
+  /// have a fault that the environment of a definition cannot prevent either.
+  bool isFinal = false;
+  bool isConfined = false; ///< An integer has got the range that it has in the system.
+};
+
+/// This is interfacesOfThreads() without regard to the definition by itself.
+InterfacesInSystem interfacesInSystem(const SpawnedThreads &threads, const SystemSurvey &survey, Lowering &lowering,
+                                      const InterfaceQuestion &question, const InterfaceOptions &options,
+                                      const GivenInterfaces &given);
+
+} // namespace tenon
+
+#endif // TENON_LIB_ENGINES_INTERFACE_THREADSINSYSTEM_H
