@@ -8,6 +8,7 @@
 #include "tenon/Core/Program/TermInterpreter.h"
 #include "tenon/Core/Program/TraceFormula.h"
 #include "tenon/Support/Advice.h"
+#include "tenon/Support/LabelSets.h"
 #include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -39,8 +40,11 @@ private:
 
   void chooseLetters(std::vector<LabelId> &internal);
   LabelId statementOf(const SystemStep &step);
+  std::optional<size_t> openPartnerOf(const SystemStep &step) const;
+  std::vector<int64_t> meetingOf(const FiniteStates::Successor &next, ValueRow row);
   std::optional<LabelId> labelOf(const FiniteStates::Successor &next, const Place &place, ValueRow row);
   std::optional<VariableId> findEscaped(const Place &place, ValueRow row) const;
+  bool visitMoves(uint32_t state, function_ref<void(const FiniteStates::Successor &, LabelId)> visit);
   std::optional<Edges> edgesFrom(uint32_t state);
   LoweredInPlace explore();
   Run runTo(uint32_t state, const Arrivals &arrivals) const;
@@ -59,6 +63,7 @@ private:
   std::set<VariableId> confined;          ///< It is an ERROR if one of these leaves its room.
   DenseMap<std::pair<uint32_t, uint32_t>, LabelId> statementLabels;
   SetVector<LabelId> visible;
+  SetVector<LabelId> unseen; ///< These letters stand for the open partners that are not exact, and lead to ERROR.
   OpenThread result{program.name};
 };
 
@@ -77,13 +82,41 @@ LabelId ThreadExplorer::statementOf(const SystemStep &step) {
   return entry->second;
 }
 
+std::optional<size_t> ThreadExplorer::openPartnerOf(const SystemStep &step) const {
+  for (auto [component, position] : step.movers)
+    if (component == open.isOwn.size() && position >= open.letters.size())
+      return position - open.letters.size();
+  return std::nullopt;
+}
+
+/// A key for the thread's part in a step, with the message but not the result.
+std::vector<int64_t> ThreadExplorer::meetingOf(const FiniteStates::Successor &next, ValueRow row) {
+  std::vector<int64_t> key;
+  for (auto [component, position] : next.step.movers)
+    if (component < open.isOwn.size())
+      append_values(key, component, position);
+  for (Term part : ArrayRef(next.message).take_front(next.action.sent.size())) {
+    DataValue value = states.evaluator().evaluate(part, row);
+    for (const Rational &number : value.elements)
+      key.push_back(static_cast<int64_t>(number.numerator));
+  }
+  return key;
+}
+
 /// There is none if the step does not happen.
 std::optional<LabelId> ThreadExplorer::labelOf(const FiniteStates::Successor &next, const Place &place, ValueRow row) {
   using Kind = ThreadLetter::Kind;
+  std::optional<size_t> partner = openPartnerOf(next.step);
+  if (partner && !open.isExact[*partner]) {
+    LabelId label = system.labels->extended(system.labels->plain(next.action.label), readPath("unseen"));
+    unseen.insert(label);
+    visible.insert(label);
+    return label;
+  }
   size_t ownMovers = 0;
   for (auto [component, position] : next.step.movers) {
     ownMovers += component < open.isOwn.size();
-    if (component != open.isOwn.size())
+    if (component != open.isOwn.size() || partner)
       continue;
     const ThreadLetter &letter = open.letters[position];
     if (letter.kind == Kind::Start) {
@@ -97,10 +130,10 @@ std::optional<LabelId> ThreadExplorer::labelOf(const FiniteStates::Successor &ne
       return letter.label;
     return letter.kind == Kind::Action ? std::optional(statementOf(next.step)) : std::nullopt;
   }
-  // What is left for an environment is a channel without another user, and a common event that fails.
+  // An environment also takes part in a channel without another user, and in a common event that fails.
   bool needsPartner = next.action.communicates() ? ownMovers == 1 && !next.action.signature
                                                  : binary_search(system.components.back().events, next.action.label);
-  if (!needsPartner || system.visible(next.action.label) == LabelTable::Tau)
+  if (!partner && (!needsPartner || system.visible(next.action.label) == LabelTable::Tau))
     return statementOf(next.step);
   std::vector<DataValue> message;
   for (Term part : next.message)
@@ -121,31 +154,56 @@ std::optional<VariableId> ThreadExplorer::findEscaped(const Place &place, ValueR
   return std::nullopt;
 }
 
-/// There are none if they are too many. Where the thread can fail by itself, nothing else matters.
-std::optional<ThreadExplorer::Edges> ThreadExplorer::edgesFrom(uint32_t state) {
+/// An open partner takes part only where no letter does. It returns false if the steps are too many.
+bool ThreadExplorer::visitMoves(uint32_t state, function_ref<void(const FiniteStates::Successor &, LabelId)> visit) {
   Place place = states.place(state);
   std::vector<int64_t> row = states.row(state);
-  Edges edges, failures;
-  auto visit = [&](const FiniteStates::Successor &next) {
-    std::optional<LabelId> label = next.step.isCut ? std::nullopt : labelOf(next, place, row);
-    if (!label)
-      return;
-    bool fails = isViolation(system, states.place(next.state));
-    (fails && !visible.contains(*label) ? failures : edges).emplace_back(*label, fails ? ErrorState : next.state);
+  std::set<std::vector<int64_t>> met;
+  bool hasOpenPartner = false;
+  auto take = [&](const FiniteStates::Successor &next) {
+    if (std::optional<LabelId> label = labelOf(next, place, row))
+      visit(next, *label);
   };
-  if (uint64_t steps = most; !states.successors(state, steps, visit))
+  auto takeKnown = [&](const FiniteStates::Successor &next) {
+    bool isOpen = openPartnerOf(next.step).has_value();
+    hasOpenPartner |= isOpen;
+    if (isOpen || next.step.isCut)
+      return;
+    if (next.step.movers.size() > 1)
+      met.insert(meetingOf(next, row));
+    take(next);
+  };
+  auto takeOpen = [&](const FiniteStates::Successor &next) {
+    if (std::optional<size_t> partner = openPartnerOf(next.step);
+        partner && !(next.step.isCut && open.isExact[*partner]) && !met.contains(meetingOf(next, row)))
+      take(next);
+  };
+  uint64_t steps = most, openSteps = most;
+  return states.successors(state, steps, takeKnown) &&
+         (!hasOpenPartner || states.successors(state, openSteps, takeOpen));
+}
+
+/// There are none if they are too many. Where the thread can fail by itself, nothing else matters.
+std::optional<ThreadExplorer::Edges> ThreadExplorer::edgesFrom(uint32_t state) {
+  Edges edges, failures;
+  auto visit = [&](const FiniteStates::Successor &next, LabelId label) {
+    bool fails = unseen.contains(label) || isViolation(system, states.place(next.state));
+    (fails && !visible.contains(label) ? failures : edges).emplace_back(label, fails ? ErrorState : next.state);
+  };
+  if (!visitMoves(state, visit))
     return std::nullopt;
   return failures.empty() ? edges : failures;
 }
 
-static LtsRef withoutLabel(const Lts &lts, LabelId dropped, const std::shared_ptr<LabelTable> &labels) {
+static LtsRef withoutLabels(const Lts &lts, const SetVector<LabelId> &dropped,
+                            const std::shared_ptr<LabelTable> &labels) {
   LtsBuilder builder(labels);
   builder.reserveStates(lts.stateCount());
   for (LabelId label : lts.alphabet().labels())
     builder.addLabel(label);
   for (StateId state = 0; state < lts.stateCount(); ++state)
     for (const Transition &edge : lts.successors(state))
-      if (LabelId label = lts.alphabet().label(edge.action); label != dropped)
+      if (LabelId label = lts.alphabet().label(edge.action); !dropped.contains(label))
         builder.add(state, label, edge.target);
   return std::make_shared<const Lts>(builder.build(lts.name()));
 }
@@ -194,8 +252,11 @@ LoweredInPlace ThreadExplorer::explore() {
   for (LabelId label : visible)
     builder.addLabel(label);
   result.lts = std::make_shared<const Lts>(builder.build(result.name));
+  SetVector<LabelId> escapes = unseen;
   if (!confined.empty())
-    result.withoutEscapes = withoutLabel(*result.lts, escape, system.labels);
+    escapes.insert(escape);
+  if (!escapes.empty())
+    result.withoutEscapes = withoutLabels(*result.lts, escapes, system.labels);
   return IsLowered;
 }
 
@@ -236,10 +297,8 @@ std::optional<Run> ThreadExplorer::findOwnFailure() {
     std::vector<int64_t> row = states.row(state);
     if (findEscaped(place, row))
       continue;
-    uint64_t steps = most;
-    states.successors(state, steps, [&](const FiniteStates::Successor &next) {
-      std::optional<LabelId> label = next.step.isCut ? std::nullopt : labelOf(next, place, row);
-      if (label && !visible.contains(*label))
+    visitMoves(state, [&](const FiniteStates::Successor &next, LabelId label) {
+      if (!visible.contains(label))
         arrive(next.state, {state, &next.step, next.inputs.vec()});
     });
   }
@@ -274,9 +333,20 @@ void ThreadExplorer::watchWideNumbers() {
 Lowered<OpenThread> ThreadExplorer::run(const SystemModel &whole) {
   std::vector<LabelId> internal = whole.leaves[thread].component->alphabet;
   chooseLetters(internal);
-  while (!result.lts)
+  for (SetVector<LabelId> chosen = visible; !result.lts;) {
+    visible = chosen; // An earlier attempt may have sent values that are out of range now.
+    unseen.clear();
     if (LoweredInPlace explored = explore(); !explored)
       return explored.failure();
+  }
+  if (!unseen.empty())
+    result.notes.push_back("it counts " + describeActions(unseen.getArrayRef(), *system.labels) +
+                           " as an ERROR: no run of " + whole.name + " shows what the partner does in that case");
+  result.escape = confined.empty() ? result.name + " can meet a partner as it never does in " + whole.name
+                                   : "an integer can leave the range that it has in " + whole.name;
+  if (!open.unanswered.empty())
+    result.notes.push_back("it does not cover " + describeActions(open.unanswered, *system.labels) +
+                           ", for which no run of " + whole.name + " has a value");
   for (VariableId id : confined) {
     StringRef name = system.variables[id].name;
     name.consume_front(program.name + ".");

@@ -19,8 +19,10 @@ struct OpenThread {
   std::vector<std::string> internal = {}; ///< The actions that no environment sees.
   std::vector<std::string> notes = {};
   std::map<LabelId, std::vector<LabelId>> compounds = {}; ///< The parts of each visible letter that has several.
-  /// If an integer had to be confined, this is `lts` without the ERROR for leaving its range. Otherwise it is null.
+  /// It counts as an ERROR if an integer leaves the range to which it is confined, or if a partner answers in a way
+  /// that the survey has not seen. If either can happen, this is `lts` without these steps. Otherwise it is null.
   LtsRef withoutEscapes = {};
+  std::string escape = {};            ///< A clause that says what can happen then.
   std::optional<Run> ownFailure = {}; ///< A shortest run to a real ERROR without a visible letter.
   std::vector<LabelId> starts = {};   ///< The visible letters that start it.
   /// For each thread that this one stands for and that fails in its system, these are the runs of SystemRuns.h.

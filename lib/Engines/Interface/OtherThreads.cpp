@@ -35,10 +35,14 @@ private:
   Accesses accessesOfOthers(const TakenStep &step) const;
   std::string withAccesses(std::string name, const Accesses &accesses) const;
   std::vector<LabelId> partsOf(StringRef action, const Accesses &accesses) const;
-  std::optional<ProgramAction> replayed(const ProgramAction &partner, ArrayRef<DataValue> message) const;
+  std::optional<ProgramAction> replayed(const ProgramAction &partner, ArrayRef<DataValue> message,
+                                        bool isOpen = false) const;
   ProgramAction shownToMonitor(const ProgramAction &first, ArrayRef<DataValue> message);
   void addDraft(uint32_t stepNumber);
   ProgramTransition transitionOf(ProgramAction action, const Accesses &accesses);
+  bool meetsThread(const ProgramAction &partner) const;
+  bool isPredictable(const ProgramAction &partner) const;
+  std::vector<ProgramAction> openPartners();
   Program replaceOthers();
 
   const SystemSurvey &survey;
@@ -114,6 +118,9 @@ void LetterCollector::findUsedCells() {
       all.writes |= one.writes;
     }
   BitVector watched = watchedVariablesOf(system);
+  // To read one of these tells something about the others.
+  for (VariableId id : system.initially ? variablesOf(system.initially) : std::vector<VariableId>())
+    watched.set(id);
   // Of the links, the others write only those that start the thread to any effect.
   const Program &program = system.components[thread];
   std::vector<VariableId> starting;
@@ -207,8 +214,9 @@ std::vector<LabelId> LetterCollector::partsOf(StringRef action, const Accesses &
 }
 
 /// The part of a partner with just this message. There is none if the step has failed before it had sent its values.
-std::optional<ProgramAction> LetterCollector::replayed(const ProgramAction &partner,
-                                                       ArrayRef<DataValue> message) const {
+/// An open partner accepts any value, and returns zeros if it is called.
+std::optional<ProgramAction> LetterCollector::replayed(const ProgramAction &partner, ArrayRef<DataValue> message,
+                                                       bool isOpen) const {
   ProgramAction action;
   action.kind = partner.kind;
   action.label = partner.label;
@@ -225,8 +233,9 @@ std::optional<ProgramAction> LetterCollector::replayed(const ProgramAction &part
   for (auto [input, value] : zip(action.inputs, reads ? arguments : results))
     tests.push_back(terms.equal(input.name, constantOf(terms, value)));
   // What the thread has failed to send matches no message.
-  action.guardAfter = tests.size() < action.inputs.size() ? terms.boolean(false) : terms.andOf(tests);
-  if (reads && arguments.size() < action.inputs.size())
+  if (!isOpen)
+    action.guardAfter = tests.size() < action.inputs.size() ? terms.boolean(false) : terms.andOf(tests);
+  if (reads && (isOpen || arguments.size() < action.inputs.size()))
     for (Term owed : partner.sent)
       action.sent.push_back(constantOf(terms, {owed->sort(), {Rational()}}));
   return action.sent.size() == partner.sent.size() ? std::optional(action) : std::nullopt;
@@ -268,8 +277,6 @@ void LetterCollector::addDraft(uint32_t stepNumber) {
       return;
     draft = {ThreadLetter::Kind::Action, std::move(*action)};
     name = labels.text(survey.actionOf(step));
-    if (!isJoint && ownRules.contains(first.label))
-      name = "others." + name;
   }
   // The flag of a start is the only link that its thread tests, and the others are arguments.
   const Program &program = system.components[thread];
@@ -277,12 +284,14 @@ void LetterCollector::addDraft(uint32_t stepNumber) {
     if (cells[number].kind != StateCell::Kind::Link)
       continue;
     if (std::exchange(draft.kind, ThreadLetter::Kind::Start) != ThreadLetter::Kind::Start)
-      name.append(name.empty() ? "" : ".").append(StartLetter);
+      name += name.empty() ? "spawn" : ".spawn";
     Term waits = program.from(program.initial).front().action.guard;
     if (!is_contained(variablesOf(waits), cells[number].scalars.front().first))
       name += cells[number].suffixOf(*access.written);
   }
   draft.parts = partsOf(name, accesses);
+  if (!isJoint && draft.action.label != LabelTable::Tau && ownRules.contains(first.label))
+    name = "others." + name;
   if (name = withAccesses(name, accesses); name.empty())
     return;
   Draft &kept = drafts.try_emplace({name, draft.action.label, draft.action.kind, accesses}, draft).first->second;
@@ -320,6 +329,67 @@ ProgramTransition LetterCollector::transitionOf(ProgramAction action, const Acce
   return transition;
 }
 
+/// Whether the thread has the other half of this action.
+bool LetterCollector::meetsThread(const ProgramAction &partner) const {
+  auto isOtherHalf = [&](const ProgramTransition &own) {
+    return own.action.label == partner.label && (!partner.communicates() || own.action.kind != partner.kind);
+  };
+  return ownRules.contains(partner.label) && any_of(isOwn.set_bits(), [&](unsigned own) {
+           return any_of(system.components[own].transitions, isOtherHalf);
+         });
+}
+
+/// Whether the message that is sent tells all that the thread or the property can notice of this action.
+bool LetterCollector::isPredictable(const ProgramAction &partner) const {
+  if (partner.kind == ActionKind::Read && !partner.sent.empty())
+    return false;
+  std::vector<VariableId> read = partner.variablesRead(), written = partner.variablesWritten();
+  for (auto [number, cell] : enumerate(cells))
+    for (VariableId id : make_first_range(cell.scalars))
+      if ((isUsed[number] && is_contained(written, id)) || (isWritten[number] && is_contained(read, id)))
+        return false;
+  return true;
+}
+
+std::vector<ProgramAction> LetterCollector::openPartners() {
+  std::vector<ProgramAction> partners;
+  std::set<std::tuple<LabelId, ActionKind, std::vector<Term>, bool>> known;
+  std::set<std::pair<LabelId, ActionKind>> lacking;
+  auto add = [&](const ProgramAction &real, ArrayRef<DataValue> message) {
+    std::optional<ProgramAction> open = replayed(real, message, /*isOpen=*/true);
+    bool isExact = isPredictable(real);
+    if (!open ||
+        !known.emplace(real.label, real.kind, std::vector<Term>(open->sent.begin(), open->sent.end()), isExact).second)
+      return;
+    // The step fails, so that no test of a made-up result can block it.
+    if (!isExact && real.kind == ActionKind::Read)
+      open->definedAfter = terms.boolean(false);
+    partners.push_back(std::move(*open));
+    result.isExact.push_back(isExact);
+    lacking.erase({real.label, real.kind});
+  };
+  std::set<const ProgramAction *> senders;
+  for (auto [number, program] : enumerate(system.components))
+    for (const ProgramTransition &transition : program.transitions) {
+      if (isOwn[number] || !meetsThread(transition.action))
+        continue;
+      if (transition.action.kind == ActionKind::Read || transition.action.sent.empty()) {
+        add(transition.action, {});
+        continue;
+      }
+      senders.insert(&transition.action);
+      lacking.emplace(transition.action.label, transition.action.kind);
+    }
+  for (const TakenStep &step : survey.steps)
+    for (auto mover : step.movers)
+      if (const ProgramAction &action = transitionAt(system, mover).action; senders.contains(&action))
+        add(action, step.message);
+  for (LabelId rule : make_first_range(lacking))
+    result.unanswered.push_back(labels.plain(rule));
+  labels.sortUnique(result.unanswered);
+  return partners;
+}
+
 /// Turns each other thread into a memory for its variables. The result has the rules that they share with the thread.
 Program LetterCollector::replaceOthers() {
   Program idle;
@@ -350,7 +420,7 @@ Lowered<ThreadAmongOthers> LetterCollector::run() {
   for (uint32_t step = 0; step < survey.steps.size(); ++step)
     addDraft(step);
   if (const auto &links = whole.leaves[thread].component->links; links && (links->isJoined || links->ended))
-    drafts[{EndLetter, LabelTable::Tau, ActionKind::Event, {}}].kind = Kind::End;
+    drafts[{"join", LabelTable::Tau, ActionKind::Event, {}}].kind = Kind::End;
 
   Program others = replaceOthers();
   // The start is silent only if the environment has nothing to prepare, and does nothing else in that step.
@@ -370,6 +440,8 @@ Lowered<ThreadAmongOthers> LetterCollector::run() {
     if (rule != LabelTable::Tau)
       (draft.action.communicates() ? others.channels : others.events).push_back(rule);
   }
+  for (ProgramAction &partner : openPartners())
+    others.transitions.push_back(transitionOf(std::move(partner), {}));
   for (std::vector<LabelId> *alphabet : {&others.channels, &others.events}) {
     llvm::sort(*alphabet);
     alphabet->erase(llvm::unique(*alphabet), alphabet->end());

@@ -5,6 +5,10 @@
 // stores to cells that the thread or the property uses. A step with several accesses stays one letter, so that the
 // interface can allow a compare-and-swap where it forbids a read that is followed by a write.
 //
+// In another order of these steps, the thread may send what it never sends in the system. So the environment also has
+// open partners, which send only what the others really send, but accept any value. Where the survey cannot tell what
+// the real partner would return or store, the thread is not followed further.
+//
 //===----------------------------------------------------------------------===//
 
 #ifndef TENON_LIB_ENGINES_INTERFACE_OTHERTHREADS_H
@@ -15,8 +19,6 @@
 #include "tenon/Front/Sema/SystemModel.h"
 
 namespace tenon {
-
-constexpr const char *StartLetter = "spawn", *EndLetter = "join";
 
 struct ThreadLetter {
   enum class Kind {
@@ -39,10 +41,14 @@ struct ThreadLetter {
 bool hasListedPrefix(LabelId label, llvm::ArrayRef<std::string> prefixes, const LabelTable &labels);
 
 struct ThreadAmongOthers {
-  /// The other threads have no steps in it. One more component, the last, has a loop for each of the letters.
+  /// The other threads have no steps in it. One more component, the last, has a loop for each of the letters, and
+  /// then one for each open partner.
   ProgramSystem system;
   std::vector<ThreadLetter> letters = {};
   llvm::BitVector isOwn = {}; ///< The thread, the threads that it starts, and the buffers that only these use.
+  /// For each open partner, whether the real one has no result, and uses no cell that concerns the thread.
+  llvm::BitVector isExact = {};
+  std::vector<LabelId> unanswered = {}; ///< The thread would wait for a value there, and no run has one.
 };
 
 /// A bit for each leaf, which is set for `thread` and for the threads that it starts, directly or through others.

@@ -30,14 +30,14 @@ public:
 
 private:
   std::optional<JudgedInterface> byDefinition(Lowering &within);
-  std::optional<JudgedInterface> byDefinitionQuietly(bool isConfined);
+  std::optional<JudgedInterface> byDefinitionQuietly(bool mayDiverge);
   Lowered<SystemSurvey> surveyBriefly();
   std::vector<uint32_t> failingCopies(const SystemSurvey &survey) const;
   bool mayAllowFailure(const JudgedInterface &general, const SystemSurvey &survey, uint32_t copy) const;
   bool stands(const JudgedInterface &general, const Lowered<SystemSurvey> &survey) const;
   Results labelled(JudgedInterface general, const Lowered<SystemSurvey> &survey, const Twine &cause = "") const;
   Results unknown(const LoweringFailure &failure, const Lowered<SystemSurvey> &survey) const;
-  bool mayDependOnParent(const JudgedInterface &general, const Lowered<SystemSurvey> &survey) const;
+  bool needsSystem(const Lowered<SystemSurvey> &survey);
   Results fromSystem(bool mayFallBack);
 
   const SpawnedThreads &threads;
@@ -81,10 +81,10 @@ std::optional<JudgedInterface> ThreadInterfaceTask::byDefinition(Lowering &withi
 }
 
 /// The search for predicates need not end where a number grows. It gets a time, since a solver does not count its work.
-std::optional<JudgedInterface> ThreadInterfaceTask::byDefinitionQuietly(bool isConfined) {
+std::optional<JudgedInterface> ThreadInterfaceTask::byDefinitionQuietly(bool mayDiverge) {
   constexpr double SecondsForPredicates = 5;
   QuietLowering quiet(lowering);
-  if (isConfined || (given && !whyInfinite(alone.system()).empty()))
+  if (mayDiverge && !whyInfinite(alone.system()).empty())
     quiet.limits.limitTo(SecondsForPredicates);
   return byDefinition(quiet.lowering);
 }
@@ -149,6 +149,8 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::labelled(JudgedInterface gener
   found.notes.push_back((definition + " is taken by itself, and not as " + whole.name + " starts it" + cause).str());
   if (found.verdict == Verdict::Holds && survey && !failingCopies(*survey).empty())
     found.notes.push_back("it fails in " + whole.name + optionAdvice("; --system asks about its threads there"));
+  else if (found.verdict == Verdict::Holds && survey && survey->failing.any())
+    found.notes.push_back(whole.name + " fails in another part");
   if (found.report && found.report->safe && (!survey || survey->gap))
     found.notes.push_back("it was not tested on all runs of " + whole.name + ", which may do what it does not cover");
   return {{definition, std::move(found)}};
@@ -184,20 +186,16 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::fromSystem(bool mayFallBack) {
   bool mayHold = hasVerdict(*all, Verdict::Violated)
                      ? !alone.hasOtherConstants()
                      : hasVerdict(*all, Verdict::Unknown) && (given || !whyInfinite(alone.system()).empty());
-  std::optional<JudgedInterface> general = mayHold ? byDefinitionQuietly(isConfined) : std::nullopt;
+  std::optional<JudgedInterface> general = mayHold ? byDefinitionQuietly(isConfined || given) : std::nullopt;
   if (general && general->evidence.verdict == Verdict::Holds && stands(*general, survey))
     return labelled(std::move(*general), survey);
   return std::move(*all);
 }
 
-/// A definition runs from the beginning, and nobody waits for its end. So it can fail where its threads do not.
-bool ThreadInterfaceTask::mayDependOnParent(const JudgedInterface &general, const Lowered<SystemSurvey> &survey) const {
-  if (general.evidence.verdict != Verdict::Violated || !survey)
-    return false;
-  if (!given)
-    return failingCopies(*survey).empty();
-  auto hasLetter = [&](StringRef name) { return !general.automaton->alphabet().startingWith(readPath(name)).empty(); };
-  return hasLetter(StartLetter) || hasLetter(EndLetter);
+/// Whether the definition by itself has no interface that stands.
+bool ThreadInterfaceTask::needsSystem(const Lowered<SystemSurvey> &survey) {
+  std::optional<JudgedInterface> general = byDefinitionQuietly(/*mayDiverge=*/true);
+  return general && (general->evidence.verdict != Verdict::Holds || !stands(*general, survey));
 }
 
 ThreadInterfaceTask::Results ThreadInterfaceTask::run() {
@@ -205,13 +203,18 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::run() {
     return fromSystem(/*mayFallBack=*/false);
   if (options.method == InterfaceOptions::Method::MayMust ? alone.hasOtherConstants() : alone.gainsFromSystem())
     return fromSystem(/*mayFallBack=*/true);
+  Lowered<SystemSurvey> survey = surveyBriefly();
+  // A given interface is about the same subject as the one that would be found.
+  if (given && survey && ThreadInterfaceTask(threads, lowering, question, options, {}).needsSystem(survey))
+    return fromSystem(/*mayFallBack=*/true);
   std::optional<JudgedInterface> general = byDefinition(lowering);
   if (!general)
     return {};
-  Lowered<SystemSurvey> survey = surveyBriefly();
   if (!stands(*general, survey))
     return fromSystem(/*mayFallBack=*/false);
-  if (mayDependOnParent(*general, survey))
+  // The threads may have an interface where their definition has none, as when a parent prepares them.
+  if (!given && general->evidence.verdict != Verdict::Holds && survey &&
+      (!survey->gap || failingCopies(*survey).empty()))
     if (Results all = fromSystem(/*mayFallBack=*/false); all.empty() || asOneAnswer(all).verdict == Verdict::Holds)
       return all;
   return labelled(std::move(*general), survey);

@@ -246,15 +246,19 @@ std::optional<InterfaceEvidence> ThreadJudge::judge(const OpenThread &thread, co
   if (found.report->outcome == InterfaceReport::Outcome::All && found.verdict == Verdict::Holds)
     found.reason = "whatever the order of the other threads' steps";
   found.notes.push_back("it covers only the steps and values that occur in " + whole.name +
+                        (survey.system.bound ? " within its bound" : "") +
                         (options.alphabet.empty() ? "" : ", and only the accesses that the alphabet lists"));
   if (found.verdict == Verdict::Holds && forbidsEachStart(thread, *judged->automaton, budget))
     refuteEachStart(found, thread, *judged->automaton);
-  else if (!thread.failingRuns.empty() && found.report->safe)
+  else if (found.report->safe && any_of(thread.failingRuns, std::mem_fn(&Lts::hasError)))
     found.notes.push_back(whole.name + " does not keep to it");
+  else if (found.report->safe && survey.failing.any())
+    found.notes.push_back(whole.name + (thread.failingRuns.empty() ? " fails in another part, which ends its runs"
+                                                                   : " fails through an access that is left out"));
   return found;
 }
 
-/// To leave the range of a confined integer is no fault, so only a run to a real ERROR refutes safety, and a safe
+/// To leave the values of the system is no fault, so only a run to a real ERROR refutes safety, and a safe
 /// interface may forbid too much.
 void ThreadJudge::discountEscapes(InterfaceEvidence &found, OpenThread thread, const Lts *interface) {
   if (!thread.withoutEscapes || !found.report || (!interface && thread.ownFailure))
@@ -263,15 +267,14 @@ void ThreadJudge::discountEscapes(InterfaceEvidence &found, OpenThread thread, c
     if (found.verdict == Verdict::Holds) {
       found.report->permissive = InterfaceReport::Permissive::Unknown;
       found.reason +=
-          (interface ? " within the ranges of " : "; it is permissive only within the ranges of ") + whole.name;
+          (interface ? " within the values of " : "; it is permissive only within the values of ") + whole.name;
     }
     return;
   }
   thread.lts = thread.withoutEscapes;
   std::optional<InterfaceEvidence> real = interface ? judge(thread, interface) : std::nullopt;
   if (!real || !real->report || !real->report->allowed)
-    return withdraw(found,
-                    "an integer can leave the range that it has in " + whole.name + ", and is not followed further");
+    return withdraw(found, thread.escape + ", and is not followed further");
   found.report->allowed = std::move(real->report->allowed);
   found.counterexample = std::move(real->counterexample);
 }

@@ -20,7 +20,7 @@ struct InterfacesInSystem {
   /// No answer for the definition may replace this one. Either a given interface is written for the threads, or they
   /// have a fault that the environment of a definition cannot prevent either.
   bool isFinal = false;
-  bool isConfined = false; ///< An integer has got the range that it has in the system.
+  bool isConfined = false; ///< A thread was not followed beyond the values of the system.
 };
 
 /// This is interfacesOfThreads() without regard to the definition by itself.
