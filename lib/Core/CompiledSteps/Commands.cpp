@@ -228,7 +228,7 @@ CommandSystem::Builder::Numbers CommandSystem::Builder::translate(Term term, Com
     for (Term operand : node->operands())
       size += operands.emplace_back(known.lookup(operand))->size();
     if (!spend(150 + 150 * size))
-      return Numbers(std::max<uint64_t>(term->sort().length, 1), terms.boolean(false));
+      return constantsOf({term->sort(), std::vector<Rational>(std::max<uint64_t>(term->sort().length, 1))});
     result = translateNode(node, operands, command);
     known[node] = &result;
   }
