@@ -193,10 +193,11 @@ private:
 
 /// The position in `rules` for a step between two valuations. Steps share a rule unless something tells them apart.
 Action GraphBuilder::ruleOf(const NamedStep &named, uint32_t from, uint32_t to) {
-  SeenStep step = seenAs(system, named);
+  LabelId own = ruleWithValues(system, named);
+  SeenStep step = seenAs(system, named, own);
   if (step.label != step.channel)
     usedChannels.insert(step.channel);
-  LabelId own = ruleWithValues(system, named), seen = plainLabels.emplace_back(step.label);
+  LabelId seen = plainLabels.emplace_back(step.label);
   if (named.step->isCut)
     seen = result.threads.beyond.emplace(system.labels->variant(LabelTable::Tau, 0, "beyond"));
   if (from != to) {

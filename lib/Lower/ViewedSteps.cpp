@@ -21,7 +21,10 @@ LabelId ruleWithValues(const ProgramSystem &system, const NamedStep &named) {
 }
 
 SeenStep seenAs(const ProgramSystem &system, const NamedStep &named) {
-  LabelId rule = ruleWithValues(system, named);
+  return seenAs(system, named, ruleWithValues(system, named));
+}
+
+SeenStep seenAs(const ProgramSystem &system, const NamedStep &named, LabelId rule) {
   LabelId name = named.step->movers.empty() || named.step->isCut
                      ? rule
                      : transitionAt(system, named.step->movers.front()).action.label;

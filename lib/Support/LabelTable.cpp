@@ -10,15 +10,20 @@ using namespace llvm;
 
 namespace tenon {
 
+static void printTag(const LabelTag &tag, SmallString<64> &text) {
+  text.append({tag.kind == LabelTag::Kind::Scope ? "#" : ".#", tag.purpose, std::to_string(tag.number)});
+}
+
 static SmallString<64> printLabel(const LabelParts &label) {
   SmallString<64> text;
   const LabelTag *tag = label.tags.begin();
   for (size_t i = 0; i < label.path.size(); ++i) {
     if (i != 0)
       text += '.';
-    text += label.path[i].text();
+    for (char character : label.path[i].text()) // Most parts are too short for a call of memcpy to pay.
+      text += character;
     for (; tag != label.tags.end() && tag->position == i + 1; ++tag)
-      text.append({tag->kind == LabelTag::Kind::Scope ? "#" : ".#", tag->purpose, std::to_string(tag->number)});
+      printTag(*tag, text);
   }
   assert(tag == label.tags.end() && "tags stand in the order of their positions");
   return text;
@@ -93,11 +98,19 @@ std::optional<LabelId> LabelTable::original(LabelId id, StringRef purpose) const
   return find(LabelParts{own.path, own.tags.drop_back()});
 }
 
+/// It does not walk the path, which has a part for each place of a list in a message.
 LabelId LabelTable::tagged(LabelId id, LabelTag tag) {
+  SmallString<64> longer(text(id));
+  printTag(tag, longer);
+  auto [known, isNew] = ids.try_emplace(longer, static_cast<LabelId>(entries.size()));
+  if (!isNew)
+    return known->second;
   SmallVector<LabelTag, 2> tags(parts(id).tags);
   tag.position = static_cast<uint32_t>(path(id).size());
+  tag.purpose = tag.purpose.copy(storage);
   tags.push_back(tag);
-  return intern(LabelParts{path(id), tags});
+  entries.push_back({known->getKey(), {path(id), ArrayRef(tags).copy(storage)}, plain(id)});
+  return known->second;
 }
 
 LabelId LabelTable::scoped(LabelId id, uint32_t scope) {

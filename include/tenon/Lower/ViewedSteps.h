@@ -17,6 +17,8 @@ struct SeenStep {
   LabelId label, channel;
 };
 SeenStep seenAs(const ProgramSystem &system, const NamedStep &named);
+/// The same for a caller that has the ruleWithValues() already.
+SeenStep seenAs(const ProgramSystem &system, const NamedStep &named, LabelId rule);
 
 /// The buffers, properties and providers of shared variables.
 llvm::BitVector passiveComponents(const ProgramSystem &system, llvm::ArrayRef<SystemLeaf> leaves, const Model &model);

@@ -179,9 +179,9 @@ static void addVariants(TypedSlots &declared, ArrayRef<StepPlan::AtLocation> loc
   VariantsOfType variants(declared.type);
   bool isQueue = declared.type.innermost().is(DataType::Kind::Queue);
   for (auto [slot, unused] : zip(declared.slots, variants.unused)) {
-    for (const StepSymmetry::Exemption &exemption : unused)
+    for (StepSymmetry::Exemption &exemption : unused)
       if (outlives(declared.slots[exemption.slot], slot))
-        slots[slot].unused.push_back({declared.slots[exemption.slot], exemption.values});
+        slots[slot].unused.push_back({declared.slots[exemption.slot], std::move(exemption.values)});
     if (slots[slot].unused.size() != unused.size())
       declared.sites.clear();
     if (!isQueue)

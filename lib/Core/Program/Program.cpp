@@ -41,9 +41,12 @@ DataValue tenon::leastValue(const ProgramVariable &variable) {
 Term tenon::constantOf(TermContext &terms, const DataValue &value) {
   if (value.sort.kind != SortKind::Array)
     return terms.number(value.sort, value.scalar());
-  Term array = terms.fill(terms.number(value.sort.elementSort(), value.scalar()), value.sort.length);
+  // The free places of a list come last, and need no store each.
+  const Rational &first = value.elements.front(), &last = value.elements.back();
+  const Rational &common = llvm::count(value.elements, last) > llvm::count(value.elements, first) ? last : first;
+  Term array = terms.fill(terms.number(value.sort.elementSort(), common), value.sort.length);
   for (auto [i, element] : llvm::enumerate(value.elements))
-    if (element != value.scalar())
+    if (element != common)
       array =
           terms.store(array, terms.integer(static_cast<int64_t>(i)), terms.number(value.sort.elementSort(), element));
   return array;

@@ -369,9 +369,25 @@ DataType DataType::valueType() const {
 
 static void distributeScalars(DataType type, MutableArrayRef<std::vector<uint32_t>> columns, uint32_t &next) {
   if (type.isScalar())
-    columns.front().push_back(next++);
-  for (uint32_t part = 0; part < type.partCount(); ++part)
-    distributeScalars(type.part(part), columns.drop_front(type.hasFields() ? type.columnOf(part) : 0), next);
+    return columns.front().push_back(next++);
+  if (type.hasFields()) {
+    for (uint32_t part = 0; part < type.partCount(); ++part)
+      distributeScalars(type.part(part), columns.drop_front(type.columnOf(part)), next);
+    return;
+  }
+  uint32_t count = type.partCount(), first = next;
+  if (count == 0)
+    return;
+  // The other elements repeat the pattern of the first.
+  distributeScalars(type.part(0), columns, next);
+  uint32_t stride = next - first;
+  for (auto [column, positions] : zip_first(type.part(0).columns(), columns)) {
+    size_t own = column.length(), known = positions.size();
+    positions.resize(known + own * (count - 1));
+    for (size_t i = known; i < positions.size(); ++i)
+      positions[i] = positions[i - own] + stride;
+  }
+  next = first + stride * count;
 }
 
 std::vector<std::vector<uint32_t>> scalarsByColumn(DataType type) {
