@@ -7,7 +7,9 @@
 
 #include "tenon/Core/Program/ArrayTerms.h"
 #include "tenon/Core/Program/Clean.h"
+#include "tenon/Core/Program/MessageColumns.h"
 #include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/IR/Code/LongMessages.h"
 #include "tenon/IR/Code/Walk.h"
 #include "tenon/IR/Passes/Stretching.h"
 
@@ -37,9 +39,10 @@ public:
 
   AtomicRunner(const Frame &frame, TermContext &terms, std::optional<Diagnostic> &problem)
       : channels(frame.channels), rangeTests(frame.rules.tests), elastic(frame.rules.elastic),
-        makesAttempts(frame.rules.makesAttempts), rangesEndLoops(frame.rangesEndLoops), keepsLoops(frame.keepsLoops),
-        ownVariables(frame.firstShared), stateVariables(frame.firstTemporary), variables(frame.variables), terms(terms),
-        problem(problem), expressions(terms, variables, frame.idOf), unranged(terms, variables, frame.idOf) {
+        makesAttempts(frame.rules.makesAttempts), inColumns(frame.rules.inColumns),
+        rangesEndLoops(frame.rangesEndLoops), keepsLoops(frame.keepsLoops), ownVariables(frame.firstShared),
+        stateVariables(frame.firstTemporary), variables(frame.variables), terms(terms), problem(problem),
+        expressions(terms, variables, frame.idOf), unranged(terms, variables, frame.idOf) {
     unranged.trustsRanges = false;
     expressions.mayGoOn = unranged.mayGoOn = frame.rules.mayGoOn;
   }
@@ -180,7 +183,7 @@ private:
     action.accesses = reads;
     // Nobody looks at the result of an operation that has not ended.
     if (action.kind == ActionKind::Read && action.isOperation() && action.sent.empty())
-      for (const DataType &type : drop_begin(action.message->scalars, action.message->argumentScalars))
+      for (const DataType &type : typesOfResult(action.message.get()))
         action.sent.push_back(constantOf(terms, leastValue(variableOf({}, type))));
     attempts.push_back(std::move(way));
   }
@@ -235,10 +238,14 @@ private:
     return values;
   }
 
-  /// The scalars of a message whose parts have these types.
-  std::vector<Term> scalarsOf(const ir::ExprRef &row, ArrayRef<DataType> types, Way &way) {
+  /// What passes of a message whose parts have these types.
+  std::vector<Term> sentOf(const ir::ExprRef &row, ArrayRef<DataType> types, Way &way) {
     std::vector<Term> values = valuesOf(row, way);
-    return row->op == ir::Op::Tuple ? scalarsOfRow(values, types, terms) : scalarsOf(values.front());
+    return row->op == ir::Op::Tuple ? sentOfRow(values, types, inColumns, terms) : scalarsOf(values.front());
+  }
+
+  std::vector<DataType> typesOfResult(const MessageType *message) const {
+    return message && message->result ? typesOfRow(*message->result, inColumns) : std::vector<DataType>();
   }
 
   /// The way goes to ERROR unless the condition holds.
@@ -534,26 +541,29 @@ private:
     ProgramAction &action = way.step.action;
     action.message = channel.message;
     bool reads = source.kind == ir::Stmt::Kind::Receive;
-    ArrayRef<DataType> types = channel.message ? ArrayRef(channel.message->scalars) : ArrayRef(channel.type);
-    size_t arguments = channel.message ? channel.message->argumentScalars : 1;
+    const MessageType *message = channel.message.get();
+    std::vector<DataType> arguments = message ? typesOfRow(message->parameters, inColumns) : std::vector{channel.type};
     if (!reads) {
-      action.sent =
-          channel.message ? scalarsOf(source.value(), channel.message->parameters, way) : valuesOf(source.value(), way);
-      for (auto [value, type] : zip(action.sent, types))
-        for (Term scalar : scalarsOf(value))
-          checkRange(way, variableOf({}, type), scalar);
+      action.sent = message ? sentOf(source.value(), message->parameters, way) : valuesOf(source.value(), way);
+      for (auto [value, type] : zip(action.sent, arguments))
+        if (message && type.isArray())
+          checkByLoop(way, variableOf({}, type), value);
+        else
+          for (Term scalar : scalarsOf(value))
+            checkRange(way, variableOf({}, type), scalar);
     }
     auto beforeMeeting = way.values;
     meet(way, source, reads ? ActionKind::Read : ActionKind::Write, channel.label);
     std::vector<Term> received;
-    for (const DataType &type : reads ? types.take_front(arguments) : types.drop_front(arguments)) {
+    for (const DataType &type : reads ? arguments : typesOfResult(message)) {
       StepInput input{terms.variable(FirstInput + static_cast<VariableId>(action.inputs.size()), sortOf(type)), {}, {}};
       if (!channel.isOperation() && channel.type.innermost().isNumeric()) {
         input.narrowTo(variableOf({}, rootOf(*partsOf(source.target).front())->type));
         action.storable = input;
       }
       input.narrowTo(variableOf({}, type));
-      append_range(received, scalarsOf(action.inputs.emplace_back(input).name));
+      action.inputs.push_back(input);
+      append_range(received, message ? std::vector{input.name} : scalarsOf(input.name));
     }
     // An operation ends before its caller goes on, and so does a writer before its reader.
     if (reads != channel.isOperation())
@@ -563,9 +573,9 @@ private:
     auto oldValueOf = [&](const ir::Variable &column) { return current(way, expressions.idOf(column)); };
     if (source.target->type.isArray())
       received = {arrayOfElements(received, terms)};
-    else if (const MessageType *message = channel.message.get())
-      received = rowOfScalars(received, reads ? message->parameters : std::vector{message->result.value_or(DataType())},
-                              partsOf(source.target), oldValueOf, terms);
+    else if (message)
+      received = rowOfInputs(received, reads ? message->parameters : std::vector{message->result.value_or(DataType())},
+                             partsOf(source.target), oldValueOf, terms);
     store(way, source.target, received, /*checks=*/true, &beforeMeeting);
   }
 
@@ -646,7 +656,7 @@ private:
       communicate(way, s);
       break;
     case Kind::Reply:
-      way.step.action.sent = scalarsOf(s.value(), way.step.action.message->result.value_or(DataType()), way);
+      way.step.action.sent = sentOf(s.value(), way.step.action.message->result.value_or(DataType()), way);
       break;
     case Kind::Assign:
     case Kind::Store:
@@ -660,7 +670,11 @@ private:
       break;
     case Kind::Assume:
     case Kind::Branch:
-      require(way, *s.value(), /*isNegated=*/false, s.kind == Kind::Branch);
+      // What waits behind the test of a message stays behind the message, so the test keeps its place (see assume()).
+      if (inColumns && isTestOfMessage(s) && isLongMessage(way.step.action.message.get()))
+        way.now.guard.push_back(terms.boolean(true));
+      else
+        require(way, *s.value(), /*isNegated=*/false, s.kind == Kind::Branch);
       break;
     case Kind::Assert:
       check(way, valueOf(*s.value(), way), causeOf(s));
@@ -1257,7 +1271,7 @@ private:
   ArrayRef<ChannelModel> channels;
   RangeTests rangeTests;
   BitVector elastic;
-  bool makesAttempts, rangesEndLoops, keepsLoops;
+  bool makesAttempts, inColumns, rangesEndLoops, keepsLoops;
   VariableId ownVariables;
   VariableId stateVariables; ///< How many of `variables` are no temporaries.
   ArrayRef<ProgramVariable> variables;

@@ -3,6 +3,8 @@
 #include "MessageRows.h"
 
 #include "tenon/Core/Program/ArrayTerms.h"
+#include "tenon/Core/Program/MessageColumns.h"
+#include "tenon/IR/Code/LongMessages.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -10,53 +12,48 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Takes so many terms off the front of a row.
-static ArrayRef<Term> consume(ArrayRef<Term> &row, uint64_t count) {
-  return std::exchange(row, row.drop_front(count)).take_front(count);
-}
-
-std::vector<Term> scalarsOfRow(ArrayRef<Term> row, ArrayRef<DataType> parts, TermContext &terms) {
+/// Takes a part off the front of a row, and gives its columns or its scalars.
+static std::vector<Term> takePart(ArrayRef<Term> &row, DataType part, bool wantsColumns, TermContext &terms) {
   auto isArray = [](Term value) { return value->sort().kind == SortKind::Array; };
-  std::vector<Term> scalars;
-  for (DataType part : parts) {
-    if (none_of(row.take_front(part.columns().size()), isArray)) {
-      append_range(scalars, consume(row, part.scalarCount()));
-      continue;
-    }
-    size_t first = scalars.size();
-    scalars.resize(first + part.scalarCount());
-    for (auto [column, offsets] : zip_equal(consume(row, part.columns().size()), scalarsByColumn(part)))
-      for (auto [position, offset] : enumerate(offsets))
-        scalars[first + offset] =
-            isArray(column) ? terms.select(column, terms.integer(static_cast<int64_t>(position))) : column;
+  bool hasColumns = any_of(row.take_front(part.columns().size()), isArray);
+  uint64_t count = hasColumns ? part.columns().size() : part.scalarCount();
+  ArrayRef<Term> own = std::exchange(row, row.drop_front(count)).take_front(count);
+  if (hasColumns == wantsColumns)
+    return own;
+  if (hasColumns)
+    return scalarsOfRow(own, part, terms);
+  std::vector<Term> columns;
+  for (auto [column, offsets] : zip_equal(part.columns(), scalarsByColumn(part))) {
+    auto elements = to_vector(map_range(offsets, [&](uint32_t offset) { return own[offset]; }));
+    columns.push_back(column.type.isArray() ? arrayOfElements(elements, terms) : elements.front());
   }
+  return columns;
+}
+
+std::vector<Term> sentOfRow(ArrayRef<Term> row, ArrayRef<DataType> parts, bool inColumns, TermContext &terms) {
+  std::vector<Term> sent;
+  for (DataType part : parts)
+    append_range(sent, takePart(row, part, inColumns && ir::holdsLongSequence(part), terms));
   assert(row.empty() && "the row has just the parts of the message");
-  return scalars;
+  return sent;
 }
 
-/// The copy keeps the stores together, until TermContext::copy() can put the array of a writer in their place. It goes
+/// The copy keeps the inputs together, until TermContext::copy() can put the array of a writer in their place. It goes
 /// over the old value, as the stores of a short list do, so the same variables are live at every capacity.
-static Term overwritten(Term old, ArrayRef<Term> elements, TermContext &terms) {
-  Term start = terms.integer(0), count = terms.integer(std::ssize(elements));
-  return terms.copy(old, start, count, arrayOfElements(elements, terms), start);
+static Term overwritten(Term old, Term column, TermContext &terms) {
+  Term start = terms.integer(0), count = terms.integer(static_cast<int64_t>(column->sort().length));
+  return terms.copy(old, start, count, column, start);
 }
 
-std::vector<Term> rowOfScalars(ArrayRef<Term> scalars, ArrayRef<DataType> parts, ArrayRef<ir::ExprRef> places,
-                               function_ref<Term(const ir::Variable &)> oldValueOf, TermContext &terms) {
+std::vector<Term> rowOfInputs(ArrayRef<Term> inputs, ArrayRef<DataType> parts, ArrayRef<ir::ExprRef> places,
+                              function_ref<Term(const ir::Variable &)> oldValueOf, TermContext &terms) {
   auto isArray = [](const ir::ExprRef &place) { return place->type.isArray(); };
   std::vector<Term> row;
-  for (DataType part : parts) {
-    ArrayRef<Term> own = consume(scalars, part.scalarCount());
-    if (none_of(places.slice(row.size(), part.columns().size()), isArray)) {
-      append_range(row, own);
-      continue;
-    }
-    for (ArrayRef<uint32_t> offsets : scalarsByColumn(part)) {
-      auto elements = to_vector(map_range(offsets, [&](uint32_t offset) { return own[offset]; }));
+  for (DataType part : parts)
+    for (Term value : takePart(inputs, part, any_of(places.slice(row.size(), part.columns().size()), isArray), terms)) {
       const ir::ExprRef &place = places[row.size()];
-      row.push_back(isArray(place) ? overwritten(oldValueOf(*place->variable), elements, terms) : elements.front());
+      row.push_back(isArray(place) ? overwritten(oldValueOf(*place->variable), value, terms) : value);
     }
-  }
   return row;
 }
 

@@ -1,7 +1,8 @@
 //===- MessageRows.h - Between the columns and the scalars of a message ---===//
 //
-// An action sends and receives scalars. The row of a statement has, for each part of the message, either its scalars
-// or its columns (IR/Code/LongMessages.h). Both functions take time in proportion to the scalars.
+// The row of a statement has, for each part of the message, either its scalars or its columns (IR/Code/LongMessages.h).
+// An action has the form of its system (Program/MessageColumns.h). Only where the two differ do these functions take
+// time in proportion to the scalars.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,13 +14,14 @@
 
 namespace tenon {
 
-/// The scalars of a message with these parts, from the values of a row.
-std::vector<Term> scalarsOfRow(llvm::ArrayRef<Term> row, llvm::ArrayRef<DataType> parts, TermContext &terms);
+/// What an action sends of a message with these parts, from the values of a row.
+std::vector<Term> sentOfRow(llvm::ArrayRef<Term> row, llvm::ArrayRef<DataType> parts, bool inColumns,
+                            TermContext &terms);
 
-/// A value for each place of a row, from the scalars of a message with these parts.
-std::vector<Term> rowOfScalars(llvm::ArrayRef<Term> scalars, llvm::ArrayRef<DataType> parts,
-                               llvm::ArrayRef<ir::ExprRef> places,
-                               llvm::function_ref<Term(const ir::Variable &)> oldValueOf, TermContext &terms);
+/// A value for each place of a row, from the inputs of a message with these parts.
+std::vector<Term> rowOfInputs(llvm::ArrayRef<Term> inputs, llvm::ArrayRef<DataType> parts,
+                              llvm::ArrayRef<ir::ExprRef> places,
+                              llvm::function_ref<Term(const ir::Variable &)> oldValueOf, TermContext &terms);
 
 } // namespace tenon
 

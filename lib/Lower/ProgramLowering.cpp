@@ -10,10 +10,12 @@
 #include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/Expansion.h"
+#include "tenon/Core/Program/MessageColumns.h"
 #include "tenon/Core/Program/Printer.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Front/Sema/BufferViews.h"
 #include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/ColumnMessages.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/Targets.h"
@@ -137,15 +139,16 @@ std::optional<ComponentLabels> tenon::labelsOfComponent(const ComponentModel &co
   TermContext terms;
   std::optional<Diagnostic> problem;
   bool isWhole = true;
-  Program program = lowerBody(component, lowering.theModel(), terms, problem, [&](llvm::SMRange) {
+  auto mayGoOn = [&](llvm::SMRange) {
     return isWhole = isWhole && lowering.theBudget().exceeded() == Budget::Limit::None;
-  });
+  };
+  Program program = lowerBody(component, lowering.theModel(), terms, problem, mayGoOn, {.inColumns = true});
   return problem || !isWhole ? std::nullopt : std::optional(known[&component] = labelsOf(program));
 }
 
 static Lowered<Program> programWithinBudget(const ComponentModel &component, Lowering &lowering, TermContext &terms,
                                             const ProgramOptions &options, const llvm::BitVector &elastic = {},
-                                            ComponentLabels *labels = nullptr) {
+                                            ComponentLabels *labels = nullptr, bool inColumns = false) {
   Activity activity("translating", &lowering.theDiagnostics().sourceManager());
   std::optional<Diagnostic> problem;
   const Budget &budget = lowering.theBudget();
@@ -159,7 +162,7 @@ static Lowered<Program> programWithinBudget(const ComponentModel &component, Low
     return stop.limit == Budget::Limit::None;
   };
   Program lowered = lowerBody(component, lowering.theModel(), terms, problem, mayGoOn,
-                              {options.ranges, elastic, options.makesAttempts});
+                              {options.ranges, elastic, options.makesAttempts, inColumns});
 
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   if (stop.limit != Budget::Limit::None)
@@ -175,6 +178,11 @@ static Lowered<Program> programWithinBudget(const ComponentModel &component, Low
 
 std::optional<Program> Lowering::program(const ComponentModel &component, TermContext &terms, ProgramOptions how) {
   return programWithinBudget(component, *this, terms, how);
+}
+
+void tenon::reportErrorsOf(const ComponentModel &component, Lowering &lowering) {
+  TermContext terms;
+  programWithinBudget(component, lowering, terms, {}, {}, nullptr, /*inColumns=*/true);
 }
 
 Program tenon::programOf(const Lts &lts, const std::string &name) {
@@ -204,7 +212,8 @@ Program tenon::programOf(const Lts &lts, const std::string &name) {
 // Systems
 //===----------------------------------------------------------------------===//
 
-static Lowered<SystemParts> lowerEachPart(const SystemModel &system, Lowering &lowering, ProgramOptions options) {
+static Lowered<SystemParts> lowerEachPart(const SystemModel &system, Lowering &lowering, ProgramOptions options,
+                                          bool inColumns) {
   if (std::string why = whyLooksUndefined(system, lowering.theModel()); !why.empty())
     return LoweringFailure{Budget::Limit::States, std::move(why)};
   if (options.ranges == RangeTests::AtOnce && system.hasBound())
@@ -216,7 +225,7 @@ static Lowered<SystemParts> lowerEachPart(const SystemModel &system, Lowering &l
     ComponentLabels labels;
     if (leaf.component)
       program = programWithinBudget(*leaf.component, lowering, *result.terms, options, elasticVariablesOf(leaf, system),
-                                    &labels);
+                                    &labels, inColumns);
     else if (LoweredLts lts = lowering.process(leaf, channels))
       program = programOf(*lts, leaf.name);
     else
@@ -242,6 +251,8 @@ struct LatestParts {
   std::optional<ProgramSystem> connected = {};
 };
 
+struct LatestPartsInColumns : LatestParts {};
+
 } // namespace
 
 /// The program of a process can be too large to keep twice.
@@ -251,18 +262,44 @@ static bool areKept(const SystemModel &system, const Lowering &lowering, const P
          llvm::all_of(system.leaves, std::mem_fn(&SystemLeaf::component));
 }
 
-Lowered<SystemParts> tenon::lowerParts(const SystemModel &system, Lowering &lowering, const ProgramOptions &options) {
+static LatestParts &latestPartsOf(Lowering &lowering, bool inColumns) {
+  return inColumns ? lowering.memo<LatestPartsInColumns>() : lowering.memo<LatestParts>();
+}
+
+static Lowered<SystemParts> partsInForm(const SystemModel &system, Lowering &lowering, const ProgramOptions &options,
+                                        bool inColumns) {
   if (!areKept(system, lowering, options))
-    return lowerEachPart(system, lowering, options);
-  LatestParts &latest = lowering.memo<LatestParts>();
+    return lowerEachPart(system, lowering, options, inColumns);
+  LatestParts &latest = latestPartsOf(lowering, inColumns);
   if (latest.system != &system) {
-    Lowered<SystemParts> parts = lowerEachPart(system, lowering, options);
+    Lowered<SystemParts> parts = lowerEachPart(system, lowering, options, inColumns);
     if (!parts)
       return parts;
     latest = {&system, std::move(*parts)};
   }
   return SystemParts{std::make_shared<TermContext>(latest.parts.terms, latest.parts.terms->size()),
                      latest.parts.programs};
+}
+
+Lowered<SystemParts> tenon::lowerParts(const SystemModel &system, Lowering &lowering, const ProgramOptions &options) {
+  return partsInForm(system, lowering, options, /*inColumns=*/false);
+}
+
+/// Only the rules of the connected parts tell for sure who sends a list.
+static bool triesColumns(const SystemModel &system, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  return llvm::any_of(model.channels, [](const ChannelModel &one) { return isLongMessage(one.message.get()); }) &&
+         SystemChannels(system, model).mayPassColumns();
+}
+
+bool tenon::prepareParts(const SystemModel &system, Lowering &lowering) {
+  return static_cast<bool>(partsInForm(system, lowering, {}, triesColumns(system, lowering)));
+}
+
+static bool hasMessagesInColumns(llvm::ArrayRef<Program> parts) {
+  return llvm::any_of(parts, [](const Program &part) {
+    return llvm::any_of(part.transitions, [](const ProgramTransition &step) { return passesColumns(step.action); });
+  });
 }
 
 /// Whether the name is a path like `Outer.Inner.P` that leads to the leaf, or to a composite around it.
@@ -323,17 +360,24 @@ std::string tenon::printPart(Program part, const Model &model) {
   return printProgram(part, part.variables, 0, *model.labels);
 }
 
-/// The part of joinParts() that depends on no other option.
+/// The part of joinParts() that the goals of a system share. Parts whose columns do not fit together are lowered again.
 static Lowered<ProgramSystem> connectParts(const SystemModel &system, SystemParts parts, Lowering &lowering,
-                                           bool isOpen) {
+                                           const ProgramOptions &options) {
   SystemChannels channels(system, lowering.theModel());
-  Lowered<ProgramSystem> result = channels.connect(std::move(parts), lowering, isOpen);
+  Lowered<ProgramSystem> result = channels.connect(std::move(parts), lowering, options.isOpen);
   if (!result)
     return result;
+  bool inColumns = hasMessagesInColumns(result->components);
+  if (inColumns && !channels.arePartnersAlike(*result)) {
+    Lowered<SystemParts> withScalars = lowerParts(system, lowering, options);
+    if (!withScalars)
+      return withScalars.failure();
+    return connectParts(system, std::move(*withScalars), lowering, options);
+  }
   for (auto [leaf, program] : llvm::zip(system.leaves, result->components)) {
     if (!leaf.component && !channels.checkValues(program, /*isMonitor=*/false, *result, leaf.range, lowering))
       return std::nullopt;
-    channels.followValues(program, *result->terms);
+    channels.followValues(program, *result->terms, inColumns);
     // The reductions for threads need the ranges of their counters.
     if (leaf.component && !leaf.component->shared.empty())
       boundCounters(program, *leaf.component, *result->terms);
@@ -361,19 +405,20 @@ static Lowered<ProgramSystem> completed(Lowered<ProgramSystem> result, const Sys
 
 Lowered<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemParts parts, Lowering &lowering,
                                         const ProgramOptions &options) {
-  return completed(connectParts(system, std::move(parts), lowering, options.isOpen), system, lowering, options);
+  return completed(connectParts(system, std::move(parts), lowering, options), system, lowering, options);
 }
 
 Lowered<ProgramSystem> tenon::lowerSystem(const SystemModel &system, Lowering &lowering,
                                           const ProgramOptions &options) {
   Activity activity("translating");
-  LatestParts &latest = lowering.memo<LatestParts>();
+  bool inColumns = options.keepsChoices && triesColumns(system, lowering);
+  LatestParts &latest = latestPartsOf(lowering, inColumns);
   bool isKept = areKept(system, lowering, options) && !options.isOpen;
   if (!isKept || latest.system != &system || !latest.connected) {
-    Lowered<SystemParts> parts = lowerParts(system, lowering, options);
+    Lowered<SystemParts> parts = partsInForm(system, lowering, options, inColumns);
     if (!parts)
       return parts.failure();
-    Lowered<ProgramSystem> connected = connectParts(system, std::move(*parts), lowering, options.isOpen);
+    Lowered<ProgramSystem> connected = connectParts(system, std::move(*parts), lowering, options);
     if (!connected || !isKept || latest.system != &system)
       return completed(std::move(connected), system, lowering, options);
     latest.connected = std::move(*connected);
@@ -528,6 +573,11 @@ static void failAtOwnLocation(Program &observer, TermContext &terms) {
   }
 }
 
+void tenon::followValuesInMonitor(ProgramSystem &programs, const SystemModel &system, const Model &model) {
+  SystemChannels(system, model)
+      .followValues(programs.monitor->program, *programs.terms, hasMessagesInColumns(programs.components));
+}
+
 LoweredInPlace tenon::addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::StringRef property,
                                  std::shared_ptr<const BoundObserver> bound, Lowering &lowering) {
   const Model &model = lowering.theModel();
@@ -564,7 +614,7 @@ LoweredInPlace tenon::addMonitor(ProgramSystem &lowered, const SystemModel &syst
   if (lowered.monitor->partial && llvm::any_of(lowered.monitor->program.events, namesValue) &&
       llvm::any_of(lowered.components, mayReject))
     failAtOwnLocation(lowered.monitor->program, *lowered.terms);
-  channels.followValues(lowered.monitor->program, *lowered.terms);
+  channels.followValues(lowered.monitor->program, *lowered.terms, hasMessagesInColumns(lowered.components));
   if (isTarget(property) || isInvariant(property, model)) {
     lowered.monitor->role = isTarget(property) ? Monitor::Role::Target : Monitor::Role::Invariant;
     if (const ObserverModel *observer = model.findObserver(property);

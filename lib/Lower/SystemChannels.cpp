@@ -9,6 +9,7 @@
 
 #include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/MessageColumns.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/ProgramLowering.h"
@@ -47,9 +48,10 @@ SystemChannels::SystemChannels(const SystemModel &system, const Model &model)
 //===----------------------------------------------------------------------===//
 
 /// The whole message, as the events that join a communication see it.
-static std::vector<StepInput> messageOf(const ChannelModel &channel, TermContext &terms) {
+static std::vector<StepInput> messageOf(const ChannelModel &channel, TermContext &terms, bool inColumns = false) {
   std::vector<StepInput> fields;
-  for (const DataType &type : channel.message ? ArrayRef(channel.message->scalars) : ArrayRef(channel.type)) {
+  for (const DataType &type :
+       channel.message ? typesOfRow(partsOfMessage(*channel.message), inColumns) : std::vector{channel.type}) {
     ProgramVariable field = variableOf({}, type);
     fields.push_back(
         {terms.variable(FirstInput + static_cast<VariableId>(fields.size()), field.sort), field.low, field.high});
@@ -88,28 +90,29 @@ bool SystemChannels::checkValues(const Program &program, bool isMonitor, const P
 }
 
 /// When the message has these single values.
-static Term isMessage(const ChannelModel &channel, ArrayRef<int64_t> values, TermContext &terms) {
-  std::vector<StepInput> fields = messageOf(channel, terms);
-  std::vector<Term> parts;
-  for (auto [i, value] : enumerate(values)) {
-    Term scalar = !channel.message && channel.type.isArray()
-                      ? terms.select(fields.front().name, terms.integer(static_cast<int64_t>(i)))
-                      : fields[i].name;
+static Term isMessage(const ChannelModel &channel, ArrayRef<int64_t> values, TermContext &terms,
+                      bool inColumns = false) {
+  std::vector<Term> row, parts;
+  for (const StepInput &field : messageOf(channel, terms, inColumns))
+    row.push_back(field.name);
+  std::vector<Term> scalars =
+      scalarsOfRow(row, channel.message ? partsOfMessage(*channel.message) : std::vector{channel.type}, terms);
+  for (auto [value, scalar] : zip_first(values, scalars)) {
     Term number = terms.number(scalar->sort(), DynamicAPInt(value));
     parts.push_back(number->constant().numerator == value ? terms.equal(scalar, number) : terms.boolean(false));
   }
   return terms.andOf(parts);
 }
 
-void SystemChannels::followValues(Program &program, TermContext &terms) const {
+void SystemChannels::followValues(Program &program, TermContext &terms, bool inColumns) const {
   DenseMap<LabelId, ProgramAction> picks;
   MapVector<LabelId, ProgramAction> others; // By channel.
   for (LabelId label : program.events)
     if (std::optional<ChannelNames::Suffix> suffix = known.suffixOf(label); suffix && suffix->message) {
       ProgramAction &pick = picks[label], &rest = others[suffix->name];
       pick.label = rest.label = suffix->name;
-      pick.guardAfter =
-          suffix->isWhole() ? isMessage(*suffix->channel, suffix->message->values, terms) : terms.boolean(false);
+      pick.guardAfter = suffix->isWhole() ? isMessage(*suffix->channel, suffix->message->values, terms, inColumns)
+                                          : terms.boolean(false);
       pick.takesUndefined = suffix->isFailure();
       rest.guardAfter =
           terms.andOf({rest.guardAfter ? rest.guardAfter : terms.boolean(true), terms.notOf(pick.guardAfter)});
@@ -395,7 +398,7 @@ void sendArguments(ProgramAction &step, TermContext &terms) {
 
 void SystemChannels::limitEnvironment(Program &program, TermContext &terms) const {
   for (ProgramTransition &transition : program.transitions)
-    if (ProgramAction &action = transition.action; !action.inputs.empty())
+    if (ProgramAction &action = transition.action; !action.inputs.empty() && !passesColumns(action))
       if (auto users = channels.find(action.label); users != channels.end() && !users->second.isShared)
         avoidGapsInInputs(action, *known.find(action.label), terms);
 }
@@ -494,6 +497,31 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
     if (leaf.component && usesMemory(*leaf.component, program, lowering))
       result.servers[number].needsMark = true;
   return result;
+}
+
+//===----------------------------------------------------------------------===//
+// Messages in columns
+//===----------------------------------------------------------------------===//
+
+bool SystemChannels::mayPassColumns() const {
+  return namedValues.empty() && any_of(connected, [&](const LeafAction &action) {
+           std::optional<uint32_t> channel = model.findChannel(action.label);
+           return channel && isLongMessage(model.channels[*channel].message.get());
+         });
+}
+
+bool SystemChannels::arePartnersAlike(const ProgramSystem &connectedParts) const {
+  auto isAlike = [&](const ProgramTransition &transition) {
+    const ProgramAction &action = transition.action;
+    const ChannelModel *channel = known.find(action.label);
+    const MessageType *own = action.message.get(), *common = channel ? channel->message.get() : nullptr;
+    if (!action.communicates() || (!isLongMessage(own) && !isLongMessage(common)))
+      return true;
+    // A named step writes the scalars of its arguments.
+    return !action.signature && own && common && (own == common || *own == *common) &&
+           (action.inputs.empty() || channels.lookup(action.label).isShared);
+  };
+  return all_of(connectedParts.components, [&](const Program &part) { return all_of(part.transitions, isAlike); });
 }
 
 //===----------------------------------------------------------------------===//

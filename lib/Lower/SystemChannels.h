@@ -33,7 +33,12 @@ public:
 
   /// Makes each label `ch.v` of a program an event `ch` that picks this value. Where it has `ch`, too, that stands for
   /// the other values; otherwise these pass it by. Its own reads and writes stay as they are.
-  void followValues(Program &program, TermContext &terms) const;
+  void followValues(Program &program, TermContext &terms, bool inColumns = false) const;
+
+  /// Whether components pass long lists, and no relabelling names single values beside them.
+  bool mayPassColumns() const;
+  /// Whether each long list that is received in the result of connect() comes from a component, with the same type.
+  bool arePartnersAlike(const ProgramSystem &connectedParts) const;
 
   /// Spells the events that name values as the LTS of a component does, `c#1.3` for `c.3#1`, and adds them to `values`.
   void spellValues(Program &program, llvm::DenseSet<LabelId> &values) const;

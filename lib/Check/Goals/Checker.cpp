@@ -16,9 +16,9 @@
 #include "tenon/Front/Sema/BufferViews.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
+#include "tenon/Lower/ColumnMessages.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
-#include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/Targets.h"
 #include "tenon/Lower/UnboundedData.h"
 #include "tenon/Support/Activity.h"
@@ -109,7 +109,7 @@ static DenseSet<const char *> componentsOfFirstGoal(Lowering &lowering) {
   const Model &model = lowering.theModel();
   const SystemModel *system = model.goals.empty() ? nullptr : model.findSystem(systemOf(model.goals.front()));
   DenseSet<const char *> places;
-  if (system && all_of(system->leaves, std::mem_fn(&SystemLeaf::component)) && lowerParts(*system, lowering, {}))
+  if (system && all_of(system->leaves, std::mem_fn(&SystemLeaf::component)) && prepareParts(*system, lowering))
     for (const SystemLeaf &leaf : system->leaves)
       places.insert(leaf.component->range.Start.getPointer());
   return places;
@@ -137,8 +137,8 @@ bool Checker::compileEverything() {
         lowering.network(definition);
   DenseSet<const char *> lowered = componentsOfFirstGoal(lowering);
   for (const ComponentModel &component : lowering.theModel().components)
-    if (TermContext terms; component.extended.isValid() && !lowered.contains(component.range.Start.getPointer()))
-      lowering.program(component, terms, {});
+    if (component.extended.isValid() && !lowered.contains(component.range.Start.getPointer()))
+      reportErrorsOf(component, lowering);
   return compiles.emplace(lowering.theDiagnostics().errorCount() == errors);
 }
 

@@ -30,6 +30,7 @@
 #include "tenon/Check/Goals/Specification.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/ColumnMessages.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StepArguments.h"
@@ -236,7 +237,7 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
     if (!system)
       return false;
     system->monitor = monitorOf(*forbidding(labels), *system->terms);
-    followValues(system->monitor->program, *model.findSystem(name), model, *system->terms);
+    followValuesInMonitor(*system, *model.findSystem(name), model);
     auto look = [&](uint64_t maxStates, uint64_t maxSets) {
       Task task{
           .aim = SafetyAim(), .programs = &*system, .maxStates = maxStates, .maxSets = maxSets, .wantsOnlyProof = true};

@@ -9,6 +9,7 @@
 #include "tenon/Core/Program/ChosenMoves.h"
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/MessageColumns.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Core/Program/TermRows.h"
@@ -145,13 +146,17 @@ std::string hiddenNameOf(const ProgramSystem &system, const SystemStep &step) {
   return isHidden ? system.labels->plainText(action.label).str() : "";
 }
 
+static bool hasToldArray(Term term, const ProgramSystem &system) {
+  return any_of(variablesOf(term), [&](VariableId id) {
+    return id < system.variables.size() && system.variables[id].sort.kind == SortKind::Array &&
+           isToldAsRead(id, system);
+  });
+}
+
 /// Writes the binders of a term out if they are short, so that it shows which elements they read.
 static Term withFewInstances(Term term, const ProgramSystem &system) {
   constexpr uint64_t FewInstances = 256;
-  if (none_of(variablesOf(term), [&](VariableId id) {
-        return id < system.variables.size() && system.variables[id].sort.kind == SortKind::Array &&
-               isToldAsRead(id, system);
-      }))
+  if (!hasToldArray(term, system))
     return term;
   Term plain = term;
   return expandBinders(plain, system.variables, *system.terms, Budget(), {.maxInstances = FewInstances}) ? term : plain;
@@ -191,7 +196,11 @@ std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, c
   if (any_of(step.movers, [&](auto mover) { return !transitionAt(system, mover).remark.empty(); }))
     return {};
   std::vector<Term> used{step.guard};
-  append_range(used, step.message);
+  bool sendsToldArray = any_of(step.message, [&](Term value) { return hasToldArray(value, system); });
+  if (sendsToldArray)
+    append_range(used, withoutColumns(transitionAt(system, step.movers.front()).action, step.message, *system.terms));
+  else
+    append_range(used, step.message);
   for (const SystemStep::Update &update : step.updates)
     used.push_back(update.value);
   SetVector<std::string, std::vector<std::string>, std::set<std::string>> reads;

@@ -2,6 +2,7 @@
 
 #include "tenon/Core/CompiledSteps/ExactSteps.h"
 
+#include "tenon/Core/Program/MessageColumns.h"
 #include "tenon/Core/Program/TermInterpreter.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -126,7 +127,7 @@ FlatStep ExactSteps::flatten(uint32_t rule, SystemStep step, const Place &place)
     flat.usesInputs |= mentionsInputs(update.value);
   }
   size_t sent = action.kind == ActionKind::Read ? 0 : action.sent.size();
-  for (auto [position, part] : enumerate(step.message)) {
+  for (auto [position, part] : enumerate(withoutColumns(action, step.message, terms))) {
     if (position == sent)
       flat.firstInput = flat.message.size();
     flat.usesInputs |= position >= sent + given.size() && mentionsInputs(part);

@@ -1,5 +1,6 @@
 //===- NamedSteps.cpp - Transitions that say what they do -----------------===//
 
+#include "PackedMessages.h"
 #include "StepReductions.h"
 #include "StepRunner.h"
 
@@ -21,8 +22,8 @@ Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const u
   auto address = reinterpret_cast<uintptr_t>(&step);
   SmallString<64> key(StringRef(reinterpret_cast<const char *>(&address), sizeof(address)));
   key.append({isEager ? "e" : "-", changesReader ? "c" : "-", overwrites ? "o" : "-"});
-  for (PackedCode::Root value : step.message)
-    machine.spell(value, key);
+  MessageReader message(step, machine);
+  message.spell(key);
   bool changesState =
       !step.duties.empty() && (step.fails || step.source.isCut || !std::equal(state, state + words, after));
   std::vector<std::string> dutyValues;
@@ -38,15 +39,9 @@ Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const u
     return own->second;
   std::lock_guard guard(table.named.lock);
   auto [entry, isNew] = table.named.actions.try_emplace(key, table.named.steps.size());
-  if (isNew) {
-    NamedStep &named = table.named.steps.emplace_back(
-        NamedStep{&step.source, {}, isEager, changesReader, overwrites, changesState, std::move(dutyValues)});
-    for (PackedCode::Root value : step.message) {
-      const Sort &sort = value.term->sort();
-      std::optional<int64_t> number = sort.kind == SortKind::Array ? std::nullopt : machine.quickly(value);
-      named.message.push_back(number ? DataValue{sort, {Integer(*number)}} : machine.slowly(value.term));
-    }
-  }
+  if (isNew)
+    table.named.steps.push_back(
+        {&step.source, message.values(), isEager, changesReader, overwrites, changesState, std::move(dutyValues)});
   return names[key] = entry->second;
 }
 

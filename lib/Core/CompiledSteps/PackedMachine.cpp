@@ -359,6 +359,13 @@ std::optional<int64_t> PackedMachine::quickly(PackedCode::Root value) {
   return isExact ? std::optional(number) : std::nullopt;
 }
 
+std::optional<int64_t> PackedMachine::quickly(PackedCode::Root array, int64_t position) {
+  isExact = true;
+  registers[code->usages.at(array.term).argument] = position;
+  int64_t number = run(array.routine);
+  return isExact ? std::optional(number) : std::nullopt;
+}
+
 DataValue PackedMachine::variableIn(VariableId variable, const uint64_t *from) {
   DataValue value{layout.variables[variable].sort, {}};
   for (const BitField &field : layout.cellsOf(variable))

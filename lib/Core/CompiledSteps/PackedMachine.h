@@ -40,6 +40,8 @@ public:
   void spell(PackedCode::Root value, llvm::SmallVectorImpl<char> &bytes);
   /// The value of a term that is no array, unless the machine cannot compute it with its own numbers.
   std::optional<int64_t> quickly(PackedCode::Root value);
+  /// The same for an element, which must be inside of its array.
+  std::optional<int64_t> quickly(PackedCode::Root array, int64_t position);
   DataValue slowly(Term term);
   DataValue variableIn(VariableId variable, const uint64_t *from);
   /// The least value from `from` to `last` that a scan lets pass, or else a greater number. Both are within Reach.

@@ -4,6 +4,7 @@
 
 #include "StepReductions.h"
 #include "tenon/Core/Program/Choices.h"
+#include "tenon/Core/Program/MessageColumns.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Core/Program/StepParts.h"
 #include "tenon/Core/Program/TermInterpreter.h"
@@ -257,8 +258,11 @@ void StepTable::compile(PackedStep &step) const {
     if (isOfReader(system.variables[id], step.source))
       for (const BitField &field : layout.cellsOf(id))
         step.bitsOfReader[field.word] |= field.mask;
+  const ProgramAction &action = transitionAt(system, step.source.movers.front()).action;
+  if (passesColumns(action))
+    step.partsInColumns = partsOfMessage(*action.message);
   // The arguments of a step are only shown.
-  if (transitionAt(system, step.source.movers.front()).action.communicates())
+  if (action.communicates())
     for (Term value : step.source.message)
       step.message.push_back(step.code.add(value));
   for (const StepDuty &duty : step.source.duties)

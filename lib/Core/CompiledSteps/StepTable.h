@@ -43,6 +43,7 @@ struct PackedStep {
   std::vector<std::vector<PackedCode::Root>> duties; ///< So are the values of these.
   PackedCode::Root overwrites;                       ///< So is this, if the source has it.
   llvm::SmallVector<uint64_t, 4> bitsOfReader;       ///< A change of these is a NamedStep::changesReader.
+  std::vector<DataType> partsInColumns;              ///< Those of the message, if it passes in columns.
   /// For the step to the initial states, this says where each number of its inputs stands in
   /// ProgramSystem::initialRows.
   std::vector<std::optional<uint32_t>> columns;

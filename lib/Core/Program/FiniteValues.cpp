@@ -1,6 +1,7 @@
 //===- FiniteValues.cpp ---------------------------------------------------===//
 
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/MessageColumns.h"
 
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
@@ -102,19 +103,42 @@ std::optional<std::vector<DataValue>> tenon::chooseValues(llvm::ArrayRef<StepInp
   return values;
 }
 
+static std::string textOfElement(const DataValue &value, const Rational &element, DataType type) {
+  return printValue({value.sort.kind == SortKind::Array ? value.sort.elementSort() : value.sort, {element}}, type);
+}
+
+/// The free places of a column are all alike, so one of them is printed. A column may end with the first of them.
+static PathBuffer pathOfColumns(const MessageType &type, llvm::ArrayRef<DataValue> message,
+                                llvm::function_ref<PathPart(llvm::StringRef)> partOf) {
+  PathBuffer path;
+  path.reserve(type.scalars.size());
+  std::vector<std::optional<PathPart>> latest(message.size());
+  for (auto [value, position] : placesOfScalars(message, partsOfMessage(type))) {
+    llvm::ArrayRef<Rational> column = message[value].elements;
+    if (position == 0 || (position < column.size() && column[position] != column[position - 1]))
+      latest[value] = partOf(textOfElement(message[value], column[position], type.scalars[path.size()]));
+    path.push_back(*latest[value]);
+  }
+  return path;
+}
+
 LabelId tenon::valueLabel(LabelTable &labels, const ProgramAction &action, llvm::ArrayRef<DataValue> message,
                           Delivery delivery) {
   if (action.signature && !action.communicates()) // The arguments of a step are only shown.
     message = {};
-  llvm::SmallVector<std::string, 4> texts;
-  for (auto [i, value] : llvm::enumerate(message)) {
-    Sort sort = value.sort.kind == SortKind::Array ? value.sort.elementSort() : value.sort;
-    for (const Rational &number : value.elements)
-      texts.push_back(printValue({sort, {number}}, action.message ? action.message->scalars[i] : DataType()));
+  llvm::BumpPtrAllocator texts;
+  PathBuffer path;
+  auto partOf = [&](llvm::StringRef text) { return PathPart(text.copy(texts)); };
+  if (passesColumns(action)) {
+    path = pathOfColumns(*action.message, message, partOf);
+  } else {
+    for (auto [i, value] : llvm::enumerate(message))
+      for (const Rational &number : value.elements)
+        path.push_back(partOf(textOfElement(value, number, action.message ? action.message->scalars[i] : DataType())));
   }
   if (delivery != Delivery::Whole)
-    texts.push_back(failureName(action.message.get(), delivery));
-  return labels.withValues(action.label, PathBuffer(texts.begin(), texts.end()));
+    path.push_back(partOf(failureName(action.message.get(), delivery)));
+  return labels.withValues(action.label, path);
 }
 
 std::vector<llvm::BitVector> tenon::liveVariables(const Program &program, size_t variableCount) {

@@ -9,6 +9,7 @@
 
 #include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/Clean.h"
+#include "tenon/Core/Program/MessageColumns.h"
 #include "tenon/Core/Program/MessageText.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Core/Program/TermRows.h"
@@ -620,30 +621,31 @@ std::string tenon::describeStep(const ProgramSystem &system, const SystemStep &s
 }
 
 /// Takes the single values of one of this type off the front of `rest`.
-static std::string takeValue(const DataType &type, llvm::ArrayRef<DataValue> &rest, ValueWriter write) {
-  std::vector<Rational> scalars;
-  while (scalars.size() < type.scalarCount())
-    scalars.push_back(std::exchange(rest, rest.drop_front()).front().scalar());
-  return write(type, scalars);
+static std::string takeValue(const DataType &type, llvm::ArrayRef<Rational> &rest, ValueWriter write) {
+  return write(type, std::exchange(rest, rest.drop_front(type.scalarCount())).take_front(type.scalarCount()));
 }
 
 MessageText tenon::messageTextOf(const ProgramAction &action, llvm::ArrayRef<DataValue> message, ValueWriter write) {
   if (!action.message)
     return {message.empty() ? "" : printValue(message.front()), {}};
+  std::vector<Rational> scalars = scalarsOfRow(message, partsOfMessage(*action.message));
+  llvm::ArrayRef<Rational> rest = scalars;
   std::vector<std::string> values;
   for (const DataType &type : action.message->parameters)
-    values.push_back(takeValue(type, message, write));
+    values.push_back(takeValue(type, rest, write));
   return {llvm::join(values, ", "),
-          action.isOperation() && !message.empty() ? takeValue(*action.message->result, message, write) : ""};
+          action.isOperation() && !rest.empty() ? takeValue(*action.message->result, rest, write) : ""};
 }
 
 /// `n.0.gossip(1)`. A step that fails may lack its arguments.
 static std::string describeNamed(const ProgramSystem &system, const ProgramAction &action,
                                  llvm::ArrayRef<DataValue> message, ValueWriter write = textOf) {
+  std::vector<Rational> scalars = scalarsOfRow(message, action.signature->parameters);
+  llvm::ArrayRef<Rational> rest = scalars;
   std::vector<std::string> values;
   for (const DataType &type : action.signature->parameters)
-    if (!message.empty())
-      values.push_back(takeValue(type, message, write));
+    if (!rest.empty())
+      values.push_back(takeValue(type, rest, write));
   std::string text =
       system.labels->plainText(action.label).str() + (values.empty() ? "" : "(" + llvm::join(values, ", ") + ")");
   return has(system.hidden, action.label) ? "tau (" + text + ")" : text;

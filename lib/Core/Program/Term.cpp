@@ -3,6 +3,7 @@
 #include "tenon/Core/Program/Term.h"
 
 #include "tenon/Core/Program/ArrayTerms.h"
+#include "tenon/Core/Program/Program.h"
 #include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/DenseMap.h"
@@ -482,12 +483,15 @@ Term TermContext::copy(Term array, Term at, Term count, Term source, Term shift)
     return array;
   if (isNumber(count, 1))
     return store(array, at, source->op() == TermOp::Fill ? source->operand(0) : select(source, add(at, shift)));
-  // A reader puts an array together from the scalars of a message. With those of a writer, it is the writer's again.
+  // A reader copies a column or its scalars out of a message. With those of a writer, it is the writer's array again.
   if (array->sort() == source->sort() && isNumber(count, static_cast<int64_t>(array->sort().length)) &&
-      isNumber(at, 0) && isNumber(shift, 0))
-    if (std::vector<Term> elements = storedElementsOf(source); !elements.empty())
-      if (Term shorter = arrayOfElements(elements, *this); shorter != source)
-        return shorter;
+      isNumber(at, 0) && isNumber(shift, 0)) {
+    std::vector<Term> elements = storedElementsOf(source);
+    if (elements.empty() && (source->op() != TermOp::Variable || source->variable() < FirstInput))
+      return source;
+    if (Term shorter = elements.empty() ? source : arrayOfElements(elements, *this); shorter != source)
+      return shorter;
+  }
   return unfolded(TermOp::Copy, {array, at, count, source, shift}, array->sort());
 }
 

@@ -6,6 +6,7 @@
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Engines/Contracts/ClauseAutomata.h"
 #include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/ColumnMessages.h"
 #include "tenon/Lower/FormulaInvariant.h"
 
 using namespace llvm;
@@ -53,7 +54,7 @@ LoweredInPlace watchGoal(ProgramSystem &programs, const SystemModel &system, con
   if (!property)
     return property.failure();
   programs.monitor = monitorOf(*property->lts, *programs.terms);
-  followValues(programs.monitor->program, system, model, *programs.terms);
+  followValuesInMonitor(programs, system, model);
   return IsLowered;
 }
 

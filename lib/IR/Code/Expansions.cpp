@@ -58,10 +58,23 @@ bool holdsLongSequence(DataType type) {
   return holdsSequence(type, FewPlaces + 1);
 }
 
+static ExprRef isLeast(const ExprRef &value, DataType type);
+
+/// Whether the places of a sequence have their least values from `first` on.
+static ExprRef isBlankFrom(const ExprRef &sequence, const ExprRef &first) {
+  DataType type = sequence->type;
+  VariableRef place = newVariable("place", DataType::positions(type.size()), Storage::Bound);
+  ExprRef places = binary(Op::Span, first, number(type.size() - 1));
+  return make(
+      {Op::Forall, DataType::boolean(), {places, isLeast(itemAt(sequence, use(place)), type.element())}, {}, place});
+}
+
 /// Whether all scalars have their least values. An equality of sequences would not look at their free places.
 static ExprRef isLeast(const ExprRef &value, DataType type) {
   if (!holdsSequence(type))
     return binary(Op::Equal, value, leastOf(type));
+  if (type.isSequence() && holdsLongSequence(type))
+    return bothOf(binary(Op::Equal, lengthOf(value), number(0)), isBlankFrom(value, number(0)));
   std::vector<ExprRef> tests(type.partCount());
   for (auto [part, test] : enumerate(tests))
     test = isLeast(partOf(value, part), type.part(part));
@@ -93,10 +106,7 @@ ExprRef isWellFormedMessage(const ExprRef &value) {
   if (!type.isSequence() || !holdsLongSequence(type))
     return isWellFormedByParts(value, isWellFormedMessage);
 
-  VariableRef free = newVariable("place", DataType::positions(type.size()), Storage::Bound);
-  ExprRef freePlaces = binary(Op::Span, lengthOf(value), number(type.size() - 1));
-  ExprRef isBlank = isLeast(itemAt(value, use(free)), type.element());
-  ExprRef isPadded = make({Op::Forall, DataType::boolean(), {freePlaces, isBlank}, {}, free});
+  ExprRef isPadded = isBlankFrom(value, lengthOf(value));
   if (type.isList() && !type.element().isPadded())
     return isPadded;
 
@@ -107,6 +117,16 @@ ExprRef isWellFormedMessage(const ExprRef &value) {
     return bothOf(ascends, isWellFormedMessage(item));
   };
   return bothOf(isPadded, overPlaces(Op::Forall, value, isGoodItem));
+}
+
+StmtRef testOfMessage(const ExprRef &condition) {
+  Stmt test = *assume(condition);
+  test.type = DataType::boolean();
+  return make(std::move(test));
+}
+
+bool isTestOfMessage(const Stmt &s) {
+  return s.kind == Stmt::Kind::Assume && s.type == DataType::boolean();
 }
 
 static ExprRef fitsInto(const ExprRef &value, DataType type) {

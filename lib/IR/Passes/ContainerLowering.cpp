@@ -128,7 +128,7 @@ public:
       return result;
     parts.insert(parts.end(),
                  {exists->constant ? nullptr : simple(Kind::Evaluate, s->range, nullptr, expression(exists)), result,
-                  delivery, isValue->constant ? nullptr : assume(expression(surely(isValue)))});
+                  delivery, isValue->constant ? nullptr : testOfMessage(expression(surely(isValue)))});
     return compound(isWithinStep ? Kind::Block : Kind::Atomic, s->range, std::move(parts));
   }
 

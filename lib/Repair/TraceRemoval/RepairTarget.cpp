@@ -4,6 +4,7 @@
 
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Engines/Provers/MonitorConstraints.h"
+#include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/WrittenOut.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Problem.h"
@@ -80,7 +81,11 @@ static bool isLeftToSolver(const ProgramSystem &system) {
 }
 
 Error TargetFinder::addComponents(const SystemModel &composite) {
-  Lowered<ProgramSystem> system = lowerSystem(composite, loaded.lowering(), {.keepsChoices = true});
+  // A repair reads and prints the scalars of messages, which parts always have.
+  Lowered<SystemParts> parts = lowerParts(composite, loaded.lowering());
+  if (!parts)
+    return loaded.failure(parts.failure());
+  Lowered<ProgramSystem> system = joinParts(composite, std::move(*parts), loaded.lowering(), {.keepsChoices = true});
   if (!system)
     return loaded.failure(system.failure());
   if (!question.property.empty())

@@ -8,7 +8,7 @@
 #ifndef TENON_IR_CODE_LONGMESSAGES_H
 #define TENON_IR_CODE_LONGMESSAGES_H
 
-#include "tenon/IR/Code/Expr.h"
+#include "tenon/IR/Code/Stmt.h"
 
 namespace tenon::ir {
 
@@ -19,6 +19,11 @@ bool holdsLongSequence(DataType type);
 
 /// The condition of isWellFormed(), with loops over the places of long sequences.
 ExprRef isWellFormedMessage(const ExprRef &value);
+
+/// The assumption that what a step has received is well formed. Only the environment could send anything else, so the
+/// statement is marked by a type, and may be left out where a component sends.
+StmtRef testOfMessage(const ExprRef &condition);
+bool isTestOfMessage(const Stmt &s);
 
 } // namespace tenon::ir
 

@@ -1,0 +1,93 @@
+//===- PackedMessages.cpp - The message of a loaded step ------------------===//
+
+#include "PackedMessages.h"
+
+#include "tenon/IR/Code/LongMessages.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+void MessageReader::spell(SmallVectorImpl<char> &bytes) {
+  size_t start = bytes.size();
+  auto append = [&](size_t, uint64_t, int64_t number) {
+    bytes.append(reinterpret_cast<const char *>(&number), reinterpret_cast<const char *>(&number + 1));
+  };
+  if (!parts.empty()) {
+    bytes.push_back('#');
+    if (forEachUsed(append))
+      return;
+  }
+  bytes.truncate(start);
+  for (PackedCode::Root value : row)
+    machine.spell(value, bytes);
+}
+
+std::vector<DataValue> MessageReader::values() {
+  std::vector<DataValue> message;
+  if (!parts.empty()) {
+    for (auto [value, type] : zip_first(row, typesOfRow(parts, /*inColumns=*/true)))
+      message.push_back({value.term->sort(), type.innermost().leastValue()});
+    auto store = [&](size_t value, uint64_t position, int64_t number) {
+      std::vector<Rational> &elements = message[value].elements;
+      elements.resize(std::min<uint64_t>(position + 2, std::max<uint64_t>(message[value].sort.length, 1)),
+                      Rational(elements.back()));
+      elements[position] = Integer(number);
+    };
+    if (forEachUsed(store))
+      return message;
+    message.clear();
+  }
+  for (PackedCode::Root value : row) {
+    const Sort &sort = value.term->sort();
+    std::optional<int64_t> number = sort.kind == SortKind::Array ? std::nullopt : machine.quickly(value);
+    message.push_back(number ? DataValue{sort, {Integer(*number)}} : machine.slowly(value.term));
+  }
+  return message;
+}
+
+/// Visits all numbers but those in the free places of long lists, each column from its front. It is false if the
+/// machine cannot compute one.
+bool MessageReader::forEachUsed(Visit visit) {
+  size_t next = 0;
+  for (const DataType *part = parts.begin(); next < row.size(); ++part)
+    if (ir::holdsLongSequence(*part)) {
+      if (!forEachUsed(*part, std::exchange(next, next + part->columns().size()), 0, visit))
+        return false;
+    } else {
+      for (size_t end = next + part->scalarCount(); next < end; ++next)
+        if (!read(next, 0, visit))
+          return false;
+    }
+  return true;
+}
+
+/// The same for one of the values of a type that lie side by side in the columns from `column` on.
+bool MessageReader::forEachUsed(DataType type, size_t column, uint64_t position, Visit visit) {
+  if (type.isScalar())
+    return read(column, position, visit).has_value();
+  int64_t used = type.partCount();
+  if (type.isSequence()) {
+    std::optional<int64_t> length = read(column++, position, visit);
+    if (!length)
+      return false;
+    used = std::min<int64_t>(*length, type.size());
+    type = type.part(1);
+  }
+  for (uint32_t part = 0; part < used; ++part)
+    if (!(type.hasFields() ? forEachUsed(type.part(part), column + type.columnOf(part), position, visit)
+                           : forEachUsed(type.part(part), column, position * type.partCount() + part, visit)))
+      return false;
+  return true;
+}
+
+std::optional<int64_t> MessageReader::read(size_t value, uint64_t position, Visit visit) {
+  std::optional<int64_t> number = row[value].term->sort().kind == SortKind::Array
+                                      ? machine.quickly(row[value], static_cast<int64_t>(position))
+                                      : machine.quickly(row[value]);
+  if (number)
+    visit(value, position, *number);
+  return number;
+}
+
+} // namespace tenon

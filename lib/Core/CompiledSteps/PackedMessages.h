@@ -1,0 +1,39 @@
+//===- PackedMessages.h - The message of a loaded step --------------------===//
+
+#ifndef TENON_LIB_CORE_COMPILEDSTEPS_PACKEDMESSAGES_H
+#define TENON_LIB_CORE_COMPILEDSTEPS_PACKEDMESSAGES_H
+
+#include "PackedMachine.h"
+#include "StepTable.h"
+
+#include "tenon/Core/Program/MessageColumns.h"
+
+namespace tenon {
+
+/// Reads a message from a machine that has loaded its step. The free places of a list have their least values, so in
+/// columns it computes only the others.
+class MessageReader {
+public:
+  MessageReader(const PackedStep &step, PackedMachine &loaded)
+      : row(step.message), parts(step.partsInColumns), machine(loaded) {}
+
+  /// Appends bytes that are the same only for the same message.
+  void spell(llvm::SmallVectorImpl<char> &bytes);
+  /// The result is for valueLabel(). A column ends early where the rest of it would repeat its last element.
+  std::vector<DataValue> values();
+
+private:
+  using Visit = llvm::function_ref<void(size_t value, uint64_t position, int64_t number)>;
+
+  bool forEachUsed(Visit visit);
+  bool forEachUsed(DataType type, size_t column, uint64_t position, Visit visit);
+  std::optional<int64_t> read(size_t value, uint64_t position, Visit visit);
+
+  llvm::ArrayRef<PackedCode::Root> row;
+  llvm::ArrayRef<DataType> parts;
+  PackedMachine &machine;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_COMPILEDSTEPS_PACKEDMESSAGES_H
