@@ -543,6 +543,7 @@ ReplayedRun tenon::replayRun(const ProgramSystem &system, std::vector<DataValue>
     run.initial.place.push_back(component.initial);
   if (system.monitor)
     run.initial.place.push_back(system.monitor->program.initial);
+  run.steps.reserve(moves.size()); // Growing would copy all states, because moving a place may throw.
   for (const ConcreteMove &move : moves) {
     const ConcreteState &before = run.steps.empty() ? run.initial : run.steps.back().after;
     llvm::Expected<ConcreteState> after = replayMove(system, before, move);
