@@ -3,6 +3,7 @@
 #include "PackedMessages.h"
 
 #include "tenon/IR/Code/LongMessages.h"
+#include "tenon/Support/Numbers.h"
 
 using namespace llvm;
 
