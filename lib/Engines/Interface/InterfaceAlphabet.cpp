@@ -2,6 +2,7 @@
 
 #include "InterfaceAlphabet.h"
 
+#include "Occurrences.h"
 #include "SharedActions.h"
 
 #include "tenon/Front/Sema/Conditions.h"
@@ -99,8 +100,22 @@ Lowered<std::vector<LabelId>> visibleByDefault(Lowering &lowering, const Interfa
   return labels;
 }
 
+static bool canDo(const Lts &lts, LabelId label) {
+  std::optional<Action> action = lts.alphabet().find(label);
+  for (StateId state = 0; action && state < lts.stateCount(); ++state)
+    if (!lts.successors(state, *action).empty())
+      return true;
+  return false;
+}
+
 Lowered<std::vector<LabelId>> Selection::byModel(std::vector<LabelId> outside) {
   std::vector<LabelId> labels = allLabels();
+  // A buffer has its clearing in its alphabet even if nobody clears it.
+  if (const SystemModel *data = model.findSystem(question.componentName(model)))
+    for (const SystemLeaf &buffer : make_filter_range(data->leaves, isBufferLeaf))
+      for (LabelId clearing : labelsInSystem(buffer.component->alphabet.front(), buffer, *model.labels))
+        if (!canDo(component, clearing) && !(property && property->alphabet().contains(clearing)))
+          std::erase(labels, clearing);
   copy_if(labels, std::back_inserter(outside), [&](LabelId label) { return !component.alphabet().contains(label); });
   return visibleByDefault(lowering, question, std::move(labels), outside, /*isMayMust=*/false);
 }

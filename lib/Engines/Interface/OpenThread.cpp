@@ -40,7 +40,7 @@ private:
 
   void chooseLetters(std::vector<LabelId> &internal);
   LabelId statementOf(const SystemStep &step);
-  std::optional<size_t> openPartnerOf(const SystemStep &step) const;
+  bool hasOpenPartner(const SystemStep &step) const;
   std::vector<int64_t> meetingOf(const FiniteStates::Successor &next, ValueRow row);
   std::optional<LabelId> labelOf(const FiniteStates::Successor &next, const Place &place, ValueRow row);
   std::optional<VariableId> findEscaped(const Place &place, ValueRow row) const;
@@ -63,7 +63,7 @@ private:
   std::set<VariableId> confined;          ///< It is an ERROR if one of these leaves its room.
   DenseMap<std::pair<uint32_t, uint32_t>, LabelId> statementLabels;
   SetVector<LabelId> visible;
-  SetVector<LabelId> unseen; ///< These letters stand for the open partners that are not exact, and lead to ERROR.
+  SetVector<LabelId> unseen; ///< These letters stand for the open partners, and lead to ERROR.
   OpenThread result{program.name};
 };
 
@@ -82,11 +82,9 @@ LabelId ThreadExplorer::statementOf(const SystemStep &step) {
   return entry->second;
 }
 
-std::optional<size_t> ThreadExplorer::openPartnerOf(const SystemStep &step) const {
-  for (auto [component, position] : step.movers)
-    if (component == open.isOwn.size() && position >= open.letters.size())
-      return position - open.letters.size();
-  return std::nullopt;
+bool ThreadExplorer::hasOpenPartner(const SystemStep &step) const {
+  return any_of(step.movers,
+                [&](auto mover) { return mover.first == open.isOwn.size() && mover.second >= open.letters.size(); });
 }
 
 /// A key for the thread's part in a step, with the message but not the result.
@@ -106,8 +104,7 @@ std::vector<int64_t> ThreadExplorer::meetingOf(const FiniteStates::Successor &ne
 /// There is none if the step does not happen.
 std::optional<LabelId> ThreadExplorer::labelOf(const FiniteStates::Successor &next, const Place &place, ValueRow row) {
   using Kind = ThreadLetter::Kind;
-  std::optional<size_t> partner = openPartnerOf(next.step);
-  if (partner && !open.isExact[*partner]) {
+  if (hasOpenPartner(next.step)) {
     LabelId label = system.labels->extended(system.labels->plain(next.action.label), readPath("unseen"));
     unseen.insert(label);
     visible.insert(label);
@@ -116,7 +113,7 @@ std::optional<LabelId> ThreadExplorer::labelOf(const FiniteStates::Successor &ne
   size_t ownMovers = 0;
   for (auto [component, position] : next.step.movers) {
     ownMovers += component < open.isOwn.size();
-    if (component != open.isOwn.size() || partner)
+    if (component != open.isOwn.size())
       continue;
     const ThreadLetter &letter = open.letters[position];
     if (letter.kind == Kind::Start) {
@@ -133,7 +130,7 @@ std::optional<LabelId> ThreadExplorer::labelOf(const FiniteStates::Successor &ne
   // An environment also takes part in a channel without another user, and in a common event that fails.
   bool needsPartner = next.action.communicates() ? ownMovers == 1 && !next.action.signature
                                                  : binary_search(system.components.back().events, next.action.label);
-  if (!partner && (!needsPartner || system.visible(next.action.label) == LabelTable::Tau))
+  if (!needsPartner || system.visible(next.action.label) == LabelTable::Tau)
     return statementOf(next.step);
   std::vector<DataValue> message;
   for (Term part : next.message)
@@ -159,28 +156,28 @@ bool ThreadExplorer::visitMoves(uint32_t state, function_ref<void(const FiniteSt
   Place place = states.place(state);
   std::vector<int64_t> row = states.row(state);
   std::set<std::vector<int64_t>> met;
-  bool hasOpenPartner = false;
+  bool meetsOpenPartner = false;
   auto take = [&](const FiniteStates::Successor &next) {
     if (std::optional<LabelId> label = labelOf(next, place, row))
       visit(next, *label);
   };
   auto takeKnown = [&](const FiniteStates::Successor &next) {
-    bool isOpen = openPartnerOf(next.step).has_value();
-    hasOpenPartner |= isOpen;
-    if (isOpen || next.step.isCut)
+    bool isOpen = hasOpenPartner(next.step);
+    meetsOpenPartner |= isOpen;
+    if (isOpen)
       return;
     if (next.step.movers.size() > 1)
       met.insert(meetingOf(next, row));
-    take(next);
+    if (!next.step.isCut)
+      take(next);
   };
   auto takeOpen = [&](const FiniteStates::Successor &next) {
-    if (std::optional<size_t> partner = openPartnerOf(next.step);
-        partner && !(next.step.isCut && open.isExact[*partner]) && !met.contains(meetingOf(next, row)))
+    if (hasOpenPartner(next.step) && !met.contains(meetingOf(next, row)))
       take(next);
   };
   uint64_t steps = most, openSteps = most;
   return states.successors(state, steps, takeKnown) &&
-         (!hasOpenPartner || states.successors(state, openSteps, takeOpen));
+         (!meetsOpenPartner || states.successors(state, openSteps, takeOpen));
 }
 
 /// There are none if they are too many. Where the thread can fail by itself, nothing else matters.

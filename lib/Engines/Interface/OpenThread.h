@@ -19,7 +19,7 @@ struct OpenThread {
   std::vector<std::string> internal = {}; ///< The actions that no environment sees.
   std::vector<std::string> notes = {};
   std::map<LabelId, std::vector<LabelId>> compounds = {}; ///< The parts of each visible letter that has several.
-  /// It counts as an ERROR if an integer leaves the range to which it is confined, or if a partner answers in a way
+  /// It counts as an ERROR if an integer leaves the range to which it is confined, or if it meets a partner in a way
   /// that the survey has not seen. If either can happen, this is `lts` without these steps. Otherwise it is null.
   LtsRef withoutEscapes = {};
   std::string escape = {};            ///< A clause that says what can happen then.

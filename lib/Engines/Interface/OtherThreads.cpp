@@ -41,7 +41,6 @@ private:
   void addDraft(uint32_t stepNumber);
   ProgramTransition transitionOf(ProgramAction action, const Accesses &accesses);
   bool meetsThread(const ProgramAction &partner) const;
-  bool isPredictable(const ProgramAction &partner) const;
   std::vector<ProgramAction> openPartners();
   Program replaceOthers();
 
@@ -164,6 +163,8 @@ LetterCollector::Accesses LetterCollector::accessesOfOthers(const TakenStep &ste
       append_range(theirs, action.variablesRead());
       append_range(theirs, action.variablesWritten());
     }
+  // The thread can cause a joint step again, and its result is the same only for the same reads.
+  bool isJoint = any_of(make_first_range(step.movers), [&](uint32_t mover) { return isOwn[mover]; });
   Accesses kept;
   for (auto [cell, access] : step.accesses) {
     // An environment knows the value of what only it writes, if that starts with a fixed value.
@@ -171,7 +172,8 @@ LetterCollector::Accesses LetterCollector::accessesOfOthers(const TakenStep &ste
       Term initial = system.variables[scalar.first].initial;
       return initial && variablesOf(initial).empty();
     };
-    if (!isWritten[cell] && (cells[cell].kind == StateCell::Kind::Link || all_of(cells[cell].scalars, isFixedAtFirst)))
+    if (cells[cell].kind == StateCell::Kind::Link ||
+        (!isJoint && !isWritten[cell] && all_of(cells[cell].scalars, isFixedAtFirst)))
       access.read.reset();
     if (isUsed[cell] && (access.read || access.written) &&
         any_of(cells[cell].scalars, [&](VariableElement scalar) { return is_contained(theirs, scalar.first); }))
@@ -339,33 +341,18 @@ bool LetterCollector::meetsThread(const ProgramAction &partner) const {
          });
 }
 
-/// Whether the message that is sent tells all that the thread or the property can notice of this action.
-bool LetterCollector::isPredictable(const ProgramAction &partner) const {
-  if (partner.kind == ActionKind::Read && !partner.sent.empty())
-    return false;
-  std::vector<VariableId> read = partner.variablesRead(), written = partner.variablesWritten();
-  for (auto [number, cell] : enumerate(cells))
-    for (VariableId id : make_first_range(cell.scalars))
-      if ((isUsed[number] && is_contained(written, id)) || (isWritten[number] && is_contained(read, id)))
-        return false;
-  return true;
-}
-
 std::vector<ProgramAction> LetterCollector::openPartners() {
   std::vector<ProgramAction> partners;
-  std::set<std::tuple<LabelId, ActionKind, std::vector<Term>, bool>> known;
+  std::set<std::tuple<LabelId, ActionKind, std::vector<Term>>> known;
   std::set<std::pair<LabelId, ActionKind>> lacking;
   auto add = [&](const ProgramAction &real, ArrayRef<DataValue> message) {
     std::optional<ProgramAction> open = replayed(real, message, /*isOpen=*/true);
-    bool isExact = isPredictable(real);
-    if (!open ||
-        !known.emplace(real.label, real.kind, std::vector<Term>(open->sent.begin(), open->sent.end()), isExact).second)
+    if (!open || !known.emplace(real.label, real.kind, std::vector<Term>(open->sent.begin(), open->sent.end())).second)
       return;
     // The step fails, so that no test of a made-up result can block it.
-    if (!isExact && real.kind == ActionKind::Read)
+    if (real.kind == ActionKind::Read)
       open->definedAfter = terms.boolean(false);
     partners.push_back(std::move(*open));
-    result.isExact.push_back(isExact);
     lacking.erase({real.label, real.kind});
   };
   std::set<const ProgramAction *> senders;

@@ -5,9 +5,9 @@
 // stores to cells that the thread or the property uses. A step with several accesses stays one letter, so that the
 // interface can allow a compare-and-swap where it forbids a read that is followed by a write.
 //
-// In another order of these steps, the thread may send what it never sends in the system. So the environment also has
-// open partners, which send only what the others really send, but accept any value. Where the survey cannot tell what
-// the real partner would return or store, the thread is not followed further.
+// In another order of these steps, the thread may meet a partner as it never does in the system, and the survey cannot
+// tell what would come of that. The environment has open partners that detect such a meeting. They send only what the
+// others really send, but accept any value.
 //
 //===----------------------------------------------------------------------===//
 
@@ -46,8 +46,6 @@ struct ThreadAmongOthers {
   ProgramSystem system;
   std::vector<ThreadLetter> letters = {};
   llvm::BitVector isOwn = {}; ///< The thread, the threads that it starts, and the buffers that only these use.
-  /// For each open partner, whether the real one has no result, and uses no cell that concerns the thread.
-  llvm::BitVector isExact = {};
   std::vector<LabelId> unanswered = {}; ///< The thread would wait for a value there, and no run has one.
 };
 

@@ -187,7 +187,8 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::fromSystem(bool mayFallBack) {
                      ? !alone.hasOtherConstants()
                      : hasVerdict(*all, Verdict::Unknown) && (given || !whyInfinite(alone.system()).empty());
   std::optional<JudgedInterface> general = mayHold ? byDefinitionQuietly(isConfined || given) : std::nullopt;
-  if (general && general->evidence.verdict == Verdict::Holds && stands(*general, survey))
+  Verdict verdict = general ? general->evidence.verdict : Verdict::Unknown;
+  if (verdict != Verdict::Unknown && verdict != asOneAnswer(*all).verdict && stands(*general, survey))
     return labelled(std::move(*general), survey);
   return std::move(*all);
 }

@@ -244,7 +244,7 @@ std::optional<InterfaceEvidence> ThreadJudge::judge(const OpenThread &thread, co
     return found;
   }
   if (found.report->outcome == InterfaceReport::Outcome::All && found.verdict == Verdict::Holds)
-    found.reason = "whatever the order of the other threads' steps";
+    found.reason = "whatever the order of the steps that the others take in " + whole.name;
   found.notes.push_back("it covers only the steps and values that occur in " + whole.name +
                         (survey.system.bound ? " within its bound" : "") +
                         (options.alphabet.empty() ? "" : ", and only the accesses that the alphabet lists"));
@@ -306,7 +306,8 @@ Lowered<std::vector<ThreadInterface>> ThreadJudge::run(const GivenInterfaces &gi
     discountEscapes(*found, thread, interface.get());
     isConfined |= thread.withoutEscapes != nullptr;
     // The environment of a definition can refuse its actions, and takes a compound letter as a row of accesses.
-    isFinal |= !interface && thread.ownFailure && threads.first().component->alphabet.empty();
+    isFinal |=
+        !interface && thread.ownFailure && options.alphabet.empty() && threads.first().component->alphabet.empty();
     if (found->report && found->report->allowed)
       isFinal |= !options.alphabet.empty() ||
                  !hasCompound([&](StringRef letter) { return is_contained(*found->report->allowed, letter); });
