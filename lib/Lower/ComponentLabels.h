@@ -14,9 +14,9 @@ struct ComponentLabels {
   llvm::DenseSet<LabelId> done;          ///< Some transition has each of these, even if no run gets there.
 };
 
-/// It lowers the component, unless that has been done for a system. There is no result if the budget ends, or if the
-/// component has an invalid step, whose action would look blocked.
-std::optional<ComponentLabels> labelsOfComponent(const ComponentModel &component, Lowering &lowering);
+/// It lowers the leaf's component, unless that has been done for a system. There is no result if the budget ends, or if
+/// the component has an invalid step, whose action would look blocked.
+std::optional<ComponentLabels> labelsOfComponent(const SystemLeaf &leaf, Lowering &lowering);
 
 } // namespace tenon
 

@@ -40,7 +40,7 @@ static std::optional<std::vector<Participant::Part>> writtenParts(const Particip
       parts.push_back({label, label, done.contains(label), isChannel});
   };
   if (participant.leaf.component) {
-    std::optional<ComponentLabels> labels = labelsOfComponent(*participant.leaf.component, lowering);
+    std::optional<ComponentLabels> labels = labelsOfComponent(participant.leaf, lowering);
     if (!labels)
       return std::nullopt;
     done = labels->done;

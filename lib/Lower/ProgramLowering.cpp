@@ -127,11 +127,15 @@ static ComponentLabels labelsOf(const Program &program) {
 namespace {
 
 /// The review of a system asks for these, and its goals lower the same components.
-struct KnownLabels : llvm::DenseMap<const ComponentModel *, ComponentLabels> {};
+struct KnownLabels : llvm::DenseMap<const ComponentModel *, ComponentLabels> {
+  /// A leaf may own its component. These keep it alive, so that no other component gets the address of a key.
+  std::vector<std::shared_ptr<const void>> owners;
+};
 
 } // namespace
 
-std::optional<ComponentLabels> tenon::labelsOfComponent(const ComponentModel &component, Lowering &lowering) {
+std::optional<ComponentLabels> tenon::labelsOfComponent(const SystemLeaf &leaf, Lowering &lowering) {
+  const ComponentModel &component = *leaf.component;
   KnownLabels &known = lowering.memo<KnownLabels>();
   if (auto found = known.find(&component); found != known.end())
     return found->second;
@@ -143,7 +147,10 @@ std::optional<ComponentLabels> tenon::labelsOfComponent(const ComponentModel &co
     return isWhole = isWhole && lowering.theBudget().exceeded() == Budget::Limit::None;
   };
   Program program = lowerBody(component, lowering.theModel(), terms, problem, mayGoOn, {.inColumns = true});
-  return problem || !isWhole ? std::nullopt : std::optional(known[&component] = labelsOf(program));
+  if (problem || !isWhole)
+    return std::nullopt;
+  known.owners.push_back(leaf.store);
+  return known[&component] = labelsOf(program);
 }
 
 static Lowered<Program> programWithinBudget(const ComponentModel &component, Lowering &lowering, TermContext &terms,
