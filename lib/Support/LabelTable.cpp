@@ -154,7 +154,9 @@ SmallVector<LabelId, 4> LabelTable::prefixes(LabelId id) const {
 //===----------------------------------------------------------------------===//
 
 int compareLabels(const LabelParts &a, const LabelParts &b) {
-  if (int order = comparePaths(a.path, b.path); order != 0 || a.tags == b.tags)
+  // The variants of a label share its path, which has a part for each place of a list in a message.
+  bool sharePath = a.path.data() == b.path.data() && a.path.size() == b.path.size();
+  if (int order = sharePath ? 0 : comparePaths(a.path, b.path); order != 0 || a.tags == b.tags)
     return order;
   auto key = [](const LabelTag &tag) { return std::tuple(tag.position, tag.kind, tag.purpose, tag.number); };
   auto isLess = [&](const LabelTag &x, const LabelTag &y) { return key(x) < key(y); };

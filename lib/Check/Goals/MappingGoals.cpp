@@ -146,9 +146,7 @@ static std::vector<std::optional<std::string>> mappedTexts(const Goal &goal, Arr
 }
 
 static std::string whyNotFollowed(const Question &question, ArrayRef<Term> terms, const ReplayedRun &run) {
-  auto textsAfter = [&](size_t steps) {
-    return mappedTexts(*question.goal, terms, steps == 0 ? run.initial : run.steps[steps - 1].after);
-  };
+  auto textsAfter = [&](size_t steps) { return mappedTexts(*question.goal, terms, run.stateAfter(steps)); };
   size_t length = run.steps.size();
   std::vector<std::string> parts;
   for (auto [one, before, after] :

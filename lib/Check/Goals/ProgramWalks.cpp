@@ -250,13 +250,15 @@ std::optional<Walkable::Path> WalkedPrograms::pathOf(const ProgramRun &run, Work
   };
   if (!take(path.front()))
     return std::nullopt;
+  ConcreteState reached = run.replay.initial;
   for (auto [move, step] : zip(run.moves, run.replay.steps)) {
+    step.applyTo(reached);
     update();
     size_t length = path.size();
     for (uint32_t rule : std::vector(offered))
       if (path.size() == length && is_contained(partsOf(rule), move.movers.front().first))
         for (uint64_t choice = 0; choice < choices(rule) && work() < most && goesOn(); ++choice)
-          if (arrives({rule, choice}, step.after))
+          if (arrives({rule, choice}, reached))
             break;
     if (path.size() == length)
       return std::nullopt;

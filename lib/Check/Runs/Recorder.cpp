@@ -544,8 +544,11 @@ Run runOf(const ProgramSystem &system, const ProgramRun &run) {
     return runOfCopies(system, run);
   Recorder recorder(std::make_shared<const ProgramSystem>(system), run.replay.initial.values);
   recorder.reserve(run.steps.size());
-  for (auto [step, move, replayed] : zip(run.steps, run.moves, run.replay.steps))
-    recorder.add(step, move.inputs, replayed.after);
+  ConcreteState state = run.replay.initial;
+  for (auto [step, move, replayed] : zip(run.steps, run.moves, run.replay.steps)) {
+    replayed.applyTo(state);
+    recorder.add(step, move.inputs, state);
+  }
   return std::move(recorder).endedBy(run.replay.problem       ? Run::Ending::Open
                                      : run.replay.isViolation ? Run::Ending::Error
                                                               : Run::Ending::Deadlock);

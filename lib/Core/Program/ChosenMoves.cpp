@@ -62,8 +62,10 @@ ProgramRun sameRunIn(const ProgramSystem &to, const ProgramSystem &from, Program
   if (run.replay.problem || hasChoices(to) == hasChoices(from))
     return run;
   std::map<Place, std::vector<SystemStep>> stepsAt;
+  ConcreteState before = run.replay.initial;
   for (size_t i = 0; i < run.moves.size(); ++i) {
-    const ConcreteState &before = i == 0 ? run.replay.initial : run.replay.steps[i - 1].after;
+    if (i > 0)
+      run.replay.steps[i - 1].applyTo(before);
     if (stepsAt.size() > KeptPlaces)
       stepsAt.clear();
     auto [known, isNew] = stepsAt.try_emplace(before.place);

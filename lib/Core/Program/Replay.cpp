@@ -68,9 +68,11 @@ class Interpreter {
 public:
   using Reason = std::string;
 
-  Interpreter(const ProgramSystem &system, const ConcreteState &state) : system(system), next(state), state(state) {}
+  /// `next` must equal `state` at first, and becomes the state that the move leads to.
+  Interpreter(const ProgramSystem &system, const ConcreteState &state, ConcreteState &next)
+      : system(system), next(next), state(state) {}
 
-  llvm::Expected<ConcreteState> run(ConcreteMove move) {
+  llvm::Error run(ConcreteMove move) {
     if (move.movers.size() > 1 && system.monitor && move.movers.back().first == monitorNumber() &&
         move.movers.back().second < system.monitor->program.transitions.size() &&
         transitionOf(move.movers.back()).breach)
@@ -78,13 +80,14 @@ public:
     bool isWatched = !move.movers.empty() && move.movers.back().first == monitorNumber();
     // The monitor has no part in a step that passes the bound or a range, and that shows only at its end.
     if (system.bound && !isWatched && !breach) {
-      Interpreter unseen(system, state);
+      Interpreter unseen(system, state, next);
       unseen.ignoresMonitor = true;
       if (unseen.attempt(move).empty() && unseen.isTurnedAway(move)) {
         if (unseen.isCut && system.cuts == CutSteps::Vanish)
           return llvm::createStringError("the bound leaves this step out");
-        return std::move(unseen.next);
+        return llvm::Error::success();
       }
+      next = state;
     }
     ignoresMonitor = breach != nullptr;
     Reason reason = attempt(move);
@@ -94,7 +97,7 @@ public:
       reason = takeBreach();
     if (!reason.empty())
       return llvm::createStringError(reason);
-    return std::move(next);
+    return llvm::Error::success();
   }
 
 private:
@@ -482,7 +485,7 @@ private:
   }
 
   const ProgramSystem &system;
-  ConcreteState next;
+  ConcreteState &next;
   const ConcreteState &state;
   LabelId label = LabelTable::Tau;
   std::map<uint32_t, ProgramAction> chosen; ///< By component.
@@ -499,7 +502,10 @@ private:
 
 llvm::Expected<ConcreteState> tenon::replayMove(const ProgramSystem &system, const ConcreteState &state,
                                                 const ConcreteMove &move) {
-  return Interpreter(system, state).run(move);
+  ConcreteState next = state;
+  if (llvm::Error problem = Interpreter(system, state, next).run(move))
+    return problem;
+  return next;
 }
 
 bool tenon::isInitialValuation(const ProgramSystem &system, llvm::ArrayRef<DataValue> values) {
@@ -531,6 +537,27 @@ static bool endsBadly(const ProgramSystem &system, const Place &place) {
          (place.back() == ErrorLocation || !system.monitor->program.locations[place.back()].accepting);
 }
 
+ReplayedStep ReplayedStep::between(const ConcreteState &before, const ConcreteState &after) {
+  ReplayedStep step{after.place, {}};
+  for (VariableId id = 0; id < after.values.size(); ++id)
+    if (after.values[id] != before.values[id])
+      step.changes.emplace_back(id, after.values[id]);
+  return step;
+}
+
+void ReplayedStep::applyTo(ConcreteState &state) const {
+  state.place = place;
+  for (const auto &[id, value] : changes)
+    state.values[id] = value;
+}
+
+ConcreteState ReplayedRun::stateAfter(size_t count) const {
+  ConcreteState state = initial;
+  for (const ReplayedStep &step : llvm::ArrayRef(steps).take_front(count))
+    step.applyTo(state);
+  return state;
+}
+
 ReplayedRun tenon::replayRun(const ProgramSystem &system, std::vector<DataValue> initialValues,
                              llvm::ArrayRef<ConcreteMove> moves) {
   ReplayedRun run;
@@ -543,18 +570,15 @@ ReplayedRun tenon::replayRun(const ProgramSystem &system, std::vector<DataValue>
     run.initial.place.push_back(component.initial);
   if (system.monitor)
     run.initial.place.push_back(system.monitor->program.initial);
-  run.steps.reserve(moves.size()); // Growing would copy all states, because moving a place may throw.
+  run.steps.reserve(moves.size()); // Growing would copy all changes, because moving a place may throw.
+  ConcreteState state = run.initial, next = state;
   for (const ConcreteMove &move : moves) {
-    const ConcreteState &before = run.steps.empty() ? run.initial : run.steps.back().after;
-    llvm::Expected<ConcreteState> after = replayMove(system, before, move);
-    if (!after) {
-      run.problem = "step " + std::to_string(run.steps.size() + 1) + ": " + llvm::toString(after.takeError());
+    if (llvm::Error problem = Interpreter(system, state, next).run(move)) {
+      run.problem = "step " + std::to_string(run.steps.size() + 1) + ": " + llvm::toString(std::move(problem));
       return run;
     }
-    ReplayedStep step;
-    step.after = std::move(*after);
-    run.steps.push_back(std::move(step));
+    run.steps.emplace_back(ReplayedStep::between(state, next)).applyTo(state);
   }
-  run.isViolation = endsBadly(system, run.steps.empty() ? run.initial.place : run.steps.back().after.place);
+  run.isViolation = endsBadly(system, state.place);
   return run;
 }

@@ -348,14 +348,13 @@ std::vector<Communication> MayMustCertifier::communicationsOf(const ProgramSyste
       if (none_of(uses, [label = system.visible(action.label)](const LabelUse &use) { return use.label == label; }))
         continue;
       Communication next{system.visible(action.label), std::nullopt};
-      const ConcreteState &before = number == 0 ? run.replay.initial : run.replay.steps[number - 1].after;
+      ConcreteState before = run.replay.stateAfter(number), after = run.replay.stateAfter(number + 1);
       auto valueOf = [&](VariableId id) { return id < FirstInput ? before.values[id] : move.inputs[id - FirstInput]; };
       if (transitionAt(both, move.movers.front()).action.message)
         for (Term value : run.steps[number].message)
           next.message.push_back(evaluate(value, valueOf));
       else if (action.kind == ActionKind::Write)
-        next.value = evaluate(action.sent.front(),
-                              [&, i = number](VariableId id) { return run.replay.steps[i].after.values[id]; });
+        next.value = evaluate(action.sent.front(), [&](VariableId id) { return after.values[id]; });
       else if (action.kind == ActionKind::Event && !move.inputs.empty())
         next.value = move.inputs.front();
       result.push_back(std::move(next));

@@ -216,7 +216,7 @@ void FiniteSearch::guessLongestList() {
 /// The planning gets a share of the search's work that grows with what it can save. There is no plan if the search has
 /// ended first.
 std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched) {
-  constexpr Work LongProof = 300 * WorkPerMillisecond;
+  constexpr Work LongProof = 300 * WorkPerMillisecond, WorkOfPlace = 2000;
   constexpr double BitsOfEvenShare = 6, LeastShare = 0.2, GreatestShare = 8;
   double bits = options.passes.symmetry ? bitsOfSymmetry(searched) : 0;
   bool makesCopies = needsCopies(searched, options.passes);
@@ -228,8 +228,13 @@ std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched)
   Work planned = 0, before = searchWork;
   // A proof that is cut short is all in vain. So one that will be long begins only after as much of the search.
   Work expected = bits == 0 || makesCopies ? 0 : workOfProof(searched);
-  bool isNeeded =
-      expected <= LongProof || searchInterim(searched, before + Work(double(expected) / std::max(share, 1.0)));
+  if (expected <= LongProof)
+    expected = 0;
+  // A proof also looks at each place of a list, whereas the search pays only for those in use.
+  if (Work forPlaces = WorkOfPlace * RowLayout(searched.variables).offset(searched.variables.size());
+      bits != 0 && forPlaces > workOfCompiling(searched))
+    expected += forPlaces;
+  bool isNeeded = expected == 0 || searchInterim(searched, before + Work(double(expected) / std::max(share, 1.0)));
   if (!isNeeded)
     return std::nullopt;
 

@@ -95,9 +95,9 @@ std::optional<Run> runOf(const Path &path, const Premise &premise, std::optional
   const ReplayedRun &replay = found.replay;
   if (replay.problem)
     return std::nullopt;
+  ConcreteState last = replay.lastState();
   if (!replay.isViolation && !replay.steps.empty())
-    for (auto [role, replayed, meant] :
-         zip(premise.cast.roles, replay.steps.back().after.values, scene.valuesIn(path.back().values, After)))
+    for (auto [role, replayed, meant] : zip(premise.cast.roles, last.values, scene.valuesIn(path.back().values, After)))
       if (role == VariableRole::Shared && replayed != meant)
         return std::nullopt;
   Run run = tenon::runOf(programs, found);

@@ -70,12 +70,14 @@ LoggedRun shownRunTo(const Node &end, Subject &subject, size_t most) {
     if (!node->step)
       continue;
     ConcreteMove move = moveTo(*node, subject.programs);
-    if (errorToBool(replayMove(subject.programs, now, move).moveInto(now)))
+    ConcreteState next;
+    if (errorToBool(replayMove(subject.programs, now, move).moveInto(next)))
       break;
     shown.events.emplace_back(node->source, node->line);
     found.moves.push_back(std::move(move));
-    found.steps.emplace_back(node->step->original).target = now.place;
-    found.replay.steps.push_back({now});
+    found.steps.emplace_back(node->step->original).target = next.place;
+    found.replay.steps.push_back(ReplayedStep::between(now, next));
+    now = std::move(next);
   }
   found.replay.problem = "the log does not say how the run ends";
   Run &run = shown.run;

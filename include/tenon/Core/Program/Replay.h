@@ -35,7 +35,12 @@ struct ConcreteMove {
 
 /// What one step of a replayed run did.
 struct ReplayedStep {
-  ConcreteState after;
+  Place place;
+  std::vector<std::pair<VariableId, DataValue>> changes; ///< Most steps leave the long lists as they are.
+
+  static ReplayedStep between(const ConcreteState &before, const ConcreteState &after);
+  /// Turns the state before the step into the one behind it.
+  void applyTo(ConcreteState &state) const;
 };
 
 struct ReplayedRun {
@@ -44,10 +49,14 @@ struct ReplayedRun {
   bool isViolation = false; ///< Whether the last state is a violation.
   /// If the run is impossible, this says why: `step 3: the constraint does not hold`. `steps` ends before that step.
   std::optional<std::string> problem;
+
+  /// The state behind so many steps. The time is linear in their changes.
+  ConcreteState stateAfter(size_t count) const;
+  ConcreteState lastState() const { return stateAfter(steps.size()); }
 };
 
 /// Runs `moves` from these initial values of all variables.
-/// Time O(moves × (components + size of the actions)), space O(moves × variables).
+/// Time O(moves × (size of a state + size of the actions)), space O(moves × (components + changed variables)).
 ReplayedRun replayRun(const ProgramSystem &system, std::vector<DataValue> initialValues,
                       llvm::ArrayRef<ConcreteMove> moves);
 

@@ -155,10 +155,7 @@ TEST(ProgramCheckerTest, DeadlockAgreesWithTryingAllValues) {
     if (answer.run) {
       ASSERT_FALSE(answer.run->replay.problem) << "seed " << seed << *answer.run->replay.problem;
       auto inputs = [](const ProgramVariable &type) { return valuesOf(type); };
-      const std::vector<ReplayedStep> &steps = answer.run->replay.steps;
-      ASSERT_TRUE(
-          possibleMoves(system.system, steps.empty() ? answer.run->replay.initial : steps.back().after, inputs).empty())
-          << "seed " << seed;
+      ASSERT_TRUE(possibleMoves(system.system, answer.run->replay.lastState(), inputs).empty()) << "seed " << seed;
     }
   }
   EXPECT_GT(stops, casesToSee(15));

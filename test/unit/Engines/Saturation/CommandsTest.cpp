@@ -24,7 +24,7 @@ struct Tally {
 
 void expectFault(const ProgramSystem &system, bool wantsDeadlock, const ProgramRun &run) {
   ASSERT_FALSE(run.replay.problem) << *run.replay.problem;
-  const ConcreteState &last = run.replay.steps.empty() ? run.replay.initial : run.replay.steps.back().after;
+  ConcreteState last = run.replay.lastState();
   EXPECT_TRUE(last.place == (run.steps.empty() ? initialPlace(system) : run.steps.back().target));
   if (!wantsDeadlock) {
     EXPECT_TRUE(run.replay.isViolation);
