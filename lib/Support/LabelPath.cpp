@@ -11,7 +11,7 @@ namespace tenon {
 
 static bool isDecimal(StringRef text) {
   text.consume_front("-");
-  return !text.empty() && all_of(text, isDigit);
+  return !text.empty() && all_of(text, [](char c) { return isDigit(c); });
 }
 
 PathPart::PathPart(StringRef text)

@@ -16,6 +16,7 @@ static void printTag(const LabelTag &tag, SmallString<64> &text) {
 
 static SmallString<64> printLabel(const LabelParts &label) {
   SmallString<64> text;
+  text.reserve(2 * label.path.size());
   const LabelTag *tag = label.tags.begin();
   for (size_t i = 0; i < label.path.size(); ++i) {
     if (i != 0)
@@ -47,13 +48,13 @@ LabelId LabelTable::intern(const LabelParts &parts) {
     entry.parts = {path(*untagged), ArrayRef(tags).copy(storage)};
   } else {
     // The parts share their characters with the text.
-    PathBuffer own;
+    PathPart *own = storage.Allocate<PathPart>(parts.path.size());
+    entry.parts.path = {own, parts.path.size()};
     size_t offset = 0;
     for (const PathPart &part : parts.path) {
-      own.emplace_back(entry.text.substr(offset, part.text().size()));
+      std::construct_at(own++, entry.text.substr(offset, part.text().size()));
       offset += part.text().size() + 1;
     }
-    entry.parts.path = LabelPath(own).copy(storage);
   }
   entries.push_back(entry);
   return known->second;
