@@ -343,7 +343,7 @@ Lowered<OpenThread> ThreadExplorer::run(const SystemModel &whole) {
                                    : "an integer can leave the range that it has in " + whole.name;
   if (!open.unanswered.empty())
     result.notes.push_back("it does not cover " + describeActions(open.unanswered, *system.labels) +
-                           ", for which no run of " + whole.name + " has a value");
+                           " or what follows, since no run of " + whole.name + " has a partner there");
   for (VariableId id : confined) {
     StringRef name = system.variables[id].name;
     name.consume_front(program.name + ".");

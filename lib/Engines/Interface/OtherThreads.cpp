@@ -42,6 +42,7 @@ private:
   ProgramTransition transitionOf(ProgramAction action, const Accesses &accesses);
   bool meetsThread(const ProgramAction &partner) const;
   std::vector<ProgramAction> openPartners();
+  void findUnanswered();
   Program replaceOthers();
 
   const SystemSurvey &survey;
@@ -344,7 +345,6 @@ bool LetterCollector::meetsThread(const ProgramAction &partner) const {
 std::vector<ProgramAction> LetterCollector::openPartners() {
   std::vector<ProgramAction> partners;
   std::set<std::tuple<LabelId, ActionKind, std::vector<Term>>> known;
-  std::set<std::pair<LabelId, ActionKind>> lacking;
   auto add = [&](const ProgramAction &real, ArrayRef<DataValue> message) {
     std::optional<ProgramAction> open = replayed(real, message, /*isOpen=*/true);
     if (!open || !known.emplace(real.label, real.kind, std::vector<Term>(open->sent.begin(), open->sent.end())).second)
@@ -353,28 +353,36 @@ std::vector<ProgramAction> LetterCollector::openPartners() {
     if (real.kind == ActionKind::Read)
       open->definedAfter = terms.boolean(false);
     partners.push_back(std::move(*open));
-    lacking.erase({real.label, real.kind});
   };
   std::set<const ProgramAction *> senders;
   for (auto [number, program] : enumerate(system.components))
     for (const ProgramTransition &transition : program.transitions) {
       if (isOwn[number] || !meetsThread(transition.action))
         continue;
-      if (transition.action.kind == ActionKind::Read || transition.action.sent.empty()) {
+      if (transition.action.kind == ActionKind::Read || transition.action.sent.empty())
         add(transition.action, {});
-        continue;
-      }
-      senders.insert(&transition.action);
-      lacking.emplace(transition.action.label, transition.action.kind);
+      else
+        senders.insert(&transition.action);
     }
   for (const TakenStep &step : survey.steps)
     for (auto mover : step.movers)
       if (const ProgramAction &action = transitionAt(system, mover).action; senders.contains(&action))
         add(action, step.message);
-  for (LabelId rule : make_first_range(lacking))
-    result.unanswered.push_back(labels.plain(rule));
-  labels.sortUnique(result.unanswered);
   return partners;
+}
+
+/// Lists the thread's sends and receives on channels of the others for which no component has the other half.
+void LetterCollector::findUnanswered() {
+  std::set<std::pair<LabelId, bool>> ends;
+  for (const Program &program : result.system.components)
+    for (const ProgramTransition &transition : program.transitions)
+      if (transition.action.communicates())
+        ends.emplace(transition.action.label, transition.action.kind == ActionKind::Write);
+  for (auto [rule, writes] : ends)
+    if (ownRules.contains(rule) && takesPartIn(result.system.components.back(), rule) &&
+        !ends.contains({rule, !writes}))
+      result.unanswered.push_back(labels.plain(rule));
+  labels.sortUnique(result.unanswered);
 }
 
 /// Turns each other thread into a memory for its variables. The result has the rules that they share with the thread.
@@ -434,6 +442,7 @@ Lowered<ThreadAmongOthers> LetterCollector::run() {
     alphabet->erase(llvm::unique(*alphabet), alphabet->end());
   }
   result.system.components.push_back(std::move(others));
+  findUnanswered();
   return std::move(result);
 }
 

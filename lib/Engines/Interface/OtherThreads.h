@@ -46,7 +46,7 @@ struct ThreadAmongOthers {
   ProgramSystem system;
   std::vector<ThreadLetter> letters = {};
   llvm::BitVector isOwn = {}; ///< The thread, the threads that it starts, and the buffers that only these use.
-  std::vector<LabelId> unanswered = {}; ///< The thread would wait for a value there, and no run has one.
+  std::vector<LabelId> unanswered = {}; ///< The thread would wait there for ever, since no run has a partner.
 };
 
 /// A bit for each leaf, which is set for `thread` and for the threads that it starts, directly or through others.
