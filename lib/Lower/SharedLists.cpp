@@ -3,6 +3,7 @@
 #include "tenon/Lower/SharedLists.h"
 
 #include "tenon/Core/CompiledSteps/StepPlan.h"
+#include "tenon/Core/Program/MessageColumns.h"
 #include "tenon/IR/Code/LongMessages.h"
 #include "tenon/Lower/SystemGraph.h"
 #include "tenon/Lower/UnboundedData.h"
@@ -24,6 +25,17 @@ static bool sharesLists(const SystemModel &system) {
   });
 }
 
+/// By itself, each user of such a channel has a label for every possible list.
+static bool passesLists(const SystemModel &system, const Model &model) {
+  auto hasList = [&](uint32_t channel) {
+    const MessageType *message = model.channels[channel].message.get();
+    return message && any_of(partsOfMessage(*message), [](DataType part) { return ir::holdsSequence(part); });
+  };
+  return any_of(system.leaves, [&](const SystemLeaf &leaf) {
+    return leaf.component && (any_of(leaf.component->reads, hasList) || any_of(leaf.component->writes, hasList));
+  });
+}
+
 static bool hasSmallerWhole(const SystemModel &system, Lowering &lowering, uint64_t maxStates) {
   constexpr uint64_t FewTransitions = uint64_t(1) << 14;
   auto graph = lowering.graph(system, {.maxStates = maxStates});
@@ -37,7 +49,8 @@ static bool hasSmallerWhole(const SystemModel &system, Lowering &lowering, uint6
 
 bool staysWhole(StringRef system, Lowering &lowering, uint64_t maxStates) {
   const SystemModel *data = lowering.theModel().findSystem(system);
-  if (!data || !sharesLists(*data) || !whyUnbounded(*data, lowering).empty())
+  if (!data || !(sharesLists(*data) || passesLists(*data, lowering.theModel())) ||
+      !whyUnbounded(*data, lowering).empty())
     return false;
   auto [known, isNew] = lowering.memo<WholeSystems>().try_emplace({system.str(), maxStates});
   if (isNew)
