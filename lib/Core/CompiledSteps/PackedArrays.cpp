@@ -8,17 +8,35 @@ namespace tenon {
 
 static constexpr Work WorkOfElement = 4;
 
+/// How many spare elements lie side by side from this position on, upwards or downwards.
+static int64_t spareRunAt(const BitVector &spare, int64_t position, bool isUpwards) {
+  if (position < 0 || position >= spare.size() || !spare[position])
+    return 0;
+  if (!isUpwards)
+    return position - spare.find_last_unset_in(0, position);
+  int64_t next = spare.find_next_unset(position);
+  return (next < 0 ? int64_t(spare.size()) : next) - position;
+}
+
 /// Gives each of `count` positions from `at` on the element that lies `shift` further, in an order in which none is
-/// overwritten before it is read. Returns how many there were.
+/// overwritten before it is read. It skips those where both are spare, and returns how many it has moved.
 template <typename Read, typename Write>
-static int64_t moveElements(int64_t length, int64_t at, int64_t count, int64_t shift, Read read, Write write) {
+static int64_t moveElements(int64_t length, int64_t at, int64_t count, int64_t shift, Read read, Write write,
+                            const BitVector *spare) {
   auto near = [&](int64_t number) { return std::clamp(number, -PackedMachine::Reach, PackedMachine::Reach); };
-  int64_t first = std::max<int64_t>(at, 0), end = std::min(near(at) + near(count), length);
-  for (int64_t done = 0; done < end - first; ++done) {
+  int64_t first = std::max<int64_t>(at, 0), end = std::min(near(at) + near(count), length), moved = 0;
+  for (int64_t done = 0; done < end - first;) {
     int64_t position = shift > 0 ? first + done : end - 1 - done, from = position + near(shift);
+    if (int64_t run =
+            spare ? std::min(spareRunAt(*spare, position, shift > 0), spareRunAt(*spare, from, shift > 0)) : 0) {
+      done += run;
+      continue;
+    }
     write(position, from >= 0 && from < length ? read(from) : 0);
+    ++done;
+    ++moved;
   }
-  return std::max<int64_t>(end - first, 0);
+  return moved;
 }
 
 int64_t PackedMachine::elementIn(const uint64_t *from, VariableId variable, int64_t position) {
@@ -95,8 +113,8 @@ bool PackedMachine::moveWithinWord(VariableId variable, int64_t at, int64_t coun
 
 void PackedMachine::runOnArrays(const Instruction &i) {
   int64_t a = registers[i.a];
-  auto move = [&](int64_t length, auto read, auto write) {
-    work += WorkOfElement * moveElements(length, a, registers[i.b], registers[i.to], read, write);
+  auto move = [&](int64_t length, auto read, auto write, const BitVector *spare = nullptr) {
+    work += WorkOfElement * moveElements(length, a, registers[i.b], registers[i.to], read, write, spare);
   };
   auto isInside = [&](int64_t position) { return position >= 0 && position < i.x; };
   switch (i.code) {
@@ -110,7 +128,7 @@ void PackedMachine::runOnArrays(const Instruction &i) {
       ArrayRef<BitField> cells = layout.cellsOf(i.y);
       return move(
           std::ssize(cells), [&](int64_t from) { return read(cells[from], successor); },
-          [&](int64_t position, int64_t value) { write(cells[position], value); });
+          [&](int64_t position, int64_t value) { write(cells[position], value); }, &layout.rooms[i.y].spare);
     }
     move(
         static_cast<int64_t>(layout.rows.size(i.y)), [&](int64_t from) { return elementIn(successor, i.y, from); },

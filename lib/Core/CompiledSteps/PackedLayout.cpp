@@ -71,6 +71,8 @@ PackedLayout::PackedLayout(const ProgramSystem &system, StateRoom wanted, const 
       cells[rows.offset(id) + i] = fieldFor(i < spare.size() && spare[i] ? SmallDomain{room.padding, room.padding}
                                             : domains.empty()            ? domain
                                                               : domains.take_back(cells.size())[rows.offset(id) + i]);
+    if (spare.any() && set.list.empty())
+      room.spare = spare;
     ArrayRef<BitField> own = ArrayRef(cells).slice(rows.offset(id), room.end);
     room.isEven = all_of(own, [&](const BitField &cell) {
       return cell.mask != 0 && cell.domain.low == own.front().domain.low && cell.domain.high == own.front().domain.high;

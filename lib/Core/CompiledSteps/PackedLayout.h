@@ -42,6 +42,9 @@ struct PackedLayout {
   struct Room {
     int64_t end = 0, padding = 0;
     bool isEven = false; ///< All others have the same values, and bits for them.
+    /// The elements that can only be `padding`. Nested lists also have some before `end`. It is empty if there are
+    /// none.
+    llvm::BitVector spare = {};
   };
 
   llvm::ArrayRef<ProgramVariable> variables;

@@ -9,6 +9,7 @@
 
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Containers.h"
+#include "tenon/IR/Code/LongMessages.h"
 
 using namespace llvm;
 
@@ -83,7 +84,18 @@ ExprRef ValueLayout::withCopy(const ExprRef &whole, const ExprRef &first, const 
   uint32_t width = copy.type.element().columns()[column].length();
   auto operand = [&](size_t number) { return scaled(scalar(copy.operands[number]), width); };
   Window source = windowOf(copy.operands[3], column);
-  return copyOf(whole, sumOf(first, operand(1)), operand(2), source.whole,
+  ExprRef count = operand(2);
+  // Where one item replaces another, the places that are free in both of their long lists stay as they are.
+  const Expr &items = copy.operand(3);
+  bool isOneItem = copy.operand(2).constant && copy.operand(2).number() == 1 && items.type.size() == 1;
+  if (isOneItem && holdsLongSequence(copy.type.element())) {
+    ExprRef item = items.op == Op::Fill ? items.operands.front() : surely(elementOf(copy.operands[3], number(0)));
+    if (ExprRef now = usedLengthOf(item, column)) {
+      ExprRef before = usedLengthOf(surely(elementOf(copy.operands[0], copy.operands[1])), column);
+      count = choiceOf(binary(Op::Less, before, now), now, before);
+    }
+  }
+  return copyOf(whole, sumOf(first, operand(1)), count, source.whole,
                 sumOf(folded(binary(Op::Subtract, source.first, first)), operand(4)));
 }
 
