@@ -2,7 +2,10 @@
 
 #include "tenon/Check/Goals/Specification.h"
 
+#include "tenon/Check/Goals/Engine.h"
+#include "tenon/Check/Goals/LargeSides.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/SharedLists.h"
 #include "tenon/Lower/WholeSystem.h"
 
 using namespace llvm;
@@ -78,10 +81,15 @@ LoweredLts asSpecification(const Lts &behavior, StringRef specification, const C
 
 LoweredLts lowerSpecification(const DefinitionRef &specification, const ChannelNames &channels,
                               const Alphabet &occurring, Lowering &lowering) {
-  LoweredLts whole = lowering.lts(specification, channels);
+  StringRef name = lowering.theModel().definitionName(specification);
+  // A process among the parts depends on the channels of the other side.
+  const SystemModel *data = lowering.theModel().findSystem(name);
+  bool isWhole = data && all_of(data->leaves, std::mem_fn(&SystemLeaf::component)) &&
+                 staysWhole(name, lowering, Schedule().openingStates);
+  LoweredLts whole = isWhole ? behaviorOfSide({lowering, name}) : lowering.lts(specification, channels);
   if (!whole)
     return whole;
-  return asSpecification(*whole, lowering.theModel().definitionName(specification), channels, occurring, lowering);
+  return asSpecification(*whole, name, channels, occurring, lowering);
 }
 
 } // namespace tenon
