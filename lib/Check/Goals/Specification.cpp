@@ -79,13 +79,18 @@ LoweredLts asSpecification(const Lts &behavior, StringRef specification, const C
   return std::make_shared<const Lts>(channels.empty() ? std::move(watcher) : channels.overValues(watcher, occurring));
 }
 
+/// A plain action with the name of a channel of the other side stands for its values, which only the parts can tell.
+static bool mayNameChannel(StringRef specification, const ChannelNames &channels, Lowering &lowering) {
+  const SystemModel &data = *lowering.theModel().findSystem(specification);
+  Lowered<ProgramSystem> programs = lowerSystem(data, lowering, {.keepsChoices = true});
+  return !programs || !all_of(data.leaves, std::mem_fn(&SystemLeaf::component)) ||
+         any_of(visibleEvents(*programs), [&](LabelId event) { return channels.find(event) != nullptr; });
+}
+
 LoweredLts lowerSpecification(const DefinitionRef &specification, const ChannelNames &channels,
                               const Alphabet &occurring, Lowering &lowering) {
   StringRef name = lowering.theModel().definitionName(specification);
-  // A process among the parts depends on the channels of the other side.
-  const SystemModel *data = lowering.theModel().findSystem(name);
-  bool isWhole = data && all_of(data->leaves, std::mem_fn(&SystemLeaf::component)) &&
-                 staysWhole(name, lowering, Schedule().openingStates);
+  bool isWhole = staysWhole(name, lowering, Schedule().openingStates) && !mayNameChannel(name, channels, lowering);
   LoweredLts whole = isWhole ? behaviorOfSide({lowering, name}) : lowering.lts(specification, channels);
   if (!whole)
     return whole;
