@@ -83,8 +83,7 @@ LoweredLts asSpecification(const Lts &behavior, StringRef specification, const C
 static bool mayNameChannel(StringRef specification, const ChannelNames &channels, Lowering &lowering) {
   const SystemModel &data = *lowering.theModel().findSystem(specification);
   Lowered<ProgramSystem> programs = lowerSystem(data, lowering, {.keepsChoices = true});
-  return !programs || !all_of(data.leaves, std::mem_fn(&SystemLeaf::component)) ||
-         any_of(visibleEvents(*programs), [&](LabelId event) { return channels.find(event) != nullptr; });
+  return !programs || any_of(visibleEvents(*programs), [&](LabelId event) { return channels.find(event) != nullptr; });
 }
 
 LoweredLts lowerSpecification(const DefinitionRef &specification, const ChannelNames &channels,
