@@ -23,7 +23,7 @@ bool hasSort(const Sort &sort, const Rational &number) {
   bool isInteger = number.denominator == 1;
   switch (sort.kind) {
   case SortKind::Bool:
-    return isInteger && (number.numerator == 0 || number.numerator == 1);
+    return isInteger && number.numerator >= 0 && number.numerator <= 1;
   case SortKind::Int:
     return isInteger;
   case SortKind::Real:
@@ -202,7 +202,7 @@ private:
         return "no such transition";
       if (transitionOf(move.movers[i]).from != state.place[number])
         return programOf(number).name + " is somewhere else";
-      if (llvm::any_of(llvm::ArrayRef(move.movers).take_front(i), [&](const Mover &m) { return m.first == number; }))
+      if (llvm::is_contained(llvm::make_first_range(llvm::ArrayRef(move.movers).take_front(i)), number))
         return programOf(number).name + " moves twice";
     }
     if (Reason reason = choose(move); !reason.empty())
