@@ -43,6 +43,14 @@ StringSet<> namesReadBy(StringRef observer, const Model &model) {
   return namesReadBy(std::move(definitions), model);
 }
 
+StringSet<> namesReadByBounds(const SystemModel &system, const Model &model) {
+  std::vector<ast::Node> bounds;
+  for (const Restriction &restriction : system.restrictions)
+    if (restriction.isBound)
+      bounds.emplace_back(restriction.written->condition);
+  return namesReadBy(std::move(bounds), model);
+}
+
 std::string whyConditionsAreOpen(const SystemModel &system, StringRef observer,
                                  ArrayRef<const VariableModel *> ofOthers, const Model &model) {
   StringSet<> own;
@@ -50,8 +58,7 @@ std::string whyConditionsAreOpen(const SystemModel &system, StringRef observer,
     if (leaf.component)
       for (const VariableModel &column : leaf.component->shared)
         own.insert(column.written.root);
-  auto whyOpen = [&](std::vector<ast::Node> nodes, const std::string &reader) {
-    StringSet<> names = namesReadBy(std::move(nodes), model);
+  auto whyOpen = [&](const StringSet<> &names, const std::string &reader) {
     for (const VariableModel *column : ofOthers)
       if (names.contains(column->written.root) && !own.contains(column->written.root))
         return reader + " reads '" + column->written.root +
@@ -59,13 +66,8 @@ std::string whyConditionsAreOpen(const SystemModel &system, StringRef observer,
                "composition that has those too";
     return std::string();
   };
-  std::vector<ast::Node> bounds, watchers;
-  for (const Restriction &restriction : system.restrictions)
-    if (restriction.isBound)
-      bounds.emplace_back(restriction.written->condition);
-  addDefinitionsNamed(observer, model, watchers);
-  std::string why = whyOpen(std::move(bounds), "a bound of '" + system.name + "'");
-  return why.empty() ? whyOpen(std::move(watchers), ("'" + observer + "'").str()) : why;
+  std::string why = whyOpen(namesReadByBounds(system, model), "a bound of '" + system.name + "'");
+  return why.empty() ? whyOpen(namesReadBy(observer, model), ("'" + observer + "'").str()) : why;
 }
 
 } // namespace tenon

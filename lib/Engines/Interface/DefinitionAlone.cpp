@@ -3,6 +3,7 @@
 #include "DefinitionAlone.h"
 
 #include "OutsideAccesses.h"
+#include "WholeSteps.h"
 
 #include "tenon/Check/Goals/OpenConditions.h"
 #include "tenon/Check/Goals/OpenVariables.h"
@@ -30,7 +31,7 @@ bool DefinitionAlone::canBeAsked() const {
   std::vector<const VariableModel *> shared;
   for (const ComponentModel &component : model.components)
     append_range(shared, make_pointer_range(component.shared));
-  return !watchesThreads() && whyJointStoresMatter(*alone, question.observer, model).empty() &&
+  return !watchesThreads() && whyWholeStepsMatter(*alone, question.observer, model).empty() &&
          whyConditionsAreOpen(*alone, question.observer, shared, model).empty();
 }
 

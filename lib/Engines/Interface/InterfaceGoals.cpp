@@ -10,6 +10,7 @@
 #include "Occurrences.h"
 #include "OpenPart.h"
 #include "OutsideAccesses.h"
+#include "WholeSteps.h"
 
 #include "tenon/Check/Goals/OpenConditions.h"
 #include "tenon/Core/Formats/Formats.h"
@@ -239,6 +240,8 @@ LoweredInPlace InterfaceTask::prepare(Lts *given) {
     for (LabelId label : channels.overValues(openOperationsOf(lowering, question), component->alphabet()))
       if (component->alphabet().contains(label))
         visible->push_back(label);
+  if (LabelId skip = model.labels->intern(SkipLetter); is_contained(outside, skip))
+    visible->push_back(skip);
   if (given && !channels.empty())
     *given = overSystemLabels(*given);
   chooseAlphabet(std::move(*visible), given);
@@ -479,7 +482,7 @@ static std::string whyNotCovered(const InterfaceReport &report, const InterfaceQ
                                  const SystemModel &data, const Model &model) {
   if (std::string obstacle = whyStepsMatter(report, data, *model.labels); !obstacle.empty())
     return obstacle;
-  if (std::string obstacle = whyJointStoresMatter(data, question.observer, model); !obstacle.empty())
+  if (std::string obstacle = whyWholeStepsMatter(data, question.observer, model); !obstacle.empty())
     return obstacle;
   std::vector<const VariableModel *> shared;
   for (const ComponentModel &component : model.components)

@@ -3,6 +3,7 @@
 #include "OpenPart.h"
 
 #include "OutsideAccesses.h"
+#include "WholeSteps.h"
 
 #include "tenon/Engines/Provers/MonitorConstraints.h"
 #include "tenon/Lower/ProgramLowering.h"
@@ -118,14 +119,18 @@ LoweredInPlace PartLowering::addProperty(const SystemModel *data) {
   return !watched || checkMonitorConstraints(*system, diagnostics, budget) ? watched : std::nullopt;
 }
 
-/// What the property has beyond the system is the environment's.
+/// What the property has beyond the system is the environment's, and so are the steps that change nothing.
 void PartLowering::addForeignActions() {
   if (!system->monitor)
     return;
   Program environment;
   environment.name = "Environment";
   environment.locations.push_back({"Environment", true, false, {}});
-  for (LabelId label : system->monitor->program.events) {
+  std::vector<LabelId> watched = system->monitor->program.events;
+  if (noticesSkips(*system))
+    watched.push_back(model.labels->intern(SkipLetter));
+  llvm::sort(watched);
+  for (LabelId label : watched) {
     if (is_contained(make_second_range(system->seenAs), label) ||
         any_of(system->components, [&](const Program &component) {
           return is_contained(component.events, label) || is_contained(component.channels, label);

@@ -2,6 +2,8 @@
 
 #include "OtherThreads.h"
 
+#include "WholeSteps.h"
+
 #include "tenon/Core/CompiledSteps/SystemRules.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/IR/Code/Unit.h"
@@ -56,6 +58,7 @@ private:
   BitVector &isOwn = result.isOwn;
   std::set<LabelId> ownRules;
   BitVector isUsed, isWritten; ///< By cell.
+  bool needsSkips = noticesSkips(system);
   std::map<std::tuple<std::string, LabelId, ActionKind, Accesses>, Draft> drafts;
 };
 
@@ -68,7 +71,7 @@ bool hasListedPrefix(LabelId label, ArrayRef<std::string> prefixes, const LabelT
 
 bool ThreadLetter::isListedBy(ArrayRef<std::string> prefixes, const LabelTable &labels) const {
   auto isListed = [&](LabelId part) { return hasListedPrefix(part, prefixes, labels); };
-  return kind == Kind::Start || isListed(label) || any_of(parts, isListed);
+  return kind == Kind::Start || kind == Kind::Skip || isListed(label) || any_of(parts, isListed);
 }
 
 BitVector familyOf(uint32_t thread, const SystemModel &whole) {
@@ -118,9 +121,6 @@ void LetterCollector::findUsedCells() {
       all.writes |= one.writes;
     }
   BitVector watched = watchedVariablesOf(system);
-  // To read one of these tells something about the others.
-  for (VariableId id : system.initially ? variablesOf(system.initially) : std::vector<VariableId>())
-    watched.set(id);
   // Of the links, the others write only those that start the thread to any effect.
   const Program &program = system.components[thread];
   std::vector<VariableId> starting;
@@ -295,8 +295,12 @@ void LetterCollector::addDraft(uint32_t stepNumber) {
   draft.parts = partsOf(name, accesses);
   if (!isJoint && draft.action.label != LabelTable::Tau && ownRules.contains(first.label))
     name = "others." + name;
-  if (name = withAccesses(name, accesses); name.empty())
-    return;
+  if (name = withAccesses(name, accesses); name.empty()) {
+    if (!needsSkips)
+      return;
+    name = SkipLetter;
+    draft.kind = ThreadLetter::Kind::Skip;
+  }
   Draft &kept = drafts.try_emplace({name, draft.action.label, draft.action.kind, accesses}, draft).first->second;
   kept.isEarly |= step.isEarly;
   kept.steps.push_back(stepNumber);
@@ -429,7 +433,8 @@ Lowered<ThreadAmongOthers> LetterCollector::run() {
     LabelId label = draft.kind == Kind::Start && startsEarly ? LabelTable::Tau : labels.intern(name);
     if (kinds.try_emplace(label, draft.kind).first->second != draft.kind)
       return LoweringFailure{Budget::Limit::States, "'" + name + "' would name two kinds of steps"};
-    result.letters.push_back({draft.kind, label, draft.parts, partsOf("", accesses), draft.steps});
+    std::vector<LabelId> row = partsOf(draft.kind == Kind::Skip ? name : "", accesses);
+    result.letters.push_back({draft.kind, label, draft.parts, std::move(row), draft.steps});
     others.transitions.push_back(transitionOf(draft.action, accesses));
     others.transitions.back().text = name;
     if (rule != LabelTable::Tau)

@@ -25,7 +25,8 @@ struct ThreadLetter {
     Access,
     Action, ///< The thread or the property takes part in it.
     Start,
-    End, ///< It changes nothing, and is possible once the thread has ended.
+    End,  ///< It changes nothing, and is possible once the thread has ended.
+    Skip, ///< It stands for all other steps, if an invariant with `old` can notice them.
   };
   Kind kind = Kind::Access;
   LabelId label = LabelTable::Tau;    ///< A start that needs no preparation is silent.
@@ -33,7 +34,8 @@ struct ThreadLetter {
   std::vector<LabelId> accesses = {}; ///< The parts without the action.
   std::vector<uint32_t> steps = {};   ///< The steps of the survey that it stands for.
 
-  /// Whether an alphabet of these prefixes has the letter. It needs a part that has one of them, unless it is a start.
+  /// Whether an alphabet of these prefixes has the letter. It needs a part that has one of them, unless it is a start
+  /// or a skip.
   bool isListedBy(llvm::ArrayRef<std::string> prefixes, const LabelTable &labels) const;
 };
 

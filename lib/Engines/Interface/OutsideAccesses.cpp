@@ -5,7 +5,6 @@
 #include "Occurrences.h"
 #include "StateCells.h"
 
-#include "tenon/Check/Goals/OpenConditions.h"
 #include "tenon/Check/Runs/DeclaredVariables.h"
 #include "tenon/IR/Code/Unit.h"
 #include "tenon/IR/Code/Walk.h"
@@ -25,11 +24,6 @@ namespace tenon {
 //===----------------------------------------------------------------------===//
 // Who else uses a variable
 //===----------------------------------------------------------------------===//
-
-/// Whether a leaf is a copy of the component, with any arguments.
-static bool isCopyOf(const ComponentModel &component, const SystemLeaf &leaf) {
-  return leaf.component && leaf.component->range.Start == component.range.Start;
-}
 
 /// To store an element does not read the others, although the new value of the array mentions the old one.
 static std::vector<VariableId> variablesLookedAt(ProgramAction action) {
@@ -80,7 +74,7 @@ static std::set<std::string> sharedNamesOf(const SystemModel &part) {
   return own;
 }
 
-static std::vector<const ComponentModel *> outsideUsersOf(const SystemModel &part, const Model &model) {
+std::vector<const ComponentModel *> outsideUsersOf(const SystemModel &part, const Model &model) {
   std::set<std::string> own = sharedNamesOf(part);
   auto isOwn = [&](const VariableModel &variable) { return own.contains(variable.written.root); };
   std::vector<const SystemLeaf *> partners;
@@ -93,57 +87,6 @@ static std::vector<const ComponentModel *> outsideUsersOf(const SystemModel &par
       users.push_back(&other);
   }
   return users;
-}
-
-/// The passes turn a small set into one number, so only the code before them tells a member from a whole set.
-static bool storesWholeValues(const ComponentModel &component) {
-  using Kind = ir::Stmt::Kind;
-  bool stores = false;
-  auto note = [&](const ir::Stmt &s) {
-    stores |=
-        s.target && !s.target->type.isScalar() && !is_contained({Kind::Declare, Kind::Insert, Kind::Remove}, s.kind);
-  };
-  walk(*component.checked, {.statement = note, .entersCalls = true});
-  return stores;
-}
-
-/// Whether an atomic statement may store to several of the named variables, or to several elements or members of one.
-static bool storesSeveral(const ir::Stmt &step, const ComponentModel &component, const StringSet<> &names) {
-  std::set<std::string> roots;
-  unsigned elements = 0;
-  bool repeats = false;
-  auto noteStore = [&](const ir::Stmt &s) {
-    repeats |= s.isLoop();
-    const ir::Expr *place = s.target.get();
-    while (place && !place->variable && !place->operands.empty())
-      place = place->operands.front().get();
-    if (!place || !place->variable || place->variable->storage != ir::Storage::Shared)
-      return;
-    const auto &written = component.variable(place->variable->number).written;
-    if (!names.contains(written.root))
-      return;
-    roots.insert(written.root);
-    if (!written.type.isScalar() && !written.type.isList())
-      elements += s.target->type.isScalar() && !storesWholeValues(component) ? 1 : 2;
-  };
-  walk(step, {.statement = noteStore});
-  return roots.size() > 1 || elements > (repeats ? 0 : 1);
-}
-
-std::string whyJointStoresMatter(const SystemModel &part, StringRef invariant, const Model &model) {
-  const ObserverModel *observer = model.findObserver(invariant);
-  if (!observer || !observer->isAboutSteps)
-    return "";
-  StringSet<> names = namesReadBy(invariant, model);
-  for (const ComponentModel *other : outsideUsersOf(part, model)) {
-    bool isJoint = false;
-    auto noteStep = [&](const ir::Stmt &s) { isJoint |= s.isAtomic() && storesSeveral(s, *other, names); };
-    walk(*other->code, {.statement = noteStep});
-    if (isJoint)
-      return other->name + " changes several values in one step, and '" + invariant.str() +
-             "' can tell that from the single writes of an environment";
-  }
-  return "";
 }
 
 OutsideUses outsideUsesOf(const SystemModel &part, const Model &model) {

@@ -1,8 +1,8 @@
 //===- OutsideAccesses.h - What an environment does to shared variables ---===//
 //
 // For an interface, the shared variables belong to the component, and each access of the environment is an action.
-// docs/interfaces.md lists them. An atomic step of the environment is a row of such actions, so a safe interface covers
-// it.
+// docs/interfaces.md lists them. An atomic step of the environment is a row of such actions, except as WholeSteps.h
+// says.
 //
 //===----------------------------------------------------------------------===//
 
@@ -30,9 +30,8 @@ using OutsideUses = std::map<std::string, OutsideUse>;
 /// variables are left out: a wait may end without a signal, so a signal allows nothing new.
 OutsideUses outsideUsesOf(const SystemModel &part, const Model &model);
 
-/// An environment writes one value at a time. This says that the invariant has `old`, and that a component outside of
-/// the part changes several of its values at once. Otherwise it is empty.
-std::string whyJointStoresMatter(const SystemModel &part, llvm::StringRef invariant, const Model &model);
+/// The components that make these uses.
+std::vector<const ComponentModel *> outsideUsersOf(const SystemModel &part, const Model &model);
 
 /// A component for `system` that can make any of these accesses at any time. A number with too many values for labels
 /// passes on the channels `x.read` and `x.write`. It fails with a sentence if another type has too many, or if the

@@ -57,6 +57,7 @@ BitVector watchedVariablesOf(const ProgramSystem &system) {
       watched.set(id % watched.size());
   };
   add(system.bound);
+  add(system.initially); // To read one of its variables tells something about the others.
   if (!system.monitor)
     return watched;
   for (const ProgramTransition &transition : system.monitor->program.transitions) {

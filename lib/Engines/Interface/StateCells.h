@@ -33,7 +33,7 @@ struct StateCell {
   std::string suffixOf(const CellAccess &access) const;
 };
 
-/// The variables that the monitor or the bound of a system reads.
+/// The variables that the monitor, the bound or `initially` of a system reads.
 llvm::BitVector watchedVariablesOf(const ProgramSystem &system);
 
 /// The cells through which the threads of a system affect each other or its monitor. Condition variables have none: a

@@ -16,6 +16,8 @@ namespace tenon {
 
 /// The names that occur in an observer or invariant, and in the functions that it calls.
 llvm::StringSet<> namesReadBy(llvm::StringRef observer, const Model &model);
+/// The same for all bounds of a system.
+llvm::StringSet<> namesReadByBounds(const SystemModel &system, const Model &model);
 
 /// Says that a bound of the system, or the `observer`, names one of the shared variables `ofOthers` which the system
 /// does not use itself. It is empty if none does. The observer may be empty.
