@@ -184,8 +184,9 @@ static LoweredLts behaviorOfSystem(StringRef system, Lowering &lowering, const S
 
 std::optional<Answer> Checker::refinesOnDemand(const Question &question) {
   uint64_t few = options.engines->schedule().openingStates;
-  bool isSystemLarge = !staysWhole(question.system, lowering, few) && isLargeSide({lowering, question.system}, few);
-  if (isSystemLarge == isLargeSide({lowering, question.property}, few))
+  auto isLarge = [&](StringRef side) { return !staysWhole(side, lowering, few) && isLargeSide({lowering, side}, few); };
+  bool isSystemLarge = isLarge(question.system);
+  if (isSystemLarge == isLarge(question.property))
     return std::nullopt;
   if (isSystemLarge)
     return refinesAsSafety(question);
