@@ -23,8 +23,10 @@ static ExprRef areItemsBeforeOr(const ExprRef &a, const ExprRef &b, const ExprRe
 static ExprRef isBeforeOr(const ExprRef &a, const ExprRef &b, ExprRef ifEqual) {
   if (a->type == DataType::boolean())
     return choiceOf(binary(Op::Equal, a, b), ifEqual, b);
+  if (a->type.isScalar() && ifEqual->isSurely(false))
+    return binary(Op::Less, a, b);
   if (a->type.isScalar())
-    return eitherOf(binary(Op::Less, a, b), bothOf(ifEqual, binary(Op::Equal, a, b)));
+    return eitherOf(binary(Op::Less, a, b), bothOf(binary(Op::Equal, a, b), ifEqual));
   if (a->type.isSequence())
     return isBeforeOr(lengthOf(a), lengthOf(b), areItemsBeforeOr(a, b, ifEqual));
   for (uint32_t part = a->type.partCount(); part-- > 0;)
