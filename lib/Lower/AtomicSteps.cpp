@@ -118,7 +118,8 @@ private:
     /// The step has read a shared variable so far; and it has written one without reading any.
     Term hasRead = nullptr, overwrites = nullptr;
   };
-  using Ways = std::vector<Way>;
+  /// A std::vector would copy its ways when it grows, because moving one may throw.
+  using Ways = SmallVector<Way, 0>;
 
   ArrayRef<ProgramVariable> trustedVariables() const {
     return rangeTests == RangeTests::Never ? ArrayRef<ProgramVariable>() : variables;

@@ -2,90 +2,18 @@
 
 #include "tenon/Core/Program/Term.h"
 
+#include "TermStorage.h"
+
 #include "tenon/Core/Program/ArrayTerms.h"
 #include "tenon/Core/Program/Program.h"
 #include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/DenseMap.h"
-#include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallPtrSet.h"
-#include "llvm/Support/Allocator.h"
-
-#include <deque>
-#include <forward_list>
 
 using namespace tenon;
-
-namespace tenon::uniquing {
-
-/// What makes two terms the same. Lives in the context behind a TermNode, or on the stack to look one up.
-struct Shape {
-  TermOp op;
-  Sort sort;
-  llvm::ArrayRef<Term> operands;
-  VariableId variable;
-  const Rational *constant;
-  const IndexRange *range = nullptr;
-
-  static Shape of(Term term) {
-    bool isConstant = term->op() == TermOp::Constant;
-    return {term->op(),
-            term->sort(),
-            term->operands(),
-            term->variable(),
-            isConstant ? &term->constant() : nullptr,
-            term->op() == TermOp::Index ? &term->range() : nullptr};
-  }
-};
-
-/// A term in the table of its context. With its hash and its id beside it, the table can be searched, grown and copied
-/// without a look at terms that lie all over the memory.
-struct TableEntry {
-  Term term;
-  uint32_t hash, id;
-};
-
-struct HashedShape {
-  explicit HashedShape(const Shape &given) : shape(given) {
-    // llvm::hash_combine would take a third of the time that lowering a component takes.
-    constexpr uint64_t GoldenRatio = 0x9E3779B97F4A7C15;
-    uint64_t sum = 0;
-    auto add = [&](uint64_t part) { sum = ((sum >> 32 ^ sum) + part) * GoldenRatio; };
-    add(static_cast<uint64_t>(shape.op) << 32 | shape.variable);
-    add(uint64_t(shape.sort.width) << 32 | shape.sort.length);
-    for (Term operand : shape.operands)
-      add(operand->id());
-    if (shape.constant) {
-      add(hashOf(shape.constant->numerator));
-      add(hashOf(shape.constant->denominator));
-    }
-    hash = static_cast<uint32_t>(sum >> 32);
-  }
-
-  const Shape &shape;
-  uint32_t hash;
-};
-
-struct ShapeInfo {
-  static TableEntry getEmptyKey() { return {llvm::DenseMapInfo<Term>::getEmptyKey(), 0, 0}; }
-  static TableEntry getTombstoneKey() { return {llvm::DenseMapInfo<Term>::getTombstoneKey(), 0, 0}; }
-  static unsigned getHashValue(const HashedShape &wanted) { return wanted.hash; }
-  static unsigned getHashValue(const TableEntry &entry) { return entry.hash; }
-  static bool isEqual(const HashedShape &wanted, const TableEntry &entry) {
-    if (wanted.hash != entry.hash || isEqual(entry, getEmptyKey()) || isEqual(entry, getTombstoneKey()))
-      return false;
-    const Shape &shape = wanted.shape, other = Shape::of(entry.term);
-    return shape.op == other.op && shape.sort == other.sort && shape.operands == other.operands &&
-           shape.variable == other.variable && (!shape.constant || *shape.constant == *other.constant) &&
-           (!shape.range || *shape.range == *other.range);
-  }
-  static bool isEqual(const TableEntry &a, const TableEntry &b) { return a.term == b.term; }
-};
-
-} // namespace tenon::uniquing
-
-using namespace uniquing;
+using namespace tenon::uniquing;
 
 static bool isNumber(Term term, int64_t number) {
   return isConstant(term) && term->constant() == Rational(Integer(number));
@@ -97,73 +25,60 @@ static bool isWideArithmetic(Term term) {
          (isOnBits && (term->sort().kind == SortKind::Int || term->operands().back()->sort() != term->sort()));
 }
 
-class TermContext::Storage {
-public:
-  Term unique(const Shape &shape) {
-    HashedShape wanted(shape);
-    auto found = terms.find_as(wanted);
-    if (found != terms.end())
-      return found->term;
-    TermNode *node = new (allocator.Allocate<TermNode>()) TermNode();
-    node->operation = shape.op;
-    node->resultSort = shape.sort;
-    llvm::ArrayRef<Term> operands = llvm::ArrayRef<Term>(shape.operands).copy(allocator);
-    node->children = operands.data();
-    node->childCount = static_cast<uint32_t>(operands.size());
-    node->variableId = shape.variable;
-    if (shape.constant)
-      node->constantValue = &constants.emplace_back(*shape.constant);
-    if (shape.range)
-      node->indexRange = &ranges.emplace_front(*shape.range);
-    summarize(*node);
-    node->number = static_cast<uint32_t>(terms.size());
-    terms.insert({node, wanted.hash, node->number});
-    return node;
+Term TermContext::Storage::unique(const Shape &shape) {
+  HashedShape wanted(shape);
+  auto found = terms.find_as(wanted);
+  if (found != terms.end())
+    return found->term;
+  TermNode *node = new (allocator.Allocate<TermNode>()) TermNode();
+  node->operation = shape.op;
+  node->resultSort = shape.sort;
+  llvm::ArrayRef<Term> operands = llvm::ArrayRef<Term>(shape.operands).copy(allocator);
+  node->children = operands.data();
+  node->childCount = static_cast<uint32_t>(operands.size());
+  node->variableId = shape.variable;
+  if (shape.constant)
+    node->constantValue = &constants.emplace_back(*shape.constant);
+  if (shape.range)
+    node->indexRange = &ranges.emplace_front(*shape.range);
+  summarize(*node);
+  node->number = static_cast<uint32_t>(terms.size());
+  terms.insert({node, wanted.hash, node->number});
+  return node;
+}
+
+void TermContext::Storage::adopt(std::shared_ptr<const TermContext> from, size_t count) {
+  origin = std::move(from);
+  if (count == origin->size()) {
+    terms = origin->storage->terms;
+    return;
   }
+  terms.reserve(count);
+  for (const TableEntry &entry : origin->storage->terms)
+    if (entry.id < count)
+      terms.insert(entry);
+}
 
-  size_t size() const { return terms.size(); }
-  void adopt(std::shared_ptr<const TermContext> from, size_t count) {
-    origin = std::move(from);
-    if (count == origin->size()) {
-      terms = origin->storage->terms;
-      return;
-    }
-    terms.reserve(count);
-    for (const TableEntry &entry : origin->storage->terms)
-      if (entry.id < count)
-        terms.insert(entry);
+/// Notes in a new node what its subterms have.
+void TermContext::Storage::summarize(TermNode &node) {
+  node.holdsVariables = node.op() == TermOp::Variable;
+  node.holdsBinders = isBinder(node.op()) || node.op() == TermOp::Loop || node.op() == TermOp::Copy;
+  node.holdsWideArithmetic = isWideArithmetic(&node);
+  llvm::SmallVector<Term, 4> unbound;
+  if (node.op() == TermOp::Index)
+    unbound.push_back(&node);
+  for (auto [position, operand] : llvm::enumerate(node.operands())) {
+    node.holdsVariables |= operand->holdsVariables;
+    node.holdsBinders |= operand->holdsBinders;
+    node.holdsWideArithmetic |= operand->holdsWideArithmetic;
+    for (Term index : operand->freeIndices())
+      if (!bindsIndex(&node, position, index) && !llvm::is_contained(unbound, index))
+        unbound.push_back(index);
   }
-
-  Term truths[2] = {}; ///< `false` and `true`, once they have been made.
-
-private:
-  /// Notes in a new node what its subterms have.
-  void summarize(TermNode &node) {
-    node.holdsVariables = node.op() == TermOp::Variable;
-    node.holdsBinders = isBinder(node.op()) || node.op() == TermOp::Loop || node.op() == TermOp::Copy;
-    node.holdsWideArithmetic = isWideArithmetic(&node);
-    llvm::SmallVector<Term, 4> unbound;
-    if (node.op() == TermOp::Index)
-      unbound.push_back(&node);
-    for (auto [position, operand] : llvm::enumerate(node.operands())) {
-      node.holdsVariables |= operand->holdsVariables;
-      node.holdsBinders |= operand->holdsBinders;
-      node.holdsWideArithmetic |= operand->holdsWideArithmetic;
-      for (Term index : operand->freeIndices())
-        if (!bindsIndex(&node, position, index) && !llvm::is_contained(unbound, index))
-          unbound.push_back(index);
-    }
-    node.indexCount = static_cast<uint32_t>(unbound.size());
-    if (!unbound.empty())
-      node.indices = llvm::ArrayRef<Term>(unbound).copy(allocator).data();
-  }
-
-  std::shared_ptr<const TermContext> origin; ///< It owns the terms that were adopted.
-  llvm::BumpPtrAllocator allocator;
-  std::deque<Rational> constants;
-  std::forward_list<IndexRange> ranges;
-  llvm::DenseSet<TableEntry, ShapeInfo> terms;
-};
+  node.indexCount = static_cast<uint32_t>(unbound.size());
+  if (!unbound.empty())
+    node.indices = llvm::ArrayRef<Term>(unbound).copy(allocator).data();
+}
 
 TermContext::TermContext() : storage(std::make_unique<Storage>()) {}
 TermContext::TermContext(std::shared_ptr<const TermContext> origin, size_t count) : TermContext() {

@@ -1,5 +1,7 @@
 //===- TermBinders.cpp - Making binders, and giving indices values --------===//
 
+#include "TermStorage.h"
+
 #include "tenon/Core/Program/OrderMarks.h"
 #include "tenon/Core/Program/Program.h"
 #include "tenon/Core/Program/Term.h"
@@ -141,8 +143,9 @@ Term TermContext::withIndicesOtherThan(Term binder, ArrayRef<Term> taken) {
 
 class TermContext::Instantiation {
 public:
-  Instantiation(TermContext &terms, ArrayRef<Term> indices, ArrayRef<Term> values)
-      : terms(terms), indices(indices), values(values) {
+  /// `earlier` has the results of other instantiations with the same arguments, and gets the new ones.
+  Instantiation(TermContext &terms, ArrayRef<Term> indices, ArrayRef<Term> values, TermInstances *earlier = nullptr)
+      : terms(terms), indices(indices), values(values), results(earlier ? *earlier : own) {
     for (auto [index, value] : zip_equal(indices, values)) {
       assert(index->op() == TermOp::Index && value->sort() == index->sort());
       results[index] = value;
@@ -177,11 +180,11 @@ private:
     if (op == TermOp::IfThenElse && isConstant(of(term->operand(0))))
       return of(term->operand(isTrue(of(term->operand(0))->constant()) ? 1 : 2));
     term = terms.withIndicesOtherThan(term, brought);
-    SmallVector<Term, 8> own = indicesOf(term);
-    bool hidesSome = any_of(own, [&](Term index) { return is_contained(indices, index); });
+    SmallVector<Term, 8> bound = indicesOf(term);
+    bool hidesSome = any_of(bound, [&](Term index) { return is_contained(indices, index); });
     SmallVector<Term, 6> operands;
     for (auto [position, operand] : enumerate(term->operands()))
-      operands.push_back(hidesSome && isWithinRounds(op, position) ? withoutHidden(operand, own) : of(operand));
+      operands.push_back(hidesSome && isWithinRounds(op, position) ? withoutHidden(operand, bound) : of(operand));
     // With this value, a store may put back what the array has.
     if (op == TermOp::Store && operands[2]->op() == TermOp::Select && operands[2]->operand(1) == operands[1] &&
         operands[2] == terms.select(operands[0], operands[1]))
@@ -192,7 +195,7 @@ private:
   TermContext &terms;
   ArrayRef<Term> indices, values;
   SmallVector<Term, 4> brought; ///< These indices are free in the values.
-  SmallDenseMap<Term, Term, 32> results;
+  TermInstances own, &results;
 };
 
 Term TermContext::instantiate(Term term, Term index, Term value) {
@@ -200,7 +203,10 @@ Term TermContext::instantiate(Term term, Term index, Term value) {
 }
 
 void TermContext::instantiate(MutableArrayRef<Term> terms, ArrayRef<Term> indices, ArrayRef<Term> values) {
-  Instantiation instantiation(*this, indices, values);
+  // Each way through a `choose` gives the same name to its index, in terms that have most of their parts in common.
+  bool renames = values.size() == 1 && is_contained({TermOp::Variable, TermOp::Index}, values.front()->op());
+  Instantiation instantiation(*this, indices, values,
+                              renames ? &storage->renamings[{indices.front(), values.front()}] : nullptr);
   for (Term &term : terms)
     term = instantiation.of(term);
 }

@@ -1,0 +1,112 @@
+//===- TermStorage.h - What a context of terms keeps ----------------------===//
+
+#ifndef TENON_LIB_CORE_PROGRAM_TERMSTORAGE_H
+#define TENON_LIB_CORE_PROGRAM_TERMSTORAGE_H
+
+#include "tenon/Core/Program/Term.h"
+#include "tenon/Support/Numbers.h"
+
+#include "llvm/ADT/DenseMap.h"
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/Support/Allocator.h"
+
+#include <deque>
+#include <forward_list>
+#include <map>
+
+namespace tenon::uniquing {
+
+/// What makes two terms the same. Lives in the context behind a TermNode, or on the stack to look one up.
+struct Shape {
+  TermOp op;
+  Sort sort;
+  llvm::ArrayRef<Term> operands;
+  VariableId variable;
+  const Rational *constant;
+  const IndexRange *range = nullptr;
+
+  static Shape of(Term term) {
+    bool isConstant = term->op() == TermOp::Constant;
+    return {term->op(),
+            term->sort(),
+            term->operands(),
+            term->variable(),
+            isConstant ? &term->constant() : nullptr,
+            term->op() == TermOp::Index ? &term->range() : nullptr};
+  }
+};
+
+/// A term in the table of its context. With its hash and its id beside it, the table can be searched, grown and copied
+/// without a look at terms that lie all over the memory.
+struct TableEntry {
+  Term term;
+  uint32_t hash, id;
+};
+
+struct HashedShape {
+  explicit HashedShape(const Shape &given) : shape(given) {
+    // llvm::hash_combine would take a third of the time that lowering a component takes.
+    constexpr uint64_t GoldenRatio = 0x9E3779B97F4A7C15;
+    uint64_t sum = 0;
+    auto add = [&](uint64_t part) { sum = ((sum >> 32 ^ sum) + part) * GoldenRatio; };
+    add(static_cast<uint64_t>(shape.op) << 32 | shape.variable);
+    add(uint64_t(shape.sort.width) << 32 | shape.sort.length);
+    for (Term operand : shape.operands)
+      add(operand->id());
+    if (shape.constant) {
+      add(hashOf(shape.constant->numerator));
+      add(hashOf(shape.constant->denominator));
+    }
+    hash = static_cast<uint32_t>(sum >> 32);
+  }
+
+  const Shape &shape;
+  uint32_t hash;
+};
+
+struct ShapeInfo {
+  static TableEntry getEmptyKey() { return {llvm::DenseMapInfo<Term>::getEmptyKey(), 0, 0}; }
+  static TableEntry getTombstoneKey() { return {llvm::DenseMapInfo<Term>::getTombstoneKey(), 0, 0}; }
+  static unsigned getHashValue(const HashedShape &wanted) { return wanted.hash; }
+  static unsigned getHashValue(const TableEntry &entry) { return entry.hash; }
+  static bool isEqual(const HashedShape &wanted, const TableEntry &entry) {
+    if (wanted.hash != entry.hash || isEqual(entry, getEmptyKey()) || isEqual(entry, getTombstoneKey()))
+      return false;
+    const Shape &shape = wanted.shape, other = Shape::of(entry.term);
+    return shape.op == other.op && shape.sort == other.sort && shape.operands == other.operands &&
+           shape.variable == other.variable && (!shape.constant || *shape.constant == *other.constant) &&
+           (!shape.range || *shape.range == *other.range);
+  }
+  static bool isEqual(const TableEntry &a, const TableEntry &b) { return a.term == b.term; }
+};
+
+} // namespace tenon::uniquing
+
+namespace tenon {
+
+/// What terms have become when their indices got values.
+using TermInstances = llvm::SmallDenseMap<Term, Term, 32>;
+
+class TermContext::Storage {
+public:
+  Term unique(const uniquing::Shape &shape);
+  size_t size() const { return terms.size(); }
+  void adopt(std::shared_ptr<const TermContext> from, size_t count);
+
+  Term truths[2] = {}; ///< `false` and `true`, once they have been made.
+  /// The results of instantiate(), by an index and the variable or other index that has replaced it.
+  std::map<std::pair<Term, Term>, TermInstances> renamings;
+
+private:
+  void summarize(TermNode &node);
+
+  std::shared_ptr<const TermContext> origin; ///< It owns the terms that were adopted.
+  llvm::BumpPtrAllocator allocator;
+  std::deque<Rational> constants;
+  std::forward_list<IndexRange> ranges;
+  llvm::DenseSet<uniquing::TableEntry, uniquing::ShapeInfo> terms;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_PROGRAM_TERMSTORAGE_H
