@@ -8,8 +8,12 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Each case is a conjunction.
 Term GuardFactorizer::disjunctionOf(ArrayRef<ArrayRef<Term>> cases) {
+  // A case that is a disjunction itself may have cases that begin like the others.
+  auto isDisjunction = [](ArrayRef<Term> parts) { return parts.size() == 1 && parts.front()->op() == TermOp::Or; };
+  if (cases.size() > 1 && any_of(cases, isDisjunction))
+    return factored(
+        terms.orOf(to_vector<8>(map_range(cases, [&](ArrayRef<Term> parts) { return terms.andOf(parts); }))));
   MapVector<Term, SmallVector<ArrayRef<Term>, 2>> byFirst;
   for (ArrayRef<Term> parts : cases) {
     if (parts.empty())

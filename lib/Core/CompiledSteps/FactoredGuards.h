@@ -20,10 +20,10 @@ public:
 
   /// The same condition with `a && (b || c)` for `a && b || a && c`, wherever cases begin alike.
   Term factored(Term condition);
-
-private:
+  /// The factored condition that some case holds. Each case is a conjunction.
   Term disjunctionOf(llvm::ArrayRef<llvm::ArrayRef<Term>> cases);
 
+private:
   TermContext &terms;
   llvm::DenseMap<Term, Term> results;
 };

@@ -1,7 +1,8 @@
 //===- FusedRules.cpp - One routine for many steps ------------------------===//
 //
 // The branches of one `choose` are many steps, and each has one more that fails. Fused, they share the loop over the
-// values and all that they test.
+// values and all that they test. Steps seldom fail, so the many ways through one statement first get a routine that
+// only asks whether any of them does.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,21 +22,32 @@ static std::vector<Term> commonConditions(ArrayRef<const PackedStep *> steps, Pa
   return common;
 }
 
+static std::vector<PackedCode::Command> commandsOf(ArrayRef<const PackedStep *> steps, ArrayRef<Term> common) {
+  std::vector<PackedCode::Command> commands;
+  for (const PackedStep *step : steps) {
+    uint64_t head = uint64_t(step->wakes) << 32 | commands.size() | (step->fails ? SuccessorBuffer::ErrorFlag : 0);
+    commands.push_back({conjunctsBeyond(*step, common), head, step->cleared, step->raised, step->updates});
+  }
+  return commands;
+}
+
 /// It leaves the part without code if its steps have choices, and nothing in common that narrows these down.
 void StepRunner::compile(RuleGroup::Part &part, const uint64_t *state) {
   Activity activity("compiling");
   for (uint32_t rule : part.rules)
     append_range(part.steps, make_pointer_range(table.stepsWithoutCode(rule, state)));
   std::vector<Term> guards = commonConditions(part.steps, &PackedStep::guard),
-                    filters = commonConditions(part.steps, &PackedStep::filter);
-  std::vector<PackedCode::Command> commands;
-  for (const PackedStep *step : part.steps) {
-    uint64_t head = uint64_t(step->wakes) << 32 | commands.size() | (step->fails ? SuccessorBuffer::ErrorFlag : 0);
-    commands.push_back({{}, head, step->cleared, step->raised, step->updates});
-    for (ArrayRef<Term> own = conjunctsOf(step->guard), late = conjunctsOf(step->filter);
-         Term condition : concat<const Term>(own, late))
-      if (!is_contained(guards, condition) && !is_contained(filters, condition))
-        commands.back().conditions.push_back(condition);
+                    filters = commonConditions(part.steps, &PackedStep::filter), common = guards;
+  append_range(common, filters);
+  std::vector<PackedCode::Command> commands = commandsOf(part.steps, common);
+  Term failure = nullptr;
+  part.omitsFailures &= count_if(part.steps, std::mem_fn(&PackedStep::fails)) > 1;
+  if (part.omitsFailures) {
+    StepTable::JointFailure joint = table.jointFailureOf(part.steps, common);
+    failure = joint.condition;
+    erase_if(commands, [](const PackedCode::Command &one) { return (one.head & SuccessorBuffer::ErrorFlag) != 0; });
+    for (PackedCode::Command &command : commands)
+      erase_if(command.conditions, [&](Term condition) { return joint.otherwise.contains(condition); });
   }
   ArrayRef<StepInput> inputs = part.steps.empty() ? ArrayRef<StepInput>() : ArrayRef(part.steps.front()->source.inputs);
   auto code = std::make_shared<PackedCode>(table.layout, inputs);
@@ -48,8 +60,15 @@ void StepRunner::compile(RuleGroup::Part &part, const uint64_t *state) {
     for (Term guard : guards)
       part.commonGuards.push_back(code->add(guard));
   }
-  part.routine = code->addCommands(inputs.empty() ? guards : filters, commands);
+  part.routine = code->addCommands(inputs.empty() ? guards : filters, failure, commands);
   part.code = std::move(code);
+}
+
+const RuleGroup::Part &StepRunner::withFailures(const RuleGroup::Part &part, const uint64_t *state) {
+  auto [whole, isNew] = partsWithFailures.try_emplace(part.code.get(), RuleGroup::Part{part.rules});
+  if (isNew)
+    compile(whole->second, state);
+  return whole->second;
 }
 
 /// A rule can be fused if it always has the same steps, and these receive nothing. Its neighbors need the same choices.
@@ -83,6 +102,7 @@ std::vector<RuleGroup::Part> StepRunner::fuse(ArrayRef<uint32_t> rules, const ui
       return canBeFused(rule) && table.rules[rule].bundle == table.rules[first].bundle &&
              inputsOf(rule) == inputsOf(first) && !isApart(first, rule);
     })};
+    part.omitsFailures = table.rules[first].bundle.has_value();
     bool isWatched = any_of(part.rules, [&](uint32_t rule) { return table.rules[rule].isWatched; });
     int64_t monitor = isWatched ? table.layout.locations.back().get(state) : 0;
     auto [known, isNew] = bundles.try_emplace({part.rules.vec(), monitor}, part);

@@ -62,6 +62,11 @@ enum class Opcode : uint8_t {
   Return, ///< The routine ends with the result [a].
 };
 
+/// Whether an instruction reads a buffer, or changes a buffer or a run of elements.
+constexpr bool isOnArrays(Opcode code) {
+  return code == Opcode::BufferElement || (code >= Opcode::MoveCells && code <= Opcode::BufferCommits);
+}
+
 struct Instruction {
   Opcode code = Opcode::Jump;
   TermOp op = TermOp::Constant;

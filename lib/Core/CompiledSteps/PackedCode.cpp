@@ -120,16 +120,18 @@ void PackedCode::translate(bool notesBits) {
       instructions, to_vector(map_range(routines, [](Routine one) { return one.start; })), layout, notesBits);
 }
 
-uint32_t PackedCode::addCommands(ArrayRef<Term> common, ArrayRef<Command> commands) {
+uint32_t PackedCode::addCommands(ArrayRef<Term> common, Term excluded, ArrayRef<Command> commands) {
   for (Term condition : common)
     announce(condition);
+  if (excluded)
+    announce(excluded);
   for (const Command &command : commands) {
     for (Term condition : command.conditions)
       announce(condition);
     for (Root value : make_second_range(command.updates))
       announce(value.term);
   }
-  return RoutineBuilder(*this).buildCommands(common, commands);
+  return RoutineBuilder(*this).buildCommands(common, excluded, commands);
 }
 
 } // namespace tenon

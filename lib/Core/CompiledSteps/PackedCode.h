@@ -44,8 +44,9 @@ public:
   /// The result is for PackedMachine::assign().
   Root addAssignment(VariableId variable, Term value);
   /// Compiles one routine for PackedMachine::runCommands(), in which each command uses what those before have found
-  /// out. It has no outcomes unless the `common` conditions hold.
-  uint32_t addCommands(llvm::ArrayRef<Term> common, llvm::ArrayRef<Command> commands);
+  /// out. It has no outcomes unless the `common` conditions hold. If they do, and so does `excluded`, it gives up. That
+  /// may be null.
+  uint32_t addCommands(llvm::ArrayRef<Term> common, Term excluded, llvm::ArrayRef<Command> commands);
   /// Compiles the search for the values of an input with which all conditions may hold. Only the inputs from
   /// `firstKnown` up to the one before it have their values by then. The result is for PackedMachine::nextCandidate().
   uint32_t addScan(llvm::ArrayRef<Term> conditions, Term input, VariableId firstKnown);

@@ -243,8 +243,13 @@ template <bool IsSingle> int64_t PackedMachine::runFrom(const Instruction *next)
 
 bool PackedMachine::runOne(MachineFrame *frame, const Instruction *instruction) {
   auto &machine = *static_cast<PackedMachine *>(frame);
-  return instruction->code == Opcode::IfNext ? machine.advanceLoop(*instruction)
-                                             : machine.runFrom<true>(instruction) != 0;
+  if (instruction->code == Opcode::IfNext)
+    return machine.advanceLoop(*instruction);
+  if (!isOnArrays(instruction->code))
+    return machine.runFrom<true>(instruction) != 0;
+  if (machine.isExact)
+    machine.runOnArrays(*instruction);
+  return false;
 }
 
 int64_t PackedMachine::run(uint32_t routine) {

@@ -29,9 +29,14 @@ uint32_t RoutineBuilder::buildAssignment(Target target, Term value) {
   return finish(0, 0);
 }
 
-uint32_t RoutineBuilder::buildCommands(ArrayRef<Term> common, ArrayRef<PackedCode::Command> commands) {
+uint32_t RoutineBuilder::buildCommands(ArrayRef<Term> common, Term excluded, ArrayRef<PackedCode::Command> commands) {
   isOfCommands = true;
   Edges allDisabled = requireAll(common, true);
+  if (excluded) {
+    Edges usual = require(excluded, true);
+    out.write({.code = Opcode::GiveUp});
+    CodeWriter::append(allDisabled, inverted(std::move(usual)));
+  }
   for (const PackedCode::Command &command : commands) {
     Edges disabled = requireAll(command.conditions, true);
     out.write({.code = Opcode::Open, .x = static_cast<int64_t>(command.head)});

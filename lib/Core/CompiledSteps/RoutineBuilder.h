@@ -18,7 +18,7 @@ public:
 
   uint32_t buildValue(Term term);
   uint32_t buildAssignment(PackedCode::Target target, Term value);
-  uint32_t buildCommands(llvm::ArrayRef<Term> common, llvm::ArrayRef<PackedCode::Command> commands);
+  uint32_t buildCommands(llvm::ArrayRef<Term> common, Term excluded, llvm::ArrayRef<PackedCode::Command> commands);
 
 private:
   using Register = uint32_t;

@@ -324,7 +324,14 @@ LLVM_ATTRIBUTE_ALWAYS_INLINE uint32_t StepRunner::collect(const RuleGroup::Part 
   if (machine.work - before >= SlowStatements::LeastWork &&
       statementOf(part.rules.front()) == statementOf(part.rules.back()))
     slow.add(statementOf(part.rules.front()), machine.work - before);
-  return isExact ? action + part.steps.size() : collect(part.rules, action, state, into);
+  return isExact ? action + part.steps.size() : collectExactly(part, action, state, into);
+}
+
+/// The routine of the part has given up.
+LLVM_ATTRIBUTE_NOINLINE uint32_t StepRunner::collectExactly(const RuleGroup::Part &part, uint32_t action,
+                                                            const uint64_t *state, Found &into) {
+  return part.omitsFailures ? collect(withFailures(part, state), action, state, into)
+                            : collect(part.rules, action, state, into);
 }
 
 /// Only bundles are fused until the group has run for about as long as it takes to compile the others.

@@ -43,6 +43,7 @@ private:
     std::vector<const PackedStep *> steps = {};
     std::shared_ptr<PackedCode> code = {}; ///< Without it, the steps run one by one.
     uint32_t routine = 0;
+    bool omitsFailures = false; ///< The routine gives up in a state in which a step fails.
     /// If the steps have choices, the routine runs for each row of values that these conditions leave.
     std::vector<PackedCode::Root> commonGuards = {};
     llvm::SmallVector<PackedStep::Choice, 1> choices = {};
@@ -137,12 +138,15 @@ private:
   bool begin(const StepTable::Station *eager, const uint64_t *state, Found &into);
   std::vector<RuleGroup::Part> fuse(llvm::ArrayRef<uint32_t> rules, const uint64_t *state, bool onlyBundles);
   void compile(RuleGroup::Part &part, const uint64_t *state);
+  /// The same rules with a routine that omits no failures. It is compiled when it is first needed.
+  const RuleGroup::Part &withFailures(const RuleGroup::Part &part, const uint64_t *state);
   bool runCommands(const RuleGroup::Part &part, uint32_t action, Found &into);
   bool runCommandsWithChoices(const RuleGroup::Part &part, uint32_t action, Found &into);
   llvm::ArrayRef<RuleGroup::Part> partsOf(RuleGroup &group, const uint64_t *state);
   /// These two get the action of their first step, and return the one behind their last.
   uint32_t collect(llvm::ArrayRef<uint32_t> rules, uint32_t action, const uint64_t *state, Found &into);
   uint32_t collect(const RuleGroup::Part &part, uint32_t action, const uint64_t *state, Found &into);
+  uint32_t collectExactly(const RuleGroup::Part &part, uint32_t action, const uint64_t *state, Found &into);
   uint32_t collect(RuleGroup &group, const uint64_t *state, Found &into);
   void collect(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into);
   void collectWithInputs(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into);
@@ -169,6 +173,8 @@ private:
   llvm::DenseMap<const PackedStep *, OwnCode> ownCodes;
   /// By their rules and the location of the monitor.
   std::map<std::pair<std::vector<uint32_t>, int64_t>, RuleGroup::Part> bundles;
+  /// By the code of a bundle that omits them.
+  std::map<const PackedCode *, RuleGroup::Part> partsWithFailures;
   SlowStatements slow;
   bool isEager = false;
   std::vector<int64_t> sent;

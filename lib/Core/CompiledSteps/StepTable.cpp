@@ -206,6 +206,15 @@ static void addConjuncts(Term condition, Conjuncts &found, TermContext &terms, u
   found.insert(condition);
 }
 
+/// The conditions that need no test, because the loop over the values of a choice keeps to them.
+static SmallVector<Term, 2> boundsOfChoices(ArrayRef<StepInput> chosen, TermContext &terms) {
+  SmallVector<Term, 2> bounds;
+  for (const StepInput &input : chosen)
+    if (input.low)
+      append_range(bounds, input.admits(terms, input.name)->operands());
+  return bounds;
+}
+
 void StepTable::divideGuard(PackedStep &step, bool isInBundle) const {
   TermContext &terms = *system.terms;
   Term guard = step.source.guard;
@@ -218,11 +227,8 @@ void StepTable::divideGuard(PackedStep &step, bool isInBundle) const {
     addConjuncts(guard, parts, terms);
   for (Term part : parts)
     (!step.source.inputs.empty() && mentionsInputs(part) ? late : early).push_back(part);
-  // A loop keeps to the bounds of its choice anyway.
-  for (const StepInput &input : chosen)
-    if (input.low)
-      for (Term bound : input.admits(terms, input.name)->operands())
-        erase(late, bound);
+  for (Term bound : boundsOfChoices(chosen, terms))
+    erase(late, bound);
   Term first = early.size() == 1 ? early.front() : terms.andOf(early), filter = terms.andOf(late);
   if (first != terms.boolean(true))
     step.guard.term = first;
@@ -234,6 +240,34 @@ void StepTable::divideGuard(PackedStep &step, bool isInBundle) const {
       chooseValues(input, [&](SmallDomain domain) { return (values = domain).low; });
     step.choices.push_back({0, values});
   }
+}
+
+SmallVector<Term, 2> conjunctsBeyond(const PackedStep &step, ArrayRef<Term> given) {
+  SmallVector<Term, 2> found;
+  for (const PackedCode::Root *part : {&step.guard, &step.filter})
+    copy_if(conjunctsOf(*part), std::back_inserter(found), [&](Term one) { return !is_contained(given, one); });
+  return found;
+}
+
+StepTable::JointFailure StepTable::jointFailureOf(ArrayRef<const PackedStep *> steps, ArrayRef<Term> given) {
+  std::lock_guard guard(lock);
+  TermContext &terms = *system.terms;
+  std::vector<SmallVector<Term, 2>> cases;
+  Conjuncts otherwise;
+  for (const PackedStep *step : make_filter_range(steps, std::mem_fn(&PackedStep::fails))) {
+    cases.push_back(conjunctsBeyond(*step, given));
+    // The step that succeeds has the negation of the failure as it was written, and not that of its conjuncts.
+    SmallVector<Term, 2> bounds = boundsOfChoices(ArrayRef(step->source.inputs).take_back(step->choices.size()), terms);
+    auto isOpen = [&](Term part) {
+      Conjuncts own;
+      addConjuncts(part, own, terms);
+      return any_of(own, [&](Term one) { return !is_contained(given, one) && !is_contained(bounds, one); });
+    };
+    PackedCode::Root written{step->source.guard};
+    addConjuncts(terms.notOf(terms.andOf(to_vector(make_filter_range(conjunctsOf(written), isOpen)))), otherwise,
+                 terms);
+  }
+  return {factorizer.disjunctionOf(to_vector_of<ArrayRef<Term>>(cases)), {otherwise.begin(), otherwise.end()}};
 }
 
 /// It writes only the code and the numbers of routines and scans, so other threads may fuse the step meanwhile.

@@ -16,6 +16,7 @@
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
 #include "tenon/Core/CompiledSteps/StepAccess.h"
 
+#include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/StringMap.h"
 
 #include <atomic>
@@ -65,6 +66,9 @@ inline llvm::ArrayRef<Term> conjunctsOf(const PackedCode::Root &condition) {
   return condition.term->op() == TermOp::And ? condition.term->operands() : llvm::ArrayRef(condition.term);
 }
 
+/// The conjuncts of the guard and the filter of a step, apart from the `given` ones.
+llvm::SmallVector<Term, 2> conjunctsBeyond(const PackedStep &step, llvm::ArrayRef<Term> given);
+
 /// Threads share it.
 class StepTable {
 public:
@@ -101,6 +105,13 @@ public:
   const std::vector<PackedStep> &stepsOf(uint32_t rule, const uint64_t *state);
   /// The same for those who only fuse them.
   const std::vector<PackedStep> &stepsWithoutCode(uint32_t rule, const uint64_t *state);
+  /// What it means that some of several steps fail.
+  struct JointFailure {
+    Term condition;                 ///< It tests once what their guards have in common.
+    llvm::DenseSet<Term> otherwise; ///< These conjuncts of guards hold wherever it does not.
+  };
+  /// It is only about the states in which the `given` conjuncts hold. It takes a lock.
+  JointFailure jointFailureOf(llvm::ArrayRef<const PackedStep *> steps, llvm::ArrayRef<Term> given);
   /// Its inputs are the live variables without initializers.
   const PackedStep &start() const { return *beginning; }
   bool isLive(const Place &place, VariableId variable) const;
