@@ -3,6 +3,7 @@
 #include "DefinitionAlone.h"
 
 #include "OutsideAccesses.h"
+#include "SurroundingSystems.h"
 #include "WholeSteps.h"
 
 #include "tenon/Check/Goals/OpenConditions.h"
@@ -24,15 +25,16 @@ bool hasPropertyNames(const SystemModel &system, const InterfaceQuestion &questi
   return !observer || bindObserver(*observer, system, model, unheard);
 }
 
-bool DefinitionAlone::canBeAsked() const {
+bool DefinitionAlone::canBeAsked(ConstraintReading reading) const {
   if (!alone || !alone->leaves.front().component->needsArguments.empty() ||
       !hasPropertyNames(*alone, question, lowering))
     return false;
   std::vector<const VariableModel *> shared;
   for (const ComponentModel &component : model.components)
     append_range(shared, make_pointer_range(component.shared));
-  return !watchesThreads() && whyWholeStepsMatter(*alone, question.observer, model).empty() &&
-         whyConditionsAreOpen(*alone, question.observer, shared, model).empty();
+  return !watchesThreads() && whyConditionsAreOpen(*alone, question.observer, shared, model).empty() &&
+         (describeWholeStep(*alone, question.propertyName(model), model).empty() ||
+          isFaultlessInModel(lowering, question, reading));
 }
 
 static std::vector<LabelId> actionsAndChannelsOf(const ComponentModel &component, const Model &model) {

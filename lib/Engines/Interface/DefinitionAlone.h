@@ -12,14 +12,14 @@ namespace tenon {
 /// Whether the system has all that the property of the question names.
 bool hasPropertyNames(const SystemModel &system, const InterfaceQuestion &question, Lowering &lowering);
 
-/// Compares some threads with their definition by itself. It searches no states.
+/// Compares some threads with their definition by itself. Only canBeAsked() may search states.
 class DefinitionAlone {
 public:
   DefinitionAlone(const SpawnedThreads &threads, Lowering &lowering, const InterfaceQuestion &question)
       : threads(threads), lowering(lowering), question(question) {}
 
   /// Whether the property means for the definition what it means for the threads. All other members need this.
-  bool canBeAsked() const;
+  bool canBeAsked(ConstraintReading reading) const;
   const SystemModel &system() const { return *alone; }
 
   /// Whether a thread has a constant other than the default, so that the definition lacks some of its runs.

@@ -10,6 +10,7 @@
 #include "Occurrences.h"
 #include "OpenPart.h"
 #include "OutsideAccesses.h"
+#include "SurroundingSystems.h"
 #include "WholeSteps.h"
 
 #include "tenon/Check/Goals/OpenConditions.h"
@@ -482,8 +483,6 @@ static std::string whyNotCovered(const InterfaceReport &report, const InterfaceQ
                                  const SystemModel &data, const Model &model) {
   if (std::string obstacle = whyStepsMatter(report, data, *model.labels); !obstacle.empty())
     return obstacle;
-  if (std::string obstacle = whyWholeStepsMatter(data, question.observer, model); !obstacle.empty())
-    return obstacle;
   std::vector<const VariableModel *> shared;
   for (const ComponentModel &component : model.components)
     append_range(shared, make_pointer_range(component.shared));
@@ -510,13 +509,22 @@ static void noteClearings(InterfaceEvidence &found, const SystemModel &data, Lab
 /// An environment can only watch and block what the parts of a system say to each other. If the model has one that
 /// joins in, a run to ERROR still stands, but no claim of safety does.
 static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<InterfaceEvidence> found, Lowering &lowering,
-                                                           const InterfaceQuestion &question) {
+                                                           const InterfaceQuestion &question,
+                                                           ConstraintReading reading) {
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.componentName(model));
   if (!found || !found->report || (!found->report->safe && !found->report->bestSafe))
     return found;
   if (std::string obstacle = data ? whyNotCovered(*found->report, question, *data, model) : ""; !obstacle.empty())
     return declinedInterface(std::move(obstacle));
+  if (std::string step = data ? describeWholeStep(*data, question.propertyName(model), model) : ""; !step.empty()) {
+    if (!isFaultlessInModel(lowering, question, reading))
+      return declinedInterface(std::move(step));
+    found->notes.emplace_back(
+        "it may not cover all that another component does in one step, but a search has shown that "
+        "no system with " +
+        data->name + " fails");
+  }
   Lowered<JoinedNames> joined = joinedNames(lowering, question);
   if (!joined && !joined.failure().isLimit())
     return std::nullopt;
@@ -586,23 +594,35 @@ std::optional<JudgedInterface> judgeDefinition(Lowering &lowering, const Interfa
     return JudgedInterface{declinedInterface(std::move(why))};
   std::optional<JudgedInterface> judged = judgeByFittingMethod(lowering, question, options, given);
   std::optional<InterfaceEvidence> found =
-      judged ? unlessOthersJoinIn(std::move(judged->evidence), lowering, question) : std::nullopt;
+      judged ? unlessOthersJoinIn(std::move(judged->evidence), lowering, question, options.reading) : std::nullopt;
   if (!found)
     return std::nullopt;
   judged->evidence = std::move(*found);
   return judged;
 }
 
+/// A system can do more than any environment, since it may also give the definition other constants or conditions.
+static std::optional<InterfaceEvidence> judgeComposed(Lowering &lowering, const InterfaceQuestion &question,
+                                                      const InterfaceOptions &options, const Lts *given) {
+  std::optional<JudgedInterface> judged = judgeDefinition(lowering, question, options, given);
+  if (!judged)
+    return std::nullopt;
+  InterfaceEvidence &found = judged->evidence;
+  if (found.verdict == Verdict::Holds && found.report && found.report->outcome == InterfaceReport::Outcome::All)
+    for (const std::string &system : systemsWithFailure(lowering, question, options.reading))
+      found.notes.push_back("this is about " + question.componentName(lowering.theModel()).str() +
+                            " by itself, and does not cover " + system + ", which fails");
+  return std::move(found);
+}
+
 std::optional<InterfaceEvidence> findInterface(Lowering &lowering, const InterfaceQuestion &question,
                                                const InterfaceOptions &options) {
-  std::optional<JudgedInterface> judged = judgeDefinition(lowering, question, options, nullptr);
-  return judged ? std::optional(std::move(judged->evidence)) : std::nullopt;
+  return judgeComposed(lowering, question, options, nullptr);
 }
 
 std::optional<InterfaceEvidence> checkInterface(Lowering &lowering, const InterfaceQuestion &question, const Lts &given,
                                                 const InterfaceOptions &options) {
-  std::optional<JudgedInterface> judged = judgeDefinition(lowering, question, options, &given);
-  return judged ? std::optional(std::move(judged->evidence)) : std::nullopt;
+  return judgeComposed(lowering, question, options, &given);
 }
 
 static std::optional<InterfaceEvidence> findForGoal(Lowering &lowering, const InterfaceQuestion &question,

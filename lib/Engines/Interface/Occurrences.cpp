@@ -18,10 +18,6 @@ bool isBufferLeaf(const SystemLeaf &leaf) {
   return leaf.component && leaf.component->isBuffer;
 }
 
-bool isCopyOf(const ComponentModel &component, const SystemLeaf &leaf) {
-  return leaf.component && leaf.component->range.Start == component.range.Start;
-}
-
 std::vector<LabelId> namesOfChannel(LabelId name, const ChannelModel &channel, const SystemLeaf &leaf,
                                     LabelTable &labels) {
   std::vector<LabelId> names = labelsInSystem(name, leaf, labels);

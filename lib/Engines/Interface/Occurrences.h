@@ -28,8 +28,6 @@ struct Neighborhood {
 };
 
 bool isBufferLeaf(const SystemLeaf &leaf);
-/// Whether a leaf is a copy of the component, with any arguments.
-bool isCopyOf(const ComponentModel &component, const SystemLeaf &leaf);
 
 /// The names in the system of a channel that a leaf calls `name`. Single values may have got names of their own.
 std::vector<LabelId> namesOfChannel(LabelId name, const ChannelModel &channel, const SystemLeaf &leaf,

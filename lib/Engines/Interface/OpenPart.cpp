@@ -34,7 +34,7 @@ private:
   LoweredInPlace lower(bool isWatched);
   bool checkOpenOperations();
   LoweredInPlace addProperty(const SystemModel *data);
-  void addForeignActions();
+  LoweredInPlace addForeignActions();
   LoweredInPlace addAccesses(const SystemModel &data);
 
   Lowering &lowering;
@@ -75,8 +75,7 @@ LoweredInPlace PartLowering::lower(bool isWatched) {
   if (isWatched && !propertyName.empty())
     if (LoweredInPlace watched = addProperty(data); !watched)
       return watched;
-  addForeignActions();
-  return IsLowered;
+  return addForeignActions();
 }
 
 /// The environment is the partner only on what a single component has.
@@ -120,21 +119,24 @@ LoweredInPlace PartLowering::addProperty(const SystemModel *data) {
 }
 
 /// What the property has beyond the system is the environment's, and so are the steps that change nothing.
-void PartLowering::addForeignActions() {
+LoweredInPlace PartLowering::addForeignActions() {
   if (!system->monitor)
-    return;
+    return IsLowered;
   Program environment;
   environment.name = "Environment";
   environment.locations.push_back({"Environment", true, false, {}});
+  auto isOfSystem = [&](LabelId label) {
+    return is_contained(make_second_range(system->seenAs), label) ||
+           any_of(system->components, [&](const Program &component) {
+             return is_contained(component.events, label) || is_contained(component.channels, label);
+           });
+  };
   std::vector<LabelId> watched = system->monitor->program.events;
-  if (noticesSkips(*system))
-    watched.push_back(model.labels->intern(SkipLetter));
+  if (noticesSkips(*system) && isOfSystem(watched.emplace_back(model.labels->intern(SkipLetter))))
+    return LoweringFailure{Budget::Limit::States, ("'" + SkipLetter + "' would name two kinds of steps").str()};
   llvm::sort(watched);
   for (LabelId label : watched) {
-    if (is_contained(make_second_range(system->seenAs), label) ||
-        any_of(system->components, [&](const Program &component) {
-          return is_contained(component.events, label) || is_contained(component.channels, label);
-        }))
+    if (isOfSystem(label))
       continue;
     ProgramAction action;
     action.label = label;
@@ -146,6 +148,7 @@ void PartLowering::addForeignActions() {
   }
   if (!environment.events.empty())
     system->components.push_back(std::move(environment));
+  return IsLowered;
 }
 
 LoweredInPlace PartLowering::addAccesses(const SystemModel &data) {

@@ -25,6 +25,11 @@ namespace tenon {
 // Who else uses a variable
 //===----------------------------------------------------------------------===//
 
+/// Whether a leaf is a copy of the component, with any arguments.
+static bool isCopyOf(const ComponentModel &component, const SystemLeaf &leaf) {
+  return leaf.component && leaf.component->range.Start == component.range.Start;
+}
+
 /// To store an element does not read the others, although the new value of the array mentions the old one.
 static std::vector<VariableId> variablesLookedAt(ProgramAction action) {
   action.halves.clear();

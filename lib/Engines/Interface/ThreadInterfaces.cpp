@@ -6,6 +6,7 @@
 #include "InterfaceNames.h"
 #include "ListedInterfaces.h"
 #include "OutsideAccesses.h"
+#include "QuietLowering.h"
 #include "ThreadsInSystem.h"
 
 #include "tenon/Lower/ProgramLowering.h"
@@ -52,18 +53,6 @@ private:
   DefinitionAlone alone{threads, lowering, question};
 };
 
-/// A lowering for an attempt that the user has not asked for. It reports nothing, and can have limits of its own.
-struct QuietLowering {
-  explicit QuietLowering(Lowering &outer)
-      : unheard(outer.theDiagnostics().sourceManager()), lowering(outer.theModel(), unheard, limits, outer.language()) {
-    limits.inherit(outer.theBudget());
-  }
-
-  Budget limits;
-  DiagnosticEngine unheard;
-  Lowering lowering;
-};
-
 } // namespace
 
 static bool hasVerdict(ArrayRef<ThreadInterface> results, Verdict verdict) {
@@ -89,11 +78,10 @@ std::optional<JudgedInterface> ThreadInterfaceTask::byDefinitionQuietly(bool may
   return byDefinition(quiet.lowering);
 }
 
-/// An answer that needs no search of the system should not wait for a large one.
 Lowered<SystemSurvey> ThreadInterfaceTask::surveyBriefly() {
   QuietLowering quiet(lowering);
-  quiet.limits.limitWork(100 * WorkPerMillisecond);
-  return surveyForThreads(threads, quiet.lowering, question, options.reading);
+  quiet.limits.limitWork(WorkOfBriefSurvey);
+  return surveyBesideProperty(whole, definition, quiet.lowering, question, options.reading);
 }
 
 /// The leaves with this definition, spawned or composed, beside which the property fails, or that fail themselves or in
@@ -169,7 +157,7 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::unknown(const LoweringFailure 
 }
 
 ThreadInterfaceTask::Results ThreadInterfaceTask::fromSystem(bool mayFallBack) {
-  Lowered<SystemSurvey> survey = surveyForThreads(threads, lowering, question, options.reading);
+  Lowered<SystemSurvey> survey = surveyBesideProperty(whole, definition, lowering, question, options.reading);
   auto [all, isFinal, isConfined] = survey ? interfacesInSystem(threads, *survey, lowering, question, options, given)
                                            : InterfacesInSystem{survey.failure()};
   if (!mayFallBack || isFinal || (!all && !all.failure().hasTooManyStates()))
@@ -200,7 +188,7 @@ bool ThreadInterfaceTask::needsSystem(const Lowered<SystemSurvey> &survey) {
 }
 
 ThreadInterfaceTask::Results ThreadInterfaceTask::run() {
-  if (threads.isChosen || !alone.canBeAsked())
+  if (threads.isChosen || !alone.canBeAsked(options.reading))
     return fromSystem(/*mayFallBack=*/false);
   if (options.method == InterfaceOptions::Method::MayMust ? alone.hasOtherConstants() : alone.gainsFromSystem())
     return fromSystem(/*mayFallBack=*/true);

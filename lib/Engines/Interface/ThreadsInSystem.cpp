@@ -68,12 +68,11 @@ static std::optional<LabelId> findUnknownAction(const ProgramSystem &system) {
   return std::nullopt;
 }
 
-Lowered<SystemSurvey> surveyForThreads(const SpawnedThreads &threads, Lowering &lowering,
-                                       const InterfaceQuestion &question, ConstraintReading reading) {
+Lowered<SystemSurvey> surveyBesideProperty(const SystemModel &whole, StringRef definition, Lowering &lowering,
+                                           const InterfaceQuestion &question, ConstraintReading reading) {
   const Model &model = lowering.theModel();
   const Budget &budget = lowering.theBudget();
-  const std::string &definition = threads.first().definition;
-  const SystemModel &whole = *threads.system, *alone = model.findSystem(definition);
+  const SystemModel *alone = model.findSystem(definition);
   constexpr FeatureSet Handled = FeaturesOfSteps | FeatureSet{Feature::Initially};
   StringRef property = question.propertyName(model);
   if (std::string why = whyDeclined(featuresOf(whole.name, property, model), Handled); !why.empty())

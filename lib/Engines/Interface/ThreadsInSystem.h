@@ -9,10 +9,13 @@
 
 namespace tenon {
 
-/// Searches the system of the threads beside the property. It fails with Limit::States and a sentence if the question
-/// cannot be asked of that system.
-Lowered<SystemSurvey> surveyForThreads(const SpawnedThreads &threads, Lowering &lowering,
-                                       const InterfaceQuestion &question, ConstraintReading reading);
+/// An answer that needs no search of a system should not wait for a large one.
+constexpr Work WorkOfBriefSurvey = 100 * WorkPerMillisecond;
+
+/// Searches a system that has the definition, beside the property. It fails with Limit::States and a sentence if the
+/// question cannot be asked of that system.
+Lowered<SystemSurvey> surveyBesideProperty(const SystemModel &whole, llvm::StringRef definition, Lowering &lowering,
+                                           const InterfaceQuestion &question, ConstraintReading reading);
 
 struct InterfacesInSystem {
   /// It fails with Limit::States if the threads cannot be taken from their system.

@@ -11,8 +11,6 @@
 #include "tenon/IR/Code/Walk.h"
 #include "tenon/Lower/ProgramLowering.h"
 
-#include "llvm/ADT/SetVector.h"
-
 #include <array>
 #include <set>
 
@@ -58,7 +56,7 @@ static bool storesSeveral(const ir::Stmt &step, const ComponentModel &component,
     if (!names.contains(written.root))
       return;
     roots.insert(written.root);
-    if (!written.type.isScalar() && !written.type.isList())
+    if (!written.type.isScalar() && !written.type.isList() && !written.type.isOption())
       elements += s.target->type.isScalar() && !storesWholeValues(component) ? 1 : 2;
   };
   walk(step, {.statement = noteStore});
@@ -81,54 +79,23 @@ namespace {
 /// For the declared name of each shared variable that some code uses, this says whether it is written.
 using UsedNames = std::map<std::string, bool>;
 
-/// What one component does in a step with partners.
+/// What one component does in a step that has a label.
 struct Meeting {
   const ComponentModel *component;
-  bool hasCopies; ///< Some system has the component more than once.
   LabelId label;
   ActionKind kind;
-  std::vector<LabelId> names;      ///< The label, and all that the systems of the model make of it.
-  std::array<UsedNames, 2> halves; ///< What it uses up to the communication, and behind it.
-  bool storesOwn = false;          ///< It changes a variable that is not shared.
+  bool hasPartners = true;              ///< Otherwise the label only names the step.
+  std::array<UsedNames, 2> halves = {}; ///< What it uses up to the communication, and behind it.
 };
 
-/// Lists the meetings of a part and of the components that share variables with it.
-class MeetingFinder {
-public:
-  MeetingFinder(const SystemModel &part, const Model &model);
-  std::vector<Meeting> of(const ComponentModel &component) const;
-
-private:
-  std::vector<LabelId> namesOf(LabelId label, const ComponentModel &component) const;
-
-  const Model &model;
-  SetVector<const SystemModel *> systems;
+/// A condition that can tell a step from a row of accesses.
+struct Watcher {
+  std::string title;
+  StringSet<> names;
+  bool seesLabels = false;
 };
 
 } // namespace
-
-MeetingFinder::MeetingFinder(const SystemModel &part, const Model &model) : model(model) {
-  systems.insert(&part);
-  for (const Neighborhood &place : neighborhoodsOf(part.name, model))
-    systems.insert(place.whole);
-}
-
-std::vector<LabelId> MeetingFinder::namesOf(LabelId label, const ComponentModel &component) const {
-  LabelTable &labels = *model.labels;
-  std::set<LabelId> names{label};
-  auto add = [&](LabelId own, const SystemLeaf &leaf) {
-    for (LabelId name : labelsInSystem(own, leaf, labels))
-      names.insert(labels.plain(name));
-  };
-  for (const SystemModel *system : systems)
-    for (const SystemLeaf &leaf : system->leaves)
-      if (isCopyOf(component, leaf)) {
-        add(label, leaf);
-        for (const LongerLabel &longer : longerLabels(label, leaf, labels))
-          add(labels.extended(label, longer.parts), leaf);
-      }
-  return {names.begin(), names.end()};
-}
 
 static void noteUse(const Program &program, VariableId id, bool isWritten, UsedNames &used) {
   if (const ProgramVariable &variable = program.variables[id]; variable.isShared && variable.written)
@@ -136,54 +103,39 @@ static void noteUse(const Program &program, VariableId id, bool isWritten, UsedN
 }
 
 /// An operation has no halves, because it runs in one piece.
-static void noteHalves(const ProgramAction &action, const Program &program, Meeting &meeting) {
+static Meeting meetingOf(const ProgramAction &action, const Program &program, const ComponentModel &component) {
+  Meeting meeting{&component, action.label, action.kind, /*hasPartners=*/!action.signature};
   ArrayRef<ProgramAction> halves = action.halves.empty() ? ArrayRef(action) : ArrayRef(action.halves);
   for (auto [half, used] : zip(halves, meeting.halves)) {
-    for (const ProgramAction::Store &store : half.stores) {
+    for (const ProgramAction::Store &store : half.stores)
       noteUse(program, store.variable, /*isWritten=*/true, used);
-      meeting.storesOwn |= !program.variables[store.variable].isShared;
-    }
     for (Term term : half.terms())
       for (VariableId id : variablesOf(term))
         if (id < FirstInput)
           noteUse(program, declaredVariable(id), /*isWritten=*/false, meeting.halves[isResumed(id)]);
   }
+  return meeting;
 }
 
-std::vector<Meeting> MeetingFinder::of(const ComponentModel &component) const {
+static std::vector<Meeting> meetingsOf(const ComponentModel &component, const Model &model) {
   TermContext terms;
   Program program = lowerAsPartner(component, model, terms);
-  bool hasCopies = any_of(systems, [&](const SystemModel *system) {
-    return count_if(system->leaves, [&](const SystemLeaf &leaf) { return isCopyOf(component, leaf); }) > 1;
-  });
   std::vector<Meeting> meetings;
-  DenseMap<LabelId, std::vector<LabelId>> names;
-  auto add = [&](LabelId label, ActionKind kind) -> Meeting & {
-    auto [known, isNew] = names.try_emplace(label);
-    if (isNew)
-      known->second = namesOf(label, component);
-    return meetings.emplace_back(Meeting{&component, hasCopies, label, kind, known->second, {}});
-  };
   for (const ProgramTransition &transition : program.transitions)
-    if (const ProgramAction &action = transition.action; action.label != LabelTable::Tau && !action.signature)
-      noteHalves(action, program, add(action.label, action.kind));
+    if (transition.action.label != LabelTable::Tau)
+      meetings.push_back(meetingOf(transition.action, program, component));
   // The transitions of such a step do not show all that it may do, or when.
   for (const JointStep &step : program.jointSteps)
     if (step.obstacle != JointStep::Obstacle::None)
-      for (UsedNames &used : add(step.label, step.kind).halves)
+      for (UsedNames &used : meetings.emplace_back(Meeting{&component, step.label, step.kind}).halves)
         for (VariableId id : step.named)
           noteUse(program, id, is_contained(step.stored, id), used);
   return meetings;
 }
 
-static bool mayBeOneStep(const Meeting &one, const Meeting &other, const LabelTable &labels) {
-  bool isSameComponent = one.component->range.Start == other.component->range.Start && !one.hasCopies;
-  if (isSameComponent || (one.kind == other.kind && one.kind != ActionKind::Event))
-    return false;
-  return any_of(one.names, [&](LabelId name) {
-    return any_of(other.names,
-                  [&](LabelId theirs) { return labels.covers(name, theirs) || labels.covers(theirs, name); });
-  });
+/// The labels do not matter, because a system can rename them.
+static bool mayBeOneStep(const Meeting &one, const Meeting &other) {
+  return one.hasPartners && other.hasPartners && (one.kind != other.kind || one.kind == ActionKind::Event);
 }
 
 /// Whether a partner uses one of these variables, and one of the two writes it.
@@ -198,66 +150,56 @@ static bool isContestedBy(const UsedNames &used, const Meeting &partner) {
 
 /// Whether a partner may run between two pieces of the part's step, and affect both. `inside` has the meetings of each
 /// leaf of the part.
-static bool runsWithinStep(const Meeting &partner, ArrayRef<std::vector<Meeting>> inside, const LabelTable &labels) {
+static bool runsWithinStep(const Meeting &partner, ArrayRef<std::vector<Meeting>> inside) {
+  auto isContested = [&](const UsedNames &used) { return isContestedBy(used, partner); };
   ptrdiff_t pieces = 0;
   for (ArrayRef<Meeting> ofLeaf : inside) {
     ptrdiff_t most = 0;
     for (const Meeting &own : ofLeaf)
-      if (mayBeOneStep(own, partner, labels))
-        most =
-            std::max(most, count_if(own.halves, [&](const UsedNames &used) { return isContestedBy(used, partner); }));
+      if (mayBeOneStep(own, partner))
+        most = std::max(most, count_if(own.halves, isContested));
     pieces += most;
   }
   return pieces > 1;
 }
 
-static bool storesOneOf(const Meeting &meeting, const StringSet<> &names) {
-  return any_of(concat<const UsedNames::value_type>(meeting.halves.front(), meeting.halves.back()),
-                [&](const auto &use) { return use.second && names.contains(use.first); });
+static bool storesShared(const Meeting &meeting) {
+  return any_of(meeting.halves, [](const UsedNames &used) { return is_contained(make_second_range(used), true); });
 }
 
-/// Whether an outside component and a partner may both change what is watched in one step. A watcher may read each
-/// variable of the part itself.
-static bool storesBesidePartner(const Meeting &outsider, ArrayRef<std::vector<Meeting>> inside,
-                                ArrayRef<Meeting> outside, const StringSet<> &watched, const LabelTable &labels) {
-  auto isPartner = [&](const Meeting &other) { return mayBeOneStep(outsider, other, labels); };
-  auto storesToo = [&](const Meeting &other) { return storesOneOf(other, watched) && isPartner(other); };
-  auto storesInside = [&](const Meeting &own) { return storesToo(own) || (own.storesOwn && isPartner(own)); };
-  return storesOneOf(outsider, watched) && (any_of(outside, storesToo) || any_of(inside, [&](ArrayRef<Meeting> all) {
-                                              return any_of(all, storesInside);
-                                            }));
+/// An invariant without `old` is none, because a row of accesses ends in the same state as the step.
+static std::vector<Watcher> watchersOf(const SystemModel &part, StringRef property, const Model &model) {
+  std::vector<Watcher> watchers;
+  if (any_of(part.restrictions, std::mem_fn(&Restriction::isBound)))
+    watchers.push_back({"a bound", namesReadByBounds(part, model)});
+  if (const ObserverModel *observer = model.findObserver(property);
+      observer && (observer->isAboutSteps || !observer->isInvariant))
+    watchers.push_back({"'" + property.str() + "'", namesReadBy(property, model), !observer->isInvariant});
+  return watchers;
 }
 
-std::string whyWholeStepsMatter(const SystemModel &part, StringRef invariant, const Model &model) {
+std::string describeWholeStep(const SystemModel &part, StringRef property, const Model &model) {
   std::vector<const ComponentModel *> others = outsideUsersOf(part, model);
-  if (others.empty())
-    return "";
-  MeetingFinder finder(part, model);
   std::vector<Meeting> outside;
   for (const ComponentModel *other : others)
-    append_range(outside, finder.of(*other));
+    append_range(outside, meetingsOf(*other, model));
   std::vector<std::vector<Meeting>> inside;
   for (const SystemLeaf &leaf : part.leaves)
     if (!outside.empty() && leaf.component && !leaf.component->isShared && !isBufferLeaf(leaf))
-      inside.push_back(finder.of(*leaf.component));
-  const LabelTable &labels = *model.labels;
+      inside.push_back(meetingsOf(*leaf.component, model));
+  auto stepOf = [&](const Meeting &meeting) { return "the step '" + model.labels->text(meeting.label).str() + "'"; };
   for (const Meeting &partner : outside)
-    if (runsWithinStep(partner, inside, labels))
-      return partner.component->name + " uses shared variables in the middle of the step '" +
-             labels.text(partner.label).str() + "', where an environment cannot";
-
-  std::vector<std::pair<std::string, StringSet<>>> watchers{{"a bound", namesReadByBounds(part, model)}};
-  if (const ObserverModel *observer = model.findObserver(invariant); observer && observer->isAboutSteps)
-    watchers.emplace_back("'" + invariant.str() + "'", namesReadBy(invariant, model));
-  for (const auto &[watcher, names] : watchers) {
-    std::string ending = " in one step, and " + watcher + " can tell that from the single writes of an environment";
+    if (runsWithinStep(partner, inside))
+      return "in " + stepOf(partner) + ", " + partner.component->name +
+             " may use shared variables in the middle of a step of " + part.name;
+  for (const Watcher &watcher : watchersOf(part, property, model)) {
+    std::string ending = ", and " + watcher.title + " may tell that from the single writes of an environment";
     for (const ComponentModel *other : others)
-      if (hasStepWithSeveralStores(*other, names))
-        return other->name + " changes several values" + ending;
+      if (hasStepWithSeveralStores(*other, watcher.names))
+        return other->name + " may change several values in one step" + ending;
     for (const Meeting &meeting : outside)
-      if (storesBesidePartner(meeting, inside, outside, names, labels))
-        return meeting.component->name + " and its partner in '" + labels.text(meeting.label).str() +
-               "' may change several values" + ending;
+      if ((meeting.hasPartners || watcher.seesLabels) && storesShared(meeting))
+        return meeting.component->name + " changes a shared variable within " + stepOf(meeting) + ending;
   }
   return "";
 }

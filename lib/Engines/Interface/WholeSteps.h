@@ -1,8 +1,8 @@
 //===- WholeSteps.h - Steps that are more than a row of accesses ----------===//
 //
 // The environment of a definition makes one access at a time, between the steps of the definition. That stands for any
-// step of another component unless somebody can tell the difference. An invariant with `old` and a bound can, because
-// they look at whole steps. So can the definition, if a partner runs in the middle of one of its steps.
+// step of another component unless somebody can tell the difference. A bound and most properties with conditions can,
+// because they look at whole steps. So can the definition, if a partner runs in the middle of one of its steps.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,9 +20,9 @@ constexpr llvm::StringLiteral SkipLetter = "others.skip";
 /// Whether such a step may violate the invariant that watches a system. Only then does an environment need the letter.
 bool noticesSkips(const ProgramSystem &system);
 
-/// Says which step of a component outside of the part no row of accesses can stand for. It is empty if there is none.
-/// The invariant may be empty. It lowers the components that share a variable with the part, and searches no states.
-std::string whyWholeStepsMatter(const SystemModel &part, llvm::StringRef invariant, const Model &model);
+/// Describes a step of a component outside of the part, for which perhaps no row of accesses can stand. It is empty if
+/// there is none. It reads only the code, so it also finds harmless steps. The property may be empty.
+std::string describeWholeStep(const SystemModel &part, llvm::StringRef property, const Model &model);
 
 } // namespace tenon
 

@@ -1,0 +1,24 @@
+//===- QuietLowering.h - Attempts that the user has not asked for ---------===//
+
+#ifndef TENON_LIB_ENGINES_INTERFACE_QUIETLOWERING_H
+#define TENON_LIB_ENGINES_INTERFACE_QUIETLOWERING_H
+
+#include "tenon/Lower/Lower.h"
+
+namespace tenon {
+
+/// A lowering for an attempt that the user has not asked for. It reports nothing, and can have limits of its own.
+struct QuietLowering {
+  explicit QuietLowering(Lowering &outer)
+      : unheard(outer.theDiagnostics().sourceManager()), lowering(outer.theModel(), unheard, limits, outer.language()) {
+    limits.inherit(outer.theBudget());
+  }
+
+  Budget limits;
+  DiagnosticEngine unheard;
+  Lowering lowering;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_ENGINES_INTERFACE_QUIETLOWERING_H
