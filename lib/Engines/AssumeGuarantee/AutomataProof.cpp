@@ -52,8 +52,6 @@ Expected<Finding> proveByAutomata(const Question &question, const VerifyOptions 
   constexpr size_t FewStates = size_t(1) << 17;
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   bool isGuessed = data && needsGuessedRanges(*data, lowering);
-  if (std::string why = isGuessed ? "" : whyNoSides(question.system, lowering); !why.empty())
-    return createStringError(why);
   // Behind a race, a number often grows without end, and then no range can be guessed.
   bool looksFirst = isGuessed || (data && spawnsThreads(*data));
   std::optional<RuleEvidence> near =
@@ -62,12 +60,17 @@ Expected<Finding> proveByAutomata(const Question &question, const VerifyOptions 
     return Finding{std::move(*near)};
   if (looksFirst && lowering.theDiagnostics().hasErrors())
     return Finding();
+  if (std::string why = isGuessed ? "" : whyNoSides(question.system, lowering); !why.empty())
+    return createStringError(why);
 
   Lowered<WatchedSystem> system;
   if (Error obstacle = watchedSystemOf(question, lowering, options).moveInto(system))
     return obstacle;
   if (!system)
     return Finding{system.failure()};
+  // If the steps are very many, the reason may only have shown now, and the network is then the system in one piece.
+  if (std::string why = isGuessed ? "" : lowering.whyIndivisible(question.system); !why.empty())
+    return createStringError(why);
   Expected<RuleEvidence> result = verifyAnyDivision(*system, question, options, lowering, budget);
   if (!result)
     return make_error<UnfitSystem>(toString(result.takeError()));

@@ -193,10 +193,17 @@ Expected<Lowered<WatchedSystem>> watchedSystemOf(const Question &question, Lower
 }
 
 std::string whyNoSides(StringRef system, Lowering &lowering) {
+  // Cutting the steps counts as transitions, and the reason only shows while they are cut.
+  constexpr uint64_t TransitionsForCutting = 100'000;
   auto isMemory = [](const SystemLeaf &leaf) { return leaf.component && leaf.component->isShared; };
-  if (const SystemModel *data = lowering.theModel().findSystem(system); data && any_of(data->leaves, isMemory))
-    lowering.hasSmallParts(*data, /*maxTransitions=*/1);
-  return lowering.whyIndivisible(system);
+  const SystemModel *data = lowering.theModel().findSystem(system);
+  if (std::string known = lowering.whyIndivisible(system); !known.empty() || !data || none_of(data->leaves, isMemory))
+    return known;
+  // The limit of states ends the probe as soon as it begins to build a part.
+  Lowering probe = lowering.sibling(lowering.theBudget());
+  probe.setMaxStates(1);
+  probe.hasSmallParts(*data, TransitionsForCutting);
+  return probe.whyIndivisible(system);
 }
 
 } // namespace tenon
