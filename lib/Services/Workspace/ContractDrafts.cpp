@@ -44,7 +44,12 @@ static std::optional<ContractDraft> readBack(StringRef contracts, Workspace &wor
             (question.property.empty() ? "errorfree " + question.system
                                        : question.system + " satisfies " + question.property) +
             " using contracts;`\n";
-  text = contracts.empty() ? "// The contracts of the model are enough.\n" : text + "\n" + contracts.str();
+  if (!contracts.empty())
+    text += "\n" + contracts.str();
+  else if (any_of(workspace.model().goals, [](const Goal &goal) { return goal.contract != nullptr; }))
+    text = "// The contracts of the model are enough.\n";
+  else
+    text = "// The proof needs no contracts.\n";
   Workspace both(workspace.options(), workspace.lowering().theBudget());
   if (!readBeside(both, workspace, text))
     return std::nullopt;
@@ -63,16 +68,62 @@ static std::optional<ContractDraft> readBack(StringRef contracts, Workspace &wor
   return draft;
 }
 
-/// By itself, the contract of a thread is checked in the file's first system that spawns it, and may be vacuous.
-static void noteFailingContracts(ContractDraft &draft, Workspace &workspace) {
+namespace {
+
+/// What the contracts of a draft come to as goals by themselves.
+struct OwnVerdicts {
+  std::string rest; ///< The draft without its contracts that are violated or vacuous.
+  std::vector<std::string> notes;
+  std::string violated; ///< A definition whose drafted contract is violated, if there is one.
+};
+
+} // namespace
+
+/// By itself, the contract of a thread is checked in the file's first system that spawns it. If the thread never starts
+/// there, it is checked with the declared values, for which it was not inferred.
+static OwnVerdicts checkByThemselves(StringRef contracts, Workspace &workspace) {
+  OwnVerdicts verdicts;
   Workspace both(workspace.options(), workspace.lowering().theBudget());
-  if (!readBeside(both, workspace, draft.source))
-    return;
-  for (const Goal &goal : both.model().goals)
-    for (const Answer &result : goal.contract ? both.ask(both.question(goal)) : std::vector<Answer>())
-      if (!result.asWanted())
-        draft.notes.push_back("the contract of " + result.system +
-                              " carries this proof, but as a goal by itself it is " + result.word().str());
+  if (!readBeside(both, workspace, contracts))
+    return {.rest = contracts.str(), .notes = {}, .violated = {}};
+  const SourceMgr &sources = both.frontend().sourceManager();
+  unsigned draftFile = both.frontend().files().back().bufferId;
+  StringRef text = sources.getMemoryBuffer(draftFile)->getBuffer();
+  const char *copied = text.begin();
+  for (const Goal &goal : both.model().goals) {
+    bool isDrafted = sources.FindBufferContainingLoc(goal.range.Start) == draftFile, fails = false;
+    for (const Answer &result : goal.contract ? both.ask(both.question(goal)) : std::vector<Answer>()) {
+      if (result.asWanted())
+        continue;
+      verdicts.notes.push_back("the contract of " + result.system +
+                               " carries this proof, but as a goal by itself it is " + result.word().str());
+      fails |= isDrafted && result.verdict != Verdict::Unknown;
+      if (isDrafted && result.verdict == Verdict::Violated)
+        verdicts.violated = result.system;
+    }
+    if (fails) {
+      verdicts.rest.append(copied, goal.range.Start.getPointer());
+      copied = goal.range.End.getPointer();
+    }
+  }
+  verdicts.rest.append(copied, text.end());
+  return verdicts;
+}
+
+/// The model that includes a draft also checks its contracts. So those that would fail are left out, and their threads
+/// stand for themselves. `proves` replaces the draft if it succeeds.
+static Error dropFailingContracts(std::string contracts, ContractDraft &draft, Workspace &workspace,
+                                  function_ref<bool(StringRef)> proves) {
+  OwnVerdicts verdicts = checkByThemselves(contracts, workspace);
+  while (verdicts.rest != contracts && proves(StringRef(verdicts.rest).trim())) {
+    contracts = verdicts.rest;
+    verdicts = checkByThemselves(contracts, workspace);
+  }
+  if (!verdicts.violated.empty())
+    return problem("the one that was found for " + verdicts.violated +
+                   " is violated as a goal by itself, and no proof was found without it");
+  draft.notes = std::move(verdicts.notes);
+  return Error::success();
 }
 
 Expected<ContractDraft> provedDraft(Workspace &workspace, ArrayRef<Question> questions, const Answer &answer) {
@@ -104,9 +155,11 @@ Expected<ContractDraft> provedDraft(Workspace &workspace, ArrayRef<Question> que
       use(both.lowering());
     return wrongLinesOfDraft(both);
   };
-  if (Error error = draftThreadContracts(questions, workspace.lowering(), read, proves).takeError())
+  std::string contracts;
+  if (Error error = draftThreadContracts(questions, workspace.lowering(), read, proves).moveInto(contracts))
     return error;
-  noteFailingContracts(draft, workspace);
+  if (Error error = dropFailingContracts(std::move(contracts), draft, workspace, proves))
+    return error;
   return draft;
 }
 
