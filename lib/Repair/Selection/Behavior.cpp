@@ -406,10 +406,12 @@ std::vector<std::string> BehaviorChange::describe(const LabelTable &labels) cons
                                 {&endangered, "after some runs this can never happen again, as it always could: "}})
     if (!actions->empty())
       sentences.push_back(words + describeActions(*actions, labels));
+  // A look at some states or values may have missed the same fault in the earlier version.
+  std::string novelty = isCertain ? "as it could not before" : "which was not seen before";
   if (deadlock)
-    sentences.push_back("the system can deadlock, as it could not before, after " + describeRun(*deadlock, labels));
+    sentences.push_back("the system can deadlock, " + novelty + ", after " + describeRun(*deadlock, labels));
   if (reachesError)
-    sentences.emplace_back("the system can reach ERROR, as it could not before");
+    sentences.push_back("the system can reach ERROR, " + novelty);
   return sentences;
 }
 

@@ -123,6 +123,10 @@ struct Witness {
       EXPECT_TRUE(!before.deadlocks && after.deadlocks);
     } else if (says("it held that S never comes to ERROR") || says("the system can reach ERROR, as it could not")) {
       EXPECT_TRUE(!before.reachesError && after.reachesError);
+    } else if (says("the system can deadlock, which was not seen before")) {
+      EXPECT_TRUE(after.deadlocks);
+    } else if (says("the system can reach ERROR, which was not seen before")) {
+      EXPECT_TRUE(after.reachesError);
     } else if (says("some statements are never reached any more")) {
       EXPECT_GT(after.deadStatements, 0U);
     } else if (says("this no longer waits for another thread: ")) {
