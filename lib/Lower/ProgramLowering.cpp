@@ -356,6 +356,11 @@ std::string tenon::printPart(Program part, const Model &model) {
       transition.action = {};
       transition.action.label = model.labels->intern(*call);
     }
+  // A printed step receives into a variable with the bounds of its input. With those of the channel, it would fail for
+  // values that the step itself can store.
+  for (ProgramTransition &transition : part.transitions)
+    if (ProgramAction &action = transition.action; action.isCompound && action.storable)
+      action.inputs.front() = *action.storable;
   for (const ChannelModel &channel : model.channels) {
     if (channel.isOperation() || channel.buffer)
       llvm::erase(part.channels, channel.label);

@@ -2,6 +2,7 @@
 
 #include "GivenComponent.h"
 
+#include "tenon/Engines/AssumeGuarantee/DataRule.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/IR/Code/Printer.h"
@@ -84,6 +85,80 @@ static Error checkNoNameIsHidden(const Frontend &frontend, size_t numModelFiles)
   return Error::success();
 }
 
+using Components = std::vector<const ComponentModel *>;
+
+/// Reads the model and the assumptions into `both`, and returns the latter. There are none after a diagnostic.
+static Expected<Components> readBesideModel(Workspace &both, const Session &session, const Workspace &workspace,
+                                            const Question &question, MemoryBufferRef given) {
+  Frontend &frontend = both.frontend();
+  bool hasModel = frontend.parseText(workspace.text(), session.options().arguments[0]);
+  size_t numModelFiles = frontend.files().size();
+  Components assumptions;
+  if (!hasModel || !frontend.parseText(given.getBuffer(), given.getBufferIdentifier()) || !both.analyze())
+    return assumptions;
+  for (const ComponentModel &component : both.model().components)
+    if (frontend.sourceManager().FindBufferContainingLoc(component.range.Start) == frontend.files().back().bufferId)
+      assumptions.push_back(&component);
+  if (assumptions.empty())
+    return problem("there is no component in the file of the assumption that the model does not have");
+  if (Error error = checkNoNameIsHidden(frontend, numModelFiles))
+    return error;
+  // Without using a name of the model, a component can join DEFAULT or make buffers shared.
+  if (partsOf(question.system, both.model()) != partsOf(question.system, workspace.model()))
+    return problem("the definitions in '" + given.getBufferIdentifier() + "' would change '" + question.system +
+                   "' itself; name a composition of the model, such as `||System = (A || B).`, and let "
+                   "no step of the assumption use several unshared buffers");
+  return assumptions;
+}
+
+/// The first error of a text that is not written yet, with the line that has it.
+static std::string firstErrorIn(const Workspace &both) {
+  const SourceMgr &sources = both.frontend().sourceManager();
+  for (const Diagnostic &diagnostic : both.diagnostics().all()) {
+    if (diagnostic.severity != Severity::Error)
+      continue;
+    if (sources.FindBufferContainingLoc(diagnostic.range.Start) != both.frontend().files().back().bufferId)
+      return diagnostic.message;
+    SMDiagnostic place = sources.GetMessage(diagnostic.range.Start, SourceMgr::DK_Error, "");
+    return diagnostic.message + ", in its line `" + place.getLineContents().trim().str() + "`";
+  }
+  return "it does not compile";
+}
+
+/// It is empty if the source proves the question again.
+static std::string whyUnreadable(const Session &session, const Workspace &workspace, const Question &question,
+                                 StringRef source, VerifyOptions how) {
+  if (question.aim == Goal::Kind::Reaches)
+    return "--assumption takes no component for a target";
+  Workspace both(workspace.options(), session.budget());
+  Expected<Components> assumptions =
+      readBesideModel(both, session, workspace, question, {source, session.options().emitAssumption});
+  if (!assumptions)
+    return toString(assumptions.takeError());
+  how.jobs = workspace.options().check.jobs;
+  how.certify = false;
+  SMRange unmatched;
+  std::optional<RuleEvidence> proof =
+      assumptions->empty() ? std::nullopt : verifyWithData(question, both.lowering(), how, *assumptions, &unmatched);
+  if (!proof)
+    return firstErrorIn(both);
+  if (proof->verdict == Verdict::Holds)
+    return "";
+  const SourceMgr &sources = both.frontend().sourceManager();
+  if (unsigned file = sources.FindBufferContainingLoc(unmatched.Start))
+    return ("its source cannot express the step in line " + Twine(sources.FindLineNumber(unmatched.Start)) + " of '" +
+            sources.getMemoryBuffer(file)->getBufferIdentifier() + "'")
+        .str();
+  return proof->reason.empty() ? "it does not prove the goal" : proof->reason;
+}
+
+void remarkUnlessReadBack(const Session &session, const Workspace &workspace, const Question &question,
+                          StringRef source, const VerifyOptions &how) {
+  std::string why = whyUnreadable(session, workspace, question, source, how);
+  if (!why.empty() && session.budget().exceeded() == Budget::Limit::None)
+    session.remark(Warning::IgnoredConstruct, "the emitted assumption cannot be read back: " + why);
+}
+
 ExitCode verifyByGivenComponent(Session &session, Workspace &workspace, const Question &question, Answer &answer) {
   const Options &options = session.options();
   if (!options.emitContracts.empty())
@@ -95,27 +170,12 @@ ExitCode verifyByGivenComponent(Session &session, Workspace &workspace, const Qu
   if (!given)
     return session.fail(problem("cannot read '" + options.assumptionFile + "': " + given.getError().message()));
   Workspace both(workspace.options(), session.budget());
-  Frontend &frontend = both.frontend();
-  std::optional<Answer> result;
-  bool hasModel = frontend.parseText(workspace.text(), options.arguments[0]);
-  size_t numModelFiles = frontend.files().size();
-  if (hasModel && frontend.parseText((*given)->getBuffer(), options.assumptionFile) && both.analyze()) {
-    std::vector<const ComponentModel *> assumptions;
-    for (const ComponentModel &component : both.model().components)
-      if (frontend.sourceManager().FindBufferContainingLoc(component.range.Start) == frontend.files().back().bufferId)
-        assumptions.push_back(&component);
-    if (assumptions.empty())
-      return session.fail(problem("there is no component in the file of the assumption that the model does not have"));
-    if (Error error = checkNoNameIsHidden(frontend, numModelFiles))
-      return session.fail(std::move(error));
-    // Without using a name of the model, a component can join DEFAULT or make buffers shared.
-    if (partsOf(question.system, both.model()) != partsOf(question.system, workspace.model()))
-      return session.fail(problem("the definitions in '" + options.assumptionFile + "' would change '" +
-                                  question.system +
-                                  "' itself; name a composition of the model, such as `||System = (A || B).`, and let "
-                                  "no step of the assumption use several unshared buffers"));
-    result = both.askAssuming(question, assumptions, options.engines.rules);
-  }
+  Expected<Components> assumptions =
+      readBesideModel(both, session, workspace, question, {(*given)->getBuffer(), options.assumptionFile});
+  if (!assumptions)
+    return session.fail(assumptions.takeError());
+  std::optional<Answer> result =
+      assumptions->empty() ? std::nullopt : both.askAssuming(question, *assumptions, options.engines.rules);
   if (!result) {
     session.printDiagnostics(both);
     return ExitCode::BadInput;

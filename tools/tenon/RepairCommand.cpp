@@ -1,7 +1,9 @@
 //===- RepairCommand.cpp - tenon repair -----------------------------------===//
 
+#include "GivenComponent.h"
 #include "IgnoredOptions.h"
 #include "Session.h"
+#include "VerifyQuestions.h"
 
 #include "tenon/Repair/Edits/FileDiff.h"
 #include "tenon/Repair/Selection/HoleRepair.h"
@@ -42,7 +44,29 @@ static std::string shellQuoted(StringRef word) {
   return isPlain ? word.str() : "'" + word.str() + "'";
 }
 
-static Error writeAssumptions(const Session &session, ArrayRef<Answer> results) {
+/// Does for the assumptions that are components what the commands in their file will do.
+static void readAssumptionsBack(const Session &session, const Workspace &original, const RepairedFiles &files,
+                                ArrayRef<Answer> results, StringRef source) {
+  // Changed includes are not on the disk, so the repaired model cannot be read yet.
+  Workspace repaired(original.options(), session.budget());
+  if (!files.includes.empty() || !repaired.frontend().parseText(files.source, session.options().arguments[0]) ||
+      !repaired.analyze())
+    return;
+  for (const Answer &result : results)
+    for (const AssumptionReport &assumption : result.assumptions) {
+      const SystemModel *system = repaired.model().findSystem(result.system);
+      auto isSubject = [&](const SystemLeaf &leaf) { return leaf.component && leaf.name == assumption.about; };
+      if (!system || none_of(system->leaves, isSubject))
+        continue;
+      VerifyOptions how;
+      how.assume = assumption.about;
+      Question question = namedQuestion(repaired, result.system, result.property);
+      remarkUnlessReadBack(session, repaired, question, source, how);
+    }
+}
+
+static Error writeAssumptions(const Session &session, const Workspace &workspace, const RepairedFiles &files,
+                              ArrayRef<Answer> results) {
   const Options &options = session.options();
   StringRef file = options.emitAssumption;
   std::string model = shellQuoted(options.arguments[0]);
@@ -82,10 +106,11 @@ static Error writeAssumptions(const Session &session, ArrayRef<Answer> results) 
                                         << " --assume " << shellQuoted(assumption.about) << " --assumption "
                                         << (file == "-" ? "FILE" : shellQuoted(file)) << "\n";
     }
+  std::string source = join(
+      map_range(make_second_range(byName), [](const Kept &kept) { return kept.comments + kept.source.str(); }), "\n");
+  readAssumptionsBack(session, workspace, files, results, source);
   return writeOutput(file, [&](raw_ostream &os) {
-    ListSeparator separator("\n");
-    for (const Kept &kept : make_second_range(byName))
-      os << separator << kept.comments << kept.source;
+    os << source;
     return Error::success();
   });
 }
@@ -119,7 +144,8 @@ static Error writeAll(const Session &session, const FileReport &report, const Re
   });
 }
 
-static ExitCode writeRepairs(const Session &session, const FileReport &report, const RepairedFiles &files) {
+static ExitCode writeRepairs(const Session &session, const Workspace &workspace, const FileReport &report,
+                             const RepairedFiles &files) {
   const Options &options = session.options();
   ExitCode code = exitCodeOf(report.results);
   auto writeFiles = [&]() -> Error {
@@ -129,7 +155,8 @@ static ExitCode writeRepairs(const Session &session, const FileReport &report, c
     if (!files.diff.empty() || code == ExitCode::Success)
       if (Error error = writeSource(options, options.emitSource, files.source))
         return error;
-    return options.emitAssumption.empty() ? Error::success() : writeAssumptions(session, report.results);
+    return options.emitAssumption.empty() ? Error::success()
+                                          : writeAssumptions(session, workspace, files, report.results);
   };
   return writeWithFiles(
       session, code, [&] { return writeAll(session, report, files); }, writeFiles);
@@ -176,7 +203,7 @@ static ExitCode runTrial(Session &session, Workspace &workspace) {
   }
   if (!judged)
     return session.fail(judged.takeError());
-  return writeRepairs(session, {options.arguments[0], std::move(judged->results)},
+  return writeRepairs(session, workspace, {options.arguments[0], std::move(judged->results)},
                       {judged->text, diffOfFiles(FileChange{options.arguments[0], workspace.text(), judged->text})});
 }
 
@@ -202,9 +229,10 @@ static ExitCode runInTurn(Session &session, Workspace &workspace, ArrayRef<Repai
   const std::string &text = repaired->text;
   session.printDiagnostics(workspace);
   if (joined)
-    return writeRepairs(session, report,
+    return writeRepairs(session, workspace, report,
                         {joined->mainOf(text), joined->diff(joined->text(), text), joined->changedIncludes(text)});
-  return writeRepairs(session, report, {text, diffOfFiles(FileChange{options.arguments[0], workspace.text(), text})});
+  return writeRepairs(session, workspace, report,
+                      {text, diffOfFiles(FileChange{options.arguments[0], workspace.text(), text})});
 }
 
 static Error checkOptionsForHoles(const Options &options) {
@@ -229,7 +257,8 @@ static ExitCode runHoles(Session &session, Workspace &workspace) {
   session.printDiagnostics(workspace);
   if (!result || !session.checkOutputs())
     return ExitCode::BadInput;
-  return writeRepairs(session, {options.arguments[0], {*result}}, {result->repair()->source, result->repair()->diff});
+  return writeRepairs(session, workspace, {options.arguments[0], {*result}},
+                      {result->repair()->source, result->repair()->diff});
 }
 
 ExitCode runRepair(Session &session) {

@@ -87,6 +87,19 @@ static Answer errorFreeBy(const Answer &proof) {
   return answer;
 }
 
+/// A search for violations comes before the premises, and its answer counts the work of a rule that has not begun.
+static void dropEmptyEffort(Answer &answer) {
+  if (answer.iterations != 0u)
+    return;
+  answer.iterations = answer.membershipQueries = answer.equivalenceQueries = std::nullopt;
+  answer.satVariables = answer.satClauses = std::nullopt;
+}
+
+/// The other assumptions are processes.
+static bool isComponent(const AssumptionReport &assumption, const Options &options) {
+  return !assumption.lts && !options.uses(Rule::Simulation);
+}
+
 /// Whether the proof of an invariant has only met ERROR, for which the file has a goal of its own.
 bool Verification::endsInError(const Item &item) const {
   auto asksForError = [&](const Item &other) {
@@ -129,6 +142,9 @@ ExitCode Verification::answer(Item &item) {
   }
   if (question.method.engine || resolveSplit(question, workspace.lowering(), options.engines.rules))
     item.answers = workspace.ask(question);
+  // Nothing is learned where the assumptions are given. JSON keeps the members that it has always had.
+  if (isGiven && !options.json)
+    for_each(item.answers, dropEmptyEffort);
   if (!question.method.engine && question.sides.empty() && &item == &items.back() &&
       !workspace.diagnostics().hasErrors())
     remarkIfGiven(session, {"split"}, "the default method does not divide this goal; name a rule with --method");
@@ -170,6 +186,7 @@ Expected<std::string> Verification::draftContracts() {
 
 Expected<std::string> Verification::assumptionSource() const {
   std::string source;
+  const Question *byComponents = nullptr;
   for (const Item &item : make_filter_range(items, std::mem_fn(&Item::hasOwnProof))) {
     if (const Answer &proof = item.answers.front();
         options.uses(Rule::NWay) && proof.verdict == Verdict::Holds && proof.assumptions.empty())
@@ -178,13 +195,17 @@ Expected<std::string> Verification::assumptionSource() const {
     for (const AssumptionReport &assumption : item.answers.front().assumptions) {
       if (assumption.automaton.source.empty())
         return problem("the assumption about " + assumption.about + " has an action that FSP cannot spell");
-      if (hasSeveralProofs && !assumption.lts && !options.uses(Rule::Simulation))
+      if (isComponent(assumption, options))
+        byComponents = &item.question;
+      if (hasSeveralProofs && byComponents)
         return problem("the assumption about " + assumption.about +
                        " is a component, and a file can have those of only one goal; name it with --property");
       source += (source.empty() ? "// What " : "\n// What ") + item.question.system + " needs of " + assumption.about +
                 ".\n" + assumption.automaton.source;
     }
   }
+  if (byComponents)
+    remarkUnlessReadBack(session, workspace, *byComponents, source, options.engines.rules);
   return source;
 }
 

@@ -36,7 +36,7 @@ static Error checkPropertyName(const Model &model, const Options &options) {
                  "' is " + (isAssertion ? "an assertion" : "a progress test") + " (without --method it is checked)");
 }
 
-static Question namedQuestion(const Workspace &workspace, StringRef system, StringRef property) {
+Question namedQuestion(const Workspace &workspace, StringRef system, StringRef property) {
   std::optional<Goal::Kind> named = goalKindNamed(property);
   Goal::Kind aim = isTarget(property) ? Goal::Kind::Reaches : named.value_or(Goal::Kind::Satisfies);
   Question question = workspace.question(system, aim, named ? "" : property);

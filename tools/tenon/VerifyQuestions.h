@@ -21,6 +21,9 @@ bool wantsProofByParts(const Options &options);
 /// The question that the options name. What they leave open comes from the goals of the file.
 llvm::Expected<VerifyQuestions> questionsToVerify(const Workspace &workspace, const Options &options);
 
+/// What --system and --property ask.
+Question namedQuestion(const Workspace &workspace, llvm::StringRef system, llvm::StringRef property);
+
 } // namespace tenon::driver
 
 #endif // TENON_TOOLS_TENON_VERIFYQUESTIONS_H

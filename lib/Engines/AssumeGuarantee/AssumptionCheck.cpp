@@ -2,6 +2,7 @@
 
 #include "AssumptionCheck.h"
 
+#include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Core/Solver/Smt.h"
 
 #include "llvm/ADT/DenseMap.h"
@@ -116,8 +117,7 @@ static Term isStepWithin(const ProgramAction &narrow, const ProgramAction &wide,
   return terms.implies(terms.andOf(known), terms.andOf(claims));
 }
 
-/// Whether two components use shared variables in steps with the same label.
-static bool doPartnersUseMemory(const ProgramSystem &system) {
+bool doPartnersUseMemory(const ProgramSystem &system) {
   DenseMap<LabelId, const Program *> users;
   for (const Program &program : system.components)
     for (const ProgramTransition &t : program.transitions)
@@ -132,6 +132,7 @@ std::optional<TransitionRow> findRowNotImplied(const Program &part, const Progra
   DenseMap<Term, bool> answers;
   bool partnersUseMemory = doPartnersUseMemory(system);
   bool argumentsCount = hasStepValues(system);
+  auto usesMemory = [&](const ProgramAction &action) { return !sharedVariablesOf(action, part.variables).empty(); };
   return findRowOutside(part, assumption, [&](const ProgramAction &own, const ProgramAction *their) {
     if (!their)
       return own.label == LabelTable::Tau && own.stores.empty() && !own.defined;
@@ -142,7 +143,8 @@ std::optional<TransitionRow> findRowNotImplied(const Program &part, const Progra
     if (argumentsCount && !takeSameArguments(own, *their))
       return false;
     // Steps that mean the same by themselves can differ for a partner that comes between their halves.
-    if (own.halves != their->halves && (partnersUseMemory || own.halves.empty()))
+    if (own.halves != their->halves && (partnersUseMemory || own.halves.empty()) &&
+        (usesMemory(own) || usesMemory(*their)))
       return false;
     auto [answer, isNew] = answers.try_emplace(isStepWithin(own, *their, part.variables, system, argumentsCount));
     if (isNew)

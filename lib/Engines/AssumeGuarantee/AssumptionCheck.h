@@ -10,6 +10,13 @@ namespace tenon {
 
 using TransitionRow = std::vector<const ProgramTransition *>;
 
+inline bool isOfferedOperation(const ProgramAction &action) {
+  return action.kind == ActionKind::Read && action.isOperation();
+}
+
+/// Whether two components use shared variables in steps with the same label.
+bool doPartnersUseMemory(const ProgramSystem &system);
+
 /// A shortest row of steps that `program` accepts and `other` cannot follow to where it accepts. `follows` tells
 /// whether its second action can stand for the first; null is no step at all. Exponential in the choices of `other`.
 std::optional<TransitionRow>

@@ -38,13 +38,14 @@ static void renameEvents(Program &program, const DenseMap<LabelId, LabelId> &nam
     rename(transition.action.label);
 }
 
+/// Whether two leaves have one program. Threads that are spawned alike do not, since each has its own start.
 static bool isCopy(const SystemLeaf &leaf, const SystemLeaf &other) {
   return leaf.component ? other.component == leaf.component
                         : other.definition == leaf.definition && other.arguments == leaf.arguments;
 }
 
-static bool isOfferedOperation(const ProgramTransition &t) {
-  return t.action.kind == ActionKind::Read && t.action.isOperation();
+static bool isOfferingStep(const ProgramTransition &step) {
+  return isOfferedOperation(step.action);
 }
 
 static bool isSameAction(const ProgramAction &own, const ProgramAction *their) {
@@ -54,7 +55,7 @@ static bool isSameAction(const ProgramAction &own, const ProgramAction *their) {
 /// Whether a part offers the same operations at each of its locations, and stays there. A thread that has not been
 /// started, or has crashed, offers none.
 static bool hasConstantOffers(const Program &part) {
-  auto offersAt = [&](Location at) { return make_filter_range(part.from(at), isOfferedOperation); };
+  auto offersAt = [&](Location at) { return make_filter_range(part.from(at), isOfferingStep); };
   for (Location at = 0; at < part.locations.size(); ++at)
     if (!std::equal(offersAt(at).begin(), offersAt(at).end(), offersAt(part.initial).begin(),
                     offersAt(part.initial).end(), [](const ProgramTransition &own, const ProgramTransition &first) {
@@ -109,13 +110,13 @@ public:
 
 private:
   static Program withoutOffers(Program program) {
-    erase_if(program.transitions, isOfferedOperation);
+    erase_if(program.transitions, isOfferingStep);
     return program;
   }
 
   Program completed(Program traces) const {
     traces.variables = part.variables;
-    for (ProgramTransition offer : make_filter_range(part.from(part.initial), isOfferedOperation))
+    for (ProgramTransition offer : make_filter_range(part.from(part.initial), isOfferingStep))
       for (Location at = 0; at < traces.locations.size(); ++at) {
         offer.from = offer.to = at;
         traces.transitions.push_back(offer);
@@ -152,6 +153,8 @@ public:
       return std::nullopt;
     return std::move(result);
   }
+
+  SMRange unmatchedStep() const { return unmatched; }
 
 private:
   bool refuse(const Twine &message) {
@@ -243,15 +246,34 @@ private:
                           [&](VariableId id) { return part.variables[id].name; });
   }
 
-  /// The name tells which copies an assumption is about. A single `PAssumption` would be about all of them.
-  std::string assumptionNameOf(const SystemLeaf &leaf, bool isSingle) const {
+  /// The start of the name of an assumption tells which copies it is about.
+  std::string stemOf(const SystemLeaf &leaf) const {
+    if (leaf.component)
+      return asIdentifier(leaf.component->name);
     bool hasVariants = any_of(system.leaves, [&](const SystemLeaf &other) {
       return other.definition == leaf.definition && !isCopy(leaf, other);
     });
-    std::string name = leaf.component ? leaf.component->name
-                       : hasVariants  ? leaf.operandName(*model.labels, 0)
-                                      : leaf.definition;
-    return asIdentifier(name) + (isSingle && hasVariants && name == leaf.definition ? "_Assumption" : "Assumption");
+    return asIdentifier(hasVariants ? leaf.operandName(*model.labels, 0) : leaf.definition);
+  }
+
+  std::vector<size_t> leavesWithStem(StringRef stem) const {
+    return leavesWith([&](const SystemLeaf &leaf) { return stemOf(leaf) == stem; });
+  }
+
+  /// A single `PAssumption` would be about all copies of P, whatever their arguments.
+  std::string assumptionNameOf(const SystemLeaf &leaf, bool isSingle) const {
+    std::string stem = stemOf(leaf);
+    bool hasVariants = any_of(system.leaves, [&](const SystemLeaf &other) {
+      return other.definition == leaf.definition && stemOf(other) != stem;
+    });
+    return stem + (isSingle && hasVariants && stem == asIdentifier(leaf.definition) ? "_Assumption" : "Assumption");
+  }
+
+  /// The name for a leaf that needs another assumption than the first one with its stem. It ends with its position.
+  std::string numberedNameOf(size_t leaf) const {
+    std::vector<size_t> namesakes = leavesWithStem(stemOf(system.leaves[leaf]));
+    auto first = find_if(namesakes, [&](size_t i) { return isCopy(system.leaves[leaf], system.leaves[i]); });
+    return assumptionNameOf(system.leaves[leaf], /*isSingle=*/false) + std::to_string(first - namesakes.begin() + 1);
   }
 
   /// Whether a component cannot have this plain action, because it belongs to a channel, an operation or a mutex.
@@ -283,19 +305,38 @@ private:
     return spellings;
   }
 
-  void report(ArrayRef<size_t> leaves, std::string name) {
-    Program assumption = assumed.programs[leaves.front()];
+  std::string sourceOf(size_t leaf, std::string name) const {
+    Program assumption = assumed.programs[leaf];
+    assumption.name = std::move(name);
+    renameEvents(assumption, spellingsOf(leaf));
+    std::string comments = QuotedSteps(parts.programs[leaf], *model.labels).quoteIn(assumption, whole);
+    return comments + printPart(std::move(assumption), model);
+  }
+
+  void report(size_t leaf, const std::string &name) {
+    const Program &assumption = assumed.programs[leaf];
     AssumptionReport &added = result.assumptions.emplace_back();
-    added.about = system.leaves[leaves.front()].definition;
-    added.automaton.name = assumption.name = std::move(name);
+    added.about = system.leaves[leaf].definition;
+    added.automaton.name = name;
     added.automaton.states = assumption.locations.size();
     added.automaton.transitions = assumption.transitions.size();
     for (const ProgramTransition &step : assumption.transitions)
       if (std::string text = textOf(step, assumption); !is_contained(added.automaton.alphabet, text))
         added.automaton.alphabet.push_back(text);
-    renameEvents(assumption, spellingsOf(leaves.front()));
-    added.automaton.source = QuotedSteps(parts.programs[leaves.front()], *model.labels).quoteIn(assumption);
-    added.automaton.source += printPart(std::move(assumption), model);
+    added.automaton.source = sourceOf(leaf, name);
+  }
+
+  /// Leaves with one stem share an assumption wherever the same source stands for what was learned about them.
+  void reportLearned(ArrayRef<size_t> learned) {
+    StringMap<std::string> firstSources;
+    std::vector<std::pair<size_t, bool>> distinct; // These are leaves, and whether each is the first with its stem.
+    for (size_t leaf : learned) {
+      std::string stem = stemOf(system.leaves[leaf]), source = sourceOf(leaf, stem);
+      if (auto [first, isFirst] = firstSources.try_emplace(stem, source); isFirst || first->second != source)
+        distinct.emplace_back(leaf, isFirst);
+    }
+    for (auto [leaf, isFirst] : distinct)
+      report(leaf, isFirst ? assumptionNameOf(system.leaves[leaf], distinct.size() == 1) : numberedNameOf(leaf));
   }
 
   /// Premise 1: the system has the property with these parts. `maxSets` makes it a quick look.
@@ -350,9 +391,12 @@ private:
   bool learn() {
     // A conjecture that is too weak can be much harder to decide than the system.
     constexpr size_t SetsForConjecture = 50;
-    std::vector<size_t> covered, done;
-    if (!divide(covered))
+    std::vector<size_t> side, covered, learned, done;
+    if (!divide(side))
       return false;
+    // An assumption that is read back is about all leaves with its stem, so the proof has to be as well.
+    for (size_t leaf : side)
+      append_range(covered, leavesWithStem(stemOf(system.leaves[leaf])));
     result.membershipQueries = result.equivalenceQueries = 0;
     for (size_t first : covered) {
       if (is_contained(done, first))
@@ -368,10 +412,10 @@ private:
         return decide(place(one), SetsForConjecture).verdict == Verdict::Holds;
       };
       place(TraceTeacher(parts.programs[first], budget).learn(options.learning.learner, isEnough, result));
-      bool isSingle = all_of(covered, [&](size_t i) { return isCopy(leaf, system.leaves[i]); });
-      report(copies, assumptionNameOf(leaf, isSingle));
+      learned.push_back(first);
       append_range(done, copies);
     }
+    reportLearned(learned);
     result.iterations = result.equivalenceQueries;
     result.notes.push_back("assumption about: " + namesOf(done, " || "));
     // The learner should make premise 2 true, but a proof must not rest on that.
@@ -429,20 +473,35 @@ private:
     return true;
   }
 
+  /// The leaves that an assumption is about by its name alone. It is one of those that are `given`.
+  std::vector<size_t> leavesNamedBy(StringRef name, ArrayRef<const ComponentModel *> given) const {
+    bool isSingle = given.size() == 1;
+    if (isSingle && !name.ends_with("_Assumption"))
+      return {};
+    std::vector<size_t> leaves;
+    for (size_t leaf : all) {
+      std::string own = numberedNameOf(leaf);
+      if (none_of(given, [&](const ComponentModel *one) { return one->declaredName == own; }))
+        own = assumptionNameOf(system.leaves[leaf], isSingle);
+      if (own == name)
+        leaves.push_back(leaf);
+    }
+    // Earlier releases have also written the underscore for threads that are spawned alike.
+    return leaves.empty() && isSingle && name.consume_back("_Assumption") ? leavesWithStem(name) : leaves;
+  }
+
   bool check(ArrayRef<const ComponentModel *> given) {
     std::vector<size_t> covered;
     for (const ComponentModel *assumption : given) {
       StringRef name = assumption->declaredName;
-      std::vector<size_t> leaves;
-      if (given.size() > 1 || name.ends_with("_Assumption"))
-        leaves = leavesWith([&](const SystemLeaf &leaf) { return assumptionNameOf(leaf, given.size() == 1) == name; });
+      std::vector<size_t> leaves = leavesNamedBy(name, given);
       name.consume_back("Assumption");
       if ((leaves.empty() && !addSide(given.size() > 1 || options.assume.empty() ? name : options.assume, leaves)) ||
           !all_of(leaves, [&](size_t i) { return placeGiven(*assumption, i); }))
         return false;
       if (leaves.empty())
         return refuse("an assumption cannot be about a buffer");
-      report(leaves, assumption->declaredName);
+      report(leaves.front(), assumption->declaredName);
       append_range(covered, leaves);
     }
     bool mayFailUnseen = false;
@@ -451,6 +510,8 @@ private:
       if (std::optional<TransitionRow> row = findRowNotImplied(part, assumed.programs[i], whole, budget)) {
         std::string steps = join(map_range(*row, [&](const auto *step) { return textOf(*step, part); }), ", ");
         Budget::Limit limit = budget.exceeded();
+        if (!row->empty())
+          unmatched = row->back()->range;
         leaveOpen(limit != Budget::Limit::None ? budget.describe(limit)
                   : !hasSolver()               ? needsSolver()
                                  : system.leaves[i].definition + " does not keep to the assumption: it does " +
@@ -477,13 +538,18 @@ private:
   SystemParts parts, assumed; ///< As they are written, and with assumptions in the place of some.
   ProgramSystem whole;
   RuleEvidence result;
+  SMRange unmatched; ///< The step with which a part leaves its given assumption.
 };
 
 } // namespace
 
 std::optional<RuleEvidence> verifyWithData(const Question &question, Lowering &lowering, const VerifyOptions &options,
-                                           ArrayRef<const ComponentModel *> given) {
-  return DataRule(question, lowering, options).run(given);
+                                           ArrayRef<const ComponentModel *> given, SMRange *unmatched) {
+  DataRule rule(question, lowering, options);
+  std::optional<RuleEvidence> result = rule.run(given);
+  if (unmatched)
+    *unmatched = rule.unmatchedStep();
+  return result;
 }
 
 } // namespace tenon

@@ -2,6 +2,8 @@
 
 #include "tenon/Engines/AssumeGuarantee/QuotedSteps.h"
 
+#include "AssumptionCheck.h"
+
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Lower/RuleMeanings.h"
 
@@ -17,25 +19,73 @@ static bool hasSourceName(const ProgramVariable &variable) {
   return !type.isArray() || (type.index() == DataType::positions(type.size()) && !variable.written->isMutex);
 }
 
-QuotedSteps::QuotedSteps(const Program &part, LabelTable &labels) : labels(labels) {
-  for (const ProgramTransition &step : part.transitions) {
-    auto isWritable = [&](VariableId id) { return hasSourceName(part.variables[id]); };
-    auto isSame = [&](const ProgramTransition *other) { return other->action == step.action; };
-    if (step.action.label != LabelTable::Tau || all_of(sharedVariablesOf(step.action, part.variables), isWritable) ||
-        any_of(make_second_range(steps), isSame))
-      continue;
-    std::string stem = "does." + accessNameOf(step, part);
-    LabelId action = labels.intern(stem);
-    for (unsigned number = 2; steps.contains(action) || is_contained(part.events, action); ++number)
-      action = labels.intern(stem + std::to_string(number));
-    steps[action] = &step;
-  }
+static bool hasSourceNames(const ProgramAction &action, const Program &part) {
+  return all_of(sharedVariablesOf(action, part.variables),
+                [&](VariableId id) { return hasSourceName(part.variables[id]); });
 }
 
-std::string QuotedSteps::quoteIn(Program &assumption) const {
+static bool usesMutex(const ProgramAction &action, const Program &part) {
+  return any_of(sharedVariablesOf(action, part.variables),
+                [&](VariableId id) { return part.variables[id].written && part.variables[id].written->isMutex; });
+}
+
+/// Whether a step that uses a mutex only takes or releases it, which is all that printPart() can say about one.
+static bool isMutexCall(const ProgramAction &action) {
+  if (action.label != LabelTable::Tau || action.stores.size() != 1)
+    return false;
+  const ProgramAction::Store &store = action.stores.front();
+  return isConstant(store.value) && all_of(action.variablesRead(), [&](VariableId id) { return id == store.variable; });
+}
+
+QuotedSteps::QuotedSteps(const Program &part, LabelTable &labels) : part(part), labels(labels) {
+  // Files of earlier releases quote only these steps, so these get their numbers first.
+  for (const ProgramTransition &step : part.transitions)
+    if (step.action.label == LabelTable::Tau && !hasSourceNames(step.action, part))
+      addName(step);
+  for (const ProgramTransition &step : part.transitions)
+    if (isOfferedOperation(step.action) || !sharedVariablesOf(step.action, part.variables).empty())
+      addName(step);
+}
+
+void QuotedSteps::addName(const ProgramTransition &step) {
+  if (any_of(make_second_range(steps), [&](const ProgramTransition *other) { return other->action == step.action; }))
+    return;
+  std::string stem = "does.";
+  if (step.action.label == LabelTable::Tau)
+    stem += accessNameOf(step, part);
+  else if (const PathPart &first = labels.path(step.action.label).front(); !first.isNumber())
+    stem += first.text();
+  else
+    stem += "action";
+  LabelId action = labels.intern(stem);
+  for (unsigned number = 2; steps.contains(action) || is_contained(part.events, action); ++number)
+    action = labels.intern(stem + std::to_string(number));
+  steps[action] = &step;
+}
+
+bool QuotedSteps::isPrintable(const ProgramAction &action, bool partnersUseMemory) const {
+  if (!hasSourceNames(action, part))
+    return false;
+  if (usesMutex(action, part))
+    return isMutexCall(action);
+  // The operations of a component are printed as they are offered at first, and a thread has none before its start.
+  if (isOfferedOperation(action))
+    return any_of(part.from(part.initial), [&](const ProgramTransition &first) { return first.action == action; });
+  // A printed step has all its stores behind the communication, and only a partner can see the difference.
+  return action.label == LabelTable::Tau || !partnersUseMemory;
+}
+
+std::string QuotedSteps::quoteIn(Program &assumption, const ProgramSystem &system) const {
+  bool partnersUseMemory = doPartnersUseMemory(system);
   std::string comments;
   for (auto [action, step] : steps) {
-    comments += "//   " + labels.text(action).str() + ": " + step->shownText() + "\n";
+    if (isPrintable(step->action, partnersUseMemory))
+      continue;
+    std::string meaning = step->shownText();
+    if (step->action.label != LabelTable::Tau)
+      meaning = "the whole step with " +
+                describeAction(step->action, meaning, labels, [&](VariableId id) { return part.variables[id].name; });
+    comments += "//   " + labels.text(action).str() + ": " + meaning + "\n";
     for (ProgramTransition &transition : assumption.transitions)
       if (transition.action == step->action) {
         transition.action = {};

@@ -99,12 +99,19 @@ std::optional<AssumptionReport> reportAssumption(const RepairTarget &target, siz
     return report;
   }
   std::optional<Program> own = withOwnLabels(program, lowered, target.own[copy], *system.labels);
-  if (!own)
+  std::optional<Program> part = withOwnLabels(lowered, lowered, target.own[copy], *system.labels);
+  if (!own || !part)
     return report;
   own->name = program.name;
-  Program part = lowered;
-  part.variables = system.variables;
-  report.automaton.source = QuotedSteps(part, *system.labels).quoteIn(*own);
+  // The system has inferred ranges for some integers, but an assumption is compared with the declarations.
+  for (const ProgramVariable &declared : target.own[copy].variables)
+    for (ProgramVariable &variable : variables)
+      if (variable.component == position && variable.name == declared.name) {
+        variable.low = declared.low;
+        variable.high = declared.high;
+      }
+  part->variables = system.variables;
+  report.automaton.source = QuotedSteps(*part, *system.labels).quoteIn(*own, system);
   if (!lowered.isSpawned) {
     report.automaton.source += printProgram(*own, variables, position, *system.labels);
     return report;

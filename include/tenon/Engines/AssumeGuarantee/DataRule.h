@@ -16,10 +16,12 @@ namespace tenon {
 /// reads the split, whose first side is the checked one, `assume`, the learner, `jobs` and `certify`.
 ///
 /// With `given` assumptions, which are components of the model, it checks both premises instead. Each is about the
-/// definition that its name tells; a single one is about `options.assume`, if that is set. On failure it returns
-/// nullopt, and the diagnostics say why.
+/// definition that its name tells; a single one is about `options.assume`, if that is set. If a part does not keep to
+/// its assumption, `unmatched` gets the place of the step that has no match. On failure it returns nullopt, and the
+/// diagnostics say why.
 std::optional<RuleEvidence> verifyWithData(const Question &question, Lowering &lowering, const VerifyOptions &options,
-                                           llvm::ArrayRef<const ComponentModel *> given = {});
+                                           llvm::ArrayRef<const ComponentModel *> given = {},
+                                           llvm::SMRange *unmatched = nullptr);
 
 } // namespace tenon
 
