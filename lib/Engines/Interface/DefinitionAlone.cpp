@@ -33,8 +33,8 @@ bool DefinitionAlone::canBeAsked(ConstraintReading reading) const {
   for (const ComponentModel &component : model.components)
     append_range(shared, make_pointer_range(component.shared));
   return !watchesThreads() && whyConditionsAreOpen(*alone, question.observer, shared, model).empty() &&
-         (describeWholeStep(*alone, question.propertyName(model), model).empty() ||
-          isFaultlessInModel(lowering, question, reading));
+         (describeWholeStep(*alone, question.propertyName(model), model, /*restricts=*/false).empty() ||
+          whyNotFaultless(lowering, question, reading).empty());
 }
 
 static std::vector<LabelId> actionsAndChannelsOf(const ComponentModel &component, const Model &model) {

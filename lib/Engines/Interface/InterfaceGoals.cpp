@@ -189,8 +189,11 @@ void InterfaceTask::chooseAlphabet(std::vector<LabelId> visible, const Lts *give
       report.internal.push_back(system->alphabet().text(action).str());
 }
 
-/// Whether the label is a message that never passes on a channel or operation of the system.
+/// Whether the label is a message that never passes on a channel or operation of the system, or the name of one on
+/// which nothing passes.
 bool InterfaceTask::isAbsentValue(LabelId label) const {
+  if (channels.find(label))
+    return !system->alphabet().contains(label);
   std::optional<ChannelNames::Suffix> suffix = channels.suffixOf(label);
   return suffix && suffix->isWhole() && !system->alphabet().contains(label) &&
          channels.overValues(suffix->name, system->alphabet()).front() != suffix->name;
@@ -517,13 +520,14 @@ static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<Interfa
     return found;
   if (std::string obstacle = data ? whyNotCovered(*found->report, question, *data, model) : ""; !obstacle.empty())
     return declinedInterface(std::move(obstacle));
-  if (std::string step = data ? describeWholeStep(*data, question.propertyName(model), model) : ""; !step.empty()) {
-    if (!isFaultlessInModel(lowering, question, reading))
-      return declinedInterface(std::move(step));
-    found->notes.emplace_back(
-        "it may not cover all that another component does in one step, but a search has shown that "
-        "no system with " +
-        data->name + " fails");
+  bool restricts = found->report->outcome != InterfaceReport::Outcome::All;
+  if (std::string step = data ? describeWholeStep(*data, question.propertyName(model), model, restricts) : "";
+      !step.empty()) {
+    if (std::string doubt = whyNotFaultless(lowering, question, reading); !doubt.empty())
+      return declinedInterface(step + "; " + doubt);
+    found->notes.push_back(
+        "it may not cover all that another component does in one step, but a search has shown that " + data->name +
+        " fails in no system of the file");
   }
   Lowered<JoinedNames> joined = joinedNames(lowering, question);
   if (!joined && !joined.failure().isLimit())
@@ -608,10 +612,13 @@ static std::optional<InterfaceEvidence> judgeComposed(Lowering &lowering, const 
   if (!judged)
     return std::nullopt;
   InterfaceEvidence &found = judged->evidence;
-  if (found.verdict == Verdict::Holds && found.report && found.report->outcome == InterfaceReport::Outcome::All)
-    for (const std::string &system : systemsWithFailure(lowering, question, options.reading))
-      found.notes.push_back("this is about " + question.componentName(lowering.theModel()).str() +
-                            " by itself, and does not cover " + system + ", which fails");
+  if (!found.report || !found.report->safe)
+    return std::move(found);
+  bool restricts = found.report->outcome != InterfaceReport::Outcome::All;
+  for (const std::string &system : systemsWithFailure(lowering, question, options.reading))
+    found.notes.push_back("it fails in " + system + ", which " + (restricts ? "breaks the interface or " : "") +
+                          "does what no environment of " + question.componentName(lowering.theModel()).str() +
+                          " by itself can");
   return std::move(found);
 }
 

@@ -180,6 +180,12 @@ static bool joinsIn(const NameUses &own, const NameUses &others) {
   return communicatesWithin || clearsBuffer || makesClearing || competes(own, others);
 }
 
+/// Whether two names of the subject give it other steps if they become one.
+static bool meetAsNamesakes(const NameUses &one, const NameUses &other) {
+  bool areEnds = (one.isWritten && other.isRead) || (one.isRead && other.isWritten);
+  return (areEnds && one.firstEnd != other.firstEnd) || joinsIn(one, other) || joinsIn(other, one);
+}
+
 /// Whether several clearers of the subject may wait for each other in only one of the two systems. That depends on the
 /// name that the clearing has in the end, and on what else has it.
 static bool mayChangeClearing(const NameUses &own, const NameUses &others, const ComponentCopy &copy) {
@@ -209,7 +215,7 @@ static Lowered<std::vector<LabelId>> joinedAt(const UsesByName &own, const Syste
       if (NameUses rest = others->lookup(name); joinsIn(uses, rest) || mayChangeClearing(uses, rest, place.copy))
         joined.push_back(label);
       for (LabelId other : namesakes[name])
-        if (other != label && (joinsIn(uses, own.lookup(other)) || joinsIn(own.lookup(other), uses)))
+        if (other != label && meetAsNamesakes(uses, own.lookup(other)))
           joined.push_back(label);
       namesakes[name].insert(label);
     }

@@ -27,14 +27,29 @@ static MapVector<const SystemModel *, BitVector> systemsAround(StringRef definit
   return systems;
 }
 
-bool isFaultlessInModel(Lowering &lowering, const InterfaceQuestion &question, ConstraintReading reading) {
+static Lowered<SystemSurvey> surveyOf(const SystemModel &whole, Lowering &lowering, const InterfaceQuestion &question,
+                                      ConstraintReading reading) {
+  Lowered<ProgramSystem> system =
+      lowerBesideProperty(whole, question.componentName(lowering.theModel()), lowering, question, reading);
+  if (!system)
+    return system.failure();
+  return surveySystem(std::move(*system), whole.name, lowering.theBudget());
+}
+
+std::string whyNotFaultless(Lowering &lowering, const InterfaceQuestion &question, ConstraintReading reading) {
   StringRef definition = question.componentName(lowering.theModel());
   MapVector<const SystemModel *, BitVector> systems = systemsAround(definition, lowering.theModel());
   QuietLowering quiet(lowering);
-  return !systems.empty() && all_of(make_first_range(systems), [&](const SystemModel *whole) {
-    Lowered<SystemSurvey> survey = surveyBesideProperty(*whole, definition, quiet.lowering, question, reading);
-    return survey && !survey->gap && survey->failing.none();
-  });
+  for (const auto &[whole, isOwn] : systems) {
+    Lowered<SystemSurvey> survey = surveyOf(*whole, quiet.lowering, question, reading);
+    if (survey && failsInSystem(*survey, isOwn))
+      return "it fails in " + whole->name;
+    if (!survey && !survey.failure().isLimit())
+      return whole->name + " has an error";
+    if (!survey || survey->gap)
+      return whole->name + " could not be searched for that: " + (survey ? *survey->gap : survey.failure()).reason;
+  }
+  return systems.empty() ? "no system with " + definition.str() + " can be searched for that" : "";
 }
 
 std::vector<std::string> systemsWithFailure(Lowering &lowering, const InterfaceQuestion &question,
@@ -44,7 +59,7 @@ std::vector<std::string> systemsWithFailure(Lowering &lowering, const InterfaceQ
   quiet.limits.limitWork(WorkOfBriefSurvey);
   std::vector<std::string> names;
   for (const auto &[whole, isOwn] : systemsAround(definition, lowering.theModel()))
-    if (Lowered<SystemSurvey> survey = surveyBesideProperty(*whole, definition, quiet.lowering, question, reading);
+    if (Lowered<SystemSurvey> survey = surveyOf(*whole, quiet.lowering, question, reading);
         survey && failsInSystem(*survey, isOwn))
       names.push_back(whole->name);
   return names;

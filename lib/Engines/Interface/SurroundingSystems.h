@@ -12,9 +12,9 @@
 
 namespace tenon {
 
-/// Whether the model has systems with the component of the question, and no part of these and no property ever fails.
-/// It is false if one of them cannot be searched to its end.
-bool isFaultlessInModel(Lowering &lowering, const InterfaceQuestion &question, ConstraintReading reading);
+/// It is empty if the model has systems with the component of the question, and a full search of each finds that
+/// neither the component nor the property fails. Otherwise it says what is in the way, as in "it fails in Main".
+std::string whyNotFaultless(Lowering &lowering, const InterfaceQuestion &question, ConstraintReading reading);
 
 /// The names of the systems in which a brief search finds that the component or the property fails.
 std::vector<std::string> systemsWithFailure(Lowering &lowering, const InterfaceQuestion &question,

@@ -81,7 +81,7 @@ std::optional<JudgedInterface> ThreadInterfaceTask::byDefinitionQuietly(bool may
 Lowered<SystemSurvey> ThreadInterfaceTask::surveyBriefly() {
   QuietLowering quiet(lowering);
   quiet.limits.limitWork(WorkOfBriefSurvey);
-  return surveyBesideProperty(whole, definition, quiet.lowering, question, options.reading);
+  return surveyForThreads(threads, quiet.lowering, question, options.reading);
 }
 
 /// The leaves with this definition, spawned or composed, beside which the property fails, or that fail themselves or in
@@ -157,7 +157,7 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::unknown(const LoweringFailure 
 }
 
 ThreadInterfaceTask::Results ThreadInterfaceTask::fromSystem(bool mayFallBack) {
-  Lowered<SystemSurvey> survey = surveyBesideProperty(whole, definition, lowering, question, options.reading);
+  Lowered<SystemSurvey> survey = surveyForThreads(threads, lowering, question, options.reading);
   auto [all, isFinal, isConfined] = survey ? interfacesInSystem(threads, *survey, lowering, question, options, given)
                                            : InterfacesInSystem{survey.failure()};
   if (!mayFallBack || isFinal || (!all && !all.failure().hasTooManyStates()))

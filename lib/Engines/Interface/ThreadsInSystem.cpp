@@ -68,7 +68,7 @@ static std::optional<LabelId> findUnknownAction(const ProgramSystem &system) {
   return std::nullopt;
 }
 
-Lowered<SystemSurvey> surveyBesideProperty(const SystemModel &whole, StringRef definition, Lowering &lowering,
+Lowered<ProgramSystem> lowerBesideProperty(const SystemModel &whole, StringRef definition, Lowering &lowering,
                                            const InterfaceQuestion &question, ConstraintReading reading) {
   const Model &model = lowering.theModel();
   const Budget &budget = lowering.theBudget();
@@ -88,10 +88,21 @@ Lowered<SystemSurvey> surveyBesideProperty(const SystemModel &whole, StringRef d
       return watched.failure();
     if (!checkMonitorConstraints(*system, lowering.theDiagnostics(), budget))
       return std::nullopt;
-    if (std::optional<LabelId> action = findUnknownAction(*system))
-      return notInSystem(whole.name + " lacks the action '" + model.labels->text(*action) + "' of " + property);
   }
-  return surveySystem(std::move(*system), whole.name, budget);
+  return system;
+}
+
+Lowered<SystemSurvey> surveyForThreads(const SpawnedThreads &threads, Lowering &lowering,
+                                       const InterfaceQuestion &question, ConstraintReading reading) {
+  const Model &model = lowering.theModel();
+  const SystemModel &whole = *threads.system;
+  Lowered<ProgramSystem> system = lowerBesideProperty(whole, threads.first().definition, lowering, question, reading);
+  if (!system)
+    return system.failure();
+  if (std::optional<LabelId> action = system->monitor ? findUnknownAction(*system) : std::nullopt)
+    return notInSystem(whole.name + " lacks the action '" + model.labels->text(*action) + "' of " +
+                       question.propertyName(model));
+  return surveySystem(std::move(*system), whole.name, lowering.theBudget());
 }
 
 static bool haveSameStates(const OpenThread &one, const OpenThread &other) {

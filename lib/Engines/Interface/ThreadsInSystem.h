@@ -12,10 +12,14 @@ namespace tenon {
 /// An answer that needs no search of a system should not wait for a large one.
 constexpr Work WorkOfBriefSurvey = 100 * WorkPerMillisecond;
 
-/// Searches a system that has the definition, beside the property. It fails with Limit::States and a sentence if the
-/// question cannot be asked of that system.
-Lowered<SystemSurvey> surveyBesideProperty(const SystemModel &whole, llvm::StringRef definition, Lowering &lowering,
+/// Lowers a system that has the definition, with the property as its monitor. It fails with Limit::States and a
+/// sentence if the question cannot be asked of that system.
+Lowered<ProgramSystem> lowerBesideProperty(const SystemModel &whole, llvm::StringRef definition, Lowering &lowering,
                                            const InterfaceQuestion &question, ConstraintReading reading);
+
+/// Searches that system for the threads. It also fails if the system lacks an action of the property.
+Lowered<SystemSurvey> surveyForThreads(const SpawnedThreads &threads, Lowering &lowering,
+                                       const InterfaceQuestion &question, ConstraintReading reading);
 
 struct InterfacesInSystem {
   /// It fails with Limit::States if the threads cannot be taken from their system.

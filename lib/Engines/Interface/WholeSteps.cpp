@@ -133,9 +133,17 @@ static std::vector<Meeting> meetingsOf(const ComponentModel &component, const Mo
   return meetings;
 }
 
-/// The labels do not matter, because a system can rename them.
-static bool mayBeOneStep(const Meeting &one, const Meeting &other) {
-  return one.hasPartners && other.hasPartners && (one.kind != other.kind || one.kind == ActionKind::Event);
+/// Whether a system with the part may give two different labels one name.
+static bool mayJoinLabels(const SystemModel &part, const Model &model) {
+  auto renames = [](const SystemLeaf &leaf) {
+    using Kind = LabelOperation::Kind;
+    return any_of(leaf.operations, [](const LabelOperation *operation) {
+      return is_contained({Kind::Prefix, Kind::Share, Kind::Relabel}, operation->kind);
+    });
+  };
+  return any_of(part.leaves, renames) || any_of(neighborhoodsOf(part.name, model), [&](const Neighborhood &place) {
+           return any_of(place.whole->leaves, renames);
+         });
 }
 
 /// Whether a partner uses one of these variables, and one of the two writes it.
@@ -148,23 +156,10 @@ static bool isContestedBy(const UsedNames &used, const Meeting &partner) {
   });
 }
 
-/// Whether a partner may run between two pieces of the part's step, and affect both. `inside` has the meetings of each
-/// leaf of the part.
-static bool runsWithinStep(const Meeting &partner, ArrayRef<std::vector<Meeting>> inside) {
-  auto isContested = [&](const UsedNames &used) { return isContestedBy(used, partner); };
-  ptrdiff_t pieces = 0;
-  for (ArrayRef<Meeting> ofLeaf : inside) {
-    ptrdiff_t most = 0;
-    for (const Meeting &own : ofLeaf)
-      if (mayBeOneStep(own, partner))
-        most = std::max(most, count_if(own.halves, isContested));
-    pieces += most;
-  }
-  return pieces > 1;
-}
-
-static bool storesShared(const Meeting &meeting) {
-  return any_of(meeting.halves, [](const UsedNames &used) { return is_contained(make_second_range(used), true); });
+static bool storesOneOf(const Meeting &meeting, const StringSet<> &names) {
+  return any_of(meeting.halves, [&](const UsedNames &used) {
+    return any_of(used, [&](const auto &use) { return use.second && names.contains(use.first); });
+  });
 }
 
 /// An invariant without `old` is none, because a row of accesses ends in the same state as the step.
@@ -178,30 +173,105 @@ static std::vector<Watcher> watchersOf(const SystemModel &part, StringRef proper
   return watchers;
 }
 
-std::string describeWholeStep(const SystemModel &part, StringRef property, const Model &model) {
+namespace {
+
+class WholeStepFinder {
+public:
+  WholeStepFinder(const SystemModel &part, const Model &model);
+
+  std::string findWithinStep(bool restricts) const;
+  std::string findSeenBy(const Watcher &watcher) const;
+
+private:
+  bool mayBeOneStep(const Meeting &one, const Meeting &other) const;
+  ptrdiff_t piecesContestedBy(const Meeting &partner) const;
+  bool mayMeetOthers(const Meeting &meeting) const;
+  std::string stepOf(const Meeting &meeting) const {
+    return "the step '" + model.labels->text(meeting.label).str() + "'";
+  }
+
+  const SystemModel &part;
+  const Model &model;
   std::vector<const ComponentModel *> others = outsideUsersOf(part, model);
   std::vector<Meeting> outside;
+  std::vector<std::vector<Meeting>> inside; ///< By leaf.
+  bool ignoresLabels = !others.empty() && mayJoinLabels(part, model);
+};
+
+} // namespace
+
+WholeStepFinder::WholeStepFinder(const SystemModel &part, const Model &model) : part(part), model(model) {
   for (const ComponentModel *other : others)
     append_range(outside, meetingsOf(*other, model));
-  std::vector<std::vector<Meeting>> inside;
   for (const SystemLeaf &leaf : part.leaves)
     if (!outside.empty() && leaf.component && !leaf.component->isShared && !isBufferLeaf(leaf))
       inside.push_back(meetingsOf(*leaf.component, model));
-  auto stepOf = [&](const Meeting &meeting) { return "the step '" + model.labels->text(meeting.label).str() + "'"; };
+}
+
+bool WholeStepFinder::mayBeOneStep(const Meeting &one, const Meeting &other) const {
+  const LabelTable &labels = *model.labels;
+  return one.hasPartners && other.hasPartners && (one.kind != other.kind || one.kind == ActionKind::Event) &&
+         (ignoresLabels || labels.covers(one.label, other.label) || labels.covers(other.label, one.label));
+}
+
+/// How many halves of the part's components a partner can affect in one step.
+ptrdiff_t WholeStepFinder::piecesContestedBy(const Meeting &partner) const {
+  auto isContested = [&](const UsedNames &used) { return isContestedBy(used, partner); };
+  ptrdiff_t pieces = 0;
+  for (ArrayRef<Meeting> ofLeaf : inside) {
+    ptrdiff_t most = 0;
+    for (const Meeting &own : ofLeaf)
+      if (mayBeOneStep(own, partner))
+        most = std::max(most, count_if(own.halves, isContested));
+    pieces += most;
+  }
+  return pieces;
+}
+
+/// Accesses that affect one piece can stand in front of the part's step or behind it, though perhaps not on the side
+/// that their own code has them on.
+std::string WholeStepFinder::findWithinStep(bool restricts) const {
   for (const Meeting &partner : outside)
-    if (runsWithinStep(partner, inside))
+    if (piecesContestedBy(partner) > (restricts ? 0 : 1))
       return "in " + stepOf(partner) + ", " + partner.component->name +
              " may use shared variables in the middle of a step of " + part.name;
-  for (const Watcher &watcher : watchersOf(part, property, model)) {
-    std::string ending = ", and " + watcher.title + " may tell that from the single writes of an environment";
-    for (const ComponentModel *other : others)
-      if (hasStepWithSeveralStores(*other, watcher.names))
-        return other->name + " may change several values in one step" + ending;
-    for (const Meeting &meeting : outside)
-      if ((meeting.hasPartners || watcher.seesLabels) && storesShared(meeting))
-        return meeting.component->name + " changes a shared variable within " + stepOf(meeting) + ending;
-  }
   return "";
+}
+
+/// Whether the step may have another partner that has variables. Buffers have no meetings, so it errs towards yes.
+bool WholeStepFinder::mayMeetOthers(const Meeting &meeting) const {
+  auto hasCopies = [&](const Neighborhood &place) {
+    return count_if(place.whole->leaves,
+                    [&](const SystemLeaf &leaf) { return leaf.definition == meeting.component->declaredName; }) > 1;
+  };
+  auto isPartner = [&](const Meeting &other) { return mayBeOneStep(meeting, other); };
+  auto isOtherPartner = [&](const Meeting &other) {
+    return other.component->declaredName != meeting.component->declaredName && isPartner(other);
+  };
+  return meeting.hasPartners &&
+         (meeting.kind != ActionKind::Event || any_of(part.leaves, isBufferLeaf) || any_of(outside, isOtherPartner) ||
+          any_of(inside, [&](ArrayRef<Meeting> ofLeaf) { return any_of(ofLeaf, isPartner); }) ||
+          any_of(neighborhoodsOf(part.name, model), hasCopies));
+}
+
+std::string WholeStepFinder::findSeenBy(const Watcher &watcher) const {
+  std::string ending = ", and " + watcher.title + " may tell that from the single writes of an environment";
+  for (const ComponentModel *other : others)
+    if (hasStepWithSeveralStores(*other, watcher.names))
+      return other->name + " may change several values in one step" + ending;
+  for (const Meeting &meeting : outside)
+    if (storesOneOf(meeting, watcher.names) && (watcher.seesLabels || mayMeetOthers(meeting)))
+      return meeting.component->name + " changes a shared variable within " + stepOf(meeting) + ending;
+  return "";
+}
+
+std::string describeWholeStep(const SystemModel &part, StringRef property, const Model &model, bool restricts) {
+  WholeStepFinder finder(part, model);
+  std::string step = finder.findWithinStep(restricts);
+  for (const Watcher &watcher : watchersOf(part, property, model))
+    if (step.empty())
+      step = finder.findSeenBy(watcher);
+  return step;
 }
 
 } // namespace tenon

@@ -21,8 +21,9 @@ constexpr llvm::StringLiteral SkipLetter = "others.skip";
 bool noticesSkips(const ProgramSystem &system);
 
 /// Describes a step of a component outside of the part, for which perhaps no row of accesses can stand. It is empty if
-/// there is none. It reads only the code, so it also finds harmless steps. The property may be empty.
-std::string describeWholeStep(const SystemModel &part, llvm::StringRef property, const Model &model);
+/// there is none. It reads only the code, so it also finds harmless steps. The property may be empty. For an interface
+/// that `restricts` its environment, the row must also have the accesses in the order of the step's own code.
+std::string describeWholeStep(const SystemModel &part, llvm::StringRef property, const Model &model, bool restricts);
 
 } // namespace tenon
 
