@@ -3,6 +3,7 @@
 #include "AtomicSteps.h"
 
 #include "LoopBounds.h"
+#include "LoopChoices.h"
 #include "MessageRows.h"
 
 #include "tenon/Core/Program/ArrayTerms.h"
@@ -40,9 +41,9 @@ public:
   AtomicRunner(const Frame &frame, TermContext &terms, std::optional<Diagnostic> &problem)
       : channels(frame.channels), rangeTests(frame.rules.tests), elastic(frame.rules.elastic),
         makesAttempts(frame.rules.makesAttempts), inColumns(frame.rules.inColumns),
-        rangesEndLoops(frame.rangesEndLoops), keepsLoops(frame.keepsLoops), ownVariables(frame.firstShared),
-        stateVariables(frame.firstTemporary), variables(frame.variables), terms(terms), problem(problem),
-        expressions(terms, variables, frame.idOf), unranged(terms, variables, frame.idOf) {
+        writesOutLoops(frame.rules.writesOutLoops), rangesEndLoops(frame.rangesEndLoops), keepsLoops(frame.keepsLoops),
+        ownVariables(frame.firstShared), stateVariables(frame.firstTemporary), variables(frame.variables), terms(terms),
+        problem(problem), expressions(terms, variables, frame.idOf), unranged(terms, variables, frame.idOf) {
     unranged.trustsRanges = false;
     expressions.mayGoOn = unranged.mayGoOn = frame.rules.mayGoOn;
   }
@@ -806,7 +807,8 @@ private:
     return ways;
   }
 
-  Ways writeOutLoop(const ir::Stmt &loop, Ways ways) {
+  /// There is no result if `givesUp` says so. It is told after each round how many ways go on.
+  std::optional<Ways> writeOutLoop(const ir::Stmt &loop, Ways ways, function_ref<bool(size_t ways)> givesUp = {}) {
     Ways left;
     if (loop.kind == Kind::While)
       ways = branch(loop, std::move(ways), left);
@@ -824,6 +826,8 @@ private:
         refuse(loop.range, "within one step a loop needs a constant bound, of at most " + Twine(MaxRounds) + " rounds")
             .note("count them in a variable that is set within the step: `for (int i = 0; i < N; i++)`");
       ways = branch(loop, runBody(loop, std::move(ways), left), left);
+      if (givesUp && givesUp(ways.size()))
+        return std::nullopt;
     }
     return problem ? Ways() : joined(std::move(left), Kind::Break);
   }
@@ -858,7 +862,8 @@ private:
   std::map<VariableId, Term> indicesFor(const ir::Stmt &loop) {
     std::map<VariableId, Term> indices;
     contains(loop, [&](const ir::Stmt &s) {
-      for (const ir::ExprRef &part : s.target ? partsOf(s.target) : ArrayRef<ir::ExprRef>()) {
+      const ir::ExprRef &target = selectsBranch(s) ? decidingLoop->target : s.target;
+      for (const ir::ExprRef &part : target && !s.isLoop() ? partsOf(target) : ArrayRef<ir::ExprRef>()) {
         VariableId id = expressions.idOf(*rootOf(*part));
         const ProgramVariable &variable = variables[id];
         indices[id] =
@@ -1033,12 +1038,11 @@ private:
   }
 
   /// Whether each round continues the one way on which it begins.
-  static bool hasPlainRounds(const ir::Stmt &loop, const Way &way) {
+  bool hasPlainRounds(const ir::Stmt &loop, const Way &way) const {
     return !contains(loop, [&](const ir::Stmt &s) {
       // Behind a message, a wait may move in front of it (see assume()).
-      return s.meetsPartner() || s.asksFairness() ||
-             is_contained({Kind::Pick, Kind::Select, Kind::Confined, Kind::Reply}, s.kind) ||
-             (s.kind == Kind::Assume && way.step.action.communicates());
+      return s.meetsPartner() || s.asksFairness() || is_contained({Kind::Pick, Kind::Reply}, s.kind) ||
+             (selectsBranch(s) && !decidingLoop) || (s.kind == Kind::Assume && way.step.action.communicates());
     });
   }
 
@@ -1059,7 +1063,133 @@ private:
 
   Ways runLoop(const ir::Stmt &loop, Way way) {
     std::optional<Ways> ways = keepLoop(loop, way);
-    return ways ? std::move(*ways) : writeOutLoop(loop, only(std::move(way)));
+    if (!ways && loop.target && !decidingLoop)
+      ways = runChoosingLoop(loop, way);
+    if (!ways)
+      ways = writeOutLoop(loop, only(std::move(way)));
+    return std::move(*ways);
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Loops whose decisions are one choice (LoopChoices.h)
+  //===--------------------------------------------------------------------===//
+
+  /// The temporaries with the distance of the number from the start of its interval, and with the length of that.
+  std::pair<VariableId, VariableId> intervalOf(const ir::Stmt &loop) const {
+    ArrayRef<ir::ExprRef> parts = partsOf(loop.target);
+    return {expressions.idOf(*rootOf(*parts.front())), expressions.idOf(*rootOf(*parts.back()))};
+  }
+
+  /// The numbers among which a loop chooses.
+  struct LoopNumbers {
+    Term width;                       ///< How many there are in a state.
+    std::optional<DynamicAPInt> most; ///< The greatest in any state, unless it is huge.
+    DynamicAPInt capacity;            ///< The most rounds in any state, or 0 if that is not known.
+  };
+
+  LoopNumbers numbersOf(const ir::Stmt &loop, int64_t branches, Way &way) {
+    constexpr int64_t MostNumbers = INT32_MAX;
+    Term zero = terms.integer(0), rounds = valueOf(*loop.value(), way);
+    rounds = simplified(terms.ifThenElse(terms.less(rounds, zero), zero, rounds));
+    LoopNumbers numbers{terms.make(TermOp::Power, {terms.integer(branches), rounds}, Sort::integer()), {}, {}};
+    // Other engines need a copy for each number, and can make these only if the type limits them.
+    if (loop.type.isFinite() && !way.overflow) {
+      numbers.capacity = isConstant(rounds) ? rounds->constant().numerator : loop.type.valueCount() - 1;
+      DynamicAPInt count(1);
+      for (DynamicAPInt round(0); round < numbers.capacity && count <= MostNumbers; ++round)
+        count *= branches;
+      numbers.most = count <= MostNumbers ? std::optional(count - 1) : std::nullopt;
+    }
+    return numbers;
+  }
+
+  /// Lets the way choose the number for a loop.
+  void chooseDecisions(const ir::Stmt &loop, const LoopNumbers &numbers, Way &way) {
+    auto [width, most, capacity] = numbers;
+    Term zero = terms.integer(0);
+    auto [rest, length] = intervalOf(loop);
+    size_t number = way.step.action.choices.size() * variables.size() + rest;
+    Term index = terms.index(FirstOwnIndex + 1 + number, DynamicAPInt(0), most);
+    way.step.action.choices.push_back(
+        {index, zero, most ? terms.number(Sort::integer(), *most) : terms.subtract(width, terms.integer(1))});
+    way.choice = ++choices;
+    way.now.guard.push_back(terms.less(index, width));
+    way.values[rest] = index;
+    way.values[length] = width;
+  }
+
+  /// The branches exclude each other by the number of the loop around them, so they are joined like those of an `if`.
+  Ways decideBranch(const ir::Stmt &select, Way way) {
+    auto [rest, length] = intervalOf(*decidingLoop);
+    Term piece = way.values[length] = terms.make(
+        TermOp::Divide, {current(way, length), terms.integer(std::max<int64_t>(std::ssize(select.children), 1))},
+        Sort::integer());
+    Ways ways;
+    for (const ir::StmtRef &child : select.children) {
+      Way taking = way;
+      if (&child != &select.children.back()) {
+        Term isInPiece = terms.less(current(way, rest), piece);
+        taking.now.guard.push_back(isInPiece);
+        way.now.guard.push_back(terms.notOf(isInPiece));
+        way.values[rest] = terms.subtract(current(way, rest), piece);
+      }
+      llvm::move(run(*child, std::move(taking)), std::back_inserter(ways));
+    }
+    return joined(withoutBlocked(std::move(ways)));
+  }
+
+  /// A few ways are better written out, because each then has constants for its decisions. So are ways that grow slowly
+  /// and fit into the step, as when a counter limits the decisions, because most numbers would stand for no way.
+  std::optional<Ways> writeOutIfBetter(const ir::Stmt &loop, const LoopNumbers &numbers, const Way &way) {
+    constexpr size_t FewWays = 32;
+    bool wantsWays = writesOutLoops && numbers.most && *numbers.most < MaxStatements;
+    size_t doubled = 1;
+    DynamicAPInt roundsLeft = numbers.capacity;
+    return writeOutLoop(loop, only(way), [&, before = statements](size_t ways) mutable {
+      doubled = SaturatingMultiply<size_t>(doubled, 2);
+      DynamicAPInt expected = --roundsLeft * (statements - before) + statements;
+      before = statements;
+      return ways > FewWays && ((ways >= doubled && !wantsWays) || expected > MaxStatements);
+    });
+  }
+
+  /// Returns whether one form of a loop was refused, so that the other is tried.
+  bool takeBackRefusal(unsigned statementsBefore) {
+    if (!problem || hasReachedLimit)
+      return false;
+    problem.reset();
+    statements = statementsBefore;
+    return true;
+  }
+
+  /// There is no result if the loop has to be written out.
+  std::optional<Ways> runChoosingLoop(const ir::Stmt &loop, const Way &way) {
+    std::optional<int64_t> branches = branchesOfRound(loop);
+    if (branches.value_or(1) == 1 || picksConstants || cutsLoops || problem)
+      return std::nullopt;
+    Way choosing = way;
+    LoopNumbers numbers = numbersOf(loop, *branches, choosing);
+    // Constant rounds are all run in every state, so the limit of a step applies to their numbers. Bounds that depend
+    // on a message are not known when the choice is made.
+    if (isConstant(numbers.width) && (!numbers.most || *numbers.most >= MaxStatements))
+      return std::nullopt;
+    if (!numbers.most && any_of(variablesOf(numbers.width), [&](VariableId id) { return id >= stateVariables; }))
+      return std::nullopt;
+
+    unsigned statementsBefore = statements;
+    if (std::optional<Ways> written = writeOutIfBetter(loop, numbers, way);
+        !takeBackRefusal(statementsBefore) && written)
+      return written;
+    statements = statementsBefore;
+    chooseDecisions(loop, numbers, choosing);
+    SaveAndRestore deciding(decidingLoop, &loop);
+    Ways ways = runLoop(loop, std::move(choosing));
+    // An inner loop may be bounded only by the constants of a way that is written out.
+    if (takeBackRefusal(statementsBefore))
+      return std::nullopt;
+    for (Way &one : ways)
+      one.now.guard.push_back(terms.equal(current(one, intervalOf(loop).first), terms.integer(0)));
+    return ways;
   }
 
   //===--------------------------------------------------------------------===//
@@ -1090,6 +1220,8 @@ private:
   }
 
   Ways runSelect(const ir::Stmt &select, Way way) {
+    if (decidingLoop)
+      return decideBranch(select, std::move(way));
     Ways ways;
     if (Term isLost = hasNoBranch(select, way); isLost != never) {
       Way &alone = ways.emplace_back(way);
@@ -1115,14 +1247,16 @@ private:
 
   /// Counts a statement, and returns whether the step can go on.
   bool spend(const ir::Stmt &statement) {
-    constexpr unsigned MaxStatements = 100'000;
     if (++statements > MaxStatements && !problem)
       refuse(statement.range.isValid() ? statement.range : running,
              "with its loops and choices written out, this step has more than " + Twine(MaxStatements) + " statements");
-    constexpr size_t TermsBetweenPolls = 2000;
-    if (expressions.mayGoOn && terms.size() >= polledTerms + TermsBetweenPolls) {
+    // Ways that are run again make no new terms.
+    constexpr size_t TermsBetweenPolls = 2000, StatementsBetweenPolls = 256;
+    if (expressions.mayGoOn &&
+        (terms.size() >= polledTerms + TermsBetweenPolls || statements % StatementsBetweenPolls == 0)) {
       polledTerms = terms.size();
-      if (!expressions.mayGoOn(running))
+      hasReachedLimit = !expressions.mayGoOn(running);
+      if (hasReachedLimit)
         refuse(running, "the translation has reached a limit");
     }
     return !problem;
@@ -1264,6 +1398,7 @@ private:
       action.halves = std::move(halves);
   }
 
+  static constexpr unsigned MaxStatements = 100'000;
   /// The layout numbers the indices of binders from 0.
   static constexpr uint32_t FirstOwnIndex = 1 << 30, FirstCarriedIndex = 3U << 30;
   /// Loops that lie deeper within each other are written out, and then have at most so many rounds.
@@ -1272,7 +1407,7 @@ private:
   ArrayRef<ChannelModel> channels;
   RangeTests rangeTests;
   BitVector elastic;
-  bool makesAttempts, inColumns, rangesEndLoops, keepsLoops;
+  bool makesAttempts, inColumns, writesOutLoops, rangesEndLoops, keepsLoops;
   VariableId ownVariables;
   VariableId stateVariables; ///< How many of `variables` are no temporaries.
   ArrayRef<ProgramVariable> variables;
@@ -1292,6 +1427,8 @@ private:
   Stretched storing{};
   Ways attempts;
   bool makesHalves = false;
+  const ir::Stmt *decidingLoop = nullptr; ///< Its number decides each `select` that is being run.
+  bool hasReachedLimit = false;
   bool cutsLoops = false;      ///< Within a Retest.
   bool picksConstants = false; ///< Each value of a choice is a way of its own.
 };

@@ -234,6 +234,10 @@ struct LoopBuilder {
               range,
               {simple(Stmt::Kind::Test, range, nullptr, truth(true)), block(range, {round, body}), block(range)}};
     loop.type = positions;
+    if (body->effects.has(Effects::Waits))
+      loop.operands = {values.areDomain() && !isRangeOrType(*values.whole)
+                           ? sizeOf(values.whole)
+                           : binary(Op::Add, binary(Op::Subtract, last, next), number(1))};
     return block(range, {atomic(range, start), make(std::move(loop))});
   }
 

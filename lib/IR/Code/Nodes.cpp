@@ -117,7 +117,7 @@ NodeShape shapeOf(Stmt::Kind kind) {
                                      {"assert", 1},
                                      {"fail"},
                                      {"if", 0, 3},
-                                     {"while", 0, 3},
+                                     {"while", {0, 1}, 3},
                                      {"do-while", 0, 3},
                                      {"select", 0, Any},
                                      until(Stage::Unroll, "choose", 1, 1),

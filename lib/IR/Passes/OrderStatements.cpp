@@ -229,8 +229,14 @@ private:
   }
 
   StmtRef loop(const StmtRef &s) {
-    StmtRef result = withChildren(
-        s, {testOf(s->child(0)), orderStatement(s->children[1], around), orderStatement(s->children[2], around)});
+    Stmt ordered = *s;
+    ordered.children = {testOf(s->child(0)), orderStatement(s->children[1], around),
+                        orderStatement(s->children[2], around)};
+    if (!around.isWithinStep)
+      ordered.operands.clear();
+    else if (!ordered.operands.empty())
+      ordered.target = make({Op::Tuple, {}, {temporary("rest", {}, s->range), temporary("width", {}, s->range)}});
+    StmtRef result = make(std::move(ordered));
     return s->kind == Kind::While && result->child(0).isDecided(false) ? compound(Kind::Unreached, s->range, {result})
                                                                        : result;
   }
