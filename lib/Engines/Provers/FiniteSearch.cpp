@@ -108,11 +108,10 @@ void FiniteSearch::openPlain() {
   open(plain, systemToSearch(), planSteps(systemToSearch(), {}), searchOptions(/*isLarge=*/false));
 }
 
+/// This is no part of the search's share in planInTurns(), where the planning has a head start for it.
 void FiniteSearch::payForCompiling(Stage &stage) {
   Activity activity("compiling");
-  Work work = stage.steps.takeWorkOfCompiling();
-  searchWork += work;
-  budget.spend(work);
+  budget.spend(stage.steps.takeWorkOfCompiling());
 }
 
 /// A stage begins again if a list may have outgrown its room, or the proof of symmetry.

@@ -102,7 +102,7 @@ private:
   uint64_t opening; ///< The opening ends after so many states.
   ListRoom room;
   bool isShortening = false, hasSeenCut = false;
-  Work searchWork = 0; ///< Of all stages.
+  Work searchWork = 0; ///< Of all stages, without compiling.
   std::vector<Asymmetry> failedProofs;
   Budget budget;
   std::optional<Stage> plain, large;
