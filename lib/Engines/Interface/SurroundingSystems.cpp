@@ -36,9 +36,23 @@ static Lowered<SystemSurvey> surveyOf(const SystemModel &whole, Lowering &loweri
   return surveySystem(std::move(*system), whole.name, lowering.theBudget());
 }
 
+/// An action of the monitor that the system hides or renames in a copy of the definition, so that it is not watched.
+static std::optional<LabelId> findUnwatchedAction(const ProgramSystem &lowered, const SystemModel &whole,
+                                                  StringRef definition, const Model &model) {
+  if (!lowered.monitor)
+    return std::nullopt;
+  const Program &monitor = lowered.monitor->program;
+  for (const ComponentCopy &copy : occurrencesIn(whole, definition, model))
+    for (LabelId action : concat<const LabelId>(monitor.events, monitor.channels))
+      if (labelsInSystem(action, copy.outside, *model.labels) != std::vector{action})
+        return action;
+  return std::nullopt;
+}
+
 std::string whyNotFaultless(Lowering &lowering, const InterfaceQuestion &question, ConstraintReading reading) {
-  StringRef definition = question.componentName(lowering.theModel());
-  MapVector<const SystemModel *, BitVector> systems = systemsAround(definition, lowering.theModel());
+  const Model &model = lowering.theModel();
+  StringRef definition = question.componentName(model);
+  MapVector<const SystemModel *, BitVector> systems = systemsAround(definition, model);
   QuietLowering quiet(lowering);
   for (const auto &[whole, isOwn] : systems) {
     Lowered<SystemSurvey> survey = surveyOf(*whole, quiet.lowering, question, reading);
@@ -48,6 +62,8 @@ std::string whyNotFaultless(Lowering &lowering, const InterfaceQuestion &questio
       return whole->name + " has an error";
     if (!survey || survey->gap)
       return whole->name + " could not be searched for that: " + (survey ? *survey->gap : survey.failure()).reason;
+    if (std::optional<LabelId> action = findUnwatchedAction(survey->system, *whole, definition, model))
+      return whole->name + " hides or renames '" + model.labels->text(*action).str() + "'";
   }
   return systems.empty() ? "no system with " + definition.str() + " can be searched for that" : "";
 }
