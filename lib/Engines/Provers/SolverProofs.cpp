@@ -99,7 +99,11 @@ void SolverProofs::addRun(ProgramAnswer &answer, ArrayRef<uint32_t> trace) const
     answer.run = sameRunIn(system, graph->theSystem(), std::move(*run));
     answer.verdict = Verdict::Violated;
   } else if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None) {
-    leaveUnconfirmed(answer, Verdict::Violated, "values of a run were not found: " + budget.describe(limit));
+    // The graph may have left out a step, so a deadlock is only real once its run is confirmed.
+    if (options.goal == ReachabilityGoal::Deadlock)
+      answer.reason = budget.describe(limit);
+    else
+      leaveUnconfirmed(answer, Verdict::Violated, "values of a run were not found: " + budget.describe(limit));
   } else {
     answer.reason = "a run that violates exists, but Z3 does not find rational values for it";
   }
