@@ -41,9 +41,9 @@ public:
   AtomicRunner(const Frame &frame, TermContext &terms, std::optional<Diagnostic> &problem)
       : channels(frame.channels), rangeTests(frame.rules.tests), elastic(frame.rules.elastic),
         makesAttempts(frame.rules.makesAttempts), inColumns(frame.rules.inColumns),
-        writesOutLoops(frame.rules.writesOutLoops), rangesEndLoops(frame.rangesEndLoops), keepsLoops(frame.keepsLoops),
-        ownVariables(frame.firstShared), stateVariables(frame.firstTemporary), variables(frame.variables), terms(terms),
-        problem(problem), expressions(terms, variables, frame.idOf), unranged(terms, variables, frame.idOf) {
+        rangesEndLoops(frame.rangesEndLoops), keepsLoops(frame.keepsLoops), ownVariables(frame.firstShared),
+        stateVariables(frame.firstTemporary), variables(frame.variables), terms(terms), problem(problem),
+        expressions(terms, variables, frame.idOf), unranged(terms, variables, frame.idOf) {
     unranged.trustsRanges = false;
     expressions.mayGoOn = unranged.mayGoOn = frame.rules.mayGoOn;
   }
@@ -1138,18 +1138,13 @@ private:
     return joined(withoutBlocked(std::move(ways)));
   }
 
-  /// A few ways are better written out, because each then has constants for its decisions. So are ways that grow slowly
-  /// and fit into the step, as when a counter limits the decisions, because most numbers would stand for no way.
-  std::optional<Ways> writeOutIfBetter(const ir::Stmt &loop, const LoopNumbers &numbers, const Way &way) {
-    constexpr size_t FewWays = 32;
-    bool wantsWays = writesOutLoops && numbers.most && *numbers.most < MaxStatements;
-    size_t doubled = 1;
-    DynamicAPInt roundsLeft = numbers.capacity;
+  /// Each way that is written out has constants for its decisions, which saturation and the solver need. There is no
+  /// result as soon as the ways are sure to outgrow the step.
+  std::optional<Ways> writeOutIfItFits(const ir::Stmt &loop, const DynamicAPInt &capacity, const Way &way) {
+    LoopGrowth growth(capacity);
     return writeOutLoop(loop, only(way), [&, before = statements](size_t ways) mutable {
-      doubled = SaturatingMultiply<size_t>(doubled, 2);
-      DynamicAPInt expected = --roundsLeft * (statements - before) + statements;
-      before = statements;
-      return ways > FewWays && ((ways >= doubled && !wantsWays) || expected > MaxStatements);
+      growth.addRound(ways, statements - std::exchange(before, statements));
+      return statements + growth.statementsToCome() > MaxStatements;
     });
   }
 
@@ -1177,7 +1172,7 @@ private:
       return std::nullopt;
 
     unsigned statementsBefore = statements;
-    if (std::optional<Ways> written = writeOutIfBetter(loop, numbers, way);
+    if (std::optional<Ways> written = writeOutIfItFits(loop, numbers.capacity, way);
         !takeBackRefusal(statementsBefore) && written)
       return written;
     statements = statementsBefore;
@@ -1407,7 +1402,7 @@ private:
   ArrayRef<ChannelModel> channels;
   RangeTests rangeTests;
   BitVector elastic;
-  bool makesAttempts, inColumns, writesOutLoops, rangesEndLoops, keepsLoops;
+  bool makesAttempts, inColumns, rangesEndLoops, keepsLoops;
   VariableId ownVariables;
   VariableId stateVariables; ///< How many of `variables` are no temporaries.
   ArrayRef<ProgramVariable> variables;

@@ -4,6 +4,8 @@
 
 #include "tenon/IR/Code/Walk.h"
 
+#include <cmath>
+
 using namespace llvm;
 
 namespace tenon {
@@ -54,6 +56,29 @@ std::optional<int64_t> branchesOfRound(const ir::Stmt &loop) {
   };
   int64_t branches = branchesOfAll(loop.children);
   return branches < TooManyBranches && !contains(loop, needsOwnWay) ? std::optional(branches) : std::nullopt;
+}
+
+LoopGrowth::LoopGrowth(const DynamicAPInt &capacity)
+    : roundsLeft(static_cast<double>(static_cast<int64_t>(std::min(capacity, DynamicAPInt(INT32_MAX))))) {}
+
+void LoopGrowth::addRound(size_t ways, unsigned statements) {
+  double previous = factor;
+  factor = static_cast<double>(ways) / static_cast<double>(std::max<size_t>(lastWays, 1));
+  isEven = isEven && factor >= previous;
+  lastWays = ways;
+  lastStatements = statements;
+  ++rounds;
+  --roundsLeft;
+}
+
+double LoopGrowth::statementsToCome() const {
+  // A counter that limits the decisions, as in `if (faults < 3)`, slows the growth only after some rounds.
+  constexpr unsigned FewWays = 32, FewRounds = 3;
+  if (lastWays <= FewWays || rounds <= FewRounds || roundsLeft <= 0)
+    return 0;
+  if (!isEven || factor <= 1)
+    return lastStatements * roundsLeft;
+  return lastStatements * factor * (std::pow(factor, roundsLeft) - 1) / (factor - 1);
 }
 
 } // namespace tenon

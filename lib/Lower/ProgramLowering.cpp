@@ -132,12 +132,6 @@ struct KnownLabels : llvm::DenseMap<const ComponentModel *, ComponentLabels> {
   std::vector<std::shared_ptr<const void>> owners;
 };
 
-/// These are as in StepRules.
-struct PartsForm {
-  bool inColumns = false;
-  bool writesOutLoops = false;
-};
-
 } // namespace
 
 std::optional<ComponentLabels> tenon::labelsOfComponent(const SystemLeaf &leaf, Lowering &lowering) {
@@ -161,7 +155,7 @@ std::optional<ComponentLabels> tenon::labelsOfComponent(const SystemLeaf &leaf, 
 
 static Lowered<Program> programWithinBudget(const ComponentModel &component, Lowering &lowering, TermContext &terms,
                                             const ProgramOptions &options, const llvm::BitVector &elastic = {},
-                                            ComponentLabels *labels = nullptr, PartsForm form = {}) {
+                                            ComponentLabels *labels = nullptr, bool inColumns = false) {
   Activity activity("translating", &lowering.theDiagnostics().sourceManager());
   std::optional<Diagnostic> problem;
   const Budget &budget = lowering.theBudget();
@@ -175,7 +169,7 @@ static Lowered<Program> programWithinBudget(const ComponentModel &component, Low
     return stop.limit == Budget::Limit::None;
   };
   Program lowered = lowerBody(component, lowering.theModel(), terms, problem, mayGoOn,
-                              {options.ranges, elastic, options.makesAttempts, form.inColumns, form.writesOutLoops});
+                              {options.ranges, elastic, options.makesAttempts, inColumns});
 
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   if (stop.limit != Budget::Limit::None)
@@ -195,7 +189,7 @@ std::optional<Program> Lowering::program(const ComponentModel &component, TermCo
 
 void tenon::reportErrorsOf(const ComponentModel &component, Lowering &lowering) {
   TermContext terms;
-  programWithinBudget(component, lowering, terms, {}, {}, nullptr, {.inColumns = true});
+  programWithinBudget(component, lowering, terms, {}, {}, nullptr, /*inColumns=*/true);
 }
 
 Program tenon::programOf(const Lts &lts, const std::string &name) {
@@ -226,7 +220,7 @@ Program tenon::programOf(const Lts &lts, const std::string &name) {
 //===----------------------------------------------------------------------===//
 
 static Lowered<SystemParts> lowerEachPart(const SystemModel &system, Lowering &lowering, ProgramOptions options,
-                                          PartsForm form) {
+                                          bool inColumns) {
   if (std::string why = whyLooksUndefined(system, lowering.theModel()); !why.empty())
     return LoweringFailure{Budget::Limit::States, std::move(why)};
   if (options.ranges == RangeTests::AtOnce && system.hasBound())
@@ -238,7 +232,7 @@ static Lowered<SystemParts> lowerEachPart(const SystemModel &system, Lowering &l
     ComponentLabels labels;
     if (leaf.component)
       program = programWithinBudget(*leaf.component, lowering, *result.terms, options, elasticVariablesOf(leaf, system),
-                                    &labels, form);
+                                    &labels, inColumns);
     else if (LoweredLts lts = lowering.process(leaf, channels))
       program = programOf(*lts, leaf.name);
     else
@@ -282,10 +276,10 @@ static LatestParts &latestPartsOf(Lowering &lowering, bool inColumns) {
 static Lowered<SystemParts> partsInForm(const SystemModel &system, Lowering &lowering, const ProgramOptions &options,
                                         bool inColumns) {
   if (!areKept(system, lowering, options))
-    return lowerEachPart(system, lowering, options, {.inColumns = inColumns});
+    return lowerEachPart(system, lowering, options, inColumns);
   LatestParts &latest = latestPartsOf(lowering, inColumns);
   if (latest.system != &system) {
-    Lowered<SystemParts> parts = lowerEachPart(system, lowering, options, {.inColumns = inColumns});
+    Lowered<SystemParts> parts = lowerEachPart(system, lowering, options, inColumns);
     if (!parts)
       return parts;
     latest = {&system, std::move(*parts)};
@@ -426,8 +420,9 @@ Lowered<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemParts p
   return completed(connectParts(system, std::move(parts), lowering, options), system, lowering, options);
 }
 
-static Lowered<ProgramSystem> connectedSystem(const SystemModel &system, Lowering &lowering,
-                                              const ProgramOptions &options) {
+Lowered<ProgramSystem> tenon::lowerSystem(const SystemModel &system, Lowering &lowering,
+                                          const ProgramOptions &options) {
+  Activity activity("translating");
   bool inColumns = options.keepsChoices && triesColumns(system, lowering);
   LatestParts &latest = latestPartsOf(lowering, inColumns);
   bool isKept = areKept(system, lowering, options) && !options.isOpen;
@@ -437,27 +432,13 @@ static Lowered<ProgramSystem> connectedSystem(const SystemModel &system, Lowerin
       return parts.failure();
     Lowered<ProgramSystem> connected = connectParts(system, std::move(*parts), lowering, options);
     if (!connected || !isKept || latest.system != &system)
-      return connected;
+      return completed(std::move(connected), system, lowering, options);
     latest.connected = std::move(*connected);
   }
 
   ProgramSystem copy = *latest.connected;
   copy.terms = std::make_shared<TermContext>(copy.terms, copy.terms->size());
-  return copy;
-}
-
-Lowered<ProgramSystem> tenon::lowerSystem(const SystemModel &system, Lowering &lowering,
-                                          const ProgramOptions &options) {
-  Activity activity("translating");
-  Lowered<ProgramSystem> connected = connectedSystem(system, lowering, options);
-  if (!connected || options.keepsChoices || !hasChoices(*connected))
-    return completed(std::move(connected), system, lowering, options);
-
-  // Saved runs name moves by their numbers, and the copies of a loop's choice have another order than its ways.
-  Lowered<SystemParts> parts = lowerEachPart(system, lowering, options, {.writesOutLoops = true});
-  if (!parts)
-    return parts.failure();
-  return joinParts(system, std::move(*parts), lowering, options);
+  return completed(std::move(copy), system, lowering, options);
 }
 
 bool tenon::namesValues(const SystemModel &system, Lowering &lowering, const Lts *property) {
