@@ -1139,7 +1139,7 @@ private:
   }
 
   /// Each way that is written out has constants for its decisions, which saturation and the solver need. There is no
-  /// result as soon as the ways are sure to outgrow the step.
+  /// result as soon as the ways are expected to outgrow the step.
   std::optional<Ways> writeOutIfItFits(const ir::Stmt &loop, const DynamicAPInt &capacity, const Way &way) {
     LoopGrowth growth(capacity);
     return writeOutLoop(loop, only(way), [&, before = statements](size_t ways) mutable {
