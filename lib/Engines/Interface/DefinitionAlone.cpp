@@ -4,6 +4,7 @@
 
 #include "OutsideAccesses.h"
 #include "SurroundingSystems.h"
+#include "WatchedNames.h"
 #include "WholeSteps.h"
 
 #include "tenon/Check/Goals/OpenConditions.h"
@@ -32,99 +33,58 @@ bool DefinitionAlone::canBeAsked(ConstraintReading reading) const {
   std::vector<const VariableModel *> shared;
   for (const ComponentModel &component : model.components)
     append_range(shared, make_pointer_range(component.shared));
-  return !watchesThreads() && whyConditionsAreOpen(*alone, question.observer, shared, model).empty() &&
+  return hasNamesOfThreads() && hasRestrictionsOfThreads() &&
+         whyConditionsAreOpen(*alone, question.observer, shared, model).empty() &&
          (describeWholeStep(*alone, question.propertyName(model), model, /*restricts=*/false).empty() ||
           whyNotFaultless(lowering, question, reading).empty());
 }
 
-static std::vector<LabelId> actionsAndChannelsOf(const ComponentModel &component, const Model &model) {
-  std::vector<LabelId> labels = component.alphabet;
-  for (uint32_t channel : concat<const uint32_t>(component.reads, component.writes))
-    labels.push_back(model.channels[channel].label);
-  return labels;
+std::vector<Neighborhood> DefinitionAlone::copies() const {
+  std::vector<Neighborhood> places;
+  for (ComponentCopy &copy : occurrencesIn(whole, alone->name, model))
+    places.push_back({&whole, std::move(copy)});
+  return places;
 }
 
-static bool descendsFrom(const SystemLeaf &leaf, ArrayRef<uint32_t> threads, const SystemModel &system) {
-  return leaf.parent &&
-         (is_contained(threads, *leaf.parent) || descendsFrom(system.leaves[*leaf.parent], threads, system));
-}
-
-/// Whether one of these threads starts another that has a different name in the definition by itself.
-static bool renamesDescendants(const SpawnedThreads &threads, const SystemModel &alone) {
-  std::vector<std::string> inSystem, byItself;
-  for (const SystemLeaf &leaf : threads.system->leaves)
-    if (descendsFrom(leaf, threads.leaves, *threads.system))
-      inSystem.push_back(leaf.name);
-  for (const SystemLeaf &leaf : alone.leaves)
-    if (leaf.parent)
-      byItself.push_back(leaf.name);
-  return inSystem != byItself;
-}
-
-/// The names that do not mean the same in the system: those that it gives to the actions of the threads and their
-/// descendants, and those that it takes from their channels and from the descendants.
-static std::vector<LabelId> namesOfSystem(const SpawnedThreads &threads, const SystemModel &alone, const Model &model) {
-  DenseSet<std::pair<LabelId, LabelId>> namedAlone;
-  std::vector<LabelId> names;
-  bool renames = renamesDescendants(threads, alone);
-  for (const SystemLeaf &leaf : alone.leaves) {
-    if (leaf.parent && renames)
-      names.push_back(model.labels->intern(leaf.definition));
-    if (leaf.component)
-      for (LabelId label : actionsAndChannelsOf(*leaf.component, model))
-        for (LabelId name : labelsInSystem(label, leaf, *model.labels))
-          namedAlone.insert({label, name});
+/// Whether a part of the system that is no property has one of these as a plain action.
+static bool hasOneOf(ArrayRef<LabelId> actions, const SystemModel &system, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  for (const SystemLeaf &leaf : system.leaves) {
+    if (isWatcher(leaf, model))
+      continue;
+    for (LabelId label : leaf.component ? leaf.component->alphabet : labelsOf(leaf, lowering))
+      if (any_of(labelsInSystem(label, leaf, *model.labels), [&](LabelId name) { return is_contained(actions, name); }))
+        return true;
   }
-  for (auto [number, leaf] : enumerate(threads.system->leaves))
-    if (is_contained(threads.leaves, number) || descendsFrom(leaf, threads.leaves, *threads.system))
-      for (LabelId label : actionsAndChannelsOf(*leaf.component, model))
-        for (LabelId name : labelsInSystem(label, leaf, *model.labels)) {
-          if (namedAlone.contains({label, name}))
-            continue;
-          names.push_back(name);
-          if (!is_contained(leaf.component->alphabet, label))
-            names.push_back(label);
-          else if (!is_contained(threads.leaves, number))
-            names.push_back(model.labels->intern(leaf.definition));
-        }
-  return names;
+  return false;
 }
 
-/// By itself, a definition has its actions without the prefixes and relabellings of a system, so a property that uses
-/// those would miss them.
-bool DefinitionAlone::watchesThreads() const {
-  const ObserverModel *observer = model.findObserver(question.observer);
-  LtsRef process = question.property ? lowering.lts(*question.property) : nullptr;
-  std::vector<LabelId> watched = process ? process->alphabet().labels() : std::vector<LabelId>();
-  if (observer)
-    watched = bindObserver(*observer, *alone, model, lowering.theDiagnostics())->alphabet;
-  StringSet<> read = namesReadBy(question.observer, model);
-  auto isReadChild = [&](const SystemLeaf &leaf) { return leaf.parent && read.contains(leaf.definition); };
-  if (renamesDescendants(threads, *alone) && any_of(alone->leaves, isReadChild))
-    return true;
-  // A property that watches an action of the system does not mean the bare names of a thread's actions.
-  auto isWatched = [&](LabelId label) { return is_contained(watched, label); };
-  auto isWatchedPart = [&](const SystemLeaf &leaf) {
-    LtsRef part = !leaf.component && leaf.arguments.empty() && model.findProcess(leaf.definition)
-                      ? lowering.lts(*model.findDefinition(leaf.definition))
-                      : nullptr;
-    if (!leaf.component && !part)
-      return true; // Its actions are not known here.
-    return any_of(part ? part->alphabet().labels() : leaf.component->alphabet,
-                  [&](LabelId label) { return any_of(labelsInSystem(label, leaf, *model.labels), isWatched); });
+/// Each name of the property must mean the same in the system as in the definition by itself. The exception is that a
+/// property may speak of each thread as its code does, if it has no action of the system that would contradict this.
+bool DefinitionAlone::hasNamesOfThreads() const {
+  WatchedNames names(*alone, lowering, question);
+  const SystemLeaf &thread = alone->leaves.front();
+  auto isThread = [&](const SystemLeaf *leaf) { return leaf == &thread; };
+  auto isAsInCode = [&](LabelId action) {
+    return is_contained(thread.component->alphabet, action) && !hasOneOf(names.actions(), whole, lowering);
   };
-  auto losesName = [&](LabelId label) {
-    return isWatched(label) && any_of(threads.leaves, [&](uint32_t leaf) {
-             return !is_contained(labelsInSystem(label, whole.leaves[leaf], *model.labels), label);
-           });
-  };
-  if (any_of(threads.first().component->alphabet, losesName) && any_of(whole.leaves, isWatchedPart))
-    return true;
-  return any_of(namesOfSystem(threads, *alone, model), [&](LabelId name) {
-    return any_of(watched, [&](LabelId label) {
-      LabelPath one = model.labels->path(label), other = model.labels->path(name);
-      return startsWith(one, other) || startsWith(other, one);
+  return all_of(copies(), [&](const Neighborhood &place) {
+    return names.gainedIn(place).empty() && all_of(names.lostIn(place), isAsInCode) &&
+           all_of(names.renamedIn(place), isThread);
+  });
+}
+
+/// A `bound` or `initially` takes runs from the definition, so it must restrict the same variables in the system.
+bool DefinitionAlone::hasRestrictionsOfThreads() const {
+  auto keepsNamesOfDescendants = [&](const Neighborhood &place) {
+    return all_of(alone->leaves, [&](const SystemLeaf &general) {
+      const SystemLeaf *leaf = counterpartOf(general, *alone, place);
+      return !general.parent || (leaf && leaf->name == general.name);
     });
+  };
+  return all_of(alone->restrictions, [&](const Restriction &own) {
+    auto isSame = [&](const Restriction &other) { return other.written == own.written; };
+    return !own.written || (any_of(whole.restrictions, isSame) && all_of(copies(), keepsNamesOfDescendants));
   });
 }
 
@@ -157,19 +117,16 @@ bool DefinitionAlone::gainsFromSystem() const {
 }
 
 NamesAlone DefinitionAlone::namesOf(uint32_t thread) const {
-  std::vector<const SystemLeaf *> inSystem{&whole.leaves[thread]}, byItself{&alone->leaves.front()};
-  for (const SystemLeaf &leaf : whole.leaves)
-    if (descendsFrom(leaf, thread, whole))
-      inSystem.push_back(&leaf);
-  for (const SystemLeaf &leaf : alone->leaves)
-    if (leaf.parent)
-      byItself.push_back(&leaf);
+  Neighborhood place{&whole, ComponentCopy()};
+  for (BitVector family = familyOf(thread, whole); unsigned member : family.set_bits())
+    place.copy.leaves.insert(&whole.leaves[member]);
   LabelTable &labels = *model.labels;
   NamesAlone names;
-  for (auto [started, general] : zip(inSystem, byItself))
-    for (LabelId label : actionsAndChannelsOf(*started->component, model))
-      for (LabelId name : labelsInSystem(label, *started, labels))
-        names[labels.plain(name)] = labels.plain(labelsInSystem(label, *general, labels).front());
+  for (const SystemLeaf &general : alone->leaves)
+    if (const SystemLeaf *started = counterpartOf(general, *alone, place))
+      for (LabelId label : labelsOf(*started, lowering))
+        for (LabelId name : labelsInSystem(label, *started, labels))
+          names[labels.plain(name)] = labels.plain(labelsInSystem(label, general, labels).front());
   return names;
 }
 

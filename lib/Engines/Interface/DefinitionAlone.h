@@ -3,6 +3,7 @@
 #ifndef TENON_LIB_ENGINES_INTERFACE_DEFINITIONALONE_H
 #define TENON_LIB_ENGINES_INTERFACE_DEFINITIONALONE_H
 
+#include "Occurrences.h"
 #include "SystemRuns.h"
 
 #include "tenon/Engines/Interface/ThreadInterfaces.h"
@@ -32,7 +33,9 @@ public:
   NamesAlone namesOf(uint32_t thread) const;
 
 private:
-  bool watchesThreads() const;
+  std::vector<Neighborhood> copies() const;
+  bool hasNamesOfThreads() const;
+  bool hasRestrictionsOfThreads() const;
 
   const SpawnedThreads &threads;
   Lowering &lowering;

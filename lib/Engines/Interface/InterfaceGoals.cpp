@@ -11,6 +11,7 @@
 #include "OpenPart.h"
 #include "OutsideAccesses.h"
 #include "SurroundingSystems.h"
+#include "WatchedNames.h"
 #include "WholeSteps.h"
 
 #include "tenon/Check/Goals/OpenConditions.h"
@@ -520,6 +521,8 @@ static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<Interfa
     return found;
   if (std::string obstacle = data ? whyNotCovered(*found->report, question, *data, model) : ""; !obstacle.empty())
     return declinedInterface(std::move(obstacle));
+  if (std::string obstacle = data ? whyPropertyNeedsSystem(*data, lowering, question) : ""; !obstacle.empty())
+    return declinedInterface(std::move(obstacle));
   bool restricts = found->report->outcome != InterfaceReport::Outcome::All;
   if (std::string step = data ? describeWholeStep(*data, question.propertyName(model), model, restricts) : "";
       !step.empty()) {
@@ -605,6 +608,16 @@ std::optional<JudgedInterface> judgeDefinition(Lowering &lowering, const Interfa
   return judged;
 }
 
+/// Whether a system gives one of the components of a definition other constants than it has there by itself.
+static bool getsOtherConstants(const SystemModel &alone, const Model &model) {
+  for (const Neighborhood &place : neighborhoodsOf(alone.name, model))
+    for (const SystemLeaf &general : alone.leaves)
+      if (const SystemLeaf *leaf = counterpartOf(general, alone, place);
+          leaf && leaf->component && leaf->component->arguments != general.component->arguments)
+        return true;
+  return false;
+}
+
 /// A system can do more than any environment, since it may also give the definition other constants or conditions.
 static std::optional<InterfaceEvidence> judgeComposed(Lowering &lowering, const InterfaceQuestion &question,
                                                       const InterfaceOptions &options, const Lts *given) {
@@ -614,11 +627,14 @@ static std::optional<InterfaceEvidence> judgeComposed(Lowering &lowering, const 
   InterfaceEvidence &found = judged->evidence;
   if (!found.report || !found.report->safe)
     return std::move(found);
+  const Model &model = lowering.theModel();
+  if (const SystemModel *data = model.findSystem(question.componentName(model));
+      data && getsOtherConstants(*data, model))
+    found.reason += DefaultConstantsOnly;
   bool restricts = found.report->outcome != InterfaceReport::Outcome::All;
   for (const std::string &system : systemsWithFailure(lowering, question, options.reading))
     found.notes.push_back("it fails in " + system + ", which " + (restricts ? "breaks the interface or " : "") +
-                          "does what no environment of " + question.componentName(lowering.theModel()).str() +
-                          " by itself can");
+                          "does what no environment of " + question.componentName(model).str() + " by itself can");
   return std::move(found);
 }
 

@@ -3,6 +3,7 @@
 #include "JoinedNames.h"
 
 #include "Occurrences.h"
+#include "WatchedNames.h"
 
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/STLExtras.h"
@@ -86,23 +87,6 @@ static Lowered<UsesByName> usesOf(const Leaves &leaves, const ChannelNames &name
         all[names.channelOf(name)].*(leaf->isProperty ? &NameUses::hasProperty : &NameUses::hasProcess) = true;
   }
   return all;
-}
-
-static Lowered<std::vector<LabelId>> actionsOfProperty(const InterfaceQuestion &question, const SystemModel &subject,
-                                                       Lowering &lowering) {
-  const Model &model = lowering.theModel();
-  if (const ObserverModel *observer = model.findObserver(question.propertyName(model))) {
-    std::shared_ptr<const BoundObserver> bound = bindObserver(*observer, subject, model, lowering.theDiagnostics());
-    if (!bound)
-      return std::nullopt;
-    return bound->alphabet;
-  }
-  if (!question.property)
-    return std::vector<LabelId>();
-  LoweredLts property = lowering.lts(*question.property, lowering.channelsOf(subject.name));
-  if (!property)
-    return property.failure();
-  return property->alphabet().labels();
 }
 
 //===----------------------------------------------------------------------===//

@@ -10,6 +10,9 @@
 
 namespace tenon {
 
+/// This ends the reason for a verdict on a definition to which its model passes other constants.
+constexpr llvm::StringLiteral DefaultConstantsOnly = ", for its default constants only";
+
 struct JudgedInterface {
   InterfaceEvidence evidence;
   /// The found or given interface, as Interface.h takes it. It is null if there is none.

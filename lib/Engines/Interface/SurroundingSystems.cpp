@@ -6,6 +6,7 @@
 #include "QuietLowering.h"
 #include "SystemRuns.h"
 #include "ThreadsInSystem.h"
+#include "WatchedNames.h"
 
 #include "llvm/ADT/MapVector.h"
 
@@ -36,40 +37,59 @@ static Lowered<SystemSurvey> surveyOf(const SystemModel &whole, Lowering &loweri
   return surveySystem(std::move(*system), whole.name, lowering.theBudget());
 }
 
-/// An action of the monitor that the system hides or renames in a copy of the definition, so that it is not watched.
-static std::optional<LabelId> findUnwatchedAction(const ProgramSystem &lowered, const SystemModel &whole,
-                                                  StringRef definition, const Model &model) {
-  if (!lowered.monitor)
-    return std::nullopt;
-  const Program &monitor = lowered.monitor->program;
-  for (const ComponentCopy &copy : occurrencesIn(whole, definition, model))
-    for (LabelId action : concat<const LabelId>(monitor.events, monitor.channels))
-      if (labelsInSystem(action, copy.outside, *model.labels) != std::vector{action})
-        return action;
-  return std::nullopt;
+/// It is empty if the monitor of the system sees in each copy of the definition what the property sees by itself.
+static std::string whyUnwatched(const SystemModel &whole, Lowering &lowering, const InterfaceQuestion &question) {
+  const Model &model = lowering.theModel();
+  const SystemModel &alone = *model.findSystem(question.componentName(model));
+  WatchedNames names(alone, lowering, question);
+  for (ComponentCopy &copy : occurrencesIn(whole, alone.name, model)) {
+    Neighborhood place{&whole, std::move(copy)};
+    std::vector<LabelId> unseen = names.lostIn(place);
+    copy_if(names.actions(), std::back_inserter(unseen), [&](LabelId action) {
+      return !names.isOwn(action) && labelsInSystem(action, place.copy.outside, *model.labels) != std::vector{action};
+    });
+    if (!unseen.empty())
+      return whole.name + " hides or renames '" + model.labels->text(unseen.front()).str() + "'";
+    if (std::vector<const SystemLeaf *> renamed = names.renamedIn(place); !renamed.empty())
+      return whole.name + " has " + renamed.front()->name + " under another name";
+  }
+  return whyPropertyIsRenamed(whole, lowering, question);
+}
+
+static FaultlessQuestions::Key keyOf(const InterfaceQuestion &question, ConstraintReading reading, const Model &model) {
+  return {question.componentName(model).str(), question.propertyName(model).str(), reading};
 }
 
 std::string whyNotFaultless(Lowering &lowering, const InterfaceQuestion &question, ConstraintReading reading) {
   const Model &model = lowering.theModel();
+  std::set<FaultlessQuestions::Key> &faultless = lowering.memo<FaultlessQuestions>().keys;
+  if (faultless.contains(keyOf(question, reading, model)))
+    return "";
   StringRef definition = question.componentName(model);
   MapVector<const SystemModel *, BitVector> systems = systemsAround(definition, model);
+  if (systems.empty())
+    return "no system with " + definition.str() + " can be searched for that";
   QuietLowering quiet(lowering);
   for (const auto &[whole, isOwn] : systems) {
     Lowered<SystemSurvey> survey = surveyOf(*whole, quiet.lowering, question, reading);
-    if (survey && failsInSystem(*survey, isOwn))
-      return "it fails in " + whole->name;
+    if (survey && survey->failing.any())
+      return failsInSystem(*survey, isOwn) ? "it fails in " + whole->name
+                                           : whole->name + " fails in another part, which ends its runs";
     if (!survey && !survey.failure().isLimit())
       return whole->name + " has an error";
     if (!survey || survey->gap)
       return whole->name + " could not be searched for that: " + (survey ? *survey->gap : survey.failure()).reason;
-    if (std::optional<LabelId> action = findUnwatchedAction(survey->system, *whole, definition, model))
-      return whole->name + " hides or renames '" + model.labels->text(*action).str() + "'";
+    if (std::string why = whyUnwatched(*whole, quiet.lowering, question); !why.empty())
+      return why;
   }
-  return systems.empty() ? "no system with " + definition.str() + " can be searched for that" : "";
+  faultless.insert(keyOf(question, reading, model));
+  return "";
 }
 
 std::vector<std::string> systemsWithFailure(Lowering &lowering, const InterfaceQuestion &question,
                                             ConstraintReading reading) {
+  if (lowering.memo<FaultlessQuestions>().keys.contains(keyOf(question, reading, lowering.theModel())))
+    return {};
   StringRef definition = question.componentName(lowering.theModel());
   QuietLowering quiet(lowering);
   quiet.limits.limitWork(WorkOfBriefSurvey);

@@ -227,7 +227,7 @@ bool SystemSurveyor::noteFailures(uint32_t state, ValueRow row) {
   for (uint32_t component = 0; component < system.components.size(); ++component)
     if (place[component] == ErrorLocation)
       failed.push_back(component);
-  // A property that is also a part of the system fails in the same step as its monitor.
+  // A process can reach its ERROR in the same step as the monitor.
   if (failed.empty() ? isViolated(state, row) : system.monitor && place.back() == ErrorLocation)
     failed.push_back(system.components.size());
   for (uint32_t who : failed) {

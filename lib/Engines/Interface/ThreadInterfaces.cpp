@@ -7,6 +7,7 @@
 #include "ListedInterfaces.h"
 #include "OutsideAccesses.h"
 #include "QuietLowering.h"
+#include "SurroundingSystems.h"
 #include "ThreadsInSystem.h"
 
 #include "tenon/Lower/ProgramLowering.h"
@@ -73,6 +74,7 @@ std::optional<JudgedInterface> ThreadInterfaceTask::byDefinition(Lowering &withi
 std::optional<JudgedInterface> ThreadInterfaceTask::byDefinitionQuietly(bool mayDiverge) {
   constexpr double SecondsForPredicates = 5;
   QuietLowering quiet(lowering);
+  quiet.lowering.memo<FaultlessQuestions>() = lowering.memo<FaultlessQuestions>();
   if (mayDiverge && !whyInfinite(alone.system()).empty())
     quiet.limits.limitTo(SecondsForPredicates);
   return byDefinition(quiet.lowering);
@@ -133,7 +135,7 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::labelled(JudgedInterface gener
                                                            const Twine &cause) const {
   InterfaceEvidence &found = general.evidence;
   if (alone.hasOtherConstants() && found.verdict != Verdict::Unknown)
-    found.reason += ", for its default constants only";
+    found.reason += DefaultConstantsOnly;
   found.notes.push_back((definition + " is taken by itself, and not as " + whole.name + " starts it" + cause).str());
   if (found.verdict == Verdict::Holds && survey && !failingCopies(*survey).empty())
     found.notes.push_back("it fails in " + whole.name + optionAdvice("; --system asks about its threads there"));

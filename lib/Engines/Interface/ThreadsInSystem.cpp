@@ -6,6 +6,7 @@
 #include "InterfaceNames.h"
 #include "ListedInterfaces.h"
 #include "NeededLetters.h"
+#include "WatchedNames.h"
 
 #include "tenon/Engines/Provers/MonitorConstraints.h"
 #include "tenon/Front/Sema/BufferViews.h"
@@ -56,12 +57,41 @@ static LoweringFailure notInSystem(const Twine &reason) {
   return {Budget::Limit::States, reason.str()};
 }
 
-/// An action of the monitor that no component has.
-static std::optional<LabelId> findUnknownAction(const ProgramSystem &system) {
+/// The rules in which some part takes part that is no property.
+static DenseSet<LabelId> rulesOfActors(const ProgramSystem &system, const SystemModel &whole, const Model &model) {
+  DenseSet<LabelId> rules;
+  for (auto [leaf, program] : zip(whole.leaves, system.components))
+    if (!isWatcher(leaf, model))
+      for (LabelId rule : concat<const LabelId>(program.events, program.channels))
+        rules.insert(rule);
+  return rules;
+}
+
+/// A property refuses nothing, so it is no partner, and its failure must not end the search for another. Therefore each
+/// one outside of the definition only keeps the actions that happen without any other part, and always allows them.
+static void disarmProperties(ProgramSystem &system, const SystemModel &whole, StringRef definition,
+                             const Model &model) {
+  DenseSet<LabelId> ofActors = rulesOfActors(system, whole, model);
+  std::vector<ComponentCopy> copies = occurrencesIn(whole, definition, model);
+  for (auto [leaf, program] : zip(whole.leaves, system.components)) {
+    auto hasLeaf = [own = &leaf](const ComponentCopy &copy) { return copy.leaves.contains(own); };
+    if (!isWatcher(leaf, model) || any_of(copies, hasLeaf))
+      continue;
+    erase_if(program.events, [&](LabelId rule) { return ofActors.contains(rule); });
+    program.initial = 0;
+    program.locations = {{program.name, /*accepting=*/true, /*end=*/false, {}}};
+    program.transitions.clear();
+    for (LabelId rule : program.events)
+      program.transitions.emplace_back().action.label = rule;
+  }
+}
+
+/// An action of the monitor that no part but a property has.
+static std::optional<LabelId> findUnknownAction(const ProgramSystem &system, const SystemModel &whole,
+                                                const Model &model) {
   DenseSet<LabelId> known;
-  for (const Program &program : system.components)
-    for (LabelId rule : concat<const LabelId>(program.events, program.channels))
-      known.insert(system.visible(rule));
+  for (LabelId rule : rulesOfActors(system, whole, model))
+    known.insert(system.visible(rule));
   for (LabelId label : system.monitor->program.events)
     if (!known.contains(label))
       return label;
@@ -82,6 +112,7 @@ Lowered<ProgramSystem> lowerBesideProperty(const SystemModel &whole, StringRef d
   Lowered<ProgramSystem> system = lowerSystem(whole, lowering);
   if (!system)
     return system.failure();
+  disarmProperties(*system, whole, definition, model);
   system->reading = reading;
   if (!property.empty()) {
     if (LoweredInPlace watched = addMonitor(*system, whole, property, nullptr, lowering); !watched)
@@ -99,10 +130,20 @@ Lowered<SystemSurvey> surveyForThreads(const SpawnedThreads &threads, Lowering &
   Lowered<ProgramSystem> system = lowerBesideProperty(whole, threads.first().definition, lowering, question, reading);
   if (!system)
     return system.failure();
-  if (std::optional<LabelId> action = system->monitor ? findUnknownAction(*system) : std::nullopt)
+  if (std::optional<LabelId> action = system->monitor ? findUnknownAction(*system, whole, model) : std::nullopt)
     return notInSystem(whole.name + " lacks the action '" + model.labels->text(*action) + "' of " +
                        question.propertyName(model));
   return surveySystem(std::move(*system), whole.name, lowering.theBudget());
+}
+
+std::string whyPropertyIsRenamed(const SystemModel &whole, Lowering &lowering, const InterfaceQuestion &question) {
+  const Model &model = lowering.theModel();
+  for (const SystemLeaf &leaf : whole.leaves)
+    if (isWatcher(leaf, model) && leaf.definition == question.propertyName(model))
+      for (LabelId action : labelsOf(leaf, lowering))
+        if (labelsInSystem(action, leaf, *model.labels) != std::vector{action})
+          return whole.name + " hides or renames '" + model.labels->text(action).str() + "'";
+  return "";
 }
 
 static bool haveSameStates(const OpenThread &one, const OpenThread &other) {
@@ -117,6 +158,8 @@ Lowered<std::vector<OpenThread>> ThreadJudge::openThreads() {
     return notInSystem(whole.name + " also has a " + definition + " that is not spawned");
   if (looksIntoBuffers(whole))
     return notInSystem(whole.name + " looks into a buffer");
+  if (std::string why = whyPropertyIsRenamed(whole, lowering, question); !why.empty())
+    return notInSystem(why);
   std::vector<OpenThread> all;
   for (uint32_t leaf : threads.leaves) {
     if (!isEverStarted(survey, leaf))

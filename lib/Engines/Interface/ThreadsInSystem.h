@@ -12,14 +12,18 @@ namespace tenon {
 /// An answer that needs no search of a system should not wait for a large one.
 constexpr Work WorkOfBriefSurvey = 100 * WorkPerMillisecond;
 
-/// Lowers a system that has the definition, with the property as its monitor. It fails with Limit::States and a
-/// sentence if the question cannot be asked of that system.
+/// Lowers a system that has the definition, with the property as its monitor. The properties that it has beside the
+/// definition neither fail nor take part in the steps of others. It fails with Limit::States and a sentence if the
+/// question cannot be asked of that system.
 Lowered<ProgramSystem> lowerBesideProperty(const SystemModel &whole, llvm::StringRef definition, Lowering &lowering,
                                            const InterfaceQuestion &question, ConstraintReading reading);
 
 /// Searches that system for the threads. It also fails if the system lacks an action of the property.
 Lowered<SystemSurvey> surveyForThreads(const SpawnedThreads &threads, Lowering &lowering,
                                        const InterfaceQuestion &question, ConstraintReading reading);
+
+/// It is empty unless the system has the property as a part under other names, so that a monitor watches other steps.
+std::string whyPropertyIsRenamed(const SystemModel &whole, Lowering &lowering, const InterfaceQuestion &question);
 
 struct InterfacesInSystem {
   /// It fails with Limit::States if the threads cannot be taken from their system.

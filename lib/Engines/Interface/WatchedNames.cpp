@@ -1,0 +1,180 @@
+//===- WatchedNames.cpp - What a property names in a copy of a definition -===//
+
+#include "WatchedNames.h"
+
+#include "tenon/Check/Goals/OpenConditions.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::vector<LabelId> labelsOf(const SystemLeaf &leaf, Lowering &lowering) {
+  if (!leaf.component) {
+    LtsRef process = lowering.process(leaf);
+    return process ? process->alphabet().labels() : std::vector<LabelId>();
+  }
+  std::vector<LabelId> labels = leaf.component->alphabet;
+  for (uint32_t channel : concat<const uint32_t>(leaf.component->reads, leaf.component->writes))
+    labels.push_back(lowering.theModel().channels[channel].label);
+  return labels;
+}
+
+Lowered<std::vector<LabelId>> actionsOfProperty(const InterfaceQuestion &question, const SystemModel &subject,
+                                                Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  if (const ObserverModel *observer = model.findObserver(question.propertyName(model))) {
+    std::shared_ptr<const BoundObserver> bound = bindObserver(*observer, subject, model, lowering.theDiagnostics());
+    if (!bound)
+      return std::nullopt;
+    return bound->alphabet;
+  }
+  if (!question.property)
+    return std::vector<LabelId>();
+  LoweredLts property = lowering.lts(*question.property, lowering.channelsOf(subject.name));
+  if (!property)
+    return property.failure();
+  return property->alphabet().labels();
+}
+
+/// A system numbers all threads of one definition together, so only their order tells which is which.
+const SystemLeaf *counterpartOf(const SystemLeaf &general, const SystemModel &alone, const Neighborhood &place) {
+  auto isAlike = [&](const SystemLeaf &leaf) { return leaf.definition == general.definition; };
+  ptrdiff_t earlier = std::count_if(alone.leaves.data(), &general, isAlike);
+  for (const SystemLeaf &leaf : place.whole->leaves)
+    if (isAlike(leaf) && !isBufferLeaf(leaf) && place.copy.leaves.contains(&leaf) && earlier-- == 0)
+      return &leaf;
+  return nullptr;
+}
+
+/// A longer label may be a message of the shorter one.
+static bool mayBeAmong(LabelId label, ArrayRef<LabelId> others, const LabelTable &labels) {
+  return any_of(others, [&](LabelId other) { return labels.covers(label, other) || labels.covers(other, label); });
+}
+
+/// The names that the system of the leaf shows for these labels, in order. A single message may have one of its own.
+static std::vector<LabelId> shownNames(ArrayRef<LabelId> written, const SystemLeaf &leaf, const Model &model) {
+  std::vector<LabelId> names;
+  for (LabelId label : written) {
+    std::optional<uint32_t> channel = model.findChannel(label);
+    append_range(names, channel ? namesOfChannel(label, model.channels[*channel], leaf, *model.labels)
+                                : labelsInSystem(label, leaf, *model.labels));
+  }
+  model.labels->sortUnique(names);
+  return names;
+}
+
+/// Each label of the leaf, paired with each name that it has at some level of its system.
+static std::vector<std::pair<LabelId, LabelId>> namesAtAllLevels(const SystemLeaf &leaf, Lowering &lowering) {
+  LabelTable &labels = *lowering.theModel().labels;
+  std::vector<std::pair<LabelId, LabelId>> names;
+  for (LabelId label : labelsOf(leaf, lowering)) {
+    auto note = [&](ArrayRef<LabelId> way, size_t) {
+      for (LabelId name : way)
+        names.emplace_back(label, name);
+    };
+    followLabel(label, leaf, labels, note);
+    if (lowering.theModel().findChannel(label))
+      for (const LongerLabel &message : longerLabels(label, leaf, labels))
+        followLabel(labels.extended(label, message.parts), leaf, labels, note);
+  }
+  return names;
+}
+
+WatchedNames::WatchedNames(const SystemModel &alone, Lowering &lowering, const InterfaceQuestion &question)
+    : alone(alone), lowering(lowering), question(question),
+      watched(actionsOfProperty(question, alone, lowering).value_or(std::vector<LabelId>())) {}
+
+bool WatchedNames::isOwn(LabelId action) const {
+  return any_of(alone.leaves, [&](const SystemLeaf &leaf) {
+    return mayBeAmong(action, shownNames(labelsOf(leaf, lowering), leaf, model), labels);
+  });
+}
+
+/// A property can be a part at any level of a system, so the names of all levels count.
+std::vector<LabelId> WatchedNames::namesGivenTo(const Neighborhood &place) const {
+  DenseSet<std::pair<LabelId, LabelId>> namedAlone;
+  for (const SystemLeaf &leaf : alone.leaves)
+    for (std::pair<LabelId, LabelId> named : namesAtAllLevels(leaf, lowering))
+      namedAlone.insert(named);
+  std::vector<LabelId> names;
+  for (const SystemLeaf *leaf : place.copy.leaves)
+    for (std::pair<LabelId, LabelId> named : namesAtAllLevels(*leaf, lowering))
+      if (!namedAlone.contains(named))
+        names.push_back(named.second);
+  return names;
+}
+
+/// Whether the system has the property as a part, and gives its action the name of one of the copy.
+bool WatchedNames::meetsCopyAsPart(LabelId action, const Neighborhood &place) const {
+  for (const SystemLeaf &part : place.whole->leaves) {
+    if (part.definition != question.propertyName(model) || place.copy.leaves.contains(&part))
+      continue;
+    for (LabelId name : labelsInSystem(action, part, labels))
+      for (const SystemLeaf *leaf : place.copy.leaves)
+        if (mayBeAmong(name, shownNames(labelsOf(*leaf, lowering), *leaf, model), labels))
+          return true;
+  }
+  return false;
+}
+
+std::vector<LabelId> WatchedNames::gainedIn(const Neighborhood &place) const {
+  if (watched.empty())
+    return {};
+  std::vector<LabelId> given = namesGivenTo(place), gained;
+  for (LabelId action : watched)
+    if (mayBeAmong(action, given, labels) || (meetsCopyAsPart(action, place) && !isOwn(action)))
+      gained.push_back(action);
+  return gained;
+}
+
+std::vector<LabelId> WatchedNames::lostIn(const Neighborhood &place) const {
+  std::vector<LabelId> lost;
+  for (const SystemLeaf &general : alone.leaves) {
+    const SystemLeaf *leaf = counterpartOf(general, alone, place);
+    for (LabelId label : labelsOf(general, lowering)) {
+      std::vector<LabelId> byItself = shownNames(label, general, model);
+      if (byItself != (leaf ? shownNames(label, *leaf, model) : shownNames(byItself, place.copy.outside, model)))
+        copy_if(byItself, std::back_inserter(lost), [&](LabelId name) { return mayBeAmong(name, watched, labels); });
+    }
+  }
+  return lost;
+}
+
+std::vector<const SystemLeaf *> WatchedNames::renamedIn(const Neighborhood &place) const {
+  StringSet<> read = namesReadBy(question.propertyName(model), model);
+  std::vector<const SystemLeaf *> renamed;
+  for (const SystemLeaf &general : alone.leaves) {
+    StringRef root = StringRef(general.name).take_until([](char c) { return c == '.' || c == '['; });
+    if (!general.component || general.component->isShared || isBufferLeaf(general) || !read.contains(root))
+      continue;
+    if (const SystemLeaf *leaf = counterpartOf(general, alone, place); !leaf || leaf->name != general.name)
+      renamed.push_back(&general);
+  }
+  return renamed;
+}
+
+std::string whyPropertyNeedsSystem(const SystemModel &alone, Lowering &lowering, const InterfaceQuestion &question) {
+  const Model &model = lowering.theModel();
+  WatchedNames names(alone, lowering, question);
+  auto isOwn = [&](LabelId action) { return names.isOwn(action); };
+  if (all_of(names.actions(), isOwn))
+    return "";
+  // Beside a copy that has the names of the definition, the other copies are a part of the environment.
+  std::vector<std::pair<const SystemModel *, LabelId>> taken;
+  DenseSet<const SystemModel *> withPlainCopy;
+  for (const Neighborhood &place : neighborhoodsOf(alone.name, model)) {
+    std::vector<LabelId> gained = names.gainedIn(place);
+    if (auto action = find_if_not(gained, isOwn); action != gained.end())
+      taken.emplace_back(place.whole, *action);
+    else if (place.copy.isPlain)
+      withPlainCopy.insert(place.whole);
+  }
+  for (auto [whole, action] : taken)
+    if (!withPlainCopy.contains(whole))
+      return ("'" + model.labels->text(action) + "' of " + question.propertyName(model) + " may be an action of " +
+              alone.name + " in " + whole->name + ", but is none of " + alone.name + " by itself")
+          .str();
+  return "";
+}
+
+} // namespace tenon
