@@ -107,7 +107,11 @@ Lowered<ProgramSystem> lowerBesideProperty(const SystemModel &whole, StringRef d
   StringRef property = question.propertyName(model);
   if (std::string why = whyDeclined(featuresOf(whole.name, property, model), Handled); !why.empty())
     return notInSystem(why);
-  if (!hasPropertyNames(whole, question, lowering) && alone && hasPropertyNames(*alone, question, lowering))
+  LtsRef process = question.property ? lowering.lts(*question.property) : nullptr;
+  auto fitsProperty = [&](const SystemModel &system) {
+    return hasPropertyNames(system, question, lowering) && !(process && namesMissingValue(*process, system, model));
+  };
+  if (!fitsProperty(whole) && alone && fitsProperty(*alone))
     return notInSystem(property + " does not use the names that the threads have in " + whole.name);
   Lowered<ProgramSystem> system = lowerSystem(whole, lowering);
   if (!system)

@@ -85,8 +85,13 @@ WatchedNames::WatchedNames(const SystemModel &alone, Lowering &lowering, const I
       watched(actionsOfProperty(question, alone, lowering).value_or(std::vector<LabelId>())) {}
 
 bool WatchedNames::isOwn(LabelId action) const {
+  // Only a channel, an operation or a step with arguments stands for longer labels. `door.open` is not `door`.
+  const ChannelNames &channels = lowering.channelsOf(alone.name);
+  auto isAction = [&](LabelId name) {
+    return name == action || channels.channelOf(action) == name || channels.channelOf(name) == action;
+  };
   return any_of(alone.leaves, [&](const SystemLeaf &leaf) {
-    return mayBeAmong(action, shownNames(labelsOf(leaf, lowering), leaf, model), labels);
+    return any_of(shownNames(labelsOf(leaf, lowering), leaf, model), isAction);
   });
 }
 
@@ -166,7 +171,7 @@ std::string whyPropertyNeedsSystem(const SystemModel &alone, Lowering &lowering,
     std::vector<LabelId> gained = names.gainedIn(place);
     if (auto action = find_if_not(gained, isOwn); action != gained.end())
       taken.emplace_back(place.whole, *action);
-    else if (place.copy.isPlain)
+    else if (place.copy.isPlain && names.namesGivenTo(place).empty() && names.lostIn(place).empty())
       withPlainCopy.insert(place.whole);
   }
   for (auto [whole, action] : taken)

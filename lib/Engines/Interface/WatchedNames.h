@@ -35,6 +35,8 @@ public:
   /// Whether the definition by itself has this action.
   bool isOwn(LabelId action) const;
 
+  /// The names that the actions of the copy have at some level of its system, and not in the definition by itself.
+  std::vector<LabelId> namesGivenTo(const Neighborhood &place) const;
   /// The actions of the property that can stand for something in the copy for which they do not stand by itself.
   std::vector<LabelId> gainedIn(const Neighborhood &place) const;
   /// The watched names in the definition by itself that the copy does not show, or shows under other names too.
@@ -43,7 +45,6 @@ public:
   std::vector<const SystemLeaf *> renamedIn(const Neighborhood &place) const;
 
 private:
-  std::vector<LabelId> namesGivenTo(const Neighborhood &place) const;
   bool meetsCopyAsPart(LabelId action, const Neighborhood &place) const;
 
   const SystemModel &alone;
