@@ -414,6 +414,10 @@ static bool spellSteps(const SyncRules &rules, const SystemModel &system, const 
       const ComponentModel *component = system.leaves[part.action.leaf].component;
       const ChannelModel *channel = component && component->isStep(part.action.label) ? known.find(rule.name) : nullptr;
       Program &program = result.components[part.action.leaf];
+      // A step that is relabelled to one message has no arguments that could spell it.
+      auto isMessage = [&](LabelId event) { return event != rule.label && known.channelOf(event) == rule.label; };
+      if (channel && !is_contained(program.events, rule.label) && any_of(program.events, isMessage))
+        spelled[rule.name] = channel->range;
       if (!channel || std::erase(program.events, rule.label) == 0)
         continue;
       spelled[rule.name] = channel->range;
