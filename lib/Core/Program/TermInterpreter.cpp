@@ -61,6 +61,7 @@ void TermInterpreter::forEach(Term index, Integer low, Integer high, function_re
   for (bool goesOn = true; goesOn && low <= high && !isLost; ++low) {
     isLost = roundsLeft-- == 0;
     scopes.back().known.clear();
+    scopes.back().results.clear();
     scopes.back().known[index] = low;
     goesOn = visit();
   }
