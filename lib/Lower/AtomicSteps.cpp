@@ -2,1433 +2,963 @@
 
 #include "AtomicSteps.h"
 
+#include "AtomicRunner.h"
 #include "LoopBounds.h"
-#include "LoopChoices.h"
 #include "MessageRows.h"
 
-#include "tenon/Core/Program/ArrayTerms.h"
-#include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/MessageColumns.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/IR/Code/LongMessages.h"
 #include "tenon/IR/Code/Walk.h"
 #include "tenon/IR/Passes/Stretching.h"
 
-#include "llvm/ADT/SmallPtrSet.h"
 #include "llvm/Support/SaveAndRestore.h"
-
-#include <map>
-#include <set>
 
 using namespace llvm;
 
 namespace tenon {
-namespace {
 
-class AtomicRunner {
-public:
-  /// The variables are the own ones, the shared ones and the temporaries, in this order.
-  struct Frame {
-    ArrayRef<ProgramVariable> variables;
-    VariableId firstShared, firstTemporary;
-    VariableIds idOf;
-    ArrayRef<ChannelModel> channels = {};
-    StepRules rules = {};
-    bool rangesEndLoops = false; ///< They do so even on a way on which a value may have left its range.
-    bool keepsLoops = true;      ///< Otherwise each is written out, which may make more of its results constant.
-  };
+AtomicRunner::AtomicRunner(const Frame &frame, TermContext &terms, std::optional<Diagnostic> &problem)
+    : channels(frame.channels), rangeTests(frame.rules.tests), elastic(frame.rules.elastic),
+      makesAttempts(frame.rules.makesAttempts), inColumns(frame.rules.inColumns), rangesEndLoops(frame.rangesEndLoops),
+      keepsLoops(frame.keepsLoops), writesOutDecisions(frame.writesOutDecisions), ownVariables(frame.firstShared),
+      stateVariables(frame.firstTemporary), variables(frame.variables), terms(terms), problem(problem),
+      expressions(terms, variables, frame.idOf), unranged(terms, variables, frame.idOf) {
+  unranged.trustsRanges = false;
+  expressions.mayGoOn = unranged.mayGoOn = frame.rules.mayGoOn;
+}
 
-  AtomicRunner(const Frame &frame, TermContext &terms, std::optional<Diagnostic> &problem)
-      : channels(frame.channels), rangeTests(frame.rules.tests), elastic(frame.rules.elastic),
-        makesAttempts(frame.rules.makesAttempts), inColumns(frame.rules.inColumns),
-        rangesEndLoops(frame.rangesEndLoops), keepsLoops(frame.keepsLoops), ownVariables(frame.firstShared),
-        stateVariables(frame.firstTemporary), variables(frame.variables), terms(terms), problem(problem),
-        expressions(terms, variables, frame.idOf), unranged(terms, variables, frame.idOf) {
-    unranged.trustsRanges = false;
-    expressions.mayGoOn = unranged.mayGoOn = frame.rules.mayGoOn;
-  }
+ComputedBody AtomicRunner::compute(const ir::Stmt &body, const DenseMap<const ir::Variable *, VariableId> &own) {
+  Way start;
+  start.now.failure = never;
+  Ways ways = run(body, std::move(start));
+  assert((problem || ways.size() == 1) && "the function neither waits nor chooses");
+  Way way = problem ? Way() : std::move(ways.front());
+  ComputedBody result{
+      .defined = problem ? never : terms.notOf(way.now.failure), .causes = way.step.action.causes, .reads = earlyReads};
+  // The order of the ids keeps that of the terms free of addresses.
+  std::map<VariableId, const ir::Variable *> byId;
+  for (auto [variable, id] : own)
+    byId[id] = variable;
+  for (auto [id, variable] : byId)
+    result.values[variable] = current(way, id);
+  return result;
+}
 
-  ComputedBody compute(const ir::Stmt &body, const DenseMap<const ir::Variable *, VariableId> &own) {
-    Way start;
-    start.now.failure = never;
-    Ways ways = run(body, std::move(start));
-    assert((problem || ways.size() == 1) && "the function neither waits nor chooses");
-    Way way = problem ? Way() : std::move(ways.front());
-    ComputedBody result{.defined = problem ? never : terms.notOf(way.now.failure),
-                        .causes = way.step.action.causes,
-                        .reads = earlyReads};
-    // The order of the ids keeps that of the terms free of addresses.
-    std::map<VariableId, const ir::Variable *> byId;
-    for (auto [variable, id] : own)
-      byId[id] = variable;
-    for (auto [id, variable] : byId)
-      result.values[variable] = current(way, id);
-    return result;
-  }
-
-  std::vector<AtomicStep> steps(ArrayRef<StepPath::Piece> pieces, bool withHalves, bool withConstants) {
-    makesHalves = withHalves;
-    picksConstants = withConstants;
-    Ways ways(1);
-    ways.front().now.failure = ways.front().before.failure = never;
-    needsPartner = any_of(pieces, [](const StepPath::Piece &piece) {
-      return piece.edge->action && contains(*piece.edge->action, std::mem_fn(&ir::Stmt::meetsPartner));
-    });
-    for (const StepPath::Piece &piece : pieces)
-      for (Way &way : std::exchange(ways, {}))
-        llvm::move(follow(piece, std::move(way)), std::back_inserter(ways));
-    std::vector<AtomicStep> all;
-    for (Way &way : concat<Way>(ways, attempts))
-      if (!problem)
-        completeHalves(all.emplace_back(finished(way)).action);
-    return all;
-  }
-
-  std::vector<PlaceAccess> earlyReads; ///< As ProgramLocation::reads.
-  bool leavesRange = false;            ///< That is why the steps cannot have halves.
-  std::set<VariableId> returning;      ///< As in JointStep.
-
-private:
-  using Kind = ir::Stmt::Kind;
-  using Cause = FailureCauses::Cause;
-
-  /// The conditions on one side of the communication.
-  struct Phase {
-    std::vector<Term> guard;
-    Term failure = nullptr;
-  };
-
-  /// A variable, or one of its elements, that may be outside of its range.
-  struct Stretched {
-    VariableId variable;
-    Term index;
-    SMRange statement;
-    bool operator==(const Stretched &other) const { return variable == other.variable && index == other.index; }
-  };
-
-  /// Ways with the same `choice` exclude each other by their guards, and agree up to their communication.
-  struct Way {
-    AtomicStep step;
-    Phase before, now;
-    std::map<VariableId, Term> values; ///< Of what has been assigned.
-    unsigned choice = 0;
-    bool surelyFails = false;
-    /// Under a bound, these say that some value has left its range, and that the step fails unless the bound cuts it.
-    Term overflow = nullptr, lateFailure = nullptr;
-    std::vector<Stretched> stretched;
-    /// The step has read a shared variable so far; and it has written one without reading any.
-    Term hasRead = nullptr, overwrites = nullptr;
-  };
-  /// A std::vector would copy its ways when it grows, because moving one may throw.
-  using Ways = SmallVector<Way, 0>;
-
-  ArrayRef<ProgramVariable> trustedVariables() const {
-    return rangeTests == RangeTests::Never ? ArrayRef<ProgramVariable>() : variables;
-  }
-
-  Term simplified(Term term) const { return ranges.simplified(term); }
-  Diagnostic &refuse(SMRange where, const Twine &message) {
-    return problem.emplace(Diagnostic{Severity::Error, where, message.str(), {}});
-  }
-
-  //===--------------------------------------------------------------------===//
-  // Values
-  //===--------------------------------------------------------------------===//
-
-  Term current(const Way &way, VariableId id) const {
-    if (auto assigned = way.values.find(id); assigned != way.values.end())
-      return assigned->second;
-    return id < stateVariables ? terms.variable(id, variables[id].sort) : constantOf(terms, leastValue(variables[id]));
-  }
-
-  Term substituted(Term term, const Way &way, DenseMap<Term, Term> &done) {
-    if (term->operands().empty())
-      return term->op() != TermOp::Variable ? term : current(way, term->variable());
-    if (Term known = done.lookup(term))
-      return known;
-    SmallVector<Term, 4> operands;
-    for (Term operand : term->operands())
-      operands.push_back(substituted(operand, way, done));
-    // Sums are flat, so one that is added to itself would double in length each time.
-    if (term->op() == TermOp::Add && operands.size() == 2 && operands[0] == operands[1])
-      return done[term] = terms.multiply(terms.number(term->sort(), DynamicAPInt(2)), operands[0]);
-    return done[term] = term->op() == TermOp::Select ? elements.of(operands[0], operands[1])
-                                                     : terms.make(term->op(), operands, term->sort());
-  }
-
-  void noteAccess(PlaceAccess access, Way &way) {
-    Term isReached = terms.andOf(way.now.guard);
-    bool isEarly = !access.isWrite && (!way.step.communication || isNameOfStep(*way.step.communication));
-    if (!access.isWrite && !isEarly)
-      addAttempt(way, access);
-    // A partner may store before this way begins.
-    if (access.isWrite || (isEarly && needsPartner))
-      addAccesses(way.step.action.accesses, access, isReached, terms);
-    if (!isEarly)
-      return;
-    access.indices.insert(access.indices.begin(), way.step.action.choices.begin(), way.step.action.choices.end());
-    Term hasFailed = terms.orOf({way.now.failure, withheldFailure, orNever(way.lateFailure)});
-    addAccesses(earlyReads, access, terms.andOf({isReached, terms.notOf(hasFailed)}), terms);
-  }
-
-  /// Ends a copy of a way that has met its partner, whatever the rest of the step would do.
-  void addAttempt(Way way, ArrayRef<PlaceAccess> reads = {}) {
-    if (!makesAttempts)
-      return;
-    way.now.guard.push_back(terms.notOf(orNever(way.lateFailure)));
-    way.overflow = way.lateFailure = nullptr;
-    // A variable of the bound may still be outside of its range. No partner sees it, so the attempt leaves it alone.
-    for (const Stretched &place : std::exchange(way.stretched, {}))
-      way.values.erase(place.variable);
-    way.step.isAttempt = true;
-    ProgramAction &action = way.step.action;
-    action.accesses = reads;
-    // Nobody looks at the result of an operation that has not ended.
-    if (action.kind == ActionKind::Read && action.isOperation() && action.sent.empty())
-      for (const DataType &type : typesOfResult(action.message.get()))
-        action.sent.push_back(constantOf(terms, leastValue(variableOf({}, type))));
-    attempts.push_back(std::move(way));
-  }
-
-  /// Adds the attempts that end at the meeting. One lets the partners get to their reads. The other makes the reads so
-  /// far, to which a partner may have opened the way by what it has stored in its first half.
-  void addAttemptsAtMeeting(const Way &way) {
-    addAttempt(way);
-    std::vector<PlaceAccess> reads = way.step.action.accesses;
-    erase_if(reads, std::mem_fn(&PlaceAccess::isWrite));
-    if (!reads.empty() && !way.step.action.isOperation())
-      addAttempt(way, reads);
-  }
-
-  Term valueOf(const ir::Expr &expression, Way &way) {
-    DefinedTerm lowered = expressions.lower(expression);
+std::vector<AtomicStep> AtomicRunner::steps(ArrayRef<StepPath::Piece> pieces, bool withHalves, bool withConstants) {
+  makesHalves = withHalves;
+  picksConstants = withConstants;
+  Ways ways(1);
+  ways.front().now.failure = ways.front().before.failure = never;
+  needsPartner = any_of(pieces, [](const StepPath::Piece &piece) {
+    return piece.edge->action && contains(*piece.edge->action, std::mem_fn(&ir::Stmt::meetsPartner));
+  });
+  for (const StepPath::Piece &piece : pieces)
+    for (Way &way : std::exchange(ways, {}))
+      llvm::move(follow(piece, std::move(way)), std::back_inserter(ways));
+  std::vector<AtomicStep> all;
+  for (Way &way : concat<Way>(ways, attempts))
     if (!problem)
-      problem = expressions.problem;
-    DenseMap<Term, Term> done;
-    for (Cause cause : expressions.namedFailures(expression)) {
-      cause.condition =
-          terms.andOf({terms.andOf(way.now.guard), simplified(substituted(simplified(cause.condition), way, done))});
-      cause.range = running;
-      addCauses(way, cause);
-    }
-    auto withinRanges = [&](Term term) { return way.overflow ? term : simplified(term); };
-    for (PlaceAccess &access : expressions.accessesOf(expression)) {
-      access.rewrite([&](Term term) { return substituted(withinRanges(term), way, done); });
-      noteAccess(std::move(access), way);
-    }
-    check(way, substituted(withinRanges(lowered.defined), way, done));
-    if (!way.stretched.empty())
-      checkDespiteTypes(way, substituted(unranged.lower(expression).defined, way, done));
-    return substituted(withinRanges(lowered.value), way, done);
-  }
+      completeHalves(all.emplace_back(finished(way)).action);
+  return all;
+}
 
-  std::vector<Term> scalarsOf(Term value) {
-    std::vector<Term> scalars;
-    for (uint64_t i = 0; i < value->sort().length; ++i)
-      scalars.push_back(elements.of(value, terms.integer(static_cast<int64_t>(i))));
-    return scalars.empty() ? std::vector{value} : scalars;
-  }
+ArrayRef<ProgramVariable> AtomicRunner::trustedVariables() const {
+  return rangeTests == RangeTests::Never ? ArrayRef<ProgramVariable>() : variables;
+}
 
-  static ArrayRef<ir::ExprRef> partsOf(const ir::ExprRef &e) {
-    return e->op == ir::Op::Tuple ? ArrayRef(e->operands) : ArrayRef(e);
-  }
+Term AtomicRunner::simplified(Term term) const {
+  return ranges.simplified(term);
+}
 
-  std::vector<Term> valuesOf(const ir::ExprRef &row, Way &way) {
-    std::vector<Term> values;
-    for (const ir::ExprRef &part : partsOf(row))
-      values.push_back(valueOf(*part, way));
-    return values;
-  }
+Diagnostic &AtomicRunner::refuse(SMRange where, const Twine &message) {
+  return problem.emplace(Diagnostic{Severity::Error, where, message.str(), {}});
+}
 
-  /// What passes of a message whose parts have these types.
-  std::vector<Term> sentOf(const ir::ExprRef &row, ArrayRef<DataType> types, Way &way) {
-    std::vector<Term> values = valuesOf(row, way);
-    return row->op == ir::Op::Tuple ? sentOfRow(values, types, inColumns, terms) : scalarsOf(values.front());
-  }
+//===----------------------------------------------------------------------===//
+// Values
+//===----------------------------------------------------------------------===//
 
-  std::vector<DataType> typesOfResult(const MessageType *message) const {
-    return message && message->result ? typesOfRow(*message->result, inColumns) : std::vector<DataType>();
-  }
+Term AtomicRunner::current(const Way &way, VariableId id) const {
+  if (auto assigned = way.values.find(id); assigned != way.values.end())
+    return assigned->second;
+  return id < stateVariables ? terms.variable(id, variables[id].sort) : constantOf(terms, leastValue(variables[id]));
+}
 
-  /// The way goes to ERROR unless the condition holds.
-  void check(Way &way, Term condition, Cause cause = {}) {
-    Term broken = terms.notOf(simplified(condition));
-    if (broken == never)
-      return;
-    if (rangeTest == RangeTest::AtEnd) {
-      way.overflow = terms.orOf({orNever(way.overflow), broken});
-      if (!is_contained(way.stretched, storing))
-        way.stretched.push_back(storing);
-      return;
-    }
-    way.surelyFails |= isConstant(broken);
-    cause.condition = terms.andOf({terms.andOf(way.now.guard), broken});
+Term AtomicRunner::substituted(Term term, const Way &way, DenseMap<Term, Term> &done) {
+  if (term->operands().empty())
+    return term->op() != TermOp::Variable ? term : current(way, term->variable());
+  if (Term known = done.lookup(term))
+    return known;
+  SmallVector<Term, 4> operands;
+  for (Term operand : term->operands())
+    operands.push_back(substituted(operand, way, done));
+  // Sums are flat, so one that is added to itself would double in length each time.
+  if (term->op() == TermOp::Add && operands.size() == 2 && operands[0] == operands[1])
+    return done[term] = terms.multiply(terms.number(term->sort(), DynamicAPInt(2)), operands[0]);
+  return done[term] = term->op() == TermOp::Select ? elements.of(operands[0], operands[1])
+                                                   : terms.make(term->op(), operands, term->sort());
+}
+
+void AtomicRunner::noteAccess(PlaceAccess access, Way &way) {
+  Term isReached = terms.andOf(way.now.guard);
+  bool isEarly = !access.isWrite && (!way.step.communication || isNameOfStep(*way.step.communication));
+  if (!access.isWrite && !isEarly)
+    addAttempt(way, access);
+  // A partner may store before this way begins.
+  if (access.isWrite || (isEarly && needsPartner))
+    addAccesses(way.step.action.accesses, access, isReached, terms);
+  if (!isEarly)
+    return;
+  access.indices.insert(access.indices.begin(), way.step.action.choices.begin(), way.step.action.choices.end());
+  Term hasFailed = terms.orOf({way.now.failure, withheldFailure, orNever(way.lateFailure)});
+  addAccesses(earlyReads, access, terms.andOf({isReached, terms.notOf(hasFailed)}), terms);
+}
+
+/// Ends a copy of a way that has met its partner, whatever the rest of the step would do.
+void AtomicRunner::addAttempt(Way way, ArrayRef<PlaceAccess> reads) {
+  if (!makesAttempts)
+    return;
+  way.now.guard.push_back(terms.notOf(orNever(way.lateFailure)));
+  way.overflow = way.lateFailure = nullptr;
+  // A variable of the bound may still be outside of its range. No partner sees it, so the attempt leaves it alone.
+  for (const Stretched &place : std::exchange(way.stretched, {}))
+    way.values.erase(place.variable);
+  way.step.isAttempt = true;
+  ProgramAction &action = way.step.action;
+  action.accesses = reads;
+  // Nobody looks at the result of an operation that has not ended.
+  if (action.kind == ActionKind::Read && action.isOperation() && action.sent.empty())
+    for (const DataType &type : typesOfResult(action.message.get()))
+      action.sent.push_back(constantOf(terms, leastValue(variableOf({}, type))));
+  attempts.push_back(std::move(way));
+}
+
+/// Adds the attempts that end at the meeting. One lets the partners get to their reads. The other makes the reads so
+/// far, to which a partner may have opened the way by what it has stored in its first half.
+void AtomicRunner::addAttemptsAtMeeting(const Way &way) {
+  addAttempt(way);
+  std::vector<PlaceAccess> reads = way.step.action.accesses;
+  erase_if(reads, std::mem_fn(&PlaceAccess::isWrite));
+  if (!reads.empty() && !way.step.action.isOperation())
+    addAttempt(way, reads);
+}
+
+Term AtomicRunner::valueOf(const ir::Expr &expression, Way &way) {
+  DefinedTerm lowered = expressions.lower(expression);
+  if (!problem)
+    problem = expressions.problem;
+  DenseMap<Term, Term> done;
+  for (Cause cause : expressions.namedFailures(expression)) {
+    cause.condition =
+        terms.andOf({terms.andOf(way.now.guard), simplified(substituted(simplified(cause.condition), way, done))});
     cause.range = running;
     addCauses(way, cause);
-    if (rangeTest == RangeTest::Late)
-      way.overflow = terms.orOf({orNever(way.overflow), broken});
-    if (way.overflow)
-      way.lateFailure = terms.orOf({orNever(way.lateFailure), broken});
-    if (rangeTest != RangeTest::Late)
-      way.now.failure =
-          terms.orOf({way.now.failure, terms.andOf({cause.condition, terms.notOf(orNever(way.overflow))})});
   }
-
-  /// Tests what the types alone would guarantee, on a way on which a variable may be outside of its range.
-  void checkDespiteTypes(Way &way, Term condition) { check(way, terms.implies(way.overflow, condition)); }
-
-  Term orNever(Term condition) const { return condition ? condition : never; }
-
-  /// Tests the variables that have been outside of their ranges, at the end of the step.
-  void checkStretched(Way &way) {
-    SaveAndRestore late(rangeTest, RangeTest::Late);
-    for (auto [id, index, statement] : way.stretched) {
-      running = statement;
-      const ProgramVariable &type = variables[id];
-      if (index)
-        checkRange(way, type,
-                   terms.ifThenElse(simplified(expressions.isInside(index, type.sort)),
-                                    elements.of(current(way, id), index), terms.number(Sort::integer(), *type.low)));
-      else if (type.sort.kind == SortKind::Array)
-        storedArray(way, type, current(way, id), /*checks=*/true);
-      else
-        checkRange(way, type, current(way, id));
-    }
+  auto withinRanges = [&](Term term) { return way.overflow ? term : simplified(term); };
+  for (PlaceAccess &access : expressions.accessesOf(expression)) {
+    access.rewrite([&](Term term) { return substituted(withinRanges(term), way, done); });
+    noteAccess(std::move(access), way);
   }
+  check(way, substituted(withinRanges(lowered.defined), way, done));
+  if (!way.stretched.empty())
+    checkDespiteTypes(way, substituted(unranged.lower(expression).defined, way, done));
+  return substituted(withinRanges(lowered.value), way, done);
+}
 
-  /// Ways are copied at each branch, so a step that can fail in very many places names only the first of them.
-  static void addCauses(Way &way, ArrayRef<Cause> more) {
-    constexpr size_t MaxCauses = 200;
-    std::vector<Cause> &causes = way.step.action.causes.all;
-    append_range(causes, more.take_front(MaxCauses - causes.size()));
+std::vector<Term> AtomicRunner::scalarsOf(Term value) {
+  std::vector<Term> scalars;
+  for (uint64_t i = 0; i < value->sort().length; ++i)
+    scalars.push_back(elements.of(value, terms.integer(static_cast<int64_t>(i))));
+  return scalars.empty() ? std::vector{value} : scalars;
+}
+
+ArrayRef<ir::ExprRef> AtomicRunner::partsOf(const ir::ExprRef &e) {
+  return e->op == ir::Op::Tuple ? ArrayRef(e->operands) : ArrayRef(e);
+}
+
+std::vector<Term> AtomicRunner::valuesOf(const ir::ExprRef &row, Way &way) {
+  std::vector<Term> values;
+  for (const ir::ExprRef &part : partsOf(row))
+    values.push_back(valueOf(*part, way));
+  return values;
+}
+
+/// What passes of a message whose parts have these types.
+std::vector<Term> AtomicRunner::sentOf(const ir::ExprRef &row, ArrayRef<DataType> types, Way &way) {
+  std::vector<Term> values = valuesOf(row, way);
+  return row->op == ir::Op::Tuple ? sentOfRow(values, types, inColumns, terms) : scalarsOf(values.front());
+}
+
+std::vector<DataType> AtomicRunner::typesOfResult(const MessageType *message) const {
+  return message && message->result ? typesOfRow(*message->result, inColumns) : std::vector<DataType>();
+}
+
+/// The way goes to ERROR unless the condition holds.
+void AtomicRunner::check(Way &way, Term condition, Cause cause) {
+  Term broken = terms.notOf(simplified(condition));
+  if (broken == never)
+    return;
+  if (rangeTest == RangeTest::AtEnd) {
+    way.overflow = terms.orOf({orNever(way.overflow), broken});
+    if (!is_contained(way.stretched, storing))
+      way.stretched.push_back(storing);
+    return;
   }
+  way.surelyFails |= isConstant(broken);
+  cause.condition = terms.andOf({terms.andOf(way.now.guard), broken});
+  cause.range = running;
+  addCauses(way, cause);
+  if (rangeTest == RangeTest::Late)
+    way.overflow = terms.orOf({orNever(way.overflow), broken});
+  if (way.overflow)
+    way.lateFailure = terms.orOf({orNever(way.lateFailure), broken});
+  if (rangeTest != RangeTest::Late)
+    way.now.failure = terms.orOf({way.now.failure, terms.andOf({cause.condition, terms.notOf(orNever(way.overflow))})});
+}
 
-  /// Whether the partner has tested what it sends against the signature. Under a bound, a writer may do so too late.
-  bool trustsInputs(const ProgramAction &action) const {
-    return action.isOperation() ||
-           (action.message && action.message->parameters.front().isPadded() && rangeTests == RangeTests::AtOnce);
-  }
+/// Tests what the types alone would guarantee, on a way on which a variable may be outside of its range.
+void AtomicRunner::checkDespiteTypes(Way &way, Term condition) {
+  check(way, terms.implies(way.overflow, condition));
+}
 
-  /// Whether a number, or each element of an array, is within the range of a type without any test.
-  bool isKnownWithin(const Way &way, const ProgramVariable &type, Term value) const {
-    auto fits = [&](const auto &bounds) {
-      return bounds.low && bounds.high && !(*bounds.low < *type.low) && !(*type.high < *bounds.high);
-    };
-    if (value->op() == TermOp::Variable && value->variable() >= FirstInput)
-      return trustsInputs(way.step.action) && fits(way.step.action.inputs[value->variable() - FirstInput]);
-    return value->op() == TermOp::Select ? isKnownWithin(way, type, value->operand(0)) : fits(ranges.bounds(value));
-  }
+Term AtomicRunner::orNever(Term condition) const {
+  return condition ? condition : never;
+}
 
-  void checkRange(Way &way, const ProgramVariable &type, Term scalar) {
-    if (!type.low || rangeTests == RangeTests::Never || isKnownWithin(way, type, scalar))
-      return;
-    Cause cause{FailureCauses::Kind::OutOfRange, nullptr, {}, scalar, *type.low, *type.high};
-    if (type.written && type.written->column == 0 && type.written->type.innermost().isSequence())
-      cause.detail = type.written->type.innermost().isList() ? "the list has no room: its length "
-                                                             : "the set has no room: its size ";
-    check(way, withinRange(terms, type, scalar, /*element=*/true), cause);
-  }
-
-  /// The way waits for a condition. No condition undoes a failure that only the bound can still excuse.
-  void await(Way &way, Term condition) { assume(way, terms.orOf({condition, orNever(way.lateFailure)})); }
-
-  void assume(Way &way, Term condition) {
-    condition = simplified(condition);
-    // What does not depend on the message is tested before it, so that a partner does not fail in front of a closed
-    // door.
-    bool isEarly = way.step.action.communicates() && way.now.guard.empty() && way.now.failure == never &&
-                   !mentionsInputs(condition);
-    (isEarly ? way.before : way.now).guard.push_back(condition);
-  }
-
-  /// A way that has failed goes to ERROR only when its own partner is ready. So if a condition may decide which partner
-  /// that is, the failures before it are taken from the way, and keepFailure() gives them back for one outcome.
-  Term evaluateBranch(const ir::Expr &condition, Way &way, Term &earlierFailure, bool mayPartPartners) {
-    earlierFailure = mayPartPartners && !way.step.communication ? std::exchange(way.now.failure, never) : never;
-    SaveAndRestore withheld(withheldFailure, earlierFailure);
-    return simplified(valueOf(condition, way));
-  }
-
-  void keepFailure(Way &way, Term earlierFailure, Term outcome) {
-    if (earlierFailure != never)
-      way.now.failure = terms.orOf({terms.andOf({earlierFailure, outcome}), way.now.failure});
-  }
-
-  void require(Way &way, const ir::Expr &condition, bool isNegated, bool isBranch) {
-    Term earlierFailure = nullptr, value = evaluateBranch(condition, way, earlierFailure, isBranch);
-    Term outcome = isNegated ? terms.notOf(value) : value;
-    keepFailure(way, earlierFailure, outcome);
-    isBranch ? assume(way, outcome) : await(way, outcome);
-  }
-
-  /// Whether the elements of an array stand at positions that only a run can tell.
-  static bool hasComputedPositions(Term array, SmallPtrSetImpl<Term> &seen) {
-    for (; array->op() == TermOp::Store; array = array->operand(0))
-      if (!isConstant(array->operand(1)))
-        return true;
-    if (array->op() == TermOp::IfThenElse)
-      return seen.insert(array).second &&
-             (hasComputedPositions(array->operand(1), seen) || hasComputedPositions(array->operand(2), seen));
-    return is_contained({TermOp::Copy, TermOp::Result, TermOp::Index}, array->op());
-  }
-
-  /// A condition without loops that holds wherever an array has an element outside of a range.
-  Term mayLeaveRange(const Way &way, const ProgramVariable &type, Term array, DenseMap<Term, Term> &done) {
-    if (Term known = done.lookup(array))
-      return known;
-    if (isKnownWithin(way, type, array))
-      return never;
-    std::vector<Term> reasons;
-    auto addElement = [&](Term value) {
-      if (!isKnownWithin(way, type, value))
-        reasons.push_back(simplified(terms.notOf(withinRange(terms, type, value, /*element=*/true))));
-    };
-    auto of = [&](Term part) { return mayLeaveRange(way, type, part, done); };
-    Term base = array;
-    for (; base->op() == TermOp::Store; base = base->operand(0))
-      addElement(base->operand(2));
-    if (base != array)
-      reasons.push_back(of(base));
-    else if (array->op() == TermOp::Fill)
-      addElement(array->operand(0));
-    else if (array->op() == TermOp::IfThenElse)
-      reasons = {of(array->operand(1)), of(array->operand(2))};
-    else if (array->op() == TermOp::Copy)
-      reasons = {of(array->operand(0)), of(CopyParts(array).source)};
+/// Tests the variables that have been outside of their ranges, at the end of the step.
+void AtomicRunner::checkStretched(Way &way) {
+  SaveAndRestore late(rangeTest, RangeTest::Late);
+  for (auto [id, index, statement] : way.stretched) {
+    running = statement;
+    const ProgramVariable &type = variables[id];
+    if (index)
+      checkRange(way, type,
+                 terms.ifThenElse(simplified(expressions.isInside(index, type.sort)),
+                                  elements.of(current(way, id), index), terms.number(Sort::integer(), *type.low)));
+    else if (type.sort.kind == SortKind::Array)
+      storedArray(way, type, current(way, id), /*checks=*/true);
     else
-      reasons = {terms.boolean(true)};
-    return done[array] = terms.orOf(reasons);
+      checkRange(way, type, current(way, id));
   }
+}
 
-  void checkByLoop(Way &way, const ProgramVariable &type, Term array) {
-    if (!type.low || rangeTests == RangeTests::Never)
-      return;
-    DenseMap<Term, Term> done;
-    Term mayLeave = mayLeaveRange(way, type, array, done);
-    if (mayLeave == never)
-      return;
-    Term last = terms.integer(static_cast<int64_t>(type.sort.length) - 1),
-         inside = terms.number(Sort::integer(), *type.low);
-    Term at = terms.index(FirstOwnIndex, DynamicAPInt(0), last->constant().numerator),
-         element = terms.select(array, at);
-    Term isOutside = simplified(terms.notOf(withinRange(terms, type, element, /*element=*/true)));
-    checkRange(way, type,
-               terms.ifThenElse(mayLeave,
-                                terms.bind(TermOp::First, at, terms.integer(0), last, isOutside, element, inside),
-                                inside));
+/// Ways are copied at each branch, so a step that can fail in very many places names only the first of them.
+void AtomicRunner::addCauses(Way &way, ArrayRef<Cause> more) {
+  constexpr size_t MaxCauses = 200;
+  std::vector<Cause> &causes = way.step.action.causes.all;
+  append_range(causes, more.take_front(MaxCauses - causes.size()));
+}
+
+/// Whether the partner has tested what it sends against the signature. Under a bound, a writer may do so too late.
+bool AtomicRunner::trustsInputs(const ProgramAction &action) const {
+  return action.isOperation() ||
+         (action.message && action.message->parameters.front().isPadded() && rangeTests == RangeTests::AtOnce);
+}
+
+/// Whether a number, or each element of an array, is within the range of a type without any test.
+bool AtomicRunner::isKnownWithin(const Way &way, const ProgramVariable &type, Term value) const {
+  auto fits = [&](const auto &bounds) {
+    return bounds.low && bounds.high && !(*bounds.low < *type.low) && !(*type.high < *bounds.high);
+  };
+  if (value->op() == TermOp::Variable && value->variable() >= FirstInput)
+    return trustsInputs(way.step.action) && fits(way.step.action.inputs[value->variable() - FirstInput]);
+  return value->op() == TermOp::Select ? isKnownWithin(way, type, value->operand(0)) : fits(ranges.bounds(value));
+}
+
+void AtomicRunner::checkRange(Way &way, const ProgramVariable &type, Term scalar) {
+  if (!type.low || rangeTests == RangeTests::Never || isKnownWithin(way, type, scalar))
+    return;
+  Cause cause{FailureCauses::Kind::OutOfRange, nullptr, {}, scalar, *type.low, *type.high};
+  if (type.written && type.written->column == 0 && type.written->type.innermost().isSequence())
+    cause.detail = type.written->type.innermost().isList() ? "the list has no room: its length "
+                                                           : "the set has no room: its size ";
+  check(way, withinRange(terms, type, scalar, /*element=*/true), cause);
+}
+
+/// The way waits for a condition. No condition undoes a failure that only the bound can still excuse.
+void AtomicRunner::await(Way &way, Term condition) {
+  way.hasWaited = true;
+  if (!skipsWaits)
+    assume(way, terms.orOf({condition, orNever(way.lateFailure)}));
+}
+
+void AtomicRunner::assume(Way &way, Term condition) {
+  condition = simplified(condition);
+  // What does not depend on the message is tested before it, so that a partner does not fail in front of a closed
+  // door.
+  bool isEarly =
+      way.step.action.communicates() && way.now.guard.empty() && way.now.failure == never && !mentionsInputs(condition);
+  (isEarly ? way.before : way.now).guard.push_back(condition);
+}
+
+/// A way that has failed goes to ERROR only when its own partner is ready. So if a condition may decide which partner
+/// that is, the failures before it are taken from the way, and keepFailure() gives them back for one outcome.
+Term AtomicRunner::evaluateBranch(const ir::Expr &condition, Way &way, Term &earlierFailure, bool mayPartPartners) {
+  earlierFailure = mayPartPartners && !way.step.communication ? std::exchange(way.now.failure, never) : never;
+  SaveAndRestore withheld(withheldFailure, earlierFailure);
+  return simplified(valueOf(condition, way));
+}
+
+void AtomicRunner::keepFailure(Way &way, Term earlierFailure, Term outcome) {
+  if (earlierFailure != never)
+    way.now.failure = terms.orOf({terms.andOf({earlierFailure, outcome}), way.now.failure});
+}
+
+void AtomicRunner::require(Way &way, const ir::Expr &condition, bool isNegated, bool isBranch) {
+  Term earlierFailure = nullptr, value = evaluateBranch(condition, way, earlierFailure, isBranch);
+  Term outcome = isNegated ? terms.notOf(value) : value;
+  keepFailure(way, earlierFailure, outcome);
+  isBranch ? assume(way, outcome) : await(way, outcome);
+}
+
+/// Whether the elements of an array stand at positions that only a run can tell.
+bool AtomicRunner::hasComputedPositions(Term array, SmallPtrSetImpl<Term> &seen) {
+  for (; array->op() == TermOp::Store; array = array->operand(0))
+    if (!isConstant(array->operand(1)))
+      return true;
+  if (array->op() == TermOp::IfThenElse)
+    return seen.insert(array).second &&
+           (hasComputedPositions(array->operand(1), seen) || hasComputedPositions(array->operand(2), seen));
+  return is_contained({TermOp::Copy, TermOp::Result, TermOp::Index}, array->op());
+}
+
+/// A condition without loops that holds wherever an array has an element outside of a range.
+Term AtomicRunner::mayLeaveRange(const Way &way, const ProgramVariable &type, Term array, DenseMap<Term, Term> &done) {
+  if (Term known = done.lookup(array))
+    return known;
+  if (isKnownWithin(way, type, array))
+    return never;
+  std::vector<Term> reasons;
+  auto addElement = [&](Term value) {
+    if (!isKnownWithin(way, type, value))
+      reasons.push_back(simplified(terms.notOf(withinRange(terms, type, value, /*element=*/true))));
+  };
+  auto of = [&](Term part) { return mayLeaveRange(way, type, part, done); };
+  Term base = array;
+  for (; base->op() == TermOp::Store; base = base->operand(0))
+    addElement(base->operand(2));
+  if (base != array)
+    reasons.push_back(of(base));
+  else if (array->op() == TermOp::Fill)
+    addElement(array->operand(0));
+  else if (array->op() == TermOp::IfThenElse)
+    reasons = {of(array->operand(1)), of(array->operand(2))};
+  else if (array->op() == TermOp::Copy)
+    reasons = {of(array->operand(0)), of(CopyParts(array).source)};
+  else
+    reasons = {terms.boolean(true)};
+  return done[array] = terms.orOf(reasons);
+}
+
+void AtomicRunner::checkByLoop(Way &way, const ProgramVariable &type, Term array) {
+  if (!type.low || rangeTests == RangeTests::Never)
+    return;
+  DenseMap<Term, Term> done;
+  Term mayLeave = mayLeaveRange(way, type, array, done);
+  if (mayLeave == never)
+    return;
+  Term last = terms.integer(static_cast<int64_t>(type.sort.length) - 1),
+       inside = terms.number(Sort::integer(), *type.low);
+  Term at = terms.index(FirstOwnIndex, DynamicAPInt(0), last->constant().numerator), element = terms.select(array, at);
+  Term isOutside = simplified(terms.notOf(withinRange(terms, type, element, /*element=*/true)));
+  checkRange(way, type,
+             terms.ifThenElse(
+                 mayLeave, terms.bind(TermOp::First, at, terms.integer(0), last, isOutside, element, inside), inside));
+}
+
+/// The value that a whole array gets. A short one is made of its elements, and any other is checked by a loop.
+Term AtomicRunner::storedArray(Way &way, const ProgramVariable &type, Term array, bool checks) {
+  constexpr uint64_t Short = 64;
+  if (SmallPtrSet<Term, 8> seen; type.sort.length > Short || hasComputedPositions(array, seen)) {
+    if (checks)
+      checkByLoop(way, type, array);
+    return array;
   }
+  std::vector<Term> scalars = scalarsOf(array);
+  for (Term scalar : checks ? ArrayRef(scalars) : ArrayRef<Term>())
+    checkRange(way, type, scalar);
+  return arrayOfElements(scalars, terms);
+}
 
-  /// The value that a whole array gets. A short one is made of its elements, and any other is checked by a loop.
-  Term storedArray(Way &way, const ProgramVariable &type, Term array, bool checks) {
-    constexpr uint64_t Short = 64;
-    if (SmallPtrSet<Term, 8> seen; type.sort.length > Short || hasComputedPositions(array, seen)) {
-      if (checks)
-        checkByLoop(way, type, array);
-      return array;
-    }
-    std::vector<Term> scalars = scalarsOf(array);
-    for (Term scalar : checks ? ArrayRef(scalars) : ArrayRef<Term>())
-      checkRange(way, type, scalar);
-    return arrayOfElements(scalars, terms);
-  }
-
-  /// Each part of the target gets one value. All indices are computed before anything is stored, from the values
-  /// `earlier` if there are any.
-  void store(Way &way, const ir::ExprRef &target, ArrayRef<Term> values, bool checks = true,
-             const decltype(Way::values) *earlier = nullptr) {
-    auto indexOf = [&](const ir::Expr &index) {
-      if (!earlier)
-        return valueOf(index, way);
-      SaveAndRestore then(way.values, *earlier);
+/// Each part of the target gets one value. All indices are computed before anything is stored, from the values
+/// `earlier` if there are any.
+void AtomicRunner::store(Way &way, const ir::ExprRef &target, ArrayRef<Term> values, bool checks,
+                         const decltype(Way::values) *earlier) {
+  auto indexOf = [&](const ir::Expr &index) {
+    if (!earlier)
       return valueOf(index, way);
-    };
-    SmallVector<std::pair<VariableId, Term>, 4> places;
-    for (const ir::ExprRef &part : partsOf(target)) {
-      VariableId id = expressions.idOf(*rootOf(*part));
-      Term index = part->op == ir::Op::Element ? indexOf(part->operand(1)) : nullptr;
-      if (index && checks && part->mayFail)
-        check(way, expressions.isInside(index, variables[id].sort));
-      else if (index && !way.stretched.empty())
-        checkDespiteTypes(way, expressions.isInside(index, variables[id].sort));
-      places.emplace_back(id, index);
-    }
-    for (auto [place, given] : zip_equal(places, values)) {
-      auto [id, index] = place;
-      Sort sort = index ? variables[id].sort.elementSort() : variables[id].sort;
-      Term value = given->sort() == sort ? given : terms.make(TermOp::IntToReal, given, sort);
-      SaveAndRestore test(rangeTest, rangeTests != RangeTests::AfterBound ? RangeTest::Now
-                                     : id < elastic.size() && elastic[id] ? RangeTest::AtEnd
-                                                                          : RangeTest::Late);
-      storing = {id, index, running};
-      if (id >= ownVariables && is_contained(map_range(way.stretched, std::mem_fn(&Stretched::variable)), id))
-        returning.insert(id);
-      if (sort.kind == SortKind::Array)
-        value = storedArray(way, variables[id], value, checks);
-      else if (checks)
-        checkRange(way, variables[id], value);
-      if (id >= ownVariables && id < stateVariables)
-        way.overwrites = terms.notOf(orNever(way.hasRead));
-      Term old = index ? current(way, id) : nullptr;
-      way.values[id] = !index ? value : terms.select(old, index) == value ? old : terms.store(old, index, value);
-    }
-  }
-
-  //===--------------------------------------------------------------------===//
-  // Actions
-  //===--------------------------------------------------------------------===//
-
-  bool isBuffered(const ir::Stmt &action) const {
-    return (action.kind == ir::Stmt::Kind::Receive || action.kind == ir::Stmt::Kind::Send) &&
-           channels[action.channel].buffer;
-  }
-
-  void suggestSharing(const ir::Stmt &action) {
-    if (isBuffered(action))
-      problem->note("a step can use any number of buffers if they are declared `shared channel`");
-  }
-
-  /// Ends the first half. From here on, the shared variables have what the partners leave in them.
-  void pause(Way &way) {
-    ProgramAction &first = way.step.action.halves.emplace_back();
-    first.isCompound = true;
-    first.choices = way.step.action.choices;
-    first.guard = terms.andOf(way.now.guard);
-    first.defined = terms.notOf(way.now.failure);
-    for (VariableId id = ownVariables; id < stateVariables; ++id) {
-      if (Term value = current(way, id); value != terms.variable(id, value->sort()))
-        first.stores.push_back({id, nullptr, value});
-      way.values[id] = terms.variable(FirstResumed + id, variables[id].sort);
-    }
-  }
-
-  /// The halves of a step rely on the ranges.
-  void refuseOverflow(const Way &way) {
-    if (!way.overflow)
-      return;
-    leavesRange = true;
-    refuse(running, "a partner could see a value outside of its range");
-  }
-
-  void meet(Way &way, const ir::Stmt &source, ActionKind kind, LabelId label) {
-    if (const ir::Stmt *first = way.step.communication; first && (isNameOfStep(*first) || isNameOfStep(source))) {
-      refuse(source.range,
-             isNameOfStep(*first) && isNameOfStep(source)
-                 ? "a step can have only one name"
-                 : "a step with a name makes nobody wait, so it cannot communicate, call an operation or do an action")
-          .note(first->range, isNameOfStep(*first) ? "it gets a name here; `atomic { … }` makes one step without a name"
-                                                   : "it does that here; `atomic { … }` makes one step without a name");
-      suggestSharing(isBuffered(source) ? source : *first);
-    } else if (first) {
-      refuse(source.range,
-             "a `when` or `atomic` step can have only one communication, call or action on each way through it")
-          .note(way.step.communication->range, way.step.communication->range.Start == source.range.Start
-                                                   ? "it is done more than once"
-                                                   : "the first is here");
-      suggestSharing(isBuffered(source) ? source : *way.step.communication);
-    }
-    way.step.communication = &source;
-    way.step.action.kind = kind;
-    way.step.action.label = label;
-    way.choice = ++choices;
-    if (makesHalves && !isNameOfStep(source) && !(kind == ActionKind::Read && way.step.action.isOperation())) {
-      refuseOverflow(way);
-      pause(way);
-    }
-    if (kind != ActionKind::Event)
-      way.before = std::exchange(way.now, {{}, never});
-  }
-
-  void communicate(Way &way, const ir::Stmt &source) {
-    const ChannelModel &channel = channels[source.channel];
-    ProgramAction &action = way.step.action;
-    action.message = channel.message;
-    bool reads = source.kind == ir::Stmt::Kind::Receive;
-    const MessageType *message = channel.message.get();
-    std::vector<DataType> arguments = message ? typesOfRow(message->parameters, inColumns) : std::vector{channel.type};
-    if (!reads) {
-      action.sent = message ? sentOf(source.value(), message->parameters, way) : valuesOf(source.value(), way);
-      for (auto [value, type] : zip(action.sent, arguments))
-        if (message && type.isArray())
-          checkByLoop(way, variableOf({}, type), value);
-        else
-          for (Term scalar : scalarsOf(value))
-            checkRange(way, variableOf({}, type), scalar);
-    }
-    auto beforeMeeting = way.values;
-    meet(way, source, reads ? ActionKind::Read : ActionKind::Write, channel.label);
-    std::vector<Term> received;
-    for (const DataType &type : reads ? arguments : typesOfResult(message)) {
-      StepInput input{terms.variable(FirstInput + static_cast<VariableId>(action.inputs.size()), sortOf(type)), {}, {}};
-      if (!channel.isOperation() && channel.type.innermost().isNumeric()) {
-        input.narrowTo(variableOf({}, rootOf(*partsOf(source.target).front())->type));
-        action.storable = input;
-      }
-      input.narrowTo(variableOf({}, type));
-      action.inputs.push_back(input);
-      append_range(received, message ? std::vector{input.name} : scalarsOf(input.name));
-    }
-    // An operation ends before its caller goes on, and so does a writer before its reader.
-    if (reads != channel.isOperation())
-      addAttemptsAtMeeting(way);
-    if (!source.target)
-      return;
-    auto oldValueOf = [&](const ir::Variable &column) { return current(way, expressions.idOf(column)); };
-    if (source.target->type.isArray())
-      received = {arrayOfElements(received, terms)};
-    else if (message)
-      received = rowOfInputs(received, reads ? message->parameters : std::vector{message->result.value_or(DataType())},
-                             partsOf(source.target), oldValueOf, terms);
-    store(way, source.target, received, /*checks=*/true, &beforeMeeting);
-  }
-
-  /// A step fails even if it has no value to take, so a choice always has one, and the guard has the exact bounds.
-  Ways pick(const ir::Stmt &source, Way way) {
-    const ir::Expr &span = *source.value();
-    Term low = valueOf(span.low(), way), high = valueOf(span.high(), way);
-    StepChoice choice{nullptr, low, terms.ifThenElse(terms.less(high, low), low, high), source.text, source.type};
-    auto isEarly = [&](Term bound) {
-      return all_of(variablesOf(bound), [&](VariableId id) { return id < stateVariables; });
-    };
-    std::optional<DynamicAPInt> least, most;
-    if (span.bounds) {
-      choice.low = terms.number(Sort::integer(), least.emplace(span.bounds->low));
-      choice.high = terms.number(Sort::integer(), most.emplace(span.bounds->high));
-    } else if (!isEarly(low) || !isEarly(high)) {
-      refuse(source.range, "after a communication, the bounds of a `choose` need types with finitely many values");
-    }
-    // Each statement has an index of its own, by which the expansion knows its branches.
-    size_t number = way.step.action.choices.size() * variables.size() + expressions.idOf(*rootOf(*source.target));
-    choice.index = terms.index(FirstOwnIndex + 1 + number, least, most);
-    Ways ways;
-    auto take = [&](Term value) {
-      Way &one = ways.emplace_back(way);
-      one.choice = ++choices;
-      one.step.action.choices.push_back(choice);
-      store(one, source.target, value, /*checks=*/false);
-      await(one, terms.andOf({terms.lessEqual(low, value), terms.lessEqual(value, high)}));
-      await(one, valueOf(span.filter(), one));
-    };
-    if (!picksConstants || !least || !most)
-      take(choice.index);
-    else
-      for (DynamicAPInt value = *least; value <= *most && spend(source); ++value)
-        take(choice.low = choice.high = terms.number(Sort::integer(), value));
-    return withoutBlocked(std::move(ways));
-  }
-
-  void addDuty(const ir::Stmt &s, Way &way) {
-    if (way.step.communication && !isNameOfStep(*way.step.communication))
-      refuse(s.range, "fairness is asked for a whole step, and this one has met its partner already")
-          .note(way.step.communication->range, "write the word in front of this");
-    StepDuty duty{s.range.Start, s.kind == Kind::Strong};
-    if (!s.operands.empty())
-      duty.values = valuesOf(s.value(), way);
-    way.step.action.duties.push_back(std::move(duty));
-    way.choice = ++choices;
-  }
-
-  void noteRead(const ir::Stmt &read, Way &way) {
-    Term reads = valueOf(*read.value(), way);
-    way.hasRead = terms.orOf({orNever(way.hasRead), reads});
-    way.overwrites = terms.andOf({orNever(way.overwrites), terms.notOf(reads)});
-  }
-
-  Ways runSimple(const ir::Stmt &s, Way way) {
-    Ways ways;
-    switch (s.kind) {
-    case Kind::Weak:
-    case Kind::Strong:
-      addDuty(s, way);
-      break;
-    case Kind::Action:
-      way.step.action.signature = s.signature;
-      if (!s.operands.empty()) {
-        way.step.action.arguments = valuesOf(s.value(), way);
-        way.step.action.definedAfter = terms.notOf(way.now.failure);
-      }
-      for (LabelId label : s.labels) {
-        meet(ways.emplace_back(way), s, ActionKind::Event, label);
-        if (!isNameOfStep(s))
-          addAttemptsAtMeeting(ways.back());
-      }
-      return ways;
-    case Kind::Receive:
-    case Kind::Send:
-    case Kind::Invoke:
-      communicate(way, s);
-      break;
-    case Kind::Reply:
-      way.step.action.sent = sentOf(s.value(), way.step.action.message->result.value_or(DataType()), way);
-      break;
-    case Kind::Assign:
-    case Kind::Store:
-      store(way, s.target, valuesOf(s.value(), way), s.kind == Kind::Assign);
-      break;
-    case Kind::Evaluate:
-      valueOf(*s.value(), way);
-      break;
-    case Kind::Read:
-      noteRead(s, way);
-      break;
-    case Kind::Assume:
-    case Kind::Branch:
-      // What waits behind the test of a message stays behind the message, so the test keeps its place (see assume()).
-      if (inColumns && isTestOfMessage(s) && isLongMessage(way.step.action.message.get()))
-        way.now.guard.push_back(terms.boolean(true));
-      else
-        require(way, *s.value(), /*isNegated=*/false, s.kind == Kind::Branch);
-      break;
-    case Kind::Assert:
-      check(way, valueOf(*s.value(), way), causeOf(s));
-      break;
-    case Kind::Fail:
-      check(way, never);
-      break;
-    default:
-      assert(is_contained({Kind::Break, Kind::Continue, Kind::Return}, s.kind) && "the others are several steps");
-      way.step.exit = s.kind;
-    }
-    ways.push_back(std::move(way));
-    return ways;
-  }
-
-  //===--------------------------------------------------------------------===//
-  // Control
-  //===--------------------------------------------------------------------===//
-
-  /// Makes `way` stand for `other`, too.
-  void join(Way &way, const Way &other) {
-    way.surelyFails &= other.surelyFails;
-    std::vector<Term> &guard = way.now.guard;
-    size_t common = std::ranges::mismatch(guard, other.now.guard).in1 - guard.begin();
-    ArrayRef<Term> ownRest = ArrayRef(guard).drop_front(common),
-                   otherRest = ArrayRef(other.now.guard).drop_front(common);
-    Term own = terms.andOf(ownRest), theirs = terms.andOf(otherRest);
-    Term isOther = !ownRest.empty() && !otherRest.empty() && ownRest.front() == terms.notOf(otherRest.front())
-                       ? otherRest.front()
-                       : theirs;
-    for (const auto &[id, value] : other.values)
-      way.values.emplace(id, current(way, id));
-    for (auto &[id, value] : way.values)
-      value = terms.ifThenElse(isOther, current(other, id), value);
-    for (Term Way::*member : {&Way::overflow, &Way::lateFailure, &Way::hasRead, &Way::overwrites})
-      if (way.*member != other.*member)
-        way.*member = terms.ifThenElse(isOther, orNever(other.*member), orNever(way.*member));
-    for (const Stretched &place : other.stretched)
-      if (!is_contained(way.stretched, place))
-        way.stretched.push_back(place);
-    guard.resize(common);
-    if (own != terms.notOf(theirs))
-      guard.push_back(terms.orOf({theirs, own}));
-    way.now.failure = terms.orOf({other.now.failure, way.now.failure});
-    ArrayRef<Cause> causes = other.step.action.causes.all;
-    auto firstNew = std::ranges::mismatch(way.step.action.causes.all, causes, {}, &Cause::condition, &Cause::condition);
-    addCauses(way, {firstNew.in2, causes.end()});
-    addAccesses(way.step.action.accesses, other.step.action.accesses, terms.boolean(true), terms);
-  }
-
-  /// Those that leave by `arrived` go on from here.
-  Ways joined(Ways ways, Kind arrived = Kind::Block) {
-    Ways result;
-    std::map<std::pair<unsigned, Kind>, size_t> positions;
-    for (Way &way : reverse(ways)) {
-      if (way.step.exit == arrived)
-        way.step.exit = Kind::Block;
-      auto [position, isNew] = positions.try_emplace({way.choice, way.step.exit}, result.size());
-      if (isNew)
-        result.push_back(std::move(way));
-      else
-        join(result[position->second], way);
-    }
-    std::ranges::reverse(result);
-    return result;
-  }
-
-  /// Runs a statement on those ways that have not left.
-  Ways advance(const ir::Stmt &statement, Ways ways) {
-    Ways result;
-    for (Way &way : ways)
-      if (way.step.exit == Kind::Block)
-        llvm::move(run(statement, std::move(way)), std::back_inserter(result));
-      else
-        result.push_back(std::move(way));
-    return result;
-  }
-
-  /// Whether constants and ranges rule a condition out. A variable that has been given another value than a constant is
-  /// still within its range, unless the way has failed. The bounds of that value can be much wider.
-  bool isRuledOut(const ir::Expr &condition, const Way &way) {
-    Way known;
-    Term value = expressions.lower(condition).value;
-    for (VariableId id : variablesOf(value)) {
-      Term now = current(way, id);
-      known.values[id] = isConstant(now) ? now : terms.variable(id, variables[id].sort);
-    }
-    DenseMap<Term, Term> done;
-    return declaredRanges.simplified(substituted(value, known, done)) == never;
-  }
-
-  /// Whether a loop is over because of the ranges, although its test has the value `goesOn`. If a value has left its
-  /// range, nobody can tell then whether the bound would cut the step, so it fails.
-  bool endsByRanges(const ir::Expr &test, Term goesOn, Way &way) {
-    if (isConstant(goesOn) || (way.overflow && !rangesEndLoops) || !isRuledOut(test, way))
-      return false;
-    way.now.failure =
-        terms.orOf({way.now.failure, terms.andOf({terms.andOf(way.now.guard), orNever(way.overflow), goesOn})});
-    return true;
-  }
-
-  /// The ways on which the condition of an `if` or a loop holds. The others are added to `others`.
-  Ways branch(const ir::Stmt &statement, Ways ways, Ways &others) {
-    Ways taken;
-    const ir::Stmt &test = statement.test();
-    for (Way &way : test.children.empty() ? std::move(ways) : advance(test.child(0), std::move(ways))) {
-      Term earlierFailure = never, condition = evaluateBranch(*test.value(), way, earlierFailure, needsPartner);
-      if (statement.isLoop() && endsByRanges(*test.value(), condition, way))
-        condition = never;
-      if (!isConstant(condition)) {
-        others.emplace_back(way).now.guard.push_back(terms.notOf(condition));
-        keepFailure(others.back(), earlierFailure, terms.notOf(condition));
-        way.now.guard.push_back(condition);
-      }
-      keepFailure(way, earlierFailure, isConstant(condition) ? terms.boolean(true) : condition);
-      (condition == never ? others : taken).push_back(std::move(way));
-    }
-    return taken;
-  }
-
-  /// Runs the body of a loop and what follows it, and returns the ways that come to its next test.
-  Ways runBody(const ir::Stmt &loop, Ways ways, Ways &left) {
-    for (Way &way : joined(advance(*loop.loopBody(), std::exchange(ways, {})), Kind::Continue))
-      (way.step.exit == Kind::Block ? ways : left).push_back(std::move(way));
-    // Once a way has failed, more rounds could only change its partner. So a counter's range bounds its loop.
-    for (Way &way : advance(*loop.loopStep(), std::exchange(ways, {})))
-      (way.surelyFails && (!needsPartner || way.step.communication) ? left : ways).push_back(std::move(way));
-    return ways;
-  }
-
-  /// There is no result if `givesUp` says so. It is told after each round how many ways go on.
-  std::optional<Ways> writeOutLoop(const ir::Stmt &loop, Ways ways, function_ref<bool(size_t ways)> givesUp = {}) {
-    Ways left;
-    if (loop.kind == Kind::While)
-      ways = branch(loop, std::move(ways), left);
-    std::vector<std::map<VariableId, Term>> values;
-    // A round after which no way has left makes the terms no more conditional, and does not count.
-    for (size_t round = 0, exits = 0; !ways.empty() && !problem;
-         round += std::exchange(exits, left.size()) != left.size() || cutsLoops) {
-      // After a round that has changed nothing, all later ones would be the same.
-      auto now = map_range(ways, std::mem_fn(&Way::values));
-      bool isEndless = round == MaxRounds || equal(values, now);
-      values.assign(now.begin(), now.end());
-      if (isEndless && cutsLoops)
-        break;
-      if (isEndless)
-        refuse(loop.range, "within one step a loop needs a constant bound, of at most " + Twine(MaxRounds) + " rounds")
-            .note("count them in a variable that is set within the step: `for (int i = 0; i < N; i++)`");
-      ways = branch(loop, runBody(loop, std::move(ways), left), left);
-      if (givesUp && givesUp(ways.size()))
-        return std::nullopt;
-    }
-    return problem ? Ways() : joined(std::move(left), Kind::Break);
-  }
-
-  //===--------------------------------------------------------------------===//
-  // Loops that stay loops
-  //===--------------------------------------------------------------------===//
-
-  /// The conditions that a way keeps beside its variables, and that a loop may have to carry as well.
-  static std::array<Term *, 5> flagsOf(Way &way) {
-    return {&way.now.failure, &way.overflow, &way.lateFailure, &way.hasRead, &way.overwrites};
-  }
-
-  /// One round of a loop, which begins with an index in the place of each value that it may change.
-  struct Round {
-    std::map<VariableId, Term> indices;
-    std::array<Term, 5> flagIndices = {};
-    std::vector<Stretched> stretched = {};
-
-    Term test = nullptr;
-    std::vector<CarriedValue> values = {}; ///< First come those of `indices`.
-    /// These leave the loop. The last is the way that goes on, with the values from before the round.
-    Ways ways = {};
+    SaveAndRestore then(way.values, *earlier);
+    return valueOf(index, way);
   };
-
-  /// The id tells the index from all that can be free in a value. A function has more variables than its caller.
-  Term carriedIndex(size_t number, const Sort &sort, const IndexRange &range) {
-    return terms.index(FirstCarriedIndex + number * MaxLoopDepth + loopDepth, sort, range);
+  SmallVector<std::pair<VariableId, Term>, 4> places;
+  for (const ir::ExprRef &part : partsOf(target)) {
+    VariableId id = expressions.idOf(*rootOf(*part));
+    Term index = part->op == ir::Op::Element ? indexOf(part->operand(1)) : nullptr;
+    if (index && checks && part->mayFail)
+      check(way, expressions.isInside(index, variables[id].sort));
+    else if (index && !way.stretched.empty())
+      checkDespiteTypes(way, expressions.isInside(index, variables[id].sort));
+    places.emplace_back(id, index);
   }
-
-  /// The variables that a loop stores to, each with an index that has its declared range.
-  std::map<VariableId, Term> indicesFor(const ir::Stmt &loop) {
-    std::map<VariableId, Term> indices;
-    contains(loop, [&](const ir::Stmt &s) {
-      const ir::ExprRef &target = selectsBranch(s) ? decidingLoop->target : s.target;
-      for (const ir::ExprRef &part : target && !s.isLoop() ? partsOf(target) : ArrayRef<ir::ExprRef>()) {
-        VariableId id = expressions.idOf(*rootOf(*part));
-        const ProgramVariable &variable = variables[id];
-        indices[id] =
-            carriedIndex(2 * id, variable.sort,
-                         variable.low ? IndexRange{variable.low->numerator, variable.high->numerator} : IndexRange());
-      }
-      return false;
-    });
-    return indices;
+  for (auto [place, given] : zip_equal(places, values)) {
+    auto [id, index] = place;
+    Sort sort = index ? variables[id].sort.elementSort() : variables[id].sort;
+    Term value = given->sort() == sort ? given : terms.make(TermOp::IntToReal, given, sort);
+    SaveAndRestore test(rangeTest, rangeTests != RangeTests::AfterBound ? RangeTest::Now
+                                   : id < elastic.size() && elastic[id] ? RangeTest::AtEnd
+                                                                        : RangeTest::Late);
+    storing = {id, index, running};
+    if (id >= ownVariables && is_contained(map_range(way.stretched, std::mem_fn(&Stretched::variable)), id))
+      returning.insert(id);
+    if (sort.kind == SortKind::Array)
+      value = storedArray(way, variables[id], value, checks);
+    else if (checks)
+      checkRange(way, variables[id], value);
+    if (id >= ownVariables && id < stateVariables)
+      way.overwrites = terms.notOf(orNever(way.hasRead));
+    Term old = index ? current(way, id) : nullptr;
+    way.values[id] = !index ? value : terms.select(old, index) == value ? old : terms.store(old, index, value);
   }
+}
 
-  /// The way at the beginning of a round.
-  Way wayInto(const Round &round, Way way) const {
-    for (auto [id, index] : round.indices)
-      way.values[id] = index;
-    for (auto [flag, index] : zip(flagsOf(way), round.flagIndices))
-      *flag = index ? index : *flag;
-    way.stretched = round.stretched;
-    return way;
+//===----------------------------------------------------------------------===//
+// Actions
+//===----------------------------------------------------------------------===//
+
+bool AtomicRunner::isBuffered(const ir::Stmt &action) const {
+  return (action.kind == ir::Stmt::Kind::Receive || action.kind == ir::Stmt::Kind::Send) &&
+         channels[action.channel].buffer;
+}
+
+void AtomicRunner::suggestSharing(const ir::Stmt &action) {
+  if (isBuffered(action))
+    problem->note("a step can use any number of buffers if they are declared `shared channel`");
+}
+
+/// Ends the first half. From here on, the shared variables have what the partners leave in them.
+void AtomicRunner::pause(Way &way) {
+  ProgramAction &first = way.step.action.halves.emplace_back();
+  first.isCompound = true;
+  first.choices = way.step.action.choices;
+  first.guard = terms.andOf(way.now.guard);
+  first.defined = terms.notOf(way.now.failure);
+  for (VariableId id = ownVariables; id < stateVariables; ++id) {
+    if (Term value = current(way, id); value != terms.variable(id, value->sort()))
+      first.stores.push_back({id, nullptr, value});
+    way.values[id] = terms.variable(FirstResumed + id, variables[id].sort);
   }
+}
 
-  /// Fills in the rest of a round. It is false unless exactly one way goes on, and none has an access to note.
-  bool runRound(const ir::Stmt &loop, Way &before, Round &round) {
-    SaveAndRestore deeper(loopDepth, loopDepth + 1);
-    SaveAndRestore sameReads(earlyReads);
-    SaveAndRestore sameCount(statements);
-    std::vector<PlaceAccess> readsBefore = earlyReads;
-    Ways &left = round.ways = {}, ways = only(wayInto(round, before));
-    if (loop.kind == Kind::While)
-      ways = runBody(loop, branch(loop, std::move(ways), left), left);
-    else
-      ways = branch(loop, runBody(loop, std::move(ways), left), left);
-    ways = joined(std::move(ways));
-    auto hasAccessed = [&](const Way &way) { return way.step.action.accesses != before.step.action.accesses; };
-    if (std::exchange(problem, std::nullopt) || ways.size() != 1 || earlyReads != readsBefore ||
-        any_of(concat<Way>(ways, left), hasAccessed))
-      return false;
-    Way &goesOn = left.emplace_back(std::move(ways.front()));
-    round.test = terms.andOf(ArrayRef(goesOn.now.guard).drop_front(before.now.guard.size()));
-    round.values.clear();
-    for (auto [id, index] : round.indices)
-      round.values.push_back({index, current(before, id), std::exchange(goesOn.values[id], index)});
-    for (auto [index, first, next] : zip(round.flagIndices, flagsOf(before), flagsOf(goesOn)))
-      if (index)
-        round.values.push_back({index, orNever(*first), orNever(*next)});
-    return true;
+/// The halves of a step rely on the ranges.
+void AtomicRunner::refuseOverflow(const Way &way) {
+  if (!way.overflow)
+    return;
+  leavesRange = true;
+  refuse(running, "a partner could see a value outside of its range");
+}
+
+void AtomicRunner::meet(Way &way, const ir::Stmt &source, ActionKind kind, LabelId label) {
+  if (const ir::Stmt *first = way.step.communication; first && (isNameOfStep(*first) || isNameOfStep(source))) {
+    refuse(source.range,
+           isNameOfStep(*first) && isNameOfStep(source)
+               ? "a step can have only one name"
+               : "a step with a name makes nobody wait, so it cannot communicate, call an operation or do an action")
+        .note(first->range, isNameOfStep(*first) ? "it gets a name here; `atomic { … }` makes one step without a name"
+                                                 : "it does that here; `atomic { … }` makes one step without a name");
+    suggestSharing(isBuffered(source) ? source : *first);
+  } else if (first) {
+    refuse(source.range,
+           "a `when` or `atomic` step can have only one communication, call or action on each way through it")
+        .note(way.step.communication->range, way.step.communication->range.Start == source.range.Start
+                                                 ? "it is done more than once"
+                                                 : "the first is here");
+    suggestSharing(isBuffered(source) ? source : *way.step.communication);
   }
-
-  /// A round is run on the guess that ranges hold and flags stay. This withdraws what it has refuted, and says whether
-  /// there was anything.
-  bool correctGuesses(Way &before, Round &round) {
-    bool hasChanged = false;
-    LoopBounds bounds(round.test, trustedVariables(), terms);
-    for (auto [index, value] : zip_first(make_second_range(round.indices), round.values))
-      if (!bounds.keepsRange(value)) {
-        index = terms.index(index->variable(), index->sort(), {});
-        hasChanged = true;
-      }
-    Way &after = round.ways.back();
-    for (auto [number, index, first, next] : enumerate(round.flagIndices, flagsOf(before), flagsOf(after)))
-      if (!index && orNever(*first) != orNever(*next)) {
-        index = carriedIndex(2 * (variables.size() * round.flagIndices.size() + number) + 1, Sort::boolean(), {});
-        hasChanged = true;
-      }
-    for (Stretched place : after.stretched) {
-      place.index = is_contained(before.stretched, place) ? place.index : nullptr;
-      if (!is_contained(round.stretched, place)) {
-        round.stretched.push_back(place);
-        hasChanged = true;
-      }
-    }
-    return hasChanged;
+  way.step.communication = &source;
+  way.step.action.kind = kind;
+  way.step.action.label = label;
+  way.choice = ++choices;
+  if (makesHalves && !isNameOfStep(source) && !(kind == ActionKind::Read && way.step.action.isOperation())) {
+    refuseOverflow(way);
+    pause(way);
   }
+  if (kind != ActionKind::Event)
+    way.before = std::exchange(way.now, {{}, never});
+}
 
-  /// It is empty if the loop has no known bound.
-  std::optional<int64_t> mostRoundsOf(const ir::Stmt &loop, const Round &round, const Way &before) {
-    constexpr int64_t MostRounds = 1 << 20;
-    LoopBounds bounds(round.test, trustedVariables(), terms);
-    std::optional<DynamicAPInt> least = bounds.rounds(round.values);
-    if (!least && loop.type.isFinite())
-      least = loop.type.valueCount() - 1;
-    // A way on which a variable has left its range has failed, and what its loops do after that does not matter.
-    if (!least && rangeTests == RangeTests::AtOnce) {
-      for (auto [id, value] : concat<const std::pair<const VariableId, Term>>(before.values, round.indices))
-        if (variables[id].low && !isConstant(value) && value->sort() == Sort::integer())
-          bounds.assume(value, {variables[id].low, variables[id].high});
-      least = bounds.rounds(round.values);
-    }
-    return least && *least <= MostRounds ? std::optional(static_cast<int64_t>(*least)) : std::nullopt;
-  }
-
-  /// Copies of a round have constants in the place of its counter, which makes them quicker and tells the reductions
-  /// more. That pays for few rounds, for plain ones, and for those that all run anyway.
-  static bool isWorthWritingOut(const Round &round, int64_t rounds) {
-    constexpr int64_t FewRounds = 4, FewPlainRounds = 32;
-    // Each copy of an inner loop would have those of all earlier rounds within it.
-    auto hasLoop = [](const CarriedValue &one) {
-      return any_of(subtermsOf(one.next), [](Term part) { return part->op() == TermOp::Loop; });
-    };
-    if (rounds > 1 && any_of(round.values, hasLoop))
-      return false;
-    if (round.test->hasBinders() ||
-        any_of(round.values, [](const CarriedValue &one) { return one.next->hasBinders(); }))
-      return rounds <= FewRounds;
-    return rounds <= (round.test->hasVariables() ? FewPlainRounds : MaxRounds);
-  }
-
-  /// The results of a loop that ends where a test fails. The temporaries that belong to its body are mostly of no use
-  /// behind it, so they come from a second loop, which then never runs.
-  std::vector<Term> resultsOf(const Round &round, Term test, int64_t rounds, const Way &before) {
-    SmallPtrSet<Term, 16> needed(test->freeIndices().begin(), test->freeIndices().end());
-    for (auto [id, index] : round.indices)
-      if (id < stateVariables || before.values.contains(id))
-        needed.insert(index);
-    needed.insert(round.flagIndices.begin(), round.flagIndices.end());
-    for (size_t known = 0; std::exchange(known, needed.size()) != needed.size();)
-      for (const CarriedValue &one : round.values)
-        if (needed.contains(one.index))
-          needed.insert(one.next->freeIndices().begin(), one.next->freeIndices().end());
-    std::vector<CarriedValue> lasting;
-    copy_if(round.values, std::back_inserter(lasting),
-            [&](const CarriedValue &one) { return needed.contains(one.index); });
-    std::vector<Term> results = terms.loop(rounds, test, round.values);
-    std::vector<Term> ofLasting = terms.loop(rounds, test, lasting);
-    for (auto next = ofLasting.begin(); auto [value, result] : zip(round.values, results))
-      if (needed.contains(value.index))
-        result = *next++;
-    return results;
-  }
-
-  /// Puts values in the place of the indices of a round.
-  void instantiate(ArrayRef<Term *> places, const Round &round, ArrayRef<Term> values) {
-    std::vector<Term> indices, all;
-    for (const CarriedValue &value : round.values)
-      indices.push_back(value.index);
-    for (Term *place : places)
-      all.push_back(orNever(*place));
-    terms.instantiate(all, indices, values);
-    for (auto [place, term] : zip(places, all))
-      *place = *place ? term : nullptr;
-  }
-
-  /// The ways behind a loop are those that leave its last round. A failure is explained by the first round that has
-  /// one.
-  Ways waysBehind(Round round, int64_t rounds, const Way &before) {
-    size_t earlierCauses = before.step.action.causes.all.size();
-    std::vector<Term> isSound{round.test};
-    for (const Cause &cause : drop_begin(round.ways.back().step.action.causes.all, earlierCauses))
-      isSound.push_back(terms.notOf(cause.condition));
-    Ways ways = joined(std::move(round.ways), Kind::Break);
-    std::vector<Term *> places, explanations;
-    for (Way &way : ways) {
-      append_range(places, make_pointer_range(way.now.guard));
-      append_range(places, flagsOf(way));
-      for (auto &[id, value] : way.values)
-        places.push_back(&value);
-      for (Stretched &place : way.stretched)
-        places.push_back(&place.index);
-      for (Cause &cause : drop_begin(way.step.action.causes.all, earlierCauses))
-        append_range(explanations, std::array{&cause.condition, &cause.value});
-    }
-    instantiate(places, round, resultsOf(round, round.test, rounds, before));
-    instantiate(explanations, round, terms.loop(rounds, terms.andOf(isSound), round.values));
-    // A step fails in a loop only if it gets there. With that in front, most states need not run the loop. A branch in
-    // it may have given an earlier failure to only some of the ways.
-    bool keepsEarlier = !needsPartner || before.step.communication;
-    for (Way &way : ways)
-      if (Term &failure = way.now.failure; failure != before.now.failure)
-        failure = terms.orOf({keepsEarlier ? before.now.failure : terms.andOf({before.now.failure, failure}),
-                              terms.andOf({terms.andOf(before.now.guard), failure})});
-    return ways;
-  }
-
-  /// Whether each round continues the one way on which it begins.
-  bool hasPlainRounds(const ir::Stmt &loop, const Way &way) const {
-    return !contains(loop, [&](const ir::Stmt &s) {
-      // Behind a message, a wait may move in front of it (see assume()).
-      return s.meetsPartner() || s.asksFairness() || is_contained({Kind::Pick, Kind::Reply}, s.kind) ||
-             (selectsBranch(s) && !decidingLoop) || (s.kind == Kind::Assume && way.step.action.communicates());
-    });
-  }
-
-  /// The ways behind a loop that becomes a term of its own. There is no result if it has to be written out.
-  std::optional<Ways> keepLoop(const ir::Stmt &loop, Way &way) {
-    if (!keepsLoops || loopDepth == MaxLoopDepth || way.surelyFails || !hasPlainRounds(loop, way))
-      return std::nullopt;
-    Round round{.indices = indicesFor(loop), .stretched = way.stretched};
-    do
-      if (!runRound(loop, way, round))
-        return std::nullopt;
-    while (correctGuesses(way, round));
-    std::optional<int64_t> rounds = mostRoundsOf(loop, round, way);
-    if (!rounds || isWorthWritingOut(round, *rounds))
-      return std::nullopt;
-    return waysBehind(std::move(round), *rounds, way);
-  }
-
-  Ways runLoop(const ir::Stmt &loop, Way way) {
-    std::optional<Ways> ways = keepLoop(loop, way);
-    if (!ways && loop.target && !decidingLoop)
-      ways = runChoosingLoop(loop, way);
-    if (!ways)
-      ways = writeOutLoop(loop, only(std::move(way)));
-    return std::move(*ways);
-  }
-
-  //===--------------------------------------------------------------------===//
-  // Loops whose decisions are one choice (LoopChoices.h)
-  //===--------------------------------------------------------------------===//
-
-  /// The temporaries with the distance of the number from the start of its interval, and with the length of that.
-  std::pair<VariableId, VariableId> intervalOf(const ir::Stmt &loop) const {
-    ArrayRef<ir::ExprRef> parts = partsOf(loop.target);
-    return {expressions.idOf(*rootOf(*parts.front())), expressions.idOf(*rootOf(*parts.back()))};
-  }
-
-  /// The numbers among which a loop chooses.
-  struct LoopNumbers {
-    Term width;                       ///< How many there are in a state.
-    std::optional<DynamicAPInt> most; ///< The greatest in any state, unless it is huge.
-    DynamicAPInt capacity;            ///< The most rounds in any state, or 0 if that is not known.
-  };
-
-  LoopNumbers numbersOf(const ir::Stmt &loop, int64_t branches, Way &way) {
-    constexpr int64_t MostNumbers = INT32_MAX;
-    Term zero = terms.integer(0), rounds = valueOf(*loop.value(), way);
-    rounds = simplified(terms.ifThenElse(terms.less(rounds, zero), zero, rounds));
-    LoopNumbers numbers{terms.make(TermOp::Power, {terms.integer(branches), rounds}, Sort::integer()), {}, {}};
-    // Other engines need a copy for each number, and can make these only if the type limits them.
-    if (loop.type.isFinite() && !way.overflow) {
-      numbers.capacity = isConstant(rounds) ? rounds->constant().numerator : loop.type.valueCount() - 1;
-      DynamicAPInt count(1);
-      for (DynamicAPInt round(0); round < numbers.capacity && count <= MostNumbers; ++round)
-        count *= branches;
-      numbers.most = count <= MostNumbers ? std::optional(count - 1) : std::nullopt;
-    }
-    return numbers;
-  }
-
-  /// Lets the way choose the number for a loop.
-  void chooseDecisions(const ir::Stmt &loop, const LoopNumbers &numbers, Way &way) {
-    auto [width, most, capacity] = numbers;
-    Term zero = terms.integer(0);
-    auto [rest, length] = intervalOf(loop);
-    size_t number = way.step.action.choices.size() * variables.size() + rest;
-    Term index = terms.index(FirstOwnIndex + 1 + number, DynamicAPInt(0), most);
-    way.step.action.choices.push_back(
-        {index, zero, most ? terms.number(Sort::integer(), *most) : terms.subtract(width, terms.integer(1))});
-    way.choice = ++choices;
-    way.now.guard.push_back(terms.less(index, width));
-    way.values[rest] = index;
-    way.values[length] = width;
-  }
-
-  /// The branches exclude each other by the number of the loop around them, so they are joined like those of an `if`.
-  Ways decideBranch(const ir::Stmt &select, Way way) {
-    auto [rest, length] = intervalOf(*decidingLoop);
-    Term piece = way.values[length] = terms.make(
-        TermOp::Divide, {current(way, length), terms.integer(std::max<int64_t>(std::ssize(select.children), 1))},
-        Sort::integer());
-    Ways ways;
-    for (const ir::StmtRef &child : select.children) {
-      Way taking = way;
-      if (&child != &select.children.back()) {
-        Term isInPiece = terms.less(current(way, rest), piece);
-        taking.now.guard.push_back(isInPiece);
-        way.now.guard.push_back(terms.notOf(isInPiece));
-        way.values[rest] = terms.subtract(current(way, rest), piece);
-      }
-      llvm::move(run(*child, std::move(taking)), std::back_inserter(ways));
-    }
-    return joined(withoutBlocked(std::move(ways)));
-  }
-
-  /// Each way that is written out has constants for its decisions, which saturation and the solver need. There is no
-  /// result as soon as the ways are expected to outgrow the step.
-  std::optional<Ways> writeOutIfItFits(const ir::Stmt &loop, const DynamicAPInt &capacity, const Way &way) {
-    LoopGrowth growth(capacity);
-    return writeOutLoop(loop, only(way), [&, before = statements](size_t ways) mutable {
-      growth.addRound(ways, statements - std::exchange(before, statements));
-      return statements + growth.statementsToCome() > MaxStatements;
-    });
-  }
-
-  /// Returns whether one form of a loop was refused, so that the other is tried.
-  bool takeBackRefusal(unsigned statementsBefore) {
-    if (!problem || hasReachedLimit)
-      return false;
-    problem.reset();
-    statements = statementsBefore;
-    return true;
-  }
-
-  /// There is no result if the loop has to be written out.
-  std::optional<Ways> runChoosingLoop(const ir::Stmt &loop, const Way &way) {
-    std::optional<int64_t> branches = branchesOfRound(loop);
-    if (branches.value_or(1) == 1 || picksConstants || cutsLoops || problem)
-      return std::nullopt;
-    Way choosing = way;
-    LoopNumbers numbers = numbersOf(loop, *branches, choosing);
-    // Constant rounds are all run in every state, so the limit of a step applies to their numbers. Bounds that depend
-    // on a message are not known when the choice is made.
-    if (isConstant(numbers.width) && (!numbers.most || *numbers.most >= MaxStatements))
-      return std::nullopt;
-    if (!numbers.most && any_of(variablesOf(numbers.width), [&](VariableId id) { return id >= stateVariables; }))
-      return std::nullopt;
-
-    unsigned statementsBefore = statements;
-    if (std::optional<Ways> written = writeOutIfItFits(loop, numbers.capacity, way);
-        !takeBackRefusal(statementsBefore) && written)
-      return written;
-    statements = statementsBefore;
-    chooseDecisions(loop, numbers, choosing);
-    SaveAndRestore deciding(decidingLoop, &loop);
-    Ways ways = runLoop(loop, std::move(choosing));
-    // An inner loop may be bounded only by the constants of a way that is written out.
-    if (takeBackRefusal(statementsBefore))
-      return std::nullopt;
-    for (Way &one : ways)
-      one.now.guard.push_back(terms.equal(current(one, intervalOf(loop).first), terms.integer(0)));
-    return ways;
-  }
-
-  //===--------------------------------------------------------------------===//
-  // Statements
-  //===--------------------------------------------------------------------===//
-
-  /// A name with data in it is a `select` with a Branch for each value that the types of its indices allow. This is the
-  /// condition that an index has none of these, because a value has left its range earlier in the step.
-  Term hasNoBranch(const ir::Stmt &select, const Way &way) {
-    const ir::Stmt *first = select.children.empty() ? nullptr : &select.child(0);
-    while (first && first->kind == Kind::Block && !first->children.empty())
-      first = &first->child(0);
-    std::vector<Term> outside;
-    DenseMap<Term, Term> done;
-    auto add = [&](const ir::Expr &test) {
-      if (test.op != ir::Op::Equal || test.operand(0).type != DataType() || !test.operand(0).bounds)
-        return;
-      const ir::Interval &all = *test.operand(0).bounds;
-      Term index = substituted(expressions.lower(test.operand(0)).value, way, done);
-      outside.push_back(terms.less(index, terms.number(Sort::integer(), all.low)));
-      outside.push_back(terms.less(terms.number(Sort::integer(), all.high), index));
-    };
-    if (first && first->kind == Kind::Branch && !way.step.communication)
-      walk(*first->value(), {.expression = add});
-    Term hasLeftRange =
-        rangeTests == RangeTests::Never ? terms.boolean(true) : terms.orOf({way.now.failure, orNever(way.overflow)});
-    return simplified(terms.andOf({hasLeftRange, terms.orOf(outside)}));
-  }
-
-  Ways runSelect(const ir::Stmt &select, Way way) {
-    if (decidingLoop)
-      return decideBranch(select, std::move(way));
-    Ways ways;
-    if (Term isLost = hasNoBranch(select, way); isLost != never) {
-      Way &alone = ways.emplace_back(way);
-      alone.choice = ++choices;
-      alone.now.failure = terms.andOf({alone.now.failure, isLost});
-      alone.now.guard.push_back(isLost);
-      alone.lateFailure = alone.overflow;
-    }
-    for (const ir::StmtRef &child : select.children) {
-      way.choice = ++choices;
-      llvm::move(run(*child, way), std::back_inserter(ways));
-    }
-    return withoutBlocked(std::move(ways));
-  }
-
-  Ways withoutBlocked(Ways ways) const {
-    erase_if(ways, [&](const Way &one) {
-      return (is_contained(one.before.guard, never) && one.before.failure == never) ||
-             (is_contained(one.now.guard, never) && one.before.failure == never && one.now.failure == never);
-    });
-    return ways;
-  }
-
-  /// Counts a statement, and returns whether the step can go on.
-  bool spend(const ir::Stmt &statement) {
-    if (++statements > MaxStatements && !problem)
-      refuse(statement.range.isValid() ? statement.range : running,
-             "with its loops and choices written out, this step has more than " + Twine(MaxStatements) + " statements");
-    // Ways that are run again make no new terms.
-    constexpr size_t TermsBetweenPolls = 2000, StatementsBetweenPolls = 256;
-    if (expressions.mayGoOn &&
-        (terms.size() >= polledTerms + TermsBetweenPolls || statements % StatementsBetweenPolls == 0)) {
-      polledTerms = terms.size();
-      hasReachedLimit = !expressions.mayGoOn(running);
-      if (hasReachedLimit)
-        refuse(running, "the translation has reached a limit");
-    }
-    return !problem;
-  }
-
-  Ways runLocked(const ir::Stmt &locked, Way way) {
-    Ways ways;
-    for (Way &one : run(*locked.lockedBody(), std::move(way))) {
-      Kind exit = std::exchange(one.step.exit, Kind::Block);
-      for (Way &released : run(*locked.release(), std::move(one)))
-        ways.emplace_back(std::move(released)).step.exit = exit;
-    }
-    return ways;
-  }
-
-  static Ways only(Way way) {
-    Ways ways;
-    ways.push_back(std::move(way));
-    return ways;
-  }
-
-  Ways run(const ir::Stmt &statement, Way way) {
-    if (is_contained({Kind::Block, Kind::Branch, Kind::Read}, statement.kind) ? problem.has_value() : !spend(statement))
-      return {};
-    SaveAndRestore within(running, statement.range.isValid() ? statement.range : running);
-    switch (statement.kind) {
-    case Kind::Block:
-    case Kind::Atomic:
-    case Kind::Retest:
-    case Kind::Prelude:
-    case Kind::Instance:
-    case Kind::Arguments:
-    case Kind::Breakable:
-    case Kind::Body: {
-      SaveAndRestore cuts(cutsLoops, cutsLoops || statement.kind == Kind::Retest);
-      Ways ways = only(std::move(way));
-      for (const ir::StmtRef &child : statement.children)
-        ways = advance(*child, std::move(ways));
-      return joined(std::move(ways), statement.kind == Kind::Body        ? Kind::Return
-                                     : statement.kind == Kind::Breakable ? Kind::Break
-                                                                         : Kind::Block);
-    }
-    case Kind::If: {
-      Ways others, ways = advance(*statement.thenBranch(), branch(statement, only(std::move(way)), others));
-      llvm::move(advance(*statement.elseBranch(), std::move(others)), std::back_inserter(ways));
-      return joined(std::move(ways));
-    }
-    case Kind::While:
-    case Kind::DoWhile:
-      return runLoop(statement, std::move(way));
-    case Kind::Select:
-    case Kind::Confined:
-      return runSelect(statement, std::move(way));
-    case Kind::Pick:
-      return pick(statement, std::move(way));
-    case Kind::Locked:
-      return runLocked(statement, std::move(way));
-    default:
-      return runSimple(statement, std::move(way));
-    }
-  }
-
-  Ways follow(const StepPath::Piece &piece, Way way) {
-    using Wanted = StepPath::Piece::Ways;
-    const ControlEdge &edge = *piece.edge;
-    running = edge.range();
-    Ways ways = edge.test ? only(std::move(way)) : run(*edge.action, std::move(way));
-    if (piece.ways != Wanted::All)
-      erase_if(ways,
-               [&](const Way &one) { return (one.step.exit == Kind::Return) != (piece.ways == Wanted::Returning); });
-    for (Way &one : ways) {
-      if (piece.ways == Wanted::Returning)
-        one.step.exit = Kind::Block;
-      if (edge.test)
-        require(one, *edge.test->value(), edge.isNegated, edge.isBranch);
-    }
-    return ways;
-  }
-
-  AtomicStep finished(Way &way) {
-    ProgramAction &action = way.step.action;
-    auto unlessTrue = [&](Term condition) { return condition == terms.boolean(true) ? nullptr : condition; };
-    action.isCompound = true;
-    if (!action.halves.empty())
-      refuseOverflow(way);
-    checkStretched(way);
-    action.fits = unlessTrue(terms.notOf(orNever(way.lateFailure)));
-    if (action.label == LabelTable::Tau && orNever(way.overwrites) != never)
-      action.overwrites = way.overwrites;
-    VariableId resumed = action.halves.empty() ? 0 : FirstResumed;
-    for (auto [id, value] : way.values)
-      if (id < stateVariables && value != terms.variable(id < ownVariables ? id : resumed + id, variables[id].sort))
-        action.stores.push_back({id, nullptr, value});
-    Term guard = terms.andOf(way.now.guard);
-    if (!action.communicates()) {
-      way.before = way.now;
-      // A named step keeps here when it has its arguments, for sendArguments(). That follows from `defined`.
-      if (action.definedAfter)
-        action.definedAfter = unlessTrue(terms.orOf({action.definedAfter, terms.notOf(way.now.failure)}));
-    } else {
-      if (action.inputs.empty())
-        way.before.guard.push_back(terms.orOf({guard, way.now.failure}));
+void AtomicRunner::communicate(Way &way, const ir::Stmt &source) {
+  const ChannelModel &channel = channels[source.channel];
+  ProgramAction &action = way.step.action;
+  action.message = channel.message;
+  bool reads = source.kind == ir::Stmt::Kind::Receive;
+  const MessageType *message = channel.message.get();
+  std::vector<DataType> arguments = message ? typesOfRow(message->parameters, inColumns) : std::vector{channel.type};
+  if (!reads) {
+    action.sent = message ? sentOf(source.value(), message->parameters, way) : valuesOf(source.value(), way);
+    for (auto [value, type] : zip(action.sent, arguments))
+      if (message && type.isArray())
+        checkByLoop(way, variableOf({}, type), value);
       else
-        action.guardAfter = unlessTrue(guard);
-      action.definedAfter = unlessTrue(terms.notOf(way.now.failure));
+        for (Term scalar : scalarsOf(value))
+          checkRange(way, variableOf({}, type), scalar);
+  }
+  auto beforeMeeting = way.values;
+  meet(way, source, reads ? ActionKind::Read : ActionKind::Write, channel.label);
+  std::vector<Term> received;
+  for (const DataType &type : reads ? arguments : typesOfResult(message)) {
+    StepInput input{terms.variable(FirstInput + static_cast<VariableId>(action.inputs.size()), sortOf(type)), {}, {}};
+    if (!channel.isOperation() && channel.type.innermost().isNumeric()) {
+      input.narrowTo(variableOf({}, rootOf(*partsOf(source.target).front())->type));
+      action.storable = input;
     }
-    action.guard = unlessTrue(terms.andOf(way.before.guard));
-    action.defined = unlessTrue(terms.notOf(way.before.failure));
-    if (action.label == LabelTable::Tau && (action.guard || !action.stores.empty()))
-      action.kind = action.stores.empty() ? ActionKind::Constraint : ActionKind::Assign;
-    return std::move(way.step);
+    input.narrowTo(variableOf({}, type));
+    action.inputs.push_back(input);
+    append_range(received, message ? std::vector{input.name} : scalarsOf(input.name));
   }
+  // An operation ends before its caller goes on, and so does a writer before its reader.
+  if (reads != channel.isOperation())
+    addAttemptsAtMeeting(way);
+  if (!source.target)
+    return;
+  auto oldValueOf = [&](const ir::Variable &column) { return current(way, expressions.idOf(column)); };
+  if (source.target->type.isArray())
+    received = {arrayOfElements(received, terms)};
+  else if (message)
+    received = rowOfInputs(received, reads ? message->parameters : std::vector{message->result.value_or(DataType())},
+                           partsOf(source.target), oldValueOf, terms);
+  store(way, source.target, received, /*checks=*/true, &beforeMeeting);
+}
 
-  /// An action that has paused becomes its own second half. Its members then say what it does if nobody comes between.
-  void completeHalves(ProgramAction &action) {
-    if (action.halves.empty())
+/// A step fails even if it has no value to take, so a choice always has one, and the guard has the exact bounds.
+AtomicRunner::Ways AtomicRunner::pick(const ir::Stmt &source, Way way) {
+  const ir::Expr &span = *source.value();
+  Term low = valueOf(span.low(), way), high = valueOf(span.high(), way);
+  StepChoice choice{nullptr, low, terms.ifThenElse(terms.less(high, low), low, high), source.text, source.type};
+  auto isEarly = [&](Term bound) {
+    return all_of(variablesOf(bound), [&](VariableId id) { return id < stateVariables; });
+  };
+  std::optional<DynamicAPInt> least, most;
+  if (span.bounds) {
+    choice.low = terms.number(Sort::integer(), least.emplace(span.bounds->low));
+    choice.high = terms.number(Sort::integer(), most.emplace(span.bounds->high));
+  } else if (!isEarly(low) || !isEarly(high)) {
+    refuse(source.range, "after a communication, the bounds of a `choose` need types with finitely many values");
+  }
+  // Each statement has an index of its own, by which the expansion knows its branches.
+  size_t number = way.step.action.choices.size() * variables.size() + expressions.idOf(*rootOf(*source.target));
+  choice.index = terms.index(FirstOwnIndex + 1 + number, least, most);
+  Ways ways;
+  auto take = [&](Term value) {
+    Way &one = ways.emplace_back(way);
+    one.choice = ++choices;
+    one.step.action.choices.push_back(choice);
+    store(one, source.target, value, /*checks=*/false);
+    await(one, terms.andOf({terms.lessEqual(low, value), terms.lessEqual(value, high)}));
+    await(one, valueOf(span.filter(), one));
+  };
+  if (!picksConstants || !least || !most)
+    take(choice.index);
+  else
+    for (DynamicAPInt value = *least; value <= *most && spend(source); ++value)
+      take(choice.low = choice.high = terms.number(Sort::integer(), value));
+  return withoutBlocked(std::move(ways));
+}
+
+void AtomicRunner::addDuty(const ir::Stmt &s, Way &way) {
+  if (way.step.communication && !isNameOfStep(*way.step.communication))
+    refuse(s.range, "fairness is asked for a whole step, and this one has met its partner already")
+        .note(way.step.communication->range, "write the word in front of this");
+  StepDuty duty{s.range.Start, s.kind == Kind::Strong};
+  if (!s.operands.empty())
+    duty.values = valuesOf(s.value(), way);
+  way.step.action.duties.push_back(std::move(duty));
+  way.choice = ++choices;
+}
+
+void AtomicRunner::noteRead(const ir::Stmt &read, Way &way) {
+  Term reads = valueOf(*read.value(), way);
+  way.hasRead = terms.orOf({orNever(way.hasRead), reads});
+  way.overwrites = terms.andOf({orNever(way.overwrites), terms.notOf(reads)});
+}
+
+AtomicRunner::Ways AtomicRunner::runSimple(const ir::Stmt &s, Way way) {
+  Ways ways;
+  switch (s.kind) {
+  case Kind::Weak:
+  case Kind::Strong:
+    addDuty(s, way);
+    break;
+  case Kind::Action:
+    way.step.action.signature = s.signature;
+    if (!s.operands.empty()) {
+      way.step.action.arguments = valuesOf(s.value(), way);
+      way.step.action.definedAfter = terms.notOf(way.now.failure);
+    }
+    for (LabelId label : s.labels) {
+      meet(ways.emplace_back(way), s, ActionKind::Event, label);
+      if (!isNameOfStep(s))
+        addAttemptsAtMeeting(ways.back());
+    }
+    return ways;
+  case Kind::Receive:
+  case Kind::Send:
+  case Kind::Invoke:
+    communicate(way, s);
+    break;
+  case Kind::Reply:
+    way.step.action.sent = sentOf(s.value(), way.step.action.message->result.value_or(DataType()), way);
+    break;
+  case Kind::Assign:
+  case Kind::Store:
+    store(way, s.target, valuesOf(s.value(), way), s.kind == Kind::Assign);
+    break;
+  case Kind::Evaluate:
+    valueOf(*s.value(), way);
+    break;
+  case Kind::Read:
+    noteRead(s, way);
+    break;
+  case Kind::Assume:
+  case Kind::Branch:
+    // What waits behind the test of a message stays behind the message, so the test keeps its place (see assume()).
+    if (inColumns && isTestOfMessage(s) && isLongMessage(way.step.action.message.get()))
+      way.now.guard.push_back(terms.boolean(true));
+    else
+      require(way, *s.value(), /*isNegated=*/false, s.kind == Kind::Branch);
+    break;
+  case Kind::Assert:
+    check(way, valueOf(*s.value(), way), causeOf(s));
+    break;
+  case Kind::Fail:
+    check(way, never);
+    break;
+  default:
+    assert(is_contained({Kind::Break, Kind::Continue, Kind::Return}, s.kind) && "the others are several steps");
+    way.step.exit = s.kind;
+  }
+  ways.push_back(std::move(way));
+  return ways;
+}
+
+//===----------------------------------------------------------------------===//
+// Control
+//===----------------------------------------------------------------------===//
+
+/// Makes `way` stand for `other`, too.
+void AtomicRunner::join(Way &way, const Way &other) {
+  way.surelyFails &= other.surelyFails;
+  way.hasDecided |= other.hasDecided;
+  way.hasWaited |= other.hasWaited;
+  if (way.numbers != other.numbers)
+    way.numbers = greaterOf(way.numbers, other.numbers, terms);
+  std::vector<Term> &guard = way.now.guard;
+  size_t common = std::ranges::mismatch(guard, other.now.guard).in1 - guard.begin();
+  ArrayRef<Term> ownRest = ArrayRef(guard).drop_front(common), otherRest = ArrayRef(other.now.guard).drop_front(common);
+  Term own = terms.andOf(ownRest), theirs = terms.andOf(otherRest);
+  Term isOther = !ownRest.empty() && !otherRest.empty() && ownRest.front() == terms.notOf(otherRest.front())
+                     ? otherRest.front()
+                     : theirs;
+  for (const auto &[id, value] : other.values)
+    way.values.emplace(id, current(way, id));
+  for (auto &[id, value] : way.values)
+    value = terms.ifThenElse(isOther, current(other, id), value);
+  for (Term Way::*member : {&Way::overflow, &Way::lateFailure, &Way::hasRead, &Way::overwrites})
+    if (way.*member != other.*member)
+      way.*member = terms.ifThenElse(isOther, orNever(other.*member), orNever(way.*member));
+  for (const Stretched &place : other.stretched)
+    if (!is_contained(way.stretched, place))
+      way.stretched.push_back(place);
+  guard.resize(common);
+  if (own != terms.notOf(theirs))
+    guard.push_back(terms.orOf({theirs, own}));
+  way.now.failure = terms.orOf({other.now.failure, way.now.failure});
+  ArrayRef<Cause> causes = other.step.action.causes.all;
+  auto firstNew = std::ranges::mismatch(way.step.action.causes.all, causes, {}, &Cause::condition, &Cause::condition);
+  addCauses(way, {firstNew.in2, causes.end()});
+  addAccesses(way.step.action.accesses, other.step.action.accesses, terms.boolean(true), terms);
+}
+
+/// Those that leave by `arrived` go on from here.
+AtomicRunner::Ways AtomicRunner::joined(Ways ways, Kind arrived) {
+  Ways result;
+  std::map<std::pair<unsigned, Kind>, size_t> positions;
+  for (Way &way : reverse(ways)) {
+    if (way.step.exit == arrived)
+      way.step.exit = Kind::Block;
+    auto [position, isNew] = positions.try_emplace({way.choice, way.step.exit}, result.size());
+    if (isNew)
+      result.push_back(std::move(way));
+    else
+      join(result[position->second], way);
+  }
+  std::ranges::reverse(result);
+  return result;
+}
+
+/// Runs a statement on those ways that have not left.
+AtomicRunner::Ways AtomicRunner::advance(const ir::Stmt &statement, Ways ways) {
+  Ways result;
+  for (Way &way : ways)
+    if (way.step.exit == Kind::Block)
+      llvm::move(run(statement, std::move(way)), std::back_inserter(result));
+    else
+      result.push_back(std::move(way));
+  return result;
+}
+
+/// Whether constants and ranges rule a condition out. A variable that has been given another value than a constant is
+/// still within its range, unless the way has failed. The bounds of that value can be much wider.
+bool AtomicRunner::isRuledOut(const ir::Expr &condition, const Way &way) {
+  Way known;
+  Term value = expressions.lower(condition).value;
+  for (VariableId id : variablesOf(value)) {
+    Term now = current(way, id);
+    known.values[id] = isConstant(now) ? now : terms.variable(id, variables[id].sort);
+  }
+  DenseMap<Term, Term> done;
+  return declaredRanges.simplified(substituted(value, known, done)) == never;
+}
+
+/// Whether a loop is over because of the ranges, although its test has the value `goesOn`. If a value has left its
+/// range, nobody can tell then whether the bound would cut the step, so it fails.
+bool AtomicRunner::endsByRanges(const ir::Expr &test, Term goesOn, Way &way) {
+  if (isConstant(goesOn) || (way.overflow && !rangesEndLoops) || !isRuledOut(test, way))
+    return false;
+  way.now.failure =
+      terms.orOf({way.now.failure, terms.andOf({terms.andOf(way.now.guard), orNever(way.overflow), goesOn})});
+  return true;
+}
+
+/// The ways on which the condition of an `if` or a loop holds. The others are added to `others`.
+AtomicRunner::Ways AtomicRunner::branch(const ir::Stmt &statement, Ways ways, Ways &others) {
+  Ways taken;
+  const ir::Stmt &test = statement.test();
+  for (Way &way : test.children.empty() ? std::move(ways) : advance(test.child(0), std::move(ways))) {
+    Term earlierFailure = never, condition = evaluateBranch(*test.value(), way, earlierFailure, needsPartner);
+    if (statement.isLoop() && endsByRanges(*test.value(), condition, way))
+      condition = never;
+    if (!isConstant(condition)) {
+      others.emplace_back(way).now.guard.push_back(terms.notOf(condition));
+      keepFailure(others.back(), earlierFailure, terms.notOf(condition));
+      way.now.guard.push_back(condition);
+    }
+    keepFailure(way, earlierFailure, isConstant(condition) ? terms.boolean(true) : condition);
+    (condition == never ? others : taken).push_back(std::move(way));
+  }
+  return taken;
+}
+
+//===----------------------------------------------------------------------===//
+// Statements
+//===----------------------------------------------------------------------===//
+
+/// A name with data in it is a `select` with a Branch for each value that the types of its indices allow. This is the
+/// condition that an index has none of these, because a value has left its range earlier in the step.
+Term AtomicRunner::hasNoBranch(const ir::Stmt &select, const Way &way) {
+  const ir::Stmt *first = select.children.empty() ? nullptr : &select.child(0);
+  while (first && first->kind == Kind::Block && !first->children.empty())
+    first = &first->child(0);
+  std::vector<Term> outside;
+  DenseMap<Term, Term> done;
+  auto add = [&](const ir::Expr &test) {
+    if (test.op != ir::Op::Equal || test.operand(0).type != DataType() || !test.operand(0).bounds)
       return;
-    std::vector<ProgramAction> halves = std::exchange(action.halves, {});
-    halves.push_back(action);
-    std::map<VariableId, Term> stored;
-    for (const ProgramAction::Store &store : halves.front().stores)
-      stored[store.variable] = store.value;
-    Way alone;
-    for (VariableId id = ownVariables; id < stateVariables; ++id)
-      alone.values[FirstResumed + id] = stored.contains(id) ? stored[id] : terms.variable(id, variables[id].sort);
-    for (const StepInput &input : action.inputs)
-      alone.values[input.name->variable()] = input.name;
-    DenseMap<Term, Term> done;
-    // What it sends was computed before the pause, and a list in it has to stay one array.
-    std::vector<Term> sent = std::exchange(action.sent, {});
-    action.rewrite([&](Term term) { return substituted(term, alone, done); });
-    action.sent = std::move(sent);
-    for (const ProgramAction::Store &store : std::exchange(action.stores, {}))
-      stored[store.variable] = store.value;
-    for (auto [id, value] : stored)
-      if (value != terms.variable(id, variables[id].sort))
-        action.stores.push_back({id, nullptr, value});
-    if (any_of(halves, [&](const ProgramAction &half) { return !sharedVariablesOf(half, variables).empty(); }))
-      action.halves = std::move(halves);
+    const ir::Interval &all = *test.operand(0).bounds;
+    Term index = substituted(expressions.lower(test.operand(0)).value, way, done);
+    outside.push_back(terms.less(index, terms.number(Sort::integer(), all.low)));
+    outside.push_back(terms.less(terms.number(Sort::integer(), all.high), index));
+  };
+  if (first && first->kind == Kind::Branch && !way.step.communication)
+    walk(*first->value(), {.expression = add});
+  Term hasLeftRange =
+      rangeTests == RangeTests::Never ? terms.boolean(true) : terms.orOf({way.now.failure, orNever(way.overflow)});
+  return simplified(terms.andOf({hasLeftRange, terms.orOf(outside)}));
+}
+
+AtomicRunner::Ways AtomicRunner::runSelect(const ir::Stmt &select, Way way) {
+  // Branches that each have a label part the ways anyway.
+  if (decidingLoop && !all_of(make_pointee_range(select.children), partsWays))
+    return decideBranch(select, std::move(way));
+  Ways ways;
+  if (Term isLost = hasNoBranch(select, way); isLost != never) {
+    Way &alone = ways.emplace_back(way);
+    alone.choice = ++choices;
+    alone.now.failure = terms.andOf({alone.now.failure, isLost});
+    alone.now.guard.push_back(isLost);
+    alone.lateFailure = alone.overflow;
   }
+  way.hasDecided |= select.children.size() > 1;
+  unsigned reachedOn = way.choice;
+  for (const ir::StmtRef &child : select.children) {
+    bool isUsual = (usualBranch == UsualBranch::First && &child == &select.children.front()) ||
+                   (usualBranch == UsualBranch::Last && &child == &select.children.back());
+    way.choice = isUsual ? reachedOn : ++choices;
+    llvm::move(run(*child, way), std::back_inserter(ways));
+  }
+  return withoutBlocked(std::move(ways));
+}
 
-  static constexpr unsigned MaxStatements = 100'000;
-  /// The layout numbers the indices of binders from 0.
-  static constexpr uint32_t FirstOwnIndex = 1 << 30, FirstCarriedIndex = 3U << 30;
-  /// Loops that lie deeper within each other are written out, and then have at most so many rounds.
-  static constexpr unsigned MaxLoopDepth = 4, MaxRounds = 256;
+AtomicRunner::Ways AtomicRunner::withoutBlocked(Ways ways) const {
+  erase_if(ways, [&](const Way &one) {
+    return (is_contained(one.before.guard, never) && one.before.failure == never) ||
+           (is_contained(one.now.guard, never) && one.before.failure == never && one.now.failure == never);
+  });
+  return ways;
+}
 
-  ArrayRef<ChannelModel> channels;
-  RangeTests rangeTests;
-  BitVector elastic;
-  bool makesAttempts, inColumns, rangesEndLoops, keepsLoops;
-  VariableId ownVariables;
-  VariableId stateVariables; ///< How many of `variables` are no temporaries.
-  ArrayRef<ProgramVariable> variables;
-  TermContext &terms;
-  mutable RangeSimplifier ranges{trustedVariables(), terms};
-  RangeSimplifier declaredRanges{variables, terms};
-  Term never = terms.boolean(false);
-  Term withheldFailure = never; ///< What evaluateBranch() has taken from the way at work.
-  std::optional<Diagnostic> &problem;
-  DataTerms expressions, unranged;
-  ArrayElements elements{terms};
-  SMRange running; ///< The innermost statement that is being run.
-  size_t polledTerms = terms.size();
-  unsigned choices = 0, statements = 0, loopDepth = 0;
-  bool needsPartner = false; ///< Some way through the step has a communication, a call or an action.
-  enum class RangeTest { Now, Late, AtEnd } rangeTest = RangeTest::Now; ///< It is Now except within a store.
-  Stretched storing{};
-  Ways attempts;
-  bool makesHalves = false;
-  const ir::Stmt *decidingLoop = nullptr; ///< Its number decides each `select` that is being run.
-  bool hasReachedLimit = false;
-  bool cutsLoops = false;      ///< Within a Retest.
-  bool picksConstants = false; ///< Each value of a choice is a way of its own.
-};
+/// Counts a statement, and returns whether the step can go on.
+bool AtomicRunner::spend(const ir::Stmt &statement) {
+  if (++statements > MaxStatements && !problem)
+    refuse(statement.range.isValid() ? statement.range : running,
+           "with its loops and choices written out, this step has more than " + Twine(MaxStatements) + " statements");
+  // Ways that are run again make no new terms.
+  constexpr size_t TermsBetweenPolls = 2000, StatementsBetweenPolls = 256;
+  if (expressions.mayGoOn &&
+      (terms.size() >= polledTerms + TermsBetweenPolls || statements % StatementsBetweenPolls == 0)) {
+    polledTerms = terms.size();
+    hasReachedLimit = !expressions.mayGoOn(running);
+    if (hasReachedLimit)
+      refuse(running, "the translation has reached a limit");
+  }
+  return !problem;
+}
 
-} // namespace
+AtomicRunner::Ways AtomicRunner::runLocked(const ir::Stmt &locked, Way way) {
+  Ways ways;
+  for (Way &one : run(*locked.lockedBody(), std::move(way))) {
+    Kind exit = std::exchange(one.step.exit, Kind::Block);
+    for (Way &released : run(*locked.release(), std::move(one)))
+      ways.emplace_back(std::move(released)).step.exit = exit;
+  }
+  return ways;
+}
+
+AtomicRunner::Ways AtomicRunner::only(Way way) {
+  Ways ways;
+  ways.push_back(std::move(way));
+  return ways;
+}
+
+AtomicRunner::Ways AtomicRunner::run(const ir::Stmt &statement, Way way) {
+  if (is_contained({Kind::Block, Kind::Branch, Kind::Read}, statement.kind) ? problem.has_value() : !spend(statement))
+    return {};
+  SaveAndRestore within(running, statement.range.isValid() ? statement.range : running);
+  switch (statement.kind) {
+  case Kind::Block:
+  case Kind::Atomic:
+  case Kind::Retest:
+  case Kind::Prelude:
+  case Kind::Instance:
+  case Kind::Arguments:
+  case Kind::Breakable:
+  case Kind::Body: {
+    SaveAndRestore cuts(cutsLoops, cutsLoops || statement.kind == Kind::Retest);
+    Ways ways = only(std::move(way));
+    for (const ir::StmtRef &child : statement.children)
+      ways = advance(*child, std::move(ways));
+    return joined(std::move(ways), statement.kind == Kind::Body        ? Kind::Return
+                                   : statement.kind == Kind::Breakable ? Kind::Break
+                                                                       : Kind::Block);
+  }
+  case Kind::If: {
+    Ways others, ways = advance(*statement.thenBranch(), branch(statement, only(std::move(way)), others));
+    llvm::move(advance(*statement.elseBranch(), std::move(others)), std::back_inserter(ways));
+    return joined(std::move(ways));
+  }
+  case Kind::While:
+  case Kind::DoWhile:
+    return runLoop(statement, std::move(way));
+  case Kind::Select:
+  case Kind::Confined:
+    return runSelect(statement, std::move(way));
+  case Kind::Pick:
+    return decidingLoop ? decideValue(statement, std::move(way)) : pick(statement, std::move(way));
+  case Kind::Locked:
+    return runLocked(statement, std::move(way));
+  default:
+    return runSimple(statement, std::move(way));
+  }
+}
+
+AtomicRunner::Ways AtomicRunner::follow(const StepPath::Piece &piece, Way way) {
+  using Wanted = StepPath::Piece::Ways;
+  const ControlEdge &edge = *piece.edge;
+  running = edge.range();
+  Ways ways = edge.test ? only(std::move(way)) : run(*edge.action, std::move(way));
+  if (piece.ways != Wanted::All)
+    erase_if(ways,
+             [&](const Way &one) { return (one.step.exit == Kind::Return) != (piece.ways == Wanted::Returning); });
+  for (Way &one : ways) {
+    if (piece.ways == Wanted::Returning)
+      one.step.exit = Kind::Block;
+    if (edge.test)
+      require(one, *edge.test->value(), edge.isNegated, edge.isBranch);
+  }
+  return ways;
+}
+
+AtomicStep AtomicRunner::finished(Way &way) {
+  ProgramAction &action = way.step.action;
+  auto unlessTrue = [&](Term condition) { return condition == terms.boolean(true) ? nullptr : condition; };
+  action.isCompound = true;
+  if (!action.halves.empty())
+    refuseOverflow(way);
+  checkStretched(way);
+  action.fits = unlessTrue(terms.notOf(orNever(way.lateFailure)));
+  if (action.label == LabelTable::Tau && orNever(way.overwrites) != never)
+    action.overwrites = way.overwrites;
+  VariableId resumed = action.halves.empty() ? 0 : FirstResumed;
+  for (auto [id, value] : way.values)
+    if (id < stateVariables && value != terms.variable(id < ownVariables ? id : resumed + id, variables[id].sort))
+      action.stores.push_back({id, nullptr, value});
+  Term guard = terms.andOf(way.now.guard);
+  if (!action.communicates()) {
+    way.before = way.now;
+    // A named step keeps here when it has its arguments, for sendArguments(). That follows from `defined`.
+    if (action.definedAfter)
+      action.definedAfter = unlessTrue(terms.orOf({action.definedAfter, terms.notOf(way.now.failure)}));
+  } else {
+    if (action.inputs.empty())
+      way.before.guard.push_back(terms.orOf({guard, way.now.failure}));
+    else
+      action.guardAfter = unlessTrue(guard);
+    action.definedAfter = unlessTrue(terms.notOf(way.now.failure));
+  }
+  action.guard = unlessTrue(terms.andOf(way.before.guard));
+  action.defined = unlessTrue(terms.notOf(way.before.failure));
+  if (action.label == LabelTable::Tau && (action.guard || !action.stores.empty()))
+    action.kind = action.stores.empty() ? ActionKind::Constraint : ActionKind::Assign;
+  return std::move(way.step);
+}
+
+/// An action that has paused becomes its own second half. Its members then say what it does if nobody comes between.
+void AtomicRunner::completeHalves(ProgramAction &action) {
+  if (action.halves.empty())
+    return;
+  std::vector<ProgramAction> halves = std::exchange(action.halves, {});
+  halves.push_back(action);
+  std::map<VariableId, Term> stored;
+  for (const ProgramAction::Store &store : halves.front().stores)
+    stored[store.variable] = store.value;
+  Way alone;
+  for (VariableId id = ownVariables; id < stateVariables; ++id)
+    alone.values[FirstResumed + id] = stored.contains(id) ? stored[id] : terms.variable(id, variables[id].sort);
+  for (const StepInput &input : action.inputs)
+    alone.values[input.name->variable()] = input.name;
+  DenseMap<Term, Term> done;
+  // What it sends was computed before the pause, and a list in it has to stay one array.
+  std::vector<Term> sent = std::exchange(action.sent, {});
+  action.rewrite([&](Term term) { return substituted(term, alone, done); });
+  action.sent = std::move(sent);
+  for (const ProgramAction::Store &store : std::exchange(action.stores, {}))
+    stored[store.variable] = store.value;
+  for (auto [id, value] : stored)
+    if (value != terms.variable(id, variables[id].sort))
+      action.stores.push_back({id, nullptr, value});
+  if (any_of(halves, [&](const ProgramAction &half) { return !sharedVariablesOf(half, variables).empty(); }))
+    action.halves = std::move(halves);
+}
 
 FailureCauses::Cause causeOf(const ir::Stmt &assertion) {
   return {FailureCauses::Kind::Assertion, nullptr, assertion.range};
@@ -1505,8 +1035,9 @@ std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Mode
             (rangesEndLoops && rules.tests != RangeTests::AfterBound))
           continue;
         obstacle.reset();
-        AtomicRunner runner({variables, own, state, idOf, model.channels, rules, rangesEndLoops, keepsLoops}, terms,
-                            obstacle);
+        AtomicRunner runner(
+            {variables, own, state, idOf, model.channels, rules, rangesEndLoops, keepsLoops, model.writesOutDecisions},
+            terms, obstacle);
         std::vector<AtomicStep> all = runner.steps(pieces, withHalves, withConstants);
         leavesRange |= runner.leavesRange;
         if (obstacle)

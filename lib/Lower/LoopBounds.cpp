@@ -6,17 +6,29 @@ using namespace llvm;
 
 namespace tenon {
 
+Term greaterOf(Term a, Term b, TermContext &terms) {
+  return terms.ifThenElse(terms.less(a, b), b, a);
+}
+
+static Term lesserOf(Term a, Term b, TermContext &terms) {
+  return terms.ifThenElse(terms.less(a, b), a, b);
+}
+
 LoopBounds::LoopBounds(Term test, ArrayRef<ProgramVariable> variables, TermContext &terms)
     : test(test), terms(terms), before(variables, terms), within(variables, terms), isNeverRun(!within.assume(test)) {}
 
-static bool liesWithin(const TermBounds &bounds, const IndexRange &range) {
-  return (!range.least || (bounds.low && bounds.low->numerator >= *range.least)) &&
-         (!range.most || (bounds.high && bounds.high->numerator <= *range.most));
-}
-
-bool LoopBounds::keepsRange(const CarriedValue &value) {
-  const IndexRange &range = value.index->range();
-  return liesWithin(before.bounds(value.first), range) && (isNeverRun || liesWithin(within.bounds(value.next), range));
+IndexRange LoopBounds::keptRange(const CarriedValue &value) {
+  IndexRange range = value.index->range();
+  auto widenFor = [&](const TermBounds &bounds) {
+    if (range.least && !(bounds.low && bounds.low->numerator >= *range.least))
+      range.least.reset();
+    if (range.most && !(bounds.high && bounds.high->numerator <= *range.most))
+      range.most.reset();
+  };
+  widenFor(before.bounds(value.first));
+  if (!isNeverRun)
+    widenFor(within.bounds(value.next));
+  return range;
 }
 
 void LoopBounds::assume(Term number, const TermBounds &limits) {
@@ -51,6 +63,143 @@ std::optional<DynamicAPInt> LoopBounds::roundsBy(const CarriedValue &value) {
   if (stride.high && stride.high->numerator < 0 && start.high && tested.low)
     return roundsFor(start.high->numerator - tested.low->numerator, -stride.high->numerator);
   return std::nullopt;
+}
+
+//===----------------------------------------------------------------------===//
+// Bounds that depend on the state
+//===----------------------------------------------------------------------===//
+
+void LoopBounds::LinearForm::add(Term term, const DynamicAPInt &factor) {
+  if (isConstant(term)) {
+    constant += factor * term->constant().numerator;
+  } else if (term->op() == TermOp::Add) {
+    for (Term operand : term->operands())
+      add(operand, factor);
+  } else if (term->op() == TermOp::Negate) {
+    add(term->operand(0), -factor);
+  } else {
+    factors.insert({term, DynamicAPInt(0)}).first->second += factor;
+  }
+}
+
+/// Whether the sum is at most `limit` where the test holds. It tells apart the cases of so many conditions.
+bool LoopBounds::isAtMost(const LinearForm &sum, int64_t limit, unsigned cases) {
+  std::optional<DynamicAPInt> most = sum.constant;
+  Term condition = nullptr;
+  for (const auto &[term, factor] : sum.factors) {
+    if (factor == 0)
+      continue;
+    TermBounds bounds = within.bounds(term);
+    std::optional<Rational> end = factor > 0 ? bounds.high : bounds.low;
+    most = most && end ? std::optional(*most + factor * end->numerator) : std::nullopt;
+    if (!condition && term->op() == TermOp::IfThenElse)
+      condition = term->operand(0);
+  }
+  if (most && *most <= limit)
+    return true;
+  auto isAtMostInBranch = [&](unsigned branch) {
+    LinearForm inCase{{}, sum.constant};
+    for (const auto &[term, factor] : sum.factors)
+      inCase.add(term->op() == TermOp::IfThenElse && term->operand(0) == condition ? term->operand(branch) : term,
+                 factor);
+    return isAtMost(inCase, limit, cases - 1);
+  };
+  return condition && cases > 0 && isAtMostInBranch(1) && isAtMostInBranch(2);
+}
+
+/// `number` with the first or the next values in the place of the indices.
+static Term withValues(Term number, ArrayRef<CarriedValue> values, Term CarriedValue::*which, TermContext &terms) {
+  terms.instantiate(number, to_vector(map_range(values, std::mem_fn(&CarriedValue::index))),
+                    to_vector(map_range(values, std::mem_fn(which))));
+  return number;
+}
+
+/// Whether each round that passes the test makes a number less by at least this amount.
+bool LoopBounds::fallsBy(Term number, int64_t amount, ArrayRef<CarriedValue> values) {
+  constexpr unsigned MostConditions = 8;
+  LinearForm change;
+  change.add(within.simplified(withValues(number, values, &CarriedValue::next, terms)), DynamicAPInt(1));
+  change.add(within.simplified(number), DynamicAPInt(-1));
+  return isNeverRun || isAtMost(change, -amount, MostConditions);
+}
+
+/// A number that is positive where the comparison holds, or null.
+Term LoopBounds::distanceOf(Term comparison) {
+  bool isUnequal = comparison->op() == TermOp::Not && comparison->operand(0)->op() == TermOp::Equal;
+  if (!isUnequal && comparison->op() != TermOp::Less && comparison->op() != TermOp::LessEqual)
+    return nullptr;
+  ArrayRef<Term> sides = (isUnequal ? comparison->operand(0) : comparison)->operands();
+  Term low = sides[0], high = sides[1];
+  if (low->sort() != Sort::integer())
+    return nullptr;
+  if (isUnequal) {
+    if (isNotNegative(terms.subtract(low, high)))
+      std::swap(low, high);
+    if (!isNotNegative(terms.subtract(high, low)))
+      return nullptr;
+    within.assume(terms.less(low, high));
+  }
+  Term distance = terms.subtract(high, low);
+  return comparison->op() == TermOp::LessEqual ? terms.add(distance, terms.integer(1)) : distance;
+}
+
+static ArrayRef<Term> conjunctsOf(const Term &condition) {
+  return condition->op() == TermOp::And ? condition->operands() : ArrayRef(condition);
+}
+
+Term LoopBounds::roundsBegun(ArrayRef<CarriedValue> values, Term reached) {
+  Term least = nullptr;
+  for (Term comparison : conjunctsOf(test)) {
+    Term distance = distanceOf(comparison);
+    if (!distance || !fallsBy(distance, 1, values))
+      continue;
+    Term rounds = greaterOf(withValues(distance, values, &CarriedValue::first, terms), terms.integer(0), terms);
+    if (!is_contained(conjunctsOf(reached), comparison))
+      rounds = terms.add(rounds, terms.integer(1));
+    least = least ? lesserOf(least, rounds, terms) : rounds;
+  }
+  return least;
+}
+
+std::optional<DynamicAPInt> LoopBounds::roundsByDistance(ArrayRef<CarriedValue> values) {
+  Term rounds = roundsInState(values);
+  std::optional<Rational> most = rounds ? before.bounds(rounds).high : std::nullopt;
+  return most ? std::optional(most->numerator) : std::nullopt;
+}
+
+/// Intervals know nothing of a power that is too large to compute.
+bool LoopBounds::isNotNegative(Term number) {
+  if (std::optional<Rational> low = before.bounds(number).low; low && low->numerator >= 0)
+    return true;
+  if (!is_contained({TermOp::IfThenElse, TermOp::Multiply, TermOp::Power}, number->op()))
+    return false;
+  return all_of(number->operands().take_back(2), [&](Term operand) { return isNotNegative(operand); });
+}
+
+/// A bound of a number in all rounds, also in the one that fails the test.
+Term LoopBounds::extreme(Term number, bool isGreatest, ArrayRef<CarriedValue> values) {
+  if (none_of(values, [&](const CarriedValue &value) { return number->mentionsIndex(value.index); }))
+    return number;
+  if (fallsBy(isGreatest ? number : terms.make(TermOp::Negate, number, Sort::integer()), 0, values))
+    return withValues(number, values, &CarriedValue::first, terms);
+
+  TermOp op = number->op();
+  bool isProduct = isGreatest && (op == TermOp::Multiply || op == TermOp::Power) &&
+                   all_of(number->operands(), [&](Term operand) { return isNotNegative(operand); });
+  SmallVector<Term, 2> parts;
+  if (isProduct || op == TermOp::Add || op == TermOp::Negate || op == TermOp::IfThenElse)
+    for (Term operand : number->operands().drop_front(op == TermOp::IfThenElse ? 1 : 0))
+      parts.push_back(extreme(operand, isGreatest != (op == TermOp::Negate), values));
+  if (parts.empty() || is_contained(parts, nullptr)) {
+    TermBounds bounds = before.bounds(number);
+    std::optional<Rational> end = isGreatest ? bounds.high : bounds.low;
+    return end ? terms.number(Sort::integer(), *end) : nullptr;
+  }
+  if (op == TermOp::IfThenElse)
+    return isGreatest ? greaterOf(parts[0], parts[1], terms) : lesserOf(parts[0], parts[1], terms);
+  if (op == TermOp::Power)
+    parts[0] = greaterOf(parts[0], terms.integer(1), terms);
+  return terms.make(op, parts, Sort::integer());
 }
 
 } // namespace tenon

@@ -1,84 +1,215 @@
-//===- LoopChoices.cpp - The choices of a loop within a step --------------===//
+//===- LoopChoices.cpp - The decisions of a loop as one choice ------------===//
+//
+// Written out, `for [m:net] if (any(bool)) net -= m;` has a way for each subset of the places of the set. So such a
+// loop chooses one number instead, whose digits are its decisions. Each round takes one digit, from the lowest on, and
+// each `select` or `choose` in it takes a smaller digit of that. What is not used has to be 0, so each way has one
+// number. A copy of the step for one number has constants for its decisions, as saturation and the solver need.
+//
+//===----------------------------------------------------------------------===//
 
-#include "LoopChoices.h"
+#include "AtomicRunner.h"
+#include "LoopBounds.h"
 
 #include "tenon/IR/Code/Walk.h"
 
-#include <cmath>
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-/// The products saturate here. No search could try a few rounds with so many branches.
-static constexpr int64_t TooManyBranches = 1 << 16;
-
-static int64_t limitedProduct(int64_t a, int64_t b) {
-  return std::min(a * b, TooManyBranches);
+bool AtomicRunner::makesDecisions(const ir::Stmt &code) {
+  return contains(code, [](const ir::Stmt &s) {
+    return is_contained({Kind::Select, Kind::Confined, Kind::Pick}, s.kind);
+  });
 }
 
-static int64_t branchesOf(const ir::Stmt &s);
-
-static int64_t branchesOfAll(ArrayRef<ir::StmtRef> statements) {
-  int64_t product = 1;
-  for (const ir::StmtRef &one : statements)
-    product = limitedProduct(product, branchesOf(*one));
-  return product;
+/// Whether the ways through the code may differ in a label, a fairness or a reply, which no number can stand for.
+bool AtomicRunner::partsWays(const ir::Stmt &code) {
+  return contains(code,
+                  [](const ir::Stmt &s) { return s.meetsPartner() || s.asksFairness() || s.kind == Kind::Reply; });
 }
 
-static int64_t branchesOfOne(ArrayRef<ir::StmtRef> statements) {
-  int64_t most = 1;
-  for (const ir::StmtRef &one : statements)
-    most = std::max(most, branchesOf(*one));
-  return most;
+//===----------------------------------------------------------------------===//
+// Digits
+//===----------------------------------------------------------------------===//
+
+AtomicRunner::Digits AtomicRunner::digits() const {
+  ArrayRef<ir::ExprRef> parts = partsOf(decidingLoop->target);
+  auto idOf = [&](size_t position) { return expressions.idOf(*rootOf(*parts[position])); };
+  return {idOf(0), idOf(1), idOf(2)};
 }
 
-static int64_t branchesOf(const ir::Stmt &s) {
-  if (selectsBranch(s))
-    return limitedProduct(std::clamp<int64_t>(std::ssize(s.children), 1, TooManyBranches), branchesOfOne(s.children));
-  if (s.kind == ir::Stmt::Kind::If)
-    return limitedProduct(branchesOf(s.test()), branchesOfOne(ArrayRef(s.children).drop_front()));
-  int64_t once = branchesOfAll(s.children);
-  if (!s.isLoop() || once == 1)
-    return once;
-  if (!s.type.isFinite())
-    return TooManyBranches;
-  // The last position only ends the loop.
-  int64_t all = 1;
-  for (DynamicAPInt position(1); position < s.type.valueCount() && all < TooManyBranches; ++position)
-    all = limitedProduct(all, once);
-  return all;
+/// Removes the lowest digit from a temporary, and returns it.
+Term AtomicRunner::takeDigit(Way &way, VariableId from, Term base) {
+  Term number = current(way, from);
+  way.values[from] = terms.make(TermOp::Divide, {number, base}, Sort::integer());
+  return terms.make(TermOp::Remainder, {number, base}, Sort::integer());
 }
 
-std::optional<int64_t> branchesOfRound(const ir::Stmt &loop) {
-  auto needsOwnWay = [](const ir::Stmt &s) {
-    return s.meetsPartner() || s.asksFairness() || s.kind == ir::Stmt::Kind::Pick || s.kind == ir::Stmt::Kind::Reply;
-  };
-  int64_t branches = branchesOfAll(loop.children);
-  return branches < TooManyBranches && !contains(loop, needsOwnWay) ? std::optional(branches) : std::nullopt;
+void AtomicRunner::takeDigitOfRound(Way &way) {
+  auto [ofLaterRounds, ofRound, unused] = digits();
+  way.values[unused] = terms.add(current(way, unused), current(way, ofRound));
+  Term digit = takeDigit(way, ofLaterRounds, numbersOfRound);
+  way.values[ofRound] = digit;
 }
 
-LoopGrowth::LoopGrowth(const DynamicAPInt &capacity)
-    : roundsLeft(static_cast<double>(static_cast<int64_t>(std::min(capacity, DynamicAPInt(INT32_MAX))))) {}
-
-void LoopGrowth::addRound(size_t ways, unsigned statements) {
-  double previous = factor;
-  factor = static_cast<double>(ways) / static_cast<double>(std::max<size_t>(lastWays, 1));
-  isEven = isEven && factor >= previous;
-  lastWays = ways;
-  lastStatements = statements;
-  ++rounds;
-  --roundsLeft;
+/// The branches exclude each other by the number of the loop around them, so they are joined like those of an `if`.
+AtomicRunner::Ways AtomicRunner::decideBranch(const ir::Stmt &select, Way way) {
+  Term branches = terms.integer(std::max<int64_t>(std::ssize(select.children), 1));
+  countDecision(way, branches);
+  Term digit = takeDigit(way, digits().ofRound, branches);
+  Ways ways;
+  for (auto [number, child] : enumerate(select.children)) {
+    Way taking = way;
+    if (&child != &select.children.back()) {
+      Term isTaken = terms.equal(digit, terms.integer(static_cast<int64_t>(number)));
+      taking.now.guard.push_back(isTaken);
+      way.now.guard.push_back(terms.notOf(isTaken));
+    }
+    llvm::move(run(*child, std::move(taking)), std::back_inserter(ways));
+  }
+  return joined(withoutBlocked(std::move(ways)));
 }
 
-double LoopGrowth::statementsToCome() const {
-  // A counter that limits the decisions, as in `if (faults < 3)`, slows the growth only after some rounds.
-  constexpr unsigned FewWays = 32, FewRounds = 3;
-  if (lastWays <= FewWays || rounds <= FewRounds || roundsLeft <= 0)
-    return 0;
-  if (!isEven || factor <= 1)
-    return lastStatements * roundsLeft;
-  return lastStatements * factor * (std::pow(factor, roundsLeft) - 1) / (factor - 1);
+AtomicRunner::Ways AtomicRunner::decideValue(const ir::Stmt &pick, Way way) {
+  const ir::Expr &span = *pick.value();
+  Term one = terms.integer(1), low = valueOf(span.low(), way), high = valueOf(span.high(), way);
+  Term values = greaterOf(terms.add(terms.subtract(high, low), one), one, terms);
+  countDecision(way, values);
+  // A choice of its own passes over what a filter excludes, and a digit does not.
+  if (counted && (isConstant(values) || !isConstant(expressions.lower(span.filter()).value)))
+    counted->followsMembers = false;
+  store(way, pick.target, terms.add(low, takeDigit(way, digits().ofRound, values)), /*checks=*/false);
+  await(way, terms.lessEqual(low, high));
+  await(way, valueOf(span.filter(), way));
+  return withoutBlocked(only(std::move(way)));
+}
+
+//===----------------------------------------------------------------------===//
+// Counting the numbers
+//===----------------------------------------------------------------------===//
+
+void AtomicRunner::countDecision(Way &way, Term outcomes) {
+  if (!counted)
+    return;
+  way.numbers = terms.multiply(way.numbers, outcomes);
+  if (!counted->commonGuard)
+    counted->commonGuard = way.now.guard;
+  erase_if(*counted->commonGuard, [&](Term condition) { return !is_contained(way.now.guard, condition); });
+}
+
+/// An inner loop is one decision of the round that is being counted.
+AtomicRunner::Ways AtomicRunner::countInnerLoop(const ir::Stmt &loop, Way way) {
+  if (std::optional<LoopNumbers> numbers = numbersOf(loop, way)) {
+    countDecision(way, numbers->all);
+    counted->followsMembers &= numbers->spansFollowMembers;
+  } else {
+    counted->isComplete = false;
+  }
+  SaveAndRestore<DecisionCount *> uncounted(counted, nullptr);
+  return runLoop(loop, std::move(way));
+}
+
+/// There is no result if nothing that is known in front of the loop bounds its rounds or their decisions.
+std::optional<AtomicRunner::LoopNumbers> AtomicRunner::numbersOf(const ir::Stmt &loop, Way way) {
+  way.numbers = terms.integer(1);
+  Round round{.spareIndices = indicesFor(loop), .countsDecisions = true};
+  round.indices.emplace(digits().ofRound, round.spareIndices.at(digits().ofRound));
+  if (loopDepth == MaxLoopDepth || !settleRound(loop, way, round) || !round.decisions.isComplete)
+    return std::nullopt;
+  // A way that goes on with a label leaves the deciding loop, and an inner one has no such exit.
+  if (round.hasOtherWays && &loop != decidingLoop)
+    return std::nullopt;
+  LoopBounds bounds(round.test, trustedVariables(), terms);
+  Term ofRound = terms.integer(1);
+  for (const Way &one : round.ways)
+    ofRound = greaterOf(ofRound, one.numbers, terms);
+  LoopNumbers numbers{.ofRound = bounds.greatest(ofRound, round.values)};
+  // A loop over a set of flags decides only for its members.
+  Term tested = terms.andOf(round.decisions.commonGuard.value_or(std::vector<Term>()));
+  numbers.rounds = loop.operands.empty() ? bounds.roundsBegun(round.values, tested)
+                                         : greaterOf(valueOf(*loop.value(), way), terms.integer(0), terms);
+  if (!numbers.ofRound || !numbers.rounds)
+    return std::nullopt;
+  numbers.rounds = simplified(numbers.rounds);
+  numbers.all = terms.make(TermOp::Power, {numbers.ofRound, numbers.rounds}, Sort::integer());
+  numbers.spansFollowMembers = round.decisions.followsMembers;
+  return numbers;
+}
+
+//===----------------------------------------------------------------------===//
+// The choice
+//===----------------------------------------------------------------------===//
+
+/// Lets the way choose the number for the deciding loop, which is at most `most` in any state.
+Term AtomicRunner::chooseNumber(const LoopNumbers &numbers, const DynamicAPInt &most, Way &way) {
+  size_t id = way.step.action.choices.size() * variables.size() + digits().ofRound;
+  // Other engines need a copy for each number, and can make these only if its range is not huge.
+  Term index =
+      terms.index(FirstOwnIndex + 1 + id, DynamicAPInt(0), most < INT32_MAX ? std::optional(most) : std::nullopt);
+  chooseUpTo(index, terms.subtract(numbers.all, terms.integer(1)), most, way);
+  return index;
+}
+
+/// Runs the deciding loop for a number, and adds the ways behind it to `left`. The result has those that have got a
+/// label and go on to another round, for which the number does not decide. It is empty if the loop cannot be run so.
+std::optional<AtomicRunner::Ways> AtomicRunner::runByNumber(const ir::Stmt &loop, Term number, Way way, Ways &left) {
+  auto [ofLaterRounds, ofRound, unused] = digits();
+  Term zero = terms.integer(0);
+  way.values[ofLaterRounds] = numbersOfRound ? number : zero;
+  way.values[ofRound] = numbersOfRound ? zero : number;
+  way.values[unused] = zero;
+  Ways others;
+  if (partsWays(loop)) {
+    Round round;
+    std::optional<int64_t> rounds = keepsLoops ? findUsualRound(loop, way, round) : std::nullopt;
+    if (!rounds)
+      return std::nullopt;
+    others = runUsualRounds(loop, std::move(round), *rounds, std::move(way), left);
+    left = joined(std::move(left), Kind::Break);
+  } else {
+    left = runLoop(loop, std::move(way));
+  }
+  for (Way &one : concat<Way>(left, others))
+    for (VariableId id : {ofLaterRounds, ofRound, unused})
+      one.now.guard.push_back(terms.equal(current(one, id), zero));
+  return others;
+}
+
+std::optional<AtomicRunner::CompactLoop> AtomicRunner::numberDecisions(const ir::Stmt &loop, Way way) {
+  if (!loop.target || decidingLoop || !makesDecisions(loop) || !keepWaitsBehind(loop, way))
+    return std::nullopt;
+  SaveAndRestore deciding(decidingLoop, &loop);
+  std::optional<LoopNumbers> numbers = numbersOf(loop, way);
+  if (!numbers)
+    return std::nullopt;
+  std::optional<Rational> rounds = ranges.bounds(numbers->rounds).high, count = ranges.bounds(numbers->all).high;
+  if (!count && mentionsInputs(numbers->all))
+    return std::nullopt;
+  // Constant rounds are all run in every state, so the limit of a step applies to their numbers.
+  DynamicAPInt most = count ? count->numerator - 1 : DynamicAPInt(INT32_MAX);
+  if (isConstant(numbers->rounds) && most >= MaxStatements)
+    return std::nullopt;
+
+  bool isOverFlags = !loop.operands.empty();
+  CompactLoop result{.followsMembers = countsMembers(numbers->rounds) && numbers->spansFollowMembers && !isOverFlags};
+  if (rounds)
+    result.capacity = static_cast<int64_t>(std::min(rounds->numerator, DynamicAPInt(INT32_MAX)));
+
+  // Otherwise the decisions take their digits from the whole number.
+  bool hasDigitForEachRound = !isOverFlags && !makesDecisions(loop.test());
+  SaveAndRestore base(numbersOfRound, hasDigitForEachRound ? numbers->ofRound : nullptr);
+  Term number = chooseNumber(*numbers, most, way);
+  std::optional<Ways> others = runByNumber(loop, number, way, result.ways);
+  // A way has only one label, so this recursion ends.
+  auto hasGotLabel = [&](const Way &one) { return one.step.communication != way.step.communication; };
+  if (!others || !all_of(*others, hasGotLabel))
+    return std::nullopt;
+  decidingLoop = nullptr;
+  for (Way &other : *others)
+    llvm::move(runLoop(loop, std::move(other)), std::back_inserter(result.ways));
+  return result;
 }
 
 } // namespace tenon

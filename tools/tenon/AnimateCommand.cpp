@@ -639,6 +639,7 @@ ExitCode runAnimate(Session &session) {
   const Options &options = session.options();
   WorkspaceOptions how = session.workspaceOptions();
   how.check.review = false;
+  how.sema.writesOutDecisions = true;
   std::unique_ptr<Workspace> workspace = session.open(options.arguments[0], how);
   if (!workspace)
     return ExitCode::BadInput;

@@ -38,6 +38,7 @@ static bool isValue(const ast::Definition *definition) {
 }
 
 std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
+  model->writesOutDecisions = options.writesOutDecisions;
   std::vector<const ast::Definition *> definitions;
   for (const ast::SourceFile *file : files) {
     append_range(definitions, file->definitions);

@@ -234,10 +234,9 @@ struct LoopBuilder {
               range,
               {simple(Stmt::Kind::Test, range, nullptr, truth(true)), block(range, {round, body}), block(range)}};
     loop.type = positions;
-    if (body->effects.has(Effects::Waits))
-      loop.operands = {values.areDomain() && !isRangeOrType(*values.whole)
-                           ? sizeOf(values.whole)
-                           : binary(Op::Add, binary(Op::Subtract, last, next), number(1))};
+    // The loop goes through all values of the type, and only this tells how often its body runs.
+    if (body->effects.has(Effects::Waits) && values.areDomain() && !isRangeOrType(*values.whole))
+      loop.operands = {sizeOf(values.whole)};
     return block(range, {atomic(range, start), make(std::move(loop))});
   }
 

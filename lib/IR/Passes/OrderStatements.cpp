@@ -234,8 +234,12 @@ private:
                         orderStatement(s->children[2], around)};
     if (!around.isWithinStep)
       ordered.operands.clear();
-    else if (!ordered.operands.empty())
-      ordered.target = make({Op::Tuple, {}, {temporary("rest", {}, s->range), temporary("width", {}, s->range)}});
+    else if (s->effects.has(Effects::Waits) ||
+             contains(*s, [](const Stmt &part) { return part.kind == Kind::Confined; }))
+      ordered.target = make(
+          {Op::Tuple,
+           {},
+           {temporary("later", {}, s->range), temporary("digit", {}, s->range), temporary("unused", {}, s->range)}});
     StmtRef result = make(std::move(ordered));
     return s->kind == Kind::While && result->child(0).isDecided(false) ? compound(Kind::Unreached, s->range, {result})
                                                                        : result;

@@ -504,6 +504,8 @@ public:
   std::vector<ObserverModel> observers;
   bool hasIdle = false; ///< Some definition has an idle state.
   ModelSource source;   ///< The syntax tree has to outlive whoever reads this.
+  /// See SemaOptions::writesOutDecisions.
+  bool writesOutDecisions = false;
 
   const ProcessModel *findProcess(llvm::StringRef name) const;
   const ImportModel *findImport(llvm::StringRef name) const;

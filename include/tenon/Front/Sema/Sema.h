@@ -50,6 +50,9 @@ struct SemaOptions {
   std::function<void(const ir::Unit &, const Model &)> afterPass = {};
   /// If set, this receives what the names and expressions mean, even when the model has errors. See Meanings.h.
   Meanings *meanings = nullptr;
+  /// A loop that decides in each round of one step is written out wherever the limit of a step allows that, however
+  /// long it takes. Saved runs name moves by their numbers, and have them in this order.
+  bool writesOutDecisions = false;
 };
 
 /// Resolves the names of a model that may consist of several files (included ones first) and evaluates its constants,

@@ -34,8 +34,10 @@ struct Stmt {
     Branch, ///< An assumption that only tells this way through a step from the others.
     Assert,
     Fail,
-    If,    ///< x is a test, y and z are the branches.
-    While, ///< x is a test and y the body. z follows the body, also after `continue`.
+    If, ///< x is a test, y and z are the branches.
+    /// x is a test and y the body. z follows the body, also after `continue`. If a loop within a step decides, `target`
+    /// has temporaries for that, and a may say how often the body runs at most.
+    While,
     DoWhile,
     Select,
     Choose, ///< x, for any value of the variable `target` in the domain a.

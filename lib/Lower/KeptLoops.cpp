@@ -1,0 +1,445 @@
+//===- KeptLoops.cpp - Loops within a step that stay loops ----------------===//
+//
+// One round is run with an index in the place of each value that it changes, and becomes a Loop term.
+//
+// A Loop has only one way through a round. If a round has others, such as one with a label or one that takes another
+// branch of a `select`, the Loop runs the usual rounds, and the round at which it stops is then run for itself. A way
+// that goes on from there gets a Loop of its own. So `if (faults < 2 && any(bool)) faults++;` takes three Loops, and
+// chooses the two positions at which it strikes.
+//
+//===----------------------------------------------------------------------===//
+
+#include "AtomicRunner.h"
+#include "LoopBounds.h"
+
+#include "tenon/IR/Code/Walk.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+//===----------------------------------------------------------------------===//
+// Any round
+//===----------------------------------------------------------------------===//
+
+/// The conditions that a way keeps beside its variables, and that a loop may have to carry as well.
+std::array<Term *, 5> AtomicRunner::flagsOf(Way &way) {
+  return {&way.now.failure, &way.overflow, &way.lateFailure, &way.hasRead, &way.overwrites};
+}
+
+/// The id tells the index from all that can be free in a value. A function has more variables than its caller.
+Term AtomicRunner::carriedIndex(size_t number, const Sort &sort, const IndexRange &range) {
+  return terms.index(FirstCarriedIndex + number * MaxLoopDepth + loopDepth, sort, range);
+}
+
+/// The variables that a loop stores to, each with an index that has its declared range.
+std::map<VariableId, Term> AtomicRunner::indicesFor(const ir::Stmt &loop) {
+  std::map<VariableId, Term> indices;
+  auto add = [&](const ir::ExprRef &target) {
+    for (const ir::ExprRef &part : partsOf(target)) {
+      VariableId id = expressions.idOf(*rootOf(*part));
+      const ProgramVariable &variable = variables[id];
+      indices[id] =
+          carriedIndex(2 * id, variable.sort,
+                       variable.low ? IndexRange{variable.low->numerator, variable.high->numerator} : IndexRange());
+    }
+  };
+  contains(loop, [&](const ir::Stmt &s) {
+    if (s.target && !s.isLoop())
+      add(s.target);
+    return false;
+  });
+  if (decidingLoop && makesDecisions(loop))
+    add(decidingLoop->target);
+  return indices;
+}
+
+/// The way at the beginning of a round.
+AtomicRunner::Way AtomicRunner::wayInto(const Round &round, Way way) const {
+  for (auto [id, index] : round.indices)
+    way.values[id] = index;
+  for (auto [flag, index] : zip(flagsOf(way), round.flagIndices))
+    *flag = index ? index : *flag;
+  way.stretched = round.stretched;
+  if (round.isUnblocked)
+    way.now.guard.push_back(round.isUnblocked);
+  return way;
+}
+
+/// The condition that the branches of a round lead a way to the next one, whether or not it has to wait.
+Term AtomicRunner::testWithoutWaits(const ir::Stmt &loop, const Way &way) {
+  SaveAndRestore skips(skipsWaits, true);
+  Mark start = mark();
+  Ways left, ways = runRound(loop, way, left);
+  takeBack(start);
+  const Way *usual = find_if(ways, [&](const Way &one) { return one.choice == way.choice; });
+  return usual == ways.end() ? never : terms.andOf(ArrayRef(usual->now.guard).drop_front(way.now.guard.size()));
+}
+
+/// Fills in the rest of a round. It is false unless the way on which the round begins goes on.
+bool AtomicRunner::fillRound(const ir::Stmt &loop, Way &before, Round &round) {
+  SaveAndRestore deeper(loopDepth, loopDepth + 1);
+  round.decisions = {};
+  SaveAndRestore counting(counted, round.countsDecisions ? &round.decisions : nullptr);
+  Mark start = mark();
+  earlyReads.clear();
+  Way first = wayInto(round, before);
+  first.step.action.accesses.clear();
+  first.hasDecided = first.hasWaited = false;
+  Ways &left = round.ways = {}, ways = runRound(loop, std::move(first), left);
+  bool isValid = !problem;
+  // Behind the meeting, each read ends an attempt of its own.
+  bool hasAttempts = attempts.size() != start.attempts && before.step.communication;
+  round.reads = std::move(earlyReads);
+  takeBack(start);
+  round.hasOtherWays = ways.size() > 1;
+  erase_if(ways, [&](const Way &way) { return way.choice != before.choice; });
+  if (!isValid || ways.size() != 1)
+    return false;
+
+  Way &goesOn = left.emplace_back(std::move(ways.front()));
+  round.accesses = goesOn.step.action.accesses;
+  round.hasAccesses = hasAttempts || !round.reads.empty();
+  for (Way &way : left)
+    round.hasAccesses |= !std::exchange(way.step.action.accesses, before.step.action.accesses).empty();
+  round.hasRivals = hasAttempts || goesOn.hasDecided;
+  round.waits = goesOn.hasWaited;
+  for (Way &way : left) {
+    way.hasDecided |= before.hasDecided;
+    way.hasWaited |= before.hasWaited;
+  }
+  round.test = terms.andOf(ArrayRef(goesOn.now.guard).drop_front(before.now.guard.size()));
+  round.values.clear();
+  for (auto [id, index] : round.indices)
+    round.values.push_back({index, current(before, id), std::exchange(goesOn.values[id], index)});
+  for (auto [index, atFirst, next] : zip(round.flagIndices, flagsOf(before), flagsOf(goesOn)))
+    if (index)
+      round.values.push_back({index, orNever(*atFirst), orNever(*next)});
+  if (round.isUnblocked) {
+    round.values.push_back({round.isUnblocked, terms.boolean(true), round.test});
+    round.test = testWithoutWaits(loop, wayInto(round, before));
+  }
+  return true;
+}
+
+/// A round is run on the guess that ranges hold, and that flags and the variables without an index stay.
+/// This withdraws what it has refuted, and says whether there was anything.
+bool AtomicRunner::correctGuesses(Way &before, Round &round) {
+  bool hasChanged = false;
+  LoopBounds bounds(round.test, trustedVariables(), terms);
+  for (auto [index, value] : zip_first(make_second_range(round.indices), round.values))
+    if (IndexRange kept = bounds.keptRange(value); kept != index->range()) {
+      index = terms.index(index->variable(), index->sort(), kept);
+      hasChanged = true;
+    }
+  Way &after = round.ways.back();
+  for (auto [id, index] : round.spareIndices)
+    if (Term first = current(before, id); current(after, id) != first && !round.indices.contains(id)) {
+      // A counter keeps one of the bounds that it starts with, and the Loop behind a deviation needs that.
+      auto [low, high] = !variables[id].low && first->sort() == Sort::integer() ? ranges.bounds(first) : TermBounds();
+      IndexRange range = index->range();
+      if (low)
+        range.least = low->numerator;
+      if (high)
+        range.most = high->numerator;
+      round.indices[id] = terms.index(index->variable(), index->sort(), range);
+      hasChanged = true;
+    }
+  for (auto [number, index, first, next] : enumerate(round.flagIndices, flagsOf(before), flagsOf(after)))
+    if (!index && orNever(*first) != orNever(*next)) {
+      index = carriedIndex(2 * (variables.size() * round.flagIndices.size() + number) + 1, Sort::boolean(), {});
+      hasChanged = true;
+    }
+  for (Stretched place : after.stretched) {
+    place.index = is_contained(before.stretched, place) ? place.index : nullptr;
+    if (!is_contained(round.stretched, place)) {
+      round.stretched.push_back(place);
+      hasChanged = true;
+    }
+  }
+  return hasChanged;
+}
+
+/// Runs a round until its guesses hold. It is false if the way on which the round begins does not go on.
+bool AtomicRunner::settleRound(const ir::Stmt &loop, Way &before, Round &round) {
+  if (round.stretched.empty())
+    round.stretched = before.stretched;
+  do
+    if (!fillRound(loop, before, round))
+      return false;
+  while (correctGuesses(before, round));
+  return true;
+}
+
+/// It is empty if the loop has no known bound.
+std::optional<int64_t> AtomicRunner::mostRoundsOf(const ir::Stmt &loop, const Round &round, const Way &before) {
+  constexpr int64_t MostRounds = 1 << 20;
+  LoopBounds bounds(round.test, trustedVariables(), terms);
+  std::optional<DynamicAPInt> least = bounds.rounds(round.values);
+  if (!least && loop.type.isFinite())
+    least = loop.type.valueCount() - 1;
+  // A way on which a variable has left its range has failed, and what its loops do after that does not matter.
+  if (!least && rangeTests == RangeTests::AtOnce) {
+    for (auto [id, value] : concat<const std::pair<const VariableId, Term>>(before.values, round.indices))
+      if (variables[id].low && !isConstant(value) && value->sort() == Sort::integer())
+        bounds.assume(value, {variables[id].low, variables[id].high});
+    least = bounds.rounds(round.values);
+  }
+  if (!least)
+    least = bounds.roundsByDistance(round.values);
+  return least && *least <= MostRounds ? std::optional(static_cast<int64_t>(*least)) : std::nullopt;
+}
+
+/// Copies of a round have constants in the place of its counter, which makes them quicker and tells the reductions
+/// more. That pays for few rounds, for plain ones, and for those that all run anyway.
+bool AtomicRunner::isWorthWritingOut(const Round &round, int64_t rounds) {
+  constexpr int64_t FewRounds = 4, FewPlainRounds = 32;
+  // Each copy of an inner loop would have those of all earlier rounds within it.
+  auto hasLoop = [](const CarriedValue &one) {
+    return any_of(subtermsOf(one.next), [](Term part) { return part->op() == TermOp::Loop; });
+  };
+  if (rounds > 1 && any_of(round.values, hasLoop))
+    return false;
+  if (round.test->hasBinders() || any_of(round.values, [](const CarriedValue &one) { return one.next->hasBinders(); }))
+    return rounds <= FewRounds;
+  return rounds <= (round.test->hasVariables() ? FewPlainRounds : MaxRounds);
+}
+
+/// The results of a loop that ends where a test fails. The temporaries that belong to its body are mostly of no use
+/// behind it, so they come from a second loop, which then never runs.
+std::vector<Term> AtomicRunner::resultsOf(const Round &round, Term test, int64_t rounds, const Way &before) {
+  SmallPtrSet<Term, 16> needed(test->freeIndices().begin(), test->freeIndices().end());
+  for (auto [id, index] : round.indices)
+    if (id < stateVariables || before.values.contains(id))
+      needed.insert(index);
+  needed.insert(round.flagIndices.begin(), round.flagIndices.end());
+  needed.insert(round.isUnblocked);
+  for (size_t known = 0; std::exchange(known, needed.size()) != needed.size();)
+    for (const CarriedValue &one : round.values)
+      if (needed.contains(one.index))
+        needed.insert(one.next->freeIndices().begin(), one.next->freeIndices().end());
+  std::vector<CarriedValue> lasting;
+  copy_if(round.values, std::back_inserter(lasting),
+          [&](const CarriedValue &one) { return needed.contains(one.index); });
+  std::vector<Term> results = terms.loop(rounds, test, round.values);
+  std::vector<Term> ofLasting = terms.loop(rounds, test, lasting);
+  for (auto next = ofLasting.begin(); auto [value, result] : zip(round.values, results))
+    if (needed.contains(value.index))
+      result = *next++;
+  return results;
+}
+
+/// Puts values in the place of the indices of a round.
+void AtomicRunner::instantiate(ArrayRef<Term *> places, const Round &round, ArrayRef<Term> values) {
+  std::vector<Term> indices, all;
+  for (const CarriedValue &value : round.values)
+    indices.push_back(value.index);
+  for (Term *place : places)
+    all.push_back(orNever(*place));
+  terms.instantiate(all, indices, values);
+  for (auto [place, term] : zip(places, all))
+    *place = *place ? term : nullptr;
+}
+
+/// The ways behind a loop are those that leave its last round. A failure is explained by the first round that has
+/// one.
+AtomicRunner::Ways AtomicRunner::waysBehind(Round round, int64_t rounds, const Way &before) {
+  size_t earlierCauses = before.step.action.causes.all.size();
+  std::vector<Term> isSound{round.test};
+  for (const Cause &cause : drop_begin(round.ways.back().step.action.causes.all, earlierCauses))
+    isSound.push_back(terms.notOf(cause.condition));
+  Ways ways = joined(std::move(round.ways), Kind::Break);
+  std::vector<Term *> places, explanations;
+  for (Way &way : ways) {
+    append_range(places, make_pointer_range(way.now.guard));
+    append_range(places, flagsOf(way));
+    for (auto &[id, value] : way.values)
+      places.push_back(&value);
+    for (Stretched &place : way.stretched)
+      places.push_back(&place.index);
+    for (Cause &cause : drop_begin(way.step.action.causes.all, earlierCauses))
+      append_range(explanations, std::array{&cause.condition, &cause.value});
+  }
+  instantiate(places, round, resultsOf(round, round.test, rounds, before));
+  instantiate(explanations, round, terms.loop(rounds, terms.andOf(isSound), round.values));
+  // A step fails in a loop only if it gets there. With that in front, most states need not run the loop. A branch in
+  // it may have given an earlier failure to only some of the ways.
+  bool keepsEarlier = !needsPartner || before.step.communication;
+  for (Way &way : ways)
+    if (Term &failure = way.now.failure; failure != before.now.failure)
+      failure = terms.orOf({keepsEarlier ? before.now.failure : terms.andOf({before.now.failure, failure}),
+                            terms.andOf({terms.andOf(before.now.guard), failure})});
+  return ways;
+}
+
+/// Behind a message, a wait may move in front of it (see assume()), which it cannot do from within a Loop. This returns
+/// whether no wait of the loop would, and then keeps them all behind.
+bool AtomicRunner::keepWaitsBehind(const ir::Stmt &loop, Way &way) {
+  if (!way.step.action.communicates() || !way.now.guard.empty() ||
+      !contains(loop, [](const ir::Stmt &s) { return s.kind == Kind::Assume; }))
+    return true;
+  Mark start = mark();
+  Ways left, ways = runRound(loop, way, left);
+  takeBack(start);
+  if (any_of(ways, [](const Way &one) { return one.now.guard.empty(); }) ||
+      any_of(concat<Way>(ways, left), [&](const Way &one) { return one.before.guard != way.before.guard; }))
+    return false;
+  way.now.guard.push_back(terms.boolean(true));
+  return true;
+}
+
+//===----------------------------------------------------------------------===//
+// Rounds with one way
+//===----------------------------------------------------------------------===//
+
+/// Whether each round continues the one way on which it begins.
+bool AtomicRunner::hasPlainRounds(const ir::Stmt &loop) const {
+  return !partsWays(loop) && (decidingLoop || !makesDecisions(loop));
+}
+
+/// The ways behind a loop that becomes a term of its own. There is no result if it has to be written out.
+std::optional<AtomicRunner::Ways> AtomicRunner::keepLoop(const ir::Stmt &loop, Way way) {
+  Round round{.indices = indicesFor(loop)};
+  if (!keepsLoops || !keepWaitsBehind(loop, way) || !settleRound(loop, way, round))
+    return std::nullopt;
+  std::optional<int64_t> rounds = mostRoundsOf(loop, round, way);
+  if (!rounds || isWorthWritingOut(round, *rounds))
+    return std::nullopt;
+  if (!round.hasAccesses)
+    return waysBehind(std::move(round), *rounds, way);
+  Ways left;
+  [[maybe_unused]] Ways others = runUsualRounds(loop, std::move(round), *rounds, std::move(way), left);
+  assert(others.empty() && "a plain round has one way");
+  return joined(std::move(left), Kind::Break);
+}
+
+//===----------------------------------------------------------------------===//
+// Rounds with one usual way
+//===----------------------------------------------------------------------===//
+
+/// Fills in the round on which a way goes on as it is. The result bounds these rounds, and is empty if they cannot be a
+/// Loop.
+std::optional<int64_t> AtomicRunner::findUsualRound(const ir::Stmt &loop, Way &way, Round &round) {
+  round.spareIndices = indicesFor(loop);
+  if (way.surelyFails || !keepWaitsBehind(loop, way) || !settleRound(loop, way, round))
+    return std::nullopt;
+  // A way that has failed still looks for its partner, also in the rounds behind a wait. So no wait may end the Loop.
+  if (round.waits && round.ways.back().now.failure != never && !way.step.communication &&
+      contains(loop, std::mem_fn(&ir::Stmt::meetsPartner))) {
+    round.isUnblocked = carriedIndex(2 * (variables.size() + 1) * round.flagIndices.size() + 3, Sort::boolean(), {});
+    if (!settleRound(loop, way, round))
+      return std::nullopt;
+  }
+  return mostRoundsOf(loop, round, way);
+}
+
+/// Notes the accesses of the usual rounds, each with an index that says in which round it happens. `counter` counts the
+/// rounds, and those that the way completes pass `isCompleted`.
+void AtomicRunner::noteAccessesOfRounds(Round &round, int64_t rounds, Term counter, Term isCompleted, Way &way) {
+  Term number = terms.index(FirstRoundIndex + loopDepth, DynamicAPInt(0), DynamicAPInt(rounds));
+  std::vector<Term> values = terms.loop(rounds, terms.andOf({round.test, terms.less(counter, number)}), round.values);
+  Term inState = LoopBounds(round.test, trustedVariables(), terms).roundsInState(round.values);
+  Term isRun = inState ? terms.lessEqual(number, inState) : terms.boolean(true);
+  auto inSomeRound = [&](std::vector<PlaceAccess> accesses, Term condition) {
+    for (PlaceAccess &access : accesses) {
+      access.condition = terms.andOf({isRun, terms.equal(counter, number), condition, access.condition});
+      access.rewrite([&](Term term) {
+        instantiate(&term, round, values);
+        return term;
+      });
+      access.indices.insert(access.indices.begin(), {number, terms.integer(0), terms.integer(rounds)});
+    }
+    return accesses;
+  };
+  Term always = terms.boolean(true);
+  addAccesses(earlyReads, inSomeRound(round.reads, always), always, terms);
+  addAccesses(way.step.action.accesses, inSomeRound(round.accesses, isCompleted), always, terms);
+}
+
+/// Lets a way choose after how many usual rounds it does something else.
+Term AtomicRunner::choosePosition(const Round &round, int64_t rounds, Way &way) {
+  size_t id = way.step.action.choices.size() * variables.size();
+  Term position = terms.index(FirstOwnIndex + 1 + id, DynamicAPInt(0), DynamicAPInt(rounds));
+  Term inState = LoopBounds(round.test, trustedVariables(), terms).roundsInState(round.values);
+  chooseUpTo(position, inState ? inState : terms.integer(rounds), DynamicAPInt(rounds), way);
+  return position;
+}
+
+/// Runs the usual rounds as a Loop, and then the first round that is not one of them. It adds the ways that leave the
+/// loop there to `left`, and returns those that go on.
+AtomicRunner::Ways AtomicRunner::runUsualRounds(const ir::Stmt &loop, Round round, int64_t rounds, Way way,
+                                                Ways &left) {
+  Term counter = carriedIndex(2 * (variables.size() + 1) * round.flagIndices.size() + 1, Sort::integer(),
+                              {DynamicAPInt(0), DynamicAPInt(rounds)});
+  Term position = round.hasRivals ? choosePosition(round, rounds, way) : nullptr;
+  bool endsAtWait = !round.isUnblocked;
+  Term isUsual = position ? terms.less(counter, position) : terms.boolean(true);
+  if (position || round.hasAccesses)
+    round.values.push_back({counter, terms.integer(0), terms.add(counter, terms.integer(1))});
+  if (round.hasAccesses)
+    noteAccessesOfRounds(round, rounds, counter, terms.andOf({round.test, isUsual}), way);
+  round.test = terms.andOf({isUsual, round.test});
+
+  Way last = wayInto(round, way);
+  last.hasWaited |= round.waits;
+  for (Cause cause : drop_begin(round.ways.back().step.action.causes.all, way.step.action.causes.all.size())) {
+    cause.condition = terms.andOf({isUsual, cause.condition});
+    addCauses(last, cause);
+  }
+  if (position)
+    last.now.guard.push_back(terms.equal(counter, position));
+  round.ways = only(std::move(last));
+  last = std::move(waysBehind(std::move(round), rounds, way).front());
+
+  Ways others;
+  for (Way &next : runRound(loop, last, left)) {
+    if (next.choice != last.choice) {
+      others.push_back(std::move(next));
+      continue;
+    }
+    // Here the usual way waits, or belongs to the next position, or has used up its rounds after a failure. Only that
+    // failure is left of it.
+    if (position) {
+      Term goesOn =
+          endsAtWait ? terms.andOf(ArrayRef(next.now.guard).drop_front(last.now.guard.size())) : terms.boolean(true);
+      Term hasNextPosition = terms.andOf({goesOn, terms.less(position, terms.integer(rounds))});
+      next.now.failure = terms.andOf({next.now.failure, terms.notOf(hasNextPosition)});
+    }
+    next.now.guard.push_back(never);
+    if (next.now.failure != never)
+      left.push_back(std::move(next));
+  }
+  return others;
+}
+
+/// There is no result if the ways differ from the usual one too often.
+std::optional<AtomicRunner::CompactLoop> AtomicRunner::skipUsualRounds(const ir::Stmt &loop, const Way &start,
+                                                                       UsualBranch usual) {
+  constexpr unsigned MostDeviations = 3, MostLoops = 64;
+  auto decidesInRounds = [&](const ir::Stmt &s) { return &s != &loop && s.isLoop() && makesDecisions(s); };
+  if (!keepsLoops || (!decidingLoop && contains(loop, decidesInRounds)))
+    return std::nullopt;
+
+  SaveAndRestore branches(usualBranch, usual);
+  CompactLoop result;
+  Ways left;
+  SmallVector<std::pair<Way, unsigned>, 0> pending{{start, 0}};
+  for (unsigned loops = 0; !pending.empty(); ++loops) {
+    auto [way, deviations] = pending.pop_back_val();
+    if (deviations > MostDeviations || loops == MostLoops || problem)
+      return std::nullopt;
+    Round round;
+    std::optional<int64_t> rounds = findUsualRound(loop, way, round);
+    if (Term inState = rounds ? LoopBounds(round.test, trustedVariables(), terms).roundsInState(round.values) : nullptr)
+      result.followsMembers |= countsMembers(inState);
+    for (Way &next : rounds ? runUsualRounds(loop, std::move(round), *rounds, std::move(way), left)
+                            : runRound(loop, std::move(way), left))
+      pending.emplace_back(std::move(next), deviations + 1);
+  }
+  result.ways = joined(std::move(left), Kind::Break);
+  return result;
+}
+
+} // namespace tenon

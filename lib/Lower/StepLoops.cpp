@@ -1,0 +1,209 @@
+//===- StepLoops.cpp - The forms of a loop within a step ------------------===//
+//
+// A loop is written out if that is cheap. Otherwise it gets a form whose size does not depend on the capacity of the
+// containers that it goes through (KeptLoops.cpp, LoopChoices.cpp).
+//
+//===----------------------------------------------------------------------===//
+
+#include "AtomicRunner.h"
+
+#include "tenon/IR/Code/LongMessages.h"
+
+#include <cmath>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// Foresees from the first rounds of a loop how large it gets when it is written out.
+class LoopGrowth {
+public:
+  /// The loop has at most so many rounds.
+  explicit LoopGrowth(int64_t capacity) : roundsLeft(static_cast<double>(capacity)) {}
+
+  /// A round had so many statements on all its ways, and so many ways go on.
+  void addRound(size_t ways, unsigned statements) {
+    double previous = factor;
+    factor = static_cast<double>(ways) / static_cast<double>(std::max<size_t>(lastWays, 1));
+    isEven = isEven && factor >= previous;
+    lastWays = ways;
+    lastStatements = statements;
+    ++rounds;
+    --roundsLeft;
+  }
+
+  /// It is 0 while the ways are few. They are taken to go on multiplying only if they have done so evenly.
+  double statementsToCome() const {
+    // A counter that limits the decisions, as in `if (faults < 3)`, slows the growth only after some rounds.
+    constexpr unsigned FewWays = 32, FewRounds = 3;
+    if (lastWays <= FewWays || rounds <= FewRounds || roundsLeft <= 0)
+      return 0;
+    if (!isEven || factor <= 1)
+      return lastStatements * roundsLeft;
+    return lastStatements * factor * (std::pow(factor, roundsLeft) - 1) / (factor - 1);
+  }
+
+private:
+  double roundsLeft;
+  unsigned rounds = 0, lastStatements = 0;
+  size_t lastWays = 1;
+  double factor = 0; ///< By which the last round has multiplied the ways.
+  bool isEven = true;
+};
+
+} // namespace
+
+/// Runs the body of a loop and what follows it, and returns the ways that come to its next test.
+AtomicRunner::Ways AtomicRunner::runBody(const ir::Stmt &loop, Ways ways, Ways &left) {
+  if (&loop == decidingLoop && numbersOfRound)
+    for (Way &way : ways)
+      takeDigitOfRound(way);
+  for (Way &way : joined(advance(*loop.loopBody(), std::exchange(ways, {})), Kind::Continue))
+    (way.step.exit == Kind::Block ? ways : left).push_back(std::move(way));
+  // Once a way has failed, more rounds could only change its partner. So a counter's range bounds its loop.
+  for (Way &way : advance(*loop.loopStep(), std::exchange(ways, {})))
+    (way.surelyFails && (!needsPartner || way.step.communication) ? left : ways).push_back(std::move(way));
+  return ways;
+}
+
+/// A round of a `while` begins with the test, and that of a `do` ends with it. The result is the ways that go on.
+AtomicRunner::Ways AtomicRunner::runRound(const ir::Stmt &loop, Way way, Ways &left) {
+  if (loop.kind == Kind::While)
+    return joined(runBody(loop, branch(loop, only(std::move(way)), left), left));
+  return joined(branch(loop, runBody(loop, only(std::move(way)), left), left));
+}
+
+/// There is no result if `givesUp` says so. It is told after each round how many ways go on.
+std::optional<AtomicRunner::Ways> AtomicRunner::writeOutLoop(const ir::Stmt &loop, Ways ways,
+                                                             function_ref<bool(size_t ways)> givesUp) {
+  Ways left;
+  if (loop.kind == Kind::While)
+    ways = branch(loop, std::move(ways), left);
+  std::vector<std::map<VariableId, Term>> values;
+  // A round after which no way has left makes the terms no more conditional, and does not count.
+  for (size_t round = 0, exits = 0; !ways.empty() && !problem;
+       round += std::exchange(exits, left.size()) != left.size() || cutsLoops) {
+    // After a round that has changed nothing, all later ones would be the same.
+    auto now = map_range(ways, std::mem_fn(&Way::values));
+    bool isEndless = round == MaxRounds || equal(values, now);
+    values.assign(now.begin(), now.end());
+    if (isEndless && cutsLoops)
+      break;
+    if (isEndless)
+      refuse(loop.range, "within one step a loop needs a constant bound, of at most " + Twine(MaxRounds) + " rounds")
+          .note("count them in a variable that is set within the step: `for (int i = 0; i < N; i++)`");
+    ways = branch(loop, runBody(loop, std::move(ways), left), left);
+    if (givesUp && givesUp(ways.size()))
+      return std::nullopt;
+  }
+  return problem ? Ways() : joined(std::move(left), Kind::Break);
+}
+
+/// Adds a choice from 0 up to `high` for a loop. `most` is the greatest value of that in any state.
+void AtomicRunner::chooseUpTo(Term index, Term high, const DynamicAPInt &most, Way &way) {
+  // What depends on a message is not known when the choice is made, so only the guard has it.
+  bool isEarly = !mentionsInputs(high);
+  way.step.action.choices.push_back({index, terms.integer(0), isEarly ? high : terms.number(Sort::integer(), most)});
+  way.choice = ++choices;
+  Term isInside = terms.lessEqual(index, high);
+  way.now.guard.push_back(isInside);
+  if (!isEarly)
+    way.now.failure = terms.andOf({isInside, way.now.failure});
+}
+
+/// Takes back what the attempt at one form of a loop has left, also its refusal.
+void AtomicRunner::takeBack(const Mark &mark) {
+  if (!hasReachedLimit)
+    problem.reset();
+  statements = mark.statements;
+  earlyReads = mark.earlyReads;
+  attempts.truncate(mark.attempts);
+}
+
+/// There is no result as soon as the step is expected to get more than `most` statements. That is foreseen only if the
+/// most rounds of the loop are given.
+std::optional<AtomicRunner::Ways> AtomicRunner::writeOutIfItFits(const ir::Stmt &loop, const Way &way, unsigned most,
+                                                                 int64_t capacity) {
+  Mark start = mark();
+  LoopGrowth growth(capacity);
+  std::optional<Ways> ways = writeOutLoop(loop, only(way), [&, before = statements](size_t goingOn) mutable {
+    growth.addRound(goingOn, statements - std::exchange(before, statements));
+    return statements + growth.statementsToCome() > most;
+  });
+  if (ways && !problem)
+    return ways;
+  takeBack(start);
+  return std::nullopt;
+}
+
+/// Whether a number of rounds comes from a message, or from a list or set with a capacity. A capacity is seldom
+/// reached, whereas the range of a number usually is.
+bool AtomicRunner::countsMembers(Term rounds) const {
+  return any_of(variablesOf(rounds), [&](VariableId id) {
+    if (id >= FirstInput)
+      return true;
+    const ProgramVariable &variable = variables[declaredVariable(id)];
+    return variable.written && ir::holdsSequence(variable.written->type);
+  });
+}
+
+/// The first form that suits the loop. Positions have no more values than the loop has ways, and numbers may have.
+std::optional<AtomicRunner::CompactLoop> AtomicRunner::compactLoop(const ir::Stmt &loop, const Way &way) {
+  Mark start = mark();
+  for (UsualBranch usual : {UsualBranch::First, UsualBranch::Last}) {
+    if (std::optional<CompactLoop> form = skipUsualRounds(loop, way, usual); form && !problem)
+      return form;
+    takeBack(start);
+  }
+  if (std::optional<CompactLoop> form = numberDecisions(loop, way); form && !problem)
+    return form;
+  takeBack(start);
+  return std::nullopt;
+}
+
+/// Runs a loop whose rounds have several ways. There is no result if it has to be written out, however large it gets.
+std::optional<AtomicRunner::Ways> AtomicRunner::runBranchingLoop(const ir::Stmt &loop, const Way &way) {
+  // So many statements take about as long as the rest of a small check.
+  constexpr unsigned FewStatements = 300;
+  Mark start = mark();
+  // The copies for a `choose` in each round would multiply.
+  auto choosesOften = [&](const Way &one) {
+    return one.step.action.choices.size() > way.step.action.choices.size() + 1;
+  };
+  if (std::optional<Ways> written = writeOutIfItFits(loop, way, statements + FewStatements);
+      written && none_of(*written, choosesOften))
+    return written;
+
+  takeBack(start);
+  std::optional<CompactLoop> form = compactLoop(loop, way);
+  if (!form)
+    return std::nullopt;
+  if (form->followsMembers && keepsLoops && !writesOutDecisions)
+    return std::move(form->ways);
+
+  // Each way that is written out has constants for its decisions, which makes it quicker and may bound a later loop.
+  takeBack(start);
+  if (std::optional<Ways> written = writeOutIfItFits(loop, way, MaxStatements, form->capacity))
+    return written;
+  form = compactLoop(loop, way);
+  return form ? std::optional(std::move(form->ways)) : std::nullopt;
+}
+
+AtomicRunner::Ways AtomicRunner::runLoop(const ir::Stmt &loop, Way way) {
+  if (counted && makesDecisions(loop))
+    return countInnerLoop(loop, std::move(way));
+  std::optional<Ways> ways;
+  if (loopDepth < MaxLoopDepth && !way.surelyFails) {
+    if (hasPlainRounds(loop))
+      ways = keepLoop(loop, way);
+    else if (!cutsLoops && !picksConstants)
+      ways = runBranchingLoop(loop, way);
+  }
+  if (!ways)
+    ways = writeOutLoop(loop, only(std::move(way)));
+  return std::move(*ways);
+}
+
+} // namespace tenon
