@@ -613,7 +613,8 @@ static bool getsOtherConstants(const SystemModel &alone, const Model &model) {
   for (const Neighborhood &place : neighborhoodsOf(alone.name, model))
     for (const SystemLeaf &general : alone.leaves)
       if (const SystemLeaf *leaf = counterpartOf(general, alone, place);
-          leaf && leaf->component && leaf->component->arguments != general.component->arguments)
+          leaf && (leaf->component ? leaf->component->arguments != general.component->arguments
+                                   : leaf->arguments != general.arguments))
         return true;
   return false;
 }

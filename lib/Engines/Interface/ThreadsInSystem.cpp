@@ -142,11 +142,15 @@ Lowered<SystemSurvey> surveyForThreads(const SpawnedThreads &threads, Lowering &
 
 std::string whyPropertyIsRenamed(const SystemModel &whole, Lowering &lowering, const InterfaceQuestion &question) {
   const Model &model = lowering.theModel();
-  for (const SystemLeaf &leaf : whole.leaves)
-    if (isWatcher(leaf, model) && leaf.definition == question.propertyName(model))
-      for (LabelId action : labelsOf(leaf, lowering))
-        if (labelsInSystem(action, leaf, *model.labels) != std::vector{action})
-          return whole.name + " hides or renames '" + model.labels->text(action).str() + "'";
+  for (const SystemLeaf &leaf : whole.leaves) {
+    if (!isWatcher(leaf, model) || leaf.definition != question.propertyName(model))
+      continue;
+    if (!leaf.arguments.empty())
+      return whole.name + " passes arguments to " + leaf.definition + ", which is asked with its defaults";
+    for (LabelId action : labelsOf(leaf, lowering))
+      if (labelsInSystem(action, leaf, *model.labels) != std::vector{action})
+        return whole.name + " hides or renames '" + model.labels->text(action).str() + "'";
+  }
   return "";
 }
 

@@ -22,7 +22,8 @@ Lowered<ProgramSystem> lowerBesideProperty(const SystemModel &whole, llvm::Strin
 Lowered<SystemSurvey> surveyForThreads(const SpawnedThreads &threads, Lowering &lowering,
                                        const InterfaceQuestion &question, ConstraintReading reading);
 
-/// It is empty unless the system has the property as a part under other names, so that a monitor watches other steps.
+/// It is empty unless the system has the property as a part under other names or with arguments, so that a
+/// monitor watches other steps.
 std::string whyPropertyIsRenamed(const SystemModel &whole, Lowering &lowering, const InterfaceQuestion &question);
 
 struct InterfacesInSystem {

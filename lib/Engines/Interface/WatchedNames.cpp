@@ -171,7 +171,7 @@ std::string whyPropertyNeedsSystem(const SystemModel &alone, Lowering &lowering,
     std::vector<LabelId> gained = names.gainedIn(place);
     if (auto action = find_if_not(gained, isOwn); action != gained.end())
       taken.emplace_back(place.whole, *action);
-    else if (place.copy.isPlain && names.namesGivenTo(place).empty() && names.lostIn(place).empty())
+    else if (names.namesGivenTo(place).empty() && names.lostIn(place).empty())
       withPlainCopy.insert(place.whole);
   }
   for (auto [whole, action] : taken)
