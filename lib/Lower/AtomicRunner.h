@@ -149,6 +149,7 @@ private:
     Ways ways = {};
     bool followsMembers = false; ///< Its cost depends on the members that a container has in a state.
     int64_t capacity = 0;        ///< The most rounds in any state, if each of them multiplies the ways.
+    int64_t wastedNumbers = 0;   ///< At most about so many of its numbers are tried, and stand for no way.
   };
 
   Mark mark() const { return {statements, earlyReads, attempts.size()}; }
@@ -168,9 +169,11 @@ private:
   /// The branch of each `select` that continues the way on which it is reached.
   enum class UsualBranch { None, First, Last };
 
-  /// What is known of the decisions of a round beside Way::numbers.
+  /// What is known of the decisions of a round.
   struct DecisionCount {
+    Term numbers = nullptr;                            ///< The greatest of any way.
     std::optional<std::vector<Term>> commonGuard = {}; ///< These conditions hold at each decision.
+    bool hasGaps = false;                              ///< A way decides twice, so another may leave digits unused.
     bool isComplete = true;                            ///< Each inner loop has been counted.
     bool followsMembers = true;                        ///< No `choose` would have digits that it cannot use.
   };
@@ -188,10 +191,11 @@ private:
     std::vector<CarriedValue> values = {}; ///< First come those of `indices`.
     /// These leave the loop. The last is the way that goes on, with the values from before the round.
     Ways ways = {};
-    bool hasOtherWays = false; ///< More ways go on, which `ways` lacks.
-    bool hasRivals = false;    ///< Where that way is possible, another way or an attempt may be.
-    bool waits = false;        ///< That way may have to wait.
-    bool hasAccesses = false;  ///< On any way. `ways` lack them.
+    bool hasOtherWays = false;                          ///< More ways go on, which `ways` lacks.
+    bool hasRivals = false;                             ///< Where that way is possible, another may be.
+    bool hasAttempts = false;                           ///< Some way ends an attempt behind the meeting.
+    bool waits = false;                                 ///< That way may have to wait.
+    bool hasAccesses = false;                           ///< On any way. `ways` lack them.
     std::vector<PlaceAccess> reads = {}, accesses = {}; ///< The early reads, and the accesses of the way that goes on.
     DecisionCount decisions = {};
   };
@@ -229,7 +233,7 @@ private:
   /// The numbers among which a loop chooses in a state. `all` is `ofRound` to the power of `rounds`.
   struct LoopNumbers {
     Term ofRound = nullptr, rounds = nullptr, all = nullptr;
-    bool spansFollowMembers = true; ///< As DecisionCount::followsMembers.
+    bool hasGaps = false, spansFollowMembers = true; ///< As in DecisionCount.
   };
 
   static bool makesDecisions(const ir::Stmt &code);

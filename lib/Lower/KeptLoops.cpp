@@ -91,20 +91,24 @@ bool AtomicRunner::fillRound(const ir::Stmt &loop, Way &before, Round &round) {
   Ways &left = round.ways = {}, ways = runRound(loop, std::move(first), left);
   bool isValid = !problem;
   // Behind the meeting, each read ends an attempt of its own.
-  bool hasAttempts = attempts.size() != start.attempts && before.step.communication;
+  round.hasAttempts = attempts.size() != start.attempts && before.step.communication;
   round.reads = std::move(earlyReads);
   takeBack(start);
   round.hasOtherWays = ways.size() > 1;
+  if (round.countsDecisions)
+    for (const Way &way : concat<Way>(ways, left))
+      round.decisions.numbers =
+          greaterOf(round.decisions.numbers ? round.decisions.numbers : way.numbers, way.numbers, terms);
   erase_if(ways, [&](const Way &way) { return way.choice != before.choice; });
   if (!isValid || ways.size() != 1)
     return false;
 
   Way &goesOn = left.emplace_back(std::move(ways.front()));
   round.accesses = goesOn.step.action.accesses;
-  round.hasAccesses = hasAttempts || !round.reads.empty();
+  round.hasAccesses = round.hasAttempts || !round.reads.empty();
   for (Way &way : left)
     round.hasAccesses |= !std::exchange(way.step.action.accesses, before.step.action.accesses).empty();
-  round.hasRivals = hasAttempts || goesOn.hasDecided;
+  round.hasRivals = goesOn.hasDecided;
   round.waits = goesOn.hasWaited;
   for (Way &way : left) {
     way.hasDecided |= before.hasDecided;
@@ -371,6 +375,13 @@ Term AtomicRunner::choosePosition(const Round &round, int64_t rounds, Way &way) 
 /// loop there to `left`, and returns those that go on.
 AtomicRunner::Ways AtomicRunner::runUsualRounds(const ir::Stmt &loop, Round round, int64_t rounds, Way way,
                                                 Ways &left) {
+  // Only the round that is run for itself makes attempts, so a copy of the way stops at each position for them.
+  if (round.hasAttempts && !round.hasRivals) {
+    Round stopping = round;
+    stopping.hasRivals = true;
+    Ways ignored;
+    runUsualRounds(loop, std::move(stopping), rounds, way, ignored);
+  }
   Term counter = carriedIndex(2 * (variables.size() + 1) * round.flagIndices.size() + 1, Sort::integer(),
                               {DynamicAPInt(0), DynamicAPInt(rounds)});
   Term position = round.hasRivals ? choosePosition(round, rounds, way) : nullptr;
@@ -435,8 +446,19 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::skipUsualRounds(const ir:
     if (Term inState = rounds ? LoopBounds(round.test, trustedVariables(), terms).roundsInState(round.values) : nullptr)
       result.followsMembers |= countsMembers(inState);
     for (Way &next : rounds ? runUsualRounds(loop, std::move(round), *rounds, std::move(way), left)
-                            : runRound(loop, std::move(way), left))
-      pending.emplace_back(std::move(next), deviations + 1);
+                            : runRound(loop, std::move(way), left)) {
+      if (next.step.communication == start.step.communication) {
+        pending.emplace_back(std::move(next), deviations + 1);
+        continue;
+      }
+      // Behind its one label, a way may need another form for the rest of the loop.
+      std::optional<CompactLoop> rest = compactLoop(loop, next);
+      if (!rest)
+        return std::nullopt;
+      result.followsMembers |= rest->followsMembers;
+      result.capacity = std::max(result.capacity, rest->capacity);
+      llvm::move(rest->ways, std::back_inserter(left));
+    }
   }
   result.ways = joined(std::move(left), Kind::Break);
   return result;

@@ -10,7 +10,7 @@ Term greaterOf(Term a, Term b, TermContext &terms) {
   return terms.ifThenElse(terms.less(a, b), b, a);
 }
 
-static Term lesserOf(Term a, Term b, TermContext &terms) {
+Term lesserOf(Term a, Term b, TermContext &terms) {
   return terms.ifThenElse(terms.less(a, b), a, b);
 }
 
@@ -117,30 +117,38 @@ static Term withValues(Term number, ArrayRef<CarriedValue> values, Term CarriedV
 /// Whether each round that passes the test makes a number less by at least this amount.
 bool LoopBounds::fallsBy(Term number, int64_t amount, ArrayRef<CarriedValue> values) {
   constexpr unsigned MostConditions = 8;
+  if (arbitrary && number->mentionsIndex(arbitrary))
+    return false;
   LinearForm change;
   change.add(within.simplified(withValues(number, values, &CarriedValue::next, terms)), DynamicAPInt(1));
   change.add(within.simplified(number), DynamicAPInt(-1));
   return isNeverRun || isAtMost(change, -amount, MostConditions);
 }
 
-/// A number that is positive where the comparison holds, or null.
-Term LoopBounds::distanceOf(Term comparison) {
+/// A number that is positive in each round in which the comparison holds, or null.
+Term LoopBounds::distanceOf(Term comparison, ArrayRef<CarriedValue> values) {
   bool isUnequal = comparison->op() == TermOp::Not && comparison->operand(0)->op() == TermOp::Equal;
   if (!isUnequal && comparison->op() != TermOp::Less && comparison->op() != TermOp::LessEqual)
     return nullptr;
   ArrayRef<Term> sides = (isUnequal ? comparison->operand(0) : comparison)->operands();
-  Term low = sides[0], high = sides[1];
-  if (low->sort() != Sort::integer())
+  if (sides[0]->sort() != Sort::integer())
     return nullptr;
-  if (isUnequal) {
-    if (isNotNegative(terms.subtract(low, high)))
-      std::swap(low, high);
-    if (!isNotNegative(terms.subtract(high, low)))
-      return nullptr;
-    within.assume(terms.less(low, high));
+  if (!isUnequal) {
+    Term distance = terms.subtract(sides[1], sides[0]);
+    return comparison->op() == TermOp::LessEqual ? terms.add(distance, terms.integer(1)) : distance;
   }
-  Term distance = terms.subtract(high, low);
-  return comparison->op() == TermOp::LessEqual ? terms.add(distance, terms.integer(1)) : distance;
+  for (auto [low, high] : {std::pair(sides[0], sides[1]), std::pair(sides[1], sides[0])}) {
+    Term distance = terms.subtract(high, low);
+    if (isNotNegative(distance)) {
+      within.assume(terms.less(low, high));
+      return distance;
+    }
+    // A distance that falls by at most 1 cannot jump over 0, where the loop ends.
+    if (fallsBy(terms.subtract(low, high), -1, values) &&
+        isNotNegative(withValues(distance, values, &CarriedValue::first, terms)))
+      return distance;
+  }
+  return nullptr;
 }
 
 static ArrayRef<Term> conjunctsOf(const Term &condition) {
@@ -150,7 +158,7 @@ static ArrayRef<Term> conjunctsOf(const Term &condition) {
 Term LoopBounds::roundsBegun(ArrayRef<CarriedValue> values, Term reached) {
   Term least = nullptr;
   for (Term comparison : conjunctsOf(test)) {
-    Term distance = distanceOf(comparison);
+    Term distance = distanceOf(comparison, values);
     if (!distance || !fallsBy(distance, 1, values))
       continue;
     Term rounds = greaterOf(withValues(distance, values, &CarriedValue::first, terms), terms.integer(0), terms);

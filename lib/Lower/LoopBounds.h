@@ -10,6 +10,7 @@
 namespace tenon {
 
 Term greaterOf(Term a, Term b, TermContext &terms);
+Term lesserOf(Term a, Term b, TermContext &terms);
 
 /// Looks at one round of a loop, in the states in which its test holds.
 class LoopBounds {
@@ -36,6 +37,9 @@ public:
     return extreme(number, /*isGreatest=*/true, values);
   }
 
+  /// If it is set, this index may have any value in each round, whatever its `first` and `next` say.
+  Term arbitrary = nullptr;
+
 private:
   /// A sum of a constant and multiples of terms that are no sums.
   struct LinearForm {
@@ -45,7 +49,7 @@ private:
   };
 
   std::optional<llvm::DynamicAPInt> roundsBy(const CarriedValue &value);
-  Term distanceOf(Term comparison);
+  Term distanceOf(Term comparison, llvm::ArrayRef<CarriedValue> values);
   bool isAtMost(const LinearForm &sum, int64_t limit, unsigned cases);
   bool fallsBy(Term number, int64_t amount, llvm::ArrayRef<CarriedValue> values);
   bool isNotNegative(Term number);

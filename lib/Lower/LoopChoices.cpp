@@ -10,6 +10,7 @@
 #include "AtomicRunner.h"
 #include "LoopBounds.h"
 
+#include "tenon/Core/Program/Expansion.h"
 #include "tenon/IR/Code/Walk.h"
 
 #include "llvm/Support/SaveAndRestore.h"
@@ -93,6 +94,7 @@ AtomicRunner::Ways AtomicRunner::decideValue(const ir::Stmt &pick, Way way) {
 void AtomicRunner::countDecision(Way &way, Term outcomes) {
   if (!counted)
     return;
+  counted->hasGaps |= way.numbers != terms.integer(1) && outcomes != terms.integer(1);
   way.numbers = terms.multiply(way.numbers, outcomes);
   if (!counted->commonGuard)
     counted->commonGuard = way.now.guard;
@@ -122,18 +124,20 @@ std::optional<AtomicRunner::LoopNumbers> AtomicRunner::numbersOf(const ir::Stmt 
   if (round.hasOtherWays && &loop != decidingLoop)
     return std::nullopt;
   LoopBounds bounds(round.test, trustedVariables(), terms);
-  Term ofRound = terms.integer(1);
-  for (const Way &one : round.ways)
-    ofRound = greaterOf(ofRound, one.numbers, terms);
-  LoopNumbers numbers{.ofRound = bounds.greatest(ofRound, round.values)};
+  bounds.arbitrary = round.indices.at(digits().ofRound);
+  LoopNumbers numbers{.ofRound = bounds.greatest(round.decisions.numbers, round.values)};
   // A loop over a set of flags decides only for its members.
   Term tested = terms.andOf(round.decisions.commonGuard.value_or(std::vector<Term>()));
   numbers.rounds = loop.operands.empty() ? bounds.roundsBegun(round.values, tested)
                                          : greaterOf(valueOf(*loop.value(), way), terms.integer(0), terms);
   if (!numbers.ofRound || !numbers.rounds)
     return std::nullopt;
+  // Only the variable that gets a message has a range. The last round may fail the test.
+  if (std::optional<int64_t> most = ranges.bounds(numbers.rounds).high ? std::nullopt : mostRoundsOf(loop, round, way))
+    numbers.rounds = lesserOf(numbers.rounds, terms.integer(*most + 1), terms);
   numbers.rounds = simplified(numbers.rounds);
   numbers.all = terms.make(TermOp::Power, {numbers.ofRound, numbers.rounds}, Sort::integer());
+  numbers.hasGaps = round.decisions.hasGaps;
   numbers.spansFollowMembers = round.decisions.followsMembers;
   return numbers;
 }
@@ -141,6 +145,13 @@ std::optional<AtomicRunner::LoopNumbers> AtomicRunner::numbersOf(const ir::Stmt 
 //===----------------------------------------------------------------------===//
 // The choice
 //===----------------------------------------------------------------------===//
+
+/// About how many numbers somebody will try: a search in each state with a few members, or else whoever makes copies.
+static int64_t numbersTried(const DynamicAPInt &base, const DynamicAPInt &most) {
+  DynamicAPInt ofFewMembers = base * base * base,
+               copies = most <= int64_t(ExpansionOptions().maxCopies) ? most : DynamicAPInt(0);
+  return static_cast<int64_t>(std::min(std::max(ofFewMembers, copies), DynamicAPInt(INT32_MAX)));
+}
 
 /// Lets the way choose the number for the deciding loop, which is at most `most` in any state.
 Term AtomicRunner::chooseNumber(const LoopNumbers &numbers, const DynamicAPInt &most, Way &way) {
@@ -194,6 +205,8 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::numberDecisions(const ir:
 
   bool isOverFlags = !loop.operands.empty();
   CompactLoop result{.followsMembers = countsMembers(numbers->rounds) && numbers->spansFollowMembers && !isOverFlags};
+  if (numbers->hasGaps && isConstant(numbers->ofRound))
+    result.wastedNumbers = numbersTried(numbers->ofRound->constant().numerator, most);
   if (rounds)
     result.capacity = static_cast<int64_t>(std::min(rounds->numerator, DynamicAPInt(INT32_MAX)));
 

@@ -82,6 +82,7 @@ std::optional<AtomicRunner::Ways> AtomicRunner::writeOutLoop(const ir::Stmt &loo
   if (loop.kind == Kind::While)
     ways = branch(loop, std::move(ways), left);
   std::vector<std::map<VariableId, Term>> values;
+  DynamicAPInt positions(0);
   // A round after which no way has left makes the terms no more conditional, and does not count.
   for (size_t round = 0, exits = 0; !ways.empty() && !problem;
        round += std::exchange(exits, left.size()) != left.size() || cutsLoops) {
@@ -95,6 +96,11 @@ std::optional<AtomicRunner::Ways> AtomicRunner::writeOutLoop(const ir::Stmt &loo
       refuse(loop.range, "within one step a loop needs a constant bound, of at most " + Twine(MaxRounds) + " rounds")
           .note("count them in a variable that is set within the step: `for (int i = 0; i < N; i++)`");
     ways = branch(loop, runBody(loop, std::move(ways), left), left);
+    // The type of a cursor ends its loop also where the length of a message has no known range. A way that would go on
+    // has failed.
+    bool keepsRanges = rangeTests != RangeTests::Never && none_of(ways, std::mem_fn(&Way::overflow));
+    if (++positions; loop.type.isFinite() && positions > loop.type.valueCount() && keepsRanges)
+      llvm::move(std::exchange(ways, {}), std::back_inserter(left));
     if (givesUp && givesUp(ways.size()))
       return std::nullopt;
   }
@@ -163,29 +169,41 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::compactLoop(const ir::Stm
   return std::nullopt;
 }
 
+/// How many copies other engines need for these choices.
+static double copiesFor(ArrayRef<StepChoice> choices) {
+  double copies = 1;
+  for (const StepChoice &choice : choices) {
+    const auto &[least, most] = choice.index->range();
+    copies *= least && most && *most - *least < INT32_MAX ? double(int64_t(*most - *least + 1)) : INT32_MAX;
+  }
+  return copies;
+}
+
 /// Runs a loop whose rounds have several ways. There is no result if it has to be written out, however large it gets.
 std::optional<AtomicRunner::Ways> AtomicRunner::runBranchingLoop(const ir::Stmt &loop, const Way &way) {
-  // So many statements take about as long as the rest of a small check.
-  constexpr unsigned FewStatements = 300;
+  // So many statements or copies take about as long as the rest of a small check.
+  constexpr unsigned FewStatements = 300, FewCopies = 1024;
   Mark start = mark();
-  // The copies for a `choose` in each round would multiply.
-  auto choosesOften = [&](const Way &one) {
-    return one.step.action.choices.size() > way.step.action.choices.size() + 1;
+  auto hasFewCopies = [&](const Way &one) {
+    return copiesFor(ArrayRef(one.step.action.choices).drop_front(way.step.action.choices.size())) <= FewCopies;
   };
   if (std::optional<Ways> written = writeOutIfItFits(loop, way, statements + FewStatements);
-      written && none_of(*written, choosesOften))
+      written && all_of(*written, hasFewCopies))
     return written;
 
   takeBack(start);
   std::optional<CompactLoop> form = compactLoop(loop, way);
   if (!form)
     return std::nullopt;
-  if (form->followsMembers && keepsLoops && !writesOutDecisions)
+  // Each way that is written out has constants for its decisions, which makes it quicker and may bound a later loop.
+  bool prefersCopies = !form->followsMembers || !keepsLoops || writesOutDecisions;
+  int64_t worth = prefersCopies ? MaxStatements : std::min<int64_t>(form->wastedNumbers, MaxStatements);
+  if (worth <= FewStatements)
     return std::move(form->ways);
 
-  // Each way that is written out has constants for its decisions, which makes it quicker and may bound a later loop.
   takeBack(start);
-  if (std::optional<Ways> written = writeOutIfItFits(loop, way, MaxStatements, form->capacity))
+  auto most = static_cast<unsigned>(std::min<int64_t>(statements + worth, MaxStatements));
+  if (std::optional<Ways> written = writeOutIfItFits(loop, way, most, form->capacity))
     return written;
   form = compactLoop(loop, way);
   return form ? std::optional(std::move(form->ways)) : std::nullopt;
