@@ -287,6 +287,7 @@ private:
   llvm::SMRange running; ///< The innermost statement that is being run.
   size_t polledTerms = terms.size();
   unsigned choices = 0, statements = 0, loopDepth = 0;
+  uint64_t effort = 0;       ///< The statements that have been run, with those that were taken back.
   bool needsPartner = false; ///< Some way through the step has a communication, a call or an action.
   enum class RangeTest { Now, Late, AtEnd } rangeTest = RangeTest::Now; ///< It is Now except within a store.
   Stretched storing{};

@@ -809,13 +809,14 @@ AtomicRunner::Ways AtomicRunner::withoutBlocked(Ways ways) const {
 
 /// Counts a statement, and returns whether the step can go on.
 bool AtomicRunner::spend(const ir::Stmt &statement) {
+  ++effort;
   if (++statements > MaxStatements && !problem)
     refuse(statement.range.isValid() ? statement.range : running,
            "with its loops and choices written out, this step has more than " + Twine(MaxStatements) + " statements");
   // Ways that are run again make no new terms.
   constexpr size_t TermsBetweenPolls = 2000, StatementsBetweenPolls = 256;
   if (expressions.mayGoOn &&
-      (terms.size() >= polledTerms + TermsBetweenPolls || statements % StatementsBetweenPolls == 0)) {
+      (terms.size() >= polledTerms + TermsBetweenPolls || effort % StatementsBetweenPolls == 0)) {
     polledTerms = terms.size();
     hasReachedLimit = !expressions.mayGoOn(running);
     if (hasReachedLimit)

@@ -134,9 +134,11 @@ std::optional<AtomicRunner::Ways> AtomicRunner::writeOutIfItFits(const ir::Stmt 
                                                                  int64_t capacity) {
   Mark start = mark();
   LoopGrowth growth(capacity);
+  // Below the limit of a step, `most` says what the attempt is worth, so the attempts at inner loops count too.
+  uint64_t mostEffort = most < MaxStatements ? effort + (most - statements) : UINT64_MAX;
   std::optional<Ways> ways = writeOutLoop(loop, only(way), [&, before = statements](size_t goingOn) mutable {
     growth.addRound(goingOn, statements - std::exchange(before, statements));
-    return statements + growth.statementsToCome() > most;
+    return statements + growth.statementsToCome() > most || effort > mostEffort;
   });
   if (ways && !problem)
     return ways;
