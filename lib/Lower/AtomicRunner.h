@@ -171,7 +171,7 @@ private:
 
   /// What is known of the decisions of a round.
   struct DecisionCount {
-    Term numbers = nullptr;                            ///< The greatest of any way.
+    Term numbers = nullptr;                            ///< The greatest behind any decision.
     std::optional<std::vector<Term>> commonGuard = {}; ///< These conditions hold at each decision.
     bool hasGaps = false;                              ///< A way decides twice, so another may leave digits unused.
     bool isComplete = true;                            ///< Each inner loop has been counted.
@@ -293,9 +293,10 @@ private:
   Stretched storing{};
   Ways attempts;
   bool makesHalves = false;
-  const ir::Stmt *decidingLoop = nullptr; ///< Its number decides each `select` that is being run.
-  Term numbersOfRound = nullptr;          ///< If it is set, each round of that loop takes a digit to this base.
-  DecisionCount *counted = nullptr;       ///< Of the round at work, if that counts its decisions.
+  const ir::Stmt *decidingLoop = nullptr;    ///< Its number decides each `select` that is being run.
+  const ir::Stmt *labelBeforeLoop = nullptr; ///< The communication that a way had when it got to that loop.
+  Term numbersOfRound = nullptr;             ///< If it is set, each round of that loop takes a digit to this base.
+  DecisionCount *counted = nullptr;          ///< Of the round at work, if that counts its decisions.
   UsualBranch usualBranch = UsualBranch::None;
   bool skipsWaits = false; ///< Within testWithoutWaits().
   bool hasReachedLimit = false;

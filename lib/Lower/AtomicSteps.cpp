@@ -845,6 +845,10 @@ AtomicRunner::Ways AtomicRunner::run(const ir::Stmt &statement, Way way) {
   if (is_contained({Kind::Block, Kind::Branch, Kind::Read}, statement.kind) ? problem.has_value() : !spend(statement))
     return {};
   SaveAndRestore within(running, statement.range.isValid() ? statement.range : running);
+  // A way that gets a label within the deciding loop makes its own choices from there on.
+  bool followsNumber = way.step.communication == labelBeforeLoop;
+  SaveAndRestore deciding(decidingLoop, followsNumber ? decidingLoop : nullptr);
+  SaveAndRestore counting(counted, followsNumber ? counted : nullptr);
   switch (statement.kind) {
   case Kind::Block:
   case Kind::Atomic:

@@ -81,7 +81,7 @@ Term AtomicRunner::testWithoutWaits(const ir::Stmt &loop, const Way &way) {
 /// Fills in the rest of a round. It is false unless the way on which the round begins goes on.
 bool AtomicRunner::fillRound(const ir::Stmt &loop, Way &before, Round &round) {
   SaveAndRestore deeper(loopDepth, loopDepth + 1);
-  round.decisions = {};
+  round.decisions = {terms.integer(1)};
   SaveAndRestore counting(counted, round.countsDecisions ? &round.decisions : nullptr);
   Mark start = mark();
   earlyReads.clear();
@@ -95,10 +95,6 @@ bool AtomicRunner::fillRound(const ir::Stmt &loop, Way &before, Round &round) {
   round.reads = std::move(earlyReads);
   takeBack(start);
   round.hasOtherWays = ways.size() > 1;
-  if (round.countsDecisions)
-    for (const Way &way : concat<Way>(ways, left))
-      round.decisions.numbers =
-          greaterOf(round.decisions.numbers ? round.decisions.numbers : way.numbers, way.numbers, terms);
   erase_if(ways, [&](const Way &way) { return way.choice != before.choice; });
   if (!isValid || ways.size() != 1)
     return false;

@@ -69,6 +69,9 @@ std::optional<DynamicAPInt> LoopBounds::roundsBy(const CarriedValue &value) {
 // Bounds that depend on the state
 //===----------------------------------------------------------------------===//
 
+/// The cases of so many conditions are told apart in one sum.
+static constexpr unsigned MostConditions = 8;
+
 void LoopBounds::LinearForm::add(Term term, const DynamicAPInt &factor) {
   if (isConstant(term)) {
     constant += factor * term->constant().numerator;
@@ -116,7 +119,6 @@ static Term withValues(Term number, ArrayRef<CarriedValue> values, Term CarriedV
 
 /// Whether each round that passes the test makes a number less by at least this amount.
 bool LoopBounds::fallsBy(Term number, int64_t amount, ArrayRef<CarriedValue> values) {
-  constexpr unsigned MostConditions = 8;
   if (arbitrary && number->mentionsIndex(arbitrary))
     return false;
   LinearForm change;
@@ -151,6 +153,21 @@ Term LoopBounds::distanceOf(Term comparison, ArrayRef<CarriedValue> values) {
   return nullptr;
 }
 
+/// A number without the arbitrary index that is at least as great where the test holds, or null.
+Term LoopBounds::withoutArbitrary(Term number) {
+  constexpr int64_t MostSlack = 64;
+  if (!number || !arbitrary || !number->mentionsIndex(arbitrary))
+    return number;
+  Term sample = terms.instantiate(number, arbitrary, terms.integer(0));
+  LinearForm excess;
+  excess.add(number, DynamicAPInt(1));
+  excess.add(sample, DynamicAPInt(-1));
+  for (int64_t slack = 0; slack <= MostSlack; ++slack)
+    if (isAtMost(excess, slack, MostConditions))
+      return terms.add(sample, terms.integer(slack));
+  return nullptr;
+}
+
 static ArrayRef<Term> conjunctsOf(const Term &condition) {
   return condition->op() == TermOp::And ? condition->operands() : ArrayRef(condition);
 }
@@ -158,11 +175,11 @@ static ArrayRef<Term> conjunctsOf(const Term &condition) {
 Term LoopBounds::roundsBegun(ArrayRef<CarriedValue> values, Term reached) {
   Term least = nullptr;
   for (Term comparison : conjunctsOf(test)) {
-    Term distance = distanceOf(comparison, values);
+    Term distance = withoutArbitrary(distanceOf(comparison, values));
     if (!distance || !fallsBy(distance, 1, values))
       continue;
     Term rounds = greaterOf(withValues(distance, values, &CarriedValue::first, terms), terms.integer(0), terms);
-    if (!is_contained(conjunctsOf(reached), comparison))
+    if (!is_contained(conjunctsOf(reached), comparison) || (arbitrary && comparison->mentionsIndex(arbitrary)))
       rounds = terms.add(rounds, terms.integer(1));
     least = least ? lesserOf(least, rounds, terms) : rounds;
   }
@@ -190,6 +207,9 @@ Term LoopBounds::extreme(Term number, bool isGreatest, ArrayRef<CarriedValue> va
     return number;
   if (fallsBy(isGreatest ? number : terms.make(TermOp::Negate, number, Sort::integer()), 0, values))
     return withValues(number, values, &CarriedValue::first, terms);
+
+  if (Term rounds = isGreatest && fallsBy(number, -1, values) ? roundsInState(values) : nullptr)
+    return terms.add(withValues(number, values, &CarriedValue::first, terms), rounds);
 
   TermOp op = number->op();
   bool isProduct = isGreatest && (op == TermOp::Multiply || op == TermOp::Power) &&

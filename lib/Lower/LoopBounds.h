@@ -50,6 +50,7 @@ private:
 
   std::optional<llvm::DynamicAPInt> roundsBy(const CarriedValue &value);
   Term distanceOf(Term comparison, llvm::ArrayRef<CarriedValue> values);
+  Term withoutArbitrary(Term number);
   bool isAtMost(const LinearForm &sum, int64_t limit, unsigned cases);
   bool fallsBy(Term number, int64_t amount, llvm::ArrayRef<CarriedValue> values);
   bool isNotNegative(Term number);

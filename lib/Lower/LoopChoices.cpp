@@ -96,6 +96,8 @@ void AtomicRunner::countDecision(Way &way, Term outcomes) {
     return;
   counted->hasGaps |= way.numbers != terms.integer(1) && outcomes != terms.integer(1);
   way.numbers = terms.multiply(way.numbers, outcomes);
+  // A way counts even if it is blocked later, because its reads can race.
+  counted->numbers = greaterOf(counted->numbers, way.numbers, terms);
   if (!counted->commonGuard)
     counted->commonGuard = way.now.guard;
   erase_if(*counted->commonGuard, [&](Term condition) { return !is_contained(way.now.guard, condition); });
@@ -115,6 +117,8 @@ AtomicRunner::Ways AtomicRunner::countInnerLoop(const ir::Stmt &loop, Way way) {
 
 /// There is no result if nothing that is known in front of the loop bounds its rounds or their decisions.
 std::optional<AtomicRunner::LoopNumbers> AtomicRunner::numbersOf(const ir::Stmt &loop, Way way) {
+  // The round that is counted takes all its digits from one index, which stands for any number.
+  SaveAndRestore<Term> oneIndex(numbersOfRound, nullptr);
   way.numbers = terms.integer(1);
   Round round{.spareIndices = indicesFor(loop), .countsDecisions = true};
   round.indices.emplace(digits().ofRound, round.spareIndices.at(digits().ofRound));
@@ -192,6 +196,7 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::numberDecisions(const ir:
   if (!loop.target || decidingLoop || !makesDecisions(loop) || !keepWaitsBehind(loop, way))
     return std::nullopt;
   SaveAndRestore deciding(decidingLoop, &loop);
+  SaveAndRestore label(labelBeforeLoop, way.step.communication);
   std::optional<LoopNumbers> numbers = numbersOf(loop, way);
   if (!numbers)
     return std::nullopt;
@@ -220,6 +225,7 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::numberDecisions(const ir:
   if (!others || !all_of(*others, hasGotLabel))
     return std::nullopt;
   decidingLoop = nullptr;
+  numbersOfRound = nullptr;
   for (Way &other : *others)
     llvm::move(runLoop(loop, std::move(other)), std::back_inserter(result.ways));
   return result;
