@@ -153,12 +153,24 @@ Term LoopBounds::distanceOf(Term comparison, ArrayRef<CarriedValue> values) {
   return nullptr;
 }
 
+/// A sum with the first branch in the place of each conditional.
+static Term withFirstBranches(Term number, TermContext &terms) {
+  if (number->op() == TermOp::IfThenElse)
+    return withFirstBranches(number->operand(1), terms);
+  if (number->op() != TermOp::Add && number->op() != TermOp::Negate)
+    return number;
+  SmallVector<Term, 4> parts;
+  for (Term operand : number->operands())
+    parts.push_back(withFirstBranches(operand, terms));
+  return terms.make(number->op(), parts, number->sort());
+}
+
 /// A number without the arbitrary index that is at least as great where the test holds, or null.
 Term LoopBounds::withoutArbitrary(Term number) {
   constexpr int64_t MostSlack = 64;
   if (!number || !arbitrary || !number->mentionsIndex(arbitrary))
     return number;
-  Term sample = terms.instantiate(number, arbitrary, terms.integer(0));
+  Term sample = terms.instantiate(withFirstBranches(number, terms), arbitrary, terms.integer(0));
   LinearForm excess;
   excess.add(number, DynamicAPInt(1));
   excess.add(sample, DynamicAPInt(-1));
@@ -168,18 +180,31 @@ Term LoopBounds::withoutArbitrary(Term number) {
   return nullptr;
 }
 
-static ArrayRef<Term> conjunctsOf(const Term &condition) {
-  return condition->op() == TermOp::And ? condition->operands() : ArrayRef(condition);
+/// Conditions that this one implies. An `&&` behind a decision has become a conditional.
+static SmallVector<Term, 4> conjunctsOf(Term condition, TermContext &terms) {
+  ArrayRef<Term> parts;
+  if (condition->op() == TermOp::And)
+    parts = condition->operands();
+  else if (condition->op() == TermOp::IfThenElse && condition->operand(2) == terms.boolean(false))
+    parts = condition->operands().take_front(2);
+  else if (condition->op() == TermOp::IfThenElse && condition->operand(1) == terms.boolean(false))
+    parts = condition->operands().take_back(1);
+  else
+    return {condition};
+  SmallVector<Term, 4> all;
+  for (Term part : parts)
+    append_range(all, conjunctsOf(part, terms));
+  return all;
 }
 
 Term LoopBounds::roundsBegun(ArrayRef<CarriedValue> values, Term reached) {
   Term least = nullptr;
-  for (Term comparison : conjunctsOf(test)) {
+  for (Term comparison : conjunctsOf(test, terms)) {
     Term distance = withoutArbitrary(distanceOf(comparison, values));
     if (!distance || !fallsBy(distance, 1, values))
       continue;
     Term rounds = greaterOf(withValues(distance, values, &CarriedValue::first, terms), terms.integer(0), terms);
-    if (!is_contained(conjunctsOf(reached), comparison) || (arbitrary && comparison->mentionsIndex(arbitrary)))
+    if (!is_contained(conjunctsOf(reached, terms), comparison) || (arbitrary && comparison->mentionsIndex(arbitrary)))
       rounds = terms.add(rounds, terms.integer(1));
     least = least ? lesserOf(least, rounds, terms) : rounds;
   }
