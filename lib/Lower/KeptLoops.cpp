@@ -135,6 +135,11 @@ bool AtomicRunner::correctGuesses(Way &before, Round &round) {
       hasChanged = true;
     }
   Way &after = round.ways.back();
+  // A way that has failed still looks for its partner, also in the rounds behind a wait. So no wait may end the Loop.
+  if (!round.isUnblocked && round.waits && after.now.failure != never && needsPartner && !before.step.communication) {
+    round.isUnblocked = carriedIndex(2 * (variables.size() + 1) * round.flagIndices.size() + 3, Sort::boolean(), {});
+    hasChanged = true;
+  }
   for (auto [id, index] : round.spareIndices)
     if (Term first = current(before, id); current(after, id) != first && !round.indices.contains(id)) {
       // A counter keeps one of the bounds that it starts with, and the Loop behind a deviation needs that.
@@ -164,8 +169,7 @@ bool AtomicRunner::correctGuesses(Way &before, Round &round) {
 
 /// Runs a round until its guesses hold. It is false if the way on which the round begins does not go on.
 bool AtomicRunner::settleRound(const ir::Stmt &loop, Way &before, Round &round) {
-  if (round.stretched.empty())
-    round.stretched = before.stretched;
+  round.stretched = before.stretched;
   do
     if (!fillRound(loop, before, round))
       return false;
@@ -305,7 +309,8 @@ std::optional<AtomicRunner::Ways> AtomicRunner::keepLoop(const ir::Stmt &loop, W
   if (!keepsLoops || !keepWaitsBehind(loop, way) || !settleRound(loop, way, round))
     return std::nullopt;
   std::optional<int64_t> rounds = mostRoundsOf(loop, round, way);
-  if (!rounds || isWorthWritingOut(round, *rounds))
+  // The copies of a deciding loop would have no constants for its decisions.
+  if (!rounds || (&loop != decidingLoop && isWorthWritingOut(round, *rounds)))
     return std::nullopt;
   if (!round.hasAccesses)
     return waysBehind(std::move(round), *rounds, way);
@@ -325,13 +330,6 @@ std::optional<int64_t> AtomicRunner::findUsualRound(const ir::Stmt &loop, Way &w
   round.spareIndices = indicesFor(loop);
   if (way.surelyFails || !keepWaitsBehind(loop, way) || !settleRound(loop, way, round))
     return std::nullopt;
-  // A way that has failed still looks for its partner, also in the rounds behind a wait. So no wait may end the Loop.
-  if (round.waits && round.ways.back().now.failure != never && !way.step.communication &&
-      contains(loop, std::mem_fn(&ir::Stmt::meetsPartner))) {
-    round.isUnblocked = carriedIndex(2 * (variables.size() + 1) * round.flagIndices.size() + 3, Sort::boolean(), {});
-    if (!settleRound(loop, way, round))
-      return std::nullopt;
-  }
   return mostRoundsOf(loop, round, way);
 }
 
