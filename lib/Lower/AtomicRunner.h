@@ -72,7 +72,6 @@ private:
     /// The step has read a shared variable so far; and it has written one without reading any.
     Term hasRead = nullptr, overwrites = nullptr;
     bool hasDecided = false; ///< It may have taken one of several branches of a `select`.
-    bool hasWaited = false;  ///< It may have passed a condition for which it waits.
     Term numbers = nullptr;  ///< While a round is counted, its decisions so far have at most so many outcomes.
   };
 
@@ -185,7 +184,6 @@ private:
     bool countsDecisions = false;
     std::array<Term, 5> flagIndices = {};
     std::vector<Stretched> stretched = {};
-    Term isUnblocked = nullptr; ///< If there is this index, it says that no round has had to wait, and `test` does not.
 
     Term test = nullptr;
     std::vector<CarriedValue> values = {}; ///< First come those of `indices`.
@@ -194,7 +192,6 @@ private:
     bool hasOtherWays = false;                          ///< More ways go on, which `ways` lacks.
     bool hasRivals = false;                             ///< Where that way is possible, another may be.
     bool hasAttempts = false;                           ///< Some way ends an attempt behind the meeting.
-    bool waits = false;                                 ///< That way may have to wait.
     bool hasAccesses = false;                           ///< On any way. `ways` lack them.
     std::vector<PlaceAccess> reads = {}, accesses = {}; ///< The early reads, and the accesses of the way that goes on.
     DecisionCount decisions = {};
@@ -204,7 +201,6 @@ private:
   Term carriedIndex(size_t number, const Sort &sort, const IndexRange &range);
   std::map<VariableId, Term> indicesFor(const ir::Stmt &loop);
   Way wayInto(const Round &round, Way way) const;
-  Term testWithoutWaits(const ir::Stmt &loop, const Way &way);
   bool fillRound(const ir::Stmt &loop, Way &before, Round &round);
   bool correctGuesses(Way &before, Round &round);
   bool settleRound(const ir::Stmt &loop, Way &before, Round &round);
@@ -298,7 +294,7 @@ private:
   Term numbersOfRound = nullptr;             ///< If it is set, each round of that loop takes a digit to this base.
   DecisionCount *counted = nullptr;          ///< Of the round at work, if that counts its decisions.
   UsualBranch usualBranch = UsualBranch::None;
-  bool skipsWaits = false; ///< Within testWithoutWaits().
+  bool mayLeaveEarly = false; ///< Within a loop, a `switch` or a function.
   bool hasReachedLimit = false;
   bool cutsLoops = false;      ///< Within a Retest.
   bool picksConstants = false; ///< Each value of a choice is a way of its own.

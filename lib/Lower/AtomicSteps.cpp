@@ -278,9 +278,10 @@ void AtomicRunner::checkRange(Way &way, const ProgramVariable &type, Term scalar
 
 /// The way waits for a condition. No condition undoes a failure that only the bound can still excuse.
 void AtomicRunner::await(Way &way, Term condition) {
-  way.hasWaited = true;
-  if (!skipsWaits)
-    assume(way, terms.orOf({condition, orNever(way.lateFailure)}));
+  // A way that has failed still looks for its partner. Its guard must keep telling where it goes, because that ends a
+  // Loop, and decides among the ways that have left early when they are joined.
+  bool looksForPartner = mayLeaveEarly && needsPartner && !way.step.communication;
+  assume(way, terms.orOf({condition, orNever(way.lateFailure), looksForPartner ? way.now.failure : never}));
 }
 
 void AtomicRunner::assume(Way &way, Term condition) {
@@ -649,7 +650,6 @@ AtomicRunner::Ways AtomicRunner::runSimple(const ir::Stmt &s, Way way) {
 void AtomicRunner::join(Way &way, const Way &other) {
   way.surelyFails &= other.surelyFails;
   way.hasDecided |= other.hasDecided;
-  way.hasWaited |= other.hasWaited;
   if (way.numbers != other.numbers)
     way.numbers = greaterOf(way.numbers, other.numbers, terms);
   std::vector<Term> &guard = way.now.guard;
@@ -845,6 +845,8 @@ AtomicRunner::Ways AtomicRunner::run(const ir::Stmt &statement, Way way) {
   if (is_contained({Kind::Block, Kind::Branch, Kind::Read}, statement.kind) ? problem.has_value() : !spend(statement))
     return {};
   SaveAndRestore within(running, statement.range.isValid() ? statement.range : running);
+  SaveAndRestore leaves(mayLeaveEarly, mayLeaveEarly || statement.isLoop() ||
+                                           is_contained({Kind::Breakable, Kind::Body}, statement.kind));
   // A way that gets a label within the deciding loop makes its own choices from there on.
   bool followsNumber = way.step.communication == labelBeforeLoop;
   SaveAndRestore deciding(decidingLoop, followsNumber ? decidingLoop : nullptr);

@@ -63,19 +63,7 @@ AtomicRunner::Way AtomicRunner::wayInto(const Round &round, Way way) const {
   for (auto [flag, index] : zip(flagsOf(way), round.flagIndices))
     *flag = index ? index : *flag;
   way.stretched = round.stretched;
-  if (round.isUnblocked)
-    way.now.guard.push_back(round.isUnblocked);
   return way;
-}
-
-/// The condition that the branches of a round lead a way to the next one, whether or not it has to wait.
-Term AtomicRunner::testWithoutWaits(const ir::Stmt &loop, const Way &way) {
-  SaveAndRestore skips(skipsWaits, true);
-  Mark start = mark();
-  Ways left, ways = runRound(loop, way, left);
-  takeBack(start);
-  const Way *usual = find_if(ways, [&](const Way &one) { return one.choice == way.choice; });
-  return usual == ways.end() ? never : terms.andOf(ArrayRef(usual->now.guard).drop_front(way.now.guard.size()));
 }
 
 /// Fills in the rest of a round. It is false unless the way on which the round begins goes on.
@@ -87,7 +75,7 @@ bool AtomicRunner::fillRound(const ir::Stmt &loop, Way &before, Round &round) {
   earlyReads.clear();
   Way first = wayInto(round, before);
   first.step.action.accesses.clear();
-  first.hasDecided = first.hasWaited = false;
+  first.hasDecided = false;
   Ways &left = round.ways = {}, ways = runRound(loop, std::move(first), left);
   bool isValid = !problem;
   // Behind the meeting, each read ends an attempt of its own.
@@ -105,11 +93,8 @@ bool AtomicRunner::fillRound(const ir::Stmt &loop, Way &before, Round &round) {
   for (Way &way : left)
     round.hasAccesses |= !std::exchange(way.step.action.accesses, before.step.action.accesses).empty();
   round.hasRivals = goesOn.hasDecided;
-  round.waits = goesOn.hasWaited;
-  for (Way &way : left) {
+  for (Way &way : left)
     way.hasDecided |= before.hasDecided;
-    way.hasWaited |= before.hasWaited;
-  }
   round.test = terms.andOf(ArrayRef(goesOn.now.guard).drop_front(before.now.guard.size()));
   round.values.clear();
   for (auto [id, index] : round.indices)
@@ -117,10 +102,6 @@ bool AtomicRunner::fillRound(const ir::Stmt &loop, Way &before, Round &round) {
   for (auto [index, atFirst, next] : zip(round.flagIndices, flagsOf(before), flagsOf(goesOn)))
     if (index)
       round.values.push_back({index, orNever(*atFirst), orNever(*next)});
-  if (round.isUnblocked) {
-    round.values.push_back({round.isUnblocked, terms.boolean(true), round.test});
-    round.test = testWithoutWaits(loop, wayInto(round, before));
-  }
   return true;
 }
 
@@ -135,11 +116,6 @@ bool AtomicRunner::correctGuesses(Way &before, Round &round) {
       hasChanged = true;
     }
   Way &after = round.ways.back();
-  // A way that has failed still looks for its partner, also in the rounds behind a wait. So no wait may end the Loop.
-  if (!round.isUnblocked && round.waits && after.now.failure != never && needsPartner && !before.step.communication) {
-    round.isUnblocked = carriedIndex(2 * (variables.size() + 1) * round.flagIndices.size() + 3, Sort::boolean(), {});
-    hasChanged = true;
-  }
   for (auto [id, index] : round.spareIndices)
     if (Term first = current(before, id); current(after, id) != first && !round.indices.contains(id)) {
       // A counter keeps one of the bounds that it starts with, and the Loop behind a deviation needs that.
@@ -219,7 +195,6 @@ std::vector<Term> AtomicRunner::resultsOf(const Round &round, Term test, int64_t
     if (id < stateVariables || before.values.contains(id))
       needed.insert(index);
   needed.insert(round.flagIndices.begin(), round.flagIndices.end());
-  needed.insert(round.isUnblocked);
   for (size_t known = 0; std::exchange(known, needed.size()) != needed.size();)
     for (const CarriedValue &one : round.values)
       if (needed.contains(one.index))
@@ -379,7 +354,6 @@ AtomicRunner::Ways AtomicRunner::runUsualRounds(const ir::Stmt &loop, Round roun
   Term counter = carriedIndex(2 * (variables.size() + 1) * round.flagIndices.size() + 1, Sort::integer(),
                               {DynamicAPInt(0), DynamicAPInt(rounds)});
   Term position = round.hasRivals ? choosePosition(round, rounds, way) : nullptr;
-  bool endsAtWait = !round.isUnblocked;
   Term isUsual = position ? terms.less(counter, position) : terms.boolean(true);
   if (position || round.hasAccesses)
     round.values.push_back({counter, terms.integer(0), terms.add(counter, terms.integer(1))});
@@ -388,7 +362,6 @@ AtomicRunner::Ways AtomicRunner::runUsualRounds(const ir::Stmt &loop, Round roun
   round.test = terms.andOf({isUsual, round.test});
 
   Way last = wayInto(round, way);
-  last.hasWaited |= round.waits;
   for (Cause cause : drop_begin(round.ways.back().step.action.causes.all, way.step.action.causes.all.size())) {
     cause.condition = terms.andOf({isUsual, cause.condition});
     addCauses(last, cause);
@@ -407,8 +380,7 @@ AtomicRunner::Ways AtomicRunner::runUsualRounds(const ir::Stmt &loop, Round roun
     // Here the usual way waits, or belongs to the next position, or has used up its rounds after a failure. Only that
     // failure is left of it.
     if (position) {
-      Term goesOn =
-          endsAtWait ? terms.andOf(ArrayRef(next.now.guard).drop_front(last.now.guard.size())) : terms.boolean(true);
+      Term goesOn = terms.andOf(ArrayRef(next.now.guard).drop_front(last.now.guard.size()));
       Term hasNextPosition = terms.andOf({goesOn, terms.less(position, terms.integer(rounds))});
       next.now.failure = terms.andOf({next.now.failure, terms.notOf(hasNextPosition)});
     }
