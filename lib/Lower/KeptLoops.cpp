@@ -284,7 +284,7 @@ std::optional<AtomicRunner::Ways> AtomicRunner::keepLoop(const ir::Stmt &loop, W
   if (!keepsLoops || !keepWaitsBehind(loop, way) || !settleRound(loop, way, round))
     return std::nullopt;
   std::optional<int64_t> rounds = mostRoundsOf(loop, round, way);
-  // The copies of a deciding loop would have no constants for its decisions.
+  // A loop that a number decides gains nothing by being written out, because its decisions stay variable.
   if (!rounds || (&loop != decidingLoop && isWorthWritingOut(round, *rounds)))
     return std::nullopt;
   if (!round.hasAccesses)

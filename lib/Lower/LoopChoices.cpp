@@ -3,7 +3,7 @@
 // Written out, `for [m:net] if (any(bool)) net -= m;` has a way for each subset of the places of the set. So such a
 // loop chooses one number instead, whose digits are its decisions. Each round takes one digit, from the lowest on, and
 // each `select` or `choose` in it takes a smaller digit of that. What is not used has to be 0, so each way has one
-// number. A copy of the step for one number has constants for its decisions, as saturation and the solver need.
+// number. A copy of the step for one number has constants for its decisions, but still tests where the loop ends.
 //
 //===----------------------------------------------------------------------===//
 
@@ -136,7 +136,7 @@ std::optional<AtomicRunner::LoopNumbers> AtomicRunner::numbersOf(const ir::Stmt 
                                          : greaterOf(valueOf(*loop.value(), way), terms.integer(0), terms);
   if (!numbers.ofRound || !numbers.rounds)
     return std::nullopt;
-  // Only the variable that gets a message has a range. The last round may fail the test.
+  // The length of a message has no range, so the most rounds bound it. One more round may begin and fail the test.
   if (std::optional<int64_t> most = ranges.bounds(numbers.rounds).high ? std::nullopt : mostRoundsOf(loop, round, way))
     numbers.rounds = lesserOf(numbers.rounds, terms.integer(*most + 1), terms);
   numbers.rounds = simplified(numbers.rounds);
@@ -215,7 +215,7 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::numberDecisions(const ir:
   if (rounds)
     result.capacity = static_cast<int64_t>(std::min(rounds->numerator, DynamicAPInt(INT32_MAX)));
 
-  // Otherwise the decisions take their digits from the whole number.
+  // A loop over flags skips rounds, and a test decides before its round. Both take digits from the whole number.
   bool hasDigitForEachRound = !isOverFlags && !makesDecisions(loop.test());
   SaveAndRestore base(numbersOfRound, hasDigitForEachRound ? numbers->ofRound : nullptr);
   Term number = chooseNumber(*numbers, most, way);
