@@ -192,6 +192,17 @@ void Frontend::include(const ast::IncludeDefinition &definition, unsigned includ
   parseBuffer(std::move(*buffer));
 }
 
+/// Nothing of this analysis reaches those who have watched the first one.
+static std::unique_ptr<Model> analyzeChanged(ArrayRef<const ast::SourceFile *> files, SemaOptions options,
+                                             function_ref<void(SemaOptions &)> change, DiagnosticEngine &diagnostics) {
+  options.values = nullptr;
+  options.labels = nullptr;
+  options.afterPass = nullptr;
+  options.meanings = nullptr;
+  change(options);
+  return analyze(files, options, diagnostics);
+}
+
 const Model *Frontend::analyze(SemaOptions options) {
   Activity activity("analyzing", &sources);
   if (diagnostics.hasErrors())
@@ -216,8 +227,12 @@ const Model *Frontend::analyze(SemaOptions options) {
       return (*buffer)->getBuffer().str();
     };
   analyzed = tenon::analyze(list, options, diagnostics);
-  if (analyzed)
+  if (analyzed) {
     addImports();
+    analyzed->analyzeAgain = [list, options](function_ref<void(SemaOptions &)> change, DiagnosticEngine &others) {
+      return analyzeChanged(list, options, change, others);
+    };
+  }
   analyzedWith = std::move(options);
   return analyzed.get();
 }

@@ -11,6 +11,7 @@
 #include "tenon/Check/Runs/Run.h"
 #include "tenon/Front/Sema/Value.h"
 #include "tenon/Support/RepairKind.h"
+#include "tenon/Support/Sizes.h"
 
 #include <optional>
 #include <string>
@@ -219,6 +220,18 @@ struct ContractReport {
   std::string whyVacuous;            ///< It is set if a contract by itself holds and has checked nothing.
 };
 
+/// How far a verdict goes that was asked for all values of a constant.
+struct SizeReport {
+  Sizes asked;
+  bool isProved = false;            ///< It holds at all these sizes.
+  std::optional<int32_t> upTo = {}; ///< The sizes up to this one were searched, and it holds at each.
+  std::optional<int32_t> at = {};   ///< It is violated at this size and at no smaller one.
+  unsigned members = 0;             ///< A view of the proof has so many of the equal threads.
+  uint64_t views = 0;
+  std::vector<std::string> grounds = {};  ///< These sentences say what the proof rests on.
+  std::shared_ptr<const void> store = {}; ///< It keeps alive what the run of another size refers to.
+};
+
 /// How far an engine got that did not decide.
 struct Attempt {
   std::string engine;
@@ -292,6 +305,7 @@ struct Answer {
   std::optional<bool> reachesError;
   std::optional<Unconfirmed> unconfirmed = {}; ///< Unknown: the reason is made from this, if it is set.
   std::vector<std::string> verboseNotes = {};  ///< Notes that people see only with --verbose.
+  std::optional<SizeReport> every = {};        ///< It is set if all values of a constant were asked.
 
   /// These give the evidence if it is of their kind, and else null or nothing.
   const InvariantReport *invariant() const { return std::get_if<InvariantReport>(&evidence); }

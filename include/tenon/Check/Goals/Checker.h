@@ -30,6 +30,8 @@ public:
     llvm::function_ref<void(llvm::ArrayRef<Answer>)> onDelay;
     /// Hears each question before any is answered, with an unknown result. onAnswers gets the same object later.
     llvm::function_ref<void(const Question &, const Answer &)> onQuestion;
+    /// Says whether a question is to be answered. Without it, all are.
+    llvm::function_ref<bool(const Question &)> wants = {};
   };
 
   /// Answers one question. The default checks and a family of progress tests have several results.

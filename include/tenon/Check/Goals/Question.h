@@ -47,6 +47,8 @@ struct CheckOptions {
   bool each = false;
   /// The report shows Answer::invariant(). A search of states has to visit them all again for that.
   bool showsInvariants = true;
+  /// The goals that name no sizes of their own are asked at all of these.
+  std::optional<Sizes> every = {};
 };
 
 /// A question about one system of a model. All names are the source's.

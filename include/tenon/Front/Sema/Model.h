@@ -15,6 +15,7 @@
 #include "tenon/Front/Sema/Value.h"
 #include "tenon/IR/Formulas/TemporalFormula.h"
 #include "tenon/Support/Diagnostics.h"
+#include "tenon/Support/Sizes.h"
 
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/DenseMap.h"
@@ -44,6 +45,8 @@ constexpr Slot NoSlot = ~Slot(0);
 
 struct LabelPattern;
 struct SetPattern;
+struct OpenConstant;
+struct SemaOptions;
 
 enum class ExprOp {
   Constant,
@@ -436,6 +439,7 @@ struct Goal {
   Fairness fairness = Fairness::Default;
   /// It is one of those that `check S;` stands for. They follow each other, and have the same range.
   bool isPart = false;
+  std::optional<Sizes> every; ///< It asks about all these sizes.
   /// The property or observer with data that `property` names, bound to the goal's system; null for other properties.
   std::shared_ptr<const BoundObserver> observer;
   std::shared_ptr<const ContractModel> contract; ///< It is null for the other kinds.
@@ -506,6 +510,12 @@ public:
   ModelSource source;   ///< The syntax tree has to outlive whoever reads this.
   /// See SemaOptions::writesOutDecisions.
   bool writesOutDecisions = false;
+  /// What depends on SemaOptions::openConstant. It is null without one.
+  std::shared_ptr<OpenConstant> open;
+  /// Analyzes the same files once more, with a table of labels of its own and the options as `change` leaves them. It
+  /// gives null after an error. Only the model of a Frontend has it, and that must still be alive.
+  std::function<std::unique_ptr<Model>(llvm::function_ref<void(SemaOptions &)> change, DiagnosticEngine &)>
+      analyzeAgain;
 
   const ProcessModel *findProcess(llvm::StringRef name) const;
   const ImportModel *findImport(llvm::StringRef name) const;

@@ -53,6 +53,9 @@ struct SemaOptions {
   /// A loop that decides in each round of one step is written out wherever the limit of a step allows that, however
   /// long it takes. Saved runs name moves by their numbers, and have them in this order.
   bool writesOutDecisions = false;
+  /// If this is set, the model is read only for one system, and the constant that it names stays a symbol. The analysis
+  /// adds what depends on that. See Lower/OpenSystem.h.
+  std::shared_ptr<OpenConstant> openConstant = {};
 };
 
 /// Resolves the names of a model that may consist of several files (included ones first) and evaluates its constants,

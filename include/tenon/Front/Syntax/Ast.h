@@ -334,6 +334,8 @@ public:
   Identifier property;                ///< The last name; empty for the goals that name only S.
   std::optional<Identifier> method;   ///< As written: `asym-learn`.
   std::optional<Identifier> fairness; ///< `weak`, `on` or `off`.
+  std::optional<Identifier> every;    ///< The constant of `every N`.
+  const Expr *everyFrom = nullptr;    ///< The 2 of `every N=2..`.
   /// Reaches has one of these: a NameFormula or an ActionFormula, or what stands in brackets.
   const FormulaNode *target = nullptr;
   const Expr *condition = nullptr;

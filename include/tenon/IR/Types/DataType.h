@@ -47,6 +47,9 @@ public:
   /// The range from the least to the greatest of the numbers of an `enum`. Those between them that are no members are
   /// its *gaps*. As in C, a variable can hold them, but no arbitrary value and no index lies in one.
   static DataType numbered(std::vector<llvm::DynamicAPInt> numbers);
+  /// The range from `low` to N + `offset`, for a constant N that stays a symbol (Lower/OpenSystem.h). Its kind is Int,
+  /// so nothing relies on its bounds. An array or a set over it has a size() that means nothing.
+  static DataType openRange(int64_t low, int64_t offset);
   /// The range `0..count-1`.
   static DataType positions(uint64_t count);
   static DataType enumeration(llvm::StringRef name, std::vector<std::string> members);
@@ -89,6 +92,10 @@ public:
   bool isFlat() const { return innermost().isScalar() && (isScalar() || element().isScalar()); }
   /// Whether it is flat, and its values have no names.
   bool isNumeric() const { return isFlat() && !innermost().isEnum(); }
+  /// Whether it, its index or a part of it is an openRange().
+  bool isOpen() const;
+  /// The offset of an openRange(), which also has its low(). Other types have none.
+  std::optional<int64_t> openOffset() const;
   /// Whether it is a scalar that has fewer values than its sort.
   bool hasBounds() const { return is(Kind::Range) || isEnum(); }
 
