@@ -73,6 +73,7 @@ struct Options {
   std::string system;
   bool each = false, certify = false, coverage = false;
   Meaning meaning;
+  std::optional<Sizes> every;
 
   unsigned unwind = 5; ///< C: so often the body of a loop is entered at most.
   bool isUnwindGiven = false;

@@ -53,6 +53,14 @@ StringRef Workspace::path() const {
   return front.sourceManager().getMemoryBuffer(front.sourceManager().getMainFileID())->getBufferIdentifier();
 }
 
+std::vector<Answer> Workspace::ask(const Question &question) {
+  return checker->ask(question);
+}
+
+std::vector<Answer> Workspace::check(StringRef system, Checker::Listener listener) {
+  return checker->run(system, listener);
+}
+
 std::optional<Answer> Workspace::askAssuming(const Question &question, ArrayRef<const ComponentModel *> assumptions,
                                              VerifyOptions how) {
   how.jobs = settings.check.jobs;

@@ -93,6 +93,9 @@ struct Task {
   std::function<std::unique_ptr<Worker>(llvm::function_ref<std::string()>)> startWorker = {};
   /// Finding::handover of the engine that this one follows, if that has ended.
   std::any handover = {};
+  /// If this is set, the task has no ERROR provided that the system of the question, as the model has it, reaches none
+  /// and keeps these properties. Whoever gives a copy of the task another system resets it.
+  std::optional<std::vector<std::string>> followsFrom = {};
 };
 
 /// What an engine has found, of which the checker makes an answer. A search of a network gives the result that fits the

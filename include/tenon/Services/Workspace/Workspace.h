@@ -62,11 +62,9 @@ public:
 
   /// A question with the method and the meaning of the options. The arguments are those of its constructors.
   template <typename... Parts> Question question(const Parts &...parts) const { return {settings.check, parts...}; }
-  /// These three are Checker's.
-  std::vector<Answer> ask(const Question &question) { return checker->ask(question); }
-  std::vector<Answer> check(llvm::StringRef system = "", Checker::Listener listener = {}) {
-    return checker->run(system, listener);
-  }
+  /// These three are Checker's. What is asked about all values of a constant is answered as in EverySize.h.
+  std::vector<Answer> ask(const Question &question);
+  std::vector<Answer> check(llvm::StringRef system = "", Checker::Listener listener = {});
   void diagnose() { checker->diagnose(); }
 
   /// Answers by assumptions that are components of the model, as verifyWithData() does.
