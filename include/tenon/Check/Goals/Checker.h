@@ -39,7 +39,8 @@ public:
   /// Answers the goals of the model. Without goals, it runs the default checks: deadlock, safety, progress and
   /// assertions of every composite that no other uses, or of the composition DEFAULT of all processes if there is no
   /// composite. If `system` names a definition, that one gets the default checks instead.
-  std::vector<Answer> run(llvm::StringRef system = "", Listener listener = {});
+  std::vector<Answer> run(llvm::StringRef system, Listener listener);
+  std::vector<Answer> run(llvm::StringRef system = "") { return run(system, {}); }
   /// Reports the errors and warnings of run() without answering the goals.
   void diagnose();
   Reviewer &reviewer() { return *review; }
