@@ -13,7 +13,7 @@
 
 namespace tenon {
 
-struct FamilySystem;
+struct ClassifiedSystem;
 struct ViewProof;
 
 /// What the views of one number of members have shown.
@@ -51,12 +51,12 @@ public:
   std::optional<bool> certify(const ViewProof &proof, const Budget &budget) const;
 
 private:
-  SizeProver(const Model &model, const llvm::SourceMgr &sources, std::shared_ptr<const FamilySystem> system)
+  SizeProver(const Model &model, const llvm::SourceMgr &sources, std::shared_ptr<const ClassifiedSystem> system)
       : model(&model), sources(&sources), system(std::move(system)) {}
 
   const Model *model;
   const llvm::SourceMgr *sources;
-  std::shared_ptr<const FamilySystem> system;
+  std::shared_ptr<const ClassifiedSystem> system;
 };
 
 } // namespace tenon

@@ -1,0 +1,2 @@
+tenon_add_library(Parameterized OPTIMIZE 2 DEPENDS Support Program CompiledSteps Sema Lower
+                  COLD Differences Doubts FamilyRules FieldClasses FieldNames FieldTerms NumberUses Grounds Shares SizeProver)

@@ -1,0 +1,140 @@
+//===- Differences.cpp - What views keep ----------------------------------===//
+
+#include "Differences.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class ShapeBuilder {
+public:
+  ShapeBuilder(const FamilySystem &system, const ClassifiedSystem &classified, unsigned members)
+      : system(system), classified(classified), members(members) {
+    shape.ofMember.resize(system.families.size());
+    shape.ofPair.assign(system.families.size(), shape.ofMember);
+  }
+
+  ViewShape run() {
+    add(FamilySystem::SizeField, NoField, classified.classOf(FamilySystem::SizeField).nearZero);
+    std::vector<FieldId> related;
+    for (FieldId field = FamilySystem::SizeField + 1; field < classified.uses.size(); ++field) {
+      if (!system.fields[field].matters)
+        continue;
+      addValue(field, field);
+      if (isPosition(field) || (!hasFewValues(system.fields[field]) && !classified.uses[field].isLimit))
+        related.push_back(field);
+    }
+    for (const Ledger &ledger : system.ledgers) {
+      addValue(ledger.base, ledger.counter);
+      for (FieldId share : ledger.shares)
+        add(share, NoField, NumberWindow{-1, 1}.widened((members + 1) * strideOf(classified.classOf(ledger.counter))));
+    }
+    for (auto [count, later] : enumerate(related))
+      for (FieldId earlier : ArrayRef(related).take_front(count + 1))
+        if (classified.uses[earlier].numberClass == classified.uses[later].numberClass)
+          relate(later, earlier);
+    return std::move(shape);
+  }
+
+private:
+  bool isPosition(FieldId field) const { return system.fields[field].role == Field::Role::Position; }
+  static int64_t strideOf(const NumberClass &all) { return std::max<int64_t>(all.stride, 1); }
+
+  static void addTo(std::vector<FieldDifference> &row, FieldDifference::Operand left, FieldDifference::Operand right,
+                    NumberWindow window) {
+    auto codeOf = [](int64_t number) {
+      return static_cast<ViewCode>(std::clamp<int64_t>(number, -INT32_MAX, INT32_MAX));
+    };
+    if (codeOf(window.low) < codeOf(window.high))
+      row.push_back({left, right, codeOf(window.low), codeOf(window.high)});
+  }
+
+  FamilyId familyOf(FieldId field) const { return field == NoField ? NoFamily : system.fields[field].family; }
+
+  /// A difference that needs at most one member.
+  void add(FieldId left, FieldId right, NumberWindow window) {
+    FamilyId family = std::min(familyOf(left), familyOf(right));
+    addTo(family == NoFamily ? shape.shared : shape.ofMember[family], {left}, {right}, window);
+  }
+
+  /// The distances of a field from zero and from N, in the windows that suit the field `like`.
+  void addValue(FieldId field, FieldId like) {
+    const Field &type = system.fields[like];
+    if (hasFewValues(type))
+      return add(field, NoField, NumberWindow{*type.low, *type.high}.widened(1));
+    const FieldUse &use = classified.uses[like];
+    const NumberClass &all = classified.classOf(like);
+    NumberWindow nearZero = all.nearZero.shifted(use.origin), nearSize = all.nearSize.shifted(use.origin);
+    for (FamilyId number : all.families) {
+      const MemberFamily &family = system.families[number];
+      int64_t first = use.origin - classified.uses[family.position].origin;
+      nearZero.add({first - 1, first});
+      nearSize.add(NumberWindow{-1, 1}.shifted(first + family.surplus));
+    }
+    if (isPosition(field)) {
+      nearZero.low = 0;
+      nearSize.high = system.families[type.family].surplus - 1;
+    } else if (use.isLimit) {
+      nearZero = use.nearZero;
+      nearSize = use.nearSize;
+    } else if (all.families.empty()) {
+      // A value may pass the constants that it meets and come back. A product or a remainder may need any value.
+      constexpr int64_t MarginOfComputed = 8;
+      nearZero = nearZero.widened((members - 1) * (all.isComputed ? MarginOfComputed * strideOf(all) : all.stride));
+    }
+    add(field, NoField, nearZero);
+    add(field, FamilySystem::SizeField, nearSize);
+  }
+
+  /// Two fields of one class, which may be the same column.
+  void relate(FieldId left, FieldId right) {
+    const NumberClass &all = classified.classOf(left);
+    bool isCompared = classified.compared.contains({right, left});
+    bool isCounted = all.hasCounter || (all.families.empty() && (all.stride > 0 || all.reach > 0 || all.isComputed));
+    NumberWindow order = NumberWindow{-1, 1}.shifted(classified.uses[left].origin - classified.uses[right].origin);
+    if (isPosition(left) && isPosition(right)) {
+      if (left == right ? all.reach > 0 : isCompared)
+        addBetweenMembers(left, right, order.widened(all.reach));
+    } else if (isPosition(left) || isPosition(right)) {
+      addWithinMember(left, right, order.widened(all.reach));
+      addBetweenMembers(left, right, order);
+    } else if (isCounted) {
+      addWithinMember(left, right, order.widened(std::max(all.stride, all.reach)));
+      if (all.isShared)
+        addBetweenMembers(left, right, order);
+    } else if (isCompared) {
+      addWithinMember(left, right, order);
+    }
+  }
+
+  void addWithinMember(FieldId left, FieldId right, NumberWindow window) {
+    if (left != right &&
+        (familyOf(left) == familyOf(right) || familyOf(left) == NoFamily || familyOf(right) == NoFamily))
+      add(left, right, window);
+  }
+
+  void addBetweenMembers(FieldId left, FieldId right, NumberWindow window) {
+    FamilyId ofLeft = familyOf(left), ofRight = familyOf(right);
+    if (members < 2 || ofLeft == NoFamily || ofRight == NoFamily)
+      return;
+    if (ofLeft >= ofRight)
+      addTo(shape.ofPair[ofRight][ofLeft], {left, true}, {right, false}, window);
+    if (ofLeft <= ofRight && left != right)
+      addTo(shape.ofPair[ofLeft][ofRight], {left, false}, {right, true}, window);
+  }
+
+  const FamilySystem &system;
+  const ClassifiedSystem &classified;
+  const int64_t members;
+  ViewShape shape;
+};
+
+} // namespace
+
+ViewShape shapeFor(const FamilySystem &system, const ClassifiedSystem &classified, unsigned members) {
+  return ShapeBuilder(system, classified, members).run();
+}
+
+} // namespace tenon

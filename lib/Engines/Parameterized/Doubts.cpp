@@ -1,0 +1,43 @@
+//===- Doubts.cpp - What defeats a proof by views -------------------------===//
+
+#include "Doubts.h"
+#include "FieldNames.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The declared variables of some terms that pass a test, each once.
+static std::vector<std::string> variableNamesIn(ArrayRef<Term> terms, const FamilySystem &system,
+                                                function_ref<bool(FieldId)> counts) {
+  std::vector<std::string> names;
+  for (Term term : terms)
+    for (VariableId id : variablesOf(term)) {
+      const ProgramVariable *variable = id < system.fields.size() && counts(id) ? declarationOf(id, system) : nullptr;
+      if (std::string name = variable ? "`" + variable->written->root + "`" : "";
+          variable && !is_contained(names, name))
+        names.push_back(name);
+    }
+  return names;
+}
+
+SizeObstacle doubtAbout(const ViewOutcome &outcome, const ClassifiedSystem &classified) {
+  const FamilySystem &system = classified.system;
+  const FamilyRule &alarm = *outcome.alarm;
+  if (!outcome.guessedRules.empty()) {
+    const FamilyRule *guessed = is_contained(outcome.guessedRules, &alarm) ? &alarm : outcome.guessedRules.front();
+    return {guessed->range, "the proof cannot follow the arithmetic on a number that grows with " + system.constant};
+  }
+  auto isInexact = [&](FieldId field) {
+    const NumberClass &all = classified.classOf(field);
+    return !hasFewValues(system.fields[field]) && (all.families.empty() || all.hasCounter);
+  };
+  if (std::vector<std::string> names = variableNamesIn(outcome.openComparisons, system, isInexact); !names.empty())
+    return {alarm.range, "the proof knows " + listInWords(names) + " too roughly to rule out a failure"};
+  std::vector<std::string> names = variableNamesIn(alarm.guard, system, [](FieldId) { return true; });
+  return {alarm.range, "the proof looks at a few threads at a time, and " +
+                           (names.empty() ? "cannot" : "learns too little about " + listInWords(names) + " to") +
+                           " rule out a failure"};
+}
+
+} // namespace tenon

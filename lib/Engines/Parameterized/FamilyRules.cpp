@@ -1,0 +1,368 @@
+//===- FamilyRules.cpp - From representatives to rules for any member -----===//
+
+#include "FieldTerms.h"
+
+#include "tenon/Core/CompiledSteps/SystemRules.h"
+#include "tenon/Core/Program/FiniteValues.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+static Sort scalarSortOf(const Sort &sort) {
+  return sort.kind == SortKind::Array ? sort.elementSort() : sort;
+}
+
+static uint32_t scalarCountOf(const Sort &sort) {
+  return sort.kind == SortKind::Array ? static_cast<uint32_t>(sort.length) : 1;
+}
+
+/// The sort and the bounds of one element.
+static FamilyRule::Input scalarsOf(const ProgramVariable &variable) {
+  Sort sort = scalarSortOf(variable.sort);
+  std::optional<int64_t> low, high;
+  if (sort.kind == SortKind::Bool || sort.kind == SortKind::Bits) {
+    low = 0;
+    high = trackedNumber(powerOfTwo(sort.kind == SortKind::Bool ? 1 : sort.width) - 1);
+  } else if (variable.low) {
+    low = trackedNumber(*variable.low);
+    high = trackedNumber(*variable.high);
+  }
+  return low && high ? FamilyRule::Input{sort, low, high} : FamilyRule::Input{sort};
+}
+
+namespace {
+
+class FamilyBuilder {
+public:
+  FamilyBuilder(OpenSystem given, const Budget &budget)
+      : system{.constant = {}, .name = {}, .open = std::make_shared<const OpenSystem>(std::move(given))},
+        budget(budget) {}
+
+  std::variant<FamilySystem, SizeObstacle> run() {
+    assert(!programs.monitor && !programs.bound && "an open system has neither");
+    constexpr uint32_t UnusedIndex = (uint32_t(1) << 31) - (uint32_t(1) << 16);
+    system.each = terms.index(UnusedIndex, std::nullopt, std::nullopt);
+    system.add(Field{.role = Field::Role::Size});
+    addFamilies();
+    addLocations();
+    addVariables();
+    if (!obstacle) {
+      addInitialValues();
+      addLiveness();
+      addSteps();
+      addViolation();
+      dropWhatNoGuardReads();
+    }
+    if (obstacle)
+      return *obstacle;
+    return std::move(system);
+  }
+
+private:
+  void refuse(SMRange range, const std::string &clause) {
+    if (!obstacle && !clause.empty())
+      obstacle = SizeObstacle{range, clause};
+  }
+
+  bool isSecond(uint32_t component) const { return owners[component] && owners[component]->second == 1; }
+
+  void addFamilies() {
+    for (const OpenSystem::Family &family : open.families) {
+      FamilyId number = system.add(MemberFamily{family.name, family.firstNumber, family.surplus});
+      for (auto [first, second] : zip_equal(family.components[0], family.components[1])) {
+        owners[first] = {number, 0};
+        owners[second] = {number, 1};
+        twins.emplace_back(first, second);
+      }
+      for (VariableId id : family.positions)
+        homes[id] = {.first = system.families[number].position, .owner = owners[programs.variables[id].component]};
+    }
+  }
+
+  void addLocations() {
+    for (auto [component, program, owner] : enumerate(programs.components, owners)) {
+      if (program.initial == ErrorLocation)
+        refuse({}, "the system begins in ERROR");
+      if (program.locations.size() > 1 && !isSecond(component))
+        locations[component] = system.add(Field{.role = Field::Role::Location,
+                                                .low = 0,
+                                                .high = std::ssize(program.locations) - 1,
+                                                .initial = terms.integer(program.initial),
+                                                .isColumn = owner.has_value(),
+                                                .family = owner ? owner->first : NoFamily,
+                                                .component = static_cast<uint32_t>(component)});
+    }
+    for (auto [first, second] : twins) {
+      assert(programs.components[first].locations.size() == programs.components[second].locations.size());
+      locations[second] = locations[first];
+    }
+  }
+
+  void addVariables() {
+    std::vector<std::vector<VariableId>> owned(programs.components.size());
+    for (auto [id, variable] : enumerate(programs.variables)) {
+      bool isSize = open.size == terms.variable(id, variable.sort);
+      bool isSelector = is_contained(map_range(open.selectors, std::mem_fn(&OpenSystem::Selector::array)), id);
+      if (isSize || isSelector || homes[id].first != NoField)
+        continue;
+      owned[variable.component].push_back(id);
+      if (!isSecond(variable.component))
+        addFieldsOf(id);
+    }
+    for (auto [first, second] : twins)
+      for (auto [original, copy] : zip_equal(owned[first], owned[second])) {
+        homes[copy] = homes[original];
+        homes[copy].owner = owners[second];
+      }
+    for (const OpenSystem::Selector &selector : open.selectors) {
+      const FieldHome &selected = homes[selector.variable];
+      homes[selector.array] = {selected.first, selected.width, /*isOpen=*/true};
+    }
+  }
+
+  void addFieldsOf(VariableId id) {
+    // A step that indexes an array gets a case for each element.
+    constexpr uint32_t MaxElements = 1024;
+    const ProgramVariable &variable = programs.variables[id];
+    auto array = find_if(open.arrays, [&](const OpenSystem::Array &one) { return one.variable == id; });
+    FieldHome &home = homes[id];
+    home.first = static_cast<FieldId>(system.fields.size());
+    home.isOpen = array != open.arrays.end();
+    home.width = home.isOpen ? array->width : scalarCountOf(variable.sort);
+    home.owner = owners[variable.component];
+    assert(!(home.isOpen && home.owner) && "an open array belongs to no member");
+    if (home.width > MaxElements)
+      return refuse(variable.range, "a variable has more than " + std::to_string(MaxElements) + " elements");
+    FamilyRule::Input type = scalarsOf(variable);
+    if (type.sort.kind == SortKind::Real)
+      return refuse(variable.range, "a variable is `real`");
+    for (uint32_t element = 0; element < home.width; ++element)
+      system.add(Field{.sort = type.sort,
+                       .low = type.low,
+                       .high = type.high,
+                       .isColumn = home.isOpen || home.owner,
+                       .family = home.owner ? home.owner->first : NoFamily,
+                       .arraySurplus = home.isOpen ? std::optional(array->surplus) : std::nullopt,
+                       .variable = id,
+                       .element = element});
+  }
+
+  void addInitialValues() {
+    for (Field &field : system.fields) {
+      if (field.role != Field::Role::Data || !programs.variables[field.variable].initial)
+        continue;
+      FieldTerms translator(system, homes);
+      translator.positions[{field.family, 0}] = system.each;
+      field.initial =
+          translator.partOf(programs.variables[field.variable].initial, homes[field.variable], field.element);
+      refuse(programs.variables[field.variable].range, translator.problem);
+    }
+    Term whole = programs.initially ? programs.initially : terms.boolean(true);
+    std::vector<Term> conditions;
+    for (Term part : whole->op() == TermOp::And ? whole->operands() : ArrayRef(whole))
+      conditions.push_back(initialCondition(part));
+    system.initially = terms.andOf(conditions);
+  }
+
+  /// What is said of a first representative holds for each member. To leave another part out only adds initial states.
+  Term initialCondition(Term part) {
+    FieldTerms plain(system, homes);
+    if (Term condition = plain.scalarOf(part); plain.problem.empty())
+      return condition;
+    for (FamilyId family = 0; family < system.families.size(); ++family) {
+      FieldTerms translator(system, homes);
+      translator.positions[{family, 0}] = system.each;
+      if (Term condition = translator.scalarOf(part); translator.problem.empty())
+        return terms.notOf(terms.bind(TermOp::Exists, system.each, terms.integer(0), system.lastPosition(family),
+                                      terms.boolean(true), terms.notOf(condition)));
+    }
+    return terms.boolean(true);
+  }
+
+  void addLiveness() {
+    std::vector<Term> watching = open.mayMove;
+    watching.push_back(open.violation);
+    std::set<FieldId> watched;
+    for (Term term : watching)
+      for (VariableId id : term ? variablesOf(term) : std::vector<VariableId>())
+        watched.insert(homes[id].first);
+    std::vector<std::vector<BitVector>> live;
+    live.reserve(programs.components.size());
+    for (const Program &program : programs.components)
+      live.push_back(liveVariables(program, programs.variables.size()));
+    for (Field &field : system.fields) {
+      if (field.role != Field::Role::Data || field.arraySurplus)
+        continue;
+      const ProgramVariable &variable = programs.variables[field.variable];
+      field.location = variable.isShared ? NoField : locations[variable.component];
+      for (const BitVector &at : live[variable.component])
+        field.isLiveAt.push_back(at[field.variable] || watched.contains(homes[field.variable].first));
+    }
+  }
+
+  void addSteps() {
+    SystemRules rules(programs);
+    for (const SystemRule &rule : rules.all()) {
+      Place place = initialPlace(programs);
+      place[rule.component] = rule.transition->from;
+      if (std::optional<FamilyId> family = familyThatAllJoin(rule))
+        refuse(rule.transition->range, "all copies of '" + system.families[*family].name + "' take one step together");
+      forEachPlace(rule.partners, place, [&] {
+        for (const SystemStep &step : rules.stepsOf(rule, place))
+          addRule(rule, place, step);
+      });
+    }
+  }
+
+  static SmallVector<uint32_t, 4> participantsOf(const SystemRule &rule) {
+    SmallVector<uint32_t, 4> components{rule.component};
+    for (const SystemRule::Partner *partner : rule.partners)
+      components.push_back(partner->component);
+    return components;
+  }
+
+  /// Two members stand only for themselves if one is the writer and the other the reader.
+  std::optional<FamilyId> familyThatAllJoin(const SystemRule &rule) const {
+    SmallVector<uint32_t, 4> components = participantsOf(rule);
+    for (uint32_t follower : drop_begin(components, rule.reader ? 2 : 1))
+      for (uint32_t other : components)
+        if (owners[follower] && owners[other] == Representative(owners[follower]->first, 1 - owners[follower]->second))
+          return owners[follower]->first;
+    return std::nullopt;
+  }
+
+  void forEachPlace(ArrayRef<const SystemRule::Partner *> partners, Place &place, function_ref<void()> visit) {
+    constexpr Work WorkOfPlace = 10'000;
+    if (obstacle)
+      return;
+    if (Budget::Limit limit = budget.spend(WorkOfPlace); limit != Budget::Limit::None)
+      return refuse({}, budget.describe(limit));
+    if (partners.empty())
+      return visit();
+    for (Location at : partners.front()->isReady.set_bits()) {
+      place[partners.front()->component] = at;
+      forEachPlace(partners.drop_front(), place, visit);
+    }
+  }
+
+  Term addInput(FamilyRule &rule, const FamilyRule::Input &input) const {
+    rule.inputs.push_back(input);
+    return terms.variable(FirstInput + rule.inputs.size() - 1, input.sort);
+  }
+
+  void addRule(const SystemRule &source, const Place &place, const SystemStep &step) {
+    FamilyRule rule{.fails = is_contained(step.target, ErrorLocation), .range = source.transition->range};
+    FieldTerms translator(system, homes);
+    for (uint32_t component : participantsOf(source))
+      if (const auto &owner = owners[component]; owner && !translator.positions.contains(*owner)) {
+        rule.movers.push_back(owner->first);
+        translator.positions[*owner] = addInput(rule, {});
+      }
+    for (const StepInput &input : step.inputs) {
+      std::vector<Term> &elements = translator.inputs.emplace_back();
+      while (elements.size() < scalarCountOf(input.name->sort()))
+        elements.push_back(addInput(rule, scalarsOf(input.type())));
+    }
+
+    std::vector<Term> conditions;
+    for (uint32_t component : participantsOf(source)) {
+      Term position = owners[component] ? translator.positions.at(*owners[component]) : nullptr;
+      if (FieldId location = locations[component]; location != NoField) {
+        rule.starts.push_back({location, position ? position->variable() - FirstInput : 0, place[component]});
+        conditions.push_back(terms.equal(position ? system.element(location, position) : system.scalar(location),
+                                         terms.integer(place[component])));
+        if (step.target[component] != place[component])
+          addUpdate(rule, location, position, terms.integer(step.target[component]));
+      }
+      if (!open.mayMove.empty() && open.mayMove[component])
+        conditions.push_back(translator.scalarOf(open.mayMove[component]));
+    }
+    conditions.push_back(translator.scalarOf(step.guard));
+    rule.guard = terms.andOf(conditions);
+    for (const SystemStep::Update &update : step.updates) {
+      const FieldHome &home = homes[update.variable];
+      for (uint32_t part = 0; part < home.width; ++part)
+        addUpdate(rule, home.first + part, home.owner ? translator.positions.at(*home.owner) : nullptr,
+                  translator.partOf(update.value, home, part));
+    }
+    for (auto mover : step.movers)
+      if (SMRange range = transitionAt(programs, mover).range;
+          step.target[mover.first] == ErrorLocation && range.isValid())
+        rule.range = range;
+    refuse(rule.range, translator.problem);
+    keep(std::move(rule));
+  }
+
+  /// With a position, only that element of a column gets the value.
+  void addUpdate(FamilyRule &rule, FieldId field, Term position, Term value) const {
+    if (rule.fails || value == system.unchanged(field))
+      return;
+    auto update = find_if(rule.updates, [&](const FamilyRule::Update &one) { return one.field == field; });
+    if (update == rule.updates.end())
+      update = rule.updates.insert(update, {field, system.unchanged(field)});
+    update->value = position ? terms.ifThenElse(terms.equal(system.each, position), value, update->value) : value;
+  }
+
+  /// The second representative repeats the rules of the first.
+  void keep(FamilyRule rule) {
+    std::vector<int64_t> key{rule.fails, rule.guard->id(), std::ssize(rule.movers), std::ssize(rule.inputs)};
+    append_range(key, rule.movers);
+    for (const FamilyRule::Input &input : rule.inputs)
+      key.insert(key.end(), {input.low.value_or(INT64_MIN), input.high.value_or(INT64_MAX)});
+    for (const FamilyRule::Update &update : rule.updates)
+      key.insert(key.end(), {update.field, update.value->id()});
+    bool matters = rule.guard != terms.boolean(false) && (rule.fails || !rule.updates.empty());
+    if (matters && kept.insert(std::move(key)).second)
+      system.rules.push_back(std::move(rule));
+  }
+
+  void addViolation() {
+    if (!open.violation)
+      return;
+    FieldTerms translator(system, homes);
+    keep({.guard = translator.scalarOf(open.violation), .fails = true, .range = open.violationRange});
+    refuse(open.violationRange, translator.problem);
+  }
+
+  void dropWhatNoGuardReads() {
+    std::vector<std::vector<Term>> values(system.fields.size());
+    std::vector<Term> pending{system.initially};
+    for (const FamilyRule &rule : system.rules) {
+      pending.push_back(rule.guard);
+      for (const FamilyRule::Update &update : rule.updates)
+        values[update.field].push_back(update.value);
+    }
+    for (Field &field : system.fields)
+      field.matters = field.role != Field::Role::Data;
+    for (size_t next = 0; next < pending.size(); ++next)
+      for (VariableId id : variablesOf(pending[next]))
+        if (id < FirstInput && !std::exchange(system.fields[id].matters, true))
+          append_range(pending, values[id]);
+    for (FamilyRule &rule : system.rules)
+      llvm::erase_if(rule.updates,
+                     [&](const FamilyRule::Update &update) { return !system.fields[update.field].matters; });
+  }
+
+  FamilySystem system;
+  const Budget &budget;
+  const OpenSystem &open = *system.open;
+  const ProgramSystem &programs = open.programs;
+  TermContext &terms = *programs.terms;
+  std::vector<FieldHome> homes{programs.variables.size()};
+  std::vector<std::optional<Representative>> owners{programs.components.size()};
+  std::vector<FieldId> locations = std::vector(programs.components.size(), NoField);
+  std::vector<std::pair<uint32_t, uint32_t>> twins; ///< The same component in the two representatives.
+  std::set<std::vector<int64_t>> kept;
+  std::optional<SizeObstacle> obstacle;
+};
+
+} // namespace
+
+std::variant<FamilySystem, SizeObstacle> familySystemOf(OpenSystem open, const Budget &budget) {
+  return FamilyBuilder(std::move(open), budget).run();
+}
+
+} // namespace tenon

@@ -1,0 +1,38 @@
+//===- FieldNames.cpp - Fields in the words of the source -----------------===//
+
+#include "FieldNames.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+const ProgramVariable *declarationOf(FieldId field, const FamilySystem &system) {
+  if (field == NoField || system.fields[field].role != Field::Role::Data)
+    return nullptr;
+  const ProgramVariable &variable = system.open->programs.variables[system.fields[field].variable];
+  return variable.written && !variable.isScratch && !variable.linksThreads ? &variable : nullptr;
+}
+
+std::string fieldName(FieldId field, const FamilySystem &system) {
+  const ProgramVariable *variable = declarationOf(field, system);
+  if (!variable || !variable->item.isScalar() || variable->written->type.isPadded())
+    return "";
+  ArrayRef<PartStep> steps = variable->written->steps;
+  std::string path;
+  uint32_t rest = system.fields[field].element;
+  for (const PartStep &step : reverse(steps.drop_front(system.fields[field].arraySurplus && !steps.empty()))) {
+    path.insert(0, step.size == 0 ? "." + step.member : "[" + indexText(step.index, rest % step.size) + "]");
+    rest /= std::max<uint32_t>(step.size, 1);
+  }
+  return "`" + variable->written->root + path + "`";
+}
+
+std::string listInWords(ArrayRef<std::string> parts, StringRef word) {
+  if (parts.size() < 2)
+    return join(parts, "");
+  return join(parts.drop_back(), ", ") + " " + word.str() + " " + parts.back();
+}
+
+} // namespace tenon

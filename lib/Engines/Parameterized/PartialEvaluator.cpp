@@ -1,0 +1,105 @@
+//===- PartialEvaluator.cpp - The values of terms in a partial state ------===//
+
+#include "PartialEvaluator.h"
+#include "Arithmetic.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+PartialEvaluator::PartialEvaluator(const FamilySystem &system, PartialState &state)
+    : system(system), state(state), cases(state.cases), memos(system.terms().size()) {
+  findCountsOfAll();
+}
+
+Amount PartialEvaluator::valueOf(Term term) {
+  assert(term->id() < memos.size() && "all terms are made before their evaluator");
+  Memo &memo = memos[term->id()];
+  if (memo.caseNumber >= caseNumber)
+    return memo.value;
+  if (cases.isOver())
+    return {};
+  ++evaluations;
+  Amount value = compute(term);
+  // A value that was found without requests is not kept, or a later use would leave out its own.
+  if (mayRequest && term->freeIndices().empty()) {
+    memo.caseNumber = isConstant(term) && value.isConstant() ? UINT64_MAX : caseNumber;
+    memo.value = value;
+  }
+  return value;
+}
+
+Amount PartialEvaluator::valueAt(Term term, Term index, const Amount &value) {
+  indices.emplace_back(index, value);
+  Amount result = valueOf(term);
+  indices.pop_back();
+  return result;
+}
+
+Amount PartialEvaluator::compute(Term term) {
+  switch (term->op()) {
+  case TermOp::Constant:
+    return amountOf(term->constant(), cases);
+  case TermOp::Variable:
+    return term->variable() >= FirstInput ? inputs[term->variable() - FirstInput] : state.valueOf(term->variable(), 0);
+  case TermOp::Index: {
+    auto bound = find_if(reverse(indices), [&](const auto &one) { return one.first == term; });
+    assert(bound != indices.rend() && "a rule has no free index");
+    return bound->second;
+  }
+  case TermOp::Select:
+    return state.elementOf(term->operand(0)->variable(), valueOf(term->operand(1)), mayRequest);
+  case TermOp::Not:
+    return {!holds(term->operand(0))};
+  case TermOp::And:
+    return {all_of(term->operands(), [&](Term part) { return holds(part); })};
+  case TermOp::Or:
+    return {any_of(term->operands(), [&](Term part) { return holds(part); })};
+  case TermOp::Equal:
+  case TermOp::Less:
+  case TermOp::LessEqual:
+    return {compare(term)};
+  case TermOp::IfThenElse:
+    return valueOf(term->operand(holds(term->operand(0)) ? 1 : 2));
+  default:
+    break;
+  }
+  if (isBinder(term->op()))
+    return binder(term);
+  SmallVector<Amount, 3> operands;
+  for (Term operand : term->operands())
+    operands.push_back(valueOf(operand));
+  return applyToAmounts(term->op(), term->sort(), operands, cases);
+}
+
+bool PartialEvaluator::compare(Term comparison) {
+  Amount a = valueOf(comparison->operand(0));
+  Amount b = valueOf(comparison->operand(1));
+  uint64_t splits = cases.splits;
+  bool outcome = comparison->op() == TermOp::Equal ? cases.isEqual(a, b)
+                                                   : cases.isAtMost(a.plus(comparison->op() == TermOp::Less), b);
+  if (cases.splits != splits && !std::exchange(memos[comparison->id()].isOpen, true))
+    openComparisons.push_back(comparison);
+  return outcome;
+}
+
+void PartialEvaluator::assume(Term condition, bool outcome) {
+  TermOp op = condition->op();
+  if (cases.isOver())
+    return;
+  if (op == TermOp::Not) {
+    assume(condition->operand(0), !outcome);
+  } else if (op == (outcome ? TermOp::And : TermOp::Or)) {
+    for (Term part : condition->operands())
+      assume(part, outcome);
+  } else if ((op == TermOp::And || op == TermOp::Or) && condition->hasBinders() && mayRequest) {
+    // To show that the parts before it have the other outcome could use up the room for guests.
+    assume(condition->operand(cases.choose(std::ssize(condition->operands()))), outcome);
+  } else if (op == TermOp::Exists) {
+    assumeExists(condition, outcome);
+  } else if (holds(condition) != outcome) {
+    cases.drop();
+  }
+}
+
+} // namespace tenon

@@ -1,0 +1,71 @@
+//===- PartialEvaluator.h - The values of terms in a partial state --------===//
+//
+// A claim that some index has a property gets a new symbol as its witness, which may bring a guest. A claim about all
+// indices is assumed only for the members at hand.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_ENGINES_PARAMETERIZED_PARTIALEVALUATOR_H
+#define TENON_LIB_ENGINES_PARAMETERIZED_PARTIALEVALUATOR_H
+
+#include "PartialState.h"
+
+#include <set>
+
+namespace tenon {
+
+class PartialEvaluator {
+public:
+  PartialEvaluator(const FamilySystem &system, PartialState &state);
+
+  /// Forgets the values of the last case.
+  void beginCase() {
+    ++caseNumber;
+    inputs.clear();
+  }
+  /// A truth value is 0 or 1.
+  Amount valueOf(Term term);
+  Amount valueAt(Term term, Term index, const Amount &value);
+  /// Drops the case unless the condition has this outcome.
+  void assume(Term condition, bool outcome);
+
+  llvm::SmallVector<Amount, 4> inputs;
+  uint64_t evaluations = 0;
+  std::vector<Term> openComparisons; ///< Those that have had both outcomes in one configuration, as they were met.
+
+private:
+  /// An index stands for a member of this family if it is its position plus the offset.
+  using Anchor = std::pair<FamilyId, int64_t>;
+  struct Memo {
+    uint64_t caseNumber = 0; ///< The value holds up to this case.
+    Amount value;
+    bool isOpen = false;
+  };
+  class Instances;
+
+  bool holds(Term condition) { return cases.isAtMost({1}, valueOf(condition)); }
+  Amount compute(Term term);
+  bool compare(Term comparison);
+
+  // PartialBinders.cpp
+  Amount binder(Term term);
+  void assumeExists(Term term, bool outcome);
+  Amount extreme(Term term);
+  Amount sum(Term term);
+  llvm::ArrayRef<Anchor> anchorsOf(Term binder);
+  void findCountsOfAll();
+
+  const FamilySystem &system;
+  PartialState &state;
+  Cases &cases;
+  uint64_t caseNumber = 0;
+  std::vector<Memo> memos; ///< By term.
+  llvm::SmallVector<std::pair<Term, Amount>, 4> indices;
+  bool mayRequest = true;
+  std::map<uint32_t, llvm::SmallVector<Anchor, 2>> anchors; ///< By binder.
+  std::set<uint32_t> countsOfAll;                           ///< The sums that are compared with N.
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_ENGINES_PARAMETERIZED_PARTIALEVALUATOR_H

@@ -1,0 +1,135 @@
+//===- PartialState.cpp - What a configuration says of a state ------------===//
+
+#include "PartialState.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+PartialState::PartialState(const ViewProof &proof) : proof(proof), system(proof.system) {}
+
+bool PartialState::load(const ViewCodes &given, const Guests &invited, const ShareBounds &shares) {
+  codes = given;
+  guests = invited;
+  loaded = 0;
+  beginCase();
+  values.resize(std::max(values.size(), (size() + 1) * system.fields.size()));
+  hasValue.resize(values.size());
+  cases.reset();
+  set(FamilySystem::SizeField, cases.fresh({.low = proof.leastSize}));
+  loadMembers();
+  loadRow(proof.shape.shared, codes.shared, 0, 0);
+  for (unsigned later = 0; later < size() && !cases.isOver(); ++later) {
+    loadRow(proof.shape.ofMember[familyOf(later)], codes.members[later], later, later);
+    for (unsigned earlier = 0; earlier < later; ++earlier)
+      loadRow(proof.shape.ofPair[familyOf(earlier)][familyOf(later)], codes.pairs[pairNumber(earlier, later)], earlier,
+              later);
+  }
+  for (const Ledger &ledger : system.ledgers)
+    if (all_of(ledger.shares, [&](FieldId share) { return shares.contains(share); }))
+      loadLedger(ledger, shares);
+  loaded = filled.size();
+  cases.fixStart();
+  return !cases.isOver();
+}
+
+void PartialState::loadMembers() {
+  for (unsigned member = 0; member < size(); ++member) {
+    FamilyId family = familyOf(member);
+    Amount position = cases.fresh();
+    set(slotOf(system.families[family].position, member), position);
+    bool isFirst = member == 0 || familyOf(member - 1) != family;
+    cases.assumeAtMost(isFirst ? Amount() : positionOf(member - 1).plus(1), position);
+    if (member + 1 == size() || familyOf(member + 1) != family)
+      cases.assumeAtMost(position.plus(1), countOf(family));
+  }
+}
+
+void PartialState::loadRow(ArrayRef<FieldDifference> differences, ArrayRef<ViewCode> row, unsigned earlier,
+                           unsigned later) {
+  for (size_t i = 0; i < row.size(); ++i) {
+    const auto &[left, right, low, high] = differences[i];
+    if (row[i] == DeadCode)
+      continue;
+    Amount subtracted = right.field == NoField ? Amount() : valueOf(right.field, right.isOfLater ? later : earlier);
+    unsigned member = left.isOfLater ? later : earlier;
+    if (size_t slot = slotOf(left.field, member); !hasValue[slot] && low < row[i] && row[i] < high)
+      set(slot, subtracted.plus(row[i]));
+    else
+      cases.assumeClamped(valueOf(left.field, member), subtracted, row[i], low, high);
+  }
+}
+
+/// What the base and the members leave of the counter is the sum of the shares of all others. A zone cannot hold
+/// multiples of N, so it also gets the weaker bounds that have only the shares of one sign.
+void PartialState::loadLedger(const Ledger &ledger, const ShareBounds &shares) {
+  Amount known = valueOf(ledger.base, 0), least, most, losses, gains;
+  for (FieldId share : ledger.shares) {
+    Amount others = countOf(system.fields[share].family);
+    for (unsigned member = 0; member < size(); ++member)
+      if (familyOf(member) == system.fields[share].family) {
+        known = cases.combine(known, valueOf(share, member), 1);
+        others = others.plus(-1);
+      }
+    auto [low, high] = shares.at(share);
+    least = cases.combine(least, others, low);
+    most = cases.combine(most, others, high);
+    losses = cases.combine(losses, others, std::min<int64_t>(low, 0));
+    gains = cases.combine(gains, others, std::max<int64_t>(high, 0));
+  }
+  Amount counter = valueOf(ledger.counter, 0);
+  for (const Amount &bound : {losses, least})
+    cases.assumeAtMost(cases.combine(known, bound, 1), counter);
+  for (const Amount &bound : {gains, most})
+    cases.assumeAtMost(counter, cases.combine(known, bound, 1));
+}
+
+void PartialState::beginCase() {
+  for (; filled.size() > loaded; filled.pop_back())
+    hasValue[filled.back()] = false;
+  met = 0;
+}
+
+void PartialState::set(size_t slot, const Amount &value) {
+  values[slot] = value;
+  hasValue[slot] = true;
+  filled.push_back(slot);
+}
+
+Amount PartialState::anyValueOf(FieldId field) {
+  const Field &type = system.fields[field];
+  return cases.fresh(type.low ? AmountBounds{*type.low, *type.high} : AmountBounds());
+}
+
+Amount PartialState::valueOf(FieldId field, unsigned member) {
+  size_t slot = slotOf(field, member);
+  if (!hasValue[slot])
+    set(slot, anyValueOf(field));
+  return values[slot];
+}
+
+Amount PartialState::elementOf(FieldId column, const Amount &index, bool mayRequest) {
+  FamilyId family = system.fields[column].family;
+  Amount position = index.plus(-system.fields[column].offset);
+  for (unsigned member = 0; member < size(); ++member)
+    if (familyOf(member) == family && (!mayRequest || hasMet(member)) && cases.isEqual(position, positionOf(member)))
+      return valueOf(column, member);
+  if (!mayRequest || roomForGuests() == 0 || !cases.isAtMost({}, position) || cases.isAtMost(countOf(family), position))
+    return anyValueOf(column);
+  std::optional<unsigned> guest = request(family);
+  if (!guest)
+    return {};
+  cases.assumeEqual(position, positionOf(*guest));
+  return valueOf(column, *guest);
+}
+
+std::optional<unsigned> PartialState::request(FamilyId family) {
+  if (!hasMetAll() && familyOf(guests[met]) == family)
+    return guests[met++];
+  if (hasMetAll() && !cases.isOver() && !is_contained(requests, family))
+    requests.push_back(family);
+  cases.drop();
+  return std::nullopt;
+}
+
+} // namespace tenon

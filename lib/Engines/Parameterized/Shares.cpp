@@ -1,0 +1,147 @@
+//===- Shares.cpp - Who has put how much into a counter -------------------===//
+
+#include "Shares.h"
+
+#include "tenon/Core/Program/LinearForm.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+class LedgerBuilder {
+public:
+  LedgerBuilder(FamilySystem &system, const ClassifiedSystem &classified, FieldId counter)
+      : system(system), classified(classified), terms(system.terms()), ledger{counter} {}
+
+  void run() {
+    ledger.base = system.add(Field{.role = Field::Role::Base, .initial = system.fields[ledger.counter].initial});
+    for (const FamilyRule &rule : system.rules)
+      if (storedBy(rule) && !rule.movers.empty() && !hasShares(rule.movers.front()))
+        ledger.shares.push_back(system.add(Field{
+            .role = Field::Role::Share, .initial = terms.integer(0), .isColumn = true, .family = rule.movers.front()}));
+    for (FamilyRule &rule : system.rules)
+      if (Term value = storedBy(rule))
+        book(rule, value);
+      else if (rule.fails && ledger.shares.size() == 1)
+        addLemmas(rule);
+    system.ledgers.push_back(ledger);
+  }
+
+private:
+  /// The member whose share a step changes, where `exists` holds.
+  struct Shareholder {
+    FamilyId family = NoFamily;
+    Term position = nullptr, exists = nullptr;
+  };
+
+  Term storedBy(const FamilyRule &rule) const {
+    auto update = find_if(rule.updates, [&](const FamilyRule::Update &one) { return one.field == ledger.counter; });
+    return update == rule.updates.end() ? nullptr : update->value;
+  }
+
+  bool hasShares(FamilyId family) const {
+    return any_of(ledger.shares, [&](FieldId share) { return system.fields[share].family == family; });
+  }
+
+  /// A single thread that loops over the members acts for the one at hand, as when it counts each before its `spawn`.
+  Shareholder shareholderOf(const FamilyRule &rule) const {
+    if (!rule.movers.empty())
+      return {rule.movers.front(), system.moverPosition(0), terms.boolean(true)};
+    for (const FamilyRule::Start &start : rule.starts)
+      for (auto [number, field, use] : enumerate(classified.system.fields, classified.uses)) {
+        if (field.location != start.location || !field.isLiveAt[start.at] || !hasShares(use.indexes))
+          continue;
+        int64_t first = use.origin - classified.uses[system.families[use.indexes].position].origin;
+        Term position = terms.add(system.scalar(number), terms.integer(-first));
+        return {use.indexes, position,
+                terms.andOf({terms.lessEqual(terms.integer(0), position),
+                             terms.lessEqual(position, system.lastPosition(use.indexes))})};
+      }
+    return {.exists = terms.boolean(false)};
+  }
+
+  /// Replaces each arm of a value, by the change that it makes. That is null for a constant.
+  Term mapArms(Term value, function_ref<Term(Term arm, Term change)> replacement, DenseMap<Term, Term> &done) const {
+    if (Term known = done.lookup(value))
+      return known;
+    if (value->op() == TermOp::IfThenElse) {
+      Term whenTrue = mapArms(value->operand(1), replacement, done);
+      Term whole = terms.ifThenElse(value->operand(0), whenTrue, mapArms(value->operand(2), replacement, done));
+      return done[value] = whole;
+    }
+    if (all_of(variablesOf(value), [](VariableId id) { return id == FamilySystem::SizeField; }))
+      return replacement(value, nullptr);
+    return replacement(
+        value, termOf(terms, linearForm(terms.subtract(value, system.scalar(ledger.counter))), Sort::integer()));
+  }
+
+  void book(FamilyRule &rule, Term value) const {
+    Shareholder holder = shareholderOf(rule);
+    auto update = [&](FieldId field, Term isChanged) {
+      Term old = system.unchanged(field);
+      auto after = [&](Term arm, Term change) {
+        return change                 ? terms.ifThenElse(isChanged, terms.add(old, change), old)
+               : field == ledger.base ? arm
+                                      : terms.integer(0);
+      };
+      DenseMap<Term, Term> done;
+      if (Term next = mapArms(value, after, done); next != old)
+        rule.updates.push_back({field, next});
+    };
+    update(ledger.base, terms.notOf(holder.exists));
+    for (FieldId share : ledger.shares)
+      update(share, system.fields[share].family == holder.family ? terms.equal(system.each, holder.position)
+                                                                 : terms.boolean(false));
+  }
+
+  /// A goal may compare the counter with a sum over all members, as in `readers == count [i:Id] (Reader[i].inside)`.
+  void addLemmas(FamilyRule &rule) const {
+    for (Term comparison : subtermsOf(rule.guard)) {
+      std::optional<LinearConstraint> linear = comparison->hasBinders() ? linearConstraint(comparison) : std::nullopt;
+      uint32_t counter = system.scalar(ledger.counter)->id();
+      if (!linear || !linear->form.parts.contains(counter))
+        continue;
+      for (const auto &[part, factor] : make_second_range(linear->form.parts))
+        if (Rational ratio = -linear->form.parts.at(counter).second / factor;
+            part->op() == TermOp::Sum && part->freeIndices().empty() && ratio.denominator == 1)
+          rule.guard = terms.andOf({lemmaFor(part, terms.number(Sort::integer(), ratio)), rule.guard});
+    }
+  }
+
+  /// If no summand is above the multiple of its member's share, then the sum is not above that of all shares. The same
+  /// goes for below. This follows from the equation of the ledger, so it takes no failure away.
+  Term lemmaFor(Term sum, Term factor) const {
+    BinderParts parts(sum);
+    FieldId share = ledger.shares.front();
+    LinearForm excess = linearForm(
+        terms.subtract(terms.subtract(parts.high, parts.low), system.lastPosition(system.fields[share].family)));
+    if (!isConstant(parts.low) || !excess.isConstant() || !isZero(excess.constant))
+      return terms.boolean(true);
+    Term summand = terms.ifThenElse(parts.filter, parts.body, terms.integer(0));
+    Term own = terms.multiply(factor, system.element(share, terms.subtract(parts.index, parts.low)));
+    Term all = terms.multiply(factor, terms.subtract(system.scalar(ledger.counter), system.scalar(ledger.base)));
+    auto forSome = [&](Term condition) {
+      return terms.bind(TermOp::Exists, parts.index, parts.low, parts.high, terms.boolean(true), condition);
+    };
+    return terms.andOf({terms.orOf({forSome(terms.less(own, summand)), terms.lessEqual(sum, all)}),
+                        terms.orOf({forSome(terms.less(summand, own)), terms.lessEqual(all, sum)})});
+  }
+
+  FamilySystem &system;
+  const ClassifiedSystem &classified;
+  TermContext &terms;
+  Ledger ledger;
+};
+
+} // namespace
+
+FamilySystem withLedgers(const ClassifiedSystem &classified, ArrayRef<FieldId> counters) {
+  FamilySystem system = classified.system;
+  for (FieldId counter : counters)
+    LedgerBuilder(system, classified, counter).run();
+  return system;
+}
+
+} // namespace tenon

@@ -1,0 +1,267 @@
+//===- ViewSearch.cpp - The fixpoint of views -----------------------------===//
+//
+// Only views with the same shared codes can extend each other, so the search works on one such *group* at a time. Each
+// view of full size takes the steps of its own threads once. For the steps of other members, and for those that need a
+// guest, it leaves an *invitation*, which gets each extension once as the group grows. Failures are looked for in the
+// same way, from the view without members.
+//
+//===----------------------------------------------------------------------===//
+
+#include "ViewSearch.h"
+#include "ViewSteps.h"
+
+#include "tenon/Core/Program/LinearForm.h"
+
+#include <deque>
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Whether the new value of a column differs from the old one at most for the first mover.
+static bool changesOnlyLeader(Term value, FieldId column, const FamilySystem &system) {
+  if (value == system.unchanged(column))
+    return true;
+  if (value->op() != TermOp::IfThenElse || !changesOnlyLeader(value->operand(2), column, system))
+    return false;
+  if (Term test = value->operand(0); test->op() == TermOp::Equal && test->operand(0) == system.each) {
+    LinearForm offset = linearForm(test->operand(1));
+    offset.add(linearForm(system.moverPosition(0)), integral(-1));
+    if (offset.isConstant() && offset.constant == integral(system.fields[column].offset))
+      return true;
+  }
+  return changesOnlyLeader(value->operand(1), column, system);
+}
+
+/// Whether a rule with a mover leaves all views as they are that lack this member.
+static bool isPrivateRule(const FamilyRule &rule, const FamilySystem &system) {
+  return !rule.fails && all_of(rule.updates, [&](const FamilyRule::Update &update) {
+    return system.fields[update.field].family == rule.movers.front() &&
+           changesOnlyLeader(update.value, update.field, system);
+  });
+}
+
+namespace {
+
+class ViewSearch {
+public:
+  ViewSearch(ViewProof &proof, const Budget &budget)
+      : proof(proof), system(proof.system), members(system.families.empty() ? 0 : proof.members), meter(budget),
+        store(std::make_shared<ViewStore>(members)), steps(proof, *store, meter) {
+    for (const FamilyRule &rule : system.rules)
+      isPrivate.push_back(!rule.movers.empty() && isPrivateRule(rule, system));
+  }
+
+  ViewOutcome run() {
+    SmallVector<FamilyId, 4> families;
+    addInitialViews(families);
+    sortNewViews();
+    while (!agenda.empty() && goesOn()) {
+      Group &group = *agenda.front();
+      agenda.pop_front();
+      group.isOnAgenda = false;
+      work(group);
+    }
+    outcome.isClosed = goesOn();
+    outcome.views = store->size();
+    outcome.steps = steps.steps;
+    outcome.guessedRules = steps.guessedRules;
+    outcome.openComparisons = steps.openComparisons();
+    for (ViewId view = 0; outcome.isClosed && view < store->size(); ++view)
+      proof.views.push_back(store->codesOf((*store)[view]));
+    proof.store = store;
+    return outcome;
+  }
+
+private:
+  struct Invitation {
+    Configuration configuration;
+    Guests guests = {};
+    /// These moves need a guest of this family. Without a family, any member may come with moves of its own.
+    FamilyId family = NoFamily;
+    SmallVector<ViewMove, 1> moves = {};
+    ViewId since = 0; ///< It has had the extensions that rest on earlier views only.
+  };
+
+  struct Group {
+    std::vector<ViewId> views;
+    size_t begun = 0; ///< So many of the views have taken their own steps.
+    std::deque<Invitation> invitations;
+    ShareBounds shares;
+    bool hasNewShares = false, isOnAgenda = false;
+  };
+
+  /// The rules that may be possible in a view of at most one member, and that this member or else no member leads.
+  struct Options {
+    std::vector<const FamilyRule *> steps, publicSteps, failures;
+  };
+
+  bool goesOn() const { return !meter.isStopped() && !outcome.alarm && outcome.strayCounter == NoField; }
+
+  void addInitialViews(SmallVectorImpl<FamilyId> &families) {
+    if (families.size() == members)
+      return steps.addInitialViews(families);
+    for (FamilyId next = families.empty() ? 0 : families.back(); next < system.families.size(); ++next) {
+      families.push_back(next);
+      addInitialViews(families);
+      families.pop_back();
+    }
+  }
+
+  /// Gives the views that steps have added to their groups.
+  void sortNewViews() {
+    if (!meter.budget.allowsStates(store->size()))
+      meter.stop(Budget::Limit::Memory);
+    for (auto number = static_cast<ViewId>(options.size()); number < store->size(); ++number) {
+      Configuration view = (*store)[number];
+      Group &group = groups[view.shared()];
+      group.views.push_back(number);
+      options.push_back(view.size() <= 1 ? std::make_unique<Options>(optionsOf(view)) : nullptr);
+      if (view.size() == 1)
+        noteShares(group, store->codesOf(view));
+      if (!std::exchange(group.isOnAgenda, true))
+        agenda.push_back(&group);
+    }
+  }
+
+  Options optionsOf(const Configuration &view) {
+    Options found;
+    if (!goesOn() || !steps.enter(view, {}, {}))
+      return found;
+    FamilyId family = view.size() == 0 ? NoFamily : store->familyOf(view.member(0));
+    auto mayBegin = [&](const FamilyRule::Start &start) {
+      return start.mover != 0 || steps.locationOf(start.location, 0) == start.at;
+    };
+    meter.count(WorkOfCandidate * system.rules.size());
+    for (auto [number, rule] : enumerate(system.rules)) {
+      if ((rule.movers.empty() ? NoFamily : rule.movers.front()) != family || !all_of(rule.starts, mayBegin) ||
+          !steps.mayTake({&rule}))
+        continue;
+      (rule.fails ? found.failures : found.steps).push_back(&rule);
+      if (!rule.fails && !isPrivate[number])
+        found.publicSteps.push_back(&rule);
+    }
+    return found;
+  }
+
+  void noteShares(Group &group, const ViewCodes &view) {
+    for (auto [difference, code] : zip_equal(proof.shape.ofMember[view.families.front()], view.members.front()))
+      for (const Ledger &ledger : system.ledgers) {
+        if (!is_contained(ledger.shares, difference.left.field) || difference.right.field != NoField)
+          continue;
+        if (code == difference.low || code == difference.high)
+          outcome.strayCounter = ledger.counter;
+        AmountBounds &bounds = group.shares.try_emplace(difference.left.field, AmountBounds{code, code}).first->second;
+        group.hasNewShares |= code < bounds.low || code > bounds.high;
+        bounds = {std::min<int64_t>(bounds.low, code), std::max<int64_t>(bounds.high, code)};
+      }
+  }
+
+  /// Each family has a member, so no state belongs to a group that lacks one.
+  bool hasAllShares(const Group &group) const {
+    return all_of(system.ledgers, [&](const Ledger &ledger) {
+      return all_of(ledger.shares, [&](FieldId share) { return group.shares.contains(share); });
+    });
+  }
+
+  void work(Group &group) {
+    if (!hasAllShares(group))
+      return;
+    if (std::exchange(group.hasNewShares, false)) { // The steps so far have relied on narrower bounds.
+      group.begun = 0;
+      group.invitations.clear();
+    }
+    while (group.begun < group.views.size() && goesOn())
+      begin(group, (*store)[group.views[group.begun++]]);
+    for (size_t i = 0; i < group.invitations.size() && goesOn(); ++i)
+      if (group.invitations[i].since <= group.views.back())
+        answer(group, group.invitations[i]);
+  }
+
+  void begin(Group &group, const Configuration &view) {
+    if (view.size() != 0 && view.size() != members)
+      return;
+    const Options &ofSingles = *options[group.views.front()];
+    SmallVector<ViewMove, 8> moves;
+    if (view.size() == 0)
+      addMoves(moves, ofSingles.failures, 0);
+    if (view.size() == members)
+      addMoves(moves, ofSingles.steps, 0);
+    for (unsigned member = 0; member < view.size(); ++member)
+      addMoves(moves, options[store->viewOfMember(view, member)]->steps, member);
+    if (take(group, view, {}, moves) && members > 0)
+      group.invitations.push_back({view});
+  }
+
+  static void addMoves(SmallVectorImpl<ViewMove> &moves, ArrayRef<const FamilyRule *> rules, unsigned leader) {
+    for (const FamilyRule *rule : rules)
+      moves.push_back({rule, leader});
+  }
+
+  void answer(Group &group, Invitation &invitation) {
+    bool isOpen = invitation.family == NoFamily;
+    auto brought = invitation.configuration.size() == 0 ? &Options::failures : &Options::publicSteps;
+    auto isWanted = [&](ViewId alone) {
+      return isOpen ? !(*options[alone].*brought).empty()
+                    : store->familyOf((*store)[alone].member(0)) == invitation.family;
+    };
+    uint64_t tried = 1;
+    std::vector<ViewStore::Extension> extensions =
+        store->extensionsOf(invitation.configuration, std::exchange(invitation.since, store->size()), isWanted, tried);
+    meter.spend(WorkOfCandidate * tried);
+    for (const ViewStore::Extension &extension : extensions) {
+      if (!goesOn())
+        return;
+      Guests guests = invitation.guests;
+      for (uint8_t &guest : guests)
+        guest += guest >= extension.place;
+      guests.push_back(extension.place);
+      SmallVector<ViewMove, 8> moves;
+      for (ViewMove move : invitation.moves)
+        moves.push_back({move.rule, move.leader + (move.leader >= extension.place)});
+      if (isOpen)
+        addMoves(moves, *options[extension.alone].*brought, extension.place);
+      take(group, extension.whole, guests, moves);
+    }
+  }
+
+  /// Returns false if no state has the configuration.
+  bool take(Group &group, const Configuration &configuration, const Guests &guests, ArrayRef<ViewMove> moves) {
+    if (!steps.enter(configuration, guests, group.shares))
+      return false;
+    size_t earlier = group.invitations.size();
+    for (const ViewMove &move : moves) {
+      if (steps.take(move) && move.rule->fails)
+        outcome.alarm = move.rule;
+      for (FamilyId family : steps.requests()) {
+        if (group.invitations.size() == earlier || group.invitations.back().family != family)
+          group.invitations.push_back({configuration, guests, family});
+        group.invitations.back().moves.push_back(move);
+      }
+    }
+    sortNewViews();
+    return true;
+  }
+
+  static constexpr Work WorkOfCandidate = 25;
+
+  ViewProof &proof;
+  const FamilySystem &system;
+  const unsigned members;
+  WorkMeter meter;
+  std::shared_ptr<ViewStore> store;
+  ViewSteps steps;
+  BitVector isPrivate;                           ///< By rule.
+  std::map<int32_t, Group> groups;               ///< By the shared row.
+  std::vector<std::unique_ptr<Options>> options; ///< By view.
+  std::deque<Group *> agenda;
+  ViewOutcome outcome;
+};
+
+} // namespace
+
+ViewOutcome searchViews(ViewProof &proof, const Budget &budget) {
+  return ViewSearch(proof, budget).run();
+}
+
+} // namespace tenon

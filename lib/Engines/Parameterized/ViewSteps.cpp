@@ -1,0 +1,218 @@
+//===- ViewSteps.cpp - The views after a step -----------------------------===//
+
+#include "ViewSteps.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static constexpr Work WorkOfCase = 150, WorkOfTerm = 20, WorkOfCode = 20;
+
+ViewSteps::ViewSteps(const ViewProof &proof, ViewStore &store, WorkMeter &meter)
+    : proof(proof), system(proof.system), store(store), meter(meter), state(proof), evaluator(system, state),
+      isKept(system.fields.size()) {
+  auto note = [&](ArrayRef<FieldDifference> differences) {
+    for (const FieldDifference &difference : differences)
+      for (FieldId field : {difference.left.field, difference.right.field})
+        if (field != NoField)
+          isKept.set(field);
+  };
+  note(proof.shape.shared);
+  for_each(proof.shape.ofMember, note);
+  for (const auto &rows : proof.shape.ofPair)
+    for_each(rows, note);
+}
+
+/// The initial states follow any state by a rule that stores the initial values.
+void ViewSteps::addInitialViews(ArrayRef<FamilyId> families) {
+  auto blank = [](ArrayRef<FieldDifference> differences) { return std::vector(differences.size(), DeadCode); };
+  Configuration any(store.rowOf(blank(proof.shape.shared)));
+  for (auto [later, family] : enumerate(families)) {
+    any = any.with(later, store.memberRowOf(family, blank(proof.shape.ofMember[family])));
+    for (unsigned earlier = 0; earlier < later; ++earlier)
+      any.pair(earlier, later) = store.rowOf(blank(proof.shape.ofPair[families[earlier]][family]));
+  }
+  FamilyRule start{.guard = system.initially};
+  for (auto [number, field] : enumerate(system.fields))
+    if (field.initial)
+      start.updates.push_back({static_cast<FieldId>(number), field.initial});
+  state.maxGuests = 0;
+  if (enter(any, {}, {}))
+    forEachCase({&start}, [&] {
+      applyUpdates(start);
+      addViewAfter();
+      return true;
+    });
+}
+
+bool ViewSteps::enter(const Configuration &configuration, const Guests &guests, const ShareBounds &shares) {
+  uint32_t members = 0;
+  own.clear();
+  for (unsigned member = 0; member < configuration.size(); ++member)
+    if (!is_contained(guests, member)) {
+      own.push_back(member);
+      members |= uint32_t(1) << member;
+    }
+  view = configuration.part(members);
+  bool isPossible = state.load(store.codesOf(configuration), guests, shares);
+  meter.count(WorkOfCase + WorkOfCode * state.codes.shared.size());
+  for (ArrayRef<ViewCode> codes : concat<ArrayRef<ViewCode>>(state.codes.members, state.codes.pairs))
+    meter.count(WorkOfCode * (codes.size() + 1));
+  return isPossible;
+}
+
+void ViewSteps::forEachCase(const ViewMove &move, function_ref<bool()> visit) {
+  state.requests.clear();
+  cases.hasGuessed = false;
+  cases.first();
+  do {
+    state.beginCase();
+    evaluator.beginCase();
+    chooseMovers(move);
+    for (const FamilyRule::Input &input : drop_begin(move.rule->inputs, move.rule->movers.size()))
+      evaluator.inputs.push_back(cases.fresh(input.low ? AmountBounds{*input.low, *input.high} : AmountBounds()));
+    evaluator.assume(move.rule->guard, true);
+    if (!cases.isOver() && !visit())
+      break;
+  } while (meter.spend(WorkOfCase + WorkOfTerm * std::exchange(evaluator.evaluations, 0)) && cases.next());
+}
+
+void ViewSteps::chooseMovers(const ViewMove &move) {
+  SmallVector<unsigned, 2> movers;
+  for (FamilyId family : move.rule->movers) {
+    std::optional<unsigned> mover = move.leader;
+    if (!movers.empty())
+      mover = choosePartner(family, movers);
+    else if (!state.hasMet(move.leader))
+      mover = state.request(family);
+    if (!mover)
+      return;
+    movers.push_back(*mover);
+    evaluator.inputs.push_back(state.positionOf(*mover));
+  }
+}
+
+std::optional<unsigned> ViewSteps::choosePartner(FamilyId family, ArrayRef<unsigned> movers) {
+  for (unsigned member : own)
+    if (state.familyOf(member) == family && !is_contained(movers, member) && cases.choose(2) == 0)
+      return member;
+  return state.request(family);
+}
+
+bool ViewSteps::mayTake(const ViewMove &move) {
+  bool isPossible = false;
+  state.maxGuests = 0;
+  forEachCase(move, [&] {
+    isPossible = true;
+    return false;
+  });
+  return isPossible || !state.requests.empty();
+}
+
+bool ViewSteps::take(const ViewMove &move) {
+  // Each guest multiplies the work. A failure is looked for without a view, so it can afford those members too.
+  constexpr unsigned GuestsOfStep = 2;
+  state.maxGuests = GuestsOfStep + (move.rule->fails ? proof.members : 0);
+  bool isPossible = false;
+  forEachCase(move, [&] {
+    applyUpdates(*move.rule);
+    if (cases.isOver() || !state.hasMetAll())
+      return true;
+    isPossible = true;
+    if (!move.rule->fails)
+      addViewAfter();
+    return !move.rule->fails;
+  });
+  if (cases.hasGuessed && !is_contained(guessedRules, move.rule))
+    guessedRules.push_back(move.rule);
+  return isPossible;
+}
+
+void ViewSteps::applyUpdates(const FamilyRule &rule) {
+  changes.clear();
+  for (const FamilyRule::Update &update : rule.updates) {
+    const Field &field = system.fields[update.field];
+    if (!isKept[update.field])
+      continue;
+    if (!field.isColumn)
+      applyUpdate(update, 0);
+    for (unsigned member : own)
+      if (field.isColumn && state.familyOf(member) == field.family)
+        applyUpdate(update, member);
+  }
+}
+
+void ViewSteps::applyUpdate(const FamilyRule::Update &update, unsigned member) {
+  const Field &field = system.fields[update.field];
+  Amount value = field.isColumn
+                     ? evaluator.valueAt(update.value, system.each, state.positionOf(member).plus(field.offset))
+                     : evaluator.valueOf(update.value);
+  size_t slot = state.slotOf(update.field, member);
+  if (!state.isKnownToHave(slot, value))
+    changes.emplace_back(slot, cases.simplify(value));
+}
+
+const Amount *ViewSteps::changeOf(FieldId field, unsigned member) const {
+  if (field == NoField)
+    return nullptr;
+  size_t slot = state.slotOf(field, member);
+  for (const auto &change : changes)
+    if (change.first == slot)
+      return &change.second;
+  return nullptr;
+}
+
+Amount ViewSteps::valueAfter(FieldId field, unsigned member) {
+  if (const Amount *value = changeOf(field, member))
+    return *value;
+  return field == NoField ? Amount() : state.valueOf(field, member);
+}
+
+bool ViewSteps::isLiveAfter(FieldId field, unsigned member) {
+  if (field == NoField || system.fields[field].location == NoField)
+    return true;
+  Amount location = valueAfter(system.fields[field].location, member);
+  assert(location.isConstant() && "a view has each location exactly");
+  return system.fields[field].isLiveAt[location.constant];
+}
+
+/// Computes a row of codes after the changes, and says whether it is a new one of a case that goes on.
+bool ViewSteps::recode(ArrayRef<FieldDifference> differences, ArrayRef<ViewCode> before, unsigned earlier,
+                       unsigned later) {
+  row.assign(before.begin(), before.end());
+  meter.count(WorkOfCode * row.size());
+  for (size_t i = 0; i < row.size() && !cases.isOver(); ++i) {
+    const auto &[left, right, low, high] = differences[i];
+    unsigned ofLeft = left.isOfLater ? later : earlier, ofRight = right.isOfLater ? later : earlier;
+    if (!isLiveAfter(left.field, ofLeft) || !isLiveAfter(right.field, ofRight)) {
+      row[i] = DeadCode;
+    } else if (row[i] == DeadCode || changeOf(left.field, ofLeft) || changeOf(right.field, ofRight)) {
+      Amount minuend = valueAfter(left.field, ofLeft);
+      row[i] = static_cast<ViewCode>(cases.clampedDifference(minuend, valueAfter(right.field, ofRight), low, high));
+    }
+  }
+  return !cases.isOver() && before != ArrayRef(row);
+}
+
+void ViewSteps::addViewAfter() {
+  const ViewShape &shape = proof.shape;
+  Configuration after = view;
+  if (recode(shape.shared, state.codes.shared, 0, 0))
+    after.shared() = store.rowOf(row);
+  for (unsigned j = 0; j < own.size(); ++j) {
+    FamilyId family = state.familyOf(own[j]);
+    if (recode(shape.ofMember[family], state.codes.members[own[j]], own[j], own[j]))
+      after.member(j) = store.memberRowOf(family, row);
+    for (unsigned i = 0; i < j; ++i)
+      if (recode(shape.ofPair[state.familyOf(own[i])][family], state.codes.pairs[pairNumber(own[i], own[j])], own[i],
+                 own[j]))
+        after.pair(i, j) = store.rowOf(row);
+  }
+  if (cases.isOver())
+    return;
+  ++steps;
+  meter.count(WorkOfCase);
+  store.add(after);
+}
+
+} // namespace tenon

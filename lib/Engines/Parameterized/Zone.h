@@ -1,0 +1,79 @@
+//===- Zone.h - Bounds on the differences of unknown integers -------------===//
+//
+// This is a difference-bound matrix that is always closed (Miné, "A New Numerical Abstract Domain Based on
+// Difference-Bound Matrices", 2001).
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_ENGINES_PARAMETERIZED_ZONE_H
+#define TENON_LIB_ENGINES_PARAMETERIZED_ZONE_H
+
+#include <algorithm>
+#include <cstdint>
+#include <vector>
+
+namespace tenon {
+
+class Zone {
+public:
+  using Symbol = uint32_t;
+  static constexpr Symbol Zero = 0;
+  static constexpr int64_t Unbounded = INT64_MAX / 4;
+
+  /// Leaves only the symbol Zero.
+  void clear() {
+    count = 0;
+    bounds.clear();
+    add();
+  }
+
+  Symbol size() const { return count; }
+
+  /// A symbol of which nothing is known.
+  Symbol add() {
+    if (count == stride)
+      widen();
+    bounds.resize(size_t(count + 1) * stride, Unbounded);
+    bounds[count * stride + count] = 0;
+    return count++;
+  }
+
+  /// The greatest value of a - b.
+  int64_t most(Symbol a, Symbol b) const { return bounds[a * stride + b]; }
+
+  /// Adds a - b <= bound in O(size²) time. It returns false and changes nothing if that leaves no solution.
+  bool limit(Symbol a, Symbol b, int64_t bound) {
+    if (most(a, b) <= bound)
+      return true;
+    if (most(b, a) < -bound)
+      return false;
+    const int64_t *fromB = &bounds[b * stride];
+    for (Symbol i = 0; i < count; ++i) {
+      int64_t *row = &bounds[i * stride];
+      int64_t toB = row[a] + bound;
+      if (row[a] == Unbounded || row[b] <= toB)
+        continue;
+      for (Symbol j = 0; j < count; ++j)
+        if (fromB[j] != Unbounded)
+          row[j] = std::min(row[j], toB + fromB[j]);
+    }
+    return true;
+  }
+
+private:
+  void widen() {
+    Symbol wider = stride + 4;
+    std::vector<int64_t> rows(size_t(count) * wider, Unbounded);
+    for (Symbol i = 0; i < count; ++i)
+      std::copy_n(&bounds[i * stride], count, &rows[i * wider]);
+    bounds = std::move(rows);
+    stride = wider;
+  }
+
+  Symbol count = 0, stride = 12;
+  std::vector<int64_t> bounds;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_ENGINES_PARAMETERIZED_ZONE_H
