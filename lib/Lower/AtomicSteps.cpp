@@ -267,6 +267,8 @@ bool AtomicRunner::isKnownWithin(const Way &way, const ProgramVariable &type, Te
 }
 
 void AtomicRunner::checkRange(Way &way, const ProgramVariable &type, Term scalar) {
+  if (type.item.openOffset())
+    check(way, expressions.isWithinOpen(scalar, type.item), {.range = {}, .detail = "a value is outside of its range"});
   if (!type.low || rangeTests == RangeTests::Never || isKnownWithin(way, type, scalar))
     return;
   Cause cause{FailureCauses::Kind::OutOfRange, nullptr, {}, scalar, *type.low, *type.high};
@@ -353,6 +355,9 @@ Term AtomicRunner::mayLeaveRange(const Way &way, const ProgramVariable &type, Te
 }
 
 void AtomicRunner::checkByLoop(Way &way, const ProgramVariable &type, Term array) {
+  if (type.item.openOffset())
+    for (Term scalar : scalarsOf(array))
+      checkRange(way, type, scalar);
   if (!type.low || rangeTests == RangeTests::Never)
     return;
   DenseMap<Term, Term> done;
@@ -397,7 +402,7 @@ void AtomicRunner::store(Way &way, const ir::ExprRef &target, ArrayRef<Term> val
     VariableId id = expressions.idOf(*rootOf(*part));
     Term index = part->op == ir::Op::Element ? indexOf(part->operand(1)) : nullptr;
     if (index && checks && part->mayFail)
-      check(way, expressions.isInside(index, variables[id].sort));
+      check(way, expressions.isInside(index, part->operand(0).type));
     else if (index && !way.stretched.empty())
       checkDespiteTypes(way, expressions.isInside(index, variables[id].sort));
     places.emplace_back(id, index);

@@ -7,6 +7,7 @@
 #include "tenon/Core/Program/ArrayTerms.h"
 #include "tenon/Core/Program/OrderMarks.h"
 #include "tenon/IR/Code/Interpreter.h"
+#include "tenon/IR/Code/OpenValues.h"
 #include "tenon/IR/Code/Walk.h"
 #include "tenon/IR/Code/Zeros.h"
 
@@ -164,6 +165,16 @@ Term DataTerms::isInside(Term index, const Sort &array) {
   return terms.andOf({terms.lessEqual(terms.integer(0), index), terms.less(index, length)});
 }
 
+Term DataTerms::isInside(Term index, DataType array) {
+  return ir::isOpenContainer(array) ? terms.boolean(true) : isInside(index, sortOf(array));
+}
+
+Term DataTerms::isWithinOpen(Term value, DataType range) {
+  Term last = terms.add(termOf(*ir::sizeSymbol()), terms.integer(range.openOffset().value_or(0)));
+  return terms.andOf(
+      {terms.lessEqual(terms.number(Sort::integer(), range.low()), value), terms.lessEqual(value, last)});
+}
+
 Term DataTerms::termOf(const ir::Variable &variable) {
   DataType type = variable.type;
   if (variable.storage != ir::Storage::Bound)
@@ -227,7 +238,7 @@ DefinedTerm DataTerms::lowerOperator(const ir::Expr &expression) {
     conditions.push_back(lowered.defined);
   }
   if (expression.op == ir::Op::Element)
-    conditions.push_back(isInside(values[1], values[0]->sort()));
+    conditions.push_back(isInside(values[1], expression.operand(0).type));
   else if (expression.op == ir::Op::Divide || expression.op == ir::Op::Remainder)
     conditions.push_back(terms.notEqual(values[1], terms.number(values[1]->sort(), {})));
   else if (failsByItself(expression)) // It is a shift or a power.

@@ -46,6 +46,10 @@ public:
   std::vector<PlaceAccess> accessesOf(const ir::Expr &e);
   /// That an index is inside of an array.
   Term isInside(Term index, const Sort &array);
+  /// The same for a column. The index of an open one carries its own test.
+  Term isInside(Term index, DataType array);
+  /// That a number lies within a DataType::openRange().
+  Term isWithinOpen(Term value, DataType range);
 
   TermContext &terms;
   const llvm::ArrayRef<ProgramVariable> variables;

@@ -187,6 +187,8 @@ ProgramTransition StepTransitions::ofTest(const ControlEdge &edge) {
 bool StepTransitions::isPlain(const ControlEdge &edge) const {
   if (edge.test)
     return edge.endsStep && !edge.test->value()->effects.has(ir::Effects::ReadsShared);
+  if (model.open) // Only a compound action tests open ranges.
+    return false;
   const ir::Stmt &source = *edge.action;
   // A plain action tests its ranges at once.
   if (rules.tests == RangeTests::AfterBound ? source.target != nullptr : rules.tests == RangeTests::Never)

@@ -35,6 +35,7 @@
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/IR/Code/Printer.h"
 #include "tenon/IR/Passes/Passes.h"
+#include "tenon/Lower/OpenPrinter.h"
 
 using namespace llvm;
 using namespace tenon;
@@ -48,12 +49,15 @@ static cl::opt<std::string>
                cl::value_desc("pass"), cl::cat(category));
 static cl::opt<bool> printControl("control-graph", cl::desc("Verify and print the control graphs of components"),
                                   cl::cat(category));
+static cl::opt<std::string> openConstant("open",
+                                         cl::desc("Print the system of --definition with this constant as a symbol"),
+                                         cl::value_desc("name"), cl::cat(category));
 static cl::opt<bool> listPasses("list-passes", cl::desc("Print the passes there are"), cl::cat(category));
 static cl::opt<std::string> only("definition", cl::desc("Only this definition (default: all)"), cl::value_desc("name"),
                                  cl::cat(category));
 
 static cl::opt<std::string> watcher("property",
-                                    cl::desc("With passes over steps: the property that watches the system"),
+                                    cl::desc("With --open or passes over steps: the property that watches the system"),
                                     cl::value_desc("name"), cl::cat(category));
 
 namespace {
@@ -348,11 +352,35 @@ static ExitCode printControlGraphs() {
   });
 }
 
+static ExitCode printOpenSystem() {
+  Frontend frontend;
+  const Model *model = frontend.parse(input) ? frontend.analyze({}) : nullptr;
+  if (!model) {
+    frontend.diagnosticEngine().print(errs());
+    return ExitCode::BadInput;
+  }
+  const SourceMgr &sources = frontend.diagnosticEngine().sourceManager();
+  auto result = lowerOpenSystem(*model, sources, openConstant, only, watcher, Budget());
+  return print([&](raw_ostream &os) {
+    if (const auto *system = std::get_if<OpenSystem>(&result))
+      os << tenon::print(*system);
+    if (const auto *obstacle = std::get_if<SizeObstacle>(&result)) {
+      os << "obstacle";
+      if (obstacle->range.isValid())
+        os << " in line " << sources.FindLineNumber(obstacle->range.Start);
+      os << ": " << obstacle->clause << '\n';
+    }
+    return Error::success();
+  });
+}
+
 static ExitCode run() {
   if (listPasses)
     return printPasses();
   if (input.empty())
     return fail("a file is needed ('-' is standard input)");
+  if (!openConstant.empty())
+    return only.empty() ? fail("--open needs --definition") : printOpenSystem();
   if (printControl)
     return printAfter.empty() && passNames.empty()
                ? printControlGraphs()

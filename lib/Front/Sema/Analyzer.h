@@ -365,6 +365,7 @@ public:
   decltype(Declarations::functionOrders) &functionOrders = declarations->functionOrders;
   llvm::StringSet<> &namedByBounds = declarations->namedByBounds;
   SharedDeclarations *shared = &declarations->shared;
+  OpenAnalysis *&open = declarations->open;
   struct Signature {
     llvm::SMRange range;
     std::shared_ptr<const MessageType> message; ///< Null after an error.

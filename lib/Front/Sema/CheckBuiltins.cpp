@@ -1,6 +1,7 @@
 //===- CheckBuiltins.cpp - The types of the built-in calls ----------------===//
 
 #include "ExprChecker.h"
+#include "OpenAnalysis.h"
 
 #include "tenon/IR/Passes/Builtins.h"
 #include "tenon/Support/NameSuggestion.h"
@@ -155,8 +156,8 @@ private:
     std::optional<DataType> type = analyzer.resolveType(*call.type, values);
     if (!type)
       return nullptr;
-    if (type->is(DataType::Kind::Range))
-      return anyOf(ir::binary(ir::Op::Span, ir::number(type->low()), ir::number(type->high())), *type, call.range);
+    if (type->is(DataType::Kind::Range) || type->openOffset())
+      return anyOf(ir::spanOf(*type), *type, call.range);
     // The type of an expression forgets the ranges of an array, and a bounded set does not number its values.
     DataType whole = type->isEnumerable() && *type == type->valueType() ? *type : rowOf(*type);
     if (!whole.isEnumerable() || *type == ir::threadType())
@@ -199,10 +200,14 @@ private:
     }
     if (!takes(0, "a wait with a timeout can end at any time, so write `m.unlock(); m.lock();` for it"))
       return nullptr;
+    if (analyzer.open && word != "wait")
+      return openWake(mutex, call.range);
     return word == "wait" ? wait(nullptr, mutex) : wake(condOf(mutex), word == "notifyAll", call.range);
   }
 
   ExprRef useCond(const ExprRef &cond) const {
+    if (analyzer.open && word != "wait")
+      return openWake(cond, call.range);
     if (word == "signal" || word == "broadcast")
       return takes(0, "") ? wake(cond, word == "broadcast", call.range) : nullptr;
     if (word != "wait")
@@ -219,7 +224,7 @@ private:
     if (values.situation.isWithinStep)
       return reject("a wait lets other threads run, and so cannot be a part of one step",
                     "use `synchronized` in place of `atomic`, or wait with `assume(…);`");
-    return waitOn(cond, mutex, call.range);
+    return analyzer.open ? openWait(cond, mutex, call.range) : waitOn(cond, mutex, call.range);
   }
 
   ExprRef spawn() const {

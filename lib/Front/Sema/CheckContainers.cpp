@@ -1,6 +1,7 @@
 //===- CheckContainers.cpp - Lists, options and unions in expressions -----===//
 
 #include "ExprChecker.h"
+#include "OpenAnalysis.h"
 
 #include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Code/Walk.h"
@@ -248,6 +249,8 @@ std::optional<ExprRef> ExprChecker::builtinValue(const ast::NameExpr &e, Expecte
     return taggedValue({e.name, e.range}, {}, e.range, expected);
   if (e.name == "none")
     return placed(ir::leastOf(DataType::option(expected.value_or(DataType()))), e.range);
+  if (ExprRef all = analyzer.open ? analyzer.open->membersOf(e) : nullptr)
+    return all;
   std::optional<DataType> values = expected && expected->isScalar() ? std::nullopt : analyzer.valuesNamed(e);
   if (!values || !values->isEnumerable())
     return std::nullopt;

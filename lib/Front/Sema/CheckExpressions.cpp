@@ -1,6 +1,7 @@
 //===- CheckExpressions.cpp - The types of expressions --------------------===//
 
 #include "ExprChecker.h"
+#include "OpenAnalysis.h"
 
 #include "tenon/IR/Code/Interpreter.h"
 #include "tenon/IR/Types/ValueText.h"
@@ -71,7 +72,9 @@ std::optional<DynamicAPInt> ExprChecker::constant(const ast::Expr &e, const Twin
   ExprRef value = operators().convert(promoted(check(e)), DataType(), what, /*isNeeded=*/true);
   if (ir::ConstantRef known = value ? computeConstant(*value) : nullptr)
     return known->front().numerator;
-  if (value)
+  if (value && analyzer.open)
+    analyzer.open->declineDependent(e.range, what);
+  else if (value)
     operators().reject(e.range, what + " must be known when the model is compiled",
                        "use numbers, constants and parameters");
   return std::nullopt;
@@ -219,6 +222,8 @@ ExprRef ExprChecker::setOf(const ast::ListExpr &e, DataType type) {
 
 ExprRef ExprChecker::list(const ast::ListExpr &e, Expected expected) {
   if (expected && e.items.empty()) {
+    if (analyzer.open && expected == DataType() && !situation.isInInitializer) // The model may know a range here.
+      analyzer.open->declineDependent(e.range, "the type of this `{}`");
     if (emptyValues)
       (*emptyValues)[&e] = textOf(*expected, expected->leastValue());
     return placed(ir::leastOf(*expected), e.range);

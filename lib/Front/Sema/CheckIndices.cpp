@@ -1,5 +1,6 @@
 //===- CheckIndices.cpp - The statements that range over an index ---------===//
 
+#include "OpenAnalysis.h"
 #include "StatementChecker.h"
 
 #include "tenon/IR/Code/Build.h"
@@ -124,6 +125,8 @@ StatementChecker::Flow StatementChecker::forEach(const ast::ForEachStatement &wr
   StmtRef body = nested(*written.body).statement;
   ir::LoopTraits traits{.hasBreak = loops.back(), .isWithinStep = values.situation.isWithinStep || !unit.ports()};
   loops.pop_back();
+  if (body && analyzer.open)
+    return {ir::openForEach(indices, body, written.head, traits)};
   return {body ? ir::forEach(indices, body, written.head, traits) : nullptr};
 }
 

@@ -1,6 +1,7 @@
 //===- CheckNames.cpp - What names and paths mean -------------------------===//
 
 #include "ExprChecker.h"
+#include "OpenAnalysis.h"
 
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Numbers.h"
@@ -90,7 +91,10 @@ bool ExprChecker::isData(const ast::Expr &e) const {
 }
 
 bool ExprChecker::isDataIndex(const ast::LabelPart &part) const {
-  return isSingleIndex(part) && anyPart(*part.index.low, [&](const ast::Expr &e) { return isData(e); });
+  return isSingleIndex(part) && anyPart(*part.index.low, [&](const ast::Expr &e) {
+           const auto *name = dyn_cast<ast::NameExpr>(&e);
+           return isData(e) || (name && analyzer.open && analyzer.open->valueNamed(name->name, analyzer));
+         });
 }
 
 /// Unless an enumeration is expected, the member has to say which one is meant. Where a number is, its position does.
@@ -185,6 +189,8 @@ ExprRef ExprChecker::index(const ast::Expr &e, DataType array, StringRef root, E
   if (index && index->type.isScalar() && index->type.isFinite())
     index = ordinalOf(index);
   index = operators().convert(index, DataType(), "the index of an array", /*isNeeded=*/true);
+  if (own.isOpen())
+    return index ? OpenAnalysis::positionIn(own, declared.value_or(own), index) : nullptr;
   DataType all = DataType::range(declared ? declared->low() : own.low(), own.high());
   ExprRef position =
       index && own.low() != 0 ? ir::binary(Op::Subtract, index, ir::number(own.low()), index->range) : index;

@@ -1,5 +1,6 @@
 //===- CheckStatements.cpp - Blocks, functions and control ----------------===//
 
+#include "OpenAnalysis.h"
 #include "StatementChecker.h"
 
 #include "tenon/IR/Code/Walk.h"
@@ -198,6 +199,8 @@ bool StatementChecker::markConst(DataSymbol &symbol, const ExprRef &value, const
     diagnostics.error(item.name.range, "the constant '" + item.name.name + "' needs a value");
   if (value && value->constant && value->type.isScalar() && symbol.variable->type.holds(*value->constant))
     symbol.value = folded(value);
+  if (value && analyzer.open && value->type.isScalar() && OpenAnalysis::surelyFits(*value, symbol.variable->type))
+    symbol.value = value;
   return item.initial != nullptr;
 }
 

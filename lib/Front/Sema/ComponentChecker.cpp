@@ -4,6 +4,7 @@
 
 #include "Buffers.h"
 #include "ComponentSummary.h"
+#include "OpenAnalysis.h"
 #include "UnsetLocals.h"
 
 #include "tenon/IR/Passes/Builtins.h"
@@ -47,6 +48,8 @@ void ComponentChecker::run() {
     unit.body = ir::block(definition.braces, {ir::block({}, head), unit.body});
   if (component.links)
     ir::linkToParent(unit, *component.links, parameters, definition.name.range);
+  if (analyzer.open && isGood)
+    analyzer.open->completeUnit(unit, parameters, definition.name.range);
   if (definition.extension)
     ownPorts.extendAlphabet(*definition.extension);
   if (!isGood || diagnostics.errorCount() != errors)
@@ -69,9 +72,9 @@ bool ComponentChecker::compile() {
   };
   show();
   auto recorded = unit.shared.empty() ? nullptr : std::make_shared<ir::RecordedPorts>(ownPorts);
-  if (!runPasses(unit,
-                 {diagnostics, model.labels.get(), recorded ? recorded.get() : static_cast<ir::Ports *>(&ownPorts)},
-                 show))
+  ir::PassContext context{diagnostics, model.labels.get(),
+                          recorded ? recorded.get() : static_cast<ir::Ports *>(&ownPorts)};
+  if (analyzer.open ? !analyzer.open->runPasses(unit, context) : !runPasses(unit, context, show))
     return false;
   if (recorded)
     recorded->detach();
@@ -135,7 +138,9 @@ bool ComponentChecker::declareTypedParameters() {
     DataSymbol &symbol = variables[name.name] = {name, ir::newVariable(name.name, *type, ir::Storage::Own, name.range)};
     symbol.isConst = parameter.variable->isConst;
     symbol.variable->isDurable = true;
-    if (argument != analyzer.openArgument()) {
+    if (analyzer.open && analyzer.open->bindParameter(symbol, argument, component)) {
+      hasFixedParameter = true;
+    } else if (argument != analyzer.openArgument()) {
       ExprRef value = analyzer.asConstantOf(*type, argument, name);
       if (!value)
         return false;
@@ -213,6 +218,8 @@ StmtRef ComponentChecker::declareOwn(const ast::Declaration &declaration, const 
   if (type->innermost() == ir::threadType())
     variable->initial = ir::leastOf(*type)->constant;
   variable->isDurable = declaration.isDurable;
+  if (value && analyzer.open && analyzer.open->initializeOwn(variable, value, isAtBeginning))
+    return declarationOf(variable, item, isAtBeginning ? nullptr : value);
   isAtBeginning &= !value || value->constant || definition.isAutomaton;
   if (!isAtBeginning && declaration.isDurable && !allowsLateDurable(item.name))
     return nullptr;

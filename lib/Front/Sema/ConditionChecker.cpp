@@ -2,6 +2,7 @@
 
 #include "ConditionChecker.h"
 #include "ExprChecker.h"
+#include "OpenAnalysis.h"
 
 #include "tenon/IR/Passes/Passes.h"
 #include "tenon/IR/Types/ValueText.h"
@@ -209,6 +210,8 @@ private:
     ExprRef index = checker.check(written);
     if (index && !index->type.isEnum())
       index = checker.operators().convert(index, DataType(), "the index of a component", /*isNeeded=*/true);
+    if (std::optional<PathPart> member = index && analyzer.open ? analyzer.open->memberBehind(key) : std::nullopt)
+      return analyzer.open->ofAnyMember(goOn(member->text()), *member, index);
     if (!index || index->constant)
       return index ? goOn(textOf(index->type, *index->constant)) : nullptr;
     std::map<int64_t, std::string> names;

@@ -14,6 +14,8 @@
 
 namespace tenon {
 
+class OpenAnalysis;
+
 /// The names that expressions can use. They outlast the analysis, because a condition is checked again for each system.
 struct Declarations {
   /// A constant, range, set or record. It is visible to definitions of a higher order only.
@@ -47,6 +49,7 @@ struct Declarations {
   llvm::StringSet<> namedByBounds;
   llvm::StringMap<llvm::SMRange> macroNames;
   llvm::StringMap<Macro> macros; ///< Those defined so far.
+  OpenAnalysis *open = nullptr;  ///< It is set while a constant stays a symbol.
 };
 
 } // namespace tenon

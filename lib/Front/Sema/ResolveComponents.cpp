@@ -52,6 +52,8 @@ void Analyzer::elaborateData(ArrayRef<const ast::Definition *> definitions) {
     if (const auto *variables = dyn_cast<ast::SharedDefinition>(definition))
       defineShared(*variables);
   });
+  if (open) // It checks only the instances that its system has.
+    return;
   std::vector<std::unique_ptr<ComponentChecker>> checked;
   each([&](const ast::Definition *definition) {
     if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition))

@@ -1,6 +1,7 @@
 //===- ResolveLabels.cpp - Expressions, indices, labels, sets -------------===//
 
 #include "Analyzer.h"
+#include "OpenAnalysis.h"
 
 #include "tenon/Front/Syntax/ForeignWords.h"
 
@@ -144,6 +145,8 @@ const Expression *Analyzer::resolveName(const ast::NameExpr &expr) {
                                  "' cannot be used here: ranges and sets are evaluated before the "
                                  "variables of the same label or index list")
           .note(variable->range, "'" + expr.name + "' is declared here; a later action or a nested forall can use it");
+    if (ir::ExprRef value = open ? open->valueNamed(expr.name, *this) : nullptr)
+      return open->expressionOf(value, expr.range);
     auto *e = model->create<Expression>();
     e->op = ExprOp::Variable;
     e->range = expr.range;
@@ -241,6 +244,8 @@ Slot Analyzer::declareVariable(const ast::Identifier &variable, std::optional<Va
 
 /// The look-up order is LTSA's: set, range, parameter, constant.
 void Analyzer::resolveNamedIndex(const ast::NameExpr &name, bool isBinding, IndexPattern &pattern) {
+  if (open && open->resolveNamedIndex(name, pattern))
+    return;
   const Entry *set = lookup(sets, name.name), *range = lookup(ranges, name.name);
   if (!set && range && range->type.hasGaps())
     set = range;
@@ -354,6 +359,8 @@ const SetPattern *Analyzer::resolve(const ast::LabelSet &set) {
   pattern->range = set.range;
   switch (set.kind) {
   case ast::LabelSet::Kind::Named:
+    if (const SetPattern *named = open ? open->setNamed(set.name.name) : nullptr)
+      return named;
     if (const Entry *entry = lookup(sets, set.name.name))
       pattern->constant = entry->labels;
     else if (!sets.contains(set.name.name) && (model->spawned.contains(set.name.name) || isInSomeSet(set.name.name)))

@@ -1,6 +1,7 @@
 //===- ResolveTypes.cpp - Types, and the constants within data ------------===//
 
 #include "ExprChecker.h"
+#include "OpenAnalysis.h"
 
 #include "tenon/IR/Passes/Builtins.h"
 
@@ -66,6 +67,8 @@ std::optional<DataType> Analyzer::valuesNamed(const ast::Expr &e) const {
 }
 
 std::optional<StringRef> Analyzer::memberNamed(StringRef name) const {
+  if (open && open->valueNamed(name, *this))
+    return std::nullopt;
   Value value;
   if (Slot slot; scope.find(name, slot))
     value = slot < environment.size() ? environment[slot] : value;
@@ -78,6 +81,8 @@ std::optional<StringRef> Analyzer::memberNamed(StringRef name) const {
 
 ir::ExprRef Analyzer::sizeOf(const ast::SetSizeExpr &size) {
   StringRef name = size.set->name.name;
+  if (std::optional<DataType> range = open ? open->rangeNamed(name) : std::nullopt)
+    return ir::shifted(use(ir::sizeSymbol(), size.range), ir::surplusOf(*range));
   if (const Entry *set = lookup(sets, name))
     return ir::number(DynamicAPInt(std::ssize(set->labels)), size.range);
   if (std::optional<DataType> values = valuesNamed(ast::NameExpr(size.set->name)))
@@ -88,6 +93,10 @@ ir::ExprRef Analyzer::sizeOf(const ast::SetSizeExpr &size) {
 }
 
 ir::ExprRef Analyzer::constantNamed(const ast::Identifier &name, bool &found) {
+  if (ir::ExprRef symbolic = open ? open->valueNamed(name.name, *this) : nullptr) {
+    found = true;
+    return placed(symbolic, name.range);
+  }
   std::optional<Value> value;
   const Entry *entry = lookup(constants, name.name);
   if (Slot slot; scope.find(name.name, slot))
@@ -128,6 +137,8 @@ static bool checkEnumerable(DataType type, SMRange where, StringRef user, Diagno
 std::optional<IndexDomain> Analyzer::domainOf(const ast::IndexSpec &index) {
   std::vector<LabelId> labels;
   StringRef name = index.set ? StringRef() : cast<ast::NameExpr>(index.low)->name;
+  if (ir::ExprRef span = open ? open->spanNamed(name) : nullptr)
+    return IndexDomain{span};
   if (index.set) {
     unsigned errors = diagnostics.errorCount();
     const SetPattern *set = resolve(*index.set);
@@ -195,6 +206,8 @@ std::optional<DataType> Analyzer::resolveNamedType(const ast::TypeName &type) {
 }
 
 std::optional<DataType> Analyzer::resolveRange(const ast::TypeName &type, ExprChecker &checker) {
+  if (std::optional<DataType> range = open ? open->rangeOf(type, checker) : std::nullopt)
+    return range;
   std::optional<DynamicAPInt> low = checker.constant(*type.low, "the bound of a range");
   std::optional<DynamicAPInt> high = checker.constant(*type.high, "the bound of a range");
   if (!low || !high)
@@ -226,6 +239,8 @@ std::optional<DataType> Analyzer::resolveContainer(const ast::TypeName &type, Ex
   bool isList = type.kind == ast::TypeName::Kind::List;
   if (!member)
     return std::nullopt;
+  if (std::optional<DataType> set = open && !isList ? open->setOf(*member, type.capacity, checker) : std::nullopt)
+    return set;
   if (!type.capacity && !isList)
     return checkEnumerable(*member, type.member->range, "a set", diagnostics) ? std::optional(DataType::set(*member))
                                                                               : std::nullopt;
@@ -305,6 +320,10 @@ std::optional<DataType> Analyzer::arrayOf(std::optional<DataType> element, Array
     const auto *name = dyn_cast<ast::NameExpr>(written);
     if (name && checker.refusesNamesake({name->name, name->range}, /*isSize=*/true))
       return std::nullopt;
+    if (std::optional<DataType> range = open ? open->indexOfSize(*written, checker) : std::nullopt) {
+      type = DataType::array(type, *range);
+      continue;
+    }
     std::optional<DataType> index = valuesNamed(*written);
     if (index && index->hasGaps()) // The array has elements for the gaps too.
       index = DataType::range(index->low(), index->high());

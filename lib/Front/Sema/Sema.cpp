@@ -2,6 +2,7 @@
 
 #include "Analyzer.h"
 #include "ContractFiles.h"
+#include "OpenAnalysis.h"
 
 #include "tenon/Support/NameSuggestion.h"
 
@@ -15,6 +16,8 @@ namespace tenon {
 
 std::unique_ptr<Model> analyze(ArrayRef<const ast::SourceFile *> files, const SemaOptions &options,
                                DiagnosticEngine &diagnostics) {
+  if (options.openConstant)
+    return OpenAnalysis(options, diagnostics).run(files);
   size_t mark = diagnostics.all().size();
   // A run can find out what it should have known from the start. That only grows, so the repetitions end.
   decltype(Analyzer::sharedByUse) sharedByUse;
@@ -438,7 +441,9 @@ std::vector<ParameterModel> Analyzer::resolveParameters(ArrayRef<ast::Parameter>
     std::optional<Value> value = overrideValue(parameter.name.name, parameter.name.range);
     // Defaults see constants only, not other parameters.
     const Expression *expression = resolve(*parameter.defaultValue);
-    if (!value && diagnostics.errorCount() == errors)
+    if (open && diagnostics.errorCount() == errors)
+      value = open->defaultOf(parameter.name, *expression, value);
+    else if (!value && diagnostics.errorCount() == errors)
       value = evaluator.evaluate(*expression, Environment());
     resolved.push_back({nameOf(parameter.name), value.value_or(0)});
   }

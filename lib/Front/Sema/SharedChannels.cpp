@@ -35,7 +35,7 @@ std::optional<DataType> Analyzer::indexOfQueue(const ast::LabelPart &part) {
       written.name = {cast<ast::NameExpr>(index.low)->name, index.range};
     std::optional<DataType> type;
     withConstants([&](ExprChecker &checker) { type = resolveType(written, checker); });
-    if (!type || (type->hasBounds() && type->low() >= 0 && type->high() < UINT16_MAX))
+    if (!type || ((type->hasBounds() || type->openOffset()) && type->low() >= 0 && type->high() < UINT16_MAX))
       return type;
   }
   diagnostics.error(part.range, "a shared channel with a buffer has one name, and indices like those of an array")
@@ -52,7 +52,9 @@ ir::VariableRef Analyzer::newQueues(const ast::LabelElement &label, DataType que
     if (!index || !checkScalars(variable->type.scalarCount() * size, label.range))
       return nullptr;
     variable->indexTypes.insert(variable->indexTypes.begin(), *index);
-    variable->type = DataType::array(variable->type, size);
+    std::optional<int64_t> offset = index->openOffset();
+    variable->type =
+        DataType::array(variable->type, offset ? DataType::openRange(0, *offset) : DataType::positions(size));
   }
   variable->initial = ir::leastOf(variable->type)->constant;
   return variable;

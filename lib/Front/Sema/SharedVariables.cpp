@@ -4,6 +4,7 @@
 
 #include "Analyzer.h"
 #include "ExprChecker.h"
+#include "OpenAnalysis.h"
 
 #include "tenon/IR/Passes/Builtins.h"
 
@@ -79,7 +80,7 @@ void Analyzer::defineShared(const ast::SharedDefinition &definition) {
           problem.note("a shared variable starts with a constant of its type; a component can assign it another value");
         diagnostics.add(problem);
       }
-      if (value)
+      if (value && !(open && open->initializeShared(variable, value)))
         variable->initial = checker.initialValue(value, *type, item, "a component can assign it");
     }
   });

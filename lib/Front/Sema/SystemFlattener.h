@@ -23,6 +23,8 @@ public:
   void runDefault(std::optional<DefinitionRef> only = {});
 
 private:
+  friend class OpenFlattener;
+
   bool composite(const CompositeModel &composite, llvm::ArrayRef<Value> arguments);
   bool body(const CompositeBodyModel &body, Environment &env);
   bool decorated(const CompositeBodyModel &body, Environment &env);

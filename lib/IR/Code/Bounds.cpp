@@ -10,6 +10,7 @@
 #include "tenon/IR/Code/Zeros.h"
 
 #include "tenon/IR/Code/Interpreter.h"
+#include "tenon/IR/Code/OpenValues.h"
 
 #include <algorithm>
 
@@ -67,6 +68,8 @@ DataType storedType(const Expr &e) {
 }
 
 bool staysWithin(const Expr &e, DataType type) {
+  if (type.openOffset())
+    return checkedType(e) == type || staysWithin(e, DataType::range(type.low(), type.high()));
   if (type.isScalar())
     return !type.is(DataType::Kind::Range) ||
            (e.bounds && type.low() <= e.bounds->low && e.bounds->high <= type.high());
@@ -218,6 +221,8 @@ Bounds boundsOf(const Expr &e) {
   case Op::Sure:
     return b;
   case Op::Size:
+    if (isOpenContainer(e.operand(0).type))
+      return std::nullopt;
     return Interval{DynamicAPInt(0), DynamicAPInt(e.operand(0).type.size())};
   case Op::Sum: {
     std::optional<DynamicAPInt> count = capacityOf(e.operand(0));
@@ -274,7 +279,7 @@ bool failsByItself(const Expr &e) {
   switch (e.op) {
   case Op::Element: {
     const Bounds &index = e.operand(1).bounds;
-    return e.operand(0).type.isSequence() || !index || index->low < 0 ||
+    return e.operand(0).type.isSequence() || isOpenContainer(e.operand(0).type) || !index || index->low < 0 ||
            index->high >= int64_t(e.operand(0).type.size());
   }
   case Op::Member:

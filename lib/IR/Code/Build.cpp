@@ -5,6 +5,7 @@
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Code/Interpreter.h"
+#include "tenon/IR/Code/OpenValues.h"
 #include "tenon/IR/Code/Walk.h"
 #include "tenon/IR/Code/Zeros.h"
 
@@ -189,7 +190,7 @@ ExprRef after(const ExprRef &earlier, const ExprRef &value) {
 ExprRef isWithin(const ExprRef &value, DataType range) {
   if (staysWithin(*value, range))
     return truth(true);
-  return bothOf(binary(Op::LessEqual, number(range.low()), value), binary(Op::LessEqual, value, number(range.high())));
+  return bothOf(binary(Op::LessEqual, number(range.low()), value), binary(Op::LessEqual, value, lastValueOf(range)));
 }
 
 ExprRef joinAll(ArrayRef<ExprRef> parts, function_ref<ExprRef(const ExprRef &, const ExprRef &)> join) {

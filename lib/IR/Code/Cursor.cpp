@@ -4,6 +4,7 @@
 
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Containers.h"
+#include "tenon/IR/Code/OpenValues.h"
 #include "tenon/IR/Code/Rewriter.h"
 
 using namespace llvm;
@@ -33,6 +34,8 @@ static ExprRef positionsOf(const Values &values) {
   const ExprRef &whole = values.whole;
   if (whole->op == Op::Span)
     return whole;
+  if (isOpenContainer(whole->type))
+    return spanOf(openPositionsOf(whole->type));
   if (choosesDirectly(values))
     return binary(Op::Span, number(0), number(values.type().valueCount() - 1));
   ExprRef size = sizeOf(whole);
@@ -53,6 +56,8 @@ std::optional<DynamicAPInt> Values::capacity() const {
 static ExprRef valueAmong(const Values &values, const ExprRef &position) {
   if (values.whole->op == Op::Span)
     return position;
+  if (isOpenContainer(values.whole->type))
+    return shifted(position, int64_t(values.type().low()));
   if (choosesDirectly(values))
     return make({Op::ValueAt, values.type(), {leastOf(DataType::option(values.type())), position}});
   if (values.form == Values::Form::Members)

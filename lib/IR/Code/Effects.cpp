@@ -33,7 +33,7 @@ Effects effectsOf(const Expr &e) {
 }
 
 static unsigned effectsOfDeclaring(DataType type) {
-  return type.isScalar() && !type.is(DataType::Kind::Range) ? 0 : Effects::ChecksRanges;
+  return type.isScalar() && !type.is(DataType::Kind::Range) && !type.isOpen() ? 0 : Effects::ChecksRanges;
 }
 
 static unsigned effectsOfChanging(const Stmt &s) {

@@ -6,6 +6,7 @@
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Code/Interpreter.h"
+#include "tenon/IR/Code/OpenValues.h"
 #include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/DenseMap.h"
@@ -24,6 +25,8 @@ public:
   ConstantRef compute(const Expr &e) {
     if (e.op == Op::Variable)
       return values.lookup(e.variable.get());
+    if (touchesOpenContainer(e))
+      return nullptr;
     if (isBinder(e.op))
       return e.operand(0).op == Op::Span && e.operand(0).operands.size() == 3 ? nullptr : runBinder(e);
     if (e.op == Op::Do && runsAll)

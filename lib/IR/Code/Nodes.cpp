@@ -66,7 +66,7 @@ NodeShape shapeOf(Op op) {
                                      {"max", 2},
                                      until(Stage::Containers, "collect", 2),
                                      until(Stage::Containers, "first", 2),
-                                     {"tabulate", 2, 0, Stage::Layout},
+                                     {"tabulate", 2},
                                      {"span", {2, 3}},
                                      until(Stage::Containers, "every", 0),
                                      until(Stage::Containers, "lesser", 2),

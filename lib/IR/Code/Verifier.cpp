@@ -45,8 +45,9 @@ static bool hasFittingKinds(const Expr &e) {
     return e.operand(0).type.hasFields();
   case Op::Fill:
   case Op::Copy:
-  case Op::Tabulate:
     return e.type.isArray();
+  case Op::Tabulate:
+    return e.type.isArray() || e.type.isOpen();
   case Op::SetOf:
   case Op::Union:
   case Op::Intersection:

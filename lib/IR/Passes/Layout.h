@@ -78,6 +78,9 @@ public:
 
   /// Lays out a statement. It is in LayoutStatements.cpp.
   StmtRef statement(const StmtRef &s);
+  /// These change an open array or set. They are in LayoutOpen.cpp, like the private functions for such values.
+  StmtRef openStore(llvm::SMRange range, const ExprRef &target, const ExprRef &value);
+  StmtRef openRemoval(const Stmt &s);
 
 private:
   /// A column of a value that lies within a longer array.
@@ -101,6 +104,10 @@ private:
   std::pair<Domain, ExprRef> opened(const Expr &e);
   ExprRef within(const Expr &computation, const ExprRef &value);
   ExprRef newIndex(llvm::StringRef name, DataType type, Storage storage);
+  static ExprRef openIndex(DataType whole, const ExprRef &row, const ExprRef &index);
+  Domain openDomain(const ExprRef &set, llvm::StringRef name, Storage storage);
+  ExprRef openColumn(const ExprRef &e, uint32_t column);
+  ExprRef openScalar(const Expr &e);
 
   ColumnTable table;
   /// These keep their keys alive.

@@ -5,6 +5,7 @@
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Code/LongMessages.h"
+#include "tenon/IR/Code/OpenValues.h"
 #include "tenon/IR/Code/Walk.h"
 
 using namespace llvm;
@@ -43,6 +44,8 @@ static ExprRef storedItems(ValueLayout &layout, const ExprRef &target, const Exp
 static StmtRef layOutStore(ValueLayout &layout, Kind kind, SMRange range, const ExprRef &target, const ExprRef &value) {
   if (target->type.isScalar())
     return simple(kind, range, layout.scalar(target), layout.scalar(value));
+  if (isOpenContainer(target->type))
+    return layout.openStore(range, target, value);
   ValueLayout::Place place = layout.placeOf(target).value_or(ValueLayout::Place());
   std::vector<ExprRef> places, values;
   for (uint32_t column = 0; column < target->type.columns().size(); ++column) {
@@ -69,6 +72,8 @@ static StmtRef layOutStore(ValueLayout &layout, Kind kind, SMRange range, const 
 }
 
 static StmtRef layOutMemberChange(ValueLayout &layout, const Stmt &s) {
+  if (s.kind == Kind::Remove && isOpenContainer(s.target->type))
+    return layout.openRemoval(s);
   DataType type = s.target->type.element();
   auto [fits, position] = layout.positionOf(s.value(), type);
   bool adds = s.kind == Kind::Insert;

@@ -8,6 +8,7 @@
 #include "tenon/IR/Code/Zeros.h"
 
 #include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/OpenValues.h"
 
 using namespace llvm;
 
@@ -49,6 +50,8 @@ std::optional<ValueLayout::Place> ValueLayout::placeOf(const ExprRef &e) {
   if (e->op == Op::Member)
     return Place{place->columns.drop_front(whole.columnOf(e->field)), place->index};
   ExprRef index = scalar(e->operands.back());
+  if (isOpenContainer(rootOf(*e)->type))
+    return Place{place->columns, openIndex(whole, place->index, index)};
   // An index outside of its own row must not reach another one, so it becomes one outside of all.
   if (place->index)
     index = choiceOf(isWithin(index, DataType::positions(whole.size())),
@@ -320,6 +323,8 @@ ValueLayout::Domain ValueLayout::domainOf(const ExprRef &domain, StringRef name,
     ExprRef index = newIndex(name, storedType(*span), storage);
     return {span, scalar(index), index};
   }
+  if (isOpenContainer(domain->type))
+    return openDomain(domain, name, storage);
   ExprRef members = domain;
   DataType type = memberType(*domain), positions = takeRunOf(members);
   ExprRef index = newIndex(name, positions, storage);
@@ -418,6 +423,8 @@ ExprRef ValueLayout::computeScalar(const ExprRef &e) {
   if (e->operands.empty())
     return e;
   const ExprRef &a = e->operands.front(), &b = e->operands.back();
+  if (isOpenContainer(a->type) && (isComparison(e->op) || e->op == Op::Size))
+    return openScalar(*e);
   if (isComparison(e->op) && !a->type.isScalar())
     return checked(a, checked(b, comparison(*e)));
   switch (e->op) {

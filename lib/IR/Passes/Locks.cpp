@@ -8,6 +8,7 @@
 #include "PassList.h"
 
 #include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/OpenValues.h"
 #include "tenon/IR/Code/Rewriter.h"
 
 using namespace llvm;
@@ -46,7 +47,7 @@ private:
   StmtRef synchronize(const Stmt &s) const {
     std::vector<StmtRef> stores;
     auto remember = [&](const ExprRef &index, DataType type) {
-      if (index->constant)
+      if (index->constant || dependsOnlyOnSymbols(*index))
         return index;
       ExprRef kept = isWithinStep ? temporary("lock", type, index->range) : scratch(type, index->range);
       stores.push_back(assign(kept, index, s.range));
@@ -55,7 +56,7 @@ private:
     StmtRef take, release;
     if (s.target) {
       auto position = [&](const ExprRef &index, DataType array) {
-        return remember(index, DataType::positions(array.size()));
+        return remember(index, isOpenContainer(array) ? DataType() : DataType::positions(array.size()));
       };
       release = releaseMutex(mapIndices(s.target, position), s.range);
       take = takeMutex(s.target, s.range, block(s.range, stores));

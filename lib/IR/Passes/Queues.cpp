@@ -21,7 +21,7 @@ static ExprRef withDeclaredIndices(const ExprRef &place, SMRange use, std::vecto
   const DataType *declared = rootOf(*place)->indexTypes.data();
   std::vector<ExprRef> tests;
   ExprRef computed = mapIndices(place, [&](const ExprRef &index, DataType) {
-    DataType type = *declared++, all = DataType::range(type.low(), type.high());
+    DataType type = *declared++, all = type.isOpen() ? type : DataType::range(type.low(), type.high());
     if (staysWithin(*index, all) && !type.hasGaps())
       return index;
     ExprRef kept =
@@ -41,7 +41,8 @@ static ExprRef withDeclaredIndices(const ExprRef &place, SMRange use, std::vecto
 static QueueCode codeOfQueue(const ExprRef &place, SMRange use, std::vector<StmtRef> &parts) {
   const DataType *declared = rootOf(*place)->indexTypes.data();
   ExprRef queue = mapIndices(withDeclaredIndices(place, use, parts), [&](const ExprRef &index, DataType) {
-    ExprRef kept = temporary("index", DataType::range(declared->low(), declared->high()), index->range);
+    DataType all = declared->isOpen() ? DataType() : DataType::range(declared->low(), declared->high());
+    ExprRef kept = temporary("index", all, index->range);
     ++declared;
     parts.push_back(assign(kept, index, index->range));
     return kept;

@@ -28,12 +28,23 @@ struct DataType::Node {
   std::vector<DataType> alternatives = {};
   std::vector<std::vector<uint32_t>> fieldsByTag = {};
   std::vector<DynamicAPInt> numbers = {};
+  std::optional<int64_t> openOffset = {};
 
   // These follow from the others.
   size_t number = 0;
   uint64_t scalarCount = 1;
   std::vector<Column> columns = {};
+  bool isOpen = false;
 };
+
+/// The size() of an array or a set over an open range. No pass writes out a column of this length.
+static constexpr uint32_t OpenPlaces = 67;
+
+static DataType::Node openArrayNode(DataType element, DataType index, uint32_t size) {
+  std::string name = element.name(), rows = size == OpenPlaces ? "" : " by " + std::to_string(size / OpenPlaces);
+  name.insert(element.innermost().name().size(), "[" + index.name() + rows + "]");
+  return {.kind = DataType::Kind::Array, .name = name, .size = size, .element = element, .index = index};
+}
 
 static std::vector<Column> layOutType(DataType type) {
   if (type.isScalar())
@@ -75,6 +86,12 @@ DataType::DataType(Node described) {
   stored.number = known.size();
   stored.scalarCount = isScalar() ? 1 : offsetOf(partCount());
   stored.columns = layOutType(*this);
+  std::optional<DataType> over = isSet() ? stored.element : stored.index;
+  stored.isOpen = stored.openOffset || (over && over->isOpen()) || (stored.element && stored.element->isOpen()) ||
+                  any_of(stored.fields, std::mem_fn(&DataType::isOpen));
+  if (over && over->openOffset())
+    for (Column &column : stored.columns)
+      column.type = DataType(openArrayNode(column.type.innermost(), *over, column.length()));
 }
 
 DataType::DataType() {
@@ -110,6 +127,22 @@ DataType DataType::numbered(std::vector<DynamicAPInt> numbers) {
       {.kind = Kind::Range, .name = all.name(), .low = all.low(), .high = all.high(), .numbers = std::move(numbers)});
 }
 
+/// Its high() is its value nearest to zero. The least size of a system is so large that the range has that value.
+DataType DataType::openRange(int64_t low, int64_t offset) {
+  std::string name =
+      std::to_string(low) + "..N" + (offset > 0 ? "+" : "") + (offset == 0 ? "" : std::to_string(offset));
+  return DataType(
+      {.name = name, .low = DynamicAPInt(low), .high = DynamicAPInt(std::max<int64_t>(low, 0)), .openOffset = offset});
+}
+
+bool DataType::isOpen() const {
+  return node->isOpen;
+}
+
+std::optional<int64_t> DataType::openOffset() const {
+  return node->openOffset;
+}
+
 DataType DataType::positions(uint64_t count) {
   return range(DynamicAPInt(0), DynamicAPInt(static_cast<int64_t>(count) - 1));
 }
@@ -131,6 +164,8 @@ DataType DataType::array(DataType element, uint32_t size) {
 }
 
 DataType DataType::array(DataType element, DataType index) {
+  if (index.openOffset())
+    return DataType(openArrayNode(element, index, OpenPlaces));
   auto size = static_cast<uint32_t>(static_cast<int64_t>(index.valueCount()));
   if (index == positions(size))
     return array(element, size);
@@ -189,7 +224,7 @@ DataType DataType::unionOf(StringRef name, std::vector<DataType> alternatives) {
 }
 
 DataType DataType::set(DataType member) {
-  auto size = static_cast<uint32_t>(static_cast<int64_t>(member.valueCount()));
+  auto size = member.openOffset() ? OpenPlaces : static_cast<uint32_t>(static_cast<int64_t>(member.valueCount()));
   return DataType({.kind = Kind::Set, .name = "set<" + member.name() + ">", .size = size, .element = member});
 }
 
@@ -345,7 +380,7 @@ bool DataType::isFinite() const {
 
 bool DataType::holds(ArrayRef<Rational> value) const {
   return equal(scalars(), value, [](DataType type, const Rational &scalar) {
-    return !type.isFinite() || (type.low() <= scalar.numerator && scalar.numerator <= type.high());
+    return (!type.isFinite() && !type.isOpen()) || (type.low() <= scalar.numerator && scalar.numerator <= type.high());
   });
 }
 
@@ -362,8 +397,10 @@ std::vector<Rational> DataType::leastValue() const {
 }
 
 DataType DataType::valueType() const {
-  if (!innermost().is(Kind::Range))
+  if (!innermost().is(Kind::Range) && !innermost().openOffset())
     return *this;
+  if (node->index && node->index->openOffset())
+    return DataType(openArrayNode(element().valueType(), index(), size()));
   return isArray() ? array(element().valueType(), index()) : DataType();
 }
 

@@ -1,0 +1,171 @@
+//===- OpenAnalysis.cpp - The analysis of one system with an open constant -===//
+
+#include "OpenAnalysis.h"
+#include "ConditionChecker.h"
+
+#include "tenon/IR/Code/Containers.h"
+#include "tenon/IR/Code/Rewriter.h"
+#include "tenon/IR/Code/Walk.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+using ir::ExprRef;
+
+void OpenAnalysis::declineDependent(SMRange range, const Twine &what) const {
+  result.code.decline(range, what + " depends on " + result.code.constant);
+}
+
+/// The definitions that run side by side. There is one unless the system is DEFAULT.
+static std::vector<std::string> outermostPartsOf(const std::string &system, const Model &model) {
+  if (model.findDefinition(system))
+    return {system};
+  std::vector<std::string> parts;
+  if (const SystemModel *flat = model.findSystem(system)) {
+    for (const SystemLeaf &leaf : flat->leaves)
+      if (!leaf.parent && !(leaf.component && (leaf.component->isBuffer || leaf.component->isShared)))
+        parts.push_back(leaf.definition);
+    return parts;
+  }
+  for (const DefinitionRef &definition : model.definitions)
+    if (definition.kind != DefinitionKind::Composite)
+      parts.push_back(model.definitionName(definition).str());
+  return parts;
+}
+
+void OpenAnalysis::defineAll(ArrayRef<const ast::Definition *> definitions) {
+  // Definitions that are left out may have made channels shared.
+  for (const ast::Definition *channel : result.original->source.queues)
+    analyzer.sharedByUse[channel->range.Start.getPointer()] = channel->range;
+  for (const ast::Definition *definition : definitions)
+    if (const auto *variables = dyn_cast<ast::SharedDefinition>(definition))
+      analyzer.collectShared(*variables);
+    else if (const auto *channel = dyn_cast<ast::ChannelDefinition>(definition);
+             channel && analyzer.hasQueues(*channel))
+      analyzer.collectQueues(*channel);
+  for (const ast::Definition *definition : definitions) {
+    ++analyzer.order;
+    analyzer.collect(*definition);
+  }
+  analyzer.order = 0;
+  for (const ast::Definition *definition : definitions) {
+    ++analyzer.order;
+    define(*definition);
+    if (evaluator.hasFailed())
+      return;
+  }
+  analyzer.model->indexNames();
+  analyzer.collectSpelledSteps(definitions);
+  analyzer.elaborateData(definitions);
+}
+
+/// It has N, and the shared variables that only conditions read.
+void OpenAnalysis::addMemory() {
+  ir::Variable size{.name = result.code.constant, .type = {}, .isCursor = true};
+  std::vector<VariableModel> columns = columnsOf(size, size.name);
+  columns.front().written.root = "_size";
+  StringSet<> used;
+  for (const SystemLeaf &leaf : result.system.leaves)
+    if (leaf.component && leaf.component->isShared)
+      for (const VariableModel &column : leaf.component->variables)
+        used.insert(declaredNameOf(column));
+  for (const UnboundConstraint &condition : make_second_range(conditions))
+    for (const ast::Identifier &name : condition.sharedUses)
+      if (used.insert(name.name).second)
+        append_range(columns, columnsOf(*analyzer.shared->at(name.name).variable, name.name.str()));
+  result.system.leaves.push_back(providerOf(std::move(columns), {}));
+  result.leaves.resize(result.system.leaves.size());
+}
+
+void OpenAnalysis::bindConditions(ArrayRef<const ast::Definition *> definitions) {
+  analyzer.scope = Scope();
+  analyzer.environment.clear();
+  analyzer.order = 0;
+  for (const ast::Definition *definition : definitions) {
+    ++analyzer.order;
+    if (const auto *invariant = dyn_cast<ast::InvariantDefinition>(definition))
+      conditions.emplace_back(true, analyzer.unboundConstraint(*invariant->condition));
+    else if (const auto *restriction = dyn_cast<ast::RestrictionDefinition>(definition))
+      conditions.emplace_back(false, analyzer.unboundConstraint(*restriction->condition));
+  }
+  addMemory();
+  for (const auto &[isInvariant, condition] : conditions) {
+    namesMember = false;
+    SMRange range = condition.expression->range;
+    ExprRef value =
+        result.compile(checkCondition(condition, result.system, analyzer.diagnostics).value, analyzer.diagnostics);
+    if (!value)
+      declineDependent(range, "the meaning of this condition");
+    else if (isInvariant)
+      result.invariant = placed(value, range);
+    else if (namesMember)
+      result.code.decline(range, "`initially` names the variables of the equal threads");
+    else
+      result.initially.push_back(value);
+  }
+}
+
+std::optional<PathPart> OpenAnalysis::memberBehind(LabelPath path) const {
+  for (const SystemLeaf &leaf : result.system.leaves)
+    if (leaf.prefix.size() > path.size() && startsWith(leaf.prefix, path))
+      if (std::optional<MemberIndex> member = result.memberIn(leaf.prefix[path.size()]); member && member->side == 0)
+        return leaf.prefix[path.size()];
+  return std::nullopt;
+}
+
+ExprRef OpenAnalysis::ofAnyMember(const ExprRef &value, PathPart first, const ExprRef &number) {
+  namesMember = true;
+  if (!value || number->type != DataType())
+    return nullptr;
+  DataType numbers = result.memberIndices.at(first.text()).range;
+  return ir::withValue(number, [&](const ExprRef &kept) {
+    ExprRef position = shifted(kept, -int64_t(numbers.low()));
+    ir::Bindings ofMember{{ir::positionSymbol().get(), position}};
+    for (const ir::VariableRef &variable : freeVariablesOf(*value)) {
+      if (variable->storage != ir::Storage::Observed || variable->leaf >= result.leaves.size() ||
+          !result.leaves[variable->leaf].member)
+        continue;
+      auto selector = std::make_shared<ir::Variable>(*variable);
+      selector->type = DataType::array(variable->type, ir::openPositionsOf(numbers));
+      selector->leaf += result.leaves.size();
+      ofMember[variable.get()] = elementOf(ir::use(selector), position);
+    }
+    ExprRef missing = ir::failure(DataType::boolean(), "no component has this index");
+    return after(choiceOf(isWithin(kept, numbers), ir::truth(true), missing), substitute(value, ofMember));
+  });
+}
+
+std::unique_ptr<Model> OpenAnalysis::run(ArrayRef<const ast::SourceFile *> files) {
+  const Model &original = *result.original;
+  Model &model = *analyzer.model;
+  model.open = analyzer.options.openConstant;
+  model.library = original.library;
+  model.spawned = original.spawned;
+  model.isolated = original.isolated;
+  model.source.assignedParameters = original.source.assignedParameters;
+  for (const ast::SourceFile *file : files)
+    if (file->isLibrary)
+      analyzer.libraryBuffers.push_back(file->bufferId);
+
+  std::vector<std::string> parts = outermostPartsOf(result.systemName, original);
+  const SystemModel *closed = original.findSystem(result.systemName);
+  auto isRoot = [&](const ast::Definition &definition) {
+    StringRef name = definition.name.name;
+    if (isa<ast::RestrictionDefinition>(definition))
+      return closed && is_contained(map_range(closed->restrictions, std::mem_fn(&Restriction::written)), &definition);
+    return isa<ast::ComponentDefinition, ast::ProcessDefinition, ast::CompositeDefinition, ast::ImportDefinition,
+               ast::InvariantDefinition>(definition) &&
+           (name == result.propertyName || is_contained(parts, name) || is_contained(parts, "||" + name.str()));
+  };
+  std::vector<const ast::Definition *> definitions = neededDefinitions(original.source.definitions, isRoot);
+  defineAll(definitions);
+  if (!evaluator.hasFailed())
+    flatten(parts);
+  if (!evaluator.hasFailed())
+    bindConditions(definitions);
+  result.sharedInitializer = initializerOf(sharedInitial);
+  return evaluator.hasFailed() ? nullptr : std::move(analyzer.model);
+}
+
+} // namespace tenon

@@ -1,0 +1,115 @@
+//===- OpenAnalysis.h - The analysis of one system with an open constant --===//
+//
+// It drives an Analyzer over the definitions that the system needs, and the checkers call it where a symbol can stand.
+// Everywhere else, a name that depends on the constant has no value, so that its use is an error.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_FRONT_SEMA_OPENANALYSIS_H
+#define TENON_LIB_FRONT_SEMA_OPENANALYSIS_H
+
+#include "ConditionChecker.h"
+#include "ExprChecker.h"
+
+#include "tenon/Front/Sema/OpenEvaluator.h"
+
+namespace tenon {
+
+/// The definitions that the roots name, directly or not, with the roots and in their order (OpenSlice.cpp).
+std::vector<const ast::Definition *> neededDefinitions(llvm::ArrayRef<const ast::Definition *> all,
+                                                       llvm::function_ref<bool(const ast::Definition &)> isRoot);
+
+/// A component while it is checked and compiled for one leaf.
+struct OpenInstance {
+  std::optional<MemberIndex> member = {};
+  const ir::SpawnSite *site = nullptr;
+  ir::ExprRef position = {}; ///< Among the threads of its site.
+  ir::OpenUnit unit = {};
+  std::vector<ir::StmtRef> initial = {}, restart = {}; ///< They store the initial values that are no constants.
+  bool hasUnknownStart = false;                        ///< An initializer may or may not be a constant in the model.
+};
+
+class OpenAnalysis {
+public:
+  OpenAnalysis(const SemaOptions &options, DiagnosticEngine &diagnostics)
+      : result(*options.openConstant), analyzer(options, diagnostics) {
+    analyzer.open = this;
+  }
+  ~OpenAnalysis() { analyzer.open = nullptr; }
+
+  // OpenAnalysis.cpp
+  std::unique_ptr<Model> run(llvm::ArrayRef<const ast::SourceFile *> files);
+  void declineDependent(llvm::SMRange range, const llvm::Twine &what) const;
+  /// The index of the first representative, if the names of members go on with one behind this path.
+  std::optional<PathPart> memberBehind(LabelPath path) const;
+  /// What a value of the first representative is for the member with this number. The value may be null.
+  ir::ExprRef ofAnyMember(const ir::ExprRef &value, PathPart first, const ir::ExprRef &number);
+
+  // OpenDefinitions.cpp. Each of these gives nothing where no symbol is involved.
+  ir::ExprRef valueNamed(llvm::StringRef name, const Analyzer &place) const;
+  ir::ExprRef spanNamed(llvm::StringRef name) const { return spans.lookup(name); }
+  const SetPattern *setNamed(llvm::StringRef name) const { return sets.lookup(name); }
+  std::optional<DataType> rangeNamed(llvm::StringRef name) const;
+  /// A named range as the set of its values.
+  ir::ExprRef membersOf(const ast::NameExpr &name) const;
+  bool resolveNamedIndex(const ast::NameExpr &name, IndexPattern &pattern);
+  std::optional<DataType> rangeOf(const ast::TypeName &type, ExprChecker &checker);
+  std::optional<DataType> indexOfSize(const ast::Expr &size, ExprChecker &checker);
+  std::optional<DataType> setOf(DataType member, const ast::Expr *capacity, ExprChecker &checker);
+
+  /// An expression that only an OpenEvaluator can compute.
+  const Expression *expressionOf(const ir::ExprRef &value, llvm::SMRange range);
+  Value defaultOf(const ast::Identifier &parameter, const Expression &written, std::optional<Value> overridden);
+  /// The position in an array over `own`. A shared channel may be `declared` with fewer indices.
+  static ir::ExprRef positionIn(DataType own, DataType declared, const ir::ExprRef &index);
+
+  // OpenInstances.cpp. The first three return whether the checker has nothing more to do.
+  bool bindParameter(DataSymbol &symbol, Value argument, ComponentModel &component);
+  bool initializeOwn(const std::shared_ptr<ir::Variable> &variable, const ir::ExprRef &value, bool &isAtBeginning);
+  bool initializeShared(const ir::VariableRef &variable, const ir::ExprRef &value);
+  /// Whether a value that depends on the symbols is a constant of this type for all their values.
+  static bool surelyFits(const ir::Expr &value, DataType type);
+  void completeUnit(ir::Unit &unit, llvm::ArrayRef<ir::VariableRef> parameters, llvm::SMRange range);
+  bool runPasses(ir::Unit &unit, const ir::PassContext &context);
+  /// Both give null after an error, and the second also without statements.
+  const ComponentModel *instantiate(llvm::StringRef name, llvm::ArrayRef<Value> arguments, OpenInstance &wanted);
+  const ComponentModel *initializerOf(llvm::ArrayRef<ir::StmtRef> statements);
+
+  OpenConstant &result;
+  Analyzer analyzer;
+  LabelTable &labels = *analyzer.model->labels;
+  OpenEvaluator evaluator{result, labels, analyzer.evaluator};
+
+private:
+  // OpenAnalysis.cpp
+  void defineAll(llvm::ArrayRef<const ast::Definition *> definitions);
+  void addMemory();
+  void bindConditions(llvm::ArrayRef<const ast::Definition *> definitions);
+
+  // OpenDefinitions.cpp
+  void define(const ast::Definition &definition);
+
+  void defineConstant(const ast::ConstDefinition &definition);
+  void defineRange(const ast::RangeDefinition &definition);
+  void defineSet(const ast::SetDefinition &definition);
+  ir::ExprRef numberOfFsp(const ast::Expr &e);
+
+  // OpenSlice.cpp
+  bool namesSymbol(const ast::Definition &definition) const;
+
+  // OpenFlattener.cpp
+  void flatten(llvm::ArrayRef<std::string> parts);
+
+  llvm::StringSet<> dependent; ///< The names of the constants, ranges, sets and macros that may depend on N.
+  llvm::StringMap<ir::ExprRef> spans;
+  llvm::StringMap<const SetPattern *> sets;
+  std::vector<ir::StmtRef> sharedInitial; ///< They also test the constants that may fail.
+  OpenInstance *instance = nullptr;
+  /// The invariant, for which the flag is set, and each `initially`.
+  std::vector<std::pair<bool, UnboundConstraint>> conditions;
+  bool namesMember = false; ///< The condition at work does so.
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_FRONT_SEMA_OPENANALYSIS_H

@@ -1,0 +1,134 @@
+//===- OpenValues.cpp - Values that depend on an open constant ------------===//
+
+#include "tenon/IR/Code/OpenValues.h"
+
+#include "tenon/IR/Code/Rewriter.h"
+#include "tenon/IR/Code/Walk.h"
+
+#include "llvm/ADT/DenseSet.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+/// A binder that is renamed gets the number behind those of its free indices, so the symbols keep their distance.
+static VariableRef newSymbol(StringRef name, uint32_t rank) {
+  constexpr uint32_t First = 1 << 29, Distance = 1 << 24;
+  std::shared_ptr<Variable> symbol = newVariable(name, DataType(), Storage::Bound);
+  symbol->number = First + rank * Distance;
+  return symbol;
+}
+
+static ArrayRef<VariableRef> allSymbols() {
+  // They are never destroyed, because other threads may still use them when the process ends.
+  static const auto &all =
+      *new std::array{newSymbol("N", 0), newSymbol("position", 1), newSymbol("first", 2), newSymbol("second", 3)};
+  return all;
+}
+
+const VariableRef &sizeSymbol() {
+  return allSymbols()[0];
+}
+
+const VariableRef &positionSymbol() {
+  return allSymbols()[1];
+}
+
+const VariableRef &partnerSymbol(unsigned side) {
+  return allSymbols()[2 + side];
+}
+
+bool isSymbol(const Variable &variable) {
+  return any_of(allSymbols(), [&](const VariableRef &symbol) { return symbol.get() == &variable; });
+}
+
+bool touchesOpenContainer(const Expr &e) {
+  return isOpenContainer(e.type) ||
+         any_of(e.operands, [](const ExprRef &operand) { return isOpenContainer(operand->type); });
+}
+
+int64_t surplusOf(DataType type) {
+  DataType range = type.isSet() ? type.element() : type.isArray() ? type.index() : type;
+  return range.openOffset().value_or(0) - int64_t(range.low()) + 1;
+}
+
+DataType openPositionsOf(DataType type) {
+  return DataType::openRange(0, surplusOf(type) - 1);
+}
+
+ExprRef shifted(const ExprRef &e, int64_t offset) {
+  return offset == 0 ? e : folded(binary(Op::Add, e, number(offset), e->range));
+}
+
+ExprRef lastValueOf(DataType range) {
+  std::optional<int64_t> offset = range.openOffset();
+  return offset ? shifted(use(sizeSymbol()), *offset) : number(range.high());
+}
+
+ExprRef spanOf(DataType range) {
+  return binary(Op::Span, number(range.low()), lastValueOf(range));
+}
+
+static std::optional<int64_t> smallConstantOf(const Expr &e) {
+  constexpr int64_t Limit = 1 << 16;
+  bool isSmall = e.type == DataType() && e.constant && !e.constant->empty() && abs(e.number()) <= Limit;
+  return isSmall ? std::optional(int64_t(e.number())) : std::nullopt;
+}
+
+std::optional<int64_t> offsetFrom(const ExprRef &e, const Variable &variable) {
+  if (e->op == Op::Variable)
+    return e->variable.get() == &variable ? std::optional<int64_t>(0) : std::nullopt;
+  if (e->op == Op::Let && !e->mayFail)
+    return offsetFrom(substitute(e->operands[1], {{e->variable.get(), e->operands[0]}}), variable);
+  if (e->op != Op::Add && e->op != Op::Subtract)
+    return std::nullopt;
+  bool isReversed = e->op == Op::Add && e->operand(0).constant;
+  std::optional<int64_t> inner = offsetFrom(e->operands[isReversed], variable),
+                         more = smallConstantOf(e->operand(!isReversed));
+  if (!inner || !more)
+    return std::nullopt;
+  return e->op == Op::Add ? *inner + *more : *inner - *more;
+}
+
+std::optional<DataType> openRangeOf(const ExprRef &low, const ExprRef &high) {
+  std::optional<int64_t> first = smallConstantOf(*low), offset = offsetFrom(high, *sizeSymbol());
+  return first && offset ? std::optional(DataType::openRange(*first, *offset)) : std::nullopt;
+}
+
+std::vector<VariableRef> freeVariablesOf(const Expr &e) {
+  std::vector<VariableRef> all;
+  DenseSet<const Variable *> seen;
+  auto note = [&](const Expr &part) { // A binder comes before the uses of its variable.
+    if (part.variable && seen.insert(part.variable.get()).second && part.op == Op::Variable &&
+        !isSymbol(*part.variable))
+      all.push_back(part.variable);
+  };
+  walk(e, {.expression = note});
+  return all;
+}
+
+bool dependsOnSymbols(const Expr &e) {
+  bool found = false;
+  auto note = [&](const Expr &part) {
+    found |= storedType(part).isOpen() || (part.variable && isSymbol(*part.variable));
+  };
+  walk(e, {.expression = note, .entersCalls = true});
+  return found;
+}
+
+bool dependsOnlyOnSymbols(const Expr &e) {
+  return !e.constant && (e.effects.kinds & ~(Effects::Calls | Effects::Binds)) == 0 && freeVariablesOf(e).empty() &&
+         dependsOnSymbols(e);
+}
+
+bool staysIn32Bits(const ExprRef &e) {
+  const DynamicAPInt million(1'000'000);
+  std::vector<VariableRef> variables = freeVariablesOf(*e);
+  append_range(variables, allSymbols());
+  Bindings bounded;
+  for (const VariableRef &variable : variables)
+    bounded[variable.get()] = use(newVariable({}, DataType::range(-million, million), Storage::Bound));
+  return staysWithin(*substitute(e, bounded), DataType::range(DynamicAPInt(INT32_MIN), DynamicAPInt(INT32_MAX)));
+}
+
+} // namespace tenon::ir

@@ -1,0 +1,88 @@
+//===- OpenContainers.cpp - The uses of open arrays and sets that the layout knows -===//
+//
+// Any other use would take the size of their types for real, and is declined.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Layout.h"
+#include "OpenPassList.h"
+
+#include "tenon/IR/Code/LongMessages.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+static bool holdsOpenContainer(DataType type) {
+  if (!type.isOpen() || type.isScalar())
+    return false;
+  return isOpenContainer(type) ||
+         (type.isArray() ? holdsOpenContainer(type.element()) : any_of(type.parts(), holdsOpenContainer));
+}
+
+static bool hasOpenLayout(DataType type) {
+  if (!isOpenContainer(type))
+    return !holdsOpenContainer(type);
+  DataType element = type.element();
+  return !holdsOpenContainer(element) && !holdsSequence(element) &&
+         all_of(element.columns(), [](const Column &column) { return column.length() <= ValueLayout::ShortColumn; });
+}
+
+static bool isKnownOpenUse(const Expr &e) {
+  if (e.op == Op::Constant)
+    return e.type.isArray() || *e.constant == e.type.leastValue();
+  if (e.op == Op::Element)
+    return e.operand(0).op == Op::Variable || e.operand(0).type.isSet();
+  if (e.op == Op::Variable || e.op == Op::Fill || e.op == Op::Tabulate)
+    return true;
+  if (e.type.isArray() || any_of(e.operands, [](const ExprRef &operand) { return operand->type.isArray(); }))
+    return false;
+  return isComparison(e.op) || isBinder(e.op) ||
+         is_contained({Op::In, Op::Size, Op::SetOf, Op::Union, Op::Intersection, Op::Difference, Op::Conditional,
+                       Op::Then, Op::Sure},
+                      e.op);
+}
+
+static bool isKnownOpenUse(const Stmt &s) {
+  if (s.kind != Kind::Assign && s.kind != Kind::Store)
+    return is_contained({Kind::Declare, Kind::Reset, Kind::Insert, Kind::Remove, Kind::Pick, Kind::Evaluate}, s.kind);
+  const Expr &value = *s.value();
+  DataType type = storedType(*s.target);
+  if (value.constant)
+    return *value.constant == type.leastValue();
+  return value.op != Op::Variable || value.variable->type == type;
+}
+
+void checkOpenContainers(const Unit &unit, OpenContext &open) {
+  SMRange latest;
+  auto refuse = [&](SMRange range) {
+    open.decline(range.isValid() ? range : latest,
+                 "this uses the whole of an array or a set whose size depends on " + open.constant);
+  };
+  auto checkType = [&](const Variable &variable) {
+    if (!hasOpenLayout(variable.type))
+      open.decline(variable.range, "'" + variable.name +
+                                       "' has one container within another, and one of their sizes depends on " +
+                                       open.constant);
+  };
+  auto checkStatement = [&](const Stmt &s) {
+    latest = s.range.isValid() ? s.range : latest;
+    if (any_of(expressionsOf(s), [](const ExprRef &e) { return isOpenContainer(e->type); }) && !isKnownOpenUse(s))
+      refuse(s.range);
+  };
+  auto checkExpression = [&](const Expr &e) {
+    if (e.variable)
+      checkType(*e.variable);
+    if (!hasOpenLayout(e.type) || (touchesOpenContainer(e) && !isKnownOpenUse(e)))
+      refuse(e.range);
+  };
+  for_each(make_pointee_range(unit.shared), checkType);
+  walk(unit, {checkStatement, checkExpression});
+  for (const VariableRef &variable : unit.restart ? stateVariablesOf(unit) : std::vector<VariableRef>())
+    if (variable->storage == Storage::Own && variable->type.isOpen() && !variable->type.hasVariants() &&
+        !variable->initial && !variable->isDurable)
+      open.decline(variable->range,
+                   "'" + variable->name + "' restarts with any of a number of values that depends on " + open.constant);
+}
+
+} // namespace tenon::ir

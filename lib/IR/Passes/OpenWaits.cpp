@@ -1,0 +1,39 @@
+//===- OpenWaits.cpp - Condition variables that count nobody --------------===//
+//
+// A wait may always end without a signal, and a sleeper can do nothing that it could not do after such an end.
+//
+//===----------------------------------------------------------------------===//
+
+#include "OpenPassList.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+static StmtRef testOfIndices(const ExprRef &place, SMRange range) {
+  return place && place->mayFail ? simple(Kind::Evaluate, range, nullptr, place) : nullptr;
+}
+
+ExprRef openWait(const ExprRef &cond, const ExprRef &mutex, SMRange range) {
+  Function wait{.name = "wait", .range = range, .effects = EffectsOfLending};
+  std::vector<ExprRef> arguments;
+  ExprRef own = cond ? passPlace(cond, arguments, wait.parameters) : nullptr;
+  ExprRef lock = passPlace(mutex, arguments, wait.parameters);
+  ExprRef isHeld = choiceOf(lock, truth(true), failure(DataType::boolean(), "the mutex of a wait is not locked"));
+  StmtRef release = atomic(
+      range,
+      {simple(Kind::Evaluate, range, nullptr, isHeld), testOfIndices(own, range), assign(lock, truth(false), range)},
+      "releases the lock");
+  StmtRef take = atomic(range, {assume(negation(lock)), assign(lock, truth(true), range)}, "takes the lock again");
+  wait.body = block(range, {release, take});
+  return callOf(std::move(wait), std::move(arguments));
+}
+
+ExprRef openWake(const ExprRef &object, SMRange range) {
+  Function signal{.name = "wake", .range = range, .effects = EffectsOfLending};
+  std::vector<ExprRef> arguments;
+  signal.body = block(range, {atomic(range, {testOfIndices(passPlace(object, arguments, signal.parameters), range)})});
+  return callOf(std::move(signal), std::move(arguments));
+}
+
+} // namespace tenon::ir

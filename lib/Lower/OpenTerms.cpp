@@ -1,0 +1,124 @@
+//===- OpenTerms.cpp - Terms over the symbols of an open system -----------===//
+
+#include "OpenTerms.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+OpenSimplifier::OpenSimplifier(TermContext &terms, const ir::OpenContext &open, std::optional<MemberIndex> member)
+    : terms(terms), open(open) {
+  Term size = termOfSymbol(ir::sizeSymbol(), terms);
+  limits.push_back({size, terms.integer(open.leastSize), nullptr});
+  for (unsigned side : {0, 1})
+    limits.push_back({termOfSymbol(ir::partnerSymbol(side), terms), terms.integer(0), nullptr});
+  if (member)
+    limits.push_back({termOfSymbol(ir::positionSymbol(), terms), terms.integer(0),
+                      terms.add(size, terms.integer(ir::surplusOf(member->range) - 1))});
+}
+
+/// The factor of each summand. The constant has the key null.
+using OpenSummands = SmallDenseMap<Term, DynamicAPInt, 8>;
+
+static void addOpenSummands(Term term, const DynamicAPInt &factor, OpenSummands &sum) {
+  if (isConstant(term))
+    sum[nullptr] += factor * term->constant().numerator;
+  else if (term->op() == TermOp::Negate)
+    addOpenSummands(term->operand(0), -factor, sum);
+  else if (term->op() == TermOp::Multiply && isConstant(term->operand(0)))
+    addOpenSummands(term->operand(1), factor * term->operand(0)->constant().numerator, sum);
+  else if (term->op() != TermOp::Add)
+    sum[term] += factor;
+  else
+    for (Term operand : term->operands())
+      addOpenSummands(operand, factor, sum);
+}
+
+/// Whether `a + gap <= b` is sure. Each index is replaced by its worse bound, the innermost first.
+bool OpenSimplifier::isAtMost(Term a, Term b, int64_t gap) const {
+  OpenSummands excess;
+  addOpenSummands(a, DynamicAPInt(1), excess);
+  addOpenSummands(b, DynamicAPInt(-1), excess);
+  for (const Limits &one : reverse(limits)) {
+    DynamicAPInt factor = std::exchange(excess[one.index], DynamicAPInt(0));
+    if (factor > 0 && !one.high)
+      return false;
+    if (factor != 0)
+      addOpenSummands(factor > 0 ? one.high : one.low, factor, excess);
+  }
+  return excess[nullptr] + gap <= 0 &&
+         all_of(excess, [](const auto &summand) { return !summand.first || summand.second == 0; });
+}
+
+Term OpenSimplifier::ofBinder(Term binder) {
+  SmallVector<Term, 6> operands(binder->operands());
+  Term index = operands.front();
+  for (size_t i = 1; i < operands.size(); ++i)
+    if (!bindsIndex(binder, i, index))
+      operands[i] = (*this)(operands[i]);
+  SaveAndRestore outer(limits);
+  DenseMap<Term, Term> outside = std::exchange(done, DenseMap<Term, Term>());
+  // The binder may hide an outer index, of which nothing is known within it.
+  auto mentions = [&](Term term) { return term && term->mentionsIndex(index); };
+  erase_if(limits, [&](const Limits &one) { return one.index == index || mentions(one.low) || mentions(one.high); });
+  if (binder->op() == TermOp::Tabulate)
+    limits.push_back({index, terms.integer(0), nullptr});
+  else if (!mentions(operands[1]) && !mentions(operands[2]))
+    limits.push_back({index, operands[1], operands[2]});
+  for (size_t i = 1; i < operands.size(); ++i)
+    if (bindsIndex(binder, i, index))
+      operands[i] = (*this)(operands[i]);
+  done = std::move(outside);
+  return terms.make(binder->op(), operands, binder->sort());
+}
+
+Term OpenSimplifier::writtenOut(Term result) {
+  constexpr int64_t MaxRounds = 128;
+  LoopParts loop(result->operand(0));
+  std::vector<Term> indices, values, step;
+  for (const CarriedValue &value : loop.values) {
+    indices.push_back(value.index);
+    values.push_back(value.first);
+    step.push_back(terms.ifThenElse(loop.test, value.next, value.index));
+  }
+  if (loop.rounds > MaxRounds)
+    open.decline({}, "a loop within one step has more than " + Twine(MaxRounds) + " rounds");
+  for (int64_t round = 0; loop.rounds <= MaxRounds && round < loop.rounds; ++round) {
+    std::vector<Term> next = step;
+    terms.instantiate(next, indices, values);
+    values = std::move(next);
+  }
+  return values[positionOfResult(result)];
+}
+
+Term OpenSimplifier::compute(Term term) {
+  if (term->op() == TermOp::Result)
+    return (*this)(writtenOut(term));
+  if (isBinder(term->op()))
+    return ofBinder(term);
+  SmallVector<Term, 4> operands;
+  for (Term operand : term->operands())
+    operands.push_back((*this)(operand));
+  Term a = operands.front(), b = operands.back();
+  if (a->sort() == Sort::integer() && term->op() == TermOp::Equal && (isAtMost(a, b, 1) || isAtMost(b, a, 1)))
+    return terms.boolean(false);
+  if (a->sort() == Sort::integer() && (term->op() == TermOp::Less || term->op() == TermOp::LessEqual)) {
+    int64_t gap = term->op() == TermOp::Less ? 1 : 0;
+    if (bool holds = isAtMost(a, b, gap); holds || isAtMost(b, a, 1 - gap))
+      return terms.boolean(holds);
+  }
+  return terms.make(term->op(), operands, term->sort());
+}
+
+Term OpenSimplifier::operator()(Term term) {
+  if (!term || term->operands().empty())
+    return term;
+  if (Term known = done.lookup(term))
+    return known;
+  Term result = compute(term);
+  return done[term] = result;
+}
+
+} // namespace tenon
