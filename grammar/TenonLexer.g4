@@ -19,7 +19,7 @@ tokens {
   Enum, Typedef, NewType, TypedConst, ReadOnly, ByReference, Postfix, Spawn, Any, Switch, Case, Default, CaseColon,
   StepWord, FairnessWord, RestrictionWord, With,
   Optional, Tag, Is, Collect, First,
-  FunctionMark, ListMark, CallMark, RaceFree
+  FunctionMark, ListMark, CallMark, RaceFree, Every
 }
 
 Const         : 'const' ;

@@ -357,6 +357,7 @@ goalDefinition
     | Contract subject=(Upper | Next | Until | WeakUntil) params=parameters?
       lists+=clauseList+ (Using how=method)?
     )
+    (Every sizeName=(Upper | Next | Until | WeakUntil | Lower) (Equal leastSize=Integer DotDot)?)?
     (Expect expectation=(Holds | Violated | Vacuous))? Semicolon
   ;
 

@@ -10,6 +10,7 @@
 #include "tenon/Core/Lts/Transform.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/Substitution.h"
 #include "tenon/Lower/WholeSystem.h"
 #include "tenon/Support/Activity.h"
 
@@ -59,6 +60,16 @@ void Lowering::reuse(const Lowering &other, const StringSet<> &changed) {
         (this->*cache)[instance] = lts;
 }
 
+namespace {
+struct Substitution {
+  bool isInUse = false;
+};
+} // namespace
+
+bool followsSource(Lowering &lowering) {
+  return !lowering.isWithoutProperties() && !lowering.memo<Substitution>().isInUse;
+}
+
 void Lowering::substitute(StringRef process, Network system, std::vector<LabelId> blocked, ChannelNames channels,
                           bool restMatters) {
   LtsBuilder outline(model.labels);
@@ -74,6 +85,7 @@ void Lowering::substitute(StringRef process, Network system, std::vector<LabelId
     component.name = system.name + "." + component.name;
   auto shape = std::make_shared<const Lts>(outline.build(system.name, LtsBuilder::Keep::All));
   substitutes.insert_or_assign(process, Substitute{std::move(system), shape, std::move(channels), restMatters});
+  memo<Substitution>().isInUse = true;
   channelCache.clear();
   memo<LastNetwork>() = {};
 }

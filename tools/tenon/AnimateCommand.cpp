@@ -8,6 +8,7 @@
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Services/Report/AnimationReport.h"
 #include "tenon/Services/Report/Report.h"
+#include "tenon/Services/Workspace/EverySize.h"
 #include "tenon/Support/Characters.h"
 #include "tenon/Support/Input.h"
 #include "tenon/Support/LabelSets.h"
@@ -662,11 +663,22 @@ ExitCode runAnimate(Session &session) {
 // Runs that are loaded and saved
 //===----------------------------------------------------------------------===//
 
+/// Says how to get a violation of a goal with `every`. It is empty if there is none.
+static std::string violationAtOtherSize(Workspace &workspace, StringRef system) {
+  for (const Goal *goal : workspace.model().goalsAbout(system))
+    for (const Answer &result : goal->every ? workspace.ask(workspace.question(*goal)) : std::vector<Answer>())
+      if (result.every->at)
+        return system.str() + " fails " + describeSizes(*result.every) + "; start again with -D " +
+               goal->every->constant + "=" + std::to_string(*result.every->at);
+  return "";
+}
+
 /// Those of the goals of the file; if there are none, of the default checks. Fails with the reason if none has a run.
 static Expected<std::vector<Answer>> violationsOf(Workspace &workspace, StringRef system) {
   std::string why;
   for (StringRef target : {StringRef(), system}) {
-    std::vector<Answer> results = workspace.check(target);
+    // Only a run at the size of this model can be followed, whatever a goal says with `every`.
+    std::vector<Answer> results = Checker(workspace.lowering(), workspace.options().check).run(target);
     erase_if(results, [&](const Answer &result) { return result.system != system; });
     for (const Answer &result : results)
       if (why.empty() && result.verdict == Verdict::Unknown)
@@ -687,6 +699,8 @@ static Expected<std::vector<Answer>> violationsOf(Workspace &workspace, StringRe
   }
   if (workspace.lowering().theDiagnostics().hasErrors())
     return problem("the goals of " + system + " have errors; tenon check shows them");
+  if (why.empty())
+    why = violationAtOtherSize(workspace, system);
   return problem(why.empty() ? "no violation of " + system.str() + " was found" : why);
 }
 

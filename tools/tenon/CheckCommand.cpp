@@ -60,6 +60,8 @@ static bool checkFile(Session &session, const std::string &file, FileReport &rep
 /// Files in C are one program.
 static bool checkProgram(Session &session, ArrayRef<std::string> files, FileReport &report) {
   report.file = join(files, " ");
+  if (session.options().every)
+    session.remark(Warning::IgnoredOption, "--every has no effect here: it is for models, and not for C programs");
   CFrontend frontend(session.options().definitions, session.options().headerFolders);
   const seq::Program *program = session.load(frontend, files);
   if (!program)

@@ -170,6 +170,11 @@ cl::opt<bool> each("each",
                    cl::desc("Ignore the goals, and run the default checks (deadlock, safety, progress, assertions and "
                             "invariants) on every process, component and composition"),
                    cl::sub(checkingCommands), cl::cat(category));
+cl::opt<std::string> every(
+    "every",
+    cl::desc("Ask about all values of a constant, such as the number of threads: N from 1 on, or N=2.. from 2 on"),
+    cl::value_desc("constant"), cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand),
+    cl::cat(category));
 cl::opt<bool> strict("strict", cl::desc("Exit with 1 if there is a warning; tenon test always does"),
                      cl::sub(checkingCommands), cl::sub(verifyCommand), cl::sub(interfaceCommand),
                      cl::sub(repairCommand), cl::sub(synthesizeCommand), cl::sub(ltsCommand), cl::sub(compareCommand),
@@ -595,6 +600,29 @@ bool parseDefinitions(Options &options) {
   return true;
 }
 
+bool parseSizes(Options &options) {
+  if (every.getNumOccurrences() == 0)
+    return true;
+  if (every.getNumOccurrences() > 1)
+    return usageError("--every takes only one constant");
+  StringRef text = every;
+  auto [name, range] = text.split('=');
+  Sizes sizes{canonicalName(name)};
+  bool isName = !name.empty() && !llvm::isDigit(name.front()) &&
+                all_of(name, [](char c) { return llvm::isAlnum(c) || c == '_' || !isASCII(c); });
+  bool isRange = range.consume_back("..") && to_integer(range, sizes.from, 10) && sizes.from >= 0;
+  if (!isName || (text.contains('=') && !isRange))
+    return usageError("--every takes a constant and possibly its least value, as in N or N=2.., and not '" + text +
+                      "'");
+  if (options.definitions.contains(sizes.constant))
+    return usageError("--every " + name + " and -D " + name + " exclude each other; --every " + name +
+                      "=2.. begins at 2");
+  if (any_of(options.arguments, isCFile))
+    return usageError("--every is for models, and not for C programs");
+  options.every = std::move(sizes);
+  return true;
+}
+
 void parseInterface(Options &options) {
   options.engines.interface.method = interfaceMethod;
   options.engines.interface.learner = learner;
@@ -895,7 +923,7 @@ std::optional<Options> parseCommandLine(int argc, char **argv, int &exitCode) {
   readLogOptions(options);
   readLimitsOfFiles(options);
   parseInterface(options);
-  if (!checkNumbers() || !parseDefinitions(options) || !checkArguments(options))
+  if (!checkNumbers() || !parseDefinitions(options) || !parseSizes(options) || !checkArguments(options))
     return std::nullopt;
   return options;
 }

@@ -10,6 +10,7 @@
 #include "tenon/Repair/Selection/JoinedSource.h"
 #include "tenon/Services/Report/MutationOutput.h"
 #include "tenon/Services/Report/Report.h"
+#include "tenon/Services/Workspace/EverySize.h"
 #include "tenon/Services/Workspace/RepairInTurn.h"
 #include "tenon/Services/Workspace/RepairTasks.h"
 #include "tenon/Services/Workspace/TryFix.h"
@@ -253,7 +254,7 @@ static ExitCode runHoles(Session &session, Workspace &workspace) {
     return session.fail(std::move(error));
   remarkIfGiven(session, {"allow-trivial"}, "a filling of holes has to meet all goals");
   std::optional<Answer> result =
-      fillHoles(workspace.frontend(), workspace.repairSettings(options.repair), session.budget());
+      fillHolesForEverySize(workspace, workspace.repairSettings(options.repair), session.budget());
   session.printDiagnostics(workspace);
   if (!result || !session.checkOutputs())
     return ExitCode::BadInput;

@@ -249,6 +249,7 @@ WorkspaceOptions Session::workspaceOptions() const {
     how.check.method.engine = how.check.engines->findMethod(settings.method->name)->engine;
   how.sema.language = {settings.ltsa};
   how.sema.overrides = settings.definitions;
+  how.check.every = settings.every;
   return how;
 }
 

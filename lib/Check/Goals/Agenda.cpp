@@ -52,9 +52,16 @@ std::vector<Answer> Agenda::answerAll() {
   if (host.options.review && host.lowering.theModel().specs.empty() && !host.options.engines->isOnCluster)
     interludes.emplace(host.lowering.theBudget(), [this](Work work) { interlude(work); });
 
-  for (const Entry &entry : entries)
+  bool isWanted = true;
+  for (Entry &entry : entries) {
     if (listener.onQuestion && !entry.isPart)
       listener.onQuestion(entry.question, host.outlineOf(entry.question));
+    if (listener.wants && !entry.isPart)
+      isWanted = listener.wants(entry.question);
+    if (!isWanted)
+      entry.answers.emplace();
+    hasUnwanted |= !isWanted;
+  }
   std::vector<Answer> all;
   for (present = 0; present < entries.size(); ++present) {
     Entry &entry = entries[present];

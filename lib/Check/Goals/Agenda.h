@@ -25,6 +25,8 @@ public:
   void add(const Question &question, std::optional<DefinitionRef> definition);
   /// The answers in the order of the questions.
   std::vector<Answer> answerAll();
+  /// Whether that has left out a question which the listener does not want.
+  bool hasLeftOut() const { return hasUnwanted; }
 
   /// Visits the open questions about the same system that follow the present one or are parts of it, until `visit`
   /// returns false.
@@ -62,7 +64,8 @@ private:
   std::vector<const Question *> watched;
   std::unique_ptr<Guest> guest;
   Work hostWork = 0, guestWork = 0;
-  Work nextLook = 0;    ///< No turn is due before the host has done so much.
+  Work nextLook = 0; ///< No turn is due before the host has done so much.
+  bool hasUnwanted = false;
   bool hasNews = false; ///< Some answer has come since the last reminder.
 };
 

@@ -19,6 +19,7 @@
 #include "tenon/Lower/ColumnMessages.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/Substitution.h"
 #include "tenon/Lower/Targets.h"
 #include "tenon/Lower/UnboundedData.h"
 #include "tenon/Support/Activity.h"
@@ -414,7 +415,7 @@ std::vector<Answer> Checker::run(StringRef system, Listener listener) {
     all.insert(all.begin(), controllers.begin(), controllers.end());
     lowering.warnOfDeferred();
   }
-  if (all.empty() && !lowering.theDiagnostics().hasErrors()) {
+  if (all.empty() && !questions.hasLeftOut() && !lowering.theDiagnostics().hasErrors()) {
     if (any_of(model.composites, std::mem_fn(&CompositeModel::hasVerdict)))
       lowering.theDiagnostics().error(SMRange(),
                                       "the model has only controllers; add a composition of one with its plant");
@@ -666,9 +667,21 @@ void Checker::fallBack(Question question, std::optional<DefinitionRef> definitio
     results.front().notes.push_back(std::move(why));
 }
 
+/// Sets Task::followsFrom for the plain question about ERROR or a property. The many checks within a repair go without.
+static void noteAsWritten(Task &task, const CheckOptions &options) {
+  const Question &question = *task.question;
+  bool isPlain = !question.aim || question.aim == Goal::Kind::ErrorFree || question.aim == Goal::Kind::Satisfies;
+  if (!isPlain || !options.review || isTarget(question.property) || !followsSource(*task.lowering))
+    return;
+  task.followsFrom.emplace();
+  if (!question.property.empty())
+    task.followsFrom->push_back(question.property);
+}
+
 void Checker::checkSafetyGoal(const Question &question, std::optional<DefinitionRef> definition) {
   bool isDeadlock = question.aim == Goal::Kind::DeadlockFree;
   Task task = taskFor(question, SafetyAim{!isDeadlock, isDeadlock});
+  noteAsWritten(task, options);
   Lowered<ProgramSystem> programs;
   Lowered<Network> network;
   if (takesPrograms(question, lowering))
@@ -726,6 +739,7 @@ void Checker::checkDefaults(const Question &question, std::optional<DefinitionRe
     return reportEmpty();
   bool stopsAtFirst = lowering.language().ltsa;
   Task task = taskFor(question, SafetyAim{/*wantError=*/true, /*wantDeadlock=*/true, stopsAtFirst}, &*network);
+  noteAsWritten(task, options);
   Finding finding = decide(task);
   for (bool isDeadlock : {true, false}) {
     Answer result = safetyResult(task, finding, isDeadlock);
@@ -755,6 +769,7 @@ void Checker::checkDataDefaults(const Question &question, std::optional<Definiti
       continue;
     }
     Task task = taskFor(question, SafetyAim{!isDeadlock, isDeadlock});
+    noteAsWritten(task, options);
     task.programs = &*programs;
     task.maxStates = isUnsafe && isProtocol(model, question.system) ? StatesBesideError : 0;
     add(question, programResult(task, decidePrograms(task, *programs, definition), definition));

@@ -218,6 +218,9 @@ std::optional<Finding> Checker::searchWith(const Task &task, LaterGoals &later, 
   joint.programs = &*watched;
   joint.needsShortRun = false;
   joint.hasHadGlance = true;
+  if (joint.followsFrom)
+    for (const Question *question : later.questions)
+      joint.followsFrom->push_back(question->property);
   auto &aim = std::get<SafetyAim>(joint.aim);
   aim.wantError |= !monitors.empty();
   agenda->setWatched(later.questions);

@@ -280,6 +280,8 @@ private:
       use(goal->subject, Systems);
       use(goal->system, Systems);
       use(goal->property, Properties);
+      if (goal->every)
+        use(*goal->every, Constant);
       for (const auto &clause :
            concat<const ast::GoalDefinition::Clause>(goal->assumptions, goal->guarantees, goal->followed))
         use(clause.name, Properties);

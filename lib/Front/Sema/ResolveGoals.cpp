@@ -110,6 +110,34 @@ void Analyzer::checkModifiers(const ast::GoalDefinition &definition) {
         .note("a finite run violates it whether it is fair or not, so leave `fair` out");
 }
 
+/// What `every N` asks. There is no result after an error.
+static std::optional<Sizes> sizesOfGoal(const ast::GoalDefinition &definition,
+                                        const StringMap<Analyzer::Entry> &constants, DiagnosticEngine &diagnostics) {
+  using Kind = ast::GoalDefinition::GoalKind;
+  const ast::Identifier &name = *definition.every;
+  if (definition.goal == Kind::Interface || definition.goal == Kind::Contract) {
+    diagnostics.error(name.range, "`every` is for goals that begin with `check` or `repair`");
+    return std::nullopt;
+  }
+  auto found = constants.find(name.name);
+  if (found == constants.end()) {
+    diagnostics.wrongName(name.range, "no constant named '" + name.name + "'",
+                          nearestName(diagnostics, name.name, constants.keys()));
+    return std::nullopt;
+  }
+  const Analyzer::Entry &entry = found->second;
+  if (!entry.constant.isNumber() ||
+      !is_contained({DataType::Kind::Int, DataType::Kind::Range, DataType::Kind::Bits}, entry.type.kind())) {
+    diagnostics.error(name.range, "`every` needs an integer, and '" + name.name + "' is none")
+        .note(entry.range, "it is defined here");
+    return std::nullopt;
+  }
+  Sizes sizes{name.name.str()};
+  if (definition.everyFrom)
+    sizes.from = cast<ast::IntegerExpr>(definition.everyFrom)->value;
+  return sizes;
+}
+
 void Analyzer::defineGoal(const ast::GoalDefinition &definition) {
   Goal goal;
   goal.kind = static_cast<Goal::Kind>(definition.goal);
@@ -126,6 +154,8 @@ void Analyzer::defineGoal(const ast::GoalDefinition &definition) {
   if (definition.method)
     goal.method = nameOf(*definition.method);
   goal.isPart = definition.asksForAll;
+  if (definition.every)
+    goal.every = sizesOfGoal(definition, constants, diagnostics);
   bool good = checkSystemName(definition.subject);
   // A contract with conditions takes open arguments from the copies in a system.
   bool hasConditions = any_of(concat<const ast::GoalDefinition::Clause>(definition.assumptions, definition.guarantees),

@@ -256,6 +256,12 @@ Definition *AstBuilder::goalDefinition(P::GoalDefinitionContext *rule) {
       name += tokens.spelling(token(part));
     definition->method = Identifier{context.copy(llvm::StringRef(name)), range(rule->how)};
   }
+  if (rule->sizeName)
+    definition->every = identifier(rule->sizeName);
+  if (rule->leastSize) {
+    llvm::SaveAndRestore<Dialect> small(dialect, Dialect::Fsp);
+    definition->everyFrom = integer(rule->leastSize);
+  }
   if (rule->expectation)
     definition->expectation = token(rule->expectation).type == TokenType::Holds ? GoalDefinition::Expectation::Holds
                               : token(rule->expectation).type == TokenType::Vacuous

@@ -234,7 +234,15 @@ bool SyntaxErrorReporter::goalWords() {
         return true;
     return false;
   };
-  if (is(at, {T::Fair, T::Using}) && (at <= first + 2 || has(T::Expect) || type(at - 1) == T::Satisfies)) {
+  if ((type(at) == T::Every && (at <= first + 2 || has(T::Expect))) ||
+      (has(T::Every) && is(at, {T::Fair, T::Using, T::Satisfies, T::Reaches, T::Refines, T::Simulates}))) {
+    error(at, "`every` stands at the end of a goal, where only `expect` can follow")
+        .note("write `check S satisfies P using direct every N expect holds;`");
+  } else if (type(at - 1) == T::Every) {
+    error(at, "expected the name of a constant after `every`, found " + quoted(at));
+  } else if (has(T::Every) && !has(T::Expect) && !(wants(T::Semicolon) && (atEnd(at) || beginsLine(at)))) {
+    error(at, "`every` takes one constant, and possibly its least value").note("write `every N` or `every N=2..`");
+  } else if (is(at, {T::Fair, T::Using}) && (at <= first + 2 || has(T::Expect) || type(at - 1) == T::Satisfies)) {
     error(at, quoted(at) + " stands between the property and `expect`")
         .note("write `check S satisfies P fair weak using direct expect holds;`");
   } else if (type(first) == T::Check && at <= first + 2 && !isUpper(first + 1) &&
@@ -276,7 +284,7 @@ bool SyntaxErrorReporter::targetSlips() {
       !within({P::RuleGoalDefinition, P::RuleReachTarget, P::RuleActionLabel}))
     return false;
   for (size_t i = first + 3; i < at; ++i)
-    if (is(i, {T::Using, T::Expect}))
+    if (is(i, {T::Using, T::Every, T::Expect}))
       return false;
   if (at == first + 3 && (atEnd(at) || is(at, {T::Semicolon, T::Using, T::Expect}))) {
     error(at, "expected an action, a fluent or `[condition]` after `reaches`, found " + quoted(at));

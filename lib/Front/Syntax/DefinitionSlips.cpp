@@ -406,7 +406,7 @@ bool SyntaxErrorReporter::goal() {
     return false;
   if (wants(T::Upper) || (at == first + 1 && type(first) == T::Check)) {
     if (type(at) == T::Lower && is(at + 1, {T::Satisfies, T::Reaches, T::Refines, T::Simulates, T::For, T::In,
-                                            T::Semicolon, T::Expect, T::Using, T::Fair})) {
+                                            T::Semicolon, T::Expect, T::Using, T::Fair, T::Every})) {
       error(at,
             "no component or invariant is named " + quoted(at) + ", and other names begin with an upper-case letter");
       retype(at, T::Upper);

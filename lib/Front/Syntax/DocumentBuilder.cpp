@@ -390,6 +390,15 @@ void DocumentBuilder::goal(const GoalDefinition &goal) {
   }
   if (isFairnessLast)
     fairness();
+  if (goal.every) {
+    out.space();
+    header("every", *goal.every);
+  }
+  if (goal.everyFrom) {
+    out.text("=");
+    expr(*goal.everyFrom);
+    out.text("..");
+  }
   if (goal.expectation != GoalDefinition::Expectation::None) {
     out.space();
     word("expect");

@@ -61,7 +61,8 @@ private:
       while (isWord(tokens.at(end).type))
         ++end;
       if (tokens.at(end).type != grammar::TenonParser::Semicolon && tokens.at(end).type != grammar::TenonParser::With &&
-          tokens.spelling(tokens.at(i + 2)) != "reaches" && tokens.spelling(tokens.at(i)) != "contract")
+          tokens.spelling(tokens.at(i + 2)) != "reaches" && tokens.spelling(tokens.at(i)) != "contract" &&
+          (end < i + 2 || tokens.spelling(tokens.at(end - 2)) != "every"))
         continue;
       tokens.seek(i);
       tokens.markGoalWords();

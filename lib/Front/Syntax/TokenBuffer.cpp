@@ -195,10 +195,12 @@ void TokenBuffer::markGoalWords() {
     for (int depth = 0; i > position && i < last() && (depth > 0 || tokens[i - 1]->type == TokenType::With); ++i)
       depth += (tokens[i]->type == TokenType::LeftBrace) - (tokens[i]->type == TokenType::RightBrace);
     size_t type = tokens[i]->type, before = i > position ? tokens[i - 1]->type : 0;
-    if (type == TokenType::Semicolon || type == TokenType::Equal || type == TokenType::Dot)
+    bool followsSize = i > position + 1 && tokens[i - 2]->type == TokenType::Every;
+    if (type == TokenType::Semicolon || (type == TokenType::Equal && !followsSize) || type == TokenType::Dot)
       return;
-    // The words of a method's name are no keywords.
-    if (type != TokenType::Lower || before == TokenType::Using || before == TokenType::Minus)
+    // The names of a method and of a constant are no keywords.
+    if (type != TokenType::Lower || before == TokenType::Using || before == TokenType::Minus ||
+        before == TokenType::Every)
       continue;
     tokens[i]->type = llvm::StringSwitch<size_t>(spelling(*tokens[i]))
                           .Case("check", TokenType::Check)
@@ -220,6 +222,7 @@ void TokenBuffer::markGoalWords() {
                           .Case("repair", TokenType::Repair)
                           .Case("in", TokenType::In)
                           .Case("using", TokenType::Using)
+                          .Case("every", TokenType::Every)
                           .Case("expect", TokenType::Expect)
                           .Case("holds", TokenType::Holds)
                           .Case("violated", TokenType::Violated)

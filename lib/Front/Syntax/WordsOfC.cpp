@@ -231,7 +231,7 @@ private:
       merge(i, T::Postfix);
     // `check S;` is read as the first of its goals.
     if (around.empty() && isUpper(i) && says(i - 1, {"check"}) &&
-        (type(i + 1) == T::Semicolon || says(i + 1, {"expect", "using"}))) {
+        (type(i + 1) == T::Semicolon || says(i + 1, {"expect", "using", "every"}))) {
       tokens.retype(i - 1, T::Check);
       imply(i, T::ErrorFree);
     }

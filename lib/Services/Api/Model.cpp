@@ -7,6 +7,7 @@
 
 #include "tenon/Repair/Edits/FileDiff.h"
 #include "tenon/Repair/Selection/HoleRepair.h"
+#include "tenon/Services/Workspace/EverySize.h"
 #include "tenon/Services/Workspace/GivenNames.h"
 #include "tenon/Services/Workspace/RepairInTurn.h"
 #include "tenon/Services/Workspace/TryFix.h"
@@ -183,7 +184,7 @@ api::Report ApiCall::fill() {
                          "filled for all its goals"));
     return reporter.report();
   }
-  std::optional<Answer> result = fillHoles(workspace->frontend(), workspace->repairSettings(), budget);
+  std::optional<Answer> result = fillHolesForEverySize(*workspace, workspace->repairSettings(), budget);
   if (!result)
     return conclude().report();
   StringRef filled = result->repair()->source;

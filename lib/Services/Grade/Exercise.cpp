@@ -180,6 +180,9 @@ Error Exercise::loadJudge(const Budget &budget) {
   for (const Goal &goal : written->theModel().goals)
     if (goal.isPart && goal.expectation == Goal::Expectation::Violated)
       return refuse(goal.range, "this stands for several goals; write the one that should not hold");
+  for (const Goal &goal : written->theModel().goals)
+    if (goal.every)
+      return refuse(goal.range, "a submission is graded at one size, so leave `every` out");
   for (const GradedSystem &system : systems)
     if (!written->definitionOf(system.name))
       return refuse(systemPlace,

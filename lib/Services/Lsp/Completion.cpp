@@ -382,7 +382,7 @@ bool Completer::mustNameFollow(Place place) const {
     return false;
   return goalKindNamed(word(0)) ||
          is_contained({"check", "repair", "interface", "satisfies", "refines", "simulates", "in", "for", "using",
-                       "expect", "fair", "contract", "assumes", "guarantees", "follows"},
+                       "expect", "every", "fair", "contract", "assumes", "guarantees", "follows"},
                       word(0));
 }
 
@@ -458,6 +458,8 @@ void Completer::offerGoal() {
       add(method, 13, "method", '2');
     return;
   }
+  if (last == "every")
+    return addKinds({SymbolKind::Constant});
   if (last == "expect")
     return addWords({"holds", "violated", "vacuous"});
   if (first == "contract" && is_contained({"assumes", "guarantees", "follows", ","}, last))
@@ -465,13 +467,15 @@ void Completer::offerGoal() {
   if (first == "contract")
     return addWords({"assumes", "guarantees", "follows", "expect"});
   if (first == "check" && before.size() == 2)
-    return addWords({"satisfies", "reaches", "refines", "simulates"});
+    return addWords({"satisfies", "reaches", "refines", "simulates", "every"});
   if (first == "repair" && before.size() == 2)
     return addWords({"in"});
   if ((first == "repair" && before.size() == 4) || (first == "interface" && before.size() == 2))
     return addWords({"for"});
   if (before.size() > 2 && before[2].text == "satisfies")
     addWords({"fair"});
+  if (first != "interface")
+    addWords({"every"});
   addWords({"using", "expect"});
 }
 

@@ -12,6 +12,7 @@
 #include "tenon/Services/Report/MutationOutput.h"
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Services/View/ModelPage.h"
+#include "tenon/Services/Workspace/EverySize.h"
 #include "tenon/Services/Workspace/TryFix.h"
 #include "tenon/Support/Host/Worker.h"
 
@@ -55,6 +56,8 @@ static std::string reportOf(const Snapshot &snapshot, const Answer &result) {
 static std::string titleOf(const Answer &result) {
   std::string title = (result.verdict == Verdict::Unknown ? "? " : result.asWanted() ? "✓ " : "✗ ");
   title += result.word();
+  if (result.every && result.verdict != Verdict::Unknown)
+    title += " " + describeSizes(*result.every);
   if (result.vacuous)
     return title + (result.asWanted() ? ", as expected" : ": nothing was checked");
   if (result.verdict == Verdict::Holds && result.expectation == Expectation::Vacuous)
@@ -390,7 +393,7 @@ static json::Object repairHoles(const Snapshot &snapshot, const Budget &budget) 
   Workspace workspace(snapshot.options.workspace, budget, snapshot.parsed.model.get());
   RepairSettings settings = workspace.repairSettings();
   settings.alternatives = ShownAlternatives;
-  if (std::optional<Answer> result = fillHoles(workspace.frontend(), settings, budget))
+  if (std::optional<Answer> result = fillHolesForEverySize(workspace, settings, budget))
     return repairAnswer(snapshot, *result);
   // The editor does not show these errors, because a text with holes is not analyzed while it is typed.
   std::vector<std::string> errors;

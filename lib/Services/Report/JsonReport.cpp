@@ -424,6 +424,23 @@ static void writeBranches(json::OStream &json, StringRef key, ArrayRef<ActionTre
   });
 }
 
+static void writeSizes(json::OStream &json, const SizeReport &report) {
+  json.attributeObject("every", [&] {
+    json.attribute("constant", utf8(report.asked.constant));
+    json.attribute("from", report.asked.from);
+    json.attribute("proved", report.isProved);
+    if (report.upTo)
+      json.attribute("upTo", *report.upTo);
+    if (report.at)
+      json.attribute("at", *report.at);
+    if (!report.isProved)
+      return;
+    json.attribute("members", report.members);
+    json.attribute("views", report.views);
+    writeTexts(json, "grounds", report.grounds);
+  });
+}
+
 static void writeResult(json::OStream &json, const Answer &result, StringRef file) {
   json.object([&] {
     if (!file.empty())
@@ -444,6 +461,8 @@ static void writeResult(json::OStream &json, const Answer &result, StringRef fil
                                : result.expectation == Expectation::Vacuous ? "vacuous"
                                                                             : "violated");
     json.attribute("as_wanted", result.asWanted());
+    if (result.every)
+      writeSizes(json, *result.every);
     if (result.vacuous)
       json.attribute("vacuous", true);
     if (!result.without.empty())

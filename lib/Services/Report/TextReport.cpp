@@ -150,6 +150,16 @@ static void writeInvariant(const Answer &result, raw_ostream &os) {
     os << "  and at " << countOf(lines.size() - ListedPlaces, "more place") << '\n';
 }
 
+/// What a proof for every size rests on.
+static void writeGrounds(const Answer &result, raw_ostream &os) {
+  if (!result.every || !result.every->isProved)
+    return;
+  os << "  the proof has " << countOf(result.every->views, "view") << " of " << countOf(result.every->members, "thread")
+     << '\n';
+  for (const std::string &sentence : result.every->grounds)
+    writeWrapped("  " + sentence, /*indentation=*/6, os);
+}
+
 /// The components that a proof rests on.
 static void writeNeeded(const Answer &result, const ReportOptions &options, raw_ostream &os) {
   constexpr size_t ListedComponents = 6, LongLine = 90;
@@ -527,6 +537,7 @@ static void writeFile(const FileReport &report, const ReportOptions &options, ra
       writeSearch(result, os);
       writeEffort(result, os);
       writeInvariant(result, os);
+      writeGrounds(result, os);
     }
     if (result.counterexample)
       writeCounterexample(result, printed, options, os);

@@ -137,7 +137,7 @@ std::optional<size_t> Automata::addMinimal(const Lts &lts, size_t number) {
   if (lts.transitionCount() > (minimizing < MaxPageWork ? MaxTransitions : FewTransitions))
     return std::nullopt;
   Budget budget;
-  budget.inherit(lowering.theBudget());
+  budget.inherit(lowering->theBudget());
   budget.onWork = [&, end = minimizing + MaxWork](Work work) { return (minimizing += work) <= end; };
   std::optional<Lts> minimal = expectedToStdOptional(minimized(lts, Equivalence::Weak, budget));
   if (!minimal)
@@ -180,19 +180,19 @@ std::optional<size_t> Automata::add(const Lts &lts, ArrayRef<WrittenState> writt
   std::vector<SMRange> ranges;
   for (StateId s = 0; s < written.size(); ++s)
     for (const Transition &t : lts.successors(s))
-      ranges.push_back(rangeOfAction(written[s], lts.alphabet().path(t.action), *lowering.theModel().labels));
+      ranges.push_back(rangeOfAction(written[s], lts.alphabet().path(t.action), *lowering->theModel().labels));
   std::string text = object([&](json::OStream &json) {
     writeLts(lts, json);
     if (written.empty())
       return;
     json.attribute("locals", json::Array(locals));
-    writeLines(ranges, lowering.theDiagnostics().sourceManager(), json);
+    writeLines(ranges, lowering->theDiagnostics().sourceManager(), json);
   });
   return addDrawn(std::move(text), lts, locals);
 }
 
 std::optional<size_t> Automata::addNamed(const Lts &lts) {
-  return add(lts, writtenStates(lts.name(), lts.stateCount(), lowering));
+  return add(lts, writtenStates(lts.name(), lts.stateCount(), *lowering));
 }
 
 std::optional<size_t> Automata::add(const ComposedStates &composed, const Network &network) {
@@ -206,7 +206,7 @@ std::optional<size_t> Automata::add(const ComposedStates &composed, const Networ
     });
     json.attributeArray("part_locals", [&] {
       for (const Component &component : network.components)
-        json.value(component.lts->stateCount() <= MaxNamedStates ? namesOfStates(*component.lts, lowering)
+        json.value(component.lts->stateCount() <= MaxNamedStates ? namesOfStates(*component.lts, *lowering)
                                                                  : std::vector<std::string>());
     });
     json.attributeArray("vectors", [&] {
@@ -294,9 +294,10 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
     if (!written.empty())
       json.attribute("locals", json::Array(localsOf(written)));
     writeLocations(program, json);
-    writeLines(rangesOf(program, written, *system.labels), lowering.theDiagnostics().sourceManager(), json);
+    writeLines(rangesOf(program, written, *system.labels), lowering->theDiagnostics().sourceManager(), json);
     writeAlphabet(json, alphabetOf(program), *system.labels);
-    if (json::Value source = sourceOf(program, component, lowering.theDiagnostics().sourceManager()); source != nullptr)
+    if (json::Value source = sourceOf(program, component, lowering->theDiagnostics().sourceManager());
+        source != nullptr)
       json.attribute("source", source);
   });
   return addText(std::move(text), program.transitions.size());

@@ -38,7 +38,10 @@ std::vector<LabelId> alphabetOf(const Program &program);
 class Automata {
 public:
   Automata(Lowering &lowering, uint64_t transitionLimit, uint64_t maxDrawnStates)
-      : lowering(lowering), maxTransitions(transitionLimit), maxDrawnStates(maxDrawnStates) {}
+      : lowering(&lowering), maxTransitions(transitionLimit), maxDrawnStates(maxDrawnStates) {}
+
+  /// The automata that follow are those of this lowering.
+  void setLowering(Lowering &other) { lowering = &other; }
 
   /// Nullopt if the page is full.
   std::optional<size_t> add(const Lts &lts, llvm::ArrayRef<WrittenState> written = {});
@@ -58,7 +61,7 @@ private:
   std::optional<size_t> addMinimal(const Lts &lts, size_t number);
   void addMember(size_t number, llvm::StringRef key, llvm::StringRef value);
 
-  Lowering &lowering;
+  Lowering *lowering;
   uint64_t maxTransitions, maxDrawnStates, transitionCount = 0, drawnTransitions = 0;
   Work minimizing = 0; ///< What that has cost so far.
   std::vector<std::string> texts;

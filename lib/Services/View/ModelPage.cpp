@@ -9,6 +9,7 @@
 
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Services/Report/MutationOutput.h"
+#include "tenon/Services/Workspace/EverySize.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/Path.h"
@@ -29,6 +30,7 @@ public:
   std::string data(ArrayRef<Answer> results, ArrayRef<SMRange> neverRun);
 
 private:
+  void writeRuns(const Answer &result, size_t number, json::OStream &json);
   void writeAssumptions(ArrayRef<Answer> results, json::OStream &json);
   void writeInterfaces(ArrayRef<Answer> results, json::OStream &json);
   std::optional<size_t> automatonOf(StringRef source);
@@ -152,6 +154,19 @@ static void writeNumbersOf(ArrayRef<Answer> results, StringRef key, json::OStrea
   });
 }
 
+/// A run at another size has its own components.
+void ModelPageWriter::writeRuns(const Answer &result, size_t number, json::OStream &json) {
+  const Model *sized = modelOfRuns(result);
+  if (!sized)
+    return Runs(systems).write(result, number, json);
+  DiagnosticEngine unheard(frontend.sourceManager());
+  Lowering other(*sized, unheard, lowering.theBudget(), lowering.language());
+  Systems own(other, automata, options, workspace.options().check.meaning.reading);
+  automata.setLowering(other);
+  Runs(own).write(result, number, json);
+  automata.setLowering(lowering);
+}
+
 std::string ModelPageWriter::data(ArrayRef<Answer> results, ArrayRef<SMRange> neverRun) {
   std::vector<unsigned> buffers;
   for (const ast::SourceFile &source : frontend.files())
@@ -166,10 +181,9 @@ std::string ModelPageWriter::data(ArrayRef<Answer> results, ArrayRef<SMRange> ne
                    [&](const Answer &one) { return namesCulprit(one, lowering.theModel()); });
     writeNumbersOf(results, "foreign_counts", json, std::mem_fn(&Answer::hasForeignCounts));
     json.attribute("never_run", spansOf(neverRun, frontend.sourceManager()));
-    Runs runs(systems);
     json.attributeArray("runs", [&] {
       for (auto [number, result] : enumerate(results))
-        runs.write(result, number, json);
+        writeRuns(result, number, json);
     });
     writeAssumptions(results, json);
     writeInterfaces(results, json);

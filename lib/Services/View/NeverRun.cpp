@@ -16,7 +16,7 @@ std::vector<SMRange> findNeverRun(ArrayRef<Answer> results, Lowering &lowering) 
   // A search that ends at a violation has seen only a part of them.
   constexpr uint64_t MaxStatesToViolation = 2000;
   for (const Answer &result : results)
-    if (result.verdict == Verdict::Unknown ||
+    if (result.verdict == Verdict::Unknown || result.every ||
         result.statistics.states > (result.verdict == Verdict::Violated ? MaxStatesToViolation : MaxStates))
       return {};
   Budget budget;

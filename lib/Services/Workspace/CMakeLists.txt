@@ -1,3 +1,3 @@
 tenon_add_library(Workspace OPTIMIZE g
                   DEPENDS Support Sema Search Lower Runs Goals Review Saturation Counting Provers AssumeGuarantee
-                          Contracts RelyGuarantee Interface Selection Report)
+                          Contracts RelyGuarantee Parameterized Interface Selection Report)

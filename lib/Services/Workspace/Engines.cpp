@@ -8,6 +8,7 @@
 #include "tenon/Engines/AssumeGuarantee/RuleGoals.h"
 #include "tenon/Engines/Contracts/ContractEngine.h"
 #include "tenon/Engines/Counting/CountingEngine.h"
+#include "tenon/Engines/Parameterized/ViewsEngine.h"
 #include "tenon/Engines/Provers/MonitorConstraints.h"
 #include "tenon/Engines/Provers/SymbolicEngine.h"
 #include "tenon/Engines/RelyGuarantee/RelyGuarantee.h"
@@ -32,6 +33,7 @@ std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options)
   table->add(compositionalEngine(options.search), Turn());
   table->add(partsEngine(), Turn());
   table->add(countingEngine(), Turn());
+  table->add(viewsEngine(Engine::Input::Network), Turn());
   table->add(relyGuaranteeEngine(contractEngine()));
   table->add(ruleEngine(Rule::AsymLearn, options.rules));
   table->add(ruleEngine(Rule::AsymSat, options.rules));
@@ -41,6 +43,7 @@ std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options)
   table->add(ruleEngine(Rule::Simulation, options.rules));
   table->add(statesEngine(options.search));
   addEnginesForData(*table, options.search.reductions);
+  table->add(viewsEngine(Engine::Input::Programs), Turn());
   table->add(interfaceEngine(options.interface));
   return table;
 }

@@ -3,6 +3,7 @@
 #include "tenon/Services/Workspace/RepairTasks.h"
 
 #include "Expectations.h"
+#include "SizeRepair.h"
 
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
@@ -244,6 +245,8 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
   auto isOpen = [&](const RepairTask &task) {
     if (isExpectedToFail(model, task.question) || (checks.size() == 1 && !hasRepairGoals))
       return !hasRepairGoals;
+    if (std::optional<SizeRepair> sized = SizeRepair::of(workspace, task.question, workspace.text()))
+      return sized->isNeeded();
     std::optional<Answer> answer = answerInPassing(task.question, lowering, settings);
     if (answer && answer->verdict == Verdict::Unknown && isAskedBriefly(task.question, lowering, settings)) {
       postponed.push_back(task);

@@ -2,6 +2,8 @@
 
 #include "tenon/Services/Workspace/TryFix.h"
 
+#include "SizeRepair.h"
+
 #include "tenon/Repair/Selection/HoleRepair.h"
 #include "tenon/Support/Problem.h"
 #include "tenon/Support/Stopwatch.h"
@@ -26,8 +28,10 @@ Expected<RepairedModel> tryFix(Workspace &workspace, const TriedText &tried, con
     task.method = RepairMethod::Best;
     listener.begins(task);
     Stopwatch watch;
+    std::optional<SizeRepair> sized = SizeRepair::of(workspace, task.question, workspace.text());
     Expected<Answer> result =
-        tryRepair(workspace.text(), file, tried, task.question, settings, workspace.lowering().theBudget());
+        sized ? sized->judge(tried, settings)
+              : tryRepair(workspace.text(), file, tried, task.question, settings, workspace.lowering().theBudget());
     if (!result)
       return result.takeError();
     result->seconds = watch.seconds();

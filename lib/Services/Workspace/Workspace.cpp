@@ -3,6 +3,7 @@
 #include "tenon/Services/Workspace/Workspace.h"
 
 #include "Expectations.h"
+#include "SizeRepair.h"
 
 #include "tenon/Check/Goals/ControlCheck.h"
 #include "tenon/Engines/AssumeGuarantee/DataRule.h"
@@ -11,6 +12,7 @@
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Repair/Edits/SourceEdit.h"
 #include "tenon/Repair/Selection/JoinedSource.h"
+#include "tenon/Services/Workspace/EverySize.h"
 #include "tenon/Support/Advice.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -35,7 +37,7 @@ static void remarkOnRepairMethods(const Model &model, DiagnosticEngine &diagnost
 }
 
 bool Workspace::analyze() {
-  if (!front.analyze(settings.sema))
+  if (!front.analyze(settings.sema) || !checkSizeOption(*this))
     return false;
   remarkOnRepairMethods(model(), diagnostics());
   lowered.emplace(model(), diagnostics(), budget, settings.sema.language);
@@ -54,10 +56,19 @@ StringRef Workspace::path() const {
 }
 
 std::vector<Answer> Workspace::ask(const Question &question) {
-  return checker->ask(question);
+  if (std::optional<Sizes> sizes = sizesAsked(question, settings.check))
+    return askAtEverySize(*this, question, *sizes);
+  std::vector<Answer> answers = checker->ask(question);
+  for (Answer &answer : answers)
+    noteSingleSize(answer, question, model());
+  return answers;
 }
 
 std::vector<Answer> Workspace::check(StringRef system, Checker::Listener listener) {
+  bool asksGoals = system.empty() && !settings.check.each;
+  if (settings.check.every ||
+      (asksGoals && any_of(model().goals, [](const Goal &goal) { return goal.every.has_value(); })))
+    return checkAtEverySize(*this, *checker, system, listener);
   return checker->run(system, listener);
 }
 
@@ -68,7 +79,9 @@ std::optional<Answer> Workspace::askAssuming(const Question &question, ArrayRef<
   std::optional<RuleEvidence> found = verifyWithData(question, *lowered, how, assumptions);
   if (!found)
     return std::nullopt;
-  return answerFrom(std::move(*found), question.system, question.property);
+  Answer answer = answerFrom(std::move(*found), question.system, question.property);
+  noteSingleSize(answer, question, model());
+  return answer;
 }
 
 std::optional<Answer> Workspace::interface(const InterfaceQuestion &question, InterfaceOptions how, const Lts *given) {
@@ -198,24 +211,29 @@ Expected<Answer> Workspace::repair(const RepairTask &task, const RepairSettings 
   RepairSettings all = repairSettings(how);
   all.method = task.method.value_or(RepairMethod::Best);
   bool isAsWritten = version.empty() || version == text() || version == JoinedSource(front).text();
-  Expected<Answer> result = repairSource(version.empty() ? text() : version, path(), task.question, all, budget);
+  StringRef faulty = version.empty() ? text() : version;
+  std::optional<SizeRepair> sized = SizeRepair::of(*this, task.question, faulty);
+  Expected<Answer> result = sized ? sized->repair(all) : repairSource(faulty, path(), task.question, all, budget);
   if (!result)
     return result;
   result->seconds = watch.seconds();
   if (result->repair()->source.empty() && result->verdict == Verdict::Holds && !result->vacuous) {
     if (!isAsWritten)
-      result->reason = "nothing to repair after the other changes";
+      result->reason =
+          (result->every ? describeSizes(*result->every) + "; " : "") + "nothing to repair after the other changes";
     else if (isExpectedToFail(model(), task.question))
       result->reason += AgainstExpectation;
   }
   if (ArrayRef found = result->repair()->alternatives; !found.empty() && found.front().kind == RepairKind::Guess)
-    remarkOnGuess(*this, task.question, found.front(), version.empty() ? text() : version);
-  review(task.question, *result, isAsWritten && result->repair()->source.empty() && !task.isDefault);
+    remarkOnGuess(*this, task.question, found.front(), faulty);
+  review(task.question, *result, isAsWritten && result->repair()->source.empty() && !task.isDefault && !sized);
   return result;
 }
 
 Expected<MutationReport> Workspace::mutate(const RepairTask &task, const RepairSettings &how,
                                            const MutationSearchOptions &search) {
+  if (std::optional<SizeRepair> sized = SizeRepair::of(*this, task.question, text()))
+    return sized->mutate(repairSettings(how), search);
   Expected<MutationReport> report = reportMutations(text(), path(), task.question, repairSettings(how), search, budget);
   if (!report)
     return report;
@@ -252,7 +270,7 @@ void Workspace::review(const RepairQuestion &about, Answer &result, bool isAsWri
   // Only the checker knows what a formula or a progress test watches.
   if (!wantsVacuous && result.verdict == Verdict::Holds &&
       (model().findAssertion(property) || !model().findProgressTests(property).empty())) {
-    for (const Answer &answer : ask(asked))
+    for (const Answer &answer : checker->ask(asked))
       if (answer.vacuous) {
         result.vacuous = true;
         result.reason = answer.reason;
@@ -266,7 +284,7 @@ void Workspace::review(const RepairQuestion &about, Answer &result, bool isAsWri
     return;
   }
   result.expectation = Expectation::Vacuous;
-  result.vacuous = any_of(ask(asked), std::mem_fn(&Answer::vacuous));
+  result.vacuous = any_of(checker->ask(asked), std::mem_fn(&Answer::vacuous));
   if (Budget::Limit limit = budget.exceeded(); !result.vacuous && limit != Budget::Limit::None) {
     result.verdict = Verdict::Unknown;
     result.reason = budget.describe(limit);

@@ -25,6 +25,8 @@ property Served = (order -> serve -> Served).
 REFUTERS = {"walk"}
 # These leave a violated goal to the default.
 PROVERS = {"counting"}
+# These need a constant for the number of threads, which the models here lack.
+FOR_FAMILIES = {"views"}
 
 
 def tenon(*arguments, code, typed=""):
@@ -67,7 +69,7 @@ def take_through(client, method, kind, text, fault, cure):
                    first_result("view", bare, "--method", method, code=0)]
         expect({result["verdict"] for result in results} == {verdict}, method, kind, results)
         expect(results[0].get("certified", False) == (verdict != "unknown"), method, kind, results[0])
-        if method != "auto" and not (method in PROVERS and verdict == "violated"):
+        if method != "auto" and method not in FOR_FAMILIES and not (method in PROVERS and verdict == "violated"):
             # The engine for data has nothing to reason about in processes, and leaves them to the direct search.
             answered = "direct" if (method, kind) == ("symbolic", "processes") else method
             expect({result["method"] for result in results} == {answered}, method, kind, results)

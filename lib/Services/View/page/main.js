@@ -207,7 +207,8 @@ class Page {
       const runs = this.runsOf(i), cause = runs.length && (!this.isProgram || runs[0].run.race) && causeOf(runs[0].run);
       return make("tr", {}, make("td", {}, verdictBadge(wordOf(result))),
         make("td", {}, make("a", { href: `#result/${i}` }, this.titleOf(result)), this.distinction(i) ? make("span", { class: "quiet" }, ` · ${this.distinction(i)}`) : null, result.as_wanted ? (result.verdict === "violated" ? make("span", { class: "quiet" }, " as expected") : null) : result.expect && make("span", { class: "unwanted" }, " not as expected"),
-          (result.vacuous || result.verdict === "unknown") && result.reason ? make("p", { class: "cost" }, sentence(result.reason)) : null,
+          (result.vacuous || result.verdict === "unknown") && result.reason ? make("p", { class: "cost" }, sentence(result.reason))
+            : result.every ? make("p", { class: "quiet" }, sentence(result.reason)) : null,
           cause && result.verdict === "violated" ? make("p", { class: "cause" }, withCode(sentence(cause))) : null),
         make("td", {}, runs.length ? make("a", { class: "button", href: `#run/${runs[0].i}` }, `Step through ${count(runs[0].run.steps.length, "step")}`) : "", this.offersFor(i)));
     });

@@ -11,7 +11,7 @@ const contextual = new Set(`component struct channel shared observer invariant g
   reaches deadlockfree errorfree stuckfree racefree using expect holds violated vacuous fair int real bool bits void while for in do select or break
   continue return accept reject assume atomic idle operation buffer lossy duplicating reordering controllerSpec ltl_property def
   mutex synchronized choose unfair durable contract assumes guarantees follows spawn thread cond enum switch case any
-  step weak strong bound with list union none is`.split(/\s+/));
+  step weak strong bound with list union none is every`.split(/\s+/));
 
 const language = StreamLanguage.define({
   name: 'fsp',

@@ -1,0 +1,163 @@
+//===- ViewsEngine.cpp - Views for one large N ----------------------------===//
+
+#include "tenon/Engines/Parameterized/ViewsEngine.h"
+
+#include "tenon/Engines/Parameterized/SizeProver.h"
+#include "tenon/Front/Sema/Overrides.h"
+#include "tenon/Lower/Lower.h"
+#include "tenon/Support/Host/Threads.h"
+#include "tenon/Support/Problem.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The constants that may give the number of equal parts, with their values. The greatest comes first.
+static std::vector<Sizes> likelySizesOf(const Task &task, bool isInSchedule) {
+  constexpr int32_t ManyParts = 8;
+  constexpr size_t MostTried = 4;
+  size_t parts = task.programs ? task.programs->components.size() : task.network->components.size();
+  std::vector<Sizes> likely;
+  for (const auto &[name, value] : task.lowering->theModel().source.constants)
+    if (value.isNumber() && value.number() >= (isInSchedule ? ManyParts : 1) && size_t(value.number()) <= parts + 1)
+      likely.push_back({name.str(), value.number()});
+  std::ranges::sort(likely, {}, [](const Sizes &one) { return std::pair(-one.from, StringRef(one.constant)); });
+  likely.resize(std::min(likely.size(), MostTried));
+  return likely;
+}
+
+namespace {
+
+struct PropertyProof {
+  SizeProver prover;
+  std::shared_ptr<const ViewProof> proof;
+};
+
+} // namespace
+
+static Expected<PropertyProof> proveFromSize(const Task &task, const Sizes &sizes, StringRef property,
+                                             const Budget &budget) {
+  constexpr unsigned MostMembers = 3;
+  // An engine that takes turns has a small stack, which is not enough to analyze a model.
+  std::variant<SizeProver, SizeObstacle> made = SizeObstacle();
+  auto make = [&] {
+    made = SizeProver::make(task.lowering->theModel(), task.lowering->theDiagnostics().sourceManager(), sizes.constant,
+                            task.question->system, property, budget);
+  };
+  if (!threadWithLargeStack(make))
+    make();
+  if (const auto *obstacle = std::get_if<SizeObstacle>(&made))
+    return problem(obstacle->clause);
+
+  const SizeProver &prover = std::get<SizeProver>(made);
+  std::string why = "there are too many views";
+  for (unsigned members = 1; members <= MostMembers; ++members) {
+    // A certificate visits all states at the first sizes of the proof.
+    int64_t leastSize = task.certify ? std::min<int64_t>(sizes.from, members + 1) : sizes.from;
+    SizeAttempt attempt = prover.attempt(members, leastSize, budget);
+    if (attempt.outcome == SizeAttempt::Outcome::Stopped)
+      break;
+    if (attempt.leastSize > sizes.from)
+      return problem(sizes.constant + " is too small for a proof");
+    if (attempt.outcome == SizeAttempt::Outcome::Proved)
+      return PropertyProof{prover, attempt.proof};
+    why = attempt.doubt.clause;
+  }
+  return problem(why);
+}
+
+/// Each proof also rules out ERROR.
+static Expected<std::vector<PropertyProof>> proveAllFromSize(const Task &task, const Sizes &sizes,
+                                                             const Budget &budget) {
+  if (!isSameWithOverride(task.lowering->theModel(), sizes.constant))
+    return problem("a parameter is also named " + sizes.constant);
+  std::vector<PropertyProof> proofs;
+  for (const std::string &property : task.followsFrom->empty() ? std::vector{std::string()} : *task.followsFrom) {
+    Expected<PropertyProof> proof = proveFromSize(task, sizes, property, budget);
+    if (!proof)
+      return proof.takeError();
+    proofs.push_back(std::move(*proof));
+  }
+  return proofs;
+}
+
+static Finding findingOfProofs(const Task &task, const Sizes &sizes, std::vector<PropertyProof> proofs) {
+  Finding finding{.found = SafetySearch()};
+  if (task.programs) {
+    auto &evidence = finding.found.emplace<ProgramEvidence>();
+    evidence.verdict = Verdict::Holds;
+    evidence.prover = ViewsMethod;
+    evidence.reason = "also for every larger " + sizes.constant;
+  }
+  if (task.certify)
+    finding.certificate = [proofs = std::move(proofs)](const Budget &limits) -> std::optional<bool> {
+      for (const PropertyProof &one : proofs)
+        if (std::optional<bool> isRight = one.prover.certify(*one.proof, limits); isRight != true)
+          return isRight;
+      return true;
+    };
+  return finding;
+}
+
+namespace {
+
+class ViewsEngine : public Engine {
+public:
+  explicit ViewsEngine(Input form)
+      : Engine(form == Input::Network ? StringRef(ViewsMethod) : StringRef(),
+               "look at a few of N equal threads at a time; this only proves safety", form) {}
+
+  StringRef title() const override { return ViewsMethod; }
+  bool alsoReadsPrograms() const override { return true; }
+  /// SizeProver::make() reads the source, and declines those of them that it does not handle.
+  FeatureSet features(const Task &) const override { return FeaturesOfSteps | FeatureSet{Feature::Initially}; }
+
+  std::string obstacle(const Task &task) const override {
+    const auto *aim = std::get_if<SafetyAim>(&task.aim);
+    if (!aim || aim->wantDeadlock || !task.followsFrom)
+      return "the question is not about ERROR, an invariant or a safety property";
+    if (!task.lowering->theModel().analyzeAgain)
+      return "one size is to be searched";
+    if (task.question->meaning.reading != ConstraintReading::Urgent)
+      return "constraints are interleaved";
+    return likelySizesOf(task, /*isInSchedule=*/false).empty() ? "no constant gives the number of threads or copies"
+                                                               : "";
+  }
+
+  std::string obstacleInSchedule(const Task &task) const override {
+    if ((input == Input::Programs) != (task.programs != nullptr))
+      return "it reads another form of system";
+    if (std::string why = obstacle(task); !why.empty())
+      return why;
+    if (task.network && none_of(task.network->components, [](const Component &one) { return one.lts->hasError(); }))
+      return "no component has ERROR";
+    return likelySizesOf(task, /*isInSchedule=*/true).empty() ? "no constant gives a large number of threads or copies"
+                                                              : "";
+  }
+
+  Expected<Finding> run(const Task &task, const Budget &budget) const override {
+    // Most proofs come at once, so rivals soon get their share back.
+    constexpr Work Alone = 25'000 * WorkPerMillisecond, AmongRivals = 2000 * WorkPerMillisecond;
+    Budget own;
+    own.inherit(budget);
+    own.limitWork(task.hasRivals ? AmongRivals : Alone);
+    std::vector<std::string> reasons;
+    for (const Sizes &sizes : likelySizesOf(task, task.hasRivals)) {
+      Expected<std::vector<PropertyProof>> proofs = proveAllFromSize(task, sizes, own);
+      if (proofs)
+        return findingOfProofs(task, sizes, std::move(*proofs));
+      reasons.push_back(toString(proofs.takeError()));
+      if (own.exceeded() != Budget::Limit::None)
+        break;
+    }
+    return problem(reasons.front());
+  }
+};
+
+} // namespace
+
+std::unique_ptr<Engine> viewsEngine(Engine::Input input) {
+  return std::make_unique<ViewsEngine>(input);
+}
+
+} // namespace tenon

@@ -1,0 +1,130 @@
+//===- EverySize.cpp - Goals about every N --------------------------------===//
+
+#include "tenon/Services/Workspace/EverySize.h"
+
+#include "SizeAnswers.h"
+#include "SizeRounds.h"
+
+#include "tenon/Front/Syntax/AstComponent.h"
+#include "tenon/Support/NameSuggestion.h"
+
+#include "llvm/ADT/MapVector.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::optional<Sizes> sizesAsked(const Question &question, const CheckOptions &options) {
+  return question.goal && question.goal->every ? question.goal->every : options.every;
+}
+
+const Model *modelOfRuns(const Answer &answer) {
+  const void *store = answer.every ? answer.every->store.get() : nullptr;
+  return store ? static_cast<const SizedModel *>(store)->model.get() : nullptr;
+}
+
+static bool isIntegerConstant(const ast::ConstDefinition &constant, const Model &model) {
+  auto value = model.source.constants.find(constant.name.name);
+  return value != model.source.constants.end() && value->second.isNumber() &&
+         !(constant.type && is_contained({ast::TypeName::Kind::Bool, ast::TypeName::Kind::Real}, constant.type->kind));
+}
+
+bool checkSizeOption(const Workspace &workspace) {
+  const std::optional<Sizes> &sizes = workspace.options().check.every;
+  if (!sizes)
+    return true;
+  const std::string &name = sizes->constant;
+  std::vector<StringRef> integers;
+  SMRange place;
+  for (const ast::Definition *definition : workspace.model().source.definitions) {
+    const auto *constant = dyn_cast<ast::ConstDefinition>(definition);
+    if (constant && isIntegerConstant(*constant, workspace.model()))
+      integers.push_back(constant->name.name);
+    else if (definition->name.name == name)
+      place = definition->name.range;
+  }
+  if (is_contained(integers, name))
+    return true;
+  if (place.isValid()) {
+    workspace.diagnostics().error(place, "--every needs an integer constant, and '" + name + "' is none");
+    return false;
+  }
+  StringRef meant = integers.size() == 1 ? integers.front() : nearestName(name, integers);
+  Diagnostic &error = workspace.diagnostics().wrongName({}, "--every: no constant is named '" + name + "'", meant);
+  if (meant.empty())
+    error.note(integers.empty() ? "define the size as in `const " + name + " = 3`"
+                                : "the constants are " + join(integers, ", "));
+  return false;
+}
+
+static void sayWrittenSize(Answer &answer, const Sizes &sizes, const Model &model) {
+  int32_t size = model.source.constants.lookup(sizes.constant).number();
+  prependReason(answer, "checked only at " + nameOfSize(sizes, size));
+}
+
+void noteSingleSize(Answer &answer, const Question &question, const Model &model) {
+  if (question.goal && !question.goal->every)
+    return;
+  for (const Goal *goal : model.goalsAbout(question.system, question.property))
+    if (goal->every && goal->kind == question.aim)
+      return sayWrittenSize(answer, *goal->every, model);
+}
+
+/// The questions have the same sizes.
+static void answerTogether(Workspace &workspace, const std::vector<SizeSeries *> &questions,
+                           function_ref<void(const Question &, ArrayRef<Answer>)> hear) {
+  SizeRounds rounds(workspace, questions);
+  rounds.run();
+  Budget::Limit limit = workspace.lowering().theBudget().exceeded();
+  for (const SizeSeries *series : questions)
+    hear(series->question, answersOfSeries(*series, workspace, limit));
+}
+
+std::vector<Answer> askAtEverySize(Workspace &workspace, const Question &question, const Sizes &sizes) {
+  SizeSeries series(question, sizes);
+  std::vector<Answer> answers;
+  answerTogether(workspace, {&series}, [&](const Question &, ArrayRef<Answer> heard) { answers = heard; });
+  return answers;
+}
+
+std::vector<Answer> checkAtEverySize(Workspace &workspace, Checker &checker, StringRef system,
+                                     Checker::Listener listener) {
+  const CheckOptions &options = workspace.options().check;
+  std::deque<SizeSeries> sized;
+  MapVector<const Question *, std::vector<Answer>> answers; // The keys are only compared.
+  size_t heardCount = 0;
+  auto isWanted = [&](const Question &question) { return !listener.wants || listener.wants(question); };
+  auto isPlain = [&](const Question &question) { return !sizesAsked(question, options) && isWanted(question); };
+  auto enter = [&](const Question &question, const Answer &outline) {
+    std::optional<Sizes> sizes = sizesAsked(question, options);
+    const Question &lasting = sizes && isWanted(question) ? sized.emplace_back(question, *sizes).question : question;
+    answers.insert({&lasting, {}});
+    if (listener.onQuestion)
+      listener.onQuestion(lasting, outline);
+  };
+  auto hear = [&](const Question &question, ArrayRef<Answer> heard) {
+    append_range(answers[&question], heard);
+    heardCount += heard.size();
+    if (listener.onAnswers)
+      listener.onAnswers(question, heard);
+  };
+
+  // The verdicts on controllers stand first, and nobody hears them.
+  std::vector<Answer> all = checker.run(system, {hear, listener.onDelay, enter, isPlain});
+  all.resize(all.size() - heardCount);
+  if (options.every)
+    for (Answer &controller : all)
+      sayWrittenSize(controller, *options.every, workspace.model());
+
+  std::map<std::pair<std::string, int32_t>, std::vector<SizeSeries *>> groups;
+  for (SizeSeries &series : sized)
+    groups[{series.sizes.constant, series.sizes.from}].push_back(&series);
+  for (const std::vector<SizeSeries *> &group : make_second_range(groups))
+    answerTogether(workspace, group, hear);
+  for (std::vector<Answer> &own : make_second_range(answers))
+    llvm::move(own, std::back_inserter(all));
+  return all;
+}
+
+} // namespace tenon

@@ -1,0 +1,19 @@
+//===- SizeAnswers.h - The verdict on all sizes ---------------------------===//
+
+#ifndef TENON_LIB_SERVICES_WORKSPACE_SIZEANSWERS_H
+#define TENON_LIB_SERVICES_WORKSPACE_SIZEANSWERS_H
+
+#include "SizeSeries.h"
+
+namespace tenon {
+
+/// Makes an answer of each track, and certifies it if the options say so. If the model has errors at some size, only
+/// the failures at smaller ones are answers. `limit` is what has ended the rounds early, if anything has.
+std::vector<Answer> answersOfSeries(const SizeSeries &series, Workspace &workspace, Budget::Limit limit);
+
+/// Puts a clause in front of the reason of an answer.
+void prependReason(Answer &answer, const std::string &clause);
+
+} // namespace tenon
+
+#endif // TENON_LIB_SERVICES_WORKSPACE_SIZEANSWERS_H

@@ -1,0 +1,73 @@
+//===- SizeProof.cpp - Attempts with ever larger views --------------------===//
+
+#include "SizeProof.h"
+
+#include "tenon/Support/Activity.h"
+#include "tenon/Support/Plural.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+bool SizeProof::canGoOn(Work allowance) const {
+  constexpr unsigned MostMembers = 4;
+  return !isFound() && !hasGivenUp && members <= MostMembers && spent < allowance;
+}
+
+void SizeProof::giveUp(std::string clause) {
+  hasGivenUp = true;
+  why = std::move(clause);
+}
+
+std::string SizeProof::withPlace(const SizeObstacle &cause) const {
+  SourcePlace place{cause.range};
+  if (cause.range.isValid())
+    locate(place, workspace.lowering());
+  return place.line == 0 ? cause.clause : cause.clause + " (" + place.text() + ")";
+}
+
+void SizeProof::goOn(int64_t nextSize, Work allowance) {
+  const SourceMgr &sources = workspace.frontend().sourceManager();
+  const Budget &outer = workspace.lowering().theBudget();
+  Activity activity("proving for every size", &sources);
+  if (!prover) {
+    auto made = SizeProver::make(workspace.model(), sources, sizes.constant, system, property, outer);
+    if (const auto *obstacle = std::get_if<SizeObstacle>(&made))
+      return giveUp(withPlace(*obstacle));
+    prover = std::get<SizeProver>(std::move(made));
+  }
+
+  Budget share;
+  share.inherit(outer);
+  share.onProgress = outer.onProgress;
+  share.onWork = [&](Work work) { return (spent += work) <= allowance; };
+  // A proof that begins at a large size would have a certificate with very many states.
+  last = prover->attempt(members, std::min(nextSize, int64_t(sizes.from) + members), share);
+  if (last.outcome == SizeAttempt::Outcome::Alarm) {
+    why = withPlace(last.doubt);
+    ++members;
+  } else if (last.outcome == SizeAttempt::Outcome::Stopped && spent <= allowance) {
+    giveUp(why.empty() ? outer.describe(outer.causeOfFailure()) : why);
+  }
+}
+
+std::string SizeProof::whyNotFound() const {
+  return why.empty() ? "there are too many views of " + countOf(members, "thread") : why;
+}
+
+void SizeProof::describe(SizeReport &report) {
+  if (grounds.empty() && workspace.options().check.showsInvariants)
+    grounds = prover->explain(*last.proof);
+  report.members = members;
+  report.views = last.views;
+  report.grounds = grounds;
+}
+
+std::optional<bool> SizeProof::certify() {
+  Activity activity("certifying");
+  if (!certified)
+    certified = prover->certify(*last.proof, workspace.lowering().theBudget());
+  return certified;
+}
+
+} // namespace tenon

@@ -1,0 +1,296 @@
+//===- SizeRepair.cpp - Repairs for every N -------------------------------===//
+
+#include "SizeRepair.h"
+
+#include "Expectations.h"
+#include "SizeAnswers.h"
+
+#include "tenon/Repair/Selection/HoleRepair.h"
+#include "tenon/Repair/Selection/RepairSearch.h"
+#include "tenon/Services/Workspace/EverySize.h"
+#include "tenon/Support/PrintedDiagnostics.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static StringRef mainFileOf(const Workspace &workspace) {
+  const SourceMgr &sources = workspace.frontend().sourceManager();
+  return sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier();
+}
+
+SizeRepair::SizeRepair(Workspace &workspace, RepairQuestion question, Sizes sizes, StringRef text)
+    : workspace(workspace), question(std::move(question)), sizes(std::move(sizes)), text(text),
+      file(mainFileOf(workspace)), budget(workspace.lowering().theBudget()) {}
+
+std::optional<SizeRepair> SizeRepair::of(Workspace &workspace, const RepairQuestion &question, StringRef text) {
+  for (const Goal *goal : workspace.model().goalsAbout(question.system))
+    if (goal->every && question.asksTheSame(RepairQuestion::of(*goal)))
+      return SizeRepair(workspace, question, *goal->every, text);
+  if (const std::optional<Sizes> &sizes = workspace.options().check.every)
+    return SizeRepair(workspace, question, *sizes, text);
+  return std::nullopt;
+}
+
+//===----------------------------------------------------------------------===//
+// Checks
+//===----------------------------------------------------------------------===//
+
+static Question checkFor(const RepairQuestion &wanted, const Workspace &workspace) {
+  for (const Goal *goal : workspace.model().goalsAbout(wanted.system))
+    if (wanted.asksTheSame(RepairQuestion::of(*goal))) {
+      Question question = workspace.question(*goal);
+      if (question.expectation == Expectation::Violated)
+        question.expectation = Expectation::None;
+      return question;
+    }
+  if (wanted.kind == Goal::Kind::Satisfies && wanted.property == DefaultProgress)
+    return workspace.question(wanted.system);
+  bool isSafety = wanted.kind == Goal::Kind::Satisfies && wanted.property.empty();
+  return workspace.question(wanted.system, isSafety ? Goal::Kind::ErrorFree : wanted.kind, wanted.property);
+}
+
+/// Of several answers, one that fails says most, and one that is proved says least.
+static Answer weakestOf(ArrayRef<Answer> answers) {
+  Answer weakest = *std::ranges::min_element(answers, {}, [](const Answer &answer) {
+    return std::tuple(!answer.every->at, answer.asWanted(), answer.every->isProved, answer.every->upTo);
+  });
+  weakest.every->store = nullptr; // It must not outlive the text that was checked.
+  return weakest;
+}
+
+Expected<Answer> SizeRepair::answerIn(StringRef version) const {
+  Workspace own(workspace.options(), budget);
+  std::vector<Answer> answers;
+  if (own.frontend().parseText(version, file) && own.analyze()) {
+    Question asked = checkFor(question, own);
+    answers = askAtEverySize(own, asked, sizes);
+    llvm::erase_if(answers, [&](const Answer &one) { return !asked.aim && !question.asksTheSame(questionOf(one)); });
+  }
+  if (own.diagnostics().hasErrors())
+    return make_error<PrintedDiagnostics>(own.diagnostics());
+  if (answers.empty())
+    return problem("there is no answer to whether " + question.statement());
+  return weakestOf(answers);
+}
+
+bool SizeRepair::isNeeded() const {
+  std::optional<Answer> answer = expectedToStdOptional(answerIn(text));
+  return !answer || answer->every->at;
+}
+
+/// The answer to the question, or else to another one that the change has broken, which its reason then names.
+Expected<Answer> SizeRepair::answerAfter(StringRef changed) const {
+  Expected<Answer> own = answerIn(changed);
+  if (!own)
+    return own;
+  if (own->every->at) {
+    own->reason = "it fails again " + describeSizes(*own->every);
+    return own;
+  }
+  for (const RepairQuestion &other : questionsOf(workspace.lowering(), workspace.repairSettings(), question.system)) {
+    std::optional<SizeRepair> sized = of(workspace, other, text);
+    if (!sized || other.system != question.system || other.asksTheSame(question) ||
+        isExpectedToFail(workspace.model(), other))
+      continue;
+    std::optional<Answer> after = expectedToStdOptional(sized->answerIn(changed));
+    if (after && after->every->at && !sized->isNeeded()) {
+      after->reason = "it then fails " + describeSizes(*after->every) + " that " + other.statement();
+      return std::move(*after);
+    }
+  }
+  return own;
+}
+
+//===----------------------------------------------------------------------===//
+// Answers
+//===----------------------------------------------------------------------===//
+
+/// Makes the result of a change at one size say what the check of all sizes has found.
+static void extendToAllSizes(Answer &result, Answer after, const Budget &budget) {
+  result.every = after.every;
+  result.certified = after.certified;
+  result.isAfterTranslation = after.isAfterTranslation;
+  bool isChecked = after.verdict != Verdict::Unknown || (after.every->upTo && budget.exceeded() == Budget::Limit::None);
+  auto &report = std::get<RepairReport>(result.evidence);
+  if (!after.every->at && isChecked) {
+    prependReason(result, describeSizes(*after.every));
+    if (after.verdict == Verdict::Unknown)
+      result.notes.push_back("the result was " + after.reason);
+    if (report.alternatives.size() > 1)
+      result.notes.emplace_back("only the first alternative was checked at other sizes");
+    return;
+  }
+
+  result.verdict = after.every->at ? Verdict::Violated : Verdict::Unknown;
+  result.reason = "not repaired: the change works at one size, but " +
+                  (after.every->at ? after.reason : "the others are undecided: " + after.reason);
+  result.counterexample = std::move(after.counterexample);
+  result.assumptions.clear();
+  result.notes = report.alternatives.empty() ? std::vector<std::string>() : report.alternatives.front().changes;
+  report.outcome = after.every->at ? RepairOutcome::Unrepairable : RepairOutcome::Unknown;
+  report.source.clear();
+  report.diff.clear();
+  report.alternatives.clear();
+}
+
+/// Makes the result of a change that is not taken say which size it is about.
+static void keepToOneSize(Answer &result, const Answer &before) {
+  if (!before.every->at)
+    return;
+  result.every = before.every;
+  prependReason(result, describeSizes(*before.every));
+}
+
+Answer SizeRepair::withoutRepair(Answer checked, const RepairSettings &settings) const {
+  bool holds = checked.verdict == Verdict::Holds;
+  auto &report = checked.evidence.emplace<RepairReport>();
+  report.component = question.component.empty() ? question.system : question.component;
+  report.outcome = holds ? RepairOutcome::Verified : RepairOutcome::Unknown;
+  checked.method = report.method = repairMethodName(settings.method);
+  checked.kind = CheckKind::Repair;
+  checked.property = question.aim();
+  if (holds && !checked.vacuous)
+    checked.reason += "; nothing to repair";
+  return checked;
+}
+
+//===----------------------------------------------------------------------===//
+// Changes
+//===----------------------------------------------------------------------===//
+
+/// The size is given as with -D, so that the text keeps its own.
+RepairSettings SizeRepair::atSize(RepairSettings settings, std::optional<int32_t> size) const {
+  if (size)
+    settings.sema.overrides[sizes.constant] = std::to_string(*size);
+  return settings;
+}
+
+Expected<Answer> SizeRepair::repair(const RepairSettings &settings) const {
+  constexpr unsigned MostSizes = 3;
+  Expected<Answer> before = answerIn(text);
+  if (!before)
+    return before;
+  if (!before->every->at)
+    return withoutRepair(std::move(*before), settings);
+
+  // Where a repair fails at a larger size, the search at that size may find a more general one.
+  std::optional<Answer> refuted;
+  int32_t size = *before->every->at;
+  for (unsigned count = 1;; ++count) {
+    Expected<Answer> result = repairSource(text, file, question, atSize(settings, size), budget);
+    if (!result)
+      return result;
+    if (result->repair()->source.empty()) {
+      if (result->verdict == Verdict::Holds) // Repair does not count the end of a system as a lack of progress.
+        prependReason(*result, "checked only at " + nameOfSize(sizes, size));
+      else
+        keepToOneSize(*result, *before);
+      return refuted.value_or(std::move(*result));
+    }
+    Expected<Answer> after = answerAfter(result->repair()->source);
+    if (!after)
+      return after;
+    extendToAllSizes(*result, std::move(*after), budget);
+    result->notes.insert(result->notes.begin(), "the change was found at " + nameOfSize(sizes, size));
+    if (result->every->at.value_or(size) <= size || count == MostSizes)
+      return result;
+    size = *result->every->at;
+    refuted = std::move(*result);
+  }
+}
+
+Expected<Answer> SizeRepair::judge(const TriedText &tried, const RepairSettings &settings) const {
+  Expected<Answer> before = answerIn(text);
+  if (!before)
+    return before;
+  std::optional<int32_t> size = before->every->at;
+  Expected<Answer> result = tryRepair(text, file, tried, question, atSize(settings, size), budget);
+  if (!result)
+    return result;
+  if (result->verdict != Verdict::Holds) {
+    keepToOneSize(*result, *before);
+    return result;
+  }
+  Expected<Answer> after = answerAfter(tried.text);
+  if (!after)
+    return after;
+  extendToAllSizes(*result, std::move(*after), budget);
+  if (size)
+    result->notes.insert(result->notes.begin(), "the change was judged at " + nameOfSize(sizes, *size));
+  return result;
+}
+
+Expected<MutationReport> SizeRepair::mutate(const RepairSettings &settings, const MutationSearchOptions &search) const {
+  Expected<Answer> before = answerIn(text);
+  if (!before)
+    return before.takeError();
+  int32_t size = before->every->at.value_or(sizes.from);
+  Expected<MutationReport> report = reportMutations(text, file, question, atSize(settings, size), search, budget);
+  if (!report)
+    return report;
+  if (!before->every->at) {
+    report->verdict = before->verdict;
+    report->isVacuous = before->vacuous;
+    report->summary = before->word().str() + ": " + withoutRepair(*before, settings).reason;
+    return report;
+  }
+
+  report->notes.push_back("the mutations were searched at " + nameOfSize(sizes, size));
+  std::vector<MutationReport::Repair> found = std::exchange(report->repairs, {});
+  for (MutationReport::Repair &repair : found) {
+    std::optional<Answer> after = expectedToStdOptional(answerAfter(repair.source));
+    if (!after || after->every->at || budget.exceeded() != Budget::Limit::None)
+      continue;
+    repair.grounds.push_back(after->verdict == Verdict::Holds ? "it holds " + after->reason : after->reason);
+    report->repairs.push_back(std::move(repair));
+  }
+  if (found.size() == report->repairs.size())
+    return report;
+  std::string rest = countOf(found.size() - report->repairs.size(), "mutation") + " did not pass the other sizes";
+  report->isComplete = false;
+  report->summary = (report->repairs.empty() ? "no repair: " : "; ") + rest;
+  if (report->repairs.empty())
+    report->verdict = budget.exceeded() == Budget::Limit::None ? Verdict::Violated : Verdict::Unknown;
+  return report;
+}
+
+static bool hasGoalWithSizes(const Frontend &frontend) {
+  for (const ast::SourceFile &file : frontend.files())
+    for (const ast::Definition *definition : file.definitions)
+      if (const auto *goal = dyn_cast<ast::GoalDefinition>(definition); goal && goal->every)
+        return true;
+  return false;
+}
+
+std::optional<Answer> fillHolesForEverySize(Workspace &workspace, const RepairSettings &settings,
+                                            const Budget &budget) {
+  std::optional<Answer> result = fillHoles(workspace.frontend(), settings, budget);
+  if (!result || result->repair()->source.empty() || !(settings.check.every || hasGoalWithSizes(workspace.frontend())))
+    return result;
+  Workspace filled(workspace.options(), budget);
+  auto hasSizes = [&](const Question &question) { return sizesAsked(question, settings.check).has_value(); };
+  std::vector<Answer> answers;
+  if (filled.frontend().parseText(result->repair()->source, mainFileOf(workspace)) && filled.analyze())
+    answers = filled.check("", {{}, {}, {}, hasSizes});
+  for (const Diagnostic &error : filled.diagnostics().all())
+    if (error.severity == Severity::Error) {
+      Diagnostic &moved = workspace.diagnostics().error(SMRange(), "with the holes filled, " + error.message);
+      for (const Diagnostic &note : error.notes)
+        moved.note(note.message);
+      return std::nullopt;
+    }
+  llvm::erase_if(answers, [](const Answer &one) { return !one.every || (one.every->at && one.asWanted()); });
+  if (answers.empty())
+    return result;
+  Answer after = weakestOf(answers);
+  if (after.every->at)
+    after.reason = "a goal about " + after.system + " fails " + describeSizes(*after.every);
+  extendToAllSizes(*result, std::move(after), budget);
+  return result;
+}
+
+} // namespace tenon

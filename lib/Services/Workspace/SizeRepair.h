@@ -1,0 +1,43 @@
+//===- SizeRepair.h - Repairs for every N ---------------------------------===//
+
+#ifndef TENON_LIB_SERVICES_WORKSPACE_SIZEREPAIR_H
+#define TENON_LIB_SERVICES_WORKSPACE_SIZEREPAIR_H
+
+#include "tenon/Repair/Selection/TriedRepair.h"
+#include "tenon/Services/Workspace/Workspace.h"
+
+namespace tenon {
+
+/// Repairs a text at the least size that fails, and then checks the result at every size. A change counts only if the
+/// goal fails at no size afterwards, and no other goal of the system fails that did not before.
+class SizeRepair {
+public:
+  /// There is none if the question is asked at one size. `text` is that of the workspace or a version of it, and has
+  /// to outlive the result.
+  static std::optional<SizeRepair> of(Workspace &workspace, const RepairQuestion &question, llvm::StringRef text);
+
+  /// Whether some size fails, or has errors.
+  bool isNeeded() const;
+  /// These three are repairSource(), tryRepair() and reportMutations().
+  llvm::Expected<Answer> repair(const RepairSettings &settings) const;
+  llvm::Expected<Answer> judge(const TriedText &tried, const RepairSettings &settings) const;
+  llvm::Expected<MutationReport> mutate(const RepairSettings &settings, const MutationSearchOptions &search) const;
+
+private:
+  SizeRepair(Workspace &workspace, RepairQuestion question, Sizes sizes, llvm::StringRef text);
+
+  llvm::Expected<Answer> answerIn(llvm::StringRef version) const;
+  llvm::Expected<Answer> answerAfter(llvm::StringRef changed) const;
+  RepairSettings atSize(RepairSettings settings, std::optional<int32_t> size) const;
+  Answer withoutRepair(Answer checked, const RepairSettings &settings) const;
+
+  Workspace &workspace;
+  RepairQuestion question;
+  Sizes sizes;
+  llvm::StringRef text, file;
+  const Budget &budget;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_SERVICES_WORKSPACE_SIZEREPAIR_H

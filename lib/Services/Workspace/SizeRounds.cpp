@@ -1,0 +1,219 @@
+//===- SizeRounds.cpp - Searches and proofs take turns --------------------===//
+
+#include "SizeRounds.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+SizeRounds::SizeRounds(Workspace &workspace, std::vector<SizeSeries *> questions)
+    : workspace(workspace), all(std::move(questions)), sizes(all.front()->sizes),
+      writtenSize(workspace.model().source.constants.lookup(sizes.constant).number()),
+      typicalSize(std::max<int64_t>(sizes.from, std::clamp<int64_t>(writtenSize, 2, 4))) {}
+
+void SizeRounds::run() {
+  const Budget &budget = workspace.lowering().theBudget();
+  searchNextSize(); // Even without time, this says which results there are.
+  for (const Effort &next : {Brief, Thorough}) {
+    effort = next;
+    for (bool isBusy = true; isBusy && budget.exceeded() == Budget::Limit::None;) {
+      isBusy = attemptProofs(/*ofInvariants=*/true);
+      isBusy |= attemptProofs(/*ofInvariants=*/false);
+      isBusy |= searchNextSize();
+    }
+  }
+  for (const SizeSeries *series : all)
+    reportWarnings(*series);
+}
+
+//===----------------------------------------------------------------------===//
+// Searches
+//===----------------------------------------------------------------------===//
+
+/// Whoever allows very many states also allows the work for them.
+Work SizeRounds::raised(Work work) const {
+  uint64_t states = workspace.lowering().theBudget().stateLimit();
+  return states == UINT64_MAX ? work : std::max(work, SaturatingMultiply(states, WorkOfLimitedState));
+}
+
+/// What the searches of a question may take in all, if its next size is searched for the sake of this track.
+Work SizeRounds::allowanceOf(const SizeSeries &series, const SizeTrack &track) const {
+  if (track.hasFailed || track.whyUndecided)
+    return 0;
+  // Only a search tells whether a goal is vacuous, and has warnings.
+  if (track.isProved() && !track.answer.vacuous)
+    return series.next <= typicalSize ? Brief.search : 0;
+  bool isHidden = reachesError(series.question.system);
+  bool isBelowProof = track.proof && track.proof->isFound() && !track.isProved();
+  if (isBelowProof || (series.next <= typicalSize && !isHidden))
+    return raised(NeededWork);
+  bool isUnsettled = (track.proof && !track.isProved()) || !track.answer.asWanted();
+  const Effort &own = isUnsettled && !isHidden ? effort : Brief;
+  return series.next < sizes.from + own.sizeCount || series.next <= writtenSize ? raised(own.search) : 0;
+}
+
+/// The work for the next size. It is 0 if that is not to be searched now.
+Work SizeRounds::allowanceOf(const SizeSeries &series) const {
+  if (series.isInvalid || series.next > INT32_MAX)
+    return 0;
+  Work total = series.spent == 0 ? raised(NeededWork) : 0;
+  for (const SizeTrack &track : series.tracks)
+    total = std::max(total, allowanceOf(series, track));
+  return series.spent + series.lastWork < total ? total - series.spent : 0;
+}
+
+/// Returns false if no question wants a search.
+bool SizeRounds::searchNextSize() {
+  int64_t size = INT64_MAX;
+  for (const SizeSeries *series : all)
+    if (allowanceOf(*series) != 0)
+      size = std::min(size, series->next);
+  if (size == INT64_MAX)
+    return false;
+  SizedChecker checker(workspace, sizes, static_cast<int32_t>(size));
+  for (SizeSeries *series : all)
+    if (series->next == size && allowanceOf(*series) != 0)
+      search(*series, checker);
+  return true;
+}
+
+/// Whether a search has come upon a failure that was not known.
+static bool hasNewFailure(const SizeSeries &series, ArrayRef<Answer> answers) {
+  return any_of(answers, [&](const Answer &answer) {
+    auto isKnown = [&](const SizeTrack &track) { return track.hasFailed && track.isContinuedBy(answer); };
+    return (SizeSeries::isFailure(answer) || answer.unconfirmed) && none_of(series.tracks, isKnown);
+  });
+}
+
+void SizeRounds::search(SizeSeries &series, SizedChecker &checker) {
+  Stopwatch watch;
+  SizedChecker::Outcome outcome = checker.ask(series.question, allowanceOf(series));
+  // The work may have run out while the run was shortened or explained.
+  if (outcome.isCut && hasNewFailure(series, outcome.answers))
+    outcome = checker.ask(series.question, outcome.work + NeededWork);
+  series.seconds += watch.seconds();
+  if (!outcome.errors.empty())
+    return refuse(series, outcome.errors);
+  series.add(std::move(outcome));
+  for (SizeTrack &track : series.tracks)
+    if (!track.proof)
+      track.proof = proofFor(series.question, track.answer);
+}
+
+/// Beyond the sizes that a model is written for, it meets Tenon's limits on threads, sets and arrays. So an error there
+/// only ends the search.
+void SizeRounds::refuse(SizeSeries &series, ArrayRef<Diagnostic> errors) {
+  constexpr int64_t LastSmallSize = 8;
+  int64_t size = series.next;
+  if (size > std::max({LastSmallSize, writtenSize, typicalSize}))
+    return series.stop(errors.front().message);
+  series.isInvalid = true;
+  std::string note = "this is with " + nameOfSize(sizes, size);
+  if (size < writtenSize)
+    note += "; " + sizesBehind(series.question, sizes, size) + " begins behind that size";
+  for (const Diagnostic &error : errors)
+    report(error, note);
+}
+
+//===----------------------------------------------------------------------===//
+// Proofs
+//===----------------------------------------------------------------------===//
+
+SizeProof *SizeRounds::proofFor(const Question &question, const Answer &answer) {
+  const Model &model = workspace.model();
+  // Where safety is violated, the answer has the culprit in the place of a property.
+  const std::string &property = answer.kind == CheckKind::Invariant ? answer.property : question.property;
+  const ObserverModel *observer = model.findObserver(property);
+  bool isForRepair = answer.kind == CheckKind::Repair && (observer || model.findDefinition(property));
+  if (answer.kind != CheckKind::Safety && answer.kind != CheckKind::Invariant && !isForRepair)
+    return nullptr;
+  SizeProof &proof =
+      proofs.try_emplace({question.system, property}, workspace, sizes, question.system, property).first->second;
+  if (observer && !observer->isInvariant && question.meaning.reading != ConstraintReading::Urgent)
+    proof.giveUp("the constraints of '" + property + "' are interleaved");
+  return &proof;
+}
+
+const SizeTrack *SizeRounds::findTrack(StringRef system, function_ref<bool(const SizeTrack &)> fits) const {
+  for (const SizeSeries *series : all)
+    for (const SizeTrack &track : series->tracks)
+      if (series->question.system == system && !series->isInvalid && fits(track))
+        return &track;
+  return nullptr;
+}
+
+/// Whether some size is known to. No proof succeeds then, and the other goals may fail only because of it.
+bool SizeRounds::reachesError(StringRef system) const {
+  auto safety = proofs.find({system.str(), ""});
+  return safety != proofs.end() &&
+         findTrack(system, [&](const SizeTrack &track) { return track.hasFailed && track.proof == &safety->second; });
+}
+
+/// Gives a turn to the invariants, or else to the other goals. Returns whether there was an attempt.
+bool SizeRounds::attemptProofs(bool ofInvariants) {
+  bool hasTried = false;
+  for (SizeSeries *series : all) {
+    Stopwatch watch;
+    for (SizeTrack &track : series->tracks) {
+      bool hasTurn = (track.answer.kind == CheckKind::Invariant) == ofInvariants;
+      if (hasTurn && track.proof && !track.hasFailed && !track.proof->isFound() && !series->isInvalid)
+        hasTried |= attemptProof(track, series->question);
+    }
+    series->seconds += watch.seconds();
+  }
+  return hasTried;
+}
+
+bool SizeRounds::attemptProof(SizeTrack &track, const Question &question) {
+  if (reachesError(question.system))
+    track.proof->giveUp("the system can reach ERROR; see its safety");
+  Work allowance = raised(effort.proof);
+  // The proof of an invariant also rules out ERROR, so that goal waits for it.
+  if (track.answer.kind == CheckKind::Safety && question.property.empty()) {
+    auto isInvariant = [](const SizeTrack &other) {
+      return other.answer.kind == CheckKind::Invariant && !other.hasFailed;
+    };
+    auto isFound = [&](const SizeTrack &other) { return isInvariant(other) && other.proof->isFound(); };
+    auto isPending = [&](const SizeTrack &other) { return isInvariant(other) && other.proof->canGoOn(allowance); };
+    if (const SizeTrack *stronger = findTrack(question.system, isFound))
+      track.proof = stronger->proof;
+    else if (findTrack(question.system, isPending))
+      return false;
+  }
+  if (!track.proof->canGoOn(allowance))
+    return false;
+  track.proof->goOn(track.next, allowance);
+  return true;
+}
+
+//===----------------------------------------------------------------------===//
+// Diagnostics
+//===----------------------------------------------------------------------===//
+
+/// The words of a warning may depend on the size, so one of its kind at one place is enough.
+void SizeRounds::report(Diagnostic diagnostic, const std::string &note) {
+  DiagnosticEngine &diagnostics = workspace.diagnostics();
+  auto isSame = [&](const Diagnostic &known) {
+    return known.range.Start == diagnostic.range.Start && known.name == diagnostic.name &&
+           (!known.name.empty() || known.message == diagnostic.message);
+  };
+  if (any_of(diagnostics.all(), isSame))
+    return;
+  // Each model has its own copy of an imported file.
+  for (Diagnostic &part : concat<Diagnostic>(MutableArrayRef(diagnostic), diagnostic.notes))
+    if (diagnostics.sourceManager().FindBufferContainingLoc(part.range.Start) == 0)
+      part.range = {};
+  diagnostics.add(diagnostic.note(note));
+}
+
+/// At a tiny size, a warning counts only as a hint at why the goal fails.
+void SizeRounds::reportWarnings(const SizeSeries &series) {
+  int64_t size = series.next - 1;
+  bool fails =
+      any_of(series.tracks, [](const SizeTrack &track) { return track.hasFailed && !track.answer.asWanted(); });
+  for (const Diagnostic &warning : series.warnings)
+    if (size >= typicalSize || (fails && warning.severity == Severity::Warning))
+      report(warning, "this is with " + nameOfSize(sizes, size));
+}
+
+} // namespace tenon

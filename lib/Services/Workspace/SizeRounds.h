@@ -1,0 +1,62 @@
+//===- SizeRounds.h - Searches and proofs take turns ----------------------===//
+
+#ifndef TENON_LIB_SERVICES_WORKSPACE_SIZEROUNDS_H
+#define TENON_LIB_SERVICES_WORKSPACE_SIZEROUNDS_H
+
+#include "SizeSeries.h"
+
+#include <map>
+
+namespace tenon {
+
+/// Works on questions that have the same sizes. In each round, every open question is searched at one more size, and
+/// every open proof gets one more attempt.
+class SizeRounds {
+public:
+  SizeRounds(Workspace &workspace, std::vector<SizeSeries *> questions);
+
+  /// Goes on until all is settled or the work is used up, and reports errors and warnings to the workspace. The tracks
+  /// of the questions then point to proofs that this object owns.
+  void run();
+
+private:
+  /// What one proof, or the searches for one question, may take in all.
+  struct Effort {
+    Work proof, search;
+    int64_t sizeCount;
+  };
+
+  Work raised(Work work) const;
+  Work allowanceOf(const SizeSeries &series, const SizeTrack &track) const;
+  Work allowanceOf(const SizeSeries &series) const;
+  bool searchNextSize();
+  void search(SizeSeries &series, SizedChecker &checker);
+  void refuse(SizeSeries &series, llvm::ArrayRef<Diagnostic> errors);
+
+  SizeProof *proofFor(const Question &question, const Answer &answer);
+  const SizeTrack *findTrack(llvm::StringRef system, llvm::function_ref<bool(const SizeTrack &)> fits) const;
+  bool reachesError(llvm::StringRef system) const;
+  bool attemptProofs(bool ofInvariants);
+  bool attemptProof(SizeTrack &track, const Question &question);
+
+  void report(Diagnostic diagnostic, const std::string &note);
+  void reportWarnings(const SizeSeries &series);
+
+  /// Most proofs and violations are found with the first. Only what would stay unknown gets the second.
+  static constexpr Effort Brief{300 * WorkPerMillisecond, 150 * WorkPerMillisecond, 12};
+  static constexpr Effort Thorough{2000 * WorkPerMillisecond, 600 * WorkPerMillisecond, 32};
+  /// This is for the sizes below a proof, and for those up to the typical one.
+  static constexpr Work NeededWork = 2000 * WorkPerMillisecond;
+
+  Workspace &workspace;
+  std::vector<SizeSeries *> all;
+  const Sizes sizes;
+  int64_t writtenSize; ///< The value that the constant has in the workspace.
+  int64_t typicalSize; ///< The nearest to that which is neither tiny nor large.
+  Effort effort = Brief;
+  std::map<std::pair<std::string, std::string>, SizeProof> proofs; ///< By system and property.
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_SERVICES_WORKSPACE_SIZEROUNDS_H

@@ -1,0 +1,71 @@
+//===- SizeSeries.cpp - One question at growing sizes ---------------------===//
+
+#include "SizeSeries.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+bool SizeTrack::isContinuedBy(const Answer &other) const {
+  bool hasSeveral = is_contained({CheckKind::Invariant, CheckKind::Progress, CheckKind::Ltl}, answer.kind);
+  return answer.kind == other.kind && answer.without.empty() == other.without.empty() &&
+         (!hasSeveral || answer.property == other.property);
+}
+
+bool SizeSeries::isFailure(const Answer &answer) {
+  bool isForbidden = answer.kind == CheckKind::Reachability && answer.expectation == Expectation::Violated;
+  return answer.verdict == (isForbidden ? Verdict::Holds : Verdict::Violated);
+}
+
+/// A goal is vacuous only if it is so at each size, and the run to a target is easiest to read at the first.
+static bool saysMore(const Answer &later, const Answer &earlier) {
+  return SizeSeries::isFailure(later) || earlier.verdict == Verdict::Unknown ||
+         (!earlier.counterexample && (!later.vacuous || earlier.vacuous));
+}
+
+static void extendTrack(SizeTrack &track, Answer answer, const std::shared_ptr<const SizedModel> &sized) {
+  if (track.hasFailed || track.whyUndecided)
+    return;
+  if (answer.verdict == Verdict::Unknown) {
+    track.whyUndecided = answer.reason;
+    return;
+  }
+  track.hasFailed = SizeSeries::isFailure(answer);
+  track.next = int64_t(sized->size) + (track.hasFailed ? 0 : 1);
+  if (saysMore(answer, track.answer)) {
+    track.answer = std::move(answer);
+    track.sized = sized;
+  }
+}
+
+void SizeSeries::add(SizedChecker::Outcome outcome) {
+  spent += outcome.work;
+  lastWork = outcome.work;
+  // A family may get a member with each size, of which one that fails is enough.
+  bool takesNew = tracks.empty() || (!hasFailed() && !outcome.isCut);
+  for (Answer &answer : outcome.answers) {
+    auto track = find_if(tracks, [&](const SizeTrack &known) { return known.isContinuedBy(answer); });
+    if (track == tracks.end() && takesNew)
+      track = tracks.insert(track, {answer, outcome.sized, next});
+    if (track == tracks.end())
+      continue;
+    // A verdict that was found before the work ran out is right, but its review may have missed that it is vacuous.
+    if (!outcome.isCut || isFailure(answer) || (answer.verdict != Verdict::Unknown && !track->answer.vacuous))
+      extendTrack(*track, std::move(answer), outcome.sized);
+  }
+  // `check S expect violated;` wants any one of its parts to fail.
+  if (question.goal && question.goal->isPart && question.expectation == Expectation::Violated && hasFailed())
+    llvm::erase_if(tracks, [](const SizeTrack &track) { return !track.hasFailed; });
+  if (outcome.isCut)
+    return;
+  warnings = std::move(outcome.warnings);
+  ++next;
+}
+
+void SizeSeries::stop(const std::string &why) {
+  for (SizeTrack &track : tracks)
+    if (!track.hasFailed && !track.whyUndecided)
+      track.whyUndecided = why;
+}
+
+} // namespace tenon

@@ -1,0 +1,52 @@
+//===- SizeSeries.h - One question at growing sizes -----------------------===//
+
+#ifndef TENON_LIB_SERVICES_WORKSPACE_SIZESERIES_H
+#define TENON_LIB_SERVICES_WORKSPACE_SIZESERIES_H
+
+#include "SizeProof.h"
+#include "SizedModel.h"
+
+namespace tenon {
+
+/// What is known about one result of a question. The default checks and a family of progress tests have several.
+struct SizeTrack {
+  /// Whether an answer at another size continues it.
+  bool isContinuedBy(const Answer &other) const;
+  bool isProved() const { return !hasFailed && proof && proof->isFound() && proof->leastSize() <= next; }
+
+  Answer answer;                           ///< That of the size which is reported.
+  std::shared_ptr<const SizedModel> sized; ///< The model at that size.
+  int64_t next = 0;                        ///< No size below this one fails.
+  bool hasFailed = false;                  ///< The next size does.
+  /// It is set if the next size is undecided, and more work would not help.
+  std::optional<std::string> whyUndecided = {};
+  SizeProof *proof = nullptr; ///< It is null for a kind of goal that views do not prove.
+};
+
+/// What the searches at growing sizes have shown about one question.
+struct SizeSeries {
+  SizeSeries(Question asked, Sizes wanted) : question(std::move(asked)), sizes(std::move(wanted)), next(sizes.from) {}
+
+  /// Whether an answer ends the search for the least size that fails. `reaches … expect violated` says that no run may
+  /// get there, so it is the size with such a run that fails.
+  static bool isFailure(const Answer &answer);
+  /// Takes the answers at the next size, and goes on to the one behind it unless the work has run out.
+  void add(SizedChecker::Outcome outcome);
+  /// Leaves the next size undecided for good.
+  void stop(const std::string &why);
+  bool hasFailed() const { return llvm::any_of(tracks, std::mem_fn(&SizeTrack::hasFailed)); }
+
+  Question question;
+  Sizes sizes;
+  int64_t next;
+  std::vector<SizeTrack> tracks;
+  Work spent = 0, lastWork = 0;
+  double seconds = 0;
+  bool isInvalid = false; ///< The model has errors at the next size.
+  /// Those of the last size that was searched. What is only wrong with smaller ones is no mistake in the model.
+  std::vector<Diagnostic> warnings;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_SERVICES_WORKSPACE_SIZESERIES_H

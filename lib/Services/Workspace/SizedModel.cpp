@@ -1,0 +1,114 @@
+//===- SizedModel.cpp - A model at one size -------------------------------===//
+
+#include "SizedModel.h"
+
+#include "tenon/Support/Activity.h"
+#include "tenon/Support/Plural.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::string nameOfSize(const Sizes &sizes, int64_t size) {
+  return sizes.constant + " = " + std::to_string(size);
+}
+
+std::string sizesBehind(const Question &question, const Sizes &sizes, int64_t size) {
+  std::string words = "every " + sizes.constant + "=" + std::to_string(size + 1) + "..";
+  return question.goal && question.goal->every ? "`" + words + "`" : "--" + words;
+}
+
+SizedModel::SizedModel(const Workspace &workspace, const Sizes &sizes, int32_t value)
+    : size(value), diagnostics(workspace.frontend().sourceManager()) {
+  Activity activity("analyzing", &diagnostics.sourceManager());
+  model = workspace.model().analyzeAgain(
+      [&](SemaOptions &options) { options.overrides[sizes.constant] = std::to_string(value); }, diagnostics);
+}
+
+/// They are replaced when the work has run out, because they may remember that as a limit.
+struct SizedChecker::Tools {
+  explicit Tools(const SizedChecker &owner)
+      : diagnostics(owner.workspace.frontend().sourceManager()),
+        lowering(*owner.sized->model, diagnostics, budget, owner.workspace.options().sema.language),
+        checker(lowering, owner.options) {
+    const Budget &outer = owner.workspace.lowering().theBudget();
+    budget.inherit(outer);
+    budget.onWork = [this](Work work) { return (spent += work) <= allowance; };
+    budget.onProgress = [&outer, &owner](SearchProgress progress) {
+      progress.text = owner.title + ": " + (progress.text.empty() ? countOf(progress.states, "state") : progress.text);
+      outer.progress(progress);
+    };
+    lowering.setMaxStates(owner.workspace.options().maxStates);
+  }
+
+  Budget budget;
+  DiagnosticEngine diagnostics;
+  Lowering lowering;
+  Checker checker;
+  std::atomic<Work> spent = 0;
+  Work allowance = 0;
+};
+
+SizedChecker::SizedChecker(Workspace &workspace, const Sizes &sizes, int32_t size, bool certifies)
+    : workspace(workspace), options(workspace.options().check), title(nameOfSize(sizes, size)),
+      sized(std::make_shared<SizedModel>(workspace, sizes, size)) {
+  options.jobs = 1; // With more, the point at which the work runs out would depend on them.
+  options.certify = certifies;
+  options.showsInvariants = false;
+}
+
+SizedChecker::~SizedChecker() = default;
+
+std::vector<Answer> SizedChecker::answer(Question question) {
+  const Model &model = *sized->model;
+  if (const Goal *written = question.goal) {
+    auto same = find_if(model.goals, [&](const Goal &goal) {
+      return goal.range.Start == written->range.Start && goal.kind == written->kind &&
+             (!goal.isPart || goal.property.text == written->property.text);
+    });
+    if (same == model.goals.end()) {
+      tools->diagnostics.error(written->range, "'" + question.property + "' does not fit '" + question.system + "'");
+      return {};
+    }
+    question.goal = &*same;
+    question.property = same->property.text;
+  }
+
+  // The default checks of a file also require that its formulas and invariants fit some system.
+  std::vector<Answer> answers;
+  auto keep = [&](const Question &, ArrayRef<Answer> heard) { append_range(answers, heard); };
+  auto isSame = [&](const Question &other) { return other.system == question.system; };
+  if (!question.aim && model.goals.empty() && !options.each)
+    tools->checker.run("", {keep, {}, {}, isSame});
+  return answers.empty() ? tools->checker.ask(question) : answers;
+}
+
+/// Analysis, translation and review count little of their work, which grows with the parts of the system.
+static Work uncountedWork(const Model &model, StringRef name) {
+  constexpr Work ForQuestion = 2 * WorkPerMillisecond, ForPart = WorkPerMillisecond / 2;
+  const SystemModel *system = model.findSystem(name);
+  return ForQuestion + (system ? ForPart * system->leaves.size() : 0);
+}
+
+SizedChecker::Outcome SizedChecker::ask(const Question &question, Work allowance) {
+  auto isError = [](const Diagnostic &diagnostic) { return diagnostic.severity == Severity::Error; };
+  Outcome outcome{sized};
+  if (!sized->model) {
+    copy_if(sized->diagnostics.all(), std::back_inserter(outcome.errors), isError);
+    return outcome;
+  }
+  if (!tools)
+    tools = std::make_unique<Tools>(*this);
+  tools->spent = 0;
+  tools->allowance = allowance;
+  outcome.answers = answer(question);
+  outcome.work = tools->spent + uncountedWork(*sized->model, question.system);
+  outcome.isCut = tools->spent > allowance;
+  for (Diagnostic &diagnostic : tools->diagnostics.takeSince(0))
+    (isError(diagnostic) ? outcome.errors : outcome.warnings).push_back(std::move(diagnostic));
+  if (outcome.isCut || !outcome.errors.empty())
+    tools.reset();
+  return outcome;
+}
+
+} // namespace tenon

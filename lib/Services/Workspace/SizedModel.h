@@ -1,0 +1,56 @@
+//===- SizedModel.h - A model at one size ---------------------------------===//
+
+#ifndef TENON_LIB_SERVICES_WORKSPACE_SIZEDMODEL_H
+#define TENON_LIB_SERVICES_WORKSPACE_SIZEDMODEL_H
+
+#include "tenon/Services/Workspace/Workspace.h"
+
+namespace tenon {
+
+/// `N = 4`
+std::string nameOfSize(const Sizes &sizes, int64_t size);
+
+/// How the user begins a question behind this size: `--every N=2..`.
+std::string sizesBehind(const Question &question, const Sizes &sizes, int64_t size);
+
+/// The files of a workspace, analyzed with another value of a constant. SizeReport::store points to one.
+struct SizedModel {
+  SizedModel(const Workspace &workspace, const Sizes &sizes, int32_t value);
+
+  int32_t size;
+  DiagnosticEngine diagnostics;
+  std::unique_ptr<Model> model; ///< It is null after an error.
+};
+
+/// Answers questions of a workspace at one size, with limited work for each. They share what has been lowered.
+class SizedChecker {
+public:
+  struct Outcome {
+    std::shared_ptr<const SizedModel> sized;
+    std::vector<Answer> answers = {};
+    std::vector<Diagnostic> errors = {}, warnings = {};
+    Work work = 0;
+    bool isCut = false; ///< The work has run out, so even an answer with a verdict may lack its run or its review.
+  };
+
+  SizedChecker(Workspace &workspace, const Sizes &sizes, int32_t size, bool certifies = false);
+  ~SizedChecker();
+
+  /// The question is one of the workspace's own model.
+  Outcome ask(const Question &question, Work allowance);
+
+private:
+  struct Tools;
+
+  std::vector<Answer> answer(Question question);
+
+  Workspace &workspace;
+  CheckOptions options;
+  std::string title;
+  std::shared_ptr<const SizedModel> sized;
+  std::unique_ptr<Tools> tools;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_SERVICES_WORKSPACE_SIZEDMODEL_H
