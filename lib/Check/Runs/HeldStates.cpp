@@ -136,7 +136,7 @@ std::vector<Run::Wait::Holder> HeldStates::holdersOf(uint32_t resource, Port wan
   for (const Move &move : movesAt(resource, own.last))
     if (distance[move.target] != Unreachable && distance[move.target] < distance[own.last])
       givers.insert(users[opposite(move.port)].begin(), users[opposite(move.port)].end());
-  Ledger ledger;
+  Holdings ledger;
   uint32_t state = own.first;
   bool wasFree = false;
   for (auto [step, next] : own.moves) {

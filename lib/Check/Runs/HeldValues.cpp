@@ -38,7 +38,7 @@ private:
   Rational takenBetween(const Rational &before, const Rational &after) const {
     return isTakenUpward ? after - before : before - after;
   }
-  Ledger ledger() const;
+  Holdings ledger() const;
   bool wasGuarded(size_t step) const;
   bool gives(const ProgramAction &action, ArrayRef<Term> arguments) const;
   bool canGive(uint32_t party) const;
@@ -86,14 +86,14 @@ std::optional<Rational> HeldValue::freeValue(Term part, bool wanted) const {
 }
 
 /// What the owner does alone after a partner has moved it on, it does for that partner.
-Ledger HeldValue::ledger() const {
+Holdings HeldValue::ledger() const {
   const Parties::Party &own = parties.all[variable.component];
-  Ledger ledger;
-  Ledger::Entry served;
+  Holdings ledger;
+  Holdings::Entry served;
   Rational value = run.initialValues[id].value.elements[position];
   Location location = own.first;
   for (auto [step, next] : own.moves) {
-    Ledger::Entry entry = served;
+    Holdings::Entry entry = served;
     if (auto partners = parties.partnersIn(step, variable.component); !partners.empty())
       entry = {partners.front(), step, {}};
     if (std::exchange(location, next) != next)

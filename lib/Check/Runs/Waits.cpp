@@ -65,7 +65,7 @@ SmallVector<uint32_t, 2> Parties::partnersIn(size_t step, uint32_t party) const 
   return partners;
 }
 
-void Ledger::book(Entry entry) {
+void Holdings::book(Entry entry) {
   if (Rational() < entry.amount) {
     isSignal |= is_contained(donors, entry.party);
     open.push_back(std::move(entry));
@@ -86,8 +86,8 @@ void Ledger::book(Entry entry) {
     donors.push_back(entry.party);
 }
 
-std::vector<Run::Wait::Holder> Ledger::holders(const Parties &parties,
-                                               function_ref<bool(uint32_t, size_t)> accepts) const {
+std::vector<Run::Wait::Holder> Holdings::holders(const Parties &parties,
+                                                 function_ref<bool(uint32_t, size_t)> accepts) const {
   std::vector<Run::Wait::Holder> found;
   DenseSet<uint32_t> seen;
   for (const Entry &taken : open)

@@ -43,7 +43,7 @@ struct Parties {
 };
 
 /// Keeps account of how much of one thing each party has taken.
-class Ledger {
+class Holdings {
 public:
   struct Entry {
     std::optional<uint32_t> party; ///< There is none if the thing has changed by itself.

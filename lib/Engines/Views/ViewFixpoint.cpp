@@ -2,7 +2,7 @@
 
 #include "tenon/Engines/Views/ViewFixpoint.h"
 
-#include "ViewSteps.h"
+#include "PieceSteps.h"
 
 #include "llvm/ADT/DenseSet.h"
 
@@ -43,7 +43,7 @@ private:
 
   ViewGraph &graph;
   WorkMeter meter;
-  ViewSteps steps;
+  PieceSteps steps;
   const size_t threadCount = graph.threads.size(), size, mostMovers = steps.mostMovers();
   std::map<View, uint32_t> numbers;
   uint32_t current = 0; ///< This view is being extended, and those before it have been.
@@ -88,7 +88,7 @@ uint32_t ViewFixpoint::numberOf(const View &view) {
 /// A view is changed here only by the steps that involve all the other threads. It has met the others in a smaller
 /// extension.
 void ViewFixpoint::takeSteps(const View &extended, size_t added) {
-  auto apply = [&](const ViewSteps::Move &move, const View &before) {
+  auto apply = [&](const PieceSteps::Move &move, const View &before) {
     View after = before;
     for (size_t i = 0; i < after.size(); ++i) {
       bool moves = move.after[i] != ViewGraph::Absent, isSeen = before[i] != ViewGraph::Absent;
@@ -105,7 +105,7 @@ void ViewFixpoint::takeSteps(const View &extended, size_t added) {
   };
   for (size_t movers = added; movers <= mostMovers; ++movers)
     forEachPart(extended, movers, [&](const View &involved) {
-      for (const ViewSteps::Move &move : steps.movesOf(involved))
+      for (const PieceSteps::Move &move : steps.movesOf(involved))
         forEachPart(extended, size, [&](const View &before) { apply(move, before); });
     });
 }

@@ -1,6 +1,6 @@
-//===- ViewSteps.cpp - The steps of a few threads -------------------------===//
+//===- PieceSteps.cpp - The steps of a few threads ------------------------===//
 
-#include "ViewSteps.h"
+#include "PieceSteps.h"
 
 #include "tenon/Core/Program/SharedMemory.h"
 
@@ -11,7 +11,7 @@ namespace tenon {
 /// The start and each input are tried with all their values, if these are no more.
 constexpr uint64_t MaxTriedValues = 4096;
 
-ViewSteps::ViewSteps(const ProgramSystem &system, ViewGraph &graph, WorkMeter &meter)
+PieceSteps::PieceSteps(const ProgramSystem &system, ViewGraph &graph, WorkMeter &meter)
     : system(system), graph(graph), meter(meter), pieceNumbers(graph.threads.size() + 1) {
   assert(!system.monitor && "a monitor would read threads that a view lacks");
   auto pieceOf = [&](uint32_t component) { return find(graph.threads, component) - graph.threads.begin(); };
@@ -44,21 +44,21 @@ ViewSteps::ViewSteps(const ProgramSystem &system, ViewGraph &graph, WorkMeter &m
   }
 }
 
-size_t ViewSteps::mostMovers() const {
+size_t PieceSteps::mostMovers() const {
   size_t most = 0;
   for (const std::vector<uint32_t> &involved : make_first_range(rulesWith))
     most = std::max(most, involved.size());
   return most;
 }
 
-bool ViewSteps::isKept(VariableId id, ArrayRef<int64_t> row) const {
+bool PieceSteps::isKept(VariableId id, ArrayRef<int64_t> row) const {
   const ProgramVariable &variable = system.variables[id];
   return variable.isShared || live[variable.component][row[variable.component]][id] ||
          is_contained(system.observed, id);
 }
 
 /// The view of a row that has the same threads as another.
-ViewSteps::View ViewSteps::viewOf(StateRow row, const View &like) {
+PieceSteps::View PieceSteps::viewOf(StateRow row, const View &like) {
   for (VariableId id = 0; id < system.variables.size(); ++id)
     if (size_t first = system.components.size() + layout.offset(id); !isKept(id, row))
       std::copy_n(&least[first], layout.size(id), &row[first]);
@@ -77,7 +77,7 @@ ViewSteps::View ViewSteps::viewOf(StateRow row, const View &like) {
   return view;
 }
 
-std::vector<ViewSteps::View> ViewSteps::initialStates() {
+std::vector<PieceSteps::View> PieceSteps::initialStates() {
   ConcreteState state{initialPlace(system), {}};
   append_range(state.values, map_range(system.variables, leastValue));
   least = steps.rowOf(state).value_or(StateRow());
@@ -116,7 +116,7 @@ std::vector<ViewSteps::View> ViewSteps::initialStates() {
   return states;
 }
 
-uint32_t ViewSteps::eventOf(const FlatStep &step) {
+uint32_t PieceSteps::eventOf(const FlatStep &step) {
   ViewGraph::Event event;
   append_range(event.movers, make_first_range(step.original.movers));
   if (const ProgramAction &action = transitionAt(system, step.original.movers.front()).action; action.communicates()) {
@@ -137,7 +137,7 @@ uint32_t ViewSteps::eventOf(const FlatStep &step) {
 }
 
 /// Takes the step that was just found to be enabled.
-void ViewSteps::addMove(const FlatStep &step, const StateRow &row, const View &view, std::vector<Move> &moves) {
+void PieceSteps::addMove(const FlatStep &step, const StateRow &row, const View &view, std::vector<Move> &moves) {
   StateRow next;
   if (step.fails || !steps.follow(step, next)) {
     graph.outcome = step.fails ? ViewGraph::Outcome::Fails : ViewGraph::Outcome::TooManyValues;
@@ -152,7 +152,7 @@ void ViewSteps::addMove(const FlatStep &step, const StateRow &row, const View &v
   moves.push_back({viewOf(std::move(next), view), eventOf(step)});
 }
 
-ArrayRef<ViewSteps::Move> ViewSteps::movesOf(const View &view) {
+ArrayRef<PieceSteps::Move> PieceSteps::movesOf(const View &view) {
   constexpr Work WorkOfSlot = 50;
   auto [entry, isNew] = known.try_emplace(view);
   std::vector<Move> &moves = entry->second;

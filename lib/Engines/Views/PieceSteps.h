@@ -1,7 +1,7 @@
-//===- ViewSteps.h - The steps of a few threads ---------------------------===//
+//===- PieceSteps.h - The steps of a few threads --------------------------===//
 
-#ifndef TENON_LIB_ENGINES_VIEWS_VIEWSTEPS_H
-#define TENON_LIB_ENGINES_VIEWS_VIEWSTEPS_H
+#ifndef TENON_LIB_ENGINES_VIEWS_PIECESTEPS_H
+#define TENON_LIB_ENGINES_VIEWS_PIECESTEPS_H
 
 #include "tenon/Engines/Views/ViewFixpoint.h"
 #include "tenon/Support/WorkMeter.h"
@@ -9,7 +9,7 @@
 namespace tenon {
 
 /// Cuts states into the pieces of a graph, and takes steps on these. It sets the graph's outcome where it cannot go on.
-class ViewSteps {
+class PieceSteps {
 public:
   using View = ViewGraph::View;
   struct Move {
@@ -18,7 +18,7 @@ public:
   };
 
   /// The graph must have its threads. All arguments must outlive this.
-  ViewSteps(const ProgramSystem &system, ViewGraph &graph, WorkMeter &meter);
+  PieceSteps(const ProgramSystem &system, ViewGraph &graph, WorkMeter &meter);
 
   /// Each has all threads.
   std::vector<View> initialStates();
@@ -50,4 +50,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_LIB_ENGINES_VIEWS_VIEWSTEPS_H
+#endif // TENON_LIB_ENGINES_VIEWS_PIECESTEPS_H
