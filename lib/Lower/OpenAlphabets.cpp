@@ -7,8 +7,6 @@
 
 #include "OpenLowering.h"
 
-#include "tenon/Lower/SourceText.h"
-
 using namespace llvm;
 
 namespace tenon {

@@ -49,7 +49,7 @@ private:
   bool areTwins(uint32_t one, uint32_t other) const {
     const SystemLeaf &a = open.system.leaves[one], &b = open.system.leaves[other];
     auto isSame = [](const VariableModel &x, const VariableModel &y) { return x.name == y.name && x.type == y.type; };
-    return a.definition == b.definition && a.range.Start == b.range.Start &&
+    return a.component->range.Start == b.component->range.Start && a.range.Start == b.range.Start &&
            llvm::equal(a.component->variables, b.component->variables, isSame) &&
            llvm::equal(a.component->shared, b.component->shared, isSame) &&
            programs.components[one].locations.size() == programs.components[other].locations.size();

@@ -240,7 +240,8 @@ void OpenProcessLowering::arrive(const Move &move, Location target) {
   action.isCompound = true;
   action.guard = termOf(move.guard, move.range);
   for (const auto &[variable, value] : move.stores)
-    action.stores.push_back({variable->variable->number, nullptr, termOf(value, move.range)});
+    if (value != variable)
+      action.stores.push_back({variable->variable->number, nullptr, termOf(value, move.range)});
   if (action.guard != terms.boolean(false))
     program.transitions.push_back({move.from, std::move(action), target, move.range, {}});
 }

@@ -210,9 +210,8 @@ private:
     ExprRef index = checker.check(written);
     if (index && !index->type.isEnum())
       index = checker.operators().convert(index, DataType(), "the index of a component", /*isNeeded=*/true);
-    if (std::optional<PathPart> member = index && analyzer.open ? analyzer.open->memberBehind(key) : std::nullopt)
-      return analyzer.open->ofAnyMember(goOn(member->text()), *member, index);
-    if (!index || index->constant)
+    std::optional<PathPart> member = index && analyzer.open ? analyzer.open->memberBehind(key, *index) : std::nullopt;
+    if (!index || (index->constant && !member))
       return index ? goOn(textOf(index->type, *index->constant)) : nullptr;
     std::map<int64_t, std::string> names;
     for (const SystemLeaf &leaf : system->leaves)
@@ -224,7 +223,9 @@ private:
           names[*value] = part.text();
       }
     ir::VariableRef kept = ir::newVariable("index", index->type, ir::Storage::Bound);
-    ExprRef rest;
+    ExprRef rest = member ? analyzer.open->ofAnyMember(goOn(member->text()), *member, use(kept)) : nullptr;
+    if (member && !rest)
+      return nullptr;
     for (const auto &entry : reverse(names)) {
       ExprRef value;
       checker.attempt([&] { value = goOn(entry.second); });

@@ -58,6 +58,8 @@ void OpenAnalysis::defineAll(ArrayRef<const ast::Definition *> definitions) {
   analyzer.model->indexNames();
   analyzer.collectSpelledSteps(definitions);
   analyzer.elaborateData(definitions);
+  for (StringRef name : result.code.channels.keys()) // Components cannot look into these buffers.
+    analyzer.bufferedNames.erase(name);
 }
 
 /// It has N, and the shared variables that only conditions read.
@@ -93,6 +95,12 @@ void OpenAnalysis::bindConditions(ArrayRef<const ast::Definition *> definitions)
   for (const auto &[isInvariant, condition] : conditions) {
     namesMember = false;
     SMRange range = condition.expression->range;
+    auto isUnnumbered = [&](const ast::Expr &part) {
+      const auto *path = dyn_cast<ast::PathExpr>(&part);
+      return path && unnumbered.contains(path->root.name);
+    };
+    if (anyPart(*condition.expression, isUnnumbered))
+      result.code.decline(range, "this names threads that are not all started by one plain loop");
     ExprRef value =
         result.compile(checkCondition(condition, result.system, analyzer.diagnostics).value, analyzer.diagnostics);
     if (!value)
@@ -106,10 +114,11 @@ void OpenAnalysis::bindConditions(ArrayRef<const ast::Definition *> definitions)
   }
 }
 
-std::optional<PathPart> OpenAnalysis::memberBehind(LabelPath path) const {
+std::optional<PathPart> OpenAnalysis::memberBehind(LabelPath path, const ir::Expr &number) const {
   for (const SystemLeaf &leaf : result.system.leaves)
-    if (leaf.prefix.size() > path.size() && startsWith(leaf.prefix, path))
-      if (std::optional<MemberIndex> member = result.memberIn(leaf.prefix[path.size()]); member && member->side == 0)
+    if (leaf.prefix.size() > path.size() && startsWith(leaf.prefix, path) && !result.memberIn(path))
+      if (std::optional<MemberIndex> member = result.memberIn(leaf.prefix[path.size()]);
+          member && member->side == 0 && !(number.constant && number.number() < member->range.low()))
         return leaf.prefix[path.size()];
   return std::nullopt;
 }

@@ -40,8 +40,9 @@ public:
   // OpenAnalysis.cpp
   std::unique_ptr<Model> run(llvm::ArrayRef<const ast::SourceFile *> files);
   void declineDependent(llvm::SMRange range, const llvm::Twine &what) const;
-  /// The index of the first representative, if the names of members go on with one behind this path.
-  std::optional<PathPart> memberBehind(LabelPath path) const;
+  /// The index of the first representative, if the names of members go on with one behind this path, and the number may
+  /// be that of a member.
+  std::optional<PathPart> memberBehind(LabelPath path, const ir::Expr &number) const;
   /// What a value of the first representative is for the member with this number. The value may be null.
   ir::ExprRef ofAnyMember(const ir::ExprRef &value, PathPart first, const ir::ExprRef &number);
 
@@ -57,6 +58,8 @@ public:
   std::optional<DataType> indexOfSize(const ast::Expr &size, ExprChecker &checker);
   std::optional<DataType> setOf(DataType member, const ast::Expr *capacity, ExprChecker &checker);
 
+  /// The channels that a label declares. Returns false after an error.
+  bool expandChannels(const ast::LabelElement &name, std::vector<LabelId> &channels);
   /// An expression that only an OpenEvaluator can compute.
   const Expression *expressionOf(const ir::ExprRef &value, llvm::SMRange range);
   Value defaultOf(const ast::Identifier &parameter, const Expression &written, std::optional<Value> overridden);
@@ -79,6 +82,7 @@ public:
   Analyzer analyzer;
   LabelTable &labels = *analyzer.model->labels;
   OpenEvaluator evaluator{result, labels, analyzer.evaluator};
+  llvm::StringSet<> unnumbered; ///< The numbers of these components' threads are not sure.
 
 private:
   // OpenAnalysis.cpp

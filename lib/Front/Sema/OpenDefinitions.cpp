@@ -138,6 +138,23 @@ bool OpenAnalysis::resolveNamedIndex(const ast::NameExpr &name, IndexPattern &pa
   return pattern.kind != IndexPattern::Kind::Expression;
 }
 
+bool OpenAnalysis::expandChannels(const ast::LabelElement &name, std::vector<LabelId> &channels) {
+  Scope::Region region(analyzer.scope);
+  const LabelPattern *pattern = analyzer.resolve(name);
+  for (const GuardedLabel &one : evaluator.expand(*pattern, OpenEnvironment(analyzer.scope.slotCount()))) {
+    LabelPath path = labels.path(channels.emplace_back(one.label));
+    std::optional<MemberIndex> member = result.memberIn(path);
+    if (member && (path.size() != 2 || name.parts.front().name.empty()))
+      declineDependent(name.range, "this channel has more than a name and one index, and an index");
+    else if (member) {
+      ir::MemberChannels &own = result.code.channels[path.front().text()];
+      own.range = member->range;
+      own.indices[member->side] = labels.intern(path.take_back());
+    }
+  }
+  return !evaluator.hasFailed();
+}
+
 Value OpenAnalysis::defaultOf(const ast::Identifier &parameter, const Expression &written,
                               std::optional<Value> overridden) {
   if (parameter.name == result.code.constant && !analyzer.isInLibrary(parameter.range))

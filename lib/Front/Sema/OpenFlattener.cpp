@@ -42,8 +42,8 @@ private:
   Model &model = *analysis.analyzer.model;
   std::vector<SystemLeaf> &leaves = result.system.leaves;
   SystemFlattener plain{analysis.analyzer, result.system};
-  StringSet<> uncertain; ///< The model may lack some threads of these components.
-  SMRange uncertainSite;
+  StringSet<> &uncertain = analysis.unnumbered;
+  SMRange uncertainSite; ///< The model may lack some threads of this `spawn`.
   size_t depth = 0, spawners = 0;
 };
 
@@ -156,6 +156,9 @@ void OpenFlattener::addDecorated(const CompositeBodyModel &body, const OpenEnvir
       leaf.prefix.insert(leaf.prefix.begin(), path.begin(), path.end());
   }
   if (body.share) {
+    auto binds = [](const LabelPattern::Part &part) { return part.index.slot != NoSlot; };
+    if (any_of(body.share->parts, binds) && (body.prefix || !body.arguments.empty() || !body.operands.empty()))
+      result.code.decline(body.share->range, "a prefix with `::` declares a variable");
     LabelOperation operation = plain.prefixing(LabelOperation::Kind::Share);
     for (const GuardedLabel &prefix : evaluator.expand(*body.share, env))
       operation.labels.push_back(prefix.label);
@@ -232,23 +235,30 @@ void OpenFlattener::addThreads(const ir::SpawnSite &site, uint32_t parent) {
 /// write.
 void OpenFlattener::nameThreads(size_t root) {
   StringMap<unsigned> all, placed;
-  for (size_t number = root; number < leaves.size(); ++number)
-    ++all[leaves[number].definition];
-  for (size_t number = root + 1; number < leaves.size(); ++number)
-    if (const SystemLeaf &leaf = leaves[number];
-        result.leaves[number].member ? all[leaf.definition] > 2 : all[leaf.definition] > 1 && leaf.parent != root)
-      uncertain.insert(leaf.definition);
+  for (const SystemLeaf &leaf : drop_begin(leaves, root))
+    ++all[leaf.definition];
+  // The numbers are sure if one parent starts all threads of a kind, and a family comes last.
+  StringMap<size_t> latest;
+  for (size_t number = root + 1; number < leaves.size(); ++number) {
+    size_t earlier = std::exchange(latest[leaves[number].definition], number);
+    if (earlier != 0 && (leaves[earlier].parent != leaves[number].parent ||
+                         result.leaves[earlier].member.value_or(MemberIndex()).side == 1))
+      uncertain.insert(leaves[number].definition);
+  }
   for (size_t number = root + 1; number < leaves.size(); ++number) {
     SystemLeaf &leaf = leaves[number];
-    std::optional<MemberIndex> member = result.leaves[number].member;
+    std::optional<MemberIndex> &member = result.leaves[number].member;
     std::string name = leaf.definition;
-    unsigned rank = placed[name]++;
+    int64_t rank = placed[name]++ - (member ? member->side : 0);
     if (uncertain.contains(name)) {
       if (!result.code.hasPrivateActions || (uncertainSite.isValid() && !model.channels.empty()))
-        analysis.declineDependent(uncertainSite.isValid() ? uncertainSite : leaf.range,
-                                  "which threads there are, or how they are numbered,");
-      name += "(" + std::to_string(rank - (member ? member->side : 0)) + ")";
-    } else if (!member && all[name] > 1) {
+        result.code.decline(uncertainSite.isValid() ? uncertainSite : leaf.range,
+                            "which threads this `spawn` starts, and with which numbers, may depend on " +
+                                result.code.constant);
+      name += "(" + std::to_string(rank) + ")";
+    } else if (member) {
+      member->range = DataType::openRange(rank, rank + ir::surplusOf(member->range) - 1);
+    } else if (all[name] > 1) {
       name += "." + std::to_string(rank);
     }
     LabelId prefix = member ? labels.extended(labels.intern(name), result.partFor(*member)) : labels.intern(name);

@@ -8,6 +8,7 @@
 #include "tenon/Front/Sema/DefaultSystem.h"
 
 #include "Buffers.h"
+#include "OpenAnalysis.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 
@@ -181,7 +182,8 @@ void Analyzer::defineChannel(const ast::ChannelDefinition &definition) {
     return capacity == 0 ? void() : defineQueues(definition, queue);
   for (const ast::LabelElement *name : definition.names) {
     std::vector<LabelId> labels;
-    if (!expandLabels(*name, "a channel has no variables but its own indices", labels))
+    if (open ? !open->expandChannels(*name, labels)
+             : !expandLabels(*name, "a channel has no variables but its own indices", labels))
       continue;
     if (capacity != 0) {
       BufferedName &buffered = bufferedNames[name->parts.front().name];

@@ -38,10 +38,30 @@ std::optional<CountedLoop> asCountedLoop(const Stmt &loop, function_ref<ExprRef(
   items.pop_back();
   StmtRef body = block(loop.range, items);
   ExprRef first = startOf(*counter), last = lastCounted(*loop.test().value(), *counter, increment);
+  // With `!=`, the counter must not start beyond its end at any size.
+  if (const Expr &test = *loop.test().value(); first && test.op == Op::NotEqual && increment > 0) {
+    last = lastCounted(*binary(Op::Less, test.operands[0], test.operands[1]), *counter, increment);
+    if (std::optional<DataType> all = last ? openRangeOf(first, last) : std::nullopt; !all || surplusOf(*all) < -1)
+      return std::nullopt;
+  }
   if (!first || !last || counter->storage == Storage::Shared || is_contained(changedBy(*body), counter) ||
       is_contained(freeVariablesOf(*last), counter))
     return std::nullopt;
   return increment > 0 ? CountedLoop{counter, first, last, true, body} : CountedLoop{counter, last, first, false, body};
+}
+
+std::optional<CountedLoop> loopWithOwnCounter(const Stmt &s) {
+  if (s.kind != Kind::Block || s.children.size() < 2 || !s.children.back()->isLoop())
+    return std::nullopt;
+  std::vector<StmtRef> head = itemsOf(block({}, ArrayRef(s.children).drop_back()));
+  auto declares = [](const StmtRef &one) {
+    return one->kind == Kind::Declare && !one->operands.empty() && one->value()->effects.isPure();
+  };
+  if (head.empty() || !all_of(head, declares))
+    return std::nullopt;
+  return asCountedLoop(*s.children.back(), [&](const Variable &counter) {
+    return head[0]->target->variable.get() == &counter ? head[0]->value() : nullptr;
+  });
 }
 
 StmtRef countingLoop(const VariableRef &counter, const Expr &span, const StmtRef &body, SMRange range) {
@@ -59,11 +79,14 @@ StmtRef countingLoop(const VariableRef &counter, const Expr &span, const StmtRef
 /// It is null if the ordinary loop is as good, or is needed.
 static StmtRef withOwnCounter(Loop index, StmtRef body, SMRange range, bool isWithinStep) {
   ExprRef whole = index.values.whole;
-  // The loop can look at the set itself only if that stays as it is.
-  if (isOpenContainer(whole->type) && whole->op == Op::Variable && isWithinStep &&
-      !is_contained(changedBy(*body), whole->variable) && !reaches(*body, std::mem_fn(&Stmt::meetsPartner))) {
-    index.filter = bothOf(binary(Op::In, use(index.variable), whole), index.filter ? index.filter : truth(true));
-    whole = spanOf(whole->type.element());
+  if (isOpenContainer(whole->type)) { // The loop goes through a copy of the set, unless that stays as it is.
+    bool stays = whole->op == Op::Variable && isWithinStep && !is_contained(changedBy(*body), whole->variable) &&
+                 !reaches(*body, std::mem_fn(&Stmt::meetsPartner));
+    ExprRef copy = stays ? whole : use(newHelper("_members", whole->type, range));
+    index.filter = bothOf(binary(Op::In, use(index.variable), copy), index.filter ? index.filter : truth(true));
+    index.values.whole = spanOf(whole->type.element());
+    StmtRef loop = withOwnCounter(index, body, range, isWithinStep);
+    return loop && !stays ? block(range, {simple(Kind::Declare, range, copy, whole), loop}) : loop;
   }
   if (whole->op != Op::Span || (whole->bounds && !reaches(*body, [](const Stmt &s) { return s.kind == Kind::Spawn; })))
     return nullptr;

@@ -7,30 +7,52 @@
 //===----------------------------------------------------------------------===//
 
 #include "OpenPassList.h"
+#include "tenon/IR/Code/Interpreter.h"
 
 using namespace llvm;
 
 namespace tenon::ir {
 
+/// Whether the model has it as a variable too, with the type that is written. Only the index of a `for` or a `choose`
+/// is local and has an initial value.
+static bool keepsItsType(const Variable &variable, const OpenUnit &own) {
+  if (variable.storage == Storage::Local || variable.storage == Storage::Temporary)
+    return variable.isAssigned && !variable.initial;
+  return (variable.storage == Storage::Own || variable.storage == Storage::Shared) &&
+         !is_contained(own.doubtful, &variable);
+}
+
 static bool hasSameBounds(const Expr &e, const OpenUnit &own) {
-  auto isDeclared = [&](const VariableRef &variable) {
-    return (variable->storage == Storage::Own || variable->storage == Storage::Shared) &&
-           !is_contained(own.doubtful, variable.get());
-  };
-  return e.constant || (!dependsOnSymbols(e) && all_of(freeVariablesOf(e), isDeclared));
+  return !own.varies || e.constant || (!dependsOnSymbols(e) && all_of(freeVariablesOf(e), [&](const VariableRef &one) {
+    return keepsItsType(*one, own);
+  }));
+}
+
+/// Whether the bounds that an index has in the model allow all values of an open range.
+static bool allowsAllOf(DataType range, const Expr &index, const OpenUnit &own) {
+  const Variable *root = rootOf(index);
+  auto bound = own.indexRanges.find(root ? root->range.Start.getPointer() : nullptr);
+  if (!root || (bound == own.indexRanges.end() && !keepsItsType(*root, own)))
+    return false;
+  DataType type = bound == own.indexRanges.end() ? storedType(index) : bound->second;
+  return type == DataType() || (type.openOffset() >= range.openOffset() && type.low() <= range.low());
 }
 
 /// The body of a `choose` counts for the alphabet with each value that the bounds of its domain allow.
-void checkOpenChoices(const Unit &unit, OpenContext &open, const OpenUnit &own) {
+void checkOpenChoices(const Unit &unit, OpenContext &open, OpenUnit &own) {
   auto isSeen = [&](const Stmt &s) { return s.meetsPartner() && !(s.kind == Kind::Action && open.hasPrivateActions); };
   auto check = [&](const Stmt &s) {
-    if (s.kind != Kind::Choose || s.target->variable->isAnyPosition)
+    if (std::optional<CountedLoop> loop = loopWithOwnCounter(s); loop && loop->counter->initial)
+      if (std::optional<DataType> range = openRangeOf(loop->low, loop->high))
+        own.indexRanges[loop->counter->range.Start.getPointer()] = *range;
+    if (s.kind != Kind::Choose || s.target->variable->isAnyPosition || !reaches(s, isSeen))
       return;
-    const Expr &domain = *s.value();
+    ExprRef domain =
+        isOpenContainer(s.value()->type) && rootOf(*s.value()) ? spanOf(s.value()->type.element()) : s.value();
     if (std::optional<DataType> range =
-            domain.op == Op::Span ? openRangeOf(domain.operands[0], domain.operands[1]) : std::nullopt)
-      open.admit(*range);
-    else if (!rootOf(domain) && !hasSameBounds(domain, own) && reaches(s, isSeen))
+            domain->op == Op::Span ? openRangeOf(domain->operands[0], domain->operands[1]) : std::nullopt)
+      own.indexRanges[s.target->variable->range.Start.getPointer()] = open.admit(*range);
+    else if (!hasSameBounds(*domain, own))
       open.decline(s.range, "the actions of this `choose` may differ from thread to thread, or with " + open.constant);
   };
   walk(unit, {.statement = check, .entersCalls = true});
@@ -45,6 +67,10 @@ public:
   StmtRef statement(const StmtRef &s) override {
     if (!s->name)
       return rewriteParts(s);
+    for (const Name::Part &part : s->name->parts)
+      for (LabelId label : part.labels)
+        if (auto found = open.channels.find(labels.path(label).front().text()); found != open.channels.end())
+          return onMemberChannel(s, found->second);
     auto plain = std::make_shared<Name>(*s->name);
     std::vector<StmtRef> parts;
     for (Name::Part &part : plain->parts) {
@@ -67,6 +93,36 @@ public:
   }
 
 private:
+  /// A member can use its own channel. A single thread has a branch for that of each representative.
+  StmtRef onMemberChannel(const StmtRef &s, const MemberChannels &channels) {
+    auto withIndex = [&](LabelId label) {
+      Stmt copy = *s;
+      copy.name = std::make_shared<const Name>(Name{{s->name->parts[0], {{label}}}, s->name->range});
+      return make(std::move(copy));
+    };
+    bool isSimple = (s->kind == Kind::Send || s->kind == Kind::Receive) && s->name->parts.size() == 2;
+    ExprRef index = isSimple ? s->name->parts[1].index : nullptr;
+    std::optional<int64_t> offset = index ? offsetFrom(index, *positionSymbol()) : std::nullopt;
+    if (offset && is_contained(channels.indices, own.ownNumber(*offset)))
+      return withIndex(own.ownNumber(*offset));
+    if (!index || own.ownNumber || !allowsAllOf(channels.range, *index, own)) {
+      open.decline(s->name->range,
+                   own.ownNumber ? "a thread uses the channel of another, and that is no `shared channel` with a buffer"
+                                 : "this singles out some of the threads' channels");
+      return s;
+    }
+    auto branch = [&](const ExprRef &condition, const StmtRef &use) {
+      return block(s->range, {simple(Kind::Branch, {}, nullptr, condition), use});
+    };
+    std::vector<StmtRef> branches{
+        branch(negation(isInDomain(index, spanOf(channels.range))), compound(Kind::Fail, s->range))};
+    for (unsigned side : {0, 1}) {
+      ExprRef partner = shifted(use(partnerSymbol(side)), int64_t(channels.range.low()));
+      branches.push_back(branch(binary(Op::Equal, index, partner), withIndex(channels.indices[side])));
+    }
+    return atomic(s->range, {compound(Kind::Select, s->range, std::move(branches))});
+  }
+
   bool mayClear(const Name &action) const {
     return any_of(action.parts.back().labels,
                   [&](LabelId label) { return lastWordOf(labels.path(label)).ltrim('_') == "clear"; });

@@ -19,7 +19,7 @@ namespace tenon::ir {
 void lowerOpenThreads(Unit &unit, OpenContext &open, OpenUnit &own);
 void lowerOpenSteps(Unit &unit, OpenContext &open);
 void lowerOpenReads(Unit &unit, OpenContext &open);
-void checkOpenChoices(const Unit &unit, OpenContext &open, const OpenUnit &own);
+void checkOpenChoices(const Unit &unit, OpenContext &open, OpenUnit &own);
 void lowerOpenNames(Unit &unit, LabelTable &labels, OpenContext &open, const OpenUnit &own);
 void checkOpenContainers(const Unit &unit, OpenContext &open);
 
@@ -33,6 +33,8 @@ struct CountedLoop {
 
 /// `startOf` gives the value that a variable has before the loop, or null.
 std::optional<CountedLoop> asCountedLoop(const Stmt &loop, llvm::function_ref<ExprRef(const Variable &)> startOf);
+/// The loop at the end of a block that declares its counter, and perhaps its last value.
+std::optional<CountedLoop> loopWithOwnCounter(const Stmt &s);
 /// The loop that declares an int `counter`, and counts it up. It evaluates its bounds once.
 StmtRef countingLoop(const VariableRef &counter, const Expr &span, const StmtRef &body, llvm::SMRange range);
 /// What a loop within a step does, without a loop. It is null unless the rounds are independent (OpenRounds.cpp).

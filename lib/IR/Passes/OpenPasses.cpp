@@ -91,18 +91,18 @@ static bool variesWithSymbols(const Unit &unit, const OpenUnit &own) {
 }
 
 bool runOpenPasses(Unit &unit, const PassContext &context, OpenContext &open, OpenUnit &own) {
-  bool varies = variesWithSymbols(unit, own);
+  own.varies = variesWithSymbols(unit, own);
   erase_if(unit.shared, std::mem_fn(&Variable::isCond)); // The layout adds those whose indices are tested.
   for (const Pass &pass : allPasses()) {
     if (pass.stage == Stage::Threads) {
-      if (varies)
+      if (own.varies)
         checkOpenChoices(unit, open, own);
       lowerOpenThreads(unit, open, own);
       lowerOpenSteps(unit, open);
     } else if (pass.stage == Stage::Inline) {
       lowerOpenReads(unit, open);
     } else if (pass.stage == Stage::Labels) {
-      if (varies && context.labels)
+      if (context.labels)
         lowerOpenNames(unit, *context.labels, open, own);
       checkOpenContainers(unit, open);
     }

@@ -77,8 +77,9 @@ public:
     if ((s->kind == Kind::Declare || s->kind == Kind::Assign) && !s->operands.empty() &&
         s->value()->op == Op::Aggregate && isOpenContainer(s->target->type))
       return simple(s->kind, s->range, s->target, shortList(*s->value(), storedType(*s->target).element()));
-    if (s->kind == Kind::Retest && s->effects.has(Effects::Loops | Effects::Binds)) // Single reads can do the same.
-      return nullptr;
+    // Single reads can do all that a test of the whole can, if the first is not tied to what comes before.
+    if (s->kind == Kind::Await && s->children.size() > 1 && s->effects.has(Effects::Loops | Effects::Binds))
+      return block(s->range, {atomic(s->range, {}), rewriteParts(withChildren(s, {s->children.front()}))});
     SaveAndRestore several(hasOtherAccesses, s->effects.accesses + ownAccessesOf(*s) > 1 || s->kind == Kind::Return);
     if (s->kind != Kind::Rounds)
       return rewriteParts(s);

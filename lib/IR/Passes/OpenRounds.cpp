@@ -49,7 +49,7 @@ public:
     if (StmtRef found = search())
       return isGood ? found : nullptr;
     execute(*loop.body);
-    std::vector<StmtRef> parts{failures(), assume(over(Op::Forall, passes))}, stores;
+    std::vector<StmtRef> parts{failures(), passes->isSurely(true) ? nullptr : assume(over(Op::Forall, passes))}, stores;
     for (const auto &[variable, change] : changes) {
       ExprRef kept = temporary("after", variable->type, range);
       parts.push_back(assign(kept, finalValueOf(change), range));

@@ -12,21 +12,6 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// The loop at the end of a block that declares its counter, and perhaps its last value.
-static std::optional<CountedLoop> loopWithOwnCounter(const Stmt &s) {
-  if (s.kind != Kind::Block || s.children.size() < 2 || !s.children.back()->isLoop())
-    return std::nullopt;
-  std::vector<StmtRef> head = itemsOf(block({}, ArrayRef(s.children).drop_back()));
-  auto declares = [](const StmtRef &one) {
-    return one->kind == Kind::Declare && !one->operands.empty() && one->value()->effects.isPure();
-  };
-  if (head.empty() || !all_of(head, declares))
-    return std::nullopt;
-  return asCountedLoop(*s.children.back(), [&](const Variable &counter) {
-    return head[0]->target->variable.get() == &counter ? head[0]->value() : nullptr;
-  });
-}
-
 /// Whether the number of rounds seems to grow with the size. Lower refuses a loop that this overlooks.
 static bool loopsOverThreads(const Stmt &s) {
   if (std::optional<CountedLoop> loop = loopWithOwnCounter(s))
@@ -45,8 +30,11 @@ namespace {
 class StepSplitter final : public CallRewriter {
 public:
   StmtRef statement(const StmtRef &s) override {
-    if (s->kind == Kind::Declare && s->operands.empty())
-      return simple(Kind::Declare, s->range, s->target, leastOf(s->target->variable->type));
+    if (s->kind == Kind::Declare && s->operands.empty()) {
+      const Variable &variable = *s->target->variable;
+      isGood &= variable.function.empty() || variable.initial; // Calls between steps would keep a value in it.
+      return simple(Kind::Declare, s->range, s->target, leastOf(variable.type));
+    }
     // A variable must outlast the piece that declares it.
     bool declares = any_of(itemsOf(s), [](const StmtRef &item) { return item->kind == Kind::Declare; });
     if (s->kind == Kind::Test || s->kind == Kind::Case || declares || itemsOf(s).empty() ||

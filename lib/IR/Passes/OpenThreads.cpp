@@ -252,7 +252,9 @@ private:
   /// If the handle comes from an open array, it has this index there.
   StmtRef join(const ExprRef &handle, const Variable *array, const ExprRef &index, SMRange range) {
     joins = true;
-    auto is = [&](int64_t wanted) { return binary(Op::Equal, ordinalOf(handle), number(wanted)); };
+    auto is = [&](int64_t wanted) {
+      return binary(Op::Equal, ordinalOf(wanted == 0 ? handle : surely(handle)), number(wanted));
+    };
     ExprRef missing = failure(DataType::boolean(), "no thread has been started for this handle");
     std::vector<StmtRef> parts{simple(Kind::Evaluate, range, nullptr, choiceOf(is(0), missing, truth(true)))};
     auto await = [&](int64_t wanted, const ExprRef &runs) {

@@ -12,7 +12,9 @@
 #include "tenon/IR/Code/OpenValues.h"
 #include "tenon/IR/Passes/Passes.h"
 
+#include <array>
 #include <functional>
+#include <map>
 
 namespace tenon::ir {
 
@@ -28,6 +30,12 @@ struct SpawnSite {
   bool isCertain = false;
 };
 
+/// The channels of a declaration like `channel reply[0..N-1]`. There is one for each representative.
+struct MemberChannels {
+  DataType range;
+  std::array<LabelId, 2> indices;
+};
+
 /// What the units of one system have in common.
 struct OpenContext {
   /// Reports an error whose message is the clause of an obstacle.
@@ -37,6 +45,7 @@ struct OpenContext {
   bool hasPrivateActions = false; ///< There are only threads, and nothing watches or renames their actions.
   VariableRef piecesLock = {};    ///< An atomic step that runs in pieces holds this mutex.
   unsigned linkCount = 0;
+  llvm::StringMap<MemberChannels> channels = {};
 
   /// Raises the least size until an open range has its value nearest to zero, and so many values.
   DataType admit(DataType range, int64_t count = 1);
@@ -44,11 +53,15 @@ struct OpenContext {
 
 /// What is special about one unit.
 struct OpenUnit {
-  /// For a member of a composition, this gives the part of a label that stands for its position plus an offset.
+  /// For a member, this gives the part of a label that stands for its position plus an offset.
   std::function<LabelId(int64_t offset)> ownNumber = {};
   /// These variables may be constants in the model, although they are none here.
   std::vector<const Variable *> doubtful = {};
-  std::vector<SpawnSite> sites = {}; ///< The passes fill it.
+
+  // The passes fill the rest.
+  std::vector<SpawnSite> sites = {};
+  std::map<const char *, DataType> indexRanges = {}; ///< The open ranges of `for` and `choose`, by their variables.
+  bool varies = false; ///< Something in its code may differ with the size or the position.
 };
 
 /// As runPasses(). It declines each use of a symbol or an open type that the passes would get wrong.
