@@ -1,3 +1,5 @@
-tenon_add_library(Parameterized OPTIMIZE 2 DEPENDS Support Program CompiledSteps Sema Lower Goals
+tenon_add_library(Parameterized OPTIMIZE 2 DEPENDS Support Program Solver CompiledSteps Sema Lower Reference Goals
                   COLD Differences Doubts FamilyRules FieldClasses FieldNames FieldTerms NumberUses Grounds Shares SizeProver
-                       ViewsEngine)
+                       ViewsEngine
+                       BinderFacts ClosureCertificate CodeDiagram CoverCertificate InvariantFacts OperatorFacts
+                       SourceFields FamilyState FamilyStep ViewInvariant)

@@ -2,6 +2,8 @@
 
 #include "tenon/Engines/Parameterized/SizeProver.h"
 
+#include "ClosureCertificate.h"
+#include "CoverCertificate.h"
 #include "Differences.h"
 #include "Doubts.h"
 #include "Grounds.h"
@@ -61,8 +63,13 @@ std::vector<std::string> SizeProver::explain(const ViewProof &proof) const {
   return groundsOf(proof, *sources);
 }
 
-std::optional<bool> SizeProver::certify(const ViewProof &, const Budget &) const {
-  return std::nullopt;
+std::optional<bool> SizeProver::certify(const ViewProof &proof, const Budget &budget) const {
+  ViewInvariant invariant(proof);
+  std::optional<bool> verdict = certifyClosure(invariant, budget);
+  for (int64_t size = proof.leastSize; size <= proof.leastSize + 1 && verdict != false; ++size)
+    if (std::optional<bool> isCovered = certifyCover(invariant, *model, *sources, size, budget); isCovered != true)
+      verdict = isCovered;
+  return verdict;
 }
 
 } // namespace tenon

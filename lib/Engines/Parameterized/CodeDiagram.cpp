@@ -1,0 +1,83 @@
+//===- CodeDiagram.cpp - A set of rows of codes ---------------------------===//
+
+#include "CodeDiagram.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+CodeDiagram::CodeDiagram(std::vector<Row> rows) : nodes(End + 1) {
+  llvm::sort(rows);
+  std::map<Node, uint32_t> numbers;
+  if (!rows.empty())
+    root = add(rows, 0, numbers);
+}
+
+/// The rows are sorted, and equal before the level.
+uint32_t CodeDiagram::add(ArrayRef<Row> rows, size_t level, std::map<Node, uint32_t> &numbers) {
+  if (level == rows.front().size())
+    return End;
+  Node node;
+  while (!rows.empty()) {
+    ViewCode code = rows.front()[level];
+    ArrayRef<Row> alike = rows.take_while([&](const Row &row) { return row[level] == code; });
+    uint32_t target = add(alike, level + 1, numbers);
+    if (!node.empty() && node.back().target == target && node.back().high == code - 1 && node.back().high != DeadCode)
+      node.back().high = code;
+    else
+      node.push_back({code, code, target});
+    rows = rows.drop_front(alike.size());
+  }
+  auto [entry, isNew] = numbers.try_emplace(node, nodes.size());
+  if (isNew)
+    nodes.push_back(std::move(node));
+  return entry->second;
+}
+
+bool CodeDiagram::contains(ArrayRef<ViewCode> row) const {
+  uint32_t node = root;
+  for (ViewCode code : row) {
+    auto edge = find_if(nodes[node], [&](const Edge &one) { return one.low <= code && code <= one.high; });
+    node = edge == nodes[node].end() ? Nothing : edge->target;
+  }
+  return node == End;
+}
+
+bool CodeDiagram::agreesWith(ArrayRef<std::optional<ViewCode>> codes) const {
+  BitVector isSeen(nodes.size());
+  std::vector<std::pair<uint32_t, size_t>> pending{{root, 0}};
+  while (!pending.empty()) {
+    auto [node, level] = pending.back();
+    pending.pop_back();
+    if (node == End)
+      return true;
+    for (const Edge &edge : nodes[node]) {
+      std::optional<ViewCode> code = codes[level];
+      bool agrees = !code || edge.low == DeadCode || (edge.low <= *code && *code <= edge.high);
+      if (agrees && !isSeen[edge.target]) {
+        isSeen.set(edge.target);
+        pending.emplace_back(edge.target, level + 1);
+      }
+    }
+  }
+  return false;
+}
+
+Term CodeDiagram::condition(TermContext &terms, RangeTest isBetween) const {
+  std::vector<Term> known(nodes.size());
+  known[End] = terms.boolean(true);
+  return conditionOf(root, 0, terms, isBetween, known);
+}
+
+Term CodeDiagram::conditionOf(uint32_t node, size_t level, TermContext &terms, RangeTest isBetween,
+                              std::vector<Term> &known) const {
+  if (known[node])
+    return known[node];
+  std::vector<Term> ways;
+  for (const Edge &edge : nodes[node])
+    if (Term test = isBetween(level, edge.low, edge.high); test != terms.boolean(false))
+      ways.push_back(terms.andOf({test, conditionOf(edge.target, level + 1, terms, isBetween, known)}));
+  return known[node] = terms.orOf(ways);
+}
+
+} // namespace tenon

@@ -1,0 +1,157 @@
+//===- FamilyState.cpp - Any state of any size, for a solver --------------===//
+
+#include "FamilyState.h"
+
+#include "tenon/Core/Program/LinearForm.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static constexpr uint64_t EffortOfClosureCheck = 200 * DefaultSmtEffort;
+
+FamilyState::FamilyState(const FamilySystem &system, SmtContext &context, int64_t leastSize, FieldValues fixed)
+    : system(system), terms(context.terms()), solver(context, EffortOfClosureCheck), scalars(std::move(fixed)) {
+  for (auto [number, field] : enumerate(system.fields))
+    if (!field.isColumn)
+      addValue(scalars, number);
+  assume(isWithin(scalar(FamilySystem::SizeField), leastSize, std::nullopt));
+}
+
+void FamilyState::addValue(FieldValues &values, FieldId field) {
+  const Field &type = system.fields[field];
+  Term value = values.try_emplace(field, symbol(type.sort)).first->second;
+  assume(isWithin(value, type.low, type.high));
+}
+
+const StatePoint &FamilyState::addPoint(StatePoint point) {
+  point.elements[system.families[point.family].position] = point.position;
+  for (auto [number, field] : enumerate(system.fields))
+    if (field.isColumn && field.family == point.family && field.matters)
+      addValue(point.elements, number);
+  for (const StatePoint &other : points) {
+    if (other.family != point.family)
+      continue;
+    if (other.isOrdered && point.isOrdered) {
+      assume(terms.less(other.position, point.position));
+      continue;
+    }
+    Term coincide = isSame(other.position, point.position);
+    for (auto [field, value] : point.elements)
+      assume(terms.implies(coincide, terms.equal(other.elements.at(field), value)));
+  }
+  return points.emplace_back(std::move(point));
+}
+
+const StatePoint &FamilyState::addMember(FamilyId family, FieldValues fixed) {
+  StatePoint point{family, symbol(), std::move(fixed)};
+  assume(isMember(point));
+  point.isOrdered = true;
+  return addPoint(std::move(point));
+}
+
+const StatePoint &FamilyState::pointAt(FamilyId family, Term position) {
+  position = normalized(position);
+  for (const StatePoint &point : points)
+    if (point.family == family && point.position == position)
+      return point;
+  return addPoint({family, position});
+}
+
+Term FamilyState::countOf(FamilyId family) const {
+  return terms.add(scalar(FamilySystem::SizeField), terms.integer(system.families[family].surplus));
+}
+
+Term FamilyState::isMember(const StatePoint &point) const {
+  if (point.isOrdered)
+    return terms.boolean(true);
+  return terms.andOf({isWithin(point.position, 0, std::nullopt), terms.less(point.position, countOf(point.family))});
+}
+
+Term FamilyState::normalized(Term number) const {
+  return termOf(terms, linearForm(number), Sort::integer());
+}
+
+Term FamilyState::isSame(Term a, Term b) const {
+  Term distance = normalized(terms.subtract(a, b));
+  if (isConstant(distance))
+    return terms.equal(distance, terms.integer(0));
+  auto ordered = make_filter_range(points, std::mem_fn(&StatePoint::isOrdered));
+  for (const StatePoint &one : ordered)
+    for (const StatePoint &other : ordered)
+      if (one.family == other.family && distance == normalized(terms.subtract(one.position, other.position)))
+        return terms.boolean(false);
+  return terms.equal(a, b);
+}
+
+Term FamilyState::numberOf(Term value) const {
+  if (value->sort().kind == SortKind::Bool)
+    return terms.ifThenElse(value, terms.integer(1), terms.integer(0));
+  return value->sort().kind == SortKind::Bits ? terms.make(TermOp::BitsToInt, value, Sort::integer()) : value;
+}
+
+/// Truth values and words are tested as such, which spares the solver their arithmetic.
+Term FamilyState::isAtMost(Term number, int64_t bound) const {
+  if (number->op() == TermOp::IfThenElse && any_of(number->operands(), isConstant)) {
+    Term whenTrue = isAtMost(number->operand(1), bound);
+    return terms.ifThenElse(number->operand(0), whenTrue, isAtMost(number->operand(2), bound));
+  }
+  if (number->op() != TermOp::BitsToInt)
+    return terms.lessEqual(number, terms.integer(bound));
+  Term word = number->operand(0), limit = terms.number(word->sort(), integral(bound));
+  return limit->constant() == integral(bound) ? terms.lessEqual(word, limit) : terms.boolean(bound > 0);
+}
+
+Term FamilyState::isWithin(Term value, std::optional<int64_t> low, std::optional<int64_t> high) const {
+  Term number = numberOf(value);
+  return terms.andOf({low ? terms.notOf(isAtMost(number, *low - 1)) : terms.boolean(true),
+                      high ? isAtMost(number, *high) : terms.boolean(true)});
+}
+
+SmtAnswer FamilyState::check(const Budget &budget) {
+  Term all = terms.andOf(std::exchange(newFacts, {}));
+  if (all == terms.boolean(false))
+    return SmtAnswer::Unsatisfiable;
+  solver.add(all);
+  return solver.check(budget);
+}
+
+Rational FamilyState::solved(Term term) const {
+  std::optional<DataValue> value = solver.value(term);
+  return value ? value->scalar() : Rational();
+}
+
+StatePoints FamilyState::solvedMembers() const {
+  std::map<std::pair<FamilyId, DynamicAPInt>, const StatePoint *> sorted;
+  for (const StatePoint &point : points)
+    if (isSolvedAsTrue(isMember(point)))
+      sorted.try_emplace({point.family, solved(point.position).numerator}, &point);
+  StatePoints members;
+  append_range(members, make_second_range(sorted));
+  return members;
+}
+
+Term DistinctSum::lacks(Term index) const {
+  SmallVector<Term> differences;
+  for (Term earlier : indices)
+    differences.push_back(state.terms.notOf(state.isSame(earlier, index)));
+  return state.terms.andOf(differences);
+}
+
+Term DistinctSum::add(Term index, Term exists, Term summand) {
+  TermContext &terms = state.terms;
+  Term counts = terms.andOf({exists, lacks(index)});
+  indices.push_back(index);
+  total = terms.add(total, terms.ifThenElse(counts, summand, terms.integer(0)));
+  count = terms.add(count, state.numberOf(counts));
+  return counts;
+}
+
+Term DistinctSum::boundsRest(Term rest, Term others, std::optional<int64_t> low, std::optional<int64_t> high) const {
+  TermContext &terms = state.terms;
+  return terms.andOf(
+      {low ? terms.lessEqual(terms.multiply(terms.integer(*low), others), rest) : terms.boolean(true),
+       high ? terms.lessEqual(rest, terms.multiply(terms.integer(*high), others)) : terms.boolean(true)});
+}
+
+} // namespace tenon

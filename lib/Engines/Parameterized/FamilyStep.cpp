@@ -1,0 +1,139 @@
+//===- FamilyStep.cpp - Any step by one rule, for a solver ----------------===//
+
+#include "FamilyStep.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The constants that a guard plainly asks of the scalars, or else of the first mover, which has this family. With
+/// these in the place of symbols, most views drop out before the solver sees them.
+static FieldValues valuesFixedBy(Term guard, FamilyId family, const FamilySystem &system, TermContext &terms) {
+  FieldValues fixed;
+  for (Term part : guard->op() == TermOp::And ? guard->operands() : ArrayRef(guard)) {
+    Term read = part->op() == TermOp::Not || part->op() == TermOp::Equal ? part->operand(0) : part;
+    Term value = part->op() == TermOp::Equal ? part->operand(1) : terms.boolean(part->op() != TermOp::Not);
+    if (!isConstant(value))
+      continue;
+    if (family == NoFamily && read->op() == TermOp::Variable && read->variable() < FirstInput)
+      fixed[read->variable()] = value;
+    if (read->op() != TermOp::Select || read->operand(1) != terms.variable(FirstInput, Sort::integer()))
+      continue;
+    FieldId column = read->operand(0)->variable();
+    if (system.fields[column].family == family && system.fields[column].offset == 0)
+      fixed[column] = value;
+  }
+  return fixed;
+}
+
+FamilyStep::FamilyStep(const ViewInvariant &invariant, SmtContext &context, const FamilyRule &rule,
+                       const FamilyTuple &families, unsigned leader)
+    : rule(rule), state(invariant.proof.system, context, invariant.proof.leastSize,
+                        valuesFixedBy(rule.guard, NoFamily, invariant.proof.system, context.terms())),
+      facts(invariant, state), proof(invariant.proof) {
+  for (auto [place, family] : enumerate(families)) {
+    bool leads = !rule.movers.empty() && place == leader;
+    members.push_back(
+        &state.addMember(family, leads ? valuesFixedBy(rule.guard, family, proof.system, terms) : FieldValues()));
+  }
+  addInputs(leader);
+  state.assume(ground(rule.guard));
+}
+
+void FamilyStep::addInputs(unsigned leader) {
+  for (FamilyId family : rule.movers) {
+    const StatePoint &mover = inputs.empty() ? *members[leader] : state.pointAt(family, state.symbol());
+    state.assume(state.isMember(mover));
+    for (auto [position, itsFamily] : zip(inputs, rule.movers))
+      if (itsFamily == family)
+        state.assume(terms.notEqual(position, mover.position));
+    inputs.push_back(mover.position);
+  }
+  for (const FamilyRule::Input &input : drop_begin(rule.inputs, rule.movers.size())) {
+    inputs.push_back(state.symbol(input.sort));
+    state.assume(state.isWithin(inputs.back(), input.low, input.high));
+  }
+}
+
+Term FamilyStep::ground(Term term) {
+  if (Term known = grounded.lookup(term))
+    return known;
+  Term result = groundAnew(term);
+  return grounded[term] = result;
+}
+
+Term FamilyStep::groundAnew(Term term) {
+  assert(term->freeIndices().empty() && "each index has got a value");
+  TermOp op = term->op();
+  if (op == TermOp::Constant || (op == TermOp::Variable && term->variable() >= FamilyState::FirstSymbol))
+    return term;
+  if (op == TermOp::Variable)
+    return term->variable() >= FirstInput ? inputs[term->variable() - FirstInput] : state.scalar(term->variable());
+  if (op == TermOp::Select) {
+    FieldId column = term->operand(0)->variable();
+    const Field &field = proof.system.fields[column];
+    Term index = ground(term->operand(1));
+    return state.pointAt(field.family, terms.add(index, terms.integer(-field.offset))).elements.at(column);
+  }
+  if (isBinder(op)) {
+    // A proof looks at the members of a view and at so many others.
+    constexpr unsigned OtherMembers = 2;
+    auto binder =
+        BinderFacts::make(term, state, std::bind_front(&FamilyStep::ground, this), proof.members + OtherMembers);
+    return binders.emplace_back(std::move(binder))->result;
+  }
+  if (Term test = ground(term->operand(0)); op == TermOp::IfThenElse && isConstant(test))
+    return ground(term->operand(test == terms.boolean(true) ? 1 : 2));
+  SmallVector<Term> operands;
+  for (Term operand : term->operands())
+    operands.push_back(ground(operand));
+  if (op == TermOp::Equal && operands[0]->sort().kind == SortKind::Int)
+    return state.isSame(operands[0], operands[1]);
+  return operators.linearized(terms.make(op, operands, term->sort()));
+}
+
+Term FamilyStep::valueAfter(FieldId field, const StatePoint *point) {
+  auto update = find_if(rule.updates, [&](const FamilyRule::Update &one) { return one.field == field; });
+  if (update == rule.updates.end())
+    return state.valueOf(field, point);
+  if (!point)
+    return ground(update->value);
+  Term index = terms.add(point->position, terms.integer(proof.system.fields[field].offset));
+  return ground(terms.instantiate(update->value, proof.system.each, index));
+}
+
+/// The facts that bring new points or may find no end come last. A binder that they bring waits for the next solution.
+void FamilyStep::refine(const StatePoints &solved, bool hasInvariant) {
+  if (hasInvariant)
+    facts.refineViews(solved);
+  if (hasInvariant && !state.hasNewFacts())
+    facts.refineLedgers();
+  if (state.hasNewFacts())
+    return;
+  size_t count = binders.size(), points = state.allPoints().size();
+  for (size_t i = 0; i < count; ++i)
+    binders[i]->addInstances(solved);
+  // Instances that keep bringing points must not keep the witnesses out.
+  if (state.hasNewFacts() && points == state.allPoints().size())
+    return;
+  for (size_t i = 0; i < count; ++i)
+    binders[i]->addWitness();
+  if (!state.hasNewFacts())
+    operators.refine();
+}
+
+std::optional<bool> FamilyStep::isImpossible(bool hasInvariant, const Budget &budget) {
+  constexpr size_t MaxRounds = 10'000, MaxNewPoints = 100;
+  size_t maxPoints = state.allPoints().size() + MaxNewPoints;
+  for (size_t round = 0; round < MaxRounds && state.allPoints().size() <= maxPoints; ++round) {
+    SmtAnswer answer = state.check(budget);
+    if (answer != SmtAnswer::Satisfiable)
+      return answer == SmtAnswer::Unsatisfiable ? std::optional(true) : std::nullopt;
+    refine(state.solvedMembers(), hasInvariant);
+    if (!state.hasNewFacts())
+      return budget.exceeded() == Budget::Limit::None ? std::optional(false) : std::nullopt;
+  }
+  return std::nullopt;
+}
+
+} // namespace tenon

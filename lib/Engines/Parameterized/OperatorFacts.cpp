@@ -1,0 +1,68 @@
+//===- OperatorFacts.cpp - Arithmetic that is not linear, for a solver ----===//
+
+#include "OperatorFacts.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+Term OperatorFacts::linearized(Term term) {
+  bool isInteger = term->sort().kind == SortKind::Int;
+  bool isProduct = isInteger && term->op() == TermOp::Multiply && none_of(term->operands(), isConstant);
+  bool isDivision =
+      isInteger && (term->op() == TermOp::Divide || term->op() == TermOp::Remainder) && !isConstant(term->operand(1));
+  if (!isProduct && !isDivision && !term->hasWideArithmetic())
+    return term;
+  if (Term known = results.lookup(term))
+    return known;
+  Term result = state.symbol(term->sort()), zero = terms.integer(0);
+  if (isDivision)
+    boundDivision(term, result);
+  if (term->op() == TermOp::BitAnd)
+    for (Term mask : term->operands())
+      state.assume(terms.orOf(
+          {terms.less(mask, zero), terms.andOf({terms.lessEqual(zero, result), terms.lessEqual(result, mask)})}));
+  return results[term] = result;
+}
+
+/// For natural numbers, the result is exact while the quotient is below 2, and bounded from there on.
+void OperatorFacts::boundDivision(Term term, Term result) {
+  Term a = term->operand(0), b = term->operand(1), excess = terms.subtract(a, b);
+  Term zero = terms.integer(0), one = terms.integer(1);
+  bool isQuotient = term->op() == TermOp::Divide;
+  Term isBounded = isQuotient ? terms.andOf({terms.less(one, result), terms.lessEqual(result, terms.add(excess, one))})
+                              : terms.andOf({terms.lessEqual(zero, result), terms.less(result, b)});
+  Term fitsNever = terms.equal(result, isQuotient ? zero : a),
+       fitsOnce = terms.equal(result, isQuotient ? one : excess);
+  Term fits = terms.ifThenElse(terms.less(excess, b), fitsOnce, isBounded);
+  state.assume(
+      terms.orOf({terms.less(a, zero), terms.less(b, one), terms.ifThenElse(terms.less(a, b), fitsNever, fits)}));
+}
+
+/// Assumes what the result is wherever so many operands have the values that the solution gives them.
+void OperatorFacts::assumeWithSolved(Term term, Term result, size_t first, size_t count) {
+  SmallVector<Term, 3> operands(term->operands()), cases;
+  for (Term &operand : MutableArrayRef(operands).slice(first, count)) {
+    Term value = terms.number(operand->sort(), state.solved(operand));
+    cases.push_back(terms.notEqual(operand, value));
+    operand = value;
+  }
+  cases.push_back(terms.equal(result, terms.make(term->op(), operands, term->sort())));
+  // A number that is too long to be computed makes the solver give up.
+  if (Term fact = terms.orOf(cases); fact->hasWideArithmetic() || !state.isSolvedAsTrue(fact))
+    state.assume(fact);
+}
+
+void OperatorFacts::refine() {
+  for (auto [term, result] : results) {
+    if (term->hasWideArithmetic()) {
+      assumeWithSolved(term, result, 0, term->operands().size());
+      continue;
+    }
+    assumeWithSolved(term, result, 1, 1);
+    if (term->op() == TermOp::Multiply)
+      assumeWithSolved(term, result, 0, 1);
+  }
+}
+
+} // namespace tenon

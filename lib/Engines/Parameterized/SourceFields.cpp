@@ -1,0 +1,83 @@
+//===- SourceFields.cpp - The fields in a state of the source -------------===//
+
+#include "SourceFields.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The leaves that a component stands for, in their order. A first representative has `[i]` in the place of a number.
+static std::vector<uint32_t> leavesOfComponent(uint32_t component, const ProgramSystem &programs,
+                                               const SystemModel &sized) {
+  StringRef name = programs.components[component].name;
+  auto isCopy = [&](StringRef other) {
+    int64_t number = 0;
+    return name.contains("[i]") && !is_contained(map_range(programs.components, std::mem_fn(&Program::name)), other) &&
+           other.consume_front(name.split("[i]").first) && other.consume_back(name.split("[i]").second) &&
+           other.consume_front("[") && other.consume_back("]") && !other.getAsInteger(10, number);
+  };
+  std::vector<uint32_t> leaves;
+  for (auto [number, leaf] : enumerate(sized.leaves)) {
+    // Namesakes get numbers behind a `#`, which shift as N grows.
+    StringRef stem = StringRef(leaf.name).split('#').first;
+    if (stem == name || isCopy(stem))
+      leaves.push_back(number);
+  }
+  return leaves;
+}
+
+/// The variables of a record or a buffer share their declaration, and are told apart by their order.
+static uint32_t memberNumberOf(VariableId id, ArrayRef<ProgramVariable> variables) {
+  return count_if(variables.take_front(id), [&](const ProgramVariable &earlier) {
+    return !earlier.isScratch && earlier.component == variables[id].component &&
+           earlier.range.Start == variables[id].range.Start;
+  });
+}
+
+SourceFields::SourceFields(const FamilySystem &system, const SystemModel &sized, int64_t size)
+    : system(system), size(size) {
+  for (auto [number, field] : enumerate(system.fields))
+    if (field.role == Field::Role::Data && field.matters)
+      addSlotsOf(number, sized);
+}
+
+void SourceFields::addSlotsOf(FieldId number, const SystemModel &sized) {
+  const Field &field = system.fields[number];
+  const ProgramSystem &programs = system.open->programs;
+  const ProgramVariable &variable = programs.variables[field.variable];
+  if (!variable.written || variable.isScratch || variable.linksThreads || variable.written->isCond ||
+      !variable.range.isValid())
+    return;
+  auto array =
+      find_if(system.open->arrays, [&](const OpenSystem::Array &one) { return one.variable == field.variable; });
+  bool isArray = array != system.open->arrays.end(), isShared = programs.components[variable.component].isShared;
+  std::vector<uint32_t> leaves = leavesOfComponent(variable.component, programs, sized);
+  if (!isShared && std::ssize(leaves) != (isArray ? 1 : countOf(field.family)))
+    return;
+  uint32_t member = memberNumberOf(field.variable, programs.variables);
+  for (int64_t position = 0; position < countOf(field.family); ++position) {
+    auto leaf = isShared ? std::nullopt : std::optional(leaves[isArray ? 0 : position]);
+    int64_t element = field.element + (isArray ? (position + field.offset) * array->width : 0);
+    elements[{leaf, variable.range.Start.getPointer(), member, element}] = {number, position};
+  }
+}
+
+void SourceFields::load(reference::System &source, reference::State state) {
+  values.clear();
+  source.forEachValue(state, [&](const reference::Slot &slot, const Rational &value) {
+    auto element = elements.find({slot.leaf, slot.declaration.getPointer(), slot.member, slot.element});
+    if (element != elements.end())
+      values[element->second] = value;
+  });
+}
+
+std::optional<Rational> SourceFields::valueOf(FieldId field, int64_t position) const {
+  if (field == FamilySystem::SizeField)
+    return Rational(Integer(size));
+  if (system.fields[field].role == Field::Role::Position)
+    return Rational(Integer(position));
+  auto value = values.find({field, position});
+  return value == values.end() ? std::nullopt : std::optional(value->second);
+}
+
+} // namespace tenon
