@@ -72,19 +72,19 @@ void noteSingleSize(Answer &answer, const Question &question, const Model &model
 }
 
 /// The questions have the same sizes.
-static void answerTogether(Workspace &workspace, const std::vector<SizeSeries *> &questions,
+static void answerTogether(Workspace &workspace, const std::vector<SizeSeries *> &questions, SizeAim aim,
                            function_ref<void(const Question &, ArrayRef<Answer>)> hear) {
   SizeRounds rounds(workspace, questions);
-  rounds.run();
+  rounds.run(aim);
   Budget::Limit limit = workspace.lowering().theBudget().exceeded();
   for (const SizeSeries *series : questions)
     hear(series->question, answersOfSeries(*series, workspace, limit));
 }
 
-std::vector<Answer> askAtEverySize(Workspace &workspace, const Question &question, const Sizes &sizes) {
+std::vector<Answer> askAtEverySize(Workspace &workspace, const Question &question, const Sizes &sizes, SizeAim aim) {
   SizeSeries series(question, sizes);
   std::vector<Answer> answers;
-  answerTogether(workspace, {&series}, [&](const Question &, ArrayRef<Answer> heard) { answers = heard; });
+  answerTogether(workspace, {&series}, aim, [&](const Question &, ArrayRef<Answer> heard) { answers = heard; });
   return answers;
 }
 
@@ -121,7 +121,7 @@ std::vector<Answer> checkAtEverySize(Workspace &workspace, Checker &checker, Str
   for (SizeSeries &series : sized)
     groups[{series.sizes.constant, series.sizes.from}].push_back(&series);
   for (const std::vector<SizeSeries *> &group : make_second_range(groups))
-    answerTogether(workspace, group, hear);
+    answerTogether(workspace, group, SizeAim::Verdict, hear);
   for (std::vector<Answer> &own : make_second_range(answers))
     llvm::move(own, std::back_inserter(all));
   return all;

@@ -95,6 +95,7 @@ static Answer answerWithoutFailure(const SizeTrack &track, const Sizes &sizes, c
 
   answer.verdict = report.isProved ? Verdict::Holds : track.answer.verdict;
   answer.vacuous = track.answer.vacuous;
+  append_range(answer.notes, track.answer.notes);
   answer.method = report.isProved ? ViewsMethod.str() : track.answer.method;
   if (track.answer.verdict != Verdict::Unknown)
     answer.reason = track.answer.reason;

@@ -47,12 +47,14 @@ void SizeProof::goOn(int64_t nextSize, Work allowance) {
     why = withPlace(last.doubt);
     ++members;
   } else if (last.outcome == SizeAttempt::Outcome::Stopped && spent <= allowance) {
-    giveUp(why.empty() ? outer.describe(outer.causeOfFailure()) : why);
+    giveUp(outer.describe(outer.causeOfFailure()));
   }
 }
 
 std::string SizeProof::whyNotFound() const {
-  return why.empty() ? "there are too many views of " + countOf(members, "thread") : why;
+  if (hasGivenUp || last.outcome == SizeAttempt::Outcome::Alarm)
+    return why;
+  return (why.empty() ? "" : why + ", and ") + "there are too many views of " + countOf(members, "thread");
 }
 
 void SizeProof::describe(SizeReport &report) {

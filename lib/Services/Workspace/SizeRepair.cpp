@@ -62,12 +62,12 @@ static Answer weakestOf(ArrayRef<Answer> answers) {
   return weakest;
 }
 
-Expected<Answer> SizeRepair::answerIn(StringRef version) const {
+Expected<Answer> SizeRepair::answerIn(StringRef version, SizeAim aim) const {
   Workspace own(workspace.options(), budget);
   std::vector<Answer> answers;
   if (own.frontend().parseText(version, file) && own.analyze()) {
     Question asked = checkFor(question, own);
-    answers = askAtEverySize(own, asked, sizes);
+    answers = askAtEverySize(own, asked, sizes, aim);
     llvm::erase_if(answers, [&](const Answer &one) { return !asked.aim && !question.asksTheSame(questionOf(one)); });
   }
   if (own.diagnostics().hasErrors())
@@ -96,7 +96,7 @@ Expected<Answer> SizeRepair::answerAfter(StringRef changed) const {
     if (!sized || other.system != question.system || other.asksTheSame(question) ||
         isExpectedToFail(workspace.model(), other))
       continue;
-    std::optional<Answer> after = expectedToStdOptional(sized->answerIn(changed));
+    std::optional<Answer> after = expectedToStdOptional(sized->answerIn(changed, SizeAim::Glance));
     if (after && after->every->at && !sized->isNeeded()) {
       after->reason = "it then fails " + describeSizes(*after->every) + " that " + other.statement();
       return std::move(*after);

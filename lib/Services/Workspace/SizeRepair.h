@@ -4,7 +4,7 @@
 #define TENON_LIB_SERVICES_WORKSPACE_SIZEREPAIR_H
 
 #include "tenon/Repair/Selection/TriedRepair.h"
-#include "tenon/Services/Workspace/Workspace.h"
+#include "tenon/Services/Workspace/EverySize.h"
 
 namespace tenon {
 
@@ -26,7 +26,7 @@ public:
 private:
   SizeRepair(Workspace &workspace, RepairQuestion question, Sizes sizes, llvm::StringRef text);
 
-  llvm::Expected<Answer> answerIn(llvm::StringRef version) const;
+  llvm::Expected<Answer> answerIn(llvm::StringRef version, SizeAim aim = SizeAim::Verdict) const;
   llvm::Expected<Answer> answerAfter(llvm::StringRef changed) const;
   RepairSettings atSize(RepairSettings settings, std::optional<int32_t> size) const;
   Answer withoutRepair(Answer checked, const RepairSettings &settings) const;

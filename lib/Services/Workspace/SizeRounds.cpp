@@ -11,10 +11,10 @@ SizeRounds::SizeRounds(Workspace &workspace, std::vector<SizeSeries *> questions
       writtenSize(workspace.model().source.constants.lookup(sizes.constant).number()),
       typicalSize(std::max<int64_t>(sizes.from, std::clamp<int64_t>(writtenSize, 2, 4))) {}
 
-void SizeRounds::run() {
+void SizeRounds::run(SizeAim aim) {
   const Budget &budget = workspace.lowering().theBudget();
   searchNextSize(); // Even without time, this says which results there are.
-  for (const Effort &next : {Brief, Thorough}) {
+  for (const Effort &next : aim == SizeAim::Verdict ? std::vector{Brief, Thorough} : std::vector{Brief}) {
     effort = next;
     for (bool isBusy = true; isBusy && budget.exceeded() == Budget::Limit::None;) {
       isBusy = attemptProofs(/*ofInvariants=*/true);
@@ -111,8 +111,8 @@ void SizeRounds::refuse(SizeSeries &series, ArrayRef<Diagnostic> errors) {
   std::string note = "this is with " + nameOfSize(sizes, size);
   if (size < writtenSize)
     note += "; " + sizesBehind(series.question, sizes, size) + " begins behind that size";
-  for (const Diagnostic &error : errors)
-    report(error, note);
+  for (Diagnostic error : errors)
+    report(std::move(error.note(note)));
 }
 
 //===----------------------------------------------------------------------===//
@@ -191,7 +191,7 @@ bool SizeRounds::attemptProof(SizeTrack &track, const Question &question) {
 //===----------------------------------------------------------------------===//
 
 /// The words of a warning may depend on the size, so one of its kind at one place is enough.
-void SizeRounds::report(Diagnostic diagnostic, const std::string &note) {
+void SizeRounds::report(Diagnostic diagnostic) {
   DiagnosticEngine &diagnostics = workspace.diagnostics();
   auto isSame = [&](const Diagnostic &known) {
     return known.range.Start == diagnostic.range.Start && known.name == diagnostic.name &&
@@ -203,7 +203,7 @@ void SizeRounds::report(Diagnostic diagnostic, const std::string &note) {
   for (Diagnostic &part : concat<Diagnostic>(MutableArrayRef(diagnostic), diagnostic.notes))
     if (diagnostics.sourceManager().FindBufferContainingLoc(part.range.Start) == 0)
       part.range = {};
-  diagnostics.add(diagnostic.note(note));
+  diagnostics.add(diagnostic);
 }
 
 /// At a tiny size, a warning counts only as a hint at why the goal fails.
@@ -212,8 +212,8 @@ void SizeRounds::reportWarnings(const SizeSeries &series) {
   bool fails =
       any_of(series.tracks, [](const SizeTrack &track) { return track.hasFailed && !track.answer.asWanted(); });
   for (const Diagnostic &warning : series.warnings)
-    if (size >= typicalSize || (fails && warning.severity == Severity::Warning))
-      report(warning, "this is with " + nameOfSize(sizes, size));
+    if (size >= typicalSize || SizeSeries::isAboutRun(warning) || (fails && warning.severity == Severity::Warning))
+      report(warning);
 }
 
 } // namespace tenon

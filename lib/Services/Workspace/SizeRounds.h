@@ -5,6 +5,8 @@
 
 #include "SizeSeries.h"
 
+#include "tenon/Services/Workspace/EverySize.h"
+
 #include <map>
 
 namespace tenon {
@@ -17,7 +19,7 @@ public:
 
   /// Goes on until all is settled or the work is used up, and reports errors and warnings to the workspace. The tracks
   /// of the questions then point to proofs that this object owns.
-  void run();
+  void run(SizeAim aim);
 
 private:
   /// What one proof, or the searches for one question, may take in all.
@@ -39,7 +41,7 @@ private:
   bool attemptProofs(bool ofInvariants);
   bool attemptProof(SizeTrack &track, const Question &question);
 
-  void report(Diagnostic diagnostic, const std::string &note);
+  void report(Diagnostic diagnostic);
   void reportWarnings(const SizeSeries &series);
 
   /// Most proofs and violations are found with the first. Only what would stay unknown gets the second.

@@ -38,6 +38,10 @@ static void extendTrack(SizeTrack &track, Answer answer, const std::shared_ptr<c
   }
 }
 
+bool SizeSeries::isAboutRun(const Diagnostic &warning) {
+  return warning.name == warningName(Warning::UncheckedError);
+}
+
 void SizeSeries::add(SizedChecker::Outcome outcome) {
   spent += outcome.work;
   lastWork = outcome.work;
@@ -58,7 +62,9 @@ void SizeSeries::add(SizedChecker::Outcome outcome) {
     llvm::erase_if(tracks, [](const SizeTrack &track) { return !track.hasFailed; });
   if (outcome.isCut)
     return;
-  warnings = std::move(outcome.warnings);
+  llvm::erase_if(warnings, std::not_fn(isAboutRun));
+  for (Diagnostic &warning : outcome.warnings)
+    warnings.push_back(std::move(warning.note("this is with " + nameOfSize(sizes, next))));
   ++next;
 }
 

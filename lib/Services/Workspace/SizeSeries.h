@@ -30,6 +30,8 @@ struct SizeSeries {
   /// Whether an answer ends the search for the least size that fails. `reaches … expect violated` says that no run may
   /// get there, so it is the size with such a run that fails.
   static bool isFailure(const Answer &answer);
+  /// Whether a warning shows a run that fails. It counts at any size, and a short search may miss it at a large one.
+  static bool isAboutRun(const Diagnostic &warning);
   /// Takes the answers at the next size, and goes on to the one behind it unless the work has run out.
   void add(SizedChecker::Outcome outcome);
   /// Leaves the next size undecided for good.
@@ -43,7 +45,7 @@ struct SizeSeries {
   Work spent = 0, lastWork = 0;
   double seconds = 0;
   bool isInvalid = false; ///< The model has errors at the next size.
-  /// Those of the last size that was searched. What is only wrong with smaller ones is no mistake in the model.
+  /// Those about runs, and those of the last size. What is only odd at smaller ones is no mistake in the model.
   std::vector<Diagnostic> warnings;
 };
 

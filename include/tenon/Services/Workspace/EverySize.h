@@ -27,8 +27,12 @@ bool checkSizeOption(const Workspace &workspace);
 std::vector<Answer> checkAtEverySize(Workspace &workspace, Checker &checker, llvm::StringRef system,
                                      Checker::Listener listener);
 
+/// A glance gives no further work to a goal that would stay unknown.
+enum class SizeAim { Verdict, Glance };
+
 /// Answers one question of the workspace's model at these sizes.
-std::vector<Answer> askAtEverySize(Workspace &workspace, const Question &question, const Sizes &sizes);
+std::vector<Answer> askAtEverySize(Workspace &workspace, const Question &question, const Sizes &sizes,
+                                   SizeAim aim = SizeAim::Verdict);
 
 /// fillHoles() at the size that the file has. The filling counts only if its goals then fail at no size.
 std::optional<Answer> fillHolesForEverySize(Workspace &workspace, const RepairSettings &settings, const Budget &budget);

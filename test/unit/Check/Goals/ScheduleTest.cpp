@@ -6,6 +6,7 @@
 #include "RandomSystems.h"
 
 #include "tenon/Check/Goals/Checker.h"
+#include "tenon/Engines/Parameterized/ViewsEngine.h"
 #include "tenon/Engines/Provers/SymbolicEngine.h"
 
 #include <gtest/gtest.h>
@@ -72,13 +73,18 @@ private:
   bool lags;
 };
 
+/// The engines for data are added apart. Views need a constant for the number of threads, which the random models lack.
+bool isLeftOut(const Turn &turn) {
+  return turn.engine->input == Engine::Input::Programs || turn.engine->name == ViewsMethod;
+}
+
 /// The turns of the product, beginning with another one for each seed.
 CheckOptions eagerTurns(uint64_t seed) {
   static const std::shared_ptr<const EngineTable> standard = standardEngines();
   auto table = std::make_shared<EngineTable>(eagerSchedule(seed));
   table->add(std::make_unique<Laggard>());
   std::vector<Turn> turns = standard->schedule().turns;
-  std::erase_if(turns, [](const Turn &turn) { return turn.engine->input == Engine::Input::Programs; });
+  std::erase_if(turns, isLeftOut);
   std::rotate(turns.begin(), turns.begin() + static_cast<ptrdiff_t>(seed / 15 % turns.size()), turns.end());
   if (isAlone(seed))
     turns = {standard->schedule().turns[seed / 7 % turns.size()]};
@@ -141,7 +147,7 @@ TEST(Schedule, TurnsAgreeWithTheDirectSearch) {
   if (isLongSuite()) {
     std::shared_ptr<const EngineTable> standard = standardEngines();
     for (const Turn &turn : standard->schedule().turns)
-      EXPECT_TRUE(turn.engine->input == Engine::Input::Programs || winners.contains(turn.engine->name.str()) ||
+      EXPECT_TRUE(isLeftOut(turn) || winners.contains(turn.engine->name.str()) ||
                   winnersOnPrograms.contains(turn.engine->name.str()))
           << turn.engine->name.str();
     EXPECT_TRUE(winners.contains("direct"));
