@@ -116,7 +116,7 @@ expect({"BUFFER", "USER", "SYSTEM", "forall"} <= set(found) and "STOP" not in fo
 found = labels(MODEL.replace("COUNT[i+1]", "COUNT[@@"))
 expect({"i", "K", "N", "R", "Keys"} <= set(found) and "put" not in found, found)
 expect(set(labels(MODEL + "\ncheck @@")) >= {"SYSTEM", "USER", "deadlockfree"})
-expect(labels(MODEL + "\ncheck SYSTEM @@") == ["reaches", "refines", "satisfies", "simulates"])
+expect(labels(MODEL + "\ncheck SYSTEM @@") == ["every", "reaches", "refines", "satisfies", "simulates"])
 expect(labels(MODEL + "\ncheck SYSTEM satisfies @@") == ["GOES", "LIVE", "ORDER"])
 expect(set(labels(MODEL + "\nrepair USER in SYSTEM for ORDER using @@")) >= {"best", "exact", "mutation"})
 expect(labels(MODEL + "\ncheck SYSTEM satisfies ORDER expect @@") == ["holds", "vacuous", "violated"])
