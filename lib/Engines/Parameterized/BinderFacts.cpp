@@ -12,8 +12,11 @@ BinderFacts::BinderFacts(Term binder, FamilyState &state, Grounding grounding)
     : result(state.symbol(binder->sort())), state(state), terms(state.terms), ground(std::move(grounding)),
       binder(binder), parts(binder), low(ground(parts.low)), high(ground(parts.high)) {}
 
-/// The indices that matter are those at which the binder reads an element of a member.
+/// The indices that matter are those at which the binder reads an element of a member. If it ignores its index, the
+/// first stands for all.
 void BinderFacts::addInstances(const StatePoints &members) {
+  if (!parts.filter->mentionsIndex(parts.index) && !parts.body->mentionsIndex(parts.index))
+    return addInstance(low);
   for (Term read : subtermsOf(binder)) {
     if (read->op() != TermOp::Select || !read->mentionsIndex(parts.index))
       continue;

@@ -21,7 +21,20 @@ FamilyState::FamilyState(const FamilySystem &system, SmtContext &context, int64_
 void FamilyState::addValue(FieldValues &values, FieldId field) {
   const Field &type = system.fields[field];
   Term value = values.try_emplace(field, symbol(type.sort)).first->second;
-  assume(isWithin(value, type.low, type.high));
+  assumeWithin(value, type.low, type.high);
+}
+
+void FamilyState::assumeWithin(Term value, std::optional<int64_t> low, std::optional<int64_t> high) {
+  assume(isWithin(value, low, high));
+  if (low && high && value->sort().kind == SortKind::Int)
+    intervals.assume(value, {integral(*low), integral(*high)});
+}
+
+Term FamilyState::symbolFor(Term number) {
+  auto [low, high] = intervals.bounds(number);
+  Term value = symbol(number->sort());
+  assumeWithin(value, low ? trackedNumber(*low) : std::nullopt, high ? trackedNumber(*high) : std::nullopt);
+  return value;
 }
 
 const StatePoint &FamilyState::addPoint(StatePoint point) {

@@ -10,6 +10,7 @@
 
 #include "FamilySystem.h"
 
+#include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Solver/Smt.h"
 
 #include <deque>
@@ -59,6 +60,9 @@ public:
 
   /// The solver gets the fact with the next check, so the present solution can still be read.
   void assume(Term fact) { newFacts.push_back(fact); }
+  void assumeWithin(Term value, std::optional<int64_t> low, std::optional<int64_t> high);
+  /// A symbol for a number, of which only the bounds are known that follow from assumeWithin().
+  Term symbolFor(Term number);
   bool hasNewFacts() const { return !newFacts.empty(); }
   SmtAnswer check(const Budget &budget);
 
@@ -77,6 +81,7 @@ private:
   Term isAtMost(Term number, int64_t bound) const;
 
   SmtSolver solver;
+  RangeSimplifier intervals{{}, terms};
   VariableId nextSymbol = FirstSymbol;
   FieldValues scalars;
   std::deque<StatePoint> points;

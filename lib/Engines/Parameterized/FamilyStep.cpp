@@ -51,7 +51,7 @@ void FamilyStep::addInputs(unsigned leader) {
   }
   for (const FamilyRule::Input &input : drop_begin(rule.inputs, rule.movers.size())) {
     inputs.push_back(state.symbol(input.sort));
-    state.assume(state.isWithin(inputs.back(), input.low, input.high));
+    state.assumeWithin(inputs.back(), input.low, input.high);
   }
 }
 

@@ -15,7 +15,7 @@ Term OperatorFacts::linearized(Term term) {
     return term;
   if (Term known = results.lookup(term))
     return known;
-  Term result = state.symbol(term->sort()), zero = terms.integer(0);
+  Term result = state.symbolFor(term), zero = terms.integer(0);
   if (isDivision)
     boundDivision(term, result);
   if (term->op() == TermOp::BitAnd)

@@ -2,6 +2,8 @@
 
 #include "SourceFields.h"
 
+#include "tenon/IR/Passes/Builtins.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -26,6 +28,12 @@ static std::vector<uint32_t> leavesOfComponent(uint32_t component, const Program
   return leaves;
 }
 
+/// An open system counts no sleepers, and gives all members of a family the same handle.
+static bool hasValuesOfSource(const ProgramVariable &variable) {
+  bool isDeclared = variable.written && variable.range.isValid() && !variable.isScratch && !variable.linksThreads;
+  return isDeclared && !variable.written->isCond && variable.item != ir::threadType();
+}
+
 /// The variables of a record or a buffer share their declaration, and are told apart by their order.
 static uint32_t memberNumberOf(VariableId id, ArrayRef<ProgramVariable> variables) {
   return count_if(variables.take_front(id), [&](const ProgramVariable &earlier) {
@@ -45,8 +53,7 @@ void SourceFields::addSlotsOf(FieldId number, const SystemModel &sized) {
   const Field &field = system.fields[number];
   const ProgramSystem &programs = system.open->programs;
   const ProgramVariable &variable = programs.variables[field.variable];
-  if (!variable.written || variable.isScratch || variable.linksThreads || variable.written->isCond ||
-      !variable.range.isValid())
+  if (!hasValuesOfSource(variable))
     return;
   auto array =
       find_if(system.open->arrays, [&](const OpenSystem::Array &one) { return one.variable == field.variable; });

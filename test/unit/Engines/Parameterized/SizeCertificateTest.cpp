@@ -58,6 +58,16 @@ static constexpr const char *SizedBuffer = R"(
   component Server { int client = -1; while (true) { ask?client; assert(pending[client]); } }
   component Main { for [i:1..N] spawn Worker(i); spawn Server; })";
 
+static constexpr const char *SizedHandles = R"(
+  shared bool done = false;
+  component Worker { done = true; }
+  component Main { thread t[N]; for (int i = 0; i < N; i++) t[i] = spawn Worker; t[0].join(); assert(done); })";
+
+static constexpr const char *SizedArithmetic = R"(
+  shared 0..7 even = 0;
+  component Worker { atomic { even = (even + 2) & 7; } assert(even * even != 9); }
+  component Main { for (int i = 0; i < N; i++) spawn Worker; })";
+
 static constexpr const char *SizedProcesses = R"(
   USER = (get -> enter -> leave -> put -> USER).
   LOCK = (get -> put -> LOCK).
@@ -65,7 +75,8 @@ static constexpr const char *SizedProcesses = R"(
   ||Main = (u[1..N]:USER || u[1..N]::LOCK).)";
 
 TEST(SizeCertificate, ConfirmsWhatTheSearchProves) {
-  for (const char *text : {SizedLock, SizedCounter, SizedMarks, SizedBuffer, SizedProcesses}) {
+  for (const char *text :
+       {SizedLock, SizedCounter, SizedMarks, SizedBuffer, SizedHandles, SizedArithmetic, SizedProcesses}) {
     SizedExample example(text);
     auto proof = example.prove();
     ASSERT_TRUE(proof) << text;
