@@ -25,7 +25,8 @@ public:
     for (auto [program, own] : zip(parts.programs, open.leaves))
       initialize(own.initializer, program, program);
     size_t memories = count_if(parts.programs, std::mem_fn(&Program::isShared));
-    initialize(open.sharedInitializer, MutableArrayRef(parts.programs).take_back(memories), parts.programs.back());
+    initialize(open.sharedInitializer, MutableArrayRef(parts.programs).take_back(memories),
+               MutableArrayRef(parts.programs).drop_back(memories));
     for (auto [program, own] : zip(parts.programs, open.leaves))
       simplify(program, own);
     return std::move(parts);
@@ -111,8 +112,14 @@ private:
     return program;
   }
 
-  /// Where an initial value fails, `reporter` can go to ERROR at once.
-  void initialize(const ComponentModel *initializer, MutableArrayRef<Program> owners, Program &reporter) {
+  /// A value outside of the range would leave no initial state, and so none from which to fail.
+  Term keptInRange(const ProgramVariable &variable, Term value, Term defined) {
+    return variable.low && defined ? terms.ifThenElse(defined, value, constantOf(terms, leastValue(variable))) : value;
+  }
+
+  /// Where an initial value fails, the `reporters` can go to ERROR at once. A memory takes no steps.
+  void initialize(const ComponentModel *initializer, MutableArrayRef<Program> owners,
+                  MutableArrayRef<Program> reporters) {
     if (!initializer)
       return;
     Program code = programFor(*initializer, {.clean = false});
@@ -123,15 +130,17 @@ private:
       for (Program &owner : owners)
         for (ProgramVariable &variable : owner.variables)
           if (variable.isShared == owner.isShared && variable.name == code.variables[store.variable].name)
-            variable.initial = store.value;
-    if (!action.defined || reporter.initial == ErrorLocation)
+            variable.initial = keptInRange(variable, store.value, action.defined);
+    if (!action.defined)
       return;
     ProgramAction failure = ProgramAction::constraint(terms.boolean(false));
     failure.defined = action.defined;
     failure.causes = action.causes;
     SMRange range = action.causes.all.empty() ? SMRange() : action.causes.all.front().range;
-    reporter.transitions.push_back({reporter.initial, failure, reporter.initial, range, {}});
-    sortByOrigin(reporter);
+    for (Program &reporter : reporters) {
+      reporter.transitions.push_back({reporter.initial, failure, reporter.initial, range, {}});
+      sortByOrigin(reporter);
+    }
   }
 
   void simplify(Program &program, const OpenLeaf &own) {
