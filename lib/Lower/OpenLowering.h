@@ -25,6 +25,12 @@ SystemParts lowerOpenParts(OpenConstant &open, Lowering &lowering, const Languag
 Program lowerOpenProcess(const ProcessModel &process, const OpenLeaf &leaf, Lowering &lowering,
                          const LanguageOptions &language, TermContext &terms);
 
+/// The variables of a process that are in scope at each location.
+using ScopedVariables = llvm::DenseMap<Location, std::vector<VariableId>>;
+
+/// Lets a process add to its counters where it would set them to a constant (OpenCounters.cpp).
+void countByChanges(Program &process, const ScopedVariables &scopes, TermContext &terms);
+
 /// Declines labels that differ here and may be equal at some size, and those that name values (OpenAlphabets.cpp).
 void checkOpenAlphabets(const OpenConstant &open, llvm::ArrayRef<Program> parts, const Model &model);
 

@@ -61,6 +61,7 @@ private:
   ExprRef variableFor(const IndexPattern &index);
   Location locationOf(const void *node, const OpenEnvironment &env, SMRange range);
   void bind(const IndexPattern &index, const ExprRef &span, Context &context);
+  bool isFirstVisit(Location location, const Context &context);
   void addLocal(const LocalModel &local, size_t index, Context context);
   void addBody(const BodyModel &body, const Context &context);
   void addAction(const AlternativeModel &alternative, size_t position, const Move &start, const Context &context);
@@ -83,7 +84,7 @@ private:
   Program program;
   StringMap<ExprRef> variables;
   std::map<std::pair<const void *, std::vector<std::pair<LabelId, int32_t>>>, Location> locations;
-  DenseSet<Location> built;
+  ScopedVariables scopes;                        ///< It has the locations whose transitions have been added.
   std::map<LabelId, std::vector<Term>> alphabet; ///< An action is in it where one of its conditions holds.
 };
 
@@ -140,6 +141,13 @@ void OpenProcessLowering::bind(const IndexPattern &index, const ExprRef &span, C
   context.domains.emplace_back(variableFor(index), span);
 }
 
+bool OpenProcessLowering::isFirstVisit(Location location, const Context &context) {
+  std::vector<VariableId> ids;
+  for (const ExprRef &variable : make_first_range(context.domains))
+    ids.push_back(variable->variable->number);
+  return scopes.try_emplace(location, std::move(ids)).second;
+}
+
 void OpenProcessLowering::addLocal(const LocalModel &local, size_t index, Context context) {
   if (index == local.indices.size() || evaluator.hasFailed())
     return addBody(*local.body, context);
@@ -175,7 +183,7 @@ void OpenProcessLowering::addBody(const BodyModel &body, const Context &context)
   if (body.kind != BodyModel::Kind::Choice)
     return;
   Location from = locationOf(&body, context.env, body.range);
-  if (!built.insert(from).second)
+  if (!isFirstVisit(from, context))
     return;
   for (const AlternativeModel *alternative : body.alternatives) {
     ExprRef guard = alternative->guard ? evaluator.condition(*alternative->guard, context.env) : ir::truth(true);
@@ -211,7 +219,7 @@ void OpenProcessLowering::addAction(const AlternativeModel &alternative, size_t 
     const LabelPattern *next = alternative.actions[position + 1];
     Location target = locationOf(next, behind.env, next->range);
     arrive(move, target);
-    if (built.insert(target).second)
+    if (isFirstVisit(target, behind))
       addAction(alternative, position + 1, {.from = target}, behind);
   }
 }
@@ -387,6 +395,7 @@ Program OpenProcessLowering::run() {
   rename();
   complete();
   skipStart();
+  countByChanges(program, scopes, terms);
   return std::move(program);
 }
 

@@ -56,7 +56,7 @@ public:
   bool resolveNamedIndex(const ast::NameExpr &name, IndexPattern &pattern);
   std::optional<DataType> rangeOf(const ast::TypeName &type, ExprChecker &checker);
   std::optional<DataType> indexOfSize(const ast::Expr &size, ExprChecker &checker);
-  std::optional<DataType> setOf(DataType member, const ast::Expr *capacity, ExprChecker &checker);
+  std::optional<DataType> setOf(DataType member, const ast::TypeName &written, ExprChecker &checker);
 
   /// The channels that a label declares. Returns false after an error.
   bool expandChannels(const ast::LabelElement &name, std::vector<LabelId> &channels);

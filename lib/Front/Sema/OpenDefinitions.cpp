@@ -187,8 +187,11 @@ std::optional<DataType> OpenAnalysis::indexOfSize(const ast::Expr &size, ExprChe
 
 /// A set with room for all values of its type is one of flags. `set<int, N>` gets the flags from 0 to N-1, so it fails
 /// for any other member, and so before it can be full.
-std::optional<DataType> OpenAnalysis::setOf(DataType member, const ast::Expr *capacity, ExprChecker &checker) {
+std::optional<DataType> OpenAnalysis::setOf(DataType member, const ast::TypeName &written, ExprChecker &checker) {
+  const ast::Expr *capacity = written.capacity;
   std::optional<DataType> places = capacity ? indexOfSize(*capacity, checker) : member;
+  if (!capacity && member.isOpen() && !member.isScalar())
+    declineDependent(written.range, "the members of this set have several parts, and the range of one");
   if (!places || !places->openOffset())
     return std::nullopt;
   if (member == DataType())

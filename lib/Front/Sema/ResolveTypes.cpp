@@ -239,7 +239,7 @@ std::optional<DataType> Analyzer::resolveContainer(const ast::TypeName &type, Ex
   bool isList = type.kind == ast::TypeName::Kind::List;
   if (!member)
     return std::nullopt;
-  if (std::optional<DataType> set = open && !isList ? open->setOf(*member, type.capacity, checker) : std::nullopt)
+  if (std::optional<DataType> set = open && !isList ? open->setOf(*member, type, checker) : std::nullopt)
     return set;
   if (!type.capacity && !isList)
     return checkEnumerable(*member, type.member->range, "a set", diagnostics) ? std::optional(DataType::set(*member))

@@ -132,6 +132,9 @@ static ExprRef filterOfMembers(const Expr &body, const Variable &index) {
 
 ExprRef ValueLayout::collectedAt(const Expr &set, const ExprRef &position) {
   const ExprRef &whole = set.operands[0];
+  if (ExprRef filter = isOpenContainer(set.type) ? filterOfMembers(set.operand(1), *set.variable) : nullptr;
+      filter && filter->isSurely(true) && whole->op == Op::Span)
+    return isInDomain(shifted(position, int64_t(set.type.element().low())), domainOf(whole, {}, Storage::Bound).span);
   if (ExprRef filter =
           memberType(*whole) == set.type.element() ? filterOfMembers(set.operand(1), *set.variable) : nullptr) {
     ExprRef member = valueAtPosition(set.type.element(), position);

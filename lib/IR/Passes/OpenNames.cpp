@@ -108,7 +108,7 @@ private:
     if (!index || own.ownNumber || !allowsAllOf(channels.range, *index, own)) {
       open.decline(s->name->range,
                    own.ownNumber ? "a thread uses the channel of another, and that is no `shared channel` with a buffer"
-                                 : "this singles out some of the threads' channels");
+                                 : "this singles out some of the channels of the threads");
       return s;
     }
     auto branch = [&](const ExprRef &condition, const StmtRef &use) {
