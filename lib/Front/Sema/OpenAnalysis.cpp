@@ -1,7 +1,6 @@
 //===- OpenAnalysis.cpp - The analysis of one system with an open constant -===//
 
 #include "OpenAnalysis.h"
-#include "ConditionChecker.h"
 
 #include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Code/Rewriter.h"
