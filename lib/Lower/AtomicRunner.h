@@ -102,10 +102,12 @@ private:
   bool trustsInputs(const ProgramAction &action) const;
   bool isKnownWithin(const Way &way, const ProgramVariable &type, Term value) const;
   void checkRange(Way &way, const ProgramVariable &type, Term scalar);
+  bool looksForPartner(const Way &way) const { return needsPartner && !way.step.communication; }
   void await(Way &way, Term condition);
   void assume(Way &way, Term condition);
   Term evaluateBranch(const ir::Expr &condition, Way &way, Term &earlierFailure, bool mayPartPartners);
   void keepFailure(Way &way, Term earlierFailure, Term outcome);
+  void narrow(Way &way, Term condition);
   void require(Way &way, const ir::Expr &condition, bool isNegated, bool isBranch);
   static bool hasComputedPositions(Term array, llvm::SmallPtrSetImpl<Term> &seen);
   Term mayLeaveRange(const Way &way, const ProgramVariable &type, Term array, llvm::DenseMap<Term, Term> &done);

@@ -282,8 +282,8 @@ void AtomicRunner::checkRange(Way &way, const ProgramVariable &type, Term scalar
 void AtomicRunner::await(Way &way, Term condition) {
   // A way that has failed still looks for its partner. Its guard must keep telling where it goes, because that ends a
   // Loop, and decides among the ways that have left early when they are joined.
-  bool looksForPartner = mayLeaveEarly && needsPartner && !way.step.communication;
-  assume(way, terms.orOf({condition, orNever(way.lateFailure), looksForPartner ? way.now.failure : never}));
+  Term hasFailed = mayLeaveEarly && looksForPartner(way) ? way.now.failure : never;
+  assume(way, terms.orOf({condition, orNever(way.lateFailure), hasFailed}));
 }
 
 void AtomicRunner::assume(Way &way, Term condition) {
@@ -306,6 +306,13 @@ Term AtomicRunner::evaluateBranch(const ir::Expr &condition, Way &way, Term &ear
 void AtomicRunner::keepFailure(Way &way, Term earlierFailure, Term outcome) {
   if (earlierFailure != never)
     way.now.failure = terms.orOf({terms.andOf({earlierFailure, outcome}), way.now.failure});
+}
+
+/// Leaves the cases in which a condition is false to other ways. That includes a failure whose partner is still open.
+void AtomicRunner::narrow(Way &way, Term condition) {
+  way.now.guard.push_back(condition);
+  if (looksForPartner(way))
+    way.now.failure = terms.andOf({way.now.failure, condition});
 }
 
 void AtomicRunner::require(Way &way, const ir::Expr &condition, bool isNegated, bool isBranch) {

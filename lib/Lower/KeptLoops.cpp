@@ -245,7 +245,7 @@ AtomicRunner::Ways AtomicRunner::waysBehind(Round round, int64_t rounds, const W
   instantiate(explanations, round, terms.loop(rounds, terms.andOf(isSound), round.values));
   // A step fails in a loop only if it gets there. With that in front, most states need not run the loop. A branch in
   // it may have given an earlier failure to only some of the ways.
-  bool keepsEarlier = !needsPartner || before.step.communication;
+  bool keepsEarlier = !looksForPartner(before);
   for (Way &way : ways)
     if (Term &failure = way.now.failure; failure != before.now.failure)
       failure = terms.orOf({keepsEarlier ? before.now.failure : terms.andOf({before.now.failure, failure}),

@@ -65,8 +65,8 @@ AtomicRunner::Ways AtomicRunner::decideBranch(const ir::Stmt &select, Way way) {
     Way taking = way;
     if (&child != &select.children.back()) {
       Term isTaken = terms.equal(digit, terms.integer(static_cast<int64_t>(number)));
-      taking.now.guard.push_back(isTaken);
-      way.now.guard.push_back(terms.notOf(isTaken));
+      narrow(taking, isTaken);
+      narrow(way, terms.notOf(isTaken));
     }
     llvm::move(run(*child, std::move(taking)), std::back_inserter(ways));
   }
@@ -186,9 +186,12 @@ std::optional<AtomicRunner::Ways> AtomicRunner::runByNumber(const ir::Stmt &loop
   } else {
     left = runLoop(loop, std::move(way));
   }
-  for (Way &one : concat<Way>(left, others))
+  for (Way &one : concat<Way>(left, others)) {
+    // A way that has failed passes with any number, for the same reason as in await().
+    Term hasFailed = looksForPartner(one) ? one.now.failure : never;
     for (VariableId id : {ofLaterRounds, ofRound, unused})
-      one.now.guard.push_back(terms.equal(current(one, id), zero));
+      one.now.guard.push_back(terms.orOf({terms.equal(current(one, id), zero), hasFailed}));
+  }
   return others;
 }
 
