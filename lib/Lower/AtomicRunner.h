@@ -156,8 +156,11 @@ private:
   Mark mark() const { return {statements, earlyReads, attempts.size()}; }
   void takeBack(const Mark &mark);
   void chooseUpTo(Term index, Term high, const llvm::DynamicAPInt &most, Way &way);
+  bool isSettled(const Way &way) const;
   Ways runBody(const ir::Stmt &loop, Ways ways, Ways &left);
   Ways runRound(const ir::Stmt &loop, Way way, Ways &left);
+  bool endsByItself(const ir::Stmt &loop, Way way);
+  void abandonFailed(const ir::Stmt &loop, Ways &ways, Ways &left);
   std::optional<Ways> writeOutLoop(const ir::Stmt &loop, Ways ways, llvm::function_ref<bool(size_t ways)> givesUp = {});
   std::optional<Ways> writeOutIfItFits(const ir::Stmt &loop, const Way &way, unsigned most, int64_t capacity = 0);
   bool countsMembers(Term rounds) const;

@@ -303,7 +303,7 @@ std::optional<AtomicRunner::Ways> AtomicRunner::keepLoop(const ir::Stmt &loop, W
 /// Loop.
 std::optional<int64_t> AtomicRunner::findUsualRound(const ir::Stmt &loop, Way &way, Round &round) {
   round.spareIndices = indicesFor(loop);
-  if (way.surelyFails || !keepWaitsBehind(loop, way) || !settleRound(loop, way, round))
+  if (isSettled(way) || !keepWaitsBehind(loop, way) || !settleRound(loop, way, round))
     return std::nullopt;
   return mostRoundsOf(loop, round, way);
 }

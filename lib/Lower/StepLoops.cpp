@@ -9,6 +9,8 @@
 
 #include "tenon/IR/Code/LongMessages.h"
 
+#include "llvm/Support/SaveAndRestore.h"
+
 #include <cmath>
 
 using namespace llvm;
@@ -55,6 +57,11 @@ private:
 
 } // namespace
 
+/// Whether a way has failed, and more rounds can change neither its partner nor whether the bound cuts it.
+bool AtomicRunner::isSettled(const Way &way) const {
+  return way.surelyFails && !looksForPartner(way) && !way.overflow;
+}
+
 /// Runs the body of a loop and what follows it, and returns the ways that come to its next test.
 AtomicRunner::Ways AtomicRunner::runBody(const ir::Stmt &loop, Ways ways, Ways &left) {
   if (&loop == decidingLoop && numbersOfRound)
@@ -62,9 +69,9 @@ AtomicRunner::Ways AtomicRunner::runBody(const ir::Stmt &loop, Ways ways, Ways &
       takeDigitOfRound(way);
   for (Way &way : joined(advance(*loop.loopBody(), std::exchange(ways, {})), Kind::Continue))
     (way.step.exit == Kind::Block ? ways : left).push_back(std::move(way));
-  // Once a way has failed, more rounds could only change its partner. So a counter's range bounds its loop.
+  // A way that is settled leaves, so a counter's range bounds its loop.
   for (Way &way : advance(*loop.loopStep(), std::exchange(ways, {})))
-    (way.surelyFails && (!needsPartner || way.step.communication) ? left : ways).push_back(std::move(way));
+    (isSettled(way) ? left : ways).push_back(std::move(way));
   return ways;
 }
 
@@ -73,6 +80,28 @@ AtomicRunner::Ways AtomicRunner::runRound(const ir::Stmt &loop, Way way, Ways &l
   if (loop.kind == Kind::While)
     return joined(runBody(loop, branch(loop, only(std::move(way)), left), left));
   return joined(branch(loop, runBody(loop, only(std::move(way)), left), left));
+}
+
+/// Whether a loop seems to end without the help of a failure.
+bool AtomicRunner::endsByItself(const ir::Stmt &loop, Way way) {
+  SaveAndRestore branches(usualBranch, UsualBranch::First);
+  Round round;
+  return loop.type.isFinite() || (loopDepth < MaxLoopDepth && findUsualRound(loop, way, round));
+}
+
+/// A way that only the bound can still excuse leaves a loop that nothing else ends. Nobody can tell then whether the
+/// bound would cut the step, so it fails.
+void AtomicRunner::abandonFailed(const ir::Stmt &loop, Ways &ways, Ways &left) {
+  auto hasFailed = [&](const Way &way) { return way.surelyFails && way.overflow && !looksForPartner(way); };
+  const Way *first = find_if(ways, hasFailed);
+  if (first == ways.end() || (!rangesEndLoops && endsByItself(loop, *first)))
+    return;
+  for (Way &way : std::exchange(ways, {})) {
+    bool leaves = hasFailed(way);
+    if (leaves)
+      way.now.failure = terms.orOf({way.now.failure, terms.andOf(way.now.guard)});
+    (leaves ? left : ways).push_back(std::move(way));
+  }
 }
 
 /// There is no result if `givesUp` says so. It is told after each round how many ways go on.
@@ -96,6 +125,8 @@ std::optional<AtomicRunner::Ways> AtomicRunner::writeOutLoop(const ir::Stmt &loo
       refuse(loop.range, "within one step a loop needs a constant bound, of at most " + Twine(MaxRounds) + " rounds")
           .note("count them in a variable that is set within the step: `for (int i = 0; i < N; i++)`");
     ways = branch(loop, runBody(loop, std::move(ways), left), left);
+    if (!problem)
+      abandonFailed(loop, ways, left);
     // The type of a cursor ends its loop also where the length of a message has no known range. A way that would go on
     // has failed.
     bool keepsRanges = rangeTests != RangeTests::Never && none_of(ways, std::mem_fn(&Way::overflow));
@@ -215,7 +246,7 @@ AtomicRunner::Ways AtomicRunner::runLoop(const ir::Stmt &loop, Way way) {
   if (counted && makesDecisions(loop))
     return countInnerLoop(loop, std::move(way));
   std::optional<Ways> ways;
-  if (loopDepth < MaxLoopDepth && !way.surelyFails) {
+  if (loopDepth < MaxLoopDepth && !isSettled(way)) {
     if (hasPlainRounds(loop))
       ways = keepLoop(loop, way);
     else if (!cutsLoops && !picksConstants)
