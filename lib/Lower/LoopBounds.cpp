@@ -180,31 +180,65 @@ Term LoopBounds::withoutArbitrary(Term number) {
   return nullptr;
 }
 
-/// Conditions that this one implies. An `&&` behind a decision has become a conditional.
-static SmallVector<Term, 4> conjunctsOf(Term condition, TermContext &terms) {
-  ArrayRef<Term> parts;
-  if (condition->op() == TermOp::And)
-    parts = condition->operands();
-  else if (condition->op() == TermOp::IfThenElse && condition->operand(2) == terms.boolean(false))
-    parts = condition->operands().take_front(2);
-  else if (condition->op() == TermOp::IfThenElse && condition->operand(1) == terms.boolean(false))
-    parts = condition->operands().take_back(1);
-  else
-    return {condition};
+namespace {
+
+/// The conditions that one implies. Each is simplified by those in front of it: `any(bool) && i < #q` reads `q` only
+/// behind the decision, so it compares with a conditional that has an old copy in its other branch.
+class Conjuncts {
+public:
+  Conjuncts(Term condition, TermContext &terms) : terms(terms) { add(condition); }
+
   SmallVector<Term, 4> all;
-  for (Term part : parts)
-    append_range(all, conjunctsOf(part, terms));
-  return all;
-}
+
+private:
+  void add(Term condition) {
+    bool isNegated = condition->op() == TermOp::Not;
+    Term whole = isNegated ? condition->operand(0) : condition;
+    auto addPart = [&](Term part) { add(isNegated ? terms.notOf(part) : part); };
+    auto excludes = [&](unsigned branch) {
+      return whole->op() == TermOp::IfThenElse && whole->operand(branch) == terms.boolean(isNegated);
+    };
+    if (whole->op() == (isNegated ? TermOp::Or : TermOp::And)) {
+      for_each(whole->operands(), addPart);
+    } else if (excludes(2)) {
+      add(whole->operand(0));
+      addPart(whole->operand(1));
+    } else if (excludes(1)) {
+      add(terms.notOf(whole->operand(0)));
+      addPart(whole->operand(2));
+    } else {
+      all.push_back(simplified(condition));
+    }
+    known[whole] = terms.boolean(!isNegated);
+    known[terms.notOf(whole)] = terms.boolean(isNegated);
+  }
+
+  Term simplified(Term term) {
+    if (Term value = known.lookup(term))
+      return value;
+    // An index may have another value within a binder.
+    if (term->operands().empty() || isBinder(term->op()) || term->op() == TermOp::Result)
+      return term;
+    auto operands = to_vector<4>(map_range(term->operands(), [&](Term operand) { return simplified(operand); }));
+    Term value = terms.make(term->op(), operands, term->sort());
+    return known[term] = value;
+  }
+
+  TermContext &terms;
+  DenseMap<Term, Term> known; ///< Each term equals its entry where the condition holds.
+};
+
+} // namespace
 
 Term LoopBounds::roundsBegun(ArrayRef<CarriedValue> values, Term reached) {
   Term least = nullptr;
-  for (Term comparison : conjunctsOf(test, terms)) {
+  Conjuncts ofTest(test, terms), ofReached(reached, terms);
+  for (Term comparison : ofTest.all) {
     Term distance = withoutArbitrary(distanceOf(comparison, values));
     if (!distance || !fallsBy(distance, 1, values))
       continue;
     Term rounds = greaterOf(withValues(distance, values, &CarriedValue::first, terms), terms.integer(0), terms);
-    if (!is_contained(conjunctsOf(reached, terms), comparison) || (arbitrary && comparison->mentionsIndex(arbitrary)))
+    if (!is_contained(ofReached.all, comparison) || (arbitrary && comparison->mentionsIndex(arbitrary)))
       rounds = terms.add(rounds, terms.integer(1));
     least = least ? lesserOf(least, rounds, terms) : rounds;
   }
