@@ -72,39 +72,25 @@ std::optional<DynamicAPInt> LoopBounds::roundsBy(const CarriedValue &value) {
 /// The cases of so many conditions are told apart in one sum.
 static constexpr unsigned MostConditions = 8;
 
-void LoopBounds::LinearForm::add(Term term, const DynamicAPInt &factor) {
-  if (isConstant(term)) {
-    constant += factor * term->constant().numerator;
-  } else if (term->op() == TermOp::Add) {
-    for (Term operand : term->operands())
-      add(operand, factor);
-  } else if (term->op() == TermOp::Negate) {
-    add(term->operand(0), -factor);
-  } else {
-    factors.insert({term, DynamicAPInt(0)}).first->second += factor;
-  }
-}
-
 /// Whether the sum is at most `limit` where the test holds. It tells apart the cases of so many conditions.
 bool LoopBounds::isAtMost(const LinearForm &sum, int64_t limit, unsigned cases) {
-  std::optional<DynamicAPInt> most = sum.constant;
+  std::optional<Rational> most = sum.constant;
   Term condition = nullptr;
-  for (const auto &[term, factor] : sum.factors) {
-    if (factor == 0)
-      continue;
+  for (const auto &[term, factor] : make_second_range(sum.parts)) {
     TermBounds bounds = within.bounds(term);
-    std::optional<Rational> end = factor > 0 ? bounds.high : bounds.low;
-    most = most && end ? std::optional(*most + factor * end->numerator) : std::nullopt;
+    std::optional<Rational> end = factor.numerator > 0 ? bounds.high : bounds.low;
+    most = most && end ? std::optional(*most + factor * *end) : std::nullopt;
     if (!condition && term->op() == TermOp::IfThenElse)
       condition = term->operand(0);
   }
-  if (most && *most <= limit)
+  if (most && most->numerator <= limit)
     return true;
   auto isAtMostInBranch = [&](unsigned branch) {
     LinearForm inCase{{}, sum.constant};
-    for (const auto &[term, factor] : sum.factors)
-      inCase.add(term->op() == TermOp::IfThenElse && term->operand(0) == condition ? term->operand(branch) : term,
-                 factor);
+    for (const auto &[term, factor] : make_second_range(sum.parts))
+      inCase.add(
+          linearForm(term->op() == TermOp::IfThenElse && term->operand(0) == condition ? term->operand(branch) : term),
+          factor);
     return isAtMost(inCase, limit, cases - 1);
   };
   return condition && cases > 0 && isAtMostInBranch(1) && isAtMostInBranch(2);
@@ -121,9 +107,8 @@ static Term withValues(Term number, ArrayRef<CarriedValue> values, Term CarriedV
 bool LoopBounds::fallsBy(Term number, int64_t amount, ArrayRef<CarriedValue> values) {
   if (arbitrary && number->mentionsIndex(arbitrary))
     return false;
-  LinearForm change;
-  change.add(within.simplified(withValues(number, values, &CarriedValue::next, terms)), DynamicAPInt(1));
-  change.add(within.simplified(number), DynamicAPInt(-1));
+  Term next = within.simplified(withValues(number, values, &CarriedValue::next, terms));
+  LinearForm change = linearForm(terms.subtract(next, within.simplified(number)));
   return isNeverRun || isAtMost(change, -amount, MostConditions);
 }
 
@@ -171,9 +156,7 @@ Term LoopBounds::withoutArbitrary(Term number) {
   if (!number || !arbitrary || !number->mentionsIndex(arbitrary))
     return number;
   Term sample = terms.instantiate(withFirstBranches(number, terms), arbitrary, terms.integer(0));
-  LinearForm excess;
-  excess.add(number, DynamicAPInt(1));
-  excess.add(sample, DynamicAPInt(-1));
+  LinearForm excess = linearForm(terms.subtract(number, sample));
   for (int64_t slack = 0; slack <= MostSlack; ++slack)
     if (isAtMost(excess, slack, MostConditions))
       return terms.add(sample, terms.integer(slack));

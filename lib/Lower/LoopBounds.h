@@ -4,8 +4,7 @@
 #define TENON_LIB_LOWER_LOOPBOUNDS_H
 
 #include "tenon/Core/Program/Clean.h"
-
-#include "llvm/ADT/MapVector.h"
+#include "tenon/Core/Program/LinearForm.h"
 
 namespace tenon {
 
@@ -41,13 +40,6 @@ public:
   Term arbitrary = nullptr;
 
 private:
-  /// A sum of a constant and multiples of terms that are no sums.
-  struct LinearForm {
-    llvm::MapVector<Term, llvm::DynamicAPInt> factors;
-    llvm::DynamicAPInt constant{0};
-    void add(Term term, const llvm::DynamicAPInt &factor);
-  };
-
   std::optional<llvm::DynamicAPInt> roundsBy(const CarriedValue &value);
   Term distanceOf(Term comparison, llvm::ArrayRef<CarriedValue> values);
   Term withoutArbitrary(Term number);
