@@ -21,7 +21,8 @@ namespace tenon {
 
 class AtomicRunner {
 public:
-  /// The variables are the own ones, the shared ones and the temporaries, in this order.
+  /// The variables are the own ones, the shared ones and the temporaries, in this order. The last temporaries are
+  /// flags, one for each `weak` and `strong` of the step.
   struct Frame {
     llvm::ArrayRef<ProgramVariable> variables;
     VariableId firstShared, firstTemporary;
@@ -125,6 +126,7 @@ private:
   void communicate(Way &way, const ir::Stmt &source);
   Ways pick(const ir::Stmt &source, Way way);
   void addDuty(const ir::Stmt &s, Way &way);
+  void askFairness(const ir::Stmt &s, Way &way);
   void noteRead(const ir::Stmt &read, Way &way);
   Ways runSimple(const ir::Stmt &s, Way way);
 
@@ -238,7 +240,7 @@ private:
   };
 
   static bool makesDecisions(const ir::Stmt &code);
-  static bool partsWays(const ir::Stmt &code);
+  bool partsWays(const ir::Stmt &code) const;
   Digits digits() const;
   Term takeDigit(Way &way, VariableId from, Term base);
   void takeDigitOfRound(Way &way);
@@ -250,6 +252,11 @@ private:
   Term chooseNumber(const LoopNumbers &numbers, const llvm::DynamicAPInt &most, Way &way);
   std::optional<Ways> runByNumber(const ir::Stmt &loop, Term number, Way way, Ways &left);
   std::optional<CompactLoop> numberDecisions(const ir::Stmt &loop, Way way);
+
+  // Loops that ask for fairness (LoopDuties.cpp)
+  std::optional<VariableId> flagOf(const ir::Stmt &duty) const;
+  Ways claimDuties(Ways ways, size_t first = 0);
+  std::optional<CompactLoop> deferDuties(const ir::Stmt &loop, const Way &way);
 
   // Statements
   Term hasNoBranch(const ir::Stmt &select, const Way &way);
@@ -294,10 +301,11 @@ private:
   Stretched storing{};
   Ways attempts;
   bool makesHalves = false;
-  const ir::Stmt *decidingLoop = nullptr;    ///< Its number decides each `select` that is being run.
-  const ir::Stmt *labelBeforeLoop = nullptr; ///< The communication that a way had when it got to that loop.
-  Term numbersOfRound = nullptr;             ///< If it is set, each round of that loop takes a digit to this base.
-  DecisionCount *counted = nullptr;          ///< Of the round at work, if that counts its decisions.
+  const ir::Stmt *decidingLoop = nullptr;       ///< Its number decides each `select` that is being run.
+  const ir::Stmt *labelBeforeLoop = nullptr;    ///< The communication that a way had when it got to that loop.
+  Term numbersOfRound = nullptr;                ///< If it is set, each round of that loop takes a digit to this base.
+  DecisionCount *counted = nullptr;             ///< Of the round at work, if that counts its decisions.
+  std::vector<const ir::Stmt *> deferredDuties; ///< These `weak` and `strong` only set their flags.
   UsualBranch usualBranch = UsualBranch::None;
   bool mayLeaveEarly = false; ///< Within a loop, a `switch` or a function.
   bool hasReachedLimit = false;

@@ -578,10 +578,17 @@ AtomicRunner::Ways AtomicRunner::pick(const ir::Stmt &source, Way way) {
   return withoutBlocked(std::move(ways));
 }
 
-void AtomicRunner::addDuty(const ir::Stmt &s, Way &way) {
+void AtomicRunner::askFairness(const ir::Stmt &s, Way &way) {
   if (way.step.communication && !isNameOfStep(*way.step.communication))
     refuse(s.range, "fairness is asked for a whole step, and this one has met its partner already")
         .note(way.step.communication->range, "write the word in front of this");
+  if (std::optional<VariableId> flag = flagOf(s))
+    way.values[*flag] = terms.boolean(true);
+  else
+    addDuty(s, way);
+}
+
+void AtomicRunner::addDuty(const ir::Stmt &s, Way &way) {
   StepDuty duty{s.range.Start, s.kind == Kind::Strong};
   if (!s.operands.empty())
     duty.values = valuesOf(s.value(), way);
@@ -600,7 +607,7 @@ AtomicRunner::Ways AtomicRunner::runSimple(const ir::Stmt &s, Way way) {
   switch (s.kind) {
   case Kind::Weak:
   case Kind::Strong:
-    addDuty(s, way);
+    askFairness(s, way);
     break;
   case Kind::Action:
     way.step.action.signature = s.signature;
@@ -790,7 +797,7 @@ Term AtomicRunner::hasNoBranch(const ir::Stmt &select, const Way &way) {
 
 AtomicRunner::Ways AtomicRunner::runSelect(const ir::Stmt &select, Way way) {
   // Branches that each have a label part the ways anyway.
-  if (decidingLoop && !all_of(make_pointee_range(select.children), partsWays))
+  if (decidingLoop && !all_of(select.children, [&](const ir::StmtRef &child) { return partsWays(*child); }))
     return decideBranch(select, std::move(way));
   Ways ways;
   if (Term isLost = hasNoBranch(select, way); isLost != never) {
@@ -896,8 +903,14 @@ AtomicRunner::Ways AtomicRunner::run(const ir::Stmt &statement, Way way) {
   case Kind::Locked:
     return runLocked(statement, std::move(way));
   default:
-    return runSimple(statement, std::move(way));
+    break;
   }
+  if (!statement.meetsPartner())
+    return runSimple(statement, std::move(way));
+  Ways ways;
+  for (Way &one : claimDuties(only(std::move(way))))
+    llvm::move(runSimple(statement, std::move(one)), std::back_inserter(ways));
+  return ways;
 }
 
 AtomicRunner::Ways AtomicRunner::follow(const StepPath::Piece &piece, Way way) {
@@ -1020,6 +1033,19 @@ ComputedBody computeBody(const ir::Expr &computation, DataTerms &outer) {
   return result;
 }
 
+/// The variables of a step, followed by a flag for each `weak` and `strong` in it.
+static std::vector<ProgramVariable> withFlags(std::vector<ProgramVariable> variables,
+                                              ArrayRef<StepPath::Piece> pieces) {
+  auto addFlag = [&](const ir::Stmt &s) {
+    if (s.asksFairness())
+      variables.push_back(variableOf({}, DataType::boolean()));
+  };
+  for (const StepPath::Piece &piece : pieces)
+    if (piece.edge->action)
+      walk(*piece.edge->action, {addFlag});
+  return variables;
+}
+
 std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Model &model,
                                     const ComponentModel &component, ArrayRef<ProgramVariable> variables,
                                     TermContext &terms, std::optional<Diagnostic> &problem, const StepRules &rules,
@@ -1045,6 +1071,9 @@ std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Mode
   bool hasLoops = any_of(pieces, [](const StepPath::Piece &piece) {
     return piece.edge->action && contains(*piece.edge->action, std::mem_fn(&ir::Stmt::isLoop));
   });
+  std::vector<ProgramVariable> extended;
+  if (hasLoops)
+    variables = extended = withFlags(variables, pieces);
   std::optional<Diagnostic> obstacle = problem;
   bool leavesRange = false;
   for (bool rangesEndLoops : {false, true})

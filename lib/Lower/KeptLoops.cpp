@@ -49,6 +49,8 @@ std::map<VariableId, Term> AtomicRunner::indicesFor(const ir::Stmt &loop) {
   contains(loop, [&](const ir::Stmt &s) {
     if (s.target && !s.isLoop())
       add(s.target);
+    if (std::optional<VariableId> flag = flagOf(s))
+      indices[*flag] = carriedIndex(2 * *flag, Sort::boolean(), {});
     return false;
   });
   if (decidingLoop && makesDecisions(loop))

@@ -26,9 +26,10 @@ bool AtomicRunner::makesDecisions(const ir::Stmt &code) {
 }
 
 /// Whether the ways through the code may differ in a label, a fairness or a reply, which no number can stand for.
-bool AtomicRunner::partsWays(const ir::Stmt &code) {
-  return contains(code,
-                  [](const ir::Stmt &s) { return s.meetsPartner() || s.asksFairness() || s.kind == Kind::Reply; });
+bool AtomicRunner::partsWays(const ir::Stmt &code) const {
+  return contains(code, [&](const ir::Stmt &s) {
+    return s.meetsPartner() || (s.asksFairness() && !flagOf(s)) || s.kind == Kind::Reply;
+  });
 }
 
 //===----------------------------------------------------------------------===//

@@ -1,7 +1,7 @@
 //===- StepLoops.cpp - The forms of a loop within a step ------------------===//
 //
 // A loop is written out if that is cheap. Otherwise it gets a form whose size does not depend on the capacity of the
-// containers that it goes through (KeptLoops.cpp, LoopChoices.cpp).
+// containers that it goes through (KeptLoops.cpp, LoopChoices.cpp, LoopDuties.cpp).
 //
 //===----------------------------------------------------------------------===//
 
@@ -197,6 +197,9 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::compactLoop(const ir::Stm
     takeBack(start);
   }
   if (std::optional<CompactLoop> form = numberDecisions(loop, way); form && !problem)
+    return form;
+  takeBack(start);
+  if (std::optional<CompactLoop> form = deferDuties(loop, way); form && !problem)
     return form;
   takeBack(start);
   return std::nullopt;
