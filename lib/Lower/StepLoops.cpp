@@ -112,6 +112,9 @@ std::optional<AtomicRunner::Ways> AtomicRunner::writeOutLoop(const ir::Stmt &loo
     ways = branch(loop, std::move(ways), left);
   std::vector<std::map<VariableId, Term>> values;
   DynamicAPInt positions(0);
+  // A loop without a known limit mostly ends soon after a failure, so it is followed for as long as that is cheap.
+  constexpr unsigned MostFailedRounds = 8, CheapStatements = 2000;
+  unsigned failedRounds = 0;
   // A round after which no way has left makes the terms no more conditional, and does not count.
   for (size_t round = 0, exits = 0; !ways.empty() && !problem;
        round += std::exchange(exits, left.size()) != left.size() || cutsLoops) {
@@ -125,7 +128,8 @@ std::optional<AtomicRunner::Ways> AtomicRunner::writeOutLoop(const ir::Stmt &loo
       refuse(loop.range, "within one step a loop needs a constant bound, of at most " + Twine(MaxRounds) + " rounds")
           .note("count them in a variable that is set within the step: `for (int i = 0; i < N; i++)`");
     ways = branch(loop, runBody(loop, std::move(ways), left), left);
-    if (!problem)
+    failedRounds += any_of(ways, std::mem_fn(&Way::surelyFails));
+    if (!problem && (rangesEndLoops || failedRounds > MostFailedRounds || statements > CheapStatements))
       abandonFailed(loop, ways, left);
     // The type of a cursor ends its loop also where the length of a message has no known range. A way that would go on
     // has failed.
