@@ -39,6 +39,8 @@ TermBounds product(const TermBounds &a, const TermBounds &b) {
   TermBounds result;
   for (const Bound *x : {&a.low, &a.high})
     for (const Bound *y : {&b.low, &b.high}) {
+      if (!isComputable(TermOp::Multiply, Sort::integer(), {&**x, &**y}))
+        return {};
       Rational corner = (*x)->numerator * (*y)->numerator;
       result.low = result.low ? least(result.low, corner) : corner;
       result.high = result.high ? greatest(result.high, corner) : corner;
