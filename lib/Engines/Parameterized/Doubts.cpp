@@ -26,7 +26,7 @@ SizeObstacle doubtAbout(const ViewOutcome &outcome, const ClassifiedSystem &clas
   const FamilyRule &alarm = *outcome.alarm;
   if (!outcome.guessedRules.empty()) {
     const FamilyRule *guessed = is_contained(outcome.guessedRules, &alarm) ? &alarm : outcome.guessedRules.front();
-    return {guessed->range, "the proof cannot follow the arithmetic on a number that grows with " + system.constant};
+    return {guessed->range, "the proof cannot follow the arithmetic on a number that has no fixed bound"};
   }
   auto isInexact = [&](FieldId field) {
     const NumberClass &all = classified.classOf(field);

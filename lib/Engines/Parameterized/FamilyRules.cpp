@@ -271,7 +271,8 @@ private:
     for (uint32_t component : participantsOf(source)) {
       Term position = owners[component] ? translator.positions.at(*owners[component]) : nullptr;
       if (FieldId location = locations[component]; location != NoField) {
-        rule.starts.push_back({location, position ? position->variable() - FirstInput : 0, place[component]});
+        rule.starts.push_back(
+            {location, position ? position->variable() - FirstInput : 0, place[component], step.target[component]});
         conditions.push_back(terms.equal(position ? system.element(location, position) : system.scalar(location),
                                          terms.integer(place[component])));
         if (step.target[component] != place[component])

@@ -16,6 +16,8 @@
 
 #include "llvm/ADT/BitVector.h"
 
+#include <set>
+
 namespace tenon {
 
 using FieldId = VariableId;
@@ -49,6 +51,7 @@ struct Field {
   /// If it belongs to a thread, this is the location of that. Views forget the field wherever it is not live.
   FieldId location = NoField;
   llvm::BitVector isLiveAt = {};
+  bool mayLag = false; ///< Its thread puts off a step that changes it (LocalSteps.h).
 
   /// Data is this element of a variable of the programs. In a column, it counts among the elements of one member.
   VariableId variable = 0;
@@ -68,11 +71,11 @@ struct FamilyRule {
     Sort sort = Sort::integer();
     std::optional<int64_t> low = {}, high = {};
   };
-  /// A thread that takes part is at this location. The guard says so too.
+  /// A thread that takes part goes from one location to another. The guard and the updates say so too.
   struct Start {
     FieldId location = NoField;
     uint32_t mover = 0; ///< It counts only if the location is a column.
-    Location at = 0;
+    Location at = 0, to = 0;
   };
   /// The value for a column is that of its element FamilySystem::each.
   struct Update {
@@ -104,6 +107,8 @@ struct FamilySystem {
   std::vector<Field> fields = {};
   std::vector<FamilyRule> rules = {};
   std::vector<Ledger> ledgers = {};
+  /// The steps that threads put off, each with the field of the location, and its values before and after.
+  std::set<std::tuple<FieldId, Location, Location>> lags = {};
   Term each = nullptr;      ///< It is an Index.
   Term initially = nullptr; ///< It holds at the start, and mentions only N and fields without an initial value.
 

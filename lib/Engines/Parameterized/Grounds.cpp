@@ -7,6 +7,7 @@
 #include "tenon/Lower/SourceText.h"
 
 #include "llvm/ADT/MapVector.h"
+#include "llvm/ADT/SetVector.h"
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/SourceMgr.h"
 
@@ -43,17 +44,20 @@ public:
     std::set<FieldId> settled;
     for (auto [difference, seen, usual] : zip_equal(some.differences, some.codes, all.codes)) {
       std::string subject = nameOf(difference.left.field);
-      bool hasLow = seen.low > usual.low, hasHigh = seen.high < usual.high;
+      const Field &field = system.fields[difference.left.field];
+      bool isPlain = difference.right.field == NoField;
+      bool hasLow = seen.low > usual.low && !(isPlain && field.low == seen.low);
+      bool hasHigh = seen.high < usual.high && !(isPlain && field.high == seen.high);
       bool isExact = seen.low == seen.high && difference.low < seen.low && seen.low < difference.high;
       FieldId right = difference.right.field;
-      if (subject.empty() || (right != NoField && nameOf(right).empty()) || (!hasLow && !hasHigh) ||
-          system.fields[difference.left.field].role != Field::Role::Data || settled.contains(difference.left.field))
+      if (subject.empty() || (!isPlain && nameOf(right).empty()) || (!hasLow && !hasHigh) ||
+          field.role != Field::Role::Data || settled.contains(difference.left.field))
         continue;
       subject += " is ";
       if (isExact) {
         settled.insert(difference.left.field);
         facts.push_back(subject + valueText(difference, seen.low));
-      } else if (right == NoField || right == FamilySystem::SizeField) {
+      } else if (isPlain || right == FamilySystem::SizeField) {
         subject += hasLow && hasHigh ? "between " + valueText(difference, seen.low) + " and "
                    : hasLow          ? "at least "
                                      : "at most ";
@@ -84,7 +88,7 @@ private:
       return field.isColumn ? "its number" : system.constant;
     std::string name = fieldName(number, system);
     if (name.empty() || field.location != NoField)
-      return name.empty() || !field.isColumn ? "" : "its " + name;
+      return name.empty() || !field.isColumn || field.mayLag ? "" : "its " + name;
     return field.isColumn ? "its element of " + name : name;
   }
 
@@ -95,7 +99,8 @@ private:
 class ThreadGrounds {
 public:
   ThreadGrounds(const ViewProof &proof, FieldId location, const SourceMgr &sources)
-      : proof(proof), family(proof.system.fields[location].family), name(proof.system.families[family].name),
+      : proof(proof), thread(location), family(proof.system.fields[location].family),
+        name(proof.system.families[family].name),
         program(proof.system.open->programs.components[proof.system.fields[location].component]), sources(sources),
         anywhere(blankStop()) {
     ArrayRef<FieldDifference> row = proof.shape.ofMember[family];
@@ -109,9 +114,14 @@ public:
     using Facts = std::vector<std::string>;
     FactWriter writer(proof.system);
     MapVector<std::string, Keys, std::map<std::string, unsigned>> stopsByFact;
+    // It is enough to say where the variables of a member differ from those at its start.
+    auto start = stops.find(findKey(program.initial));
+    Facts initial = start == stops.end() ? Facts() : writer.factsOf(start->second.own, anywhere.own);
     for (const auto &[key, stop] : stops) {
       Facts facts = writer.factsOf(stop.shared, anywhere.shared);
-      append_range(facts, writer.factsOf(stop.own, anywhere.own));
+      for (const std::string &fact : writer.factsOf(stop.own, anywhere.own))
+        if (!is_contained(initial, fact))
+          facts.push_back(fact);
       for (const std::string &fact : facts)
         stopsByFact[fact].insert(key);
     }
@@ -157,22 +167,38 @@ private:
                    proof.system.open->programs.labels->path(next.front().action.label).back().text().str() + "`"};
   }
 
-  const Key &keyOf(ArrayRef<ViewCode> member) {
-    auto [entry, isNew] = keysByLocation.try_emplace(member[codeOfLocation]);
-    if (isNew)
-      entry->second = findKey(entry->first);
+  /// A member of a view may be at its location, or behind any steps that it has put off.
+  const Keys &keysOf(Location rest) {
+    auto [entry, isNew] = keysByLocation.try_emplace(rest);
+    SetVector<Location> reached;
+    reached.insert(rest);
+    for (size_t next = 0; isNew && next < reached.size(); ++next) {
+      entry->second.insert(findKey(reached[next]));
+      for (auto [field, from, to] : proof.system.lags)
+        if (field == thread && from == reached[next])
+          reached.insert(to);
+    }
     return entry->second;
   }
 
   void note(const ViewCodes &view) {
     if (view.members.size() == 2)
-      together.insert(std::minmax(keyOf(view.members[0]), keyOf(view.members[1])));
+      notePair(view.members[0][codeOfLocation], view.members[1][codeOfLocation]);
     if (view.members.size() != 1)
       return;
-    for (Stop *stop : {&anywhere, &stops.try_emplace(keyOf(view.members[0]), blankStop()).first->second}) {
-      stop->shared.add(view.shared);
-      stop->own.add(view.members[0]);
-    }
+    for (const Key &key : keysOf(view.members[0][codeOfLocation]))
+      for (Stop *stop : {&anywhere, &stops.try_emplace(key, blankStop()).first->second}) {
+        stop->shared.add(view.shared);
+        stop->own.add(view.members[0]);
+      }
+  }
+
+  void notePair(Location one, Location other) {
+    if (!notedPairs.insert({one, other}).second)
+      return;
+    for (const Key &first : keysOf(one))
+      for (const Key &second : keysOf(other))
+        together.insert(std::minmax(first, second));
   }
 
   std::vector<Keys> exclusiveSections() const {
@@ -210,13 +236,15 @@ private:
   }
 
   const ViewProof &proof;
+  const FieldId thread;
   const FamilyId family;
   const std::string &name;
   const Program &program;
   const SourceMgr &sources;
   size_t codeOfLocation = 0;
   Stop anywhere;
-  std::map<Location, Key> keysByLocation;
+  std::map<Location, Keys> keysByLocation;
+  std::set<std::pair<Location, Location>> notedPairs;
   std::map<Key, Stop> stops;
   std::set<std::pair<Key, Key>> together; ///< Two members can be at these at once.
 };
@@ -233,23 +261,23 @@ static std::string ledgerText(const Ledger &ledger, const ViewProof &proof) {
         seen.add(view.members.front());
     for (auto [difference, codes] : zip_equal(seen.differences, seen.codes))
       if (difference.left.field == share)
-        parts.push_back(formatv("each {0} has changed it by {1} to {2}", proof.system.families[family].name, codes.low,
-                                codes.high));
+        parts.push_back(formatv("the share of each {0} is between {1} and {2}", proof.system.families[family].name,
+                                codes.low, codes.high));
   }
-  return fieldName(ledger.counter, proof.system) + " is a counter, and since it was set, " + listInWords(parts);
+  return fieldName(ledger.counter, proof.system) + " is a counter, in which " + listInWords(parts);
 }
 
 std::vector<std::string> groundsOf(const ViewProof &proof, const SourceMgr &sources) {
   const FamilySystem &system = proof.system;
-  SeenCodes seen(proof.shape.shared), byTypes(proof.shape.shared);
+  SeenCodes seen(proof.shape.shared), possible(proof.shape.shared);
   for (const ViewCodes &view : proof.views)
     if (view.members.empty())
       seen.add(view.shared);
-  for (auto [difference, codes] : zip_equal(byTypes.differences, byTypes.codes))
-    codes = NumberWindow{difference.low, difference.high}.widened(system.fields[difference.left.field].low ? -1 : 0);
+  for (auto [difference, codes] : zip_equal(possible.differences, possible.codes))
+    codes = {difference.low, difference.high};
 
   std::vector<std::string> sentences;
-  if (std::vector<std::string> facts = FactWriter(system).factsOf(seen, byTypes);
+  if (std::vector<std::string> facts = FactWriter(system).factsOf(seen, possible);
       !facts.empty() && !proof.views.empty())
     sentences.push_back("in every state, " + listInWords(facts));
   for (const Ledger &ledger : system.ledgers)

@@ -122,6 +122,8 @@ void PartialEvaluator::assumeExists(Term term, bool outcome) {
 Amount PartialEvaluator::extreme(Term term) {
   Instances all(*this, term);
   if (cases.choose(2) == 0) {
+    if (isConstant(all.parts.filter)) // It is true, or the term would have been folded.
+      cases.assumeAtMost(all.high.plus(1), all.low);
     all.forAll([&](const Amount &index) { all.assume(all.parts.filter, index, false); });
     return all.parts.otherwise ? valueOf(all.parts.otherwise) : Amount();
   }

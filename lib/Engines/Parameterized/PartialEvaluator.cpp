@@ -78,7 +78,7 @@ bool PartialEvaluator::compare(Term comparison) {
   uint64_t splits = cases.splits;
   bool outcome = comparison->op() == TermOp::Equal ? cases.isEqual(a, b)
                                                    : cases.isAtMost(a.plus(comparison->op() == TermOp::Less), b);
-  if (cases.splits != splits && !std::exchange(memos[comparison->id()].isOpen, true))
+  if (cases.splits != splits && !state.isForecast && !std::exchange(memos[comparison->id()].isOpen, true))
     openComparisons.push_back(comparison);
   return outcome;
 }

@@ -114,7 +114,8 @@ Amount PartialState::elementOf(FieldId column, const Amount &index, bool mayRequ
   for (unsigned member = 0; member < size(); ++member)
     if (familyOf(member) == family && (!mayRequest || hasMet(member)) && cases.isEqual(position, positionOf(member)))
       return valueOf(column, member);
-  if (!mayRequest || roomForGuests() == 0 || !cases.isAtMost({}, position) || cases.isAtMost(countOf(family), position))
+  if (!mayRequest || roomForGuests() == 0 || (isForecast && hasMetAll()) || !cases.isAtMost({}, position) ||
+      cases.isAtMost(countOf(family), position))
     return anyValueOf(column);
   std::optional<unsigned> guest = request(family);
   if (!guest)

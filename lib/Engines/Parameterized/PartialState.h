@@ -59,6 +59,7 @@ public:
   ViewCodes codes;
   Guests guests;
   unsigned maxGuests = 0;
+  bool isForecast = false;                 ///< An element has any value where its guest is missing.
   llvm::SmallVector<FamilyId, 2> requests; ///< Those of all cases, until the user clears them.
 
 private:

@@ -125,8 +125,10 @@ private:
     auto forSome = [&](Term condition) {
       return terms.bind(TermOp::Exists, parts.index, parts.low, parts.high, terms.boolean(true), condition);
     };
-    return terms.andOf({terms.orOf({forSome(terms.less(own, summand)), terms.lessEqual(sum, all)}),
-                        terms.orOf({forSome(terms.less(summand, own)), terms.lessEqual(all, sum)})});
+    // The witnesses come first in each case, because the sum takes all guests that are left.
+    Term someAbove = forSome(terms.less(own, summand)), someBelow = forSome(terms.less(summand, own));
+    return terms.orOf({terms.andOf({someAbove, someBelow}), terms.andOf({someAbove, terms.lessEqual(all, sum)}),
+                       terms.andOf({someBelow, terms.lessEqual(sum, all)}), terms.equal(sum, all)});
   }
 
   FamilySystem &system;

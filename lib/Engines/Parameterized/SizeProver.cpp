@@ -7,6 +7,7 @@
 #include "Differences.h"
 #include "Doubts.h"
 #include "Grounds.h"
+#include "LocalSteps.h"
 #include "Shares.h"
 
 using namespace llvm;
@@ -40,7 +41,8 @@ SizeAttempt SizeProver::attempt(unsigned members, int64_t leastSize, const Budge
 
   // Shares that keep growing say nothing of their counter, so the search begins again without them.
   for (;;) {
-    auto proof = std::make_shared<ViewProof>(ViewProof{withLedgers(*system, counters), {}, members, result.leastSize});
+    auto proof = std::make_shared<ViewProof>(
+        ViewProof{withLocalStepsJoined(withLedgers(*system, counters)), {}, members, result.leastSize});
     proof->shape = shapeFor(proof->system, *system, members);
     ViewOutcome outcome = searchViews(*proof, budget);
     result.views = outcome.views;

@@ -5,9 +5,13 @@
 // guest, it leaves an *invitation*, which gets each extension once as the group grows. Failures are looked for in the
 // same way, from the view without members.
 //
+// There are far more extensions than views, and few of them give a new one. So a move is first taken with less
+// knowledge of its guests. While that *forecast* has no new view, none of these guests is needed.
+//
 //===----------------------------------------------------------------------===//
 
 #include "ViewSearch.h"
+#include "GuestOutlines.h"
 #include "ViewSteps.h"
 
 #include "tenon/Core/Program/LinearForm.h"
@@ -47,7 +51,7 @@ class ViewSearch {
 public:
   ViewSearch(ViewProof &proof, const Budget &budget)
       : proof(proof), system(proof.system), members(system.families.empty() ? 0 : proof.members), meter(budget),
-        store(std::make_shared<ViewStore>(members)), steps(proof, *store, meter) {
+        store(std::make_shared<ViewStore>(members)), steps(proof, *store, meter), outlines(proof, *store) {
     for (const FamilyRule &rule : system.rules)
       isPrivate.push_back(!rule.movers.empty() && isPrivateRule(rule, system));
   }
@@ -74,13 +78,21 @@ public:
   }
 
 private:
+  /// It is for one rule, and the guests with one outline at one place.
+  struct GuestForecast {
+    std::tuple<int32_t, unsigned, const FamilyRule *> key;
+    Forecast forecast;
+  };
+
   struct Invitation {
     Configuration configuration;
     Guests guests = {};
-    /// These moves need a guest of this family. Without a family, any member may come with moves of its own.
+    /// This move needs a guest of this family. Without a family, any member may come with moves of its own.
     FamilyId family = NoFamily;
-    SmallVector<ViewMove, 1> moves = {};
-    ViewId since = 0; ///< It has had the extensions that rest on earlier views only.
+    ViewMove move = {};
+    Forecast forecast = {true};              ///< For any guest.
+    std::vector<GuestForecast> byGuest = {}; ///< They are sorted.
+    ViewId since = 0;                        ///< It has had the extensions that rest on earlier views only.
   };
 
   struct Group {
@@ -88,6 +100,7 @@ private:
     size_t begun = 0; ///< So many of the views have taken their own steps.
     std::deque<Invitation> invitations;
     ShareBounds shares;
+    std::map<int32_t, unsigned> sharesOfAlike; ///< By the row of a member without one share.
     bool hasNewShares = false, isOnAgenda = false;
   };
 
@@ -144,12 +157,20 @@ private:
     return found;
   }
 
+  /// A share drifts if members that are otherwise alike have ever more values of it, as when one takes what another
+  /// gives back. That shows long before the share leaves its window.
+  bool drifts(Group &group, const ViewCodes &view, size_t share) {
+    std::vector<ViewCode> rest = view.members.front();
+    rest[share] = DeadCode;
+    return ++group.sharesOfAlike[store->memberRowOf(view.families.front(), rest)] > std::max(members, 2U);
+  }
+
   void noteShares(Group &group, const ViewCodes &view) {
-    for (auto [difference, code] : zip_equal(proof.shape.ofMember[view.families.front()], view.members.front()))
+    for (auto [number, difference, code] : enumerate(proof.shape.ofMember[view.families.front()], view.members.front()))
       for (const Ledger &ledger : system.ledgers) {
         if (!is_contained(ledger.shares, difference.left.field) || difference.right.field != NoField)
           continue;
-        if (code == difference.low || code == difference.high)
+        if (code == difference.low || code == difference.high || drifts(group, view, number))
           outcome.strayCounter = ledger.counter;
         AmountBounds &bounds = group.shares.try_emplace(difference.left.field, AmountBounds{code, code}).first->second;
         group.hasNewShares |= code < bounds.low || code > bounds.high;
@@ -198,52 +219,74 @@ private:
       moves.push_back({rule, leader});
   }
 
+  ArrayRef<const FamilyRule *> rulesFor(const Invitation &invitation, const ViewStore::Guest &guest) const {
+    if (invitation.family != NoFamily)
+      return {&invitation.move.rule, store->familyOf(guest.row) == invitation.family};
+    return invitation.configuration.size() == 0 ? options[guest.alone]->failures : options[guest.alone]->publicSteps;
+  }
+
+  decltype(GuestForecast::key) keyOf(const Invitation &invitation, const ViewStore::Guest &guest,
+                                     const FamilyRule *rule) {
+    return {outlines.of(guest.row, *rule, invitation.family == NoFamily), guest.place, rule};
+  }
+
   void answer(Group &group, Invitation &invitation) {
-    bool isOpen = invitation.family == NoFamily;
-    auto brought = invitation.configuration.size() == 0 ? &Options::failures : &Options::publicSteps;
-    auto isWanted = [&](ViewId alone) {
-      return isOpen ? !(*options[alone].*brought).empty()
-                    : store->familyOf((*store)[alone].member(0)) == invitation.family;
+    auto isWanted = [&](const ViewStore::Guest &guest) {
+      return any_of(rulesFor(invitation, guest), [&](const FamilyRule *rule) {
+        auto key = keyOf(invitation, guest, rule);
+        auto known = std::ranges::lower_bound(invitation.byGuest, key, {}, &GuestForecast::key);
+        return known == invitation.byGuest.end() || known->key != key || known->forecast.isOpen ||
+               !known->forecast.missing.empty();
+      });
     };
-    uint64_t tried = 1;
-    std::vector<ViewStore::Extension> extensions =
-        store->extensionsOf(invitation.configuration, std::exchange(invitation.since, store->size()), isWanted, tried);
-    meter.spend(WorkOfCandidate * tried);
-    for (const ViewStore::Extension &extension : extensions) {
-      if (!goesOn())
-        return;
-      Guests guests = invitation.guests;
-      for (uint8_t &guest : guests)
-        guest += guest >= extension.place;
-      guests.push_back(extension.place);
-      SmallVector<ViewMove, 8> moves;
-      for (ViewMove move : invitation.moves)
-        moves.push_back({move.rule, move.leader + (move.leader >= extension.place)});
-      if (isOpen)
-        addMoves(moves, *options[extension.alone].*brought, extension.place);
-      take(group, extension.whole, guests, moves);
+    auto isOpen = [&] { return goesOn() && !invitation.forecast.isFulfilledBy(*store); };
+    auto visit = [&](const ViewStore::Guest &guest, const Configuration &whole) {
+      receive(group, invitation, guest, whole);
+      return isOpen();
+    };
+    if (ViewId since = std::exchange(invitation.since, store->size()); isOpen())
+      meter.count(WorkOfCandidate * store->forEachExtension(invitation.configuration, since, isWanted, visit));
+    meter.spend(WorkOfCandidate);
+  }
+
+  void receive(Group &group, Invitation &invitation, const ViewStore::Guest &guest, const Configuration &whole) {
+    auto shifted = [&](unsigned member) { return member + (member >= guest.place); };
+    Guests guests(map_range(invitation.guests, shifted));
+    guests.push_back(guest.place);
+    SmallVector<ViewMove, 8> moves;
+    for (const FamilyRule *rule : rulesFor(invitation, guest)) {
+      ViewMove move{rule, invitation.family == NoFamily ? guest.place : shifted(invitation.move.leader)};
+      auto key = keyOf(invitation, guest, rule);
+      auto known = std::ranges::lower_bound(invitation.byGuest, key, {}, &GuestForecast::key);
+      if (known == invitation.byGuest.end() || known->key != key) {
+        bool isPossible =
+            steps.enter(invitation.configuration.with(guest.place, std::get<0>(key)), guests, group.shares);
+        known = invitation.byGuest.insert(known, {key, isPossible ? steps.forecast(move) : Forecast()});
+      }
+      if (!known->forecast.isFulfilledBy(*store))
+        moves.push_back(move);
     }
+    if (!moves.empty())
+      take(group, whole, guests, moves);
   }
 
   /// Returns false if no state has the configuration.
   bool take(Group &group, const Configuration &configuration, const Guests &guests, ArrayRef<ViewMove> moves) {
     if (!steps.enter(configuration, guests, group.shares))
       return false;
-    size_t earlier = group.invitations.size();
     for (const ViewMove &move : moves) {
       if (steps.take(move) && move.rule->fails)
         outcome.alarm = move.rule;
-      for (FamilyId family : steps.requests()) {
-        if (group.invitations.size() == earlier || group.invitations.back().family != family)
-          group.invitations.push_back({configuration, guests, family});
-        group.invitations.back().moves.push_back(move);
-      }
+      SmallVector<FamilyId, 2> requests(steps.requests());
+      if (Forecast forecast = requests.empty() ? Forecast() : steps.forecast(move); !forecast.isFulfilledBy(*store))
+        for (FamilyId family : requests)
+          group.invitations.push_back({configuration, guests, family, move, forecast});
     }
     sortNewViews();
     return true;
   }
 
-  static constexpr Work WorkOfCandidate = 25;
+  static constexpr Work WorkOfCandidate = 15;
 
   ViewProof &proof;
   const FamilySystem &system;
@@ -251,6 +294,7 @@ private:
   WorkMeter meter;
   std::shared_ptr<ViewStore> store;
   ViewSteps steps;
+  GuestOutlines outlines;
   BitVector isPrivate;                           ///< By rule.
   std::map<int32_t, Group> groups;               ///< By the shared row.
   std::vector<std::unique_ptr<Options>> options; ///< By view.

@@ -2,11 +2,13 @@
 
 #include "ViewSteps.h"
 
+#include "llvm/Support/SaveAndRestore.h"
+
 using namespace llvm;
 
 namespace tenon {
 
-static constexpr Work WorkOfCase = 150, WorkOfTerm = 20, WorkOfCode = 20;
+static constexpr Work WorkOfCase = 250, WorkOfTerm = 30, WorkOfCode = 25;
 
 ViewSteps::ViewSteps(const ViewProof &proof, ViewStore &store, WorkMeter &meter)
     : proof(proof), system(proof.system), store(store), meter(meter), state(proof), evaluator(system, state),
@@ -40,7 +42,8 @@ void ViewSteps::addInitialViews(ArrayRef<FamilyId> families) {
   if (enter(any, {}, {}))
     forEachCase({&start}, [&] {
       applyUpdates(start);
-      addViewAfter();
+      if (Configuration after = viewAfter(); !cases.isOver())
+        store.add(after);
       return true;
     });
 }
@@ -109,23 +112,44 @@ bool ViewSteps::mayTake(const ViewMove &move) {
   return isPossible || !state.requests.empty();
 }
 
-bool ViewSteps::take(const ViewMove &move) {
+void ViewSteps::forEachResult(const ViewMove &move, function_ref<bool(const Configuration &)> visit) {
   // Each guest multiplies the work. A failure is looked for without a view, so it can afford those members too.
   constexpr unsigned GuestsOfStep = 2;
   state.maxGuests = GuestsOfStep + (move.rule->fails ? proof.members : 0);
-  bool isPossible = false;
   forEachCase(move, [&] {
     applyUpdates(*move.rule);
     if (cases.isOver() || !state.hasMetAll())
       return true;
+    Configuration after = viewAfter();
+    return cases.isOver() || visit(after);
+  });
+}
+
+bool ViewSteps::take(const ViewMove &move) {
+  bool isPossible = false;
+  forEachResult(move, [&](const Configuration &after) {
     isPossible = true;
-    if (!move.rule->fails)
-      addViewAfter();
+    ++steps;
+    store.add(after);
     return !move.rule->fails;
   });
   if (cases.hasGuessed && !is_contained(guessedRules, move.rule))
     guessedRules.push_back(move.rule);
   return isPossible;
+}
+
+Forecast ViewSteps::forecast(const ViewMove &move) {
+  // So many results come from an arbitrary number, and real guests will hardly give them all.
+  constexpr size_t MostMissing = 32;
+  SaveAndRestore rough(state.isForecast, true);
+  Forecast result;
+  forEachResult(move, [&](const Configuration &after) {
+    if (!store.contains(after))
+      result.missing.push_back(after);
+    result.isOpen = move.rule->fails || result.missing.size() > MostMissing;
+    return !result.isOpen;
+  });
+  return result.isOpen || !state.requests.empty() ? Forecast{true} : result;
 }
 
 void ViewSteps::applyUpdates(const FamilyRule &rule) {
@@ -194,7 +218,8 @@ bool ViewSteps::recode(ArrayRef<FieldDifference> differences, ArrayRef<ViewCode>
   return !cases.isOver() && before != ArrayRef(row);
 }
 
-void ViewSteps::addViewAfter() {
+/// It means nothing if the case is over.
+Configuration ViewSteps::viewAfter() {
   const ViewShape &shape = proof.shape;
   Configuration after = view;
   if (recode(shape.shared, state.codes.shared, 0, 0))
@@ -208,11 +233,8 @@ void ViewSteps::addViewAfter() {
                  own[j]))
         after.pair(i, j) = store.rowOf(row);
   }
-  if (cases.isOver())
-    return;
-  ++steps;
   meter.count(WorkOfCase);
-  store.add(after);
+  return after;
 }
 
 } // namespace tenon

@@ -16,6 +16,18 @@ struct ViewMove {
   unsigned leader = 0;
 };
 
+/// At least all views that a move can give with any further guests. It is not worth taking once these are known.
+struct Forecast {
+  bool isOpen = false; ///< It may also fail, or give other views.
+  std::vector<Configuration> missing = {};
+
+  bool isFulfilledBy(const ViewStore &store) {
+    while (!missing.empty() && store.contains(missing.back()))
+      missing.pop_back();
+    return !isOpen && missing.empty();
+  }
+};
+
 class ViewSteps {
 public:
   /// The views of the proof are not read. All arguments must outlive it.
@@ -36,6 +48,8 @@ public:
   llvm::ArrayRef<FamilyId> requests() const { return state.requests; }
   /// Whether a move may be possible, with any guests.
   bool mayTake(const ViewMove &move);
+  /// It leaves out the cases that need fewer guests, as take() does.
+  Forecast forecast(const ViewMove &move);
 
   uint64_t steps = 0;
   std::vector<const FamilyRule *> guessedRules; ///< Their arithmetic has lost something.
@@ -44,6 +58,8 @@ public:
 private:
   /// Calls a function in each case in which the guard holds, until it returns false.
   void forEachCase(const ViewMove &move, llvm::function_ref<bool()> visit);
+  /// Calls a function with the view after each case that meets all guests, until it returns false.
+  void forEachResult(const ViewMove &move, llvm::function_ref<bool(const Configuration &)> visit);
   void chooseMovers(const ViewMove &move);
   std::optional<unsigned> choosePartner(FamilyId family, llvm::ArrayRef<unsigned> movers);
   void applyUpdates(const FamilyRule &rule);
@@ -53,7 +69,7 @@ private:
   bool isLiveAfter(FieldId field, unsigned member);
   bool recode(llvm::ArrayRef<FieldDifference> differences, llvm::ArrayRef<ViewCode> before, unsigned earlier,
               unsigned later);
-  void addViewAfter();
+  Configuration viewAfter();
 
   const ViewProof &proof;
   const FamilySystem &system;

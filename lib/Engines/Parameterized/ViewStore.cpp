@@ -63,7 +63,7 @@ ViewCodes ViewStore::codesOf(const Configuration &configuration) const {
   all.shared = codes[configuration.shared()];
   for (unsigned later = 0; later < configuration.size(); ++later) {
     all.families.push_back(familyOf(configuration.member(later)));
-    all.members.push_back(memberCodes[configuration.member(later)].drop_front());
+    all.members.push_back(codesOfMember(configuration.member(later)));
     for (unsigned earlier = 0; earlier < later; ++earlier)
       all.pairs.push_back(codes[configuration.pair(earlier, later)]);
   }
@@ -78,8 +78,12 @@ ViewId ViewStore::add(const Configuration &view) {
     parts.push_back(add(view.part(~(uint32_t(1) << place))));
   ViewId number = views.insert(view.key()).first;
   completions.emplace_back();
-  for (unsigned place = 0; place < view.size(); ++place)
-    completions[parts[place]].push_back({number, viewOfMember(view, place), place});
+  newest.push_back(number);
+  for (unsigned place = 0; place < view.size(); ++place) {
+    ViewId alone = viewOfMember(view, place);
+    completions[parts[place]].push_back({number, {alone, view.member(place), place}});
+    newest[alone] = number;
+  }
   if (view.size() == 2)
     pairs[{parts[1], parts[0]}].push_back(number);
   return number;
@@ -89,89 +93,95 @@ ViewId ViewStore::add(const Configuration &view) {
 /// of two give the pairs with the other members, and then the larger views are looked up.
 class ViewStore::Join {
 public:
-  Join(const ViewStore &store, const Configuration &given, ViewId since, uint64_t &tried)
-      : store(store), given(given), since(since), anchors(std::min(given.size(), store.members - 1)), tried(tried) {
+  Join(const ViewStore &store, const Configuration &given, ViewId since,
+       function_ref<bool(const Guest &, const Configuration &)> visit)
+      : store(store), given(given), since(since), anchors(std::min(given.size(), store.members - 1)), visit(visit) {
     for (unsigned member = 0; member < given.size(); ++member)
       alone.push_back(store.viewOfMember(given, member));
   }
 
-  std::vector<Extension> run(function_ref<bool(ViewId)> isWanted) {
+  uint64_t run(function_ref<bool(const Guest &)> isWanted) {
+    // A new extension has a new view of the guest and of some other members.
+    if (given.size() > 0 && store.members > 1 && all_of(alone, [&](ViewId view) { return store.newest[view] < since; }))
+      return given.size();
     ViewId anchored = *store.views.find(given.part((uint32_t(1) << anchors) - 1).key());
-    for (const Completion &completion : store.completions[anchored]) {
-      if (!isWanted(completion.alone))
-        continue;
-      unsigned last = completion.place < anchors ? completion.place : given.size();
-      for (unsigned place = completion.place; place <= last; ++place)
-        tryPlace(completion, place);
+    for (size_t i = 0, count = store.completions[anchored].size(); i < count && goesOn; ++i) {
+      Completion completion = store.completions[anchored][i];
+      unsigned last = completion.guest.place < anchors ? completion.guest.place : given.size();
+      for (guest = completion.guest; guest.place <= last; ++guest.place, ++tried)
+        if (isWanted(guest))
+          tryPlace(completion);
     }
-    return std::move(found);
+    return tried;
   }
 
 private:
-  void tryPlace(const Completion &completion, unsigned place) {
+  void tryPlace(const Completion &completion) {
     ++tried;
-    int32_t row = store.views[completion.alone].back();
-    FamilyId family = store.familyOf(row);
+    unsigned place = guest.place;
+    FamilyId family = store.familyOf(guest.row);
     if ((place > 0 && store.familyOf(given.member(place - 1)) > family) ||
         (place < given.size() && store.familyOf(given.member(place)) < family))
       return;
     candidates.clear();
-    ViewId newest = completion.view;
+    ViewId latest = completion.view;
     for (unsigned other = anchors; store.members > 1 && other < given.size(); ++other) {
-      auto entry = store.pairs.find(other < place ? std::pair(alone[other], completion.alone)
-                                                  : std::pair(completion.alone, alone[other]));
+      auto entry =
+          store.pairs.find(other < place ? std::pair(alone[other], guest.alone) : std::pair(guest.alone, alone[other]));
       if (entry == store.pairs.end())
         return;
-      candidates.push_back(entry->second);
-      newest = std::max(newest, entry->second.back());
+      candidates.emplace_back(ArrayRef(entry->second));
+      latest = std::max(latest, entry->second.back());
     }
-    if (store.members <= 2 && newest < since)
+    if (store.members <= 2 && latest < since)
       return;
-    Extension extension{given.with(place, row), place, completion.alone};
-    Configuration view = store[completion.view];
+    Configuration whole = given.with(place, guest.row), view = store[completion.view];
     for (unsigned anchor = 0; anchor < anchors; ++anchor)
-      extension.whole.pair(anchor + (anchor >= place), place) =
-          view.pair(anchor + (anchor >= completion.place), completion.place);
-    addPairs(extension, 0, completion.view);
+      whole.pair(anchor + (anchor >= place), place) =
+          view.pair(anchor + (anchor >= completion.guest.place), completion.guest.place);
+    addPairs(whole, 0, completion.view);
   }
 
-  void addPairs(Extension &extension, unsigned done, ViewId newest) {
+  void addPairs(Configuration &whole, unsigned done, ViewId latest) {
     if (done == candidates.size())
-      return keepIfCovered(extension, newest);
+      return visitIfCovered(whole, latest);
     unsigned other = anchors + done;
     for (ViewId view : candidates[done]) {
-      extension.whole.pair(other + (other >= extension.place), extension.place) = store.views[view].back();
-      addPairs(extension, done + 1, std::max(newest, view));
+      whole.pair(other + (other >= guest.place), guest.place) = store.views[view].back();
+      addPairs(whole, done + 1, std::max(latest, view));
     }
   }
 
-  void keepIfCovered(const Extension &extension, ViewId newest) {
-    for (uint32_t some = 0; store.members > 2 && some < uint32_t(1) << extension.whole.size(); ++some) {
-      if (static_cast<unsigned>(std::popcount(some)) != store.members || !(some >> extension.place & 1))
+  void visitIfCovered(const Configuration &whole, ViewId latest) {
+    tried += whole.size();
+    for (uint32_t some = 0; store.members > 2 && some < uint32_t(1) << whole.size(); ++some) {
+      if (static_cast<unsigned>(std::popcount(some)) != store.members || !(some >> guest.place & 1))
         continue;
-      tried += store.members;
-      std::optional<ViewId> view = store.views.find(extension.whole.part(some).key());
+      tried += 2 * store.members;
+      std::optional<ViewId> view = store.views.find(whole.part(some).key());
       if (!view)
         return;
-      newest = std::max(newest, *view);
+      latest = std::max(latest, *view);
     }
-    if (newest >= since)
-      found.push_back(extension);
+    goesOn = goesOn && (latest < since || visit(guest, whole));
   }
 
   const ViewStore &store;
   const Configuration &given;
   const ViewId since;
   const unsigned anchors;
-  uint64_t &tried;
+  const function_ref<bool(const Guest &, const Configuration &)> visit;
   SmallVector<ViewId, 4> alone;
-  SmallVector<ArrayRef<ViewId>, 4> candidates; ///< For each member behind the anchors.
-  std::vector<Extension> found;
+  Guest guest{};
+  SmallVector<SmallVector<ViewId, 12>, 4> candidates; ///< For each member behind the anchors.
+  uint64_t tried = 0;
+  bool goesOn = true;
 };
 
-std::vector<ViewStore::Extension> ViewStore::extensionsOf(const Configuration &given, ViewId since,
-                                                          function_ref<bool(ViewId)> isWanted, uint64_t &tried) const {
-  return Join(*this, given, since, tried).run(isWanted);
+uint64_t ViewStore::forEachExtension(const Configuration &given, ViewId since,
+                                     function_ref<bool(const Guest &)> isWanted,
+                                     function_ref<bool(const Guest &, const Configuration &)> visit) const {
+  return Join(*this, given, since, visit).run(isWanted);
 }
 
 } // namespace tenon

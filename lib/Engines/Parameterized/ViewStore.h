@@ -44,7 +44,7 @@ public:
 
   /// It keeps the members whose bits are set.
   Configuration part(uint32_t members) const;
-  /// It gets one more member at a place. The new pairs have the empty row.
+  /// It gets one more member at a place. The new pairs have the empty row, which says nothing.
   Configuration with(unsigned place, int32_t row) const;
 
 private:
@@ -66,9 +66,11 @@ public:
   int32_t rowOf(llvm::ArrayRef<ViewCode> row) { return codes.insert(row).first; }
   int32_t memberRowOf(FamilyId family, llvm::ArrayRef<ViewCode> row);
   FamilyId familyOf(int32_t memberRow) const { return memberCodes[memberRow].front(); }
+  llvm::ArrayRef<ViewCode> codesOfMember(int32_t memberRow) const { return memberCodes[memberRow].drop_front(); }
   ViewCodes codesOf(const Configuration &configuration) const;
 
   ViewId add(const Configuration &view);
+  bool contains(const Configuration &view) const { return views.find(view.key()).has_value(); }
   ViewId size() const { return views.size(); }
   Configuration operator[](ViewId view) const { return Configuration(views[view]); }
   /// The view that has only this member, and that has to be in the store.
@@ -76,28 +78,30 @@ public:
     return *views.find({configuration.shared(), configuration.member(member)});
   }
 
-  /// A configuration with one more member, all of whose views are in the store.
-  struct Extension {
-    Configuration whole;
+  /// A member that may extend a configuration at a place.
+  struct Guest {
+    ViewId alone; ///< The view that has only this member.
+    int32_t row;
     unsigned place;
-    ViewId alone; ///< The view that has only the new member.
   };
-  /// The extensions by a member that `isWanted` by its own view, and that rest on some view from `since` on. The views
-  /// of the given configuration have to be in the store. The number of candidates is added to `tried`.
-  std::vector<Extension> extensionsOf(const Configuration &given, ViewId since,
-                                      llvm::function_ref<bool(ViewId)> isWanted, uint64_t &tried) const;
+  /// Visits the configurations with one more member that `isWanted`, all of whose views are in the store, and not all
+  /// before `since`. Those of the given configuration have to be there. A visit may add views, which need not count,
+  /// and ends the search if it returns false. The result is the number of candidates.
+  uint64_t forEachExtension(const Configuration &given, ViewId since, llvm::function_ref<bool(const Guest &)> isWanted,
+                            llvm::function_ref<bool(const Guest &, const Configuration &)> visit) const;
 
 private:
   class Join;
-  /// A view with one more member, at this place.
+  /// A view with one more member.
   struct Completion {
-    ViewId view, alone;
-    unsigned place;
+    ViewId view;
+    Guest guest;
   };
 
   const unsigned members;
   CodeRows codes, memberCodes, views;
   std::vector<std::vector<Completion>> completions; ///< By view.
+  std::vector<ViewId> newest; ///< For the view of one member, the last view of which it is a part.
   /// The views of two members, by the views of each alone.
   llvm::DenseMap<std::pair<ViewId, ViewId>, llvm::SmallVector<ViewId, 2>> pairs;
 };

@@ -179,7 +179,7 @@ void SizeCertifier::certify(Answer &answer, const SizeTrack &track) {
     answer.every->isProved = false;
     leaveUnconfirmed(answer, answer.verdict, "was not certified: " + budget.describe(limit));
   } else if (!isClosed) {
-    answer.notes.emplace_back("not certified: too large for the independent check");
+    answer.notes.emplace_back("not certified: the independent check has no result");
   }
 }
 
