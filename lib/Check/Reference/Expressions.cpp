@@ -341,6 +341,21 @@ void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
   evaluate(*e.rhs, sharesType ? withMembersOf(whole, typeBeside(*e.rhs, *e.lhs, left)) : nullptr);
 }
 
+/// "A plain write always counts, and so does `x = (x + 1) % N` if N is 1." Such a remainder is 0 whatever it reads.
+bool Machine::isWithinRemainderByOne() const {
+  auto isCall = [](const ast::Expr &part) { return isa<ast::CallExpr>(part); };
+  for (const Frame &frame : reverse(thread.frames)) {
+    if (!frame.as<ast::Expr>())
+      break;
+    const auto *e = dyn_cast<ast::BinaryExpr>(frame.as<ast::Expr>());
+    if (!e || e->op != ast::BinaryOperator::Remainder || anyPart(*e, isCall))
+      continue;
+    if (std::optional<Datum> divisor = constant(*e->rhs); divisor && divisor->number == Rational(Integer(1)))
+      return true;
+  }
+  return false;
+}
+
 bool Machine::isWithinQuantifier() const {
   for (const Frame &frame : reverse(thread.frames))
     if (frame.sight != Frame::Sight::All || isa_and_nonnull<ast::QuantifierExpr>(frame.as<ast::Expr>()))

@@ -240,6 +240,7 @@ private:
   const Type *typeBeside(const ast::Expr &operand, const ast::Expr &neighbor, const Type *type) const;
   void binary(Frame &frame, const ast::BinaryExpr &e);
   bool isWithinQuantifier() const;
+  bool isWithinRemainderByOne() const;
   void conditional(Frame &frame, const ast::ConditionalExpr &e);
   void fitLastPart(Frame &frame, const Type &part);
   void list(Frame &frame, const ast::ListExpr &e);

@@ -222,8 +222,10 @@ static Datum &partAt(Datum &whole, ArrayRef<uint32_t> path) {
 /// There is no value if the run needs an initial one that has not been chosen yet.
 std::optional<Datum> Machine::load(const Place &place) {
   noteAccess(place, /*isWrite=*/false);
-  if (place.cell.leaf == Cell::Shared)
-    hasReadShared = found->usesShared = true;
+  if (place.cell.leaf == Cell::Shared) {
+    found->usesShared = true;
+    hasReadShared = hasReadShared || !isWithinRemainderByOne();
+  }
   if (!place.exists || (isBlind && !place.variable->isConstant()))
     return Datum::filled(*place.type, Datum::Kind::Undefined);
   if (place.cell.leaf == Cell::Shared && instance->look && file().isViewed(place.cell.name->name)) {

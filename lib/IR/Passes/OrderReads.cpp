@@ -14,6 +14,11 @@ using namespace llvm;
 
 namespace tenon::ir {
 
+/// `next = (next + 1) % N` is a plain write in a ring of one place, where it can never change its variable.
+static bool isRemainderByOne(const Expr &e) {
+  return e.op == Op::Remainder && !e.effects.has(Effects::Calls) && e.operand(1).constant && e.operand(1).number() == 1;
+}
+
 namespace {
 
 /// Computes the condition under which expressions read a shared variable. When in doubt, they do.
@@ -31,7 +36,7 @@ public:
 
 private:
   ExprRef of(const Expr &e) {
-    if (e.constant || !e.effects.has(Effects::ReadsShared))
+    if (e.constant || !e.effects.has(Effects::ReadsShared) || isRemainderByOne(e))
       return truth(false);
     if (ExprRef reads = known.lookup(&e))
       return reads;
