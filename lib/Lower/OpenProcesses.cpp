@@ -137,6 +137,9 @@ void OpenProcessLowering::bind(const IndexPattern &index, const ExprRef &span, C
     context.isWritten = bothOf(context.isWritten, ir::binary(ir::Op::LessEqual, span->operands[0], span->operands[1]));
   if (index.slot == NoSlot)
     return;
+  for (const ExprRef &limit : span->operands)
+    if (!staysIn32Bits(ir::binary(ir::Op::Multiply, limit, ir::number(ir::IndexHeadroom))))
+      open.code.decline(index.range, "FSP computes with 32 bits, and this index may come too close to their limit");
   context.env[index.slot] = {.symbolic = variableFor(index), .range = range};
   context.domains.emplace_back(variableFor(index), span);
 }

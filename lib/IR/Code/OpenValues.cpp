@@ -116,18 +116,31 @@ bool dependsOnSymbols(const Expr &e) {
   return found;
 }
 
+/// An `&&` or `||` is no constant if its second operand would fail, even where the first one decides.
+static bool maySkipFailure(const Expr &e) {
+  bool found = false;
+  auto note = [&](const Expr &part) {
+    found |= (part.op == Op::And || part.op == Op::Or) && !part.isLazy && part.operand(1).mayFail;
+  };
+  walk(e, {.expression = note, .entersCalls = true});
+  return found;
+}
+
 bool dependsOnlyOnSymbols(const Expr &e) {
   return !e.constant && (e.effects.kinds & ~(Effects::Calls | Effects::Binds)) == 0 && freeVariablesOf(e).empty() &&
-         dependsOnSymbols(e);
+         dependsOnSymbols(e) && !maySkipFailure(e);
 }
 
 bool staysIn32Bits(const ExprRef &e) {
   const DynamicAPInt million(1'000'000);
+  DataType ofSymbols = DataType::range(-million, million),
+           ofIndices =
+               DataType::range(DynamicAPInt(INT32_MIN / IndexHeadroom), DynamicAPInt(INT32_MAX / IndexHeadroom));
   std::vector<VariableRef> variables = freeVariablesOf(*e);
   append_range(variables, allSymbols());
   Bindings bounded;
   for (const VariableRef &variable : variables)
-    bounded[variable.get()] = use(newVariable({}, DataType::range(-million, million), Storage::Bound));
+    bounded[variable.get()] = use(newVariable({}, isSymbol(*variable) ? ofSymbols : ofIndices, Storage::Bound));
   return staysWithin(*substitute(e, bounded), DataType::range(DynamicAPInt(INT32_MIN), DynamicAPInt(INT32_MAX)));
 }
 

@@ -38,14 +38,47 @@ static bool allowsAllOf(DataType range, const Expr &index, const OpenUnit &own) 
   return type == DataType() || (type.openOffset() >= range.openOffset() && type.low() <= range.low());
 }
 
+/// Whether some code adds anything to the alphabet that others can notice.
+template <typename Code> static bool hasSeenLabels(const Code &code, const OpenContext &open) {
+  bool found = false;
+  auto note = [&](const Stmt &s) {
+    found |= (s.meetsPartner() || s.name) && !(s.kind == Kind::Action && open.hasPrivateActions);
+  };
+  walk(code, {note, [&](const Expr &e) { found |= e.name != nullptr; }, /*entersCalls=*/true});
+  return found;
+}
+
+/// The model drops the values that a quantifier does not need, and the other arm of a `?:` that is a constant.
+static bool mayLoseLabels(const Expr &e, const OpenContext &open, const OpenUnit &own) {
+  return (isBinder(e.op) || e.op == Op::Conditional) && e.effects.has(Effects::Acts) &&
+         !hasSameBounds(isBinder(e.op) ? e : e.operand(0), own) && hasSeenLabels(e, open);
+}
+
+/// The head of a `choose` belongs to its first step, and so sees what a partner stores in that step. This tells whether
+/// a statement that may take no step in the model comes between the two.
+static bool partsHeadFromPartner(const Stmt &choice, const OpenContext &open, const OpenUnit &own) {
+  bool reads = choice.value()->effects.has(Effects::ReadsShared), hasOwnStep = false, parts = false;
+  auto note = [&](const Stmt &s) {
+    reads |= s.kind == Kind::Prelude && s.effects.has(Effects::ReadsShared);
+    if (is_contained({Kind::Test, Kind::Switch, Kind::Declare}, s.kind) && !s.operands.empty())
+      hasOwnStep |= reads && !hasSameBounds(*s.value(), own);
+    parts |= hasOwnStep && (s.kind == Kind::Receive || (s.kind == Kind::Action && !open.hasPrivateActions));
+  };
+  walk(choice, {.statement = note, .entersCalls = true});
+  return parts;
+}
+
 /// The body of a `choose` counts for the alphabet with each value that the bounds of its domain allow.
 void checkOpenChoices(const Unit &unit, OpenContext &open, OpenUnit &own) {
-  auto isSeen = [&](const Stmt &s) { return s.meetsPartner() && !(s.kind == Kind::Action && open.hasPrivateActions); };
   auto check = [&](const Stmt &s) {
     if (std::optional<CountedLoop> loop = loopWithOwnCounter(s); loop && loop->counter->initial)
       if (std::optional<DataType> range = openRangeOf(loop->low, loop->high))
         own.indexRanges[loop->counter->range.Start.getPointer()] = *range;
-    if (s.kind != Kind::Choose || s.target->variable->isAnyPosition || !reaches(s, isSeen))
+    if (s.kind == Kind::Choose && partsHeadFromPartner(s, open, own))
+      open.decline(s.range,
+                   "this `choose` reads shared variables, and its first step may depend on the thread, or on " +
+                       open.constant);
+    if (s.kind != Kind::Choose || s.target->variable->isAnyPosition || !hasSeenLabels(s, open))
       return;
     ExprRef domain =
         isOpenContainer(s.value()->type) && rootOf(*s.value()) ? spanOf(s.value()->type.element()) : s.value();
@@ -55,7 +88,11 @@ void checkOpenChoices(const Unit &unit, OpenContext &open, OpenUnit &own) {
     else if (!hasSameBounds(*domain, own))
       open.decline(s.range, "the actions of this `choose` may differ from thread to thread, or with " + open.constant);
   };
-  walk(unit, {.statement = check, .entersCalls = true});
+  auto checkValue = [&](const Expr &e) {
+    if (mayLoseLabels(e, open, own))
+      open.decline(e.range, "the calls in this expression may differ from thread to thread, or with " + open.constant);
+  };
+  walk(unit, {check, checkValue, /*entersCalls=*/true});
 }
 
 namespace {

@@ -23,19 +23,68 @@ static ExprRef linkAt(const VariableRef &link, const ExprRef &position) {
   return position ? elementOf(use(link), position) : use(link);
 }
 
-/// Whether the count of threads (ThreadPlan.cpp) may find at some size that control never gets past a statement.
-static bool mayEndPlan(const Stmt &s) {
-  auto isUnknown = [](const Expr &test) {
-    return !test.constant && !dependsOnSymbols(test) && all_of(freeVariablesOf(test), [](const VariableRef &variable) {
-      return variable->storage == Storage::Shared;
-    });
+/// Whether the count of threads (ThreadPlan.cpp) knows no more about a value than its bounds here say.
+static bool isUntracked(const Expr &value) {
+  return !dependsOnSymbols(value) && all_of(freeVariablesOf(value), [](const VariableRef &variable) {
+    return variable->storage == Storage::Shared;
+  });
+}
+
+static bool planAllows(bool outcome, const Expr &test) {
+  return isUntracked(test) && mayGive(outcome, test);
+}
+
+static bool planMayRefuse(const Expr &value, const Variable &receiver) {
+  return receiver.storage != Storage::Shared && receiver.type.isScalar() && !staysWithin(value, receiver.type) &&
+         (value.bounds || !isUntracked(value));
+}
+
+/// Whether the count may find at some size that a statement always fails. It lets any argument of a `spawn` pass.
+static bool mayFailInPlan(const Stmt &s) {
+  bool fails = false;
+  auto checkStatement = [&](const Stmt &part) {
+    if (part.kind == Kind::Assert)
+      fails |= !planAllows(true, *part.value());
+    else if (is_contained({Kind::Declare, Kind::Assign, Kind::Update}, part.kind) && !part.operands.empty() &&
+             part.target->variable && part.target->type == DataType())
+      fails |= planMayRefuse(*(part.kind == Kind::Update ? binary(part.op, part.target, part.value()) : part.value()),
+                             *part.target->variable);
   };
+  auto checkCall = [&](const Expr &e) {
+    if (e.function && !builtinOf(e, Kind::Spawn))
+      for (auto [parameter, argument] : zip(e.function->parameters, e.operands))
+        fails |= planMayRefuse(*argument, *parameter);
+  };
+  walk(s, {checkStatement, checkCall, /*entersCalls=*/true});
+  return fails;
+}
+
+/// Whether each run that begins a statement gets past it, or fails.
+static bool runsThrough(const Stmt &s) {
+  bool goesOn = true;
+  auto check = [&](const Stmt &part) {
+    if (std::optional<CountedLoop> loop = asCountedLoop(part, [](const Variable &) { return number(0); }))
+      goesOn &= part.test().value()->op != Op::NotEqual && loop->low->constant &&
+                (loop->high->constant || dependsOnlyOnSymbols(*loop->high));
+    else
+      goesOn &=
+          is_contained({Kind::Block, Kind::Atomic, Kind::Declare, Kind::Assign, Kind::Update, Kind::Insert,
+                        Kind::Remove, Kind::Assert, Kind::Evaluate, Kind::If, Kind::Test, Kind::Spawn, Kind::Return},
+                       part.kind);
+  };
+  walk(s, {check, [&](const Expr &e) { goesOn &= !e.name; }, /*entersCalls=*/true});
+  return goesOn;
+}
+
+/// Whether the count may find at some size that control never gets past a statement, although nothing fails.
+static bool mayEndPlan(const Stmt &s) {
   auto mayBlock = [&](const Stmt &part) {
     if (part.isLoop())
-      return !isUnknown(*part.test().value()) && !asCountedLoop(part, [](const Variable &) { return number(0); });
+      return !planAllows(false, *part.test().value()) &&
+             !asCountedLoop(part, [](const Variable &) { return number(0); });
     if (part.kind == Kind::Choose && part.value()->op == Op::Span)
       return !isFixed(*part.value()) && !openRangeOf(part.value()->operands[0], part.value()->operands[1]);
-    return part.kind == Kind::Assume && !isUnknown(*part.value());
+    return part.kind == Kind::Assume && !planAllows(true, *part.value());
   };
   return reaches(s, mayBlock) || contains(s, [](const Stmt &part) { return part.kind == Kind::Return; });
 }
@@ -53,7 +102,8 @@ struct SpawnRound {
 /// Finds the sites, in the order of the text.
 class SitePlanner {
 public:
-  SitePlanner(const Unit &unit, OpenContext &open) : open(open), isProvider(!unit.operations.empty()) {
+  SitePlanner(const Unit &unit, OpenContext &open)
+      : open(open), isProvider(!unit.operations.empty()), isReached(!unit.start) {
     for (const VariableRef &variable : stateVariablesOf(unit))
       if (variable->storage == Storage::Own && variable->initial && variable->type.isScalar())
         known[variable.get()] = literal(variable->type, *variable->initial);
@@ -66,11 +116,13 @@ public:
 
 private:
   void visit(const Stmt &s) {
+    isReached &= s.kind == Kind::Block || runsThrough(s);
     if (is_contained({Kind::Block, Kind::Atomic, Kind::Idle, Kind::Unfair}, s.kind)) {
       for (const StmtRef &child : s.children)
         visit(*child);
       return;
     }
+    mayHaveFailed |= !isReached && mayFailInPlan(s);
     if (s.isLoop())
       visitLoop(s);
     else if (!s.operands.empty() && builtinOf(*s.value(), Kind::Spawn))
@@ -117,8 +169,8 @@ private:
     visit(*counted->body);
     // The threads of two such sites would be numbered in turns.
     for (SpawnSite &site : drop_begin(sites, first))
-      site.isCertain &=
-          count(map_range(drop_begin(sites, first), std::mem_fn(&SpawnSite::component)), site.component) == 1;
+      site.isCertain &= !mayHaveFailed && count(map_range(drop_begin(sites, first), std::mem_fn(&SpawnSite::component)),
+                                                site.component) == 1;
   }
 
   VariableRef addLink(const Twine &name, DataType type, SMRange range) {
@@ -129,9 +181,10 @@ private:
     return link;
   }
 
-  /// The argument over the symbols, if the model has it as a constant.
-  ExprRef fixedArgument(ExprRef value) const {
-    if (loop)
+  /// The argument over the symbols, if the model has it as a constant. Beside an argument that acts, the count of
+  /// threads does not look at the counter.
+  ExprRef fixedArgument(ExprRef value, const Expr &call) const {
+    if (loop && none_of(call.operands, [](const ExprRef &argument) { return argument->effects.has(Effects::Acts); }))
       value = substitute(value, {{loop->counter.get(), shifted(use(positionSymbol()), int64_t(loop->low->number()))}});
     if (!value->constant && !dependsOnlyOnSymbols(*value))
       return nullptr;
@@ -143,8 +196,10 @@ private:
   void addSite(const Stmt &s) {
     const Expr &call = *s.value();
     const Stmt &spawn = *builtinOf(call, Kind::Spawn);
-    SpawnSite site{
-        .component = spawn.text, .range = spawn.target->range, .positions = positions, .isCertain = isCertain};
+    SpawnSite site{.component = spawn.text,
+                   .range = spawn.target->range,
+                   .positions = positions,
+                   .isCertain = isCertain && !mayHaveFailed};
     if (any_of(sites, [&](const SpawnSite &other) { return other.range.Start == site.range.Start; }))
       open.decline(s.range, "several cases of a `switch` lead to this `spawn`");
     site.links.runs = addLink("_runs", DataType::boolean(), site.range);
@@ -153,7 +208,7 @@ private:
       passed[parameter.get()] = argument;
     for (auto [parameter, value] : zip(spawn.target->operands, spawn.operands)) {
       const Variable &formal = *parameter->variable;
-      ExprRef fixed = site.arguments.emplace_back(fixedArgument(substitute(value, passed)));
+      ExprRef fixed = site.arguments.emplace_back(fixedArgument(substitute(value, passed), call));
       if (!fixed && formal.storage == Storage::Bound)
         open.decline(value->range, "the parameter '" + formal.name + "' depends on more than the round of its `spawn`");
       site.links.arguments.push_back(fixed ? nullptr : addLink("_" + formal.name, formal.type, value->range));
@@ -181,6 +236,8 @@ private:
 
   OpenContext &open;
   bool isProvider, isCertain = true;
+  bool isReached; ///< Some run gets here or fails, so no proof covers a size at which a failure has ended the count.
+  bool mayHaveFailed = false; ///< A failure that no run meets may have ended the count.
   Bindings known; ///< What has last been assigned to a variable. Only constants and symbols are still the same.
   CountedLoop *loop = nullptr;
   std::optional<DataType> positions;

@@ -30,6 +30,9 @@ using Kind = Stmt::Kind;
 /// The threads that a checked unit may start, without their links (ThreadPlan.cpp). There is no list after an error.
 std::optional<std::vector<Thread>> planThreads(const Unit &unit, DiagnosticEngine &diagnostics);
 
+/// Whether the bounds of its operands let a condition have this outcome.
+bool mayGive(bool outcome, const Expr &e);
+
 /// Whether an `assume` between steps starts over if it finds its condition false, and so repeats its calls.
 bool startsOver(const Stmt &assumption);
 

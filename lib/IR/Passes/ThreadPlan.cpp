@@ -28,8 +28,7 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// Whether the bounds of its operands let a condition have this outcome.
-static bool mayGive(bool outcome, const Expr &e) {
+bool mayGive(bool outcome, const Expr &e) {
   if (e.constant)
     return e.isSurely(outcome);
   if (e.op == Op::Not)

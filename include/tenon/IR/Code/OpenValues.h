@@ -45,7 +45,9 @@ std::vector<VariableRef> freeVariablesOf(const Expr &e);
 bool dependsOnSymbols(const Expr &e);
 /// Whether it is no constant here, but is one for all values of the symbols with which it does not fail.
 bool dependsOnlyOnSymbols(const Expr &e);
-/// Whether an int fits into 32 bits as long as no variable in it is greater than a million.
+/// The index of a process has to stay within 32 bits when it is multiplied by this.
+constexpr int64_t IndexHeadroom = 128;
+/// Whether an int fits into 32 bits as long as no symbol is greater than a million. Its variables are such indices.
 bool staysIn32Bits(const ExprRef &e);
 
 } // namespace tenon::ir
