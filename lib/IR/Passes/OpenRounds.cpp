@@ -51,8 +51,10 @@ public:
     execute(*loop.body);
     std::vector<StmtRef> parts{failures(), passes->isSurely(true) ? nullptr : assume(over(Op::Forall, passes))}, stores;
     for (const auto &[variable, change] : changes) {
-      ExprRef kept = temporary("after", variable->type, range);
-      parts.push_back(assign(kept, finalValueOf(change), range));
+      ExprRef kept = temporary("after", variable->type, range), value = finalValueOf(change);
+      // The range of a sum or a flag is tested behind all waits, but a round may leave it before another one waits.
+      isGood &= change.before || passes->isSurely(true) || staysWithin(*value, variable->type);
+      parts.push_back(assign(kept, value, range));
       stores.push_back(simple(Kind::Store, range, change.place, kept));
     }
     append_range(parts, stores);
@@ -151,6 +153,7 @@ private:
       passes = bothOf(passes, eitherOf(negation(isActive), valueOf(s.value())));
       return;
     case Kind::Declare:
+      isGood &= !isOpenContainer(s.target->type); // Its elements would count as those of one that outlasts the loop.
       locals[s.target->variable.get()] = leastOf(s.target->variable->type);
       return s.operands.empty() ? void() : store(s.target, s.value());
     case Kind::Assign:
