@@ -276,7 +276,8 @@ std::vector<std::string> groundsOf(const ViewProof &proof, const SourceMgr &sour
   for (auto [difference, codes] : zip_equal(possible.differences, possible.codes))
     codes = {difference.low, difference.high};
 
-  std::vector<std::string> sentences;
+  std::vector<std::string> sentences{
+      formatv("the views are for {0} from {1} on, and smaller sizes are searched", system.constant, proof.leastSize)};
   if (std::vector<std::string> facts = FactWriter(system).factsOf(seen, possible);
       !facts.empty() && !proof.views.empty())
     sentences.push_back("in every state, " + listInWords(facts));

@@ -1,6 +1,7 @@
 //===- Shares.cpp - Who has put how much into a counter -------------------===//
 
 #include "Shares.h"
+#include "ShareLemmas.h"
 
 #include "tenon/Core/Program/LinearForm.h"
 
@@ -24,8 +25,6 @@ public:
     for (FamilyRule &rule : system.rules)
       if (Term value = storedBy(rule))
         book(rule, value);
-      else if (rule.fails && ledger.shares.size() == 1)
-        addLemmas(rule);
     system.ledgers.push_back(ledger);
   }
 
@@ -96,41 +95,6 @@ private:
                                                                  : terms.boolean(false));
   }
 
-  /// A goal may compare the counter with a sum over all members, as in `readers == count [i:Id] (Reader[i].inside)`.
-  void addLemmas(FamilyRule &rule) const {
-    for (Term comparison : subtermsOf(rule.guard)) {
-      std::optional<LinearConstraint> linear = comparison->hasBinders() ? linearConstraint(comparison) : std::nullopt;
-      uint32_t counter = system.scalar(ledger.counter)->id();
-      if (!linear || !linear->form.parts.contains(counter))
-        continue;
-      for (const auto &[part, factor] : make_second_range(linear->form.parts))
-        if (Rational ratio = -linear->form.parts.at(counter).second / factor;
-            part->op() == TermOp::Sum && part->freeIndices().empty() && ratio.denominator == 1)
-          rule.guard = terms.andOf({lemmaFor(part, terms.number(Sort::integer(), ratio)), rule.guard});
-    }
-  }
-
-  /// If no summand is above the multiple of its member's share, then the sum is not above that of all shares. The same
-  /// goes for below. This follows from the equation of the ledger, so it takes no failure away.
-  Term lemmaFor(Term sum, Term factor) const {
-    BinderParts parts(sum);
-    FieldId share = ledger.shares.front();
-    LinearForm excess = linearForm(
-        terms.subtract(terms.subtract(parts.high, parts.low), system.lastPosition(system.fields[share].family)));
-    if (!isConstant(parts.low) || !excess.isConstant() || !isZero(excess.constant))
-      return terms.boolean(true);
-    Term summand = terms.ifThenElse(parts.filter, parts.body, terms.integer(0));
-    Term own = terms.multiply(factor, system.element(share, terms.subtract(parts.index, parts.low)));
-    Term all = terms.multiply(factor, terms.subtract(system.scalar(ledger.counter), system.scalar(ledger.base)));
-    auto forSome = [&](Term condition) {
-      return terms.bind(TermOp::Exists, parts.index, parts.low, parts.high, terms.boolean(true), condition);
-    };
-    // The witnesses come first in each case, because the sum takes all guests that are left.
-    Term someAbove = forSome(terms.less(own, summand)), someBelow = forSome(terms.less(summand, own));
-    return terms.orOf({terms.andOf({someAbove, someBelow}), terms.andOf({someAbove, terms.lessEqual(all, sum)}),
-                       terms.andOf({someBelow, terms.lessEqual(sum, all)}), terms.equal(sum, all)});
-  }
-
   FamilySystem &system;
   const ClassifiedSystem &classified;
   TermContext &terms;
@@ -143,6 +107,7 @@ FamilySystem withLedgers(const ClassifiedSystem &classified, ArrayRef<FieldId> c
   FamilySystem system = classified.system;
   for (FieldId counter : counters)
     LedgerBuilder(system, classified, counter).run();
+  addShareLemmas(system);
   return system;
 }
 

@@ -430,7 +430,7 @@ static void writeSizes(json::OStream &json, const SizeReport &report) {
     json.attribute("from", report.asked.from);
     json.attribute("proved", report.isProved);
     if (report.upTo)
-      json.attribute("upTo", *report.upTo);
+      json.attribute("up_to", *report.upTo);
     if (report.at)
       json.attribute("at", *report.at);
     if (!report.isProved)

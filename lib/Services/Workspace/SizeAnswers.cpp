@@ -47,8 +47,8 @@ static Answer answerOfFailure(const SizeTrack &track, const SizeSeries &series) 
   prependReason(answer, describeSizes(*answer.every));
   // A thread that is alone may lack a partner, or store only what is there already.
   if (!track.proof && answer.verdict == Verdict::Violated && !answer.asWanted() && track.next <= 1)
-    answer.notes.push_back("if the goal needs more, " + sizesBehind(series.question, series.sizes, track.next) +
-                           " begins behind that size");
+    answer.notes.push_back("if the goal needs more, " + sizesAbove(series.question, series.sizes, track.next) +
+                           " begins above that size");
   if (track.proof && track.proof->isFound() && track.proof->leastSize() <= track.next)
     answer.notes.emplace_back("internal error: the proof by views has missed this run, which is a fault in Tenon");
   return answer;
@@ -104,6 +104,15 @@ static Answer answerWithoutFailure(const SizeTrack &track, const Sizes &sizes, c
   if (answer.counterexample)
     answer.reason += "; the run is for " + nameOfSize(sizes, track.sized->size);
   return answer;
+}
+
+/// Nobody expects a question about all sizes to leave out the one that a plain check would search.
+static void noteWrittenSize(Answer &answer, const Model &model) {
+  const SizeReport &report = *answer.every;
+  int32_t written = model.source.constants.lookup(report.asked.constant).number();
+  if (!report.isProved && !report.at && report.upTo && *report.upTo < written)
+    answer.notes.push_back("the search has not reached the model's own " + nameOfSize(report.asked, written) +
+                           optionAdvice("; a large --max-states allows more"));
 }
 
 //===----------------------------------------------------------------------===//
@@ -176,8 +185,9 @@ void SizeCertifier::certify(Answer &answer, const SizeTrack &track) {
     answer.certified = isClosed;
   const Budget &budget = workspace.lowering().theBudget();
   if (Budget::Limit limit = budget.exceeded(); !answer.certified && !track.hasFailed && limit != Budget::Limit::None) {
-    answer.every->isProved = false;
     leaveUnconfirmed(answer, answer.verdict, "was not certified: " + budget.describe(limit));
+    answer.reason = describeSizes(*answer.every) + ", " + answer.reason;
+    answer.every->isProved = false;
   } else if (!isClosed) {
     answer.notes.emplace_back("not certified: the independent check has no result");
   }
@@ -192,6 +202,7 @@ std::vector<Answer> answersOfSeries(const SizeSeries &series, Workspace &workspa
       continue;
     Answer answer =
         track.hasFailed ? answerOfFailure(track, series) : answerWithoutFailure(track, series.sizes, interruption);
+    noteWrittenSize(answer, workspace.model());
     if (workspace.options().check.certify)
       certifier.certify(answer, track);
     answer.seconds = answers.empty() ? series.seconds : 0;

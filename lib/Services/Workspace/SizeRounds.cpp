@@ -45,7 +45,7 @@ Work SizeRounds::allowanceOf(const SizeSeries &series, const SizeTrack &track) c
     return series.next <= typicalSize ? Brief.search : 0;
   bool isHidden = reachesError(series.question.system);
   bool isBelowProof = track.proof && track.proof->isFound() && !track.isProved();
-  if (isBelowProof || (series.next <= typicalSize && !isHidden))
+  if (isBelowProof || (series.next <= std::max(typicalSize, writtenSize) && !isHidden))
     return raised(NeededWork);
   bool isUnsettled = (track.proof && !track.isProved()) || !track.answer.asWanted();
   const Effort &own = isUnsettled && !isHidden ? effort : Brief;
@@ -110,7 +110,7 @@ void SizeRounds::refuse(SizeSeries &series, ArrayRef<Diagnostic> errors) {
   series.isInvalid = true;
   std::string note = "this is with " + nameOfSize(sizes, size);
   if (size < writtenSize)
-    note += "; " + sizesBehind(series.question, sizes, size) + " begins behind that size";
+    note += "; " + sizesAbove(series.question, sizes, size) + " begins above that size";
   for (Diagnostic error : errors)
     report(std::move(error.note(note)));
 }

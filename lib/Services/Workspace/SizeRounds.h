@@ -47,7 +47,7 @@ private:
   /// Most proofs and violations are found with the first. Only what would stay unknown gets the second.
   static constexpr Effort Brief{300 * WorkPerMillisecond, 150 * WorkPerMillisecond, 12};
   static constexpr Effort Thorough{2000 * WorkPerMillisecond, 600 * WorkPerMillisecond, 32};
-  /// This is for the sizes below a proof, and for those up to the typical one.
+  /// This is for the sizes below a proof, and for those up to the typical or the written one.
   static constexpr Work NeededWork = 2000 * WorkPerMillisecond;
 
   Workspace &workspace;

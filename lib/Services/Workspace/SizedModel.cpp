@@ -13,7 +13,7 @@ std::string nameOfSize(const Sizes &sizes, int64_t size) {
   return sizes.constant + " = " + std::to_string(size);
 }
 
-std::string sizesBehind(const Question &question, const Sizes &sizes, int64_t size) {
+std::string sizesAbove(const Question &question, const Sizes &sizes, int64_t size) {
   std::string words = "every " + sizes.constant + "=" + std::to_string(size + 1) + "..";
   return question.goal && question.goal->every ? "`" + words + "`" : "--" + words;
 }

@@ -11,7 +11,7 @@ namespace tenon {
 std::string nameOfSize(const Sizes &sizes, int64_t size);
 
 /// How the user begins a question behind this size: `--every N=2..`.
-std::string sizesBehind(const Question &question, const Sizes &sizes, int64_t size);
+std::string sizesAbove(const Question &question, const Sizes &sizes, int64_t size);
 
 /// The files of a workspace, analyzed with another value of a constant. SizeReport::store points to one.
 struct SizedModel {

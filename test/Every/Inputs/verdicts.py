@@ -53,7 +53,7 @@ def inconsistency(result):
     every = result.get("every", {})
     if (every.get("constant"), every.get("from")) != ("N", 1) or "proved" not in every:
         return "the result does not say that it is about every N from 1 on"
-    if "at" in every and (every["proved"] or every.get("upTo", 0) >= every["at"]):
+    if "at" in every and (every["proved"] or every.get("up_to", 0) >= every["at"]):
         return "it is said to hold at the size of its violation"
     wanted = "holds" if every["proved"] else "violated" if "at" in every else "unknown"
     if result["verdict"] != wanted:
@@ -70,8 +70,8 @@ def contradiction(every, history):
             return f"it is proved, but fails at N = {failing[0]}"
         if every.get("at", 0) > failing[0]:
             return f"it is said to fail first at N = {every['at']}, but fails at N = {failing[0]}"
-        if every.get("upTo", 0) >= failing[0]:
-            return f"it is said to hold up to N = {every['upTo']}, but fails at N = {failing[0]}"
+        if every.get("up_to", 0) >= failing[0]:
+            return f"it is said to hold up to N = {every['up_to']}, but fails at N = {failing[0]}"
     if history.get(every.get("at")) == "holds":
         return f"it is said to fail at N = {every['at']}, but holds there"
     return None

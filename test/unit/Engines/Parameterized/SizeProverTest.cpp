@@ -214,3 +214,24 @@ TEST(SizeProver, AnIdentityGoesRound) {
     invariant Goal = count [i:0..N-1] (Worker[i].inside) <= 1;
   )");
 }
+
+TEST(SizeProver, ASemaphoreLimitsAnotherCounter) {
+  expectProofOnlyWith("permits = 8", "permits = 9", R"(
+    shared int permits = 8;
+    shared 0..8 used = 0;
+    component Worker { when (permits > 0) permits--; fetchAdd(used, 1); fetchAdd(used, -1); fetchAdd(permits, 1); }
+    component Main { for (int i = 0; i < N; i++) spawn Worker; }
+  )");
+}
+
+TEST(SizeProver, ACounterLimitsACountOfThreads) {
+  expectProofOnlyWith("active < 8", "active <= 8", R"(
+    shared int active = 0;
+    component Worker {
+      bool inside = false;
+      while (true) { when (active < 8) active++; inside = true; inside = false; fetchAdd(active, -1); }
+    }
+    component Main { for (int i = 0; i < N; i++) spawn Worker; }
+    invariant Goal = count [i:0..N-1] (Worker[i].inside) <= 8;
+  )");
+}

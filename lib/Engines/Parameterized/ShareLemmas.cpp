@@ -1,0 +1,121 @@
+//===- ShareLemmas.cpp - Comparing totals member by member ----------------===//
+
+#include "ShareLemmas.h"
+
+#include "tenon/Core/Program/LinearForm.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// Writes the lemmas that compare a ledger of one family with the totals in one rule.
+class LemmaWriter {
+public:
+  LemmaWriter(const FamilySystem &system, const Ledger &ledger, const FamilyRule &rule)
+      : system(system), terms(system.terms()), ledger(ledger), rule(rule),
+        family(system.fields[ledger.shares.front()].family) {}
+
+  /// It is true if the ledger says nothing about this part of a comparison.
+  Term lemmaFor(Term part, const LinearForm &comparison) const {
+    std::optional<Total> total = totalOf(part);
+    if (!total)
+      return terms.boolean(true);
+    Rational factor = comparison.parts.at(part->id()).second;
+    if (auto counter = comparison.parts.find(system.scalar(ledger.counter)->id()); counter != comparison.parts.end()) {
+      Rational ratio = -counter->second.second / factor;
+      return ratio.denominator == 1 ? bothWays(*total, totalOf(ledger, ratio)) : terms.boolean(true);
+    }
+    // A lemma costs a guest, and the views themselves show that no two members add to a total.
+    if (comparison.parts.size() != 1 || !(integral(2) < -comparison.constant / factor))
+      return terms.boolean(true);
+    bool countsUp = system.fields[ledger.counter].initial == terms.integer(0);
+    Total limit = totalOf(ledger, integral(countsUp ? 1 : -1));
+    return terms.orOf({exceedsSomewhere(*total, limit), isAtMost(*total, limit)});
+  }
+
+private:
+  /// The part is that of the member at FamilySystem::each.
+  struct Total {
+    Term whole, part;
+  };
+
+  Total totalOf(const Ledger &any, const Rational &factor) const {
+    Term times = terms.number(Sort::integer(), factor);
+    return {terms.multiply(times, terms.subtract(system.scalar(any.counter), system.scalar(any.base))),
+            terms.multiply(times, system.element(any.shares.front(), system.each))};
+  }
+
+  /// Another counter of the family, or a sum that has as many values as that has members.
+  std::optional<Total> totalOf(Term term) const {
+    for (const Ledger &other : system.ledgers)
+      if (&other != &ledger && term == system.scalar(other.counter) && other.shares.size() == 1 &&
+          system.fields[other.shares.front()].family == family)
+        return totalOf(other, integral(1));
+    if (term->op() != TermOp::Sum || !term->freeIndices().empty())
+      return std::nullopt;
+    BinderParts sum(term);
+    LinearForm excess = linearForm(terms.subtract(terms.subtract(sum.high, sum.low), system.lastPosition(family)));
+    if (!isConstant(sum.low) || !excess.isConstant() || !isZero(excess.constant))
+      return std::nullopt;
+    Term summand = terms.ifThenElse(sum.filter, sum.body, terms.integer(0));
+    return Total{term, terms.instantiate(summand, sum.index, terms.add(system.each, sum.low))};
+  }
+
+  Term exceedsSomewhere(const Total &a, const Total &b) const {
+    return terms.bind(TermOp::Exists, system.each, terms.integer(0), system.lastPosition(family), terms.boolean(true),
+                      terms.less(b.part, a.part));
+  }
+
+  /// The parts of a mover are known, so it says more to compare what the other members have.
+  Term isAtMost(const Total &a, const Total &b) const {
+    auto ofOthers = [&](const Total &total) {
+      if (rule.movers.empty() || rule.movers.front() != family)
+        return total.whole;
+      return terms.subtract(total.whole, terms.instantiate(total.part, system.each, system.moverPosition(0)));
+    };
+    Term left = ofOthers(a);
+    return terms.lessEqual(left, ofOthers(b));
+  }
+
+  /// The witnesses come first in each case, because a sum takes all guests that are left.
+  Term bothWays(const Total &a, const Total &b) const {
+    Term someAbove = exceedsSomewhere(a, b), someBelow = exceedsSomewhere(b, a);
+    Term atMost = isAtMost(a, b), atLeast = isAtMost(b, a);
+    return terms.orOf({terms.andOf({someAbove, someBelow}), terms.andOf({someAbove, atLeast}),
+                       terms.andOf({someBelow, atMost}), terms.andOf({atMost, atLeast})});
+  }
+
+  const FamilySystem &system;
+  TermContext &terms;
+  const Ledger &ledger;
+  const FamilyRule &rule;
+  const FamilyId family;
+};
+
+} // namespace
+
+/// A lemma on a sum stands in front of the guard, to get its guests. The others are needed only where the guard holds.
+static Term guardWithLemmas(const FamilyRule &rule, const FamilySystem &system) {
+  std::vector<Term> conditions{rule.guard};
+  for (Term comparison : subtermsOf(rule.guard)) {
+    std::optional<LinearConstraint> linear = linearConstraint(comparison);
+    for (const Ledger &ledger : system.ledgers) {
+      if (!linear || ledger.shares.size() != 1)
+        continue;
+      for (const auto &[part, factor] : make_second_range(linear->form.parts))
+        conditions.insert(part->hasBinders() ? conditions.begin() : conditions.end(),
+                          LemmaWriter(system, ledger, rule).lemmaFor(part, linear->form));
+    }
+  }
+  return system.terms().andOf(conditions);
+}
+
+void addShareLemmas(FamilySystem &system) {
+  for (FamilyRule &rule : system.rules)
+    if (rule.fails)
+      rule.guard = guardWithLemmas(rule, system);
+}
+
+} // namespace tenon
