@@ -341,7 +341,7 @@ void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
   evaluate(*e.rhs, sharesType ? withMembersOf(whole, typeBeside(*e.rhs, *e.lhs, left)) : nullptr);
 }
 
-/// "A plain write always counts, and so does `x = (x + 1) % N` if N is 1." Such a remainder is 0 whatever it reads.
+/// "`e % 1` reads nothing, so a step round a ring of one place is a plain write."
 bool Machine::isWithinRemainderByOne() const {
   auto isCall = [](const ast::Expr &part) { return isa<ast::CallExpr>(part); };
   for (const Frame &frame : reverse(thread.frames)) {

@@ -64,6 +64,8 @@ private:
     const Field &type = system.fields[like];
     if (hasFewValues(type))
       return add(field, NoField, NumberWindow{*type.low, *type.high}.widened(1));
+    if (type.sort.kind == SortKind::Bits)
+      return add(field, NoField, {-1, FewFieldValues});
     const FieldUse &use = classified.uses[like];
     const NumberClass &all = classified.classOf(like);
     NumberWindow nearZero = all.nearZero.shifted(use.origin), nearSize = all.nearSize.shifted(use.origin);

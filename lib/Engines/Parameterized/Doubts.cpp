@@ -23,6 +23,9 @@ static std::vector<std::string> variableNamesIn(ArrayRef<Term> terms, const Fami
 
 SizeObstacle doubtAbout(const ViewOutcome &outcome, const ClassifiedSystem &classified) {
   const FamilySystem &system = classified.system;
+  if (!outcome.alarm)
+    return {system.open->programs.variables[system.fields[outcome.unboundedField].variable].range,
+            "the proof cannot show that a variable stays within its range"};
   const FamilyRule &alarm = *outcome.alarm;
   if (!outcome.guessedRules.empty()) {
     const FamilyRule *guessed = is_contained(outcome.guessedRules, &alarm) ? &alarm : outcome.guessedRules.front();

@@ -46,11 +46,11 @@ struct ClassifiedSystem {
 /// Finds the classes, and gives each column of an array its family. The time is about linear in the terms of the rules.
 ClassifiedSystem classify(FamilySystem system);
 
+constexpr int64_t FewFieldValues = 256;
+
 /// Whether views keep each value of a field, whatever its class is.
 inline bool hasFewValues(const Field &field) {
-  constexpr int64_t FewValues = 256;
-  return field.low &&
-         (field.role == Field::Role::Location || field.sort != Sort::integer() || *field.high - *field.low < FewValues);
+  return field.low && (field.role == Field::Role::Location || *field.high - *field.low < FewFieldValues);
 }
 
 } // namespace tenon

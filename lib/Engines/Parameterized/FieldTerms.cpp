@@ -26,7 +26,14 @@ Term FieldTerms::partOf(Term value, const FieldHome &home, uint32_t part) {
   if (value->sort().kind != SortKind::Array)
     return scalarOf(value);
   Term start = home.isOpen ? terms.multiply(terms.integer(home.width), system.each) : terms.integer(0);
-  return elementOf(value, terms.add(start, terms.integer(part)));
+  Term element = elementOf(value, terms.add(start, terms.integer(part)));
+  const Field &field = system.fields[home.first + part];
+  if (!field.arraySurplus || !value->hasBinders())
+    return element;
+  // A member may have an element that the array lacks. No step tests what a loop would store there.
+  Term length = terms.add(system.scalar(FamilySystem::SizeField), terms.integer(*field.arraySurplus));
+  Term exists = terms.andOf({terms.lessEqual(terms.integer(0), system.each), terms.less(system.each, length)});
+  return terms.ifThenElse(exists, element, terms.number(field.sort, integral(field.low.value_or(0))));
 }
 
 Term FieldTerms::translate(Term term) {

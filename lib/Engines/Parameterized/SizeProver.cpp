@@ -50,7 +50,7 @@ SizeAttempt SizeProver::attempt(unsigned members, int64_t leastSize, const Budge
     if (outcome.isClosed) {
       result.outcome = SizeAttempt::Outcome::Proved;
       result.proof = proof;
-    } else if (outcome.alarm) {
+    } else if (outcome.alarm || outcome.unboundedField != NoField) {
       result.outcome = SizeAttempt::Outcome::Alarm;
       result.doubt = doubtAbout(outcome, *system);
     } else if (outcome.strayCounter != NoField) {

@@ -67,6 +67,7 @@ public:
       work(group);
     }
     outcome.isClosed = goesOn();
+    outcome.unboundedField = steps.unboundedField;
     outcome.views = store->size();
     outcome.steps = steps.steps;
     outcome.guessedRules = steps.guessedRules;
@@ -109,7 +110,9 @@ private:
     std::vector<const FamilyRule *> steps, publicSteps, failures;
   };
 
-  bool goesOn() const { return !meter.isStopped() && !outcome.alarm && outcome.strayCounter == NoField; }
+  bool goesOn() const {
+    return !meter.isStopped() && !outcome.alarm && outcome.strayCounter == NoField && steps.unboundedField == NoField;
+  }
 
   void addInitialViews(SmallVectorImpl<FamilyId> &families) {
     if (families.size() == members)

@@ -11,6 +11,7 @@ struct ViewOutcome {
   bool isClosed = false;             ///< The proof has its views.
   const FamilyRule *alarm = nullptr; ///< It fails, and the views do not exclude it.
   FieldId strayCounter = NoField;    ///< A share of this counter seems to have no bounds.
+  FieldId unboundedField = NoField;  ///< It counts as an alarm; see ViewSteps.h.
   uint64_t views = 0, steps = 0;
   /// These tell where precision was lost; see ViewSteps.h.
   std::vector<const FamilyRule *> guessedRules = {};

@@ -43,7 +43,7 @@ void ViewSteps::addInitialViews(ArrayRef<FamilyId> families) {
     forEachCase({&start}, [&] {
       applyUpdates(start);
       if (Configuration after = viewAfter(); !cases.isOver())
-        store.add(after);
+        keep(after);
       return true;
     });
 }
@@ -125,12 +125,18 @@ void ViewSteps::forEachResult(const ViewMove &move, function_ref<bool(const Conf
   });
 }
 
+void ViewSteps::keep(const Configuration &after) {
+  if (outOfBounds != NoField)
+    unboundedField = outOfBounds;
+  store.add(after);
+}
+
 bool ViewSteps::take(const ViewMove &move) {
   bool isPossible = false;
   forEachResult(move, [&](const Configuration &after) {
     isPossible = true;
     ++steps;
-    store.add(after);
+    keep(after);
     return !move.rule->fails;
   });
   if (cases.hasGuessed && !is_contained(guessedRules, move.rule))
@@ -146,7 +152,7 @@ Forecast ViewSteps::forecast(const ViewMove &move) {
   forEachResult(move, [&](const Configuration &after) {
     if (!store.contains(after))
       result.missing.push_back(after);
-    result.isOpen = move.rule->fails || result.missing.size() > MostMissing;
+    result.isOpen = move.rule->fails || outOfBounds != NoField || result.missing.size() > MostMissing;
     return !result.isOpen;
   });
   return result.isOpen || !state.requests.empty() ? Forecast{true} : result;
@@ -154,6 +160,7 @@ Forecast ViewSteps::forecast(const ViewMove &move) {
 
 void ViewSteps::applyUpdates(const FamilyRule &rule) {
   changes.clear();
+  outOfBounds = NoField;
   for (const FamilyRule::Update &update : rule.updates) {
     const Field &field = system.fields[update.field];
     if (!isKept[update.field])
@@ -172,8 +179,11 @@ void ViewSteps::applyUpdate(const FamilyRule::Update &update, unsigned member) {
                      ? evaluator.valueAt(update.value, system.each, state.positionOf(member).plus(field.offset))
                      : evaluator.valueOf(update.value);
   size_t slot = state.slotOf(update.field, member);
-  if (!state.isKnownToHave(slot, value))
-    changes.emplace_back(slot, cases.simplify(value));
+  if (state.isKnownToHave(slot, value))
+    return;
+  if (field.low && !(cases.isAtMost({*field.low}, value) && cases.isAtMost(value, {*field.high})))
+    outOfBounds = update.field;
+  changes.emplace_back(slot, cases.simplify(value));
 }
 
 const Amount *ViewSteps::changeOf(FieldId field, unsigned member) const {

@@ -52,6 +52,8 @@ public:
   Forecast forecast(const ViewMove &move);
 
   uint64_t steps = 0;
+  /// A step may have taken this field out of its bounds. No state has such a view, so the runs behind it would be lost.
+  FieldId unboundedField = NoField;
   std::vector<const FamilyRule *> guessedRules; ///< Their arithmetic has lost something.
   llvm::ArrayRef<Term> openComparisons() const { return evaluator.openComparisons; }
 
@@ -70,6 +72,7 @@ private:
   bool recode(llvm::ArrayRef<FieldDifference> differences, llvm::ArrayRef<ViewCode> before, unsigned earlier,
               unsigned later);
   Configuration viewAfter();
+  void keep(const Configuration &after);
 
   const ViewProof &proof;
   const FamilySystem &system;
@@ -83,6 +86,7 @@ private:
   Configuration view{0};                                   ///< The present configuration without its guests.
   llvm::SmallVector<unsigned, 4> own;                      ///< The places that its members have among all.
   llvm::SmallVector<std::pair<size_t, Amount>, 8> changes; ///< By slot.
+  FieldId outOfBounds = NoField;                           ///< Its change in the present case does not fit.
   std::vector<ViewCode> row;                               ///< The result of recode().
 };
 

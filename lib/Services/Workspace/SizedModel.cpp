@@ -59,6 +59,18 @@ SizedChecker::SizedChecker(Workspace &workspace, const Sizes &sizes, int32_t siz
 
 SizedChecker::~SizedChecker() = default;
 
+/// An invariant that `check S;` has at another size but not at the written one, where the questions come from.
+static const Goal *addedPartOf(const Goal &whole, const Model &written, const Model &sized) {
+  for (const Goal &part : sized.goals) {
+    auto isSame = [&](const Goal &goal) {
+      return goal.range.Start == part.range.Start && goal.property.text == part.property.text;
+    };
+    if (whole.isPart && part.range.Start == whole.range.Start && none_of(written.goals, isSame))
+      return &part;
+  }
+  return nullptr;
+}
+
 std::vector<Answer> SizedChecker::answer(Question question) {
   const Model &model = *sized->model;
   if (const Goal *written = question.goal) {
@@ -68,6 +80,12 @@ std::vector<Answer> SizedChecker::answer(Question question) {
     });
     if (same == model.goals.end()) {
       tools->diagnostics.error(written->range, "'" + question.property + "' does not fit '" + question.system + "'");
+      return {};
+    }
+    if (const Goal *added = addedPartOf(*written, workspace.model(), model)) {
+      tools->diagnostics
+          .error(written->range, "'" + added->property.text + "' fits '" + question.system + "' only at some sizes")
+          .note("give the constant a value at which it fits, and begin there");
       return {};
     }
     question.goal = &*same;
