@@ -6,6 +6,8 @@
 #include "tenon/IR/Code/Rewriter.h"
 #include "tenon/IR/Code/Walk.h"
 
+#include "llvm/ADT/SmallPtrSet.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -79,6 +81,19 @@ void OpenAnalysis::addMemory() {
   result.leaves.resize(result.system.leaves.size());
 }
 
+/// An `initially` applies only at the sizes at which the system uses all its variables.
+static bool namesSeveralVariables(const CheckedCondition &condition) {
+  SmallPtrSet<const ir::Variable *, 4> observed;
+  auto note = [&](const ir::Expr &e) {
+    if (e.op == ir::Op::Variable && e.variable->storage == ir::Storage::Observed)
+      observed.insert(e.variable.get());
+  };
+  walk(*condition.value, {.expression = note, .entersCalls = true});
+  return observed.size() > 1 || any_of(condition.sharedUses, [&](const ast::Identifier &use) {
+           return !observed.empty() && use.name != (*observed.begin())->name;
+         });
+}
+
 void OpenAnalysis::bindConditions(ArrayRef<const ast::Definition *> definitions) {
   analyzer.scope = Scope();
   analyzer.environment.clear();
@@ -100,14 +115,16 @@ void OpenAnalysis::bindConditions(ArrayRef<const ast::Definition *> definitions)
     };
     if (anyPart(*condition.expression, isUnnumbered))
       result.code.decline(range, "this names threads that are not all started by one plain loop");
-    ExprRef value =
-        result.compile(checkCondition(condition, result.system, analyzer.diagnostics).value, analyzer.diagnostics);
+    CheckedCondition checked = checkCondition(condition, result.system, analyzer.diagnostics);
+    ExprRef value = result.compile(checked.value, analyzer.diagnostics);
     if (!value)
       declineDependent(range, "the meaning of this condition");
     else if (isInvariant)
       result.invariant = placed(value, range);
     else if (namesMember)
       result.code.decline(range, "`initially` names the variables of the equal threads");
+    else if (namesSeveralVariables(checked))
+      result.code.decline(range, "`initially` relates several variables");
     else
       result.initially.push_back(value);
   }

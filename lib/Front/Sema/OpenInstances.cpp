@@ -34,6 +34,8 @@ bool OpenAnalysis::bindParameter(DataSymbol &symbol, Value argument, ComponentMo
     variable.isOpen = true;
     if (instance->site)
       instance->unit.doubtful.push_back(&variable);
+    else if (variable.type.isOpen() && !variable.type.isScalar())
+      declineDependent(variable.range, "'" + variable.name + "' has no argument, and its type");
     return instance->site != nullptr;
   }
   OpenValue given = result.unpacked(argument);

@@ -126,9 +126,12 @@ static bool maySkipFailure(const Expr &e) {
   return found;
 }
 
+/// The model folds a quantifier only while that is quick. The set of all values of a range is a literal there.
 bool dependsOnlyOnSymbols(const Expr &e) {
-  return !e.constant && (e.effects.kinds & ~(Effects::Calls | Effects::Binds)) == 0 && freeVariablesOf(e).empty() &&
-         dependsOnSymbols(e) && !maySkipFailure(e);
+  bool isWholeRange =
+      e.op == Op::Collect && e.instance().op == Op::SetOf && e.instance().operand(0).variable == e.variable;
+  return !e.constant && (e.effects.kinds & ~(Effects::Calls | (isWholeRange ? Effects::Binds : 0))) == 0 &&
+         freeVariablesOf(e).empty() && dependsOnSymbols(e) && !maySkipFailure(e);
 }
 
 bool staysIn32Bits(const ExprRef &e) {

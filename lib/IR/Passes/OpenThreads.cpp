@@ -345,7 +345,24 @@ private:
 
 } // namespace
 
+static bool holdsHandles(DataType type) {
+  if (type.isScalar())
+    return type == threadType();
+  return type.size() != 0 ? holdsHandles(type.element()) : any_of(type.parts(), holdsHandles);
+}
+
+/// Handles have other values than in the model, so they may only be copied and joined.
+static void checkUsesOfHandles(const Unit &unit, OpenContext &open) {
+  auto check = [&](const Expr &e) {
+    if (!is_contained({Op::Element, Op::Call, Op::Let, Op::Then, Op::Conditional}, e.op) &&
+        any_of(e.operands, [](const ExprRef &operand) { return holdsHandles(operand->type); }))
+      open.decline(e.range, "the handle of a thread is used for more than `join()`");
+  };
+  walk(unit, {.expression = check, .entersCalls = true});
+}
+
 void lowerOpenThreads(Unit &unit, OpenContext &open, OpenUnit &own) {
+  checkUsesOfHandles(unit, open);
   if (!reaches(*block({}, statementsOf(unit)),
                [](const Stmt &s) { return s.kind == Kind::Spawn || s.kind == Kind::Join; }))
     return;
