@@ -27,9 +27,6 @@ public:
       for (const VariableModel &column : leaf.component->variables)
         describe(id++, column);
     system.size = terms.variable(id - open.system.leaves.back().component->variables.size(), Sort::integer());
-    for (const ir::ExprRef &condition : open.initially)
-      initially.push_back(
-          terms.substitute(termOf(*condition), [&](VariableId one) { return programs.variables[one].initial; }));
     if (Term all = withSize(simplified(terms.andOf(initially))); all != terms.boolean(true))
       programs.initially = all;
     Term isWithinStep = guardPieces(system, open);
@@ -118,8 +115,9 @@ private:
 } // namespace
 
 static std::string whyNotOpen(const Model &model, StringRef system, StringRef property) {
-  constexpr FeatureSet Handled{Feature::Initially, Feature::Invariant,     Feature::Acceptance,
-                               Feature::Fairness,  Feature::StepArguments, Feature::StepValues};
+  // An `initially` is not among them, because it applies only at the sizes at which the system uses its variables.
+  constexpr FeatureSet Handled{Feature::Invariant, Feature::Acceptance, Feature::Fairness, Feature::StepArguments,
+                               Feature::StepValues};
   if (!model.analyzeAgain)
     return "the model has no source";
   if (!model.findDefinition(system) && system != defaultSystemName(model))

@@ -110,7 +110,7 @@ public:
   StringRef title() const override { return ViewsMethod; }
   bool alsoReadsPrograms() const override { return true; }
   /// SizeProver::make() reads the source, and declines those of them that it does not handle.
-  FeatureSet features(const Task &) const override { return FeaturesOfSteps | FeatureSet{Feature::Initially}; }
+  FeatureSet features(const Task &) const override { return FeaturesOfSteps; }
 
   std::string obstacle(const Task &task) const override {
     const auto *aim = std::get_if<SafetyAim>(&task.aim);

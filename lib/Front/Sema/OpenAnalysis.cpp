@@ -6,8 +6,6 @@
 #include "tenon/IR/Code/Rewriter.h"
 #include "tenon/IR/Code/Walk.h"
 
-#include "llvm/ADT/SmallPtrSet.h"
-
 using namespace llvm;
 
 namespace tenon {
@@ -63,8 +61,8 @@ void OpenAnalysis::defineAll(ArrayRef<const ast::Definition *> definitions) {
     analyzer.bufferedNames.erase(name);
 }
 
-/// It has N, and the shared variables that only conditions read.
-void OpenAnalysis::addMemory() {
+/// It has N, and the shared variables that only the invariant reads.
+void OpenAnalysis::addMemory(ArrayRef<ast::Identifier> read) {
   ir::Variable size{.name = result.code.constant, .type = {}, .isCursor = true};
   std::vector<VariableModel> columns = columnsOf(size, size.name);
   columns.front().written.root = "_size";
@@ -73,61 +71,39 @@ void OpenAnalysis::addMemory() {
     if (leaf.component && leaf.component->isShared)
       for (const VariableModel &column : leaf.component->variables)
         used.insert(declaredNameOf(column));
-  for (const UnboundConstraint &condition : make_second_range(conditions))
-    for (const ast::Identifier &name : condition.sharedUses)
-      if (used.insert(name.name).second)
-        append_range(columns, columnsOf(*analyzer.shared->at(name.name).variable, name.name.str()));
+  for (const ast::Identifier &name : read)
+    if (used.insert(name.name).second)
+      append_range(columns, columnsOf(*analyzer.shared->at(name.name).variable, name.name.str()));
   result.system.leaves.push_back(providerOf(std::move(columns), {}));
   result.leaves.resize(result.system.leaves.size());
 }
 
-/// An `initially` applies only at the sizes at which the system uses all its variables.
-static bool namesSeveralVariables(const CheckedCondition &condition) {
-  SmallPtrSet<const ir::Variable *, 4> observed;
-  auto note = [&](const ir::Expr &e) {
-    if (e.op == ir::Op::Variable && e.variable->storage == ir::Storage::Observed)
-      observed.insert(e.variable.get());
-  };
-  walk(*condition.value, {.expression = note, .entersCalls = true});
-  return observed.size() > 1 || any_of(condition.sharedUses, [&](const ast::Identifier &use) {
-           return !observed.empty() && use.name != (*observed.begin())->name;
-         });
-}
-
-void OpenAnalysis::bindConditions(ArrayRef<const ast::Definition *> definitions) {
+void OpenAnalysis::bindInvariant(ArrayRef<const ast::Definition *> definitions) {
   analyzer.scope = Scope();
   analyzer.environment.clear();
   analyzer.order = 0;
+  std::optional<UnboundConstraint> condition;
   for (const ast::Definition *definition : definitions) {
     ++analyzer.order;
-    if (const auto *invariant = dyn_cast<ast::InvariantDefinition>(definition))
-      conditions.emplace_back(true, analyzer.unboundConstraint(*invariant->condition));
-    else if (const auto *restriction = dyn_cast<ast::RestrictionDefinition>(definition))
-      conditions.emplace_back(false, analyzer.unboundConstraint(*restriction->condition));
+    if (const auto *invariant = dyn_cast<ast::InvariantDefinition>(definition);
+        invariant && invariant->name.name == result.propertyName)
+      condition = analyzer.unboundConstraint(*invariant->condition);
   }
-  addMemory();
-  for (const auto &[isInvariant, condition] : conditions) {
-    namesMember = false;
-    SMRange range = condition.expression->range;
-    auto isUnnumbered = [&](const ast::Expr &part) {
-      const auto *path = dyn_cast<ast::PathExpr>(&part);
-      return path && unnumbered.contains(path->root.name);
-    };
-    if (anyPart(*condition.expression, isUnnumbered))
-      result.code.decline(range, "this names threads that are not all started by one plain loop");
-    CheckedCondition checked = checkCondition(condition, result.system, analyzer.diagnostics);
-    ExprRef value = result.compile(checked.value, analyzer.diagnostics);
-    if (!value)
-      declineDependent(range, "the meaning of this condition");
-    else if (isInvariant)
-      result.invariant = placed(value, range);
-    else if (namesMember)
-      result.code.decline(range, "`initially` names the variables of the equal threads");
-    else if (namesSeveralVariables(checked))
-      result.code.decline(range, "`initially` relates several variables");
-    else
-      result.initially.push_back(value);
-  }
+  if (!condition)
+    return addMemory({});
+  addMemory(condition->sharedUses);
+  SMRange range = condition->expression->range;
+  auto isUnnumbered = [&](const ast::Expr &part) {
+    const auto *path = dyn_cast<ast::PathExpr>(&part);
+    return path && unnumbered.contains(path->root.name);
+  };
+  if (anyPart(*condition->expression, isUnnumbered))
+    result.code.decline(range, "this names threads that are not all started by one plain loop");
+  CheckedCondition checked = checkCondition(*condition, result.system, analyzer.diagnostics);
+  if (ExprRef value = result.compile(checked.value, analyzer.diagnostics))
+    result.invariant = placed(value, range);
+  else
+    declineDependent(range, "the meaning of this condition");
 }
 
 std::optional<PathPart> OpenAnalysis::memberBehind(LabelPath path, const ir::Expr &number) const {
@@ -140,7 +116,6 @@ std::optional<PathPart> OpenAnalysis::memberBehind(LabelPath path, const ir::Exp
 }
 
 ExprRef OpenAnalysis::ofAnyMember(const ExprRef &value, PathPart first, const ExprRef &number) {
-  namesMember = true;
   if (!value || number->type != DataType())
     return nullptr;
   DataType numbers = result.memberIndices.at(first.text()).range;
@@ -174,11 +149,8 @@ std::unique_ptr<Model> OpenAnalysis::run(ArrayRef<const ast::SourceFile *> files
       analyzer.libraryBuffers.push_back(file->bufferId);
 
   std::vector<std::string> parts = outermostPartsOf(result.systemName, original);
-  const SystemModel *closed = original.findSystem(result.systemName);
   auto isRoot = [&](const ast::Definition &definition) {
     StringRef name = definition.name.name;
-    if (isa<ast::RestrictionDefinition>(definition))
-      return closed && is_contained(map_range(closed->restrictions, std::mem_fn(&Restriction::written)), &definition);
     return isa<ast::ComponentDefinition, ast::ProcessDefinition, ast::CompositeDefinition, ast::ImportDefinition,
                ast::InvariantDefinition>(definition) &&
            (name == result.propertyName || is_contained(parts, name) || is_contained(parts, "||" + name.str()));
@@ -188,7 +160,7 @@ std::unique_ptr<Model> OpenAnalysis::run(ArrayRef<const ast::SourceFile *> files
   if (!evaluator.hasFailed())
     flatten(parts);
   if (!evaluator.hasFailed())
-    bindConditions(definitions);
+    bindInvariant(definitions);
   result.sharedInitializer = initializerOf(sharedInitial);
   return evaluator.hasFailed() ? nullptr : std::move(analyzer.model);
 }

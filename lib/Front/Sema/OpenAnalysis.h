@@ -87,8 +87,8 @@ public:
 private:
   // OpenAnalysis.cpp
   void defineAll(llvm::ArrayRef<const ast::Definition *> definitions);
-  void addMemory();
-  void bindConditions(llvm::ArrayRef<const ast::Definition *> definitions);
+  void addMemory(llvm::ArrayRef<ast::Identifier> read);
+  void bindInvariant(llvm::ArrayRef<const ast::Definition *> definitions);
 
   // OpenDefinitions.cpp
   void define(const ast::Definition &definition);
@@ -109,9 +109,6 @@ private:
   llvm::StringMap<const SetPattern *> sets;
   std::vector<ir::StmtRef> sharedInitial; ///< They also test the constants that may fail.
   OpenInstance *instance = nullptr;
-  /// The invariant, for which the flag is set, and each `initially`.
-  std::vector<std::pair<bool, UnboundConstraint>> conditions;
-  bool namesMember = false; ///< The condition at work does so.
 };
 
 } // namespace tenon

@@ -85,7 +85,8 @@ bool OpenAnalysis::initializeOwn(const std::shared_ptr<ir::Variable> &variable, 
       instance->restart.push_back(instance->initial.back());
     return true;
   }
-  if (variable->isDurable)
+  // The flags of a `set<int, N>` do not have all its values.
+  if (variable->isDurable || (variable->type.isOpen() && !variable->type.isScalar()))
     declineDependent(value->range, "whether this initializer is a constant");
   instance->hasUnknownStart = variable->isOpen = true;
   isAtBeginning = false;

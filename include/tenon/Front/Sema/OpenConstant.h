@@ -50,7 +50,6 @@ struct OpenConstant {
   const ComponentModel *sharedInitializer = nullptr;
   /// These are laid out. Their variables in the second row of leaves are arrays over all members.
   ir::ExprRef invariant;
-  std::vector<ir::ExprRef> initially;
   llvm::StringMap<MemberIndex> memberIndices;
   std::map<LabelId, llvm::SMRange> writtenLabels; ///< All that an OpenEvaluator has expanded.
   /// A Value cannot be symbolic, so one of these labels stands for it.

@@ -114,7 +114,7 @@ TEST(Buchi, SimplificationKeepsTheMeaning) {
 }
 
 //===----------------------------------------------------------------------===//
-// Sizes
+// BuchiSizes
 //===----------------------------------------------------------------------===//
 
 namespace {
@@ -137,32 +137,32 @@ std::pair<unsigned, unsigned> sizes(const std::string &formula, bool negate = fa
   return {automaton->lts.stateCount(), limit->lts.stateCount()};
 }
 
-using Sizes = std::pair<unsigned, unsigned>;
+using BuchiSizes = std::pair<unsigned, unsigned>;
 
 } // namespace
 
 TEST(Buchi, ClassicFormulasHaveSmallAutomata) {
-  EXPECT_EQ(sizes("[](a -> <>b)"), Sizes(2, 2));
-  EXPECT_EQ(sizes("[](a -> <>b)", true), Sizes(2, 3));
-  EXPECT_EQ(sizes("[]<>a"), Sizes(2, 2));
-  EXPECT_EQ(sizes("[]<>a", true), Sizes(2, 3));
-  EXPECT_EQ(sizes("(a U b)"), Sizes(2, 2));
-  EXPECT_EQ(sizes("(a U b)", true), Sizes(2, 3));
-  EXPECT_EQ(sizes("(a U (b U c))"), Sizes(3, 3));
-  EXPECT_EQ(sizes("([]<>a && []<>b)"), Sizes(3, 3));
-  EXPECT_EQ(sizes("([]<>a && []<>b && []<>c)"), Sizes(4, 4));
-  EXPECT_EQ(sizes("([]<>a -> []<>b)"), Sizes(4, 5));
-  EXPECT_EQ(sizes("([]<>a -> []<>b)", true), Sizes(3, 4));
-  EXPECT_EQ(sizes("(<>a && <>b && <>c)"), Sizes(8, 8));
-  EXPECT_EQ(sizes("[](a -> (!b U c))"), Sizes(2, 3));
-  EXPECT_EQ(sizes("[](F -> <>!F)", true), Sizes(3, 4));
-  EXPECT_EQ(sizes("[]<>F"), Sizes(2, 2));
+  EXPECT_EQ(sizes("[](a -> <>b)"), BuchiSizes(2, 2));
+  EXPECT_EQ(sizes("[](a -> <>b)", true), BuchiSizes(2, 3));
+  EXPECT_EQ(sizes("[]<>a"), BuchiSizes(2, 2));
+  EXPECT_EQ(sizes("[]<>a", true), BuchiSizes(2, 3));
+  EXPECT_EQ(sizes("(a U b)"), BuchiSizes(2, 2));
+  EXPECT_EQ(sizes("(a U b)", true), BuchiSizes(2, 3));
+  EXPECT_EQ(sizes("(a U (b U c))"), BuchiSizes(3, 3));
+  EXPECT_EQ(sizes("([]<>a && []<>b)"), BuchiSizes(3, 3));
+  EXPECT_EQ(sizes("([]<>a && []<>b && []<>c)"), BuchiSizes(4, 4));
+  EXPECT_EQ(sizes("([]<>a -> []<>b)"), BuchiSizes(4, 5));
+  EXPECT_EQ(sizes("([]<>a -> []<>b)", true), BuchiSizes(3, 4));
+  EXPECT_EQ(sizes("(<>a && <>b && <>c)"), BuchiSizes(8, 8));
+  EXPECT_EQ(sizes("[](a -> (!b U c))"), BuchiSizes(2, 3));
+  EXPECT_EQ(sizes("[](F -> <>!F)", true), BuchiSizes(3, 4));
+  EXPECT_EQ(sizes("[]<>F"), BuchiSizes(2, 2));
 }
 
 TEST(Buchi, ConstantsAreFound) {
   for (const char *formula : {"<>(a && b)", "([]a && <>!a)", "(a U rigid 0)", "[]<>(F && !F)", "X (a && !a)"}) {
-    EXPECT_EQ(sizes(formula), Sizes(1, 1)) << formula; // Nothing is accepted.
-    EXPECT_EQ(sizes(formula, true), Sizes(1, 1)) << formula;
+    EXPECT_EQ(sizes(formula), BuchiSizes(1, 1)) << formula; // Nothing is accepted.
+    EXPECT_EQ(sizes(formula, true), BuchiSizes(1, 1)) << formula;
   }
 }
 
