@@ -1,6 +1,6 @@
 //===- InterfaceChecks.cpp - Is an interface safe, is it permissive? ------===//
 
-#include "OpenSystem.h"
+#include "ExposedSystem.h"
 
 #include "tenon/Engines/Interface/Interface.h"
 
@@ -80,7 +80,7 @@ private:
   bool close(size_t first);
   void found(const Node &last);
 
-  OpenSystem open;
+  ExposedSystem open;
   InterfaceTable table;
   const Budget &budget;
   std::vector<Node> nodes;

@@ -1,6 +1,6 @@
 //===- LearnedInterface.cpp - Interfaces by learning ----------------------===//
 
-#include "OpenSystem.h"
+#include "ExposedSystem.h"
 
 #include "tenon/Engines/Interface/Interface.h"
 
@@ -121,7 +121,7 @@ std::optional<std::vector<Action>> PermissivenessSearch::run(const Lts &conjectu
 /// What the system does with everything but the interface alphabet hidden, as far as it matters for ERROR. Letters that
 /// the system does not have are possible in every state.
 static Lts relevantPart(const Lts &system, const Alphabet &alphabet) {
-  OpenSystem open(system, alphabet);
+  ExposedSystem open(system, alphabet);
   LtsBuilder builder(alphabet);
   builder.reserveStates(system.stateCount());
   for (StateId s = 0; s < system.stateCount(); ++s) {

@@ -2,7 +2,7 @@
 
 #include "NeededLetters.h"
 
-#include "OpenSystem.h"
+#include "ExposedSystem.h"
 
 #include "tenon/Engines/Interface/Interface.h"
 #include "tenon/Support/WorkMeter.h"
@@ -16,9 +16,9 @@ namespace tenon {
 /// Whether `coarse` allows each run of the system that `fine` allows. It is false if the budget ends.
 static bool allowsAsMuch(const Lts &coarse, const Lts &fine, const Lts &system, const Budget &budget) {
   constexpr Work WorkOfStep = 50;
-  OpenSystem seenCoarsely(system, coarse.alphabet()), seenFinely(system, fine.alphabet());
+  ExposedSystem seenCoarsely(system, coarse.alphabet()), seenFinely(system, fine.alphabet());
   InterfaceTable coarseTable(coarse), fineTable(fine);
-  auto after = [](const OpenSystem &open, const InterfaceTable &table, StateId s, Action action) {
+  auto after = [](const ExposedSystem &open, const InterfaceTable &table, StateId s, Action action) {
     return open.isSilent(action) ? s : table.step(s, open.letter(action));
   };
   SetVector<std::tuple<StateId, StateId, StateId>> reached;

@@ -1,7 +1,7 @@
-//===- OpenSystem.h - A system as its environment sees it -------*- C++ -*-===//
+//===- ExposedSystem.h - A system as its environment sees it ----*- C++ -*-===//
 
-#ifndef TENON_LIB_ENGINES_INTERFACE_OPENSYSTEM_H
-#define TENON_LIB_ENGINES_INTERFACE_OPENSYSTEM_H
+#ifndef TENON_LIB_ENGINES_INTERFACE_EXPOSEDSYSTEM_H
+#define TENON_LIB_ENGINES_INTERFACE_EXPOSEDSYSTEM_H
 
 #include "tenon/Core/Lts/Lts.h"
 
@@ -10,9 +10,9 @@
 namespace tenon {
 
 /// Which actions of a system are which letters of an interface alphabet, which may have a table of its own.
-class OpenSystem {
+class ExposedSystem {
 public:
-  OpenSystem(const Lts &source, const Alphabet &alphabet)
+  ExposedSystem(const Lts &source, const Alphabet &alphabet)
       : lts(source), letterOf(source.alphabet().size() + size_t(1), TauAction),
         actionOf(alphabet.size() + size_t(1), TauAction) {
     for (Action letter = 1; letter <= alphabet.size(); ++letter)
@@ -58,4 +58,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_LIB_ENGINES_INTERFACE_OPENSYSTEM_H
+#endif // TENON_LIB_ENGINES_INTERFACE_EXPOSEDSYSTEM_H
