@@ -34,9 +34,13 @@ static std::vector<std::string> outermostPartsOf(const std::string &system, cons
 }
 
 void OpenAnalysis::defineAll(ArrayRef<const ast::Definition *> definitions) {
-  // Definitions that are left out may have made channels shared.
-  for (const ast::Definition *channel : result.original->source.queues)
-    analyzer.sharedByUse[channel->range.Start.getPointer()] = channel->range;
+  auto isUnsharedBuffer = [](const ast::Definition *definition) {
+    const auto *channel = dyn_cast<ast::ChannelDefinition>(definition);
+    return channel && channel->capacity && !channel->isShared;
+  };
+  if (SMRange step = stepWithSeveralMessages(result.original->source.definitions);
+      step.isValid() && any_of(definitions, isUnsharedBuffer))
+    return result.code.decline(step, "this step may use several buffers, and one is not declared `shared`");
   for (const ast::Definition *definition : definitions)
     if (const auto *variables = dyn_cast<ast::SharedDefinition>(definition))
       analyzer.collectShared(*variables);

@@ -19,6 +19,9 @@ namespace tenon {
 std::vector<const ast::Definition *> neededDefinitions(llvm::ArrayRef<const ast::Definition *> all,
                                                        llvm::function_ref<bool(const ast::Definition &)> isRoot);
 
+/// The place of a step that may send or receive more than once. It is invalid if there is none (OpenBuffers.cpp).
+llvm::SMRange stepWithSeveralMessages(llvm::ArrayRef<const ast::Definition *> all);
+
 /// A component while it is checked and compiled for one leaf.
 struct OpenInstance {
   std::optional<MemberIndex> member = {};
