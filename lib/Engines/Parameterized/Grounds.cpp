@@ -1,6 +1,7 @@
 //===- Grounds.cpp - A proof by views in the model's terms ----------------===//
 
 #include "Grounds.h"
+
 #include "FieldNames.h"
 #include "NumberUses.h"
 

@@ -1,6 +1,7 @@
 //===- PartialEvaluator.cpp - The values of terms in a partial state ------===//
 
 #include "PartialEvaluator.h"
+
 #include "Arithmetic.h"
 
 using namespace llvm;

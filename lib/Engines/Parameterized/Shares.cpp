@@ -1,6 +1,7 @@
 //===- Shares.cpp - Who has put how much into a counter -------------------===//
 
 #include "Shares.h"
+
 #include "ShareLemmas.h"
 
 #include "tenon/Core/Program/LinearForm.h"

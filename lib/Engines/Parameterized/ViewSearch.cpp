@@ -11,6 +11,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "ViewSearch.h"
+
 #include "GuestOutlines.h"
 #include "ViewSteps.h"
 
