@@ -40,7 +40,7 @@ static void checkMemberIndices(const PlacedLabels &all, const OpenConstant &open
 
 void checkOpenAlphabets(const OpenConstant &open, ArrayRef<Program> parts, const Model &model) {
   if (open.code.hasPrivateActions)
-    return;
+    return checkMemberIndices(open.writtenLabels, open, *model.labels);
   LabelTable &labels = *model.labels;
   PlacedLabels all = open.writtenLabels, ofProcesses = open.writtenLabels, carriers;
   for (size_t number = 0; number < parts.size(); ++number) {

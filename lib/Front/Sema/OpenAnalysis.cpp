@@ -40,7 +40,7 @@ void OpenAnalysis::defineAll(ArrayRef<const ast::Definition *> definitions) {
   };
   if (SMRange step = stepWithSeveralMessages(result.original->source.definitions);
       step.isValid() && any_of(definitions, isUnsharedBuffer))
-    return result.code.decline(step, "this step may use several buffers, and one is not declared `shared`");
+    return result.code.decline(step, "this code may use several buffers in one step, and one is not declared `shared`");
   for (const ast::Definition *definition : definitions)
     if (const auto *variables = dyn_cast<ast::SharedDefinition>(definition))
       analyzer.collectShared(*variables);

@@ -24,33 +24,20 @@ static unsigned communicationsIn(ast::Node code) {
   return count;
 }
 
-static bool hasAnyCall(ast::Node code) {
-  bool found = false;
-  ast::walk(code, [&](ast::Node node) {
-    const auto *simple = node.as<ast::SimpleStatement>();
-    found |= node.is<ast::CallExpr>() || (simple && simple->kind == ast::SimpleStatement::Kind::Call);
-    return !found;
-  });
-  return found;
-}
-
+/// A function counts with a single message, because one step may call it several times.
 SMRange stepWithSeveralMessages(ArrayRef<const ast::Definition *> all) {
-  std::vector<const ast::Statement *> steps;
-  bool callsCommunicate = false;
+  SMRange found;
   for (const ast::Definition *definition : all)
     ast::walk(definition, [&](ast::Node node) {
-      const auto *function = node.as<ast::FunctionStatement>();
-      callsCommunicate |= function && communicationsIn(node) > 0;
-      if (node.is<ast::AtomicStatement, ast::WhenStatement>() || (function && function->isOperation))
-        steps.push_back(node.as<ast::Statement>());
-      else if (const auto *action = node.as<ast::Action>(); action && action->statement)
-        steps.push_back(action->statement);
-      return true;
+      bool isFunction = node.is<ast::FunctionStatement>();
+      if ((isFunction || node.is<ast::AtomicStatement, ast::WhenStatement>()) &&
+          communicationsIn(node) > (isFunction ? 0U : 1U))
+        found = node.as<ast::Statement>()->range;
+      else if (const auto *action = node.as<ast::Action>(); action && communicationsIn(node) > 1)
+        found = action->range;
+      return !found.isValid();
     });
-  for (const ast::Statement *step : steps)
-    if (communicationsIn(step) > 1 || (callsCommunicate && hasAnyCall(step)))
-      return step->range;
-  return {};
+  return found;
 }
 
 } // namespace tenon

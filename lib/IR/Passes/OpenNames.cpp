@@ -54,15 +54,13 @@ static bool mayLoseLabels(const Expr &e, const OpenContext &open, const OpenUnit
          !hasSameBounds(isBinder(e.op) ? e : e.operand(0), own) && hasSeenLabels(e, open);
 }
 
-/// The head of a `choose` belongs to its first step, and so sees what a partner stores in that step. This tells whether
-/// a statement that may take no step in the model comes between the two.
-static bool partsHeadFromPartner(const Stmt &choice, const OpenContext &open, const OpenUnit &own) {
-  bool reads = choice.value()->effects.has(Effects::ReadsShared), hasOwnStep = false, parts = false;
+/// The head of a `choose` belongs to its first step, and so sees what a partner stores in that step. Code that takes no
+/// step in the model may take one with the symbols, and so come between the two.
+static bool mayPartHeadFromPartner(const Stmt &choice, const OpenContext &open) {
+  bool reads = choice.value()->effects.has(Effects::ReadsShared), parts = false;
   auto note = [&](const Stmt &s) {
     reads |= s.kind == Kind::Prelude && s.effects.has(Effects::ReadsShared);
-    if (is_contained({Kind::Test, Kind::Switch, Kind::Declare}, s.kind) && !s.operands.empty())
-      hasOwnStep |= reads && !hasSameBounds(*s.value(), own);
-    parts |= hasOwnStep && (s.kind == Kind::Receive || (s.kind == Kind::Action && !open.hasPrivateActions));
+    parts |= reads && (s.kind == Kind::Receive || (s.kind == Kind::Action && !open.hasPrivateActions));
   };
   walk(choice, {.statement = note, .entersCalls = true});
   return parts;
@@ -74,7 +72,7 @@ void checkOpenChoices(const Unit &unit, OpenContext &open, OpenUnit &own) {
     if (std::optional<CountedLoop> loop = loopWithOwnCounter(s); loop && loop->counter->initial)
       if (std::optional<DataType> range = openRangeOf(loop->low, loop->high))
         own.indexRanges[loop->counter->range.Start.getPointer()] = *range;
-    if (s.kind == Kind::Choose && partsHeadFromPartner(s, open, own))
+    if (s.kind == Kind::Choose && mayPartHeadFromPartner(s, open))
       open.decline(s.range,
                    "this `choose` reads shared variables, and its first step may depend on the thread, or on " +
                        open.constant);
