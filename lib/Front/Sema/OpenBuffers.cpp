@@ -24,18 +24,55 @@ static unsigned communicationsIn(ast::Node code) {
   return count;
 }
 
-/// A function counts with a single message, because one step may call it several times.
+/// The place of a call of one of these functions. It is invalid if there is none.
+static SMRange callAmong(const StringSet<> &functions, ast::Node code) {
+  SMRange found;
+  ast::walk(code, [&](ast::Node node) {
+    if (const auto *call = node.as<ast::CallExpr>(); call && functions.contains(call->callee.name))
+      found = call->range;
+    return !found.isValid();
+  });
+  return found;
+}
+
+/// The names of the functions that send or receive, or call one that does.
+static StringSet<> communicatingFunctionsIn(ArrayRef<const ast::Definition *> all) {
+  StringSet<> names;
+  for (bool grows = true; std::exchange(grows, false);)
+    for (const ast::Definition *definition : all)
+      ast::walk(definition, [&](ast::Node node) {
+        const auto *function = node.as<ast::FunctionStatement>();
+        if (function && (communicationsIn(node) != 0 || callAmong(names, node).isValid()))
+          grows |= names.insert(function->name.name).second;
+        return function == nullptr;
+      });
+  return names;
+}
+
+/// The place of a node that makes one step of several statements. It is invalid for any other.
+static SMRange placeOfStep(ast::Node node) {
+  if (const auto *action = node.as<ast::Action>())
+    return action->range;
+  const auto *function = node.as<ast::FunctionStatement>();
+  bool isStep = node.is<ast::AtomicStatement, ast::WhenStatement>() || (function && function->isOperation);
+  return isStep ? node.as<ast::Statement>()->range : SMRange();
+}
+
+/// A call counts as several messages, because a quantifier may repeat it. Each guard of an automaton is a step.
 SMRange stepWithSeveralMessages(ArrayRef<const ast::Definition *> all) {
+  StringSet<> functions = communicatingFunctionsIn(all);
   SMRange found;
   for (const ast::Definition *definition : all)
     ast::walk(definition, [&](ast::Node node) {
-      bool isFunction = node.is<ast::FunctionStatement>();
-      if ((isFunction || node.is<ast::AtomicStatement, ast::WhenStatement>()) &&
-          communicationsIn(node) > (isFunction ? 0U : 1U))
-        found = node.as<ast::Statement>()->range;
-      else if (const auto *action = node.as<ast::Action>(); action && communicationsIn(node) > 1)
-        found = action->range;
-      return !found.isValid();
+      if (found.isValid())
+        return false;
+      const auto *component = node.as<ast::ComponentDefinition>();
+      SMRange step = placeOfStep(node);
+      if (step.isValid() && communicationsIn(node) > 1)
+        found = step;
+      else if (step.isValid() || (component && component->isAutomaton))
+        found = callAmong(functions, node);
+      return true;
     });
   return found;
 }

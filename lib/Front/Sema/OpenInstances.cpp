@@ -62,7 +62,7 @@ static bool surelyVaries(const ir::Expr &e, ArrayRef<const ir::Variable *> doubt
     return e.variable->storage != ir::Storage::Bound && !is_contained(doubtful, e.variable.get());
   if (e.name || (e.function && e.function->form() != ir::Function::Form::Formula))
     return true;
-  bool isLazy = e.op == ir::Op::Conditional || e.isLazy || isBinder(e.op);
+  bool isLazy = !needsAllOperands(e);
   if (isBinder(e.op) && e.domain().op == ir::Op::Span)
     if (std::optional<DataType> range = openRangeOf(e.domain().operands[0], e.domain().operands[1]))
       isLazy = ir::surplusOf(*range) < 0;

@@ -116,22 +116,35 @@ bool dependsOnSymbols(const Expr &e) {
   return found;
 }
 
-/// An `&&` or `||` is no constant if its second operand would fail, even where the first one decides.
-static bool maySkipFailure(const Expr &e) {
-  bool found = false;
-  auto note = [&](const Expr &part) {
-    found |= (part.op == Op::And || part.op == Op::Or) && !part.isLazy && part.operand(1).mayFail;
-  };
-  walk(e, {.expression = note, .entersCalls = true});
-  return found;
+bool needsAllOperands(const Expr &e) {
+  return (e.op >= Op::Or && e.op <= Op::Power && !e.isLazy) ||
+         is_contained({Op::Element, Op::Member, Op::Aggregate,    Op::Fill,       Op::SetOf,      Op::ToInt,
+                       Op::ToBits,  Op::ToEnum, Op::Negate,       Op::Not,        Op::Complement, Op::In,
+                       Op::Size,    Op::Union,  Op::Intersection, Op::Difference, Op::Convert,    Op::Sure,
+                       Op::Let,     Op::Then,   Op::Call,         Op::Invoke},
+                      e.op);
 }
 
-/// The model folds a quantifier only while that is quick. The set of all values of a range is a literal there.
+/// Whether the model computes a node from constant operands, unless a run would fail in it.
+static bool isFoldedByModel(const Expr &e) {
+  if (e.op == Op::And || e.op == Op::Or) // The model needs the second operand even where the first one decides.
+    return !e.operand(1).mayFail;
+  return e.constant || is_contained({Op::Variable, Op::Conditional, Op::Fail}, e.op) || needsAllOperands(e);
+}
+
+/// The set of all values of a range is a literal in the model.
+static bool isWholeRange(const Expr &e) {
+  return e.op == Op::Collect && !e.domain().effects.has(Effects::Binds) && !e.domain().mayFail &&
+         e.variable->type.isOpen() && e.instance().op == Op::SetOf && e.instance().operands.size() == 1 &&
+         e.instance().operand(0).variable == e.variable;
+}
+
 bool dependsOnlyOnSymbols(const Expr &e) {
-  bool isWholeRange =
-      e.op == Op::Collect && e.instance().op == Op::SetOf && e.instance().operand(0).variable == e.variable;
-  return !e.constant && (e.effects.kinds & ~(Effects::Calls | (isWholeRange ? Effects::Binds : 0))) == 0 &&
-         freeVariablesOf(e).empty() && dependsOnSymbols(e) && !maySkipFailure(e);
+  if (e.constant || (e.effects.kinds & ~(Effects::Calls | Effects::Binds)) != 0 || !freeVariablesOf(e).empty())
+    return false;
+  bool isFolded = true;
+  walk(e, {.expression = [&](const Expr &part) { isFolded &= isFoldedByModel(part); }, .entersCalls = true});
+  return (isFolded || isWholeRange(e)) && dependsOnSymbols(e);
 }
 
 bool staysIn32Bits(const ExprRef &e) {

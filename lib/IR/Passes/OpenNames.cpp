@@ -22,7 +22,7 @@ static bool keepsItsType(const Variable &variable, const OpenUnit &own) {
          !is_contained(own.doubtful, &variable);
 }
 
-static bool hasSameBounds(const Expr &e, const OpenUnit &own) {
+bool hasSameBounds(const Expr &e, const OpenUnit &own) {
   return !own.varies || e.constant || (!dependsOnSymbols(e) && all_of(freeVariablesOf(e), [&](const VariableRef &one) {
     return keepsItsType(*one, own);
   }));
@@ -38,59 +38,24 @@ static bool allowsAllOf(DataType range, const Expr &index, const OpenUnit &own) 
   return type == DataType() || (type.openOffset() >= range.openOffset() && type.low() <= range.low());
 }
 
-/// Whether some code adds anything to the alphabet that others can notice.
-template <typename Code> static bool hasSeenLabels(const Code &code, const OpenContext &open) {
-  bool found = false;
+std::optional<DataType> openRangeOfChoice(const Stmt &choice) {
+  const ExprRef &domain = choice.value();
+  if (choice.target->variable->isAnyPosition)
+    return std::nullopt;
+  if (isOpenContainer(domain->type) && rootOf(*domain))
+    return domain->type.element();
+  return domain->op == Op::Span ? openRangeOf(domain->operands[0], domain->operands[1]) : std::nullopt;
+}
+
+void noteIndexRanges(const Unit &unit, OpenUnit &own) {
   auto note = [&](const Stmt &s) {
-    found |= (s.meetsPartner() || s.name) && !(s.kind == Kind::Action && open.hasPrivateActions);
-  };
-  walk(code, {note, [&](const Expr &e) { found |= e.name != nullptr; }, /*entersCalls=*/true});
-  return found;
-}
-
-/// The model drops the values that a quantifier does not need, and the other arm of a `?:` that is a constant.
-static bool mayLoseLabels(const Expr &e, const OpenContext &open, const OpenUnit &own) {
-  return (isBinder(e.op) || e.op == Op::Conditional) && e.effects.has(Effects::Acts) &&
-         !hasSameBounds(isBinder(e.op) ? e : e.operand(0), own) && hasSeenLabels(e, open);
-}
-
-/// The head of a `choose` belongs to its first step, and so sees what a partner stores in that step. Code that takes no
-/// step in the model may take one with the symbols, and so come between the two.
-static bool mayPartHeadFromPartner(const Stmt &choice, const OpenContext &open) {
-  bool reads = choice.value()->effects.has(Effects::ReadsShared), parts = false;
-  auto note = [&](const Stmt &s) {
-    reads |= s.kind == Kind::Prelude && s.effects.has(Effects::ReadsShared);
-    parts |= reads && (s.kind == Kind::Receive || (s.kind == Kind::Action && !open.hasPrivateActions));
-  };
-  walk(choice, {.statement = note, .entersCalls = true});
-  return parts;
-}
-
-/// The body of a `choose` counts for the alphabet with each value that the bounds of its domain allow.
-void checkOpenChoices(const Unit &unit, OpenContext &open, OpenUnit &own) {
-  auto check = [&](const Stmt &s) {
     if (std::optional<CountedLoop> loop = loopWithOwnCounter(s); loop && loop->counter->initial)
       if (std::optional<DataType> range = openRangeOf(loop->low, loop->high))
         own.indexRanges[loop->counter->range.Start.getPointer()] = *range;
-    if (s.kind == Kind::Choose && mayPartHeadFromPartner(s, open))
-      open.decline(s.range,
-                   "this `choose` reads shared variables, and its first step may depend on the thread, or on " +
-                       open.constant);
-    if (s.kind != Kind::Choose || s.target->variable->isAnyPosition || !hasSeenLabels(s, open))
-      return;
-    ExprRef domain =
-        isOpenContainer(s.value()->type) && rootOf(*s.value()) ? spanOf(s.value()->type.element()) : s.value();
-    if (std::optional<DataType> range =
-            domain->op == Op::Span ? openRangeOf(domain->operands[0], domain->operands[1]) : std::nullopt)
-      own.indexRanges[s.target->variable->range.Start.getPointer()] = open.admit(*range);
-    else if (!hasSameBounds(*domain, own))
-      open.decline(s.range, "the actions of this `choose` may differ from thread to thread, or with " + open.constant);
+    if (std::optional<DataType> range = s.kind == Kind::Choose ? openRangeOfChoice(s) : std::nullopt)
+      own.indexRanges[s.target->variable->range.Start.getPointer()] = *range;
   };
-  auto checkValue = [&](const Expr &e) {
-    if (mayLoseLabels(e, open, own))
-      open.decline(e.range, "the calls in this expression may differ from thread to thread, or with " + open.constant);
-  };
-  walk(unit, {check, checkValue, /*entersCalls=*/true});
+  walk(unit, {.statement = note, .entersCalls = true});
 }
 
 namespace {

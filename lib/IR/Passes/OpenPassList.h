@@ -16,12 +16,25 @@
 namespace tenon::ir {
 
 // Each has a file of its own, which says what it does.
+void checkOpenUses(const Unit &unit, OpenContext &open, const OpenUnit &own);
 void lowerOpenThreads(Unit &unit, OpenContext &open, OpenUnit &own);
 void lowerOpenSteps(Unit &unit, OpenContext &open);
 void lowerOpenReads(Unit &unit, OpenContext &open);
-void checkOpenChoices(const Unit &unit, OpenContext &open, OpenUnit &own);
 void lowerOpenNames(Unit &unit, LabelTable &labels, OpenContext &open, const OpenUnit &own);
 void checkOpenContainers(const Unit &unit, OpenContext &open);
+
+/// Whether the count of threads gets past a statement at each size (OpenPassable.cpp).
+bool isPassable(const Stmt &s);
+/// The Spawn or Join that a built-in call consists of, or null (OpenThreads.cpp).
+const Stmt *builtinOf(const Expr &e, Kind kind);
+
+// OpenNames.cpp
+/// Fills OpenUnit::indexRanges.
+void noteIndexRanges(const Unit &unit, OpenUnit &own);
+/// The open range whose values a `choose` is copied for in the model.
+std::optional<DataType> openRangeOfChoice(const Stmt &choice);
+/// Whether a value has the same bounds here and at each size.
+bool hasSameBounds(const Expr &e, const OpenUnit &own);
 
 /// A loop that runs its body for each value from `low` to `high`, provided that the body leaves these bounds alone.
 struct CountedLoop {

@@ -95,8 +95,8 @@ bool runOpenPasses(Unit &unit, const PassContext &context, OpenContext &open, Op
   erase_if(unit.shared, std::mem_fn(&Variable::isCond)); // The layout adds those whose indices are tested.
   for (const Pass &pass : allPasses()) {
     if (pass.stage == Stage::Threads) {
-      if (own.varies)
-        checkOpenChoices(unit, open, own);
+      checkOpenUses(unit, open, own);
+      noteIndexRanges(unit, own);
       lowerOpenThreads(unit, open, own);
       lowerOpenSteps(unit, open);
     } else if (pass.stage == Stage::Inline) {

@@ -13,80 +13,13 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-/// The Spawn or Join that a built-in call consists of, or null.
-static const Stmt *builtinOf(const Expr &e, Kind kind) {
+const Stmt *builtinOf(const Expr &e, Kind kind) {
   const Stmt *body = e.function ? e.function->body.get() : nullptr;
   return body && body->children.size() == 1 && body->child(0).kind == kind ? &body->child(0) : nullptr;
 }
 
 static ExprRef linkAt(const VariableRef &link, const ExprRef &position) {
   return position ? elementOf(use(link), position) : use(link);
-}
-
-/// Whether the count of threads (ThreadPlan.cpp) knows no more about a value than its bounds here say.
-static bool isUntracked(const Expr &value) {
-  return !dependsOnSymbols(value) && all_of(freeVariablesOf(value), [](const VariableRef &variable) {
-    return variable->storage == Storage::Shared;
-  });
-}
-
-static bool planAllows(bool outcome, const Expr &test) {
-  return isUntracked(test) && mayGive(outcome, test);
-}
-
-static bool planMayRefuse(const Expr &value, const Variable &receiver) {
-  return receiver.storage != Storage::Shared && receiver.type.isScalar() && !staysWithin(value, receiver.type) &&
-         (value.bounds || !isUntracked(value));
-}
-
-/// Whether the count may find at some size that a statement always fails. It lets any argument of a `spawn` pass.
-static bool mayFailInPlan(const Stmt &s) {
-  bool fails = false;
-  auto checkStatement = [&](const Stmt &part) {
-    if (part.kind == Kind::Assert)
-      fails |= !planAllows(true, *part.value());
-    else if (is_contained({Kind::Declare, Kind::Assign, Kind::Update}, part.kind) && !part.operands.empty() &&
-             part.target->variable && part.target->type == DataType())
-      fails |= planMayRefuse(*(part.kind == Kind::Update ? binary(part.op, part.target, part.value()) : part.value()),
-                             *part.target->variable);
-  };
-  auto checkCall = [&](const Expr &e) {
-    if (e.function && !builtinOf(e, Kind::Spawn))
-      for (auto [parameter, argument] : zip(e.function->parameters, e.operands))
-        fails |= planMayRefuse(*argument, *parameter);
-  };
-  walk(s, {checkStatement, checkCall, /*entersCalls=*/true});
-  return fails;
-}
-
-/// Whether each run that begins a statement gets past it, or fails.
-static bool runsThrough(const Stmt &s) {
-  bool goesOn = true;
-  auto check = [&](const Stmt &part) {
-    if (std::optional<CountedLoop> loop = asCountedLoop(part, [](const Variable &) { return number(0); }))
-      goesOn &= part.test().value()->op != Op::NotEqual && loop->low->constant &&
-                (loop->high->constant || dependsOnlyOnSymbols(*loop->high));
-    else
-      goesOn &=
-          is_contained({Kind::Block, Kind::Atomic, Kind::Declare, Kind::Assign, Kind::Update, Kind::Insert,
-                        Kind::Remove, Kind::Assert, Kind::Evaluate, Kind::If, Kind::Test, Kind::Spawn, Kind::Return},
-                       part.kind);
-  };
-  walk(s, {check, [&](const Expr &e) { goesOn &= !e.name; }, /*entersCalls=*/true});
-  return goesOn;
-}
-
-/// Whether the count may find at some size that control never gets past a statement, although nothing fails.
-static bool mayEndPlan(const Stmt &s) {
-  auto mayBlock = [&](const Stmt &part) {
-    if (part.isLoop())
-      return !planAllows(false, *part.test().value()) &&
-             !asCountedLoop(part, [](const Variable &) { return number(0); });
-    if (part.kind == Kind::Choose && part.value()->op == Op::Span)
-      return !isFixed(*part.value()) && !openRangeOf(part.value()->operands[0], part.value()->operands[1]);
-    return part.kind == Kind::Assume && !planAllows(true, *part.value());
-  };
-  return reaches(s, mayBlock) || contains(s, [](const Stmt &part) { return part.kind == Kind::Return; });
 }
 
 namespace {
@@ -102,8 +35,7 @@ struct SpawnRound {
 /// Finds the sites, in the order of the text.
 class SitePlanner {
 public:
-  SitePlanner(const Unit &unit, OpenContext &open)
-      : open(open), isProvider(!unit.operations.empty()), isReached(!unit.start) {
+  SitePlanner(const Unit &unit, OpenContext &open) : open(open), isProvider(!unit.operations.empty()) {
     for (const VariableRef &variable : stateVariablesOf(unit))
       if (variable->storage == Storage::Own && variable->initial && variable->type.isScalar())
         known[variable.get()] = literal(variable->type, *variable->initial);
@@ -116,20 +48,18 @@ public:
 
 private:
   void visit(const Stmt &s) {
-    isReached &= s.kind == Kind::Block || runsThrough(s);
     if (is_contained({Kind::Block, Kind::Atomic, Kind::Idle, Kind::Unfair}, s.kind)) {
       for (const StmtRef &child : s.children)
         visit(*child);
       return;
     }
-    mayHaveFailed |= !isReached && mayFailInPlan(s);
+    isCertain = isCertain && isPassable(s);
     if (s.isLoop())
       visitLoop(s);
     else if (!s.operands.empty() && builtinOf(*s.value(), Kind::Spawn))
       addSite(s);
     else
       visitBranches(s);
-    isCertain &= !mayEndPlan(s);
     forget(s);
     if ((s.kind == Kind::Declare || s.kind == Kind::Assign) && !s.operands.empty() && s.target->variable)
       known[s.target->variable.get()] = s.value();
@@ -161,16 +91,15 @@ private:
       all = DataType::range(DynamicAPInt(0), last->number());
     else
       return;
-    bool jumps = contains(s, [](const Stmt &part) { return part.kind == Kind::Break || part.kind == Kind::Continue; });
-    SaveAndRestore doubt(isCertain, isCertain && counted->ascends && !jumps && !mayEndPlan(*counted->body));
+    SaveAndRestore doubt(isCertain, isCertain && counted->ascends);
     SaveAndRestore within(loop, &*counted);
     SaveAndRestore range(positions, all);
     size_t first = sites.size();
     visit(*counted->body);
     // The threads of two such sites would be numbered in turns.
     for (SpawnSite &site : drop_begin(sites, first))
-      site.isCertain &= !mayHaveFailed && count(map_range(drop_begin(sites, first), std::mem_fn(&SpawnSite::component)),
-                                                site.component) == 1;
+      site.isCertain &=
+          count(map_range(drop_begin(sites, first), std::mem_fn(&SpawnSite::component)), site.component) == 1;
   }
 
   VariableRef addLink(const Twine &name, DataType type, SMRange range) {
@@ -196,10 +125,8 @@ private:
   void addSite(const Stmt &s) {
     const Expr &call = *s.value();
     const Stmt &spawn = *builtinOf(call, Kind::Spawn);
-    SpawnSite site{.component = spawn.text,
-                   .range = spawn.target->range,
-                   .positions = positions,
-                   .isCertain = isCertain && !mayHaveFailed};
+    SpawnSite site{
+        .component = spawn.text, .range = spawn.target->range, .positions = positions, .isCertain = isCertain};
     if (any_of(sites, [&](const SpawnSite &other) { return other.range.Start == site.range.Start; }))
       open.decline(s.range, "several cases of a `switch` lead to this `spawn`");
     site.links.runs = addLink("_runs", DataType::boolean(), site.range);
@@ -236,8 +163,6 @@ private:
 
   OpenContext &open;
   bool isProvider, isCertain = true;
-  bool isReached; ///< Some run gets here or fails, so no proof covers a size at which a failure has ended the count.
-  bool mayHaveFailed = false; ///< A failure that no run meets may have ended the count.
   Bindings known; ///< What has last been assigned to a variable. Only constants and symbols are still the same.
   CountedLoop *loop = nullptr;
   std::optional<DataType> positions;
@@ -345,24 +270,7 @@ private:
 
 } // namespace
 
-static bool holdsHandles(DataType type) {
-  if (type.isScalar())
-    return type == threadType();
-  return type.size() != 0 ? holdsHandles(type.element()) : any_of(type.parts(), holdsHandles);
-}
-
-/// Handles have other values than in the model, so they may only be copied and joined.
-static void checkUsesOfHandles(const Unit &unit, OpenContext &open) {
-  auto check = [&](const Expr &e) {
-    if (!is_contained({Op::Element, Op::Call, Op::Let, Op::Then, Op::Conditional}, e.op) &&
-        any_of(e.operands, [](const ExprRef &operand) { return holdsHandles(operand->type); }))
-      open.decline(e.range, "the handle of a thread is used for more than `join()`");
-  };
-  walk(unit, {.expression = check, .entersCalls = true});
-}
-
 void lowerOpenThreads(Unit &unit, OpenContext &open, OpenUnit &own) {
-  checkUsesOfHandles(unit, open);
   if (!reaches(*block({}, statementsOf(unit)),
                [](const Stmt &s) { return s.kind == Kind::Spawn || s.kind == Kind::Join; }))
     return;

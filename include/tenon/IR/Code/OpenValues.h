@@ -43,6 +43,8 @@ std::optional<DataType> openRangeOf(const ExprRef &low, const ExprRef &high);
 std::vector<VariableRef> freeVariablesOf(const Expr &e);
 /// Whether it or a function that it calls names a symbol, or has an open type.
 bool dependsOnSymbols(const Expr &e);
+/// Whether a node is of a kind in which no constant can make the model drop an operand, as it can in `?:`.
+bool needsAllOperands(const Expr &e);
 /// Whether it is no constant here, but is one for all values of the symbols with which it does not fail.
 bool dependsOnlyOnSymbols(const Expr &e);
 /// The index of a process has to stay within 32 bits when it is multiplied by this.
