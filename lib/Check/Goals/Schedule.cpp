@@ -470,7 +470,7 @@ bool Tournament::hostMayGoOn(Work work) {
     log.write([] { return "the system is large, so the search stops to hand over a fault that it may have found"; });
     return false;
   }
-  // A host that has words in the place of counts has its answer, and only improves on it.
+  // A host that has words in the place of counts plans its search, or improves on its answer.
   if ((isOpening && !isLarge() && hostWork <= schedule.openingWork) ||
       (!hostProgress.text.empty() && !host->isOpenEnded()))
     return true;
@@ -548,6 +548,8 @@ Expected<Finding> Tournament::contest() {
   log.write([&] { return host->title().str() + " begins, for " + describeAim(task); });
   Task hosted = task;
   hosted.onSymmetry = [this](double states) { mergedStates = states; };
+  if (!task.hasRivals)
+    hosted.afterTurns = &budget;
   if (host->needsProcess() && hasWorkers())
     hosted.startWorker = Worker::start; // No contestant runs while the host does.
   Expected<Finding> attempt = host->attempt(hosted, own);

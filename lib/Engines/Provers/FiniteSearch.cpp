@@ -2,6 +2,7 @@
 
 #include "FiniteSearch.h"
 
+#include "tenon/Check/Goals/Engine.h"
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Core/Program/JointMonitor.h"
@@ -322,20 +323,34 @@ bool FiniteSearch::isFaultless() const {
          !present().seen.hasSeenDeadlock;
 }
 
-std::optional<ProgramRun> FiniteSearch::run(bool isShort) {
-  constexpr uint64_t StatesForShortest = uint64_t(1) << 20, StepsOfState = 16;
+/// The search for a shortest run has no symmetry. It gets only a short try if that alone may put its end out of reach.
+uint64_t FiniteSearch::statesForShortestRun() const {
+  constexpr uint64_t Usual = uint64_t(1) << 20, Short = Usual / 16;
+  double merged = double(counts.states) * (statesMergedBy(large->plan) - 1);
+  return (merged > double(Usual) ? Short : Usual) + counts.states;
+}
+
+std::optional<ProgramRun> FiniteSearch::run(const Task &task) {
+  constexpr uint64_t StepsOfState = 16;
   auto runOf = [&](Stage &stage) {
     bool isShared = options.shared && large && &stage == &*large;
     std::optional<StatePath> path = isShared ? std::move(stage.seen.path) : stage.search.path();
     return path ? stage.steps.runAlong(*path, budget) : std::nullopt;
   };
-  if (!isReduced() || !isShort)
+  if (!isReduced() || !task.needsShortRun)
     return runOf(large ? *large : *plain);
   std::optional<ProgramRun> found = runOf(*large);
   isShortening = true;
+  // The verdict is known, so this work earns the other engines no more turns.
+  if (task.afterTurns && !task.hasRivals) {
+    uint64_t limit = budget.stateLimit();
+    budget.inherit(*task.afterTurns);
+    if (limit != UINT64_MAX)
+      budget.setMaxStates(limit);
+  }
   if (!plain)
     openPlain();
-  uint64_t most = StatesForShortest + counts.states;
+  uint64_t most = statesForShortestRun();
   while (plain->status() == Status::Running && plain->statistics().states < most &&
          plain->statistics().transitions < StepsOfState * most)
     advance(plain, plain->portion());

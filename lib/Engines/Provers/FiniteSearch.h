@@ -12,6 +12,8 @@
 
 namespace tenon {
 
+struct Task;
+
 /// Runs the search of processes on the compiled steps of a system. It opens with all steps, so that a small system has
 /// its own counts and its canonical run. A larger one is then searched with the passes, the compact store and threads.
 /// The passes that take long, which are copies of loops and proofs of symmetry, take turns with a search without them.
@@ -57,9 +59,9 @@ public:
   /// Exhausted: whether it has also shown that the system without its monitor reaches neither ERROR nor a deadlock.
   bool isFaultless() const;
 
-  /// Violated: the run. If it is to be short, it is canonical (ProgramAnswer::run) unless only the passes bring it
-  /// within reach. Nullopt if the budget ends.
-  std::optional<ProgramRun> run(bool isShort = true);
+  /// Violated: the run. If the task needs a short one, it is canonical (ProgramAnswer::run) unless only the passes
+  /// bring it within reach. Nullopt if the budget ends.
+  std::optional<ProgramRun> run(const Task &task);
 
 private:
   struct Stage {
@@ -94,6 +96,7 @@ private:
   std::optional<StepPlan> planInTurns(const ProgramSystem &searched);
   void endOpening();
   Status advance(bool inPortions);
+  uint64_t statesForShortestRun() const;
 
   const ProgramSystem &system;
   Options options;

@@ -98,9 +98,10 @@ static void proveByStates(ProgramAnswer &answer, const FiniteSearch &search, con
 }
 
 /// Takes portions of steps until it has `most` states, and at least one. An integer without small bounds gets 32 bits.
-static ProgramAnswer searchSingleStates(const ProgramSystem &system, const ProgramCheckOptions &options, size_t most,
+static ProgramAnswer searchSingleStates(const Task &task, const ProgramCheckOptions &options, size_t most,
                                         const Budget &budget) {
   using Status = FiniteSearch::Status;
+  const ProgramSystem &system = *task.programs;
   ProgramAnswer answer;
   if (!selects(options, ProgramEngine::States) || !FiniteStates::canEnumerate(system))
     return answer;
@@ -117,7 +118,7 @@ static ProgramAnswer searchSingleStates(const ProgramSystem &system, const Progr
   if (status == Status::Exhausted)
     proveByStates(answer, search, system, options, budget);
   if (status == Status::Violated)
-    answer.run = search.run();
+    answer.run = search.run(task);
   if (answer.run)
     answer.verdict = Verdict::Violated;
   if (answer.verdict != Verdict::Unknown) {
@@ -133,11 +134,11 @@ static ProgramAnswer searchSingleStates(const ProgramSystem &system, const Progr
 }
 
 /// Without the solver there are only single states. Integers without small bounds may take new values for ever.
-static ProgramAnswer searchWithoutSolver(const ProgramSystem &system, const ProgramCheckOptions &options,
+static ProgramAnswer searchWithoutSolver(const Task &task, const ProgramCheckOptions &options,
                                          const std::optional<ExpansionFailure> &obstacle, const Budget &budget) {
   constexpr size_t UnboundedStates = 1'000'000;
-  size_t most = options.maxSets != 0 ? 0 : all_of(system.variables, smallDomainOf) ? SIZE_MAX : UnboundedStates;
-  ProgramAnswer answer = searchSingleStates(system, options, most, budget);
+  size_t most = options.maxSets != 0 ? 0 : all_of(task.programs->variables, smallDomainOf) ? SIZE_MAX : UnboundedStates;
+  ProgramAnswer answer = searchSingleStates(task, options, most, budget);
   if (answer.verdict != Verdict::Unknown)
     return answer;
   answer.obstacle = obstacle;
@@ -151,18 +152,18 @@ static ProgramAnswer searchWithoutSolver(const ProgramSystem &system, const Prog
 static ProgramAnswer searchAnyData(Task task, const ProgramCheckOptions &options, const Budget &budget) {
   const ProgramSystem &system = *task.programs;
   if (options.maxStates != 0)
-    return searchSingleStates(system, options, options.maxStates, budget);
+    return searchSingleStates(task, options, options.maxStates, budget);
   if (!hasSolver())
-    return searchWithoutSolver(system, options, std::nullopt, budget);
+    return searchWithoutSolver(task, options, std::nullopt, budget);
   if (all_of(system.variables, smallDomainOf) || hasThreads(system) || isHardForSolvers(system))
-    if (ProgramAnswer first = searchSingleStates(system, options, 0, budget);
+    if (ProgramAnswer first = searchSingleStates(task, options, 0, budget);
         first.engine || budget.exceeded() != Budget::Limit::None)
       return first;
   if (options.maxSets != 0)
     task.startWorker = nullptr;
   SolverProofs proofs(task, options, budget);
   if (proofs.obstacle())
-    return searchWithoutSolver(system, options, proofs.obstacle(), budget);
+    return searchWithoutSolver(task, options, proofs.obstacle(), budget);
   ProgramAnswer answer;
   answer.limit = Budget::Limit::States;
   if (selects(options, ProgramEngine::Search))
@@ -231,7 +232,7 @@ public:
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     if (!FiniteStates::canEnumerate(*task.programs) || !suitsSingleStates(*task.programs, budget))
       return problem("the data is unbounded");
-    ProgramAnswer answer = searchSingleStates(*task.programs, caller.optionsOf(task), SIZE_MAX, budget);
+    ProgramAnswer answer = searchSingleStates(task, caller.optionsOf(task), SIZE_MAX, budget);
     if (!answer.engine && answer.limit == Budget::Limit::None)
       return problem("a value or a step is too large for single states");
     return conclude(answer, task, budget);

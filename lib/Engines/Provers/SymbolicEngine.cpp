@@ -122,7 +122,7 @@ public:
       return finding;
     };
     if (status == FiniteSearch::Status::Violated && !task.wantsOnlyProof)
-      answer.run = search.run(task.needsShortRun);
+      answer.run = search.run(task);
     if (hasWrongTrace(answer, task))
       return wrongTrace();
     if (status == FiniteSearch::Status::Exhausted) {
