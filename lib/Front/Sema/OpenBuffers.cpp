@@ -26,10 +26,14 @@ static unsigned communicationsIn(ast::Node code) {
 
 /// The place of a call of one of these functions. It is invalid if there is none.
 static SMRange callAmong(const StringSet<> &functions, ast::Node code) {
+  auto namesFunction = [&](const ast::LabelPart &part) { return functions.contains(part.name); };
   SMRange found;
   ast::walk(code, [&](ast::Node node) {
     if (const auto *call = node.as<ast::CallExpr>(); call && functions.contains(call->callee.name))
       found = call->range;
+    // A call that is a statement has only a label.
+    if (const auto *label = node.as<ast::LabelElement>(); label && any_of(label->parts, namesFunction))
+      found = label->range;
     return !found.isValid();
   });
   return found;

@@ -231,6 +231,11 @@ std::vector<GuardedLabel> OpenEvaluator::expand(const SetPattern &set, const Ope
   if (set.kind == SetPattern::Kind::Difference) {
     listed = expand(*set.left, env);
     excluded = labelsOf(*set.right, env);
+    // Taking both representatives out must mean that all members are taken out, and not that a third is left.
+    auto isOfMember = [&](LabelId label) { return open.memberIn(labels.path(label)).has_value(); };
+    auto isMember = [](const OpenValue &value) { return value.range.has_value(); };
+    if (any_of(excluded, isOfMember) && any_of(env, isMember))
+      open.code.decline(set.range, "this set may leave out single copies");
   }
   for (const GuardedLabel &one : listed) {
     open.writtenLabels.try_emplace(one.label, set.range);

@@ -60,7 +60,8 @@ bool OpenAnalysis::bindParameter(DataSymbol &symbol, Value argument, ComponentMo
 static bool surelyVaries(const ir::Expr &e, ArrayRef<const ir::Variable *> doubtful) {
   if (e.op == ir::Op::Variable)
     return e.variable->storage != ir::Storage::Bound && !is_contained(doubtful, e.variable.get());
-  if (e.name || (e.function && e.function->form() != ir::Function::Form::Formula))
+  // No constant takes a step out of a function, as it may take a read or the test of a range.
+  if (e.name || (e.function && contains(*e.function->body, std::mem_fn(&ir::Stmt::isAtomic))))
     return true;
   bool isLazy = !needsAllOperands(e);
   if (isBinder(e.op) && e.domain().op == ir::Op::Span)

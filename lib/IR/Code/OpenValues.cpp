@@ -102,8 +102,14 @@ std::vector<VariableRef> freeVariablesOf(const Expr &e) {
     if (part.variable && seen.insert(part.variable.get()).second && part.op == Op::Variable &&
         !isSymbol(*part.variable))
       all.push_back(part.variable);
+    for (const VariableRef &parameter : part.function ? ArrayRef(part.function->parameters) : std::nullopt)
+      seen.insert(parameter.get());
   };
-  walk(e, {.expression = note});
+  auto noteDeclaration = [&](const Stmt &s) {
+    if (s.kind == Stmt::Kind::Declare || s.kind == Stmt::Kind::Choose)
+      seen.insert(s.target->variable.get());
+  };
+  walk(e, {noteDeclaration, note, /*entersCalls=*/true});
   return all;
 }
 

@@ -138,7 +138,7 @@ def long_loop(model, dice):
                       block("if (seen[j] == (laps % 2 == 0)) laps++;", f"assert(laps <= {dice.crowd()});"))
     if not model.is_composed and "seen" not in visit and dice.chance(0.4):
         model.before_spawns.append("int laps = 0;")
-        model.before_each_spawn.append(visit.replace("(j ", "(i "))
+        model.before_each_spawn.append(visit.replace("(j != ", "(laps++ != "))
     else:
         model.meanwhile("Walker", "int laps = 0;", dice.pick(model.loop(visit), atomic(model.loop(visit))))
 

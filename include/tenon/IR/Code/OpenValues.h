@@ -39,7 +39,7 @@ std::optional<int64_t> offsetFrom(const ExprRef &e, const Variable &variable);
 /// The open range with these bounds, if they are a constant and N + c.
 std::optional<DataType> openRangeOf(const ExprRef &low, const ExprRef &high);
 
-/// The variables that an expression names and does not bind, apart from the symbols and the bodies of functions.
+/// The variables that an expression or its functions name and do not declare, apart from the symbols.
 std::vector<VariableRef> freeVariablesOf(const Expr &e);
 /// Whether it or a function that it calls names a symbol, or has an open type.
 bool dependsOnSymbols(const Expr &e);
