@@ -21,8 +21,10 @@ namespace tenon {
 
 class AtomicRunner {
 public:
-  /// The variables are the own ones, the shared ones and the temporaries, in this order. The last temporaries are
-  /// flags, one for each `weak` and `strong` of the step.
+  /// Each `weak` and `strong` has a temporary that counts its passes, and behind that one for each of its values.
+  using DutyRecords = llvm::DenseMap<const ir::Stmt *, VariableId>;
+
+  /// The variables are the own ones, the shared ones and the temporaries, in this order.
   struct Frame {
     llvm::ArrayRef<ProgramVariable> variables;
     VariableId firstShared, firstTemporary;
@@ -32,7 +34,10 @@ public:
     bool rangesEndLoops = false;     ///< They do so even on a way on which a value may have left its range.
     bool keepsLoops = true;          ///< Otherwise each is written out, which may make more of its results constant.
     bool writesOutDecisions = false; ///< As in Model.
+    DutyRecords dutyRecords = DutyRecords();
   };
+
+  static DutyRecords addDutyRecords(llvm::ArrayRef<StepPath::Piece> pieces, std::vector<ProgramVariable> &variables);
 
   AtomicRunner(const Frame &frame, TermContext &terms, std::optional<Diagnostic> &problem);
   ComputedBody compute(const ir::Stmt &body, const llvm::DenseMap<const ir::Variable *, VariableId> &own);
@@ -125,7 +130,7 @@ private:
   void meet(Way &way, const ir::Stmt &source, ActionKind kind, LabelId label);
   void communicate(Way &way, const ir::Stmt &source);
   Ways pick(const ir::Stmt &source, Way way);
-  void addDuty(const ir::Stmt &s, Way &way);
+  void addDuty(const ir::Stmt &s, std::vector<Term> recorded, Way &way);
   void askFairness(const ir::Stmt &s, Way &way);
   void noteRead(const ir::Stmt &read, Way &way);
   Ways runSimple(const ir::Stmt &s, Way way);
@@ -213,6 +218,9 @@ private:
   bool settleRound(const ir::Stmt &loop, Way &before, Round &round);
   std::optional<int64_t> mostRoundsOf(const ir::Stmt &loop, const Round &round, const Way &before);
   static bool isWorthWritingOut(const Round &round, int64_t rounds);
+  void addResults(const Round &round, Term test, int64_t rounds, llvm::ArrayRef<Term> wanted,
+                  std::vector<Term> &results);
+  std::vector<Term> allResultsOf(const Round &round, Term test, int64_t rounds);
   std::vector<Term> resultsOf(const Round &round, Term test, int64_t rounds, const Way &before);
   void instantiate(llvm::ArrayRef<Term *> places, const Round &round, llvm::ArrayRef<Term> values);
   Ways waysBehind(Round round, int64_t rounds, const Way &before);
@@ -254,8 +262,21 @@ private:
   std::optional<CompactLoop> numberDecisions(const ir::Stmt &loop, Way way);
 
   // Loops that ask for fairness (LoopDuties.cpp)
-  std::optional<VariableId> flagOf(const ir::Stmt &duty) const;
-  Ways claimDuties(Ways ways, size_t first = 0);
+
+  /// A `weak` or `strong` that only keeps a record in temporaries while its loop runs.
+  struct DeferredDuty {
+    const ir::Stmt *statement;
+    VariableId passes;
+    std::vector<VariableId> values = {}; ///< Those of the wanted pass. It is empty if all passes have the same.
+  };
+
+  const DeferredDuty *deferred(const ir::Stmt &s) const;
+  bool recordsDuty(VariableId id) const;
+  Term wantedPass() const;
+  void recordPass(const DeferredDuty &duty, Way &way);
+  Term choosePass(Term passes, Way &way);
+  void serveRecorded(Way &way);
+  Ways claimDuties(Ways ways);
   std::optional<CompactLoop> deferDuties(const ir::Stmt &loop, const Way &way);
 
   // Statements
@@ -275,7 +296,7 @@ private:
   static constexpr uint32_t FirstOwnIndex = 1 << 30, FirstCarriedIndex = 3U << 30;
   /// Loops that lie deeper within each other are written out, and then have at most so many rounds.
   static constexpr unsigned MaxLoopDepth = 4, MaxRounds = 256;
-  static constexpr uint32_t FirstRoundIndex = FirstOwnIndex - MaxLoopDepth;
+  static constexpr uint32_t FirstRoundIndex = FirstOwnIndex - MaxLoopDepth, WantedPassIndex = FirstRoundIndex - 1;
 
   llvm::ArrayRef<ChannelModel> channels;
   RangeTests rangeTests;
@@ -301,11 +322,12 @@ private:
   Stretched storing{};
   Ways attempts;
   bool makesHalves = false;
-  const ir::Stmt *decidingLoop = nullptr;       ///< Its number decides each `select` that is being run.
-  const ir::Stmt *labelBeforeLoop = nullptr;    ///< The communication that a way had when it got to that loop.
-  Term numbersOfRound = nullptr;                ///< If it is set, each round of that loop takes a digit to this base.
-  DecisionCount *counted = nullptr;             ///< Of the round at work, if that counts its decisions.
-  std::vector<const ir::Stmt *> deferredDuties; ///< These `weak` and `strong` only set their flags.
+  const ir::Stmt *decidingLoop = nullptr;    ///< Its number decides each `select` that is being run.
+  const ir::Stmt *labelBeforeLoop = nullptr; ///< The communication that a way had when it got to that loop.
+  Term numbersOfRound = nullptr;             ///< If it is set, each round of that loop takes a digit to this base.
+  DecisionCount *counted = nullptr;          ///< Of the round at work, if that counts its decisions.
+  DutyRecords dutyRecords;
+  std::vector<DeferredDuty> deferredDuties;
   UsualBranch usualBranch = UsualBranch::None;
   bool mayLeaveEarly = false; ///< Within a loop, a `switch` or a function.
   bool hasReachedLimit = false;

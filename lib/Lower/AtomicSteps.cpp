@@ -23,7 +23,8 @@ AtomicRunner::AtomicRunner(const Frame &frame, TermContext &terms, std::optional
       makesAttempts(frame.rules.makesAttempts), inColumns(frame.rules.inColumns), rangesEndLoops(frame.rangesEndLoops),
       keepsLoops(frame.keepsLoops), writesOutDecisions(frame.writesOutDecisions), ownVariables(frame.firstShared),
       stateVariables(frame.firstTemporary), variables(frame.variables), terms(terms), problem(problem),
-      expressions(terms, variables, frame.idOf), unranged(terms, variables, frame.idOf) {
+      expressions(terms, variables, frame.idOf), unranged(terms, variables, frame.idOf),
+      dutyRecords(frame.dutyRecords) {
   unranged.trustsRanges = false;
   expressions.mayGoOn = unranged.mayGoOn = frame.rules.mayGoOn;
 }
@@ -582,15 +583,16 @@ void AtomicRunner::askFairness(const ir::Stmt &s, Way &way) {
   if (way.step.communication && !isNameOfStep(*way.step.communication))
     refuse(s.range, "fairness is asked for a whole step, and this one has met its partner already")
         .note(way.step.communication->range, "write the word in front of this");
-  if (std::optional<VariableId> flag = flagOf(s))
-    way.values[*flag] = terms.boolean(true);
+  if (const DeferredDuty *duty = deferred(s))
+    recordPass(*duty, way);
   else
-    addDuty(s, way);
+    addDuty(s, {}, way);
 }
 
-void AtomicRunner::addDuty(const ir::Stmt &s, Way &way) {
-  StepDuty duty{s.range.Start, s.kind == Kind::Strong};
-  if (!s.operands.empty())
+/// Unless a loop has recorded the values, they are the present ones.
+void AtomicRunner::addDuty(const ir::Stmt &s, std::vector<Term> recorded, Way &way) {
+  StepDuty duty{s.range.Start, s.kind == Kind::Strong, std::move(recorded)};
+  if (duty.values.empty() && !s.operands.empty())
     duty.values = valuesOf(s.value(), way);
   way.step.action.duties.push_back(std::move(duty));
   way.choice = ++choices;
@@ -1033,19 +1035,6 @@ ComputedBody computeBody(const ir::Expr &computation, DataTerms &outer) {
   return result;
 }
 
-/// The variables of a step, followed by a flag for each `weak` and `strong` in it.
-static std::vector<ProgramVariable> withFlags(std::vector<ProgramVariable> variables,
-                                              ArrayRef<StepPath::Piece> pieces) {
-  auto addFlag = [&](const ir::Stmt &s) {
-    if (s.asksFairness())
-      variables.push_back(variableOf({}, DataType::boolean()));
-  };
-  for (const StepPath::Piece &piece : pieces)
-    if (piece.edge->action)
-      walk(*piece.edge->action, {addFlag});
-  return variables;
-}
-
 std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Model &model,
                                     const ComponentModel &component, ArrayRef<ProgramVariable> variables,
                                     TermContext &terms, std::optional<Diagnostic> &problem, const StepRules &rules,
@@ -1072,8 +1061,12 @@ std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Mode
     return piece.edge->action && contains(*piece.edge->action, std::mem_fn(&ir::Stmt::isLoop));
   });
   std::vector<ProgramVariable> extended;
-  if (hasLoops)
-    variables = extended = withFlags(variables, pieces);
+  AtomicRunner::DutyRecords records;
+  if (hasLoops) {
+    extended = variables;
+    records = AtomicRunner::addDutyRecords(pieces, extended);
+    variables = extended;
+  }
   std::optional<Diagnostic> obstacle = problem;
   bool leavesRange = false;
   for (bool rangesEndLoops : {false, true})
@@ -1083,9 +1076,9 @@ std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Mode
             (rangesEndLoops && rules.tests != RangeTests::AfterBound))
           continue;
         obstacle.reset();
-        AtomicRunner runner(
-            {variables, own, state, idOf, model.channels, rules, rangesEndLoops, keepsLoops, model.writesOutDecisions},
-            terms, obstacle);
+        AtomicRunner runner({variables, own, state, idOf, model.channels, rules, rangesEndLoops, keepsLoops,
+                             model.writesOutDecisions, records},
+                            terms, obstacle);
         std::vector<AtomicStep> all = runner.steps(pieces, withHalves, withConstants);
         leavesRange |= runner.leavesRange;
         if (obstacle)

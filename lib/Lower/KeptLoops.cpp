@@ -49,8 +49,11 @@ std::map<VariableId, Term> AtomicRunner::indicesFor(const ir::Stmt &loop) {
   contains(loop, [&](const ir::Stmt &s) {
     if (s.target && !s.isLoop())
       add(s.target);
-    if (std::optional<VariableId> flag = flagOf(s))
-      indices[*flag] = carriedIndex(2 * *flag, Sort::boolean(), {});
+    if (const DeferredDuty *duty = deferred(s)) {
+      indices[duty->passes] = carriedIndex(2 * duty->passes, Sort::integer(), {});
+      for (VariableId id : duty->values)
+        indices[id] = carriedIndex(2 * id, variables[id].sort, {});
+    }
     return false;
   });
   if (decidingLoop && makesDecisions(loop))
@@ -189,26 +192,49 @@ bool AtomicRunner::isWorthWritingOut(const Round &round, int64_t rounds) {
   return rounds <= (round.test->hasVariables() ? FewPlainRounds : MaxRounds);
 }
 
-/// The results of a loop that ends where a test fails. The temporaries that belong to its body are mostly of no use
-/// behind it, so they come from a second loop, which then never runs.
-std::vector<Term> AtomicRunner::resultsOf(const Round &round, Term test, int64_t rounds, const Way &before) {
+/// Sets the results of a Loop that carries only the wanted indices, and those that they or the test depend on.
+void AtomicRunner::addResults(const Round &round, Term test, int64_t rounds, ArrayRef<Term> wanted,
+                              std::vector<Term> &results) {
   SmallPtrSet<Term, 16> needed(test->freeIndices().begin(), test->freeIndices().end());
-  for (auto [id, index] : round.indices)
-    if (id < stateVariables || before.values.contains(id))
-      needed.insert(index);
-  needed.insert(round.flagIndices.begin(), round.flagIndices.end());
+  needed.insert(wanted.begin(), wanted.end());
   for (size_t known = 0; std::exchange(known, needed.size()) != needed.size();)
     for (const CarriedValue &one : round.values)
       if (needed.contains(one.index))
         needed.insert(one.next->freeIndices().begin(), one.next->freeIndices().end());
-  std::vector<CarriedValue> lasting;
-  copy_if(round.values, std::back_inserter(lasting),
+  std::vector<CarriedValue> carried;
+  copy_if(round.values, std::back_inserter(carried),
           [&](const CarriedValue &one) { return needed.contains(one.index); });
-  std::vector<Term> results = terms.loop(rounds, test, round.values);
-  std::vector<Term> ofLasting = terms.loop(rounds, test, lasting);
-  for (auto next = ofLasting.begin(); auto [value, result] : zip(round.values, results))
+  std::vector<Term> ofCarried = terms.loop(rounds, test, carried);
+  for (auto next = ofCarried.begin(); auto [value, result] : zip(round.values, results))
     if (needed.contains(value.index))
       result = *next++;
+}
+
+/// The results of a loop that ends where a test fails. The records of duties come from a Loop of their own, because
+/// nothing else may mention wantedPass().
+std::vector<Term> AtomicRunner::allResultsOf(const Round &round, Term test, int64_t rounds) {
+  std::vector<Term> records, others, results(round.values.size());
+  for (auto [id, index] : round.indices)
+    if (recordsDuty(id))
+      records.push_back(index);
+  for (const CarriedValue &one : round.values)
+    if (!is_contained(records, one.index))
+      others.push_back(one.index);
+  if (!records.empty())
+    addResults(round, test, rounds, records, results);
+  addResults(round, test, rounds, others, results);
+  return results;
+}
+
+/// The same for the ways behind the loop. The temporaries that belong to its body are mostly of no use there, so the
+/// other values come from a Loop without them.
+std::vector<Term> AtomicRunner::resultsOf(const Round &round, Term test, int64_t rounds, const Way &before) {
+  std::vector<Term> lasting(round.flagIndices.begin(), round.flagIndices.end());
+  for (auto [id, index] : round.indices)
+    if (id < stateVariables || (before.values.contains(id) && !recordsDuty(id)))
+      lasting.push_back(index);
+  std::vector<Term> results = allResultsOf(round, test, rounds);
+  addResults(round, test, rounds, lasting, results);
   return results;
 }
 
@@ -244,7 +270,7 @@ AtomicRunner::Ways AtomicRunner::waysBehind(Round round, int64_t rounds, const W
       append_range(explanations, std::array{&cause.condition, &cause.value});
   }
   instantiate(places, round, resultsOf(round, round.test, rounds, before));
-  instantiate(explanations, round, terms.loop(rounds, terms.andOf(isSound), round.values));
+  instantiate(explanations, round, allResultsOf(round, terms.andOf(isSound), rounds));
   // A step fails in a loop only if it gets there. With that in front, most states need not run the loop. A branch in
   // it may have given an earlier failure to only some of the ways.
   bool keepsEarlier = !looksForPartner(before);
@@ -314,7 +340,7 @@ std::optional<int64_t> AtomicRunner::findUsualRound(const ir::Stmt &loop, Way &w
 /// rounds, and those that the way completes pass `isCompleted`.
 void AtomicRunner::noteAccessesOfRounds(Round &round, int64_t rounds, Term counter, Term isCompleted, Way &way) {
   Term number = terms.index(FirstRoundIndex + loopDepth, DynamicAPInt(0), DynamicAPInt(rounds));
-  std::vector<Term> values = terms.loop(rounds, terms.andOf({round.test, terms.less(counter, number)}), round.values);
+  std::vector<Term> values = allResultsOf(round, terms.andOf({round.test, terms.less(counter, number)}), rounds);
   Term inState = LoopBounds(round.test, trustedVariables(), terms).roundsInState(round.values);
   Term isRun = inState ? terms.lessEqual(number, inState) : terms.boolean(true);
   auto inSomeRound = [&](std::vector<PlaceAccess> accesses, Term condition) {

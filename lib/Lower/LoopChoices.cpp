@@ -28,7 +28,7 @@ bool AtomicRunner::makesDecisions(const ir::Stmt &code) {
 /// Whether the ways through the code may differ in a label, a fairness or a reply, which no number can stand for.
 bool AtomicRunner::partsWays(const ir::Stmt &code) const {
   return contains(code, [&](const ir::Stmt &s) {
-    return s.meetsPartner() || (s.asksFairness() && !flagOf(s)) || s.kind == Kind::Reply;
+    return s.meetsPartner() || (s.asksFairness() && !deferred(s)) || s.kind == Kind::Reply;
   });
 }
 

@@ -1,62 +1,175 @@
 //===- LoopDuties.cpp - Loops that ask for fairness -----------------------===//
 //
-// Ways with different duties cannot be joined. But it only matters whether a step serves a duty, and not in which
-// rounds. So `for [m:q] if (m > 0) weak x = m;` sets a flag in the place of `weak`, and the ways part by that flag
-// behind the loop. A way that meets its partner within the loop parts in front of the meeting.
+// Ways with different duties cannot be joined. So within a loop, a `weak` or `strong` only counts how often it is
+// passed, and behind the loop the ways part by whether it was. A way that meets its partner within the loop parts in
+// front of the meeting.
+//
+// In `for [m:q] f(m);` each pass may have other values, and so be another duty. The step then chooses one pass, and
+// serves only that. This changes no verdict: the choices lead to the same state, so the same duties are due, and a run
+// that takes the step again and again can make each choice in turn.
 //
 //===----------------------------------------------------------------------===//
 
 #include "AtomicRunner.h"
+#include "LoopBounds.h"
 
 #include "tenon/IR/Code/Walk.h"
+
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-/// The temporary which says that a way has passed a statement. Only a deferred duty has one.
-std::optional<VariableId> AtomicRunner::flagOf(const ir::Stmt &duty) const {
-  auto found = find(deferredDuties, &duty);
-  if (found == deferredDuties.end())
-    return std::nullopt;
-  return variables.size() - 1 - (found - deferredDuties.begin());
+/// Adds the temporaries for each `weak` and `strong` of a step. These have no ranges, since nothing tests them.
+AtomicRunner::DutyRecords AtomicRunner::addDutyRecords(ArrayRef<StepPath::Piece> pieces,
+                                                       std::vector<ProgramVariable> &variables) {
+  DutyRecords records;
+  auto add = [&](const ir::Stmt &s) {
+    if (!s.asksFairness() || !records.try_emplace(&s, variables.size()).second)
+      return;
+    variables.emplace_back().sort = Sort::integer();
+    if (!s.operands.empty())
+      for (const ir::ExprRef &part : partsOf(s.value()))
+        variables.emplace_back().sort = sortOf(part->type);
+  };
+  for (const StepPath::Piece &piece : pieces)
+    if (piece.edge->action)
+      walk(*piece.edge->action, {add});
+  return records;
 }
 
-/// Parts the ways by the flags of the deferred duties from `first` on, and clears these flags.
-AtomicRunner::Ways AtomicRunner::claimDuties(Ways ways, size_t first) {
-  for (const ir::Stmt *duty : drop_begin(deferredDuties, first))
+/// It is null unless the statement is a duty that is being deferred.
+const AtomicRunner::DeferredDuty *AtomicRunner::deferred(const ir::Stmt &s) const {
+  auto found = std::ranges::find(deferredDuties, &s, &DeferredDuty::statement);
+  return found == deferredDuties.end() ? nullptr : &*found;
+}
+
+bool AtomicRunner::recordsDuty(VariableId id) const {
+  return any_of(deferredDuties,
+                [&](const DeferredDuty &duty) { return id == duty.passes || is_contained(duty.values, id); });
+}
+
+/// This stands for the choice, which can only be made when the passes have been counted. Only records mention it.
+Term AtomicRunner::wantedPass() const {
+  return terms.index(WantedPassIndex, DynamicAPInt(0), std::nullopt);
+}
+
+/// A statement with too few passes keeps the values of its last one, so one choice does for all statements.
+void AtomicRunner::recordPass(const DeferredDuty &duty, Way &way) {
+  Term passes = current(way, duty.passes);
+  way.values[duty.passes] = terms.add(passes, terms.integer(1));
+  if (duty.values.empty())
+    return;
+  Term isWanted = terms.lessEqual(passes, wantedPass());
+  for (auto [id, value] : zip_equal(duty.values, valuesOf(duty.statement->value(), way)))
+    way.values[id] = terms.ifThenElse(isWanted, value, current(way, id));
+}
+
+/// The greatest value of a count of passes in any state. Within a Loop, this is what one round adds to it.
+static DynamicAPInt mostPasses(Term count, DenseMap<Term, DynamicAPInt> &done) {
+  if (auto known = done.find(count); known != done.end())
+    return known->second;
+  DynamicAPInt most(0);
+  switch (count->op()) {
+  case TermOp::Constant:
+    return count->constant().numerator;
+  case TermOp::Add:
+    for (Term operand : count->operands())
+      most += mostPasses(operand, done);
+    break;
+  case TermOp::IfThenElse:
+    most = std::max(mostPasses(count->operand(1), done), mostPasses(count->operand(2), done));
+    break;
+  case TermOp::Result:
+    most = mostPasses(carriedBy(count).first, done) +
+           mostPasses(carriedBy(count).next, done) * LoopParts(count->operand(0)).rounds;
+    break;
+  default:
+    assert(count->op() == TermOp::Index && "a count is only raised, joined and carried");
+  }
+  return done[count] = most;
+}
+
+/// Lets a way choose the pass that it serves. The longest of its records has so many.
+Term AtomicRunner::choosePass(Term passes, Way &way) {
+  DenseMap<Term, DynamicAPInt> done;
+  DynamicAPInt last = mostPasses(passes, done) - 1;
+  if (last == 0)
+    return terms.integer(0);
+  size_t id = way.step.action.choices.size() * variables.size();
+  Term pass = terms.index(FirstOwnIndex + 1 + id, DynamicAPInt(0), last);
+  chooseUpTo(pass, terms.subtract(passes, terms.integer(1)), last, way);
+  return pass;
+}
+
+/// Gives a way the duties of which it has a record, and clears these records.
+void AtomicRunner::serveRecorded(Way &way) {
+  // A way fails even where its guard is false, so the choice needs a value there too.
+  Term passes = terms.integer(1);
+  for (const DeferredDuty &duty : deferredDuties)
+    if (way.values.contains(duty.passes) && !duty.values.empty())
+      passes = greaterOf(passes, current(way, duty.passes), terms);
+  Term pass = choosePass(passes, way);
+
+  for (const DeferredDuty &duty : deferredDuties) {
+    if (!way.values.contains(duty.passes))
+      continue;
+    std::vector<Term> values;
+    for (VariableId id : duty.values)
+      values.push_back(terms.instantiate(current(way, id), wantedPass(), pass));
+    addDuty(*duty.statement, std::move(values), way);
+  }
+  std::erase_if(way.values, [&](const auto &entry) { return recordsDuty(entry.first); });
+}
+
+/// Parts the ways by the deferred duties that they have passed.
+AtomicRunner::Ways AtomicRunner::claimDuties(Ways ways) {
+  if (deferredDuties.empty())
+    return ways;
+  Term zero = terms.integer(0);
+  for (const DeferredDuty &duty : deferredDuties)
     for (Way &way : std::exchange(ways, {})) {
-      VariableId flag = *flagOf(*duty);
-      Term isServed = current(way, flag);
-      way.values.erase(flag);
-      if (!isConstant(isServed) && spend(*duty)) {
+      // The count is the same for each choice, but shares its Loop with the values.
+      Term passes = terms.instantiate(current(way, duty.passes), wantedPass(), zero);
+      Term isServed = terms.less(zero, passes);
+      way.values.erase(duty.passes);
+      if (!isConstant(isServed) && spend(*duty.statement)) {
         narrow(ways.emplace_back(way), terms.notOf(isServed));
         narrow(way, isServed);
       }
       if (isServed != never)
-        addDuty(*duty, way);
+        way.values[duty.passes] = passes;
       ways.push_back(std::move(way));
     }
+  for (Way &way : ways)
+    serveRecorded(way);
   return ways;
 }
 
-/// Defers the duties whose values no round changes. There is no result if the loop has none, or still no compact form.
+/// There is no result if the loop has no duties that are left to defer, or still no compact form.
 std::optional<AtomicRunner::CompactLoop> AtomicRunner::deferDuties(const ir::Stmt &loop, const Way &way) {
   std::map<VariableId, Term> stored = indicesFor(loop);
   auto changes = [&](const ir::ExprRef &value) {
     return any_of(variablesOf(expressions.lower(*value).value), [&](VariableId id) { return stored.contains(id); });
   };
-  size_t first = deferredDuties.size();
-  walk(loop, {[&](const ir::Stmt &s) {
-         if (s.asksFairness() && !flagOf(s) && (s.operands.empty() || none_of(partsOf(s.value()), changes)))
-           deferredDuties.push_back(&s);
-       }});
-  if (deferredDuties.size() == first)
+  std::vector<DeferredDuty> duties;
+  auto add = [&](const ir::Stmt &s) {
+    if (!s.asksFairness() || deferred(s))
+      return;
+    DeferredDuty &duty = duties.emplace_back(DeferredDuty{&s, dutyRecords.at(&s)});
+    if (!s.operands.empty() && any_of(partsOf(s.value()), changes))
+      for (VariableId part = 0; part < partsOf(s.value()).size(); ++part)
+        duty.values.push_back(duty.passes + 1 + part);
+  };
+  walk(loop, {add});
+  if (duties.empty())
     return std::nullopt;
+  assert(deferredDuties.empty() && "a loop also defers the duties of its inner loops");
+  SaveAndRestore deferring(deferredDuties, std::move(duties));
   std::optional<CompactLoop> form = compactLoop(loop, way);
   if (form)
-    form->ways = claimDuties(std::move(form->ways), first);
-  deferredDuties.resize(first);
+    form->ways = claimDuties(std::move(form->ways));
   return form;
 }
 
