@@ -408,11 +408,15 @@ bool PackedMachine::holds(PackedCode::Root condition) {
 void PackedMachine::spell(PackedCode::Root value, SmallVectorImpl<char> &bytes) {
   isExact = value.term->sort().kind != SortKind::Array;
   int64_t number = isExact ? demand(value.routine) : 0;
-  bytes.push_back(isExact ? '=' : '~');
-  if (isExact)
-    bytes.append(reinterpret_cast<const char *>(&number), reinterpret_cast<const char *>(&number + 1));
-  else
-    append_range(bytes, printValue(slowly(value.term)) + ";");
+  if (!isExact) {
+    // Duties are told apart by these bytes, so they must not depend on how a number was computed.
+    DataValue exact = slowly(value.term);
+    if (exact.sort.kind == SortKind::Array || !SmallDomain{INT64_MIN, INT64_MAX}.contains(exact.scalar()))
+      return append_range(bytes, "~" + printValue(exact) + ";");
+    number = static_cast<int64_t>(exact.scalar().numerator);
+  }
+  bytes.push_back('=');
+  bytes.append(reinterpret_cast<const char *>(&number), reinterpret_cast<const char *>(&number + 1));
 }
 
 bool PackedMachine::assignQuickly(PackedCode::Root value, uint64_t *after) {
