@@ -8,6 +8,7 @@
 #define TENON_LIB_LOWER_ATOMICRUNNER_H
 
 #include "AtomicSteps.h"
+#include "BoundSlice.h"
 
 #include "tenon/Core/Program/ArrayTerms.h"
 #include "tenon/Core/Program/Clean.h"
@@ -167,7 +168,9 @@ private:
   Ways runBody(const ir::Stmt &loop, Ways ways, Ways &left);
   Ways runRound(const ir::Stmt &loop, Way way, Ways &left);
   bool endsByItself(const ir::Stmt &loop, Way way);
-  void abandonFailed(const ir::Stmt &loop, Ways &ways, Ways &left);
+  bool mattersToBound(const ir::Stmt &loop);
+  Ways runFailedRounds(const ir::Stmt &loop, Way way, Ways &left);
+  void finishFailed(const ir::Stmt &loop, Ways &ways, Ways &left);
   std::optional<Ways> writeOutLoop(const ir::Stmt &loop, Ways ways, llvm::function_ref<bool(size_t ways)> givesUp = {});
   std::optional<Ways> writeOutIfItFits(const ir::Stmt &loop, const Way &way, unsigned most, int64_t capacity = 0);
   bool countsMembers(Term rounds) const;
@@ -300,7 +303,7 @@ private:
 
   llvm::ArrayRef<ChannelModel> channels;
   RangeTests rangeTests;
-  llvm::BitVector elastic;
+  llvm::BitVector elastic, ignoredByBound;
   bool makesAttempts, inColumns, rangesEndLoops, keepsLoops, writesOutDecisions;
   VariableId ownVariables;
   VariableId stateVariables; ///< How many of `variables` are no temporaries.
@@ -321,6 +324,8 @@ private:
   enum class RangeTest { Now, Late, AtEnd } rangeTest = RangeTest::Now; ///< It is Now except within a store.
   Stretched storing{};
   Ways attempts;
+  llvm::ArrayRef<StepPath::Piece> path;
+  std::optional<BoundSlice> boundSlice; ///< Few steps need it, so it is made on demand.
   bool makesHalves = false;
   const ir::Stmt *decidingLoop = nullptr;    ///< Its number decides each `select` that is being run.
   const ir::Stmt *labelBeforeLoop = nullptr; ///< The communication that a way had when it got to that loop.

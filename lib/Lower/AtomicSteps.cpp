@@ -20,8 +20,9 @@ namespace tenon {
 
 AtomicRunner::AtomicRunner(const Frame &frame, TermContext &terms, std::optional<Diagnostic> &problem)
     : channels(frame.channels), rangeTests(frame.rules.tests), elastic(frame.rules.elastic),
-      makesAttempts(frame.rules.makesAttempts), inColumns(frame.rules.inColumns), rangesEndLoops(frame.rangesEndLoops),
-      keepsLoops(frame.keepsLoops), writesOutDecisions(frame.writesOutDecisions), ownVariables(frame.firstShared),
+      ignoredByBound(frame.rules.ignoredByBound), makesAttempts(frame.rules.makesAttempts),
+      inColumns(frame.rules.inColumns), rangesEndLoops(frame.rangesEndLoops), keepsLoops(frame.keepsLoops),
+      writesOutDecisions(frame.writesOutDecisions), ownVariables(frame.firstShared),
       stateVariables(frame.firstTemporary), variables(frame.variables), terms(terms), problem(problem),
       expressions(terms, variables, frame.idOf), unranged(terms, variables, frame.idOf),
       dutyRecords(frame.dutyRecords) {
@@ -47,6 +48,7 @@ ComputedBody AtomicRunner::compute(const ir::Stmt &body, const DenseMap<const ir
 }
 
 std::vector<AtomicStep> AtomicRunner::steps(ArrayRef<StepPath::Piece> pieces, bool withHalves, bool withConstants) {
+  path = pieces;
   makesHalves = withHalves;
   picksConstants = withConstants;
   Ways ways(1);

@@ -27,8 +27,9 @@ struct StepRules {
   RangeTests tests = RangeTests::AtOnce;
   /// Under a bound, these variables may leave their ranges within a step, as long as they come back.
   llvm::BitVector elastic = {};
-  bool makesAttempts = false; ///< As in ProgramOptions.
-  bool inColumns = false;     ///< Long lists pass in columns, and come only from components.
+  bool makesAttempts = false;          ///< As in ProgramOptions.
+  bool inColumns = false;              ///< Long lists pass in columns, and come only from components.
+  llvm::BitVector ignoredByBound = {}; ///< These variables are known to be read by no bound.
   /// If it is set, a long step asks it now and then. A step that it stops has a problem, which is not for the user.
   llvm::function_ref<bool(llvm::SMRange statement)> mayGoOn = {};
 };

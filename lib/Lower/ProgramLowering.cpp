@@ -153,9 +153,10 @@ std::optional<ComponentLabels> tenon::labelsOfComponent(const SystemLeaf &leaf, 
   return known[&component] = labelsOf(program);
 }
 
+/// The options complete the rules.
 static Lowered<Program> programWithinBudget(const ComponentModel &component, Lowering &lowering, TermContext &terms,
-                                            const ProgramOptions &options, const llvm::BitVector &elastic = {},
-                                            ComponentLabels *labels = nullptr, bool inColumns = false) {
+                                            const ProgramOptions &options, StepRules rules = {},
+                                            ComponentLabels *labels = nullptr) {
   Activity activity("translating", &lowering.theDiagnostics().sourceManager());
   std::optional<Diagnostic> problem;
   const Budget &budget = lowering.theBudget();
@@ -168,8 +169,9 @@ static Lowered<Program> programWithinBudget(const ComponentModel &component, Low
     }
     return stop.limit == Budget::Limit::None;
   };
-  Program lowered = lowerBody(component, lowering.theModel(), terms, problem, mayGoOn,
-                              {options.ranges, elastic, options.makesAttempts, inColumns});
+  rules.tests = options.ranges;
+  rules.makesAttempts = options.makesAttempts;
+  Program lowered = lowerBody(component, lowering.theModel(), terms, problem, mayGoOn, rules);
 
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   if (stop.limit != Budget::Limit::None)
@@ -189,7 +191,7 @@ std::optional<Program> Lowering::program(const ComponentModel &component, TermCo
 
 void tenon::reportErrorsOf(const ComponentModel &component, Lowering &lowering) {
   TermContext terms;
-  programWithinBudget(component, lowering, terms, {}, {}, nullptr, /*inColumns=*/true);
+  programWithinBudget(component, lowering, terms, {}, {.inColumns = true});
 }
 
 Program tenon::programOf(const Lts &lts, const std::string &name) {
@@ -231,8 +233,11 @@ static Lowered<SystemParts> lowerEachPart(const SystemModel &system, Lowering &l
     Lowered<Program> program = std::nullopt;
     ComponentLabels labels;
     if (leaf.component)
-      program = programWithinBudget(*leaf.component, lowering, *result.terms, options, elasticVariablesOf(leaf, system),
-                                    &labels, inColumns);
+      program = programWithinBudget(*leaf.component, lowering, *result.terms, options,
+                                    {.elastic = elasticVariablesOf(leaf, system),
+                                     .inColumns = inColumns,
+                                     .ignoredByBound = boundedVariablesOf(leaf, system).flip()},
+                                    &labels);
     else if (LoweredLts lts = lowering.process(leaf, channels))
       program = programOf(*lts, leaf.name);
     else

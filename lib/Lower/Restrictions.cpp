@@ -42,7 +42,7 @@ static bool isElastic(DataType type) {
   return type.isScalar() || type.isSet() || (type.is(DataType::Kind::Record) && all_of(type.parts(), isElastic));
 }
 
-BitVector elasticVariablesOf(const SystemLeaf &leaf, const SystemModel &system) {
+BitVector boundedVariablesOf(const SystemLeaf &leaf, const SystemModel &system) {
   StringSet<> own, shared;
   auto note = [&](const ir::Expr &e) {
     if (!e.variable || e.variable->storage != ir::Storage::Observed)
@@ -54,10 +54,16 @@ BitVector elasticVariablesOf(const SystemLeaf &leaf, const SystemModel &system) 
   for (const Restriction &restriction : system.restrictions)
     if (restriction.isBound)
       walk(*restriction.condition, {.expression = note});
-  BitVector elastic;
+  BitVector bounded;
+  for (const VariableModel &column : concat<const VariableModel>(leaf.component->variables, leaf.component->shared))
+    bounded.push_back((bounded.size() < leaf.component->variables.size() ? own : shared).contains(column.written.root));
+  return bounded;
+}
+
+BitVector elasticVariablesOf(const SystemLeaf &leaf, const SystemModel &system) {
+  BitVector bounded = boundedVariablesOf(leaf, system), elastic;
   for (const VariableModel &column : concat<const VariableModel>(leaf.component->variables, leaf.component->shared)) {
-    bool isRead = (elastic.size() < leaf.component->variables.size() ? own : shared).contains(column.written.root);
-    elastic.push_back(isRead && !column.isLocal &&
+    elastic.push_back(bounded[elastic.size()] && !column.isLocal &&
                       (column.declared ? isElastic(*column.declared) : !elastic.empty() && elastic.back()));
   }
   return elastic;

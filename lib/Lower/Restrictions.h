@@ -14,7 +14,10 @@ namespace tenon {
 LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &system, Lowering &lowering,
                                bool isHasty = false);
 
-/// The StepRules::elastic of a leaf that is a component: those of its variables that a bound of the system reads.
+/// Those variables of a leaf that a bound of the system reads. The leaf is a component.
+llvm::BitVector boundedVariablesOf(const SystemLeaf &leaf, const SystemModel &system);
+
+/// Those of them that are StepRules::elastic.
 llvm::BitVector elasticVariablesOf(const SystemLeaf &leaf, const SystemModel &system);
 
 /// The ProgramTransition::breach for the negation of an invariant with `old`. It also holds where that is undefined.

@@ -8,6 +8,7 @@
 #include "AtomicRunner.h"
 
 #include "tenon/IR/Code/LongMessages.h"
+#include "tenon/IR/Code/Walk.h"
 
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -89,18 +90,54 @@ bool AtomicRunner::endsByItself(const ir::Stmt &loop, Way way) {
   return loop.type.isFinite() || (loopDepth < MaxLoopDepth && findUsualRound(loop, way, round));
 }
 
-/// A way that only the bound can still excuse leaves a loop that nothing else ends. Nobody can tell then whether the
-/// bound would cut the step, so it fails.
-void AtomicRunner::abandonFailed(const ir::Stmt &loop, Ways &ways, Ways &left) {
+/// Whether more rounds of a loop can change if the bound cuts a step that has failed.
+bool AtomicRunner::mattersToBound(const ir::Stmt &loop) {
+  if (!boundSlice) {
+    BitVector seen(variables.size());
+    seen.set(0, stateVariables).reset(ignoredByBound);
+    // A partner may copy any shared variable to one that the bound reads.
+    auto hasPartner = [](const ir::Stmt &s) { return s.meetsPartner() && !isNameOfStep(s); };
+    for (const StepPath::Piece &piece : path)
+      if (piece.edge->action && contains(*piece.edge->action, hasPartner))
+        seen.set(ownVariables, stateVariables);
+    boundSlice.emplace(path, std::move(seen), expressions.idOf);
+  }
+  return boundSlice->has(loop);
+}
+
+/// Runs as many more rounds as a loop without a limit may have, if they can be a Loop. The result is the ways that
+/// still go on.
+AtomicRunner::Ways AtomicRunner::runFailedRounds(const ir::Stmt &loop, Way way, Ways &left) {
+  // The way has passed the test already.
+  ir::Stmt rest = loop;
+  rest.kind = Kind::DoWhile;
+  Round round{.indices = indicesFor(rest)};
+  if (!keepsLoops || loopDepth == MaxLoopDepth || partsWays(rest) || makesDecisions(rest) ||
+      !settleRound(rest, way, round))
+    return only(std::move(way));
+  round.ways = only(wayInto(round, way));
+  Ways behind = waysBehind(std::move(round), MaxRounds, way);
+  return runRound(rest, std::move(behind.front()), left);
+}
+
+/// A way that only the bound can still excuse leaves a loop that nothing else ends. If it is left with rounds that
+/// matter, nobody can tell whether the bound would cut the step, so it fails.
+void AtomicRunner::finishFailed(const ir::Stmt &loop, Ways &ways, Ways &left) {
   auto hasFailed = [&](const Way &way) { return way.surelyFails && way.overflow && !looksForPartner(way); };
   const Way *first = find_if(ways, hasFailed);
   if (first == ways.end() || (!rangesEndLoops && endsByItself(loop, *first)))
     return;
   for (Way &way : std::exchange(ways, {})) {
-    bool leaves = hasFailed(way);
-    if (leaves)
-      way.now.failure = terms.orOf({way.now.failure, terms.andOf(way.now.guard)});
-    (leaves ? left : ways).push_back(std::move(way));
+    if (!hasFailed(way)) {
+      ways.push_back(std::move(way));
+    } else if (!mattersToBound(loop)) {
+      left.push_back(std::move(way));
+    } else {
+      for (Way &unfinished : runFailedRounds(loop, std::move(way), left)) {
+        unfinished.now.failure = terms.orOf({unfinished.now.failure, terms.andOf(unfinished.now.guard)});
+        left.push_back(std::move(unfinished));
+      }
+    }
   }
 }
 
@@ -112,7 +149,7 @@ std::optional<AtomicRunner::Ways> AtomicRunner::writeOutLoop(const ir::Stmt &loo
     ways = branch(loop, std::move(ways), left);
   std::vector<std::map<VariableId, Term>> values;
   DynamicAPInt positions(0);
-  // A loop without a known limit mostly ends soon after a failure, so it is followed for as long as that is cheap.
+  // A loop without a known limit mostly ends soon after a failure, so it is written out while that is cheap.
   constexpr unsigned MostFailedRounds = 8, CheapStatements = 2000;
   unsigned failedRounds = 0;
   // A round after which no way has left makes the terms no more conditional, and does not count.
@@ -130,7 +167,7 @@ std::optional<AtomicRunner::Ways> AtomicRunner::writeOutLoop(const ir::Stmt &loo
     ways = branch(loop, runBody(loop, std::move(ways), left), left);
     failedRounds += any_of(ways, std::mem_fn(&Way::surelyFails));
     if (!problem && (rangesEndLoops || failedRounds > MostFailedRounds || statements > CheapStatements))
-      abandonFailed(loop, ways, left);
+      finishFailed(loop, ways, left);
     // The type of a cursor ends its loop also where the length of a message has no known range. A way that would go on
     // has failed.
     bool keepsRanges = rangeTests != RangeTests::Never && none_of(ways, std::mem_fn(&Way::overflow));

@@ -1,0 +1,39 @@
+//===- BoundSlice.h - What decides whether a bound cuts a failed step -----===//
+//
+// A step that has failed under a bound is either cut or an ERROR. It waits for nothing and has no successor, so most of
+// what it still computes does not matter. The slice ignores the order of statements, which only makes it larger.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_LOWER_BOUNDSLICE_H
+#define TENON_LIB_LOWER_BOUNDSLICE_H
+
+#include "DataTerms.h"
+#include "StepPaths.h"
+
+#include "llvm/ADT/BitVector.h"
+#include "llvm/ADT/SmallPtrSet.h"
+
+namespace tenon {
+
+class BoundSlice {
+public:
+  /// `seen` has a bit for each variable of the step, which is set if the bound or a partner may read it.
+  BoundSlice(llvm::ArrayRef<StepPath::Piece> pieces, llvm::BitVector seen, VariableIds idOf);
+
+  /// Whether a statement of the step can affect these variables, its message, its duties or where it ends.
+  bool has(const ir::Stmt &statement) const { return statements.contains(&statement); }
+
+private:
+  bool hasEffect(const ir::Stmt &statement) const;
+  void addReads(const ir::Expr &expression);
+  void addIfItMatters(const ir::Stmt &statement);
+
+  llvm::BitVector variables;
+  VariableIds idOf;
+  llvm::SmallPtrSet<const ir::Stmt *, 16> statements;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_LOWER_BOUNDSLICE_H
