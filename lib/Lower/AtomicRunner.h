@@ -229,6 +229,7 @@ private:
   Ways waysBehind(Round round, int64_t rounds, const Way &before);
   bool keepWaitsBehind(const ir::Stmt &loop, Way &way);
   bool hasPlainRounds(const ir::Stmt &loop) const;
+  void guessCounters(const ir::Stmt &loop, const Way &before, Round &round);
   std::optional<Ways> keepLoop(const ir::Stmt &loop, Way way);
   std::optional<int64_t> findUsualRound(const ir::Stmt &loop, Way &way, Round &round);
   void noteAccessesOfRounds(Round &round, int64_t rounds, Term counter, Term isCompleted, Way &way);

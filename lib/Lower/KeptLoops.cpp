@@ -189,7 +189,10 @@ bool AtomicRunner::isWorthWritingOut(const Round &round, int64_t rounds) {
     return false;
   if (round.test->hasBinders() || any_of(round.values, [](const CarriedValue &one) { return one.next->hasBinders(); }))
     return rounds <= FewRounds;
-  return rounds <= (round.test->hasVariables() ? FewPlainRounds : MaxRounds);
+  bool endsByState = round.test->hasVariables() || any_of(round.values, [&](const CarriedValue &one) {
+                       return round.test->mentionsIndex(one.index) && one.first->hasVariables();
+                     });
+  return rounds <= (endsByState ? FewPlainRounds : MaxRounds);
 }
 
 /// Sets the results of a Loop that carries only the wanted indices, and those that they or the test depend on.
@@ -306,10 +309,39 @@ bool AtomicRunner::hasPlainRounds(const ir::Stmt &loop) const {
   return !partsWays(loop) && (decidingLoop || !makesDecisions(loop));
 }
 
+/// An inner loop may be bounded only by the counter of the outer one, as in `for (int j = i; j > 0; j--)`. So an `int`
+/// in the test is guessed to stay between its first value and the first that fails the test.
+void AtomicRunner::guessCounters(const ir::Stmt &loop, const Way &before, Round &round) {
+  SaveAndRestore deeper(loopDepth, loopDepth + 1);
+  Mark start = mark();
+  Ways left, entering = branch(loop, only(wayInto(round, before)), left);
+  takeBack(start);
+  if (entering.size() != 1)
+    return;
+  Term test = terms.andOf(ArrayRef(entering.front().now.guard).drop_front(before.now.guard.size()));
+  RangeSimplifier within(trustedVariables(), terms);
+  within.assume(test);
+  for (auto &[id, index] : round.indices) {
+    if (variables[id].low || index->sort() != Sort::integer() || !test->mentionsIndex(index))
+      continue;
+    TermBounds first = ranges.bounds(current(before, id)), tested = within.bounds(index);
+    IndexRange range;
+    if (first.low)
+      range.least = tested.low ? std::min(first.low->numerator, tested.low->numerator - 1) : first.low->numerator;
+    if (first.high)
+      range.most = tested.high ? std::max(first.high->numerator, tested.high->numerator + 1) : first.high->numerator;
+    index = terms.index(index->variable(), index->sort(), range);
+  }
+}
+
 /// The ways behind a loop that becomes a term of its own. There is no result if it has to be written out.
 std::optional<AtomicRunner::Ways> AtomicRunner::keepLoop(const ir::Stmt &loop, Way way) {
   Round round{.indices = indicesFor(loop)};
-  if (!keepsLoops || !keepWaitsBehind(loop, way) || !settleRound(loop, way, round))
+  if (!keepsLoops || !keepWaitsBehind(loop, way))
+    return std::nullopt;
+  if (contains(*loop.loopBody(), std::mem_fn(&ir::Stmt::isLoop)))
+    guessCounters(loop, way, round);
+  if (!settleRound(loop, way, round))
     return std::nullopt;
   std::optional<int64_t> rounds = mostRoundsOf(loop, round, way);
   // A loop that a number decides gains nothing by being written out, because its decisions stay variable.

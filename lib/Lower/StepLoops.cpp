@@ -218,14 +218,14 @@ std::optional<AtomicRunner::Ways> AtomicRunner::writeOutIfItFits(const ir::Stmt 
   return std::nullopt;
 }
 
-/// Whether a number of rounds comes from a message, or from a list or set with a capacity. A capacity is seldom
+/// Whether a number of rounds comes from a message, a buffer, or a list or set with a capacity. A capacity is seldom
 /// reached, whereas the range of a number usually is.
 bool AtomicRunner::countsMembers(Term rounds) const {
   return any_of(variablesOf(rounds), [&](VariableId id) {
     if (id >= FirstInput)
       return true;
     const ProgramVariable &variable = variables[declaredVariable(id)];
-    return variable.written && ir::holdsSequence(variable.written->type);
+    return variable.queues || (variable.written && ir::holdsSequence(variable.written->type));
   });
 }
 
