@@ -82,7 +82,8 @@ bool SizeRepair::isNeeded() const {
   return !answer || answer->every->at;
 }
 
-/// The answer to the question, or else to another one that the change has broken, which its reason then names.
+/// The answer to the question, or else to another one that the change has broken or left without its proof, which its
+/// reason then names.
 Expected<Answer> SizeRepair::answerAfter(StringRef changed) const {
   Expected<Answer> own = answerIn(changed);
   if (!own)
@@ -100,6 +101,13 @@ Expected<Answer> SizeRepair::answerAfter(StringRef changed) const {
     if (after && after->every->at && !sized->isNeeded()) {
       after->reason = "it then fails " + describeSizes(*after->every) + " that " + other.statement();
       return std::move(*after);
+    }
+    if (!after || after->verdict != Verdict::Unknown || own->verdict == Verdict::Unknown)
+      continue;
+    std::optional<Answer> before = expectedToStdOptional(sized->answerIn(text, SizeAim::Glance));
+    if (before && before->every->isProved) {
+      after->reason += "; the change loses the proof that " + other.statement();
+      *own = std::move(*after);
     }
   }
   return own;
