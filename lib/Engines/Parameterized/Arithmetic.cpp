@@ -86,8 +86,10 @@ Amount applyToAmounts(TermOp op, const Sort &result, ArrayRef<Amount> operands, 
     return a.isConstant() ? cases.combine({}, b, a.constant) : cases.combine({}, a, b.constant);
   if ((op == TermOp::Divide || op == TermOp::Remainder) && cases.isAtMost({}, a) && cases.isAtMost({1}, b))
     return naturalDivision(op, a, b, cases);
+  // Wider numbers are not tracked either, and are slow to compute.
+  constexpr unsigned WidestQuick = 62;
   if (!isInteger)
-    return guessedWithin({}, amountOf(powerOfTwo(result.width) - 1, cases), cases);
+    return guessedWithin({}, amountOf(powerOfTwo(std::min<unsigned>(result.width, WidestQuick)) - 1, cases), cases);
   if (op == TermOp::BitAnd && b.isConstant() && b.constant >= 0)
     return guessedWithin({}, b, cases);
   cases.hasGuessed = true;
