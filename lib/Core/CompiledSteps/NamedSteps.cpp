@@ -8,10 +8,48 @@
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/Support/LEB128.h"
+#include "llvm/Support/raw_ostream.h"
 
 using namespace llvm;
 
 namespace tenon {
+
+/// Appends the first `count` elements of an array. The text must not depend on how they were computed.
+static void spellElements(PackedCode::Root array, int64_t count, PackedMachine &machine, SmallVectorImpl<char> &key) {
+  raw_svector_ostream text(key);
+  std::optional<DataValue> exact;
+  for (int64_t position = 0; position < count; ++position) {
+    if (std::optional<int64_t> number = machine.quickly(array, position)) {
+      text << *number << ',';
+      continue;
+    }
+    if (!exact)
+      exact = machine.slowly(array.term);
+    const Rational &element = exact->elements[position];
+    text << element.numerator;
+    if (element.denominator != 1)
+      text << '/' << element.denominator;
+    text << ',';
+  }
+}
+
+/// The row ends with a number for each of its arrays, which says how many elements are in use.
+static void spellDuty(ArrayRef<PackedCode::Root> row, PackedMachine &machine, SmallVectorImpl<char> &key) {
+  auto isArray = [](PackedCode::Root value) { return value.term->sort().kind == SortKind::Array; };
+  size_t arrays = count_if(row, isArray);
+  const PackedCode::Root *used = row.end() - arrays;
+  for (PackedCode::Root value : row.drop_back(arrays)) {
+    if (!isArray(value)) {
+      machine.spell(value, key);
+      continue;
+    }
+    std::optional<int64_t> count = machine.quickly(*used);
+    if (!count)
+      count = static_cast<int64_t>(machine.slowly(used->term).scalar().numerator);
+    spellElements(value, *count, machine, key);
+    ++used;
+  }
+}
 
 /// The step is loaded. All that its name depends on is touched, so the name can be remembered with the outcome.
 Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const uint64_t *after) {
@@ -29,8 +67,7 @@ Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const u
   std::vector<std::string> dutyValues;
   for (ArrayRef<PackedCode::Root> values : changesState ? ArrayRef(step.duties) : ArrayRef(step.duties).take_front(0)) {
     size_t first = (key += '/').size();
-    for (PackedCode::Root value : values)
-      machine.spell(value, key);
+    spellDuty(values, machine, key);
     dutyValues.emplace_back(key.substr(first));
   }
   constexpr Work WorkOfName = 80;

@@ -127,6 +127,23 @@ static ExprRef rowOf(ValueLayout &layout, ArrayRef<ExprRef> parts, Row kind) {
   return tupleOf(std::move(row), isWritten ? SMRange(parts.front()->range.Start, parts.back()->range.End) : SMRange());
 }
 
+/// The values of a duty are laid out like a message. Behind them, a number for each array says how many of its elements
+/// are in use, so that nobody has to look at the others.
+static ExprRef layOutDuty(ValueLayout &layout, ArrayRef<ExprRef> parts) {
+  ExprRef values = rowOf(layout, parts, Row::Sent);
+  std::vector<ExprRef> row = values->operands;
+  for (const ExprRef &part : parts) {
+    if (!holdsLongSequence(part->type))
+      continue;
+    for (auto [position, column] : enumerate(part->type.columns()))
+      if (!column.type.isScalar()) {
+        ExprRef used = layout.usedLengthOf(part, position);
+        row.push_back(used ? used : number(column.length()));
+      }
+  }
+  return tupleOf(std::move(row), values->range);
+}
+
 static ExprRef layOutMessage(ValueLayout &layout, const ExprRef &value) {
   if (value->type.isScalar())
     return layout.scalar(value);
@@ -165,7 +182,9 @@ StmtRef ValueLayout::statement(const StmtRef &s) {
     child = statement(child);
   if (s->target)
     copy.target = layOutReceiver(*this, s->target);
-  if (s->kind == Kind::Invoke || (!s->operands.empty() && (s->kind == Kind::Action || s->asksFairness())))
+  if (s->asksFairness() && !s->operands.empty())
+    copy.operands = {layOutDuty(*this, s->operands)};
+  else if (s->kind == Kind::Invoke || (s->kind == Kind::Action && !s->operands.empty()))
     copy.operands = {rowOf(*this, s->operands, s->kind == Kind::Invoke ? Row::Sent : Row::Values)};
   else if (!s->operands.empty())
     copy.operands = {layOutMessage(*this, s->value())};

@@ -2,6 +2,7 @@
 
 #include "GuardViews.h"
 
+#include "tenon/Core/Program/MessageColumns.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Front/Sema/Effects.h"
 #include "tenon/IR/Code/Unit.h"
@@ -100,6 +101,11 @@ std::optional<GuardViews::Source> GuardViews::parameterOf(StringRef name, const 
   return Source{{name.str(), DataType::range(DynamicAPInt(low), DynamicAPInt(high))}, Source::Kind::Constant, *own};
 }
 
+/// How many of the values of a duty belong to an index of this type.
+static size_t widthInDuty(DataType type) {
+  return typesOfRow(type, /*inColumns=*/true).size();
+}
+
 std::optional<GuardViews::Source> GuardViews::indexOf(StringRef name, GuardedMove move) const {
   const std::vector<StepDuty> &duties = transitionAt(system, move).action.duties;
   std::optional<Source> found;
@@ -107,9 +113,10 @@ std::optional<GuardViews::Source> GuardViews::indexOf(StringRef name, GuardedMov
     if (!s.asksFairness() || s.range.Start != duties.back().site)
       return;
     for (int64_t offset = 0; const ir::ExprRef &index : s.operands) {
-      if (const ir::Variable *variable = rootOf(*index); variable && variable->name == name)
+      if (const ir::Variable *variable = rootOf(*index);
+          variable && variable->name == name && widthInDuty(variable->type) == widthInDuty(index->type))
         found = Source{{name.str(), variable->type}, Source::Kind::Index, offset};
-      offset += index->type.scalarCount();
+      offset += static_cast<int64_t>(widthInDuty(index->type));
     }
   };
   if (!duties.empty())
@@ -196,9 +203,10 @@ std::optional<uint32_t> GuardViews::viewOf(const FiniteStates::Successor &step, 
           scalars[position] = (looksBack ? ValueRow(after) : row)[layout.offset(id) + element];
     } else if (from.kind != Source::Kind::Constant) {
       ArrayRef<Term> terms = from.kind == Source::Kind::Argument ? step.message : indicesIn(step.step, move, system);
-      if (terms.size() < from.number + scalars.size())
+      size_t width = from.kind == Source::Kind::Argument ? scalars.size() : widthInDuty(type);
+      if (terms.size() < from.number + width)
         return std::nullopt;
-      for (auto [scalar, term] : zip(scalars, terms.drop_front(from.number))) {
+      for (auto [scalar, term] : zip(scalars, scalarsOfRow(terms.slice(from.number, width), type, *system.terms))) {
         Rational value = states.evaluator().scalar(term, row);
         if (!SmallDomain{INT64_MIN, INT64_MAX}.contains(value))
           return std::nullopt;
