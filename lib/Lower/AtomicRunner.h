@@ -220,7 +220,7 @@ private:
   bool correctGuesses(Way &before, Round &round);
   bool settleRound(const ir::Stmt &loop, Way &before, Round &round);
   std::optional<int64_t> mostRoundsOf(const ir::Stmt &loop, const Round &round, const Way &before);
-  static bool isWorthWritingOut(const Round &round, int64_t rounds);
+  bool isWorthWritingOut(const Round &round, int64_t rounds);
   void addResults(const Round &round, Term test, int64_t rounds, llvm::ArrayRef<Term> wanted,
                   std::vector<Term> &results);
   std::vector<Term> allResultsOf(const Round &round, Term test, int64_t rounds);
@@ -328,6 +328,7 @@ private:
   llvm::ArrayRef<StepPath::Piece> path;
   std::optional<BoundSlice> boundSlice; ///< Few steps need it, so it is made on demand.
   bool makesHalves = false;
+  bool isInLoopOverMembers = false;          ///< A round is being run whose test passes countsMembers().
   const ir::Stmt *decidingLoop = nullptr;    ///< Its number decides each `select` that is being run.
   const ir::Stmt *labelBeforeLoop = nullptr; ///< The communication that a way had when it got to that loop.
   Term numbersOfRound = nullptr;             ///< If it is set, each round of that loop takes a digit to this base.

@@ -74,6 +74,9 @@ AtomicRunner::Way AtomicRunner::wayInto(const Round &round, Way way) const {
 /// Fills in the rest of a round. It is false unless the way on which the round begins goes on.
 bool AtomicRunner::fillRound(const ir::Stmt &loop, Way &before, Round &round) {
   SaveAndRestore deeper(loopDepth, loopDepth + 1);
+  DenseMap<Term, Term> done;
+  Term firstTest = substituted(expressions.lower(*loop.test().value()).value, before, done);
+  SaveAndRestore overMembers(isInLoopOverMembers, isInLoopOverMembers || countsMembers(firstTest));
   round.decisions = {terms.integer(1)};
   SaveAndRestore counting(counted, round.countsDecisions ? &round.decisions : nullptr);
   Mark start = mark();
@@ -189,9 +192,14 @@ bool AtomicRunner::isWorthWritingOut(const Round &round, int64_t rounds) {
     return false;
   if (round.test->hasBinders() || any_of(round.values, [](const CarriedValue &one) { return one.next->hasBinders(); }))
     return rounds <= FewRounds;
+  Term firstTest = round.test;
+  instantiate(&firstTest, round, to_vector(map_range(round.values, std::mem_fn(&CarriedValue::first))));
   bool endsByState = round.test->hasVariables() || any_of(round.values, [&](const CarriedValue &one) {
                        return round.test->mentionsIndex(one.index) && one.first->hasVariables();
                      });
+  // The copies of nested loops multiply, and an inner one sees the state through the indices of the outer one.
+  if (isInLoopOverMembers && (endsByState || !firstTest->freeIndices().empty()))
+    return rounds <= FewRounds;
   return rounds <= (endsByState ? FewPlainRounds : MaxRounds);
 }
 
