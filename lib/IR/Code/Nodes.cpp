@@ -56,7 +56,7 @@ NodeShape shapeOf(Op op) {
                                      until(Stage::Restart, "subset", 2),
                                      until(Stage::Restart, "permutation", 2),
                                      until(Stage::Restart, "value", 2),
-                                     {"copy", 5, 0, Stage::Containers},
+                                     {"copy", 5, 0, Stage::Queues},
                                      {"sorts", 0, 0, Stage::Containers},
                                      {"needs-order", 0, 0, Stage::Containers},
                                      {"forall", 2},

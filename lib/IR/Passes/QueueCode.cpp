@@ -72,8 +72,17 @@ StmtRef QueueCode::insert(const ExprRef &message, Fate fate) const {
 }
 
 StmtRef QueueCode::remove(uint32_t place) const {
+  // Single stores have constant positions, which suits saturation and the solver. They cost little for so many places.
+  constexpr uint32_t FewPlaces = 32;
   std::vector<StmtRef> stores{grow(-1)};
   for (const ExprRef &row : drop_begin(fields)) {
+    // In an array of queues, a store to a whole row would go through the places of all of them.
+    if (queue.size() > FewPlaces && indicesOf(*row).empty()) {
+      ExprRef later = binary(Op::Subtract, fields[0], number(place));
+      stores.push_back(storeSafely(row, make({Op::Copy, row->type, {row, number(place), later, row, number(1)}})));
+      stores.push_back(simple(Kind::Reset, {}, elementOf(row, fields[0])));
+      continue;
+    }
     for (uint32_t i = place; i + 1 < queue.size(); ++i)
       stores.push_back(storeSafely(partOf(row, i), partOf(row, i + 1)));
     stores.push_back(simple(Kind::Reset, {}, partOf(row, queue.size() - 1)));
