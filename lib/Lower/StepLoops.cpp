@@ -105,6 +105,17 @@ bool AtomicRunner::mattersToBound(const ir::Stmt &loop) {
   return boundSlice->has(loop);
 }
 
+/// Whether a round may multiply the length of a number, which then soon fits into no memory.
+static bool growsQuickly(Term next, DenseSet<Term> &seen) {
+  auto isCarried = [](Term operand) { return !operand->freeIndices().empty(); };
+  if (!isCarried(next) || !seen.insert(next).second)
+    return false;
+  if (next->op() == TermOp::Power || (next->op() == TermOp::ShiftLeft && isCarried(next->operand(1))) ||
+      (next->op() == TermOp::Multiply && all_of(next->operands(), isCarried)))
+    return true;
+  return any_of(next->operands(), [&](Term operand) { return growsQuickly(operand, seen); });
+}
+
 /// Runs as many more rounds as a loop without a limit may have, if they can be a Loop. The result is the ways that
 /// still go on.
 AtomicRunner::Ways AtomicRunner::runFailedRounds(const ir::Stmt &loop, Way way, Ways &left) {
@@ -114,6 +125,9 @@ AtomicRunner::Ways AtomicRunner::runFailedRounds(const ir::Stmt &loop, Way way, 
   Round round{.indices = indicesFor(rest)};
   if (!keepsLoops || loopDepth == MaxLoopDepth || partsWays(rest) || makesDecisions(rest) ||
       !settleRound(rest, way, round))
+    return only(std::move(way));
+  DenseSet<Term> seen;
+  if (any_of(round.values, [&](const CarriedValue &value) { return growsQuickly(value.next, seen); }))
     return only(std::move(way));
   round.ways = only(wayInto(round, way));
   Ways behind = waysBehind(std::move(round), MaxRounds, way);
