@@ -85,6 +85,10 @@ bool WaitingThreads::follow(StateId s) {
     auto frees = [&](const Transition &t) {
       const Move &move = moves[t.action];
       meter.count(WorkOfLook);
+      // Nobody counts as stuck while ERROR can be reached. An eager step that fails hides only such states, because it
+      // stays possible whatever the others do.
+      if (t.target == ErrorState)
+        return move.leadsOn;
       return move.leadsOn && !waits[t.target * threads + (move.images.empty() ? thread : move.images[thread])];
     };
     if (waits[s * threads + thread] && any_of(rowOf(s), frees)) {
@@ -119,11 +123,11 @@ static std::optional<FreeThreads> searchQuotient(const ViewedSteps &steps, const
 
   StateGraph graph = exploreAll(*steps.compiled, maxStates, lowering.jobCount(), budget);
   if (graph.limit != Budget::Limit::None || steps.compiled->isIncomplete() ||
-      any_of(graph.transitions, [](const Transition &t) { return t.target == ErrorState; }) ||
       !WaitingThreads(steps, graph, budget).areAllFreed())
     return std::nullopt;
 
   FreeThreads proof{{}, steps.compiled->hasSeenCut()};
+  proof.reachesError = any_of(graph.transitions, [](const Transition &t) { return t.target == ErrorState; });
   proof.statistics.states = graph.size() - 1;
   proof.statistics.transitions = graph.transitions.size() - graph.rowStart[1];
   return proof;

@@ -18,13 +18,12 @@ namespace tenon {
 
 struct FreeThreads {
   SearchStatistics statistics;
-  bool meetsBound = false;
+  bool meetsBound = false, reachesError = false;
 };
 
 /// Proves that from each state of a system with finite data, each thread can still act or come to rest, as
-/// searchStuck() would. There is no result if the system has no symmetry or can reach ERROR, if some thread may be
-/// stuck, or if the budget ends. It keeps the transitions of the quotient, and a bit for each of its states and
-/// threads.
+/// searchStuck() would. There is no result if the system has no symmetry, if some thread may be stuck, or if the budget
+/// ends. It keeps the transitions of the quotient, and a bit for each of its states and threads.
 std::optional<FreeThreads> proveNoneStuck(const SystemModel &system, Lowering &lowering, StepPasses passes);
 
 } // namespace tenon

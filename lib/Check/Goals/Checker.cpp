@@ -3,6 +3,7 @@
 #include "tenon/Check/Goals/Checker.h"
 
 #include "Agenda.h"
+#include "KnownDeadlocks.h"
 #include "MessageLabels.h"
 #include "SourceCertificate.h"
 #include "WatchedVariables.h"
@@ -337,6 +338,7 @@ void Checker::add(const Question &question, Answer result) {
     result.fairness = fair == Choice::Weak ? "weak" : fair == Choice::Fair ? "on" : "off";
   result.expectation = question.expectation;
   result.seconds = std::exchange(watch, {}).seconds();
+  keepDeadlock(result, lowering);
   locate(result.runs(), lowering);
   results.push_back(std::move(result));
 }

@@ -4,6 +4,7 @@
 #include "ScheduleLog.h"
 
 #include "tenon/Check/Goals/Engine.h"
+#include "tenon/Core/Program/SystemTraits.h"
 #include "tenon/Core/Search/Walk.h"
 #include "tenon/Lower/Lower.h"
 #include "tenon/Support/Host/SystemLimits.h"
@@ -133,7 +134,7 @@ private:
   void handOver();
   void goOnWithoutHost(Limit limit);
   void explainUnknown(Finding &finding) const;
-  std::string obstacleOf(const Engine &engine, const Task &own) const;
+  std::string obstacleOf(const Turn &turn, const Task &own) const;
   double lead() const;
   bool isRoundDue() const;
   void enter(double memoryShare);
@@ -202,14 +203,17 @@ void Tournament::enter(double memoryShare) {
     enter(turn, task);
 }
 
-std::string Tournament::obstacleOf(const Engine &engine, const Task &own) const {
+std::string Tournament::obstacleOf(const Turn &turn, const Task &own) const {
+  const Engine &engine = *turn.engine;
   if (&engine == excluded)
     return "it has tried already";
   if (engine.title() == host->title())
     return "it runs already";
   if (host->isOpenEnded() && (task.maxStates != 0 || task.maxSets != 0))
     return "only a short look is wanted";
-  if (host->isOpenEnded() && engine.input != Engine::Input::Programs)
+  // A walk needs no bounds, and among many threads it finds the faults that lie too deep for a search or a solver.
+  bool walksThreads = turn.onlyRefutes && own.programs && hasThreads(*own.programs);
+  if (host->isOpenEnded() && engine.input != Engine::Input::Programs && !walksThreads)
     return "the data is too large for it";
   return engine.objection(own, /*isInSchedule=*/true);
 }
@@ -230,7 +234,7 @@ void Tournament::enter(const Turn &turn, Task own) {
   // An engine that cannot look for ERROR and deadlock together may still look for ERROR.
   if (wantsBoth(own) && !turn.engine->obstacleInSchedule(own).empty())
     aim->wantDeadlock = false;
-  std::string obstacle = obstacleOf(*turn.engine, own);
+  std::string obstacle = obstacleOf(turn, own);
   log.write([&] {
     return turn.engine->title().str() + (!obstacle.empty() ? " gets no turn: " + obstacle
                                          : isWaiting(turn) ? " waits until the search looks hopeless"

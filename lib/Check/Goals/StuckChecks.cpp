@@ -1,5 +1,6 @@
 //===- StuckChecks.cpp - Threads that never get on ------------------------===//
 
+#include "KnownDeadlocks.h"
 #include "SourceCertificate.h"
 
 #include "tenon/Check/Goals/Checker.h"
@@ -47,23 +48,32 @@ static std::optional<Answer> proofBySaturation(const SystemModel &system, const 
 
 void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> definition) {
   const SystemModel *data = lowering.theModel().findSystem(question.system);
-  if (std::string obstacle = data ? whyUnbounded(*data, lowering) : ""; !obstacle.empty())
-    return addUnknown(question, CheckKind::Stuck, "", std::move(obstacle));
   const Engine *named = question.method.engine;
+  // A small system keeps its own search, which finds the nearest stuck thread.
+  std::optional<Answer> byDeadlock =
+      data && !named && !options.certify ? stuckInKnownDeadlock(*data, lowering) : std::nullopt;
+  if (std::string obstacle = data ? whyUnbounded(*data, lowering) : ""; !obstacle.empty())
+    return byDeadlock ? add(question, std::move(*byDeadlock))
+                      : addUnknown(question, CheckKind::Stuck, "", std::move(obstacle));
   bool asksForSaturation = data && named && named->name == SaturationMethod && !options.certify;
   if (asksForSaturation)
     if (std::optional<SearchStatistics> counts =
             options.engines->saturateThreads(*data, lowering, lowering.theBudget()))
       return add(question, proofOfNoStuckThread(SaturationMethod, std::move(*counts), std::nullopt));
 
-  // A large graph is built only if there is no proof by symmetry, and then takes turns with saturation.
+  // A large graph is built only without a known deadlock or a proof by symmetry, and then takes turns with saturation.
   std::optional<Answer> proof;
   bool isLarge = false;
-  auto isProved = [&] {
+  auto isDecided = [&] {
     isLarge = true;
+    if (byDeadlock)
+      return true;
     if (options.engines->allowsSymmetry && !options.certify)
-      if (auto free = proveNoneStuck(*data, lowering, StepPasses::all(options.engines->allowsPartialOrder)))
+      if (auto free = proveNoneStuck(*data, lowering, StepPasses::all(options.engines->allowsPartialOrder))) {
         proof = proofOfNoStuckThread(ReducedMethod, free->statistics, free->meetsBound);
+        if (free->reachesError)
+          proof->reason = EndsInError;
+      }
     return proof.has_value();
   };
   auto isSettledBy = [&](const LiveSystem &part) {
@@ -74,10 +84,12 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
     return proof.has_value();
   };
   Lowered<LiveSystem> system =
-      data ? graphFor(question, {GraphView::Threads::Stuck}, lowering, options, isSettledBy, {}, isProved)
+      data ? graphFor(question, {GraphView::Threads::Stuck}, lowering, options, isSettledBy, {}, isDecided)
            : liveSystemOf(networkOf(definition));
   if (proof)
     return add(question, std::move(*proof));
+  if (!system && byDeadlock)
+    return add(question, std::move(*byDeadlock));
   if (!system)
     return addLimit(question, system.failure());
   if (!data)
