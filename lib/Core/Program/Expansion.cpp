@@ -67,7 +67,10 @@ void ProgramExpander::expandTerms(ProgramAction &action, bool isCopy) {
   if (!isCopy && none_of(action.terms(), [&](Term term) { return isToBeExpanded(term, options); }))
     return;
   FailureCauses causes = std::exchange(action.causes, {});
-  action.rewrite([&](Term term) { return ranges.simplified(expanded(term)); });
+  action.rewrite([&](Term term) {
+    Term result = expanded(term);
+    return failure ? term : ranges.simplified(result);
+  });
   action.causes = std::move(causes);
   for (Term *condition : {&action.guard, &action.defined, &action.guardAfter, &action.definedAfter})
     if (*condition == terms.boolean(true) && (condition != &action.guard || action.kind != ActionKind::Constraint))

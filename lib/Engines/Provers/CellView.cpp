@@ -38,6 +38,11 @@ Term CellView::original(Term term) const {
 }
 
 Term CellView::cell(Term array, uint64_t k) {
+  // An array that is written out has a store for each element. To remember each cell of each would take their square.
+  Term position = terms.integer(static_cast<int64_t>(k));
+  for (; array->op() == TermOp::Store && isConstant(array->operand(1)); array = array->operand(0))
+    if (array->operand(1) == position)
+      return view(array->operand(2));
   if (array->op() == TermOp::Variable)
     return cellsOf.find(array->variable())->second[k];
   if (auto known = cells.find({array, k}); known != cells.end())
@@ -46,8 +51,7 @@ Term CellView::cell(Term array, uint64_t k) {
   switch (array->op()) {
   case TermOp::Store: {
     Term index = view(array->operand(1)), value = view(array->operand(2));
-    Term isHere = terms.equal(index, terms.integer(static_cast<int64_t>(k)));
-    result = terms.ifThenElse(isHere, value, cell(array->operand(0), k));
+    result = terms.ifThenElse(terms.equal(index, position), value, cell(array->operand(0), k));
     break;
   }
   case TermOp::Fill:
@@ -68,6 +72,9 @@ Term CellView::viewNode(Term term) {
   if (term->op() == TermOp::Select && isCut(term->operand(0)->sort())) {
     Term array = term->operand(0), index = view(term->operand(1));
     uint64_t length = array->sort().length;
+    if (isConstant(index))
+      if (const auto &k = index->constant().numerator; k >= 0 && k < static_cast<int64_t>(length))
+        return cell(array, static_cast<int64_t>(k));
     // Outside, the value does not matter.
     Term result = cell(array, length - 1);
     for (uint64_t k = length - 1; k-- > 0;)

@@ -3,7 +3,6 @@
 #include "StepGraph.h"
 
 #include "tenon/Core/Program/TraceFormula.h"
-#include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/STLExtras.h"
 
@@ -99,8 +98,18 @@ void StepGraph::setInitialStep() {
   initial.target = numberOf(initialPlace(system));
 }
 
-/// Nullopt if the step is impossible.
-std::optional<GraphStep> StepGraph::graphStep(const SystemStep &step) {
+/// The steps of many places have the same terms. To go through these again would make no term, and count as no work.
+Term StepGraph::withValues(Term term, ArrayRef<Term> values) {
+  if (values.empty())
+    return term;
+  Term &instance = instances[{term, values.vec()}];
+  if (!instance)
+    instance = withInputs(terms(), term, values);
+  return instance;
+}
+
+/// Nullopt if the step is impossible, or if `goesOn` says no.
+std::optional<GraphStep> StepGraph::graphStep(const SystemStep &step, function_ref<bool()> goesOn) {
   GraphStep result;
   SmallVector<Term, 1> values;
   if (step.inputs.empty()) {
@@ -109,10 +118,13 @@ std::optional<GraphStep> StepGraph::graphStep(const SystemStep &step) {
     result.guard = terms().boolean(true);
     for (const StepInput &input : step.inputs)
       values.push_back(addArbitrary(result, input));
-    result.guard = terms().andOf({cells.view(withInputs(terms(), step.guard, values)), result.guard});
+    result.guard = terms().andOf({cells.view(withValues(step.guard, values)), result.guard});
   }
-  for (const SystemStep::Update &update : step.updates)
-    addValue(result, update.variable, withInputs(terms(), update.value, values));
+  for (const SystemStep::Update &update : step.updates) {
+    if (!goesOn())
+      return std::nullopt;
+    addValue(result, update.variable, withValues(update.value, values));
+  }
   if (result.guard == terms().boolean(false))
     return std::nullopt;
   return result;
@@ -125,20 +137,27 @@ Term StepGraph::violationAt(const Place &place, ArrayRef<Term> enabled) const {
   return dead == terms().boolean(false) ? nullptr : dead;
 }
 
-const GraphNode &StepGraph::expanded(uint32_t number) {
+/// A choice from a long list has a step for each place, and each of these changes all places. So one node can take
+/// seconds, and pays as it goes.
+bool StepGraph::expand(uint32_t number, WorkMeter &meter) {
+  constexpr Work WorkOfStep = 6000, WorkOfUpdate = 500, WorkOfTerm = 1000;
   GraphNode &node = nodes[number];
-  if (node.isExpanded)
-    return node;
-  node.isExpanded = true;
   bool isEnd = any_of(ArrayRef<Location>(node.place).take_front(system.components.size()),
                       [](Location location) { return location == ErrorLocation; });
   // Nothing behind a violation can be a shorter one.
-  if (isEnd || node.violation)
-    return node;
+  if (node.isExpanded || isEnd || node.violation)
+    return true;
+  size_t termsPaid = terms().size();
+  auto goesOn = [&] {
+    size_t before = std::exchange(termsPaid, terms().size());
+    return meter.spend(WorkOfTerm * (termsPaid - before));
+  };
+  std::vector<GraphStep> steps;
   std::vector<Term> enabled;
   for (auto [position, step] : enumerate(stepsFrom(system, node.place))) {
-
-    std::optional<GraphStep> made = graphStep(step);
+    std::optional<GraphStep> made = graphStep(step, goesOn);
+    if (!goesOn())
+      return false;
     if (!made)
       continue;
     // Leaving out a step adds deadlocks, so proofs stay right, and canonicalRun() does not confirm such a run.
@@ -146,11 +165,14 @@ const GraphNode &StepGraph::expanded(uint32_t number) {
       enabled.push_back(cells.view(condition));
     made->position = static_cast<uint32_t>(position);
     made->target = numberOf(step.target);
-    node.steps.push_back(std::move(*made));
+    meter.count(WorkOfStep + WorkOfUpdate * made->updates.size());
+    steps.push_back(std::move(*made));
   }
+  node.steps = std::move(steps);
+  node.isExpanded = true;
   if (goal == ReachabilityGoal::Deadlock)
     node.violation = violationAt(node.place, enabled);
-  return node;
+  return true;
 }
 
 //===----------------------------------------------------------------------===//
@@ -158,17 +180,10 @@ const GraphNode &StepGraph::expanded(uint32_t number) {
 //===----------------------------------------------------------------------===//
 
 bool StepGraph::complete(size_t maxNodes, const Budget &budget) {
-  constexpr Work WorkOfStep = 6000, WorkOfUpdate = 500, WorkOfTerm = 1000;
   WorkMeter meter(budget);
-  for (uint32_t number = 0; number < nodes.size(); ++number) {
-    if (nodes.size() > maxNodes)
+  for (uint32_t number = 0; number < nodes.size(); ++number)
+    if (nodes.size() > maxNodes || !expand(number, meter))
       return false;
-    size_t termsBefore = terms().size();
-    for (const GraphStep &step : expanded(number).steps)
-      meter.count(WorkOfStep + WorkOfUpdate * step.updates.size());
-    if (!meter.spend(WorkOfTerm * (terms().size() - termsBefore)))
-      return false;
-  }
   completed = true;
   findRelevant();
   findLive();

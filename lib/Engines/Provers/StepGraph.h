@@ -7,12 +7,13 @@
 #include "tenon/Engines/Provers/Enabling.h"
 
 #include "tenon/Engines/Provers/ProgramCertificate.h"
-#include "tenon/Support/Budget.h"
+#include "tenon/Support/WorkMeter.h"
 
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/StringMap.h"
 
 #include <deque>
+#include <map>
 
 namespace tenon {
 
@@ -55,8 +56,9 @@ public:
   const GraphStep &initialStep() const { return initial; }
   size_t size() const { return nodes.size(); }
   const GraphNode &node(uint32_t number) const { return nodes[number]; }
-  /// Finds the steps of a node, if that has not been done. References to nodes stay valid.
-  const GraphNode &expanded(uint32_t number);
+  /// Finds the steps of a node, if that has not been done. References to nodes stay valid. If the meter stops, it is
+  /// false, and the node stays as it was.
+  [[nodiscard]] bool expand(uint32_t number, WorkMeter &meter);
 
   /// Expands all nodes, unless there are more; then leaves out what cannot reach a violation, and finds live variables.
   /// False if there are more than `maxNodes`, or the budget ends: then all nodes count as relevant, all variables as
@@ -70,7 +72,8 @@ private:
   uint32_t numberOf(const Place &place);
   void setInitialStep();
   Term violationAt(const Place &place, llvm::ArrayRef<Term> enabled) const;
-  std::optional<GraphStep> graphStep(const SystemStep &step);
+  std::optional<GraphStep> graphStep(const SystemStep &step, llvm::function_ref<bool()> goesOn);
+  Term withValues(Term term, llvm::ArrayRef<Term> values);
   Term addArbitrary(GraphStep &step, const StepInput &input);
   void addValue(GraphStep &step, VariableId variable, Term value);
   Term freshInput(GraphStep &step, const Sort &sort);
@@ -88,7 +91,8 @@ private:
   llvm::StringMap<uint32_t> numbers; ///< By the bytes of the place.
   std::vector<Term> inputs;
   GraphStep initial;
-  llvm::DenseMap<Term, std::vector<VariableId>> usedBy; ///< The steps of many places have the same terms.
+  llvm::DenseMap<Term, std::vector<VariableId>> usedBy;         ///< The steps of many places have the same terms.
+  std::map<std::pair<Term, std::vector<Term>>, Term> instances; ///< The results of withValues().
   bool completed = false;
 };
 

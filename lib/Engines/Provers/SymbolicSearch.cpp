@@ -240,11 +240,10 @@ static bool hasOutgrownNumbers(Term value) {
 }
 
 void SymbolicSearch::enter(uint32_t parent, uint32_t position, uint32_t node, bool isCertain, SymbolicState set) {
-  if (any_of(set.store, hasOutgrownNumbers)) {
+  if (WorkMeter meter(budget); any_of(set.store, hasOutgrownNumbers) || !graph.expand(node, meter)) {
     isUndecided = true;
     return;
   }
-  graph.expanded(node);
   if (!graph.node(node).isRelevant || isSubsumed(node, set))
     return;
   auto state = static_cast<uint32_t>(parents.size());
@@ -306,7 +305,7 @@ void SymbolicSearch::begin() {
 }
 
 void SymbolicSearch::expand(const Frontier &from) {
-  const GraphNode &node = graph.expanded(from.node);
+  const GraphNode &node = graph.node(from.node);
   for (const GraphStep &step : node.steps) {
     if (violating)
       return;
