@@ -269,9 +269,17 @@ bool AtomicRunner::isKnownWithin(const Way &way, const ProgramVariable &type, Te
   return value->op() == TermOp::Select ? isKnownWithin(way, type, value->operand(0)) : fits(ranges.bounds(value));
 }
 
+/// Each check copies the failures before it, so one for each element of an array would take the square of its length.
+void AtomicRunner::checkOpenRange(Way &way, const ProgramVariable &type, ArrayRef<Term> scalars) {
+  std::vector<Term> conditions;
+  for (Term scalar : scalars)
+    conditions.push_back(expressions.isWithinOpen(scalar, type.item));
+  check(way, terms.andOf(conditions), {.range = {}, .detail = "a value is outside of its range"});
+}
+
 void AtomicRunner::checkRange(Way &way, const ProgramVariable &type, Term scalar) {
   if (type.item.openOffset())
-    check(way, expressions.isWithinOpen(scalar, type.item), {.range = {}, .detail = "a value is outside of its range"});
+    checkOpenRange(way, type, scalar);
   if (!type.low || rangeTests == RangeTests::Never || isKnownWithin(way, type, scalar))
     return;
   Cause cause{FailureCauses::Kind::OutOfRange, nullptr, {}, scalar, *type.low, *type.high};
@@ -366,8 +374,7 @@ Term AtomicRunner::mayLeaveRange(const Way &way, const ProgramVariable &type, Te
 
 void AtomicRunner::checkByLoop(Way &way, const ProgramVariable &type, Term array) {
   if (type.item.openOffset())
-    for (Term scalar : scalarsOf(array))
-      checkRange(way, type, scalar);
+    checkOpenRange(way, type, scalarsOf(array));
   if (!type.low || rangeTests == RangeTests::Never)
     return;
   DenseMap<Term, Term> done;

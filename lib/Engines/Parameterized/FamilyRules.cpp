@@ -4,6 +4,9 @@
 
 #include "tenon/Core/CompiledSteps/SystemRules.h"
 #include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Support/WorkMeter.h"
+
+#include "llvm/ADT/DenseSet.h"
 
 #include <set>
 
@@ -39,7 +42,7 @@ class FamilyBuilder {
 public:
   FamilyBuilder(OpenSystem given, const Budget &budget)
       : system{.constant = {}, .name = {}, .open = std::make_shared<const OpenSystem>(std::move(given))},
-        budget(budget) {}
+        meter(budget) {}
 
   std::variant<FamilySystem, SizeObstacle> run() {
     assert(!programs.monitor && !programs.bound && "an open system has neither");
@@ -65,6 +68,15 @@ private:
   void refuse(SMRange range, const std::string &clause) {
     if (!obstacle && !clause.empty())
       obstacle = SizeObstacle{range, clause};
+  }
+
+  /// Spends this work and that for the new terms, and says whether there has been no obstacle.
+  bool goesOn(Work work) {
+    constexpr Work WorkOfTerm = 1000;
+    size_t before = std::exchange(termsPaid, terms.size());
+    if (!obstacle && !meter.spend(work + WorkOfTerm * (termsPaid - before)))
+      refuse({}, meter.budget.describe(meter.limit()));
+    return !obstacle;
   }
 
   bool isSecond(uint32_t component) const { return owners[component] && owners[component]->second == 1; }
@@ -236,10 +248,8 @@ private:
 
   void forEachPlace(ArrayRef<const SystemRule::Partner *> partners, Place &place, function_ref<void()> visit) {
     constexpr Work WorkOfPlace = 10'000;
-    if (obstacle)
+    if (!goesOn(WorkOfPlace))
       return;
-    if (Budget::Limit limit = budget.spend(WorkOfPlace); limit != Budget::Limit::None)
-      return refuse({}, budget.describe(limit));
     if (partners.empty())
       return visit();
     for (Location at : partners.front()->isReady.set_bits()) {
@@ -254,6 +264,8 @@ private:
   }
 
   void addRule(const SystemRule &source, const Place &place, const SystemStep &step) {
+    // Each element of an array may come from any other.
+    constexpr Work WorkOfSource = 200;
     FamilyRule rule{.fails = is_contained(step.target, ErrorLocation), .range = source.transition->range};
     FieldTerms translator(system, homes);
     for (uint32_t component : participantsOf(source))
@@ -285,7 +297,7 @@ private:
     rule.guard = terms.andOf(conditions);
     for (const SystemStep::Update &update : step.updates) {
       const FieldHome &home = homes[update.variable];
-      for (uint32_t part = 0; part < home.width; ++part)
+      for (uint32_t part = 0; part < home.width && goesOn(WorkOfSource * home.width); ++part)
         addUpdate(rule, home.first + part, home.owner ? translator.positions.at(*home.owner) : nullptr,
                   translator.partOf(update.value, home, part));
     }
@@ -338,20 +350,29 @@ private:
     }
     for (Field &field : system.fields)
       field.matters = field.role != Field::Role::Data;
-    for (size_t next = 0; next < pending.size(); ++next)
-      for (VariableId id : variablesOf(pending[next]))
-        if (id < FirstInput && !std::exchange(system.fields[id].matters, true))
-          append_range(pending, values[id]);
+    // The values of the elements of an array share most of their parts, so each part is looked at only once.
+    for (DenseSet<Term> seen; !pending.empty();) {
+      Term term = pending.back();
+      pending.pop_back();
+      if (!seen.insert(term).second)
+        continue;
+      append_range(pending, term->operands());
+      if (term->op() != TermOp::Variable)
+        continue;
+      if (VariableId id = term->variable(); id < FirstInput && !std::exchange(system.fields[id].matters, true))
+        append_range(pending, values[id]);
+    }
     for (FamilyRule &rule : system.rules)
       llvm::erase_if(rule.updates,
                      [&](const FamilyRule::Update &update) { return !system.fields[update.field].matters; });
   }
 
   FamilySystem system;
-  const Budget &budget;
+  WorkMeter meter;
   const OpenSystem &open = *system.open;
   const ProgramSystem &programs = open.programs;
   TermContext &terms = *programs.terms;
+  size_t termsPaid = terms.size();
   std::vector<FieldHome> homes{programs.variables.size()};
   std::vector<std::optional<Representative>> owners{programs.components.size()};
   std::vector<FieldId> locations = std::vector(programs.components.size(), NoField);

@@ -12,7 +12,7 @@ namespace {
 
 class Classifier {
 public:
-  explicit Classifier(FamilySystem given) : result{std::move(given)} {}
+  Classifier(FamilySystem given, NumberUses uses) : result{std::move(given)}, found(std::move(uses)) {}
 
   ClassifiedSystem run() {
     joinLinked();
@@ -172,15 +172,15 @@ private:
 
   ClassifiedSystem result;
   FamilySystem &system = result.system;
-  NumberUses found = numberUsesOf(system);
+  NumberUses found;
   const FieldId fieldCount = system.fields.size(); ///< The positions of families without threads come later.
   std::vector<HolderPlace> places;
 };
 
 } // namespace
 
-ClassifiedSystem classify(FamilySystem system) {
-  return Classifier(std::move(system)).run();
+ClassifiedSystem classify(FamilySystem system, NumberUses uses) {
+  return Classifier(std::move(system), std::move(uses)).run();
 }
 
 } // namespace tenon

@@ -44,7 +44,7 @@ struct ClassifiedSystem {
 };
 
 /// Finds the classes, and gives each column of an array its family. The time is about linear in the terms of the rules.
-ClassifiedSystem classify(FamilySystem system);
+ClassifiedSystem classify(FamilySystem system, NumberUses uses);
 
 constexpr int64_t FewFieldValues = 256;
 

@@ -3,6 +3,7 @@
 #include "NumberUses.h"
 
 #include "tenon/Core/Program/LinearForm.h"
+#include "tenon/Support/WorkMeter.h"
 
 using namespace llvm;
 
@@ -12,9 +13,11 @@ namespace {
 
 class UseCollector {
 public:
-  explicit UseCollector(const FamilySystem &system) : system(system) { uses.holders = 2 * system.fields.size(); }
+  UseCollector(const FamilySystem &system, const Budget &budget) : system(system), meter(budget) {
+    uses.holders = 2 * system.fields.size();
+  }
 
-  NumberUses run() {
+  std::optional<NumberUses> run() {
     look(system.initially);
     for (auto [number, field] : enumerate(system.fields))
       if (field.initial && field.matters)
@@ -27,10 +30,13 @@ public:
       for (const FamilyRule::Update &one : rule.updates)
         update(one.field, one.value);
     }
-    return std::move(uses);
+    return meter.isStopped() ? std::nullopt : std::optional(std::move(uses));
   }
 
 private:
+  /// A use also pays for what the classes do with it.
+  static constexpr Work WorkOfUse = 500, WorkOfPart = 100;
+
   using Holder = NumberUses::Holder;
   using Kind = NumberUses::Kind;
 
@@ -70,6 +76,7 @@ private:
 
   /// The sum is equal to zero, or at most zero for an order.
   void note(Kind kind, Sum sum) {
+    meter.count(WorkOfUse);
     if (sum.multiples.empty() && sum.sizes != 0)
       sum.multiples.emplace_back(FamilySystem::SizeField, std::exchange(sum.sizes, 0));
     if (sum.multiples.empty())
@@ -98,12 +105,16 @@ private:
     holders[system.each] = indexHolderOf(field, system);
     assigned.clear();
     look(value);
-    if (value->sort() == Sort::integer())
+    if (value->sort() == Sort::integer() && !meter.isStopped())
       assign(field, value);
   }
 
   void look(Term whole) {
+    if (meter.isStopped())
+      return;
     for (Term part : subtermsOf(whole)) {
+      if (!meter.spend(WorkOfPart))
+        return;
       TermOp op = part->op();
       if (op == TermOp::Select)
         meet(Kind::Index, indexHolderOf(part->operand(0)->variable(), system), part->operand(1));
@@ -152,6 +163,7 @@ private:
   }
 
   const FamilySystem &system;
+  WorkMeter meter;
   NumberUses uses;
   DenseMap<Term, Holder> holders; ///< Within the present rule.
   DenseSet<std::pair<Holder, Term>> assigned;
@@ -159,8 +171,8 @@ private:
 
 } // namespace
 
-NumberUses numberUsesOf(const FamilySystem &system) {
-  return UseCollector(system).run();
+std::optional<NumberUses> numberUsesOf(const FamilySystem &system, const Budget &budget) {
+  return UseCollector(system, budget).run();
 }
 
 } // namespace tenon

@@ -54,8 +54,9 @@ inline NumberUses::Holder indexHolderOf(FieldId column, const FamilySystem &syst
   return family == NoFamily ? system.fields.size() + column : system.families[family].position;
 }
 
-/// The time is about linear in the terms of the rules.
-NumberUses numberUsesOf(const FamilySystem &system);
+/// Each choice between values is linked with all that it can come to, so an index into a long array takes long. There
+/// is no result if the budget ends.
+std::optional<NumberUses> numberUsesOf(const FamilySystem &system, const Budget &budget);
 
 } // namespace tenon
 

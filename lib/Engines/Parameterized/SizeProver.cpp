@@ -26,7 +26,11 @@ std::variant<SizeProver, SizeObstacle> SizeProver::make(const Model &model, cons
   FamilySystem &rules = std::get<FamilySystem>(made);
   rules.constant = constant;
   rules.name = system;
-  return SizeProver(model, sources, std::make_shared<const ClassifiedSystem>(classify(std::move(rules))));
+  std::optional<NumberUses> uses = numberUsesOf(rules, budget);
+  if (!uses)
+    return SizeObstacle{{}, budget.describe(budget.causeOfFailure())};
+  return SizeProver(model, sources,
+                    std::make_shared<const ClassifiedSystem>(classify(std::move(rules), std::move(*uses))));
 }
 
 SizeAttempt SizeProver::attempt(unsigned members, int64_t leastSize, const Budget &budget) const {
