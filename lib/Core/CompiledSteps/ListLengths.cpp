@@ -6,7 +6,9 @@
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
 #include "tenon/Core/CompiledSteps/ListRoom.h"
 
+#include <queue>
 #include <random>
+#include <set>
 
 using namespace llvm;
 
@@ -60,10 +62,42 @@ std::vector<ProgramVariable> withShortLists(std::vector<ProgramVariable> variabl
   return variables;
 }
 
+/// Few runs reach the greatest length, and a guess that is short by one costs a second proof of symmetry. So this short
+/// search always goes on from the state with the longest list, and among those from the latest.
+static int64_t longestListOnClimb(CompiledSteps::Generator &generator, unsigned words,
+                                  function_ref<int64_t(const uint64_t *)> longestIn) {
+  constexpr size_t MaxStates = 2000;
+  std::set<std::vector<uint64_t>> seen{std::vector<uint64_t>(words)};
+  std::priority_queue<std::tuple<int64_t, size_t, const uint64_t *>> pending;
+  pending.emplace(0, 0, seen.begin()->data());
+  SuccessorBuffer successors(words);
+  int64_t longest = 0;
+  while (!pending.empty() && seen.size() < MaxStates) {
+    auto [length, number, state] = pending.top();
+    pending.pop();
+    longest = std::max(longest, length);
+    successors.clear();
+    generator.expand(state, successors);
+    for (size_t next = 0; next < successors.size() && seen.size() < MaxStates; ++next) {
+      if (successors.isError(next))
+        continue;
+      if (auto [entry, isNew] = seen.emplace(successors.vector(next), successors.vector(next) + words); isNew)
+        pending.emplace(longestIn(entry->data()), seen.size(), entry->data());
+    }
+  }
+  return longest;
+}
+
 unsigned CompiledSteps::longestListOnWalks() {
   constexpr unsigned Steps = 2000, StepsOfWalk = 500;
   StepTable &walked = loops ? *loops : *table;
   std::vector<LengthSlot> lengths = lengthSlotsOf(walked.system);
+  auto longestIn = [&](const uint64_t *packed) {
+    int64_t most = 0;
+    for (LengthSlot length : lengths)
+      most = std::max(most, walked.layout.fieldOf(length.slot).get(packed));
+    return most;
+  };
   bool wasIncomplete = walked.isIncomplete;
   std::unique_ptr<Generator> walker = generator();
   SuccessorBuffer successors(walked.layout.words());
@@ -77,9 +111,9 @@ unsigned CompiledSteps::longestListOnWalks() {
     bool ends = successors.size() == 0 || successors.isError(next) || step % StepsOfWalk == 0;
     for (size_t word = 0; word < state.size(); ++word)
       state[word] = ends ? 0 : successors.vector(next)[word];
-    for (LengthSlot length : lengths)
-      longest = std::max(longest, walked.layout.fieldOf(length.slot).get(state.data()));
+    longest = std::max(longest, longestIn(state.data()));
   }
+  longest = std::max(longest, longestListOnClimb(*walker, walked.layout.words(), longestIn));
   walked.isIncomplete = wasIncomplete; // The search may end before it gets to where the walks have been.
   return static_cast<unsigned>(longest);
 }
