@@ -308,9 +308,13 @@ void SymmetryProof::addImage(Mapped &mapped) {
 void SymmetryProof::addOutcomes(const Group &group, TermCircuits &terms, std::vector<Outcome> &outcomes) {
   constexpr uint64_t MaxRows = 1 << 14, MaxInputsOfStep = 64;
   for (const StaticStep *step : group.steps) {
-    ArrayRef<StepInput> inputs = step->step.inputs;
-    if (countValues(inputs) > MaxRows || inputs.size() > MaxInputsOfStep ||
+    SmallVector<StepInput, 2> inputs = to_vector<2>(step->step.inputs);
+    if (inputs.size() > MaxInputsOfStep ||
         any_of(inputs, [](const StepInput &input) { return input.name->sort().kind == SortKind::Array; }))
+      return circuit.giveUp();
+    for (StepInput &input : inputs)
+      input = terms.narrowed(input, step->step.guard);
+    if (countValues(inputs) > MaxRows)
       circuit.giveUp();
     if (circuit.hasGivenUp())
       return;

@@ -48,6 +48,42 @@ Circuit::Number TermCircuits::of(Term term, int64_t element) {
   return known[{term, row}] = result;
 }
 
+/// The input is not greater than this if the condition has this truth value.
+int64_t TermCircuits::ceilingOf(Term input, Term condition, bool truth, KnownCeilings &done) {
+  constexpr int64_t None = INT64_MAX;
+  if (inputsIn(condition) == 0)
+    return None;
+  TermOp op = condition->op();
+  if (op == TermOp::Not)
+    return ceilingOf(input, condition->operand(0), !truth, done);
+  if (op == TermOp::Less || op == TermOp::LessEqual) {
+    Term lower = condition->operand(truth ? 0 : 1), upper = condition->operand(truth ? 1 : 0);
+    if (lower != input || inputsIn(upper) != 0)
+      return None;
+    int64_t greatest = circuit.greatestOf(of(upper));
+    return Circuit::isOpaque(greatest) ? None : greatest;
+  }
+  if (op != TermOp::And && op != TermOp::Or)
+    return None;
+  if (auto found = done.find({condition, truth}); found != done.end())
+    return found->second;
+  SmallVector<int64_t, 8> ceilings;
+  for (Term part : condition->operands())
+    ceilings.push_back(ceilingOf(input, part, truth, done));
+  bool needsAll = (op == TermOp::And) == truth;
+  return done[{condition, truth}] = needsAll ? *min_element(ceilings) : *max_element(ceilings);
+}
+
+StepInput TermCircuits::narrowed(StepInput input, Term guard) {
+  if (input.name->sort() != Sort::integer() || !input.high)
+    return input;
+  KnownCeilings done;
+  Rational ceiling{DynamicAPInt(ceilingOf(input.name, guard, /*truth=*/true, done))};
+  if (ceiling < *input.high)
+    input.high = std::max(ceiling, *input.low);
+  return input;
+}
+
 Circuit::Number TermCircuits::withIndex(Term index, int64_t value, function_ref<Number()> compute) {
   Number outer = std::exchange(indices[index], circuit.constant(value)), result = compute();
   indices[index] = outer;

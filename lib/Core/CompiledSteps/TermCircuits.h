@@ -37,7 +37,13 @@ public:
   const Order order;
   llvm::SmallVector<Number, 4> inputs;
 
+  /// The input without the greatest values, as far as the guard is false for them in this state. A choice from a list
+  /// then goes to the greatest length, and not to the capacity.
+  StepInput narrowed(StepInput input, Term guard);
+
 private:
+  using KnownCeilings = llvm::DenseMap<std::pair<Term, unsigned>, int64_t>;
+  int64_t ceilingOf(Term input, Term condition, bool truth, KnownCeilings &done);
   uint64_t inputsIn(Term term);
   Number translate(Term term, int64_t element);
   Number select(Term array, Number index);
