@@ -347,8 +347,12 @@ double Tournament::lead() const {
 }
 
 bool Tournament::isRoundDue() const {
-  if (host->isOpenEnded())
-    return nextClock() <= hostWork * count_if(contestants, [this](const Contestant &c) { return weightOf(c) != 0; });
+  if (host->isOpenEnded()) {
+    double shares = 0;
+    for (const Contestant &contestant : contestants)
+      shares += weightOf(contestant);
+    return double(nextClock()) <= double(hostWork) * shares;
+  }
   double needed = need();
   double allowed = std::sqrt(needed * std::sqrt(needed * double(schedule.evenWork)));
   return double(nextClock()) <= std::min(allowed, double(hostWork) * lead());
@@ -368,10 +372,10 @@ bool Tournament::mayWin(const Contestant &contestant) const {
 double Tournament::weightOf(const Contestant &contestant) const {
   if (contestant.hasEnded() || isWaiting(contestant.turn) || awaitsHandover(contestant))
     return 0;
-  if (host->isOpenEnded())
-    return 1;
-  // The walks of programs build on what they have seen, so they keep their share where the search is hopeless.
   double fading = std::sqrt(std::min(1.0, double(schedule.evenWork) / double(clock)));
+  if (host->isOpenEnded())
+    return contestant.turn.onlyRefutes ? fading : 1;
+  // The walks of programs build on what they have seen, so they keep their share where the search is hopeless.
   if (contestant.turn.onlyRefutes)
     return task.programs && isHopeless ? 1 : fading;
   // Several last resorts run at a time, and get about one share together.
