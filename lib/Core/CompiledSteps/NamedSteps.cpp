@@ -141,8 +141,8 @@ std::function<void(const uint64_t *, SmallVectorImpl<char> &)> CompiledSteps::ke
           if (spelled.front() == '=')
             std::memcpy(&number, &spelled[1], sizeof(number));
           else
-            number = static_cast<int64_t>(
-                std::clamp(machine.slowly(root.term).scalar().numerator, Integer(INT64_MIN), Integer(INT64_MAX)));
+            number = static_cast<int64_t>(std::clamp(machine.slowly(root.term).scalar().numerator,
+                                                     DynamicAPInt(INT64_MIN), DynamicAPInt(INT64_MAX)));
           uint8_t bytes[10];
           key.append(bytes, bytes + encodeSLEB128(number, bytes));
         }
