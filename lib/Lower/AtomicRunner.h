@@ -96,6 +96,7 @@ private:
   void addAttempt(Way way, llvm::ArrayRef<PlaceAccess> reads = {});
   void addAttemptsAtMeeting(const Way &way);
   Term valueOf(const ir::Expr &expression, Way &way);
+  Term valueOf(const ir::Expr &expression, Way &way, llvm::DenseMap<Term, Term> &done);
   std::vector<Term> scalarsOf(Term value);
   static llvm::ArrayRef<ir::ExprRef> partsOf(const ir::ExprRef &e);
   std::vector<Term> valuesOf(const ir::ExprRef &row, Way &way);

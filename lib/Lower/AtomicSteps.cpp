@@ -148,10 +148,15 @@ void AtomicRunner::addAttemptsAtMeeting(const Way &way) {
 }
 
 Term AtomicRunner::valueOf(const ir::Expr &expression, Way &way) {
+  DenseMap<Term, Term> done;
+  return valueOf(expression, way, done);
+}
+
+/// `done` has the substitutions that were made since the last store of the way.
+Term AtomicRunner::valueOf(const ir::Expr &expression, Way &way, DenseMap<Term, Term> &done) {
   DefinedTerm lowered = expressions.lower(expression);
   if (!problem)
     problem = expressions.problem;
-  DenseMap<Term, Term> done;
   for (Cause cause : expressions.namedFailures(expression)) {
     cause.condition =
         terms.andOf({terms.andOf(way.now.guard), simplified(substituted(simplified(cause.condition), way, done))});
@@ -181,9 +186,10 @@ ArrayRef<ir::ExprRef> AtomicRunner::partsOf(const ir::ExprRef &e) {
 }
 
 std::vector<Term> AtomicRunner::valuesOf(const ir::ExprRef &row, Way &way) {
+  DenseMap<Term, Term> done; // The columns of a container share most of their terms.
   std::vector<Term> values;
   for (const ir::ExprRef &part : partsOf(row))
-    values.push_back(valueOf(*part, way));
+    values.push_back(valueOf(*part, way, done));
   return values;
 }
 
