@@ -176,6 +176,7 @@ private:
   std::optional<Ways> writeOutLoop(const ir::Stmt &loop, Ways ways, llvm::function_ref<bool(size_t ways)> givesUp = {});
   std::optional<Ways> writeOutIfItFits(const ir::Stmt &loop, const Way &way, unsigned most, int64_t capacity = 0);
   bool countsMembers(Term rounds) const;
+  bool hasFewFixedRounds(const ir::Stmt &loop, Way way);
   std::optional<CompactLoop> compactLoop(const ir::Stmt &loop, const Way &way);
   std::optional<Ways> runBranchingLoop(const ir::Stmt &loop, const Way &way);
   Ways runLoop(const ir::Stmt &loop, Way way);

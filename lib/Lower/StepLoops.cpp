@@ -6,6 +6,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "AtomicRunner.h"
+#include "LoopBounds.h"
 
 #include "tenon/IR/Code/LongMessages.h"
 #include "tenon/IR/Code/Walk.h"
@@ -270,6 +271,23 @@ static double copiesFor(ArrayRef<StepChoice> choices) {
   return copies;
 }
 
+/// Whether a loop goes through a few values of an index that no capacity limits. Its copies are preferred to any
+/// compact form, and the search for one would run more rounds than it has.
+bool AtomicRunner::hasFewFixedRounds(const ir::Stmt &loop, Way way) {
+  constexpr int64_t FewRounds = 4;
+  auto isBranchingLoop = [&](const ir::Stmt &s) { return s.isLoop() && (makesDecisions(s) || partsWays(s)); };
+  if (!keepsLoops || !loop.type.isFinite() || loop.type.valueCount() > FewRounds + 1 ||
+      contains(*loop.loopBody(), isBranchingLoop))
+    return false;
+  SaveAndRestore branches(usualBranch, UsualBranch::First);
+  Mark start = mark();
+  Round round;
+  bool hasRounds = findUsualRound(loop, way, round).has_value();
+  takeBack(start);
+  Term inState = hasRounds ? LoopBounds(round.test, trustedVariables(), terms).roundsInState(round.values) : nullptr;
+  return hasRounds && !(inState && countsMembers(inState));
+}
+
 /// Runs a loop whose rounds have several ways. There is no result if it has to be written out, however large it gets.
 std::optional<AtomicRunner::Ways> AtomicRunner::runBranchingLoop(const ir::Stmt &loop, const Way &way) {
   // So many statements or copies take about as long as the rest of a small check.
@@ -283,6 +301,9 @@ std::optional<AtomicRunner::Ways> AtomicRunner::runBranchingLoop(const ir::Stmt 
     return written;
 
   takeBack(start);
+  if (hasFewFixedRounds(loop, way))
+    if (std::optional<Ways> written = writeOutIfItFits(loop, way, MaxStatements, int64_t(loop.type.valueCount()) - 1))
+      return written;
   std::optional<CompactLoop> form = compactLoop(loop, way);
   if (!form)
     return std::nullopt;
