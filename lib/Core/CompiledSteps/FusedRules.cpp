@@ -31,7 +31,20 @@ static std::vector<PackedCode::Command> commandsOf(ArrayRef<const PackedStep *> 
   return commands;
 }
 
-/// It leaves the part without code if its steps have choices, and nothing in common that narrows these down.
+/// The scan for the values of a choice that some of the steps may take. The conditions that all of them have mostly
+/// tell that. But a step that fails in front of a choice has no condition on it.
+static uint32_t addJointScan(ArrayRef<const PackedStep *> steps, ArrayRef<Term> filters, size_t choice,
+                             PackedCode &code) {
+  const StepInput &input = steps.front()->source.inputs[choice];
+  uint32_t common = code.addScan(filters, input.name, FirstInput);
+  if (code.narrows(common))
+    return common;
+  uint32_t joint = code.addUnion(
+      to_vector<8>(map_range(steps, [&](const PackedStep *step) { return step->addScan(choice, code); })));
+  return code.narrows(joint) ? joint : common;
+}
+
+/// It leaves the part without code if its steps have choices, and nothing that narrows these down.
 void StepRunner::compile(RuleGroup::Part &part, const uint64_t *state) {
   Activity activity("compiling");
   for (uint32_t rule : part.rules)
@@ -53,8 +66,8 @@ void StepRunner::compile(RuleGroup::Part &part, const uint64_t *state) {
   auto code = std::make_shared<PackedCode>(table.layout, inputs);
   if (!inputs.empty()) {
     constexpr uint64_t FewRows = 64;
-    for (auto [choice, input] : zip_equal(part.steps.front()->choices, inputs))
-      part.choices.push_back({code->addScan(filters, input.name, FirstInput), choice.values});
+    for (auto [number, choice] : enumerate(part.steps.front()->choices))
+      part.choices.push_back({addJointScan(part.steps, filters, number, *code), choice.values});
     if (any_of(part.choices, [](PackedStep::Choice one) { return one.scan == 0; }) && countValues(inputs) > FewRows)
       return;
     for (Term guard : guards)

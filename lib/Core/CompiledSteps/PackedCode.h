@@ -49,7 +49,13 @@ public:
   uint32_t addCommands(llvm::ArrayRef<Term> common, Term excluded, llvm::ArrayRef<Command> commands);
   /// Compiles the search for the values of an input with which all conditions may hold. Only the inputs from
   /// `firstKnown` up to the one before it have their values by then. The result is for PackedMachine::nextCandidate().
-  uint32_t addScan(llvm::ArrayRef<Term> conditions, Term input, VariableId firstKnown);
+  /// With a `sample`, it finds only that value where the known inputs make the conditions hold for all.
+  uint32_t addScan(llvm::ArrayRef<Term> conditions, Term input, VariableId firstKnown,
+                   std::optional<int64_t> sample = std::nullopt);
+  /// The search for the values that any of these scans finds.
+  uint32_t addUnion(llvm::ArrayRef<uint32_t> alternatives) { return joinScans(Scan::Form::Some, alternatives); }
+  /// Whether a scan tells values apart. One that only tests the state finds all of them or none.
+  bool narrows(uint32_t scan) const;
   /// Counts the work of a run. Once that is about what machine code costs, it adds that for all routines, if the host
   /// has any. The code must not be changed or copied after the first call.
   void noteRun(Work work, bool notesBits) {
@@ -109,6 +115,7 @@ private:
       Buffer,  ///< So may be the buffer in the register `subject`, once the routines `parts` have run.
       Either,  ///< The first of `parts` lets it pass if the routine `subject` gives true, and otherwise the second.
       Fixed,   ///< The routine `subject` gives `shift`.
+      Only,    ///< The value is `shift`.
       Shifted, ///< The scan `subject` lets the sum of the value, `shift` and `parts` pass, which are routines.
       AtLeast, ///< This sum is at least what the routine `subject` gives.
       AtMost,
@@ -137,6 +144,7 @@ private:
   uint32_t scanOfLoop(Term binder);
   uint32_t scanOfMembers(Term array);
   uint32_t addScan(Scan scan);
+  uint32_t joinScans(Scan::Form form, llvm::ArrayRef<uint32_t> parts);
 
   const PackedLayout &layout;
   bool knowsInputs = true;

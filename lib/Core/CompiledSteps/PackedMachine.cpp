@@ -282,6 +282,8 @@ int64_t PackedMachine::nextOfLeaf(const PackedCode::Scan &scan, int64_t from, in
   using Form = PackedCode::Scan::Form;
   if (scan.form == Form::Fixed)
     return demand(scan.subject) == scan.shift ? from : last + 1;
+  if (scan.form == Form::Only)
+    return from <= scan.shift ? scan.shift : last + 1;
   if (scan.form == Form::Buffer) {
     for (uint32_t loop : scan.parts)
       demand(loop);

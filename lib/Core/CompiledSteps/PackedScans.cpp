@@ -27,14 +27,17 @@ public:
   using Form = Scan::Form;
 
   /// `isKnown` says whether a term has its value before the index has one.
-  ScanBuilder(PackedCode &code, Term index, function_ref<bool(Term)> isKnown)
-      : code(code), index(index), isKnown(isKnown) {}
+  ScanBuilder(PackedCode &code, Term index, function_ref<bool(Term)> isKnown,
+              std::optional<int64_t> sample = std::nullopt)
+      : code(code), index(index), isKnown(isKnown), sample(sample) {}
 
   /// The scan for the values with which a condition may be as wanted.
   uint32_t of(Term condition, bool wanted);
-  uint32_t join(Form form, ArrayRef<uint32_t> scans);
+  /// The same for a conjunction, which has the form All, or for a disjunction.
+  uint32_t ofJunction(Form form, ArrayRef<Term> conditions, bool wanted);
 
 private:
+  uint32_t join(Form form, ArrayRef<uint32_t> scans) { return code.joinScans(form, scans); }
   uint32_t ofOperator(Term condition, bool wanted);
   uint32_t leaf(Form form, Term sum, Term other, int64_t shift);
   uint32_t ofOthers(Term array, Term position, Term constant);
@@ -48,16 +51,9 @@ private:
   PackedCode &code;
   Term index;
   function_ref<bool(Term)> isKnown;
+  std::optional<int64_t> sample; ///< It is set while a known condition would settle the whole for every value.
   unsigned depth = 0;
 };
-
-uint32_t PackedCode::ScanBuilder::join(Form form, ArrayRef<uint32_t> scans) {
-  Scan joined{form};
-  copy_if(scans, std::back_inserter(joined.parts), [](uint32_t scan) { return scan != 0; });
-  if (joined.parts.empty() || (form == Form::Some && joined.parts.size() != scans.size()))
-    return 0;
-  return joined.parts.size() == 1 ? joined.parts.front() : code.addScan(std::move(joined));
-}
 
 /// It asks for nothing unless `sum` is the index plus known terms, and `other` is known.
 uint32_t PackedCode::ScanBuilder::leaf(Form form, Term sum, Term other, int64_t shift) {
@@ -107,18 +103,31 @@ uint32_t PackedCode::ScanBuilder::ofOthers(Term array, Term position, Term const
   }
 }
 
+/// A junction with one unknown part adds no depth, because the tree does not fork there. A step that can fail behind
+/// each of its choices has a long chain of these.
+uint32_t PackedCode::ScanBuilder::ofJunction(Form form, ArrayRef<Term> conditions, bool wanted) {
+  size_t unknown = count_if(conditions, [&](Term part) { return !isKnown(part); });
+  SaveAndRestore deeper(depth, depth + (unknown > 1));
+  SmallVector<uint32_t, 8> scans;
+  for (Term part : conditions) {
+    bool othersAreKnown = unknown == (isKnown(part) ? 0 : 1);
+    SaveAndRestore alone(sample, form == Form::Some || othersAreKnown ? sample : std::nullopt);
+    scans.push_back(of(part, wanted));
+  }
+  return join(form, scans);
+}
+
 uint32_t PackedCode::ScanBuilder::ofOperator(Term condition, bool wanted) {
   ArrayRef<Term> parts = condition->operands();
-  switch (TermOp op = condition->op()) {
-  case TermOp::Not:
+  TermOp op = condition->op();
+  if (op == TermOp::Not)
     return of(parts[0], !wanted);
-  case TermOp::And:
-  case TermOp::Or: {
-    SmallVector<uint32_t, 8> scans;
-    for (Term part : parts)
-      scans.push_back(of(part, wanted));
-    return join((op == TermOp::And) == wanted ? Form::All : Form::Some, scans);
-  }
+  if (op == TermOp::And || op == TermOp::Or)
+    return ofJunction((op == TermOp::And) == wanted ? Form::All : Form::Some, parts, wanted);
+
+  SaveAndRestore deeper(depth, depth + 1);
+  SaveAndRestore<std::optional<int64_t>> withoutSample(sample, std::nullopt);
+  switch (op) {
   case TermOp::IfThenElse:
     return join(Form::Some, {join(Form::All, {of(parts[0], true), of(parts[1], wanted)}),
                              join(Form::All, {of(parts[0], false), of(parts[2], wanted)})});
@@ -143,14 +152,14 @@ uint32_t PackedCode::ScanBuilder::ofOperator(Term condition, bool wanted) {
 uint32_t PackedCode::ScanBuilder::of(Term condition, bool wanted) {
   if (isConstant(condition) && (condition->constant().numerator != 0) == wanted)
     return 0;
-  if (isKnown(condition))
-    return code.addScan({Form::Fixed, code.routineOf(condition), wanted});
-  uint32_t scan = ++depth > MaxDepth ? 0 : ofOperator(condition, wanted);
-  --depth;
-  return scan;
+  if (!isKnown(condition))
+    return depth < MaxDepth ? ofOperator(condition, wanted) : 0;
+  uint32_t test = code.addScan({Form::Fixed, code.routineOf(condition), wanted});
+  return sample ? join(Form::All, {code.addScan({Form::Only, 0, *sample}), test}) : test;
 }
 
-uint32_t PackedCode::addScan(ArrayRef<Term> conditions, Term input, VariableId firstKnown) {
+uint32_t PackedCode::addScan(ArrayRef<Term> conditions, Term input, VariableId firstKnown,
+                             std::optional<int64_t> sample) {
   DenseMap<Term, bool> known;
   std::function<bool(Term)> isKnown = [&](Term term) {
     if (VariableId id = term->variable(); term->op() == TermOp::Variable)
@@ -162,13 +171,24 @@ uint32_t PackedCode::addScan(ArrayRef<Term> conditions, Term input, VariableId f
     bool result = all_of(term->operands(), isKnown);
     return known[term] = result;
   };
-  ScanBuilder builder(*this, input, isKnown);
-  SmallVector<uint32_t, 8> parts;
-  for (Term condition : conditions) {
+  for (Term condition : conditions)
     analyzeAll(condition);
-    parts.push_back(builder.of(condition, true));
-  }
-  return builder.join(Scan::Form::All, parts);
+  return ScanBuilder(*this, input, isKnown, sample).ofJunction(Scan::Form::All, conditions, true);
+}
+
+uint32_t PackedCode::joinScans(Scan::Form form, ArrayRef<uint32_t> parts) {
+  Scan joined{form};
+  copy_if(parts, std::back_inserter(joined.parts), [](uint32_t scan) { return scan != 0; });
+  if (joined.parts.empty() || (form == Scan::Form::Some && joined.parts.size() != parts.size()))
+    return 0;
+  return joined.parts.size() == 1 ? joined.parts.front() : addScan(std::move(joined));
+}
+
+bool PackedCode::narrows(uint32_t scan) const {
+  if (scan == 0 || scans[scan].form == Scan::Form::Fixed)
+    return false;
+  bool isJunction = scans[scan].form == Scan::Form::All || scans[scan].form == Scan::Form::Some;
+  return !isJunction || any_of(scans[scan].parts, [&](uint32_t part) { return narrows(part); });
 }
 
 uint32_t PackedCode::addScan(Scan scan) {

@@ -270,6 +270,16 @@ StepTable::JointFailure StepTable::jointFailureOf(ArrayRef<const PackedStep *> s
   return {factorizer.disjunctionOf(to_vector_of<ArrayRef<Term>>(cases)), {otherwise.begin(), otherwise.end()}};
 }
 
+/// A step that has failed in front of a choice fails for every value, also for the empty places of a list. One value
+/// stands for all of them, unless the label or a fairness has it.
+uint32_t PackedStep::addScan(size_t choice, PackedCode &into) const {
+  ArrayRef<StepInput> chosen = ArrayRef(source.inputs).take_back(choices.size());
+  bool needsOneValue = fails && chosen[choice].low && source.duties.empty() &&
+                       none_of(source.message, [](Term value) { return mentionsInputs(value); });
+  return into.addScan(conjunctsOf(filter), chosen[choice].name, chosen.front().name->variable(),
+                      needsOneValue ? std::optional(choices[choice].values.low) : std::nullopt);
+}
+
 /// It writes only the code and the numbers of routines and scans, so other threads may fuse the step meanwhile.
 void StepTable::compile(PackedStep &step) const {
   for (const auto &[variable, value] : step.updates)
@@ -280,9 +290,8 @@ void StepTable::compile(PackedStep &step) const {
   for (PackedCode::Root *condition : {&step.guard, &step.filter})
     if (condition->term)
       condition->routine = step.code.add(condition->term).routine;
-  ArrayRef<StepInput> chosen = ArrayRef(step.source.inputs).take_back(step.choices.size());
-  for (auto [choice, input] : zip(step.choices, chosen))
-    choice.scan = step.code.addScan(conjunctsOf(step.filter), input.name, chosen.front().name->variable());
+  for (auto [number, choice] : enumerate(step.choices))
+    choice.scan = step.addScan(number, step.code);
   for (auto &[variable, value] : step.updates)
     value.routine = step.code.addAssignment(variable, value.term).routine;
   if (!plan.namesSteps || step.source.movers.empty())

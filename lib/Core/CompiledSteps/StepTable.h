@@ -31,6 +31,8 @@ struct PackedStep {
 
   /// The inputs without the choices.
   llvm::ArrayRef<StepInput> received() const { return llvm::ArrayRef(source.inputs).drop_back(choices.size()); }
+  /// Compiles the search for the values of a choice with which the filter may hold.
+  uint32_t addScan(size_t choice, PackedCode &into) const;
 
   SystemStep source;
   PackedCode code;
