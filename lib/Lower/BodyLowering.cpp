@@ -160,7 +160,7 @@ private:
       return isInPrelude && staysWithinStep(statement) ? lowerAsOneAction(given, at) : lowerIf(statement, at);
     case Kind::While:
     case Kind::DoWhile:
-      return lowerLoop(statement, at);
+      return isInPrelude ? lowerLoopOfExpression(statement, at) : lowerLoop(statement, at);
     case Kind::Select:
     case Kind::Confined:
       return lowerSelect(statement, at);
@@ -355,6 +355,14 @@ private:
     else
       addCondition(statement, "While", next, head, after);
     graph.restPoints.push_back(head);
+    return after;
+  }
+
+  /// The loop of a quantifier has no jumps, and only its accesses end steps.
+  Point lowerLoopOfExpression(const ir::Stmt &statement, Point at) {
+    Point head = follow(at, Edge::Pass), body = newPoint(), after = newPoint();
+    addCondition(statement, "If", head, body, after);
+    link(lower(statement.loopStep(), lower(statement.loopBody(), follow(body, Edge::Round))), Edge::Repeat, head);
     return after;
   }
 

@@ -23,8 +23,8 @@ static std::string markIf(bool isSet, const Twine &word) {
 /// All of an edge but its statement. It shows where a jump leads if the action has one.
 static std::string headOfEdge(const ControlEdge &edge) {
   using Kind = ir::Stmt::Kind;
-  static constexpr const char *Words[] = {"pass",  "gate", "choice", "accept", "access",
-                                          "entry", "exit", "finish", "work"};
+  static constexpr const char *Words[] = {"pass", "gate",  "choice", "accept", "access", "entry",
+                                          "exit", "round", "repeat", "finish", "work"};
   auto has = [&](Kind jump) {
     return edge.action && contains(*edge.action, [&](const ir::Stmt &s) { return s.kind == jump; });
   };

@@ -71,7 +71,7 @@ void StepFinder::walk(Point at, Progress progress) {
     return add(at);
   }
   // A round of a loop that has no step is a silent step, but it is no first step of a branch.
-  if (onPath.contains(at)) {
+  if (onPath.contains({at, progress.laps})) {
     SaveAndRestore within(isUnfair, isUnfair || graph.points[at].edges.front().isUnfair);
     return progress.hasChosen ? void() : add(at);
   }
@@ -86,10 +86,10 @@ void StepFinder::walk(Point at, Progress progress) {
     place.name = point.name;
   if (place.paths.empty() && !place.range.isValid())
     place.range = point.range;
-  onPath.insert(at);
+  onPath.insert({at, progress.laps});
   for (const ControlEdge &edge : point.edges)
     take(at, edge, progress);
-  onPath.erase(at);
+  onPath.erase({at, progress.laps});
 }
 
 void StepFinder::take(Point from, const ControlEdge &edge, Progress progress) {
@@ -112,6 +112,7 @@ void StepFinder::take(Point from, const ControlEdge &edge, Progress progress) {
   case ControlEdge::Kind::Access:
     if (std::exchange(progress.hasAccessed, true))
       return add(from);
+    progress.roundsWithoutAccess = 0;
     break;
   case ControlEdge::Kind::Entry:
     // A location has a mark for all values or for none, so it must not get that of a function that only some reach.
@@ -124,6 +125,16 @@ void StepFinder::take(Point from, const ControlEdge &edge, Progress progress) {
     break;
   case ControlEdge::Kind::Exit:
     progress.hasAccessed = true;
+    progress.roundsWithoutAccess = 0;
+    break;
+  case ControlEdge::Kind::Round:
+    ++progress.roundsWithoutAccess;
+    break;
+  case ControlEdge::Kind::Repeat:
+    // The test of the loop runs all rounds without an access, unless they fail. So this path only fails.
+    if (progress.roundsWithoutAccess != 0)
+      return add(edge.to);
+    ++progress.laps;
     break;
   case ControlEdge::Kind::Finish:
     return add(edge.to);
@@ -149,7 +160,7 @@ void StepFinder::takeWork(const ControlEdge &edge, Progress progress) {
   using Ways = StepPath::Piece::Ways;
   // Computing an argument can become a part of the next statement's step, which must not get the mark of the call.
   place.isIdle |= edge.isIdle && (edge.endsStep || edge.test || progress.hasAccessed);
-  if (edge.failsAssume && onPath.contains(*edge.failsAssume))
+  if (edge.failsAssume && onPath.contains({*edge.failsAssume, progress.laps}))
     return;
   auto goOn = [&](Ways ways, Point to, bool endsStep) {
     pieces.push_back({&edge, ways});

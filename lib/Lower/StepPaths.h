@@ -59,7 +59,9 @@ public:
 
 private:
   struct Progress {
-    uint32_t path = 0; ///< It tells the present list of pieces from all others.
+    uint32_t path = 0;                ///< It tells the present list of pieces from all others.
+    uint32_t laps = 0;                ///< The Repeat edges so far. A point may come again behind each of them.
+    uint32_t roundsWithoutAccess = 0; ///< So many have begun on this path, and behind its access if it has one.
     bool hasAccessed = false, hasBegun = false, hasChosen = false;
   };
 
@@ -80,8 +82,8 @@ private:
   RestPlace place;
   llvm::SmallVector<StepPath::Piece, 2> pieces;
   uint32_t paths = 0;
-  bool isUnfair = false; ///< Of the path so far.
-  llvm::DenseSet<Point> onPath;
+  bool isUnfair = false;                             ///< Of the path so far.
+  llvm::DenseSet<std::pair<Point, uint32_t>> onPath; ///< Each point has its Progress::laps.
   llvm::DenseSet<std::tuple<Point, uint32_t, uint8_t>> seen;
 };
 

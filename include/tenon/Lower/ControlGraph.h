@@ -38,6 +38,8 @@ struct ControlEdge {
     Access, ///< An access follows, so a step that has had one ends before this edge.
     Entry,  ///< The body of a function follows, before which such a step ends, too.
     Exit,   ///< A function has returned into an expression, which counts as an access.
+    Round,  ///< A round of a loop within an expression begins. A step passes at most one that has no access.
+    Repeat, ///< That round is over.
     Finish, ///< The action of an automaton is over. That ends a step, even one that has done nothing.
     Work,   ///< An action, or one outcome of a test.
   };

@@ -73,7 +73,7 @@ bool ComponentChecker::compile() {
   show();
   auto recorded = unit.shared.empty() ? nullptr : std::make_shared<ir::RecordedPorts>(ownPorts);
   ir::PassContext context{diagnostics, model.labels.get(),
-                          recorded ? recorded.get() : static_cast<ir::Ports *>(&ownPorts)};
+                          recorded ? recorded.get() : static_cast<ir::Ports *>(&ownPorts), model.writesOutDecisions};
   if (analyzer.open ? !analyzer.open->runPasses(unit, context) : !runPasses(unit, context, show))
     return false;
   if (recorded)

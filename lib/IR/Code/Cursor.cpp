@@ -130,6 +130,19 @@ ExprRef bindOver(Op binder, const Values &values, const VariableRef &variable, c
   });
 }
 
+ExprRef overPositions(const ExprRef &binder) {
+  if (binder->domain().op == Op::Span)
+    return binder;
+  return withValue(binder->operands[0], [&](const ExprRef &whole) {
+    Values kept{whole};
+    ExprRef span = positionsOf(kept);
+    VariableRef position = newPosition(*span);
+    ExprRef ofMember = let(binder->variable, valueAmong(kept, use(position)), binder->operands[1]);
+    ExprRef body = filtered(binder->op, countsAt(kept, use(position), nullptr), ofMember);
+    return make({binder->op, binder->type, {span, body}, binder->range, position});
+  });
+}
+
 ExprRef firstOf(const Values &values, const VariableRef &variable, const ExprRef &filter,
                 function_ref<ExprRef(const ExprRef &, const ExprRef &)> finish) {
   auto among = [&](const ExprRef &whole) {

@@ -73,6 +73,8 @@ private:
   ExprRef lowerLazily(const ExprRef &e, bool isTail);
   ExprRef lowerLet(const Expr &e, bool isTail);
   ExprRef lowerCall(const Expr &call, bool isTail);
+  /// A binder whose values need statements (OrderLoops.cpp).
+  ExprRef lowerAsLoop(const Expr &binder);
   /// An operand that is evaluated only if the condition has the value `when`. The condition may become a variable.
   ExprRef onlyIf(ExprRef &condition, bool when, const ExprRef &operand, bool isTail);
   bool hasWork(const Expr &e) const;

@@ -163,6 +163,8 @@ ExprRef Prelude::lower(const ExprRef &e, bool isTail) {
     return load(mapIndices(e, [&](const ExprRef &index, DataType) { return lowerNext(index, isTail, pending); }),
                 isTail);
   }
+  if (isBinder(e->op) && needsStatements(e->instance(), around.isWithinStep))
+    return lowerAsLoop(*e);
   if (isBinder(e->op))
     return keep(withOperands(e, {lower(e->operands[0], isTail), atOnce(e->operands[1])}));
   switch (e->op) {

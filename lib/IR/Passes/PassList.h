@@ -36,6 +36,11 @@ bool mayGive(bool outcome, const Expr &e);
 /// Whether an `assume` between steps starts over if it finds its condition false, and so repeats its calls.
 bool startsOver(const Stmt &assumption);
 
+/// Whether the body of a binder has effects or takes steps, so that no expression can go through its values.
+inline bool needsStatements(const Expr &instance, bool isWithinStep) {
+  return !instance.effects.isPure() || (!isWithinStep && instance.effects.accesses != 0);
+}
+
 /// How many accesses a statement is by itself, beside those of its values.
 unsigned ownAccessesOf(const Stmt &s);
 

@@ -1,15 +1,19 @@
 //===- Unroll.cpp - Copies of the binders that cannot stay loops ----------===//
 //
-// A quantifier is copied if its values take steps or have effects, or if it is a part of a label. A `choose` of one
-// step stays a loop, unless it has a short and fixed range. One with labels or further steps is copied if it has few
-// values, because reductions see more in constants, or if the steps or the alphabet depend on its variable being a
-// constant. Otherwise it keeps its value in a scratch variable.
+// A quantifier is copied if it is a part of a label. So is one whose values take steps or have effects, unless it has a
+// large domain that the state decides, of which the pass `order` makes a loop.
+//
+// A `choose` of one step stays a loop, unless it has a short and fixed range. One with labels or further steps is
+// copied if it has few values, because reductions see more in constants, or if the steps or the alphabet depend on its
+// variable being a constant. Otherwise it keeps its value in a scratch variable.
 //
 //===----------------------------------------------------------------------===//
 
+#include "OpenPassList.h"
 #include "PassList.h"
 
 #include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Cursor.h"
 #include "tenon/IR/Code/Interpreter.h"
 #include "tenon/IR/Code/Rewriter.h"
 #include "tenon/IR/Code/Walk.h"
@@ -38,6 +42,18 @@ static bool isOneStep(const Stmt &s) {
   default:
     return s.children.empty() && s.kind != Kind::Return && s.effects.accesses + ownAccessesOf(s) <= 1;
   }
+}
+
+/// Whether a function in an expression has a loop that does not simply count. Only constants may show that it ends.
+static bool hasUncountedLoop(const Expr &e) {
+  DenseSet<const Stmt *> counted;
+  bool isFound = false;
+  walk(e, {[&](const Stmt &s) {
+         if (loopWithOwnCounter(s))
+           counted.insert(s.children.back().get());
+         isFound |= s.isLoop() && !s.type.isFinite() && !counted.contains(&s);
+       }});
+  return isFound;
 }
 
 namespace {
@@ -99,21 +115,22 @@ public:
       return rewriteParts(e);
     if (e->constant)
       return folded(e);
-    Effects body = e->operand(1).effects;
-    if (!body.isPure() || (!isWithinStep && body.accesses != 0))
-      return unroll(e);
+    if (needsStatements(e->instance(), isWithinStep))
+      return canBeLoopOfStatements(*e) ? overPositions(rewriteParts(e)) : unroll(e);
     // Constants give a label exact bounds, and a loop in a function its bound.
     constexpr int64_t CheapCopies = 1024;
-    bool gains = (isInLabel || body.has(Effects::Loops)) && isAtMost(e->operand(0), CheapCopies);
-    return gains ? unroll(e) : rewriteParts(e);
+    bool boundsLoops = e->instance().effects.has(Effects::Loops) && !e->variable->isAnyPosition &&
+                       (!isLargeAndVariable(e->domain()) || hasUncountedLoop(e->instance()));
+    return (isInLabel || boundsLoops) && isAtMost(e->operand(0), CheapCopies) ? unroll(e) : rewriteParts(e);
   }
 
   StmtRef statement(const StmtRef &s) override {
     if (!s->effects.has(Effects::Binds | Effects::Waits) || hasFailed)
       return s;
+    SaveAndRestore within(isInRounds, isInRounds || s->kind == Kind::Rounds);
     if (s->kind != Kind::Choose)
       return rewriteParts(s);
-    constexpr int64_t FewCopies = 64, ShortRange = 8;
+    constexpr int64_t FewCopies = 64;
     const Expr &domain = *s->value();
     bool isSingle = isWithinStep || isOneStep(s->child(0));
     bool isFixed =
@@ -136,7 +153,22 @@ public:
   bool hasFailed = false;
 
 private:
-  static constexpr int64_t MaxCopies = 65536;
+  static constexpr int64_t MaxCopies = 65536, ShortRange = 8;
+
+  /// Whether the state decides which values a domain has, among more than a few.
+  static bool isLargeAndVariable(const Expr &domain) {
+    std::optional<DynamicAPInt> count = capacityOf(domain);
+    return count && *count > ShortRange && !isFixed(domain) && !domain.constant;
+  }
+
+  /// A copy for a position in a container has no constant that its calls could use. An `assume` that starts over
+  /// remembers what each copy has read.
+  bool canBeLoopOfStatements(const Expr &binder) const {
+    if (context.writesOutSteps || isInLabel || isInRounds || !isLargeAndVariable(binder.domain()))
+      return false;
+    Effects body = binder.instance().effects;
+    return binder.variable->isAnyPosition || (body.isPure() && !body.has(Effects::HasSteps));
+  }
 
   NameRef name(const NameRef &written) override {
     SaveAndRestore within(isInLabel, true);
@@ -238,7 +270,7 @@ private:
 
   const PassContext &context;
   int64_t copies = 1; ///< Of the code at work.
-  bool isInLabel = false;
+  bool isInLabel = false, isInRounds = false;
 };
 
 } // namespace

@@ -51,7 +51,8 @@ struct SemaOptions {
   /// If set, this receives what the names and expressions mean, even when the model has errors. See Meanings.h.
   Meanings *meanings = nullptr;
   /// A loop that decides in each round of one step is written out wherever the limit of a step allows that, however
-  /// long it takes. Saved runs name moves by their numbers, and have them in this order.
+  /// long it takes. Saved runs name moves by their numbers, and have them in this order. They also quote their steps,
+  /// so a quantifier whose values take steps is written out too.
   bool writesOutDecisions = false;
   /// If this is set, the model is read only for one system, and the constant that it names stays a symbol. The analysis
   /// adds what depends on that. See Lower/OpenSystem.h.

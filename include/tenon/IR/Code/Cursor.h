@@ -30,6 +30,8 @@ ExprRef filtered(Op binder, const ExprRef &filter, const ExprRef &body);
 /// A binder whose body uses the Bound `variable`. It evaluates the values once.
 ExprRef bindOver(Op binder, const Values &values, const VariableRef &variable, const ExprRef &body,
                  llvm::SMRange range = {});
+/// The same binder over a Span. If it ranges over a set of flags, the Span has the positions of the flags.
+ExprRef overPositions(const ExprRef &binder);
 /// The first value that passes the filter. `finish` makes the result of the condition that there is one, and of that
 /// value.
 ExprRef firstOf(const Values &values, const VariableRef &variable, const ExprRef &filter,

@@ -40,6 +40,8 @@ struct PassContext {
   /// These may be null for code that names no action, channel or operation.
   LabelTable *labels = nullptr;
   Ports *ports = nullptr;
+  /// A quantifier whose values take steps is always copied. Saved runs quote the steps of the copies.
+  bool writesOutSteps = false;
 };
 
 struct Pass {

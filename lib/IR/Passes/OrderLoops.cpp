@@ -1,0 +1,181 @@
+//===- OrderLoops.cpp - Quantifiers whose values take steps ---------------===//
+//
+// `forall [x:s] (up[x])` reads one flag in each step. It becomes a loop over the positions of `s`, which keeps the
+// result so far. A round may also have no access, as in `x == me || up[x]`, and any number of such rounds belong to one
+// step. So the loop begins each round with a binder that computes them, up to the next one that has an access.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Order.h"
+#include "RewrittenExprs.h"
+
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Containers.h"
+
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon::ir {
+
+namespace {
+
+/// Makes an expression fail where it would begin an access. The result can be computed within any step.
+class AccessRemoval final : public Rewriter {
+public:
+  ExprRef expression(const ExprRef &e) override {
+    if (e->effects.accesses == 0 || (e->constant && !e->effects.has(Effects::Acts)))
+      return e;
+    return done.once(e, [&] { return withoutAccesses(e); });
+  }
+
+  StmtRef statement(const StmtRef &s) override {
+    if (s->kind == Kind::Declare)
+      asTemporary(s->target->variable);
+    return rewriteParts(s);
+  }
+
+private:
+  ExprRef withoutAccesses(const ExprRef &e) {
+    if (isSharedPlace(*e) || e->op == Op::Invoke || (e->function && e->function->form() == Function::Form::Steps))
+      return failure(e->type);
+    ExprRef result = rewriteParts(e);
+    bool isLazy = isBinder(e->op) || is_contained({Op::And, Op::Or, Op::Conditional}, e->op);
+    ArrayRef<ExprRef> evaluated = ArrayRef(result->operands).take_front(isLazy ? 1 : result->operands.size());
+    if (any_of(evaluated, [](const ExprRef &operand) { return operand->op == Op::Fail; }))
+      return failure(e->type);
+    return e->function && e->function->form() == Function::Form::Reads ? withinOneStep(*result) : result;
+  }
+
+  /// The call of a function that no longer reads shared variables.
+  ExprRef withinOneStep(Expr call) {
+    Function function = *call.function;
+    for (VariableRef &parameter : function.parameters)
+      parameter = asTemporary(parameter);
+    function.body = call.body = substitute(call.body, temporaries);
+    function.effects = {};
+    call.function = make(std::move(function));
+    return make(std::move(call));
+  }
+
+  VariableRef asTemporary(const VariableRef &variable) {
+    if (variable->storage != Storage::Local)
+      return variable;
+    auto copy = std::make_shared<Variable>(*variable);
+    copy->storage = Storage::Temporary;
+    return temporaries.try_emplace(variable.get(), use(copy)).first->second->variable;
+  }
+
+  RewrittenExprs done;
+  Bindings temporaries;
+};
+
+/// What a binder has found in the rounds so far.
+class PartialResult {
+public:
+  using VariableMaker = function_ref<ExprRef(DataType)>;
+
+  PartialResult(const Expr &binder, VariableMaker newVariable)
+      : op(binder.op), range(binder.range), value(newVariable(storedType(binder))),
+        isFound(mayLackValue(binder) ? newVariable(DataType::boolean()) : nullptr) {}
+
+  StmtRef clear() const {
+    return block(range, {op == Op::Forall ? store(value, truth(true)) : simple(Kind::Reset, range, value),
+                         isFound ? store(isFound, truth(false)) : nullptr});
+  }
+
+  /// The condition that later rounds can still change it.
+  ExprRef isOpen() const {
+    if (op == Op::Forall || op == Op::Exists)
+      return op == Op::Forall ? value : negation(value);
+    return op == Op::First ? negation(isFound) : truth(true);
+  }
+
+  /// Adds what the binder gives for the next positions, while the result is open.
+  StmtRef add(const ExprRef &part, bool isKnownToSucceed) const {
+    auto update = [&](const ExprRef &place, const ExprRef &given) {
+      return store(place, isKnownToSucceed ? surely(given) : given);
+    };
+    if (!isFound)
+      return update(value, op == Op::Forall || op == Op::Exists ? part : joined(part));
+    bool mayLack = mayLackValue(*part);
+    ExprRef hasValue = mayLack ? make({Op::HasValue, DataType::boolean(), {part}}) : truth(true);
+    ExprRef present = mayLack ? valueIfPresent(part) : part;
+    ExprRef better = op == Op::First ? present : choiceOf(isFound, joined(present), present);
+    return block(range,
+                 {update(value, choiceOf(hasValue, better, value)), update(isFound, eitherOf(hasValue, isFound))});
+  }
+
+  ExprRef whole() const { return isFound ? choiceOf(isFound, value, neutralOf(op)) : value; }
+
+private:
+  StmtRef store(const ExprRef &place, const ExprRef &given) const { return simple(Kind::Store, range, place, given); }
+  ExprRef joined(const ExprRef &part) const { return joinInstances(op, {value, part}, {}, value->type); }
+
+  Op op;
+  SMRange range;
+  ExprRef value;
+  ExprRef isFound; ///< It says that there is a value so far, and is null if the binder always has one.
+};
+
+} // namespace
+
+static ExprRef plus(const ExprRef &position, int64_t distance) {
+  return binary(Op::Add, position, number(distance));
+}
+
+/// Runs the rounds from `next` on, up to the first that has an access or fails. `binder` has no accesses any more, and
+/// ranges over all rounds that are left.
+static StmtRef runUpToAccess(const Expr &binder, const ExprRef &next, const PartialResult &result) {
+  ExprRef succeeds = make({Op::Succeeds, DataType::boolean(), {after(binder.operands[1], truth(true))}});
+  ExprRef found = make({Op::First, {}, {binder.operands[0], negation(succeeds)}, {}, binder.variable});
+  ExprRef end = temporary("end", storedType(*next), binder.range), last = binder.domain().operands[1];
+  ExprRef position = choiceOf(make({Op::HasValue, DataType::boolean(), {found}}), valueIfPresent(found), plus(last, 1));
+
+  Expr passed = binder;
+  passed.operands[0] = binary(Op::Span, next, plus(end, -1));
+  return block({}, {simple(Kind::Store, {}, end, position), result.add(make(passed), /*isKnownToSucceed=*/true),
+                    simple(Kind::Store, {}, next, end)});
+}
+
+ExprRef Prelude::lowerAsLoop(const Expr &binder) {
+  const Expr &span = binder.domain();
+  assert(span.op == Op::Span && "the pass `unroll` leaves only binders over positions");
+  auto newPlace = [&](DataType type) {
+    return around.isWithinStep ? temporary("value", type, binder.range) : newScratch(type, binder.range);
+  };
+  ExprRef first = lower(span.operands[0], /*isTail=*/false), last = lower(span.operands[1], /*isTail=*/false);
+  DataType positions = commonType(storedType(span.low()), storedType(*plus(span.operands[1], 1))).value_or(DataType());
+  ExprRef next = newPlace(positions);
+  PartialResult result(binder, newPlace);
+  parts.push_back(block(range, {simple(Kind::Store, range, next, first), result.clear()}));
+  ExprRef goesOn = bothOf(result.isOpen(), binary(Op::LessEqual, next, last));
+
+  SaveAndRestore outer(bound);
+  StmtRef beforeTest;
+  if (ExprRef body = AccessRemoval().expression(binder.operands[1]); !around.isWithinStep && body->op != Op::Fail) {
+    // Unlike that of the binder, this index does not get each position.
+    VariableRef index = newVariable({}, binder.variable->type, Storage::Bound);
+    bound[binder.variable.get()] = ir::use(index);
+    ExprRef rest = make({binder.op, binder.type, {binary(Op::Span, next, last), atOnce(body)}, {}, index});
+    beforeTest = atomic({}, {ifElse({}, goesOn, runUpToAccess(*rest, next, result), block({}))});
+  }
+
+  // A round has its position in a variable of the binder's own type, on which the bounds within its body rest.
+  ExprRef position = bound[binder.variable.get()] = newPlace(binder.variable->type);
+  std::vector<StmtRef> round = std::exchange(parts, {simple(Kind::Store, range, position, next)});
+  ExprRef instance = lower(binder.operands[1], /*isTail=*/false);
+  if (binder.op == Op::First)
+    instance = choiceOf(instance, position, neutralOf(Op::First));
+  parts.push_back(result.add(instance, /*isKnownToSucceed=*/false));
+  std::swap(round, parts);
+
+  StmtRef test = make({Kind::Test, range, {beforeTest}, {goesOn}});
+  Stmt loop{
+      Kind::While, range, {test, block(range, std::move(round)), simple(Kind::Store, range, next, plus(next, 1))}};
+  loop.type = positions;
+  parts.push_back(make(std::move(loop)));
+  return placed(result.whole(), binder.range);
+}
+
+} // namespace tenon::ir
