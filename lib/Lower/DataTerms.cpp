@@ -39,7 +39,11 @@ bool tenon::checkLoopsOf(const ir::Expr &condition, DiagnosticEngine &diagnostic
        }});
   TermContext terms;
   DataTerms expressions(terms, variables, [&](const ir::Variable &variable) { return ids.lookup(&variable); });
-  expressions.lower(condition);
+  if (condition.op == ir::Op::Tuple)
+    for (const ir::ExprRef &part : condition.operands)
+      expressions.lower(*part);
+  else
+    expressions.lower(condition);
   if (expressions.problem)
     diagnostics.add(*expressions.problem);
   return !expressions.problem;

@@ -5,6 +5,7 @@
 #include "DataTerms.h"
 #include "InitialSolver.h"
 
+#include "tenon/Core/CompiledSteps/StepPlan.h"
 #include "tenon/Core/Program/ArrayTerms.h"
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/Expansion.h"
@@ -23,9 +24,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// A step changes few elements, and the instances for the others then drop out of its guard.
-static Term withInstances(Term condition, ArrayRef<ProgramVariable> variables, TermContext &terms,
-                          uint64_t most = 256) {
+static Term withInstances(Term condition, ArrayRef<ProgramVariable> variables, TermContext &terms, uint64_t most) {
   // The proof of symmetry has to see how a condition depends on the order of a set.
   auto isSorted = [&](VariableId id) {
     return variables[id].written && variables[id].written->type.sortedCapacity() > 1;
@@ -34,6 +33,15 @@ static Term withInstances(Term condition, ArrayRef<ProgramVariable> variables, T
     return condition;
   Term plain = condition;
   return expandBinders(plain, variables, terms, Budget(), {.maxInstances = most}) ? condition : plain;
+}
+
+/// A step changes few elements of an array, and the instances for the others then drop out of its guard. Those for the
+/// free places of a list do not.
+static Term withInstancesForSteps(Term condition, ArrayRef<ProgramVariable> variables, TermContext &terms) {
+  constexpr uint64_t FewInstances = 256;
+  auto isLongList = [&](VariableId id) { return hasLongLists(variables[id]); };
+  return any_of(variablesOf(condition), isLongList) ? condition
+                                                    : withInstances(condition, variables, terms, FewInstances);
 }
 
 /// Whether a value outside of its ranges loses nothing. A container that has grown too long has lost what came last.
@@ -73,13 +81,13 @@ Term breachOf(const ir::Expr &negation, const SystemModel &system, const Program
   TermContext &terms = *programs.terms;
   std::vector<ProgramVariable> variables = twoRowsOf(programs.variables);
   DefinedTerm broken = DataTerms(terms, variables, variablesOfLeaves(system)).lower(negation);
-  return simplifiedByRanges(withInstances(terms.implies(broken.defined, broken.value), variables, terms), variables,
-                            terms);
+  return simplifiedByRanges(withInstancesForSteps(terms.implies(broken.defined, broken.value), variables, terms),
+                            variables, terms);
 }
 
 std::optional<std::vector<Term>> mappedTerms(const ir::Expr &tuple, const SystemModel &system, ProgramSystem &programs,
                                              DiagnosticEngine &diagnostics) {
-  if (!all_of(tuple.operands, [&](const ir::ExprRef &scalar) { return checkLoopsOf(*scalar, diagnostics); }))
+  if (!checkLoopsOf(tuple, diagnostics))
     return std::nullopt;
   DataTerms expressions(*programs.terms, programs.variables, variablesOfLeaves(system));
   std::vector<Term> all{programs.terms->boolean(true)};
@@ -172,9 +180,9 @@ LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &syste
     if (!checkLoopsOf(*restriction.condition, lowering.theDiagnostics()))
       return std::nullopt;
     DefinedTerm lowered = expressions.lower(*restriction.condition);
-    Term holds = withInstances(restriction.isBound ? terms.implies(lowered.defined, lowered.value)
-                                                   : terms.andOf({lowered.defined, lowered.value}),
-                               restriction.isBound ? unranged : programs.variables, terms);
+    Term holds = withInstancesForSteps(restriction.isBound ? terms.implies(lowered.defined, lowered.value)
+                                                           : terms.andOf({lowered.defined, lowered.value}),
+                                       restriction.isBound ? unranged : programs.variables, terms);
     if (restriction.isBound)
       bounds.push_back(holds);
     holds = simplifiedByRanges(terms.substitute(holds, [&](VariableId id) { return programs.variables[id].initial; }),

@@ -127,6 +127,33 @@ $goal
     },
 )
 
+# The states are the same at each size, so the constructs themselves take the time.
+CONSTRUCTS = Family(
+    """struct Note { 0..2 from; list<0..2, $room> seen; }
+shared list<0..2, $room> order = {};
+shared set<Note, 3> notes = {};
+shared bool ready[3] = false;
+shared 0..12 total = 0;
+int rank(int id) { int n = 0; for [x:order] if (x < id) n++; return n; }
+component Worker(int me) {
+  order += me;
+  ready[me] = true;
+  if (forall [x:order] (x == me || ready[x])) atomic { notes += {me, order + {me}}; }
+}
+component Main {
+  for (int i = 0; i < 3; i++) spawn Worker(i);
+  joinAll();
+  atomic { for [i:0..3] choose [x:order] total += x; }
+}
+bound rank(3) <= 3;
+invariant Ranked = forall [x:order] (rank(x) < #order);
+check Main;
+""",
+    [4, 40, 400],
+    {"room": "N"},
+    {"tenfold capacity": {"room": "10 * N"}},
+)
+
 
 @dataclasses.dataclass
 class Account:
@@ -157,7 +184,7 @@ def main() -> int:
     accounts: dict[str, Account] = collections.defaultdict(Account)
     misses = 0
     print("twin               size  usual s    states   twin s    states  ratio")
-    for family in (MESSAGES, THREADS):
+    for family in (MESSAGES, THREADS, CONSTRUCTS):
         twins = {name: changes for name, changes in family.twins.items() if name.startswith(wanted)}
         for size in family.sizes if twins else []:
             usual, usual_states = check(tenon, family.model(size, {}), accounts)

@@ -33,6 +33,7 @@
 #include "tenon/Lower/ColumnMessages.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/SharedLists.h"
 #include "tenon/Lower/StepArguments.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -143,7 +144,8 @@ void Review::warnOfUnasked(const Question &question, Answer *result) {
 static bool hasLargeParts(StringRef system, Lowering &lowering) {
   constexpr uint64_t FewTransitions = 10'000;
   const SystemModel *data = lowering.theModel().findSystem(system);
-  return data && whyInfinite(*data).empty() && !lowering.hasSmallParts(*data, FewTransitions);
+  return data && whyInfinite(*data).empty() &&
+         (staysWhole(system, lowering, Schedule().openingStates) || !lowering.hasSmallParts(*data, FewTransitions));
 }
 
 /// Formulas and progress tests have no alphabet of their own; LivenessReview.cpp looks at their actions.

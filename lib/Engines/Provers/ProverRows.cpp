@@ -37,9 +37,12 @@ static bool suitsSolver(const Task &task) {
          }));
 }
 
-/// Whether there are very many instances to write out, or unbounded values are multiplied or divided by variables.
+/// Whether there are very many instances to write out, or unbounded values are multiplied or divided by variables. A
+/// solver also pays for each place of a list, where single states pay only for its items.
 static bool isHardForSolvers(const ProgramSystem &system) {
   constexpr double ManyInstances = 4096;
+  if (hasLongLists(system.variables))
+    return true;
   auto isUnbounded = [&](Term term) {
     TermBounds bounds = boundsOf(term, system.variables);
     return !bounds.low || !bounds.high;

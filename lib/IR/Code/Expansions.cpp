@@ -132,6 +132,10 @@ bool isTestOfMessage(const Stmt &s) {
 static ExprRef fitsInto(const ExprRef &value, DataType type) {
   if (type.isScalar() || staysWithin(*value, type))
     return isWithin(value, type);
+  if (type.isSequence() && holdsLongSequence(type))
+    return bothOf(fitsInto(lengthOf(value), type.part(0)), overPlaces(Op::Forall, value, [&](const ExprRef &place) {
+                    return fitsInto(itemAt(value, place), type.element());
+                  }));
   std::vector<ExprRef> tests(type.partCount());
   for (auto [part, test] : enumerate(tests))
     test = fitsInto(partOf(value, part), type.part(part));
