@@ -47,6 +47,7 @@ private:
 
   unsigned ownersOf(Term term);
   std::optional<DataType> typeOf(Term term) const;
+  SmallVector<Term, 4> operandsToPass(Term term, const Side &side);
   Term translated(Term term, Side &side);
   std::vector<StepInput> inputsOf(const Side &side) const;
 
@@ -108,6 +109,21 @@ std::optional<DataType> AccessCutter::typeOf(Term term) const {
   return isStored || (type.hasBounds() && type.valueCount() <= FewValues) ? std::optional(type) : std::nullopt;
 }
 
+/// The operands of a term that both sides have a part in. Those of a conjunction or disjunction that only the other
+/// side has become one, because each that passes would double the values of the call.
+SmallVector<Term, 4> AccessCutter::operandsToPass(Term term, const Side &side) {
+  SmallVector<Term, 4> operands(term->operands());
+  if (term->op() != TermOp::And && term->op() != TermOp::Or)
+    return operands;
+  auto *foreign = std::stable_partition(operands.begin(), operands.end(),
+                                        [&](Term operand) { return ownersOf(operand) != side.lacks; });
+  if (operands.end() - foreign < 2)
+    return SmallVector<Term, 4>(term->operands());
+  *foreign = terms.make(term->op(), ArrayRef(foreign, operands.end()), term->sort());
+  operands.erase(foreign + 1, operands.end());
+  return operands;
+}
+
 Term AccessCutter::translated(Term term, Side &side) {
   if (!(ownersOf(term) & side.lacks))
     return term;
@@ -127,7 +143,7 @@ Term AccessCutter::translated(Term term, Side &side) {
     }
   } else {
     SmallVector<Term, 4> operands;
-    for (Term operand : term->operands())
+    for (Term operand : operandsToPass(term, side))
       operands.push_back(translated(operand, side));
     result = terms.make(term->op(), operands, term->sort());
   }
