@@ -35,9 +35,10 @@ def tags_of_searches(histories):
 
 
 def tags_of_claims(results):
-    found = {result["verdict"] for result in results}
+    found = {"unknown" if result["verdict"] == "holds" and not result["every"]["proved"] else result["verdict"]
+             for result in results}
     tags = ["violated" if "violated" in found else "unknown" if "unknown" in found else "proved"]
-    proofs = [result for result in results if result["verdict"] == "holds"]
+    proofs = [result for result in results if result["every"]["proved"]]
     return tags + ["proofs"] * len(proofs) + ["certified" for proof in proofs if proof.get("certified")]
 
 

@@ -55,7 +55,8 @@ def inconsistency(result):
         return "the result does not say that it is about every N from 1 on"
     if "at" in every and (every["proved"] or every.get("up_to", 0) >= every["at"]):
         return "it is said to hold at the size of its violation"
-    wanted = "holds" if every["proved"] else "violated" if "at" in every else "unknown"
+    # A goal that has checked nothing at any size needs no proof to be reported as vacuous.
+    wanted = "holds" if every["proved"] or result.get("vacuous") else "violated" if "at" in every else "unknown"
     if result["verdict"] != wanted:
         return f"the verdict is {result['verdict']} instead of {wanted}"
     if result.get("certified") is False:
