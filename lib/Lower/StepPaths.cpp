@@ -131,7 +131,8 @@ void StepFinder::take(Point from, const ControlEdge &edge, Progress progress) {
     ++progress.roundsWithoutAccess;
     break;
   case ControlEdge::Kind::Repeat:
-    // The test of the loop runs all rounds without an access, unless they fail. So this path only fails.
+    // The test of the loop has run the rounds without an access up to one that fails (IR/Passes/OrderLoops.cpp). So a
+    // step takes this path only to ERROR.
     if (progress.roundsWithoutAccess != 0)
       return add(edge.to);
     ++progress.laps;

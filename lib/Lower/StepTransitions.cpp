@@ -104,7 +104,7 @@ static std::string testsText(ArrayRef<StepPath::Piece> pieces) {
 static ArrayRef<StepPath::Piece> shownPieces(ArrayRef<StepPath::Piece> pieces) {
   for (ArrayRef<StepPath::Piece> front = pieces; !front.empty(); front = front.drop_back())
     if (const ControlEdge &edge = *front.back().edge;
-        edge.endsStep || edge.test || (!onlyStores(*edge.action) && edge.action->range.isValid()))
+        edge.endsStep || ((edge.test || !onlyStores(*edge.action)) && edge.range().isValid()))
       return front;
   return pieces;
 }

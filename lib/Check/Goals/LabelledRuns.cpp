@@ -7,7 +7,9 @@
 
 #include "tenon/Check/Goals/Checker.h"
 
+#include "tenon/Core/CompiledSteps/StepPlan.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/SharedLists.h"
 
 using namespace llvm;
 
@@ -33,8 +35,11 @@ Answer Checker::programResult(const Task &task, const Finding &finding, std::opt
   const SystemModel &data = *lowering.theModel().findSystem(question.system);
   bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
   uint64_t few = options.engines->schedule().openingStates;
-  // The runs of the direct method are made of labels also where only the whole system is small.
+  // The runs of the direct method are made of labels also where only the whole system is small, unless a part
+  // would have a label for each value of a long list.
   auto isSmall = [&] {
+    if (hasLongLists(task.programs->variables) && staysWhole(data.name, lowering, few))
+      return false;
     return lowering.hasSmallParts(data, few) || (question.method.engine == &options.engines->direct() && data.isFlat &&
                                                  lowering.graph(data, {.maxStates = few}));
   };

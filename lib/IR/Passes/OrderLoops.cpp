@@ -20,7 +20,8 @@ namespace tenon::ir {
 
 namespace {
 
-/// Makes an expression fail where it would begin an access. The result can be computed within any step.
+/// Makes an expression fail where it would begin an access, so that it can be computed within any step. It has to find
+/// just the accesses that Prelude::lower() marks, or else a step would have too few or too many rounds.
 class AccessRemoval final : public Rewriter {
 public:
   ExprRef expression(const ExprRef &e) override {
@@ -101,9 +102,9 @@ public:
     bool mayLack = mayLackValue(*part);
     ExprRef hasValue = mayLack ? make({Op::HasValue, DataType::boolean(), {part}}) : truth(true);
     ExprRef present = mayLack ? valueIfPresent(part) : part;
+    ExprRef had = op == Op::First ? truth(false) : isFound;
     ExprRef better = op == Op::First ? present : choiceOf(isFound, joined(present), present);
-    return block(range,
-                 {update(value, choiceOf(hasValue, better, value)), update(isFound, eitherOf(hasValue, isFound))});
+    return block(range, {update(value, choiceOf(hasValue, better, value)), update(isFound, eitherOf(hasValue, had))});
   }
 
   ExprRef whole() const { return isFound ? choiceOf(isFound, value, neutralOf(op)) : value; }
@@ -134,8 +135,8 @@ static StmtRef runUpToAccess(const Expr &binder, const ExprRef &next, const Part
 
   Expr passed = binder;
   passed.operands[0] = binary(Op::Span, next, plus(end, -1));
-  return block({}, {simple(Kind::Store, {}, end, position), result.add(make(passed), /*isKnownToSucceed=*/true),
-                    simple(Kind::Store, {}, next, end)});
+  return atomic({}, {simple(Kind::Store, {}, end, position), result.add(make(passed), /*isKnownToSucceed=*/true),
+                     simple(Kind::Store, {}, next, end)});
 }
 
 ExprRef Prelude::lowerAsLoop(const Expr &binder) {
@@ -152,13 +153,16 @@ ExprRef Prelude::lowerAsLoop(const Expr &binder) {
   ExprRef goesOn = bothOf(result.isOpen(), binary(Op::LessEqual, next, last));
 
   SaveAndRestore outer(bound);
-  StmtRef beforeTest;
+  StmtRef test = simple(Kind::Test, {}, nullptr, goesOn);
   if (ExprRef body = AccessRemoval().expression(binder.operands[1]); !around.isWithinStep && body->op != Op::Fail) {
-    // Unlike that of the binder, this index does not get each position.
+    // The index of the binder may be marked with Variable::isAnyPosition, which does not hold for a part of the domain.
     VariableRef index = newVariable({}, binder.variable->type, Storage::Bound);
     bound[binder.variable.get()] = ir::use(index);
     ExprRef rest = make({binder.op, binder.type, {binary(Op::Span, next, last), atOnce(body)}, {}, index});
-    beforeTest = atomic({}, {ifElse({}, goesOn, runUpToAccess(*rest, next, result), block({}))});
+    test = withChildren(test, {runUpToAccess(*rest, next, result)});
+    // Only this first test depends on what has been read, so a step can still be cut at its shared variables.
+    if (ExprRef isOpen = result.isOpen(); !isOpen->constant)
+      test = compound(Kind::All, {}, {simple(Kind::Test, {}, nullptr, placed(isOpen, {})), test});
   }
 
   // A round has its position in a variable of the binder's own type, on which the bounds within its body rest.
@@ -170,7 +174,6 @@ ExprRef Prelude::lowerAsLoop(const Expr &binder) {
   parts.push_back(result.add(instance, /*isKnownToSucceed=*/false));
   std::swap(round, parts);
 
-  StmtRef test = make({Kind::Test, range, {beforeTest}, {goesOn}});
   Stmt loop{
       Kind::While, range, {test, block(range, std::move(round)), simple(Kind::Store, range, next, plus(next, 1))}};
   loop.type = positions;

@@ -161,8 +161,8 @@ private:
     return count && *count > ShortRange && !isFixed(domain) && !domain.constant;
   }
 
-  /// A copy for a position in a container has no constant that its calls could use. An `assume` that starts over
-  /// remembers what each copy has read.
+  /// The labels and loops of a call may need the constant that a copy has for its value. A copy for a position in a
+  /// list has none. An `assume` that starts over needs copies, because it remembers what each has read.
   bool canBeLoopOfStatements(const Expr &binder) const {
     if (context.writesOutSteps || isInLabel || isInRounds || !isLargeAndVariable(binder.domain()))
       return false;
