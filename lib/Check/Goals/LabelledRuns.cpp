@@ -35,13 +35,15 @@ Answer Checker::programResult(const Task &task, const Finding &finding, std::opt
   const SystemModel &data = *lowering.theModel().findSystem(question.system);
   bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
   uint64_t few = options.engines->schedule().openingStates;
-  // The runs of the direct method are made of labels also where only the whole system is small, unless a part
-  // would have a label for each value of a long list.
+  // The runs of the direct method are made of labels also where only the whole system is small. But the verdict must
+  // not wait for a part that has a label for each value of a container.
+  constexpr Work MostWorkOfParts = 200 * WorkPerMillisecond;
   auto isSmall = [&] {
     if (hasLongLists(task.programs->variables) && staysWhole(data.name, lowering, few))
       return false;
-    return lowering.hasSmallParts(data, few) || (question.method.engine == &options.engines->direct() && data.isFlat &&
-                                                 lowering.graph(data, {.maxStates = few}));
+    return lowering.hasSmallParts(data, few) ||
+           (question.method.engine == &options.engines->direct() && data.isFlat &&
+            lowering.graph(data, {.maxStates = few}) && lowering.hasQuickParts(data, MostWorkOfParts));
   };
   std::optional<Network> network;
   if (finding.verdict() == Verdict::Violated && !finding.network && speaksInLabels(question, data, lowering) &&
