@@ -109,8 +109,8 @@ std::optional<DataType> AccessCutter::typeOf(Term term) const {
   return isStored || (type.hasBounds() && type.valueCount() <= FewValues) ? std::optional(type) : std::nullopt;
 }
 
-/// The operands of a term that both sides have a part in. Those of a conjunction or disjunction that only the other
-/// side has become one, because each that passes would double the values of the call.
+/// The operands of a term. In a conjunction or disjunction, all conditions that the other side computes are joined into
+/// one operand, because each condition that is passed doubles the values of the call.
 SmallVector<Term, 4> AccessCutter::operandsToPass(Term term, const Side &side) {
   SmallVector<Term, 4> operands(term->operands());
   if (term->op() != TermOp::And && term->op() != TermOp::Or)
