@@ -24,6 +24,7 @@ public:
         update(number, field.initial);
     for (const FamilyRule &rule : system.rules) {
       holders.clear();
+      seen.clear();
       for (auto [mover, family] : enumerate(rule.movers))
         holders[system.moverPosition(mover)] = system.families[family].position;
       look(rule.guard);
@@ -115,6 +116,9 @@ private:
     for (Term part : subtermsOf(whole)) {
       if (!meter.spend(WorkOfPart))
         return;
+      // The elements of an array share most of their parts. Only `each` has another holder in each update.
+      if (!part->mentionsIndex(system.each) && !seen.insert(part).second)
+        continue;
       TermOp op = part->op();
       if (op == TermOp::Select)
         meet(Kind::Index, indexHolderOf(part->operand(0)->variable(), system), part->operand(1));
@@ -166,6 +170,7 @@ private:
   WorkMeter meter;
   NumberUses uses;
   DenseMap<Term, Holder> holders; ///< Within the present rule.
+  DenseSet<Term> seen;            ///< Likewise.
   DenseSet<std::pair<Holder, Term>> assigned;
 };
 
