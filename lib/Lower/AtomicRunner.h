@@ -332,6 +332,7 @@ private:
   std::optional<BoundSlice> boundSlice; ///< Few steps need it, so it is made on demand.
   bool makesHalves = false;
   bool isInLoopOverMembers = false;          ///< A round is being run whose test passes countsMembers().
+  bool triesForm = false;                    ///< A form of a loop is being tried, and may be taken back.
   const ir::Stmt *decidingLoop = nullptr;    ///< Its number decides each `select` that is being run.
   const ir::Stmt *labelBeforeLoop = nullptr; ///< The communication that a way had when it got to that loop.
   Term numbersOfRound = nullptr;             ///< If it is set, each round of that loop takes a digit to this base.

@@ -292,11 +292,15 @@ bool AtomicRunner::hasFewFixedRounds(const ir::Stmt &loop, Way way) {
 std::optional<AtomicRunner::Ways> AtomicRunner::runBranchingLoop(const ir::Stmt &loop, const Way &way) {
   // So many statements or copies take about as long as the rest of a small check.
   constexpr unsigned FewStatements = 300, FewCopies = 1024;
+  // The attempts at an outer loop run this one dozens of times.
+  constexpr unsigned FewInnerStatements = 40;
+  unsigned allowance = triesForm ? FewInnerStatements : FewStatements;
+  SaveAndRestore trying(triesForm, true);
   Mark start = mark();
   auto hasFewCopies = [&](const Way &one) {
     return copiesFor(ArrayRef(one.step.action.choices).drop_front(way.step.action.choices.size())) <= FewCopies;
   };
-  if (std::optional<Ways> written = writeOutIfItFits(loop, way, statements + FewStatements);
+  if (std::optional<Ways> written = writeOutIfItFits(loop, way, statements + allowance);
       written && all_of(*written, hasFewCopies))
     return written;
 
