@@ -40,7 +40,8 @@ def describe_failure(checker, shrinks, trial, name, fault):
         shrink_names(variant, lambda: fails(variant))
         shrink(original, variant, lambda: fails(variant))
     found = fault_of(variant)
-    return (f"FAILED: {trial.path or 'random model'} --seed {trial.seed} --count 1 --only {name}\n"
+    selection = "--quantifiers" if trial.is_about_quantifiers else f"--only {name}"
+    return (f"FAILED: {trial.path or 'random model'} --seed {trial.seed} --count 1 {selection}\n"
             f"  law: {LAW_OF[name]}\n"
             f"  fault: {found.text if found else 'only if one call checks several files: ' + fault.text}\n"
             f"  changes: {' '.join([change.__name__ for change in chosen] + variant.options())}\n"
@@ -97,11 +98,17 @@ def parse_arguments():
     parser.add_argument("--only", type=transformations, default=list(LAW_OF), metavar="NAME,...",
                         help="use only these laws or transformations")
     parser.add_argument("--skip", type=transformations, default=[], metavar="NAME,...", help="leave these out")
+    parser.add_argument("--quantifiers", action="store_true",
+                        help="write models whose quantifiers take steps, and only raise their capacities")
     parser.add_argument("--variants", type=int, default=3, help="the most variants of a model under laws (default: 3)")
     parser.add_argument("--shrink", action="store_true", help="leave out what a failure does not need")
     parser.add_argument("--quiet", action="store_true", help="print only the summary, which has seeds of the failures")
     parser.add_argument("--jobs", type=int, default=1, help="the number of calls at a time")
     arguments = parser.parse_args()
+    if arguments.quantifiers:
+        if arguments.paths:
+            parser.error("--quantifiers writes its own models, and takes no files")
+        arguments.only = ["raise_capacity"]
     arguments.tenon = shutil.which(arguments.tenon) or parser.error(f"there is no program {arguments.tenon}")
     return arguments
 
@@ -111,7 +118,8 @@ def main():
     names = [FORM] if arguments.paths else [name for name in arguments.only if name not in arguments.skip]
     count = arguments.count or (1 if arguments.paths else int(os.environ.get("TENON_RUNS") or 250))
     paths = models_under(arguments.paths) if arguments.paths else [None]
-    trials = [Trial(seed, path) for seed in range(arguments.seed, arguments.seed + count) for path in paths]
+    seeds = range(arguments.seed, arguments.seed + count)
+    trials = [Trial(seed, path, arguments.quantifiers) for seed in seeds for path in paths]
     run = functools.partial(run_trials, Checker(os.path.abspath(arguments.tenon)), names, arguments)
 
     batches = [trials[start:start + TRIALS_OF_A_CALL] for start in range(0, len(trials), TRIALS_OF_A_CALL)]

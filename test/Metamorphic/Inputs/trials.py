@@ -9,6 +9,7 @@ import text_changes
 from laws import LAWS
 from model import Dice
 from random_models import random_model
+from random_quantifiers import quantifier_model
 
 LIBRARY = pathlib.Path(__file__).resolve().parents[3] / "lib/Front/Library"
 
@@ -23,6 +24,7 @@ LAW_OF = {transformation.__name__: law for law, table in LAWS.items() for transf
 class Trial:
     seed: int
     path: pathlib.Path = None
+    is_about_quantifiers: bool = False
 
     def dice(self, purpose):
         """Each change has dice of its own, so that it does much the same when another is left out."""
@@ -30,7 +32,9 @@ class Trial:
 
     @functools.cached_property
     def original(self):
-        return text_changes.read_model(self.path, LIBRARY) if self.path else random_model(self.dice("model"))
+        if self.path:
+            return text_changes.read_model(self.path, LIBRARY)
+        return (quantifier_model if self.is_about_quantifiers else random_model)(self.dice("model"))
 
     def changes_of(self, name):
         if name != FORM:
