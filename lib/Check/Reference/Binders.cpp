@@ -90,9 +90,12 @@ Domain Machine::domainOf(const ast::IndexSpec &index, ArrayRef<Datum> operands) 
   return Domain(std::move(values));
 }
 
-static Variable variableOf(const ast::IndexSpec &index, Datum value) {
-  Variable::Life life = value.has(Datum::Kind::Undefined) ? Variable::Life::Scoped : Variable::Life::Constant;
-  return {&*index.variable, std::move(value), life};
+/// A member of a list or a `set<T, N>` is no constant, so a function takes a step to test it. `whole` is the type of
+/// the index's container, if it has one.
+static Variable variableOf(const ast::IndexSpec &index, Datum value, const Type *whole) {
+  bool isMember = whole && whole->isSequence() && !isa<ast::ListExpr>(index.low);
+  bool isConstant = !isMember && !value.has(Datum::Kind::Undefined);
+  return {&*index.variable, std::move(value), isConstant ? Variable::Life::Constant : Variable::Life::Scoped};
 }
 
 /// A list without a type and without parts stands for the least, the greatest or the first of nothing.
@@ -221,7 +224,8 @@ void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
   if (!holds(*counts))
     return goOn();
   if (domain)
-    return frame.locals.push_back(variableOf(index, (*domain)[frame.count]));
+    return frame.locals.push_back(
+        variableOf(index, (*domain)[frame.count], index.setVariable() ? frame.values.front().type : nullptr));
   frame.values.resize(operands + 2, *counts);
   if (uint32_t next = frame.phase + 1; next < e.indices.size()) {
     evaluate(e, frame.expected);
@@ -249,7 +253,8 @@ void Machine::branchOff(const ast::IndexSpec &index, Datum value, bool isMember)
   Machine &copy = others->emplace_back(*this);
   copy.isRuledOut |= !isMember;
   copy.hasChosen = true;
-  copy.thread.frames.back().locals.push_back(variableOf(index, std::move(value)));
+  copy.thread.frames.back().locals.push_back(
+      variableOf(index, std::move(value), index.setVariable() ? typeOfWhole(index) : nullptr));
 }
 
 /// "In `choose`, the filter is a part of the first step." Returns whether the frame is done with its newest variable.

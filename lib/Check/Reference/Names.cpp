@@ -81,7 +81,9 @@ bool Machine::isShared(const ast::Identifier &root) const {
 
 std::optional<Variable> Machine::asConstant(const ast::Declaration &declaration, const ast::Declarator &item) const {
   const Type *type = declaration.isConst ? &typeOf(declaration.type, item.sizes) : nullptr;
-  std::optional<Datum> value = type && !type->isCompound() ? constant(*item.initial, type) : std::nullopt;
+  // A declaration takes a step to copy the variable of a `choose`, as an `if` does to test it.
+  std::optional<Datum> value =
+      type && !type->isCompound() && !namesChosen(*item.initial) ? constant(*item.initial, type) : std::nullopt;
   value = value ? convert(*value, *type) : std::nullopt;
   return value ? std::optional(Variable{&item.name, *value, Variable::Life::Constant}) : std::nullopt;
 }
