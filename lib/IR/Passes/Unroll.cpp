@@ -1,7 +1,7 @@
 //===- Unroll.cpp - Copies of the binders that cannot stay loops ----------===//
 //
 // A quantifier is copied if it is a part of a label. So is one whose values take steps or have effects, unless it has a
-// large domain that the state decides, of which the pass `order` makes a loop.
+// domain that the state decides and would have many copies. The pass `order` then makes a loop of it.
 //
 // A `choose` of one step stays a loop, unless it has a short and fixed range. One with labels or further steps is
 // copied if it has few values, because reductions see more in constants, or if the steps or the alphabet depend on its
@@ -116,7 +116,7 @@ public:
     if (e->constant)
       return folded(e);
     if (needsStatements(e->instance(), isWithinStep))
-      return canBeLoopOfStatements(*e) ? overPositions(rewriteParts(e)) : unroll(e);
+      return withSteps(e);
     // Constants give a label exact bounds, and a loop in a function its bound.
     constexpr int64_t CheapCopies = 1024;
     bool boundsLoops = e->instance().effects.has(Effects::Loops) && !e->variable->isAnyPosition &&
@@ -155,19 +155,41 @@ public:
 private:
   static constexpr int64_t MaxCopies = 65536, ShortRange = 8;
 
-  /// Whether the state decides which values a domain has, among more than a few.
-  static bool isLargeAndVariable(const Expr &domain) {
+  /// Whether the state decides which values a domain has, and so many copies of each would be more than a few.
+  static bool isLargeAndVariable(const Expr &domain, int64_t copiesOfEach = 1) {
     std::optional<DynamicAPInt> count = capacityOf(domain);
-    return count && *count > ShortRange && !isFixed(domain) && !domain.constant;
+    return count && *count * copiesOfEach > ShortRange && !isFixed(domain) && !domain.constant;
   }
 
   /// The labels and loops of a call may need the constant that a copy has for its value. A copy for a position in a
   /// list has none. An `assume` that starts over needs copies, because it remembers what each has read.
   bool canBeLoopOfStatements(const Expr &binder) const {
-    if (context.writesOutSteps || isInLabel || isInRounds || !isLargeAndVariable(binder.domain()))
+    if (context.writesOutSteps || isInLabel || isInRounds)
       return false;
     Effects body = binder.instance().effects;
     return binder.variable->isAnyPosition || (body.isPure() && !body.has(Effects::HasSteps));
+  }
+
+  /// The most values of a quantifier within an expression, among those whose values take steps. It is at least 1.
+  int64_t mostValuesWithin(const Expr &whole) const {
+    int64_t most = 1;
+    walk(whole, {.expression = [&](const Expr &e) {
+           if (isBinder(e.op) && needsStatements(e.instance(), isWithinStep))
+             most = std::max(most, valuesOf(e));
+         }});
+    return most;
+  }
+
+  static int64_t valuesOf(const Expr &binder) {
+    return int64_t(std::min(capacityOf(binder.domain()).value_or(DynamicAPInt(1)), DynamicAPInt(MaxCopies)));
+  }
+
+  /// One step can pass through all copies of nested quantifiers, and their ways multiply. So they count together.
+  ExprRef withSteps(const ExprRef &binder) {
+    bool isLoop = canBeLoopOfStatements(*binder) &&
+                  isLargeAndVariable(binder->domain(), outerValues * mostValuesWithin(binder->instance()));
+    SaveAndRestore nested(outerValues, std::min(outerValues * valuesOf(*binder), MaxCopies));
+    return isLoop ? overPositions(rewriteParts(binder)) : unroll(binder);
   }
 
   NameRef name(const NameRef &written) override {
@@ -269,7 +291,8 @@ private:
   }
 
   const PassContext &context;
-  int64_t copies = 1; ///< Of the code at work.
+  int64_t copies = 1;      ///< Of the code at work.
+  int64_t outerValues = 1; ///< Of the quantifiers around it whose values take steps.
   bool isInLabel = false, isInRounds = false;
 };
 

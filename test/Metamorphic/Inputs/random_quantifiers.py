@@ -87,9 +87,9 @@ class QuantifierWriter:
         return f"{self.aggregate()} == {self.dice.randint(1, 2)}"
 
     def nested(self):
-        """It ranges over small sets and stands in no loop, because its copies could otherwise take a minute."""
+        """It is a loop at both capacities, so it is there for the reference interpreter."""
         dice, outer, inner = self.dice, self.model.name("index"), self.model.name("index")
-        first, second = dice.choices(["keys", "ownKeys"], k=2)
+        first, second = dice.choices(["keys", "ownKeys", "queue", "ownList", "few"], k=2)
         body = f"{inner} {dice.choice(['==', '<'])} {outer} {dice.choice(['&&', '||'])} up[{inner}]"
         whole = f"[{outer}:{first}] ({dice.choice(['forall', 'exists'])} [{inner}:{second}] ({body}))"
         return dice.choice([f"count {whole}", f"(forall {whole}) ? 1 : 0", f"(exists {whole}) ? 1 : 0"])
