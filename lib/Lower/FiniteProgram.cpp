@@ -6,6 +6,7 @@
 #include "RowRuns.h"
 
 #include "tenon/Core/CompiledSteps/RowEvaluator.h"
+#include "tenon/Core/Program/MessageColumns.h"
 #include "tenon/Core/Program/TermInterpreter.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/WorkMeter.h"
@@ -147,11 +148,23 @@ private:
     return limit == Budget::Limit::None;
   }
 
+  /// Each scalar that a step sends is printed into its label, unless it passes in a column. WorkOfStep covers the
+  /// first.
+  static Work workOfMessage(const ProgramAction &action) {
+    constexpr Work WorkOfScalar = 300;
+    if (action.sent.empty() || passesColumns(action))
+      return 0;
+    uint64_t scalars = 0;
+    for (Term value : action.sent)
+      scalars += std::max<uint64_t>(value->sort().length, 1);
+    return WorkOfScalar * (scalars - 1);
+  }
+
   Work workOfTermsOf(const ProgramAction &action) {
     constexpr Work WorkOfTerm = 5;
     auto [entry, isNew] = workOfActions.try_emplace(&action);
     if (isNew)
-      entry->second = WorkOfTerm * countSubterms(action.terms());
+      entry->second = WorkOfTerm * countSubterms(action.terms()) + workOfMessage(action);
     return entry->second;
   }
 
