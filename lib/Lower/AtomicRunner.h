@@ -323,8 +323,9 @@ private:
   llvm::SMRange running; ///< The innermost statement that is being run.
   size_t polledTerms = terms.size();
   unsigned choices = 0, statements = 0, loopDepth = 0;
-  uint64_t effort = 0;       ///< The statements that have been run, with those that were taken back.
-  bool needsPartner = false; ///< Some way through the step has a communication, a call or an action.
+  uint64_t effort = 0;              ///< The statements that have been run, with those that were taken back.
+  uint64_t mostEffort = UINT64_MAX; ///< Beyond it, the attempt to write a loop out is given up.
+  bool needsPartner = false;        ///< Some way through the step has a communication, a call or an action.
   enum class RangeTest { Now, Late, AtEnd } rangeTest = RangeTest::Now; ///< It is Now except within a store.
   Stretched storing{};
   Ways attempts;
@@ -332,7 +333,7 @@ private:
   std::optional<BoundSlice> boundSlice; ///< Few steps need it, so it is made on demand.
   bool makesHalves = false;
   bool isInLoopOverMembers = false;          ///< A round is being run whose test passes countsMembers().
-  bool triesForm = false;                    ///< A form of a loop is being tried, and may be taken back.
+  bool seeksCompactForm = false;             ///< The rounds of a loop are being run for compactLoop().
   const ir::Stmt *decidingLoop = nullptr;    ///< Its number decides each `select` that is being run.
   const ir::Stmt *labelBeforeLoop = nullptr; ///< The communication that a way had when it got to that loop.
   Term numbersOfRound = nullptr;             ///< If it is set, each round of that loop takes a digit to this base.

@@ -845,7 +845,8 @@ AtomicRunner::Ways AtomicRunner::withoutBlocked(Ways ways) const {
 
 /// Counts a statement, and returns whether the step can go on.
 bool AtomicRunner::spend(const ir::Stmt &statement) {
-  ++effort;
+  if (++effort > mostEffort && !problem)
+    refuse(running, "the loop is not worth writing out"); // writeOutIfItFits() takes this back.
   if (++statements > MaxStatements && !problem)
     refuse(statement.range.isValid() ? statement.range : running,
            "with its loops and choices written out, this step has more than " + Twine(MaxStatements) + " statements");

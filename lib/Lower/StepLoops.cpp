@@ -222,7 +222,8 @@ std::optional<AtomicRunner::Ways> AtomicRunner::writeOutIfItFits(const ir::Stmt 
   Mark start = mark();
   LoopGrowth growth(capacity);
   // Below the limit of a step, `most` says what the attempt is worth, so the attempts at inner loops count too.
-  uint64_t mostEffort = most < MaxStatements ? effort + (most - statements) : UINT64_MAX;
+  SaveAndRestore limited(mostEffort,
+                         most < MaxStatements ? std::min(mostEffort, effort + (most - statements)) : mostEffort);
   std::optional<Ways> ways = writeOutLoop(loop, only(way), [&, before = statements](size_t goingOn) mutable {
     growth.addRound(goingOn, statements - std::exchange(before, statements));
     return statements + growth.statementsToCome() > most || effort > mostEffort;
@@ -246,6 +247,7 @@ bool AtomicRunner::countsMembers(Term rounds) const {
 
 /// The first form that suits the loop. Positions have no more values than the loop has ways, and numbers may have.
 std::optional<AtomicRunner::CompactLoop> AtomicRunner::compactLoop(const ir::Stmt &loop, const Way &way) {
+  SaveAndRestore seeking(seeksCompactForm, true);
   Mark start = mark();
   for (UsualBranch usual : {UsualBranch::First, UsualBranch::Last}) {
     if (std::optional<CompactLoop> form = skipUsualRounds(loop, way, usual); form && !problem)
@@ -292,10 +294,9 @@ bool AtomicRunner::hasFewFixedRounds(const ir::Stmt &loop, Way way) {
 std::optional<AtomicRunner::Ways> AtomicRunner::runBranchingLoop(const ir::Stmt &loop, const Way &way) {
   // So many statements or copies take about as long as the rest of a small check.
   constexpr unsigned FewStatements = 300, FewCopies = 1024;
-  // The attempts at an outer loop run this one dozens of times.
+  // The search for a compact outer loop runs this one dozens of times. Decisions as numbers would cost more than that.
   constexpr unsigned FewInnerStatements = 40;
-  unsigned allowance = triesForm ? FewInnerStatements : FewStatements;
-  SaveAndRestore trying(triesForm, true);
+  unsigned allowance = seeksCompactForm && !makesDecisions(loop) ? FewInnerStatements : FewStatements;
   Mark start = mark();
   auto hasFewCopies = [&](const Way &one) {
     return copiesFor(ArrayRef(one.step.action.choices).drop_front(way.step.action.choices.size())) <= FewCopies;
