@@ -90,11 +90,19 @@ Domain Machine::domainOf(const ast::IndexSpec &index, ArrayRef<Datum> operands) 
   return Domain(std::move(values));
 }
 
-/// A member of a list or a `set<T, N>` is no constant, so a function takes a step to test it. `whole` is the type of
-/// the index's container, if it has one.
-static Variable variableOf(const ast::IndexSpec &index, Datum value, const Type *whole) {
-  bool isMember = whole && whole->isSequence() && !isa<ast::ListExpr>(index.low);
-  bool isConstant = !isMember && !value.has(Datum::Kind::Undefined);
+/// Whether an index fetches its values from a list or a `set<T, N>`. Braces and the subsets of a `set<T>` only stand
+/// for their values here.
+bool Machine::goesByPosition(const ast::IndexSpec &index) const {
+  const Type *whole = index.setVariable() && !isa<ast::ListExpr>(index.low) ? typeOfWhole(index) : nullptr;
+  if (!whole || !whole->isSequence())
+    return false;
+  const ast::LabelElement *callee = calleeOf(*index.low, file());
+  return !(callee && builtinAt(*callee) == Builtin::Subsets && whole->element().setOf);
+}
+
+/// A value that is fetched by its position is no constant, so a function takes a step to test it.
+Variable Machine::variableOf(const ast::IndexSpec &index, Datum value) const {
+  bool isConstant = !value.has(Datum::Kind::Undefined) && !goesByPosition(index);
   return {&*index.variable, std::move(value), isConstant ? Variable::Life::Constant : Variable::Life::Scoped};
 }
 
@@ -224,8 +232,7 @@ void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
   if (!holds(*counts))
     return goOn();
   if (domain)
-    return frame.locals.push_back(
-        variableOf(index, (*domain)[frame.count], index.setVariable() ? frame.values.front().type : nullptr));
+    return frame.locals.push_back(variableOf(index, (*domain)[frame.count]));
   frame.values.resize(operands + 2, *counts);
   if (uint32_t next = frame.phase + 1; next < e.indices.size()) {
     evaluate(e, frame.expected);
@@ -253,8 +260,7 @@ void Machine::branchOff(const ast::IndexSpec &index, Datum value, bool isMember)
   Machine &copy = others->emplace_back(*this);
   copy.isRuledOut |= !isMember;
   copy.hasChosen = true;
-  copy.thread.frames.back().locals.push_back(
-      variableOf(index, std::move(value), index.setVariable() ? typeOfWhole(index) : nullptr));
+  copy.thread.frames.back().locals.push_back(variableOf(index, std::move(value)));
 }
 
 /// "In `choose`, the filter is a part of the first step." Returns whether the frame is done with its newest variable.

@@ -25,17 +25,29 @@ std::optional<Datum> Machine::constant(const ast::Expr &e, const Type *expected)
   return own.status == Status::Done && !own.hasFailed ? std::optional(std::move(own.result)) : std::nullopt;
 }
 
-/// Whether the variable of a `choose` is among its operands, at any depth.
-bool Machine::namesChosen(const ast::Expr &e) const {
+/// Whether the variable of a `choose` is among its operands, at any depth. The `hidden` names belong to quantifiers.
+bool Machine::namesChosen(const ast::Expr &e, ArrayRef<StringRef> hidden) const {
+  if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e)) {
+    SmallVector<StringRef> inner(hidden);
+    auto names = [&](const ast::Expr *part) { return part && namesChosen(*part, inner); };
+    bool isNamed = names(quantifier->otherwise);
+    for (const ast::IndexSpec &index : quantifier->indices) {
+      isNamed |= any_of(operandsOf(index), names);
+      inner.push_back(index.variable->name);
+      isNamed |= names(index.filter);
+    }
+    return isNamed || names(quantifier->operand);
+  }
   const auto *name = dyn_cast<ast::NameExpr>(&e);
   const auto *path = dyn_cast<ast::PathExpr>(&e);
-  const Variable *named = name ? find(name->name) : path ? find(path->root.name) : nullptr;
+  StringRef root = name ? name->name : path ? path->root.name : StringRef();
+  const Variable *named = root.empty() || is_contained(hidden, root) ? nullptr : find(root);
   for (const Frame &frame : thread.frames)
     if (const auto *chosen = named ? frame.asStatement<ast::ChooseStatement>() : nullptr)
       for (const ast::IndexSpec &index : chosen->indices)
         if (&*index.variable == named->name)
           return true;
-  return any_of(subexpressionsOf(e), [&](const ast::Expr *operand) { return namesChosen(*operand); });
+  return any_of(subexpressionsOf(e), [&](const ast::Expr *operand) { return namesChosen(*operand, hidden); });
 }
 
 /// Whether it is an expression of plain FSP, which has only numbers, constants, parameters and indices.

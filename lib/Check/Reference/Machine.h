@@ -191,7 +191,7 @@ private:
   void when(Frame &frame, const ast::WhenStatement &statement);
   void idle(Frame &frame, const ast::IdleStatement &statement);
   void endOpenStep();
-  bool namesChosen(const ast::Expr &e) const;
+  bool namesChosen(const ast::Expr &e, llvm::ArrayRef<llvm::StringRef> hidden = {}) const;
   void unfair(Frame &frame, const ast::UnfairStatement &statement);
   void assign(Frame &frame, const ast::SimpleStatement &simple);
   void send(Frame &frame, const ast::SimpleStatement &simple);
@@ -360,6 +360,8 @@ private:
   void forEach(Frame &frame, const ast::ForEachStatement &statement);
   bool hasOperands(Frame &frame, const ast::IndexSpec &index, bool isOneStep);
   bool hasVariableBounds(const ast::IndexSpec &index) const;
+  bool goesByPosition(const ast::IndexSpec &index) const;
+  Variable variableOf(const ast::IndexSpec &index, Datum value) const;
   Domain domainOf(const ast::IndexSpec &index, llvm::ArrayRef<Datum> operands) const;
   void quantifier(Frame &frame, const ast::QuantifierExpr &e);
   void choose(Frame &frame, const ast::ChooseStatement &statement);
