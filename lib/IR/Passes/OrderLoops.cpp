@@ -40,11 +40,12 @@ private:
   ExprRef withoutAccesses(const ExprRef &e) {
     if (isSharedPlace(*e) || e->op == Op::Invoke || (e->function && e->function->form() == Function::Form::Steps))
       return failure(e->type);
-    ExprRef result = rewriteParts(e);
+    // The operands come first, because nothing can be made of a failure in the place of a Span.
     bool isLazy = isBinder(e->op) || is_contained({Op::And, Op::Or, Op::Conditional}, e->op);
-    ArrayRef<ExprRef> evaluated = ArrayRef(result->operands).take_front(isLazy ? 1 : result->operands.size());
-    if (any_of(evaluated, [](const ExprRef &operand) { return operand->op == Op::Fail; }))
+    ArrayRef<ExprRef> evaluated = ArrayRef(e->operands).take_front(isLazy ? 1 : e->operands.size());
+    if (any_of(evaluated, [&](const ExprRef &operand) { return expression(operand)->op == Op::Fail; }))
       return failure(e->type);
+    ExprRef result = rewriteParts(e);
     return e->function && e->function->form() == Function::Form::Reads ? withinOneStep(*result) : result;
   }
 

@@ -184,10 +184,11 @@ private:
     return int64_t(std::min(capacityOf(binder.domain()).value_or(DynamicAPInt(1)), DynamicAPInt(MaxCopies)));
   }
 
-  /// One step can pass through all copies of nested quantifiers, and their ways multiply. So they count together.
+  /// One step can pass through all copies of nested quantifiers, and their ways multiply. So they count together,
+  /// unless each copy has a constant for its value, which decides tests and helps the provers.
   ExprRef withSteps(const ExprRef &binder) {
-    bool isLoop = canBeLoopOfStatements(*binder) &&
-                  isLargeAndVariable(binder->domain(), outerValues * mostValuesWithin(binder->instance()));
+    int64_t copiesOfEach = binder->variable->isAnyPosition ? outerValues * mostValuesWithin(binder->instance()) : 1;
+    bool isLoop = canBeLoopOfStatements(*binder) && isLargeAndVariable(binder->domain(), copiesOfEach);
     SaveAndRestore nested(outerValues, std::min(outerValues * valuesOf(*binder), MaxCopies));
     return isLoop ? overPositions(rewriteParts(binder)) : unroll(binder);
   }

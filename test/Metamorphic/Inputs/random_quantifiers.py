@@ -87,12 +87,13 @@ class QuantifierWriter:
         return f"{self.aggregate()} == {self.dice.randint(1, 2)}"
 
     def nested(self):
-        """It is a loop at both capacities, so it is there for the reference interpreter."""
+        """It stands in no loop, because the copies for two sets could otherwise take a minute."""
         dice, outer, inner = self.dice, self.model.name("index"), self.model.name("index")
-        first, second = dice.choices(["keys", "ownKeys", "queue", "ownList", "few"], k=2)
+        first, second = dice.choices(["keys", "ownKeys", "queue", "ownList", "few", "0..#queue - 1"], k=2)
         body = f"{inner} {dice.choice(['==', '<'])} {outer} {dice.choice(['&&', '||'])} up[{inner}]"
         whole = f"[{outer}:{first}] ({dice.choice(['forall', 'exists'])} [{inner}:{second}] ({body}))"
-        return dice.choice([f"count {whole}", f"(forall {whole}) ? 1 : 0", f"(exists {whole}) ? 1 : 0"])
+        counts = f"sum [{outer}:{first}] (count [{inner}:{second}] ({body}))"
+        return dice.choice([counts, f"count {whole}", f"(forall {whole}) ? 1 : 0", f"(exists {whole}) ? 1 : 0"])
 
     def statement(self):
         """Returns a statement that leaves in `result` what a quantifier has found."""
