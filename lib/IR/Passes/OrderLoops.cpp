@@ -33,6 +33,9 @@ public:
   StmtRef statement(const StmtRef &s) override {
     if (s->kind == Kind::Declare)
       asTemporary(s->target->variable);
+    // The indices of a target come first, and a failure cannot stand in its place.
+    if (s->target && expression(s->target)->op == Op::Fail)
+      return simple(Kind::Evaluate, s->range, nullptr, failure(DataType::boolean()));
     return rewriteParts(s);
   }
 
