@@ -120,7 +120,7 @@ public:
     // Constants give a label exact bounds, and a loop in a function its bound.
     constexpr int64_t CheapCopies = 1024;
     bool boundsLoops = e->instance().effects.has(Effects::Loops) && !e->variable->isAnyPosition &&
-                       (!isLargeAndVariable(e->domain()) || hasUncountedLoop(e->instance()));
+                       (!isLargeAndVariable(*e) || hasUncountedLoop(e->instance()));
     return (isInLabel || boundsLoops) && isAtMost(e->operand(0), CheapCopies) ? unroll(e) : rewriteParts(e);
   }
 
@@ -155,10 +155,23 @@ public:
 private:
   static constexpr int64_t MaxCopies = 65536, ShortRange = 8;
 
-  /// Whether the state decides which values a domain has, and so many copies of each would be more than a few.
-  static bool isLargeAndVariable(const Expr &domain, int64_t copiesOfEach = 1) {
+  /// Whether a binder is a `first` over the members of a variable `set<T>`. Its domain is all positions of that set.
+  static bool isFirstAmongFlags(const Expr &binder) {
+    bool testsFlag = false;
+    if (binder.op == Op::First)
+      walk(binder.instance(), {.expression = [&](const Expr &e) {
+             testsFlag |= e.op == Op::Element && e.operand(0).type.isSet() && !e.operand(0).constant &&
+                          e.operand(1).op == Op::Variable && e.operand(1).variable == binder.variable;
+           }});
+    return testsFlag;
+  }
+
+  /// Whether the state decides which values a binder takes, and so many copies of each would be more than a few.
+  static bool isLargeAndVariable(const Expr &binder, int64_t copiesOfEach = 1) {
+    const Expr &domain = binder.domain();
     std::optional<DynamicAPInt> count = capacityOf(domain);
-    return count && *count * copiesOfEach > ShortRange && !isFixed(domain) && !domain.constant;
+    return count && *count * copiesOfEach > ShortRange &&
+           ((!isFixed(domain) && !domain.constant) || isFirstAmongFlags(binder));
   }
 
   /// The labels and loops of a call may need the constant that a copy has for its value. A copy for a position in a
@@ -188,7 +201,7 @@ private:
   /// unless each copy has a constant for its value, which decides tests and helps the provers.
   ExprRef withSteps(const ExprRef &binder) {
     int64_t copiesOfEach = binder->variable->isAnyPosition ? outerValues * mostValuesWithin(binder->instance()) : 1;
-    bool isLoop = canBeLoopOfStatements(*binder) && isLargeAndVariable(binder->domain(), copiesOfEach);
+    bool isLoop = canBeLoopOfStatements(*binder) && isLargeAndVariable(*binder, copiesOfEach);
     SaveAndRestore nested(outerValues, std::min(outerValues * valuesOf(*binder), MaxCopies));
     return isLoop ? overPositions(rewriteParts(binder)) : unroll(binder);
   }

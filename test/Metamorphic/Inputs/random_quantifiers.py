@@ -54,19 +54,19 @@ class QuantifierWriter:
             (1 * may_nest, lambda: f"(weight[{key}] + {self.number(index, depth - 1)})"),
         ])()
 
-    def domain(self, word):
+    def domain(self):
         """Draws only among the domains for which this quantifier can become a loop."""
         one = self.dice.choice(["queue", "ownList"])
         return self.dice.weighted([
             (8, one),
             (3, self.dice.choice(["few", "few - {me}", f"{one}[1..#{one} - 1]"])),
             (2 * (not self.may_act), f"{self.dice.choice(['0', 'me'])}..#{one} - 1"),
-            (3 * (not self.may_act and word != "first"), self.dice.choice(["keys", "ownKeys", "keys | ownKeys"])),
+            (3 * (not self.may_act), self.dice.choice(["keys", "ownKeys", "keys | ownKeys"])),
         ])
 
     def quantifier(self, word, index, condition, body):
         """The condition is the filter, and may be empty."""
-        text = f"{word} [{index}:{self.domain(word)}{f' if {condition}' * bool(condition)}]" + f" ({body})" * bool(body)
+        text = f"{word} [{index}:{self.domain()}{f' if {condition}' * bool(condition)}]" + f" ({body})" * bool(body)
         has_default = word in ("min", "max", "first") and not (self.may_fail and self.dice.chance(0.5))
         return f"{'#' * (word == 'set')}({text}{' else 4' * has_default})"
 
