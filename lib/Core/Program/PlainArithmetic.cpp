@@ -77,9 +77,9 @@ static Term plainCase(Term term, unsigned count, TermContext &terms) {
 static Term plainCases(Term term, const TermBounds &left, const TermBounds &right, TermContext &terms) {
   Integer last(INT64_MAX);
   if (term->op() != TermOp::Power && term->sort().kind == SortKind::Bits)
-    last = term->sort().width;
+    last = Integer(term->sort().width);
   else if (term->op() == TermOp::ShiftRight)
-    last = digitsWithin(left);
+    last = Integer(digitsWithin(left)); // An assignment of a plain number would cut it to 32 bits.
   if (right.high)
     last = std::min(last, right.high->numerator);
   if (last > MaxArithmeticCases)
