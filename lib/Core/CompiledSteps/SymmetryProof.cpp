@@ -43,6 +43,10 @@ static std::map<VariableId, std::set<int64_t>> meaningfulValuesOf(const Symmetry
   };
   if (none_of(seq<VariableId>(subject.system.variables.size()), isWide))
     return found;
+  // Of a long array, only the places count that a list can fill in this proof.
+  SmallDomain filled{0, -1};
+  for (LengthSlot length : lengthSlotsOf(subject.system))
+    filled.high = std::max(filled.high, subject.data.slots[length.slot].domain.high - 1);
   SetVector<Term> terms;
   for (const StaticStep &step : subject.steps) {
     for (auto [variable, values] : step.bounds)
@@ -57,8 +61,9 @@ static std::map<VariableId, std::set<int64_t>> meaningfulValuesOf(const Symmetry
     if (term->op() != TermOp::Select && term->op() != TermOp::Store)
       continue;
     Term index = term->operand(1)->op() == TermOp::Select ? term->operand(1)->operand(0) : term->operand(1);
-    if (index->op() == TermOp::Variable)
-      add(index->variable(), {0, static_cast<int64_t>(term->operand(0)->sort().length) - 1});
+    SmallDomain places{0, static_cast<int64_t>(term->operand(0)->sort().length) - 1};
+    if (index->op() == TermOp::Variable && (places.size() <= MaxValues || filled.high >= 0))
+      add(index->variable(), places.size() <= MaxValues ? places : filled);
   }
   return found;
 }
