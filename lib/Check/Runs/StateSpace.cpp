@@ -14,6 +14,7 @@
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 
+#include <deque>
 #include <set>
 
 using namespace llvm;
@@ -112,6 +113,8 @@ std::vector<Term> atomsOfGuards(ArrayRef<ProgramTransition> transitions) {
 
 /// State 0 chooses the initial values.
 class DataSpace final : public StateSpace {
+  using Mover = std::pair<uint32_t, uint32_t>;
+
 public:
   DataSpace(ProgramSystem source, ArrayRef<SystemLeaf> leaves, const SpaceOptions &options)
       : system(std::move(source)), showsHidden(options.showsHidden), showsStores(options.showsStores),
@@ -160,6 +163,14 @@ public:
       busy |= location == component.initial ? 0 : bit;
     return (busy & ~resting(state)) == 0;
   }
+
+  const ProgramSystem *programs() const override { return &system; }
+
+  Place placeOf(StateId state) const override {
+    return state == 0 ? initialPlace(system) : packed ? packed->place(state - 1) : (*concrete)[state].place;
+  }
+
+  ArrayRef<Mover> transitionsOf(uint32_t step) const override { return steps[step].movers; }
 
   size_t unvisited() const override {
     size_t count = 0;
@@ -222,10 +233,6 @@ private:
   static constexpr uint64_t FewValues = 32, EdgeWork = 4;
 
   bool hasInvariant() const { return system.monitor && system.monitor->role == Monitor::Role::Invariant; }
-
-  Place placeOf(StateId state) const {
-    return state == 0 ? initialPlace(system) : packed ? packed->place(state - 1) : (*concrete)[state].place;
-  }
 
   void findRoles() {
     hidden.insert(system.hidden.begin(), system.hidden.end());
@@ -353,21 +360,49 @@ private:
     return offers;
   }
 
+  /// What all edges of the same transitions have in common.
+  struct KnownStep {
+    SmallVector<Mover, 2> movers = {};
+    Edge edge = {};                                          ///< It has no target and no label.
+    bool isSilent = false;                                   ///< Its label is tau.
+    std::map<SmallVector<Rational, 2>, LabelId> labels = {}; ///< By the delivery and the values of the message.
+  };
+
+  KnownStep &knownStep(const ProgramAction &action, const SystemStep &step) {
+    if (auto found = stepNumbers.find(step.movers); found != stepNumbers.end())
+      return steps[found->second];
+    KnownStep &known = steps.emplace_back(KnownStep{step.movers});
+    known.isSilent = accesses.contains(&action) || (!showsHidden && hidden.contains(action.label));
+    known.edge.step = static_cast<uint32_t>(steps.size() - 1);
+    known.edge.isQuiet = isQuiet(action);
+    known.edge.isCrash = crashes.contains(action.label);
+    if (auto owner = ownerOf.find(&action); owner != ownerOf.end())
+      known.edge.movers = bitOf[owner->second] | sharers.lookup(action.label);
+    stepNumbers.try_emplace(known.movers, known.edge.step);
+    return known;
+  }
+
   /// A step that the bound cuts is a silent loop, so it only keeps its state from being a deadlock.
   Edge edgeOf(const ProgramAction &action, const SystemStep &step, ArrayRef<DataValue> message, StateId target) {
     work += packed ? EdgeWork : 8 * EdgeWork;
-    Edge edge{LabelTable::Tau, LabelTable::Tau, target, isQuiet(action)};
-    edge.isCrash = crashes.contains(action.label);
-    if (auto owner = ownerOf.find(&action); owner != ownerOf.end())
-      edge.movers = bitOf[owner->second] | sharers.lookup(action.label);
-    if (step.isCut || accesses.contains(&action) || (!showsHidden && hidden.contains(action.label)))
+    KnownStep &known = knownStep(action, step);
+    Edge edge = known.edge;
+    edge.target = target;
+    if (step.isCut || known.isSilent)
       return edge;
     LabelId seen = system.seenAs.lookup(action.label);
-    edge.action = seen ? seen : action.label;
-    bool isBare = message.empty() && step.delivery == Delivery::Whole;
-    edge.label = seen     ? labels->plain(valueLabel(*labels, action, message, step.delivery))
-                 : isBare ? action.label
-                          : valueLabel(*labels, action, message, step.delivery);
+    edge.label = edge.action = seen ? seen : action.label;
+    if (!seen && message.empty() && step.delivery == Delivery::Whole)
+      return edge;
+    SmallVector<Rational, 2> key{Rational(DynamicAPInt(static_cast<int64_t>(step.delivery)))};
+    for (const DataValue &value : message)
+      append_range(key, value.elements);
+    auto [entry, isNew] = known.labels.try_emplace(std::move(key));
+    if (isNew) {
+      LabelId label = valueLabel(*labels, action, message, step.delivery);
+      entry->second = seen ? labels->plain(label) : label;
+    }
+    edge.label = entry->second;
     return edge;
   }
 
@@ -399,7 +434,11 @@ private:
 
   /// Where the environment has few choices, all are taken, on packed states.
   Extent expandPacked(StateId state, std::vector<Edge> &found) {
-    auto numbered = [&](uint32_t own) { return isViolation(system, packed->place(own)) ? ErrorState : own + 1; };
+    auto numbered = [&](uint32_t own) {
+      while (violates.size() <= own)
+        violates.push_back(isViolation(system, packed->place(violates.size())));
+      return violates[own] ? ErrorState : own + 1;
+    };
     if (state == 0) {
       packed->initialStates([&](uint32_t first) {
         found.emplace_back().target = numbered(first);
@@ -468,6 +507,8 @@ private:
   bool showsHidden, showsStores;
   std::shared_ptr<StepObserver> observer;
   DenseSet<LabelId> crashes;
+  std::deque<KnownStep> steps{1}; ///< The first one chooses the initial values.
+  DenseMap<ArrayRef<Mover>, uint32_t> stepNumbers;
 
   std::vector<uint64_t> bitOf, providerBit; ///< They are 0 for a component that is no thread, or no provider.
   DenseMap<const ProgramAction *, uint32_t> ownerOf;
@@ -481,6 +522,7 @@ private:
   DenseMap<const ProgramAction *, SharedCondition> sharedConditions;
   std::optional<FiniteStates> packed;
   std::optional<ConcreteStates> concrete; ///< It serves where the states cannot be packed.
+  BitVector violates;                     ///< By the number of a packed state.
   std::vector<int64_t> firstRow;
   BitVector hasVaried;
   std::vector<Term> atoms;        ///< Those of the invariant.

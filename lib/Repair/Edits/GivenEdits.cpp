@@ -50,6 +50,10 @@ std::string codeOf(StringRef text) {
   return keyOf(text);
 }
 
+std::string quotedCode(StringRef text) {
+  return quote(withoutSemicolon(text));
+}
+
 //===----------------------------------------------------------------------===//
 // Lines
 //===----------------------------------------------------------------------===//

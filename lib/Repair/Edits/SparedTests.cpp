@@ -78,31 +78,6 @@ public:
       }
   }
 
-  /// A variable that is only declared and stored to says to the goals where a thread is.
-  void addMarks() {
-    Contents code, goals;
-    for (const Outline &outline : system.outlines)
-      if (isa<ast::ComponentDefinition, ast::FunctionDefinition>(outline.definition))
-        for (const Outline::Expression &expression : outline.expressions)
-          code.add(expression.root);
-      else
-        goals.add(&outline.definition);
-    auto reads = [](const Contents &reader, StringRef name) {
-      return any_of(reader.names, [&](const Contents::Name &use) { return use.name == name; });
-    };
-    for (const Outline *outline : editable)
-      for (const Outline::Step *step : outline->simpleSteps()) {
-        const WrittenStep &form = system[*step];
-        if (!step->statement || form.kind != StepForm::Kind::Store)
-          continue;
-        StringRef target = form.simple->target->parts.front().name;
-        Contents value(form.simple->value);
-        bool isWatched = reads(goals, target) || is_contained(goals.fields, target);
-        if (isWatched && !reads(code, target) && value.freeNames().empty() && value.calls.empty())
-          tests.push_back({step->isGuarded ? step->plain : step->text}); // A guard is part of the program.
-      }
-  }
-
   void spare(std::vector<ModelEdit> &edits) const {
     erase_if(edits, [&](const ModelEdit &edit) {
       return any_of(tests, [&](const Test &test) {
@@ -264,7 +239,6 @@ void spareTests(std::vector<ModelEdit> &edits, const EditWords &words, const Str
   SparedTests tests(system);
   tests.addAssertions();
   tests.addAlarms(forbidden);
-  tests.addMarks();
   tests.spare(edits);
 }
 

@@ -139,6 +139,8 @@ private:
       uint64_t halting = isTerminal ? haltingBetweenRestarts(*component) : 0;
       for (auto [thread, name] : enumerate(space.threads)) {
         uint64_t bit = uint64_t(1) << thread;
+        if ((quiet | acting) & bit)
+          result.endless.insert(name);
         if ((quiet & bit & ~space.quietThreads) && !result.spinning.contains(name) && spins(*component, bit))
           result.spinning.insert(name);
         if ((halting & bit) ||

@@ -5,6 +5,7 @@
 #include "QuestionNames.h"
 #include "RepairLog.h"
 
+#include "tenon/Front/Syntax/Walk.h"
 #include "tenon/Repair/Edits/Synchronization.h"
 #include "tenon/Repair/Selection/ConditionGame.h"
 #include "tenon/Repair/TraceRemoval/TraceRemoval.h"
@@ -22,16 +23,43 @@ void Candidates::addComputed(EditWords &words) {
     if (aim.before != Verdict::Unknown)
       questions.push_back(aim.question);
   ComputedConditions computed = computeConditions(*base, *mentions, words, questions, faulty.settings, faulty.budget,
-                                                  base == &faulty.original ? GameWork : GameWork / 4);
+                                                  base == &faulty.original && !hasRepair ? GameWork : GameWork / 4);
   faulty.work += computed.work;
   // Whoever selects among the edits may not want the forms that the game has chosen. Unbounded data needs abduction.
-  words.guessesConditions = !computed.isComplete || options.allows || faulty.mayNeedSolver(faulty.question.system);
+  words.guessesConditions = !computed.isComplete || options.allows || faulty.isUnbounded(faulty.question.system);
   for (std::vector<ModelEdit> *edits : {&computed.edits, &computed.beaten})
     for (ModelEdit &edit : *edits)
       words.computed.emplace_back(std::move(edit)).isComputed = true;
 }
 
-std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, Mentions &known) {
+/// Returns the places of a text at which the statements that spawn a thread begin.
+static std::vector<size_t> spawnsIn(const LoadedModel &loaded) {
+  std::vector<size_t> offsets;
+  for (const ast::Definition *definition : loaded.frontend().files().back().definitions)
+    ast::walk(definition, [&](ast::Node node) {
+      if (const auto *step = node.as<ast::SimpleStatement>(); step && step->target->form == ast::CallForm::Spawn)
+        offsets.push_back(step->range.Start.getPointer() - loaded.text().begin());
+      return true;
+    });
+  return offsets;
+}
+
+/// Whether an edit adds a `spawn`, or holds one back. The threads are a part of the question.
+static bool changesThreads(const ModelEdit &edit, StringRef text, ArrayRef<size_t> spawns) {
+  bool holdsBack =
+      !edit.condition.empty() && is_contained({EditKind::Guard, EditKind::Turns, EditKind::Skip}, edit.kind);
+  return any_of(edit.changes, [&](const SourceEdit &change) {
+    auto isHit = [&](size_t spawn) {
+      return spawn == change.offset || (change.offset < spawn && spawn < change.offset + change.length);
+    };
+    auto isCopied = [&](size_t spawn) { return StringRef(change.text).contains(text.substr(spawn).split(';').first); };
+    if (any_of(spawns, isHit))
+      return holdsBack || (change.length == 0 && edit.kind != EditKind::Move && any_of(spawns, isCopied));
+    return edit.kind != EditKind::Exchange && edit.kind != EditKind::Move && any_of(spawns, isCopied);
+  });
+}
+
+std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, Mentions &known, bool withConditions) {
   base = &loaded;
   mentions = &known;
   isOffTheRun.clear();
@@ -49,7 +77,8 @@ std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, Mentions &known
   failure.reset();
   if (BadRun run; faulty.isTraceAim(faulty.question) && faulty.refute(faulty.aims.front(), loaded.lowering(), &run))
     failure = std::move(run);
-  if (&loaded == &faulty.original || failure)
+  words->guessesConditions = withConditions;
+  if (withConditions && (&loaded == &faulty.original || failure))
     addComputed(*words);
   if (&loaded == &faulty.original && words->guessesConditions && faulty.isTraceAim(faulty.question) &&
       !faulty.question.property.empty() && isAboutSafety(faulty.question, faulty.original.theModel()))
@@ -66,6 +95,9 @@ std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, Mentions &known
                loaded.lowering());
   filterEdits(edits, words->text, "it would switch a test off",
               [&] { spareTests(edits, *words, faulty.regret.forbiddenWords()); });
+  filterEdits(edits, words->text, "it would change which threads are started", [&, spawns = spawnsIn(loaded)] {
+    erase_if(edits, [&](const ModelEdit &edit) { return changesThreads(edit, words->text, spawns); });
+  });
   if (faulty.isOnlyVacuous() && faulty.failsByStep(faulty.question) &&
       !expectsVacuous(faulty.original.theModel(), faulty.question.system, faulty.question.property))
     filterEdits(edits, words->text, "to take runs away makes nothing happen",

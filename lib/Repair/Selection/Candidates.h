@@ -12,9 +12,10 @@ class Candidates {
 public:
   Candidates(FaultyModel &faulty, const RepairSearchOptions &options) : faulty(faulty), options(options) {}
 
-  /// These two are those of an EditJudge.
-  std::vector<ModelEdit> editsFor(LoadedModel &loaded, Mentions &known);
+  /// These two are those of an EditJudge. Without `withConditions`, none is computed or guessed.
+  std::vector<ModelEdit> editsFor(LoadedModel &loaded, Mentions &known, bool withConditions);
   bool canHelp(const ModelEdit &edit);
+  bool hasRepair = false; ///< As in EditJudge. Conditions get less work then.
   /// A counterexample of the text whose edits are being tried, or null.
   const BadRun *failingRun() const { return failure ? &*failure : nullptr; }
 

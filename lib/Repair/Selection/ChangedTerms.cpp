@@ -1,12 +1,13 @@
-//===- ChangedTerms.cpp - Changes of the question or of the world ---------===//
+//===- ChangedTerms.cpp - Changes of the goals and of the environment -----===//
 
-#include "ChangedTerms.h"
+#include "GhostCode.h"
+#include "QuestionChanges.h"
 
 #include "tenon/Front/Syntax/Tokens.h"
-#include "tenon/Front/Syntax/Walk.h"
 #include "tenon/Repair/Edits/GivenEdits.h"
 #include "tenon/Repair/Selection/Versions.h"
 
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
 
 #include <set>
@@ -53,97 +54,371 @@ static std::string statementOf(const Goal &goal) {
   return StringRef(codeOf(spellingOf(goal.range))).rsplit(" expect ").first.rtrim("; ").str();
 }
 
-static void compareGoals(const Model &before, const Model &after, ChangedTerms &terms) {
-  for (const Goal &goal : before.goals) {
-    RepairQuestion question = RepairQuestion::of(goal);
-    auto isSame = [&](const Goal &other) {
-      bool expectsTheSame = goal.expectation == other.expectation ||
-                            (isToHold(other) && (isToHold(goal) || goal.expectation == Goal::Expectation::Violated));
-      return question.asksTheSame(RepairQuestion::of(other)) && expectsTheSame &&
-             ((!goal.contract && goal.mapping.empty() && other.mapping.empty()) ||
-              statementOf(goal) == statementOf(other));
-    };
-    if (none_of(after.goals, isSame))
-      terms.ofGoals.push_back("it changes or drops the goal that " + question.statement());
-  }
+/// Collects the nodes of one class within another node.
+template <typename Class> static std::vector<const Class *> nodesIn(ast::Node root) {
+  std::vector<const Class *> found;
+  ast::walk(root, [&](ast::Node node) {
+    if (const Class *one = node.as<Class>())
+      found.push_back(one);
+    return true;
+  });
+  return found;
 }
 
 static std::vector<StringRef> assertionsIn(const ast::Definition &definition) {
   std::vector<StringRef> conditions;
-  ast::walk(&definition, [&](ast::Node node) {
-    if (const auto *claim = node.as<ast::ClaimStatement>(); claim && claim->isAssert)
+  for (const ast::ClaimStatement *claim : nodesIn<ast::ClaimStatement>(&definition))
+    if (claim->isAssert)
       conditions.push_back(spellingOf(claim->condition->range));
-    return true;
-  });
   return conditions;
 }
 
-/// The names of the definitions that some code mentions, with all that they are built from.
-static StringSet<> partsOfCode(ArrayRef<StringRef> pieces, const Mentions &mentions) {
-  StringSet<> parts;
-  for (StringRef code : pieces)
-    for (const TextToken &token : tokenize(code))
-      for (StringSet<> own = mentions.partsOf(token.text); StringRef part : own.keys())
+/// Returns the code that says how much some data can hold, or with which arguments a thread starts.
+static std::vector<StringRef> sizesIn(const ast::Definition &definition) {
+  std::vector<SMRange> ranges;
+  for (const ast::TypeName *type : nodesIn<ast::TypeName>(&definition))
+    ranges.push_back(type->range);
+  for (const ast::Declarator *variable : nodesIn<ast::Declarator>(&definition))
+    for (const ast::Expr *size : variable->sizes)
+      ranges.push_back(size->range);
+  for (const ast::SimpleStatement *step : nodesIn<ast::SimpleStatement>(&definition))
+    if (step->target->form == ast::CallForm::Spawn)
+      ranges.push_back(step->range);
+  if (const auto *channel = dyn_cast<ast::ChannelDefinition>(&definition); channel && channel->capacity)
+    ranges.push_back(channel->capacity->range);
+  std::vector<StringRef> pieces;
+  append_range(pieces, map_range(ranges, spellingOf));
+  return pieces;
+}
+
+static std::vector<const ast::CallExpr *> arbitraryValuesIn(ast::Node root) {
+  std::vector<const ast::CallExpr *> calls = nodesIn<ast::CallExpr>(root);
+  erase_if(calls, [](const ast::CallExpr *call) { return !call->label || call->label->form != ast::CallForm::Any; });
+  return calls;
+}
+
+static std::string faultsOf(const ast::ChannelDefinition &channel) {
+  return join_items("", channel.lossy ? " lossy" : "", channel.duplicating ? " duplicating" : "",
+                    channel.reordering ? " reordering" : "");
+}
+
+static size_t countLeaves(const Model &model) {
+  size_t leaves = 0;
+  for (const SystemModel &system : model.systems)
+    leaves += system.leaves.size();
+  return leaves;
+}
+
+static StringRef wordOfMark(const ast::Statement &mark) {
+  const auto *fair = dyn_cast<ast::FairStatement>(&mark);
+  return fair ? fair->word() : isa<ast::IdleStatement>(mark) ? "idle" : "unfair";
+}
+
+static bool hasMark(const CodeItem &item, StringRef word) {
+  return any_of(item.marks, [&](const ast::Statement *mark) { return wordOfMark(*mark) == word; });
+}
+
+static ArrayRef<ast::LocalProcess> statesOfAutomaton(const ast::Definition &definition) {
+  if (const auto *process = dyn_cast<ast::ProcessDefinition>(&definition))
+    return process->locals;
+  const auto *component = dyn_cast<ast::ComponentDefinition>(&definition);
+  return component ? component->locals : ArrayRef<ast::LocalProcess>();
+}
+
+namespace {
+
+class TermComparison {
+public:
+  TermComparison(const CodeAlignment &versions, const GhostCode &ghosts) : versions(versions), ghosts(ghosts) {}
+
+  std::vector<QuestionChange> run() {
+    compareGoals();
+    compareRestrictions();
+    compareAssertions();
+    for (const ast::Definition *definition : before.definitions())
+      compareDefinition(*definition);
+    compareInitialValues();
+    compareMarks();
+    compareArbitraryValues();
+    return std::move(changes);
+  }
+
+private:
+  using enum QuestionChange::Effect;
+
+  void add(QuestionChange::Effect effect, std::string sentence, std::vector<SourceEdit> undo = {}) {
+    changes.push_back({effect, std::move(sentence), std::move(undo)});
+  }
+
+  /// Returns the edit that replaces a part of the new text. There is none for a part of an included file.
+  std::vector<SourceEdit> replacing(SMRange range, StringRef code) const {
+    if (range.Start.getPointer() < after.text().begin() || range.End.getPointer() > after.text().end())
+      return {};
+    return {versions.after.replacing(range, code.str())};
+  }
+
+  const ast::Definition *newVersionOf(const ast::Definition &old) const {
+    const ast::Definition *found = nullptr;
+    for (const ast::Definition *definition : newDefinitions)
+      if (definition->kind() == old.kind() && !nameOf(old).empty() && nameOf(*definition) == nameOf(old))
+        found = definition; // A model's own definition hides that of the library.
+    return found;
+  }
+
+  /// The names of the definitions that some code of the old version mentions, with all that they are built from.
+  StringSet<> partsOfCode(function_ref<std::vector<StringRef>(const ast::Definition &)> codeIn) const {
+    StringSet<> words, parts;
+    for (const ast::Definition *definition : before.definitions())
+      for (StringRef code : codeIn(*definition))
+        for (const TextToken &token : tokenize(code))
+          words.insert(token.text);
+    for (StringRef word : words.keys())
+      for (StringSet<> own = mentions.partsOf(word); StringRef part : own.keys())
         parts.insert(part);
-  return parts;
-}
-
-/// A new `bound` or `initially` leaves runs out of the check, so it could hide any fault.
-static void compareRestrictions(const LoadedModel &before, const LoadedModel &after, ChangedTerms &terms) {
-  StringSet<> old;
-  for (const ast::Definition *definition : before.definitions())
-    if (isa<ast::RestrictionDefinition>(definition))
-      old.insert(codeOf(spellingOf(definition->range)));
-  for (const ast::Definition *definition : after.definitions())
-    if (const auto *restriction = dyn_cast<ast::RestrictionDefinition>(definition);
-        restriction && !old.contains(codeOf(spellingOf(definition->range))))
-      (restriction->isBound ? terms.ofGoals : terms.ofWorld)
-          .push_back(formatv("it has a new `{0}`, which decides what runs are checked", restriction->word()));
-}
-
-ChangedTerms changedTermsOf(LoadedModel &before, LoadedModel &after) {
-  ChangedTerms terms;
-  compareGoals(before.theModel(), after.theModel(), terms);
-  compareRestrictions(before, after, terms);
-  std::set<std::pair<std::string, bool>> kept;
-  std::multiset<std::string> assertions;
-  for (const ast::Definition *definition : after.definitions()) {
-    kept.emplace(codeOf(spellingOf(definition->range)), definition->given);
-    for (StringRef condition : assertionsIn(*definition))
-      assertions.insert(codeOf(condition));
+    return parts;
   }
-  std::vector<StringRef> asserted, bounds;
-  for (const ast::Definition *definition : before.definitions()) {
-    append_range(asserted, assertionsIn(*definition));
-    if (const auto *restriction = dyn_cast<ast::RestrictionDefinition>(definition); restriction && restriction->isBound)
-      bounds.push_back(spellingOf(restriction->condition->range));
-  }
-  Mentions mentions(before);
-  StringSet<> ofGoals = partsOfGoals(before, mentions), ofAssertions = partsOfCode(asserted, mentions),
-              ofBounds = partsOfCode(bounds, mentions);
-  for (const ast::Definition *definition : before.definitions()) {
-    StringRef name = nameOf(*definition);
-    bool isOwn = !definition->given && !before.theModel().library.contains(name);
-    for (StringRef condition : assertionsIn(*definition))
-      if (assertions.extract(codeOf(condition)).empty())
-        (isOwn ? terms.ofGoals : terms.ofWorld)
-            .push_back(formatv("it changes or drops `assert({0})` in {1}", condition.split('\n').first, name));
-    if (kept.contains({codeOf(spellingOf(definition->range)), definition->given}))
-      continue;
-    if (ofGoals.contains(name) && !name.empty()) {
-      bool isType = isa<ast::RangeDefinition, ast::SetDefinition, ast::StructDefinition, ast::TypedefDefinition,
-                        ast::SharedDefinition, ast::ChannelDefinition>(definition);
-      (isType ? terms.ofWorld : terms.ofGoals)
-          .push_back(formatv("it changes or drops {0}, which is part of a goal", name));
-    } else if (definition->given) {
-      terms.ofWorld.push_back(formatv("it changes or drops {0}, which is given", name));
-    } else if (isa<ast::ConstDefinition>(definition) && ofBounds.contains(name)) {
-      terms.ofWorld.push_back(formatv("it changes or drops {0}, on which a `bound` depends", name));
-    } else if (isa<ast::ConstDefinition, ast::FunctionDefinition>(definition) && ofAssertions.contains(name)) {
-      terms.ofAssertions.push_back(formatv("it changes or drops {0}, which an `assert` uses", name));
+
+  void compareGoals() {
+    for (const Goal &goal : before.theModel().goals) {
+      RepairQuestion question = RepairQuestion::of(goal);
+      auto isSame = [&](const Goal &other) {
+        bool expectsTheSame = goal.expectation == other.expectation ||
+                              (isToHold(other) && (isToHold(goal) || goal.expectation == Goal::Expectation::Violated));
+        return question.asksTheSame(RepairQuestion::of(other)) && expectsTheSame &&
+               ((!goal.contract && goal.mapping.empty() && other.mapping.empty()) ||
+                statementOf(goal) == statementOf(other));
+      };
+      if (none_of(after.theModel().goals, isSame))
+        add(Other, "it changes or drops the goal that " + question.statement());
     }
   }
-  return terms;
+
+  /// A new `bound` or `initially` leaves runs out of the check, so it could hide any fault.
+  void compareRestrictions() {
+    std::set<std::string> old, now;
+    for (const ast::Definition *definition : make_filter_range(newDefinitions, IsaPred<ast::RestrictionDefinition>))
+      now.insert(codeOf(spellingOf(definition->range)));
+    std::string dropped;
+    for (const ast::Definition *definition : before.definitions())
+      if (StringRef text = spellingOf(definition->range);
+          isa<ast::RestrictionDefinition>(definition) && !now.contains(*old.insert(codeOf(text)).first))
+        dropped += text;
+    for (const ast::Definition *definition : newDefinitions)
+      if (const auto *restriction = dyn_cast<ast::RestrictionDefinition>(definition);
+          restriction && !old.contains(codeOf(spellingOf(definition->range))))
+        add(Easier, formatv("it has a new `{0}`, which decides what runs are checked", restriction->word()),
+            replacing(definition->range, dropped));
+  }
+
+  /// Those of a `given` definition go with that.
+  void compareAssertions() {
+    std::multiset<std::string> kept;
+    for (const ast::Definition *definition : newDefinitions)
+      for (StringRef condition : assertionsIn(*definition))
+        kept.insert(codeOf(condition));
+    for (const ast::Definition *definition : before.definitions())
+      for (StringRef condition : assertionsIn(*definition))
+        if (kept.extract(codeOf(condition)).empty() && !isGiven(*definition))
+          add(Other,
+              formatv("it changes or drops `assert({0})` in {1}", condition.split('\n').first, nameOf(*definition)));
+  }
+
+  bool isGiven(const ast::Definition &old) const {
+    return old.given || before.theModel().library.contains(nameOf(old));
+  }
+
+  void compareDefinition(const ast::Definition &old) {
+    const ast::Definition *now = newVersionOf(old);
+    StringRef name = nameOf(old), text = spellingOf(old.range);
+    if (name.empty() || (now && (spellingOf(now->range) == text || codeOf(spellingOf(now->range)) == codeOf(text))))
+      return;
+    bool isType = isa<ast::RangeDefinition, ast::SetDefinition, ast::StructDefinition, ast::TypedefDefinition,
+                      ast::SharedDefinition, ast::ChannelDefinition>(old);
+    const auto *constant = dyn_cast<ast::ConstDefinition>(&old);
+    if (constant && now &&
+        codeOf(spellingOf(constant->value->range)) == codeOf(spellingOf(cast<ast::ConstDefinition>(now)->value->range)))
+      return;
+    if (!isType && partsOfGoals(before, mentions).contains(name))
+      return add(Other, formatv("it changes or drops {0}, which is part of a goal", name));
+    // What is gone can no longer be called. If it was a thread, the scenario shows that.
+    if (!now)
+      return;
+    if (isGiven(old))
+      add(Easier, formatv("it changes {0}, which is {1}", name, old.given ? "given" : "part of the library"),
+          replacing(now->range, text));
+    else if (constant)
+      compareConstant(*constant, cast<ast::ConstDefinition>(*now));
+    else if (isa<ast::RangeDefinition, ast::SetDefinition>(old))
+      add(losesValues(name) ? Easier : Fair, formatv("it changes the values of {0}", name),
+          replacing(now->range, text));
+    else if (const auto *channel = dyn_cast<ast::ChannelDefinition>(&old))
+      compareChannel(*channel, cast<ast::ChannelDefinition>(*now));
+    else
+      compareCode(old, *now);
+  }
+
+  bool losesValues(StringRef name) const {
+    const ModelSource &old = before.theModel().source, &now = after.theModel().source;
+    auto [oldLow, oldHigh] = old.ranges.lookup(name);
+    auto [newLow, newHigh] = now.ranges.lookup(name);
+    return newLow > oldLow || newHigh < oldHigh || now.sets.lookup(name).size() < old.sets.lookup(name).size();
+  }
+
+  /// A constant may grow to make more threads or more room, unless it also relaxes an assertion or what is given.
+  void compareConstant(const ast::ConstDefinition &old, const ast::ConstDefinition &now) {
+    StringRef name = old.name.name;
+    Value from = before.theModel().source.constants.lookup(name), to = after.theModel().source.constants.lookup(name);
+    auto codeThatJudges = [&](const ast::Definition &definition) {
+      bool isWhole = definition.given || isa<ast::RestrictionDefinition>(definition);
+      return isWhole ? std::vector{spellingOf(definition.range)} : assertionsIn(definition);
+    };
+    bool makesRoom = countLeaves(after.theModel()) > countLeaves(before.theModel()) ||
+                     (partsOfCode(sizesIn).contains(name) && !partsOfCode(codeThatJudges).contains(name));
+    add(to.number() > from.number() && makesRoom ? Fair : Easier,
+        formatv("it changes the constant {0} from {1} to {2}", name, spellingOf(old.value->range),
+                spellingOf(now.value->range)),
+        replacing(now.value->range, spellingOf(old.value->range)));
+  }
+
+  /// In a smaller buffer, fewer messages can be reordered or repeated.
+  void compareChannel(const ast::ChannelDefinition &old, const ast::ChannelDefinition &now) {
+    auto codeOfSize = [](const ast::ChannelDefinition &channel) {
+      return channel.capacity ? spellingOf(channel.capacity->range) : "0";
+    };
+    auto sizeOf = [&](const ast::ChannelDefinition &channel, const LoadedModel &version) {
+      int32_t size = version.theModel().source.constants.lookup(codeOfSize(channel)).number();
+      to_integer(codeOfSize(channel), size);
+      return size;
+    };
+    auto withBuffer = [&](const ast::ChannelDefinition &sized) {
+      return replacing({now.type.range.End, now.range.End},
+                       sized.capacity ? join_items("", " buffer ", codeOfSize(sized), faultsOf(old), ";") : ";");
+    };
+    bool hasFewerFaults =
+        (old.lossy && !now.lossy) || (old.duplicating && !now.duplicating) || (old.reordering && !now.reordering);
+    if (hasFewerFaults)
+      add(Easier, formatv("it takes a fault from the{0} channel {1}", faultsOf(old), nameOf(old)),
+          withBuffer(now.capacity ? now : old));
+    else if (codeOf(codeOfSize(old)) != codeOf(codeOfSize(now)))
+      add(!faultsOf(old).empty() && sizeOf(now, after) < sizeOf(old, before) ? Easier : Fair,
+          formatv("it changes the size of the buffer of {0}", nameOf(old)), withBuffer(old));
+  }
+
+  /// Compares what a process, a component or a function says about the question, apart from its statements.
+  void compareCode(const ast::Definition &old, const ast::Definition &now) {
+    StringRef name = old.name.name;
+    if (ghosts.isPredicate(name))
+      add(Easier, formatv("it changes {0}, which an `assert` uses", name), replacing(now.range, spellingOf(old.range)));
+    const auto *oldThread = dyn_cast<ast::ComponentDefinition>(&old);
+    const auto *newThread = dyn_cast<ast::ComponentDefinition>(&now);
+    if (oldThread && oldThread->crash.isValid() &&
+        (!newThread->crash.isValid() || oldThread->restarts != newThread->restarts))
+      add(Easier, formatv("it takes {0} from {1}", quotedCode(spellingOf(oldThread->crash)), name),
+          newThread->isAutomaton
+              ? std::vector<SourceEdit>()
+              : replacing({newThread->braces.End, now.range.End}, oldThread->restarts ? " or restart;" : " or crash;"));
+    for (const ast::LocalProcess &state : statesOfAutomaton(now)) {
+      auto isIdleToo = [&](const ast::LocalProcess &other) { return other.idle && other.name.name == state.name.name; };
+      if (state.idle && none_of(statesOfAutomaton(old), isIdleToo))
+        add(Easier, formatv("it marks {0} as `idle`", state.name.name), withoutIdleMark(state, now));
+    }
+  }
+
+  /// The mark stands before the name of a state, or behind it for the first state of a component.
+  std::vector<SourceEdit> withoutIdleMark(const ast::LocalProcess &state, const ast::Definition &owner) const {
+    StringRef mark;
+    for (const TextToken &token : tokenize(spellingOf({owner.range.Start, state.body->range.Start})))
+      if (token.text == "idle")
+        mark = token.text;
+    return replacing({SMLoc::getFromPointer(mark.begin()), SMLoc::getFromPointer(mark.end())}, "");
+  }
+
+  void compareInitialValues() {
+    std::map<std::pair<StringRef, StringRef>, std::vector<const ast::Declarator *>> declared;
+    for (const ast::Definition *definition : newDefinitions)
+      for (const ast::Declarator *variable : nodesIn<ast::Declarator>(definition))
+        declared[{definition->name.name, variable->name.name}].push_back(variable);
+    for (const ast::Definition *definition : before.definitions())
+      for (const ast::Declarator *old : nodesIn<ast::Declarator>(definition)) {
+        ArrayRef<const ast::Declarator *> namesakes = declared[{definition->name.name, old->name.name}];
+        const ast::Expr *now = namesakes.size() == 1 ? namesakes.front()->initial : nullptr;
+        // A value that is computed from other variables is a part of the program.
+        if (isGiven(*definition) || !old->initial || !now || !ghosts.watchesStartOf(*old) ||
+            !versions.after.variablesIn(now->range).empty() ||
+            codeOf(spellingOf(old->initial->range)) == codeOf(spellingOf(now->range)))
+          continue;
+        add(Easier, formatv("it changes the initial value of {0}, which a goal or an `assert` reads", old->name.name),
+            replacing(now->range, spellingOf(old->initial->range)));
+      }
+  }
+
+  static size_t countMarks(const CodeItems &items, StringRef owner, StringRef word) {
+    return count_if(items.all,
+                    [&](const CodeItem &item) { return item.definition->name.name == owner && hasMark(item, word); });
+  }
+
+  /// A mark may stay on a statement that is edited, and a new thread may have marks on new statements.
+  void compareMarks() {
+    for (const CodeItem &item : versions.after.all)
+      for (const ast::Statement *mark : item.marks) {
+        StringRef word = wordOfMark(*mark), owner = item.definition->name.name;
+        const CodeItem *old = versions.sameAs(item), *edited = versions.counterpartOf(item);
+        bool isNew = old ? !hasMark(*old, word)
+                         : !(edited && hasMark(*edited, word)) && before.definitionOf(owner) &&
+                               countMarks(versions.after, owner, word) > countMarks(versions.before, owner, word);
+        SMLoc end = SMLoc::getFromPointer(mark->range.Start.getPointer() + word.size());
+        if (isNew && versions.after.isEditable(*item.definition))
+          add(Easier, formatv("it marks {0} as `{1}`", quotedCode(spellingOf({end, mark->range.End})), word),
+              replacing({mark->range.Start, end}, ""));
+      }
+    for (const CodeItem &old : versions.before.all)
+      for (const ast::Statement *mark : old.marks)
+        if (const CodeItem *now = versions.counterpartOf(old);
+            now && !isa<ast::IdleStatement>(mark) && !hasMark(*now, wordOfMark(*mark)))
+          add(Easier, formatv("it takes the mark from {0}", quotedCode(spellingOf(mark->range))),
+              replacing({now->statement->range.Start, now->statement->range.Start}, wordOfMark(*mark).str() + " "));
+  }
+
+  /// An `any` stands for a decision of the environment.
+  void compareArbitraryValues() {
+    std::multiset<std::string> kept;
+    for (const ast::Definition *definition : newDefinitions)
+      for (const ast::CallExpr *call : arbitraryValuesIn(definition))
+        kept.insert(codeOf(spellingOf(call->range)));
+    // Those in the statements that have stayed come first, so that the ones that are left over are the changed ones.
+    for (bool hasStayed : {true, false})
+      for (const CodeItem &old : versions.before.all) {
+        bool isFixed = !versions.before.isEditable(*old.definition);
+        if (!old.statement || hasStayed != (isFixed || versions.sameAs(old)))
+          continue;
+        for (const ast::CallExpr *call : arbitraryValuesIn(old.statement))
+          if (StringRef text = spellingOf(call->range), own = spellingOf(old.range);
+              own.begin() <= text.begin() && text.end() <= own.end() && kept.extract(codeOf(text)).empty() && !isFixed)
+            add(Easier, formatv("it changes or drops {0} in {1}", quotedCode(text), old.definition->name.name),
+                restoring(old));
+      }
+  }
+
+  std::vector<SourceEdit> restoring(const CodeItem &old) const {
+    if (const CodeItem *now = versions.counterpartOf(old))
+      return replacing(now->range, spellingOf(old.range));
+    return versions.restoring(old, spellingOf(old.whole->range));
+  }
+
+  const CodeAlignment &versions;
+  const GhostCode &ghosts;
+  const LoadedModel &before = versions.before.loaded, &after = versions.after.loaded;
+  const std::vector<const ast::Definition *> newDefinitions = after.definitions();
+  const Mentions mentions{before};
+  std::vector<QuestionChange> changes;
+};
+
+} // namespace
+
+std::vector<QuestionChange> changesOfQuestion(const CodeAlignment &versions, const GhostCode &ghosts) {
+  std::vector<QuestionChange> changes = TermComparison(versions, ghosts).run();
+  append_range(changes, ghosts.changesIn(versions));
+  return changes;
 }
 
 std::string withGoalsOf(const LoadedModel &other, const LoadedModel &version) {

@@ -47,6 +47,17 @@ bool ClaimProver::canProve() {
   return work < WorkOfClaims && isExplored();
 }
 
+std::optional<FaultyScenario> ClaimProver::scenario() {
+  if (!isExplored())
+    return std::nullopt;
+  auto scenarioOfRuns = [&](RunChoice choice) {
+    return watched.front().scenarioOf(choice, terms.system, faulty.theModel());
+  };
+  return FaultyScenario{scenarioOfRuns({}), scenarioOfRuns({.onlyGood = true}),
+                        scenarioOfRuns({.onlyGood = true, .onlyUninterrupted = true, .yields = true}),
+                        watched.front().recurringActions(), hasGoodRuns()};
+}
+
 bool ClaimProver::hasGoodRuns() const {
   return !terms.isVacuous && all_of(watched, std::mem_fn(&EventGraph::hasGoodRuns));
 }
@@ -194,15 +205,16 @@ void ClaimProver::vouch(Revision &revision, Lowering &version) {
 
 namespace {
 /// A lost run is shown with as little as it takes.
-enum class RunDetail { OldActions, ActionsAndCalls, Stores };
+enum class RunDetail { OldActions, ActionsAndCalls, SharedStores, Stores };
 } // namespace
 
+/// Locks and the starts and ends of threads are bookkeeping, and are never shown.
 static bool isShownWith(const RunEvent &event, RunDetail detail) {
   using enum RunEvent::Kind;
-  if (event.text.empty() || event.kind == Lock)
+  if (event.text.empty() || event.kind == Lock || event.kind == Link)
     return false;
-  if (event.kind == Store || event.kind == Link)
-    return detail == RunDetail::Stores;
+  if (event.kind == Store)
+    return detail >= (event.isLocal ? RunDetail::Stores : RunDetail::SharedStores);
   return detail != RunDetail::OldActions || (event.kind != Call && !event.isNew);
 }
 
@@ -216,18 +228,20 @@ std::string ClaimProver::describeDoubt(Lowering &version) {
   // A run that can go on to meet each of two properties may not be able to meet both.
   const char *good = terms.hasAllGoals && watched.size() == 1 ? "good " : "";
   RunInclusion kept;
-  for (RunDetail detail : {RunDetail::OldActions, RunDetail::ActionsAndCalls, RunDetail::Stores}) {
+  for (RunDetail detail :
+       {RunDetail::OldActions, RunDetail::ActionsAndCalls, RunDetail::SharedStores, RunDetail::Stores}) {
     auto view = [&](EventId event) { return isShownWith(events[event], detail) ? inFull(event) : LabelTable::Tau; };
     std::vector<Lts> before = faultyRuns(view, {.onlyGood = true});
-    kept = follow(before, repaired->runs(view));
-    if (kept.lost && detail == RunDetail::Stores)
-      kept = follow(before, repaired->runs(view, {.inAnyOrder = true}));
+    Lts after = repaired->runs(view, {.inAnyOrder = detail >= RunDetail::SharedStores});
+    kept = follow(before, after);
     if (!kept.lost)
       continue;
-    const char *counted = detail == RunDetail::Stores            ? "if stores count, "
+    const char *counted = detail >= RunDetail::SharedStores      ? "if stores count, "
                           : detail == RunDetail::ActionsAndCalls ? "if calls and new actions count, "
                                                                  : "";
-    return formatv("{0}it loses the {1}run {2}", counted, good, events.describe(*kept.lost));
+    // The actions of a run are its story, so they all stay.
+    std::vector<EventId> run = detail == RunDetail::OldActions ? *kept.lost : coreOfLostRun(*kept.lost, after, events);
+    return formatv("{0}it loses the {1}run {2}", counted, good, events.describe(run));
   }
   return kept.isDecided ? "it keeps the good runs, but nothing shows that it is the change that was meant" : TooLarge;
 }

@@ -38,6 +38,8 @@ public:
 
   /// Whether the faulty system is small enough, and there is work left.
   bool canProve();
+  /// Returns nothing if the faulty system is too large.
+  std::optional<FaultyScenario> scenario();
   /// Proves the claim of a revision and sets its grounds, or makes it a guess.
   void vouch(Revision &revision, Lowering &version);
   /// Says what speaks against a guess, and where a hole would help.

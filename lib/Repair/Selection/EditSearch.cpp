@@ -22,8 +22,8 @@ struct Look {
 };
 
 void carryMembers(Parcel &parcel, Look &look) {
-  auto &[outcome, loses, harms, needsClaim, depth, unmended, against, notes] = look.assessment;
-  parcel.carry(outcome, loses, harms, needsClaim, depth, unmended, notes, look.work);
+  auto &[outcome, loses, harms, needsClaim, changesQuestion, depth, unmended, against, notes] = look.assessment;
+  parcel.carry(outcome, loses, harms, needsClaim, changesQuestion, depth, unmended, notes, look.work);
   // The other preferences are about the edit, and need no look.
   parcel.carry(against.missingActions, against.failures, against.lostWork, against.changedRuns);
 }
@@ -47,7 +47,7 @@ public:
     Revision unchanged;
     unchanged.repair.text = original.text();
     // A part of the work is kept for further edits.
-    expand(unchanged, original, options.maxEdits > 1 ? options.maxWork / 3 * 2 : options.maxWork);
+    trySingleEdits(unchanged, options.maxEdits > 1 ? options.maxWork / 3 * 2 : options.maxWork);
     if (options.maxEdits > 1 && (!leader || leader->isGuess()))
       goOnFrom(halfSynchronized());
     for (unsigned edits = 2; edits <= (leader ? std::min(options.maxEdits, 2U) : options.maxEdits) &&
@@ -82,21 +82,47 @@ private:
   unsigned countWanted() const {
     return leader && !leader->isGuess() ? options.alternatives : std::max(options.alternatives, options.guesses);
   }
+  bool wantsAll() const { return options.alternatives == std::numeric_limits<unsigned>::max(); }
   /// Whether the repair in hand is a guess that a larger one could beat, by keeping closer to the good runs.
   bool hasLooseGuess() const { return leader && leader->isGuess() && leader->departure > Departure(); }
+  /// Whether further edits could make a better guess. A thread that does its own work as before needs none.
   bool canGuessWin(unsigned weight) const {
-    return settings.allowsGuess && (!leader || hasLooseGuess() || (leader->isGuess() && weight <= leader->weight));
+    return settings.allowsGuess &&
+           (!leader || (leader->isGuess() && (weight <= leader->weight || leader->departure >= Departure{true, 0})));
+  }
+
+  /// Conditions take long to compute, so they are left out if a synchronization is sure to beat them.
+  void trySingleEdits(const Revision &unchanged, uint64_t limit) {
+    Mentions mentions(original);
+    std::vector<ModelEdit> first;
+    if (judge.canVouch())
+      first = judge.synchronizationsFor(original, mentions);
+    bool hasSynchronized = !first.empty();
+    bool hasTriedAll = tryEdits(std::move(first), unchanged, original, mentions, limit);
+    if (leader && !options.listsAll && !leader->isGuess() && leader->isFlawless() &&
+        (judge.isRace() || leader->weight == weightOf({})))
+      return;
+    uint64_t before = judge.work;
+    std::vector<ModelEdit> rest = candidatesFor(unchanged, original, mentions);
+    workUntilLeader += judge.work - before;
+    erase_if(rest, [&](const ModelEdit &edit) { return hasSynchronized && edit.claim == RepairKind::Synchronization; });
+    result.triedAll = tryEdits(std::move(rest), unchanged, original, mentions, limit) && hasTriedAll;
   }
 
   void goOnFrom(const std::vector<Revision> &parents) {
-    // With a repair in hand, further edits get only a part of the work.
-    uint64_t limit = leader ? std::min(options.maxWork, judge.work + options.maxWork / 4) : options.maxWork;
+    // Further edits get only a part of the work, and less with a repair in hand.
+    uint64_t limit = std::min(options.maxWork, judge.work + options.maxWork / (leader ? 12 : 4));
     for (const Revision &parent : parents) {
       bool canWin = parent.isGuess() ? canGuessWin(weightAfter(parent, weightOf({}))) : !leader || leader->isGuess();
       if (!canWin || !mayGoOn(limit))
         continue;
-      if (LoadedModel base(parent.repair.text, file, settings.sema, budget, original.frontend().overlay); base.isGood())
-        expand(parent, base, judge.work + (limit - judge.work) / (parent.isGuess() ? 3 : 8));
+      if (LoadedModel base(parent.repair.text, file, settings.sema, budget, original.frontend().overlay);
+          base.isGood()) {
+        logRepair([&] { return "going on from: " + describeRevision(parent); });
+        uint64_t ownLimit = judge.work + (limit - judge.work) / (parent.isGuess() ? 3 : 8);
+        Mentions mentions(base);
+        tryEdits(candidatesFor(parent, base, mentions), parent, base, mentions, ownLimit);
+      }
     }
   }
 
@@ -188,36 +214,39 @@ private:
     return looks;
   }
 
-  /// Whether there are enough guesses that do not depart from the good runs. Only a smaller edit can beat these.
-  bool hasCloseGuesses() {
-    if (hasLooseGuess())
-      return false;
-    std::vector<Revision *> best = ranking.proveBest(countWanted(), /*counts=*/true, /*isPatient=*/false);
-    return best.size() == countWanted() && best.back()->departure <= Departure();
-  }
-
   /// Whether there is little to gain from edits of this weight, with or without a claim.
   bool isSatisfied(unsigned weight, bool isGuess) {
-    if (!leader || options.alternatives == std::numeric_limits<unsigned>::max())
+    if (!leader || wantsAll())
       return false;
     if (judge.work > options.workForRivals && weight >= leader->weight && leader->unmended == 0 &&
         leader->against.lostWork == 0)
       return true;
-    // An edit of any size may keep closer to the good runs than the guesses so far.
-    if (leader->isGuess() && judge.hasGoodRuns() && !hasCloseGuesses())
-      return judge.work > options.maxWork / 2;
+    // These guesses would not be offered. Only a lighter one can still make a slip doubtful.
+    if (isGuess && !options.listsAll && leader->isFlawless() && ranking.isClose(*leader) &&
+        (weight > leader->weight || !is_contained({RepairKind::Guess, RepairKind::Slip}, leader->repair.kind)))
+      return true;
+    // The rivals of a repair get only a part of the work. An edit of any size may keep closer to the good runs than a
+    // guess, or mend more.
+    auto hasUsed = [&](unsigned fraction) { return judge.work - workUntilLeader > options.maxWork / fraction; };
+    if (hasLooseGuess())
+      return hasUsed(6);
     bool hasFlaws = leader->faults().second > 0;
-    bool isAsGood = std::pair(isGuess, weight) <= std::pair(leader->isGuess(), leader->weight);
-    if (isAsGood || leader->unmended > 0 || (hasFlaws && weight <= SmallWeight))
-      return judge.work > options.maxWork / (isAsGood && weight <= leader->weight ? 3 : 5);
+    if (leader->unmended > 0 || (hasFlaws && weight <= SmallWeight))
+      return hasUsed(5);
+    if (std::pair(isGuess, weight) <= std::pair(leader->isGuess(), leader->weight))
+      return hasUsed(12);
     // A large edit is no better for hiding a flaw that nobody has asked about.
-    return judge.work > options.maxWork / 10 || (hasFlaws && !leader->isGuess()) ||
+    return hasUsed(24) || (hasFlaws && !leader->isGuess()) ||
            ranking.proveBest(countWanted(), /*counts=*/true, /*isPatient=*/false).size() == countWanted();
   }
 
   /// Returns the edits of a text that go with the edits that it has already.
   std::vector<ModelEdit> candidatesFor(const Revision &parent, LoadedModel &base, Mentions &mentions) {
-    std::vector<ModelEdit> edits = judge.editsFor(base, mentions);
+    std::vector<ModelEdit> edits;
+    if (!parent.isGuess())
+      edits = judge.synchronizationsFor(base, mentions);
+    if (edits.empty())
+      edits = judge.editsFor(base, mentions);
     judge.work += edits.size() * WorkOfWriting;
     auto leaveOut = [&](StringRef why, function_ref<bool(const ModelEdit &)> isLeftOut) {
       filterEdits(edits, base.text(), why, [&] { erase_if(edits, isLeftOut); });
@@ -256,16 +285,17 @@ private:
     return edits;
   }
 
-  void expand(const Revision &parent, LoadedModel &base, uint64_t limit) {
+  /// Returns whether no edit was left untried.
+  bool tryEdits(std::vector<ModelEdit> edits, const Revision &parent, LoadedModel &base, Mentions &mentions,
+                uint64_t limit) {
+    if (edits.empty())
+      return true;
     bool isFirst = parent.repair.changes.empty();
-    if (!isFirst)
-      logRepair([&] { return "going on from: " + describeRevision(parent); });
-    Mentions mentions(base);
-    std::vector<ModelEdit> edits = candidatesFor(parent, base, mentions);
     logCandidates(edits);
-    // There are few synchronizations, and one of any weight beats all guesses.
+    // There are few synchronizations, and one of any weight beats all guesses. There are more invented statements than
+    // all other edits together, so they would keep the work from those.
     auto turnOf = [](const ModelEdit &edit) {
-      return std::pair(edit.claim != RepairKind::Synchronization, edit.weight());
+      return std::tuple(edit.claim != RepairKind::Synchronization, edit.kind == EditKind::Invent, edit.weight());
     };
     // Within a turn, what has some evidence comes first, since the work may not last for all.
     std::ranges::stable_sort(edits, {}, [&](const ModelEdit &edit) {
@@ -302,12 +332,15 @@ private:
         keep(parent, *edit, look, mentions.changedBy(base, edit->changes));
       size = judge.work - before < options.maxWork / 50 ? std::min(2 * size, BatchSize) : 2 * SliceSize;
       std::vector<Revision *> best = ranking.proveBest(1, /*counts=*/true, /*isPatient=*/false);
+      if (!leader)
+        workUntilLeader = judge.work;
       leader = best.empty() ? nullptr : best.front();
+      judge.hasRepair = leader != nullptr;
       budget.progress({.text = std::to_string(result.candidates) + " edits tried, " +
                                (leader ? "a repair found" : "no repair so far")});
     }
     logUntried(rest, base.text(), "the work or the budget has run out");
-    result.triedAll |= isFirst && hasTriedAll && rest.empty();
+    return hasTriedAll && rest.empty();
   }
 
   void keep(const Revision &parent, const ModelEdit &edit, const Look &look, const StringSet<> &changed) {
@@ -371,7 +404,7 @@ private:
       judge.weigh(*revision);
       logRepair([&] { return "weighed for a further edit: " + describeRevision(*revision); });
       revision->repair.kind = RepairKind::Guess;
-      return revision->loses || revision->needsClaim;
+      return revision->loses || revision->needsClaim || revision->changesQuestion;
     });
     std::vector<Revision> parents;
     auto take = [&](std::vector<Revision *> &from, size_t count, auto key) {
@@ -395,8 +428,9 @@ private:
   const RepairSettings &settings;
   const EditSearchOptions &options;
   const Budget &budget;
-  Ranking ranking{judge, settings, options.maxWork / 4, budget};
+  Ranking ranking{judge, settings, options.maxWork / 4, options.listsAll, budget};
   const Revision *leader = nullptr; ///< This is the best that is proved and counts.
+  uint64_t workUntilLeader = 0;     ///< So much of the judge's work has not gone into the rivals of a repair.
   EditSearchResult result;
 };
 

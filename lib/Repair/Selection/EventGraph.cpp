@@ -3,6 +3,7 @@
 #include "EventGraph.h"
 
 #include "tenon/Repair/Selection/Behavior.h"
+#include "tenon/Support/StrongComponents.h"
 
 using namespace llvm;
 
@@ -81,8 +82,33 @@ private:
 
 } // namespace
 
+/// Whether a step is that of one branch of a `select`. The outcomes of a test stand at the same place of the text.
+static bool isOneOfSeveral(const SpaceEdge &edge, const StateSpace &space) {
+  return any_of(space.transitionsOf(edge.step).take_front(), [&](std::pair<uint32_t, uint32_t> mover) {
+    const ProgramTransition &own = transitionAt(*space.programs(), mover);
+    return any_of(programAt(*space.programs(), mover.first).from(own.from),
+                  [&](const ProgramTransition &other) { return other.range.Start != own.range.Start; });
+  });
+}
+
+void EventGraph::forEachStep(Turn turn, RunChoice choice, function_ref<void(const SpaceEdge &, Turn)> visit) const {
+  ArrayRef<SpaceEdge> edges = space->edges(turn.first);
+  bool goesOn = any_of(edges, [&](const SpaceEdge &edge) {
+    return (edge.movers & turn.second) && !edge.isCrash && !(choice.yields && isOneOfSeveral(edge, *space));
+  });
+  for (const SpaceEdge &edge : edges) {
+    if ((choice.onlyGood && (edge.target == ErrorState || !good[edge.target])) ||
+        (goesOn && edge.movers && !(edge.movers & turn.second)))
+      continue;
+    Turn next{edge.target, 0};
+    if (choice.onlyUninterrupted && edge.target != ErrorState && (edge.isQuiet || !choice.yields) &&
+        !space->isQuiescent(edge.target))
+      next.second = (edge.movers ? edge.movers : turn.second) & ~space->resting(edge.target);
+    visit(edge, next);
+  }
+}
+
 Lts EventGraph::runs(EventView view, RunChoice choice) const {
-  using Turn = std::pair<StateId, uint64_t>; // It has a state, and the threads that are in the middle of their work.
   EventId end = events->add({RunEvent::Kind::End, "", 0, "(end)"});
   ChainBuilder builder(*events, view, choice.inAnyOrder);
   std::vector<Turn> turns{{0, 0}};
@@ -90,30 +116,53 @@ Lts EventGraph::runs(EventView view, RunChoice choice) const {
   for (size_t done = 0; done < turns.size(); ++done) {
     Turn turn = turns[done];
     StateId from = numbers[turn];
-    ArrayRef<SpaceEdge> edges = space->edges(turn.first);
-    if (edges.empty() && space->mayRest(turn.first))
+    if (space->edges(turn.first).empty() && space->mayRest(turn.first))
       builder.addStep(from, end, std::nullopt);
-    bool goesOn = any_of(edges, [&](const SpaceEdge &edge) { return (edge.movers & turn.second) && !edge.isCrash; });
-    for (const SpaceEdge &edge : edges) {
-      if ((choice.onlyGood && (edge.target == ErrorState || !good[edge.target])) ||
-          (goesOn && edge.movers && !(edge.movers & turn.second)))
-        continue;
-      if (edge.target == ErrorState) {
-        builder.addStep(from, recorder->eventsOf(edge), std::nullopt);
-        continue;
-      }
-      Turn next{edge.target, 0};
-      if (choice.onlyUninterrupted && !space->isQuiescent(edge.target))
-        next.second = (edge.movers ? edge.movers : turn.second) & ~space->resting(edge.target);
+    forEachStep(turn, choice, [&](const SpaceEdge &edge, Turn next) {
+      if (edge.target == ErrorState)
+        return builder.addStep(from, recorder->eventsOf(edge), std::nullopt);
       auto [entry, isNew] = numbers.try_emplace(next);
       if (isNew) {
         turns.push_back(next);
         entry->second = builder.addState();
       }
       builder.addStep(from, recorder->eventsOf(edge), entry->second);
-    }
+    });
   }
   return builder.build("");
+}
+
+Scenario EventGraph::scenarioOf(RunChoice choice, StringRef system, const Model &model) const {
+  ScenarioRecorder scenario(*space, system, model);
+  std::vector<Turn> turns{{0, 0}};
+  DenseMap<Turn, uint32_t> numbers{{turns.front(), 0}};
+  for (size_t done = 0; done < turns.size(); ++done) {
+    scenario.enter(turns[done].first);
+    forEachStep(turns[done], choice, [&](const SpaceEdge &edge, Turn next) {
+      if (edge.target == ErrorState)
+        return scenario.add(edge, std::nullopt);
+      auto [entry, isNew] = numbers.try_emplace(next, turns.size());
+      if (isNew)
+        turns.push_back(next);
+      scenario.add(edge, entry->second);
+    });
+  }
+  return scenario.finish();
+}
+
+DenseSet<LabelId> EventGraph::recurringActions() const {
+  auto edgesOf = [&](StateId state) { return good[state] ? space->edges(state) : ArrayRef<SpaceEdge>(); };
+  Components cycles = findComponents(count, [&](uint32_t state, size_t i) -> std::optional<uint32_t> {
+    if (i == edgesOf(state).size())
+      return std::nullopt;
+    return edgesOf(state)[i].target == ErrorState ? state : edgesOf(state)[i].target;
+  });
+  DenseSet<LabelId> actions;
+  for (StateId state = 0; state < count; ++state)
+    for (const SpaceEdge &edge : edgesOf(state))
+      if (edge.target != ErrorState && cycles.of[edge.target] == cycles.of[state])
+        actions.insert(edge.action);
+  return actions;
 }
 
 } // namespace tenon

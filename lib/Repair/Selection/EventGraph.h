@@ -5,6 +5,7 @@
 
 #include "EventRecorder.h"
 #include "GoodRuns.h"
+#include "Scenario.h"
 
 namespace tenon {
 
@@ -15,6 +16,7 @@ struct RunChoice {
   bool onlyGood = false;
   /// A thread that has moved goes on until it has to wait, rests, or all threads are between two rounds.
   bool onlyUninterrupted = false;
+  bool yields = false; ///< It also lets the others go on behind each action, and wherever it has a choice.
   /// The events of a step may come in any order, unless they are many. So an `atomic` block can follow its statements.
   bool inAnyOrder = false;
 };
@@ -31,10 +33,19 @@ public:
   bool hasGoodRuns() const { return good[0]; }
   /// Returns some of the runs, in which a step with several events has become a chain of transitions.
   Lts runs(EventView view, RunChoice choice = {}) const;
+  /// The system and the model are those that were explored.
+  Scenario scenarioOf(RunChoice choice, llvm::StringRef system, const Model &model) const;
+  /// The actions that a good run can do again and again.
+  llvm::DenseSet<LabelId> recurringActions() const;
 
   std::shared_ptr<EventRecorder> recorder;
 
 private:
+  using Turn = std::pair<StateId, uint64_t>; ///< It has a state, and the threads that are in the middle of their work.
+
+  /// Visits the steps with which the chosen runs go on. The next turn of a step to ERROR means nothing.
+  void forEachStep(Turn turn, RunChoice choice, llvm::function_ref<void(const SpaceEdge &, Turn next)> visit) const;
+
   RunEvents *events = nullptr;
   std::unique_ptr<StateSpace> space;
   StateId count = 0;

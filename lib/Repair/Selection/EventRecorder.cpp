@@ -183,6 +183,7 @@ EventId EventRecorder::eventOf(const SeenStore &store, uint32_t mover) {
     event.text += " by " + shownNameOf(system->components[mover]);
   event.subject = isProvider[variable.component] ? system->components[variable.component].name : store.place;
   event.isMeans = isMutex || waiting->variables[store.variable];
+  event.isLocal = variable.component == mover;
   event.isNew = isNewVariable[store.variable];
   return entry->second = events.add(std::move(event));
 }

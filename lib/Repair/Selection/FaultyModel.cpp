@@ -2,6 +2,7 @@
 
 #include "FaultyModel.h"
 
+#include "GoodCycles.h"
 #include "QuestionNames.h"
 #include "RepairAnswers.h"
 #include "RepairLog.h"
@@ -74,7 +75,43 @@ Error FaultyModel::prepare(const Answer *known) {
     regret.lockWords = lockWordsOf(*words).all;
     regret.receiving = receivingVariablesOf(*words);
   }
+  regret.scenario = claims().scenario();
+  regret.recursOnlyInViolations = [this](LabelId action) { return recursOnlyInViolations(*this, action); };
   return Error::success();
+}
+
+ClaimProver &FaultyModel::claims() {
+  if (prover)
+    return *prover;
+  GoodRunTerms terms{question.system,        {},
+                     {/*mayDeadlock=*/true}, failsByStep(question),
+                     isOnlyVacuous(),        isTraceAim(question),
+                     isTraceAim(question),   looksAtValues()};
+  for (const Aim &aim : aims) {
+    const RepairQuestion &asked = aim.question;
+    if (asked.system != question.system || aim.before == Verdict::Holds)
+      continue;
+    if (failsByStep(asked) && !asked.property.empty())
+      terms.properties.push_back(asked.property);
+    terms.hasAllGoals &= isTraceAim(asked);
+    terms.ending.mayDeadlock &= asked.kind != Goal::Kind::DeadlockFree && asked.kind != Goal::Kind::StuckFree;
+    terms.ending.needsAllThreads |= asked.kind == Goal::Kind::StuckFree;
+  }
+  if (terms.properties.empty())
+    terms.properties.emplace_back();
+  return prover.emplace(original, regret, std::move(terms));
+}
+
+const CodeItems &FaultyModel::items() {
+  return codeItems ? *codeItems : codeItems.emplace(original, regret.lockWords);
+}
+
+const GhostCode &FaultyModel::ghosts() {
+  return ghostCode ? *ghostCode : ghostCode.emplace(items(), !regret.scenario || regret.scenario->hasGoodRuns);
+}
+
+const RacyVariables &FaultyModel::races() {
+  return racy ? *racy : racy.emplace(racyVariablesOf(question.system, original.lowering(), work));
 }
 
 bool FaultyModel::isTraceAim(const RepairQuestion &asked) const {

@@ -3,7 +3,9 @@
 #ifndef TENON_LIB_REPAIR_SELECTION_FAULTYMODEL_H
 #define TENON_LIB_REPAIR_SELECTION_FAULTYMODEL_H
 
-#include "Regret.h"
+#include "Claims.h"
+#include "GhostCode.h"
+#include "RacyVariables.h"
 
 #include "tenon/Repair/Selection/RepairSearch.h"
 
@@ -50,6 +52,12 @@ public:
   /// Reads another version of the file.
   LoadedModel load(llvm::StringRef text) const { return {text, file, settings.sema, budget}; }
 
+  // These are made when they are first needed, which has to be after prepare(), if that is called at all.
+  ClaimProver &claims();
+  const CodeItems &items();
+  const GhostCode &ghosts();
+  const RacyVariables &races();
+
   /// Whether one run to ERROR or to a deadlock is a counterexample.
   bool isTraceAim(const RepairQuestion &asked) const;
   bool failsByStep(const RepairQuestion &asked) const;
@@ -84,6 +92,11 @@ public:
 private:
   BadRun badRunOf(const Run &run, const RepairQuestion &asked) const;
   std::vector<uint64_t> turnsOf(const Run &run, const std::string &system);
+
+  std::optional<ClaimProver> prover;
+  std::optional<CodeItems> codeItems;
+  std::optional<GhostCode> ghostCode;
+  std::optional<RacyVariables> racy;
 };
 
 } // namespace tenon

@@ -2,7 +2,7 @@
 
 #include "GivenRevision.h"
 
-#include "ChangedTerms.h"
+#include "QuestionChanges.h"
 
 #include "tenon/Repair/Edits/GivenEdits.h"
 #include "tenon/Repair/Edits/Synchronization.h"

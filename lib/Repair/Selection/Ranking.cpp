@@ -28,6 +28,12 @@ bool Ranking::hasNeedlessEdit(const Revision &revision) const {
          });
 }
 
+/// Beside a repair that keeps the good runs, a guess that is larger or keeps fewer has nothing to offer.
+bool Ranking::isOutclassed(const Revision &revision, const Revision &best) const {
+  return !listsAll && revision.isGuess() && isClose(best) &&
+         (!best.isGuess() || revision.weight > best.weight || revision.departure > Departure());
+}
+
 /// The evidence for a slip says little if a smaller edit does as well.
 bool Ranking::isDoubtfulSlip(const Revision &revision) const {
   return revision.repair.kind == RepairKind::Slip && any_of(revisions, [&](const Revision &other) {
@@ -83,6 +89,10 @@ std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool is
       open.push_back(&revision);
   for (uint64_t limit = judge.work + maxWork; !open.empty() && best.size() < wanted;) {
     Revision &revision = firstOf(open);
+    if (!best.empty() && isOutclassed(revision, *best.front())) {
+      std::erase(open, &revision);
+      continue;
+    }
     if (!revision.isGuess() && revision.repair.grounds.empty()) {
       // What gives up too much is a guess, whatever it keeps.
       if (counts && !isDoubtfulSlip(revision) && !onlyDisablesBranch(revision))
@@ -128,6 +138,8 @@ std::string Ranking::standingOf(const Revision &revision, ArrayRef<Revision *> b
     return "does not count";
   if (hasNeedlessEdit(revision))
     return "a part of it is enough";
+  if (!best.empty() && isOutclassed(revision, *best.front()))
+    return "a better one leaves no need for this guess";
   for (const Revision *better : best)
     if (auto found = differences.find({better, &revision}); found != differences.end() && !found->second)
       return "behaves like a better one";

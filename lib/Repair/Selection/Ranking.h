@@ -13,8 +13,14 @@ namespace tenon {
 /// when a revision would otherwise be among the best.
 class Ranking {
 public:
-  Ranking(EditJudge &judge, const RepairSettings &settings, uint64_t maxWork, const Budget &budget)
-      : judge(judge), settings(settings), maxWork(maxWork), budget(budget) {}
+  /// With `listsAll`, a guess is returned even if a better repair leaves no doubt about it.
+  Ranking(EditJudge &judge, const RepairSettings &settings, uint64_t maxWork, bool listsAll, const Budget &budget)
+      : judge(judge), settings(settings), maxWork(maxWork), listsAll(listsAll), budget(budget) {}
+
+  /// Whether a repair has a claim, or is a guess that does not depart from the good runs.
+  bool isClose(const Revision &revision) const {
+    return !revision.isGuess() || (judge.hasGoodRuns() && revision.departure == Departure());
+  }
 
   /// Returns the best ones that are proved and differ in behavior, of those that count or of the others. Each call
   /// takes about `maxWork` at most.
@@ -34,6 +40,7 @@ private:
 
   bool mayGoOn(uint64_t limit) const { return judge.work < limit && budget.exceeded() == Budget::Limit::None; }
   bool hasNeedlessEdit(const Revision &revision) const;
+  bool isOutclassed(const Revision &revision, const Revision &best) const;
   bool isDoubtfulSlip(const Revision &revision) const;
   bool onlyDisablesBranch(const Revision &revision);
   bool differ(const Revision *better, const Revision *other);
@@ -44,6 +51,7 @@ private:
   EditJudge &judge;
   const RepairSettings &settings;
   uint64_t maxWork;
+  bool listsAll;
   const Budget &budget;
   std::map<std::pair<const Revision *, const Revision *>, std::optional<std::string>> differences;
   std::map<const Revision *, size_t> lostOrders;

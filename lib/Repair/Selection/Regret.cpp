@@ -391,6 +391,18 @@ void Regret::weighInvariants(Revision &revision, const std::string &system, Lowe
   }
 }
 
+void Regret::excuseFailures(BehaviorChange &lost, const Revision &revision, const Behavior &before,
+                            const Behavior &after) const {
+  erase_if(lost.impossible, [&](LabelId action) {
+    return scenario && scenario->hasGoodRuns && !scenario->uninterrupted.actions.contains(action) &&
+           revision.untouchedActions.contains(wordOf(action));
+  });
+  // A thread that still goes on for ever has not been cut short. It only no longer repeats its work.
+  bool allGoOn = !before.endless.empty() && after.isComplete && std::ranges::includes(after.endless, before.endless);
+  erase_if(lost.ceasing, [&](LabelId action) { return allGoOn || recursOnlyInViolations(action); });
+  erase_if(lost.endangered, recursOnlyInViolations);
+}
+
 std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &system, Lowering &lowering,
                                       uint64_t effort, bool isAsked, uint64_t &work) {
   Baseline &before = baselineOf(system);
@@ -414,6 +426,8 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
                  lost = changeOfActions(before, owed, after, renames);
   for (std::vector<LabelId> *actions : {&lost.ceasing, &lost.abandoned, &lost.endangered})
     erase_if(*actions, [&](LabelId action) { return before.allowed.limited.contains(action); });
+  if (revision.isByHand && isAsked)
+    excuseFailures(lost, revision, owed, after);
   // Another composition has only its default checks to keep, of which progress is one.
   auto canStop = [&](LabelId action) { return !isMeans(action, *before.space) && !all.lasting.contains(action); };
   bool owesNothing = !isAsked && (any_of(make_first_range(all.possible), canStop) || uncovers(system, after, effort));
@@ -425,8 +439,17 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
   std::optional<BadRun> newDeadlock =
       !isAsked && all.reachesError && !after.reachesError ? std::nullopt : told.deadlock;
   bool isWhole = isAsked && after.isComplete && !after.isSampled;
-  BeforeAndAfter change{revision,    *before.space,  *space,    all,       after,  owed,   lost,
-                        newDeadlock, before.allowed, lockWords, receiving, isRace, isWhole};
+  ScenarioChange scene;
+  if (isWhole && scenario)
+    scene = compareScenarios(*scenario, scenarioOf(*space, system, lowering.theModel()), lowering.theModel());
+  else if (isAsked)
+    scene.lostThreads = describeLostThreads(threadsOf(system, faulty.theModel()),
+                                            threadsOf(system, lowering.theModel()), lowering.theModel());
+  append_range(revision.deadWork, scene.deadWork);
+  append_range(revision.shortenedWork, scene.shortened);
+  revision.forfeitsClaim |= !scene.deadCode.empty();
+  BeforeAndAfter change{revision, *before.space, *space,         all,       after,     owed,   lost,
+                        scene,    newDeadlock,   before.allowed, lockWords, receiving, isRace, isWhole};
   std::vector<std::string> costs = told.describe(*space->labels);
   append_range(costs, applyRegretRules(change, revision));
   Behavior::Names dead = deadActions(before, all, allowed, after), dropped = change.droppedOperations();
@@ -440,7 +463,7 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
   for (const std::string &cost : costs)
     revision.repair.costs.push_back(isAsked ? cost : join_items("", "in ", system, ", ", cost));
   revision.repair.isCompared &= told.isCertain;
-  if (isAsked) {
+  if (isAsked && (measuresLosers || !revision.loses)) {
     revision.against.missingActions = dead.size() + countLone(before, after) + countAbsent(before, after);
     revision.against.failures =
         unsigned(after.reachesError) + unsigned(after.deadlock.has_value()) + change.stuckAtWork().size();

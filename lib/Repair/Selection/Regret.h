@@ -46,9 +46,12 @@ public:
   std::unique_ptr<StateSpace> spaceFor(llvm::StringRef system, llvm::StringRef property, Lowering &lowering,
                                        bool showsStores = false) const;
 
-  llvm::StringSet<> lockWords; ///< As LockWords::all.
-  llvm::StringSet<> receiving; ///< As receivingVariablesOf() returns them.
-  bool trustsSamples = true;   ///< An action that a sample of the states lacks counts as lost.
+  llvm::StringSet<> lockWords;                         ///< As LockWords::all.
+  llvm::StringSet<> receiving;                         ///< As receivingVariablesOf() returns them.
+  std::optional<FaultyScenario> scenario;              ///< That of the system which is asked about, if it is known.
+  std::function<bool(LabelId)> recursOnlyInViolations; ///< It is needed only for a text by hand.
+  bool measuresLosers = true; ///< The changed runs are counted even for a version that has lost something.
+  bool trustsSamples = true;  ///< An action that a sample of the states lacks counts as lost.
 
 private:
   struct Baseline {
@@ -77,6 +80,9 @@ private:
   /// Counts the actions that a violated goal waits for, and that neither the faulty system has nor a version does.
   size_t countAbsent(const Baseline &before, const Behavior &after) const;
   size_t countLone(const Baseline &before, const Behavior &after) const;
+  /// Takes from what a person has lost the failure branches, and the repetitions that were no work.
+  void excuseFailures(BehaviorChange &lost, const Revision &revision, const Behavior &before,
+                      const Behavior &after) const;
   /// Counts the cases of a violated invariant that a revision has surely lost.
   void weighInvariants(Revision &revision, const std::string &system, Lowering &lowering, uint64_t effort,
                        uint64_t &work);

@@ -128,14 +128,29 @@ Breach ownWakeup(const BeforeAndAfter &change) {
   return "this no longer waits for another thread: " + describeActions(early, *change.faulty.labels);
 }
 
-/// Only what leads to a failure is meant to be out of reach, and not because a thread now gets stuck on its way there.
+Breach breachBySentences(ArrayRef<std::string> sentences) {
+  return breachIf(!sentences.empty(), join(sentences, "; "));
+}
+
+Breach lostThread(const BeforeAndAfter &change) {
+  return breachBySentences(change.scenario.lostThreads);
+}
+
+Breach lostOverlap(const BeforeAndAfter &change) {
+  return breachBySentences(change.scenario.lostOverlaps);
+}
+
+Breach earlierJoin(const BeforeAndAfter &change) {
+  return breachBySentences(change.scenario.handovers);
+}
+
+/// Only what leads to a failure is meant to be out of reach.
 Breach deadCode(const BeforeAndAfter &change) {
-  bool stalls = change.before.stuck.empty() && !change.after.stuck.empty();
-  bool mayLoseCode =
-      (change.before.reachesError && !stalls) || change.before.deadlock || !change.concessions.forbidden.empty();
-  return breachIf(change.isWhole && change.before.isComplete && !mayLoseCode &&
-                      change.after.unvisited > change.before.unvisited,
-                  "some statements are never reached any more");
+  return breachBy(change.scenario.deadCode, "this can no longer run: ");
+}
+
+Breach rarerWork(const BeforeAndAfter &change) {
+  return breachBy(change.scenario.rarer, "no run does this as often as a good one did: ");
 }
 
 /// A counter that does not count can no longer go wrong.
@@ -154,6 +169,9 @@ struct RegretRule {
 };
 
 constexpr RegretRule AllRegretRules[] = {
+    {"lost-thread", &Assessment::changesQuestion, lostThread},
+    {"lost-overlap", &Assessment::changesQuestion, lostOverlap},
+    {"earlier-join", &Assessment::needsClaim, earlierJoin, /*mayBeMeant=*/true},
     {"lost-action", &Assessment::loses, lostAction},
     {"lost-partner", &Assessment::loses, lostPartner},
     {"lost-progress", &Assessment::harms, lostProgress},
@@ -166,7 +184,8 @@ constexpr RegretRule AllRegretRules[] = {
     {"own-wakeup", &Assessment::loses, ownWakeup},
     {"frozen-variable", &Assessment::loses, frozenVariable},
     {"dropped-wait", &Assessment::needsClaim, droppedWait, /*mayBeMeant=*/true},
-    {"dead-code", &Assessment::needsClaim, deadCode, /*mayBeMeant=*/true},
+    {"rarer-work", &Assessment::needsClaim, rarerWork, /*mayBeMeant=*/true},
+    {"dead-code", &Assessment::loses, deadCode, /*mayBeMeant=*/true},
 };
 
 Behavior::Names operationsCalledIn(const Behavior &behavior, const StateSpace &space) {

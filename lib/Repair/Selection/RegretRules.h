@@ -3,6 +3,8 @@
 #ifndef TENON_LIB_REPAIR_SELECTION_REGRETRULES_H
 #define TENON_LIB_REPAIR_SELECTION_REGRETRULES_H
 
+#include "Scenario.h"
+
 #include "tenon/Repair/Selection/EditSearch.h"
 
 namespace tenon {
@@ -22,6 +24,7 @@ struct BeforeAndAfter {
   const Behavior &before, &after;
   const Behavior &owed;       ///< What the faulty system does without the actions that may go.
   const BehaviorChange &lost; ///< What has gone of that.
+  const ScenarioChange &scenario;
   const std::optional<BadRun> &newDeadlock;
   const Concessions &concessions;
   const llvm::StringSet<> &lockWords; ///< As LockWords::all.

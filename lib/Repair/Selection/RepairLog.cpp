@@ -99,6 +99,8 @@ static std::string describeOutcome(const Assessment &assessment) {
     text += ", but loses behavior";
   if (assessment.harms)
     text += assessment.loses ? " and has a new fault" : ", but has a new fault";
+  if (assessment.changesQuestion)
+    text += ", but changes the question";
   return text;
 }
 

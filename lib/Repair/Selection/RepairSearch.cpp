@@ -3,6 +3,7 @@
 #include "tenon/Repair/Selection/RepairSearch.h"
 
 #include "Candidates.h"
+#include "FailingStatements.h"
 #include "RepairLog.h"
 #include "ReportedRuns.h"
 #include "RunSample.h"
@@ -41,12 +42,17 @@ public:
     if (canSearch()) {
       logRepair([&] { return "searching for edits, since " + describeFailure(faulty.goal, faulty.asWritten); });
       EditSearchResult &found = result;
-      found = searchAtSmallSize();
-      if (found.repairs.empty())
-        found = search();
+      if (!isFutile()) {
+        found = searchAtSmallSize();
+        if (found.repairs.empty())
+          found = search();
+      }
       if (result.repairs.empty() && faulty.isOnlyVacuous())
         faulty.asWritten.verdict = Verdict::Holds;
-      result.undecided += std::erase_if(result.repairs, [&](FoundRepair &repair) { return !prover.certify(repair); });
+      bool hasCertified = false;
+      result.undecided += std::erase_if(result.repairs, [&](FoundRepair &repair) {
+        return (!hasCertified || options.listsAll) && !(hasCertified = prover.certify(repair));
+      });
       if (const std::optional<Run> &run = faulty.asWritten.counterexample; run && faulty.isTraceAim(faulty.question))
         result.why.push_back(faulty.question.system +
                              (faulty.question.kind == Goal::Kind::DeadlockFree ? " deadlocks"
@@ -58,6 +64,9 @@ public:
       else if (run && !run->race.empty())
         result.why.push_back(faulty.question.system + " has a data race on " + run->race.front().place +
                              (run->trace.empty() ? " at its start" : " after " + faulty.describeSteps(*run)));
+      if (result.repairs.empty() || !result.repairs.front().counts)
+        if (std::optional<std::string> common = describeFailingStatements(faulty))
+          result.why.push_back(std::move(*common));
     }
     for (const ast::Definition *definition : words->editable)
       result.editable.push_back(nameOf(*definition).str());
@@ -75,6 +84,15 @@ private:
            faulty.regret.weigh(unchanged, faulty.question.system, faulty.original.lowering(), ShortWork, true, work);
   }
 
+  /// In a deadlock all threads are stuck. So the search that has just failed for it would have found any repair.
+  bool isFutile() const {
+    return faulty.settings.hasFailed && faulty.question.kind == Goal::Kind::StuckFree &&
+           any_of(faulty.aims, [&](const Aim &aim) {
+             return aim.before == Verdict::Violated && aim.question.kind == Goal::Kind::DeadlockFree &&
+                    aim.question.system == faulty.question.system;
+           });
+  }
+
   EditSearchResult search() {
     // A look at unbounded data takes about twice as long as its work says.
     uint64_t maxWork = SearchWork / (faulty.settings.hasFailed || faulty.isOnlyVacuous() ? 3
@@ -83,7 +101,8 @@ private:
     // A goal that is only vacuous stays that, unless a repair counts.
     EditSearchResult result = searchEdits(
         faulty.original, faulty.file, *this, faulty.settings,
-        {options.alternatives, options.guesses, options.maxEdits, maxWork, !faulty.isOnlyVacuous()}, faulty.budget);
+        {options.alternatives, options.guesses, options.maxEdits, maxWork, !faulty.isOnlyVacuous(), options.listsAll},
+        faulty.budget);
     for (FoundRepair &repair : result.repairs)
       vouching.explain(repair);
     return result;
@@ -125,8 +144,15 @@ private:
   }
 
   std::vector<ModelEdit> editsFor(LoadedModel &base, Mentions &mentions) override {
-    return candidates.editsFor(base, mentions);
+    candidates.hasRepair = hasRepair;
+    return candidates.editsFor(base, mentions, /*withConditions=*/true);
   }
+  std::vector<ModelEdit> synchronizationsFor(LoadedModel &base, Mentions &mentions) override {
+    std::vector<ModelEdit> edits = candidates.editsFor(base, mentions, /*withConditions=*/false);
+    erase_if(edits, [](const ModelEdit &edit) { return edit.claim != RepairKind::Synchronization; });
+    return edits;
+  }
+  bool isRace() override { return faulty.regret.factsAbout(faulty.question.system).isRace; }
   bool canHelp(const ModelEdit &edit) override { return candidates.canHelp(edit); }
   bool canVouch() override { return vouching.canVouch(); }
   void vouch(Revision &revision) override { vouching.vouch(revision); }
@@ -139,6 +165,7 @@ private:
   Assessment look(Lowering &version, const Revision &edited) override {
     Revision revision = edited;
     Assessment failed;
+    faulty.regret.measuresLosers = !hasRepair;
     if (std::optional<Refutation> refuted =
             faulty.refute(faulty.aims.front(), version, nullptr, candidates.failingRun())) {
       failed.outcome = refuted->depth == 0 ? Outcome::Fails : Outcome::FailsLater;

@@ -38,6 +38,7 @@ struct RunEvent {
   std::string subject = {};         ///< This is the place or the provider that it changes.
   bool isMeans = false;             ///< It only reads, or decides who waits (WaitingState.h).
   bool isNew = false;               ///< The faulty model does not have its variable or its action.
+  bool isLocal = false;             ///< It stores to a variable that only its own thread uses.
   bool isFence = false;             ///< Some thread begins or ends its work with it.
 };
 

@@ -148,4 +148,46 @@ RunInclusion findLostRun(ArrayRef<Lts> leaders, const Lts &follower, const RunEv
   return result;
 }
 
+/// Whether a system can do some events in their order, and between them only those that are not shown.
+static bool canDoRun(const Lts &lts, ArrayRef<EventId> run, function_ref<bool(EventId)> isShown) {
+  std::vector<bool> isHidden{true};
+  for (LabelId event : lts.alphabet().labels())
+    isHidden.push_back(!isShown(event));
+  std::vector<StateId> states{Lts::initial()};
+  for (EventId event : run) {
+    std::optional<Action> next = lts.alphabet().find(event);
+    std::vector<bool> isSeen(lts.stateCount());
+    for (std::vector<StateId> pending = std::exchange(states, {}); !pending.empty();) {
+      StateId state = pending.back();
+      pending.pop_back();
+      if (state == ErrorState || isSeen[state])
+        continue;
+      isSeen[state] = true;
+      for (const Transition &step : lts.successors(state))
+        if (step.action == next)
+          states.push_back(step.target);
+        else if (isHidden[step.action])
+          pending.push_back(step.target);
+    }
+  }
+  return !states.empty();
+}
+
+std::vector<EventId> coreOfLostRun(ArrayRef<EventId> run, const Lts &follower, const RunEvents &events) {
+  // The stores to one place are shown or left out together, and so are the messages of one channel.
+  auto topicOf = [&](EventId id) {
+    return std::tuple(events[id].kind, events[id].action, StringRef(events[id].subject));
+  };
+  std::set<decltype(topicOf(0))> hidden, tried{topicOf(run.back())};
+  auto isShown = [&](EventId id) { return !hidden.contains(topicOf(id)); };
+  auto shownPart = [&] { return to_vector(make_filter_range(run, isShown)); };
+  for (EventId event : run)
+    if (tried.insert(topicOf(event)).second) {
+      hidden.insert(topicOf(event));
+      if (canDoRun(follower, shownPart(), isShown))
+        hidden.erase(topicOf(event));
+    }
+  return ArrayRef(shownPart()).vec();
+}
+
 } // namespace tenon

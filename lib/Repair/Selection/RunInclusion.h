@@ -35,6 +35,10 @@ struct RunInclusion {
 RunInclusion findLostRun(llvm::ArrayRef<Lts> leaders, const Lts &follower, const RunEvents &events, Leeway leeway,
                          uint64_t &work, uint64_t maxWork);
 
+/// Leaves out of a lost run all events of each variable and action that the follower lacks the run without, too. The
+/// time is that of following the run once for each of these.
+std::vector<EventId> coreOfLostRun(llvm::ArrayRef<EventId> run, const Lts &follower, const RunEvents &events);
+
 } // namespace tenon
 
 #endif // TENON_LIB_REPAIR_SELECTION_RUNINCLUSION_H

@@ -2,6 +2,7 @@
 
 #include "TextProver.h"
 
+#include "QuestionJudge.h"
 #include "RepairAnswers.h"
 #include "RepairLog.h"
 
@@ -33,8 +34,17 @@ void TextProver::proveWithin(Revision &revision, const Budget &allowance) {
     return noteForLog(revision, [&] { return refuted->forLog; });
   repair.costs.clear();
   repair.isCompared = true;
-  revision.loses = revision.harms = revision.needsClaim = false;
+  revision.loses = revision.harms = revision.needsClaim = revision.changesQuestion = false;
   revision.unmended = 0;
+  revision.deadWork = revision.shortenedWork = {};
+  QuestionJudge judge(faulty, loaded);
+  judge.judgeChanges(revision);
+  if (revision.isByHand || !revision.changesQuestion)
+    judge.judgeRaces(revision);
+  if (revision.isByHand)
+    revision.untouchedActions = judge.untouchedActions();
+  else if (!revision.counts())
+    return;
   auto isChanged = [&](StringRef name) { return revision.changed.empty() || revision.changed.contains(name); };
   std::vector<SourceEdit> expectations;
   SetVector<StringRef> systems;
@@ -91,6 +101,9 @@ void TextProver::proveWithin(Revision &revision, const Budget &allowance) {
   for (StringRef system : systems)
     if (system == faulty.question.system || revision.counts())
       compareSystem(revision, system.str());
+  judge.judgeLostWork(revision);
+  if (revision.forfeitsClaim)
+    repair.kind = RepairKind::Guess;
   // A comparison that the budget has cut short proves nothing.
   revision.outcome = faulty.budget.exceeded() == Budget::Limit::None ? Outcome::Proved : Outcome::Undecided;
   repair.editedText = repair.text;

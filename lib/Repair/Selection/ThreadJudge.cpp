@@ -2,6 +2,7 @@
 
 #include "ThreadJudge.h"
 
+#include "GhostCode.h"
 #include "RepairAnswers.h"
 #include "RepairLog.h"
 #include "ThreadRegret.h"
@@ -215,11 +216,21 @@ void ThreadJudge::askGoals(Revision &revision) {
   repair.text = withLineEndsOf(faulty.text(), applyEdits(repair.text, expectations));
 }
 
+/// An edit of the search has no other purpose than to meet the goal, so it rests on whatever it changes.
+bool ThreadJudge::changesQuestion(StringRef text) const {
+  LoadedModel loaded(text, file, settings.sema, budget);
+  if (!loaded.isGood())
+    return false;
+  CodeItems old(faulty, {}), now(loaded, {});
+  return any_of(changesOfQuestion(CodeAlignment(old, now), GhostCode(old, /*trustsRecords=*/true)),
+                [](const QuestionChange &change) { return change.effect != QuestionChange::Effect::Fair; });
+}
+
 void ThreadJudge::prove(Revision &revision, bool /*isPatient*/) {
   revision.outcome = Outcome::Fails;
   revision.notes.clear();
   const ThreadSurvey &after = surveyOf(revision);
-  if (after.verdict != Verdict::Holds)
+  if (after.verdict != Verdict::Holds || (!revision.isByHand && changesQuestion(revision.repair.text)))
     return;
   weighThread(revision, thread.definition, faulty.text(), before, after);
   askGoals(revision);

@@ -38,6 +38,7 @@ private:
   llvm::Expected<EditWords> wordsOf(LoadedModel &base, const Mentions &mentions) const;
   const ThreadSurvey &surveyOf(const Revision &revision);
   Verdict verdictOf(const Goal &goal, llvm::StringRef text);
+  bool changesQuestion(llvm::StringRef text) const;
   void askGoals(Revision &revision);
 
   LoadedModel &faulty;

@@ -3,8 +3,8 @@
 #include "tenon/Repair/Selection/TriedRepair.h"
 
 #include "BrokenContract.h"
-#include "ChangedTerms.h"
 #include "GivenRevision.h"
+#include "QuestionJudge.h"
 #include "QuestionNames.h"
 #include "RepairLog.h"
 #include "SmallInstance.h"
@@ -46,7 +46,6 @@ public:
       return error;
     if (!given.isGood())
       return errorsOfGiven();
-    terms = changedTermsOf(original, given);
     if (Error error = checkNames(question, given.theModel()))
       return problem("'" + tried.name + "' has to be a whole new version of the model, but " +
                      toString(std::move(error)));
@@ -61,8 +60,8 @@ public:
     if (after->verdict != Verdict::Holds)
       return refuse(*after);
     if (before->verdict == Verdict::Holds) {
-      noteTerms();
-      return terms.ofGoals.empty() || settings.allowTrivial
+      noteChanges();
+      return !asksOtherQuestion() || settings.allowTrivial
                  ? conclude(RepairOutcome::Verified, "it held before, and still does")
                  : conclude(RepairOutcome::Trivial, "the new text changes what is asked");
     }
@@ -106,12 +105,21 @@ private:
     return std::move(result);
   }
 
-  void noteTerms() { append_range(result.notes, concat<const std::string>(terms.ofGoals, terms.ofWorld)); }
+  void noteChanges() {
+    for (QuestionJudge judge(faulty, given); const QuestionChange &change : judge.changes())
+      result.notes.push_back(change.sentence);
+  }
+
+  bool asksOtherQuestion() {
+    QuestionJudge judge(faulty, given);
+    return any_of(judge.changes(),
+                  [](const QuestionChange &change) { return change.effect == QuestionChange::Effect::Other; });
+  }
 
   Answer judgeTarget(const Answer &after) {
     if (after.verdict == Verdict::Unknown)
       return refuse(after);
-    noteTerms();
+    noteChanges();
     return after.verdict == Verdict::Holds
                ? conclude(RepairOutcome::Unrepairable, "the forbidden target is still reached")
                : conclude(RepairOutcome::Verified, "the forbidden target is no longer reached");
@@ -120,7 +128,7 @@ private:
   Answer refuse(const Answer &after) {
     if (codeOf(tried.text) == codeOf(faulty.original.text()))
       result.notes.emplace_back("the two texts have the same code");
-    noteTerms();
+    noteChanges();
     if (after.verdict == Verdict::Unknown)
       return conclude(RepairOutcome::Unknown, after.reason);
     if (after.vacuous && !after.counterexample)
@@ -137,8 +145,6 @@ private:
     if (revision.outcome != Assessment::Outcome::Proved)
       return revision;
     Vouching vouching(model);
-    if (!terms.ofGoals.empty() || !terms.ofWorld.empty())
-      revision.repair.kind = RepairKind::Guess;
     if (!revision.isGuess())
       vouching.vouch(revision);
     revision.repair.counts = revision.counts();
@@ -173,21 +179,22 @@ private:
     LoadedModel edited = faulty.load(withGoalsOf(faulty.original, given));
     revision.repair.changes = changesByLines(faulty.original, edited.isGood() ? edited : given);
     StringSet<> own = Mentions(given).partsOf(thread.definition);
-    if (question.kind != Goal::Kind::Contract && terms.ofGoals.empty() &&
+    if (question.kind != Goal::Kind::Contract && !asksOtherQuestion() &&
         any_of(revision.repair.changes,
                [&](const FoundRepair::Change &change) { return !own.contains(change.definition); }))
       return std::nullopt;
     if (ThreadJudge alone(faulty.original, faulty.file, question, thread, settings, budget); alone.isReady())
       alone.prove(revision, /*isPatient=*/true);
+    if (revision.outcome == Assessment::Outcome::Proved) {
+      QuestionJudge(faulty, given).judgeChanges(revision);
+      revision.repair.counts = revision.counts();
+    }
     return revision;
   }
 
   RepairReport::Alternative describe(const FoundRepair &repair) const {
     RepairReport::Alternative alternative{
-        repair.text, diffOfFiles(FileChange{faulty.file, faulty.original.text(), repair.text}), {}, terms.ofGoals};
-    append_range(alternative.costs, concat<const std::string>(terms.ofWorld, repair.costs));
-    if (repair.kind == RepairKind::Guess)
-      append_range(alternative.costs, terms.ofAssertions);
+        repair.text, diffOfFiles(FileChange{faulty.file, faulty.original.text(), repair.text}), {}, repair.costs};
     alternative.kind = repair.kind;
     alternative.grounds = repair.grounds;
     for (const FoundRepair::Change &change : repair.changes) {
@@ -201,7 +208,7 @@ private:
   Answer judge(const Revision &revision) {
     const FoundRepair &repair = revision.repair;
     if (revision.outcome != Assessment::Outcome::Proved) {
-      noteTerms();
+      noteChanges();
       Budget::Limit limit = budget.exceeded();
       return conclude(RepairOutcome::Unknown,
                       limit != Budget::Limit::None
@@ -213,9 +220,9 @@ private:
     if (!repair.isCompared)
       result.notes.emplace_back("what this costs was compared on some states and values, not on all");
     result.notes.push_back(repairKindName(repair.kind).str() + ": " + repair.grounds.front());
-    bool isTrivial = !repair.counts || !terms.ofGoals.empty();
-    std::string flaw = terms.ofGoals.empty() ? "the new text meets the goal, but makes something worse"
-                                             : "the new text changes what is asked";
+    bool isTrivial = !repair.counts;
+    std::string flaw = revision.changesQuestion ? "the new text changes what is asked"
+                                                : "the new text meets the goal, but makes something worse";
     if (isTrivial && !settings.allowTrivial)
       return conclude(RepairOutcome::Trivial, flaw + optionAdvice(" (--allow-trivial takes it)"));
     if (revision.isGuess() && !settings.allowsGuess)
@@ -240,7 +247,6 @@ private:
   uint64_t work = 0;
   FaultyModel faulty;
   LoadedModel given;
-  ChangedTerms terms;
   Answer result;
   RepairReport report;
 };

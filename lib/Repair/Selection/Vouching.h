@@ -3,12 +3,11 @@
 #ifndef TENON_LIB_REPAIR_SELECTION_VOUCHING_H
 #define TENON_LIB_REPAIR_SELECTION_VOUCHING_H
 
-#include "Claims.h"
 #include "FaultyModel.h"
 
 namespace tenon {
 
-/// Says of edited texts what can be claimed for them. The faulty model is explored when that is first needed.
+/// Says of edited texts what can be claimed for them.
 class Vouching {
 public:
   explicit Vouching(FaultyModel &faulty) : faulty(faulty) {}
@@ -20,10 +19,7 @@ public:
   void explain(FoundRepair &repair);
 
 private:
-  ClaimProver &claims();
-
   FaultyModel &faulty;
-  std::optional<ClaimProver> prover;
 };
 
 } // namespace tenon

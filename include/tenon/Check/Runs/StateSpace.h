@@ -19,9 +19,10 @@ struct SpaceEdge {
   LabelId action = LabelTable::Tau; ///< Without them.
   StateId target = 0;
   bool isQuiet = false; ///< A thread only computes, uses a shared variable or calls an operation.
-  uint64_t movers = 0;  ///< It has a bit for each of the `threads` that takes part.
   bool isCrash = false; ///< It is a crash or a restart.
+  uint64_t movers = 0;  ///< It has a bit for each of the `threads` that takes part.
   uint32_t note = 0;    ///< A StepObserver gives it its meaning.
+  uint32_t step = 0;    ///< StateSpace::transitionsOf() tells what this number stands for.
 };
 
 /// Sees the steps of a system with data while a space makes its edges of them.
@@ -47,6 +48,12 @@ public:
   virtual uint64_t resting(StateId) const { return 0; }
   /// Whether no thread is in the middle of its work: each rests, or stands where it began.
   virtual bool isQuiescent(StateId) const { return false; }
+  /// The programs of a system with data, or null.
+  virtual const ProgramSystem *programs() const { return nullptr; }
+  /// With programs, these are their locations in a state.
+  virtual Place placeOf(StateId) const { return {}; }
+  /// With programs, these are the transitions that take a SpaceEdge::step, as in SystemStep::movers.
+  virtual llvm::ArrayRef<std::pair<uint32_t, uint32_t>> transitionsOf(uint32_t) const { return {}; }
   /// Counts the places in the components' source that no state has reached so far.
   virtual size_t unvisited() const { return 0; }
   /// The `providers` whose values differ in two states, a bit for each. This is known only where all values are tried.

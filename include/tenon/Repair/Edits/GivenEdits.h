@@ -20,6 +20,8 @@ std::vector<ChangedLines> changedLinesOf(llvm::StringRef before, llvm::StringRef
 
 /// Returns the tokens of a text without its layout and its comments, so that equal code compares equal.
 std::string codeOf(llvm::StringRef text);
+/// Returns some code in backquotes, on one line and shortened.
+std::string quotedCode(llvm::StringRef text);
 
 /// Returns the edit, if the only difference between two versions is one condition that has changed or is new.
 std::optional<ModelEdit> changedConditionOf(const EditWords &before, const EditWords &after);

@@ -139,7 +139,6 @@ std::vector<ModelEdit> editsOf(const EditWords &words);
 
 /// Removes the edits that would switch a test of a component off. `if (freed) crash;` is as much a test as an `assert`,
 /// if `crash` is among the `forbidden` words. It may change places, but its action and its condition stay as they are.
-/// So does `inside = true;`, if only the goals read the variable.
 void spareTests(std::vector<ModelEdit> &edits, const EditWords &words, const llvm::StringSet<> &forbidden);
 
 /// The names of the variables that get values from messages, and that no statement assigns.

@@ -25,6 +25,7 @@ struct Behavior {
 
   using Names = std::set<std::string>;
   Names spinning; ///< These threads can go on for ever by themselves, with nothing but calls and computing.
+  Names endless;  ///< These threads take steps on some cycle.
   // The following are known only if the behavior is complete.
   Names stuck;      ///< While others go on, these threads can get to where they neither rest nor change anything again.
   Names varying;    ///< These variables have several values.

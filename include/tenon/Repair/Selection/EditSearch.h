@@ -50,11 +50,12 @@ struct Assessment {
     Proved,
   };
   Outcome outcome = Outcome::Fails;
-  bool loses = false;      ///< The system can no longer do something that it could do.
-  bool harms = false;      ///< It has a new fault.
-  bool needsClaim = false; ///< It gives up something that only a proved claim excuses.
-  uint32_t depth = 0;      ///< It fails later, after so many actions.
-  uint32_t unmended = 0;   ///< So many other goals are still violated.
+  bool loses = false;           ///< The system can no longer do something that it could do.
+  bool harms = false;           ///< It has a new fault.
+  bool needsClaim = false;      ///< It gives up something that only a proved claim excuses.
+  bool changesQuestion = false; ///< It meets the goals only because it asks for less (QuestionChanges.h).
+  uint32_t depth = 0;           ///< It fails later, after so many actions.
+  uint32_t unmended = 0;        ///< So many other goals are still violated.
   Preferences against = {};
   /// These say why it fails, or which other goals it violates. They are made only while repairs are logged.
   std::vector<std::string> notes = {};
@@ -75,7 +76,11 @@ struct Revision : Assessment {
   unsigned weight = 0;
   std::optional<Departure> departure; ///< It is measured when a guess could be among the best.
   bool addsLock = false;
-  bool isByHand = false; ///< A person has written it, and not the search.
+  bool isByHand = false;      ///< A person has written it, and not the search.
+  bool forfeitsClaim = false; ///< It has a cost that no claim would tell.
+  /// As ScenarioChange::deadWork and ScenarioChange::shortened.
+  std::vector<std::string> deadWork, shortenedWork;
+  llvm::StringSet<> untouchedActions; ///< For a text by hand, as QuestionJudge::untouchedActions() returns them.
   size_t extent = 0;
   std::vector<std::string> exempt; ///< The claim does not speak of the actions with these words.
   std::string evidence;            ///< As in ModelEdit.
@@ -86,9 +91,10 @@ struct Revision : Assessment {
     return llvm::any_of(kinds, [&](EditKind kind) { return llvm::is_contained(some, kind); });
   }
   bool isGuess() const { return repair.kind == RepairKind::Guess; }
-  bool counts() const { return !loses && !harms && !(needsClaim && isGuess()); }
+  bool counts() const { return !loses && !harms && !changesQuestion && !(needsClaim && isGuess()); }
   /// What is still wrong with it.
   auto faults() const { return std::pair(unmended, against.missingActions + against.failures + against.lostWork); }
+  bool isFlawless() const { return faults() == std::pair(0U, 0U); }
   auto size() const {
     return std::tuple(weight, against.tiesNoLooseEnd, extent + against.misplacedSteps, against.changedRuns);
   }
@@ -104,6 +110,10 @@ public:
 
   /// The edits of a text. The calls that follow are about this text, which stays loaded meanwhile.
   virtual std::vector<ModelEdit> editsFor(LoadedModel &base, Mentions &mentions) = 0;
+  /// The synchronizations among them, if these are much cheaper to find than all edits. It is asked first.
+  virtual std::vector<ModelEdit> synchronizationsFor(LoadedModel &, Mentions &) { return {}; }
+  /// Whether the failure is a race, for which only a synchronization can have a claim.
+  virtual bool isRace() { return false; }
   /// Whether an edit could change the failure at all.
   virtual bool canHelp(const ModelEdit &) { return true; }
   /// Takes a short look. It may run in a worker process, where all is lost but the result.
@@ -128,6 +138,7 @@ public:
   virtual std::optional<std::string> difference(const Revision &, const Revision &) { return std::nullopt; }
 
   uint64_t work = 0;      ///< Each call adds its work, in the units of StateSpace::work.
+  bool hasRepair = false; ///< One that counts is in hand, so a look need not say more about an edit that does not.
   uint64_t maxStates = 0; ///< A search or composition in a look ends after so many states.
 };
 
@@ -137,6 +148,7 @@ struct EditSearchOptions {
   unsigned maxEdits = 3;
   uint64_t maxWork = 0;     ///< The search ends earlier if no other edit can beat the repair in hand.
   bool takesTrivial = true; ///< Without a repair that counts, the best of the others is proved.
+  bool listsAll = false;    ///< A guess is returned even beside a repair that is clearly better.
   /// After so much work, a repair that mends all goals and loses no work only has to face lighter edits.
   uint64_t workForRivals = UINT64_MAX;
 };

@@ -23,6 +23,7 @@ struct RepairSearchOptions {
   unsigned alternatives = 1;         ///< How many repairs are wanted. One that behaves like a better one is left out.
   unsigned guesses = 1;              ///< As in RepairSettings.
   unsigned maxEdits = 3;
+  bool listsAll = false; ///< As in EditSearchOptions. Each repair is certified then, and not only the first.
   std::function<bool(const ModelEdit &)> allows; ///< Selects the edits to try. If it is empty, all are tried.
 };
 

@@ -1,0 +1,348 @@
+//===- CodeItems.cpp - The statements of two versions, side by side -------===//
+
+#include "CodeItems.h"
+
+#include "tenon/Front/Sema/Effects.h"
+#include "tenon/Repair/Edits/Differences.h"
+#include "tenon/Repair/Edits/GivenEdits.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::optional<size_t> CodeItem::wayIn(const CodeItem &head) const {
+  for (const CodeItem *inner = this; inner->parent; inner = inner->parent)
+    if (inner->parent == &head)
+      return inner->way;
+  return std::nullopt;
+}
+
+namespace {
+
+/// Appends the items of some definitions to a list.
+class ItemLister {
+public:
+  ItemLister(std::deque<CodeItem> &items, const StringSet<> &lockWords) : items(items), lockWords(lockWords) {}
+
+  /// A call of a function that only asserts is an assertion, so these functions have to be known first.
+  void noteCheckers(const ast::Definition &owner) {
+    ast::walk(&owner, [&](ast::Node node) {
+      if (const auto *function = node.as<ast::FunctionStatement>();
+          function && function->body && !function->isOperation && !codeOfAssertions(*function->body).empty())
+        checkers.insert(function->name.name);
+      return !node.is<ast::Expr>();
+    });
+  }
+
+  void add(const ast::Definition &owner) {
+    definition = &owner;
+    if (const auto *function = dyn_cast<ast::FunctionDefinition>(&owner))
+      addInList(function->function, nullptr, 0);
+    if (const auto *component = dyn_cast<ast::ComponentDefinition>(&owner))
+      addInList(component->items, &emit(Kind::Start, owner.name.range, nullptr, {}), 0);
+  }
+
+private:
+  using Kind = CodeItem::Kind;
+
+  /// Where a statement stands.
+  struct Site {
+    const CodeItem *parent = nullptr;
+    size_t way = 0;
+    const ast::Statement *whole = nullptr;
+    bool isInList = false;
+  };
+
+  /// Returns the conditions and assertions of a statement that has nothing else, or else nothing. Locks do not count,
+  /// so that an assertion stays the same under a new one.
+  std::string codeOfAssertions(const ast::Statement &root) const {
+    std::string code;
+    bool hasAssertion = false, hasMore = false;
+    ast::walk(&root, [&](ast::Node node) {
+      const auto *claim = node.as<ast::ClaimStatement>();
+      const auto *step = node.as<ast::StepStatement>();
+      const auto *atomic = node.as<ast::AtomicStatement>();
+      if ((claim && claim->isAssert) || (step && checkers.contains(calleeOf(step->step)))) {
+        hasAssertion = true;
+        code += codeOf(spellingOf(node.as<ast::Statement>()->range));
+      } else if (node.is<ast::IfStatement, ast::LoopStatement, ast::ForEachStatement, ast::BlockStatement,
+                         ast::EmptyStatement, ast::SynchronizedStatement>() ||
+                 (atomic && !atomic->name)) {
+        return true;
+      } else if (const auto *condition = node.as<ast::Expr>()) {
+        code += codeOf(spellingOf(condition->range));
+      } else {
+        hasMore |= node.is<ast::Statement>();
+        return !node.is<ast::Statement, ast::LabelElement>();
+      }
+      return false;
+    });
+    return hasAssertion && !hasMore ? code : "";
+  }
+
+  static StringRef calleeOf(const ast::SimpleStatement &step) {
+    return step.kind == ast::SimpleStatement::Kind::Call ? step.target->parts.back().name : "";
+  }
+
+  Kind kindOf(const ast::SimpleStatement &step) const {
+    if (step.kind == ast::SimpleStatement::Kind::Label)
+      return Kind::Action;
+    StringRef callee = calleeOf(step);
+    return callee == MutexLock || callee == MutexUnlock || lockWords.contains(callee) ? Kind::Bracket : Kind::Work;
+  }
+
+  CodeItem &emit(Kind kind, SMRange range, const ast::Statement *statement, const Site &site) {
+    items.push_back({kind, codeOf(spellingOf(range)), range, definition, statement, nullptr, site.whole, site.isInList,
+                     std::exchange(marks, {}), site.parent, site.way, items.size()});
+    return items.back();
+  }
+
+  static SMRange upTo(const ast::Statement &statement, const ast::Statement &body) {
+    return {statement.range.Start, body.range.Start};
+  }
+
+  void addInList(ArrayRef<const ast::Statement *> statements, const CodeItem *parent, size_t way) {
+    for (const ast::Statement *statement : statements)
+      add(*statement, {parent, way, statement, /*isInList=*/true});
+  }
+
+  void addBody(const ast::Statement *body, const CodeItem *parent, size_t way) {
+    if (body)
+      add(*body, {parent, way, body, /*isInList=*/false});
+  }
+
+  void addIf(const ast::IfStatement &conditional, Site site) {
+    for (const ast::IfStatement::Branch &branch : conditional.branches) {
+      CodeItem &head = emit(Kind::Head, branch.head, &conditional, site);
+      head.condition = branch.condition;
+      addBody(branch.body, &head, 0);
+      site.parent = &head;
+      site.way = 1;
+    }
+    addBody(conditional.otherwise, site.parent, 1);
+  }
+
+  /// The end of the body gets an item too, so that it shows when a statement leaves the body.
+  void addBracketed(Kind kind, const ast::Statement &statement, const ast::Statement &body, const Site &site,
+                    const Site &inner) {
+    std::string opening = emit(kind, upTo(statement, body), &statement, site).code;
+    add(body, inner);
+    emit(Kind::Bracket, {statement.range.End, statement.range.End}, &statement, site).code = "end of " + opening;
+  }
+
+  void addMarked(const ast::Statement &mark, const ast::Statement &marked, const Site &site) {
+    marks.push_back(&mark);
+    add(marked, site);
+  }
+
+  void add(const ast::Statement &statement, const Site &site) {
+    using Form = ast::Statement::Kind;
+    if (!isa<ast::BlockStatement, ast::AtomicStatement, ast::SynchronizedStatement>(statement))
+      if (std::string code = codeOfAssertions(statement); !code.empty()) {
+        emit(Kind::Assertion, statement.range, &statement, site).code = std::move(code);
+        return;
+      }
+    auto addHead = [&](SMRange range) { return &emit(Kind::Head, range, &statement, site); };
+    switch (statement.kind()) {
+    case Form::Block:
+      return addInList(cast<ast::BlockStatement>(statement).items, site.parent, site.way);
+    case Form::Function: {
+      const auto &function = cast<ast::FunctionStatement>(statement);
+      return addBody(function.body, &emit(Kind::Start, function.name.range, &statement, site), 0);
+    }
+    case Form::If:
+      return addIf(cast<ast::IfStatement>(statement), site);
+    case Form::Loop: {
+      const auto &loop = cast<ast::LoopStatement>(statement);
+      return addBody(loop.body, addHead(loop.head), 0);
+    }
+    case Form::ForEach: {
+      const auto &loop = cast<ast::ForEachStatement>(statement);
+      return addBody(loop.body, addHead(loop.head), 0);
+    }
+    case Form::Choose: {
+      const ast::Statement *body = cast<ast::ChooseStatement>(statement).body;
+      return addBody(body, addHead(upTo(statement, *body)), 0);
+    }
+    case Form::Select: {
+      const CodeItem *head = addHead({statement.range.Start, statement.range.Start});
+      for (auto [way, branch] : enumerate(cast<ast::SelectStatement>(statement).branches))
+        addInList(branch, head, way);
+      return;
+    }
+    case Form::Switch: {
+      const auto &choice = cast<ast::SwitchStatement>(statement);
+      const CodeItem *head = addHead(choice.head);
+      for (auto [way, one] : enumerate(choice.cases))
+        addBody(one.body, head, way);
+      return;
+    }
+    case Form::Atomic: {
+      const auto &atomic = cast<ast::AtomicStatement>(statement);
+      return addBracketed(atomic.name ? Kind::Action : Kind::Bracket, statement,
+                          atomic.hasBraces ? *atomic.body : *atomic.body->items.front(), site, site);
+    }
+    case Form::Synchronized: {
+      const ast::Statement *body = cast<ast::SynchronizedStatement>(statement).body;
+      return addBracketed(Kind::Bracket, statement, *body, site, {site.parent, site.way, body, /*isInList=*/false});
+    }
+    case Form::When: {
+      const ast::Statement *step = cast<ast::WhenStatement>(statement).step;
+      emit(Kind::Guard, upTo(statement, *step), &statement, site);
+      return add(*step, site);
+    }
+    case Form::Idle:
+      return addMarked(statement, *cast<ast::IdleStatement>(statement).marked, site);
+    case Form::Fair:
+      return addMarked(statement, *cast<ast::FairStatement>(statement).body, site);
+    case Form::Unfair:
+      return addMarked(statement, *cast<ast::UnfairStatement>(statement).body, site);
+    case Form::Declare:
+      return void(emit(Kind::Declaration, statement.range, &statement, site));
+    case Form::Jump:
+    case Form::Return:
+      return void(emit(Kind::Jump, statement.range, &statement, site));
+    case Form::Claim:
+      return void(emit(Kind::Guard, statement.range, &statement, site));
+    case Form::Step:
+      return void(emit(kindOf(cast<ast::StepStatement>(statement).step), statement.range, &statement, site));
+    case Form::Empty:
+      return;
+    }
+  }
+
+  std::deque<CodeItem> &items;
+  const StringSet<> &lockWords;
+  StringSet<> checkers;
+  const ast::Definition *definition = nullptr;
+  SmallVector<const ast::Statement *, 1> marks; ///< They belong to the next item.
+};
+
+} // namespace
+
+CodeItems::CodeItems(const LoadedModel &loaded, const StringSet<> &lockWords)
+    : loaded(loaded), symbols(Meanings(loaded.frontend().files()).table()) {
+  ItemLister lister(all, lockWords);
+  for (const ast::Definition *definition : loaded.definitions())
+    lister.noteCheckers(*definition);
+  for (const ast::Definition *definition : loaded.definitions())
+    lister.add(*definition);
+}
+
+bool CodeItems::isEditable(const ast::Definition &definition) const {
+  return !definition.given && is_contained(loaded.frontend().files().back().definitions, &definition);
+}
+
+const CodeItem *CodeItems::neighborOf(const CodeItem &item, int direction) const {
+  using enum CodeItem::Kind;
+  for (size_t at = item.position + direction; at < all.size() && item.parent; at += direction) {
+    const CodeItem &other = all[at];
+    if (other.wayIn(*item.parent) != item.way)
+      break;
+    if (other.parent == item.parent && !is_contained({Start, Assertion, Bracket, Declaration}, other.kind))
+      return &other;
+  }
+  return nullptr;
+}
+
+StringSet<> CodeItems::variablesIn(SMRange range) const {
+  StringSet<> names;
+  for (const Occurrence &name : symbols.occurrences())
+    if (const Symbol &symbol = symbols[name.symbol];
+        name.range.Start.getPointer() >= range.Start.getPointer() &&
+        name.range.End.getPointer() <= range.End.getPointer() &&
+        is_contained({SymbolKind::DataVariable, SymbolKind::SharedVariable}, symbol.kind))
+      names.insert(symbol.name);
+  return names;
+}
+
+SourceEdit CodeItems::replacing(SMRange range, std::string code) const {
+  return {static_cast<size_t>(range.Start.getPointer() - loaded.text().begin()), spellingOf(range).size(),
+          std::move(code)};
+}
+
+std::vector<SourceEdit> CodeItems::insertingBefore(const CodeItem &item, StringRef statement) const {
+  auto [start, end] = item.whole->range;
+  if (item.isInList)
+    return {replacing({start, start}, join_items("", statement, " "))};
+  return {replacing({start, start}, join_items("", "{ ", statement, " ")), replacing({end, end}, " }")};
+}
+
+std::vector<SourceEdit> CodeItems::insertingBehind(const CodeItem &item, StringRef statement) const {
+  auto [start, end] = item.whole->range;
+  if (item.isInList)
+    return {replacing({end, end}, join_items("", " ", statement))};
+  return {replacing({start, start}, "{ "), replacing({end, end}, join_items("", " ", statement, " }"))};
+}
+
+//===----------------------------------------------------------------------===//
+// Two versions
+//===----------------------------------------------------------------------===//
+
+static std::vector<const CodeItem *> editableItemsOf(const CodeItems &items) {
+  std::vector<const CodeItem *> editable;
+  for (const CodeItem &item : items.all)
+    if (items.isEditable(*item.definition))
+      editable.push_back(&item);
+  return editable;
+}
+
+static std::vector<StringRef> codesOfItems(ArrayRef<const CodeItem *> items) {
+  std::vector<StringRef> codes;
+  for (const CodeItem *item : items)
+    codes.emplace_back(item->code);
+  return codes;
+}
+
+CodeAlignment::CodeAlignment(const CodeItems &before, const CodeItems &after) : before(before), after(after) {
+  using Items = ArrayRef<const CodeItem *>;
+  std::vector<const CodeItem *> old = editableItemsOf(before), now = editableItemsOf(after);
+  std::vector<ListDifference> differences = differencesOf(codesOfItems(old), codesOfItems(now));
+  differences.push_back({old.size(), 0, now.size(), 0});
+  for (size_t oldNext = 0, newNext = 0; const ListDifference &difference : differences) {
+    for (; oldNext < difference.oldPosition; ++oldNext, ++newNext) {
+      same[old[oldNext]] = now[newNext];
+      same[now[newNext]] = old[oldNext];
+    }
+    oldNext += difference.removed;
+    newNext += difference.added;
+  }
+  auto pairUp = [&](Items some, Items others, auto &pairs, function_ref<bool(const CodeItem &, const CodeItem &)> fit) {
+    auto isFree = [&](const CodeItem *item) { return !same.contains(item) && !replaced.contains(item); };
+    for (const CodeItem *one : make_filter_range(some, isFree))
+      if (const auto *other = find_if(others, [&](const CodeItem *item) { return isFree(item) && fit(*one, *item); });
+          other != others.end()) {
+        pairs[one] = *other;
+        pairs[*other] = one;
+      }
+  };
+  auto kept = same;
+  pairUp(old, now, same, [](const CodeItem &one, const CodeItem &other) {
+    return one.code == other.code && one.definition->name.name == other.definition->name.name;
+  });
+  pairUp(old, now, same, [](const CodeItem &one, const CodeItem &other) { return one.code == other.code; });
+  for (const CodeItem *item : make_first_range(same))
+    if (!kept.contains(item))
+      moved.insert(item);
+  for (const ListDifference &difference : differences)
+    pairUp(Items(old).slice(difference.oldPosition, difference.removed),
+           Items(now).slice(difference.newPosition, difference.added), replaced,
+           [](const CodeItem &one, const CodeItem &other) { return one.kind == other.kind; });
+}
+
+const CodeItem *CodeAlignment::counterpartOf(const CodeItem &item) const {
+  const CodeItem *equal = sameAs(item);
+  return equal ? equal : replaced.lookup(&item);
+}
+
+std::vector<SourceEdit> CodeAlignment::restoring(const CodeItem &old, StringRef statement) const {
+  for (int direction : {1, -1})
+    for (const CodeItem *neighbor = &old; (neighbor = before.neighborOf(*neighbor, direction));)
+      if (const CodeItem *now = counterpartOf(*neighbor))
+        return direction > 0 ? after.insertingBefore(*now, statement) : after.insertingBehind(*now, statement);
+  return {};
+}
+
+} // namespace tenon

@@ -1,0 +1,308 @@
+//===- GhostChanges.cpp - Ghost code that no longer goes with its work ----===//
+
+#include "GhostCode.h"
+
+#include "tenon/Repair/Edits/GivenEdits.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static bool haveCommonName(const StringSet<> &some, const StringSet<> &others) {
+  return any_of(some.keys(), [&](StringRef name) { return others.contains(name); });
+}
+
+namespace {
+
+class GhostComparison {
+public:
+  GhostComparison(const GhostCode &ghosts, const CodeAlignment &versions) : ghosts(ghosts), versions(versions) {}
+
+  std::vector<QuestionChange> run() {
+    for (StringRef ghost : ghosts.variables().keys())
+      if (!isStoredInOtherWays(ghost))
+        names.insert(ghost);
+    for (const CodeItem &old : before.all)
+      if (!before.isEditable(*old.definition))
+        continue;
+      else if (old.kind == Kind::Assertion)
+        compareAssertion(old);
+      else if (names.contains(ghosts.ghostStoredBy(old)))
+        compareStore(old);
+    for (const CodeItem &now : after.all)
+      if (after.isEditable(*now.definition) && !versions.sameAs(now) && !rewritten.contains(&now))
+        checkNewStore(now);
+    return std::move(changes);
+  }
+
+private:
+  using Kind = CodeItem::Kind;
+
+  /// `what` has a place for the quoted code.
+  void add(const char *what, const CodeItem &item, std::vector<SourceEdit> undo) {
+    changes.push_back(
+        {QuestionChange::Effect::Easier,
+         formatv("in {0}, it {1}", item.definition->name.name, formatv(what, quotedCode(spellingOf(item.range))).str()),
+         std::move(undo)});
+  }
+
+  bool isGhostCode(const CodeItem &old) const {
+    return old.kind == Kind::Assertion || !ghosts.ghostStoredBy(old).empty();
+  }
+
+  /// Whether an item of the new version does what a statement of the old one did, and is more than a check.
+  bool isOldWork(const CodeItem &now) const { return now.isWork() && versions.counterpartOf(now); }
+
+  //===--------------------------------------------------------------------===//
+  // What assertions and stores have in common
+  //===--------------------------------------------------------------------===//
+
+  /// Returns the outermost new condition around a statement that has none of the old work in the same branch.
+  const CodeItem *newConditionAround(const CodeItem &old, const CodeItem &now) const {
+    const CodeItem *found = nullptr;
+    for (const CodeItem *head = now.parent; head && head->kind == Kind::Head; head = head->parent) {
+      const CodeItem *known = versions.counterpartOf(*head);
+      auto isWorkBeside = [&](const CodeItem &other) {
+        return &other != &now && other.wayIn(*head) == now.wayIn(*head) && isOldWork(other);
+      };
+      if ((known && old.wayIn(*known)) || any_of(after.all, isWorkBeside))
+        break;
+      found = head;
+    }
+    return found;
+  }
+
+  /// Returns the loop or the function to whose end a jump goes.
+  static const CodeItem &scopeOfJump(const CodeItem &jump) {
+    const CodeItem *scope = jump.parent;
+    while (scope->kind != Kind::Start && (isa<ast::ReturnStatement>(jump.statement) ||
+                                          !isa<ast::LoopStatement, ast::ForEachStatement>(scope->statement)))
+      scope = scope->parent;
+    return *scope;
+  }
+
+  /// Returns a new jump that tests what a statement reads, and skips it. The jump skips no work either, or does that
+  /// work itself.
+  const CodeItem *newJumpOver(const CodeItem &now) const {
+    StringSet<> read = after.variablesIn(now.range);
+    bool testsTheSame = false;
+    for (const CodeItem &jump : make_range(after.all.begin(), after.all.begin() + now.position)) {
+      if (jump.definition != now.definition || versions.sameAs(jump))
+        continue;
+      testsTheSame |= haveCommonName(after.variablesIn(jump.range), read);
+      if (jump.kind != Kind::Jump || !testsTheSame || !now.wayIn(scopeOfJump(jump)))
+        continue;
+      auto isLostWork = [&](const CodeItem &other) {
+        auto repeatsIt = [&](const CodeItem &own) {
+          return own.kind == Kind::Action && own.code == other.code && own.wayIn(*jump.parent) == jump.way;
+        };
+        return &other != &now && other.wayIn(scopeOfJump(jump)) && isOldWork(other) && none_of(after.all, repeatsIt);
+      };
+      if (none_of(drop_begin(after.all, jump.position), isLostWork))
+        return &jump;
+    }
+    return nullptr;
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Assertions
+  //===--------------------------------------------------------------------===//
+
+  /// Returns the nearest item in one direction that both versions have, as the old version has it.
+  const CodeItem *landmarkOf(const CodeItem &item, int direction, const CodeItems &version) const {
+    for (size_t at = item.position + direction; at < version.all.size(); at += direction) {
+      const CodeItem &other = version.all[at];
+      if (other.definition != item.definition)
+        break;
+      if (const CodeItem *known = versions.counterpartOf(other);
+          known && !is_contained({Kind::Assertion, Kind::Bracket, Kind::Declaration}, other.kind))
+        return &version == &before ? &other : known;
+    }
+    return nullptr;
+  }
+
+  /// An assertion says something about the statement before it, or protects the one behind it.
+  bool hasLeftBothNeighbors(const CodeItem &old, const CodeItem &now) const {
+    return landmarkOf(old, -1, before) != landmarkOf(now, -1, after) &&
+           landmarkOf(old, 1, before) != landmarkOf(now, 1, after);
+  }
+
+  /// In `if (c) assert(false); else work;`, the condition is what is asserted.
+  bool ownsConditionAround(const CodeItem &old) const {
+    bool isAlone = !before.neighborOf(old, -1) && !before.neighborOf(old, 1);
+    return old.parent->condition && (isAlone || before.variablesIn(old.range).empty());
+  }
+
+  void compareAssertion(const CodeItem &old) {
+    constexpr const char *Skips = "skips {0} under a new condition, while the work around that goes on";
+    StringRef text = spellingOf(old.range);
+    const CodeItem *now = versions.counterpartOf(old), *head = versions.counterpartOf(*old.parent);
+    if (!now) {
+      if (std::vector<SourceEdit> undo = versions.restoring(old, text); !undo.empty())
+        add("takes {0} from its place", old, std::move(undo));
+    } else if (const CodeItem *condition = newConditionAround(old, *now)) {
+      add(Skips, old, after.insertingBehind(*condition, text));
+    } else if (!versions.sameAs(old)) {
+      add("changes when {0} is checked", old, after.insertingBehind(*now, text));
+    } else if (const CodeItem *jump = newJumpOver(*now)) {
+      add(Skips, old, after.insertingBefore(*jump, text));
+    } else if (ownsConditionAround(old) && head && head->condition && head->code != old.parent->code) {
+      add("changes when {0} is checked", old, {after.replacing(head->range, spellingOf(old.parent->range).str())});
+    } else if (hasLeftBothNeighbors(old, *now)) {
+      add("moves {0} away from the work around it", old, versions.restoring(old, text));
+    }
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Stores
+  //===--------------------------------------------------------------------===//
+
+  StringRef nameStoredBy(const CodeItem &now) const {
+    const char *target = targetOfStore(now);
+    const Occurrence *name = target ? after.symbols.find(SMLoc::getFromPointer(target)) : nullptr;
+    return name ? after.symbols[name->symbol].name : "";
+  }
+
+  /// A new call may store to a variable too, as `cas` does. Its stores can then no longer be told from the text.
+  bool isStoredInOtherWays(StringRef ghost) const {
+    return any_of(after.all, [&](const CodeItem &now) {
+      bool mayStore = false;
+      auto look = [&](ArrayRef<const ast::Expr *> arguments, SMRange call) {
+        mayStore |= !arguments.empty() && call.End.getPointer() <= now.range.End.getPointer() &&
+                    isa<ast::NameExpr, ast::PathExpr>(arguments.front()) &&
+                    after.variablesIn(arguments.front()->range).contains(ghost);
+      };
+      if (now.statement && now.kind != Kind::Assertion && !versions.sameAs(now) && nameStoredBy(now) != ghost)
+        ast::walk(now.statement, [&](ast::Node node) {
+          if (const auto *call = node.as<ast::CallExpr>())
+            look(call->arguments, call->range);
+          if (const auto *step = node.as<ast::SimpleStatement>())
+            look(step->arguments, step->range);
+          return true;
+        });
+      return mayStore;
+    });
+  }
+
+  /// A ghost store is no work of the program, so it may as well be one step.
+  static std::string asOneStep(const CodeItem &old) { return join_items("", "atomic { ", spellingOf(old.range), " }"); }
+
+  /// Returns the action right before (-1) or behind (1) an old store, which the store may record.
+  const CodeItem *actionBeside(const CodeItem &old, int direction) const {
+    const CodeItem *neighbor = before.neighborOf(old, direction);
+    while (neighbor && isGhostCode(*neighbor))
+      neighbor = before.neighborOf(*neighbor, direction);
+    return neighbor && neighbor->kind == Kind::Action && versions.sameAs(*neighbor) ? neighbor : nullptr;
+  }
+
+  void compareStore(const CodeItem &old) {
+    const CodeItem *now = versions.sameAs(old);
+    if (!now && (now = rewriteOf(old)))
+      compareValues(old, *now);
+    bool hasAction = actionBeside(old, -1) || actionBeside(old, 1);
+    if (!now) {
+      bool hasCopy = any_of(after.all, [&](const CodeItem &other) { return other.code == old.code; });
+      if (std::vector<SourceEdit> undo = versions.restoring(old, asOneStep(old));
+          !undo.empty() && (hasAction || !hasCopy))
+        add("drops {0}, which records the work beside it", old, std::move(undo));
+      return;
+    }
+    // A store without an action may be the work itself, which a fix may well do less often.
+    if (const CodeItem *head = newConditionAround(old, *now);
+        head && head->condition && (hasAction || haveCommonName(after.variablesIn(head->range), names)) &&
+        (before.neighborOf(old, -1) || before.neighborOf(old, 1)))
+      return add("skips {0} under a new condition, while the work that it records goes on", old,
+                 {after.replacing(head->condition->range, now->wayIn(*head) == 0 ? "true" : "false")});
+    for (int direction : {-1, 1})
+      if (const CodeItem *action = actionBeside(old, direction))
+        if (const CodeItem &work = *versions.sameAs(*action);
+            (work.position > now->position) != (direction > 0) ||
+            (versions.isMoved(old) && (work.parent != now->parent || work.way != now->way))) {
+          std::vector<SourceEdit> undo =
+              direction > 0 ? after.insertingBefore(work, asOneStep(old)) : after.insertingBehind(work, asOneStep(old));
+          undo.push_back(after.replacing(now->range, "atomic { }"));
+          return add("moves {0} away from the work that it records", old, std::move(undo));
+        }
+  }
+
+  /// Returns a new store to the same variable, in the same definition if there is one.
+  const CodeItem *rewriteOf(const CodeItem &old) {
+    const CodeItem *found = nullptr;
+    for (const CodeItem &now : after.all)
+      if (!versions.sameAs(now) && !rewritten.contains(&now) && after.isEditable(*now.definition) &&
+          nameStoredBy(now) == ghosts.ghostStoredBy(old) &&
+          (!found || &now == versions.counterpartOf(old) ||
+           (now.definition->name.name == old.definition->name.name && found->definition != now.definition)))
+        found = &now;
+    rewritten.insert(found);
+    return found;
+  }
+
+  /// Returns the expression that a store writes or adds. It is null for `++` and `--`.
+  static const ast::Expr *operandOf(const CodeItem &store) {
+    const ast::SimpleStatement &step = cast<ast::StepStatement>(store.statement)->step;
+    return step.arguments.empty() ? step.value : step.arguments.back();
+  }
+
+  /// Whether the value of a store depends on some variable other than its target.
+  static bool copiesData(const CodeItem &store, StringRef target, const CodeItems &version) {
+    const ast::Expr *operand = operandOf(store);
+    StringSet<> read = operand ? version.variablesIn(operand->range) : StringSet<>();
+    return read.size() > read.count(target);
+  }
+
+  /// A store that copies data of the program may copy other data, or count instead. One that only marks or counts has
+  /// to stay as it is.
+  void compareValues(const CodeItem &old, const CodeItem &now) {
+    const ast::SimpleStatement &step = cast<ast::StepStatement>(now.statement)->step;
+    bool storesConstant =
+        step.kind == ast::SimpleStatement::Kind::Assign && !step.op && after.variablesIn(step.value->range).empty();
+    if (storesConstant || !copiesData(old, ghosts.ghostStoredBy(old), before))
+      add("changes {0}, which records what the program does", old, {after.replacing(now.range, asOneStep(old))});
+  }
+
+  /// A fix may add a store that was forgotten somewhere. Right beside the ghost code of the same variable, a new store
+  /// only makes up for that.
+  void checkNewStore(const CodeItem &now) {
+    StringRef ghost = nameStoredBy(now);
+    if (ghosts.belongsToGiven(ghost))
+      return add("puts in {0}, although only what is given stores to that variable", now,
+                 {after.replacing(now.range, "atomic { }")});
+    const CodeItem *next = now.position + 1 < after.all.size() ? &after.all[now.position + 1] : nullptr;
+    if (ghosts.trustsRecords && next && next->kind == Kind::Assertion && next->parent == now.parent &&
+        versions.sameAs(*next) && after.variablesIn(next->range).contains(ghost))
+      return add("puts in {0} right before an assertion about that variable", now,
+                 {after.replacing(now.range, "atomic { }")});
+    if (!names.contains(ghost))
+      return;
+    for (int direction : {-1, 1})
+      for (size_t at = now.position + direction; at < after.all.size(); at += direction) {
+        const CodeItem *old = versions.sameAs(after.all[at]);
+        if (!old || old->kind == Kind::Bracket || old->kind == Kind::Declaration)
+          continue;
+        if (isGhostCode(*old) && before.variablesIn(old->range).contains(ghost))
+          return add("puts in {0}, although only goals and assertions read that variable", now,
+                     {after.replacing(now.range, "atomic { }")});
+        if (!isGhostCode(*old))
+          break;
+      }
+  }
+
+  const GhostCode &ghosts;
+  const CodeAlignment &versions;
+  const CodeItems &before = versions.before, &after = versions.after;
+  StringSet<> names;                    ///< The stores to these ghost variables are compared.
+  DenseSet<const CodeItem *> rewritten; ///< These new stores stand for old ones.
+  std::vector<QuestionChange> changes;
+};
+
+} // namespace
+
+std::vector<QuestionChange> GhostCode::changesIn(const CodeAlignment &versions) const {
+  return GhostComparison(*this, versions).run();
+}
+
+} // namespace tenon

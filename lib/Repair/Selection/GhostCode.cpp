@@ -1,0 +1,152 @@
+//===- GhostCode.cpp - The code that is only there to be judged -----------===//
+
+#include "GhostCode.h"
+
+#include "tenon/Repair/Edits/ModelEdits.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+const char *targetOfStore(const CodeItem &item) {
+  using Form = ast::SimpleStatement::Kind;
+  const auto *statement = item.kind == CodeItem::Kind::Work ? dyn_cast<ast::StepStatement>(item.statement) : nullptr;
+  if (!statement)
+    return nullptr;
+  const ast::SimpleStatement &step = statement->step;
+  if (step.kind == Form::Assign || step.kind == Form::Step)
+    return step.target->range.Start.getPointer();
+  bool isBuiltInStore = step.kind == Form::Call && step.target->parts.size() == 1 && step.arguments.size() == 2 &&
+                        is_contained({"fetchAdd", "exchange"}, step.target->parts.front().name);
+  return isBuiltInStore ? step.arguments.front()->range.Start.getPointer() : nullptr;
+}
+
+static bool liesWithin(SMLoc place, SMRange range) {
+  return range.Start.getPointer() <= place.getPointer() && place.getPointer() < range.End.getPointer();
+}
+
+namespace {
+
+/// Says where the value of each variable and function goes.
+class ValueFlow {
+public:
+  explicit ValueFlow(const CodeItems &items) : items(items) {
+    for (const Occurrence &name : items.symbols.occurrences())
+      if (!name.isDefinition && !items.symbols[name.symbol].isMutex() &&
+          is_contained({SymbolKind::DataVariable, SymbolKind::SharedVariable, SymbolKind::Function},
+                       items.symbols[name.symbol].kind))
+        addUse(name);
+    judgedDirectly = judged;
+    spread(judged);
+    spread(steering);
+  }
+
+  std::optional<SymbolId> symbolAt(const char *name) const {
+    const Occurrence *found = name ? items.symbols.find(SMLoc::getFromPointer(name)) : nullptr;
+    return found ? std::optional(found->symbol) : std::nullopt;
+  }
+
+  DenseSet<SymbolId> judgedDirectly, judged; ///< These get to a goal or an assertion.
+  DenseSet<SymbolId> steering;               ///< These get to a condition, a message or a call of the program.
+
+private:
+  void addUse(const Occurrence &name) {
+    SMLoc place = name.range.Start;
+    auto item = find_if(items.all, [&](const CodeItem &one) { return liesWithin(place, one.range); });
+    if (item == items.all.end())
+      return addUseOutsideOfStatements(name);
+    if (item->kind == CodeItem::Kind::Assertion)
+      judged.insert(name.symbol);
+    else if (std::optional<SymbolId> receiver = receiverOf(place, *item))
+      sources[*receiver].push_back(name.symbol);
+    else if (!isReceived(place, *item))
+      steering.insert(name.symbol);
+  }
+
+  void addUseOutsideOfStatements(const Occurrence &name) {
+    for (const ast::Definition *definition : items.loaded.definitions())
+      if (!liesWithin(name.range.Start, definition->range))
+        continue;
+      else if (isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition))
+        steering.insert(name.symbol);
+      else if (!isa<ast::RestrictionDefinition, ast::SharedDefinition>(definition))
+        judged.insert(name.symbol);
+  }
+
+  static bool isReceived(SMLoc place, const CodeItem &item) {
+    const auto *statement = dyn_cast_or_null<ast::StepStatement>(item.statement);
+    return statement && statement->step.place && statement->step.place->range.Start == place;
+  }
+
+  /// Returns the variable that gets what stands at a place, or else the function whose result may depend on it.
+  std::optional<SymbolId> receiverOf(SMLoc place, const CodeItem &item) const {
+    const Occurrence &name = *items.symbols.find(place);
+    // A function that stands in a store may do more than give its result.
+    bool isCall = items.symbols[name.symbol].kind == SymbolKind::Function;
+    if (const char *target = targetOfStore(item); target && !isCall && !hasCall(item))
+      return symbolAt(target);
+    if (const auto *declare = dyn_cast_or_null<ast::DeclareStatement>(item.statement); declare && !hasCall(item))
+      for (const ast::Declarator &variable : declare->declaration.items)
+        if (variable.initial && liesWithin(place, variable.initial->range))
+          return symbolAt(variable.name.range.Start.getPointer());
+    for (const CodeItem *outer = item.parent; outer; outer = outer->parent)
+      if (const auto *function = dyn_cast_or_null<ast::FunctionStatement>(outer->statement))
+        return function->isOperation ? std::nullopt : symbolAt(function->name.range.Start.getPointer());
+    return std::nullopt;
+  }
+
+  /// Whether a statement calls a function of the model or an operation, which may use its arguments in any way.
+  bool hasCall(const CodeItem &item) const {
+    return any_of(items.symbols.occurrences(), [&](const Occurrence &name) {
+      return liesWithin(name.range.Start, item.range) &&
+             is_contained({SymbolKind::Function, SymbolKind::Operation}, items.symbols[name.symbol].kind);
+    });
+  }
+
+  void spread(DenseSet<SymbolId> &reached) const {
+    for (SmallVector<SymbolId> pending(reached.begin(), reached.end()); !pending.empty();)
+      for (SymbolId source : sources.lookup(pending.pop_back_val()))
+        if (reached.insert(source).second)
+          pending.push_back(source);
+  }
+
+  const CodeItems &items;
+  DenseMap<SymbolId, SmallVector<SymbolId>> sources; ///< The value of each is made of these.
+};
+
+} // namespace
+
+GhostCode::GhostCode(const CodeItems &items, bool trustsRecords) : trustsRecords(trustsRecords) {
+  if (!trustsRecords)
+    return;
+  ValueFlow flow(items);
+  // A local variable on the way to a ghost only holds a value for a moment.
+  auto isGhost = [&](SymbolId id) {
+    bool isShared = items.symbols[id].kind == SymbolKind::SharedVariable;
+    return !flow.steering.contains(id) && (isShared ? flow.judged : flow.judgedDirectly).contains(id);
+  };
+  for (const CodeItem &item : items.all)
+    if (std::optional<SymbolId> target = flow.symbolAt(targetOfStore(item)); target && isGhost(*target))
+      stores[&item] = items.symbols[*target].name;
+  for (bool isGiven : {true, false})
+    for (const CodeItem &item : items.all) {
+      std::optional<SymbolId> target = flow.symbolAt(targetOfStore(item));
+      if (!target || items.symbols[*target].kind != SymbolKind::SharedVariable || item.definition->given != isGiven)
+        continue;
+      if (isGiven)
+        ofGiven.insert(items.symbols[*target].name);
+      else
+        ofGiven.erase(items.symbols[*target].name);
+    }
+  for (auto [id, symbol] : enumerate(items.symbols.symbols())) {
+    if (isGhost(id) || (symbol.kind == SymbolKind::SharedVariable && flow.judgedDirectly.contains(id)))
+      watched.insert(symbol.definition.Start.getPointer());
+    if (isGhost(id) && symbol.kind != SymbolKind::Function)
+      names.insert(symbol.name);
+    if (const auto *function = symbol.as<ast::FunctionStatement>();
+        function && function->result.kind == ast::TypeName::Kind::Bool && isGhost(id))
+      predicates.insert(symbol.name);
+  }
+}
+
+} // namespace tenon

@@ -1,0 +1,46 @@
+//===- QuestionChanges.h - What a fix may not change ----------------------===//
+//
+// A fix may change the program, but not the question. The question has three parts:
+//
+// 1. The terms are the goals, constants, bounds and initial conditions, the marks for fairness and idleness, what is
+//    `given` or comes from the library, crashes, the faults of channels, and arbitrary values (ChangedTerms.cpp).
+// 2. The ghost code consists of the assertions, and of the stores to variables that only goals and assertions read
+//    (GhostCode.h).
+// 3. The scenario says which threads are started, and that they can overlap (Scenario.h).
+//
+// The first two are compared in the text. Some real fixes change them too, so each change comes with the edits that
+// undo it, and QuestionJudge.h finds out whether the fix needs it.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_REPAIR_SELECTION_QUESTIONCHANGES_H
+#define TENON_LIB_REPAIR_SELECTION_QUESTIONCHANGES_H
+
+#include "CodeItems.h"
+
+namespace tenon {
+
+class GhostCode;
+
+/// One difference between the questions that two versions of a model ask.
+struct QuestionChange {
+  enum class Effect {
+    Other,  ///< The question is another one, whatever the fix needs.
+    Easier, ///< It makes the environment kinder or the question smaller, so a fix must not rest on it.
+    Fair,   ///< A fix may rest on it, as on a larger buffer.
+  };
+  Effect effect;
+  std::string sentence;              ///< `it changes Disk, which is given`
+  std::vector<SourceEdit> undo = {}; ///< They edit the new text. There are none if it cannot be undone.
+};
+
+/// Compares the terms and the ghost code. The `ghosts` are those of the old version. It is no change if a goal that
+/// expected a violation no longer does.
+std::vector<QuestionChange> changesOfQuestion(const CodeAlignment &versions, const GhostCode &ghosts);
+
+/// Returns the text with the goals of another version in the place of its own, if it has as many.
+std::string withGoalsOf(const LoadedModel &other, const LoadedModel &version);
+
+} // namespace tenon
+
+#endif // TENON_LIB_REPAIR_SELECTION_QUESTIONCHANGES_H

@@ -1,0 +1,160 @@
+//===- QuestionJudge.cpp - Whether a fix rests on a change of the question -===//
+
+#include "QuestionJudge.h"
+
+#include "RepairAnswers.h"
+
+#include "tenon/Repair/Edits/GivenEdits.h"
+
+#include "llvm/ADT/SetOperations.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+QuestionJudge::QuestionJudge(FaultyModel &faulty, LoadedModel &version)
+    : faulty(faulty), version(version), items(version, faulty.regret.lockWords), alignment(faulty.items(), items),
+      found(changesOfQuestion(alignment, faulty.ghosts())) {}
+
+/// Of two edits that overlap, the one that begins first is kept.
+static std::vector<SourceEdit> withoutOverlaps(std::vector<SourceEdit> edits) {
+  std::ranges::stable_sort(edits, {}, [](const SourceEdit &edit) { return std::pair(edit.offset, edit.length > 0); });
+  size_t end = 0;
+  erase_if(edits, [&](const SourceEdit &edit) {
+    bool overlaps = edit.offset < end;
+    end = std::max(end, edit.offset + edit.length);
+    return overlaps;
+  });
+  return edits;
+}
+
+bool QuestionJudge::meetsGoalsWithout(ArrayRef<const QuestionChange *> some) {
+  std::vector<SourceEdit> edits;
+  for (const QuestionChange *change : some) {
+    if (change->undo.empty())
+      return false;
+    append_range(edits, change->undo);
+  }
+  Allowance allowance(faulty.budget, 4 * ProofSeconds, faulty.mayNeedSolver(faulty.goal.system));
+  LoadedModel undone(applyEdits(version.text(), withoutOverlaps(edits)), faulty.file, faulty.settings.sema, allowance);
+  if (!undone.isGood())
+    return false;
+  auto holds = [&](const RepairQuestion &question) {
+    faulty.work += ShortWork;
+    std::optional<Answer> answer = worstResultOf(question, undone.lowering(), faulty.settings, false, false);
+    return answer && answer->verdict == Verdict::Holds;
+  };
+  // A known counterexample is quickly replayed. A fix could also hide a fault that it has made itself.
+  return (faulty.aims.empty() || !faulty.isTraceAim(faulty.goal) ||
+          !faulty.refute(faulty.aims.front(), undone.lowering())) &&
+         holds(faulty.goal) &&
+         all_of(faulty.aims, [&](const Aim &aim) { return aim.before != Verdict::Holds || holds(aim.question); });
+}
+
+void QuestionJudge::judgeChanges(Revision &revision) {
+  using enum QuestionChange::Effect;
+  constexpr const char *Needed = ", and the fix rests on that";
+  std::vector<std::string> &costs = revision.repair.costs;
+  std::vector<const QuestionChange *> easier;
+  for (const QuestionChange &change : found) {
+    revision.changesQuestion |= change.effect == Other;
+    revision.forfeitsClaim |= change.effect != Fair;
+    if (change.effect == Easier)
+      easier.push_back(&change);
+    else if (change.effect == Other)
+      costs.push_back(change.sentence);
+    else if (revision.isByHand)
+      costs.push_back(change.sentence + (meetsGoalsWithout(&change) ? "" : Needed));
+  }
+  // Each of two changes may be enough by itself, so all are undone together first.
+  bool needsSome = !easier.empty() && !meetsGoalsWithout(easier);
+  revision.changesQuestion |= needsSome;
+  for (const QuestionChange *change : easier) {
+    bool isNeeded = needsSome && !change->undo.empty() && (easier.size() == 1 || !meetsGoalsWithout(change));
+    costs.push_back(change->sentence + (isNeeded ? Needed : needsSome ? "" : ", but the fix works without that"));
+  }
+}
+
+void QuestionJudge::judgeRaces(Revision &revision) {
+  using enum CodeItem::Kind;
+  // A lock that is written by hand is made of guards and calls.
+  auto mayLock = [](const CodeItem &item) {
+    const auto *step = dyn_cast_or_null<ast::StepStatement>(item.statement);
+    return item.kind == Guard || item.kind == Bracket || (step && step->step.kind == ast::SimpleStatement::Kind::Call);
+  };
+  bool dropsLocking = false, moves = false, adds = false;
+  for (const CodeItem &old : faulty.items().all) {
+    const CodeItem *now = alignment.sameAs(old);
+    moves |= alignment.isMoved(old);
+    dropsLocking |=
+        faulty.items().isEditable(*old.definition) && mayLock(old) && (!now || !alignment.counterpartOf(*now->parent));
+  }
+  for (const CodeItem &now : items.all)
+    adds |= items.isEditable(*now.definition) && !alignment.sameAs(now);
+  if ((!dropsLocking && !moves) || !faulty.races().isComplete)
+    return;
+  std::set<std::string> racy = set_difference(
+      racyVariablesOf(faulty.question.system, version.lowering(), faulty.work).names, faulty.races().names);
+  std::erase_if(racy, [&](const std::string &name) {
+    return none_of(faulty.items().symbols.symbols(), [&](const Symbol &symbol) {
+      return symbol.kind == SymbolKind::SharedVariable && symbol.name == name;
+    });
+  });
+  if (racy.empty())
+    return;
+  revision.repair.costs.push_back("it adds a data race on " + join(racy, ", "));
+  revision.forfeitsClaim = true;
+  // A person who keeps all locks and adds code of their own may know that a variable is atomic in reality.
+  revision.harms |= !revision.isByHand || dropsLocking || !adds;
+}
+
+void QuestionJudge::judgeLostWork(Revision &revision) const {
+  std::set<std::string> shortened;
+  for (const CodeItem &old : faulty.items().all) {
+    bool isAssertion = old.kind == CodeItem::Kind::Assertion;
+    if (isAssertion || !faulty.ghosts().ghostStoredBy(old).empty())
+      for (const std::string &code : revision.deadWork)
+        revision.changesQuestion |= isAssertion ? StringRef(old.code).ends_with(code) : old.code == code;
+    if (!is_contained(revision.shortenedWork, old.code))
+      continue;
+    for (const CodeItem *head = old.parent; head; head = head->parent)
+      if (isa_and_nonnull<ast::LoopStatement, ast::ForEachStatement>(head->statement) && !alignment.sameAs(*head))
+        shortened.insert(quotedCode(spellingOf(head->range)));
+  }
+  if (shortened.empty())
+    return;
+  revision.changesQuestion = true;
+  revision.repair.costs.push_back("this loop has fewer rounds than in any good run: " + join(shortened, ", "));
+}
+
+StringSet<> QuestionJudge::untouchedActions() const {
+  // A thread that starts at another time meets another scenario.
+  auto movesSpawn = [&](const CodeItem &old) {
+    return alignment.isMoved(old) && any_of(faulty.items().all, [&](const CodeItem &other) {
+             const auto *step = dyn_cast_or_null<ast::StepStatement>(other.statement);
+             return other.definition == old.definition && step && step->step.target->form == ast::CallForm::Spawn;
+           });
+  };
+  if (any_of(faulty.items().all, movesSpawn))
+    return {};
+  StringSet<> words, touched;
+  for (const CodeItem &old : faulty.items().all) {
+    const auto *step = dyn_cast_or_null<ast::StepStatement>(old.statement);
+    if (!step || !old.isWork())
+      continue;
+    const CodeItem *outer = &old, *now = alignment.sameAs(old);
+    while (outer && now && alignment.sameAs(*outer) == now) {
+      outer = outer->parent;
+      now = now->parent;
+    }
+    bool isUntouched = !outer || !faulty.items().isEditable(*old.definition);
+    for (const ast::LabelPart &part : step->step.target->parts)
+      (isUntouched ? words : touched).insert(part.name);
+  }
+  for (StringRef word : touched.keys())
+    words.erase(word);
+  return words;
+}
+
+} // namespace tenon
