@@ -44,6 +44,10 @@ inline bool isReserved(llvm::StringRef name) {
   return llvm::is_contained(ReservedNames, name);
 }
 
+constexpr uint32_t FewestSleepers = 2;
+/// The condition variables of a model need room for so many sleepers, which are at least FewestSleepers.
+uint32_t sleepersOf(const Model &model);
+
 class Analyzer {
 public:
   Analyzer(const SemaOptions &options, DiagnosticEngine &diagnostics,
@@ -59,14 +63,23 @@ public:
   /// its result is of no use then.
   llvm::DenseMap<const char *, llvm::SMRange> sharedByUse;
   /// So many threads can wait on a condition variable. If a system has more, run() has to be repeated.
-  uint32_t mostSleepers = 2;
+  uint32_t mostSleepers = FewestSleepers;
   /// A function of the file is read by itself for only one copy of a component. Each copy reads its own calls of it.
   llvm::DenseSet<std::pair<const ast::ComponentDefinition *, const ast::FunctionStatement *>> checkedFunctions;
+
+  const Model *earlier = nullptr; ///< As for analyzeAfterEdit(), or null.
+  bool reusesCode = false;        ///< The components of that model can be taken over.
 
   llvm::StringSet<> changingOperations; ///< As ir::Ports::changesState() has them.
 
   using Entry = Declarations::Entry;
   using Table = llvm::StringMap<Entry>;
+
+  // Reanalysis.cpp
+  /// It is called when the declared channels are known, and before any component is checked.
+  void prepareReuse(llvm::ArrayRef<const ast::Definition *> definitions);
+  /// Fills in a checked component from the earlier model if it can, apart from its threads.
+  bool reuseCode(ComponentModel &component);
 
   // Sema.cpp
   void collect(const ast::Definition &definition);

@@ -65,6 +65,8 @@ bool ComponentChecker::compile() {
   // A hole in a function is reported only for the first component that calls it.
   if (!component.checked || (analyzer.options.meanings && diagnostics.hasErrors()))
     return false;
+  if (analyzer.reuseCode(component))
+    return analyzer.instantiateThreads(component);
   Model &model = *analyzer.model;
   auto show = [&] {
     if (analyzer.options.afterPass)

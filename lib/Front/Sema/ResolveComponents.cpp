@@ -55,6 +55,8 @@ void Analyzer::elaborateData(ArrayRef<const ast::Definition *> definitions) {
   });
   if (open) // It checks only the instances that its system has.
     return;
+  if (earlier)
+    prepareReuse(definitions);
   std::vector<std::unique_ptr<ComponentChecker>> checked;
   each([&](const ast::Definition *definition) {
     if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition))

@@ -4,6 +4,7 @@
 #include "ContractFiles.h"
 #include "OpenAnalysis.h"
 
+#include "tenon/Front/Sema/Reanalysis.h"
 #include "tenon/Support/NameSuggestion.h"
 
 #include "llvm/ADT/SmallString.h"
@@ -14,26 +15,44 @@ using namespace llvm;
 
 namespace tenon {
 
-std::unique_ptr<Model> analyze(ArrayRef<const ast::SourceFile *> files, const SemaOptions &options,
-                               DiagnosticEngine &diagnostics) {
-  if (options.openConstant)
-    return OpenAnalysis(options, diagnostics).run(files);
+uint32_t sleepersOf(const Model &model) {
+  uint32_t sleepers = FewestSleepers;
+  for (const SystemModel &system : model.systems)
+    sleepers = std::max<uint32_t>(sleepers, count_if(system.leaves, [](const SystemLeaf &leaf) {
+                                    return leaf.component && leaf.component->sleeps;
+                                  }));
+  return sleepers;
+}
+
+static std::unique_ptr<Model> analyzeUntilStable(ArrayRef<const ast::SourceFile *> files, const SemaOptions &options,
+                                                 DiagnosticEngine &diagnostics, const Model *earlier) {
   size_t mark = diagnostics.all().size();
   // A run can find out what it should have known from the start. That only grows, so the repetitions end.
   decltype(Analyzer::sharedByUse) sharedByUse;
-  for (uint32_t sleepers = 0;; diagnostics.takeSince(mark)) {
+  for (uint32_t sleepers = earlier ? sleepersOf(*earlier) : FewestSleepers;; diagnostics.takeSince(mark)) {
     Analyzer analyzer(options, diagnostics);
     analyzer.sharedByUse = sharedByUse;
-    sleepers = analyzer.mostSleepers = std::max(sleepers, analyzer.mostSleepers);
+    analyzer.mostSleepers = sleepers;
+    analyzer.earlier = earlier;
     std::unique_ptr<Model> model = analyzer.run(files);
-    for (const SystemModel &system : (model ? model : analyzer.model)->systems)
-      sleepers = std::max<uint32_t>(sleepers, count_if(system.leaves, [](const SystemLeaf &leaf) {
-                                      return leaf.component && leaf.component->sleeps;
-                                    }));
+    sleepers = std::max(sleepers, sleepersOf(model ? *model : *analyzer.model));
     if (analyzer.sharedByUse.size() == sharedByUse.size() && sleepers == analyzer.mostSleepers)
       return model;
     sharedByUse = analyzer.sharedByUse;
   }
+}
+
+std::unique_ptr<Model> analyze(ArrayRef<const ast::SourceFile *> files, const SemaOptions &options,
+                               DiagnosticEngine &diagnostics) {
+  if (options.openConstant)
+    return OpenAnalysis(options, diagnostics).run(files);
+  return analyzeUntilStable(files, options, diagnostics, nullptr);
+}
+
+std::unique_ptr<Model> analyzeAfterEdit(ArrayRef<const ast::SourceFile *> files, const SemaOptions &options,
+                                        DiagnosticEngine &diagnostics, const Model &earlier) {
+  assert(!options.openConstant && "a model with an open constant is not edited");
+  return analyzeUntilStable(files, options, diagnostics, options.labels == earlier.labels ? &earlier : nullptr);
 }
 
 static bool isValue(const ast::Definition *definition) {

@@ -6,6 +6,7 @@
 
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Front/Sema/Meanings.h"
+#include "tenon/Front/Sema/Reanalysis.h"
 #include "tenon/Front/Syntax/Parser.h"
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/IR/Code/Unit.h"
@@ -169,9 +170,15 @@ ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<Sourc
     return find_if(base.theModel().imports, [&](const ImportModel &import) { return import.path == path; })->text;
   };
   if (!diagnostics.hasErrors())
-    model = analyze(to_vector_of<const ast::SourceFile *>(make_pointer_range(files)), options, diagnostics);
-  if (model)
-    lowerer.emplace(*model, diagnostics, budget, options.language).reuse(base.lowering(), changed);
+    model = analyzeAfterEdit(to_vector_of<const ast::SourceFile *>(make_pointer_range(files)), options, diagnostics,
+                             base.theModel());
+  if (!model)
+    return;
+  lowerer.emplace(*model, diagnostics, budget, options.language).reuse(base.lowering(), changed);
+  // Each instance of a component is checked and lowered by itself.
+  for (const ast::Definition *definition : base.theModel().source.definitions)
+    for (const ComponentModel &instance : model->components)
+      work += instance.declaredName == definition->name.name ? 16 * mentions.countTokens(*definition) : 0;
 }
 
 static bool usesSharedWithPartner(const ir::Stmt &step) {
@@ -227,8 +234,10 @@ static std::vector<LabelPath> inOrderOfText(const std::set<LabelId> &actions, co
   return {paths.begin(), paths.end()};
 }
 
-/// The labels that a leaf could write to take part in one of these, or that it has already.
-static std::set<LabelId> namesFor(const SystemLeaf &leaf, const std::set<LabelId> &actions, LabelTable &labels) {
+/// The labels that a leaf could write to take part in one of these, or that it has already. The actions of a spawned
+/// thread are its own.
+static std::set<LabelId> namesFor(const SystemLeaf &leaf, const std::set<LabelId> &actions, const Model &model) {
+  LabelTable &labels = *model.labels;
   std::set<LabelId> names;
   for (LabelId action : actions)
     names.insert(labels.plain(action));
@@ -243,7 +252,8 @@ static std::set<LabelId> namesFor(const SystemLeaf &leaf, const std::set<LabelId
           names.insert(labels.intern(labels.after(prefix, name)));
     }
   std::erase_if(names, [&](LabelId name) {
-    return none_of(labelsInSystem(name, leaf, labels), [&](LabelId label) { return actions.contains(label); });
+    return model.spawned.contains(labels.path(name).front().text()) ||
+           none_of(labelsInSystem(name, leaf, labels), [&](LabelId label) { return actions.contains(label); });
   });
   return names;
 }
@@ -361,10 +371,13 @@ Expected<EditWords> wordsFor(LoadedModel &loaded, const Mentions &mentions, cons
     if (!named.empty() && name != named)
       continue;
     words.editable.push_back(definition);
-    auto who = find_if(participants,
-                       [&](const Participant &one) { return mentions.partsOf(one.leaf.definition).contains(name); });
+    // A thread is built from those that it spawns, but it has its own names for the actions.
+    auto who = find_if(participants, [&](const Participant &one) { return one.leaf.definition == name; });
+    if (who == participants.end())
+      who = find_if(participants,
+                    [&](const Participant &one) { return mentions.partsOf(one.leaf.definition).contains(name); });
     if (who != participants.end())
-      words.labels[name] = inOrderOfText(namesFor(who->leaf, actions, *model.labels), *model.labels, mentions);
+      words.labels[name] = inOrderOfText(namesFor(who->leaf, actions, model), *model.labels, mentions);
   }
   if (named.empty() || !words.editable.empty())
     return words;

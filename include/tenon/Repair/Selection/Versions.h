@@ -34,7 +34,7 @@ private:
 };
 
 /// A model with some changes. Only the definitions that contain changes are parsed again, and only those built from
-/// them are lowered again.
+/// them are compiled again.
 class ModelVersion {
 public:
   /// Each search and composition in it ends after `maxStates`. `outer` must outlive the version.

@@ -1,0 +1,19 @@
+//===- tenon/Front/Sema/Reanalysis.h - Analyzing a model after an edit ----===//
+
+#ifndef TENON_FRONT_SEMA_REANALYSIS_H
+#define TENON_FRONT_SEMA_REANALYSIS_H
+
+#include "tenon/Front/Sema/Sema.h"
+
+namespace tenon {
+
+/// Does what analyze() does, for files that share most of their definitions' nodes with an `earlier` model. The passes
+/// run only for the components that are new, unless something has changed that the others depend on. So the warnings of
+/// the passes about the others are missing. Both models must have the same options. The earlier one must outlive the
+/// result, and helps only if the options have its table of labels.
+std::unique_ptr<Model> analyzeAfterEdit(llvm::ArrayRef<const ast::SourceFile *> files, const SemaOptions &options,
+                                        DiagnosticEngine &diagnostics, const Model &earlier);
+
+} // namespace tenon
+
+#endif // TENON_FRONT_SEMA_REANALYSIS_H
