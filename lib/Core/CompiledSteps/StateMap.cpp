@@ -71,6 +71,8 @@ static bool applyChange(const SiteChange &change, const DeclaredData &data, Step
   for (auto [to, source] : zip(make_second_range(change.moved), before))
     sources[to] = source;
   for (auto [number, slot] : enumerate(change.renamed)) {
+    if (data.slots[slot].isSpare) // It is exempt in each state that the symmetry is about.
+      continue;
     if (!renameSlot(symmetry.images[slot], data.slots[slot], change.values))
       return false;
     if (!change.exemptions.empty())

@@ -147,7 +147,14 @@ Circuit::Wire SymmetryProof::isWithinBounds(const StaticStep &step) {
 
 /// Whether a renaming leaves a spare slot as it is. It needs no gates to tell, and long lists have many such slots.
 bool SymmetryProof::staysSpare(const CircuitState &state, unsigned slot, const ValueRenaming &renaming) const {
-  return data.slots[slot].isSpare && state[slot] == own->state[slot] && !renaming.contains(*data.slots[slot].padding);
+  const DeclaredData::Slot &declared = data.slots[slot];
+  if (!declared.isSpare || state[slot] != own->state[slot])
+    return false;
+  auto alwaysApplies = [&](const StepSymmetry::Exemption &exemption) {
+    int64_t greatest = circuit.greatestOf(state[exemption.slot]);
+    return greatest < exemption.values.size() && exemption.values.find_first_unset_in(0, greatest + 1) < 0;
+  };
+  return !renaming.contains(*declared.padding) || any_of(declared.unused, alwaysApplies);
 }
 
 /// Operators that do not sort a set do not read its free places either. So these can be renamed like the others.
