@@ -25,6 +25,13 @@ public:
   /// Each `weak` and `strong` has a temporary that counts its passes, and behind that one for each of its values.
   using DutyRecords = llvm::DenseMap<const ir::Stmt *, VariableId>;
 
+  /// What becomes of the loops that go through the members of a container, and have several ways through a round.
+  enum class MemberLoops {
+    AsEachSuits, ///< Each gets the form that is best if it is the only one.
+    WhileFew,    ///< The same, but the step is refused as soon as they have many statements together.
+    Compact,     ///< None is written out if it has a compact form.
+  };
+
   /// The variables are the own ones, the shared ones and the temporaries, in this order.
   struct Frame {
     llvm::ArrayRef<ProgramVariable> variables;
@@ -36,6 +43,7 @@ public:
     bool keepsLoops = true;          ///< Otherwise each is written out, which may make more of its results constant.
     bool writesOutDecisions = false; ///< As in Model.
     DutyRecords dutyRecords = DutyRecords();
+    MemberLoops memberLoops = MemberLoops::AsEachSuits;
   };
 
   static DutyRecords addDutyRecords(llvm::ArrayRef<StepPath::Piece> pieces, std::vector<ProgramVariable> &variables);
@@ -46,6 +54,7 @@ public:
 
   std::vector<PlaceAccess> earlyReads; ///< As ProgramLocation::reads.
   bool leavesRange = false;            ///< That is why the steps cannot have halves.
+  bool hasManyLoops = false;           ///< MemberLoops::WhileFew is why the step is refused.
   std::set<VariableId> returning;      ///< As in JointStep.
 
 private:
@@ -150,7 +159,7 @@ private:
 
   /// What takeBack() restores.
   struct Mark {
-    unsigned statements;
+    unsigned statements, statementsOverMembers;
     std::vector<PlaceAccess> earlyReads;
     size_t attempts;
   };
@@ -163,7 +172,7 @@ private:
     int64_t wastedNumbers = 0;   ///< At most about so many of its numbers are tried, and stand for no way.
   };
 
-  Mark mark() const { return {statements, earlyReads, attempts.size()}; }
+  Mark mark() const { return {statements, statementsOverMembers, earlyReads, attempts.size()}; }
   void takeBack(const Mark &mark);
   void chooseUpTo(Term index, Term high, const llvm::DynamicAPInt &most, Way &way);
   bool isSettled(const Way &way) const;
@@ -176,9 +185,11 @@ private:
   std::optional<Ways> writeOutLoop(const ir::Stmt &loop, Ways ways, llvm::function_ref<bool(size_t ways)> givesUp = {});
   std::optional<Ways> writeOutIfItFits(const ir::Stmt &loop, const Way &way, unsigned most, int64_t capacity = 0);
   bool countsMembers(Term rounds) const;
+  bool goesThroughMembers(const ir::Stmt &loop, const Way &way);
   bool hasFewFixedRounds(const ir::Stmt &loop, Way way);
   std::optional<CompactLoop> compactLoop(const ir::Stmt &loop, const Way &way);
   std::optional<Ways> runBranchingLoop(const ir::Stmt &loop, const Way &way);
+  std::optional<Ways> runLoopOverMembers(const ir::Stmt &loop, const Way &way);
   Ways runLoop(const ir::Stmt &loop, Way way);
 
   // Loops that stay loops (KeptLoops.cpp)
@@ -309,6 +320,7 @@ private:
   RangeTests rangeTests;
   llvm::BitVector elastic, ignoredByBound;
   bool makesAttempts, inColumns, rangesEndLoops, keepsLoops, writesOutDecisions;
+  MemberLoops memberLoops;
   VariableId ownVariables;
   VariableId stateVariables; ///< How many of `variables` are no temporaries.
   llvm::ArrayRef<ProgramVariable> variables;
@@ -323,9 +335,10 @@ private:
   llvm::SMRange running; ///< The innermost statement that is being run.
   size_t polledTerms = terms.size();
   unsigned choices = 0, statements = 0, loopDepth = 0;
-  uint64_t effort = 0;              ///< The statements that have been run, with those that were taken back.
-  uint64_t mostEffort = UINT64_MAX; ///< Beyond it, the attempt to write a loop out is given up.
-  bool needsPartner = false;        ///< Some way through the step has a communication, a call or an action.
+  unsigned statementsOverMembers = 0; ///< So many of `statements` belong to runLoopOverMembers().
+  uint64_t effort = 0;                ///< The statements that have been run, with those that were taken back.
+  uint64_t mostEffort = UINT64_MAX;   ///< Beyond it, the attempt to write a loop out is given up.
+  bool needsPartner = false;          ///< Some way through the step has a communication, a call or an action.
   enum class RangeTest { Now, Late, AtEnd } rangeTest = RangeTest::Now; ///< It is Now except within a store.
   Stretched storing{};
   Ways attempts;

@@ -22,7 +22,7 @@ AtomicRunner::AtomicRunner(const Frame &frame, TermContext &terms, std::optional
     : channels(frame.channels), rangeTests(frame.rules.tests), elastic(frame.rules.elastic),
       ignoredByBound(frame.rules.ignoredByBound), makesAttempts(frame.rules.makesAttempts),
       inColumns(frame.rules.inColumns), rangesEndLoops(frame.rangesEndLoops), keepsLoops(frame.keepsLoops),
-      writesOutDecisions(frame.writesOutDecisions), ownVariables(frame.firstShared),
+      writesOutDecisions(frame.writesOutDecisions), memberLoops(frame.memberLoops), ownVariables(frame.firstShared),
       stateVariables(frame.firstTemporary), variables(frame.variables), terms(terms), problem(problem),
       expressions(terms, variables, frame.idOf), unranged(terms, variables, frame.idOf),
       dutyRecords(frame.dutyRecords) {
@@ -1083,6 +1083,7 @@ std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Mode
     records = AtomicRunner::addDutyRecords(pieces, extended);
     variables = extended;
   }
+  using MemberLoops = AtomicRunner::MemberLoops;
   std::optional<Diagnostic> obstacle = problem;
   bool leavesRange = false;
   for (bool rangesEndLoops : {false, true})
@@ -1091,17 +1092,26 @@ std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Mode
         if (problem || (withHalves && own == state) || (withConstants && !picks) || (!keepsLoops && !hasLoops) ||
             (rangesEndLoops && rules.tests != RangeTests::AfterBound))
           continue;
-        obstacle.reset();
-        AtomicRunner runner({variables, own, state, idOf, model.channels, rules, rangesEndLoops, keepsLoops,
-                             model.writesOutDecisions, records},
-                            terms, obstacle);
-        std::vector<AtomicStep> all = runner.steps(pieces, withHalves, withConstants);
-        leavesRange |= runner.leavesRange;
+        AtomicRunner::Frame frame{
+            variables, own, state, idOf, model.channels, rules, rangesEndLoops, keepsLoops, model.writesOutDecisions,
+            records};
+        std::optional<AtomicRunner> runner;
+        std::vector<AtomicStep> all;
+        for (MemberLoops form : {MemberLoops::WhileFew, MemberLoops::Compact, MemberLoops::AsEachSuits}) {
+          if (form != MemberLoops::AsEachSuits && (!keepsLoops || model.writesOutDecisions))
+            continue;
+          obstacle.reset();
+          frame.memberLoops = form;
+          all = runner.emplace(frame, terms, obstacle).steps(pieces, withHalves, withConstants);
+          if (form == MemberLoops::WhileFew ? !runner->hasManyLoops : !obstacle)
+            break;
+        }
+        leavesRange |= runner->leavesRange;
         if (obstacle)
           continue;
         if (notes) {
-          notes->reads = std::move(runner.earlyReads);
-          notes->returning.assign(runner.returning.begin(), runner.returning.end());
+          notes->reads = std::move(runner->earlyReads);
+          notes->returning.assign(runner->returning.begin(), runner->returning.end());
           if (!withHalves)
             notes->obstacle = leavesRange ? JointStep::Obstacle::Range : JointStep::Obstacle::Control;
         }

@@ -208,9 +208,10 @@ void AtomicRunner::chooseUpTo(Term index, Term high, const DynamicAPInt &most, W
 
 /// Takes back what the attempt at one form of a loop has left, also its refusal.
 void AtomicRunner::takeBack(const Mark &mark) {
-  if (!hasReachedLimit)
+  if (!hasReachedLimit && !hasManyLoops)
     problem.reset();
   statements = mark.statements;
+  statementsOverMembers = mark.statementsOverMembers;
   earlyReads = mark.earlyReads;
   attempts.truncate(mark.attempts);
 }
@@ -243,6 +244,18 @@ bool AtomicRunner::countsMembers(Term rounds) const {
     const ProgramVariable &variable = variables[declaredVariable(id)];
     return variable.queues || (variable.written && ir::holdsSequence(variable.written->type));
   });
+}
+
+/// It is a guess from the first test, which a `for` over an index has at the beginning of its body.
+bool AtomicRunner::goesThroughMembers(const ir::Stmt &loop, const Way &way) {
+  const ir::Expr *first = nullptr;
+  contains(loop, [&](const ir::Stmt &s) {
+    if (s.kind == Kind::Test && !s.value()->constant)
+      first = s.value().get();
+    return first != nullptr;
+  });
+  DenseMap<Term, Term> done;
+  return first && countsMembers(substituted(expressions.lower(*first).value, way, done));
 }
 
 /// The first form that suits the loop. Positions have no more values than the loop has ways, and numbers may have.
@@ -326,6 +339,31 @@ std::optional<AtomicRunner::Ways> AtomicRunner::runBranchingLoop(const ir::Stmt 
   return form ? std::optional(std::move(form->ways)) : std::nullopt;
 }
 
+/// A loop that is cheap to write out still multiplies the ways, on each of which the next one is then written out.
+std::optional<AtomicRunner::Ways> AtomicRunner::runLoopOverMembers(const ir::Stmt &loop, const Way &way) {
+  constexpr unsigned ManyStatements = MaxStatements / 20;
+  Mark start = mark();
+  if (memberLoops == MemberLoops::Compact) {
+    // In so few rounds, the positions of all decisions would be a form too, with as many ways as the copies have.
+    constexpr int64_t FewRounds = 4;
+    std::optional<CompactLoop> form = numberDecisions(loop, way);
+    if (!form || problem || form->capacity == 0 || form->capacity > FewRounds) {
+      takeBack(start);
+      form = compactLoop(loop, way);
+    }
+    if (form && form->followsMembers)
+      return std::move(form->ways);
+    takeBack(start);
+  } else if (statementsOverMembers > ManyStatements && !problem) {
+    hasManyLoops = true;
+    refuse(loop.range, "the loops are not worth writing out"); // atomicSteps() begins again.
+    return Ways();
+  }
+  std::optional<Ways> ways = runBranchingLoop(loop, way);
+  statementsOverMembers = start.statementsOverMembers + (statements - start.statements);
+  return ways;
+}
+
 AtomicRunner::Ways AtomicRunner::runLoop(const ir::Stmt &loop, Way way) {
   if (counted && makesDecisions(loop))
     return countInnerLoop(loop, std::move(way));
@@ -334,7 +372,8 @@ AtomicRunner::Ways AtomicRunner::runLoop(const ir::Stmt &loop, Way way) {
     if (hasPlainRounds(loop))
       ways = keepLoop(loop, way);
     else if (!cutsLoops && !picksConstants)
-      ways = runBranchingLoop(loop, way);
+      ways = memberLoops != MemberLoops::AsEachSuits && goesThroughMembers(loop, way) ? runLoopOverMembers(loop, way)
+                                                                                      : runBranchingLoop(loop, way);
   }
   if (!ways)
     ways = writeOutLoop(loop, only(std::move(way)));
