@@ -1,7 +1,8 @@
 //===- Unroll.cpp - Copies of the binders that cannot stay loops ----------===//
 //
 // A quantifier is copied if it is a part of a label. So is one whose values take steps or have effects, unless it has a
-// domain that the state decides and would have many copies. The pass `order` then makes a loop of it.
+// domain that the state decides and would have many copies. The pass `order` then makes a loop of it. But a solver
+// needs the copies where it would otherwise have to multiply or divide an unbounded number by a variable.
 //
 // A `choose` of one step stays a loop, unless it has a short and fixed range. One with labels or further steps is
 // copied if it has few values, because reductions see more in constants, or if the steps or the alphabet depend on its
@@ -53,6 +54,36 @@ static bool hasUncountedLoop(const Expr &e) {
            counted.insert(s.children.back().get());
          isFound |= s.isLoop() && !s.type.isFinite() && !counted.contains(&s);
        }});
+  return isFound;
+}
+
+/// Whether an expression combines a number without bounds and another variable one in a way that is not linear.
+static bool hasNonlinearArithmetic(const Expr &whole) {
+  auto isUnbounded = [](const ExprRef &e) {
+    return !e->bounds && (e->type.is(DataType::Kind::Int) || e->type.is(DataType::Kind::Real));
+  };
+  bool isFound = false;
+  walk(whole, {.expression = [&](const Expr &e) {
+         isFound |=
+             is_contained({Op::Multiply, Op::Divide, Op::Remainder, Op::Power, Op::ShiftLeft, Op::ShiftRight}, e.op) &&
+             any_of(e.operands, isUnbounded) && none_of(e.operands, [](const ExprRef &one) { return one->constant; });
+       }});
+  return isFound;
+}
+
+/// Whether the state may decide that an expression has no access. One step can then pass through many copies of it, and
+/// their ways multiply.
+static bool maySkipAccesses(const Expr &whole) {
+  auto isTestWithinStep = [](const Expr &test) {
+    return test.effects.accesses == 0 &&
+           mentions(test, [](const Variable &variable) { return variable.storage != Storage::Bound; });
+  };
+  bool isFound = false;
+  walk(whole, {[&](const Stmt &s) { isFound |= s.kind == Kind::Test && s.value() && isTestWithinStep(*s.value()); },
+               [&](const Expr &e) {
+                 bool isLazy = isBinder(e.op) || is_contained({Op::And, Op::Or, Op::Conditional}, e.op);
+                 isFound |= isLazy && e.effects.accesses != 0 && isTestWithinStep(e.operand(0));
+               }});
   return isFound;
 }
 
@@ -197,11 +228,21 @@ private:
     return int64_t(std::min(capacityOf(binder.domain()).value_or(DynamicAPInt(1)), DynamicAPInt(MaxCopies)));
   }
 
+  /// Whether the constants of its copies may be all that lets a solver follow a binder, and the copies are affordable.
+  bool needsCopiesForSolver(const Expr &binder) const {
+    // Their time grows with the third power of their number, and is lost if the data turns out to be finite.
+    constexpr int64_t FewCopies = 32;
+    return !binder.variable->isAnyPosition && hasNonlinearArithmetic(binder.instance()) &&
+           outerValues * valuesOf(binder) * mostValuesWithin(binder.instance()) <= FewCopies &&
+           !maySkipAccesses(binder.instance());
+  }
+
   /// One step can pass through all copies of nested quantifiers, and their ways multiply. So they count together,
   /// unless each copy has a constant for its value, which decides tests and helps the provers.
   ExprRef withSteps(const ExprRef &binder) {
     int64_t copiesOfEach = binder->variable->isAnyPosition ? outerValues * mostValuesWithin(binder->instance()) : 1;
-    bool isLoop = canBeLoopOfStatements(*binder) && isLargeAndVariable(*binder, copiesOfEach);
+    bool isLoop =
+        canBeLoopOfStatements(*binder) && isLargeAndVariable(*binder, copiesOfEach) && !needsCopiesForSolver(*binder);
     SaveAndRestore nested(outerValues, std::min(outerValues * valuesOf(*binder), MaxCopies));
     return isLoop ? overPositions(rewriteParts(binder)) : unroll(binder);
   }
