@@ -62,6 +62,30 @@ std::vector<ProgramVariable> withShortLists(std::vector<ProgramVariable> variabl
   return variables;
 }
 
+/// Appends a bit for each element of a column of a type.
+static void addSpareElements(DataType type, uint32_t column, unsigned listLength, BitVector &spare) {
+  uint32_t length = type.columns()[column].length();
+  if (!type.isPadded())
+    return spare.resize(spare.size() + length);
+  if (type.isArray() || (type.isSequence() && column != 0)) {
+    size_t end = spare.size() + length;
+    for (uint32_t item = 0; item < (type.isArray() ? type.size() : std::min(type.size(), listLength)); ++item)
+      addSpareElements(type.element(), column - !type.isArray(), listLength, spare);
+    return spare.resize(end, true);
+  }
+  uint32_t field = 0;
+  for (; column >= type.part(field).columns().size(); ++field)
+    column -= type.part(field).columns().size();
+  addSpareElements(type.part(field), column, listLength, spare);
+}
+
+BitVector spareElementsOf(const ProgramVariable &variable, unsigned listLength) {
+  BitVector spare;
+  if (const WrittenVariable *written = variable.written.get(); listLength != 0 && written && written->type.isPadded())
+    addSpareElements(written->type, written->column, listLength, spare);
+  return spare.size() == variable.sort.length ? spare : BitVector(variable.sort.length);
+}
+
 /// Few runs reach the greatest length, and a guess that is short by one costs a second proof of symmetry. So this short
 /// search always goes on from the state with the longest list, and among those from the latest.
 static int64_t longestListOnClimb(CompiledSteps::Generator &generator, unsigned words,
@@ -129,8 +153,9 @@ void ListRoom::guessLengths(const ProgramSystem &system, CompiledSteps &steps) {
   room.items = proved + divideCeil(proved, 3);
 }
 
+static constexpr unsigned GrowthOfItems = 2, GrowthOfFlags = 4;
+
 bool ListRoom::growsFor(const CompiledSteps &steps) {
-  constexpr unsigned GrowthOfItems = 2, GrowthOfFlags = 4;
   const StepPlan &plan = steps.plan();
   if (!steps.isIncomplete() || !(plan.limitsLists || steps.hasLists()))
     return false;
@@ -139,6 +164,13 @@ bool ListRoom::growsFor(const CompiledSteps &steps) {
   room.items = std::max(room.items, plan.limitsLists ? proved : GrowthOfItems * plan.room.items);
   room.flags = std::max(room.flags, SaturatingMultiply(GrowthOfFlags, plan.room.flags));
   return true;
+}
+
+/// An attempt with nearly all places would cost as much as one with all, and might still be in vain.
+void ListRoom::growTowards(unsigned capacity) {
+  room.items *= GrowthOfItems;
+  if (GrowthOfItems * room.items > capacity)
+    room.items = 0;
 }
 
 } // namespace tenon

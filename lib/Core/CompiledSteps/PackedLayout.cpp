@@ -3,6 +3,7 @@
 #include "PackedLayout.h"
 
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
+#include "tenon/Core/CompiledSteps/ListRoom.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/MathExtras.h"
@@ -10,30 +11,6 @@
 using namespace llvm;
 
 namespace tenon {
-
-/// Appends a bit for each element of a column of a type.
-static void addSpareElements(DataType type, uint32_t column, unsigned listLength, BitVector &spare) {
-  uint32_t length = type.columns()[column].length();
-  if (!type.isPadded())
-    return spare.resize(spare.size() + length);
-  if (type.isArray() || (type.isSequence() && column != 0)) {
-    size_t end = spare.size() + length;
-    for (uint32_t item = 0; item < (type.isArray() ? type.size() : std::min(type.size(), listLength)); ++item)
-      addSpareElements(type.element(), column - !type.isArray(), listLength, spare);
-    return spare.resize(end, true);
-  }
-  uint32_t field = 0;
-  for (; column >= type.part(field).columns().size(); ++field)
-    column -= type.part(field).columns().size();
-  addSpareElements(type.part(field), column, listLength, spare);
-}
-
-BitVector spareElementsOf(const ProgramVariable &variable, unsigned listLength) {
-  BitVector spare;
-  if (const WrittenVariable *written = variable.written.get(); listLength != 0 && written && written->type.isPadded())
-    addSpareElements(written->type, written->column, listLength, spare);
-  return spare.size() == variable.sort.length ? spare : BitVector(variable.sort.length);
-}
 
 PackedLayout::PackedLayout(const ProgramSystem &system, StateRoom wanted, const BitVector &pinned,
                            ArrayRef<SmallDomain> domains)

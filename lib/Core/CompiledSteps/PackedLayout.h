@@ -11,9 +11,6 @@
 
 namespace tenon {
 
-/// The elements of a variable that belong to later items of a sequence than the first `listLength`.
-llvm::BitVector spareElementsOf(const ProgramVariable &variable, unsigned listLength);
-
 /// The fields of a component lie side by side. No component is ever stored in ERROR, but the monitor may be.
 struct PackedLayout {
   /// An array of truth values is a list of `wanted.flags` entries if that is much shorter, and a sequence has bits for

@@ -3,6 +3,7 @@
 #include "StepTable.h"
 
 #include "StepReductions.h"
+#include "tenon/Core/CompiledSteps/ListRoom.h"
 #include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/MessageColumns.h"
 #include "tenon/Core/Program/StepConditions.h"

@@ -2,6 +2,7 @@
 
 #include "FieldTerms.h"
 
+#include "tenon/Core/CompiledSteps/ListRoom.h"
 #include "tenon/Core/CompiledSteps/SystemRules.h"
 #include "tenon/Core/Program/FiniteValues.h"
 #include "tenon/Support/WorkMeter.h"
@@ -40,11 +41,12 @@ namespace {
 
 class FamilyBuilder {
 public:
-  FamilyBuilder(OpenSystem given, const Budget &budget)
-      : system{.constant = {}, .name = {}, .open = std::make_shared<const OpenSystem>(std::move(given))},
-        meter(budget) {}
+  /// With a `room` of 0, lists have fields for their whole capacity.
+  FamilyBuilder(std::shared_ptr<const OpenSystem> given, unsigned room, const Budget &budget)
+      : system{.constant = {}, .name = {}, .open = std::move(given)}, room(room), meter(budget) {}
 
-  std::variant<FamilySystem, SizeObstacle> run() {
+  /// There is no result if some list may start with more members than there is room for.
+  std::optional<std::variant<FamilySystem, SizeObstacle>> run() {
     assert(!programs.monitor && !programs.bound && "an open system has neither");
     constexpr uint32_t UnusedIndex = (uint32_t(1) << 31) - (uint32_t(1) << 16);
     system.each = terms.index(UnusedIndex, std::nullopt, std::nullopt);
@@ -54,6 +56,8 @@ public:
     addVariables();
     if (!obstacle) {
       addInitialValues();
+      if (!startsWithinRoom())
+        return std::nullopt;
       addLiveness();
       addSteps();
       addViolation();
@@ -130,15 +134,16 @@ private:
         homes[copy].owner = owners[second];
       }
     for (const OpenSystem::Selector &selector : open.selectors) {
-      const FieldHome &selected = homes[selector.variable];
-      homes[selector.array] = {selected.first, selected.width, /*isOpen=*/true};
+      FieldHome &home = homes[selector.array] = homes[selector.variable];
+      home.isOpen = true;
+      home.owner.reset();
     }
   }
 
   void addFieldsOf(VariableId id) {
     // A step that indexes an array gets a case for each element.
     constexpr uint32_t MaxElements = 1024;
-    const ProgramVariable &variable = programs.variables[id];
+    const ProgramVariable &variable = variables[id];
     auto array = find_if(open.arrays, [&](const OpenSystem::Array &one) { return one.variable == id; });
     FieldHome &home = homes[id];
     home.first = static_cast<FieldId>(system.fields.size());
@@ -146,12 +151,17 @@ private:
     home.width = home.isOpen ? array->width : scalarCountOf(variable.sort);
     home.owner = owners[variable.component];
     assert(!(home.isOpen && home.owner) && "an open array belongs to no member");
-    if (home.width > MaxElements)
+    BitVector spare = spareElementsOf(variable, room);
+    spare.resize(home.width);
+    home.kept.clear();
+    append_range(home.kept, spare.flip().set_bits());
+    if (home.kept.size() > MaxElements)
       return refuse(variable.range, "a variable has more than " + std::to_string(MaxElements) + " elements");
     FamilyRule::Input type = scalarsOf(variable);
     if (type.sort.kind == SortKind::Real)
       return refuse(variable.range, "a variable is `real`");
-    for (uint32_t element = 0; element < home.width; ++element)
+    home.padding = terms.number(type.sort, leastValue(variable).elements.front());
+    for (uint32_t element : home.kept)
       system.add(Field{.sort = type.sort,
                        .low = type.low,
                        .high = type.high,
@@ -166,7 +176,7 @@ private:
     for (Field &field : system.fields) {
       if (field.role != Field::Role::Data || !programs.variables[field.variable].initial)
         continue;
-      FieldTerms translator(system, homes);
+      FieldTerms translator(system, homes, variables);
       translator.positions[{field.family, 0}] = system.each;
       field.initial =
           translator.partOf(programs.variables[field.variable].initial, homes[field.variable], field.element);
@@ -179,13 +189,37 @@ private:
     system.initially = terms.andOf(conditions);
   }
 
+  bool isShortenedLength(VariableId id) const { return room != 0 && capacityOfColumn(variables[id]) > room; }
+
+  bool startsWithinRoom() {
+    for (auto [id, variable, home] : enumerate(variables, homes)) {
+      bool hasFields = home.first != NoField && system.fields[home.first].variable == id;
+      if (!hasFields || (!isShortenedLength(id) && home.kept.size() == home.width))
+        continue;
+      // No rule tests the lengths in an array that has an element for each thread.
+      if (!variable.initial || home.isOpen)
+        return false;
+      FieldTerms translator(system, homes, variables);
+      for (uint32_t element = 0; element < home.width; ++element) {
+        Term value = translator.partOf(variable.initial, home, element);
+        if (!binary_search(home.kept, element) && value != home.padding)
+          return false;
+        if (isShortenedLength(id) && isTooLong(value) != terms.boolean(false))
+          return false;
+      }
+    }
+    return true;
+  }
+
+  Term isTooLong(Term length) const { return terms.less(terms.integer(room), length); }
+
   /// What is said of a first representative holds for each member. To leave another part out only adds initial states.
   Term initialCondition(Term part) {
-    FieldTerms plain(system, homes);
+    FieldTerms plain(system, homes, variables);
     if (Term condition = plain.scalarOf(part); plain.problem.empty())
       return condition;
     for (FamilyId family = 0; family < system.families.size(); ++family) {
-      FieldTerms translator(system, homes);
+      FieldTerms translator(system, homes, variables);
       translator.positions[{family, 0}] = system.each;
       if (Term condition = translator.scalarOf(part); translator.problem.empty())
         return terms.notOf(terms.bind(TermOp::Exists, system.each, terms.integer(0), system.lastPosition(family),
@@ -267,7 +301,7 @@ private:
     // Each element of an array may come from any other.
     constexpr Work WorkOfSource = 200;
     FamilyRule rule{.fails = is_contained(step.target, ErrorLocation), .range = source.transition->range};
-    FieldTerms translator(system, homes);
+    FieldTerms translator(system, homes, variables);
     for (uint32_t component : participantsOf(source))
       if (const auto &owner = owners[component]; owner && !translator.positions.contains(*owner)) {
         rule.movers.push_back(owner->first);
@@ -295,17 +329,32 @@ private:
     }
     conditions.push_back(translator.scalarOf(step.guard));
     rule.guard = terms.andOf(conditions);
+    std::vector<Term> overflows;
     for (const SystemStep::Update &update : step.updates) {
       const FieldHome &home = homes[update.variable];
-      for (uint32_t part = 0; part < home.width && goesOn(WorkOfSource * home.width); ++part)
-        addUpdate(rule, home.first + part, home.owner ? translator.positions.at(*home.owner) : nullptr,
-                  translator.partOf(update.value, home, part));
+      for (uint32_t part = 0; part < home.kept.size() && goesOn(WorkOfSource * home.kept.size()); ++part) {
+        Term value = translator.partOf(update.value, home, home.kept[part]);
+        addUpdate(rule, home.first + part, home.owner ? translator.positions.at(*home.owner) : nullptr, value);
+        if (isShortenedLength(update.variable))
+          overflows.push_back(isTooLong(value));
+      }
     }
     for (auto mover : step.movers)
       if (SMRange range = transitionAt(programs, mover).range;
           step.target[mover.first] == ErrorLocation && range.isValid())
         rule.range = range;
     refuse(rule.range, translator.problem);
+    if (!rule.fails && !overflows.empty()) {
+      keep({.movers = rule.movers,
+            .inputs = rule.inputs,
+            .starts = rule.starts,
+            .guard = terms.andOf({rule.guard, terms.orOf(overflows)}),
+            .fails = true,
+            .outgrowsRoom = true,
+            .range = rule.range});
+      // A step that is joined behind this one would read the padding in the place of a member.
+      rule.guard = terms.andOf({rule.guard, terms.notOf(terms.orOf(overflows))});
+    }
     keep(std::move(rule));
   }
 
@@ -335,7 +384,7 @@ private:
   void addViolation() {
     if (!open.violation)
       return;
-    FieldTerms translator(system, homes);
+    FieldTerms translator(system, homes, variables);
     keep({.guard = translator.scalarOf(open.violation), .fails = true, .range = open.violationRange});
     refuse(open.violationRange, translator.problem);
   }
@@ -368,9 +417,12 @@ private:
   }
 
   FamilySystem system;
+  const unsigned room;
   WorkMeter meter;
   const OpenSystem &open = *system.open;
   const ProgramSystem &programs = open.programs;
+  const std::vector<ProgramVariable> variables =
+      room == 0 ? programs.variables : withShortLists(programs.variables, room);
   TermContext &terms = *programs.terms;
   size_t termsPaid = terms.size();
   std::vector<FieldHome> homes{programs.variables.size()};
@@ -383,8 +435,11 @@ private:
 
 } // namespace
 
-std::variant<FamilySystem, SizeObstacle> familySystemOf(OpenSystem open, const Budget &budget) {
-  return FamilyBuilder(std::move(open), budget).run();
+std::variant<FamilySystem, SizeObstacle> familySystemOf(const std::shared_ptr<const OpenSystem> &open, ListRoom &room,
+                                                        const Budget &budget) {
+  for (;; room.growTowards(greatestCapacityOf(open->programs)))
+    if (auto made = FamilyBuilder(open, room.ofStates().items, budget).run())
+      return std::move(*made);
 }
 
 } // namespace tenon

@@ -20,6 +20,8 @@
 
 namespace tenon {
 
+class ListRoom;
+
 using FieldId = VariableId;
 using FamilyId = uint32_t;
 constexpr FieldId NoField = ~FieldId(0);
@@ -89,6 +91,8 @@ struct FamilyRule {
   Term guard = nullptr;
   std::vector<Update> updates = {}; ///< They happen at once.
   bool fails = false;               ///< The goal is that its guard never holds.
+  /// It fails only because a list would get too long for its fields. The other rules leave such steps out.
+  bool outgrowsRoom = false;
   llvm::SMRange range = {};
 };
 
@@ -140,7 +144,9 @@ struct FamilySystem {
 
 /// Takes the steps of the representatives as rules for any members. The columns of arrays have no family yet; see
 /// FieldClasses.h. The time is linear in the steps, times the elements of the fixed arrays that they use.
-std::variant<FamilySystem, SizeObstacle> familySystemOf(OpenSystem open, const Budget &budget);
+/// Lists have fields only for the places of `room`, which grows until their initial values fit.
+std::variant<FamilySystem, SizeObstacle> familySystemOf(const std::shared_ptr<const OpenSystem> &open, ListRoom &room,
+                                                        const Budget &budget);
 
 /// Numbers beyond this are not computed with, so that sums and small multiples cannot overflow.
 constexpr int64_t LargestTracked = int64_t(1) << 36;

@@ -22,18 +22,18 @@ Term FieldTerms::scalarOf(Term term) {
   return known[{term, nullptr}] = result;
 }
 
-Term FieldTerms::partOf(Term value, const FieldHome &home, uint32_t part) {
+Term FieldTerms::partOf(Term value, const FieldHome &home, uint32_t element) {
   if (value->sort().kind != SortKind::Array)
     return scalarOf(value);
   Term start = home.isOpen ? terms.multiply(terms.integer(home.width), system.each) : terms.integer(0);
-  Term element = elementOf(value, terms.add(start, terms.integer(part)));
-  const Field &field = system.fields[home.first + part];
+  Term held = elementOf(value, terms.add(start, terms.integer(element)));
+  const Field &field = system.fields[home.first];
   if (!field.arraySurplus || !value->hasBinders())
-    return element;
+    return held;
   // A member may have an element that the array lacks. No step tests what a loop would store there.
   Term length = terms.add(system.scalar(FamilySystem::SizeField), terms.integer(*field.arraySurplus));
   Term exists = terms.andOf({terms.lessEqual(terms.integer(0), system.each), terms.less(system.each, length)});
-  return terms.ifThenElse(exists, element, terms.number(field.sort, integral(field.low.value_or(0))));
+  return terms.ifThenElse(exists, held, terms.number(field.sort, integral(field.low.value_or(0))));
 }
 
 Term FieldTerms::translate(Term term) {
@@ -82,7 +82,9 @@ Term FieldTerms::translateElement(Term array, Term index) {
   case TermOp::Variable:
     if (isOpen(array))
       return openElement(homes[array->variable()], index);
-    return oneOf(index, array->sort().length, [&](uint32_t part) { return fieldOf(array, part); });
+    if (array->variable() >= FirstInput)
+      return oneOf(index, array->sort().length, [&](uint32_t part) { return fieldOf(array, part); });
+    return oneOf(index, homes[array->variable()], [&](uint32_t part) { return fieldOf(array, part); });
   case TermOp::Fill:
     return scalarOf(array->operand(0));
   case TermOp::Tabulate:
@@ -116,6 +118,16 @@ Term FieldTerms::oneOf(Term index, uint32_t count, function_ref<Term(uint32_t)> 
   return result;
 }
 
+/// The function gets the position of a field among those of the variable.
+Term FieldTerms::oneOf(Term index, const FieldHome &home, function_ref<Term(uint32_t)> valueOfPart) {
+  if (home.kept.size() == home.width)
+    return oneOf(index, home.width, valueOfPart);
+  Term result = home.padding;
+  for (uint32_t part = home.kept.size(); part-- > 0;)
+    result = terms.ifThenElse(terms.equal(index, terms.integer(home.kept[part])), valueOfPart(part), result);
+  return result;
+}
+
 /// The multiples of the width are taken out of the index first, so that a position shows as one.
 Term FieldTerms::openElement(const FieldHome &home, Term index) {
   LinearForm whole = linearForm(index), row;
@@ -132,7 +144,7 @@ Term FieldTerms::openElement(const FieldHome &home, Term index) {
   Term rest = termOf(terms, whole, Sort::integer());
   Term column = byWidth(TermOp::Remainder, terms.add(byWidth(TermOp::Remainder, rest), terms.integer(home.width)));
   Term at = terms.add(termOf(terms, row, Sort::integer()), byWidth(TermOp::Divide, terms.subtract(rest, column)));
-  return oneOf(column, home.width, [&](uint32_t part) { return system.element(home.first + part, at); });
+  return oneOf(column, home, [&](uint32_t part) { return system.element(home.first + part, at); });
 }
 
 bool FieldTerms::isOpen(Term array) const {
@@ -183,10 +195,11 @@ static Term writtenOutBinder(TermOp op, const BinderParts &parts, int64_t least,
 Term FieldTerms::binder(Term term) {
   constexpr int64_t MaxInstances = 1024;
   BinderParts parts(term);
-  ArrayRef<ProgramVariable> variables = system.open->programs.variables;
   TermBounds own = boundsOf(parts.index, variables);
   std::optional<Rational> least = own.low ? own.low : boundsOf(parts.low, variables).low;
-  std::optional<Rational> most = own.high ? own.high : boundsOf(parts.high, variables).high;
+  std::optional<Rational> most = boundsOf(parts.high, variables).high;
+  if (own.high && (!most || *own.high < *most))
+    most = own.high;
   for (Term *part : {&parts.low, &parts.high, &parts.filter, &parts.body, &parts.otherwise})
     *part = *part ? scalarOf(*part) : nullptr;
   // The bounds may mention an outer index of the same name, which the filter would hide.

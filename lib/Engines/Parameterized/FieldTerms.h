@@ -15,20 +15,24 @@ using Representative = std::pair<FamilyId, unsigned>;
 /// Where the elements of a variable of the programs are among the fields.
 struct FieldHome {
   FieldId first = NoField;
-  uint32_t width = 1;                       ///< It has so many fields in a row.
+  uint32_t width = 1;                       ///< It has so many elements, or so many for each member.
   bool isOpen = false;                      ///< Its element i is the element i / width of the column i % width.
   std::optional<Representative> owner = {}; ///< Its fields are columns, in which it has the elements of this member.
+  /// Those of the elements that have fields, which stand in a row. The others are spare places, and have the padding.
+  std::vector<uint32_t> kept = {0};
+  Term padding = nullptr;
 };
 
 /// Translates the terms of one step.
 class FieldTerms {
 public:
-  FieldTerms(const FamilySystem &system, llvm::ArrayRef<FieldHome> homes)
-      : system(system), terms(system.terms()), homes(homes) {}
+  /// `variables` are those of the programs, with the ranges that their fields have.
+  FieldTerms(const FamilySystem &system, llvm::ArrayRef<FieldHome> homes, llvm::ArrayRef<ProgramVariable> variables)
+      : system(system), terms(system.terms()), homes(homes), variables(variables) {}
 
   Term scalarOf(Term term);
-  /// What the field `first + part` of a variable holds if the variable has this value.
-  Term partOf(Term value, const FieldHome &home, uint32_t part);
+  /// What the field for an element of a variable holds if the variable has this value.
+  Term partOf(Term value, const FieldHome &home, uint32_t element);
 
   std::map<Representative, Term> positions;
   std::vector<std::vector<Term>> inputs; ///< The elements of each input of the step.
@@ -41,6 +45,7 @@ private:
   Term fieldOf(Term variable, uint32_t part);
   Term openElement(const FieldHome &home, Term index);
   Term oneOf(Term index, uint32_t count, llvm::function_ref<Term(uint32_t)> valueAt);
+  Term oneOf(Term index, const FieldHome &home, llvm::function_ref<Term(uint32_t)> valueOfPart);
   Term equalArrays(Term a, Term b);
   Term binder(Term term);
   bool isOpen(Term array) const;
@@ -49,6 +54,7 @@ private:
   const FamilySystem &system;
   TermContext &terms;
   llvm::ArrayRef<FieldHome> homes;
+  llvm::ArrayRef<ProgramVariable> variables;
   llvm::DenseMap<std::pair<Term, Term>, Term> known; ///< By the term, and the index if it is an array.
 };
 

@@ -10,9 +10,27 @@
 #include "LocalSteps.h"
 #include "Shares.h"
 
+#include "tenon/Core/CompiledSteps/ListRoom.h"
+
 using namespace llvm;
 
 namespace tenon {
+
+using Classification = std::variant<std::shared_ptr<const ClassifiedSystem>, SizeObstacle>;
+
+static Classification classifiedRulesOf(const std::shared_ptr<const OpenSystem> &open, StringRef constant,
+                                        StringRef name, ListRoom &room, const Budget &budget) {
+  std::variant<FamilySystem, SizeObstacle> made = familySystemOf(open, room, budget);
+  if (const auto *obstacle = std::get_if<SizeObstacle>(&made))
+    return *obstacle;
+  FamilySystem &rules = std::get<FamilySystem>(made);
+  rules.constant = constant;
+  rules.name = name;
+  std::optional<NumberUses> uses = numberUsesOf(rules, budget);
+  if (!uses)
+    return SizeObstacle{{}, budget.describe(budget.causeOfFailure())};
+  return std::make_shared<const ClassifiedSystem>(classify(std::move(rules), std::move(*uses)));
+}
 
 std::variant<SizeProver, SizeObstacle> SizeProver::make(const Model &model, const SourceMgr &sources,
                                                         StringRef constant, StringRef system, StringRef property,
@@ -20,34 +38,37 @@ std::variant<SizeProver, SizeObstacle> SizeProver::make(const Model &model, cons
   std::variant<OpenSystem, SizeObstacle> open = lowerOpenSystem(model, sources, constant, system, property, budget);
   if (const auto *obstacle = std::get_if<SizeObstacle>(&open))
     return *obstacle;
-  std::variant<FamilySystem, SizeObstacle> made = familySystemOf(std::get<OpenSystem>(std::move(open)), budget);
+  ListRoom room;
+  Classification made = classifiedRulesOf(std::make_shared<const OpenSystem>(std::get<OpenSystem>(std::move(open))),
+                                          constant, system, room, budget);
   if (const auto *obstacle = std::get_if<SizeObstacle>(&made))
     return *obstacle;
-  FamilySystem &rules = std::get<FamilySystem>(made);
-  rules.constant = constant;
-  rules.name = system;
-  std::optional<NumberUses> uses = numberUsesOf(rules, budget);
-  if (!uses)
-    return SizeObstacle{{}, budget.describe(budget.causeOfFailure())};
-  return SizeProver(model, sources,
-                    std::make_shared<const ClassifiedSystem>(classify(std::move(rules), std::move(*uses))));
+  return SizeProver(model, sources, std::get<0>(std::move(made)), room.ofStates().items);
 }
 
-SizeAttempt SizeProver::attempt(unsigned members, int64_t leastSize, const Budget &budget) const {
-  assert(members > 0 && "a view has a member");
-  SizeAttempt result{.leastSize = std::max(leastSize, system->system.open->leastSize)};
-  for (const MemberFamily &family : system->system.families)
+static bool outgrowsRoom(const ViewOutcome &outcome, const FamilySystem &system) {
+  if (outcome.alarm)
+    return outcome.alarm->outgrowsRoom;
+  const Field &field = system.fields[outcome.unboundedField];
+  return field.role == Field::Role::Data && field.high &&
+         *field.high < capacityOfColumn(system.open->programs.variables[field.variable]);
+}
+
+/// Fills the result, and says whether its alarm is only that a list may get too long for its fields.
+static bool searchForProof(const ClassifiedSystem &system, unsigned members, SizeAttempt &result,
+                           const Budget &budget) {
+  for (const MemberFamily &family : system.system.families)
     result.leastSize = std::max(result.leastSize, members - family.surplus);
   std::vector<FieldId> counters;
-  for (auto [number, field, use] : enumerate(system->system.fields, system->uses))
+  for (auto [number, field, use] : enumerate(system.system.fields, system.uses))
     if (use.isCounter && field.initial)
       counters.push_back(number);
 
   // Shares that keep growing say nothing of their counter, so the search begins again without them.
   for (;;) {
     auto proof = std::make_shared<ViewProof>(
-        ViewProof{withLocalStepsJoined(withLedgers(*system, counters)), {}, members, result.leastSize});
-    proof->shape = shapeFor(proof->system, *system, members);
+        ViewProof{withLocalStepsJoined(withLedgers(system, counters)), {}, members, result.leastSize});
+    proof->shape = shapeFor(proof->system, system, members);
     ViewOutcome outcome = searchViews(*proof, budget);
     result.views = outcome.views;
     result.steps += outcome.steps;
@@ -56,13 +77,35 @@ SizeAttempt SizeProver::attempt(unsigned members, int64_t leastSize, const Budge
       result.proof = proof;
     } else if (outcome.alarm || outcome.unboundedField != NoField) {
       result.outcome = SizeAttempt::Outcome::Alarm;
-      result.doubt = doubtAbout(outcome, *system);
+      result.doubt = doubtAbout(outcome, system);
+      return outgrowsRoom(outcome, proof->system);
     } else if (outcome.strayCounter != NoField) {
       llvm::erase(counters, outcome.strayCounter);
       continue;
     }
-    return result;
+    return false;
   }
+}
+
+/// Views of more members may keep the lists shorter, so each attempt begins with the first room again.
+SizeAttempt SizeProver::attempt(unsigned members, int64_t leastSize, const Budget &budget) const {
+  assert(members > 0 && "a view has a member");
+  const FamilySystem &first = system->system;
+  SizeAttempt result{.leastSize = std::max(leastSize, first.open->leastSize)};
+  ListRoom room(firstRoom);
+  for (Classification made = system; searchForProof(*std::get<0>(made), members, result, budget);) {
+    room.growTowards(greatestCapacityOf(first.open->programs));
+    made = classifiedRulesOf(first.open, first.constant, first.name, room, budget);
+    const auto *obstacle = std::get_if<SizeObstacle>(&made);
+    if (obstacle && budget.exceeded() == Budget::Limit::None) {
+      result.doubt = *obstacle;
+      break;
+    }
+    result.outcome = SizeAttempt::Outcome::Stopped;
+    if (obstacle)
+      break;
+  }
+  return result;
 }
 
 std::vector<std::string> SizeProver::explain(const ViewProof &proof) const {

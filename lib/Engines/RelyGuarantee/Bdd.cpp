@@ -271,6 +271,7 @@ APInt Bdd::count(unsigned bits) const {
 
 Bdd allOf(std::vector<Bdd> parts) {
   auto topOf = [](const Bdd &part) { return part.table ? part.table->nodes[part.node].level : LevelOfConstants; };
+  llvm::erase_if(parts, std::mem_fn(&Bdd::isTrue));
   stable_sort(parts, [&](const Bdd &a, const Bdd &b) { return topOf(a) > topOf(b); });
   Bdd all = Bdd::of(true);
   for (const Bdd &part : parts)

@@ -2,6 +2,8 @@
 
 #include "Cells.h"
 
+#include "tenon/Core/CompiledSteps/ListRoom.h"
+
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/Support/raw_ostream.h"
 
@@ -65,8 +67,14 @@ bool lacksRange(const ProgramVariable &variable) {
   return scalarSortOf(variable).kind == SortKind::Int && !variable.low;
 }
 
-static std::pair<DynamicAPInt, DynamicAPInt> boundsOf(const ProgramVariable &variable, unsigned digitsOfInt) {
+bool Cells::isShortenedLength(const ProgramVariable &variable) const {
+  return room != 0 && capacityOfColumn(variable) > room;
+}
+
+std::pair<DynamicAPInt, DynamicAPInt> Cells::boundsOf(const ProgramVariable &variable) const {
   Sort sort = scalarSortOf(variable);
+  if (isShortenedLength(variable))
+    return {DynamicAPInt(0), DynamicAPInt(room)};
   if (variable.low)
     return {variable.low->numerator, variable.high->numerator};
   if (lacksRange(variable))
@@ -97,7 +105,7 @@ static Level levelOf(const Placement &placement, uint64_t cell, unsigned digit, 
 }
 
 std::string Cells::keyOf(const ProgramVariable &variable) const {
-  auto [low, high] = boundsOf(variable, digitsOfInt);
+  auto [low, high] = boundsOf(variable);
   std::string key;
   raw_string_ostream(key) << variable.name << ' ' << variable.isShared << ' ' << variable.sort.length << ' ' << low
                           << ' ' << high;
@@ -105,7 +113,7 @@ std::string Cells::keyOf(const ProgramVariable &variable) const {
 }
 
 unsigned Cells::digitsOf(const ProgramVariable &variable) const {
-  auto [low, high] = boundsOf(variable, digitsOfInt);
+  auto [low, high] = boundsOf(variable);
   return std::max(Word(low).width(), Word(high).width()) - (low >= 0);
 }
 
@@ -119,6 +127,11 @@ std::optional<Placement> Cells::placementOf(const ProgramVariable &variable) con
   return entry == known.end() ? std::nullopt : std::optional(entry->second.placement);
 }
 
+static Cell cellOfSparePlace(const Word &padding) {
+  Bdd always = Bdd::of(true);
+  return {{padding, padding}, {always, always}, 0, padding, padding, always, /*isShortened=*/true};
+}
+
 CellList Cells::of(const ProgramVariable &variable) {
   hasInts |= lacksRange(variable);
   uint64_t length = std::max<uint64_t>(variable.sort.length, 1);
@@ -128,9 +141,17 @@ CellList Cells::of(const ProgramVariable &variable) {
     place(variable, {blocksOfInputs[layout], layout});
   }
   auto &[placement, firstNumber, cells] = known.at(key);
+  greatestCapacity = std::max(greatestCapacity, capacityOfColumn(variable));
+  BitVector spare = spareElementsOf(variable, room);
+  Word padding = spare.any() ? Word(leastValue(variable).elements.front().numerator) : Word();
   for (uint64_t element = cells.size(); element < length; ++element) {
-    auto [low, high] = boundsOf(variable, digitsOfInt);
+    if (element < spare.size() && spare[element]) {
+      cells.push_back(cellOfSparePlace(padding));
+      continue;
+    }
+    auto [low, high] = boundsOf(variable);
     Cell &cell = cells.emplace_back();
+    cell.isShortened = isShortenedLength(variable);
     cell.low = Word(low);
     cell.high = Word(high);
     cell.bitCount = digitsOf(variable);
@@ -148,6 +169,15 @@ CellList Cells::of(const ProgramVariable &variable) {
   CellList list;
   append_range(list, make_pointer_range(cells));
   return list;
+}
+
+CellList Cells::unshortenedOf(const ProgramVariable &variable) {
+  ProgramVariable whole = variable;
+  whole.name += " in full";
+  whole.written = nullptr;
+  if (std::optional<Placement> placement = placementOf(variable))
+    place(whole, *placement);
+  return of(whole);
 }
 
 } // namespace tenon::rely

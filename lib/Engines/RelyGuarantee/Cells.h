@@ -19,6 +19,8 @@ struct Cell {
   unsigned bitCount = 0;
   Word low, high;
   Bdd stays;
+  /// It lacks the values that only a list beyond Cells::room would give it. A spare place has just one value left.
+  bool isShortened = false;
 
   Bdd truth(Row row) const { return value[row][0]; }
   Bdd admits(const Word &word) const { return word.isWithin(low, high); }
@@ -31,6 +33,9 @@ inline Bdd bitsOf(llvm::ArrayRef<const Cell *> cells) {
 }
 Bdd allStay(llvm::ArrayRef<const Cell *> cells);
 Bdd allInRange(llvm::ArrayRef<const Cell *> cells, Row row);
+inline bool isAnyShortened(llvm::ArrayRef<const Cell *> cells) {
+  return llvm::any_of(cells, std::mem_fn(&Cell::isShortened));
+}
 CellList cellsWithout(CellList cells, llvm::ArrayRef<const Cell *> dropped);
 /// A function of the cells `from` in one row, as one of the cells `to`.
 Bdd renamed(Bdd function, llvm::ArrayRef<const Cell *> from, llvm::ArrayRef<const Cell *> to, Row row = Before);
@@ -63,9 +68,11 @@ struct Placement {
 /// diagrams of two premises can be compared.
 class Cells {
 public:
-  Cells(BddTable &table, unsigned digitsOfInt) : digitsOfInt(digitsOfInt), table(table) {}
+  Cells(BddTable &table, unsigned digitsOfInt, unsigned room) : digitsOfInt(digitsOfInt), room(room), table(table) {}
   /// A cell for each element. A variable that has not been placed stands with the inputs.
   CellList of(const ProgramVariable &variable);
+  /// Other cells for the same variable, which have room for its whole capacity.
+  CellList unshortenedOf(const ProgramVariable &variable);
   /// Two variables have the same cells if they have the same key.
   std::string keyOf(const ProgramVariable &variable) const;
   unsigned digitsOf(const ProgramVariable &variable) const;
@@ -78,7 +85,9 @@ public:
 
   std::map<Layout, uint32_t> blocksOfInputs;
   const unsigned digitsOfInt; ///< An `int` without a range gets the values from -2^this to 2^this - 1.
+  const unsigned room;        ///< Unless it is 0, the cells of a list or a sorted set hold only so many members.
   bool hasInts = false;
+  unsigned greatestCapacity = 0; ///< Of the lists that have got cells.
 
 private:
   struct Entry {
@@ -86,6 +95,9 @@ private:
     uint64_t firstNumber = 0;
     std::vector<Cell> cells = {}; ///< They are made at their first use.
   };
+
+  std::pair<llvm::DynamicAPInt, llvm::DynamicAPInt> boundsOf(const ProgramVariable &variable) const;
+  bool isShortenedLength(const ProgramVariable &variable) const;
 
   BddTable &table;
   std::map<std::string, Entry> known;

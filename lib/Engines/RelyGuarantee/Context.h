@@ -14,8 +14,8 @@ struct Context {
   /// The fewest digits that an `int` gets, those that it gets once it has outgrown them, and the most for a constant.
   static constexpr unsigned FewDigits = 7, ManyDigits = 14, MostDigits = 65;
 
-  Context(Lowering &lowering, const Budget &budget, unsigned digitsOfInt = ManyDigits)
-      : lowering(lowering), table(budget), cells(table, digitsOfInt) {}
+  Context(Lowering &lowering, const Budget &budget, unsigned digitsOfInt = ManyDigits, unsigned room = 0)
+      : lowering(lowering), table(budget), cells(table, digitsOfInt, room) {}
 
   /// Asks for so many digits that an `int` can go well beyond this number. Its own bounds stand in some steps, and do
   /// not count.
@@ -28,6 +28,11 @@ struct Context {
   bool needsMoreDigits() const {
     return cells.hasInts && wantedDigits > cells.digitsOfInt && cells.digitsOfInt < MostDigits;
   }
+
+  bool mustBeginAgain() const { return needsMoreDigits() || (needsMoreRoom && cells.room != 0); }
+
+  /// Says that these cells stand for all values of their variables, which they cannot if they are shortened.
+  void noteAnyValueOf(llvm::ArrayRef<const Cell *> given) { needsMoreRoom |= isAnyShortened(given); }
 
   bool hasStopped() const { return table.isSpent(); }
   /// The method does not apply, for a reason that can follow "because".
@@ -47,6 +52,8 @@ struct Context {
   BddTable table;
   Cells cells;
   unsigned wantedDigits = 0;
+  /// Some state has been left out because a list is too long for its cells. Only a violation means anything then.
+  bool needsMoreRoom = false;
   bool picksValues = false; ///< The goal or a process in some premise tells the values behind a name apart.
   std::string obstacle;
   std::optional<LoweringFailure> failure;

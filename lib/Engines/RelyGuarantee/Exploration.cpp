@@ -69,6 +69,7 @@ std::optional<Path> Exploration::run(const Situation &first, const Bdd &states, 
       node.edges = edgesFrom(situation);
     for (const Edge &edge : node.edges) {
       context.table.spend(WorkOfEdge);
+      context.needsMoreRoom |= sources.meets(edge.outgrowsRoom);
       if (edge.move && !sources.meets(edge.relation))
         continue;
       Bdd faults = faultsFrom(sources, edge);

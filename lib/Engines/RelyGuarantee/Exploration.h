@@ -36,6 +36,7 @@ struct Edge {
   /// Its steps among these are faults, too. They are only looked for from the states that are reached.
   llvm::SmallVector<Bdd, 2> forbidden = {};
   const Move *move = nullptr;
+  Bdd outgrowsRoom = {}; ///< In these states, it may lack steps after which a list is too long for its cells.
 };
 
 /// One step on an edge, with a value for each cell in both rows.

@@ -190,6 +190,7 @@ static Bdd startsOfGroup(const Premise &group, const Goal &contract, const Syste
   for (auto [id, variable, role] : enumerate(group.cast.programs.variables, group.cast.roles))
     if (role == VariableRole::Shared && stored.contains(variable.name))
       append_range(open, group.scene.cellsOf(id));
+  group.context.noteAnyValueOf(open);
   return declared.forget(bitsOf(open, Before)) & group.scene.wellFormed.in(Before);
 }
 

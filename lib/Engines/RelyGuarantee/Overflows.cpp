@@ -2,6 +2,8 @@
 
 #include "Overflows.h"
 
+#include "tenon/Core/CompiledSteps/StepPlan.h"
+
 using namespace llvm;
 
 namespace tenon::rely {
@@ -47,6 +49,48 @@ bool isEnvironmentCut(const Premise &premise) {
         return true;
     }
   return scene.receivesAnyInt;
+}
+
+/// The members need bits for the whole capacity here. So the parts of assumptions that read none come first, and mostly
+/// settle the question.
+Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<VariableId> open) {
+  const Scene &scene = premise.scene;
+  Cells &cells = premise.context.cells;
+  std::map<VariableId, CellList> whole;
+  CellList added;
+  auto makeWhole = [&](VariableId id) {
+    if (!whole.contains(id))
+      append_range(added, whole[id] = cells.unshortenedOf(scene.programs.variables[id]));
+  };
+  std::set<VariableId> members;
+  Bdd longer;
+  for (VariableId id : open) {
+    if (!isAnyShortened(scene.cellsOf(id)))
+      continue;
+    if (capacityOfColumn(scene.programs.variables[id]) == 0) {
+      members.insert(id);
+      continue;
+    }
+    makeWhole(id);
+    for (const Cell *length : whole[id])
+      longer |= Word(cells.room).isLess(length->value[After]) & length->admits(length->value[After]);
+  }
+  longer &= steps & scene.wellFormed & allInRange(scene.shared, Before);
+
+  for (bool withMembers : {false, true})
+    for (const Condition &assumption : premise.conditions.assumptions) {
+      Term term = assumption.term;
+      for (Term part : term->op() == TermOp::And ? term->operands() : ArrayRef(term)) {
+        std::vector<VariableId> read = variablesOf(part);
+        llvm::erase_if(read, [&](VariableId id) { return !members.contains(id); });
+        if (longer.isFalse() || read.empty() == withMembers)
+          continue;
+        llvm::for_each(read, makeWhole);
+        Bdd holds = scene.stepsOf(part, whole);
+        longer &= assumption.isLasting ? holds : assumption.states.implies(holds);
+      }
+    }
+  return longer.forget(bitsOf(added, After) & bitsOf(scene.all, After));
 }
 
 } // namespace tenon::rely

@@ -3,6 +3,10 @@
 // A premise leaves out each step that takes an `int` beyond the digits of its cells. That loses nothing if the premise
 // around it never reaches the shared values from which such a step begins.
 //
+// It also leaves out each step that takes a list beyond the room of its cells. But where its programs or its
+// environment can take one, the proof begins again with more room. The steps of a copy need no such test, because its
+// own premise has shown that it keeps the lists short.
+//
 //===----------------------------------------------------------------------===//
 
 #ifndef TENON_LIB_ENGINES_RELYGUARANTEE_OVERFLOWS_H
@@ -17,6 +21,10 @@ std::string overflowIn(const Premise &premise);
 
 /// Whether the environment takes a shared `int` to the end of its cells, or sends any `int`.
 bool isEnvironmentCut(const Premise &premise);
+
+/// The states from which one of these steps can keep the assumptions, and make an `open` list too long for its cells.
+/// The steps must allow any values of the open cells afterwards.
+Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, llvm::ArrayRef<VariableId> open);
 
 } // namespace tenon::rely
 

@@ -136,8 +136,10 @@ Bdd valuesOfCopy(const Premise &around, uint32_t copy, ArrayRef<VariableId> vari
     if (!use.isGroup)
       append_range(inner, part.scene.cellsOf(id - around.cast.firstVariables[use.leaves.front()]));
   }
-  if (use.isGroup)
+  if (use.isGroup) {
+    around.context.noteAnyValueOf(outer);
     return allInRange(outer, Before);
+  }
   Bdd values = reachedBy(part, inner, /*isOnlyAtEnd=*/!isRunning);
   values = renamed(renamed(values, inner, outer), mutexes.of(Holder::Subject), mutexes.of(Holder::Relier));
   if (!isRunning)

@@ -2,6 +2,7 @@
 
 #include "Premise.h"
 
+#include "Overflows.h"
 #include "PartViews.h"
 #include "VariableOrder.h"
 
@@ -44,13 +45,18 @@ void Premise::addParts() {
 }
 
 void Premise::prepareSteps() {
+  std::vector<VariableId> openVariables;
   CellList open;
   for (auto [id, variable, role] : enumerate(cast.programs.variables, cast.roles))
-    if (role == VariableRole::Shared && (!subject.open || subject.open->contains(variable.name)))
+    if (role == VariableRole::Shared && (!subject.open || subject.open->contains(variable.name))) {
+      openVariables.push_back(id);
       append_range(open, scene.cellsOf(id));
+    }
   nothingChanges = allStay(scene.all);
   if (!open.empty()) {
     environment.relation = allStay(cellsWithout(scene.all, open)) & scene.mutexes.sparesSubject();
+    if (isAnyShortened(open))
+      environment.outgrowsRoom = statesWithLongerLists(*this, environment.relation, openVariables);
     environment.targets = scene.wellFormed.in(Before);
     for (const Condition &assumption : conditions.assumptions)
       if (assumption.isLasting)
@@ -124,7 +130,7 @@ Edge Premise::startEdge() const {
 }
 
 Edge Premise::edgeOf(const Move &move, const Situation &situation, ArrayRef<Bdd> disturbances) const {
-  Edge edge{.kind = Edge::Kind::Program, .relation = move.relation, .move = &move};
+  Edge edge{.kind = Edge::Kind::Program, .relation = move.relation, .move = &move, .outgrowsRoom = move.outgrowsRoom};
   for (uint32_t copy : move.threads.joined)
     if (binary_search(situation.running, copy))
       edge.relation &= ends[copy];
@@ -296,10 +302,12 @@ void Premise::findAllStarts() {
   CellList tracked;
   for (auto [leaf, id] : subject.tracked)
     append_range(tracked, scene.cellsOf(cast.firstVariables[leaf] + id));
+  context.noteAnyValueOf(tracked);
   CellList untracked = cellsWithout(scene.all, tracked);
   for (const Part &part : parts) {
-    Bdd steps =
-        allStay(cellsWithout(untracked, cellsStoredBy(*part.premise))) & scene.wellFormed & allInRange(tracked, After);
+    CellList stored = cellsStoredBy(*part.premise);
+    context.noteAnyValueOf(stored);
+    Bdd steps = allStay(cellsWithout(untracked, stored)) & scene.wellFormed & allInRange(tracked, After);
     for (uint32_t copy : part.copies) {
       singles[copy] = {steps};
       ends[copy] = Bdd::of(true);

@@ -8,6 +8,7 @@
 #include "Verdicts.h"
 #include "WholeSearch.h"
 
+#include "tenon/Core/CompiledSteps/ListRoom.h"
 #include "tenon/Engines/Contracts/ContractEngine.h"
 #include "tenon/Engines/RelyGuarantee/ThreadSurvey.h"
 
@@ -108,22 +109,26 @@ private:
     return Finding{std::move(*evidence)};
   }
 
-  /// Checks a premise, and does that again as long as it shows that an `int` needs more digits.
-  Expected<Finding> withEnoughDigits(const Task &task, const Budget &budget,
-                                     function_ref<std::unique_ptr<Premise>(Context &)> check) const {
+  /// Checks a premise, and does that again as long as it shows that an `int` needs more digits, or a list more room.
+  Expected<Finding> withEnoughCells(const Task &task, const Budget &budget,
+                                    function_ref<std::unique_ptr<Premise>(Context &)> check) const {
+    ListRoom room;
     for (unsigned digits = Context::FewDigits;;) {
-      Context context(*task.lowering, budget, digits);
+      Context context(*task.lowering, budget, digits, room.ofStates().items);
       Expected<Finding> finding = findingOf(check(context).get(), context, budget);
-      if (!context.needsMoreDigits() || context.failure || (finding && finding->verdict() == Verdict::Violated))
+      if (!context.mustBeginAgain() || context.failure || (finding && finding->verdict() == Verdict::Violated))
         return finding;
       consumeError(finding.takeError());
-      digits = std::min(context.wantedDigits, Context::MostDigits);
+      if (context.needsMoreRoom)
+        room.growTowards(context.cells.greatestCapacity);
+      if (context.needsMoreDigits())
+        digits = std::min(context.wantedDigits, Context::MostDigits);
     }
   }
 
   Expected<Finding> checkContract(const Task &task, const Budget &budget) const {
     Expected<Finding> finding =
-        withEnoughDigits(task, budget, [&](Context &context) { return checkByItself(*contractOf(task), context); });
+        withEnoughCells(task, budget, [&](Context &context) { return checkByItself(*contractOf(task), context); });
     auto *evidence = finding && task.certify ? std::get_if<RuleEvidence>(&finding->found) : nullptr;
     if (evidence && evidence->verdict == Verdict::Violated)
       evidence->certified = true; // Its run has been replayed.
@@ -175,7 +180,7 @@ private:
       return !isRefuted();
     };
     Expected<Finding> finding =
-        withEnoughDigits(task, share, [&](Context &context) { return checkOrTrack(subject, context); });
+        withEnoughCells(task, share, [&](Context &context) { return checkOrTrack(subject, context); });
     auto *evidence = finding ? std::get_if<RuleEvidence>(&finding->found) : nullptr;
     if (!evidence || (evidence->verdict == Verdict::Holds && !task.certify))
       return finding;
@@ -193,7 +198,7 @@ private:
     while (true) {
       auto premise = std::make_unique<Premise>(subject, context);
       premise->check(premise->declaredStart());
-      if (context.hasStopped() || context.needsMoreDigits())
+      if (context.hasStopped() || context.mustBeginAgain())
         return premise;
       bool isInDoubt = premise->verdict == Verdict::Holds ? context.cells.hasInts && !overflowIn(*premise).empty()
                                                           : mayFailFalsely(*premise);

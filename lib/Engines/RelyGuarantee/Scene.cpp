@@ -5,6 +5,7 @@
 #include "TermWords.h"
 #include "WellFormed.h"
 
+#include "tenon/Core/CompiledSteps/StepPlan.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Lower/StateNames.h"
 
@@ -18,7 +19,16 @@ static Words wordsIn(ArrayRef<const Cell *> cells, Row row) {
   return words;
 }
 
-Scene::Scene(const Cast &cast, Context &context) : cast(cast), context(context), knownCells(cast.roles.size()) {
+static std::vector<ProgramVariable> withOnlyShortLengths(std::vector<ProgramVariable> variables, unsigned room) {
+  for (ProgramVariable &variable : variables)
+    if (room == 0 || capacityOfColumn(variable) <= room)
+      variable.low = variable.high = std::nullopt;
+  return room == 0 ? variables : withShortLists(std::move(variables), room);
+}
+
+Scene::Scene(const Cast &cast, Context &context)
+    : cast(cast), context(context), shortLengths(withOnlyShortLengths(programs.variables, context.cells.room)),
+      knownCells(cast.roles.size()) {
   std::vector<Bdd> forms;
   for (auto [id, variable, role] : enumerate(programs.variables, cast.roles)) {
     if (role == VariableRole::Absent)
@@ -39,6 +49,7 @@ Scene::Scene(const Cast &cast, Context &context) : cast(cast), context(context),
   append_range(all, concat<const Cell *const>(shared, own, mutexes.of(Holder::Subject)));
   wellFormed = allOf(std::move(forms)) & allInRange(shared, After);
   requireRangesAtStart();
+  context.noteAnyValueOf(arguments);
 }
 
 Bdd Scene::formOf(VariableId first) const {
@@ -92,8 +103,10 @@ Words Scene::wordsOf(VariableId id, Row row) const {
   return wordsIn(cellsOf(id), row);
 }
 
-Bdd Scene::stepsOf(Term condition) const {
+Bdd Scene::stepsOf(Term condition, const std::map<VariableId, CellList> &after) const {
   auto ofVariable = [&](VariableId id) {
+    if (auto other = after.find(id); other != after.end())
+      return wordsIn(other->second, After);
     size_t count = programs.variables.size(), row = id / count;
     requireRange(id % count);
     return row < 2 ? wordsOf(id % count, row == 0 ? After : Before)
@@ -110,10 +123,17 @@ Bdd Scene::initialValueOf(VariableId id) const {
   const ProgramVariable &variable = programs.variables[id];
   if (binary_search(cast.locals, id) && !isLive(id, initialPlace(programs)))
     return isCleared(id, Before);
-  if (!variable.initial)
+  if (!variable.initial) {
+    context.noteAnyValueOf(cellsOf(id));
     return allInRange(cellsOf(id), Before);
+  }
   TermContext &terms = *programs.terms;
   Bdd values = statesOf(terms.equal(terms.variable(id, variable.sort), variable.initial));
+  if (CellList cells = cellsOf(id);
+      isAnyShortened(cells) && !values.forget(bitsOf(cells, Before), allInRange(cells, Before)).isTrue()) {
+    context.needsMoreRoom = true;
+    context.decline("'" + variable.name + "' starts with more members than there is room for");
+  }
   if (values.isFalse())
     context.decline("'" + variable.name + "' starts with a large number; give it a range");
   return values;
@@ -147,11 +167,13 @@ Move Scene::moveOf(const SystemStep &step) {
   CellList inputs, changed;
   for (size_t position = 0; position < step.inputs.size(); ++position)
     append_range(inputs, move.inputs.emplace_back(cellsOfInput(step, position)));
-  TermWords words(*programs.terms, context, [&](VariableId id) {
+  auto ofVariable = [&](VariableId id) {
     return id < FirstInput ? wordsOf(id, Before) : wordsIn(move.inputs[id - FirstInput], Before);
-  });
+  };
+  TermWords words(*programs.terms, context, ofVariable, shortLengths);
   Bdd enabled = words.truthOf(step.guard) & allInRange(inputs, Before), inputBits = bitsOf(inputs, Before);
   std::vector<Bdd> effects;
+  Bdd outgrows;
   std::vector<VariableId> dead;
   copy_if(cast.locals, std::back_inserter(dead), [&](VariableId id) { return !isLive(id, step.target); });
   for (VariableId id : dead) {
@@ -170,7 +192,7 @@ Move Scene::moveOf(const SystemStep &step) {
         continue;
       changed.push_back(cell);
       effects.push_back(cell->value[After].equals(value));
-      overflow |= enabled.without(cell->admits(value));
+      (cell->isShortened ? outgrows : overflow) |= enabled.without(cell->admits(value));
     }
     const ProgramVariable &variable = programs.variables[update.variable];
     move.overflows[variable.isScratch ? quoteOf(variable.range) : variable.name] |= overflow.forget(inputBits);
@@ -184,7 +206,8 @@ Move Scene::moveOf(const SystemStep &step) {
     append_range(changed, mutexes.of(holder));
     effects.push_back(mutexes.follows(holder));
   }
-  move.withInputs = enabled & allOf(std::move(effects)) & allStay(cellsWithout(all, changed));
+  move.outgrowsRoom = outgrows.forget(inputBits);
+  move.withInputs = enabled.without(outgrows) & allOf(std::move(effects)) & allStay(cellsWithout(all, changed));
   move.relation = move.withInputs.forget(inputBits);
   for (auto mover : step.movers)
     if (auto changes = cast.threadChanges.find(mover); changes != cast.threadChanges.end()) {

@@ -24,6 +24,7 @@ struct Move {
   Bdd relation;   ///< The same for any inputs.
   /// The states in which it would make a value that its cells cannot hold, by the name of that value.
   std::map<std::string, Bdd> overflows;
+  Bdd outgrowsRoom; ///< The states in which it would make a list too long for its cells.
   ThreadChanges threads;
   bool fails = false; ///< It leads to ERROR.
 };
@@ -38,8 +39,8 @@ public:
   Words wordsOf(VariableId id, Row row) const;
   /// A condition on the values before a step.
   Bdd statesOf(Term condition) const;
-  /// A condition over the rows of Sema/ContractScope.h.
-  Bdd stepsOf(Term condition) const;
+  /// A condition over the rows of Sema/ContractScope.h. The variables in `after` have those cells after the step.
+  Bdd stepsOf(Term condition, const std::map<VariableId, CellList> &after = {}) const;
   Bdd initialValueOf(VariableId id) const;
   Bdd initialValuesOf(VariableRole role) const;
   /// They stay valid as long as this does.
@@ -67,6 +68,7 @@ private:
   Move moveOf(const SystemStep &step);
 
   Context &context;
+  std::vector<ProgramVariable> shortLengths; ///< The variables. Only the shortened lengths have ranges.
   llvm::DenseMap<VariableId, CellList> held;
   mutable std::vector<CellList> knownCells;                      ///< By variable.
   mutable std::map<uint32_t, std::vector<llvm::BitVector>> live; ///< By program and location.

@@ -21,7 +21,9 @@ const Words &TermWords::of(Term term) {
     value.resize(length);
   else if (term->op() == TermOp::Variable)
     value = ofVariable(term->variable());
-  else if (term->op() == TermOp::Copy || term->op() == TermOp::Result)
+  else if (term->op() == TermOp::Copy)
+    value = computeCopy(term);
+  else if (term->op() == TermOp::Result)
     value = computeWrittenOut(term);
   else if (sort.kind == SortKind::Array)
     value = computeArray(term);
@@ -32,13 +34,13 @@ const Words &TermWords::of(Term term) {
 
 Words TermWords::computeWrittenOut(Term term) {
   Term plain = term;
-  std::optional<ExpansionFailure> failure = expandBinders(plain, {}, terms, context.lowering.theBudget());
+  std::optional<ExpansionFailure> failure = expandBinders(plain, ranged, terms, context.lowering.theBudget());
   if (!failure)
     return of(plain);
   if (failure->kind == ExpansionFailure::Kind::OutOfBudget)
     context.table.stop(failure->limit);
   else
-    context.decline("a loop or a list is too long to be written out");
+    context.decline("a loop is too long to be written out");
   return Words(std::max<uint64_t>(term->sort().length, 1));
 }
 
@@ -68,6 +70,22 @@ static Word elementAt(const Words &array, const Word &index) {
   for (DynamicAPInt i = std::max(index.least(), DynamicAPInt(0)); i <= last; ++i)
     element = array[static_cast<int64_t>(i)].onlyIf(index.equals(Word(i)), element);
   return element;
+}
+
+Words TermWords::computeCopy(Term term) {
+  CopyParts parts(term);
+  Words elements = of(parts.array);
+  const Words &source = of(parts.source);
+  const Word &first = of(parts.at).front(), &shift = of(parts.shift).front();
+  Word last = first + of(parts.count).front() - Word(1);
+  DynamicAPInt greatest = std::min(last.greatest(), DynamicAPInt(std::ssize(elements) - 1));
+  for (DynamicAPInt i = std::max(first.least(), DynamicAPInt(0)); i <= greatest && !context.hasStopped(); ++i) {
+    Word from = Word(i) + shift, &element = elements[static_cast<int64_t>(i)];
+    Bdd isCopied = Word(i).isWithin(first, last) & from.isWithin(Word(), Word(std::ssize(source) - 1));
+    if (!isCopied.isFalse())
+      element = elementAt(source, from.onlyIf(isCopied)).onlyIf(isCopied, element);
+  }
+  return elements;
 }
 
 Bdd TermWords::computeJunction(Term term) {

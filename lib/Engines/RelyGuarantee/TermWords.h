@@ -12,8 +12,10 @@ namespace tenon::rely {
 /// Computes terms for all values of their variables at once. It declines real numbers, and loops without small bounds.
 class TermWords {
 public:
-  TermWords(TermContext &terms, Context &context, std::function<Words(VariableId)> ofVariable)
-      : terms(terms), context(context), ofVariable(std::move(ofVariable)) {}
+  /// A loop has only the rounds that the ranges of `ranged` allow. These must outlive it.
+  TermWords(TermContext &terms, Context &context, std::function<Words(VariableId)> ofVariable,
+            llvm::ArrayRef<ProgramVariable> ranged = {})
+      : terms(terms), context(context), ofVariable(std::move(ofVariable)), ranged(ranged) {}
 
   const Words &of(Term term);
   Bdd truthOf(Term term) { return of(term).front()[0]; }
@@ -21,6 +23,7 @@ public:
 private:
   const Word &operand(Term term, unsigned position) { return of(term->operand(position)).front(); }
   Words computeWrittenOut(Term term);
+  Words computeCopy(Term term);
   Words computeArray(Term term);
   Word computeScalar(Term term);
   Word computeBinder(Term term);
@@ -30,6 +33,7 @@ private:
   TermContext &terms;
   Context &context;
   std::function<Words(VariableId)> ofVariable;
+  llvm::ArrayRef<ProgramVariable> ranged;
   std::unordered_map<Term, Words> known;
 };
 

@@ -24,9 +24,12 @@ static Bdd precedesNext(DataType type, ArrayRef<Word> scalars) {
 }
 
 static void addSlots(DataType type, ArrayRef<Word> scalars, std::vector<Bdd> &parts) {
+  if (type.slotCount() == 0)
+    return;
+  DynamicAPInt greatest = scalars.front().greatest(); // A shortened length has few of the values of its type.
   for (uint32_t slot = 0; slot < type.slotCount(); ++slot) {
     Bdd isUsed;
-    for (uint32_t variant = 0; variant < type.variantCount(); ++variant)
+    for (uint32_t variant = 0; variant < type.variantCount() && variant <= greatest; ++variant)
       if (type.hasSlot(variant, slot))
         isUsed |= scalars.front().equals(Word(variant));
     parts.push_back(isUsed | isLeast(type.slot(slot), scalars.drop_front(type.offsetOfSlot(slot))));

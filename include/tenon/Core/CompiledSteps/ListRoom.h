@@ -1,7 +1,8 @@
 //===- tenon/Core/CompiledSteps/ListRoom.h - States with room for short lists -===//
 //
 // A search costs by the members that lists and sets have, and not by their capacity, if its states have room for only a
-// few, and it begins again when that is too little.
+// few, and it begins again when that is too little. The proofs by contracts and for every N do the same. They take the
+// spare places for constants, and have to show that no step needs one.
 //
 //===----------------------------------------------------------------------===//
 
@@ -11,6 +12,10 @@
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
 
 namespace tenon {
+
+/// The elements of a variable that belong to later items of a sequence than the first `listLength`. While no sequence
+/// is longer, they have the variable's leastValue(). There are none if `listLength` is 0.
+llvm::BitVector spareElementsOf(const ProgramVariable &variable, unsigned listLength);
 
 /// The StepPlan::room and the StepPasses::longestList of one attempt after the other.
 class ListRoom {
@@ -30,6 +35,8 @@ public:
   /// Makes more room if a list may have outgrown the states of these steps or the proofs of their plan. It says whether
   /// it has. If the steps rest on such proofs, they have to be planned anew.
   bool growsFor(const CompiledSteps &steps);
+  /// Makes more room for a proof that a list may have outgrown. No list has a greater capacity than this.
+  void growTowards(unsigned capacity);
 
 private:
   StateRoom room;

@@ -51,12 +51,14 @@ public:
   std::optional<bool> certify(const ViewProof &proof, const Budget &budget) const;
 
 private:
-  SizeProver(const Model &model, const llvm::SourceMgr &sources, std::shared_ptr<const ClassifiedSystem> system)
-      : model(&model), sources(&sources), system(std::move(system)) {}
+  SizeProver(const Model &model, const llvm::SourceMgr &sources, std::shared_ptr<const ClassifiedSystem> system,
+             unsigned firstRoom)
+      : model(&model), sources(&sources), system(std::move(system)), firstRoom(firstRoom) {}
 
   const Model *model;
   const llvm::SourceMgr *sources;
   std::shared_ptr<const ClassifiedSystem> system;
+  unsigned firstRoom; ///< Its lists have fields for so many members, as in ListRoom.h.
 };
 
 } // namespace tenon
