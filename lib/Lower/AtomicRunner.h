@@ -25,10 +25,10 @@ public:
   /// Each `weak` and `strong` has a temporary that counts its passes, and behind that one for each of its values.
   using DutyRecords = llvm::DenseMap<const ir::Stmt *, VariableId>;
 
-  /// What becomes of the loops that go through the members of a container, and have several ways through a round.
+  /// What becomes of the loops that go through the members of a container and decide, without a label or fairness.
   enum class MemberLoops {
     AsEachSuits, ///< Each gets the form that is best if it is the only one.
-    WhileFew,    ///< The same, but the step is refused as soon as they have many statements together.
+    WhileFew,    ///< The same, but the step is refused as soon as they have taken much effort together.
     Compact,     ///< None is written out if it has a compact form.
   };
 
@@ -159,7 +159,8 @@ private:
 
   /// What takeBack() restores.
   struct Mark {
-    unsigned statements, statementsOverMembers;
+    unsigned statements;
+    uint64_t effortOverMembers;
     std::vector<PlaceAccess> earlyReads;
     size_t attempts;
   };
@@ -172,7 +173,7 @@ private:
     int64_t wastedNumbers = 0;   ///< At most about so many of its numbers are tried, and stand for no way.
   };
 
-  Mark mark() const { return {statements, statementsOverMembers, earlyReads, attempts.size()}; }
+  Mark mark() const { return {statements, effortOverMembers, earlyReads, attempts.size()}; }
   void takeBack(const Mark &mark);
   void chooseUpTo(Term index, Term high, const llvm::DynamicAPInt &most, Way &way);
   bool isSettled(const Way &way) const;
@@ -335,10 +336,10 @@ private:
   llvm::SMRange running; ///< The innermost statement that is being run.
   size_t polledTerms = terms.size();
   unsigned choices = 0, statements = 0, loopDepth = 0;
-  unsigned statementsOverMembers = 0; ///< So many of `statements` belong to runLoopOverMembers().
-  uint64_t effort = 0;                ///< The statements that have been run, with those that were taken back.
-  uint64_t mostEffort = UINT64_MAX;   ///< Beyond it, the attempt to write a loop out is given up.
-  bool needsPartner = false;          ///< Some way through the step has a communication, a call or an action.
+  uint64_t effortOverMembers = 0;   ///< The effort of the calls of runLoopOverMembers() that have not been taken back.
+  uint64_t effort = 0;              ///< The statements that have been run, with those that were taken back.
+  uint64_t mostEffort = UINT64_MAX; ///< Beyond it, the attempt to write a loop out is given up.
+  bool needsPartner = false;        ///< Some way through the step has a communication, a call or an action.
   enum class RangeTest { Now, Late, AtEnd } rangeTest = RangeTest::Now; ///< It is Now except within a store.
   Stretched storing{};
   Ways attempts;

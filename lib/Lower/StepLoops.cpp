@@ -211,7 +211,7 @@ void AtomicRunner::takeBack(const Mark &mark) {
   if (!hasReachedLimit && !hasManyLoops)
     problem.reset();
   statements = mark.statements;
-  statementsOverMembers = mark.statementsOverMembers;
+  effortOverMembers = mark.effortOverMembers;
   earlyReads = mark.earlyReads;
   attempts.truncate(mark.attempts);
 }
@@ -354,13 +354,14 @@ std::optional<AtomicRunner::Ways> AtomicRunner::runLoopOverMembers(const ir::Stm
     if (form && form->followsMembers)
       return std::move(form->ways);
     takeBack(start);
-  } else if (statementsOverMembers > ManyStatements && !problem) {
+  } else if (effortOverMembers > ManyStatements && !problem) {
     hasManyLoops = true;
     refuse(loop.range, "the loops are not worth writing out"); // atomicSteps() begins again.
     return Ways();
   }
+  uint64_t effortBefore = effort;
   std::optional<Ways> ways = runBranchingLoop(loop, way);
-  statementsOverMembers = start.statementsOverMembers + (statements - start.statements);
+  effortOverMembers = start.effortOverMembers + (effort - effortBefore);
   return ways;
 }
 
@@ -369,11 +370,12 @@ AtomicRunner::Ways AtomicRunner::runLoop(const ir::Stmt &loop, Way way) {
     return countInnerLoop(loop, std::move(way));
   std::optional<Ways> ways;
   if (loopDepth < MaxLoopDepth && !isSettled(way)) {
+    // With labels or fairness, a compact form has several ways too, and costs more than the copies for a short list.
+    bool mayJoinWays = memberLoops != MemberLoops::AsEachSuits && !partsWays(loop) && deferredDuties.empty();
     if (hasPlainRounds(loop))
       ways = keepLoop(loop, way);
     else if (!cutsLoops && !picksConstants)
-      ways = memberLoops != MemberLoops::AsEachSuits && goesThroughMembers(loop, way) ? runLoopOverMembers(loop, way)
-                                                                                      : runBranchingLoop(loop, way);
+      ways = mayJoinWays && goesThroughMembers(loop, way) ? runLoopOverMembers(loop, way) : runBranchingLoop(loop, way);
   }
   if (!ways)
     ways = writeOutLoop(loop, only(std::move(way)));
