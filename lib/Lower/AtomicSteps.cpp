@@ -1011,7 +1011,9 @@ void AtomicRunner::completeHalves(ProgramAction &action) {
 }
 
 FailureCauses::Cause causeOf(const ir::Stmt &assertion) {
-  return {FailureCauses::Kind::Assertion, nullptr, assertion.range};
+  FailureCauses::Cause cause{FailureCauses::Kind::Assertion, nullptr, assertion.range};
+  cause.detail = assertion.remark;
+  return cause;
 }
 
 ComputedBody computeBody(const ir::Expr &computation, DataTerms &outer) {

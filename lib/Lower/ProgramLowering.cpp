@@ -29,6 +29,7 @@
 #include "Restrictions.h"
 #include "SystemChannels.h"
 #include "SystemMemory.h"
+#include "tenon/IR/Types/Primitives.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace tenon;
@@ -484,6 +485,8 @@ static const VariableModel *findInfinite(const ComponentModel &component) {
 
 /// A scratch variable is known by the expression whose value it holds.
 static std::string shownName(const VariableModel &variable, const SystemLeaf &leaf) {
+  if (stepsToPrimitive(variable.written))
+    return variable.written.root;
   bool isShared = llvm::is_contained(llvm::make_pointer_range(leaf.component->shared), &variable);
   return variable.isScratch ? sourceText(variable.range) : isShared ? variable.name : leaf.name + "." + variable.name;
 }

@@ -10,6 +10,7 @@
 #include "llvm/ADT/StringExtras.h"
 
 #include "tenon/IR/Code/Walk.h"
+#include "tenon/IR/Types/Primitives.h"
 
 using namespace llvm;
 
@@ -273,7 +274,7 @@ std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path)
     ProgramTransition &transition =
         all.emplace_back(ProgramTransition{0, step.action, path.to.value_or(last.targetOf(step.exit)), range, {}});
     transition.isAttempt = step.isAttempt;
-    if (const ir::Stmt *own = step.communication) {
+    if (const ir::Stmt *own = step.communication; own && !isHandOver(step.action.message.get())) {
       transition.text = sourceText(!own->operands.empty() ? own->value()->range
                                    : own->target          ? own->target->range
                                                           : SMRange());

@@ -332,8 +332,9 @@ std::vector<Datum> Definitions::membersOf(ArrayRef<Words> set) {
 }
 
 bool Definitions::TypeOrder::operator()(const Type &a, const Type &b) const {
-  return std::tie(a.kind, a.size, a.bounds, a.members, a.parts, a.setOf, a.shape, a.fields, a.index, a.numbers) <
-         std::tie(b.kind, b.size, b.bounds, b.members, b.parts, b.setOf, b.shape, b.fields, b.index, b.numbers);
+  return std::tie(a.kind, a.size, a.bounds, a.members, a.parts, a.setOf, a.shape, a.fields, a.index, a.numbers,
+                  a.isOfLibrary) < std::tie(b.kind, b.size, b.bounds, b.members, b.parts, b.setOf, b.shape, b.fields,
+                                            b.index, b.numbers, b.isOfLibrary);
 }
 
 const Type &Definitions::rangeType(const Integer &low, const Integer &high) {

@@ -104,6 +104,9 @@ Variable Machine::initially(const ast::TypeName &type, const ast::Declarator &it
     value = compute(*item.initial, &typeGiven(*item.initial, declared));
   if (value)
     value = convert(*value, declared);
+  // "A shared variable of these types needs no initializer."
+  if (!item.initial && !instance->component && declared.innermost().isOfLibrary)
+    value = Datum::filled(declared, Datum::Kind::Number);
   return {&item.name, value ? std::move(*value)
                             : Datum::filled(declared, item.initial || &declared.innermost() == &file().threadType()
                                                           ? Datum::Kind::Number
@@ -337,7 +340,7 @@ const Type &Machine::namedType(StringRef name) const {
   const auto *definition = file().find<ast::StructDefinition>(name);
   if (!definition)
     return *file().membersOf(source.sets.at(name)).front().type;
-  Type record{Type::Kind::Record};
+  Type record{.kind = Type::Kind::Record, .isOfLibrary = source.library.contains("struct " + name.str())};
   // The members of a union that have one name and one type are one part.
   auto add = [&](ArrayRef<ast::Declaration> members) {
     std::vector<uint32_t> positions;

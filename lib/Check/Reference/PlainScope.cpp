@@ -238,6 +238,12 @@ Renaming PlainScope::renamingOf(ArrayRef<const ast::RelabelClause *> clauses) co
 
 Concealment PlainScope::concealmentOf(const ast::HidingClause &clause) const {
   std::vector<Words> listed = membersOf(*clause.set);
+  // The threads that meet on a Chan do so across any `@`, as they do on every shared variable.
+  for (const ast::Definition *definition : file->source.definitions)
+    if (const auto *channel = dyn_cast<ast::ChannelDefinition>(definition);
+        channel && clause.expose && channel->type.name.name == "ChanHandOver" &&
+        file->source.library.contains("struct ChanHandOver"))
+      listed.push_back({channel->names.front()->parts.front().name.str()});
   return {{listed.begin(), listed.end()}, clause.expose};
 }
 

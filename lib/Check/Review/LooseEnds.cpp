@@ -8,6 +8,7 @@
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 
+#include "tenon/IR/Types/Primitives.h"
 #include "tenon/Lower/SystemGraph.h"
 
 using namespace llvm;
@@ -30,7 +31,8 @@ static std::vector<OpenEnd> openEndsOf(const SystemActions &actions, const Model
   for (const Participant &who : actions.participants)
     for (const Participant::Part &part : who.parts)
       if (std::optional<uint32_t> number = part.isChannel ? model.findChannel(part.written) : std::nullopt;
-          number && part.isDone && !model.channels[*number].isOperation() && actions.usesOf(part.label).size() == 1)
+          number && part.isDone && !model.channels[*number].isOperation() &&
+          !isHandOver(model.channels[*number].type) && actions.usesOf(part.label).size() == 1)
         ends.push_back({{&who, &part}, &model.channels[*number], is_contained(who.leaf.component->reads, *number)});
   return ends;
 }

@@ -4,6 +4,7 @@
 
 #include "tenon/Check/Runs/Run.h"
 #include "tenon/Front/Sema/Model.h"
+#include "tenon/IR/Types/Primitives.h"
 #include "tenon/IR/Types/ValueText.h"
 
 using namespace llvm;
@@ -26,7 +27,7 @@ void DeclaredVariable::store(ArrayRef<Rational> value, MutableArrayRef<DataValue
 
 VariableCell DeclaredVariable::cellAt(uint64_t scalar) const {
   VariableCell cell{type, 0, {}};
-  while (cell.type.isArray() || cell.type.is(DataType::Kind::Record)) {
+  while (cell.type.isArray() || (cell.type.is(DataType::Kind::Record) && !isPrimitive(cell.type))) {
     DataType outer = cell.type;
     uint32_t part = outer.isArray() ? (scalar - cell.offset) / outer.element().scalarCount() : 0;
     while (cell.offset + outer.offsetOf(part + 1) <= scalar)

@@ -5,6 +5,7 @@
 
 #include "tenon/Core/Program/DecisiveReads.h"
 #include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/IR/Types/Primitives.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Support/LabelMaps.h"
 
@@ -121,6 +122,16 @@ static std::optional<WaitReason> obstacleTo(const ProgramAction &action, uint32_
   return WaitReason{{}, late.empty() ? ready : late};
 }
 
+/// The primitive of the library for which a step waits, if it does so for one.
+static std::optional<WaitReason> primitiveObstacle(const ProgramAction &action, const ProgramSystem &system,
+                                                   const ConcreteState &state) {
+  for (auto [part, wanted] : unmetPartsOf(action.guard, state))
+    for (auto [id, element] : decisiveReadsOf(part, state.values))
+      if (const auto &written = system.variables[id].written; written && stepsToPrimitive(*written))
+        return WaitReason{primitiveAt(*written, element)};
+  return std::nullopt;
+}
+
 /// What a lock, a wait or a join waits for. Only the steps of locks and waits are accesses with a remark.
 static std::optional<WaitReason> builtinObstacle(const ProgramTransition &step, const ProgramSystem &system) {
   if (!step.isAccess() || !step.action.guard)
@@ -170,6 +181,8 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
       if (t.isBystander || t.isRestart || (t.action.kind == ActionKind::Read && t.action.isOperation()) ||
           (t.action.defined && t.action.guard == system.terms->boolean(false)))
         continue;
+      if (isHandOver(t.action.message.get())) // The same call has another way, which tells what it waits for.
+        continue;
       auto same = find_if(drop_begin(leaves, before),
                           [&](const Run::Leaf &other) { return other.source.range.Start == t.range.Start; });
       bool isNew = same == leaves.end();
@@ -180,7 +193,8 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
       Run::Leaf &wait = isNew ? leaves.emplace_back(leaf) : *same;
       wait.standing = Standing::Waits;
       wait.statement = quoteOf(t.range);
-      std::optional<WaitReason> builtin = builtinObstacle(t, system);
+      std::optional<WaitReason> builtin = primitiveObstacle(t.action, system, state);
+      builtin = builtin ? builtin : builtinObstacle(t, system);
       setObstacle(wait, builtin ? builtin : obstacleTo(t.action, i, system, state, nameOf));
       wait.source.range = t.range;
     }

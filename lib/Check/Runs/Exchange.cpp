@@ -8,6 +8,7 @@
 #include "tenon/Core/Program/MessageText.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Core/Program/ValueParts.h"
+#include "tenon/IR/Types/Primitives.h"
 #include "tenon/Support/LabelMaps.h"
 
 using namespace llvm;
@@ -54,6 +55,8 @@ static void describeCommunication(const ProgramSystem &system, const SystemStep 
   exchange.result = passed.result;
   if (first.action.isOperation()) {
     exchange.text = name + "(" + passed.values + ")";
+  } else if (isHandOver(first.action.message.get())) {
+    exchange.text = first.text;
   } else if (exchange.from && programAt(system, *exchange.from).isBuffer) {
     exchange.text = programAt(system, *exchange.from).name + "?" + passed.values;
     exchange.position = positionGivenBy(system, step.movers.front(), before);

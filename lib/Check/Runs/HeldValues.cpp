@@ -6,6 +6,7 @@
 
 #include "tenon/Core/Program/DecisiveReads.h"
 #include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/IR/Types/Primitives.h"
 
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/SetVector.h"
@@ -25,6 +26,8 @@ public:
         now(run.stateOfLeaves.values[id].elements[position]) {}
 
   std::string name() const {
+    if (variable.written && stepsToPrimitive(*variable.written))
+      return primitiveAt(*variable.written, position);
     bool isOneOfMany = variable.sort.kind == SortKind::Array && !owner.isLibrary;
     return owner.isShared || isOneOfMany ? valuationOf(system, id, run.stateOfLeaves.values[id]).shownName(position)
                                          : parties.all[variable.component].name;

@@ -4,6 +4,7 @@
 
 #include "tenon/Core/Program/ChosenMoves.h"
 #include "tenon/IR/Passes/AccessSites.h"
+#include "tenon/IR/Types/Primitives.h"
 #include "tenon/Lower/StateNames.h"
 
 #include "llvm/Support/SaveAndRestore.h"
@@ -40,6 +41,7 @@ public:
     noteCalledLock(move);
     for (Mover &mover : move.movers) {
       noteMutexes(mover, before);
+      noteReadWriteLocks(mover, before);
       mover.second = originOf(mover).position;
     }
     return move;
@@ -64,6 +66,38 @@ private:
         erase_if(held, [&](const auto &lock) { return lock.second == name; });
         if (value != Rational())
           held.emplace_back(mover.first, std::move(name));
+      }
+    }
+  }
+
+  /// Whether a column counts the readers of one of the library's locks, and is negative under a writer.
+  static bool countsHolders(const WrittenVariable &column) {
+    std::optional<ArrayRef<PartStep>> steps = stepsToPrimitive(column);
+    if (!steps || isHiddenMember(column))
+      return false;
+    DataType type = column.type;
+    for (const PartStep &step : *steps)
+      type = type.isArray() ? type.element() : type.part(*type.find(step.member));
+    return is_contained({primitiveName("sync", "RWMutex"), primitiveName("sync", "ReadWriteLock")}, type.name());
+  }
+
+  void noteReadWriteLocks(Mover mover, const ConcreteState &before) {
+    for (VariableId id : transitionAt(system, mover).action.variablesWritten()) {
+      const WrittenVariable *column = system.variables[id].written.get();
+      if (!column || !countsHolders(*column))
+        continue;
+      for (auto [element, old, value] : enumerate(before.values[id].elements, now.values[id].elements)) {
+        bool isForWriting = old < Rational() || value < Rational();
+        std::pair lock(mover.first, primitiveAt(*column, element) + (isForWriting ? "" : " for reading"));
+        if (isForWriting ? value < old : old < value) {
+          held.push_back(std::move(lock));
+        } else if (old != value) {
+          // A thread may release the lock of another.
+          auto own = find(held, lock);
+          own = own != held.end() ? own : find_if(held, [&](const auto &other) { return other.second == lock.second; });
+          if (own != held.end())
+            held.erase(own);
+        }
       }
     }
   }

@@ -14,6 +14,7 @@
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Core/Program/TermRows.h"
 #include "tenon/Core/Program/ValueParts.h"
+#include "tenon/IR/Types/Primitives.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Support/LabelMaps.h"
 
@@ -183,11 +184,12 @@ static bool isColumnOfSequence(DataType type, uint32_t column) {
   return isColumnOfSequence(type.part(field), column - type.columnOf(field));
 }
 
-/// Single flags of a set and places of a list or a queue would tell people nothing.
+/// Single flags of a set, places of a list or a queue, and the members of a primitive would tell people nothing.
 bool isToldAsRead(VariableId id, const ProgramSystem &system) {
   const ProgramVariable &variable = system.variables[id];
   return variable.isShared && !variable.item.isSet() && !variable.isScratch && !belongsToQueue(id, system.variables) &&
-         !(variable.written && isColumnOfSequence(variable.written->type, variable.written->column));
+         !(variable.written && (isColumnOfSequence(variable.written->type, variable.written->column) ||
+                                stepsToPrimitive(*variable.written)));
 }
 
 std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state,

@@ -2,6 +2,7 @@
 
 #include "tenon/Check/Runs/Run.h"
 
+#include "tenon/IR/Types/Primitives.h"
 #include "tenon/IR/Types/ValueText.h"
 #include "tenon/Support/Numbers.h"
 
@@ -102,6 +103,14 @@ Valuation valuationOf(const ProgramSystem &system, VariableId id, DataValue valu
   result.isScratch = variable.isScratch;
   if (!owner.isBuffer)
     result.written = variable.written;
+  if (result.written && isHiddenMember(*result.written)) {
+    result.isInner = true;
+  } else if (auto outer = result.written ? stepsToPrimitive(*result.written) : std::nullopt) {
+    // The member that people see goes by the name of its primitive.
+    auto shown = std::make_shared<WrittenVariable>(*result.written);
+    shown->steps.erase(shown->steps.begin() + std::ssize(*outer));
+    result.written = shown;
+  }
   if (!owner.isShared)
     result.owner = (owner.shownName.empty() ? owner.name : owner.shownName) + ".";
   return result;

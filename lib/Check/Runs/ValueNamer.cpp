@@ -4,6 +4,7 @@
 
 #include "Recorder.h"
 
+#include "tenon/IR/Types/Primitives.h"
 #include "tenon/IR/Types/ValueText.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -83,6 +84,10 @@ std::vector<std::string> VariableChange::describe(const std::string &name, DataT
                        return scalar >= offset && scalar < offset + now.size();
                      })))
     return {};
+  if (isPrimitive(type)) {
+    std::string text = namedTextOf(type, now);
+    return text == namedTextOf(type, old) ? std::vector<std::string>() : std::vector{name + " = " + text};
+  }
   std::vector<std::string> texts;
   size_t changedParts = 0;
   bool isRecord = type.is(DataType::Kind::Record);
@@ -93,6 +98,8 @@ std::vector<std::string> VariableChange::describe(const std::string &name, DataT
     changedParts += !inner.empty();
     append_range(texts, inner);
   }
+  if (texts.empty() && (isRecord || type.isArray()) && holdsPrimitive(type)) // Only hidden members have changed.
+    return {};
   // The statement says what a channel gets or gives, so its queue is shown whole.
   if (std::optional<ContainerMembers> members = membersOfValue(type, now); members && !type.is(DataType::Kind::Queue))
     texts = describeMembers(name, type.element(), *membersOfValue(type, old), *members);
@@ -170,6 +177,8 @@ void ValueNamer::nameStep(Run::Step &step) {
         variable && (!variable->type.innermost().isScalar() || programs->variables[id].written->isChosen)) {
       if (!changes.contains(variable))
         changes[variable] = {.before = variable->valueIn(now), .shown = &value};
+      if (changes[variable].shown->isInner && !value.isInner)
+        changes[variable].shown = &value;
       if (value.value.sort.kind != SortKind::Array)
         changes[variable].assigned.push_back(declared.cellOf({id, 0}).offset);
       value.named.emplace();

@@ -2,6 +2,8 @@
 
 #include "tenon/Core/Program/Program.h"
 
+#include "tenon/IR/Types/Primitives.h"
+
 #include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallPtrSet.h"
@@ -260,7 +262,7 @@ std::string tenon::describeAction(const ProgramAction &action, llvm::StringRef t
     return label;
   if (action.isOperation())
     return label + "(" + text.str() + ")";
-  if (action.isCompound && action.label == LabelTable::Tau)
+  if (action.isCompound && (action.label == LabelTable::Tau || isHandOver(action.message.get())))
     return text.empty() ? "atomic" : text.str();
   bool hasText = !text.empty() || action.isCompound;
   switch (action.kind) {

@@ -13,6 +13,7 @@
 #include "tenon/Core/Program/MessageText.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Core/Program/TermRows.h"
+#include "tenon/IR/Types/Primitives.h"
 #include "tenon/Support/LabelMaps.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
@@ -664,7 +665,7 @@ std::string tenon::describeMessage(const ProgramSystem &system, const SystemStep
     if (!transition.remark.empty())
       remarks += " (" + transition.remark.str() + ")";
   }
-  if (!action.communicates() || !isCompound || step.delivery == Delivery::Undefined)
+  if (!action.communicates() || !isCompound || step.delivery == Delivery::Undefined || isHandOver(action.message.get()))
     return {};
   auto [values, result] = messageTextOf(action, message, write);
   std::string text = system.labels->plainText(action.label).str();

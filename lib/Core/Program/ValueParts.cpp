@@ -2,6 +2,7 @@
 
 #include "tenon/Core/Program/ValueParts.h"
 
+#include "tenon/IR/Types/Primitives.h"
 #include "tenon/IR/Types/ValueText.h"
 #include "tenon/Support/Numbers.h"
 
@@ -48,6 +49,9 @@ void removeMember(DataType type, MutableArrayRef<Rational> value, size_t positio
 std::optional<NamedParts> namedPartsOfValue(DataType type, ArrayRef<Rational> value) {
   if (type.isOption() && isTrue(value.front()))
     return NamedParts{"", "", {{"", type.element(), value.drop_front()}}};
+  if (std::optional<uint32_t> shown = isPrimitive(type) ? type.find(ShownMember) : std::nullopt)
+    return NamedParts{
+        "", "", {{"", type.part(*shown), value.slice(type.offsetOf(*shown), type.part(*shown).scalarCount())}}};
   if (type.isUnion()) {
     auto tag = static_cast<uint32_t>(int64_t(value.front().numerator));
     NamedParts parts{type.alternatives()[tag].name() + "{"};

@@ -2,6 +2,8 @@
 
 #include "FieldNames.h"
 
+#include "tenon/IR/Types/Primitives.h"
+
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -20,6 +22,11 @@ std::string fieldName(FieldId field, const FamilySystem &system) {
   if (!variable || !variable->item.isScalar() || variable->written->type.isPadded())
     return "";
   ArrayRef<PartStep> steps = variable->written->steps;
+  if (std::optional<ArrayRef<PartStep>> outer = stepsToPrimitive(*variable->written)) {
+    if (isHiddenMember(*variable->written))
+      return "";
+    steps = *outer;
+  }
   std::string path;
   uint32_t rest = system.fields[field].element;
   for (const PartStep &step : reverse(steps.drop_front(system.fields[field].arraySurplus && !steps.empty()))) {

@@ -2,6 +2,7 @@
 
 #include "ComponentPorts.h"
 #include "ExprChecker.h"
+#include "LibraryCalls.h"
 
 #include "tenon/Front/Syntax/ForeignWords.h"
 #include "tenon/IR/Passes/Builtins.h"
@@ -110,9 +111,19 @@ ExprRef ExprChecker::callFunction(const ast::FunctionStatement &written, const a
       return nullptr;
     }
   }
+  bool usesPrimitive = isOfPrimitive(written, analyzer);
+  // Without a caller, nobody knows yet what the references of the function around this call stand for.
+  if (usesPrimitive && unit.ports() && !situation.isUnused && !situation.lacksCaller &&
+      !checkLentPlaces(written, places, diagnostics))
+    return nullptr;
+  size_t mark = diagnostics.all().size();
   result.function = unit.check(written, callee.range, inside, prefixes, places);
+  if (usesPrimitive)
+    moveDiagnosticsToCall(mark, range, analyzer, diagnostics);
   if (!result.function)
     return nullptr;
+  if (usesPrimitive)
+    result.function = shownAtCall(*result.function, range, analyzer);
   for (auto [argument, parameter] : zip(byValue, drop_begin(result.function->parameters, prefixes.size())))
     result.operands.push_back(checkAs(*argument, parameter->type, "parameter '" + parameter->name + "'"));
   moveValuesTo(positions, result);
@@ -155,10 +166,15 @@ ExprRef ExprChecker::call(const ast::LabelElement &callee, ArrayRef<const ast::E
     return nullptr;
   analyzer.recorder.use(callee.parts.back().range, declared);
   if (size_t wanted = function ? function->formals.size() : signature->parameters.size(); arguments.size() != wanted) {
-    analyzer.diagnostics
-        .error(range, "'" + word + "' takes " + Twine(wanted) + (wanted == 1 ? " argument" : " arguments") +
-                          " and is given " + Twine(arguments.size()))
-        .note(declared, "'" + word + "' is defined here");
+    Diagnostic &error = analyzer.diagnostics.error(range, "'" + word + "' takes " + Twine(wanted) +
+                                                              (wanted == 1 ? " argument" : " arguments") +
+                                                              " and is given " + Twine(arguments.size()));
+    if (function && isOfPrimitive(*function, analyzer) && callee.parts.size() > 1)
+      error.note("the variable is its first argument: `" + word + "(" +
+                 writtenText({callee.range.Start, callee.parts.drop_back().back().range.End}) +
+                 (wanted > 1 ? ", …)`" : ")`"));
+    else
+      error.note(declared, "'" + word + "' is defined here");
     return nullptr;
   }
   if (needsValue && (function ? function->result.kind == ast::TypeName::Kind::Void : !signature->result)) {

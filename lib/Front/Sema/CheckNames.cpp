@@ -3,6 +3,7 @@
 #include "ExprChecker.h"
 #include "OpenAnalysis.h"
 
+#include "tenon/IR/Types/Primitives.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Numbers.h"
 
@@ -232,6 +233,9 @@ ExprRef ExprChecker::follow(ExprRef whole, ArrayRef<ast::PathStep> steps, String
                          : step.index   ? ", and has no elements"
                                         : ", and has no members";
       return operators().reject(step.range, Twine("'") + written + "' is of type " + type.name() + lack);
+    } else if (isPrimitive(type) && unit.ports() && !analyzer.isInLibrary(step.range)) {
+      return operators().reject(step.range, "a " + type.name() + " has no members that a component can use",
+                                "pass it to the functions of the library");
     } else if (std::optional<uint32_t> field = type.find(step.name.name)) {
       analyzer.recorder.member(step.name, type);
       whole = memberOf(whole, *field);

@@ -2,6 +2,7 @@
 
 #include "ComponentPorts.h"
 #include "ExprChecker.h"
+#include "LibraryCalls.h"
 
 #include "tenon/IR/Types/ValueText.h"
 #include "tenon/Support/NameSuggestion.h"
@@ -40,7 +41,10 @@ bool ComponentPorts::checkAction(LabelId label, SMRange range) {
     return false;
   }
   StringRef text = labels.text(label);
-  if (analyzer.operations.contains(text) || (analyzer.functions.contains(text) && !analyzer.isInLibrary(range))) {
+  // The call of a primitive has an argument, so nobody takes it for the action of the same name.
+  const ast::FunctionStatement *function = analyzer.functions.lookup(text);
+  if (analyzer.operations.contains(text) ||
+      (function && !isOfPrimitive(*function, analyzer) && !analyzer.isInLibrary(range))) {
     diagnostics.error(range, "'" + text + "' is " +
                                  (analyzer.operations.contains(text) ? "an operation" : "a function") +
                                  ": call it with parentheses, `" + text + "(…)`");

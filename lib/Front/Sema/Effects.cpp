@@ -3,6 +3,7 @@
 #include "tenon/Front/Sema/Effects.h"
 
 #include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/IR/Types/Primitives.h"
 
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -140,7 +141,9 @@ private:
   }
 
   void access(SMRange name, bool writes) {
-    if (const Symbol *symbol = finder.meanings.symbolAt(name))
+    // To name a primitive only says which one is called.
+    if (const Symbol *symbol = finder.meanings.symbolAt(name);
+        symbol && (writes || !isPrimitive(finder.meanings.typeOf(*symbol).type.innermost())))
       access(symbol->name, symbol->kind == SymbolKind::SharedVariable, writes);
   }
 
@@ -153,14 +156,16 @@ private:
   }
 
   std::string prefixFor(ArrayRef<ast::LabelPart> parts) const {
-    if (parts.empty())
-      return prefix;
-    std::string whole = prefix;
-    const char *start = parts.front().range.Start.getPointer();
-    for (const TextToken &token : tokenize({start, static_cast<size_t>(parts.back().range.End.getPointer() - start)}))
+    return parts.empty() ? prefix : prefix + withoutSpace({parts.front().range.Start, parts.back().range.End}) + ".";
+  }
+
+  static std::string withoutSpace(SMRange code) {
+    std::string whole;
+    const char *start = code.Start.getPointer();
+    for (const TextToken &token : tokenize({start, static_cast<size_t>(code.End.getPointer() - start)}))
       if (token.kind != TextToken::Kind::Comment)
         whole += token.text;
-    return whole + ".";
+    return whole;
   }
 
   /// What is passed by reference may be changed.
@@ -187,6 +192,8 @@ private:
       return;
     if (!function && (callee.parts.size() == 1 || callee.parts.back().name == "join"))
       return callBuiltin(callee, arguments);
+    if (function && !arguments.empty() && finder.meanings.usesPrimitive(*function))
+      return callPrimitive(*function, arguments);
     for (auto [formal, argument] : zip(function ? function->formals : ArrayRef<ast::Formal>(), arguments))
       if (formal.isReference && !formal.isConst)
         lend(*argument);
@@ -197,6 +204,20 @@ private:
     callers.push_back(function);
     visit(function->body);
     callers.pop_back();
+  }
+
+  /// What a primitive holds is no data of the model, so the call is like that of an operation.
+  void callPrimitive(const ast::FunctionStatement &function, ArrayRef<const ast::Expr *> arguments) {
+    for (auto [formal, argument] : drop_begin(zip(function.formals, arguments)))
+      if (formal.isReference)
+        lend(*argument);
+    found.calls.push_back({.prefix = withoutSpace(arguments.front()->range) + ".",
+                           .name = function.name.name,
+                           .primitive = function.formals.front().type.name.name});
+    Walk inner(finder);
+    inner.visit(function.body);
+    found.communicates |= inner.found.communicates;
+    found.waits |= inner.found.communicates;
   }
 
   void callOperation(ArrayRef<ast::LabelPart> parts, StringRef name) {

@@ -2,6 +2,8 @@
 
 #include "tenon/Front/Sema/Frontend.h"
 
+#include "LibraryCalls.h"
+
 #include "tenon/Front/Syntax/Benchmark.h"
 #include "tenon/Front/Syntax/Parser.h"
 #include "tenon/Support/Advice.h"
@@ -136,6 +138,7 @@ bool Frontend::parseSourceBuffer(std::unique_ptr<MemoryBuffer> buffer) {
       include(*inclusion, id);
   bool empty = file.definitions.empty() && file.comments.empty();
   parsed.push_back(std::move(file));
+  hideLibraryNames(parsed);
   lastFormat = InputFormat::Source;
   if (empty && diagnostics.errorCount() == errors)
     diagnostics.error(SMRange(),

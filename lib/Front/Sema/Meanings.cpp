@@ -3,6 +3,7 @@
 #include "tenon/Front/Sema/Meanings.h"
 
 #include "tenon/Front/Sema/Sema.h"
+#include "tenon/IR/Types/Primitives.h"
 
 #include "llvm/ADT/IntEqClasses.h"
 #include "llvm/ADT/StringSet.h"
@@ -94,11 +95,22 @@ bool Meanings::isConstant(const ast::Expr &e) const {
 std::vector<const Symbol *> Meanings::membersOf(const WrittenType &type) const {
   std::vector<const Symbol *> members;
   if (DataType held = type.type.isOption() ? type.type.element() : type.type;
-      type.record && (held.is(DataType::Kind::Record) || held.isUnion()))
+      type.record && !isPrimitive(held) && (held.is(DataType::Kind::Record) || held.isUnion()))
     for (const std::string &name : held.members())
       members.push_back(find(name, SymbolKind::Member, idOf(*type.record)));
   llvm::erase(members, nullptr);
   return members;
+}
+
+bool Meanings::usesPrimitive(const ast::FunctionStatement &function) const {
+  auto isOfFunction = [&](const ast::Definition *definition) {
+    const auto *global = dyn_cast<ast::FunctionDefinition>(definition);
+    return global && global->function == &function;
+  };
+  return !function.formals.empty() && function.formals.front().isReference &&
+         any_of(files, [&](const ast::SourceFile *file) {
+           return file->isLibrary && any_of(file->definitions, isOfFunction);
+         });
 }
 
 WrittenType Meanings::withType(WrittenType words, const void *key) const {

@@ -98,7 +98,7 @@ void OpenFlattener::addComposite(const CompositeModel &composite, ArrayRef<OpenV
     LabelOperation hiding{.kind = composite.hiding->expose ? LabelOperation::Kind::Expose : LabelOperation::Kind::Hide,
                           .labels = evaluator.labelsOf(*composite.hiding->set, env),
                           .scope = ++result.system.scopes};
-    hiding.listed = LabelMatcher(model.labels, hiding.labels);
+    plain.completeHiding(hiding);
     plain.apply(first, std::move(hiding));
   }
   if (depth > 1)

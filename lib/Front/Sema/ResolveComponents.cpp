@@ -380,8 +380,9 @@ void Analyzer::warnUnusedChannels() {
       for (uint32_t number : *numbers)
         used[model->channels[number].buffer ? model->channels[number].buffer->reads.front() : number] = true;
   for (size_t i = 0; i < used.size(); ++i)
-    if (const ChannelModel &channel = model->channels[i];
-        !used[i] && !channel.isOperation() && (!channel.buffer || channel.buffer->reads.front() == i))
+    if (const ChannelModel &channel = model->channels[i]; !used[i] && !channel.isOperation() &&
+                                                          !isInLibrary(channel.range) &&
+                                                          (!channel.buffer || channel.buffer->reads.front() == i))
       diagnostics.warning(Warning::UnusedChannel, model->channels[i].range,
                           "no component reads from channel '" + model->channels[i].name + "' or writes to it");
 }

@@ -4,6 +4,7 @@
 #include "OpenAnalysis.h"
 
 #include "tenon/IR/Passes/Builtins.h"
+#include "tenon/IR/Types/Primitives.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -413,8 +414,14 @@ void Analyzer::defineRecord(const ast::StructDefinition &definition) {
       diagnostics.error(one.tag.range, "duplicate tag '" + one.tag.name + "'");
     alternatives.push_back(resolveMembers(one.tag.name, one.members, name));
   }
+  std::string fullName = name.str();
+  if (const SourceMgr &sources = diagnostics.sourceManager(); isInLibrary(definition.range))
+    fullName = primitiveName(sources.getMemoryBuffer(sources.FindBufferContainingLoc(definition.range.Start))
+                                 ->getBufferIdentifier()
+                                 .trim("<>"),
+                             name);
   DataType type =
-      alternatives.empty() ? resolveMembers(name, definition.members, name) : DataType::unionOf(name, alternatives);
+      alternatives.empty() ? resolveMembers(fullName, definition.members, name) : DataType::unionOf(name, alternatives);
   entry->valid = checkScalars(type.scalarCount(), definition.name.range) && diagnostics.errorCount() == errors;
   if (entry->valid)
     entry->type = type;

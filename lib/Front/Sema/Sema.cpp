@@ -67,6 +67,11 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
     if (file->isLibrary)
       libraryBuffers.push_back(file->bufferId);
     for (const ast::Definition *definition : file->definitions) {
+      // A component of the model may have the name of a primitive, and is then no part of the library.
+      if (file->isLibrary && isa<ast::StructDefinition>(definition)) {
+        model->library.insert("struct " + definition->name.name.str());
+        continue;
+      }
       if (definition->given || file->isLibrary)
         model->given.insert(definition->name.name);
       if (file->isLibrary)

@@ -4,9 +4,11 @@
 
 #include "Analyzer.h"
 #include "ExprChecker.h"
+#include "LibraryCalls.h"
 #include "OpenAnalysis.h"
 
 #include "tenon/IR/Passes/Builtins.h"
+#include "tenon/IR/Types/Primitives.h"
 
 #include "llvm/ADT/IntEqClasses.h"
 #include "llvm/ADT/MapVector.h"
@@ -33,7 +35,8 @@ bool Analyzer::checkSharedName(const ast::Identifier &name) {
   for (const ChannelModel &channel : model->channels)
     if (model->labels->path(channel.label).front().text() == name.name)
       return clash("a channel", channel.range);
-  if (const ast::FunctionStatement *function = functions.lookup(name.name))
+  if (const ast::FunctionStatement *function = functions.lookup(name.name);
+      function && !isOfPrimitive(*function, *this))
     return clash("a function", function->name.range);
   if (constants.contains(name.name))
     return clash("a constant", constants.at(name.name).range);
@@ -41,6 +44,11 @@ bool Analyzer::checkSharedName(const ast::Identifier &name) {
     return true;
   diagnostics.error(name.range, "'" + name.name + "' is a value, not a name");
   return false;
+}
+
+/// The value of a type whose innermost elements are all the same.
+static ir::ExprRef filledWith(const ir::ExprRef &element, DataType type) {
+  return type.isArray() ? ir::make({ir::Op::Fill, type, {filledWith(element, type.element())}}) : element;
 }
 
 void Analyzer::defineShared(const ast::SharedDefinition &definition) {
@@ -66,7 +74,16 @@ void Analyzer::defineShared(const ast::SharedDefinition &definition) {
               .note("it is free at first; a component can take it with `lock()`");
         continue;
       }
-      if (!item.initial && type->isPadded())
+      if (!item.initial && isPrimitive(type->innermost())) {
+        ir::ExprRef least = ir::leastOf(type->innermost());
+        if (!open || !open->initializeShared(variable, filledWith(least, *type)))
+          variable->initial = ir::leastOf(*type)->constant;
+        continue;
+      }
+      if (!item.initial && holdsPrimitive(*type))
+        diagnostics.error(item.name.range, "a shared variable with a type of the library in it needs an initializer")
+            .note("write `= {}`");
+      else if (!item.initial && type->isPadded())
         diagnostics
             .error(item.name.range,
                    "a shared variable with a list, an option, a union or a `set<T, N>` in it needs an initializer")

@@ -5,6 +5,7 @@
 #include "InitialValues.h"
 
 #include "tenon/Front/Sema/DefaultSystem.h"
+#include "tenon/IR/Types/Primitives.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -364,6 +365,14 @@ bool SystemFlattener::composite(const CompositeModel &definition, ArrayRef<Value
   return good;
 }
 
+/// A primitive is a shared variable, which no `@` hides. So neither may it part the threads that meet on one.
+void SystemFlattener::completeHiding(LabelOperation &hiding) const {
+  for (const ChannelModel &channel : model.channels)
+    if (hiding.kind == LabelOperation::Kind::Expose && isHandOver(channel.type))
+      hiding.labels.push_back(channel.label);
+  hiding.listed = LabelMatcher(model.labels, hiding.labels);
+}
+
 bool SystemFlattener::hide(const CompositeModel &definition, const Environment &env, size_t first) {
   if (!definition.hiding)
     return true;
@@ -372,7 +381,7 @@ bool SystemFlattener::hide(const CompositeModel &definition, const Environment &
   if (!evaluator.expandSet(*definition.hiding->set, env, operation.labels))
     return false;
   operation.scope = ++system.scopes;
-  operation.listed = LabelMatcher(model.labels, operation.labels);
+  completeHiding(operation);
   operation.environment.assign(env.begin(), env.end());
   apply(first, std::move(operation));
   return true;

@@ -31,6 +31,7 @@ private:
   bool operands(const CompositeBodyModel &body, Environment &env);
   bool reference(const CompositeBodyModel &body, const Environment &env);
   bool hide(const CompositeModel &composite, const Environment &env, size_t first);
+  void completeHiding(LabelOperation &hiding) const;
   void apply(size_t first, LabelOperation operation);
   bool admitsComponents(const CompositeModel &composite);
   SystemLeaf &addLeaf(llvm::SMRange range);

@@ -52,9 +52,8 @@ static constexpr ForeignIdea ForeignIdeas[] = {
                "<trylock>` has one too"},
     {.types = "rwmutex rwlock readwritelock reentrantreadwritelock pthread_rwlock_t",
      .calls = "rlock runlock pthread_rwlock_*",
-     .advice = "after `include <readwrite>` and `||S = (Main || ReadWrite).`, the threads of S call `lockRead()`, "
-               "`unlockRead()`, `lockWrite()` and `unlockWrite()`; a waiting writer keeps no reader out, so for Go's "
-               "lock, count such writers in a shared variable, and let readers wait for 0"},
+     .advice = "after `include <sync>`, `shared RWMutex rw;` is the lock of Go, with `rLock(rw)`, `rUnlock(rw)`, "
+               "`lock(rw)` and `unlock(rw)`; a `ReadWriteLock` does not prefer writers"},
     {.types = "barrier cyclicbarrier pthread_barrier_t",
      .calls = "pthread_barrier_*",
      .advice = "after `include <barrier>` and `||S = (Main || Barrier(2)).`, the threads of S call `await();`"},
@@ -73,11 +72,11 @@ static constexpr ForeignIdea ForeignIdeas[] = {
      .advice = "`when (x > 0) { … }` waits until its condition is true"},
     {.types = "sem sem_t semaphore",
      .calls = "sem_*",
-     .advice = "a semaphore is `shared int s = 1;` with `when (s > 0) atomic { s--; }` and `atomic { s++; }`; `include "
-               "<semaphore>` has one too"},
+     .advice =
+         "after `include <sync>`, write `shared Semaphore s = makeSemaphore(1);`, `acquire(s);` and `release(s);`"},
     {.types = "waitgroup countdownlatch",
-     .advice = "`joinAll();` waits for all threads that this one has started; a counter of tasks is `shared int n = "
-               "0;` with `fetchAdd(n, 1);`, `fetchAdd(n, -1);` and `assume(n == 0);`"},
+     .advice = "`joinAll();` waits for all threads that this one has started; after `include <sync>`, `shared "
+               "WaitGroup wg;` has `add(wg, 1)`, `done(wg)` and `wait(wg)`"},
     {.qualifiers = "atomic _Atomic",
      .types = "atomic*",
      .calls = "atomic_* __sync_* __atomic_* compareand* compare_* getand* incrementandget decrementandget testandset "
@@ -97,8 +96,8 @@ static constexpr ForeignIdea ForeignIdeas[] = {
      .advice = "declare `shared channel c : int;` or `shared channel c : int buffer 3;` outside of components; `c!1;` "
                "sends, and `c?v;` receives into a declared variable"},
     {.calls = "close",
-     .advice = "a channel cannot be closed: set a `shared bool closed = false;`, send with `select { when (!closed) "
-               "c!v; or when (closed) assert(false); }`, and give receivers a branch `when (closed)`"},
+     .advice = "a `channel` cannot be closed; after `include <sync>`, `shared Chan c;` has `send(c, v)`, `recv(c)` and "
+               "`close(c)`"},
 
     // Code
     {.definitions = "func fn fun function procedure inline",

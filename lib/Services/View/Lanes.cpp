@@ -13,6 +13,7 @@
 #include <set>
 
 #include "tenon/IR/Code/Walk.h"
+#include "tenon/IR/Types/Primitives.h"
 
 using namespace llvm;
 
@@ -26,7 +27,7 @@ static void addTitles(const ProgramSystem &system, size_t number, json::Object &
     const ProgramVariable &variable = system.variables[id];
     if (variable.component != number || variable.isScratch || !variable.written)
       continue;
-    if (variable.written->isChosen || variable.written->type.isPadded())
+    if (variable.written->isChosen || variable.written->type.isPadded() || holdsPrimitive(variable.written->type))
       pieces.push_back(utf8(variable.name));
     Valuation valuation = valuationOf(system, id, leastValue(variable));
     if (std::string title = valuation.shownName(); title != variable.name)
@@ -58,10 +59,15 @@ static bool isInternal(const ProgramVariable &variable) {
          (variable.isScratch && variable.written && variable.written->type.innermost().is(DataType::Kind::Queue));
 }
 
+static bool isInsidePrimitive(const ProgramVariable &variable) {
+  return variable.written && isHiddenMember(*variable.written);
+}
+
 static json::Value usesOf(const Program &user, size_t memory, const ProgramSystem &system) {
   std::set<std::string> reads, writes;
   auto note = [&](VariableId id, std::set<std::string> &names) {
-    if (system.variables[id].component == memory && !isInternal(system.variables[id]))
+    if (system.variables[id].component == memory && !isInternal(system.variables[id]) &&
+        !isInsidePrimitive(system.variables[id]))
       names.insert(utf8(system.variables[id].name));
   };
   for (const ProgramTransition &access : user.transitions) {
@@ -79,7 +85,7 @@ json::Value laneOf(const ProgramSystem &system, size_t number) {
   const Program &program = programAt(system, number);
   json::Array variables, lengths, partners, uses;
   for (const ProgramVariable &variable : system.variables)
-    if (variable.component == number && !variable.isScratch) {
+    if (variable.component == number && !variable.isScratch && !isInsidePrimitive(variable)) {
       variables.push_back(utf8(variable.name));
       if (variable.queues)
         lengths.push_back(utf8(variable.name));

@@ -17,7 +17,7 @@ namespace tenon {
 /// The language gives these operations to a mutex, and `synchronized` calls them.
 constexpr llvm::StringLiteral MutexLock = "lock", MutexUnlock = "unlock";
 
-/// A call of an operation, or a use of a `shared mutex`.
+/// A call of an operation, or a use of a `shared mutex` or of a primitive of the library.
 struct OperationCall {
   std::string prefix;   ///< It selects the provider, as `cond[i].` does. It has no white space.
   llvm::StringRef name; ///< Of the operation.
@@ -25,6 +25,8 @@ struct OperationCall {
   const ast::ComponentDefinition *provider = nullptr; ///< Null in the same cases.
   bool isOfMutex = false;
   bool isOfCond = false; ///< It waits on a condition variable or signals one, perhaps that of a mutex.
+  /// For a primitive, this is the name of its type, and the prefix is the first argument. It has no operation.
+  llvm::StringRef primitive = {};
 };
 
 /// What some code may do, with the functions that it calls. An element or a field counts as its whole variable.

@@ -80,6 +80,8 @@ public:
   std::vector<const Symbol *> variablesAt(llvm::SMLoc place, const ast::Definition &definition) const;
   /// Whether an expression names no variable, parameter or index.
   bool isConstant(const ast::Expr &e) const;
+  /// Whether a function belongs to the library, and takes one of its primitives as the first argument.
+  bool usesPrimitive(const ast::FunctionStatement &function) const;
 
   // These need the second stage.
   WrittenType typeOf(const Symbol &symbol) const;
@@ -87,7 +89,7 @@ public:
   WrittenType typeOf(const ast::Expr &e) const;
   /// The type of the values that an index ranges over.
   WrittenType typeOf(const ast::IndexSpec &index) const;
-  /// The members of a record. Other types have none.
+  /// The members of a record of the model. Other types have none.
   std::vector<const Symbol *> membersOf(const WrittenType &type) const;
   /// The declaration of what a label reads from, writes to or declares. It is null for other labels.
   const ast::ChannelDefinition *channelOf(const ast::LabelElement &label) const {

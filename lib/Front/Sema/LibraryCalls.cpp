@@ -1,0 +1,133 @@
+//===- LibraryCalls.cpp - The primitives of the library within a model ----===//
+
+#include "LibraryCalls.h"
+
+#include "Analyzer.h"
+
+#include "tenon/Front/Sema/Effects.h"
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Rewriter.h"
+#include "tenon/IR/Types/Primitives.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The name of the type that a function takes first by reference, or else of its result.
+static StringRef subjectTypeOf(const ast::FunctionStatement &function) {
+  bool takesOne = !function.formals.empty() && function.formals.front().isReference;
+  return (takesOne ? function.formals.front().type : function.result).name.name;
+}
+
+/// The primitive that a definition of the library defines or serves. It is empty if there is none.
+static StringRef primitiveOf(const ast::Definition &definition) {
+  if (const auto *global = dyn_cast<ast::FunctionDefinition>(&definition))
+    return subjectTypeOf(*global->function);
+  return isa<ast::StructDefinition>(definition) ? definition.name.name : StringRef();
+}
+
+void hideLibraryNames(std::deque<ast::SourceFile> &files) {
+  StringSet<> types, calls;
+  for (const ast::SourceFile &file : files)
+    for (const ast::Definition *definition : file.definitions) {
+      if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition))
+        for (const ast::FunctionStatement *operation : operationsOf(*component))
+          calls.insert(operation->name.name);
+      // The place of a name tells a call from a variable or a channel, so these hide no function.
+      if (isa<ast::FunctionDefinition, ast::MacroDefinition, ast::ComponentDefinition>(definition) &&
+          (!file.isLibrary || primitiveOf(*definition).empty()))
+        calls.insert(definition->name.name);
+      else if (isa<ast::StructDefinition, ast::TypedefDefinition, ast::RangeDefinition, ast::SetDefinition>(
+                   definition) &&
+               !file.isLibrary)
+        types.insert(definition->name.name);
+    }
+  for (ast::SourceFile &file : make_filter_range(files, std::mem_fn(&ast::SourceFile::isLibrary)))
+    erase_if(file.definitions, [&](const ast::Definition *definition) {
+      StringRef primitive = primitiveOf(*definition);
+      bool isHiddenCall = isa<ast::FunctionDefinition>(definition) && calls.contains(definition->name.name);
+      return !primitive.empty() && (isHiddenCall || types.contains(primitive));
+    });
+}
+
+bool isOfPrimitive(const ast::FunctionStatement &function, const Analyzer &analyzer) {
+  return analyzer.isInLibrary(function.range) && !subjectTypeOf(function).empty();
+}
+
+bool checkLentPlaces(const ast::FunctionStatement &function, ArrayRef<ir::ExprRef> places,
+                     DiagnosticEngine &diagnostics) {
+  unsigned errors = diagnostics.errorCount();
+  for (auto [position, place] : enumerate(places))
+    if (position == 0 && isPrimitive(place->type) && !isSharedPlace(*place))
+      diagnostics.error(place->range, "this " + place->type.name() + " is not shared, so no other thread can see it")
+          .note("declare it with `shared`, outside of components; a function takes it by reference, with `&`");
+    else if (position > 0 && isSharedPlace(*place)) // Its store would be atomic, and so could hide a race.
+      diagnostics.error(place->range, "'" + function.name.name + "' cannot store into a shared variable")
+          .note("pass a variable of the thread, and then assign that");
+  return diagnostics.errorCount() == errors;
+}
+
+void moveDiagnosticsToCall(size_t mark, SMRange call, const Analyzer &analyzer, DiagnosticEngine &diagnostics) {
+  for (Diagnostic &diagnostic : diagnostics.takeSince(mark)) {
+    if (analyzer.isInLibrary(diagnostic.range))
+      diagnostic.range = call;
+    erase_if(diagnostic.notes, [&](const Diagnostic &note) { return analyzer.isInLibrary(note.range); });
+    diagnostics.add(diagnostic);
+  }
+}
+
+/// Returns the text of the comment that follows a statement on its line.
+static StringRef commentBehind(SMRange statement) {
+  StringRef rest = StringRef(statement.End.getPointer()).split('\n').first;
+  return rest.split("//").second.trim();
+}
+
+namespace {
+
+class CallPlacer final : public ir::Rewriter {
+public:
+  CallPlacer(SMRange call, const Analyzer &analyzer) : call(call), analyzer(analyzer) {}
+
+  ir::ExprRef expression(const ir::ExprRef &e) override {
+    ir::ExprRef inner = rewriteParts(e);
+    return analyzer.isInLibrary(e->range) ? placed(inner, call) : inner;
+  }
+
+  ir::StmtRef statement(const ir::StmtRef &s) override {
+    ir::Stmt own = *rewriteParts(s);
+    if (own.kind == ir::Stmt::Kind::Assert)
+      own.remark = commentBehind(own.range);
+    // A call has two lines in a trace only if others can tell that it has begun and not returned.
+    if (own.kind == ir::Stmt::Kind::Block && !isWithinStep && own.children.size() > 1) {
+      ir::Stmt first = own.child(0);
+      first.remark = "begins to wait";
+      own.children.front() = ir::make(std::move(first));
+    }
+    if (own.range.isValid())
+      own.range = call;
+    return ir::make(std::move(own));
+  }
+
+private:
+  ir::NameRef name(const ir::NameRef &written) override {
+    if (!written)
+      return nullptr;
+    auto own = std::make_shared<ir::Name>(*written);
+    own->range = call;
+    return own;
+  }
+
+  SMRange call;
+  const Analyzer &analyzer;
+};
+
+} // namespace
+
+ir::FunctionRef shownAtCall(const ir::Function &function, SMRange call, const Analyzer &analyzer) {
+  ir::Function shown = function;
+  shown.range = call;
+  shown.body = CallPlacer(call, analyzer).statement(function.body);
+  return ir::make(std::move(shown));
+}
+
+} // namespace tenon

@@ -1,0 +1,66 @@
+//===- Primitives.cpp - The records of the library ------------------------===//
+
+#include "tenon/IR/Types/Primitives.h"
+
+#include "tenon/IR/Types/ValueText.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::string primitiveName(StringRef file, StringRef record) {
+  return file.str() + "." + record.str();
+}
+
+bool isPrimitive(DataType type) {
+  return type.is(DataType::Kind::Record) && StringRef(type.name()).contains('.');
+}
+
+bool holdsPrimitive(DataType type) {
+  type = type.innermost();
+  return isPrimitive(type) || (type.hasFields() && any_of(type.parts(), holdsPrimitive));
+}
+
+bool isHandOver(DataType message) {
+  return isPrimitive(message) && !message.find(ShownMember);
+}
+
+bool isHandOver(const MessageType *message) {
+  return message && !message->isOperation && message->parameters.size() == 1 && isHandOver(message->parameters.front());
+}
+
+std::optional<ArrayRef<PartStep>> stepsToPrimitive(const WrittenVariable &column) {
+  DataType type = column.type;
+  for (auto [count, step] : enumerate(column.steps)) {
+    if (isPrimitive(type))
+      return ArrayRef(column.steps).take_front(count);
+    std::optional<uint32_t> field = type.hasFields() ? type.find(step.member) : std::nullopt;
+    if (!field && !type.isArray())
+      break;
+    type = field ? type.part(*field) : type.element();
+  }
+  return std::nullopt;
+}
+
+bool isHiddenMember(const WrittenVariable &column) {
+  std::optional<ArrayRef<PartStep>> steps = stepsToPrimitive(column);
+  return steps && column.steps[steps->size()].member != ShownMember;
+}
+
+std::string primitiveAt(const WrittenVariable &column, size_t element) {
+  std::optional<ArrayRef<PartStep>> steps = stepsToPrimitive(column);
+  if (!steps)
+    return {};
+  for (const PartStep &inner : drop_begin(column.steps, steps->size()))
+    element /= std::max<uint32_t>(inner.size, 1);
+  std::string path;
+  for (const PartStep &step : reverse(*steps)) {
+    path.insert(0, step.size == 0 ? "." + step.member : "[" + indexText(step.index, element % step.size) + "]");
+    element /= std::max<uint32_t>(step.size, 1);
+  }
+  return column.root + path;
+}
+
+} // namespace tenon
