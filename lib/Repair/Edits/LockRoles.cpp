@@ -153,7 +153,71 @@ private:
   std::map<StringRef, std::string> initial;
 };
 
+/// What a function of the library means for the primitive that it takes. Those that are not listed only read.
+struct PrimitiveCall {
+  StringLiteral primitive, name;
+  CallRole role;
+  StringLiteral release = "";
+  StringLiteral exclusive = ""; ///< It takes the same lock for writing.
+  bool counts = false;
+  bool isPlain = true; ///< It has no result, and needs no value of the model.
+};
+
+// A read lock stands before its write lock, so that the search tries the weaker one first.
+constexpr PrimitiveCall PrimitiveCalls[] = {
+    {"RWMutex", "rLock", CallRole::Take, "rUnlock", "lock"},
+    {"RWMutex", "rUnlock", CallRole::Release},
+    {"RWMutex", "lock", CallRole::Take, "unlock"},
+    {"RWMutex", "unlock", CallRole::Release},
+    {"ReadWriteLock", "readLock", CallRole::Take, "readUnlock", "writeLock"},
+    {"ReadWriteLock", "readUnlock", CallRole::Release},
+    {"ReadWriteLock", "writeLock", CallRole::Take, "writeUnlock"},
+    {"ReadWriteLock", "writeUnlock", CallRole::Release},
+    {.primitive = "WaitGroup", .name = "add", .role = CallRole::Enlist, .counts = true},
+    {.primitive = "WaitGroup", .name = "done", .role = CallRole::Wake, .counts = true},
+    {"WaitGroup", "wait", CallRole::Wait},
+    {.primitive = "Semaphore", .name = "acquire", .role = CallRole::Take, .release = "release", .counts = true},
+    {.primitive = "Semaphore",
+     .name = "tryAcquire",
+     .role = CallRole::Take,
+     .release = "release",
+     .counts = true,
+     .isPlain = false},
+    {.primitive = "Semaphore", .name = "release", .role = CallRole::Release, .counts = true},
+    {.primitive = "Once", .name = "beginOnce", .role = CallRole::Take, .release = "endOnce", .isPlain = false},
+    {"Once", "endOnce", CallRole::Release},
+    {.primitive = "Chan", .name = "send", .role = CallRole::Write, .isPlain = false},
+    {.primitive = "Chan", .name = "recv", .role = CallRole::Wait, .isPlain = false},
+    {.primitive = "Chan", .name = "recvOk", .role = CallRole::Wait, .isPlain = false},
+    {"Chan", "close", CallRole::Wake},
+};
+
+/// It is null unless the call is one of those above.
+const PrimitiveCall *primitiveCallOf(const OperationCall &call) {
+  const auto *found = find_if(PrimitiveCalls, [&](const PrimitiveCall &known) {
+    return known.primitive == call.primitive && known.name == call.name;
+  });
+  return found == std::end(PrimitiveCalls) ? nullptr : found;
+}
+
 } // namespace
+
+std::vector<OperationCall> plainCallsOfPrimitive(const OperationCall &call) {
+  std::vector<OperationCall> plain;
+  for (const PrimitiveCall &known : PrimitiveCalls)
+    if (known.primitive == call.primitive && known.isPlain)
+      plain.emplace_back(call).name = known.name;
+  return plain;
+}
+
+std::optional<OperationCall> exclusiveFormOf(const OperationCall &take) {
+  const PrimitiveCall *known = primitiveCallOf(take);
+  if (!known || known->exclusive.empty())
+    return std::nullopt;
+  OperationCall exclusive = take;
+  exclusive.name = known->exclusive;
+  return exclusive;
+}
 
 std::string providerKeyOf(const OperationCall &call) {
   return cat(call.prefix, call.provider ? call.provider->name.name : "");
@@ -172,8 +236,8 @@ LockRoles::LockRoles(ArrayRef<const ast::Definition *> system, const EffectFinde
   }
   for (ArrayRef<OperationCall> own : make_second_range(calls))
     for (const OperationCall &take : own)
-      for (const OperationCall &other : releases.contains(take.operation) ? own : ArrayRef<OperationCall>())
-        if (other.operation == releases.at(take.operation) && other.prefix == take.prefix)
+      for (const OperationCall &other : declaredRoleOf(take) == CallRole::Take ? own : ArrayRef<OperationCall>())
+        if (other.prefix == take.prefix && other.provider == take.provider && other.name == releaseOf(take).name)
           bracketed.insert(providerKeyOf(take));
 }
 
@@ -206,14 +270,26 @@ void LockRoles::addProvider(const ast::ComponentDefinition &provider, const Effe
     }
 }
 
-CallRole LockRoles::of(const OperationCall &call) const {
+CallRole LockRoles::declaredRoleOf(const OperationCall &call) const {
   if (call.isOfCond)
     return call.name == "wait" ? CallRole::Wait : CallRole::Wake;
   if (call.isOfMutex)
     return call.name == MutexLock ? CallRole::Take : CallRole::Release;
-  if (!call.operation)
-    return CallRole::Write;
-  CallRole role = roles.at(call.operation);
+  if (!call.primitive.empty())
+    return primitiveCallOf(call) ? primitiveCallOf(call)->role : CallRole::Read;
+  return call.operation ? roles.at(call.operation) : CallRole::Write;
+}
+
+bool LockRoles::counts(const OperationCall &call) const {
+  return primitiveCallOf(call) ? primitiveCallOf(call)->counts : counting.contains(call.operation);
+}
+
+bool LockRoles::changesTheSame(const OperationCall &one, const OperationCall &other) const {
+  return !one.operation || written.at(one.operation) == written.at(other.operation);
+}
+
+CallRole LockRoles::of(const OperationCall &call) const {
+  CallRole role = declaredRoleOf(call);
   // A semaphore that one thread raises and another lowers is a signal, and no lock.
   if (counts(call) && !bracketed.contains(providerKeyOf(call)))
     return role == CallRole::Take ? CallRole::Wait : role == CallRole::Release ? CallRole::Wake : role;
@@ -222,6 +298,10 @@ CallRole LockRoles::of(const OperationCall &call) const {
 
 OperationCall LockRoles::releaseOf(const OperationCall &take) const {
   OperationCall release = take;
+  if (const PrimitiveCall *known = primitiveCallOf(take)) {
+    release.name = known->release;
+    return release;
+  }
   release.operation = take.isOfMutex ? nullptr : releases.at(take.operation);
   release.name = take.isOfMutex ? StringRef(MutexUnlock) : release.operation->name.name;
   return release;

@@ -24,6 +24,12 @@ enum class CallRole {
 /// Returns a text that is equal for the calls of one provider.
 std::string providerKeyOf(const OperationCall &call);
 
+/// Returns the calls of the same primitive that have no result, and need no value of the model.
+std::vector<OperationCall> plainCallsOfPrimitive(const OperationCall &call);
+
+/// Returns the call that takes a read-write lock for writing, if this one takes it for reading.
+std::optional<OperationCall> exclusiveFormOf(const OperationCall &take);
+
 /// Finds the roles of operations from their guards and stores, in time quadratic in the operations of each provider.
 class LockRoles {
 public:
@@ -33,15 +39,15 @@ public:
   /// Returns the call that undoes a Take.
   OperationCall releaseOf(const OperationCall &take) const;
   /// Whether an operation counts, so that to call it twice is not the same as to call it once.
-  bool counts(const OperationCall &call) const { return counting.contains(call.operation); }
+  bool counts(const OperationCall &call) const;
   /// Whether two operations store to the same variables.
-  bool changesTheSame(const OperationCall &one, const OperationCall &other) const {
-    return one.isOfCond || written.at(one.operation) == written.at(other.operation);
-  }
+  bool changesTheSame(const OperationCall &one, const OperationCall &other) const;
   /// The calls in a component or function.
   llvm::ArrayRef<OperationCall> callsIn(const ast::Definition &definition) const { return calls.at(&definition); }
 
 private:
+  /// The role that follows from the operation alone, however the system uses it.
+  CallRole declaredRoleOf(const OperationCall &call) const;
   void addProvider(const ast::ComponentDefinition &provider, const EffectFinder &finder);
 
   std::map<const ast::FunctionStatement *, CallRole> roles;

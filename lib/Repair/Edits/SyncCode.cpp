@@ -56,6 +56,7 @@ std::vector<OperationCall> SyncCode::plainCalls() const {
       } else if (call.isOfMutex)
         for (StringRef name : {MutexLock, MutexUnlock})
           plain.emplace_back(call).name = name;
+      append_range(plain, plainCallsOfPrimitive(call));
       if (call.provider)
         for (const ast::FunctionStatement *operation : operationsOf(*call.provider))
           if (operation->formals.empty() && operation->result.kind == ast::TypeName::Kind::Void)
@@ -85,7 +86,10 @@ ModelEdit &SyncCode::add(EditKind kind, const Block &block, size_t at, std::vect
 }
 
 std::string textOfCall(const OperationCall &call) {
-  return cat(call.prefix, call.name, "()");
+  if (call.primitive.empty())
+    return cat(call.prefix, call.name, "()");
+  bool addsTask = call.primitive == "WaitGroup" && call.name == "add";
+  return cat(call.name, "(", StringRef(call.prefix).drop_back(), addsTask ? ", 1)" : ")");
 }
 
 ArrayRef<const ast::Statement *> statementsUnder(const ast::SynchronizedStatement &locked) {
@@ -96,6 +100,7 @@ ArrayRef<const ast::Statement *> statementsUnder(const ast::SynchronizedStatemen
 void addSynchronizations(std::vector<ModelEdit> &edits, const EditWords &words) {
   SyncCode code(words);
   addReorderEdits(code);
+  addPrimitiveEdits(code);
   addSignalEdits(code);
   addRetestEdits(code);
   addSectionEdits(code);

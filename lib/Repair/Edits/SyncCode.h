@@ -58,7 +58,7 @@ private:
   llvm::StringSet<> usedNames;
 };
 
-/// Returns the text of a call without arguments, as in `m.lock()`.
+/// Returns the text of a call without arguments, as in `m.lock()`. A primitive is passed, as in `done(group)`.
 std::string textOfCall(const OperationCall &call);
 
 /// Returns the statements in the braces of a `synchronized`, or the one that it has without braces.
@@ -66,6 +66,7 @@ llvm::ArrayRef<const ast::Statement *> statementsUnder(const ast::SynchronizedSt
 
 // Each family has its own file.
 void addLockEdits(SyncCode &code);
+void addPrimitiveEdits(SyncCode &code);
 void addReorderEdits(SyncCode &code);
 void addRetestEdits(SyncCode &code);
 void addSectionEdits(SyncCode &code);

@@ -139,7 +139,7 @@ private:
       declares |= isa<ast::DeclareStatement>(block.statement(at));
     // Braces would end the scope of a declaration.
     if (jumps || (take.isOfMutex && !declares)) {
-      if (take.name != MutexLock || release.name != MutexUnlock)
+      if (take.name != MutexLock || release.name != MutexUnlock || !take.primitive.empty())
         return "";
       std::string head =
           take.prefix.empty() ? "synchronized" : cat("synchronized (", StringRef(take.prefix).drop_back(), ")");

@@ -2,6 +2,8 @@
 
 #include "Vocabulary.h"
 
+#include "tenon/IR/Types/Primitives.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -174,7 +176,8 @@ static void collectTestedValues(const ast::Expr &expression, StringRef variable,
 
 void Vocabulary::addStores(List<StepForm> &all, const Scope &scope) const {
   for (const Outline::Variable &variable : scope.variables) {
-    if (variable.isParameter())
+    // A primitive changes only by its calls.
+    if (variable.isParameter() || holdsPrimitive(variable.resolved.type))
       continue;
     for (StringRef sign : {"+", "-"}) {
       StepForm count = storeOf(variable.name, cat(variable.name, sign, "1"), scope);
@@ -196,6 +199,8 @@ void Vocabulary::addStores(List<StepForm> &all, const Scope &scope) const {
   }
   auto addStoresTo = [&](SMRange place, const ast::Expr *like) {
     WrittenType type = like ? system.meanings.typeOf(*like) : WrittenType();
+    if (holdsPrimitive(type.type))
+      return;
     for (StringRef value : operandsOf(type, scope))
       add(all, storeOf(spellingOf(place), value, scope));
     if (type.isNumber())
@@ -280,7 +285,7 @@ void Vocabulary::addCalls(List<StepForm> &all, const ast::FunctionStatement &cal
       continue;
     }
     for (StringRef target : operandsOf(system.meanings.typeOf(callee.result), scope))
-      if (isAssignableIn(scope, target))
+      if (isAssignableIn(scope, target) && !holdsPrimitive(scope.find(target)->resolved.type))
         add(all, storeOf(target, call, scope));
   }
 }
@@ -296,7 +301,8 @@ void Vocabulary::addStepsOf(List<StepForm> &all, const Outline &other, const Sco
       add(all, form);
   if (scope.isAtomic)
     return;
-  if (const auto *channel = dyn_cast<ast::ChannelDefinition>(&other.definition))
+  if (const auto *channel = dyn_cast<ast::ChannelDefinition>(&other.definition);
+      channel && !isHandOver(system.meanings.typeOf(channel->type).type))
     addMessages(all, *channel, scope);
   for (const ast::FunctionStatement *callee : other.functions)
     if (callee->formals.size() <= 1 && (!callee->isOperation || &other != &own))

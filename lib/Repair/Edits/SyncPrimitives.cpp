@@ -1,0 +1,80 @@
+//===- SyncPrimitives.cpp - Calls that belong to another thread or lock mode -===//
+
+#include "SyncCode.h"
+
+#include "Contents.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Whether a statement is a `spawn` of this component, or keeps the result of one.
+static bool startsThread(const ast::Statement &statement, const ast::Definition &component) {
+  return isa<ast::StepStatement, ast::DeclareStatement>(statement) &&
+         any_of(Contents(&statement).calls, [&](const Contents::Call &call) {
+           return call.callee->form == ast::CallForm::Spawn && call.callee->parts.back().name == component.name.name;
+         });
+}
+
+/// A thread that enlists itself may come too late for whoever waits for it. So its parent does that before each
+/// `spawn`.
+static void enlistBeforeSpawns(SyncCode &code, const SyncCode::Block &block, size_t at) {
+  StringRef call = block.text(at);
+  std::vector<SourceEdit> changes{code.removal(*block.row, at)};
+  const SyncCode::Block *firstParent = nullptr;
+  size_t firstSpawn = 0;
+  for (const SyncCode::Block &parent : code.blocks)
+    for (size_t spawn = 0; spawn < parent.size(); ++spawn)
+      if (parent.owner != block.owner && startsThread(parent.statement(spawn), *block.owner)) {
+        changes.push_back(code.insertion(*parent.row, spawn, call));
+        if (!firstParent)
+          std::tie(firstParent, firstSpawn) = std::pair(&parent, spawn);
+      }
+  if (firstParent)
+    code.add(EditKind::Move, *firstParent, firstSpawn, std::move(changes),
+             cat(quote(withoutSemicolon(call)), " is moved from ", nameOf(*block.owner), " to before each ",
+                 quote(cat("spawn ", nameOf(*block.owner)))));
+}
+
+/// The section that begins at the statement `at` takes its lock for writing, with all the releases within it.
+static void lockForWriting(SyncCode &code, const SyncCode::Block &block, size_t at) {
+  const OperationCall &take = block.effects[at].calls.front();
+  std::optional<OperationCall> exclusive = exclusiveFormOf(take);
+  if (!exclusive || block.effects[at].callsFunction)
+    return;
+  std::string release = textOfCall(code.roles.releaseOf(take));
+  std::vector<SourceEdit> changes;
+  auto rename = [&](size_t position, StringRef old, StringRef name) {
+    for (const Contents::Call &call : Contents(&block.statement(position)).calls)
+      if (StringRef word = spellingOf(call.callee->range);
+          call.arguments.size() == 1 &&
+          keyOf(cat(word, "(", spellingOf(call.arguments.front()->range), ")")) == keyOf(old))
+        changes.push_back(code.edit(word, name.str()));
+  };
+  rename(at, textOfCall(take), exclusive->name);
+  for (size_t next = at + 1; next < block.size(); ++next) {
+    rename(next, release, code.roles.releaseOf(*exclusive).name);
+    if (code.onlyCalls(block.effects[next], CallRole::Release) &&
+        textOfCall(block.effects[next].calls.front()) == release)
+      break;
+  }
+  if (changes.size() > 1)
+    code.add(EditKind::Sibling, block, at, std::move(changes),
+             cat(quote(textOfCall(take)), " becomes ", quote(textOfCall(*exclusive)), ", and ", quote(release),
+                 " becomes ", quote(textOfCall(code.roles.releaseOf(*exclusive)))));
+}
+
+void addPrimitiveEdits(SyncCode &code) {
+  for (const SyncCode::Block &block : code.blocks)
+    for (size_t at = 0; at < block.size(); ++at) {
+      const Effects &effects = block.effects[at];
+      if (!isa<ast::StepStatement>(block.statement(at)))
+        continue;
+      if (code.onlyCalls(effects, CallRole::Enlist) && !effects.calls.front().primitive.empty())
+        enlistBeforeSpawns(code, block, at);
+      if (code.onlyCalls(effects, CallRole::Take))
+        lockForWriting(code, block, at);
+    }
+}
+
+} // namespace tenon
