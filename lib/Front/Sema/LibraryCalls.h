@@ -3,6 +3,7 @@
 #ifndef TENON_LIB_FRONT_SEMA_LIBRARYCALLS_H
 #define TENON_LIB_FRONT_SEMA_LIBRARYCALLS_H
 
+#include "tenon/Front/Syntax/Ast.h"
 #include "tenon/Front/Syntax/AstComponent.h"
 #include "tenon/IR/Code/Stmt.h"
 
