@@ -2,6 +2,7 @@
 
 #include "EventRecorder.h"
 
+#include "tenon/IR/Types/Primitives.h"
 #include "tenon/IR/Types/ValueText.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -138,10 +139,17 @@ void EventRecorder::addHiddenUses(Mover mover, Part &part) {
           {.kind = RunEvent::Kind::Lock, .name = variable.name, .threads = bits[mover.first], .isMeans = true}));
 }
 
+/// Whether a variable only says who waits. The messages in the buffer of a primitive are data.
+static bool isLockState(const ProgramVariable &variable) {
+  const WrittenVariable *written = variable.written.get();
+  return written &&
+         (written->isMutex || (stepsToPrimitive(*written) &&
+                               (isHiddenMember(*written) || !written->type.columns()[written->column].isInVariant)));
+}
+
 bool EventRecorder::onlySynchronizes(const ProgramAction &action) const {
-  return waiting->calls.contains(action.label) || any_of(action.variablesWritten(), [&](VariableId id) {
-           return system->variables[id].written && system->variables[id].written->isMutex;
-         });
+  return waiting->calls.contains(action.label) ||
+         any_of(action.variablesWritten(), [&](VariableId id) { return isLockState(system->variables[id]); });
 }
 
 std::vector<EventRecorder::Part> EventRecorder::partsOf(ArrayRef<Mover> movers, const SpaceEdge &edge) {
@@ -175,9 +183,9 @@ EventId EventRecorder::eventOf(const SeenStore &store, uint32_t mover) {
   if (!isNew)
     return entry->second;
   const ProgramVariable &variable = system->variables[store.variable];
-  bool isMutex = variable.written->isMutex;
+  bool isMutex = isLockState(variable);
   RunEvent event{isMutex ? RunEvent::Kind::Lock : RunEvent::Kind::Store, store.text, bits[mover], store.text};
-  if (system->components[variable.component].isLibrary)
+  if (system->components[variable.component].isLibrary || isHiddenMember(*variable.written))
     event.text.clear();
   else if (variable.component != mover)
     event.text += " by " + shownNameOf(system->components[mover]);
