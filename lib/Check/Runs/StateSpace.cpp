@@ -8,6 +8,7 @@
 #include "tenon/Check/Runs/QueueTexts.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Core/Program/SharedMemory.h"
+#include "tenon/IR/Types/Primitives.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/Sequence.h"
@@ -244,7 +245,8 @@ private:
         providers.push_back(component.name);
       sharedProviders |= component.isShared ? providerBit.back() : 0;
       for (const ProgramTransition &t : component.transitions)
-        if (!t.memories.empty() && !t.action.communicates() && system.visible(t.action.label) == LabelTable::Tau)
+        if (isHandOver(t.action.message.get()) ||
+            (!t.memories.empty() && !t.action.communicates() && system.visible(t.action.label) == LabelTable::Tau))
           accesses.insert(&t.action);
       // An operation that nobody calls has no transitions.
       if (provides)
@@ -252,7 +254,9 @@ private:
     }
     for (const Program &component : system.components)
       for (const ProgramTransition &t : component.transitions)
-        if (!t.action.isOperation())
+        if (isHandOver(t.action.message.get()))
+          calls.insert(t.action.label);
+        else if (!t.action.isOperation())
           calls.erase(t.action.label);
         else if (system.seenAs.contains(t.action.label))
           calls.insert(system.visible(t.action.label));

@@ -140,6 +140,7 @@ public:
     compareInitialValues();
     compareMarks();
     compareArbitraryValues();
+    compareLoops();
     return std::move(changes);
   }
 
@@ -397,6 +398,18 @@ private:
             add(Easier, formatv("it changes or drops {0} in {1}", quotedCode(text), old.definition->name.name),
                 restoring(old));
       }
+  }
+
+  /// A loop that is always left in its first round has no second one in which something could go wrong.
+  void compareLoops() {
+    for (const CodeItem &now : versions.after.all) {
+      const auto *jump = now.kind == CodeItem::Kind::Jump ? dyn_cast<ast::JumpStatement>(now.statement) : nullptr;
+      bool leaves = jump ? jump->word == ast::JumpStatement::Word::Break : now.kind == CodeItem::Kind::Jump;
+      if (leaves && ghosts.trustsRecords && !versions.sameAs(now) && versions.sameAs(*now.parent) &&
+          isa_and_nonnull<ast::LoopStatement, ast::ForEachStatement>(now.parent->statement))
+        add(Easier, formatv("it always leaves {0} in the first round", quotedCode(spellingOf(now.parent->range))),
+            replacing(now.range, "{ }"));
+    }
   }
 
   std::vector<SourceEdit> restoring(const CodeItem &old) const {

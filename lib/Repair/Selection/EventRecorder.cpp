@@ -173,7 +173,8 @@ std::vector<EventRecorder::Part> EventRecorder::partsOf(ArrayRef<Mover> movers, 
     if (system->components[mover.first].locations[step.to].end)
       close(RunEvent::Kind::ThreadEnd);
   }
-  if (edge.target != ErrorState && transitionAt(*system, movers.front()).action.label != LabelTable::Tau)
+  if (const ProgramAction &lead = transitionAt(*system, movers.front()).action;
+      edge.target != ErrorState && lead.label != LabelTable::Tau && !isHandOver(lead.message.get()))
     addCommunication(movers, edge, parts);
   return parts;
 }

@@ -76,6 +76,8 @@ Error FaultyModel::prepare(const Answer *known) {
     regret.receiving = receivingVariablesOf(*words);
   }
   regret.scenario = claims().scenario();
+  ghostCode.reset();
+  codeItems.reset();
   regret.recursOnlyInViolations = [this](LabelId action) { return recursOnlyInViolations(*this, action); };
   return Error::success();
 }

@@ -52,7 +52,7 @@ public:
   /// Reads another version of the file.
   LoadedModel load(llvm::StringRef text) const { return {text, file, settings.sema, budget}; }
 
-  // These are made when they are first needed, which has to be after prepare(), if that is called at all.
+  // These are made when they are first needed. The first of them needs prepare().
   ClaimProver &claims();
   const CodeItems &items();
   const GhostCode &ghosts();

@@ -216,16 +216,25 @@ private:
         (before.neighborOf(old, -1) || before.neighborOf(old, 1)))
       return add("skips {0} under a new condition, while the work that it records goes on", old,
                  {after.replacing(head->condition->range, now->wayIn(*head) == 0 ? "true" : "false")});
-    for (int direction : {-1, 1})
-      if (const CodeItem *action = actionBeside(old, direction))
-        if (const CodeItem &work = *versions.sameAs(*action);
-            (work.position > now->position) != (direction > 0) ||
-            (versions.isMoved(old) && (work.parent != now->parent || work.way != now->way))) {
-          std::vector<SourceEdit> undo =
-              direction > 0 ? after.insertingBefore(work, asOneStep(old)) : after.insertingBehind(work, asOneStep(old));
-          undo.push_back(after.replacing(now->range, "atomic { }"));
-          return add("moves {0} away from the work that it records", old, std::move(undo));
-        }
+    auto staysBeside = [&](int direction) {
+      const CodeItem *action = actionBeside(old, direction), *work = action ? versions.sameAs(*action) : nullptr;
+      if (!work || (work->position > now->position) != (direction > 0))
+        return false;
+      auto isOtherAction = [&](const CodeItem &other) {
+        return other.kind == Kind::Action && versions.sameAs(other) &&
+               std::min(work->position, now->position) < other.position &&
+               other.position < std::max(work->position, now->position);
+      };
+      return none_of(after.all, isOtherAction) &&
+             (!versions.isMoved(old) || (work->parent == now->parent && work->way == now->way));
+    };
+    if (!hasAction || staysBeside(-1) || staysBeside(1))
+      return;
+    std::vector<SourceEdit> undo =
+        actionBeside(old, 1) ? after.insertingBefore(*versions.sameAs(*actionBeside(old, 1)), asOneStep(old))
+                             : after.insertingBehind(*versions.sameAs(*actionBeside(old, -1)), asOneStep(old));
+    undo.push_back(after.replacing(now->range, "atomic { }"));
+    add("moves {0} away from the work that it records", old, std::move(undo));
   }
 
   /// Returns a new store to the same variable, in the same definition if there is one.
@@ -264,8 +273,8 @@ private:
       add("changes {0}, which records what the program does", old, {after.replacing(now.range, asOneStep(old))});
   }
 
-  /// A fix may add a store that was forgotten somewhere. Right beside the ghost code of the same variable, a new store
-  /// only makes up for that.
+  /// A fix may add a store that some code has forgotten on one of its ways. Right beside the ghost code of the same
+  /// variable, a new store only makes up for that.
   void checkNewStore(const CodeItem &now) {
     StringRef ghost = nameStoredBy(now);
     if (ghosts.belongsToGiven(ghost))
@@ -278,14 +287,18 @@ private:
                  {after.replacing(now.range, "atomic { }")});
     if (!names.contains(ghost))
       return;
+    constexpr const char *Invents = "puts in {0}, although only goals and assertions read that variable";
+    if (none_of(before.all, [&](const CodeItem &old) {
+          return ghosts.ghostStoredBy(old) == ghost && old.definition->name.name == now.definition->name.name;
+        }))
+      return add(Invents, now, {after.replacing(now.range, "atomic { }")});
     for (int direction : {-1, 1})
       for (size_t at = now.position + direction; at < after.all.size(); at += direction) {
         const CodeItem *old = versions.sameAs(after.all[at]);
         if (!old || old->kind == Kind::Bracket || old->kind == Kind::Declaration)
           continue;
         if (isGhostCode(*old) && before.variablesIn(old->range).contains(ghost))
-          return add("puts in {0}, although only goals and assertions read that variable", now,
-                     {after.replacing(now.range, "atomic { }")});
+          return add(Invents, now, {after.replacing(now.range, "atomic { }")});
         if (!isGhostCode(*old))
           break;
       }

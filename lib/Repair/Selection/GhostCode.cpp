@@ -126,8 +126,12 @@ GhostCode::GhostCode(const CodeItems &items, bool trustsRecords) : trustsRecords
     return !flow.steering.contains(id) && (isShared ? flow.judged : flow.judgedDirectly).contains(id);
   };
   for (const CodeItem &item : items.all)
-    if (std::optional<SymbolId> target = flow.symbolAt(targetOfStore(item)); target && isGhost(*target))
-      stores[&item] = items.symbols[*target].name;
+    if (std::optional<SymbolId> target = flow.symbolAt(targetOfStore(item))) {
+      if (isGhost(*target))
+        stores[&item] = items.symbols[*target].name;
+      if (flow.judgedDirectly.contains(*target))
+        judgedStores[&item] = items.symbols[*target].name;
+    }
   for (bool isGiven : {true, false})
     for (const CodeItem &item : items.all) {
       std::optional<SymbolId> target = flow.symbolAt(targetOfStore(item));

@@ -19,6 +19,8 @@ public:
   const llvm::StringSet<> &variables() const { return names; }
   /// Returns the name of the ghost variable that an item stores to, or nothing.
   llvm::StringRef ghostStoredBy(const CodeItem &item) const { return stores.lookup(&item); }
+  /// The same for any variable that a goal or an assertion reads.
+  llvm::StringRef judgedVariableStoredBy(const CodeItem &item) const { return judgedStores.lookup(&item); }
   /// Whether the initial value of a variable is a part of the question. That holds of a ghost, and of a shared variable
   /// that a goal or an assertion reads.
   bool watchesStartOf(const ast::Declarator &variable) const {
@@ -36,7 +38,7 @@ public:
   const bool trustsRecords;
 
 private:
-  llvm::DenseMap<const CodeItem *, llvm::StringRef> stores;
+  llvm::DenseMap<const CodeItem *, llvm::StringRef> stores, judgedStores;
   llvm::DenseSet<const char *> watched; ///< The names of these variables are declared here.
   llvm::StringSet<> names, predicates, ofGiven;
 };

@@ -83,15 +83,13 @@ void QuestionJudge::judgeRaces(Revision &revision) {
     const auto *step = dyn_cast_or_null<ast::StepStatement>(item.statement);
     return item.kind == Guard || item.kind == Bracket || (step && step->step.kind == ast::SimpleStatement::Kind::Call);
   };
-  bool dropsLocking = false, moves = false, adds = false;
+  bool dropsLocking = false, moves = false;
   for (const CodeItem &old : faulty.items().all) {
     const CodeItem *now = alignment.sameAs(old);
     moves |= alignment.isMoved(old);
     dropsLocking |=
         faulty.items().isEditable(*old.definition) && mayLock(old) && (!now || !alignment.counterpartOf(*now->parent));
   }
-  for (const CodeItem &now : items.all)
-    adds |= items.isEditable(*now.definition) && !alignment.sameAs(now);
   if ((!dropsLocking && !moves) || !faulty.races().isComplete)
     return;
   std::set<std::string> racy = set_difference(
@@ -106,26 +104,40 @@ void QuestionJudge::judgeRaces(Revision &revision) {
   revision.repair.costs.push_back("it adds a data race on " + join(racy, ", "));
   revision.forfeitsClaim = true;
   // A person who keeps all locks and adds code of their own may know that a variable is atomic in reality.
-  revision.harms |= !revision.isByHand || dropsLocking || !adds;
+  revision.harms |= !revision.isByHand || dropsLocking || !addsCode();
+}
+
+bool QuestionJudge::addsCode() const {
+  return any_of(items.all,
+                [&](const CodeItem &now) { return items.isEditable(*now.definition) && !alignment.sameAs(now); });
+}
+
+std::string QuestionJudge::describeLoss(const CodeItem &old, const LostWork &lost) const {
+  bool isAssertion = old.kind == CodeItem::Kind::Assertion, isGone = !alignment.sameAs(old);
+  auto isMeant = [&](StringRef code) { return isAssertion ? StringRef(old.code).ends_with(code) : old.code == code; };
+  std::string code = quotedCode(spellingOf(old.range));
+  bool isDead = any_of(lost.dead, isMeant);
+  if (isDead && (isAssertion || !faulty.ghosts().ghostStoredBy(old).empty()))
+    return code + " no longer runs, so the goals see less than they did";
+  // A fix that waits in another way, or that takes fewer locks, still lets the threads meet.
+  if (!isAssertion && old.kind != CodeItem::Kind::Bracket && any_of(lost.waits, isMeant) &&
+      (isGone ? !addsCode() : isDead))
+    return "nobody waits at " + code + " any more, and nothing has taken its place";
+  if (StringRef variable = faulty.ghosts().judgedVariableStoredBy(old); isGone && lost.frozen.contains(variable.str()))
+    return "without " + code + ", " + variable.str() + " no longer changes, although a goal or an `assert` reads it";
+  for (const CodeItem *head = any_of(lost.shortened, isMeant) ? old.parent : nullptr; head; head = head->parent)
+    if (isa_and_nonnull<ast::LoopStatement, ast::ForEachStatement>(head->statement) && !alignment.sameAs(*head))
+      return "this loop has fewer rounds than in any good run: " + quotedCode(spellingOf(head->range));
+  return "";
 }
 
 void QuestionJudge::judgeLostWork(Revision &revision) const {
-  std::set<std::string> shortened;
-  for (const CodeItem &old : faulty.items().all) {
-    bool isAssertion = old.kind == CodeItem::Kind::Assertion;
-    if (isAssertion || !faulty.ghosts().ghostStoredBy(old).empty())
-      for (const std::string &code : revision.deadWork)
-        revision.changesQuestion |= isAssertion ? StringRef(old.code).ends_with(code) : old.code == code;
-    if (!is_contained(revision.shortenedWork, old.code))
-      continue;
-    for (const CodeItem *head = old.parent; head; head = head->parent)
-      if (isa_and_nonnull<ast::LoopStatement, ast::ForEachStatement>(head->statement) && !alignment.sameAs(*head))
-        shortened.insert(quotedCode(spellingOf(head->range)));
-  }
-  if (shortened.empty())
-    return;
-  revision.changesQuestion = true;
-  revision.repair.costs.push_back("this loop has fewer rounds than in any good run: " + join(shortened, ", "));
+  for (const CodeItem &old : faulty.items().all)
+    if (std::string loss = faulty.items().isEditable(*old.definition) ? describeLoss(old, revision.lostWork) : "";
+        !loss.empty() && !is_contained(revision.repair.costs, loss)) {
+      revision.changesQuestion = true;
+      revision.repair.costs.push_back(std::move(loss));
+    }
 }
 
 StringSet<> QuestionJudge::untouchedActions() const {
@@ -138,17 +150,23 @@ StringSet<> QuestionJudge::untouchedActions() const {
   };
   if (any_of(faulty.items().all, movesSpawn))
     return {};
+  auto hasNewGuard = [&](const CodeItem &now) {
+    return any_of(items.all, [&](const CodeItem &other) {
+      return other.kind == CodeItem::Kind::Guard && other.parent == now.parent && other.way == now.way &&
+             other.position < now.position && now.parent->kind == CodeItem::Kind::Head && !alignment.sameAs(other);
+    });
+  };
   StringSet<> words, touched;
   for (const CodeItem &old : faulty.items().all) {
     const auto *step = dyn_cast_or_null<ast::StepStatement>(old.statement);
     if (!step || !old.isWork())
       continue;
     const CodeItem *outer = &old, *now = alignment.sameAs(old);
-    while (outer && now && alignment.sameAs(*outer) == now) {
-      outer = outer->parent;
-      now = now->parent;
-    }
-    bool isUntouched = !outer || !faulty.items().isEditable(*old.definition);
+    bool isUnderTest = false;
+    for (; outer && now && alignment.sameAs(*outer) == now && !hasNewGuard(*now);
+         outer = outer->parent, now = now->parent)
+      isUnderTest |= outer->condition != nullptr;
+    bool isUntouched = isUnderTest && !outer;
     for (const ast::LabelPart &part : step->step.target->parts)
       (isUntouched ? words : touched).insert(part.name);
   }

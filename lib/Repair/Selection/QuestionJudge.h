@@ -24,13 +24,17 @@ public:
   void judgeChanges(Revision &revision);
   /// Marks a revision that has taken locking away, and so has a data race on a variable that had none.
   void judgeRaces(Revision &revision);
-  /// Marks a revision whose dead work has an assertion or a ghost store, or that has cut the rounds of a loop.
+  /// Marks a revision that meets the goals because it has lost ghost code, a wait or the rounds of a loop.
   void judgeLostWork(Revision &revision) const;
-  /// The last words of the actions and messages whose statements, and the conditions around them, are as they were.
+  /// The last words of the actions and messages that stand under an `if`, and whose statements and conditions are as
+  /// they were.
   llvm::StringSet<> untouchedActions() const;
 
 private:
   bool meetsGoalsWithout(llvm::ArrayRef<const QuestionChange *> some);
+  bool addsCode() const;
+  /// Says how the loss of an old statement makes the question easier, if it does.
+  std::string describeLoss(const CodeItem &old, const LostWork &lost) const;
 
   FaultyModel &faulty;
   LoadedModel &version;

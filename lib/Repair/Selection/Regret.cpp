@@ -9,6 +9,7 @@
 #include "tenon/Lower/Participants.h"
 #include "tenon/Lower/ProgramLowering.h"
 
+#include "llvm/ADT/SetOperations.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -385,6 +386,7 @@ void Regret::weighInvariants(Revision &revision, const std::string &system, Lowe
     work += space->work;
     if (after.isComplete && after.count < before) {
       revision.against.lostWork += before - after.count;
+      revision.changesQuestion |= scenario && scenario->hasGoodRuns;
       revision.repair.costs.push_back("a part of " + invariant +
                                       " no longer changes, so the goal says less than it did");
     }
@@ -426,8 +428,10 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
                  lost = changeOfActions(before, owed, after, renames);
   for (std::vector<LabelId> *actions : {&lost.ceasing, &lost.abandoned, &lost.endangered})
     erase_if(*actions, [&](LabelId action) { return before.allowed.limited.contains(action); });
-  if (revision.isByHand && isAsked)
+  if (revision.isByHand && isAsked) {
+    revision.forfeitsClaim |= !lost.impossible.empty();
     excuseFailures(lost, revision, owed, after);
+  }
   // Another composition has only its default checks to keep, of which progress is one.
   auto canStop = [&](LabelId action) { return !isMeans(action, *before.space) && !all.lasting.contains(action); };
   bool owesNothing = !isAsked && (any_of(make_first_range(all.possible), canStop) || uncovers(system, after, effort));
@@ -445,8 +449,10 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
   else if (isAsked)
     scene.lostThreads = describeLostThreads(threadsOf(system, faulty.theModel()),
                                             threadsOf(system, lowering.theModel()), lowering.theModel());
-  append_range(revision.deadWork, scene.deadWork);
-  append_range(revision.shortenedWork, scene.shortened);
+  if (isWhole) {
+    revision.lostWork = scene.work;
+    revision.lostWork.frozen = set_difference(owed.varying, after.varying);
+  }
   revision.forfeitsClaim |= !scene.deadCode.empty();
   BeforeAndAfter change{revision, *before.space, *space,         all,       after,     owed,   lost,
                         scene,    newDeadlock,   before.allowed, lockWords, receiving, isRace, isWhole};

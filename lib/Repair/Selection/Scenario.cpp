@@ -154,6 +154,11 @@ static std::vector<const ast::Statement *> simpleStatementsOf(const Model &model
   return statements;
 }
 
+static bool mayWait(const ProgramAction &action, const ProgramSystem &programs) {
+  auto isShared = [&](VariableId id) { return id < programs.variables.size() && programs.variables[id].isShared; };
+  return action.kind == ActionKind::Read || (action.guard && any_of(variablesOf(action.guard), isShared));
+}
+
 void ScenarioRecorder::addStatements(Scenario &scenario) const {
   using Form = ast::SimpleStatement::Kind;
   struct Taken {
@@ -184,6 +189,7 @@ void ScenarioRecorder::addStatements(Scenario &scenario) const {
     for (const Taken &one : taken)
       if (liesWithinText(one.text, text)) {
         runs = true;
+        known.waits |= !known.isVisible && mayWait(transitionAt(*programs, one.mover).action, *programs);
         if (finishes(one.mover, text))
           statementsOf[one.step].push_back(find(numbered, &known) - numbered.begin());
       } else if (one.text.begin() < text.end() && text.begin() < one.text.end()) {
@@ -284,6 +290,14 @@ ScenarioChange compareScenarios(const FaultyScenario &before, const Scenario &af
   change.lostThreads = describeLostThreads(before.all.threads, after.threads, version);
   if (change.lostThreads.empty())
     addLostOverlaps(before.all, after, change);
+  for (const auto &[code, old] : before.uninterrupted.statements) {
+    auto found = after.statements.find(code);
+    Scenario::Statement now = found == after.statements.end() ? Scenario::Statement() : found->second;
+    if (isDeadNow(old, now))
+      change.work.dead.push_back(code);
+    if (old.waits && now.run < old.run)
+      change.work.waits.push_back(code);
+  }
   for (const auto &[code, now] : after.statements) {
     auto found = before.good.statements.find(code);
     if (found == before.good.statements.end())
@@ -291,13 +305,10 @@ ScenarioChange compareScenarios(const FaultyScenario &before, const Scenario &af
     const Scenario::Statement &old = found->second;
     if (isDeadNow(old, now))
       change.deadCode.insert(quotedCode(now.text));
-    if (auto calm = before.uninterrupted.statements.find(code);
-        calm != before.uninterrupted.statements.end() && isDeadNow(calm->second, now))
-      change.deadWork.push_back(code);
     if (!old.repetitions || !now.repetitions || now.run == 0 || now.run + now.unrun < old.run + old.unrun)
       continue;
     if (now.repetitions->most < old.repetitions->least)
-      change.shortened.push_back(code);
+      change.work.shortened.push_back(code);
     if (now.isVisible && now.repetitions->most < old.repetitions->most && old.repetitions->most != Repetitions::Endless)
       change.rarer.insert(quotedCode(now.text));
   }

@@ -5,7 +5,7 @@
 
 #include "Repetitions.h"
 
-#include "tenon/Check/Runs/StateSpace.h"
+#include "tenon/Repair/Selection/EditSearch.h"
 
 #include "llvm/ADT/BitVector.h"
 
@@ -29,6 +29,7 @@ struct Scenario {
     std::string text;            ///< This is how it is written at the first of them.
     unsigned run = 0, unrun = 0; ///< So many of them surely run, and so many surely do not.
     bool isVisible = false;      ///< It is an action or a send.
+    bool waits = false;          ///< It receives, or has a guard on shared variables. A send does not count.
     /// How often a run without crashes does it. This is known if it is no call, and never a part of a larger step.
     std::optional<Repetitions> repetitions = {};
   };
@@ -101,12 +102,10 @@ struct ScenarioChange {
   /// So are these. But the parent works beside the first thread before it waits, as when it stops a worker and then
   /// starts another.
   std::vector<std::string> handovers;
-  std::set<std::string> deadCode;    ///< These quoted statements ran in good runs. They are still there, but never run.
-  std::vector<std::string> deadWork; ///< This is the code of those that even ran without an interruption.
+  std::set<std::string> deadCode; ///< These quoted statements ran in good runs. They are still there, but never run.
   /// Some good run did each of these quoted actions and sends more often than any run does now.
   std::set<std::string> rarer;
-  /// Each good run did the statements with this code more often than any run does now.
-  std::vector<std::string> shortened;
+  LostWork work; ///< It has no frozen variables.
 };
 
 ScenarioChange compareScenarios(const FaultyScenario &before, const Scenario &after, const Model &version);

@@ -36,7 +36,7 @@ void TextProver::proveWithin(Revision &revision, const Budget &allowance) {
   repair.isCompared = true;
   revision.loses = revision.harms = revision.needsClaim = revision.changesQuestion = false;
   revision.unmended = 0;
-  revision.deadWork = revision.shortenedWork = {};
+  revision.lostWork = {};
   QuestionJudge judge(faulty, loaded);
   judge.judgeChanges(revision);
   if (revision.isByHand || !revision.changesQuestion)

@@ -69,6 +69,15 @@ struct Departure {
   auto operator<=>(const Departure &) const = default;
 };
 
+/// What the runs of a version no longer do. Only its text tells whether that makes the question easier.
+struct LostWork {
+  // These have the code of statements.
+  std::vector<std::string> dead;      ///< They ran in uninterrupted good runs. They are still there, but never run.
+  std::vector<std::string> waits;     ///< They waited for another thread in such runs, and are dead or gone.
+  std::vector<std::string> shortened; ///< Each good run did them more often than any run does now.
+  std::set<std::string> frozen;       ///< These variables no longer change.
+};
+
 /// A text with some edits.
 struct Revision : Assessment {
   FoundRepair repair;
@@ -78,8 +87,7 @@ struct Revision : Assessment {
   bool addsLock = false;
   bool isByHand = false;      ///< A person has written it, and not the search.
   bool forfeitsClaim = false; ///< It has a cost that no claim would tell.
-  /// As ScenarioChange::deadWork and ScenarioChange::shortened.
-  std::vector<std::string> deadWork, shortenedWork;
+  LostWork lostWork;
   llvm::StringSet<> untouchedActions; ///< For a text by hand, as QuestionJudge::untouchedActions() returns them.
   size_t extent = 0;
   std::vector<std::string> exempt; ///< The claim does not speak of the actions with these words.
