@@ -8,6 +8,7 @@
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Front/Sema/ContractScope.h"
+#include "tenon/IR/Types/Primitives.h"
 #include "tenon/Lower/ClauseTerms.h"
 #include "tenon/Lower/SystemParts.h"
 #include "tenon/Lower/VariableTypes.h"
@@ -64,6 +65,9 @@ static void checkJointSteps(const Cast &cast, const Subject &subject, Context &c
   for (auto [number, program, copy] : enumerate(programs.components, cast.copyOfLeaf))
     for (const ProgramTransition &transition : program.transitions) {
       const ProgramAction &action = transition.action;
+      // The environment of a premise would not do its half of that step.
+      if (isHandOver(action.message.get()))
+        return context.decline("a send and a receive on a `Chan` can be one step of two threads");
       Uses &uses = labels[action.label];
       uses.programs.insert(number);
       uses.kinds.insert(action.kind);

@@ -1,6 +1,7 @@
 //===- CheckSteps.cpp - Assignments, actions and communications -----------===//
 
 #include "ComponentPorts.h"
+#include "LibraryCalls.h"
 #include "StatementChecker.h"
 
 #include "tenon/IR/Passes/Builtins.h"
@@ -98,7 +99,8 @@ StmtRef StatementChecker::assignment(const ast::SimpleStatement &written) {
   if (!written.op) {
     ExprRef value = values.checkAs(*written.value, type, nameOfPlace(target));
     values.warnOutside(value, type);
-    return value ? assign(target, value, written.range) : nullptr;
+    return value && checkCopiesNoPrimitive(*value, analyzer.diagnostics) ? assign(target, value, written.range)
+                                                                         : nullptr;
   }
   if (type.isContainer() && written.value &&
       (written.op == ast::BinaryOperator::Add || written.op == ast::BinaryOperator::Subtract))

@@ -67,6 +67,17 @@ bool checkLentPlaces(const ast::FunctionStatement &function, ArrayRef<ir::ExprRe
   return diagnostics.errorCount() == errors;
 }
 
+bool checkCopiesNoPrimitive(const ir::Expr &value, DiagnosticEngine &diagnostics) {
+  if (!holdsPrimitive(value.type))
+    return true;
+  if (!rootOf(value))
+    return all_of(value.operands,
+                  [&](const ir::ExprRef &part) { return !part || checkCopiesNoPrimitive(*part, diagnostics); });
+  diagnostics.error(value.range, "a " + value.type.name() + " cannot be copied")
+      .note("a copy would be a second one, and no other name for it; keep them in an array, and assign the index");
+  return false;
+}
+
 void moveDiagnosticsToCall(size_t mark, SMRange call, const Analyzer &analyzer, DiagnosticEngine &diagnostics) {
   for (Diagnostic &diagnostic : diagnostics.takeSince(mark)) {
     if (analyzer.isInLibrary(diagnostic.range))

@@ -24,6 +24,9 @@ bool isOfPrimitive(const ast::FunctionStatement &function, const Analyzer &analy
 bool checkLentPlaces(const ast::FunctionStatement &function, llvm::ArrayRef<ir::ExprRef> places,
                      DiagnosticEngine &diagnostics);
 
+/// Checks that a value which is assigned is no copy of a primitive. In Go or Java, both names would then mean one.
+bool checkCopiesNoPrimitive(const ir::Expr &value, DiagnosticEngine &diagnostics);
+
 /// Lets those diagnostics from the number `mark` on that point into the library point at the call instead.
 void moveDiagnosticsToCall(size_t mark, llvm::SMRange call, const Analyzer &analyzer, DiagnosticEngine &diagnostics);
 

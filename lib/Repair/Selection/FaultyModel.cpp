@@ -72,7 +72,9 @@ Error FaultyModel::prepare(const Answer *known) {
     regret.findRace(question);
   if (std::optional<EditWords> words =
           expectedToStdOptional(wordsFor(original, Mentions(original), question, {}, settings.sema))) {
-    regret.lockWords = lockWordsOf(*words).all;
+    LockWords locks = lockWordsOf(*words);
+    regret.lockWords = locks.all;
+    regret.lockTakes = locks.takes;
     regret.receiving = receivingVariablesOf(*words);
   }
   regret.scenario = claims().scenario();

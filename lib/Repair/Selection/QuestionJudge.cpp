@@ -116,12 +116,14 @@ std::string QuestionJudge::describeLoss(const CodeItem &old, const LostWork &los
   bool isAssertion = old.kind == CodeItem::Kind::Assertion, isGone = !alignment.sameAs(old);
   auto isMeant = [&](StringRef code) { return isAssertion ? StringRef(old.code).ends_with(code) : old.code == code; };
   std::string code = quotedCode(spellingOf(old.range));
-  bool isDead = any_of(lost.dead, isMeant);
-  if (isDead && (isAssertion || !faulty.ghosts().ghostStoredBy(old).empty()))
+  if (any_of(lost.dead, isMeant) && (isAssertion || !faulty.ghosts().ghostStoredBy(old).empty()))
     return code + " no longer runs, so the goals see less than they did";
   // A fix that waits in another way, or that takes fewer locks, still lets the threads meet.
-  if (!isAssertion && old.kind != CodeItem::Kind::Bracket && any_of(lost.waits, isMeant) &&
-      (isGone ? !addsCode() : isDead))
+  const auto *call = dyn_cast_or_null<ast::StepStatement>(old.statement);
+  bool isLock = old.kind == CodeItem::Kind::Bracket &&
+                (!call || faulty.regret.lockTakes.contains(call->step.target->parts.back().name));
+  bool isDropped = isGone && any_of(lost.otherWaits, isMeant) && !addsCode();
+  if (!isAssertion && !isLock && (isDropped || any_of(lost.deadWaits, isMeant)))
     return "nobody waits at " + code + " any more, and nothing has taken its place";
   if (StringRef variable = faulty.ghosts().judgedVariableStoredBy(old); isGone && lost.frozen.contains(variable.str()))
     return "without " + code + ", " + variable.str() + " no longer changes, although a goal or an `assert` reads it";

@@ -47,6 +47,7 @@ public:
                                        bool showsStores = false) const;
 
   llvm::StringSet<> lockWords;                         ///< As LockWords::all.
+  llvm::StringSet<> lockTakes;                         ///< As LockWords::takes.
   llvm::StringSet<> receiving;                         ///< As receivingVariablesOf() returns them.
   std::optional<FaultyScenario> scenario;              ///< That of the system which is asked about, if it is known.
   std::function<bool(LabelId)> recursOnlyInViolations; ///< It is needed only for a text by hand.

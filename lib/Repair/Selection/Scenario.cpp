@@ -290,14 +290,16 @@ ScenarioChange compareScenarios(const FaultyScenario &before, const Scenario &af
   change.lostThreads = describeLostThreads(before.all.threads, after.threads, version);
   if (change.lostThreads.empty())
     addLostOverlaps(before.all, after, change);
-  for (const auto &[code, old] : before.uninterrupted.statements) {
+  auto statementNow = [&](const std::string &code) {
     auto found = after.statements.find(code);
-    Scenario::Statement now = found == after.statements.end() ? Scenario::Statement() : found->second;
-    if (isDeadNow(old, now))
+    return found == after.statements.end() ? Scenario::Statement() : found->second;
+  };
+  for (const auto &[code, old] : before.uninterrupted.statements)
+    if (isDeadNow(old, statementNow(code)))
       change.work.dead.push_back(code);
-    if (old.waits && now.run < old.run)
-      change.work.waits.push_back(code);
-  }
+  for (const auto &[code, old] : before.good.statements)
+    if (old.waits && statementNow(code).run < old.run)
+      (isDeadNow(old, statementNow(code)) ? change.work.deadWaits : change.work.otherWaits).push_back(code);
   for (const auto &[code, now] : after.statements) {
     auto found = before.good.statements.find(code);
     if (found == before.good.statements.end())
