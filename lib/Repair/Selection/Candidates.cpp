@@ -80,7 +80,8 @@ std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, Mentions &known
   words->guessesConditions = withConditions;
   if (withConditions && (&loaded == &faulty.original || failure))
     addComputed(*words);
-  if (&loaded == &faulty.original && words->guessesConditions && faulty.isTraceAim(faulty.question) &&
+  bool abduces = words->guessesConditions || (withConditions && faulty.mayNeedSolver(faulty.question.system));
+  if (&loaded == &faulty.original && abduces && faulty.isTraceAim(faulty.question) &&
       !faulty.question.property.empty() && isAboutSafety(faulty.question, faulty.original.theModel()))
     for (const ast::Definition *definition : words->editable)
       if (StringRef name = definition->name.name; faulty.original.theModel().findComponent(name))

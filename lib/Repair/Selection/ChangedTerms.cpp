@@ -24,7 +24,7 @@ static bool statesGoal(const ast::Definition &definition) {
 }
 
 /// The names of the definitions that say what has to hold, with all that they are built from.
-static StringSet<> partsOfGoals(const LoadedModel &loaded, const Mentions &mentions) {
+static StringSet<> partsOfGoals(const LoadedModel &loaded, const Mentions &mentions, StringRef system) {
   StringSet<> parts;
   auto add = [&](StringRef name) {
     for (StringSet<> own = mentions.partsOf(name); StringRef part : own.keys())
@@ -33,8 +33,11 @@ static StringSet<> partsOfGoals(const LoadedModel &loaded, const Mentions &menti
   for (const ast::Definition *definition : loaded.definitions())
     if (statesGoal(*definition))
       add(definition->name.name);
+  // Either side of a simulation may be the specification. The system under repair stays a program, even if another one
+  // is compared with it.
+  StringSet<> repaired = mentions.partsOf(system);
   for (const Goal &goal : loaded.theModel().goals)
-    if (goal.kind != Goal::Kind::Simulates) // Either side may be the specification.
+    if (goal.kind != Goal::Kind::Simulates && (goal.subject.text == system || !repaired.contains(goal.property.text)))
       add(goal.property.text);
   for (const Goal &goal : loaded.theModel().goals)
     if (goal.contract)
@@ -129,7 +132,8 @@ namespace {
 
 class TermComparison {
 public:
-  TermComparison(const CodeAlignment &versions, const GhostCode &ghosts) : versions(versions), ghosts(ghosts) {}
+  TermComparison(const CodeAlignment &versions, const GhostCode &ghosts, StringRef system)
+      : versions(versions), ghosts(ghosts), system(system) {}
 
   std::vector<QuestionChange> run() {
     compareGoals();
@@ -239,7 +243,7 @@ private:
     if (constant && now &&
         codeOf(spellingOf(constant->value->range)) == codeOf(spellingOf(cast<ast::ConstDefinition>(now)->value->range)))
       return;
-    if (!isType && partsOfGoals(before, mentions).contains(name))
+    if (!isType && partsOfGoals(before, mentions, system).contains(name))
       return add(Other, formatv("it changes or drops {0}, which is part of a goal", name));
     // What is gone can no longer be called. If it was a thread, the scenario shows that.
     if (!now)
@@ -420,6 +424,7 @@ private:
 
   const CodeAlignment &versions;
   const GhostCode &ghosts;
+  StringRef system;
   const LoadedModel &before = versions.before.loaded, &after = versions.after.loaded;
   const std::vector<const ast::Definition *> newDefinitions = after.definitions();
   const Mentions mentions{before};
@@ -428,8 +433,9 @@ private:
 
 } // namespace
 
-std::vector<QuestionChange> changesOfQuestion(const CodeAlignment &versions, const GhostCode &ghosts) {
-  std::vector<QuestionChange> changes = TermComparison(versions, ghosts).run();
+std::vector<QuestionChange> changesOfQuestion(const CodeAlignment &versions, const GhostCode &ghosts,
+                                              StringRef system) {
+  std::vector<QuestionChange> changes = TermComparison(versions, ghosts, system).run();
   append_range(changes, ghosts.changesIn(versions));
   return changes;
 }

@@ -210,9 +210,12 @@ private:
         add("drops {0}, which records the work beside it", old, std::move(undo));
       return;
     }
-    // A store without an action may be the work itself, which a fix may well do less often.
+    // A store without an action may be the work itself, which a fix may well do less often. But a count or a mark that
+    // depends on the ghost variables only stops before the goal fails.
+    bool onlyMarks = !copiesData(old, ghosts.ghostStoredBy(old), before);
     if (const CodeItem *head = newConditionAround(old, *now);
-        head && head->condition && (hasAction || haveCommonName(after.variablesIn(head->range), names)) &&
+        head && head->condition &&
+        (hasAction || (onlyMarks && haveCommonName(after.variablesIn(head->range), names))) &&
         (before.neighborOf(old, -1) || before.neighborOf(old, 1)))
       return add("skips {0} under a new condition, while the work that it records goes on", old,
                  {after.replacing(head->condition->range, now->wayIn(*head) == 0 ? "true" : "false")});

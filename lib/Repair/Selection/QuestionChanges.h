@@ -35,8 +35,9 @@ struct QuestionChange {
 };
 
 /// Compares the terms and the ghost code. The `ghosts` are those of the old version. It is no change if a goal that
-/// expected a violation no longer does.
-std::vector<QuestionChange> changesOfQuestion(const CodeAlignment &versions, const GhostCode &ghosts);
+/// expected a violation no longer does. The `system` is the one under repair.
+std::vector<QuestionChange> changesOfQuestion(const CodeAlignment &versions, const GhostCode &ghosts,
+                                              llvm::StringRef system);
 
 /// Returns the text with the goals of another version in the place of its own, if it has as many.
 std::string withGoalsOf(const LoadedModel &other, const LoadedModel &version);

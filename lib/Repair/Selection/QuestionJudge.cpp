@@ -15,7 +15,7 @@ namespace tenon {
 
 QuestionJudge::QuestionJudge(FaultyModel &faulty, LoadedModel &version)
     : faulty(faulty), version(version), items(version, faulty.regret.lockWords), alignment(faulty.items(), items),
-      found(changesOfQuestion(alignment, faulty.ghosts())) {}
+      found(changesOfQuestion(alignment, faulty.ghosts(), faulty.goal.system)) {}
 
 /// Of two edits that overlap, the one that begins first is kept.
 static std::vector<SourceEdit> withoutOverlaps(std::vector<SourceEdit> edits) {
@@ -87,8 +87,8 @@ void QuestionJudge::judgeRaces(Revision &revision) {
   for (const CodeItem &old : faulty.items().all) {
     const CodeItem *now = alignment.sameAs(old);
     moves |= alignment.isMoved(old);
-    dropsLocking |=
-        faulty.items().isEditable(*old.definition) && mayLock(old) && (!now || !alignment.counterpartOf(*now->parent));
+    if (faulty.items().isEditable(*old.definition) && mayLock(old))
+      dropsLocking |= !now || (now->parent->condition && !alignment.counterpartOf(*now->parent));
   }
   if ((!dropsLocking && !moves) || !faulty.races().isComplete)
     return;

@@ -222,7 +222,7 @@ bool ThreadJudge::changesQuestion(StringRef text) const {
   if (!loaded.isGood())
     return false;
   CodeItems old(faulty, {}), now(loaded, {});
-  return any_of(changesOfQuestion(CodeAlignment(old, now), GhostCode(old, /*trustsRecords=*/true)),
+  return any_of(changesOfQuestion(CodeAlignment(old, now), GhostCode(old, /*trustsRecords=*/true), thread.definition),
                 [](const QuestionChange &change) { return change.effect != QuestionChange::Effect::Fair; });
 }
 

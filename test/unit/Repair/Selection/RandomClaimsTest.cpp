@@ -10,6 +10,7 @@
 
 #include "tenon/Repair/Selection/TriedRepair.h"
 
+#include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/Regex.h"
 
@@ -68,6 +69,29 @@ struct Witness {
     EXPECT_FALSE(after.has(listOf(run), {.counts = counts, .inAnyOrder = true}));
   }
 
+  /// A report leaves out all events of some variables and actions. The run must be lost for some choice of these.
+  void confirmCoreOfLoss(StringRef text, const std::function<bool(const Event &)> &counts) const {
+    auto topicOf = [](const Event &event) { return event.kind == Event::Store ? event.variable : event.text; };
+    Word run = listOf(text), topics;
+    auto noteTopic = [&](const Event &event) {
+      if (counts(event) && !is_contained(topics, topicOf(event)))
+        topics.push_back(topicOf(event));
+      return counts(event);
+    };
+    std::optional<Word> shortest = before.lostIn(after, {noteTopic, /*onlyGood=*/true});
+    ASSERT_TRUE(shortest);
+    if (text.contains("..."))
+      return;
+    EXPECT_LE(run.size(), shortest->size());
+    auto isLostWithout = [&](uint64_t hidden) {
+      auto isShown = [&](const Event &event) {
+        return counts(event) && (hidden >> (find(topics, topicOf(event)) - topics.begin()) & 1) == 0;
+      };
+      return before.has(run, {isShown, /*onlyGood=*/true}) && !after.has(run, {.counts = isShown, .inAnyOrder = true});
+    };
+    EXPECT_TRUE(any_of(llvm::seq<uint64_t>(uint64_t(1) << topics.size()), isLostWithout));
+  }
+
   /// A variable or an action that the faulty model does not use is not compared.
   bool isOld(const Event &event) const {
     std::string code = join(faulty.threads[0], " ") + " " + join(faulty.threads[1], " ") + " restart";
@@ -97,9 +121,10 @@ struct Witness {
         return event.kind == Event::End || (event.kind == Event::Action && isOld(event));
       });
     } else if (says("guess: if calls and new actions count, it loses the good run ")) {
-      confirmLoss(sentence, [](const Event &event) { return event.kind != Event::Store && event.kind != Event::Link; });
+      confirmCoreOfLoss(sentence,
+                        [](const Event &event) { return event.kind != Event::Store && event.kind != Event::Link; });
     } else if (says("guess: if stores count, it loses the good run ")) {
-      confirmLoss(sentence, inFull);
+      confirmCoreOfLoss(sentence, inFull);
     } else {
       confirmCost(sentence);
     }
@@ -127,8 +152,9 @@ struct Witness {
       EXPECT_TRUE(after.deadlocks);
     } else if (says("the system can reach ERROR, which was not seen before")) {
       EXPECT_TRUE(after.reachesError);
-    } else if (says("some statements are never reached any more")) {
-      EXPECT_GT(after.deadStatements, 0U);
+    } else if (says("this can no longer run: ")) {
+      for (StringRef statement : split(sentence, "`, `"))
+        EXPECT_TRUE(statement.contains("atomic") || is_contained(after.deadStatements, statement.trim('`')));
     } else if (says("this no longer waits for another thread: ")) {
       for (const std::string &action : actionsOf(sentence))
         EXPECT_TRUE(!before.doesAlone(action) && after.doesAlone(action));
@@ -147,6 +173,30 @@ struct Witness {
     } else if (says("this can now spin for ever by itself: ")) {
       for (const std::string &thread : listOf(sentence))
         EXPECT_TRUE(after.canSpin(thread == "A" ? 1 : 2));
+    } else {
+      confirmChangeOfQuestion(sentence);
+    }
+  }
+
+  void confirmChangeOfQuestion(StringRef sentence) const {
+    auto says = [&](const char *words) { return sentence.consume_front(words) && ++tally[words]; };
+    StringRef code = sentence.split('`').second.split('`').first;
+    bool isDead = is_contained(after.deadStatements, code);
+    bool isDropped = StringRef(edited.text()).count(code) < StringRef(faulty.text()).count(code);
+    if (sentence.ends_with("` no longer runs, so the goals see less than they did")) {
+      EXPECT_TRUE(isDead);
+    } else if (says("nobody waits at `")) {
+      EXPECT_TRUE(isDead || isDropped);
+    } else if (says("without `")) {
+      EXPECT_TRUE(isDropped);
+    } else if (sentence.starts_with("no thread of ")) {
+      for (StringRef part : split(sentence, "; "))
+        for (StringRef thread = part.drop_front(strlen("no thread of ")).take_front();
+             const char *variable : {"x", "y"})
+          for (const char *value : {"0", "1"})
+            EXPECT_FALSE(after.does(join_items("", variable, " = ", value, " by ", thread), false));
+    } else if (bool isInA = says("in A, it "); isInA || says("in B, it ")) {
+      EXPECT_NE(edited.threads[isInA ? 0 : 1], faulty.threads[isInA ? 0 : 1]);
     } else {
       EXPECT_TRUE(sentence.contains("(line ")) << "nothing confirms this sentence";
     }

@@ -50,7 +50,8 @@ public:
       state.hasEnded = expansion.steps.empty() && !expansion.mayBeDeadlock;
       runs.deadlocks |= expansion.mayBeDeadlock;
     }
-    runs.deadStatements = dead.size();
+    for (const char *start : dead)
+      runs.deadStatements.push_back(StringRef(start).take_until([](char c) { return c == ';'; }).str());
     runs.findGoodStates();
     return runs;
   }

@@ -48,7 +48,7 @@ public:
   bool hasGoodRun() const { return states.front().isGood; }
 
   bool reachesError = false, deadlocks = false;
-  size_t deadStatements = 0; ///< So many of the threads' statements never run.
+  std::vector<std::string> deadStatements; ///< These statements of the threads never run.
 
 private:
   struct Step {
