@@ -25,9 +25,11 @@ static bool statesGoal(const ast::Definition &definition) {
 
 /// The names of the definitions that say what has to hold, with all that they are built from.
 static StringSet<> partsOfGoals(const LoadedModel &loaded, const Mentions &mentions, StringRef system) {
-  StringSet<> parts;
+  StringSet<> parts, repaired = mentions.partsOf(system);
+  // A goal may name a thread in a label, as in `Worker.done`.
+  auto isThread = [&](StringRef name) { return repaired.contains(name) && loaded.theModel().findComponent(name); };
   auto add = [&](StringRef name) {
-    for (StringSet<> own = mentions.partsOf(name); StringRef part : own.keys())
+    for (StringSet<> own = mentions.partsOf(name, isThread); StringRef part : own.keys())
       parts.insert(part);
   };
   for (const ast::Definition *definition : loaded.definitions())
@@ -35,7 +37,6 @@ static StringSet<> partsOfGoals(const LoadedModel &loaded, const Mentions &menti
       add(definition->name.name);
   // Either side of a simulation may be the specification. The system under repair stays a program, even if another one
   // is compared with it.
-  StringSet<> repaired = mentions.partsOf(system);
   for (const Goal &goal : loaded.theModel().goals)
     if (goal.kind != Goal::Kind::Simulates && (goal.subject.text == system || !repaired.contains(goal.property.text)))
       add(goal.property.text);

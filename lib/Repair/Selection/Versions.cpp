@@ -73,12 +73,12 @@ size_t Mentions::positionOf(StringRef word) const {
   return found == positions.end() ? positions.size() : found->second;
 }
 
-StringSet<> Mentions::partsOf(StringRef name) const {
+StringSet<> Mentions::partsOf(StringRef name, function_ref<bool(StringRef)> isLeftOut) const {
   StringSet<> parts{name};
   for (SmallVector<StringRef> pending{name}; !pending.empty();)
     if (auto found = mentioned.find(pending.pop_back_val()); found != mentioned.end())
       for (StringRef part : found->second.keys())
-        if (mentioned.contains(part) && parts.insert(part).second)
+        if (mentioned.contains(part) && !(isLeftOut && isLeftOut(part)) && parts.insert(part).second)
           pending.push_back(part);
   return parts;
 }

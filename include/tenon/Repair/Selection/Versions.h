@@ -16,8 +16,8 @@ class Mentions {
 public:
   explicit Mentions(const LoadedModel &loaded);
 
-  /// Returns the name and all definitions that it is built from.
-  llvm::StringSet<> partsOf(llvm::StringRef name) const;
+  /// Returns the name and all definitions that it is built from, apart from those that are left out and their parts.
+  llvm::StringSet<> partsOf(llvm::StringRef name, llvm::function_ref<bool(llvm::StringRef)> isLeftOut = {}) const;
   /// Returns the name and all definitions that are built from it. Any definition may use a channel.
   const llvm::StringSet<> &usersOf(llvm::StringRef name);
   /// Returns the users of the definitions in which these changes lie.
