@@ -154,7 +154,8 @@ private:
     BitVector spare = spareElementsOf(variable, room);
     spare.resize(home.width);
     home.kept.clear();
-    append_range(home.kept, spare.flip().set_bits());
+    for (unsigned element : spare.flip().set_bits())
+      home.kept.push_back(element);
     if (home.kept.size() > MaxElements)
       return refuse(variable.range, "a variable has more than " + std::to_string(MaxElements) + " elements");
     FamilyRule::Input type = scalarsOf(variable);
