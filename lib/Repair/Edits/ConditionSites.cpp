@@ -204,7 +204,7 @@ private:
       bool callsAgain = !skipped.calls.empty() && !Contents(last).calls.empty();
       if (!isa<ast::StepStatement, ast::AtomicStatement, ast::WhenStatement, ast::JumpStatement, ast::ReturnStatement>(
               last) ||
-          judgesRun(*last) || callsAgain)
+          judgesRun(*last) || callsAgain || Contents(last).spawns)
         return;
       skipped.add(last);
       if (i + 1 == statements.size() ? isAllOfIf : i >= ShortRun)
@@ -262,7 +262,8 @@ private:
   }
 
   void visit(const ast::LoopStatement &loop, const Scope &scope) {
-    if (!isEndlessLoop(loop)) {
+    // The threads are a part of the question, and so is a loop that counts them.
+    if (!isEndlessLoop(loop) && !(loop.form == ast::LoopStatement::Form::For && Contents(loop.body).spawns)) {
       StringRef condition = conditionOf(*loop.condition);
       open(Form::Written, condition, scope, /*hasOtherWay=*/true);
       std::string test = cat(probeStatements(), "if (!probe_free) break; ");
@@ -275,7 +276,7 @@ private:
 
   void visit(const ast::Statement &statement, const Scope &scope, bool mayWait) {
     StringRef text = spellingOf(statement.range);
-    if (mayWait && isa<ast::StepStatement, ast::AtomicStatement>(statement)) {
+    if (mayWait && isa<ast::StepStatement, ast::AtomicStatement>(statement) && !Contents(&statement).spawns) {
       open(Form::NewGuard, text, within(scope, &statement), /*hasOtherWay=*/false).name = withoutSemicolon(text);
       probeGuarded(text, text);
     }
@@ -288,6 +289,11 @@ private:
     } else if (const auto *select = dyn_cast<ast::SelectStatement>(&statement)) {
       for (ArrayRef<const ast::Statement *> branch : select->branches)
         visitRow(branch, scope, Row::Branch);
+    } else if (const auto *dispatch = dyn_cast<ast::SwitchStatement>(&statement)) {
+      for (const ast::SwitchStatement::Case &one : dispatch->cases)
+        visitBody(one.body, scope);
+    } else if (const auto *each = dyn_cast<ast::ForEachStatement>(&statement)) {
+      visitBody(each->body, scope);
     } else if (const auto *guarded = dyn_cast<ast::WhenStatement>(&statement)) {
       StringRef step = spellingOf(guarded->step->range);
       open(Form::Written, conditionOf(*guarded->condition), within(scope, guarded->step, guarded->condition),

@@ -31,10 +31,7 @@ std::vector<SiteTerm> SiteTermFinder::termsIn(SMLoc place, const SiteScope &scop
               variable->kind == SymbolKind::Parameter ? Role::Parameter : Role::Variable);
     else
       addElements(*variable);
-  size_t plain = terms.size();
   addMemberships();
-  for (SiteTerm &term : drop_begin(terms, plain))
-    term.isMembership = true;
   if (mayCall) {
     source = SiteTerm::Source::Call;
     for (const Contents::Call &call : contents.calls)
@@ -52,21 +49,33 @@ std::vector<SiteTerm> SiteTermFinder::termsIn(SMLoc place, const SiteScope &scop
   return std::exchange(terms, {});
 }
 
-/// Adds `x in s` for each set, and each variable of the thread that has the type of its members.
-void SiteTermFinder::addMemberships() {
+/// Returns the variables of the thread that have the type of what a set or an option holds.
+std::vector<StringRef> SiteTermFinder::variablesFor(const WrittenType &member) {
   auto areSame = [&](const ast::Expr *one, const ast::Expr *other) {
     return one && other ? keys.areSame(spellingOf(one->range), spellingOf(other->range)) : one == other;
   };
-  for (const Symbol *set : variables) {
-    if (!meanings.typeOf(*set).type.isSet())
-      continue;
-    WrittenType member = meanings.typeOf(*set).element();
-    for (const Symbol *variable : variables)
-      if (WrittenType type = meanings.typeOf(*variable); variable->kind != SymbolKind::SharedVariable &&
-                                                         goTogether(member, type) && areSame(member.low, type.low) &&
-                                                         areSame(member.high, type.high))
-        addTerm(cat(variable->name, " in ", set->name), {DataType::boolean()}, Role::Variable);
-  }
+  std::vector<StringRef> names;
+  for (const Symbol *variable : variables)
+    if (WrittenType type = meanings.typeOf(*variable); variable->kind != SymbolKind::SharedVariable &&
+                                                       goTogether(member, type) && areSame(member.low, type.low) &&
+                                                       areSame(member.high, type.high))
+      names.push_back(variable->name);
+  return names;
+}
+
+void SiteTermFinder::addRelation(StringRef text, StringRef opposite, StringRef isDefined) {
+  size_t known = terms.size();
+  addTerm(text, {DataType::boolean()}, Role::Variable, isDefined);
+  if (terms.size() > known)
+    terms.back().opposite = oneLineOf(opposite);
+}
+
+/// Adds `x in s` for each set, and each variable of the thread that has the type of its members.
+void SiteTermFinder::addMemberships() {
+  for (const Symbol *set : variables)
+    if (WrittenType type = meanings.typeOf(*set); type.type.isSet())
+      for (StringRef name : variablesFor(type.element()))
+        addRelation(cat(name, " in ", set->name), cat("!(", name, " in ", set->name, ")"));
 }
 
 /// Processes have no truth values. They use a range between two constants that are 0 and 1.
@@ -83,6 +92,13 @@ bool SiteTermFinder::standsForTruth(const WrittenType &type) const {
 void SiteTermFinder::addTerm(StringRef text, const WrittenType &type, Role role, StringRef isDefined) {
   if (type.type.isSet())
     return addTerm(cat("#", text), {}, role, isDefined);
+  if (type.type.isOption() && source == SiteTerm::Source::Data) {
+    std::vector<StringRef> values =
+        type.element().type.isScalar() ? variablesFor(type.element()) : std::vector<StringRef>();
+    values.insert(values.begin(), "none");
+    for (StringRef value : values)
+      addRelation(cat(text, " == ", value), cat(text, " != ", value), isDefined);
+  }
   for (const Symbol *member : meanings.membersOf(type))
     if (source == SiteTerm::Source::Data)
       addTerm(cat(text, ".", member->name), meanings.typeOf(*member), role, isDefined);
@@ -125,6 +141,12 @@ void SiteTermFinder::addElements(const Symbol &array) {
     for (auto [size, index] : zip(array.sizes, use.indices)) {
       indices.add(index.first);
       std::string text = spellingOf(index.first->range).str();
+      const Symbol *named = isa<ast::NameExpr>(size) ? meanings.symbolAt(size->range) : nullptr;
+      if (named && isa_and_nonnull<ast::RangeDefinition, ast::SetDefinition, ast::TypedefDefinition>(
+                       named->as<ast::Definition>())) {
+        isDefined += cat(" && (", text, ") in ", named->name);
+        continue;
+      }
       if (!meanings.typeOf(*index.first).isNumber())
         text = cat("int(", text, ")");
       isDefined += cat(" && (", text, ") >= 0 && (", text, ") < (", spellingOf(size->range), ")");

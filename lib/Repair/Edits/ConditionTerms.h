@@ -35,6 +35,8 @@ private:
   using Role = ConditionTerm::Role;
   void addTerm(llvm::StringRef text, const WrittenType &type, Role role, llvm::StringRef isDefined = {});
   bool standsForTruth(const WrittenType &type) const;
+  std::vector<llvm::StringRef> variablesFor(const WrittenType &member);
+  void addRelation(llvm::StringRef text, llvm::StringRef opposite, llvm::StringRef isDefined = {});
   void addMemberships();
   bool usesOnlyPlainVariables(const Contents &used) const;
   void addElements(const Symbol &array);

@@ -106,6 +106,7 @@ void Contents::addStep(const ast::SimpleStatement &step) {
   stores |= isStore;
   counts |= step.op.has_value();
   communicates |= step.kind == Kind::Read || step.kind == Kind::Write;
+  spawns |= step.target->form == ast::CallForm::Spawn;
   if (step.kind == Kind::Call)
     calls.push_back({step.target, step.arguments, step.range});
   ast::forEachChild(&step, [&](ast::Node child) {

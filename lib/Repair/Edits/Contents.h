@@ -44,6 +44,7 @@ struct Contents {
   bool stores = false;
   bool counts = false; ///< A store builds on the old value, as `++` and `+=` do.
   bool communicates = false;
+  bool spawns = false;
   bool quotesLabel = false;
 
 private:

@@ -3,6 +3,7 @@
 #include "tenon/Repair/Selection/ConditionGame.h"
 
 #include "GameArena.h"
+#include "SharedWork.h"
 
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Lower/ProgramLowering.h"
@@ -44,7 +45,7 @@ struct GameAtom {
 /// The tokens of a file in one row, in which code is found whatever its layout is.
 class WrittenCode {
 public:
-  explicit WrittenCode(StringRef file) : file(file) {
+  explicit WrittenCode(StringRef file) {
     for (const TextToken &token : tokenize(file))
       if (token.kind != TextToken::Kind::Comment) {
         row += token.text;
@@ -63,7 +64,6 @@ public:
     return false;
   }
 
-  StringRef file;
   std::set<int64_t> numbers; ///< Each is here with both signs.
 
 private:
@@ -132,8 +132,8 @@ private:
   void addValuesOf(size_t position) {
     if (terms[position - 1].isTruth) {
       add({0, position}, GameAtom::Unlike, textOf(position));
-      bool isMembership = terms[position - 1].isMembership;
-      add({0, position}, GameAtom::Equal, isMembership ? "!(" + textOf(position) + ")" : "!" + textOf(position));
+      const std::string &opposite = terms[position - 1].opposite;
+      add({0, position}, GameAtom::Equal, opposite.empty() ? "!" + textOf(position) : opposite);
     }
     for (bool isEqual : {true, false})
       for (auto [value, member] : enumerate(terms[position - 1].members))
@@ -220,20 +220,24 @@ struct GameStrategy {
 //===----------------------------------------------------------------------===//
 
 struct GameWinner {
-  ModelEdit edit;
+  std::string condition;
   GameStrategy strategy;                       ///< Its atoms end with its game.
   std::pair<unsigned, GameAtom::Style> length; ///< How many comparisons it has, and the worst of their styles.
   size_t lost = 0;                             ///< So many kinds of moves are no longer made.
   double kept = 0;                             ///< This share of the moves of the written system is still made.
   bool isPartial = false;                      ///< Other failures of the first aim remain.
-  bool skips = false;
+  const ConditionSite *site = nullptr;
 
   /// To skip statements keeps many moves, but says little about whether they still serve a purpose.
   bool beats(const GameWinner &other) const {
-    return !isPartial && !skips && lost <= other.lost && length <= other.length && kept >= other.kept &&
-           (length < other.length || kept > other.kept);
+    return !isPartial && site->form != ConditionSite::Form::NewIf && lost <= other.lost && length <= other.length &&
+           kept >= other.kept && (length < other.length || kept > other.kept);
   }
 };
+
+void carryMembers(Parcel &parcel, GameWinner &winner) {
+  parcel.carry(winner.condition, winner.strategy.use, winner.length, winner.lost, winner.kept, winner.isPartial);
+}
 
 class SiteGame {
 public:
@@ -422,7 +426,7 @@ private:
       if (!agrees({}, decision))
         learned.push_back(decision);
     }
-    GameWinner winner{site.editWith(text, strategy.use, code.file),
+    GameWinner winner{text,
                       strategy,
                       {},
                       BitVector(written.done).reset(result.done).count(),
@@ -531,11 +535,63 @@ private:
   std::vector<GameWinner> winners;
 };
 
+//===----------------------------------------------------------------------===//
+// All sites
+//===----------------------------------------------------------------------===//
+
+/// What has come of the game of one site.
+struct SiteOutcome {
+  std::vector<GameWinner> winners;
+  uint64_t work = 0;
+  bool isComplete = false;  ///< No other condition can help here.
+  bool isUnbounded = false; ///< As in GameArena.
+  bool isTooLarge = false;  ///< The game has not even come to a failure.
+};
+
+void carryMembers(Parcel &parcel, SiteOutcome &outcome) {
+  parcel.carry(outcome.winners, outcome.work, outcome.isComplete, outcome.isUnbounded, outcome.isTooLarge);
+}
+
+struct SitePlayer {
+  LoadedModel &base;
+  Mentions &mentions;
+  ArrayRef<RepairQuestion> aims;
+  const RepairSettings &settings;
+  const Budget &budget;
+  WrittenCode code;
+
+  SiteOutcome play(const ConditionSite &site, uint64_t maxWork, bool wantsPartial) const {
+    SiteOutcome outcome;
+    std::unique_ptr<GameArena> arena;
+    std::optional<ModelVersion> version;
+    for (size_t i = 0; i < site.probes.size() && !arena; ++i) {
+      version.emplace(base, mentions, site.probes[i], settings, budget, maxWork / 16);
+      if (version->lowering())
+        arena = GameArena::of(site, *version->lowering(), aims, settings.check.meaning.reading);
+      outcome.work += version->work;
+    }
+    if (!arena) {
+      // Not every statement is one step that a guard can stand before.
+      outcome.isComplete = site.form == ConditionSite::Form::NewGuard && version && !version->lowering();
+      return outcome;
+    }
+    arena->maxWork = maxWork / 2;
+    SiteGame game(site, *arena, code, budget, maxWork);
+    outcome.winners = game.solve(aims.front().kind == Goal::Kind::DeadlockFree, wantsPartial);
+    outcome.work += game.work();
+    outcome.isComplete = arena->isExact() && game.hasSeenFailure && !game.isOver();
+    outcome.isUnbounded = arena->isUnbounded;
+    outcome.isTooLarge = !arena->isExact() && !game.hasSeenFailure;
+    return outcome;
+  }
+};
+
 } // namespace
 
 ComputedConditions computeConditions(LoadedModel &base, Mentions &mentions, const EditWords &words,
                                      ArrayRef<RepairQuestion> aims, const RepairSettings &settings,
                                      const Budget &budget, uint64_t maxWork) {
+  constexpr size_t MaxRound = 8; // The games of one round do not depend on each other, so they can run side by side.
   ComputedConditions result;
   if (aims.empty() || !isSafetyGame(aims.front(), base.lowering()))
     return result;
@@ -543,50 +599,44 @@ ComputedConditions computeConditions(LoadedModel &base, Mentions &mentions, cons
   // No site takes the work of all others, least of all where the states may never end.
   const SystemModel *data = base.theModel().findSystem(aims.front().system);
   uint64_t share = maxWork / (data && !whyUnbounded(*data, base.lowering()).empty() ? 32 : 4);
+  // There are many ways to skip statements. They get the work that is left.
+  auto isOptional = [](const ConditionSite &site) { return site.form == ConditionSite::Form::NewIf; };
+  SitePlayer player{base, mentions, aims, settings, budget, WrittenCode(words.text)};
+  std::vector<ConditionSite> sites = conditionSitesOf(words);
+  ArrayRef<ConditionSite> rest = sites;
   std::vector<GameWinner> winners;
-  WrittenCode code(words.text);
   size_t leastLost = SIZE_MAX; // By a winner that is not partial.
-  for (const ConditionSite &site : conditionSitesOf(words)) {
-    // There are many ways to skip statements. They get the work that is left.
-    bool isOptional = site.form == ConditionSite::Form::NewIf;
-    if (result.work > maxWork || budget.exceeded() != Budget::Limit::None) {
-      result.isComplete &= isOptional;
-      break;
+  bool isTooLarge = false;     // The system is then no smaller for the other sites.
+  for (uint64_t dearest = share;
+       !rest.empty() && !isTooLarge && result.work < maxWork && budget.exceeded() == Budget::Limit::None;) {
+    uint64_t left = maxWork - result.work;
+    ArrayRef<ConditionSite> round = rest.take_front(std::clamp<size_t>(left / dearest / 2, 2, MaxRound));
+    rest = rest.drop_front(round.size());
+    std::vector<SiteOutcome> outcomes =
+        computeInSlices<SiteOutcome>(round.size(), 1, settings.check.jobs, budget, [&](size_t i) {
+          return player.play(round[i], std::min(share, left), /*wantsPartial=*/leastLost > 0);
+        });
+    dearest = 1;
+    for (auto [site, outcome] : zip(round, outcomes)) {
+      result.work += outcome.work;
+      if (outcome.isUnbounded)
+        return {{}, {}, false, result.work};
+      for (GameWinner &winner : outcome.winners) {
+        leastLost = std::min(leastLost, winner.isPartial ? SIZE_MAX : winner.lost);
+        winners.emplace_back(std::move(winner)).site = &site;
+      }
+      result.isComplete &= isOptional(site) || outcome.isComplete;
+      isTooLarge |= outcome.isTooLarge;
+      dearest = std::max(dearest, outcome.work);
     }
-    std::unique_ptr<GameArena> arena;
-    std::optional<ModelVersion> version;
-    for (size_t i = 0; i < site.probes.size() && !arena; ++i) {
-      version.emplace(base, mentions, site.probes[i], settings, budget, share / 16);
-      if (version->lowering())
-        arena = GameArena::of(site, *version->lowering(), aims, settings.check.meaning.reading);
-      result.work += version->work;
-    }
-    if (!arena) {
-      // Not every statement is one step that a guard can stand before.
-      result.isComplete &=
-          isOptional || (site.form == ConditionSite::Form::NewGuard && version && !version->lowering());
-      continue;
-    }
-    uint64_t own = std::min(share, maxWork - std::min(maxWork, result.work));
-    arena->maxWork = own / 2;
-    SiteGame game(site, *arena, code, budget, own);
-    for (GameWinner &winner : game.solve(aims.front().kind == Goal::Kind::DeadlockFree, leastLost > 0)) {
-      leastLost = std::min(leastLost, winner.isPartial ? SIZE_MAX : winner.lost);
-      winners.emplace_back(std::move(winner)).skips = isOptional;
-    }
-    result.work += game.work();
-    if (arena->isUnbounded)
-      return {{}, {}, false, result.work};
-    result.isComplete &= isOptional || (arena->isExact() && game.hasSeenFailure && !game.isOver());
-    if (!arena->isExact() && !game.hasSeenFailure)
-      break; // The system is too large, and it is no smaller for the other sites.
   }
+  result.isComplete &= all_of(rest, isOptional);
   std::ranges::stable_sort(
       winners, {}, [](const GameWinner &winner) { return std::tuple(winner.lost, winner.isPartial, -winner.kept); });
-  for (GameWinner &winner : winners)
+  for (const GameWinner &winner : winners)
     if (!winner.isPartial || winner.lost < leastLost)
       (any_of(winners, [&](const GameWinner &other) { return other.beats(winner); }) ? result.beaten : result.edits)
-          .push_back(std::move(winner.edit));
+          .push_back(winner.site->editWith(winner.condition, winner.strategy.use, words.text));
   return result;
 }
 

@@ -5,9 +5,7 @@
 #include "ConstantTests.h"
 #include "Ranking.h"
 #include "RepairLog.h"
-
-#include "tenon/Support/Parcel.h"
-#include "tenon/Support/WorkerPool.h"
+#include "SharedWork.h"
 
 using namespace llvm;
 
@@ -49,11 +47,15 @@ public:
     // A part of the work is kept for further edits.
     trySingleEdits(unchanged, options.maxEdits > 1 ? options.maxWork / 3 * 2 : options.maxWork);
     if (options.maxEdits > 1 && (!leader || leader->isGuess()))
-      goOnFrom(halfSynchronized());
+      goOnFrom(halfSynchronized(), judge.work + (leader ? workOfRivals() / 2 : options.maxWork / 4));
     for (unsigned edits = 2; edits <= (leader ? std::min(options.maxEdits, 2U) : options.maxEdits) &&
                              canGuessWin(edits * (weightOf({}) + 1) - 1);
-         ++edits)
-      goOnFrom(promising(edits - 1));
+         ++edits) {
+      uint64_t limit =
+          leader && leader->unmended == 0 ? workUntilLeader + workOfRivals() : judge.work + options.maxWork / 4;
+      if (mayGoOn(limit))
+        goOnFrom(promising(edits - 1), limit);
+    }
     std::vector<Revision *> best = ranking.proveBest(countWanted(), /*counts=*/true, /*isPatient=*/true);
     if (best.empty() && options.takesTrivial)
       best = ranking.proveBest(1, /*counts=*/false, /*isPatient=*/false);
@@ -74,7 +76,7 @@ public:
 private:
   using Outcome = Assessment::Outcome;
   /// The looks of a slice learn from each other. The slices of a batch do not, so they can run side by side.
-  static constexpr size_t SliceSize = 24, BatchSize = 16 * SliceSize;
+  static constexpr size_t SliceSize = 6, FirstBatchSize = 8 * SliceSize, BatchSize = 64 * SliceSize;
 
   static constexpr uint64_t WorkOfWriting = 50; ///< This is what it takes to propose one edit.
 
@@ -109,9 +111,8 @@ private:
     result.triedAll = tryEdits(std::move(rest), unchanged, original, mentions, limit) && hasTriedAll;
   }
 
-  void goOnFrom(const std::vector<Revision> &parents) {
-    // Further edits get only a part of the work, and less with a repair in hand.
-    uint64_t limit = std::min(options.maxWork, judge.work + options.maxWork / (leader ? 12 : 4));
+  void goOnFrom(const std::vector<Revision> &parents, uint64_t limit) {
+    limit = std::min(limit, options.maxWork);
     for (const Revision &parent : parents) {
       bool canWin = parent.isGuess() ? canGuessWin(weightAfter(parent, weightOf({}))) : !leader || leader->isGuess();
       if (!canWin || !mayGoOn(limit))
@@ -181,38 +182,18 @@ private:
   /// Looks at each edit. If there are workers, each takes some of the slices.
   std::vector<Look> lookAt(ArrayRef<const ModelEdit *> batch, const Revision &parent, LoadedModel &base,
                            Mentions &mentions) {
-    size_t shares = std::clamp<size_t>(batch.size() / SliceSize, 1, hasWorkers() ? settings.check.jobs : 1);
-    auto shareOf = [&](size_t i) { return i / SliceSize % shares; };
-    auto isCancelled = [&] { return budget.exceeded() != Budget::Limit::None; };
-    auto take = [&](size_t share) {
-      std::vector<Look> looks(batch.size());
-      for (size_t i = 0; i < batch.size() && !isCancelled(); ++i) {
-        if (shareOf(i) != share)
-          continue;
-        if (i % SliceSize == 0)
-          judge.forget();
-        looks[i] = lookAtOne(*batch[i], parent, base, mentions);
-      }
-      return looks;
-    };
-    WorkerPool pool(shares - 1);
-    for (size_t share = 1; share < shares; ++share)
-      pool.start(share, [&] { return packParcel(take(share)); });
-    std::vector<std::optional<std::vector<Look>>> taken(shares);
-    taken.front() = take(0);
-    while (std::optional<EndedJob> ended = pool.wait(isCancelled))
-      taken[ended->job] = unpackParcel<std::vector<Look>>(ended->answer);
-    std::vector<Look> looks(batch.size());
-    for (size_t i = 0; i < batch.size(); ++i) {
-      std::optional<std::vector<Look>> &own = taken[shareOf(i)];
-      // The share of a worker that has crashed or could not start is taken here.
-      if (!own)
-        own = take(shareOf(i));
-      looks[i] = std::move((*own)[i]);
-    }
+    std::vector<Look> looks =
+        computeInSlices<Look>(batch.size(), SliceSize, settings.check.jobs, budget, [&](size_t i) {
+          if (i % SliceSize == 0)
+            judge.forget();
+          return lookAtOne(*batch[i], parent, base, mentions);
+        });
     judge.forget();
     return looks;
   }
+
+  /// The rivals of a repair get half the work that it took to find one, so that the time of a search follows its model.
+  uint64_t workOfRivals() const { return std::clamp(workUntilLeader / 2, options.maxWork / 48, options.maxWork / 4); }
 
   /// Whether there is little to gain from edits of this weight, with or without a claim.
   bool isSatisfied(unsigned weight, bool isGuess) {
@@ -221,23 +202,34 @@ private:
     if (judge.work > options.workForRivals && weight >= leader->weight && leader->unmended == 0 &&
         leader->against.lostWork == 0)
       return true;
-    // These guesses would not be offered. Only a lighter one can still make a slip doubtful.
-    if (isGuess && !options.listsAll && leader->isFlawless() && ranking.isClose(*leader) &&
-        (weight > leader->weight || !is_contained({RepairKind::Guess, RepairKind::Slip}, leader->repair.kind)))
+    auto hasUsed = [&](uint64_t work) { return judge.work - workUntilLeader > work; };
+    // An edit of any size may mend more. But a large one is no better for hiding a flaw that nobody has asked about.
+    if (leader->unmended > 0)
+      return hasUsed(options.maxWork / 5);
+    if (hasUsed(workOfRivals()))
       return true;
-    // The rivals of a repair get only a part of the work. An edit of any size may keep closer to the good runs than a
-    // guess, or mend more.
-    auto hasUsed = [&](unsigned fraction) { return judge.work - workUntilLeader > options.maxWork / fraction; };
-    if (hasLooseGuess())
-      return hasUsed(6);
-    bool hasFlaws = leader->faults().second > 0;
-    if (leader->unmended > 0 || (hasFlaws && weight <= SmallWeight))
-      return hasUsed(5);
-    if (std::pair(isGuess, weight) <= std::pair(leader->isGuess(), leader->weight))
-      return hasUsed(12);
-    // A large edit is no better for hiding a flaw that nobody has asked about.
-    return hasUsed(24) || (hasFlaws && !leader->isGuess()) ||
-           ranking.proveBest(countWanted(), /*counts=*/true, /*isPatient=*/false).size() == countWanted();
+    bool canWin = std::pair(isGuess, weight) <= std::pair(leader->isGuess(), leader->weight);
+    if (!leader->isFlawless() && weight <= SmallWeight)
+      return false;
+    if (!options.listsAll && leader->isFlawless()) {
+      // Only a lighter guess can still make a slip doubtful.
+      if (isGuess && !hasLooseGuess())
+        return weight > leader->weight || !is_contained({RepairKind::Guess, RepairKind::Slip}, leader->repair.kind);
+    }
+    return !canWin && !hasLooseGuess() &&
+           ((!leader->isFlawless() && !leader->isGuess()) ||
+            ranking.proveBest(countWanted(), /*counts=*/true, /*isPatient=*/false).size() == countWanted());
+  }
+
+  /// A value that is made up can fit any one model. So it is no rival of a repair that could not be closer to the good
+  /// runs, and a large one is no rival at all.
+  bool isFarFetched(const ModelEdit &edit) const {
+    if (!leader || !leader->isFlawless() || options.listsAll || wantsAll())
+      return false;
+    if (leader->repair.kind == RepairKind::Synchronization && edit.claim != RepairKind::Synchronization)
+      return edit.weight() > weightOf({});
+    return (edit.kind == EditKind::Invent && !hasLooseGuess()) ||
+           (edit.kind == EditKind::Replace && edit.changesValues);
   }
 
   /// Returns the edits of a text that go with the edits that it has already.
@@ -304,7 +296,7 @@ private:
     ArrayRef<ModelEdit> rest = edits;
     bool hasTriedAll = true;
     // The batches grow, so that a search whose looks are dear stops in time.
-    for (size_t size = 2 * SliceSize; !rest.empty() && mayGoOn(limit);) {
+    for (size_t size = FirstBatchSize; !rest.empty() && mayGoOn(limit);) {
       unsigned weight = weightAfter(parent, rest.front().weight());
       bool wantsGuesses =
           (!isFirst && parent.isGuess() && canGuessWin(weight)) || !isSatisfied(weight, /*isGuess=*/true);
@@ -312,7 +304,8 @@ private:
       std::vector<const ModelEdit *> batch;
       for (auto turn = turnOf(rest.front()); !rest.empty() && turnOf(rest.front()) == turn && batch.size() < size;
            rest = rest.drop_front()) {
-        bool isWanted = rest.front().claim == RepairKind::Guess ? wantsGuesses : wantsClaims;
+        bool isWanted =
+            (rest.front().claim == RepairKind::Guess ? wantsGuesses : wantsClaims) && !isFarFetched(rest.front());
         // A lock may have to give way to a larger synchronization.
         isWanted |=
             leader && leader->addsLock && rest.front().claim == RepairKind::Synchronization && !rest.front().addsLock;
@@ -330,7 +323,8 @@ private:
         logRepair([] { return "the budget has ended, so the next edits may fail only for that reason"; });
       for (auto [edit, look] : zip(batch, looks))
         keep(parent, *edit, look, mentions.changedBy(base, edit->changes));
-      size = judge.work - before < options.maxWork / 50 ? std::min(2 * size, BatchSize) : 2 * SliceSize;
+      size =
+          judge.work - before < options.maxWork / (leader ? 400 : 100) ? std::min(2 * size, BatchSize) : FirstBatchSize;
       std::vector<Revision *> best = ranking.proveBest(1, /*counts=*/true, /*isPatient=*/false);
       if (!leader)
         workUntilLeader = judge.work;

@@ -262,7 +262,8 @@ void GameArena::take(const Partial &from, const FiniteStates::Offer &offer, Arra
   for (auto [who, mover] : enumerate(offer.movers)) {
     Valuation valuation = mover.first == from.mover ? from.revealed : Valuation();
     reveal(offer, who, inputs, from.state.row, valuation);
-    if (!decides(mover) && !valuation.empty()) {
+    // A restart only clears the variables of the probe.
+    if (!decides(mover) && !valuation.empty() && valuation.front() != 0) {
       if (offer.fails && !from.revealed.empty())
         return; // A term has no value here. That is no failure of the model.
       next.mover = mover.first;

@@ -85,7 +85,7 @@ public:
         learnAssumption(attempt, budget);
       else
         briefly([&](const Budget &limits) { learnAssumption(attempt, limits); },
-                isLoopNamed && spawnsThreads() ? ShortSeconds : BriefSeconds);
+                spawnsThreads() ? ShortSeconds : BriefSeconds);
     }
     if (!holds(attempt))
       endedBy = budget.exceeded();

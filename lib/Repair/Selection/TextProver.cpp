@@ -39,8 +39,6 @@ void TextProver::proveWithin(Revision &revision, const Budget &allowance) {
   revision.lostWork = {};
   QuestionJudge judge(faulty, loaded);
   judge.judgeChanges(revision);
-  if (revision.isByHand || !revision.changesQuestion)
-    judge.judgeRaces(revision);
   if (revision.isByHand)
     revision.untouchedActions = judge.untouchedActions();
   else if (!revision.counts())
@@ -90,6 +88,7 @@ void TextProver::proveWithin(Revision &revision, const Budget &allowance) {
       expectToHold(aim.question, loaded, expectations);
     }
   }
+  judge.judgeRaces(revision);
   if (!faulty.checkTargets(revision, loaded.lowering(), faulty.settings)) {
     revision.outcome = Outcome::Undecided;
     return;

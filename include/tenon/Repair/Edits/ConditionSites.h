@@ -19,7 +19,7 @@ struct ConditionTerm {
   Role role = Role::Variable;
   bool isTruth = false;                  ///< It is a condition by itself.
   std::vector<std::string> members = {}; ///< Of an enumeration, whose values are their positions.
-  bool isMembership = false;             ///< It has the form `x in s`, which needs parentheses after a sign.
+  std::string opposite = {};             ///< Of a condition that a `!` in front would not negate, as `x in s`.
 };
 
 /// A condition, or a place that could get one.
