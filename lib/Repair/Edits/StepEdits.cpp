@@ -65,6 +65,16 @@ private:
           .changesValues = system[step].handlesValues();
   }
 
+  /// Whether a step at this place is not the one that a thread offers or waits with.
+  static bool isPassedThrough(const Row &row, size_t at) {
+    const Outline::Step &step = row.steps[at];
+    return !row.alternative && !step.scope.isAtomic && !step.isGuarded && !step.isIdle && at > 0;
+  }
+
+  static std::string wordOfAction(const StepForm &step) {
+    return step.kind == StepForm::Kind::Action ? step.word.str() : "";
+  }
+
   static std::string quoteStep(const Outline::Step &step) { return quote(step.isSimple ? step.plain : step.text); }
 
   /// Whether a step could stand in front of another, with its variables in scope. That saves compiling it there.
@@ -124,6 +134,8 @@ private:
     if (vocabulary.timesWritten(other.key) > 0 &&
         none_of(step.scope.variables, std::mem_fn(&Outline::Variable::isParameter)))
       made.probe = probe;
+    if (isPassedThrough(row, at))
+      made.onlyAction = wordOfAction(other);
     findEvidence(made, row, at, 0, {&other});
     made.misplacedSteps = system.countMisordered(row, at, other) +
                           size_t((at == 0 && precedesTrigger(row, other)) || belongsElsewhere(row, at, other));
@@ -217,6 +229,8 @@ private:
     if (!isOwn)
       std::swap(made.changes.front(), made.changes.back());
     made.changesValues = row.alternative ? system[step].handlesValues() : shiftsValues(step);
+    if (isPassedThrough(row, at) && isPassedThrough(target, to))
+      made.onlyAction = wordOfAction(system[step]);
     if (&target == &row)
       made.probe = insertion(row, std::min(to, at), ProbeAction);
   }

@@ -5,6 +5,7 @@
 #include "QuestionNames.h"
 #include "RepairLog.h"
 
+#include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Front/Syntax/Walk.h"
 #include "tenon/Repair/Edits/Synchronization.h"
 #include "tenon/Repair/Selection/ConditionGame.h"
@@ -59,6 +60,24 @@ static bool changesThreads(const ModelEdit &edit, StringRef text, ArrayRef<size_
   });
 }
 
+/// An action that one thread does alone, and that no other definition or goal names, has no bearing on a goal about
+/// states.
+void Candidates::dropUnnoticedActions(std::vector<ModelEdit> &edits, const ActionFacts &facts) const {
+  const ObserverModel *observer = base->theModel().findObserver(faulty.question.property);
+  if (!faulty.isTraceAim(faulty.question) || faulty.isOnlyVacuous() ||
+      !(faulty.question.property.empty() || (observer && observer->isInvariant)))
+    return;
+  StringMap<StringSet<>> users;
+  for (const ast::Definition *definition : base->definitions())
+    for (const TextToken &token : tokenize(spellingOf(definition->range)))
+      users[token.text].insert(definition->name.name);
+  erase_if(edits, [&](const ModelEdit &edit) {
+    const StringSet<> &own = users[edit.onlyAction];
+    return !edit.onlyAction.empty() && own.size() == 1 && own.contains(edit.definition) &&
+           !facts.joint.contains(edit.onlyAction) && !facts.lone.contains(edit.onlyAction);
+  });
+}
+
 std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, Mentions &known, bool withConditions) {
   base = &loaded;
   mentions = &known;
@@ -77,6 +96,7 @@ std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, Mentions &known
   failure.reset();
   if (BadRun run; faulty.isTraceAim(faulty.question) && faulty.refute(faulty.aims.front(), loaded.lowering(), &run))
     failure = std::move(run);
+  locks = LockBalance(*words);
   words->guessesConditions = withConditions;
   if (withConditions && (&loaded == &faulty.original || failure))
     addComputed(*words);
@@ -92,8 +112,9 @@ std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, Mentions &known
   words->conditions = abduced;
   std::vector<ModelEdit> edits = editsOf(*words);
   addSynchronizations(edits, *words);
-  assignClaims(edits, *words, faulty.regret.factsAbout(faulty.question.system), faulty.question.system,
-               loaded.lowering());
+  ActionFacts facts = faulty.regret.factsAbout(faulty.question.system);
+  assignClaims(edits, *words, facts, faulty.question.system, loaded.lowering());
+  filterEdits(edits, words->text, "nobody would notice that action", [&] { dropUnnoticedActions(edits, facts); });
   filterEdits(edits, words->text, "it would switch a test off",
               [&] { spareTests(edits, *words, faulty.regret.forbiddenWords()); });
   filterEdits(edits, words->text, "it would change which threads are started", [&, spawns = spawnsIn(loaded)] {

@@ -10,7 +10,8 @@ namespace tenon {
 /// Collects the edits of the faulty model, or of a version that still fails.
 class Candidates {
 public:
-  Candidates(FaultyModel &faulty, const RepairSearchOptions &options) : faulty(faulty), options(options) {}
+  Candidates(FaultyModel &faulty, const RepairSearchOptions &options, LockBalance &locks)
+      : faulty(faulty), options(options), locks(locks) {}
 
   /// These two are those of an EditJudge. Without `withConditions`, none is computed or guessed.
   std::vector<ModelEdit> editsFor(LoadedModel &loaded, Mentions &known, bool withConditions);
@@ -21,9 +22,11 @@ public:
 
 private:
   void addComputed(EditWords &words);
+  void dropUnnoticedActions(std::vector<ModelEdit> &edits, const ActionFacts &facts) const;
 
   FaultyModel &faulty;
   const RepairSearchOptions &options;
+  LockBalance &locks; ///< Those of the judge.
   llvm::StringMap<std::vector<std::string>> abduced;
   // These are about the text whose edits are being tried.
   LoadedModel *base = nullptr;

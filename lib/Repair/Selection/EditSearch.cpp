@@ -26,8 +26,10 @@ void carryMembers(Parcel &parcel, Look &look) {
   parcel.carry(against.missingActions, against.failures, against.lostWork, against.changedRuns);
 }
 
-/// Says why a text is no edit, if only its types tell that.
+/// Says why a text is no edit, if its syntax or its types tell that.
 StringRef objectionTo(const ModelEdit &edit, ModelVersion &version, const Model &base) {
+  if (version.upsetsLock)
+    return "it would take a lock again, release it unheld, or keep it on some way out";
   if (version.joinsSharedWithPartner(base))
     return "it would use shared variables in a step with a partner";
   size_t constantTests =
@@ -166,14 +168,14 @@ private:
   Look lookAtOne(const ModelEdit &edit, const Revision &parent, LoadedModel &base, Mentions &mentions) {
     uint64_t before = judge.work;
     Look look;
-    ModelVersion version(base, mentions, edit.changes, settings, budget, judge.maxStates);
+    ModelVersion version(base, mentions, edit.changes, settings, budget, judge.maxStates, &judge.locks);
     StringRef objection = objectionTo(edit, version, base.theModel());
     if (!objection.empty() && isRepairLogged())
       look.assessment.notes = {objection.str()};
     if (version.lowering() && objection.empty())
       look.assessment = judge.look(*version.lowering(), revised(parent, edit, version.changed));
     // Some errors show only when the judge lowers the version.
-    if (isRepairLogged() && !version.lowering())
+    if (isRepairLogged() && !version.lowering() && objection.empty())
       look.assessment.notes = {"it does not compile: " + version.firstError()};
     look.work = std::exchange(judge.work, before) - before + version.work;
     return look;
@@ -193,7 +195,7 @@ private:
   }
 
   /// The rivals of a repair get half the work that it took to find one, so that the time of a search follows its model.
-  uint64_t workOfRivals() const { return std::clamp(workUntilLeader / 2, options.maxWork / 48, options.maxWork / 4); }
+  uint64_t workOfRivals() const { return std::clamp(workUntilLeader / 2, options.maxWork / 96, options.maxWork / 4); }
 
   /// Whether there is little to gain from edits of this weight, with or without a claim.
   bool isSatisfied(unsigned weight, bool isGuess) {
@@ -221,15 +223,21 @@ private:
             ranking.proveBest(countWanted(), /*counts=*/true, /*isPatient=*/false).size() == countWanted());
   }
 
+  /// Whether a synchronization mends all goals. Only a typo is a likelier cause then.
+  bool isSynchronized() const {
+    return leader && leader->repair.kind == RepairKind::Synchronization && leader->unmended == 0 && !options.listsAll &&
+           !wantsAll();
+  }
+
   /// A value that is made up can fit any one model. So it is no rival of a repair that could not be closer to the good
   /// runs, and a large one is no rival at all.
   bool isFarFetched(const ModelEdit &edit) const {
-    if (!leader || !leader->isFlawless() || options.listsAll || wantsAll())
+    if (!leader || leader->unmended > 0 || options.listsAll || wantsAll())
       return false;
-    if (leader->repair.kind == RepairKind::Synchronization && edit.claim != RepairKind::Synchronization)
+    if (isSynchronized() && edit.claim != RepairKind::Synchronization)
       return edit.weight() > weightOf({});
-    return (edit.kind == EditKind::Invent && !hasLooseGuess()) ||
-           (edit.kind == EditKind::Replace && edit.changesValues);
+    return leader->isFlawless() && ((edit.kind == EditKind::Invent && !hasLooseGuess()) ||
+                                    (edit.kind == EditKind::Replace && edit.changesValues));
   }
 
   /// Returns the edits of a text that go with the edits that it has already.
@@ -238,7 +246,7 @@ private:
     if (!parent.isGuess())
       edits = judge.synchronizationsFor(base, mentions);
     if (edits.empty())
-      edits = judge.editsFor(base, mentions);
+      edits = judge.editsFor(base, mentions, /*withConditions=*/!isSynchronized());
     judge.work += edits.size() * WorkOfWriting;
     auto leaveOut = [&](StringRef why, function_ref<bool(const ModelEdit &)> isLeftOut) {
       filterEdits(edits, base.text(), why, [&] { erase_if(edits, isLeftOut); });

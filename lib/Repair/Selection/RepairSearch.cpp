@@ -143,9 +143,9 @@ private:
     return result;
   }
 
-  std::vector<ModelEdit> editsFor(LoadedModel &base, Mentions &mentions) override {
+  std::vector<ModelEdit> editsFor(LoadedModel &base, Mentions &mentions, bool withConditions) override {
     candidates.hasRepair = hasRepair;
-    return candidates.editsFor(base, mentions, /*withConditions=*/true);
+    return candidates.editsFor(base, mentions, withConditions);
   }
   std::vector<ModelEdit> synchronizationsFor(LoadedModel &base, Mentions &mentions) override {
     std::vector<ModelEdit> edits = candidates.editsFor(base, mentions, /*withConditions=*/false);
@@ -292,7 +292,7 @@ private:
 
   const RepairSearchOptions &options;
   FaultyModel faulty;
-  Candidates candidates{faulty, options};
+  Candidates candidates{faulty, options, locks};
   Vouching vouching{faulty};
   TextProver prover{faulty};
   std::optional<RunSample> sample;

@@ -81,7 +81,7 @@ Expected<EditWords> ThreadJudge::wordsOf(LoadedModel &base, const Mentions &ment
   return words;
 }
 
-std::vector<ModelEdit> ThreadJudge::editsFor(LoadedModel &base, Mentions &mentions) {
+std::vector<ModelEdit> ThreadJudge::editsFor(LoadedModel &base, Mentions &mentions, bool /*withConditions*/) {
   current = &base;
   currentMentions = &mentions;
   isAvoidable.clear();

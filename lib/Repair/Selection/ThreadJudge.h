@@ -29,7 +29,7 @@ public:
 private:
   using Outcome = Assessment::Outcome;
 
-  std::vector<ModelEdit> editsFor(LoadedModel &base, Mentions &mentions) override;
+  std::vector<ModelEdit> editsFor(LoadedModel &base, Mentions &mentions, bool withConditions) override;
   bool canHelp(const ModelEdit &edit) override;
   Assessment look(Lowering &version, const Revision &edited) override;
   void forget() override {}

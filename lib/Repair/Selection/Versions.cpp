@@ -126,7 +126,8 @@ static std::string contextOfDefinitions(const ast::SourceFile &file) {
 }
 
 ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<SourceEdit> changes,
-                           const RepairSettings &settings, const Budget &outer, uint64_t maxStates)
+                           const RepairSettings &settings, const Budget &outer, uint64_t maxStates,
+                           const LockBalance *locks)
     : changed(mentions.changedBy(base, changes)) {
   budget.inherit(outer);
   budget.onProgress = [this, maxStates](const SearchProgress &progress) {
@@ -143,8 +144,10 @@ ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<Sourc
     unsigned id = sources.AddNewSourceBuffer(MemoryBuffer::getMemBufferCopy(rest + text.str()), {});
     const char *start = sources.getMemoryBuffer(id)->getBufferStart() + rest.size();
     for (const ast::Definition *definition : parseSource(sources, id, context, diagnostics).definitions)
-      if (definition->range.Start.getPointer() >= start)
+      if (definition->range.Start.getPointer() >= start) {
         files.back().definitions.push_back(definition);
+        upsetsLock |= locks && !diagnostics.hasErrors() && locks->isUpsetBy(*definition);
+      }
   };
   size_t gap = 0; // Here begins the space in front of a definition, where a change adds another one.
   for (const ast::Definition *definition : std::exchange(files.back().definitions, {})) {
@@ -169,7 +172,7 @@ ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<Sourc
   options.readFile = [&](StringRef path) {
     return find_if(base.theModel().imports, [&](const ImportModel &import) { return import.path == path; })->text;
   };
-  if (!diagnostics.hasErrors())
+  if (!diagnostics.hasErrors() && !upsetsLock)
     model = analyzeAfterEdit(to_vector_of<const ast::SourceFile *>(make_pointer_range(files)), options, diagnostics,
                              base.theModel());
   if (!model)

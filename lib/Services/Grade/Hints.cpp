@@ -89,7 +89,7 @@ private:
     return edits;
   }
 
-  std::vector<ModelEdit> editsFor(LoadedModel &loaded, Mentions &mentions) override {
+  std::vector<ModelEdit> editsFor(LoadedModel &loaded, Mentions &mentions, bool /*withConditions*/) override {
     constexpr uint64_t MaxGrowth = 4;
     base = &loaded;
     before.emplace(exercise.unwatched(loaded.lowering(), system));

@@ -96,6 +96,8 @@ struct ModelEdit {
   /// This is the condition that the edit adds, or the new text of one that it changes. Other edits have none.
   std::string condition = {};
 
+  /// This is the word of a plain action, if the edit only changes where that happens, and no choice depends on it.
+  std::string onlyAction = {};
   bool isComputed = false; ///< A game has found its condition.
 
   /// These are the last words of the action or call that is put in, of the two that change places, or of the old and

@@ -117,8 +117,9 @@ class EditJudge {
 public:
   virtual ~EditJudge() = default;
 
-  /// The edits of a text. The calls that follow are about this text, which stays loaded meanwhile.
-  virtual std::vector<ModelEdit> editsFor(LoadedModel &base, Mentions &mentions) = 0;
+  /// The edits of a text. The calls that follow are about this text, which stays loaded meanwhile. Without
+  /// `withConditions`, the judge need not spend work on new conditions.
+  virtual std::vector<ModelEdit> editsFor(LoadedModel &base, Mentions &mentions, bool withConditions) = 0;
   /// The synchronizations among them, if these are much cheaper to find than all edits. It is asked first.
   virtual std::vector<ModelEdit> synchronizationsFor(LoadedModel &, Mentions &) { return {}; }
   /// Whether the failure is a race, for which only a synchronization can have a claim.
@@ -146,6 +147,7 @@ public:
   /// Says how a repair differs in behavior from a better one, if it does.
   virtual std::optional<std::string> difference(const Revision &, const Revision &) { return std::nullopt; }
 
+  LockBalance locks;      ///< It is about the text whose edits are being tried.
   uint64_t work = 0;      ///< Each call adds its work, in the units of StateSpace::work.
   bool hasRepair = false; ///< One that counts is in hand, so a look need not say more about an edit that does not.
   uint64_t maxStates = 0; ///< A search or composition in a look ends after so many states.

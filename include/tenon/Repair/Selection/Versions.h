@@ -4,6 +4,7 @@
 #define TENON_REPAIR_SELECTION_VERSIONS_H
 
 #include "tenon/Lower/LoadedModel.h"
+#include "tenon/Repair/Edits/LockBalance.h"
 #include "tenon/Repair/Edits/ModelEdits.h"
 #include "tenon/Repair/Selection/RepairGoals.h"
 
@@ -37,11 +38,13 @@ private:
 /// them are compiled again.
 class ModelVersion {
 public:
-  /// Each search and composition in it ends after `maxStates`. `outer` must outlive the version.
+  /// Each search and composition in it ends after `maxStates`. `outer` must outlive the version. If it upsets the
+  /// balance of the `locks`, it is only parsed.
   ModelVersion(LoadedModel &base, Mentions &mentions, llvm::ArrayRef<SourceEdit> changes,
-               const RepairSettings &settings, const Budget &outer, uint64_t maxStates);
+               const RepairSettings &settings, const Budget &outer, uint64_t maxStates,
+               const LockBalance *locks = nullptr);
 
-  /// Null if the text has an error.
+  /// Null if the text has an error, or upsets a lock.
   Lowering *lowering() { return lowerer && !diagnostics.hasErrors() ? &*lowerer : nullptr; }
   /// Whether a component has begun to use shared variables in a step in which it communicates, calls or locks. The
   /// language allows that, but a real thread has such a step only if its author says so.
@@ -50,6 +53,7 @@ public:
   std::string firstError() const;
 
   llvm::StringSet<> changed;
+  bool upsetsLock = false;
   uint64_t work = 0; ///< As StateSpace::work.
 
 private:

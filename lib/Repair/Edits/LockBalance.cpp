@@ -1,0 +1,185 @@
+//===- LockBalance.cpp - Locks that are used in pairs ---------------------===//
+
+#include "tenon/Repair/Edits/LockBalance.h"
+
+#include "SyncCode.h"
+
+#include "tenon/Front/Syntax/Walk.h"
+
+#include "llvm/ADT/SetOperations.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static std::string compactCall(StringRef text) {
+  std::string compact = text.str();
+  std::erase_if(compact, isSpace);
+  return compact;
+}
+
+namespace {
+
+/// Counts how often one lock is held at each place of some code.
+class HeldCounter {
+public:
+  explicit HeldCounter(const LockBalance::Lock &lock) : lock(lock) {}
+
+  /// Returns how often a definition holds the lock at once, or nothing if that depends on the way to a place, if it
+  /// releases what it does not hold, or if it ends with the lock.
+  std::optional<int> mostHeldIn(const ast::Definition &definition) {
+    if (const auto *function = dyn_cast<ast::FunctionDefinition>(&definition))
+      after(function->function, 0);
+    else if (const auto *component = dyn_cast<ast::ComponentDefinition>(&definition);
+             component && component->locals.empty())
+      merged(afterAll(component->items, 0), 0);
+    else
+      isBalanced = false;
+    return isBalanced ? std::optional(most) : std::nullopt;
+  }
+
+private:
+  using Held = std::optional<int>; ///< A place that no way leads to has none.
+
+  Held merged(Held one, Held other) {
+    isBalanced &= !one || !other || one == other;
+    return one ? one : other;
+  }
+
+  Held afterAll(ArrayRef<const ast::Statement *> statements, Held held) {
+    for (const ast::Statement *statement : statements)
+      held = after(statement, held);
+    return held;
+  }
+
+  Held afterCall(const ast::SimpleStatement &step, int held) {
+    std::string call = compactCall(spellingOf(step.range));
+    held += int(call == lock.take) - int(call == lock.release);
+    most = std::max(most, held);
+    isBalanced &= held >= 0;
+    return held;
+  }
+
+  Held afterLoop(const ast::Statement *body, bool isEndless, Held held) {
+    SaveAndRestore<Held> outerBreaks(atBreaks, std::nullopt), outerRound(atRound, held);
+    merged(after(body, held), held);
+    return merged(atBreaks, isEndless ? std::nullopt : held);
+  }
+
+  Held afterSwitch(const ast::SwitchStatement &dispatch, Held held) {
+    SaveAndRestore<Held> outerBreaks(atBreaks, std::nullopt);
+    Held falling;
+    for (const ast::SwitchStatement::Case &one : dispatch.cases)
+      falling = after(one.body, merged(falling, held));
+    bool hasDefault = any_of(dispatch.cases, [](const ast::SwitchStatement::Case &one) { return !one.value; });
+    return merged(merged(falling, atBreaks), hasDefault ? std::nullopt : held);
+  }
+
+  Held afterJump(const ast::JumpStatement &jump, Held held) {
+    if (jump.word == ast::JumpStatement::Word::Accept)
+      return held;
+    if (jump.word == ast::JumpStatement::Word::Break)
+      atBreaks = merged(atBreaks, held);
+    else
+      merged(atRound, held);
+    return std::nullopt;
+  }
+
+  Held after(const ast::Statement *statement, Held held) {
+    if (const auto *function = dyn_cast_or_null<ast::FunctionStatement>(statement)) {
+      merged(after(function->body, 0), 0);
+      return held;
+    }
+    if (!statement || !held)
+      return held;
+    if (const auto *simple = dyn_cast<ast::StepStatement>(statement))
+      return simple->step.kind == ast::SimpleStatement::Kind::Call ? afterCall(simple->step, *held) : held;
+    if (const auto *loop = dyn_cast<ast::LoopStatement>(statement))
+      return afterLoop(loop->body, isEndlessLoop(*loop), held);
+    if (const auto *each = dyn_cast<ast::ForEachStatement>(statement))
+      return afterLoop(each->body, /*isEndless=*/false, held);
+    if (const auto *dispatch = dyn_cast<ast::SwitchStatement>(statement))
+      return afterSwitch(*dispatch, held);
+    if (const auto *jump = dyn_cast<ast::JumpStatement>(statement))
+      return afterJump(*jump, held);
+    Held end;
+    if (isa<ast::ReturnStatement>(statement)) {
+      merged(held, 0);
+    } else if (const auto *conditional = dyn_cast<ast::IfStatement>(statement)) {
+      for (const ast::IfStatement::Branch &branch : conditional->branches)
+        end = merged(end, after(branch.body, held));
+      end = merged(end, after(conditional->otherwise, held));
+    } else if (const auto *select = dyn_cast<ast::SelectStatement>(statement)) {
+      for (ArrayRef<const ast::Statement *> branch : select->branches)
+        end = merged(end, afterAll(branch, held));
+    } else {
+      // The other statements run their parts once, one after the other.
+      end = held;
+      ast::forEachChild(statement, [&](ast::Node child) { end = after(child.as<ast::Statement>(), end); });
+    }
+    return end;
+  }
+
+  const LockBalance::Lock &lock;
+  Held atBreaks, atRound; ///< These are about the innermost loop.
+  int most = 0;
+  bool isBalanced = true;
+};
+
+} // namespace
+
+static std::vector<LockBalance::Lock> locksOf(const SyncCode &code) {
+  std::set<std::pair<std::string, std::string>> pairs;
+  std::map<std::string, const Effects *> functionCalls;
+  for (const SyncCode::Block &block : code.blocks)
+    for (auto [at, effects] : enumerate(block.effects)) {
+      const auto *simple = dyn_cast<ast::StepStatement>(&block.statement(at));
+      if (!simple || simple->step.kind != ast::SimpleStatement::Kind::Call)
+        continue;
+      std::string call = compactCall(spellingOf(simple->step.range));
+      if (effects.calls.size() == 1 && code.roles.of(effects.calls.front()) == CallRole::Take)
+        pairs.emplace(call, compactCall(textOfCall(code.roles.releaseOf(effects.calls.front()))));
+      if (effects.callsFunction && effects.calls.empty() && !effects.isVisible())
+        functionCalls[call] = &effects;
+    }
+  for (const auto &[take, waiting] : functionCalls)
+    for (const auto &[release, other] : functionCalls)
+      if (waiting->waits && !other->waits &&
+          !set_intersection(set_intersection(waiting->writes, other->writes), waiting->shared).empty())
+        pairs.emplace(take, release);
+  std::vector<LockBalance::Lock> locks;
+  locks.reserve(pairs.size());
+  for (const auto &[take, release] : pairs)
+    locks.push_back({take, release});
+  return locks;
+}
+
+LockBalance::LockBalance(const EditWords &words) {
+  for (const Lock &lock : locksOf(SyncCode(words))) {
+    std::vector<std::optional<int>> held;
+    held.reserve(words.editable.size());
+    for (const ast::Definition *definition : words.editable)
+      held.push_back(HeldCounter(lock).mostHeldIn(*definition));
+    // What one definition leaves undone may have to be done by another, as when a lock is handed over.
+    auto isAtFault = [](const auto &entry) {
+      return !std::get<1>(entry) && isa<ast::ComponentDefinition, ast::FunctionDefinition>(std::get<0>(entry));
+    };
+    if (any_of(zip(words.editable, held), isAtFault))
+      continue;
+    for (auto [definition, most] : zip(words.editable, held))
+      if (most)
+        balanced[definition->name.name].emplace_back(lock, std::max(*most, 1));
+  }
+}
+
+bool LockBalance::isUpsetBy(const ast::Definition &edited) const {
+  auto found = balanced.find(edited.name.name);
+  return found != balanced.end() && any_of(found->second, [&](const std::pair<Lock, int> &known) {
+           std::optional<int> most = HeldCounter(known.first).mostHeldIn(edited);
+           return !most || *most > known.second;
+         });
+}
+
+} // namespace tenon
