@@ -143,6 +143,7 @@ public:
     for (const ast::Definition *definition : before.definitions())
       compareDefinition(*definition);
     compareInitialValues();
+    compareSpawns();
     compareMarks();
     compareArbitraryValues();
     compareLoops();
@@ -349,13 +350,33 @@ private:
         ArrayRef<const ast::Declarator *> namesakes = declared[{definition->name.name, old->name.name}];
         const ast::Expr *now = namesakes.size() == 1 ? namesakes.front()->initial : nullptr;
         // A value that is computed from other variables is a part of the program.
-        if (isGiven(*definition) || !old->initial || !now || !ghosts.watchesStartOf(*old) ||
+        bool isOfGiven = isa<ast::SharedDefinition>(definition) && ghosts.belongsToGiven(old->name.name);
+        if (isGiven(*definition) || !old->initial || !now || !(isOfGiven || ghosts.watchesStartOf(*old)) ||
             !versions.after.variablesIn(now->range).empty() ||
             codeOf(spellingOf(old->initial->range)) == codeOf(spellingOf(now->range)))
           continue;
-        add(Easier, formatv("it changes the initial value of {0}, which a goal or an `assert` reads", old->name.name),
+        add(Easier,
+            formatv("it changes the initial value of {0}, which {1}", old->name.name,
+                    isOfGiven ? "only given code stores to" : "a goal or an `assert` reads"),
             replacing(now->range, spellingOf(old->initial->range)));
       }
+  }
+
+  /// Arguments that no variable decides say which threads there are.
+  void compareSpawns() {
+    auto constantSpawn = [](const CodeItem *item, const CodeItems &version) -> const ast::SimpleStatement * {
+      const auto *simple = item ? dyn_cast_or_null<ast::StepStatement>(item->statement) : nullptr;
+      bool isSpawn = simple && simple->step.target->form == ast::CallForm::Spawn;
+      return isSpawn && version.variablesIn(item->range).empty() ? &simple->step : nullptr;
+    };
+    for (const CodeItem &item : versions.before.all) {
+      const ast::SimpleStatement *old = constantSpawn(&item, versions.before);
+      const ast::SimpleStatement *now = constantSpawn(versions.counterpartOf(item), versions.after);
+      if (old && now && !versions.sameAs(item) && old->arguments.size() == now->arguments.size() &&
+          old->target->parts.back().name == now->target->parts.back().name)
+        add(Easier, formatv("it changes the arguments of {0}", quotedCode(spellingOf(old->range))),
+            replacing(now->range, spellingOf(old->range)));
+    }
   }
 
   static size_t countMarks(const CodeItems &items, StringRef owner, StringRef word) {

@@ -53,8 +53,9 @@ public:
     for (unsigned edits = 2; edits <= (leader ? std::min(options.maxEdits, 2U) : options.maxEdits) &&
                              canGuessWin(edits * (weightOf({}) + 1) - 1);
          ++edits) {
-      uint64_t limit =
-          leader && leader->unmended == 0 ? workUntilLeader + workOfRivals() : judge.work + options.maxWork / 4;
+      // A repair that bends the values that the goals watch is no reason to stop.
+      bool isInHand = leader && leader->unmended == 0 && !leader->against.bendsValues;
+      uint64_t limit = isInHand ? workUntilLeader + workOfRivals() : judge.work + options.maxWork / 4;
       if (mayGoOn(limit))
         goOnFrom(promising(edits - 1), limit);
     }
@@ -213,11 +214,9 @@ private:
     bool canWin = std::pair(isGuess, weight) <= std::pair(leader->isGuess(), leader->weight);
     if (!leader->isFlawless() && weight <= SmallWeight)
       return false;
-    if (!options.listsAll && leader->isFlawless()) {
-      // Only a lighter guess can still make a slip doubtful.
-      if (isGuess && !hasLooseGuess())
-        return weight > leader->weight || !is_contained({RepairKind::Guess, RepairKind::Slip}, leader->repair.kind);
-    }
+    // These guesses would not be offered. Only a lighter one can still make a slip doubtful.
+    if (isGuess && !options.listsAll && leader->isFlawless() && ranking.isClose(*leader))
+      return weight > leader->weight || !is_contained({RepairKind::Guess, RepairKind::Slip}, leader->repair.kind);
     return !canWin && !hasLooseGuess() &&
            ((!leader->isFlawless() && !leader->isGuess()) ||
             ranking.proveBest(countWanted(), /*counts=*/true, /*isPatient=*/false).size() == countWanted());
@@ -414,12 +413,15 @@ private:
       for (size_t i = 0; i < count && !from.empty(); ++i, from.erase(from.begin()))
         parents.emplace_back(*from.front()).repair.kind = RepairKind::Guess;
     };
-    take(failing, OfEach, [](const Revision *one) { return std::tuple(!one->hasFoundCondition, one->rank()); });
-    take(failing, OfEach, [](const Revision *one) {
-      return std::tuple(one->harms, ~one->depth, one->weight, one->against.changedRuns);
-    });
-    take(failing, OfEach,
-         [](const Revision *one) { return std::tuple(one->harms, one->weight, one->against.changedRuns); });
+    // The orders take turns, since the work may last only for the first few texts.
+    for (size_t round = 0; round < OfEach; ++round) {
+      take(failing, 1, [](const Revision *one) {
+        return std::tuple(one->harms, ~one->depth, one->weight, !one->hasFoundCondition, one->against.changedRuns);
+      });
+      take(failing, 1, [](const Revision *one) { return std::tuple(!one->hasFoundCondition, one->rank()); });
+      take(failing, 1,
+           [](const Revision *one) { return std::tuple(one->harms, one->weight, one->against.changedRuns); });
+    }
     take(harmful, 2 * OfEach, [](const Revision *one) { return std::tuple(one->loses, one->rank()); });
     return parents;
   }

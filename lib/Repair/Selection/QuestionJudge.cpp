@@ -2,6 +2,7 @@
 
 #include "QuestionJudge.h"
 
+#include "GhostCode.h"
 #include "RepairAnswers.h"
 
 #include "tenon/Repair/Edits/GivenEdits.h"
@@ -78,10 +79,11 @@ void QuestionJudge::judgeChanges(Revision &revision) {
 
 void QuestionJudge::judgeRaces(Revision &revision) {
   using enum CodeItem::Kind;
-  // A lock that is written by hand is made of guards and calls.
+  // A lock that is written by hand is made of guards and calls. A `fetchAdd` only stores.
   auto mayLock = [](const CodeItem &item) {
     const auto *step = dyn_cast_or_null<ast::StepStatement>(item.statement);
-    return item.kind == Guard || item.kind == Bracket || (step && step->step.kind == ast::SimpleStatement::Kind::Call);
+    return item.kind == Guard || item.kind == Bracket ||
+           (step && step->step.kind == ast::SimpleStatement::Kind::Call && !targetOfStore(item));
   };
   bool dropsLocking = false, moves = false;
   for (const CodeItem &old : faulty.items().all) {

@@ -28,10 +28,14 @@ bool Ranking::hasNeedlessEdit(const Revision &revision) const {
          });
 }
 
-/// Beside a repair that keeps the good runs, a guess that is larger or keeps fewer has nothing to offer.
+/// Beside a repair that keeps the good runs, a guess that is larger or keeps fewer has nothing to offer. Beside any
+/// other, it has to be better in one of these ways, or as good in both.
 bool Ranking::isOutclassed(const Revision &revision, const Revision &best) const {
-  return !listsAll && revision.isGuess() && isClose(best) &&
-         (!best.isGuess() || revision.weight > best.weight || revision.departure > Departure());
+  if (listsAll || !revision.isGuess())
+    return false;
+  if (isClose(best))
+    return !best.isGuess() || revision.weight > best.weight || revision.departure > Departure();
+  return best.departure && revision.departure > best.departure && revision.weight >= best.weight;
 }
 
 /// The evidence for a slip says little if a smaller edit does as well.

@@ -209,6 +209,8 @@ private:
     const FoundRepair &repair = revision.repair;
     if (revision.outcome != Assessment::Outcome::Proved) {
       noteChanges();
+      if (asksOtherQuestion() && !settings.allowTrivial)
+        return conclude(RepairOutcome::Trivial, "the new text changes what is asked");
       Budget::Limit limit = budget.exceeded();
       return conclude(RepairOutcome::Unknown,
                       limit != Budget::Limit::None
