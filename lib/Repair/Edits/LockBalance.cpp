@@ -130,6 +130,12 @@ private:
 
 } // namespace
 
+static bool onlySetsConstants(const Effects &effects) {
+  return !effects.readsShared &&
+         none_of(effects.stores, [](const ast::SimpleStatement *store) { return store->op.has_value(); });
+}
+
+/// What counts is no lock here, since a semaphore may well lack a permit.
 static std::vector<LockBalance::Lock> locksOf(const SyncCode &code) {
   std::set<std::pair<std::string, std::string>> pairs;
   std::map<std::string, const Effects *> functionCalls;
@@ -139,14 +145,15 @@ static std::vector<LockBalance::Lock> locksOf(const SyncCode &code) {
       if (!simple || simple->step.kind != ast::SimpleStatement::Kind::Call)
         continue;
       std::string call = compactCall(spellingOf(simple->step.range));
-      if (effects.calls.size() == 1 && code.roles.of(effects.calls.front()) == CallRole::Take)
+      if (effects.calls.size() == 1 && code.roles.of(effects.calls.front()) == CallRole::Take &&
+          !code.roles.counts(effects.calls.front()))
         pairs.emplace(call, compactCall(textOfCall(code.roles.releaseOf(effects.calls.front()))));
       if (effects.callsFunction && effects.calls.empty() && !effects.isVisible())
         functionCalls[call] = &effects;
     }
   for (const auto &[take, waiting] : functionCalls)
     for (const auto &[release, other] : functionCalls)
-      if (waiting->waits && !other->waits &&
+      if (waiting->waits && !other->waits && onlySetsConstants(*other) &&
           !set_intersection(set_intersection(waiting->writes, other->writes), waiting->shared).empty())
         pairs.emplace(take, release);
   std::vector<LockBalance::Lock> locks;
@@ -169,8 +176,8 @@ LockBalance::LockBalance(const EditWords &words) {
     if (any_of(zip(words.editable, held), isAtFault))
       continue;
     for (auto [definition, most] : zip(words.editable, held))
-      if (most)
-        balanced[definition->name.name].emplace_back(lock, std::max(*most, 1));
+      if (most > 0)
+        balanced[definition->name.name].emplace_back(lock, *most);
   }
 }
 

@@ -229,7 +229,8 @@ private:
     if (!isOwn)
       std::swap(made.changes.front(), made.changes.back());
     made.changesValues = row.alternative ? system[step].handlesValues() : shiftsValues(step);
-    if (isPassedThrough(row, at) && isPassedThrough(target, to))
+    // An index may fail at one place and not at another.
+    if (isPassedThrough(row, at) && isPassedThrough(target, to) && system[step].contents.names.empty())
       made.onlyAction = wordOfAction(system[step]);
     if (&target == &row)
       made.probe = insertion(row, std::min(to, at), ProbeAction);

@@ -45,10 +45,11 @@ static std::vector<size_t> spawnsIn(const LoadedModel &loaded) {
   return offsets;
 }
 
-/// Whether an edit adds a `spawn`, or holds one back. The threads are a part of the question.
+/// Whether an edit adds a `spawn`, drops one or holds one back. The threads are a part of the question.
 static bool changesThreads(const ModelEdit &edit, StringRef text, ArrayRef<size_t> spawns) {
   bool holdsBack =
       !edit.condition.empty() && is_contained({EditKind::Guard, EditKind::Turns, EditKind::Skip}, edit.kind);
+  holdsBack |= edit.kind == EditKind::Remove;
   return any_of(edit.changes, [&](const SourceEdit &change) {
     auto isHit = [&](size_t spawn) {
       return spawn == change.offset || (change.offset < spawn && spawn < change.offset + change.length);

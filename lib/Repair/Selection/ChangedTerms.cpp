@@ -143,7 +143,6 @@ public:
     for (const ast::Definition *definition : before.definitions())
       compareDefinition(*definition);
     compareInitialValues();
-    compareSpawns();
     compareMarks();
     compareArbitraryValues();
     compareLoops();
@@ -260,8 +259,22 @@ private:
           replacing(now->range, text));
     else if (const auto *channel = dyn_cast<ast::ChannelDefinition>(&old))
       compareChannel(*channel, cast<ast::ChannelDefinition>(*now));
+    else if (const auto *composite = dyn_cast<ast::CompositeDefinition>(&old))
+      compareComposite(*composite, cast<ast::CompositeDefinition>(*now));
     else
       compareCode(old, *now);
+  }
+
+  void compareComposite(const ast::CompositeDefinition &old, const ast::CompositeDefinition &now) {
+    std::vector<SourceEdit> undo = replacing(now.range, spellingOf(old.range));
+    if (nodesIn<ast::CompositeInstance>(&now).size() < nodesIn<ast::CompositeInstance>(&old).size() &&
+        countLeaves(after.theModel()) <= countLeaves(before.theModel()))
+      add(Easier, formatv("it takes a part out of {0}", old.name.name), undo);
+    auto countHidden = [](const ast::CompositeDefinition &composite) {
+      return composite.hiding ? tokenize(spellingOf(composite.hiding->range)).size() : 0;
+    };
+    if (now.hiding && (!old.hiding || (!now.hiding->expose && countHidden(now) > countHidden(old))))
+      add(Easier, formatv("it hides more actions of {0}", old.name.name), undo);
   }
 
   bool losesValues(StringRef name) const {
@@ -360,23 +373,6 @@ private:
                     isOfGiven ? "only given code stores to" : "a goal or an `assert` reads"),
             replacing(now->range, spellingOf(old->initial->range)));
       }
-  }
-
-  /// Arguments that no variable decides say which threads there are.
-  void compareSpawns() {
-    auto constantSpawn = [](const CodeItem *item, const CodeItems &version) -> const ast::SimpleStatement * {
-      const auto *simple = item ? dyn_cast_or_null<ast::StepStatement>(item->statement) : nullptr;
-      bool isSpawn = simple && simple->step.target->form == ast::CallForm::Spawn;
-      return isSpawn && version.variablesIn(item->range).empty() ? &simple->step : nullptr;
-    };
-    for (const CodeItem &item : versions.before.all) {
-      const ast::SimpleStatement *old = constantSpawn(&item, versions.before);
-      const ast::SimpleStatement *now = constantSpawn(versions.counterpartOf(item), versions.after);
-      if (old && now && !versions.sameAs(item) && old->arguments.size() == now->arguments.size() &&
-          old->target->parts.back().name == now->target->parts.back().name)
-        add(Easier, formatv("it changes the arguments of {0}", quotedCode(spellingOf(old->range))),
-            replacing(now->range, spellingOf(old->range)));
-    }
   }
 
   static size_t countMarks(const CodeItems &items, StringRef owner, StringRef word) {

@@ -446,9 +446,13 @@ private:
   /// The first of each class of comparisons that agree on the known valuations. What the model spells comes first.
   std::vector<GameAtom> distinctAtoms() {
     std::vector<GameAtom> atoms = GameAtoms(site.terms, arena.valuations, code).all;
-    // Skipping can get around many a goal, so it takes a plain reason.
+    // Skipping can get around many a goal, so it takes a plain reason, or a bound that the file has.
     if (site.form == ConditionSite::Form::NewIf)
-      std::erase_if(atoms, [](const GameAtom &atom) { return atom.style != GameAtom::Plain; });
+      std::erase_if(atoms, [&](const GameAtom &atom) {
+        bool isKnownBound = atom.style == GameAtom::Odd && !atom.right && code.numbers.contains(atom.number) &&
+                            is_contained({GameAtom::Less, GameAtom::Greater}, atom.outcomes);
+        return atom.style != GameAtom::Plain && !isKnownBound;
+      });
 
     std::vector<GameAtom> distinct;
     std::map<std::vector<bool>, std::pair<size_t, bool>> classes;

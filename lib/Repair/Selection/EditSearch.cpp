@@ -196,7 +196,7 @@ private:
   }
 
   /// The rivals of a repair get half the work that it took to find one, so that the time of a search follows its model.
-  uint64_t workOfRivals() const { return std::clamp(workUntilLeader / 2, options.maxWork / 96, options.maxWork / 4); }
+  uint64_t workOfRivals() const { return std::clamp(workUntilLeader / 2, options.maxWork / 48, options.maxWork / 4); }
 
   /// Whether there is little to gain from edits of this weight, with or without a claim.
   bool isSatisfied(unsigned weight, bool isGuess) {
@@ -207,13 +207,11 @@ private:
       return true;
     auto hasUsed = [&](uint64_t work) { return judge.work - workUntilLeader > work; };
     // An edit of any size may mend more. But a large one is no better for hiding a flaw that nobody has asked about.
-    if (leader->unmended > 0)
+    if (leader->unmended > 0 || (!leader->isFlawless() && weight <= SmallWeight))
       return hasUsed(options.maxWork / 5);
     if (hasUsed(workOfRivals()))
       return true;
     bool canWin = std::pair(isGuess, weight) <= std::pair(leader->isGuess(), leader->weight);
-    if (!leader->isFlawless() && weight <= SmallWeight)
-      return false;
     // These guesses would not be offered. Only a lighter one can still make a slip doubtful.
     if (isGuess && !options.listsAll && leader->isFlawless() && ranking.isClose(*leader))
       return weight > leader->weight || !is_contained({RepairKind::Guess, RepairKind::Slip}, leader->repair.kind);
@@ -316,6 +314,8 @@ private:
         // A lock may have to give way to a larger synchronization.
         isWanted |=
             leader && leader->addsLock && rest.front().claim == RepairKind::Synchronization && !rest.front().addsLock;
+        // Few conditions are computed, and their claim beats any guess.
+        isWanted |= leader && leader->isGuess() && rest.front().isComputed && rest.front().claim != RepairKind::Guess;
         hasTriedAll &= isWanted;
         if (!isWanted)
           logUntried(rest.front(), base.text(), "a repair is in hand, and little is to be gained");

@@ -160,30 +160,75 @@ private:
   // Stores
   //===--------------------------------------------------------------------===//
 
-  StringRef nameStoredBy(const CodeItem &now) const {
-    const char *target = targetOfStore(now);
-    const Occurrence *name = target ? after.symbols.find(SMLoc::getFromPointer(target)) : nullptr;
-    return name ? after.symbols[name->symbol].name : "";
+  static StringRef nameStoredBy(const CodeItem &item, const CodeItems &version) {
+    const char *target = targetOfStore(item);
+    const Occurrence *name = target ? version.symbols.find(SMLoc::getFromPointer(target)) : nullptr;
+    return name ? version.symbols[name->symbol].name : "";
   }
 
-  /// A new call may store to a variable too, as `cas` does. Its stores can then no longer be told from the text.
+  /// Whether a statement hands a variable to a call that may store to it, as `cas` does.
+  bool passesToCall(const CodeItem &now, StringRef variable) const {
+    bool mayStore = false;
+    auto look = [&](ArrayRef<const ast::Expr *> arguments, SMRange call) {
+      mayStore |= !arguments.empty() && call.End.getPointer() <= now.range.End.getPointer() &&
+                  isa<ast::NameExpr, ast::PathExpr>(arguments.front()) &&
+                  after.variablesIn(arguments.front()->range).contains(variable);
+    };
+    if (now.statement && now.kind != Kind::Assertion)
+      ast::walk(now.statement, [&](ast::Node node) {
+        if (const auto *call = node.as<ast::CallExpr>())
+          look(call->arguments, call->range);
+        if (const auto *step = node.as<ast::SimpleStatement>())
+          look(step->arguments, step->range);
+        return true;
+      });
+    return mayStore;
+  }
+
+  /// Whether only one version has a certain call of a function that stores to a variable.
+  bool hasOwnCallStoringTo(StringRef ghost, const CodeItems &version) const {
+    StringSet<> functions;
+    for (const CodeItem &item : version.all)
+      for (const CodeItem *outer = nameStoredBy(item, version) == ghost ? item.parent : nullptr; outer;
+           outer = outer->parent)
+        if (const auto *function = dyn_cast_or_null<ast::FunctionStatement>(outer->statement))
+          functions.insert(function->name.name);
+    return any_of(version.all, [&](const CodeItem &item) {
+      const auto *call = dyn_cast_or_null<ast::StepStatement>(item.statement);
+      return call && call->step.kind == ast::SimpleStatement::Kind::Call && !versions.sameAs(item) &&
+             functions.contains(call->step.target->parts.back().name);
+    });
+  }
+
+  bool hasOwnStoreTo(StringRef ghost, const CodeItems &version) const {
+    return any_of(version.all, [&](const CodeItem &item) {
+      const CodeItem *other = versions.sameAs(item);
+      return nameStoredBy(item, version) == ghost &&
+             (!other || other->definition->name.name != item.definition->name.name);
+    });
+  }
+
+  /// The stores to a variable cannot be matched in the text if a new call may store to it, or if they have moved into a
+  /// function or out of one.
   bool isStoredInOtherWays(StringRef ghost) const {
-    return any_of(after.all, [&](const CodeItem &now) {
-      bool mayStore = false;
-      auto look = [&](ArrayRef<const ast::Expr *> arguments, SMRange call) {
-        mayStore |= !arguments.empty() && call.End.getPointer() <= now.range.End.getPointer() &&
-                    isa<ast::NameExpr, ast::PathExpr>(arguments.front()) &&
-                    after.variablesIn(arguments.front()->range).contains(ghost);
-      };
-      if (now.statement && now.kind != Kind::Assertion && !versions.sameAs(now) && nameStoredBy(now) != ghost)
-        ast::walk(now.statement, [&](ast::Node node) {
-          if (const auto *call = node.as<ast::CallExpr>())
-            look(call->arguments, call->range);
-          if (const auto *step = node.as<ast::SimpleStatement>())
-            look(step->arguments, step->range);
-          return true;
-        });
-      return mayStore;
+    auto isNewCall = [&](const CodeItem &now) {
+      return !versions.sameAs(now) && nameStoredBy(now, after) != ghost && passesToCall(now, ghost);
+    };
+    return any_of(after.all, isNewCall) || (hasOwnStoreTo(ghost, before) && hasOwnCallStoringTo(ghost, after)) ||
+           (hasOwnStoreTo(ghost, after) && hasOwnCallStoringTo(ghost, before));
+  }
+
+  /// Whether a new statement right before an assertion may store to one of its variables, or hides one by a new one.
+  bool preparesAssertion(const CodeItem &now) const {
+    const CodeItem *next = now.position + 1 < after.all.size() ? &after.all[now.position + 1] : nullptr;
+    if (!next || next->kind != Kind::Assertion || next->parent != now.parent || !versions.sameAs(*next))
+      return false;
+    const auto *declare = dyn_cast_or_null<ast::DeclareStatement>(now.statement);
+    StringSet<> asserted = after.variablesIn(next->range);
+    return any_of(asserted.keys(), [&](StringRef name) {
+      auto hidesIt = [&](const ast::Declarator &variable) { return variable.name.name == name; };
+      return nameStoredBy(now, after) == name || (now.kind != Kind::Head && passesToCall(now, name)) ||
+             (declare && !versions.counterpartOf(now) && any_of(declare->declaration.items, hidesIt));
     });
   }
 
@@ -245,7 +290,7 @@ private:
     const CodeItem *found = nullptr;
     for (const CodeItem &now : after.all)
       if (!versions.sameAs(now) && !rewritten.contains(&now) && after.isEditable(*now.definition) &&
-          nameStoredBy(now) == ghosts.ghostStoredBy(old) &&
+          nameStoredBy(now, after) == ghosts.ghostStoredBy(old) &&
           (!found || &now == versions.counterpartOf(old) ||
            (now.definition->name.name == old.definition->name.name && found->definition != now.definition)))
         found = &now;
@@ -279,13 +324,11 @@ private:
   /// A fix may add a store that some code has forgotten on one of its ways. Right beside the ghost code of the same
   /// variable, a new store only makes up for that.
   void checkNewStore(const CodeItem &now) {
-    StringRef ghost = nameStoredBy(now);
+    StringRef ghost = nameStoredBy(now, after);
     if (ghosts.belongsToGiven(ghost))
       return add("puts in {0}, although only what is given stores to that variable", now,
                  {after.replacing(now.range, "atomic { }")});
-    const CodeItem *next = now.position + 1 < after.all.size() ? &after.all[now.position + 1] : nullptr;
-    if (ghosts.trustsRecords && next && next->kind == Kind::Assertion && next->parent == now.parent &&
-        versions.sameAs(*next) && after.variablesIn(next->range).contains(ghost))
+    if (ghosts.trustsRecords && preparesAssertion(now))
       return add("puts in {0} right before an assertion about that variable", now,
                  {after.replacing(now.range, "atomic { }")});
     if (!names.contains(ghost))

@@ -83,7 +83,8 @@ void QuestionJudge::judgeRaces(Revision &revision) {
   auto mayLock = [](const CodeItem &item) {
     const auto *step = dyn_cast_or_null<ast::StepStatement>(item.statement);
     return item.kind == Guard || item.kind == Bracket ||
-           (step && step->step.kind == ast::SimpleStatement::Kind::Call && !targetOfStore(item));
+           (step && step->step.kind == ast::SimpleStatement::Kind::Call &&
+            step->step.target->form != ast::CallForm::Spawn && !targetOfStore(item));
   };
   bool dropsLocking = false, moves = false;
   for (const CodeItem &old : faulty.items().all) {
@@ -118,7 +119,12 @@ std::string QuestionJudge::describeLoss(const CodeItem &old, const LostWork &los
   bool isAssertion = old.kind == CodeItem::Kind::Assertion, isGone = !alignment.sameAs(old);
   auto isMeant = [&](StringRef code) { return isAssertion ? StringRef(old.code).ends_with(code) : old.code == code; };
   std::string code = quotedCode(spellingOf(old.range));
-  if (any_of(lost.dead, isMeant) && (isAssertion || !faulty.ghosts().ghostStoredBy(old).empty()))
+  // A new store may do the job of one in a function that is no longer called.
+  StringRef ghost = faulty.ghosts().ghostStoredBy(old);
+  auto isNewStore = [&](const CodeItem &now) {
+    return targetOfStore(now) && !alignment.sameAs(now) && items.variablesIn(now.range).contains(ghost);
+  };
+  if (any_of(lost.dead, isMeant) && (isAssertion || (!ghost.empty() && none_of(items.all, isNewStore))))
     return code + " no longer runs, so the goals see less than they did";
   // A fix that waits in another way, or that takes fewer locks, still lets the threads meet.
   const auto *call = dyn_cast_or_null<ast::StepStatement>(old.statement);

@@ -7,6 +7,7 @@
 #include "tenon/Support/Plural.h"
 
 #include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
 
 using namespace llvm;
@@ -277,7 +278,7 @@ static void addLostOverlaps(const Scenario &before, const Scenario &after, Scena
     bool isHandover = after.handovers.contains({one, other}) || after.handovers.contains({other, one});
     (isHandover ? change.handovers : change.lostOverlaps)
         .push_back(one == other ? "fewer threads of " + one + " can run at the same time"
-                                : one + " and " + other + " can no longer run at the same time");
+                                : join_items("", one, " and ", other, " can no longer run at the same time"));
   }
 }
 

@@ -14,7 +14,7 @@ namespace tenon {
 
 /// Knows which locks each editable definition releases exactly as often as it takes them, on every way through its
 /// code. A lock is a mutex, a provider or primitive with such operations, or a pair of functions of which one waits
-/// and the other stores to the same shared variable.
+/// and the other resets the same shared variable. A semaphore is none.
 class LockBalance {
 public:
   LockBalance() = default;
