@@ -379,6 +379,7 @@ private:
     known.isSilent = accesses.contains(&action) || (!showsHidden && hidden.contains(action.label));
     known.edge.step = static_cast<uint32_t>(steps.size() - 1);
     known.edge.isQuiet = isQuiet(action);
+    known.edge.isSpurious = !step.movers.empty() && transitionAt(system, step.movers.front()).isSpurious;
     known.edge.isCrash = crashes.contains(action.label);
     if (auto owner = ownerOf.find(&action); owner != ownerOf.end())
       known.edge.movers = bitOf[owner->second] | sharers.lookup(action.label);

@@ -37,6 +37,9 @@ std::vector<DataValue> ValueSampler::samplesFor(const StepInput &input, TermCont
   // The numbers of the model may all lie on one side of a range, which would then have a single value.
   if (input.low && sort.kind != SortKind::Bool)
     fitting.insert(fitting.end(), {*input.low, *input.high});
+  // Sums of bit vectors wrap around at their greatest value.
+  if (sort.kind == SortKind::Bits)
+    fitting.push_back(terms.number(sort, Rational(DynamicAPInt(-1)))->constant());
   sortFromZero(fitting);
   std::vector<DataValue> values;
   values.reserve(fitting.size());

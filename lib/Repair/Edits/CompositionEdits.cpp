@@ -4,6 +4,8 @@
 
 #include "llvm/ADT/SetVector.h"
 
+#include "tenon/IR/Types/Primitives.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -22,6 +24,8 @@ public:
       editRelabel(*clause);
     if (const auto *channel = dyn_cast<ast::ChannelDefinition>(&own.definition))
       enlargeBuffer(*channel);
+    if (const auto *shared = dyn_cast<ast::SharedDefinition>(&own.definition); shared && !shared->isMutex)
+      enlargeChans(shared->declaration);
   }
 
 private:
@@ -33,6 +37,19 @@ private:
     else
       replace(EditKind::Sibling, all.take_back(0), " buffer 1", all);
     edits.back().claim = RepairKind::Synchronization;
+  }
+
+  /// A `Chan` of the library gets its capacity from the call that makes it.
+  void enlargeChans(const ast::Declaration &declaration) {
+    DataType type = system.meanings.typeOf(declaration.type).type;
+    if (!isPrimitive(type) || type.name() != primitiveName("sync", "Chan"))
+      return;
+    for (const ast::Declarator &item : declaration.items)
+      if (const auto *call = dyn_cast_or_null<ast::CallExpr>(item.initial); call && call->arguments.size() == 1) {
+        const ast::Expr &capacity = *call->arguments.front();
+        replace(EditKind::Sibling, spellingOf(capacity.range), shiftedByOne(capacity, 1), spellingOf(call->range))
+            .claim = RepairKind::Synchronization;
+      }
   }
 
   void editRelabel(const ast::RelabelClause &clause) {

@@ -156,7 +156,8 @@ private:
     std::erase_if(result.lasting, [&](const auto &entry) { return entry.second < std::max(terminalSets, 1U); });
   }
 
-  /// Whether the quiet steps of one thread form a cycle within a strongly connected component.
+  /// Whether the quiet steps of one thread form a cycle within a strongly connected component. A thread that only
+  /// wakes up spuriously is waiting.
   bool spins(ArrayRef<SeenState *> component, uint64_t thread) {
     uint32_t open = ++marks, closed = ++marks;
     std::vector<std::pair<SeenState *, size_t>> path;
@@ -171,7 +172,8 @@ private:
         ++path.back().second;
         const StateSpace::Edge &edge = state->edges[position];
         SeenState *next = state->next[position];
-        if (!edge.isQuiet || edge.movers != thread || !counts(edge) || next->component != state->component)
+        if (!edge.isQuiet || edge.isSpurious || edge.movers != thread || !counts(edge) ||
+            next->component != state->component)
           continue;
         if (next->mark == open)
           return true;

@@ -15,7 +15,7 @@ using namespace llvm;
 
 namespace tenon {
 
-static constexpr uint64_t GameWork = 8'000'000; ///< For computing the conditions of the faulty model.
+static constexpr uint64_t GameWork = 5'000'000; ///< For computing the conditions of the faulty model.
 
 /// Where the game is solved, no condition has to be guessed.
 void Candidates::addComputed(EditWords &words) {

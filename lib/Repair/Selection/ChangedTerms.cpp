@@ -362,10 +362,17 @@ private:
       for (const ast::Declarator *old : nodesIn<ast::Declarator>(definition)) {
         ArrayRef<const ast::Declarator *> namesakes = declared[{definition->name.name, old->name.name}];
         const ast::Expr *now = namesakes.size() == 1 ? namesakes.front()->initial : nullptr;
-        // A value that is computed from other variables is a part of the program.
+        // A value that is computed from other variables or by a function is a part of the program.
+        auto isComputed = [](const ast::Expr *value, const CodeItems &version) {
+          auto callsCode = [](const ast::CallExpr *call) {
+            return call->label && call->label->form != ast::CallForm::Any;
+          };
+          return !version.variablesIn(value->range).empty() || any_of(nodesIn<ast::CallExpr>(value), callsCode);
+        };
         bool isOfGiven = isa<ast::SharedDefinition>(definition) && ghosts.belongsToGiven(old->name.name);
         if (isGiven(*definition) || !old->initial || !now || !(isOfGiven || ghosts.watchesStartOf(*old)) ||
-            !versions.after.variablesIn(now->range).empty() ||
+            isComputed(now, versions.after) ||
+            (!isa<ast::SharedDefinition>(definition) && isComputed(old->initial, versions.before)) ||
             codeOf(spellingOf(old->initial->range)) == codeOf(spellingOf(now->range)))
           continue;
         add(Easier,

@@ -49,13 +49,14 @@ public:
     // A part of the work is kept for further edits.
     trySingleEdits(unchanged, options.maxEdits > 1 ? options.maxWork / 3 * 2 : options.maxWork);
     if (options.maxEdits > 1 && (!leader || leader->isGuess()))
-      goOnFrom(halfSynchronized(), judge.work + (leader ? workOfRivals() / 2 : options.maxWork / 4));
+      goOnFrom(halfSynchronized(), judge.work + (leader ? workOfRivals() / 2 : options.maxWork / 8));
     for (unsigned edits = 2; edits <= (leader ? std::min(options.maxEdits, 2U) : options.maxEdits) &&
                              canGuessWin(edits * (weightOf({}) + 1) - 1);
          ++edits) {
       // A repair that bends the values that the goals watch is no reason to stop.
       bool isInHand = leader && leader->unmended == 0 && !leader->against.bendsValues;
-      uint64_t limit = isInHand ? workUntilLeader + workOfRivals() : judge.work + options.maxWork / 4;
+      uint64_t limit =
+          isInHand ? workUntilLeader + workOfRivals() : judge.work + options.maxWork / (edits == 2 ? 4 : 12);
       if (mayGoOn(limit))
         goOnFrom(promising(edits - 1), limit);
     }
@@ -196,7 +197,7 @@ private:
   }
 
   /// The rivals of a repair get half the work that it took to find one, so that the time of a search follows its model.
-  uint64_t workOfRivals() const { return std::clamp(workUntilLeader / 2, options.maxWork / 48, options.maxWork / 4); }
+  uint64_t workOfRivals() const { return std::clamp(workUntilLeader / 2, options.maxWork / 48, options.maxWork / 12); }
 
   /// Whether there is little to gain from edits of this weight, with or without a claim.
   bool isSatisfied(unsigned weight, bool isGuess) {

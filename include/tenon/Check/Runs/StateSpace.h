@@ -18,11 +18,12 @@ struct SpaceEdge {
   LabelId label = LabelTable::Tau;  ///< With the values of a message.
   LabelId action = LabelTable::Tau; ///< Without them.
   StateId target = 0;
-  bool isQuiet = false; ///< A thread only computes, uses a shared variable or calls an operation.
-  bool isCrash = false; ///< It is a crash or a restart.
-  uint64_t movers = 0;  ///< It has a bit for each of the `threads` that takes part.
-  uint32_t note = 0;    ///< A StepObserver gives it its meaning.
-  uint32_t step = 0;    ///< StateSpace::transitionsOf() tells what this number stands for.
+  bool isQuiet = false;    ///< A thread only computes, uses a shared variable or calls an operation.
+  bool isCrash = false;    ///< It is a crash or a restart.
+  bool isSpurious = false; ///< It ends a wait without a signal.
+  uint64_t movers = 0;     ///< It has a bit for each of the `threads` that takes part.
+  uint32_t note = 0;       ///< A StepObserver gives it its meaning.
+  uint32_t step = 0;       ///< StateSpace::transitionsOf() tells what this number stands for.
 };
 
 /// Sees the steps of a system with data while a space makes its edges of them.
