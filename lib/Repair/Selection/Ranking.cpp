@@ -35,7 +35,9 @@ bool Ranking::isOutclassed(const Revision &revision, const Revision &best) const
     return false;
   if (isClose(best))
     return !best.isGuess() || revision.weight > best.weight || revision.departure > Departure();
-  return best.departure && revision.departure > best.departure && revision.weight >= best.weight;
+  // The departure of a typo is not counted, so the sample of its runs has to agree.
+  return best.departure && revision.departure > best.departure && revision.weight >= best.weight &&
+         (best.against.exceedsTypo || revision.against.changedRuns >= best.against.changedRuns);
 }
 
 /// The evidence for a slip says little if a smaller edit does as well.

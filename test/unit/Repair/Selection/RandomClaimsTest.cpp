@@ -104,11 +104,16 @@ struct Witness {
     SCOPED_TRACE(sentence.str());
     auto says = [&](const char *words) { return sentence.consume_front(words) && ++tally[words]; };
     auto inFull = [&](const Event &event) { return event.kind != Event::Store || isOld(event); };
+    // What is said about a guess leaves out when threads start and end.
+    auto isWork = [&](const Event &event) { return event.kind != Event::Link && inFull(event); };
     if (says("synchronization: each thread computes what it did")) {
       confirmSynchronization(sentence.starts_with(" as far as it came"));
-    } else if (says("condition: all good runs are kept") || says("guess: it keeps the good runs")) {
+    } else if (says("condition: all good runs are kept")) {
       EXPECT_TRUE(before.hasGoodRun());
       EXPECT_EQ(before.lostIn(after, {inFull, /*onlyGood=*/true}), std::nullopt);
+    } else if (says("guess: it keeps the good runs")) {
+      EXPECT_TRUE(before.hasGoodRun());
+      EXPECT_EQ(before.lostIn(after, {isWork, /*onlyGood=*/true}), std::nullopt);
     } else if (says("slip: ")) {
       EXPECT_TRUE(any_of(Word{"up", "down", "left", "right", "start", "finish"}, [&](const std::string &action) {
         return !before.lostIn(after,
@@ -124,7 +129,7 @@ struct Witness {
       confirmCoreOfLoss(sentence,
                         [](const Event &event) { return event.kind != Event::Store && event.kind != Event::Link; });
     } else if (says("guess: if stores count, it loses the good run ")) {
-      confirmCoreOfLoss(sentence, inFull);
+      confirmCoreOfLoss(sentence, isWork);
     } else {
       confirmCost(sentence);
     }
@@ -195,6 +200,20 @@ struct Witness {
              const char *variable : {"x", "y"})
           for (const char *value : {"0", "1"})
             EXPECT_FALSE(after.does(join_items("", variable, " = ", value, " by ", thread), false));
+    } else if (says("it marks `")) {
+      EXPECT_GT(StringRef(edited.text()).count("idle"), StringRef(faulty.text()).count("idle"));
+    } else if (says("it adds a data race on ")) {
+      // The reference has no events for reads, so this confirms only that one thread stores what the other one uses.
+      for (const std::string &name : listOf(sentence)) {
+        auto stores = [&](StringRef thread) {
+          return after.does(join_items("", name, " = 0 by ", thread), false) ||
+                 after.does(join_items("", name, " = 1 by ", thread), false);
+        };
+        auto uses = [&](size_t thread) {
+          return Regex("[^a-z]" + name + "[^a-z]").match(" " + join(edited.threads[thread], " "));
+        };
+        EXPECT_TRUE((stores("A") && uses(1)) || (stores("B") && uses(0)));
+      }
     } else if (bool isInA = says("in A, it "); isInA || says("in B, it ")) {
       EXPECT_NE(edited.threads[isInA ? 0 : 1], faulty.threads[isInA ? 0 : 1]);
     } else {

@@ -50,7 +50,7 @@ function workbench(moduleFolder: string): string {
     style: page.style + read('tools/web/src/workbench/workbench.css'),
     layout: page.layout,
     assets: JSON.stringify(assets).replaceAll('<', '\\u003c'),
-    module: gzipSync(readFileSync(join(moduleFolder, 'tenon-module.wasm'))).toString('base64'),
+    module: gzipSync(readFileSync(join(moduleFolder, 'tenon-module.wasm')), { level: 9 }).toString('base64'),
   };
   return read('tools/web/src/workbench/workbench.html').replace(/\{\{(\w+)\}\}/g, (_, name: string) => parts[name]);
 }
