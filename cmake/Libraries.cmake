@@ -29,6 +29,13 @@ function(tenon_optimize target level)
   target_compile_options(${target} PRIVATE "$<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:${savings}>")
 endfunction()
 
+# Repair translates and runs thousands of versions of a model, so the libraries that do this count as searches. In the
+# browser they do not, because the page has to stay small.
+set(TENON_LEVEL_OF_TRANSLATION 2)
+if(EMSCRIPTEN)
+  set(TENON_LEVEL_OF_TRANSLATION 1)
+endif()
+
 # Links the later targets of the current folder and its subfolders with LLD, if that is installed. The default linker
 # would take most of the time after a small change, and minutes for the programs of the tests.
 function(tenon_link_quickly)

@@ -1,1 +1,1 @@
-tenon_add_library(Lower OPTIMIZE 1 DEPENDS Support Sema Lts Formats Search Program CompiledSteps Ltl Control Solver)
+tenon_add_library(Lower OPTIMIZE ${TENON_LEVEL_OF_TRANSLATION} DEPENDS Support Sema Lts Formats Search Program CompiledSteps Ltl Control Solver)

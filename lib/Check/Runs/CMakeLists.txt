@@ -1,1 +1,1 @@
-tenon_add_library(Runs OPTIMIZE 1 DEPENDS Support Sema Search Program CompiledSteps Ltl Solver Lower)
+tenon_add_library(Runs OPTIMIZE ${TENON_LEVEL_OF_TRANSLATION} DEPENDS Support Sema Search Program CompiledSteps Ltl Solver Lower)

@@ -1,4 +1,4 @@
-tenon_add_library(Sema OPTIMIZE 1 DEPENDS Support Types Formulas Code Passes Syntax)
+tenon_add_library(Sema OPTIMIZE ${TENON_LEVEL_OF_TRANSLATION} DEPENDS Support Types Formulas Code Passes Syntax)
 
 # The files that `include <name>` reads become part of the program; see Frontend.cpp.
 file(GLOB library_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/lib/Front/Library/*.fsp)

@@ -28,5 +28,5 @@ function(tenon_add_grammar target grammar)
 endfunction()
 
 tenon_add_grammar(tenonGrammar Tenon)
-tenon_add_library(Syntax OPTIMIZE 1 DEPENDS Support)
+tenon_add_library(Syntax OPTIMIZE ${TENON_LEVEL_OF_TRANSLATION} DEPENDS Support)
 target_link_libraries(tenonSyntax PRIVATE tenonGrammar)

@@ -1,1 +1,1 @@
-tenon_add_library(Code OPTIMIZE 1 DEPENDS Support Types)
+tenon_add_library(Code OPTIMIZE ${TENON_LEVEL_OF_TRANSLATION} DEPENDS Support Types)

@@ -1,1 +1,1 @@
-tenon_add_library(Passes OPTIMIZE 1 DEPENDS Support Types Code)
+tenon_add_library(Passes OPTIMIZE ${TENON_LEVEL_OF_TRANSLATION} DEPENDS Support Types Code)

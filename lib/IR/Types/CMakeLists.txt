@@ -1,1 +1,1 @@
-tenon_add_library(Types OPTIMIZE 1 DEPENDS Support)
+tenon_add_library(Types OPTIMIZE ${TENON_LEVEL_OF_TRANSLATION} DEPENDS Support)
