@@ -74,8 +74,9 @@ LooseEnds::LooseEnds(const SystemCode &system, const Outline &own)
     for (const Outline::Row &row : outline.rows)
       for (const Outline::Step &step : row.steps) {
         const WrittenStep &form = system[step];
-        if (step.isSimple)
-          set_subtract(unchanged, form.effects.writes);
+        // A declaration does not change its own variable. But it may change a shared one by `cas`, and so may a test.
+        set_subtract(unchanged,
+                     step.isSimple ? form.effects.writes : set_intersection(form.effects.writes, form.effects.shared));
         if (!form.simple)
           continue;
         (form.kind == StepForm::Kind::Message ? used : named).insert(form.word);

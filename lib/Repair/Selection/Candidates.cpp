@@ -4,6 +4,7 @@
 
 #include "QuestionNames.h"
 #include "RepairLog.h"
+#include "SharedWork.h"
 
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Front/Syntax/Walk.h"
@@ -23,8 +24,12 @@ void Candidates::addComputed(EditWords &words) {
   for (const Aim &aim : faulty.aims)
     if (aim.before != Verdict::Unknown)
       questions.push_back(aim.question);
-  ComputedConditions computed = computeConditions(*base, *mentions, words, questions, faulty.settings, faulty.budget,
-                                                  base == &faulty.original && !hasRepair ? GameWork : GameWork / 4);
+  // Where no claim can be proved, a computed condition is one more guess, and is worth less work.
+  uint64_t maxWork = base != &faulty.original || hasRepair ? GameWork / 4
+                     : faulty.claims().canProve()          ? GameWork
+                                                           : GameWork / 2;
+  ComputedConditions computed =
+      computeConditions(*base, *mentions, words, questions, faulty.settings, faulty.budget, maxWork);
   faulty.work += computed.work;
   // Whoever selects among the edits may not want the forms that the game has chosen. Unbounded data needs abduction.
   words.guessesConditions = !computed.isComplete || options.allows || faulty.isUnbounded(faulty.question.system);
@@ -54,27 +59,65 @@ static bool changesThreads(const ModelEdit &edit, StringRef text, ArrayRef<size_
     auto isHit = [&](size_t spawn) {
       return spawn == change.offset || (change.offset < spawn && spawn < change.offset + change.length);
     };
-    auto isCopied = [&](size_t spawn) { return StringRef(change.text).contains(text.substr(spawn).split(';').first); };
-    if (any_of(spawns, isHit))
-      return holdsBack || (change.length == 0 && edit.kind != EditKind::Move && any_of(spawns, isCopied));
+    auto isCopied = [&](size_t spawn) {
+      StringRef statement = text.substr(spawn).split(';').first;
+      return StringRef(change.text).count(statement) > text.substr(change.offset, change.length).count(statement);
+    };
+    if (holdsBack && any_of(spawns, isHit))
+      return true;
     return edit.kind != EditKind::Exchange && edit.kind != EditKind::Move && any_of(spawns, isCopied);
+  });
+}
+
+/// Returns the names of the definitions in which each word stands. To declare a shared variable is no use of it.
+static StringMap<StringSet<>> usersOfWords(const LoadedModel &loaded) {
+  StringMap<StringSet<>> users;
+  for (const ast::Definition *definition : loaded.definitions())
+    if (!isa<ast::SharedDefinition>(definition))
+      for (const TextToken &token : tokenize(spellingOf(definition->range)))
+        users[token.text].insert(definition->name.name);
+  return users;
+}
+
+/// A file may have several systems. A shared variable that only the others use has nothing to do with this one.
+void Candidates::dropForeignVariables(std::vector<ModelEdit> &edits, const StringMap<StringSet<>> &users) const {
+  if (!base->theModel().isolated.empty())
+    return;
+  StringSet<> own = mentions->partsOf(faulty.question.system), foreign;
+  for (const Aim &aim : faulty.aims)
+    if (aim.question.system == faulty.question.system)
+      for (StringSet<> parts = mentions->partsOf(aim.question.property); StringRef part : parts.keys())
+        own.insert(part);
+  auto isOwn = [&](StringRef user) { return own.contains(user); };
+  auto isComponent = [&](StringRef user) {
+    return isa_and_nonnull<ast::ComponentDefinition>(base->definitionOf(user));
+  };
+  for (const ast::Definition *definition : base->definitions())
+    if (const auto *shared = dyn_cast<ast::SharedDefinition>(definition))
+      for (const ast::Declarator &item : shared->declaration.items)
+        if (StringSet<> names = users.lookup(item.name.name);
+            none_of(names.keys(), isOwn) && any_of(names.keys(), isComponent))
+          foreign.insert(item.name.name);
+  if (foreign.empty())
+    return;
+  erase_if(edits, [&](const ModelEdit &edit) {
+    return any_of(edit.changes, [&](const SourceEdit &change) {
+      return any_of(tokenize(change.text), [&](const TextToken &token) { return foreign.contains(token.text); });
+    });
   });
 }
 
 /// An action that one thread does alone, and that no other definition or goal names, has no bearing on a goal about
 /// states.
-void Candidates::dropUnnoticedActions(std::vector<ModelEdit> &edits, const ActionFacts &facts) const {
+void Candidates::dropUnnoticedActions(std::vector<ModelEdit> &edits, const ActionFacts &facts,
+                                      const StringMap<StringSet<>> &users) const {
   const ObserverModel *observer = base->theModel().findObserver(faulty.question.property);
   if (!faulty.isTraceAim(faulty.question) || faulty.isOnlyVacuous() ||
       !(faulty.question.property.empty() || (observer && observer->isInvariant)))
     return;
-  StringMap<StringSet<>> users;
-  for (const ast::Definition *definition : base->definitions())
-    for (const TextToken &token : tokenize(spellingOf(definition->range)))
-      users[token.text].insert(definition->name.name);
   erase_if(edits, [&](const ModelEdit &edit) {
-    const StringSet<> &own = users[edit.onlyAction];
-    return !edit.onlyAction.empty() && own.size() == 1 && own.contains(edit.definition) &&
+    auto own = users.find(edit.onlyAction);
+    return own != users.end() && own->second.size() == 1 && own->second.contains(edit.definition) &&
            !facts.joint.contains(edit.onlyAction) && !facts.lone.contains(edit.onlyAction);
   });
 }
@@ -82,7 +125,8 @@ void Candidates::dropUnnoticedActions(std::vector<ModelEdit> &edits, const Actio
 std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, Mentions &known, bool withConditions) {
   base = &loaded;
   mentions = &known;
-  isOffTheRun.clear();
+  if (std::exchange(probedText, loaded.text().str()) != loaded.text())
+    probings.clear();
   std::vector<RepairQuestion> questions;
   for (const Aim &aim : faulty.aims) {
     questions.push_back(aim.question);
@@ -115,7 +159,11 @@ std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, Mentions &known
   addSynchronizations(edits, *words);
   ActionFacts facts = faulty.regret.factsAbout(faulty.question.system);
   assignClaims(edits, *words, facts, faulty.question.system, loaded.lowering());
-  filterEdits(edits, words->text, "nobody would notice that action", [&] { dropUnnoticedActions(edits, facts); });
+  StringMap<StringSet<>> users = usersOfWords(loaded);
+  filterEdits(edits, words->text, "nobody would notice that action",
+              [&] { dropUnnoticedActions(edits, facts, users); });
+  filterEdits(edits, words->text, "that variable belongs to another system",
+              [&] { dropForeignVariables(edits, users); });
   filterEdits(edits, words->text, "it would switch a test off",
               [&] { spareTests(edits, *words, faulty.regret.forbiddenWords()); });
   filterEdits(edits, words->text, "it would change which threads are started", [&, spawns = spawnsIn(loaded)] {
@@ -136,25 +184,44 @@ std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, Mentions &known
   return edits;
 }
 
-/// An edit at a place that the counterexample does not reach leaves it as it is. A probe that is hidden shows
-/// nothing.
+/// A probe that is hidden shows nothing.
+Candidates::Probing Candidates::tryProbe(const SourceEdit &probe) {
+  ModelVersion version(*base, *mentions, probe, faulty.settings, faulty.budget, ShortWork);
+  std::unique_ptr<StateSpace> space =
+      version.lowering() ? faulty.regret.spaceFor(faulty.question.system, faulty.question.property, *version.lowering())
+                         : nullptr;
+  if (!space)
+    return {};
+  auto isProbe = [&](const auto &action) {
+    return action.second == 1 && space->labels->text(action.first).contains(ProbeAction);
+  };
+  bool isOffTheRun = any_of(space->partners, isProbe) && goesAsBadly(*space, *failure);
+  return {isOffTheRun, version.work + space->work};
+}
+
+void Candidates::expectEdits(ArrayRef<const ModelEdit *> edits) {
+  unsigned jobs = faulty.settings.check.jobs;
+  if (!failure || jobs == 1 || !hasWorkers())
+    return;
+  std::vector<const SourceEdit *> probes;
+  for (const ModelEdit *edit : edits)
+    if (edit->probe && probings.try_emplace({edit->probe->offset, edit->probe->text}).second)
+      probes.push_back(&*edit->probe);
+  std::vector<Probing> found = computeInSlices<Probing>(probes.size(), /*sliceSize=*/2, jobs, faulty.budget,
+                                                        [&](size_t i) { return tryProbe(*probes[i]); });
+  for (auto [probe, probing] : zip(probes, found))
+    probings[{probe->offset, probe->text}] = probing;
+}
+
+/// An edit at a place that the counterexample does not reach leaves it as it is.
 bool Candidates::canHelp(const ModelEdit &edit) {
   if (!failure || !edit.probe)
     return true;
-  auto [entry, isNew] = isOffTheRun.try_emplace({edit.probe->offset, edit.probe->text}, false);
-  if (!isNew)
-    return !entry->second;
-  ModelVersion version(*base, *mentions, *edit.probe, faulty.settings, faulty.budget, ShortWork);
-  if (auto space = version.lowering()
-                       ? faulty.regret.spaceFor(faulty.question.system, faulty.question.property, *version.lowering())
-                       : nullptr) {
-    auto isProbe = [&](const auto &action) {
-      return action.second == 1 && space->labels->text(action.first).contains(ProbeAction);
-    };
-    entry->second = any_of(space->partners, isProbe) && goesAsBadly(*space, *failure);
-    faulty.work += version.work + space->work;
-  }
-  return !entry->second;
+  auto [entry, isNew] = probings.try_emplace({edit.probe->offset, edit.probe->text});
+  if (isNew)
+    entry->second = tryProbe(*edit.probe);
+  faulty.work += std::exchange(entry->second.work, 0);
+  return !entry->second.isOffTheRun;
 }
 
 } // namespace tenon

@@ -5,6 +5,8 @@
 
 #include "FaultyModel.h"
 
+#include "tenon/Support/Parcel.h"
+
 namespace tenon {
 
 /// Collects the edits of the faulty model, or of a version that still fails.
@@ -13,16 +15,28 @@ public:
   Candidates(FaultyModel &faulty, const RepairSearchOptions &options, LockBalance &locks)
       : faulty(faulty), options(options), locks(locks) {}
 
-  /// These two are those of an EditJudge. Without `withConditions`, none is computed or guessed.
+  /// These three are those of an EditJudge. Without `withConditions`, none is computed or guessed.
   std::vector<ModelEdit> editsFor(LoadedModel &loaded, Mentions &known, bool withConditions);
+  void expectEdits(llvm::ArrayRef<const ModelEdit *> edits);
   bool canHelp(const ModelEdit &edit);
   bool hasRepair = false; ///< As in EditJudge. Conditions get less work then.
   /// A counterexample of the text whose edits are being tried, or null.
   const BadRun *failingRun() const { return failure ? &*failure : nullptr; }
 
 private:
+  /// What a probe has shown about its place.
+  struct Probing {
+    bool isOffTheRun = false;
+    uint64_t work = 0; ///< It is charged when the result is first used, so that the jobs do not change the search.
+
+    friend void carryMembers(Parcel &parcel, Probing &probing) { parcel.carry(probing.isOffTheRun, probing.work); }
+  };
+
+  Probing tryProbe(const SourceEdit &probe);
   void addComputed(EditWords &words);
-  void dropUnnoticedActions(std::vector<ModelEdit> &edits, const ActionFacts &facts) const;
+  void dropForeignVariables(std::vector<ModelEdit> &edits, const llvm::StringMap<llvm::StringSet<>> &users) const;
+  void dropUnnoticedActions(std::vector<ModelEdit> &edits, const ActionFacts &facts,
+                            const llvm::StringMap<llvm::StringSet<>> &users) const;
 
   FaultyModel &faulty;
   const RepairSearchOptions &options;
@@ -32,7 +46,8 @@ private:
   LoadedModel *base = nullptr;
   Mentions *mentions = nullptr;
   std::optional<BadRun> failure;
-  std::map<std::pair<size_t, std::string>, bool> isOffTheRun;
+  std::string probedText;
+  std::map<std::pair<size_t, std::string>, Probing> probings; ///< By the offset and the text of the probe.
 };
 
 } // namespace tenon

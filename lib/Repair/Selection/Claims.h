@@ -36,7 +36,9 @@ public:
   ClaimProver(LoadedModel &faulty, const Regret &regret, GoodRunTerms terms)
       : faulty(faulty), regret(regret), terms(std::move(terms)) {}
 
-  /// Whether the faulty system is small enough, and there is work left.
+  /// Whether the faulty system is small enough to have all its states. The first call explores it.
+  bool isExplored();
+  /// Whether it is explored, and there is work left.
   bool canProve();
   /// Returns nothing if the faulty system is too large.
   std::optional<FaultyScenario> scenario();
@@ -47,7 +49,6 @@ public:
 
 private:
   std::optional<EventGraph> explore(llvm::StringRef property, Lowering &lowering);
-  bool isExplored();
   /// The faulty model, whose runs go on behind a violation unless that makes it too large.
   const EventGraph &wholeFaulty();
   bool hasGoodRuns() const;

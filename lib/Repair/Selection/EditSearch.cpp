@@ -22,8 +22,10 @@ struct Look {
 void carryMembers(Parcel &parcel, Look &look) {
   auto &[outcome, loses, harms, needsClaim, changesQuestion, depth, unmended, against, notes] = look.assessment;
   parcel.carry(outcome, loses, harms, needsClaim, changesQuestion, depth, unmended, notes, look.work);
-  // The other preferences are about the edit, and need no look.
-  parcel.carry(against.missingActions, against.failures, against.lostWork, against.changedRuns);
+  auto &[missingActions, failures, lostWork, exceedsTypo, bendsValues, tiesNoLooseEnd, misplacedSteps, changedRuns] =
+      against;
+  parcel.carry(missingActions, failures, lostWork, exceedsTypo, bendsValues, tiesNoLooseEnd, misplacedSteps,
+               changedRuns);
 }
 
 /// Says why a text is no edit, if its syntax or its types tell that.
@@ -238,6 +240,13 @@ private:
                                     (edit.kind == EditKind::Replace && edit.changesValues));
   }
 
+  /// A lock may have to give way to a larger synchronization. Few conditions are computed, and their claim beats any
+  /// guess.
+  bool canDisplaceLeader(const ModelEdit &edit) const {
+    return leader && ((leader->addsLock && edit.claim == RepairKind::Synchronization && !edit.addsLock) ||
+                      (leader->isGuess() && edit.isComputed && edit.claim != RepairKind::Guess));
+  }
+
   /// Returns the edits of a text that go with the edits that it has already.
   std::vector<ModelEdit> candidatesFor(const Revision &parent, LoadedModel &base, Mentions &mentions) {
     std::vector<ModelEdit> edits;
@@ -307,18 +316,20 @@ private:
       bool wantsGuesses =
           (!isFirst && parent.isGuess() && canGuessWin(weight)) || !isSatisfied(weight, /*isGuess=*/true);
       bool wantsClaims = wantsGuesses || (judge.canVouch() && !isSatisfied(weight, /*isGuess=*/false));
+      auto isWanted = [&](const ModelEdit &edit) {
+        return ((edit.claim == RepairKind::Guess ? wantsGuesses : wantsClaims) && !isFarFetched(edit)) ||
+               canDisplaceLeader(edit);
+      };
+      auto isInTurn = [&, turn = turnOf(rest.front())](const ModelEdit &edit) { return turnOf(edit) == turn; };
+      std::vector<const ModelEdit *> coming;
+      for (const ModelEdit &edit : rest.take_front(BatchSize).take_while(isInTurn))
+        if (isWanted(edit))
+          coming.push_back(&edit);
+      judge.expectEdits(coming);
       std::vector<const ModelEdit *> batch;
-      for (auto turn = turnOf(rest.front()); !rest.empty() && turnOf(rest.front()) == turn && batch.size() < size;
-           rest = rest.drop_front()) {
-        bool isWanted =
-            (rest.front().claim == RepairKind::Guess ? wantsGuesses : wantsClaims) && !isFarFetched(rest.front());
-        // A lock may have to give way to a larger synchronization.
-        isWanted |=
-            leader && leader->addsLock && rest.front().claim == RepairKind::Synchronization && !rest.front().addsLock;
-        // Few conditions are computed, and their claim beats any guess.
-        isWanted |= leader && leader->isGuess() && rest.front().isComputed && rest.front().claim != RepairKind::Guess;
-        hasTriedAll &= isWanted;
-        if (!isWanted)
+      for (; !rest.empty() && isInTurn(rest.front()) && batch.size() < size; rest = rest.drop_front()) {
+        hasTriedAll &= isWanted(rest.front());
+        if (!isWanted(rest.front()))
           logUntried(rest.front(), base.text(), "a repair is in hand, and little is to be gained");
         else if (!judge.canHelp(rest.front()))
           logUntried(rest.front(), base.text(), "the counterexample does not come to this place");
@@ -338,6 +349,8 @@ private:
         workUntilLeader = judge.work;
       leader = best.empty() ? nullptr : best.front();
       judge.hasRepair = leader != nullptr;
+      if (leader)
+        judge.expectWinner(*leader);
       budget.progress({.text = std::to_string(result.candidates) + " edits tried, " +
                                (leader ? "a repair found" : "no repair so far")});
     }
@@ -383,6 +396,32 @@ private:
     return parents;
   }
 
+  /// Has the judge weigh the first of these texts, as far as the work for that lasts. Returns how many it has weighed.
+  size_t weighSome(ArrayRef<Revision *> failing) {
+    uint64_t limit = std::min(options.maxWork, judge.work + options.maxWork / 16);
+    size_t weighed = 0;
+    while (weighed < failing.size() && mayGoOn(limit)) {
+      ArrayRef<Revision *> batch = failing.drop_front(weighed).take_front(2 * SliceSize);
+      std::vector<Look> looks = computeInSlices<Look>(batch.size(), 1, settings.check.jobs, budget, [&](size_t i) {
+        uint64_t before = judge.work;
+        Revision revision = *batch[i];
+        judge.weigh(revision);
+        if (isRepairLogged())
+          append_range(revision.notes, revision.repair.costs);
+        return Look{revision, std::exchange(judge.work, before) - before};
+      });
+      for (auto [i, look] : enumerate(looks)) {
+        Revision &revision = *batch[i];
+        static_cast<Assessment &>(revision) = look.assessment;
+        judge.work += look.work;
+        logRepair([&] { return "weighed for a further edit: " + describeRevision(revision); });
+        revision.repair.kind = RepairKind::Guess;
+      }
+      weighed += batch.size();
+    }
+    return weighed;
+  }
+
   /// These few texts with so many edits come closest: those that pass but have a new fault, and of
   /// those that have given nothing up, the ones whose conditions were found, that fail latest, or that have changed
   /// least.
@@ -398,16 +437,8 @@ private:
       }
     std::ranges::stable_sort(failing, {},
                              [](const Revision *one) { return std::pair(!one->hasFoundCondition, ~one->depth); });
-    size_t weighed = 0;
-    uint64_t limit = std::min(options.maxWork, judge.work + options.maxWork / 16);
-    erase_if(failing, [&](Revision *revision) {
-      if (++weighed > MaxWeighed || !mayGoOn(limit))
-        return true;
-      judge.weigh(*revision);
-      logRepair([&] { return "weighed for a further edit: " + describeRevision(*revision); });
-      revision->repair.kind = RepairKind::Guess;
-      return revision->loses || revision->needsClaim || revision->changesQuestion;
-    });
+    failing.resize(weighSome(ArrayRef(failing).take_front(MaxWeighed)));
+    erase_if(failing, [](const Revision *one) { return one->loses || one->needsClaim || one->changesQuestion; });
     std::vector<Revision> parents;
     auto take = [&](std::vector<Revision *> &from, size_t count, auto key) {
       std::ranges::stable_sort(from, {}, key);

@@ -28,11 +28,14 @@ bool Ranking::hasNeedlessEdit(const Revision &revision) const {
          });
 }
 
-/// Beside a repair that keeps the good runs, a guess that is larger or keeps fewer has nothing to offer. Beside any
-/// other, it has to be better in one of these ways, or as good in both.
+/// A guess has nothing to offer if it leaves work undone that the best repair does. Nor has it beside one that keeps
+/// the good runs, if it is larger or keeps fewer. Beside any other, it has to be better in one of these ways, or as
+/// good in both.
 bool Ranking::isOutclassed(const Revision &revision, const Revision &best) const {
   if (listsAll || !revision.isGuess())
     return false;
+  if (revision.against.missingActions > best.against.missingActions)
+    return true;
   if (isClose(best))
     return !best.isGuess() || revision.weight > best.weight || revision.departure > Departure();
   // The departure of a typo is not counted, so the sample of its runs has to agree.

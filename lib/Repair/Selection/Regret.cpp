@@ -454,8 +454,9 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
     revision.lostWork.frozen = set_difference(owed.varying, after.varying);
   }
   revision.forfeitsClaim |= !scene.deadCode.empty();
-  BeforeAndAfter change{revision, *before.space, *space,         all,       after,     owed,   lost,
-                        scene,    newDeadlock,   before.allowed, lockWords, receiving, isRace, isWhole};
+  BeforeAndAfter change{revision,       *before.space, *space,    all,         after,
+                        owed,           lost,          scene,     newDeadlock, before.areDeadlocksOld,
+                        before.allowed, lockWords,     receiving, isRace,      isWhole};
   std::vector<std::string> costs = told.describe(*space->labels);
   append_range(costs, applyRegretRules(change, revision));
   Behavior::Names dead = deadActions(before, all, allowed, after), dropped = change.droppedOperations();

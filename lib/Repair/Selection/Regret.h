@@ -67,6 +67,7 @@ private:
     Behavior::Names assigned;                  ///< Such a definition stores into these variables.
     /// These say what the system does within some work, if it avoids some actions.
     std::map<std::pair<uint64_t, std::set<LabelId>>, Behavior> behaviors;
+    std::map<std::vector<LabelId>, bool> areDeadlocksOld; ///< As in BeforeAndAfter.
   };
   Baseline &baselineOf(const std::string &system);
   const Behavior &behaviorWithout(const std::set<LabelId> &avoided, const std::string &system, uint64_t effort);

@@ -118,6 +118,7 @@ private:
       return {};
     logRepair([&] { return "searching with " + small->values; });
     RepairJudge inner(faulty.original.text(), faulty.file, faulty.goal, small->settings, options, faulty.budget);
+    inner.isAtRealSize = false;
     if (errorToBool(inner.faulty.prepare()) || !inner.canSearch())
       return {};
     EditSearchResult result = inner.search();
@@ -153,6 +154,11 @@ private:
     return edits;
   }
   bool isRace() override { return faulty.regret.factsAbout(faulty.question.system).isRace; }
+  void expectEdits(ArrayRef<const ModelEdit *> edits) override { candidates.expectEdits(edits); }
+  void expectWinner(const Revision &revision) override {
+    if (isAtRealSize)
+      prover.beginToCertify(revision.repair);
+  }
   bool canHelp(const ModelEdit &edit) override { return candidates.canHelp(edit); }
   bool canVouch() override { return vouching.canVouch(); }
   void vouch(Revision &revision) override { vouching.vouch(revision); }
@@ -203,8 +209,17 @@ private:
     return revision;
   }
 
+  /// An edit that starts other threads and still fails has only put another question, so it is no half of a repair.
   void weigh(Revision &revision) override {
-    if (LoadedModel loaded = faulty.load(revision.repair.text); loaded.isGood())
+    auto countThreads = [&](const LoadedModel &model) {
+      const SystemModel *system = model.theModel().findSystem(faulty.question.system);
+      return system ? system->leaves.size() : 0;
+    };
+    LoadedModel loaded = faulty.load(revision.repair.text);
+    if (!loaded.isGood())
+      return;
+    revision.changesQuestion |= countThreads(loaded) != countThreads(faulty.original);
+    if (!revision.changesQuestion)
       faulty.regret.weigh(revision, faulty.question.system, loaded.lowering(), ShortWork, true, work);
   }
 
@@ -215,7 +230,8 @@ private:
       if (EffectSpace watched(faulty.regret, asked.system, failsByStep ? asked.property : "", faulty.original);
           watched.space)
         sample.emplace(watched,
-                       GoodEnding{.mayDeadlock = failsByStep, .needsAllThreads = asked.kind == Goal::Kind::StuckFree});
+                       GoodEnding{.mayDeadlock = failsByStep, .needsAllThreads = asked.kind == Goal::Kind::StuckFree},
+                       /*isTooLarge=*/!faulty.claims().isExplored());
     }
     return sample && !sample->empty();
   }
@@ -296,6 +312,7 @@ private:
   Vouching vouching{faulty};
   TextProver prover{faulty};
   std::optional<RunSample> sample;
+  bool isAtRealSize = true;
 };
 
 } // namespace

@@ -19,8 +19,9 @@ constexpr uint64_t SequenceWork = 200'000;
 
 class GoodWalker {
 public:
-  GoodWalker(const EffectSpace &faulty, GoodEnding ending) : faulty(faulty), space(*faulty.space), ending(ending) {
-    if (std::optional<StateId> count = exploreWhole(space, WholeSystemWork))
+  GoodWalker(const EffectSpace &faulty, GoodEnding ending, bool isTooLarge)
+      : faulty(faulty), space(*faulty.space), ending(ending) {
+    if (std::optional<StateId> count = isTooLarge ? std::nullopt : exploreWhole(space, WholeSystemWork))
       good = goodStatesOf(space, *count, ending);
   }
 
@@ -158,9 +159,9 @@ std::vector<LabelId> actionsIn(const Events &run, uint64_t threads) {
 
 } // namespace
 
-RunSample::RunSample(const EffectSpace &faulty, GoodEnding ending) : threads(faulty.space->threads) {
+RunSample::RunSample(const EffectSpace &faulty, GoodEnding ending, bool isTooLarge) : threads(faulty.space->threads) {
   constexpr unsigned StepsPerTurn = 8;
-  GoodWalker walker(faulty, ending);
+  GoodWalker walker(faulty, ending, isTooLarge);
   calm = walker.sample(StepsPerTurn);
   hectic = walker.sample(1);
   for (const Events &run : concat<Events>(calm, hectic))

@@ -14,8 +14,8 @@ namespace tenon {
 class RunSample {
 public:
   /// `faulty` is watched by the violated goal. If it is too large to tell which states are good,
-  /// a run is taken if it does not fail within its length.
-  RunSample(const EffectSpace &faulty, GoodEnding ending);
+  /// a run is taken if it does not fail within its length. With `isTooLarge`, that is known already.
+  RunSample(const EffectSpace &faulty, GoodEnding ending, bool isTooLarge);
 
   bool empty() const { return calm.empty(); }
   /// Compares a version with runs that have few changes of thread and few crashes. The work is bounded, and is added to

@@ -153,13 +153,42 @@ void TextProver::compareSystem(Revision &revision, const std::string &system) {
   }
 }
 
-bool TextProver::certify(FoundRepair &repair) {
-  LoadedModel loaded = faulty.load(repair.text);
+TextProver::Certification TextProver::certificationOf(StringRef text, const Budget &budget) const {
+  LoadedModel loaded(text, faulty.file, faulty.settings.sema, budget);
   std::optional<Answer> answer =
       loaded.isGood() ? worstResultOf(faulty.goal, loaded.lowering(), faulty.settings, false, /*certifies=*/true)
                       : std::nullopt;
-  repair.certified = answer ? answer->certified : false;
-  repair.isAfterTranslation = answer && answer->isAfterTranslation;
+  if (!answer)
+    return {.isDecided = true, .isValid = false};
+  return {answer->certified.has_value(), answer->certified == true, answer->isAfterTranslation};
+}
+
+void TextProver::beginToCertify(const FoundRepair &repair) {
+  if (faulty.settings.check.jobs == 1 || std::exchange(textOfCertifier, repair.text) == repair.text)
+    return;
+  certifier.abandonAll();
+  certifier.start(0, [&] {
+    Budget silent; // Only the search tells of its progress.
+    silent.inherit(faulty.budget);
+    return packParcel(certificationOf(repair.text, silent));
+  });
+}
+
+/// Returns nothing if no worker has this text, or if it has crashed or is too late.
+std::optional<TextProver::Certification> TextProver::awaitCertification(StringRef text) {
+  std::optional<EndedJob> ended;
+  if (text == textOfCertifier)
+    ended = certifier.wait([&] { return faulty.budget.exceeded() != Budget::Limit::None; });
+  certifier.abandonAll();
+  return ended ? unpackParcel<Certification>(ended->answer) : std::nullopt;
+}
+
+bool TextProver::certify(FoundRepair &repair) {
+  std::optional<Certification> found = awaitCertification(repair.text);
+  if (!found)
+    found = certificationOf(repair.text, faulty.budget);
+  repair.certified = found->isDecided ? std::optional(found->isValid) : std::nullopt;
+  repair.isAfterTranslation = found->isAfterTranslation;
   if (repair.certified == false)
     logRepair([&] {
       auto descriptions = map_range(repair.changes, std::mem_fn(&FoundRepair::Change::description));

@@ -5,6 +5,9 @@
 
 #include "FaultyModel.h"
 
+#include "tenon/Support/Parcel.h"
+#include "tenon/Support/WorkerPool.h"
+
 namespace tenon {
 
 /// Decides versions of a faulty model, wherever their texts come from.
@@ -14,16 +17,31 @@ public:
 
   /// Reads the whole text again, answers its questions, and compares all its systems with what they were.
   void proveWithin(Revision &revision, const Budget &allowance);
+  /// Begins the work of certify() in a worker, if there are several jobs. It gives up the text that it had begun
+  /// before.
+  void beginToCertify(const FoundRepair &repair);
   /// Whether the text that is handed out passes the independent check, where there is one and the budget allows it.
   bool certify(FoundRepair &repair);
 
 private:
   using Outcome = Assessment::Outcome;
 
+  struct Certification {
+    bool isDecided = false, isValid = false, isAfterTranslation = false;
+
+    friend void carryMembers(Parcel &parcel, Certification &own) {
+      parcel.carry(own.isDecided, own.isValid, own.isAfterTranslation);
+    }
+  };
+
   void compareSystem(Revision &revision, const std::string &system);
+  Certification certificationOf(llvm::StringRef text, const Budget &budget) const;
+  std::optional<Certification> awaitCertification(llvm::StringRef text);
 
   FaultyModel &faulty;
   std::map<std::string, std::map<std::string, Verdict>> defaults; ///< The faulty model has these, for each system.
+  WorkerPool certifier{1};
+  std::string textOfCertifier;
 };
 
 } // namespace tenon

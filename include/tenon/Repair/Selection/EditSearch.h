@@ -124,13 +124,15 @@ public:
   virtual std::vector<ModelEdit> synchronizationsFor(LoadedModel &, Mentions &) { return {}; }
   /// Whether the failure is a race, for which only a synchronization can have a claim.
   virtual bool isRace() { return false; }
+  /// Announces edits that canHelp() may be asked about, so that it can find its answers side by side.
+  virtual void expectEdits(llvm::ArrayRef<const ModelEdit *>) {}
   /// Whether an edit could change the failure at all.
   virtual bool canHelp(const ModelEdit &) { return true; }
   /// Takes a short look. It may run in a worker process, where all is lost but the result.
   virtual Assessment look(Lowering &version, const Revision &revision) = 0;
   /// Forgets what the looks have learned, so that the next ones do not depend on where the last ones ran.
   virtual void forget() = 0;
-  /// Says of a text that fails later what it loses, and which runs it changes.
+  /// Says of a text that fails later what it loses, and which runs it changes. Like a look, it may run in a worker.
   virtual void weigh(Revision &) {}
   /// Proves the claim of a text that passes and sets its grounds, or makes it a guess.
   virtual void vouch(Revision &revision) { revision.repair.kind = RepairKind::Guess; }
@@ -144,6 +146,8 @@ public:
   virtual size_t countLostOrders(const Revision &) { return 0; }
   /// Decides a text that passes. If that stays undecided, it is asked once more, with patience.
   virtual void prove(Revision &revision, bool isPatient) = 0;
+  /// Announces the best repair so far, so that what follows the search can begin beside it.
+  virtual void expectWinner(const Revision &) {}
   /// Says how a repair differs in behavior from a better one, if it does.
   virtual std::optional<std::string> difference(const Revision &, const Revision &) { return std::nullopt; }
 
