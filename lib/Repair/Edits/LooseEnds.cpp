@@ -65,9 +65,25 @@ static std::map<StringRef, StringRef> oneWayFlagsOf(const SystemCode &system) {
   return flags;
 }
 
+/// The variables that only ever count up, or only down, each with its value after a step the other way.
+static std::map<StringRef, std::string> oneWayCountersOf(const SystemCode &system) {
+  std::map<StringRef, std::set<std::optional<ast::BinaryOperator>>> operators;
+  for (const Outline &outline : system.outlines)
+    for (const Outline::Step *step : outline.simpleSteps())
+      if (const WrittenStep &form = system[*step]; form.kind == StepForm::Kind::Store)
+        operators[form.simple->target->parts.front().name].insert(form.simple->op);
+  std::map<StringRef, std::string> counters;
+  for (const auto &[name, used] : operators)
+    if (used.size() == 1 && used.contains(ast::BinaryOperator::Add))
+      counters[name] = cat(name, "-1");
+    else if (used.size() == 1 && used.contains(ast::BinaryOperator::Subtract))
+      counters[name] = cat(name, "+1");
+  return counters;
+}
+
 LooseEnds::LooseEnds(const SystemCode &system, const Outline &own)
     : initialized(initializedVariablesOf(system, own)), unchanged(initialized), unusedInputs(unusedInputsOf(own)),
-      oneWayFlags(oneWayFlagsOf(system)) {
+      oneWayFlags(oneWayFlagsOf(system)), oneWayCounters(oneWayCountersOf(system)) {
   using Kind = ast::SimpleStatement::Kind;
   std::set<StringRef> sent, received, named, used;
   for (const Outline &outline : system.outlines)
@@ -107,6 +123,11 @@ bool LooseEnds::isSuppliedBy(const StepForm &step) const {
     return !step.receives() && unsent.contains(step.word);
   auto flag = oneWayFlags.find(step.target);
   return flag != oneWayFlags.end() && flag->second == step.value;
+}
+
+bool LooseEnds::isCountedBackBy(const StepForm &step) const {
+  auto counter = oneWayCounters.find(step.target);
+  return counter != oneWayCounters.end() && counter->second == step.value;
 }
 
 bool LooseEnds::hasResultAt(StringRef variable, const char *place) const {

@@ -139,6 +139,7 @@ private:
     findEvidence(made, row, at, 0, {&other});
     made.misplacedSteps = system.countMisordered(row, at, other) +
                           size_t((at == 0 && precedesTrigger(row, other)) || belongsElsewhere(row, at, other));
+    made.countsBack = looseEnds.isCountedBackBy(other);
     // What the model counts on does not bend its values.
     if (bool isTied = looseEnds.isTiedBy(other); isTied || looseEnds.isSuppliedBy(other)) {
       bool sendsResult = other.communicates && looseEnds.hasResultAt(other.value, step.text.begin());

@@ -91,6 +91,8 @@ private:
     return leader && !leader->isGuess() ? options.alternatives : std::max(options.alternatives, options.guesses);
   }
   bool wantsAll() const { return options.alternatives == std::numeric_limits<unsigned>::max(); }
+  /// Whether guesses are sought even beside a repair that is clearly better.
+  bool wantsGuessesAnyway() const { return options.listsAll || lacksSecond; }
   /// Whether the repair in hand is a guess that a larger one could beat, by keeping closer to the good runs.
   bool hasLooseGuess() const { return leader && leader->isGuess() && leader->departure > Departure(); }
   /// Whether further edits could make a better guess. A thread that does its own work as before needs none.
@@ -107,7 +109,7 @@ private:
       first = judge.synchronizationsFor(original, mentions);
     bool hasSynchronized = !first.empty();
     bool hasTriedAll = tryEdits(std::move(first), unchanged, original, mentions, limit);
-    if (leader && !options.listsAll && !leader->isGuess() && leader->isFlawless() &&
+    if (leader && !wantsGuessesAnyway() && !leader->isGuess() && leader->isFlawless() &&
         (judge.isRace() || leader->weight == weightOf({})))
       return;
     uint64_t before = judge.work;
@@ -216,7 +218,7 @@ private:
       return true;
     bool canWin = std::pair(isGuess, weight) <= std::pair(leader->isGuess(), leader->weight);
     // These guesses would not be offered. Only a lighter one can still make a slip doubtful.
-    if (isGuess && !options.listsAll && leader->isFlawless() && ranking.isClose(*leader))
+    if (isGuess && !wantsGuessesAnyway() && leader->isFlawless() && ranking.isClose(*leader))
       return weight > leader->weight || !is_contained({RepairKind::Guess, RepairKind::Slip}, leader->repair.kind);
     return !canWin && !hasLooseGuess() &&
            ((!leader->isFlawless() && !leader->isGuess()) ||
@@ -225,14 +227,14 @@ private:
 
   /// Whether a synchronization mends all goals. Only a typo is a likelier cause then.
   bool isSynchronized() const {
-    return leader && leader->repair.kind == RepairKind::Synchronization && leader->unmended == 0 && !options.listsAll &&
-           !wantsAll();
+    return leader && leader->repair.kind == RepairKind::Synchronization && leader->unmended == 0 &&
+           !wantsGuessesAnyway() && !wantsAll();
   }
 
   /// A value that is made up can fit any one model. So it is no rival of a repair that could not be closer to the good
   /// runs, and a large one is no rival at all.
   bool isFarFetched(const ModelEdit &edit) const {
-    if (!leader || leader->unmended > 0 || options.listsAll || wantsAll())
+    if (!leader || leader->unmended > 0 || wantsGuessesAnyway() || wantsAll())
       return false;
     if (isSynchronized() && edit.claim != RepairKind::Synchronization)
       return edit.weight() > weightOf({});
@@ -302,11 +304,12 @@ private:
     // There are few synchronizations, and one of any weight beats all guesses. There are more invented statements than
     // all other edits together, so they would keep the work from those.
     auto turnOf = [](const ModelEdit &edit) {
-      return std::tuple(edit.claim != RepairKind::Synchronization, edit.kind == EditKind::Invent, edit.weight());
+      return std::tuple(edit.claim != RepairKind::Synchronization, edit.kind == EditKind::Invent && !edit.countsBack,
+                        edit.weight());
     };
     // Within a turn, what has some evidence comes first, since the work may not last for all.
     std::ranges::stable_sort(edits, {}, [&](const ModelEdit &edit) {
-      return std::pair(turnOf(edit), edit.evidence.empty() && edit.kind != EditKind::Partner);
+      return std::pair(turnOf(edit), edit.evidence.empty() && edit.kind != EditKind::Partner && !edit.countsBack);
     });
     ArrayRef<ModelEdit> rest = edits;
     bool hasTriedAll = true;
@@ -349,6 +352,8 @@ private:
         workUntilLeader = judge.work;
       leader = best.empty() ? nullptr : best.front();
       judge.hasRepair = leader != nullptr;
+      lacksSecond = leader && !leader->isGuess() && settings.alternatives > 1 &&
+                    ranking.proveBest(2, /*counts=*/true, /*isPatient=*/false).size() < 2;
       if (leader)
         judge.expectWinner(*leader);
       budget.progress({.text = std::to_string(result.candidates) + " edits tried, " +
@@ -466,6 +471,7 @@ private:
   const Budget &budget;
   Ranking ranking{judge, settings, options.maxWork / 4, options.listsAll, budget};
   const Revision *leader = nullptr; ///< This is the best that is proved and counts.
+  bool lacksSecond = false;         ///< The user has asked for alternatives, and a leader with a claim has none.
   uint64_t workUntilLeader = 0;     ///< So much of the judge's work has not gone into the rivals of a repair.
   EditSearchResult result;
 };

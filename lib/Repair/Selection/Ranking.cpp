@@ -31,13 +31,17 @@ bool Ranking::hasNeedlessEdit(const Revision &revision) const {
 /// A guess has nothing to offer if it leaves work undone that the best repair does. Nor has it beside one that keeps
 /// the good runs, if it is larger or keeps fewer. Beside any other, it has to be better in one of these ways, or as
 /// good in both.
-bool Ranking::isOutclassed(const Revision &revision, const Revision &best) const {
-  if (listsAll || !revision.isGuess())
+bool Ranking::isOutclassed(const Revision &revision, ArrayRef<Revision *> chosen) const {
+  if (listsAll || !revision.isGuess() || chosen.empty())
     return false;
+  const Revision &best = *chosen.front();
   if (revision.against.missingActions > best.against.missingActions)
     return true;
+  // Whoever asks for alternatives gets something to compare a claim with.
+  if (!best.isGuess())
+    return chosen.size() > 1 || settings.alternatives == 1;
   if (isClose(best))
-    return !best.isGuess() || revision.weight > best.weight || revision.departure > Departure();
+    return revision.weight > best.weight || revision.departure > Departure();
   // The departure of a typo is not counted, so the sample of its runs has to agree.
   return best.departure && revision.departure > best.departure && revision.weight >= best.weight &&
          (best.against.exceedsTypo || revision.against.changedRuns >= best.against.changedRuns);
@@ -98,7 +102,7 @@ std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool is
       open.push_back(&revision);
   for (uint64_t limit = judge.work + maxWork; !open.empty() && best.size() < wanted;) {
     Revision &revision = firstOf(open);
-    if (!best.empty() && isOutclassed(revision, *best.front())) {
+    if (isOutclassed(revision, best)) {
       std::erase(open, &revision);
       continue;
     }
@@ -147,7 +151,7 @@ std::string Ranking::standingOf(const Revision &revision, ArrayRef<Revision *> b
     return "does not count";
   if (hasNeedlessEdit(revision))
     return "a part of it is enough";
-  if (!best.empty() && isOutclassed(revision, *best.front()))
+  if (isOutclassed(revision, best))
     return "a better one leaves no need for this guess";
   for (const Revision *better : best)
     if (auto found = differences.find({better, &revision}); found != differences.end() && !found->second)

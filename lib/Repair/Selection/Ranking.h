@@ -40,7 +40,7 @@ private:
 
   bool mayGoOn(uint64_t limit) const { return judge.work < limit && budget.exceeded() == Budget::Limit::None; }
   bool hasNeedlessEdit(const Revision &revision) const;
-  bool isOutclassed(const Revision &revision, const Revision &best) const;
+  bool isOutclassed(const Revision &revision, llvm::ArrayRef<Revision *> chosen) const;
   bool isDoubtfulSlip(const Revision &revision) const;
   bool onlyDisablesBranch(const Revision &revision);
   bool differ(const Revision *better, const Revision *other);

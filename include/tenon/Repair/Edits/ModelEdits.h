@@ -99,6 +99,7 @@ struct ModelEdit {
   /// This is the word of a plain action, if the edit only changes where that happens, and no choice depends on it.
   std::string onlyAction = {};
   bool isComputed = false; ///< A game has found its condition.
+  bool countsBack = false; ///< It counts back what the model counts only one way. So it is tried early.
 
   /// These are the last words of the action or call that is put in, of the two that change places, or of the old and
   /// the new spelling. A step that is neither has an empty word.
