@@ -790,6 +790,7 @@ static void readRepairOptions(Options &options) {
   options.repair.allowsGuess = !noGuess;
   options.repair.alternatives = alternatives;
   options.repair.needsAssumption = !emitAssumption.empty();
+  options.repair.showsAssumption = options.json || options.verbose || options.command != Command::Repair;
   options.repair.learner = learner;
   if (alternatives.getNumOccurrences())
     options.alternatives = options.repair.guesses = alternatives;

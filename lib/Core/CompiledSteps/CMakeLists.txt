@@ -1,8 +1,7 @@
 tenon_add_library(CompiledSteps OPTIMIZE 2 DEPENDS Support Search Program Solver
-  COLD Asymmetry CodeWriter Conjugates CopiedPlans DataSymmetries DeclaredData ElementLinks
-       FactoredGuards FusedRules ListLengths PackedCode PackedLayout PackedScans PlaceProof PrivateCalls
-       ReachedValues RealSteps RoutineArrays RoutineBuilder RoutineConditions RoutineLoops
-       ShortLoops StateMap StepAccess StepPlan StepSymmetries StepTable Symmetries SymmetryProof SystemRules
+  COLD Asymmetry CodeWriter Conjugates CopiedPlans DataSymmetries DeclaredData ElementLinks FactoredGuards FusedRules
+       ListLengths PackedScans PlaceProof PrivateCalls ReachedValues RealSteps RoutineArrays RoutineConditions
+       RoutineLoops ShortLoops StateMap StepAccess StepPlan StepSymmetries Symmetries SymmetryProof SystemRules
        ValueMatching)
 
 tenon_add_to_host(tenonPlainHost NoMachineCode NoMachineCode tenonCompiledSteps)

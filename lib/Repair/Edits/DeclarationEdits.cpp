@@ -77,7 +77,8 @@ static void makeDurable(DefinitionEditor &editor, const ast::ComponentDefinition
     }
 }
 
-void addDeclarationEdits(DefinitionEditor editor) {
+void addDeclarationEdits(const DefinitionEditor &given) {
+  DefinitionEditor editor = given;
   widenRanges(editor);
   if (const auto *component = dyn_cast<ast::ComponentDefinition>(&editor.own.definition);
       component && component->restarts)

@@ -42,13 +42,17 @@ public:
 /// Changes operators, numbers and names, and fills values anew.
 void addExpressionEdits(const DefinitionEditor &editor);
 /// Changes the bounds of ranges, and the initial values of shared variables.
-void addDeclarationEdits(DefinitionEditor editor);
+void addDeclarationEdits(const DefinitionEditor &editor);
 /// Adds, extends and removes the conditions under which steps happen.
 void addGuardEdits(const DefinitionEditor &editor);
 /// Puts in, copies, replaces, moves and removes steps.
 void addStepEdits(const DefinitionEditor &editor);
-/// Puts a pair of steps, or `atomic`, around steps.
+/// Adds only those of them in which two neighbors change places.
+void addExchangeEdits(const DefinitionEditor &editor);
+/// Puts a pair of steps around steps.
 void addEnclosingEdits(const DefinitionEditor &editor);
+/// Puts `atomic` around steps.
+void addAtomicEdits(const DefinitionEditor &editor);
 /// Changes alternatives, branches, next states and the extension of the alphabet.
 void addChoiceEdits(const DefinitionEditor &editor);
 /// Calls another operation of the same provider, or spells an action as others do.

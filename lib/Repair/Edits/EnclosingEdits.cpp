@@ -18,18 +18,19 @@ public:
             noteBrackets(system[first], system[second]);
   }
 
-  void run() {
+  void encloseAll() { editEachStretch(&EnclosingEditor::enclose); }
+  void makeAllAtomic() { editEachStretch(&EnclosingEditor::makeAtomic); }
+
+private:
+  void editEachStretch(void (EnclosingEditor::*editStretch)(const Outline::Row &, size_t at, size_t end)) {
     for (const Outline::Row &row : own.rows)
       for (auto [at, step] : enumerate(row.steps)) {
         function = step.scope.function;
-        for (size_t end = at + 1; end < row.steps.size(); ++end) {
-          enclose(row, at, end);
-          makeAtomic(row, at, end);
-        }
+        for (size_t end = at + 1; end < row.steps.size(); ++end)
+          (this->*editStretch)(row, at, end);
       }
   }
 
-private:
   bool mayBeBracket(const StepForm &step) const {
     if (step.kind == StepForm::Kind::Compound || step.stores)
       return false;
@@ -100,7 +101,11 @@ private:
 } // namespace
 
 void addEnclosingEdits(const DefinitionEditor &editor) {
-  EnclosingEditor(editor).run();
+  EnclosingEditor(editor).encloseAll();
+}
+
+void addAtomicEdits(const DefinitionEditor &editor) {
+  EnclosingEditor(editor).makeAllAtomic();
 }
 
 } // namespace tenon

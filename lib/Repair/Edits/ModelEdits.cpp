@@ -30,7 +30,10 @@ StringSet<> receivingVariablesOf(const EditWords &words) {
   return received;
 }
 
-static void addAllFamilies(const SystemCode &system, const Outline &own, std::vector<ModelEdit> &edits) {
+using EditFamily = void (*)(const DefinitionEditor &);
+
+static void addFamilies(ArrayRef<EditFamily> families, const SystemCode &system, const Outline &own,
+                        std::vector<ModelEdit> &edits) {
   const EditWords &words = system.words;
   // A composition may take an edited copy of a process that itself has to stay.
   bool mayBeCopied =
@@ -41,14 +44,8 @@ static void addAllFamilies(const SystemCode &system, const Outline &own, std::ve
     return;
   Vocabulary vocabulary(system, own);
   DefinitionEditor editor(system, own, vocabulary, edits);
-  addDeclarationEdits(editor);
-  addExpressionEdits(editor);
-  addGuardEdits(editor);
-  addEnclosingEdits(editor);
-  addStepEdits(editor);
-  addChoiceEdits(editor);
-  addNameEdits(editor);
-  addCompositionEdits(editor);
+  for (EditFamily family : families)
+    family(editor);
 }
 
 /// A statement cannot be moved to a place within itself.
@@ -92,13 +89,13 @@ static std::vector<ModelEdit> distinctInOrder(std::vector<ModelEdit> edits, cons
   return distinct;
 }
 
-std::vector<ModelEdit> editsOf(const EditWords &words) {
+static std::vector<ModelEdit> editsOfFamilies(ArrayRef<EditFamily> families, const EditWords &words) {
   SystemCode system(words);
   std::vector<ModelEdit> edits = words.computed;
   for (bool isComposite : {false, true})
     for (const Outline &outline : system.outlines)
       if (isComposite == isa<ast::CompositeDefinition>(outline.definition))
-        addAllFamilies(system, outline, edits);
+        addFamilies(families, system, outline, edits);
   erase_if(edits, [&](const ModelEdit &edit) {
     return none_of(concat<const ast::Definition *const>(words.editable, words.editableData),
                    [&](const ast::Definition *own) { return nameOf(*own) == edit.definition; }) ||
@@ -106,6 +103,16 @@ std::vector<ModelEdit> editsOf(const EditWords &words) {
   });
   spareAssertions(edits, system);
   return distinctInOrder(std::move(edits), system);
+}
+
+std::vector<ModelEdit> editsOf(const EditWords &words) {
+  return editsOfFamilies({addDeclarationEdits, addExpressionEdits, addGuardEdits, addEnclosingEdits, addAtomicEdits,
+                          addStepEdits, addChoiceEdits, addNameEdits, addCompositionEdits},
+                         words);
+}
+
+std::vector<ModelEdit> orderingEditsOf(const EditWords &words) {
+  return editsOfFamilies({addAtomicEdits, addExchangeEdits, addCompositionEdits}, words);
 }
 
 } // namespace tenon

@@ -27,6 +27,13 @@ public:
       editAt(*row, at);
   }
 
+  void exchangeAll() {
+    for (auto [row, at] : placesIn(own)) {
+      goTo(*row, at);
+      exchangeWithNext(*row, at);
+    }
+  }
+
 private:
   using Row = Outline::Row;
   using Place = std::pair<const Row *, size_t>; ///< It lies in front of a step of a row.
@@ -41,12 +48,16 @@ private:
     return places;
   }
 
+  void goTo(const Row &row, size_t at) {
+    function = row.steps[at].scope.function;
+    probe = insertion(row, at, ProbeAction);
+    place = placeIn(row, at);
+  }
+
   void editAt(const Row &row, size_t at) {
     const Outline::Step &step = row.steps[at];
     size_t count = row.steps.size() - 1;
-    function = step.scope.function;
-    probe = insertion(row, at, ProbeAction);
-    place = placeIn(row, at);
+    goTo(row, at);
     for (const auto &[key, other] : vocabulary.stepsIn(step.scope)) {
       insert(row, at, other);
       if (step.isSimple && key != system[step].key)
@@ -54,8 +65,7 @@ private:
     }
     if (!row.alternative && !step.scope.isAtomic)
       repeatBlocks(row, at);
-    if (at + 1 < count)
-      exchange(row, at);
+    exchangeWithNext(row, at);
     if (!step.isSimple && !isBlock(step))
       return;
     moveAnywhere(row, at);
@@ -186,7 +196,9 @@ private:
     return !form.effects.shared.contains(target) && !(passed && isConstant);
   }
 
-  void exchange(const Row &row, size_t at) {
+  void exchangeWithNext(const Row &row, size_t at) {
+    if (at + 2 >= row.steps.size()) // The last entry only marks the end of the row.
+      return;
     const Outline::Step &step = row.steps[at], &next = row.steps[at + 1];
     if (system.keys.areSame(step.text, next.text) || onlyAsserts(step.statement) || onlyAsserts(next.statement))
       return;
@@ -247,6 +259,10 @@ private:
 
 void addStepEdits(const DefinitionEditor &editor) {
   StepEditor(editor).run();
+}
+
+void addExchangeEdits(const DefinitionEditor &editor) {
+  StepEditor(editor).exchangeAll();
 }
 
 } // namespace tenon

@@ -122,58 +122,76 @@ void Candidates::dropUnnoticedActions(std::vector<ModelEdit> &edits, const Actio
   });
 }
 
-std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, Mentions &known, bool withConditions) {
-  base = &loaded;
+bool Candidates::turnTo(LoadedModel &loaded, Mentions &known) {
   mentions = &known;
-  if (std::exchange(probedText, loaded.text().str()) != loaded.text())
-    probings.clear();
+  // Only the faulty model is asked about twice. Another text may have the address of one that is gone.
+  if (std::exchange(base, &loaded) == &faulty.original && base == &faulty.original)
+    return wordsOfBase.has_value();
+  probings.clear();
   std::vector<RepairQuestion> questions;
   for (const Aim &aim : faulty.aims) {
     questions.push_back(aim.question);
     if (faulty.isTraceAim(aim.question)) // What is lowered here, the versions take over.
       faulty.regret.spaceFor(aim.question.system, aim.question.property, loaded.lowering());
   }
-  std::optional<EditWords> words =
-      expectedToStdOptional(wordsFor(loaded, known, faulty.question, questions, faulty.settings.sema));
-  if (!words)
-    return {};
-  words->nameOfLine = [&](size_t line) { return faulty.settings.nameOfLine(line, loaded.text()); };
+  wordsOfBase = expectedToStdOptional(wordsFor(loaded, known, faulty.question, questions, faulty.settings.sema));
+  if (!wordsOfBase)
+    return false;
+  wordsOfBase->nameOfLine = [this](size_t line) { return faulty.settings.nameOfLine(line, base->text()); };
+  wordsOfBase->guessesConditions = false;
   failure.reset();
   if (BadRun run; faulty.isTraceAim(faulty.question) && faulty.refute(faulty.aims.front(), loaded.lowering(), &run))
     failure = std::move(run);
-  locks = LockBalance(*words);
-  words->guessesConditions = withConditions;
+  locks = LockBalance(*wordsOfBase);
+  return true;
+}
+
+std::vector<ModelEdit> Candidates::synchronizationsFor(LoadedModel &loaded, Mentions &known) {
+  if (!turnTo(loaded, known))
+    return {};
+  std::vector<ModelEdit> edits = sifted(orderingEditsOf(*wordsOfBase), *wordsOfBase);
+  erase_if(edits, [](const ModelEdit &edit) { return edit.claim != RepairKind::Synchronization; });
+  return edits;
+}
+
+std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, Mentions &known, bool withConditions) {
+  if (!turnTo(loaded, known))
+    return {};
+  EditWords words = *wordsOfBase;
+  words.guessesConditions = withConditions;
   if (withConditions && (&loaded == &faulty.original || failure))
-    addComputed(*words);
-  bool abduces = words->guessesConditions || (withConditions && faulty.mayNeedSolver(faulty.question.system));
+    addComputed(words);
+  bool abduces = words.guessesConditions || (withConditions && faulty.mayNeedSolver(faulty.question.system));
   if (&loaded == &faulty.original && abduces && faulty.isTraceAim(faulty.question) &&
       !faulty.question.property.empty() && isAboutSafety(faulty.question, faulty.original.theModel()))
-    for (const ast::Definition *definition : words->editable)
+    for (const ast::Definition *definition : words.editable)
       if (StringRef name = definition->name.name; faulty.original.theModel().findComponent(name))
         abduced[name] = abducedConditions(
             faulty.original,
             {faulty.question.system, name.str(), faulty.question.property, faulty.settings.check.meaning.reading},
             Allowance(faulty.budget, 3 * ProofSeconds, /*isTimed=*/true));
-  words->conditions = abduced;
-  std::vector<ModelEdit> edits = editsOf(*words);
-  addSynchronizations(edits, *words);
+  words.conditions = abduced;
+  return sifted(editsOf(words), words);
+}
+
+std::vector<ModelEdit> Candidates::sifted(std::vector<ModelEdit> edits, const EditWords &words) {
+  addSynchronizations(edits, words);
   ActionFacts facts = faulty.regret.factsAbout(faulty.question.system);
-  assignClaims(edits, *words, facts, faulty.question.system, loaded.lowering());
-  StringMap<StringSet<>> users = usersOfWords(loaded);
-  filterEdits(edits, words->text, "nobody would notice that action",
-              [&] { dropUnnoticedActions(edits, facts, users); });
-  filterEdits(edits, words->text, "that variable belongs to another system",
+  assignClaims(edits, words, facts, faulty.question.system, base->lowering());
+  StringMap<StringSet<>> users = usersOfWords(*base);
+  filterEdits(edits, words.text, "nobody would notice that action", [&] { dropUnnoticedActions(edits, facts, users); });
+  filterEdits(edits, words.text, "that variable belongs to another system",
               [&] { dropForeignVariables(edits, users); });
-  filterEdits(edits, words->text, "it would switch a test off",
-              [&] { spareTests(edits, *words, faulty.regret.forbiddenWords()); });
-  filterEdits(edits, words->text, "it would change which threads are started", [&, spawns = spawnsIn(loaded)] {
-    erase_if(edits, [&](const ModelEdit &edit) { return changesThreads(edit, words->text, spawns); });
+  filterEdits(edits, words.text, "it would switch a test off",
+              [&] { spareTests(edits, words, faulty.regret.forbiddenWords()); });
+  filterEdits(edits, words.text, "it would change which threads are started", [&, spawns = spawnsIn(*base)] {
+    erase_if(edits, [&](const ModelEdit &edit) { return changesThreads(edit, words.text, spawns); });
   });
   if (faulty.isOnlyVacuous() && faulty.failsByStep(faulty.question) &&
       !expectsVacuous(faulty.original.theModel(), faulty.question.system, faulty.question.property))
-    filterEdits(edits, words->text, "to take runs away makes nothing happen",
+    filterEdits(edits, words.text, "to take runs away makes nothing happen",
                 [&] { erase_if(edits, [](const ModelEdit &edit) { return restricts(edit.kind); }); });
-  filterEdits(edits, words->text, "the question or the options do not allow it", [&] {
+  filterEdits(edits, words.text, "the question or the options do not allow it", [&] {
     erase_if(edits, [&](const ModelEdit &edit) {
       return (edit.kind == EditKind::Recast && faulty.question.component.empty()) ||
              (options.allows && !options.allows(edit));

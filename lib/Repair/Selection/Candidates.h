@@ -15,7 +15,8 @@ public:
   Candidates(FaultyModel &faulty, const RepairSearchOptions &options, LockBalance &locks)
       : faulty(faulty), options(options), locks(locks) {}
 
-  /// These three are those of an EditJudge. Without `withConditions`, none is computed or guessed.
+  /// These four are those of an EditJudge. Without `withConditions`, none is computed or guessed.
+  std::vector<ModelEdit> synchronizationsFor(LoadedModel &loaded, Mentions &known);
   std::vector<ModelEdit> editsFor(LoadedModel &loaded, Mentions &known, bool withConditions);
   void expectEdits(llvm::ArrayRef<const ModelEdit *> edits);
   bool canHelp(const ModelEdit &edit);
@@ -32,6 +33,10 @@ private:
     friend void carryMembers(Parcel &parcel, Probing &probing) { parcel.carry(probing.isOffTheRun, probing.work); }
   };
 
+  /// Makes a text the one whose edits are tried. Returns false if it has none.
+  bool turnTo(LoadedModel &loaded, Mentions &known);
+  /// Adds the synchronizations to some edits, gives all their claims, and drops those that cannot be meant.
+  std::vector<ModelEdit> sifted(std::vector<ModelEdit> edits, const EditWords &words);
   Probing tryProbe(const SourceEdit &probe);
   void addComputed(EditWords &words);
   void dropForeignVariables(std::vector<ModelEdit> &edits, const llvm::StringMap<llvm::StringSet<>> &users) const;
@@ -45,8 +50,8 @@ private:
   // These are about the text whose edits are being tried.
   LoadedModel *base = nullptr;
   Mentions *mentions = nullptr;
+  std::optional<EditWords> wordsOfBase; ///< They have no conditions.
   std::optional<BadRun> failure;
-  std::string probedText;
   std::map<std::pair<size_t, std::string>, Probing> probings; ///< By the offset and the text of the probe.
 };
 

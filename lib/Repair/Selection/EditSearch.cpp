@@ -82,7 +82,7 @@ public:
 private:
   using Outcome = Assessment::Outcome;
   /// The looks of a slice learn from each other. The slices of a batch do not, so they can run side by side.
-  static constexpr size_t SliceSize = 6, FirstBatchSize = 8 * SliceSize, BatchSize = 64 * SliceSize;
+  static constexpr size_t SliceSize = 3, FirstBatchSize = 16 * SliceSize, BatchSize = 128 * SliceSize;
 
   static constexpr uint64_t WorkOfWriting = 50; ///< This is what it takes to propose one edit.
 
@@ -170,20 +170,27 @@ private:
     return child;
   }
 
-  /// The judge's count of work stays as it was, so that it does not matter in which process this runs.
-  Look lookAtOne(const ModelEdit &edit, const Revision &parent, LoadedModel &base, Mentions &mentions) {
+  /// Returns the work that the judge spends on a task. Its own count stays as it was, so that it does not matter in
+  /// which process this runs.
+  uint64_t workOf(function_ref<void()> task) {
     uint64_t before = judge.work;
+    task();
+    return std::exchange(judge.work, before) - before;
+  }
+
+  Look lookAtOne(const ModelEdit &edit, const Revision &parent, LoadedModel &base, Mentions &mentions) {
     Look look;
     ModelVersion version(base, mentions, edit.changes, settings, budget, judge.maxStates, &judge.locks);
     StringRef objection = objectionTo(edit, version, base.theModel());
     if (!objection.empty() && isRepairLogged())
       look.assessment.notes = {objection.str()};
     if (version.lowering() && objection.empty())
-      look.assessment = judge.look(*version.lowering(), revised(parent, edit, version.changed));
+      look.work =
+          workOf([&] { look.assessment = judge.look(*version.lowering(), revised(parent, edit, version.changed)); });
     // Some errors show only when the judge lowers the version.
     if (isRepairLogged() && !version.lowering() && objection.empty())
       look.assessment.notes = {"it does not compile: " + version.firstError()};
-    look.work = std::exchange(judge.work, before) - before + version.work;
+    look.work += version.work;
     return look;
   }
 
@@ -251,11 +258,9 @@ private:
 
   /// Returns the edits of a text that go with the edits that it has already.
   std::vector<ModelEdit> candidatesFor(const Revision &parent, LoadedModel &base, Mentions &mentions) {
-    std::vector<ModelEdit> edits;
-    if (!parent.isGuess())
-      edits = judge.synchronizationsFor(base, mentions);
-    if (edits.empty())
-      edits = judge.editsFor(base, mentions, /*withConditions=*/!isSynchronized());
+    std::vector<ModelEdit> edits = parent.isGuess()
+                                       ? judge.editsFor(base, mentions, /*withConditions=*/!isSynchronized())
+                                       : judge.synchronizationsFor(base, mentions);
     judge.work += edits.size() * WorkOfWriting;
     auto leaveOut = [&](StringRef why, function_ref<bool(const ModelEdit &)> isLeftOut) {
       filterEdits(edits, base.text(), why, [&] { erase_if(edits, isLeftOut); });
@@ -264,10 +269,8 @@ private:
     // else the second may only make up for the first.
     if (!parent.isGuess()) {
       const FoundRepair::Change &first = parent.repair.changes.front();
-      leaveOut("it does not complete the synchronization", [&](const ModelEdit &edit) {
-        return edit.claim != RepairKind::Synchronization ||
-               (edit.definition == first.definition && edit.kind != first.kind);
-      });
+      leaveOut("it does not complete the synchronization",
+               [&](const ModelEdit &edit) { return edit.definition == first.definition && edit.kind != first.kind; });
       return edits;
     }
     // What has passed with a new fault may only lack its counterpart, such as an `unlock()` on some way out.
@@ -403,17 +406,17 @@ private:
 
   /// Has the judge weigh the first of these texts, as far as the work for that lasts. Returns how many it has weighed.
   size_t weighSome(ArrayRef<Revision *> failing) {
+    constexpr size_t AtOnce = 12;
     uint64_t limit = std::min(options.maxWork, judge.work + options.maxWork / 16);
     size_t weighed = 0;
     while (weighed < failing.size() && mayGoOn(limit)) {
-      ArrayRef<Revision *> batch = failing.drop_front(weighed).take_front(2 * SliceSize);
+      ArrayRef<Revision *> batch = failing.drop_front(weighed).take_front(AtOnce);
       std::vector<Look> looks = computeInSlices<Look>(batch.size(), 1, settings.check.jobs, budget, [&](size_t i) {
-        uint64_t before = judge.work;
         Revision revision = *batch[i];
-        judge.weigh(revision);
+        uint64_t work = workOf([&] { judge.weigh(revision); });
         if (isRepairLogged())
           append_range(revision.notes, revision.repair.costs);
-        return Look{revision, std::exchange(judge.work, before) - before};
+        return Look{revision, work};
       });
       for (auto [i, look] : enumerate(looks)) {
         Revision &revision = *batch[i];

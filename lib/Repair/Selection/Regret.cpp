@@ -236,6 +236,14 @@ const Behavior &Regret::behaviorWithout(const std::set<LabelId> &avoided, const 
   return entry->second;
 }
 
+/// It takes a fresh space, too, so that the answer does not depend on which process has asked what before.
+bool Regret::hasDeadlock(const BadRun &run, const std::string &system) {
+  auto [entry, isNew] = baselineOf(system).deadlocks.try_emplace({run.steps, run.turns});
+  if (auto fresh = isNew ? spaceFor(system, "", faulty.lowering()) : nullptr)
+    entry->second = goesAsBadly(*fresh, run);
+  return entry->second;
+}
+
 ActionFacts Regret::factsAbout(const std::string &system) {
   const Baseline &baseline = baselineOf(system);
   ActionFacts facts;
@@ -454,9 +462,9 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
     revision.lostWork.frozen = set_difference(owed.varying, after.varying);
   }
   revision.forfeitsClaim |= !scene.deadCode.empty();
-  BeforeAndAfter change{revision,       *before.space, *space,    all,         after,
-                        owed,           lost,          scene,     newDeadlock, before.areDeadlocksOld,
-                        before.allowed, lockWords,     receiving, isRace,      isWhole};
+  auto isOldDeadlock = [&](const BadRun &run) { return hasDeadlock(run, system); };
+  BeforeAndAfter change{revision,    *before.space, *space,         all,       after,     owed,   lost,   scene,
+                        newDeadlock, isOldDeadlock, before.allowed, lockWords, receiving, isRace, isWhole};
   std::vector<std::string> costs = told.describe(*space->labels);
   append_range(costs, applyRegretRules(change, revision));
   Behavior::Names dead = deadActions(before, all, allowed, after), dropped = change.droppedOperations();

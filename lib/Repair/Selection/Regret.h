@@ -67,10 +67,12 @@ private:
     Behavior::Names assigned;                  ///< Such a definition stores into these variables.
     /// These say what the system does within some work, if it avoids some actions.
     std::map<std::pair<uint64_t, std::set<LabelId>>, Behavior> behaviors;
-    std::map<std::vector<LabelId>, bool> areDeadlocksOld; ///< As in BeforeAndAfter.
+    /// These say whether the system has a deadlock after some steps and turns.
+    std::map<std::pair<std::vector<LabelId>, std::vector<uint64_t>>, bool> deadlocks;
   };
   Baseline &baselineOf(const std::string &system);
   const Behavior &behaviorWithout(const std::set<LabelId> &avoided, const std::string &system, uint64_t effort);
+  bool hasDeadlock(const BadRun &run, const std::string &system);
   /// Compares two behaviors, and leaves out the actions that are only means, or have only changed their names.
   BehaviorChange changeOfActions(const Baseline &before, const Behavior &from, const Behavior &after,
                                  bool renames) const;

@@ -61,13 +61,8 @@ bool passesFault(StateSpace &space, const Behavior &behavior, const BadRun &run)
 Breach newDeadlock(const BeforeAndAfter &change) {
   if (!change.newDeadlock || passesFault(change.faulty, change.before, *change.newDeadlock))
     return std::nullopt;
-  if (change.before.isComplete)
-    return breachIf(true);
   // A look at only some states of the faulty model may have missed the same deadlock.
-  auto [isOld, isFirst] = change.areDeadlocksOld.try_emplace(change.newDeadlock->steps);
-  if (isFirst)
-    isOld->second = goesAsBadly(change.faulty, *change.newDeadlock);
-  return breachIf(!isOld->second);
+  return breachIf(change.before.isComplete || !change.isOldDeadlock(*change.newDeadlock));
 }
 
 Breach newError(const BeforeAndAfter &change) {

@@ -26,8 +26,7 @@ struct BeforeAndAfter {
   const BehaviorChange &lost; ///< What has gone of that.
   const ScenarioChange &scenario;
   const std::optional<BadRun> &newDeadlock;
-  /// It says of the deadlocks of earlier revisions, by their actions, whether the faulty system has them too.
-  std::map<std::vector<LabelId>, bool> &areDeadlocksOld;
+  llvm::function_ref<bool(const BadRun &)> isOldDeadlock; ///< It searches the faulty system for a deadlock.
   const Concessions &concessions;
   const llvm::StringSet<> &lockWords; ///< As LockWords::all.
   const llvm::StringSet<> &receiving; ///< As receivingVariablesOf() returns them.

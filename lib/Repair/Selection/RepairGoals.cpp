@@ -83,7 +83,7 @@ public:
         endedBy == Budget::Limit::None) {
       if ((isLoopNamed && isAsInPaper) || settings.needsAssumption)
         learnAssumption(attempt, budget);
-      else
+      else if (settings.showsAssumption)
         briefly([&](const Budget &limits) { learnAssumption(attempt, limits); },
                 spawnsThreads() ? ShortSeconds : BriefSeconds);
     }

@@ -132,6 +132,7 @@ private:
       append_range(revision.kinds, map_range(repair.changes, std::mem_fn(&FoundRepair::Change::kind)));
       revision.repair = std::move(repair);
       revision.repair.text = revision.repair.editedText;
+      hasRepair = !result.repairs.empty();
       prove(revision, /*isPatient=*/true);
       logRepair([&] { return "checked at the real size: " + describeRevision(revision); });
       revision.repair.grounds.front() +=
@@ -149,9 +150,7 @@ private:
     return candidates.editsFor(base, mentions, withConditions);
   }
   std::vector<ModelEdit> synchronizationsFor(LoadedModel &base, Mentions &mentions) override {
-    std::vector<ModelEdit> edits = candidates.editsFor(base, mentions, /*withConditions=*/false);
-    erase_if(edits, [](const ModelEdit &edit) { return edit.claim != RepairKind::Synchronization; });
-    return edits;
+    return candidates.synchronizationsFor(base, mentions);
   }
   bool isRace() override { return faulty.regret.factsAbout(faulty.question.system).isRace; }
   void expectEdits(ArrayRef<const ModelEdit *> edits) override { candidates.expectEdits(edits); }
@@ -299,9 +298,14 @@ private:
   void prove(Revision &revision, bool isPatient) override {
     // A slow processor needs more than a second for the work of one.
     double seconds = (isPatient ? 4 : faulty.mayNeedSolver(faulty.question.system) ? 2 : 1) * ProofSeconds;
+    bool mayWin = !hasRepair && revision.counts();
+    if (mayWin)
+      expectWinner(revision);
     // Distances can be compared only if they are measured alike, and the other texts have had only a look.
     SaveAndRestore distance(revision.against.changedRuns);
     prover.proveWithin(revision, Allowance(faulty.budget, seconds, faulty.mayNeedSolver(faulty.question.system)));
+    if (mayWin && (revision.outcome != Outcome::Proved || !revision.counts()))
+      prover.ceaseToCertify();
     if (revision.outcome == Outcome::Undecided)
       work += static_cast<uint64_t>(2 * seconds * ProofWork);
   }

@@ -103,12 +103,16 @@ unsigned editDistance(const EffectSpace &version, const Events &run) {
   };
   std::priority_queue<Position, std::vector<Position>, std::greater<>> open;
   std::vector<DenseSet<StateId>> seen(run.size() + 1);
+  auto isSettled = [&](size_t left, StateId state) {
+    return seen[left].size() >= StatesPerEvent || seen[left].contains(state);
+  };
   open.push({0, run.size(), 0, 0});
   while (open.top().left > 0) {
     auto [edits, left, detours, state] = open.top();
     open.pop();
-    if (seen[left].size() >= StatesPerEvent || !seen[left].insert(state).second)
+    if (isSettled(left, state))
       continue;
+    seen[left].insert(state);
     const Event &next = run[run.size() - left];
     open.push({edits + 1, left - 1, detours, state});
     for (const Edge &edge : space.edges(state)) {
@@ -118,7 +122,7 @@ unsigned editDistance(const EffectSpace &version, const Events &run) {
       SmallVector<LabelId, 4> extra = version.effectsOf(edge);
       size_t matched = matchEvents(ArrayRef(run).take_back(left), extra);
       unsigned further = matched > 0 ? 0 : detours + unsigned(!(edge.movers & next.movers));
-      if (matched > 0 || !edge.isCrash)
+      if ((matched > 0 || !edge.isCrash) && !isSettled(left - matched, edge.target))
         open.push({edits + static_cast<unsigned>(extra.size()), left - matched, further, edge.target});
     }
   }

@@ -174,12 +174,17 @@ void TextProver::beginToCertify(const FoundRepair &repair) {
   });
 }
 
+void TextProver::ceaseToCertify() {
+  certifier.abandonAll();
+  textOfCertifier.clear();
+}
+
 /// Returns nothing if no worker has this text, or if it has crashed or is too late.
 std::optional<TextProver::Certification> TextProver::awaitCertification(StringRef text) {
   std::optional<EndedJob> ended;
   if (text == textOfCertifier)
     ended = certifier.wait([&] { return faulty.budget.exceeded() != Budget::Limit::None; });
-  certifier.abandonAll();
+  ceaseToCertify();
   return ended ? unpackParcel<Certification>(ended->answer) : std::nullopt;
 }
 

@@ -20,6 +20,7 @@ public:
   /// Begins the work of certify() in a worker, if there are several jobs. It gives up the text that it had begun
   /// before.
   void beginToCertify(const FoundRepair &repair);
+  void ceaseToCertify();
   /// Whether the text that is handed out passes the independent check, where there is one and the budget allows it.
   bool certify(FoundRepair &repair);
 

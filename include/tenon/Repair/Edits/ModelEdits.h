@@ -139,6 +139,9 @@ struct EditWords {
 /// no influence, and names only on Respell. Some edits give a text that does not compile. An `assert`, a condition
 /// around nothing but assertions, and an alternative that leads straight to ERROR are tests and stay as they are.
 std::vector<ModelEdit> editsOf(const EditWords &words);
+/// The few families among them that have synchronizations: exchanges, atomic steps, and the edits of compositions and
+/// buffers. They take a small part of the time.
+std::vector<ModelEdit> orderingEditsOf(const EditWords &words);
 
 /// Removes the edits that would switch a test of a component off. `if (freed) crash;` is as much a test as an `assert`,
 /// if `crash` is among the `forbidden` words. It may change places, but its action and its condition stay as they are.

@@ -9,8 +9,10 @@
 #define TENON_SUPPORT_HOST_SYSTEMLIMITS_H
 
 #include <algorithm>
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <string>
 
 namespace tenon {
@@ -72,6 +74,10 @@ constexpr size_t SmallPage = size_t(1) << 12, LargePage = size_t(1) << 21;
 /// Zeroed memory, in large pages where the system has them; null if it refuses. `bytes` is a multiple of SmallPage.
 void *allocatePages(size_t bytes);
 void releasePages(void *start, size_t bytes);
+
+/// Returns a counter at 0. Workers (Worker.h) that are started later share it with their parent. Where the system
+/// refuses that, each has a copy.
+std::shared_ptr<std::atomic<size_t>> makeSharedCounter();
 
 } // namespace tenon
 

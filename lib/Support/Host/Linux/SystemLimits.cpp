@@ -98,4 +98,13 @@ void releasePages(void *start, size_t bytes) {
   munmap(start, bytes);
 }
 
+std::shared_ptr<std::atomic<size_t>> makeSharedCounter() {
+  using Counter = std::atomic<size_t>;
+  static_assert(Counter::is_always_lock_free, "a lock would not be shared");
+  void *page = mmap(nullptr, SmallPage, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+  if (page == MAP_FAILED)
+    return std::make_shared<Counter>(0);
+  return {new (page) Counter(0), [](Counter *counter) { munmap(counter, SmallPage); }};
+}
+
 } // namespace tenon

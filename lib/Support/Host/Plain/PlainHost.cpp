@@ -64,6 +64,7 @@ bool releaseSpareMemory() { return false; }
 size_t peakMemoryUse() { return peakPageBytes; }
 size_t physicalMemory() { return SystemLimits::None; }
 void limitData(size_t) {}
+std::shared_ptr<std::atomic<size_t>> makeSharedCounter() { return std::make_shared<std::atomic<size_t>>(0); }
 void noteShortage(Shortage shortage) { latestShortage = shortage; }
 Shortage lastShortage() { return latestShortage; }
 
