@@ -117,12 +117,27 @@ Budget::Limit Budget::causeOfFailure() const {
   return limit == Limit::None ? Limit::Memory : limit;
 }
 
+/// To ask the system takes as long as hundreds of steps, and many short searches poll in quick succession.
+static MemoryUse recentMemoryUse() {
+  constexpr std::chrono::milliseconds Validity(4);
+  thread_local Budget::Clock::time_point expiry;
+  thread_local MemoryUse reading;
+  if (Budget::Clock::time_point now = Budget::Clock::now(); now >= expiry) {
+    reading = memoryUse();
+    expiry = now + Validity;
+  }
+  return reading;
+}
+
 bool Budget::allows(size_t bytes) const {
   if (!maxBytes)
     return true;
-  MemoryUse use = memoryUse();
   const SystemLimits &system = systemLimits();
   size_t most = std::min(uncountedBytes + *maxBytes, mostOf(system.container));
+  // Only a mere poll that is far from all limits can do with an older reading.
+  if (bytes == 0 && system.reservable() == SystemLimits::None && recentMemoryUse().resident < most / 2)
+    return true;
+  MemoryUse use = memoryUse();
   // What an earlier search has freed must not count against this one.
   if (use.resident + bytes > most && releaseSpareMemory())
     use = memoryUse();

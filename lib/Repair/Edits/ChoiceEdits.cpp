@@ -72,7 +72,7 @@ private:
       ModelEdit &made = add(form.communicates ? EditKind::Borrow : EditKind::Offer,
                             {edit(step.text, cat("select { ", step.text, " or ", way.text, " }"))},
                             cat(quote(step.plain), " gets the alternative ", quote(way.text)));
-      made.probe = insertion(row, at, ProbeAction);
+      made.probes = {insertion(row, at, ProbeAction)};
     }
   }
 
@@ -131,7 +131,7 @@ private:
               {at == 0 ? edit(rest.take_back(0), cat(" | ", added)) : edit(rest, cat("(", rest, " | ", added, ")"))},
               cat("the alternative ", quote(added), " is added beside ", quote(step.plain)));
       if (at > 0)
-        made.probe = insertion(row, at, ProbeAction);
+        made.probes = {insertion(row, at, ProbeAction)};
     }
   }
 
@@ -158,7 +158,7 @@ private:
         std::string added = cat(step.text(), " -> ", state.text);
         ModelEdit &made =
             add(EditKind::Offer, {edit(end, " | " + added)}, cat("the alternative ", quote(added), " is added"));
-        made.probe = edit(end, cat(" | ", ProbeAction, " -> STOP"));
+        made.probes = {edit(end, cat(" | ", ProbeAction, " -> STOP"))};
       }
   }
 
@@ -246,12 +246,12 @@ private:
         states.insert({system.keys.of(text), {text, local.name.name}});
       }
     for (const Vocabulary::State &state : make_second_range(states)) {
-      replace(EditKind::NextState, old, state.text, shown).probe = probe;
+      replace(EditKind::NextState, old, state.text, shown).probes = {probe};
       if (stops)
         for (const StepForm &step : make_second_range(vocabulary.stepsIn(scope)))
           replace(EditKind::Replace, old, cat(step.text(), " -> ", state.text), shown);
     }
-    replace(stops ? EditKind::NextState : EditKind::Turns, old, stops ? "END" : "STOP", shown).probe = probe;
+    replace(stops ? EditKind::NextState : EditKind::Turns, old, stops ? "END" : "STOP", shown).probes = {probe};
   }
 
   SourceEdit blocking(StringRef label) const {

@@ -51,19 +51,23 @@ private:
     const Vocabulary::List<StepForm> &known = vocabulary.stepsIn(step.scope);
     StringRef inner = between(step.text.begin(), last.text.end());
     std::string quoted = quote(inner);
-    auto around = [&](EditKind kind, StringRef first, StringRef second) {
-      add(kind,
-          row.lacksBraces ? std::vector{edit(inner, cat("{ ", first, "; ", inner, " ", second, "; }"))}
-                          : std::vector{insertion(row, at, first), insertion(row, end, second)},
-          cat(quote(first), " and ", quote(second), " are put around ", quoted));
+    auto around = [&](EditKind kind, const StepForm &opening, const StepForm &closing) {
+      std::string first = opening.text(), second = closing.text();
+      ModelEdit &made =
+          add(kind,
+              row.lacksBraces ? std::vector{edit(inner, cat("{ ", first, "; ", inner, " ", second, "; }"))}
+                              : std::vector{insertion(row, at, first), insertion(row, end, second)},
+              cat(quote(first), " and ", quote(second), " are put around ", quoted));
+      if (!system.mayBeVisible(opening) && !system.mayBeVisible(closing))
+        made.probes = {insertion(row, at, ProbeAction)};
     };
     for (auto [first, second] : make_second_range(brackets)) {
       if (!known.contains(first->key) || !known.contains(second->key))
         continue;
-      around(first->isPlainCall ? EditKind::Bracket : EditKind::Enclose, first->text(), second->text());
+      around(first->isPlainCall ? EditKind::Bracket : EditKind::Enclose, *first, *second);
       // A lock can also be let go for one step.
       if (end == at + 1 && vocabulary.timesWritten(first->key) > 0 && vocabulary.timesWritten(second->key) > 0)
-        around(EditKind::Enclose, second->text(), first->text());
+        around(EditKind::Enclose, *second, *first);
       if (end > at + 2 && first->key == system[step].key && second->key == system[last].key)
         add(EditKind::Enclose, {removal(row, at), removal(row, end - 1)},
             cat(quote(first->text()), " and ", quote(second->text()), " are left out"));
@@ -91,6 +95,7 @@ private:
     StringRef inner = between(step.text.begin(), last.text.end());
     ModelEdit &made = add(isOneStore ? EditKind::AtomicStore : EditKind::Reshape,
                           {edit(inner, cat("atomic { ", inner, " }"))}, cat(quote(inner), " becomes atomic"));
+    made.probes = {insertion(row, at, ProbeAction)};
     made.claim = isOneStore ? RepairKind::Synchronization : RepairKind::Guess;
   }
 

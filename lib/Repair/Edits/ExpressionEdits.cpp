@@ -22,6 +22,7 @@ public:
     for (const Outline::Expression &expression : own.expressions) {
       where = &expression;
       function = expression.scope.function;
+      probes = probesFor(spellingOf(expression.root->range));
       top = dyn_cast<ast::BinaryExpr>(&withoutParentheses(*expression.root));
       change(*expression.root, /*isTight=*/false);
       if (own.hasData() && !expression.isCondition)
@@ -50,11 +51,30 @@ private:
 
   static bool isSum(Op op) { return op == Op::Add || op == Op::Subtract; }
 
+  /// Returns a probe in front of the innermost step that has some code. There is none for a declaration, whose value
+  /// may be an initial one, nor for a step whose label the code may be a part of.
+  std::vector<SourceEdit> probesFor(StringRef code) const {
+    const Outline::Row *row = nullptr;
+    size_t at = 0;
+    for (const Outline::Row &other : own.rows)
+      for (auto [i, step] : enumerate(other.steps))
+        if (!step.scope.isAtomic && isPartOf(code, step.text) && (!row || isPartOf(step.text, row->steps[at].text)))
+          std::tie(row, at) = std::pair(&other, i);
+    if (!row || row->alternative)
+      return {};
+    const Outline::Step &step = row->steps[at];
+    bool isTest = isa<ast::IfStatement>(step.core) || isa<ast::LoopStatement>(step.core);
+    if (isa<ast::DeclareStatement>(step.core) || (system[step].effects.isVisible() && !(isTest && where->isCondition)))
+      return {};
+    return {insertion(*row, at, ProbeAction)};
+  }
+
   /// Replaces a part of the present expression.
   void put(EditKind kind, StringRef old, StringRef text) {
     StringRef root = spellingOf(where->root->range);
     StringRef shown = where->isCondition || where->subject.empty() ? root : where->subject;
     ModelEdit &made = replace(where->isSize ? EditKind::Recast : kind, old, text, shown);
+    made.probes = probes;
     if (where->isCondition)
       made.condition = withPartReplaced(spellingOf(withoutParentheses(*where->root).range), old, text);
     made.changesValues = own.hasData() && !where->isCondition && !(top && isComparisonOperator(top->op));
@@ -259,6 +279,7 @@ private:
   }
 
   const Outline::Expression *where = nullptr;
+  std::vector<SourceEdit> probes;       ///< They are those of the edits of that expression.
   const ast::BinaryExpr *top = nullptr; ///< The outermost operator of that expression, if it has one.
   DenseMap<const ast::Expr *, Opposite> opposites;
   MapVector<std::pair<StringRef, StringRef>, std::vector<Typo>> typos;

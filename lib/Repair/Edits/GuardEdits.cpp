@@ -135,7 +135,7 @@ private:
                             cat(subject, " gets the guard ", quote(condition.text)));
       if (opensChoice)
         made.changes.push_back(edit(spellingOf(row.alternative->range).take_back(0), ")"));
-      made.probe = probe;
+      made.probes = {probe};
       made.condition = condition.text;
       made.isAbduced = condition.isAbduced;
     }
@@ -181,7 +181,7 @@ private:
       change.text = cat("{ ", change.text, " }");
     ModelEdit &made = add(EditKind::Skip, {std::move(change)}, cat(quote(tested), how, quote(condition.text)));
     made.condition = condition.text;
-    made.probe = insertion(row, at, ProbeAction);
+    made.probes = {insertion(row, at, ProbeAction)};
   }
 
   /// Turns `if` into `while`, where the body or another thread could end the loop.

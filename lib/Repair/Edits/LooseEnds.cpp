@@ -44,46 +44,37 @@ static std::set<StringRef> unusedInputsOf(const Outline &own) {
   return inputs;
 }
 
-/// The variables that only ever get one truth value, each with the other.
-static std::map<StringRef, StringRef> oneWayFlagsOf(const SystemCode &system) {
-  std::map<StringRef, std::set<StringRef>> stored;
+/// Returns the value that would undo a store of a truth value or a count, and nothing for other stores.
+static std::string wayBackFrom(const ast::SimpleStatement &store) {
+  StringRef name = store.target->parts.front().name;
+  if (store.op == ast::BinaryOperator::Add || store.op == ast::BinaryOperator::Subtract)
+    return cat(name, store.op == ast::BinaryOperator::Add ? "-1" : "+1");
+  if (store.op || !store.value || !isTruthLiteral(*store.value))
+    return "";
+  return spellingOf(store.value->range) == "true" ? "false" : "true";
+}
+
+/// Returns the variables whose stores could all be undone by the same value, each with that value.
+static std::map<StringRef, std::string> waysBackIn(const SystemCode &system) {
+  std::map<StringRef, std::set<std::string>> needed;
   for (const Outline &outline : system.outlines)
     for (const Outline::Step *step : outline.simpleSteps()) {
       const WrittenStep &form = system[*step];
       if (form.receives())
-        stored[form.target].insert("");
-      if (form.kind != StepForm::Kind::Store)
-        continue;
-      const ast::Expr *value = form.simple->op ? nullptr : form.simple->value;
-      stored[form.simple->target->parts.front().name].insert(value && isTruthLiteral(*value) ? spellingOf(value->range)
-                                                                                             : "");
+        needed[form.target].insert("");
+      if (form.kind == StepForm::Kind::Store)
+        needed[form.simple->target->parts.front().name].insert(wayBackFrom(*form.simple));
     }
-  std::map<StringRef, StringRef> flags;
-  for (const auto &[name, values] : stored)
+  std::map<StringRef, std::string> ways;
+  for (const auto &[name, values] : needed)
     if (values.size() == 1 && !values.contains(""))
-      flags[name] = values.contains("true") ? "false" : "true";
-  return flags;
-}
-
-/// The variables that only ever count up, or only down, each with its value after a step the other way.
-static std::map<StringRef, std::string> oneWayCountersOf(const SystemCode &system) {
-  std::map<StringRef, std::set<std::optional<ast::BinaryOperator>>> operators;
-  for (const Outline &outline : system.outlines)
-    for (const Outline::Step *step : outline.simpleSteps())
-      if (const WrittenStep &form = system[*step]; form.kind == StepForm::Kind::Store)
-        operators[form.simple->target->parts.front().name].insert(form.simple->op);
-  std::map<StringRef, std::string> counters;
-  for (const auto &[name, used] : operators)
-    if (used.size() == 1 && used.contains(ast::BinaryOperator::Add))
-      counters[name] = cat(name, "-1");
-    else if (used.size() == 1 && used.contains(ast::BinaryOperator::Subtract))
-      counters[name] = cat(name, "+1");
-  return counters;
+      ways[name] = *values.begin();
+  return ways;
 }
 
 LooseEnds::LooseEnds(const SystemCode &system, const Outline &own)
     : initialized(initializedVariablesOf(system, own)), unchanged(initialized), unusedInputs(unusedInputsOf(own)),
-      oneWayFlags(oneWayFlagsOf(system)), oneWayCounters(oneWayCountersOf(system)) {
+      waysBack(waysBackIn(system)) {
   using Kind = ast::SimpleStatement::Kind;
   std::set<StringRef> sent, received, named, used;
   for (const Outline &outline : system.outlines)
@@ -121,13 +112,8 @@ bool LooseEnds::isTiedBy(const StepForm &step) const {
 bool LooseEnds::isSuppliedBy(const StepForm &step) const {
   if (step.kind == StepForm::Kind::Message)
     return !step.receives() && unsent.contains(step.word);
-  auto flag = oneWayFlags.find(step.target);
-  return flag != oneWayFlags.end() && flag->second == step.value;
-}
-
-bool LooseEnds::isCountedBackBy(const StepForm &step) const {
-  auto counter = oneWayCounters.find(step.target);
-  return counter != oneWayCounters.end() && counter->second == step.value;
+  auto back = waysBack.find(step.target);
+  return back != waysBack.end() && back->second == step.value;
 }
 
 bool LooseEnds::hasResultAt(StringRef variable, const char *place) const {

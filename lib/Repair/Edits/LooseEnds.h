@@ -15,19 +15,16 @@ public:
 
   /// Whether a new step receives what nobody receives, or stores to a variable that nothing changes.
   bool isTiedBy(const StepForm &step) const;
-  /// Whether a new step sends what nobody sends, or turns back a flag that goes only one way. These are weaker signs,
-  /// because inputs come from outside in this way, and many flags are set for good.
+  /// Whether a new step sends what nobody sends, or turns back a flag or a counter that goes only one way. These are
+  /// weaker signs, because inputs come from outside in this way, and many variables are meant to go one way.
   bool isSuppliedBy(const StepForm &step) const;
-  /// Whether a new step counts back a variable that counts only one way. That is the weakest sign.
-  bool isCountedBackBy(const StepForm &step) const;
   /// Whether a variable is worth sending at a place in the text: the definition stores to it and it has a value by
   /// then, or it is an input that nothing uses.
   bool hasResultAt(llvm::StringRef variable, const char *place) const;
 
 private:
   std::set<llvm::StringRef> unreceived, unsent, initialized, unchanged, unusedInputs;
-  std::map<llvm::StringRef, llvm::StringRef> oneWayFlags;
-  std::map<llvm::StringRef, std::string> oneWayCounters;
+  std::map<llvm::StringRef, std::string> waysBack; ///< For each variable that goes one way, this value goes the other.
   /// For each store to a variable, this is the code that follows it in its block.
   std::map<llvm::StringRef, std::vector<llvm::StringRef>> afterStores;
 };

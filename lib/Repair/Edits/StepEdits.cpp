@@ -57,6 +57,8 @@ private:
   void editAt(const Row &row, size_t at) {
     const Outline::Step &step = row.steps[at];
     size_t count = row.steps.size() - 1;
+    if (followsJump(row, at) && at == count)
+      return;
     goTo(row, at);
     for (const auto &[key, other] : vocabulary.stepsIn(step.scope)) {
       insert(row, at, other);
@@ -69,10 +71,18 @@ private:
     if (!step.isSimple && !isBlock(step))
       return;
     moveAnywhere(row, at);
-    if (count > 1 || !row.alternative)
-      add(step.isSimple ? EditKind::Remove : EditKind::Reshape, {removal(row, at)},
-          cat(quoteStep(step), " is left out"))
-          .changesValues = system[step].handlesValues();
+    if (count == 1 && row.alternative)
+      return;
+    ModelEdit &made = add(step.isSimple ? EditKind::Remove : EditKind::Reshape, {removal(row, at)},
+                          cat(quoteStep(step), " is left out"));
+    made.changesValues = system[step].handlesValues();
+    if (!row.alternative && !system[step].effects.isVisible())
+      made.probes = {probe};
+  }
+
+  /// Whether a place lies behind a `break`, `continue` or `return`, so that no run comes there.
+  bool followsJump(const Row &row, size_t at) const {
+    return at > 0 && !row.steps[at - 1].isGuarded && system[row.steps[at - 1]].kind == StepForm::Kind::Jump;
   }
 
   /// Whether a step at this place is not the one that a thread offers or waits with.
@@ -140,16 +150,16 @@ private:
     ModelEdit &made = add(isKnown ? EditKind::Insert : EditKind::Invent, {insertion(row, at, other.text())},
                           cat(quote(other.text()), " is put in", place));
     made.changesValues = other.handlesValues() && !(isKnown && other.receives());
-    // A step that is new to an instance binds it wherever it stands. Parameters may keep one from a step of its text.
-    if (vocabulary.timesWritten(other.key) > 0 &&
-        none_of(step.scope.variables, std::mem_fn(&Outline::Variable::isParameter)))
-      made.probe = probe;
+    // An action that is new to an instance binds it wherever it stands. Parameters may keep one from a step of its
+    // text.
+    if (!system.mayBeVisible(other) || (vocabulary.timesWritten(other.key) > 0 &&
+                                        none_of(step.scope.variables, std::mem_fn(&Outline::Variable::isParameter))))
+      made.probes = {probe};
     if (isPassedThrough(row, at))
       made.onlyAction = wordOfAction(other);
     findEvidence(made, row, at, 0, {&other});
     made.misplacedSteps = system.countMisordered(row, at, other) +
                           size_t((at == 0 && precedesTrigger(row, other)) || belongsElsewhere(row, at, other));
-    made.countsBack = looseEnds.isCountedBackBy(other);
     // What the model counts on does not bend its values.
     if (bool isTied = looseEnds.isTiedBy(other); isTied || looseEnds.isSuppliedBy(other)) {
       bool sendsResult = other.communicates && looseEnds.hasResultAt(other.value, step.text.begin());
@@ -166,11 +176,11 @@ private:
     bool isSeveral = old.kind == StepForm::Kind::Atomic || (old.simple && any_of(old.simple->target->parts, isList));
     if (!isSeveral && old.stores == other.stores) {
       ModelEdit &made = replace(EditKind::Replace, step.plain, other.text());
-      made.probe = probe;
+      made.probes = {probe};
       made.changesValues = old.handlesValues() || other.handlesValues();
     }
     if (!own.hasData())
-      replace(EditKind::Offer, step.plain, cat("{", step.plain, ", ", other.text(), "}")).probe = probe;
+      replace(EditKind::Offer, step.plain, cat("{", step.plain, ", ", other.text(), "}")).probes = {probe};
   }
 
   void repeatBlocks(const Row &row, size_t at) {
@@ -179,7 +189,7 @@ private:
       if (!isPartOf(next, block->text) && fitsBefore(*block, row.steps[at]))
         add(EditKind::Copy, {insertion(row, at, movedTo(block->text, next))},
             cat(quote(block->text), " is repeated", place))
-            .probe = probe;
+            .probes = {probe};
   }
 
   /// Whether other values may be stored once a step has another place. They stay the same if the step that it passes
@@ -206,7 +216,7 @@ private:
     ModelEdit &made = add(isBlock(step) && isBlock(next) ? EditKind::Move : EditKind::Exchange,
                           {edit(step.text, next.text.str()), edit(next.text, step.text.str())},
                           cat(quote(step.text), " and ", quote(next.text), " change places"));
-    made.probe = probe;
+    made.probes = {probe};
     made.changesValues = shiftsValues(step, &system[next].effects) || shiftsValues(next, &system[step].effects);
     findEvidence(made, row, at, 2, {&system[next], &system[step]});
   }
@@ -231,7 +241,7 @@ private:
     const Outline::Step &step = row.steps[at];
     bool isNear = &target == &row && to + 1 >= at && to <= at + 2; // It stays, or changes places with its neighbor.
     bool overlaps = isPartOf(target.text(), step.text) || (target.lacksBraces && isPartOf(step.text, target.text()));
-    if (isNear || overlaps || !fitsBefore(step, target.steps[to]))
+    if (isNear || overlaps || followsJump(target, to) || !fitsBefore(step, target.steps[to]))
       return;
     bool isOwn = &owner == &own;
     ModelEdit &made =
@@ -246,7 +256,9 @@ private:
     if (isPassedThrough(row, at) && isPassedThrough(target, to) && system[step].contents.names.empty())
       made.onlyAction = wordOfAction(system[step]);
     if (&target == &row)
-      made.probe = insertion(row, std::min(to, at), ProbeAction);
+      made.probes = {insertion(row, std::min(to, at), ProbeAction)};
+    else if (!system[step].effects.isVisible() || (isOwn && system[step].contents.names.empty()))
+      made.probes = {probe, insertion(target, to, ProbeAction)};
   }
 
   LooseEnds looseEnds{system, own};

@@ -80,7 +80,7 @@ ModelEdit &SyncCode::add(EditKind kind, const Block &block, size_t at, std::vect
   made.function = block.row->steps[at].scope.function;
   made.changes = std::move(changes);
   made.description = std::move(description);
-  made.probe = insertion(*block.row, at, ProbeAction);
+  made.probes = {insertion(*block.row, at, ProbeAction)};
   made.claim = RepairKind::Synchronization;
   return made;
 }

@@ -27,6 +27,9 @@ SystemCode::SystemCode(const EditWords &words) : words(words), effects(meanings,
     const Outline &outline = outlines.emplace_back(*definition, words);
     for (const Outline::Row &row : outline.rows)
       add(row, outline);
+    for (const ast::FunctionStatement *function : outline.functions)
+      if (!function->isOperation && effects.of(function->body).isVisible())
+        visibleFunctions.insert(function->name.name);
   }
 }
 
@@ -114,6 +117,14 @@ StepForm SystemCode::keyed(StepForm step) const {
   step.key = keys.of(step.text());
   step.keyOfRest = keys.of(step.rest);
   return step;
+}
+
+bool SystemCode::mayBeVisible(const StepForm &step) const {
+  using enum StepForm::Kind;
+  if (step.communicates || !is_contained({Call, Store, Jump}, step.kind))
+    return true;
+  return !visibleFunctions.empty() &&
+         any_of(codeTokensOf(step.rest), [&](const TextToken &token) { return visibleFunctions.contains(token.text); });
 }
 
 bool SystemCode::isUsers(const Outline &outline) const {

@@ -57,6 +57,9 @@ public:
   bool isUsers(const Outline &outline) const;
   bool hasStep(const StepForm &step) const { return rowsWith.contains(step.key); }
 
+  /// Whether a step may be an action or a message, or call a function that has one. It then belongs to the alphabet.
+  bool mayBeVisible(const StepForm &step) const;
+
   struct Operation {
     const ast::FunctionStatement *function;
     const ast::Definition *provider;
@@ -95,6 +98,7 @@ private:
   std::vector<Sequence> sequencesLike(llvm::ArrayRef<const StepForm *> steps, const Outline::Row &except) const;
 
   std::map<const Outline::Step *, WrittenStep> written;
+  llvm::StringSet<> visibleFunctions;
   llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<Sequence>> neighbors;
   llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<const Outline::Row *>> neighborWords;
   llvm::DenseMap<llvm::StringRef, llvm::SetVector<const Outline::Row *>> rowsWith; ///< By the key of a step.

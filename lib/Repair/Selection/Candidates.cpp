@@ -223,23 +223,27 @@ void Candidates::expectEdits(ArrayRef<const ModelEdit *> edits) {
     return;
   std::vector<const SourceEdit *> probes;
   for (const ModelEdit *edit : edits)
-    if (edit->probe && probings.try_emplace({edit->probe->offset, edit->probe->text}).second)
-      probes.push_back(&*edit->probe);
+    for (const SourceEdit &probe : edit->probes)
+      if (probings.try_emplace({probe.offset, probe.text}).second)
+        probes.push_back(&probe);
   std::vector<Probing> found = computeInSlices<Probing>(probes.size(), /*sliceSize=*/2, jobs, faulty.budget,
                                                         [&](size_t i) { return tryProbe(*probes[i]); });
   for (auto [probe, probing] : zip(probes, found))
     probings[{probe->offset, probe->text}] = probing;
 }
 
-/// An edit at a place that the counterexample does not reach leaves it as it is.
-bool Candidates::canHelp(const ModelEdit &edit) {
-  if (!failure || !edit.probe)
-    return true;
-  auto [entry, isNew] = probings.try_emplace({edit.probe->offset, edit.probe->text});
+bool Candidates::isOffTheRun(const SourceEdit &probe) {
+  auto [entry, isNew] = probings.try_emplace({probe.offset, probe.text});
   if (isNew)
-    entry->second = tryProbe(*edit.probe);
+    entry->second = tryProbe(probe);
   faulty.work += std::exchange(entry->second.work, 0);
-  return !entry->second.isOffTheRun;
+  return entry->second.isOffTheRun;
+}
+
+/// An edit at places that the counterexample does not reach leaves it as it is.
+bool Candidates::canHelp(const ModelEdit &edit) {
+  return !failure || edit.probes.empty() ||
+         !all_of(edit.probes, [&](const SourceEdit &probe) { return isOffTheRun(probe); });
 }
 
 } // namespace tenon

@@ -38,6 +38,7 @@ private:
   /// Adds the synchronizations to some edits, gives all their claims, and drops those that cannot be meant.
   std::vector<ModelEdit> sifted(std::vector<ModelEdit> edits, const EditWords &words);
   Probing tryProbe(const SourceEdit &probe);
+  bool isOffTheRun(const SourceEdit &probe);
   void addComputed(EditWords &words);
   void dropForeignVariables(std::vector<ModelEdit> &edits, const llvm::StringMap<llvm::StringSet<>> &users) const;
   void dropUnnoticedActions(std::vector<ModelEdit> &edits, const ActionFacts &facts,

@@ -307,12 +307,11 @@ private:
     // There are few synchronizations, and one of any weight beats all guesses. There are more invented statements than
     // all other edits together, so they would keep the work from those.
     auto turnOf = [](const ModelEdit &edit) {
-      return std::tuple(edit.claim != RepairKind::Synchronization, edit.kind == EditKind::Invent && !edit.countsBack,
-                        edit.weight());
+      return std::tuple(edit.claim != RepairKind::Synchronization, edit.kind == EditKind::Invent, edit.weight());
     };
     // Within a turn, what has some evidence comes first, since the work may not last for all.
     std::ranges::stable_sort(edits, {}, [&](const ModelEdit &edit) {
-      return std::pair(turnOf(edit), edit.evidence.empty() && edit.kind != EditKind::Partner && !edit.countsBack);
+      return std::pair(turnOf(edit), edit.evidence.empty() && edit.kind != EditKind::Partner);
     });
     ArrayRef<ModelEdit> rest = edits;
     bool hasTriedAll = true;

@@ -28,9 +28,7 @@ bool Ranking::hasNeedlessEdit(const Revision &revision) const {
          });
 }
 
-/// A guess has nothing to offer if it leaves work undone that the best repair does. Nor has it beside one that keeps
-/// the good runs, if it is larger or keeps fewer. Beside any other, it has to be better in one of these ways, or as
-/// good in both.
+/// Whether a guess would add nothing to the best repair. docs/repair-reference.md has these rules.
 bool Ranking::isOutclassed(const Revision &revision, ArrayRef<Revision *> chosen) const {
   if (listsAll || !revision.isGuess() || chosen.empty())
     return false;
@@ -40,6 +38,7 @@ bool Ranking::isOutclassed(const Revision &revision, ArrayRef<Revision *> chosen
   // Whoever asks for alternatives gets something to compare a claim with.
   if (!best.isGuess())
     return chosen.size() > 1 || settings.alternatives == 1;
+  // A guess that keeps all good runs of the sample has only its equals beside it.
   if (isClose(best))
     return revision.weight > best.weight || revision.departure > Departure();
   // The departure of a typo is not counted, so the sample of its runs has to agree.

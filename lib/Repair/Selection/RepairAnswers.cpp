@@ -17,6 +17,7 @@ static CheckOptions checkOptionsOf(const RepairSettings &settings, bool reviews 
   CheckOptions options = settings.check;
   options.review = reviews;
   options.certify = certifies;
+  options.showsInvariants = false;
   options.maxCertifiedMoves = 3'000'000; // That takes about two seconds.
   return options;
 }

@@ -106,7 +106,7 @@ private:
            (settings.allowTrivial && !attempt.repairs.empty());
   }
 
-  static constexpr double BriefSeconds = 4, ShortSeconds = 0.2;
+  static constexpr double BriefSeconds = 4, ShortSeconds = 0.05;
 
   /// An assumption about one of them only copies its code, so it is not worth seconds of learning.
   bool spawnsThreads() const {

@@ -112,14 +112,14 @@ std::vector<ModelEdit> ThreadJudge::editsFor(LoadedModel &base, Mentions &mentio
   return edits;
 }
 
-/// An edit is of no use at a place if the thread has its fault even when it cannot pass there.
+/// An edit of one place is of no use if the thread has its fault even when it cannot pass there.
 bool ThreadJudge::canHelp(const ModelEdit &edit) {
-  size_t word = edit.probe ? edit.probe->text.find(ProbeAction.str()) : std::string::npos;
+  size_t word = edit.probes.size() == 1 ? edit.probes.front().text.find(ProbeAction.str()) : std::string::npos;
   if (word == std::string::npos)
     return true;
-  auto [entry, isNew] = isAvoidable.try_emplace({edit.probe->offset, edit.probe->text}, false);
+  SourceEdit barrier = edit.probes.front();
+  auto [entry, isNew] = isAvoidable.try_emplace({barrier.offset, barrier.text}, false);
   if (isNew) {
-    SourceEdit barrier = *edit.probe;
     barrier.text.replace(word, ProbeAction.size(), "assume(false)");
     ChargedBudget share(budget, work, workOfLook);
     if (ModelVersion version(*current, *currentMentions, barrier, settings, budget, maxStates); version.lowering()) {

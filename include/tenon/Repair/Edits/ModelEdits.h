@@ -85,8 +85,9 @@ struct ModelEdit {
   llvm::StringRef definition, function; ///< Where it is. The function is empty outside of functions and operations.
   std::vector<SourceEdit> changes;
   std::string description; ///< `enter is put in before exit`
-  /// This change inserts ProbeAction. If a run is still possible with it, the edit cannot affect that run.
-  std::optional<SourceEdit> probe;
+  /// Each of these changes inserts ProbeAction at a place that the edit changes. If a run is still possible with each
+  /// of them, the edit cannot affect that run. There are none if the edit may affect any run, as a new alphabet does.
+  std::vector<SourceEdit> probes;
   unsigned misplacedSteps = 0; ///< As in Preferences.
   size_t extent = 0;           ///< So many statements come under a lock, or are passed by one that moves.
   bool addsLock = false;       ///< It holds a lock where none was held.
@@ -99,7 +100,6 @@ struct ModelEdit {
   /// This is the word of a plain action, if the edit only changes where that happens, and no choice depends on it.
   std::string onlyAction = {};
   bool isComputed = false; ///< A game has found its condition.
-  bool countsBack = false; ///< It counts back what the model counts only one way. So it is tried early.
 
   /// These are the last words of the action or call that is put in, of the two that change places, or of the old and
   /// the new spelling. A step that is neither has an empty word.

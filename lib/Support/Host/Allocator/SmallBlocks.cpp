@@ -1,0 +1,86 @@
+//===- SmallBlocks.cpp - Reusing small objects without asking malloc ------===//
+//
+// Translating a model makes and drops many small objects, and a repair translates thousands of models. So each thread
+// keeps the small blocks that it deletes, by their size, for its next `new`. All blocks still come from malloc, on whose
+// behavior the limits on memory rely. That is why no other allocator replaces it.
+//
+//===----------------------------------------------------------------------===//
+
+#include <cstdlib>
+#include <new>
+#include <utility>
+
+namespace {
+
+/// glibc's malloc has blocks of 24, 40, 56 and so on bytes, so these classes waste nothing.
+constexpr size_t SizeClasses = 32, BytesPerClass = 128 * 1024;
+
+constexpr size_t sizeClassOf(size_t bytes) {
+  return bytes / 16 + size_t(bytes % 16 > 8);
+}
+
+constexpr size_t bytesOfClass(size_t sizeClass) {
+  return 16 * sizeClass + 8;
+}
+
+struct FreeBlock {
+  FreeBlock *next;
+};
+
+struct FreeList {
+  FreeBlock *first;
+  size_t room; ///< It takes so many more blocks.
+};
+
+thread_local FreeList freeLists[SizeClasses];
+
+/// Gives the lists of a thread their room, and empties them when it ends.
+struct FreeListOwner {
+  FreeListOwner() {
+    for (size_t sizeClass = 0; sizeClass < SizeClasses; ++sizeClass)
+      freeLists[sizeClass].room = BytesPerClass / bytesOfClass(sizeClass + 1);
+  }
+  ~FreeListOwner() {
+    for (FreeList &list : freeLists)
+      for (FreeBlock *block = std::exchange(list, {}).first; block;)
+        std::free(std::exchange(block, block->next));
+  }
+};
+
+[[gnu::noinline]] void *allocateBlock(size_t bytes) {
+  thread_local FreeListOwner owner;
+  for (;;) {
+    if (void *block = std::malloc(bytes))
+      return block;
+    std::new_handler handler = std::get_new_handler();
+    if (!handler)
+      throw std::bad_alloc();
+    handler();
+  }
+}
+
+} // namespace
+
+void *operator new(size_t bytes) {
+  size_t sizeClass = sizeClassOf(bytes);
+  if (sizeClass >= SizeClasses)
+    return allocateBlock(bytes);
+  FreeList &list = freeLists[sizeClass];
+  if (!list.first)
+    return allocateBlock(bytesOfClass(sizeClass));
+  ++list.room;
+  return std::exchange(list.first, list.first->next);
+}
+
+void operator delete(void *block) noexcept {
+  std::free(block);
+}
+
+void operator delete(void *block, size_t bytes) noexcept {
+  size_t sizeClass = sizeClassOf(bytes);
+  if (!block || sizeClass >= SizeClasses || freeLists[sizeClass].room == 0)
+    return std::free(block);
+  FreeList &list = freeLists[sizeClass];
+  --list.room;
+  list.first = new (block) FreeBlock{list.first};
+}
