@@ -18,6 +18,9 @@ struct SystemParts {
 };
 
 Lowered<SystemParts> lowerParts(const SystemModel &system, Lowering &lowering, const ProgramOptions &options = {});
+/// Lets a lowering copy the programs of components from that of an earlier version of its model, which has to outlive
+/// it. This holds for the system that was lowered last there, and for the code that analyzeAfterEdit() has taken over.
+void reusePartsOf(Lowering &earlier, Lowering &lowering);
 Lowered<ProgramSystem> joinParts(const SystemModel &system, SystemParts parts, Lowering &lowering,
                                  const ProgramOptions &options = {});
 

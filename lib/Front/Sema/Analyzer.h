@@ -67,8 +67,9 @@ public:
   /// A function of the file is read by itself for only one copy of a component. Each copy reads its own calls of it.
   llvm::DenseSet<std::pair<const ast::ComponentDefinition *, const ast::FunctionStatement *>> checkedFunctions;
 
-  const Model *earlier = nullptr; ///< As for analyzeAfterEdit(), or null.
-  bool reusesCode = false;        ///< The components of that model can be taken over.
+  const Model *earlier = nullptr;       ///< As for analyzeAfterEdit(), or null.
+  bool reusesCode = false;              ///< The components of that model can be taken over.
+  llvm::StringSet<> changedDefinitions; ///< These cannot, because they are new or call a function that is.
 
   llvm::StringSet<> changingOperations; ///< As ir::Ports::changesState() has them.
 

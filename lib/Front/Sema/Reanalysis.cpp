@@ -3,31 +3,65 @@
 #include "Analyzer.h"
 
 #include "tenon/Front/Sema/Effects.h"
+#include "tenon/Front/Syntax/Walk.h"
 #include "tenon/IR/Passes/Builtins.h"
+
+#include "llvm/ADT/SetVector.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-/// Whether the code of other components can depend on a definition. A caller depends on what an operation changes.
+/// Whether a definition is a function without a result, which only statements can call.
+static bool isProcedure(const ast::Definition *definition) {
+  const auto *declared = dyn_cast<ast::FunctionDefinition>(definition);
+  return declared && !declared->function->isOperation && declared->function->result.kind == ast::TypeName::Kind::Void;
+}
+
+/// Whether the code of components that do not name a definition can depend on it. A caller depends on what an operation
+/// changes.
 static bool concernsOtherCode(const ast::Definition *definition) {
   if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition))
     return !operationsOf(*component).empty();
-  return !isa<ast::ProcessDefinition, ast::CompositeDefinition>(definition);
+  return !isa<ast::ProcessDefinition, ast::CompositeDefinition>(definition) && !isProcedure(definition);
+}
+
+static bool mayCall(const ast::Definition *caller, StringRef function) {
+  bool isNamed = false;
+  ast::walk(caller, [&](ast::Node node) {
+    if (const auto *label = node.as<ast::LabelElement>())
+      isNamed |= any_of(label->parts, [&](const ast::LabelPart &part) { return part.name == function; });
+    return !isNamed;
+  });
+  return isNamed;
 }
 
 void Analyzer::prepareReuse(ArrayRef<const ast::Definition *> definitions) {
   const ModelSource &old = earlier->source;
-  DenseSet<const ast::Definition *> kept(definitions.begin(), definitions.end());
-  // A new shared variable is no concern of the code that was written without it.
+  DenseSet<const ast::Definition *> added(definitions.begin(), definitions.end());
+  SetVector<const ast::Definition *> changed;
   for (const ast::Definition *definition : old.definitions)
-    if (!kept.erase(definition) && concernsOtherCode(definition))
+    if (!added.erase(definition))
+      changed.insert(definition);
+  // A new shared variable is no concern of the code that was written without it.
+  for (const ast::Definition *definition : definitions)
+    if (added.contains(definition) && !isa<ast::SharedDefinition>(definition))
+      changed.insert(definition);
+  for (size_t i = 0; i < changed.size(); ++i) {
+    if (concernsOtherCode(changed[i]))
       return;
+    if (isProcedure(changed[i]))
+      for (const ast::Definition *caller : definitions)
+        if (mayCall(caller, changed[i]->name.name))
+          changed.insert(caller);
+    changedDefinitions.insert(changed[i]->name.name);
+  }
   auto isSpelledAlike = [&](StringRef step) { return model->source.spelledSteps.contains(step); };
-  if (any_of(kept, [](const auto *added) { return concernsOtherCode(added) && !isa<ast::SharedDefinition>(added); }) ||
-      old.queues != model->source.queues || mostSleepers != sleepersOf(*earlier) ||
+  if (old.queues != model->source.queues || mostSleepers != sleepersOf(*earlier) ||
       old.spelledSteps.size() != model->source.spelledSteps.size() || !all_of(old.spelledSteps.keys(), isSpelledAlike))
     return;
+  for (auto [channel, before] : zip(model->channels, earlier->channels))
+    channel.buffer = before.buffer;
   // The code names its channels by their numbers, and those of operations are given out as they are met.
   for (const ChannelModel &operation : drop_begin(earlier->channels, model->channels.size())) {
     operationNumbers[operation.label] = static_cast<uint32_t>(model->channels.size());
@@ -46,7 +80,7 @@ static bool areLinkedAlike(const ComponentModel &one, const ComponentModel &othe
 }
 
 bool Analyzer::reuseCode(ComponentModel &component) {
-  if (!reusesCode)
+  if (!reusesCode || changedDefinitions.contains(component.declaredName))
     return false;
   auto found = find_if(earlier->components, [&](const ComponentModel &old) {
     return old.code && old.definitionRange.Start == component.definitionRange.Start &&

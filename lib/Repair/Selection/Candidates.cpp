@@ -129,11 +129,13 @@ bool Candidates::turnTo(LoadedModel &loaded, Mentions &known) {
     return wordsOfBase.has_value();
   probings.clear();
   std::vector<RepairQuestion> questions;
-  for (const Aim &aim : faulty.aims) {
+  for (const Aim &aim : faulty.aims)
     questions.push_back(aim.question);
-    if (faulty.isTraceAim(aim.question)) // What is lowered here, the versions take over.
-      faulty.regret.spaceFor(aim.question.system, aim.question.property, loaded.lowering());
-  }
+  // What is lowered here, the versions take over. They get only the components of the last system.
+  for (const Aim &aim : reverse(faulty.aims))
+    if (faulty.isTraceAim(aim.question) || loaded.theModel().findSystem(aim.question.system))
+      faulty.regret.spaceFor(aim.question.system, faulty.isTraceAim(aim.question) ? aim.question.property : "",
+                             loaded.lowering());
   wordsOfBase = expectedToStdOptional(wordsFor(loaded, known, faulty.question, questions, faulty.settings.sema));
   if (!wordsOfBase)
     return false;

@@ -12,6 +12,7 @@
 #include "tenon/IR/Code/Unit.h"
 #include "tenon/IR/Code/Walk.h"
 #include "tenon/Lower/Participants.h"
+#include "tenon/Lower/SystemParts.h"
 #include "tenon/Repair/TraceRemoval/TraceRemoval.h"
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/Problem.h"
@@ -178,6 +179,7 @@ ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<Sourc
   if (!model)
     return;
   lowerer.emplace(*model, diagnostics, budget, options.language).reuse(base.lowering(), changed);
+  reusePartsOf(base.lowering(), *lowerer);
   // Each instance of a component is checked and lowered by itself.
   for (const ast::Definition *definition : base.theModel().source.definitions)
     for (const ComponentModel &instance : model->components)
