@@ -29,8 +29,8 @@ function(tenon_optimize target level)
   target_compile_options(${target} PRIVATE "$<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:${savings}>")
 endfunction()
 
-# Repair translates and runs thousands of versions of a model, so the libraries that do this count as searches. In the
-# browser they do not, because the page has to stay small.
+# Repair translates and runs thousands of versions of a model, and certifies one, so the libraries that do this count as
+# searches. In the browser they do not, because the page has to stay small.
 set(TENON_LEVEL_OF_TRANSLATION 2)
 if(EMSCRIPTEN)
   set(TENON_LEVEL_OF_TRANSLATION 1)

@@ -275,7 +275,8 @@ struct EarlierVersion {
 
 } // namespace
 
-/// Whether a leaf has a component of its own, which may differ from another with the same code.
+/// Whether a leaf has a component of its own. Such a copy has the code of the original, but may have other names for
+/// its views of buffers (BufferViews.h).
 static bool isCopyForLeaf(const ComponentModel &component, const Model &model) {
   auto isItsBuffer = [&](const ChannelModel &channel) { return channel.buffer.get() == &component; };
   return llvm::none_of(model.channels, isItsBuffer) &&

@@ -1,1 +1,1 @@
-tenon_add_library(Reference OPTIMIZE 1 DEPENDS Support Syntax)
+tenon_add_library(Reference OPTIMIZE ${TENON_LEVEL_OF_TRANSLATION} DEPENDS Support Syntax)

@@ -51,8 +51,16 @@ private:
 
   static bool isSum(Op op) { return op == Op::Add || op == Op::Subtract; }
 
-  /// Returns a probe in front of the innermost step that has some code. There is none for a declaration, whose value
-  /// may be an initial one, nor for a step whose label the code may be a part of.
+  /// Whether the present expression lies in a function whose result may be the constant index of a label.
+  bool isInFunctionWithResult() const {
+    return any_of(own.functions, [&](const ast::FunctionStatement *one) {
+      return one->name.name == function && one->result.kind != ast::TypeName::Kind::Void;
+    });
+  }
+
+  /// Returns a probe in front of the innermost step that has some code, if the code matters only once that step runs.
+  /// The value of a declaration may be an initial one, and an index in an action or a message belongs to the alphabet.
+  /// The test of an `if` or a loop is no such index, whatever its body does.
   std::vector<SourceEdit> probesFor(StringRef code) const {
     const Outline::Row *row = nullptr;
     size_t at = 0;
@@ -60,7 +68,7 @@ private:
       for (auto [i, step] : enumerate(other.steps))
         if (!step.scope.isAtomic && isPartOf(code, step.text) && (!row || isPartOf(step.text, row->steps[at].text)))
           std::tie(row, at) = std::pair(&other, i);
-    if (!row || row->alternative)
+    if (!row || row->alternative || isInFunctionWithResult())
       return {};
     const Outline::Step &step = row->steps[at];
     bool isTest = isa<ast::IfStatement>(step.core) || isa<ast::LoopStatement>(step.core);

@@ -57,7 +57,7 @@ private:
   void editAt(const Row &row, size_t at) {
     const Outline::Step &step = row.steps[at];
     size_t count = row.steps.size() - 1;
-    if (followsJump(row, at) && at == count)
+    if (isUnreachable(row, at) && at == count)
       return;
     goTo(row, at);
     for (const auto &[key, other] : vocabulary.stepsIn(step.scope)) {
@@ -76,13 +76,21 @@ private:
     ModelEdit &made = add(step.isSimple ? EditKind::Remove : EditKind::Reshape, {removal(row, at)},
                           cat(quoteStep(step), " is left out"));
     made.changesValues = system[step].handlesValues();
-    if (!row.alternative && !system[step].effects.isVisible())
+    if (!row.alternative && !system.shapesAlphabet(system[step]))
       made.probes = {probe};
   }
 
-  /// Whether a place lies behind a `break`, `continue` or `return`, so that no run comes there.
-  bool followsJump(const Row &row, size_t at) const {
-    return at > 0 && !row.steps[at - 1].isGuarded && system[row.steps[at - 1]].kind == StepForm::Kind::Jump;
+  /// Whether a place lies behind a jump, or behind an endless loop that has none, so that no run comes there.
+  bool isUnreachable(const Row &row, size_t at) const {
+    if (at == 0 || row.alternative || row.steps[at - 1].isGuarded)
+      return false;
+    const ast::Statement *before = row.steps[at - 1].core;
+    if (const auto *jump = dyn_cast<ast::JumpStatement>(before))
+      return jump->word != ast::JumpStatement::Word::Accept;
+    if (const auto *loop = dyn_cast<ast::LoopStatement>(before))
+      return isEndlessLoop(*loop) &&
+             none_of(system[row.steps[at - 1]].contents.statements, IsaPred<ast::JumpStatement>);
+    return isa<ast::ReturnStatement>(before);
   }
 
   /// Whether a step at this place is not the one that a thread offers or waits with.
@@ -145,6 +153,10 @@ private:
 
   void insert(const Row &row, size_t at, const StepForm &other) {
     const Outline::Step &step = row.steps[at];
+    // To turn a variable back just before it goes on only cancels that step.
+    if (other.stores && looseEnds.isSuppliedBy(other) && system[step].kind == StepForm::Kind::Store &&
+        system[step].effects.writes.contains(other.target))
+      return;
     bool isKnown =
         other.kind == StepForm::Kind::Action || other.isPlainCall || (system.hasStep(other) && !other.stores);
     ModelEdit &made = add(isKnown ? EditKind::Insert : EditKind::Invent, {insertion(row, at, other.text())},
@@ -152,8 +164,8 @@ private:
     made.changesValues = other.handlesValues() && !(isKnown && other.receives());
     // An action that is new to an instance binds it wherever it stands. Parameters may keep one from a step of its
     // text.
-    if (!system.mayBeVisible(other) || (vocabulary.timesWritten(other.key) > 0 &&
-                                        none_of(step.scope.variables, std::mem_fn(&Outline::Variable::isParameter))))
+    if (!system.shapesAlphabet(other) || (vocabulary.timesWritten(other.key) > 0 &&
+                                          none_of(step.scope.variables, std::mem_fn(&Outline::Variable::isParameter))))
       made.probes = {probe};
     if (isPassedThrough(row, at))
       made.onlyAction = wordOfAction(other);
@@ -241,7 +253,7 @@ private:
     const Outline::Step &step = row.steps[at];
     bool isNear = &target == &row && to + 1 >= at && to <= at + 2; // It stays, or changes places with its neighbor.
     bool overlaps = isPartOf(target.text(), step.text) || (target.lacksBraces && isPartOf(step.text, target.text()));
-    if (isNear || overlaps || followsJump(target, to) || !fitsBefore(step, target.steps[to]))
+    if (isNear || overlaps || isUnreachable(target, to) || !fitsBefore(step, target.steps[to]))
       return;
     bool isOwn = &owner == &own;
     ModelEdit &made =

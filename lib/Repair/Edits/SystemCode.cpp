@@ -30,6 +30,9 @@ SystemCode::SystemCode(const EditWords &words) : words(words), effects(meanings,
     for (const ast::FunctionStatement *function : outline.functions)
       if (!function->isOperation && effects.of(function->body).isVisible())
         visibleFunctions.insert(function->name.name);
+    if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition))
+      for (const ast::Parameter &parameter : component->parameters)
+        parameters.insert(parameter.name.name);
   }
 }
 
@@ -119,12 +122,16 @@ StepForm SystemCode::keyed(StepForm step) const {
   return step;
 }
 
-bool SystemCode::mayBeVisible(const StepForm &step) const {
+bool SystemCode::shapesAlphabet(const StepForm &step) const {
   using enum StepForm::Kind;
   if (step.communicates || !is_contained({Call, Store, Jump}, step.kind))
     return true;
-  return !visibleFunctions.empty() &&
-         any_of(codeTokensOf(step.rest), [&](const TextToken &token) { return visibleFunctions.contains(token.text); });
+  SmallVector<StringRef> tokens;
+  step.keyOfRest.split(tokens, ' ', /*MaxSplit=*/-1, /*KeepEmpty=*/false);
+  if (!tokens.empty() && tokens.front().find_first_not_of("+-") == StringRef::npos)
+    tokens.erase(tokens.begin());
+  return (step.kind == Store && !tokens.empty() && parameters.contains(tokens.front())) ||
+         any_of(tokens, [&](StringRef token) { return visibleFunctions.contains(token); });
 }
 
 bool SystemCode::isUsers(const Outline &outline) const {

@@ -57,8 +57,9 @@ public:
   bool isUsers(const Outline &outline) const;
   bool hasStep(const StepForm &step) const { return rowsWith.contains(step.key); }
 
-  /// Whether a step may be an action or a message, or call a function that has one. It then belongs to the alphabet.
-  bool mayBeVisible(const StepForm &step) const;
+  /// Whether an alphabet may depend on having a step at all. That holds for an action, a message and the call of a
+  /// function that has one. It also holds for a store to a parameter, which would otherwise be a constant index.
+  bool shapesAlphabet(const StepForm &step) const;
 
   struct Operation {
     const ast::FunctionStatement *function;
@@ -98,7 +99,7 @@ private:
   std::vector<Sequence> sequencesLike(llvm::ArrayRef<const StepForm *> steps, const Outline::Row &except) const;
 
   std::map<const Outline::Step *, WrittenStep> written;
-  llvm::StringSet<> visibleFunctions;
+  llvm::StringSet<> visibleFunctions, parameters;
   llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<Sequence>> neighbors;
   llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<const Outline::Row *>> neighborWords;
   llvm::DenseMap<llvm::StringRef, llvm::SetVector<const Outline::Row *>> rowsWith; ///< By the key of a step.

@@ -125,13 +125,15 @@ void Candidates::dropUnnoticedActions(std::vector<ModelEdit> &edits, const Actio
 bool Candidates::turnTo(LoadedModel &loaded, Mentions &known) {
   mentions = &known;
   // Only the faulty model is asked about twice. Another text may have the address of one that is gone.
-  if (std::exchange(base, &loaded) == &faulty.original && base == &faulty.original)
+  if (base == &loaded && base == &faulty.original)
     return wordsOfBase.has_value();
+  base = &loaded;
   probings.clear();
   std::vector<RepairQuestion> questions;
   for (const Aim &aim : faulty.aims)
     questions.push_back(aim.question);
-  // What is lowered here, the versions take over. They get only the components of the last system.
+  // What is lowered here, the versions take over. They get only the components of the last system, so
+  // the question comes last.
   for (const Aim &aim : reverse(faulty.aims))
     if (faulty.isTraceAim(aim.question) || loaded.theModel().findSystem(aim.question.system))
       faulty.regret.spaceFor(aim.question.system, faulty.isTraceAim(aim.question) ? aim.question.property : "",
@@ -204,7 +206,21 @@ std::vector<ModelEdit> Candidates::sifted(std::vector<ModelEdit> edits, const Ed
   return edits;
 }
 
-/// A probe that is hidden shows nothing.
+static bool isProbe(LabelId label, const StateSpace &space) {
+  return label != LabelTable::Tau && space.labels->text(label).contains(ProbeAction);
+}
+
+/// Whether the probe has become a part of a step that may wait, as it does in a function that a `when` calls.
+static bool mayProbeWait(const StateSpace &space) {
+  return space.programs() && any_of(space.programs()->components, [&](const Program &program) {
+           return any_of(program.transitions, [&](const ProgramTransition &step) {
+             return isProbe(step.action.label, space) && step.action.guard != space.programs()->terms->boolean(true);
+           });
+         });
+}
+
+/// A run has no probe among its actions, so it is still possible only if it does not pass the place. That shows nothing
+/// if the probe is hidden or needs a partner. Nor does it for a deadlock in which the probe itself may be waiting.
 Candidates::Probing Candidates::tryProbe(const SourceEdit &probe) {
   ModelVersion version(*base, *mentions, probe, faulty.settings, faulty.budget, ShortWork);
   std::unique_ptr<StateSpace> space =
@@ -212,10 +228,9 @@ Candidates::Probing Candidates::tryProbe(const SourceEdit &probe) {
                          : nullptr;
   if (!space)
     return {};
-  auto isProbe = [&](const auto &action) {
-    return action.second == 1 && space->labels->text(action.first).contains(ProbeAction);
-  };
-  bool isOffTheRun = any_of(space->partners, isProbe) && goesAsBadly(*space, *failure);
+  auto isLoneProbe = [&](const auto &action) { return action.second == 1 && isProbe(action.first, *space); };
+  bool isOffTheRun = any_of(space->partners, isLoneProbe) && !(failure->isDeadlock && mayProbeWait(*space)) &&
+                     goesAsBadly(*space, *failure);
   return {isOffTheRun, version.work + space->work};
 }
 

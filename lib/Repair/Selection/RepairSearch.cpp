@@ -160,7 +160,22 @@ private:
   }
   bool canHelp(const ModelEdit &edit) override { return candidates.canHelp(edit); }
   bool canVouch() override { return vouching.canVouch(); }
-  void vouch(Revision &revision) override { vouching.vouch(revision); }
+
+  /// Takes a step on the way to the first repair, with its certificate under way as long as it may win.
+  void besideCertificate(const Revision &revision, function_ref<bool()> staysAhead) {
+    bool mayWin = !hasRepair && revision.counts();
+    if (mayWin)
+      expectWinner(revision);
+    if (!staysAhead() && mayWin)
+      prover.ceaseToCertify();
+  }
+
+  void vouch(Revision &revision) override {
+    besideCertificate(revision, [&] {
+      vouching.vouch(revision);
+      return !revision.isGuess();
+    });
+  }
 
   void forget() override {
     for (Aim &aim : faulty.aims)
@@ -298,14 +313,12 @@ private:
   void prove(Revision &revision, bool isPatient) override {
     // A slow processor needs more than a second for the work of one.
     double seconds = (isPatient ? 4 : faulty.mayNeedSolver(faulty.question.system) ? 2 : 1) * ProofSeconds;
-    bool mayWin = !hasRepair && revision.counts();
-    if (mayWin)
-      expectWinner(revision);
     // Distances can be compared only if they are measured alike, and the other texts have had only a look.
     SaveAndRestore distance(revision.against.changedRuns);
-    prover.proveWithin(revision, Allowance(faulty.budget, seconds, faulty.mayNeedSolver(faulty.question.system)));
-    if (mayWin && (revision.outcome != Outcome::Proved || !revision.counts()))
-      prover.ceaseToCertify();
+    besideCertificate(revision, [&] {
+      prover.proveWithin(revision, Allowance(faulty.budget, seconds, faulty.mayNeedSolver(faulty.question.system)));
+      return revision.outcome == Outcome::Proved && revision.counts();
+    });
     if (revision.outcome == Outcome::Undecided)
       work += static_cast<uint64_t>(2 * seconds * ProofWork);
   }
