@@ -19,11 +19,15 @@ Lowered<Term> clauseTerm(const ir::Expr &condition, const SystemModel &system, c
   TermContext &terms = *programs.terms;
   std::vector<ProgramVariable> rows = twoRowsOf(twoRowsOf(programs.variables));
   DefinedTerm lowered = DataTerms(terms, rows, variablesOfLeaves(system)).lower(condition);
-  Term term = terms.andOf({lowered.defined, lowered.value});
-  const Budget &budget = lowering.theBudget();
-  if (std::optional<ExpansionFailure> failure = expandBinders(term, rows, terms, budget, {.arithmetic = true}))
+  return terms.andOf({lowered.defined, lowered.value});
+}
+
+Lowered<Term> writtenOutClause(Term clause, ArrayRef<ProgramVariable> variables, TermContext &terms,
+                               const Budget &budget) {
+  std::vector<ProgramVariable> rows = twoRowsOf(twoRowsOf(variables));
+  if (std::optional<ExpansionFailure> failure = expandBinders(clause, rows, terms, budget, {.arithmetic = true}))
     return LoweringFailure{failure->limit, failure->describe(nullptr, budget)};
-  return term;
+  return clause;
 }
 
 } // namespace tenon

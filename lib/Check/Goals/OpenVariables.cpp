@@ -565,6 +565,8 @@ openRestrictionsOf(const SimulationSide &side, const ProgramSystem &programs, Ar
   std::vector<OpenRestriction> all;
   for (const Restriction &restriction : system ? ArrayRef(system->restrictions) : ArrayRef<Restriction>()) {
     Lowered<Term> isFalse = clauseTerm(*ir::negation(restriction.condition), *system, programs, side.lowering);
+    if (isFalse)
+      isFalse = writtenOutClause(*isFalse, programs.variables, *programs.terms, side.lowering.theBudget());
     if (!isFalse)
       return isFalse.failure();
     OpenRestriction found{&restriction, *isFalse, variablesOf(*isFalse)};

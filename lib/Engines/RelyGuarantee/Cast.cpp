@@ -5,6 +5,7 @@
 #include "GoalMonitor.h"
 #include "ThreadLinks.h"
 
+#include "tenon/Core/CompiledSteps/StepPlan.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Front/Sema/ContractScope.h"
@@ -177,13 +178,18 @@ static ir::ExprRef boundClauseOf(const ContractModel::Condition &clause, const S
 }
 
 static void lowerClauses(Cast &cast, const Subject &subject, Context &context) {
+  const ProgramSystem &programs = cast.programs;
+  unsigned room = context.cells.room;
+  std::vector<ProgramVariable> variables = room == 0 ? programs.variables : withShortLists(programs.variables, room);
   for (const Goal *goal : subject.contracts)
     for (const ContractModel::Condition &clause : goal->contract->conditions) {
       ir::ExprRef bound = boundClauseOf(clause, subject, context);
-      Lowered<Term> term = bound ? clauseTerm(*bound, subject.system, cast.programs, context.lowering) : std::nullopt;
+      Lowered<Term> whole = bound ? clauseTerm(*bound, subject.system, programs, context.lowering) : std::nullopt;
+      Lowered<Term> term =
+          whole ? writtenOutClause(*whole, variables, *programs.terms, context.lowering.theBudget()) : whole;
       if (!term)
         return context.fail(term.failure());
-      cast.clauses.push_back({goal, &clause, *term});
+      cast.clauses.push_back({goal, &clause, *term, *whole});
     }
 }
 

@@ -36,7 +36,8 @@ struct ThreadChanges {
 struct LoweredClause {
   const Goal *contract;
   const ContractModel::Condition *written;
-  Term term;
+  Term term;        ///< It is written out, and holds only for lists that fit their cells.
+  Term withBinders; ///< It holds for lists of any length.
 };
 
 /// The subject as programs. The leaves of each copy only do its actions, in any way that its guarantees allow. The last

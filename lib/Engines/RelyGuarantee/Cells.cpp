@@ -17,6 +17,13 @@ static Bdd forAllCells(ArrayRef<const Cell *> cells, function_ref<Bdd(const Cell
   return allOf(std::move(parts));
 }
 
+Words wordsIn(ArrayRef<const Cell *> cells, Row row) {
+  Words words;
+  for (const Cell *cell : cells)
+    (cell->position == Cell::SparePlaces ? words.rest : words.listed[cell->position]) = cell->value[row];
+  return words;
+}
+
 Bdd bitsOf(ArrayRef<const Cell *> cells, Row row) {
   return forAllCells(cells, [&](const Cell *cell) { return cell->bits[row]; });
 }
@@ -127,30 +134,20 @@ std::optional<Placement> Cells::placementOf(const ProgramVariable &variable) con
   return entry == known.end() ? std::nullopt : std::optional(entry->second.placement);
 }
 
-static Cell cellOfSparePlace(const Word &padding) {
+static Cell cellOfSparePlaces(const Word &padding) {
   Bdd always = Bdd::of(true);
-  return {{padding, padding}, {always, always}, 0, padding, padding, always, /*isShortened=*/true};
+  return {Cell::SparePlaces, {padding, padding}, {always, always}, 0, padding, padding, always, /*isShortened=*/true};
 }
 
-CellList Cells::of(const ProgramVariable &variable) {
-  hasInts |= lacksRange(variable);
+void Cells::makeCells(const ProgramVariable &variable, Entry &entry) {
   uint64_t length = std::max<uint64_t>(variable.sort.length, 1);
-  std::string key = keyOf(variable);
-  if (!known.contains(key)) {
-    Layout layout = layoutOf(digitsOf(variable), length);
-    place(variable, {blocksOfInputs[layout], layout});
-  }
-  auto &[placement, firstNumber, cells] = known.at(key);
-  greatestCapacity = std::max(greatestCapacity, capacityOfColumn(variable));
-  BitVector spare = spareElementsOf(variable, room);
-  Word padding = spare.any() ? Word(leastValue(variable).elements.front().numerator) : Word();
-  for (uint64_t element = cells.size(); element < length; ++element) {
-    if (element < spare.size() && spare[element]) {
-      cells.push_back(cellOfSparePlace(padding));
-      continue;
-    }
-    auto [low, high] = boundsOf(variable);
-    Cell &cell = cells.emplace_back();
+  BitVector kept = spareElementsOf(variable, room);
+  kept.resize(length);
+  kept.flip();
+  auto [low, high] = boundsOf(variable);
+  for (unsigned element : kept.set_bits()) {
+    Cell &cell = entry.cells.emplace_back();
+    cell.position = element;
     cell.isShortened = isShortenedLength(variable);
     cell.low = Word(low);
     cell.high = Word(high);
@@ -158,7 +155,8 @@ CellList Cells::of(const ProgramVariable &variable) {
     for (Row row : {Before, After}) {
       std::vector<Bdd> digits(cell.bitCount);
       for (unsigned i = 0; i < cell.bitCount; ++i)
-        digits[i] = table.bit(levelOf(placement, firstNumber + element, i, cell.bitCount, element, length) | row);
+        digits[i] =
+            table.bit(levelOf(entry.placement, entry.firstNumber + element, i, cell.bitCount, element, length) | row);
       cell.bits[row] = allOf(digits);
       if (low >= 0)
         digits.emplace_back();
@@ -166,8 +164,23 @@ CellList Cells::of(const ProgramVariable &variable) {
     }
     cell.stays = cell.value[Before].equals(cell.value[After]);
   }
+  if (!kept.all())
+    entry.cells.push_back(cellOfSparePlaces(Word(leastValue(variable).elements.front().numerator)));
+}
+
+CellList Cells::of(const ProgramVariable &variable) {
+  hasInts |= lacksRange(variable);
+  greatestCapacity = std::max(greatestCapacity, capacityOfColumn(variable));
+  std::string key = keyOf(variable);
+  if (!known.contains(key)) {
+    Layout layout = layoutOf(digitsOf(variable), std::max<uint64_t>(variable.sort.length, 1));
+    place(variable, {blocksOfInputs[layout], layout});
+  }
+  Entry &entry = known.at(key);
+  if (entry.cells.empty())
+    makeCells(variable, entry);
   CellList list;
-  append_range(list, make_pointer_range(cells));
+  append_range(list, make_pointer_range(entry.cells));
   return list;
 }
 

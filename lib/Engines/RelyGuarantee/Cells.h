@@ -12,8 +12,10 @@
 
 namespace tenon::rely {
 
-/// One scalar, before and after a step.
+/// One scalar, before and after a step. One more cell stands for all spare places of a variable.
 struct Cell {
+  static constexpr int64_t SparePlaces = -1;
+  int64_t position = 0; ///< Among the elements of its variable.
   std::array<Word, 2> value;
   std::array<Bdd, 2> bits; ///< The conjunction of its bits.
   unsigned bitCount = 0;
@@ -27,6 +29,8 @@ struct Cell {
 };
 using CellList = std::vector<const Cell *>;
 
+/// The value of the variable that has these cells.
+Words wordsIn(llvm::ArrayRef<const Cell *> cells, Row row);
 Bdd bitsOf(llvm::ArrayRef<const Cell *> cells, Row row);
 inline Bdd bitsOf(llvm::ArrayRef<const Cell *> cells) {
   return bitsOf(cells, Before) & bitsOf(cells, After);
@@ -69,7 +73,8 @@ struct Placement {
 class Cells {
 public:
   Cells(BddTable &table, unsigned digitsOfInt, unsigned room) : digitsOfInt(digitsOfInt), room(room), table(table) {}
-  /// A cell for each element. A variable that has not been placed stands with the inputs.
+  /// The cells of the elements in their order, and then that of the spare places, if there are any. A variable that has
+  /// not been placed stands with the inputs.
   CellList of(const ProgramVariable &variable);
   /// Other cells for the same variable, which have room for its whole capacity.
   CellList unshortenedOf(const ProgramVariable &variable);
@@ -98,6 +103,7 @@ private:
 
   std::pair<llvm::DynamicAPInt, llvm::DynamicAPInt> boundsOf(const ProgramVariable &variable) const;
   bool isShortenedLength(const ProgramVariable &variable) const;
+  void makeCells(const ProgramVariable &variable, Entry &entry);
 
   BddTable &table;
   std::map<std::string, Entry> known;

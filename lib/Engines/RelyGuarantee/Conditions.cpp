@@ -27,7 +27,7 @@ static void noteReads(Condition &condition, Term term, bool mayReadAbsent, const
 }
 
 static Condition conditionOf(const LoweredClause &clause, const Scene &scene, Context &context) {
-  Condition condition{clause.written->name.text.str(), clause.contract, clause.written->name.range, clause.term};
+  Condition condition{clause.written->name.text.str(), clause.contract, clause.written->name.range, clause.withBinders};
   noteReads(condition, clause.term, /*mayReadAbsent=*/false, scene, context);
   if (clause.written->isAboutSteps)
     condition.steps = scene.stepsOf(clause.term);

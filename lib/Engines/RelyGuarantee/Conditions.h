@@ -12,7 +12,7 @@ struct Condition {
   std::string name;
   const Goal *contract = nullptr; ///< It is null for the goal.
   llvm::SMRange range = {};       ///< It is not valid for a clause about actions.
-  Term term = nullptr;            ///< Only a written condition of a contract has one.
+  Term term = nullptr;            ///< Only a written condition of a contract has one. It keeps its binders.
   std::vector<VariableId> reads = {};
   Bdd states = Bdd::of(true); ///< A clause without `old` has to hold at the start, and a goal everywhere.
   Bdd steps = Bdd::of(true);  ///< A step has to keep a clause without `old` true, if it was.

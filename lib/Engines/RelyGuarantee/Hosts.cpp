@@ -137,7 +137,11 @@ static std::unique_ptr<Premise> checkInHost(Premise &host) {
   host.check(host.declaredStart());
   if (host.context.hasStopped())
     return nullptr;
-  bool isUnsettled = !host.failedPart && mayHaveLostStarts(host) && !holdsFromAllStarts(host);
+  bool isUnsettled = !host.failedPart && mayHaveLostStarts(host);
+  // All starts would have lists of any length, so the real ones are cheaper to try first.
+  if (isUnsettled && isAnyShortened(host.scene.all))
+    isUnsettled = !checkFromRealStarts(host);
+  isUnsettled = isUnsettled && !holdsFromAllStarts(host);
   if ((isUnsettled || mayFailFalsely(host)) && !host.context.hasStopped())
     if (std::optional<Subject> finer = host.plan->finerSubject()) {
       Premise tracking(std::move(*finer), host.context);

@@ -51,6 +51,23 @@ bool isEnvironmentCut(const Premise &premise) {
   return scene.receivesAnyInt;
 }
 
+/// Splits a condition at each `&&`, and at each `forall` over constant bounds.
+static void addConjuncts(Term term, TermContext &terms, std::vector<Term> &conjuncts) {
+  if (term->op() == TermOp::And) {
+    for (Term part : term->operands())
+      addConjuncts(part, terms, conjuncts);
+    return;
+  }
+  if (term->op() != TermOp::Not || term->operand(0)->op() != TermOp::Exists)
+    return conjuncts.push_back(term);
+  BinderParts parts(term->operand(0));
+  if (!isConstant(parts.low) || !isConstant(parts.high))
+    return conjuncts.push_back(term);
+  Term body = terms.implies(parts.filter, terms.notOf(parts.body));
+  for (DynamicAPInt i = parts.low->constant().numerator; i <= parts.high->constant().numerator; ++i)
+    addConjuncts(terms.instantiate(body, parts.index, terms.number(Sort::integer(), i)), terms, conjuncts);
+}
+
 /// The members need bits for the whole capacity here. So the parts of assumptions that read none come first, and mostly
 /// settle the question.
 Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<VariableId> open) {
@@ -79,8 +96,9 @@ Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<Var
 
   for (bool withMembers : {false, true})
     for (const Condition &assumption : premise.conditions.assumptions) {
-      Term term = assumption.term;
-      for (Term part : term->op() == TermOp::And ? term->operands() : ArrayRef(term)) {
+      std::vector<Term> conjuncts;
+      addConjuncts(assumption.term, *scene.programs.terms, conjuncts);
+      for (Term part : conjuncts) {
         std::vector<VariableId> read = variablesOf(part);
         llvm::erase_if(read, [&](VariableId id) { return !members.contains(id); });
         if (longer.isFalse() || read.empty() == withMembers)

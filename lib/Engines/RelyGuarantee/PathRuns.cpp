@@ -37,8 +37,9 @@ static std::vector<DataValue> inputsOf(const PathStep &step) {
   for (auto [input, cells] : zip(move.step.inputs, move.inputs)) {
     chosen = oneStepOf(chosen, cells);
     values.push_back({input.name->sort(), {}});
-    for (const Cell *cell : cells)
-      values.back().elements.emplace_back(cell->value[Before].least(chosen));
+    Words words = wordsIn(cells, Before);
+    for (int64_t i = 0; i < std::max<int64_t>(input.name->sort().length, 1); ++i)
+      values.back().elements.emplace_back(words[i].least(chosen));
   }
   return values;
 }

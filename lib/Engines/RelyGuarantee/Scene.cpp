@@ -9,15 +9,11 @@
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Lower/StateNames.h"
 
+#include "llvm/ADT/Sequence.h"
+
 using namespace llvm;
 
 namespace tenon::rely {
-
-static Words wordsIn(ArrayRef<const Cell *> cells, Row row) {
-  Words words;
-  append_range(words, map_range(cells, [&](const Cell *cell) { return cell->value[row]; }));
-  return words;
-}
 
 static std::vector<ProgramVariable> withOnlyShortLengths(std::vector<ProgramVariable> variables, unsigned room) {
   for (ProgramVariable &variable : variables)
@@ -54,10 +50,14 @@ Scene::Scene(const Cast &cast, Context &context)
 
 Bdd Scene::formOf(VariableId first) const {
   DataType type = programs.variables[first].written->type;
-  Words scalars(type.scalarCount());
-  for (auto [column, positions] : enumerate(scalarsByColumn(type)))
-    for (auto [position, word] : zip_equal(positions, wordsOf(first + column, After)))
-      scalars[position] = word;
+  std::vector<const Word *> scalars(type.scalarCount());
+  std::vector<Words> columns(type.columns().size());
+  for (auto [column, words, positions] : enumerate(columns, scalarsByColumn(type))) {
+    words = wordsOf(first + column, After);
+    for (auto [element, position] : enumerate(positions))
+      if (cast.roles[first + column] == VariableRole::Fixed || words.listed.contains(element))
+        scalars[position] = &words[element];
+  }
   return isWellFormed(type, scalars);
 }
 
@@ -160,6 +160,17 @@ CellList Scene::cellsOfInput(const SystemStep &step, size_t position) {
   return context.cells.of(type);
 }
 
+/// When a new value has the padding in each place for which the variable lists no cell.
+static Bdd keepsSparePlaces(const Words &value, const Words &variable, uint64_t length) {
+  std::vector<Bdd> parts;
+  for (const auto &[position, word] : value.listed)
+    if (!variable.listed.contains(position))
+      parts.push_back(word.equals(variable.rest));
+  if (parts.size() + variable.listed.size() < length)
+    parts.push_back(value.rest.equals(variable.rest));
+  return allOf(std::move(parts));
+}
+
 Move Scene::moveOf(const SystemStep &step) {
   Move move;
   move.step = step;
@@ -183,11 +194,16 @@ Move Scene::moveOf(const SystemStep &step) {
   for (const SystemStep::Update &update : step.updates) {
     if (binary_search(dead, update.variable))
       continue;
+    Term before = programs.terms->variable(update.variable, update.value->sort());
     if (cast.roles[update.variable] == VariableRole::Fixed)
-      for (auto [value, constant] : zip(words.of(update.value), wordsOf(update.variable, Before)))
-        enabled &= value.equals(constant);
+      enabled &= words.truthOf(programs.terms->equal(update.value, before));
     Bdd overflow;
-    for (auto [cell, value] : zip(cellsOf(update.variable), words.of(update.value))) {
+    for (const Cell *cell : cellsOf(update.variable)) {
+      if (cell->position == Cell::SparePlaces) {
+        outgrows |= enabled.without(keepsSparePlaces(words.of(update.value), words.of(before), before->sort().length));
+        continue;
+      }
+      const Word &value = words.of(update.value)[cell->position];
       if (value == cell->value[Before])
         continue;
       changed.push_back(cell);
@@ -198,9 +214,9 @@ Move Scene::moveOf(const SystemStep &step) {
     move.overflows[variable.isScratch ? quoteOf(variable.range) : variable.name] |= overflow.forget(inputBits);
   }
   for (Term value : cast.passesInts && !move.fails ? ArrayRef(step.message) : ArrayRef<Term>())
-    for (const Word &word : words.of(value))
+    for (int64_t i : seq(std::max<int64_t>(value->sort().length, 1)))
       move.overflows[describeStep(programs, step)] |=
-          enabled.forget(inputBits, ~context.cells.of({}).front()->admits(word));
+          enabled.forget(inputBits, ~context.cells.of({}).front()->admits(words.of(value)[i]));
   written.insert(changed.begin(), changed.end());
   for (Holder holder : {Holder::Subject, Holder::Programs}) {
     append_range(changed, mutexes.of(holder));
@@ -232,9 +248,11 @@ std::vector<DataValue> Scene::valuesIn(const Bdd &step, Row row) const {
   std::vector<DataValue> values;
   for (auto [id, variable] : enumerate(programs.variables)) {
     DataValue &value = values.emplace_back(leastValue(variable));
-    if (cast.roles[id] != VariableRole::Absent)
-      for (auto [element, word] : zip(value.elements, wordsOf(id, row)))
-        element = word.least(step);
+    if (cast.roles[id] == VariableRole::Absent)
+      continue;
+    Words words = wordsOf(id, row);
+    for (auto [position, element] : enumerate(value.elements))
+      element = words[position].least(step);
   }
   return values;
 }

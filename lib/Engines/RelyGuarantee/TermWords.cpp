@@ -4,22 +4,26 @@
 
 #include "tenon/Core/Program/Expansion.h"
 
+#include "llvm/ADT/Sequence.h"
+
+#include <set>
+
 using namespace llvm;
 
 namespace tenon::rely {
 
+static constexpr Work WorkOfWord = 200;
+
 const Words &TermWords::of(Term term) {
-  constexpr Work WorkOfWord = 200;
   if (auto found = known.find(term); found != known.end())
     return found->second;
   const Sort &sort = term->sort();
   if (sort.kind == SortKind::Real || sort.element == SortKind::Real)
     context.decline("it computes with real numbers");
-  size_t length = std::max<uint64_t>(sort.length, 1);
   Words value;
-  if (!context.table.spend(WorkOfWord * length))
-    value.resize(length);
-  else if (term->op() == TermOp::Variable)
+  if (!context.table.spend(WorkOfWord))
+    return known[term];
+  if (term->op() == TermOp::Variable)
     value = ofVariable(term->variable());
   else if (term->op() == TermOp::Copy)
     value = computeCopy(term);
@@ -29,6 +33,7 @@ const Words &TermWords::of(Term term) {
     value = computeArray(term);
   else
     value = {sort.kind == SortKind::Bits ? computeScalar(term).lowDigits(sort.width) : computeScalar(term)};
+  context.table.spend(WorkOfWord * value.listed.size());
   return known[term] = std::move(value);
 }
 
@@ -41,61 +46,93 @@ Words TermWords::computeWrittenOut(Term term) {
     context.table.stop(failure->limit);
   else
     context.decline("a loop is too long to be written out");
-  return Words(std::max<uint64_t>(term->sort().length, 1));
+  return {};
+}
+
+/// The positions in an array that lie from the least value of `first` to the greatest of `last`.
+static auto positionsBetween(const Word &first, const Word &last, Term array) {
+  DynamicAPInt zero(0), length(int64_t(array->sort().length));
+  DynamicAPInt begin = std::clamp(first.least(), zero, length);
+  return seq(int64_t(begin), int64_t(std::clamp(last.greatest() + 1, begin, length)));
+}
+
+static std::set<int64_t> listedInEither(const Words &a, const Words &b) {
+  std::set<int64_t> positions;
+  for (const Words *array : {&a, &b})
+    for (int64_t position : make_first_range(array->listed))
+      positions.insert(position);
+  return positions;
 }
 
 Words TermWords::computeArray(Term term) {
-  Words elements(term->sort().length);
-  for (int64_t i = 0; i < std::ssize(elements); ++i)
-    switch (term->op()) {
-    case TermOp::Fill:
-      elements[i] = operand(term, 0);
-      break;
-    case TermOp::Store:
-      elements[i] = operand(term, 2).onlyIf(operand(term, 1).equals(Word(i)), of(term->operand(0))[i]);
-      break;
-    case TermOp::IfThenElse:
-      elements[i] = of(term->operand(1))[i].onlyIf(truthOf(term->operand(0)), of(term->operand(2))[i]);
-      break;
-    default:
-      assert(term->op() == TermOp::Tabulate);
-      elements[i] = of(terms.instantiate(term->operand(1), term->operand(0), terms.integer(i))).front();
-    }
-  return elements;
+  Words elements;
+  switch (term->op()) {
+  case TermOp::Fill:
+    return {operand(term, 0)};
+  case TermOp::Store: {
+    const Word &index = operand(term, 1);
+    elements = of(term->operand(0));
+    for (int64_t i : positionsBetween(index, index, term))
+      elements.listed.insert_or_assign(i, operand(term, 2).onlyIf(index.equals(Word(i)), elements[i]));
+    return elements;
+  }
+  case TermOp::IfThenElse: {
+    Bdd condition = truthOf(term->operand(0));
+    const Words &a = of(term->operand(1)), &b = of(term->operand(2));
+    elements.rest = a.rest.onlyIf(condition, b.rest);
+    for (int64_t i : listedInEither(a, b))
+      elements.listed[i] = a[i].onlyIf(condition, b[i]);
+    return elements;
+  }
+  default:
+    assert(term->op() == TermOp::Tabulate);
+    for (int64_t i : seq(int64_t(term->sort().length)))
+      elements.listed[i] = of(terms.instantiate(term->operand(1), term->operand(0), terms.integer(i))).front();
+    return elements;
+  }
 }
 
-static Word elementAt(const Words &array, const Word &index) {
-  Word element;
-  DynamicAPInt last = std::min(index.greatest(), DynamicAPInt(std::ssize(array) - 1));
-  for (DynamicAPInt i = std::max(index.least(), DynamicAPInt(0)); i <= last; ++i)
-    element = array[static_cast<int64_t>(i)].onlyIf(index.equals(Word(i)), element);
+/// It is 0 outside of the array.
+Word TermWords::elementAt(Term array, const Word &index) {
+  const Words &elements = of(array);
+  auto positions = positionsBetween(index, index, array);
+  Word element = elements.rest.onlyIf(index.isWithin(Word(), Word(int64_t(array->sort().length) - 1)));
+  auto end = elements.listed.lower_bound(*positions.begin() + int64_t(positions.size()));
+  for (const auto &[i, value] : make_range(elements.listed.lower_bound(*positions.begin()), end))
+    element = value.onlyIf(index.equals(Word(i)), element);
   return element;
 }
 
 Words TermWords::computeCopy(Term term) {
   CopyParts parts(term);
   Words elements = of(parts.array);
-  const Words &source = of(parts.source);
   const Word &first = of(parts.at).front(), &shift = of(parts.shift).front();
-  Word last = first + of(parts.count).front() - Word(1);
-  DynamicAPInt greatest = std::min(last.greatest(), DynamicAPInt(std::ssize(elements) - 1));
-  for (DynamicAPInt i = std::max(first.least(), DynamicAPInt(0)); i <= greatest && !context.hasStopped(); ++i) {
-    Word from = Word(i) + shift, &element = elements[static_cast<int64_t>(i)];
-    Bdd isCopied = Word(i).isWithin(first, last) & from.isWithin(Word(), Word(std::ssize(source) - 1));
+  Word last = first + of(parts.count).front() - Word(1), lastOfSource(int64_t(parts.source->sort().length) - 1);
+  for (int64_t i : positionsBetween(first, last, term)) {
+    if (context.hasStopped())
+      break;
+    Word from = Word(i) + shift;
+    Bdd isCopied = Word(i).isWithin(first, last) & from.isWithin(Word(), lastOfSource);
     if (!isCopied.isFalse())
-      element = elementAt(source, from.onlyIf(isCopied)).onlyIf(isCopied, element);
+      elements.listed.insert_or_assign(i, elementAt(parts.source, from.onlyIf(isCopied)).onlyIf(isCopied, elements[i]));
   }
   return elements;
 }
 
+Bdd TermWords::computeEquality(Term term) {
+  const Words &left = of(term->operand(0)), &right = of(term->operand(1));
+  std::vector<Bdd> parts;
+  for (int64_t i : listedInEither(left, right))
+    parts.push_back(left[i].equals(right[i]));
+  if (parts.size() < std::max<uint64_t>(term->operand(0)->sort().length, 1))
+    parts.push_back(left.rest.equals(right.rest));
+  return allOf(std::move(parts));
+}
+
 Bdd TermWords::computeJunction(Term term) {
   std::vector<Bdd> parts;
-  if (term->op() == TermOp::Equal)
-    for (auto [left, right] : zip(of(term->operand(0)), of(term->operand(1))))
-      parts.push_back(left.equals(right));
-  else
-    for (Term part : term->operands())
-      parts.push_back(term->op() == TermOp::Or ? ~truthOf(part) : truthOf(part));
+  for (Term part : term->operands())
+    parts.push_back(term->op() == TermOp::Or ? ~truthOf(part) : truthOf(part));
   Bdd all = allOf(std::move(parts));
   return term->op() == TermOp::Or ? ~all : all;
 }
@@ -109,8 +146,9 @@ Word TermWords::computeScalar(Term term) {
     return Word::ofTruth(~truthOf(term->operand(0)));
   case TermOp::And:
   case TermOp::Or:
-  case TermOp::Equal:
     return Word::ofTruth(computeJunction(term));
+  case TermOp::Equal:
+    return Word::ofTruth(computeEquality(term));
   case TermOp::Less:
     return Word::ofTruth(operand(term, 0).isLess(operand(term, 1)));
   case TermOp::LessEqual:
@@ -144,7 +182,7 @@ Word TermWords::computeScalar(Term term) {
   case TermOp::IfThenElse:
     return operand(term, 1).onlyIf(truthOf(term->operand(0)), operand(term, 2));
   case TermOp::Select:
-    return elementAt(of(term->operand(0)), operand(term, 1));
+    return elementAt(term->operand(0), operand(term, 1));
   case TermOp::BitsToInt:
   case TermOp::IntToBits:
     return operand(term, 0);

@@ -28,7 +28,9 @@ private:
   Word computeScalar(Term term);
   Word computeBinder(Term term);
   Word computeByExponent(Term term);
+  Bdd computeEquality(Term term);
   Bdd computeJunction(Term term);
+  Word elementAt(Term array, const Word &index);
 
   TermContext &terms;
   Context &context;

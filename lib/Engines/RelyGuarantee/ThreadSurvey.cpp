@@ -273,13 +273,16 @@ private:
     for (auto [id, variable, role] : enumerate(premise->cast.programs.variables, premise->cast.roles)) {
       if (role != VariableRole::Shared && role != VariableRole::Argument)
         continue;
-      if (auto given = thread.start.find(variable.name); given != thread.start.end())
-        for (auto [word, value] : zip(premise->scene.wordsOf(id, Before), given->second.elements))
-          start &= word.equals(Word(value.numerator));
-      else if (role == VariableRole::Shared)
+      if (auto given = thread.start.find(variable.name); given != thread.start.end()) {
+        Words words = premise->scene.wordsOf(id, Before);
+        for (auto [position, value] :
+             enumerate(ArrayRef(given->second.elements).take_front(std::max<uint64_t>(variable.sort.length, 1))))
+          start &= words[position].equals(Word(value.numerator));
+      } else if (role == VariableRole::Shared) {
         start &= premise->scene.initialValueOf(id);
-      else
+      } else {
         return false;
+      }
     }
     return true;
   }

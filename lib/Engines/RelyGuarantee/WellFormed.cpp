@@ -8,47 +8,56 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-static Bdd isLeast(DataType type, ArrayRef<Word> scalars) {
+/// No part of a value begins with a spare place unless it has only such.
+static bool isSpare(DataType type, ArrayRef<const Word *> scalars) {
+  return type.scalarCount() != 0 && !scalars.front();
+}
+
+static Bdd isLeast(DataType type, ArrayRef<const Word *> scalars) {
   std::vector<Bdd> parts;
   for (auto [least, scalar] : zip(type.leastValue(), scalars))
-    parts.push_back(scalar.equals(Word(least.numerator)));
+    if (scalar)
+      parts.push_back(scalar->equals(Word(least.numerator)));
   return allOf(std::move(parts));
 }
 
 /// Whether the value at the front comes before the one that follows it.
-static Bdd precedesNext(DataType type, ArrayRef<Word> scalars) {
+static Bdd precedesNext(DataType type, ArrayRef<const Word *> scalars) {
   Bdd less;
   for (size_t size = type.scalarCount(), i = size; i-- > 0;)
-    less = scalars[i].equals(scalars[size + i]).choose(less, scalars[i].isLess(scalars[size + i]));
+    if (scalars[i])
+      less = scalars[i]->equals(*scalars[size + i]).choose(less, scalars[i]->isLess(*scalars[size + i]));
   return less;
 }
 
-static void addSlots(DataType type, ArrayRef<Word> scalars, std::vector<Bdd> &parts) {
+static void addSlots(DataType type, ArrayRef<const Word *> scalars, std::vector<Bdd> &parts) {
   if (type.slotCount() == 0)
     return;
-  DynamicAPInt greatest = scalars.front().greatest(); // A shortened length has few of the values of its type.
+  DynamicAPInt greatest = scalars.front()->greatest(); // A shortened length has few of the values of its type.
   for (uint32_t slot = 0; slot < type.slotCount(); ++slot) {
+    if (isSpare(type.slot(slot), scalars.drop_front(type.offsetOfSlot(slot))))
+      break;
     Bdd isUsed;
     for (uint32_t variant = 0; variant < type.variantCount() && variant <= greatest; ++variant)
       if (type.hasSlot(variant, slot))
-        isUsed |= scalars.front().equals(Word(variant));
+        isUsed |= scalars.front()->equals(Word(variant));
     parts.push_back(isUsed | isLeast(type.slot(slot), scalars.drop_front(type.offsetOfSlot(slot))));
     if (type.isSortedSet() && slot > 0)
       parts.push_back(isUsed.implies(precedesNext(type.element(), scalars.drop_front(type.offsetOfSlot(slot - 1)))));
   }
 }
 
-static void addPlacesOfQueue(DataType queue, ArrayRef<Word> scalars, std::vector<Bdd> &parts) {
+static void addPlacesOfQueue(DataType queue, ArrayRef<const Word *> scalars, std::vector<Bdd> &parts) {
   for (uint32_t field = 1; field < queue.partCount(); ++field)
     for (uint32_t place = 0; place < queue.size(); ++place) {
       DataType row = queue.part(field);
-      parts.push_back(Word(place).isLess(scalars.front()) |
+      parts.push_back(Word(place).isLess(*scalars.front()) |
                       isLeast(row.element(), scalars.drop_front(queue.offsetOf(field) + row.offsetOf(place))));
     }
 }
 
-Bdd isWellFormed(DataType type, ArrayRef<Word> scalars) {
-  if (type.isFlat() || type.isSet())
+Bdd isWellFormed(DataType type, ArrayRef<const Word *> scalars) {
+  if (type.isFlat() || type.isSet() || isSpare(type, scalars))
     return Bdd::of(true);
   std::vector<Bdd> parts;
   addSlots(type, scalars, parts);

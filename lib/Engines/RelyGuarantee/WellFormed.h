@@ -10,8 +10,8 @@
 namespace tenon::rely {
 
 /// When scalars that are within their ranges are a value of the type: unused slots have their least value, and the
-/// members of a sorted set ascend.
-Bdd isWellFormed(DataType type, llvm::ArrayRef<Word> scalars);
+/// members of a sorted set ascend. The scalars of spare places are null.
+Bdd isWellFormed(DataType type, llvm::ArrayRef<const Word *> scalars);
 
 } // namespace tenon::rely
 

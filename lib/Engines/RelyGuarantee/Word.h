@@ -8,6 +8,8 @@
 #include "llvm/ADT/DynamicAPInt.h"
 #include "llvm/ADT/STLFunctionalExtras.h"
 
+#include <map>
+
 namespace tenon::rely {
 
 /// An integer in two's complement, with a diagram for each binary digit. It gets as long as it needs, so nothing wraps
@@ -56,8 +58,17 @@ private:
   std::vector<Bdd> digits;
 };
 
-/// The value of a term: one word, or one for each element of an array.
-using Words = std::vector<Word>;
+/// The value of a term. An array lists only some of its elements, so the spare places of a list cost nothing.
+struct Words {
+  Word rest; ///< The value of a scalar, or of each element that is not listed.
+  std::map<int64_t, Word> listed = {};
+
+  const Word &operator[](int64_t position) const {
+    auto found = listed.find(position);
+    return found == listed.end() ? rest : found->second;
+  }
+  const Word &front() const { return (*this)[0]; }
+};
 
 } // namespace tenon::rely
 
