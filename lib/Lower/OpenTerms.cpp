@@ -9,7 +9,7 @@ using namespace llvm;
 namespace tenon {
 
 OpenSimplifier::OpenSimplifier(TermContext &terms, const ir::OpenContext &open, std::optional<MemberIndex> member)
-    : terms(terms), open(open) {
+    : terms(terms) {
   Term size = termOfSymbol(ir::sizeSymbol(), terms);
   limits.push_back({size, terms.integer(open.leastSize), nullptr});
   for (unsigned side : {0, 1})
@@ -52,6 +52,12 @@ bool OpenSimplifier::isAtMost(Term a, Term b, int64_t gap) const {
          all_of(excess, [](const auto &summand) { return !summand.first || summand.second == 0; });
 }
 
+/// A binder or a loop may hide an outer index, of which nothing is known within it.
+void OpenSimplifier::hide(Term index) {
+  auto mentions = [&](Term term) { return term && term->mentionsIndex(index); };
+  erase_if(limits, [&](const Limits &one) { return one.index == index || mentions(one.low) || mentions(one.high); });
+}
+
 Term OpenSimplifier::ofBinder(Term binder) {
   SmallVector<Term, 6> operands(binder->operands());
   Term index = operands.front();
@@ -60,12 +66,10 @@ Term OpenSimplifier::ofBinder(Term binder) {
       operands[i] = (*this)(operands[i]);
   SaveAndRestore outer(limits);
   DenseMap<Term, Term> outside = std::exchange(done, DenseMap<Term, Term>());
-  // The binder may hide an outer index, of which nothing is known within it.
-  auto mentions = [&](Term term) { return term && term->mentionsIndex(index); };
-  erase_if(limits, [&](const Limits &one) { return one.index == index || mentions(one.low) || mentions(one.high); });
+  hide(index);
   if (binder->op() == TermOp::Tabulate)
     limits.push_back({index, terms.integer(0), nullptr});
-  else if (!mentions(operands[1]) && !mentions(operands[2]))
+  else if (!operands[1]->mentionsIndex(index) && !operands[2]->mentionsIndex(index))
     limits.push_back({index, operands[1], operands[2]});
   for (size_t i = 1; i < operands.size(); ++i)
     if (bindsIndex(binder, i, index))
@@ -74,28 +78,24 @@ Term OpenSimplifier::ofBinder(Term binder) {
   return terms.make(binder->op(), operands, binder->sort());
 }
 
-Term OpenSimplifier::writtenOut(Term result) {
-  constexpr int64_t MaxRounds = 128;
+Term OpenSimplifier::ofResult(Term result) {
   LoopParts loop(result->operand(0));
-  std::vector<Term> indices, values, step;
-  for (const CarriedValue &value : loop.values) {
-    indices.push_back(value.index);
-    values.push_back(value.first);
-    step.push_back(terms.ifThenElse(loop.test, value.next, value.index));
-  }
-  if (loop.rounds > MaxRounds)
-    open.decline({}, "a loop within one step has more than " + Twine(MaxRounds) + " rounds");
-  for (int64_t round = 0; loop.rounds <= MaxRounds && round < loop.rounds; ++round) {
-    std::vector<Term> next = step;
-    terms.instantiate(next, indices, values);
-    values = std::move(next);
-  }
-  return values[positionOfResult(result)];
+  for (CarriedValue &value : loop.values)
+    value.first = (*this)(value.first);
+  SaveAndRestore outer(limits);
+  DenseMap<Term, Term> outside = std::exchange(done, DenseMap<Term, Term>());
+  for (const CarriedValue &value : loop.values)
+    hide(value.index);
+  for (CarriedValue &value : loop.values)
+    value.next = (*this)(value.next);
+  Term test = (*this)(loop.test);
+  done = std::move(outside);
+  return terms.loop(loop.rounds, test, loop.values)[positionOfResult(result)];
 }
 
 Term OpenSimplifier::compute(Term term) {
   if (term->op() == TermOp::Result)
-    return (*this)(writtenOut(term));
+    return ofResult(term);
   if (isBinder(term->op()))
     return ofBinder(term);
   SmallVector<Term, 4> operands;

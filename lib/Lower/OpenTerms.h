@@ -15,7 +15,7 @@ inline Term termOfSymbol(const ir::VariableRef &symbol, TermContext &terms) {
 }
 
 /// Decides the comparisons that follow from the least size and from the bounds of positions and binders, such as most
-/// tests of an index. It also writes out each Loop.
+/// tests of an index.
 class OpenSimplifier {
 public:
   /// `member` bounds the symbol for the position.
@@ -30,11 +30,11 @@ private:
 
   Term compute(Term term);
   Term ofBinder(Term binder);
-  Term writtenOut(Term result);
+  Term ofResult(Term result);
+  void hide(Term index);
   bool isAtMost(Term a, Term b, int64_t gap) const;
 
   TermContext &terms;
-  const ir::OpenContext &open;
   std::vector<Limits> limits;
   llvm::DenseMap<Term, Term> done;
 };

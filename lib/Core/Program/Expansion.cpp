@@ -135,6 +135,41 @@ void ProgramExpander::expand(MutableArrayRef<ProgramVariable> variables) {
   }
 }
 
+/// Each round goes on from the one before as if its test had held, so that counters stay constants. The first test that
+/// fails then picks the results.
+std::vector<Term> writtenOutLoop(Term loop, TermContext &terms, function_ref<Term(Term)> simplified,
+                                 function_ref<bool()> allowsRound) {
+  LoopParts parts(loop);
+  std::vector<Term> indices, round;
+  std::vector<std::vector<Term>> rows(1); // The values before each round.
+  for (const CarriedValue &value : parts.values) {
+    indices.push_back(value.index);
+    round.push_back(value.next);
+    rows.back().push_back(simplified(value.first));
+  }
+  std::vector<Term> tests;
+  while (std::ssize(tests) < parts.rounds) {
+    std::vector<Term> next = round;
+    Term test = parts.test;
+    terms.instantiate(test, indices, rows.back());
+    test = simplified(test);
+    if (test == terms.boolean(false))
+      break;
+    if (!allowsRound())
+      return rows.front();
+    terms.instantiate(next, indices, rows.back());
+    for (Term &value : next)
+      value = simplified(value);
+    tests.push_back(test);
+    rows.push_back(std::move(next));
+  }
+  std::vector<Term> values = rows.back();
+  for (size_t number = tests.size(); number-- > 0;)
+    for (auto [value, before] : zip(values, rows[number]))
+      value = terms.ifThenElse(tests[number], value, before);
+  return values;
+}
+
 std::optional<ExpansionFailure> expandBinders(Term &term, ArrayRef<ProgramVariable> variables, TermContext &terms,
                                               const Budget &budget, const ExpansionOptions &options) {
   TermExpander expander(variables, terms, budget, options);

@@ -136,36 +136,10 @@ Term TermExpander::ofCopy(Term copy) {
   return failure ? copy : arrayOfElements(all, terms);
 }
 
-/// Each round goes on from the one before as if its test had held, so that counters stay constants. The first test that
-/// fails then picks the results.
 std::vector<Term> TermExpander::resultsOf(Term loop) {
-  LoopParts parts(loop);
-  std::vector<Term> indices, round;
-  std::vector<std::vector<Term>> rows(1); // The values before each round.
-  for (const CarriedValue &value : parts.values) {
-    indices.push_back(value.index);
-    round.push_back(value.next);
-    rows.back().push_back(expanded(value.first));
-  }
-  std::vector<Term> tests;
-  while (std::ssize(tests) < parts.rounds && takeInstances(1) && goesOn(WorkOfInstance * indices.size())) {
-    std::vector<Term> next = round;
-    Term test = parts.test;
-    terms.instantiate(test, indices, rows.back());
-    test = ranges.simplified(expanded(test));
-    if (test == terms.boolean(false))
-      break;
-    terms.instantiate(next, indices, rows.back());
-    for (Term &value : next)
-      value = ranges.simplified(expanded(value));
-    tests.push_back(test);
-    rows.push_back(std::move(next));
-  }
-  std::vector<Term> values = rows.back();
-  for (size_t number = tests.size(); number-- > 0 && goesOn(WorkOfInstance);)
-    for (auto [value, before] : zip(values, rows[number]))
-      value = terms.ifThenElse(tests[number], value, before);
-  return values;
+  Work work = WorkOfInstance * LoopParts(loop).values.size();
+  auto plain = [&](Term term) { return goesOn(0) ? ranges.simplified(expanded(term)) : term; };
+  return writtenOutLoop(loop, terms, plain, [&] { return takeInstances(1) && goesOn(work); });
 }
 
 Term TermExpander::rebuilt(Term term) {

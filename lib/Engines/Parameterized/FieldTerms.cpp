@@ -3,6 +3,7 @@
 #include "FieldTerms.h"
 
 #include "tenon/Core/Program/Clean.h"
+#include "tenon/Core/Program/Expansion.h"
 #include "tenon/Core/Program/LinearForm.h"
 
 using namespace llvm;
@@ -42,7 +43,7 @@ Term FieldTerms::translate(Term term) {
   if (term->sort().kind == SortKind::Real)
     return refuse(term->sort(), "a step computes with `real` numbers");
   if (term->op() == TermOp::Result)
-    return refuse(term->sort(), "a step has a long loop");
+    return scalarOf(writtenOut(term));
   if (term->op() == TermOp::Variable)
     return fieldOf(term, 0);
   if (term->op() == TermOp::Select)
@@ -55,6 +56,21 @@ Term FieldTerms::translate(Term term) {
   for (Term operand : term->operands())
     operands.push_back(scalarOf(operand));
   return operands.empty() ? term : terms.make(term->op(), operands, term->sort());
+}
+
+/// A loop over a list gets only the rounds for which the list has room.
+Term FieldTerms::writtenOut(Term result) {
+  constexpr int MaxRounds = 128;
+  Term loop = result->operand(0);
+  if (!loops.contains(loop)) {
+    RangeSimplifier ranges(variables, terms);
+    int rounds = 0;
+    auto simplified = [&](Term term) { return term->sort() == Sort::boolean() ? ranges.simplified(term) : term; };
+    loops[loop] = writtenOutLoop(loop, terms, simplified, [&] { return ++rounds <= MaxRounds; });
+    if (rounds > MaxRounds)
+      refuse(Sort::boolean(), "a loop within one step has more than " + std::to_string(MaxRounds) + " rounds");
+  }
+  return loops[loop][positionOfResult(result)];
 }
 
 Term FieldTerms::fieldOf(Term variable, uint32_t part) {
@@ -103,7 +119,7 @@ Term FieldTerms::translateElement(Term array, Term index) {
                             elementOf(parts.array, index));
   }
   default:
-    return refuse(array->sort().elementSort(), "a step has a long loop");
+    return elementOf(writtenOut(array), index);
   }
 }
 
@@ -147,7 +163,7 @@ Term FieldTerms::openElement(const FieldHome &home, Term index) {
   return oneOf(column, home, [&](uint32_t part) { return system.element(home.first + part, at); });
 }
 
-bool FieldTerms::isOpen(Term array) const {
+bool FieldTerms::isOpen(Term array) {
   switch (array->op()) {
   case TermOp::Variable:
     return array->variable() < FirstInput && homes[array->variable()].isOpen;
@@ -156,6 +172,8 @@ bool FieldTerms::isOpen(Term array) const {
     return isOpen(array->operand(0));
   case TermOp::IfThenElse:
     return isOpen(array->operand(1)) || isOpen(array->operand(2));
+  case TermOp::Result:
+    return isOpen(writtenOut(array));
   default:
     return false;
   }

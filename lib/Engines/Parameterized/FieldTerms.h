@@ -48,7 +48,8 @@ private:
   Term oneOf(Term index, const FieldHome &home, llvm::function_ref<Term(uint32_t)> valueOfPart);
   Term equalArrays(Term a, Term b);
   Term binder(Term term);
-  bool isOpen(Term array) const;
+  Term writtenOut(Term result);
+  bool isOpen(Term array);
   Term refuse(const Sort &sort, llvm::StringRef why);
 
   const FamilySystem &system;
@@ -56,6 +57,7 @@ private:
   llvm::ArrayRef<FieldHome> homes;
   llvm::ArrayRef<ProgramVariable> variables;
   llvm::DenseMap<std::pair<Term, Term>, Term> known; ///< By the term, and the index if it is an array.
+  llvm::DenseMap<Term, std::vector<Term>> loops;     ///< The results of those that have been written out.
 };
 
 } // namespace tenon

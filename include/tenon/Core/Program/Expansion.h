@@ -60,6 +60,11 @@ struct ExpansionFailure {
 [[nodiscard]] std::optional<ExpansionFailure> expandBinders(ProgramSystem &system, const Budget &budget,
                                                             const ExpansionOptions &options = {});
 
+/// The results of a Loop as terms over its rounds. `simplified` gives an equal term for each test and value, and the
+/// rounds end at a test that it makes false. The results mean nothing once `allowsRound` has refused one.
+std::vector<Term> writtenOutLoop(Term loop, TermContext &terms, llvm::function_ref<Term(Term)> simplified,
+                                 llvm::function_ref<bool()> allowsRound);
+
 /// Leaves only terms that a solver has. If the choices have many values, they stay, and are inputs to the solver.
 [[nodiscard]] std::optional<ExpansionFailure> expandForSolver(ProgramSystem &system, const Budget &budget);
 
