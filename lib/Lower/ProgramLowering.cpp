@@ -6,6 +6,7 @@
 #include "ConditionReasons.h"
 #include "CounterRanges.h"
 #include "DataTerms.h"
+#include "LeafPrograms.h"
 
 #include "tenon/Core/Program/Choices.h"
 #include "tenon/Core/Program/Clean.h"
@@ -125,16 +126,6 @@ static ComponentLabels labelsOf(const Program &program) {
   return labels;
 }
 
-namespace {
-
-/// The review of a system asks for these, and its goals lower the same components.
-struct KnownLabels : llvm::DenseMap<const ComponentModel *, ComponentLabels> {
-  /// A leaf may own its component. These keep it alive, so that no other component gets the address of a key.
-  std::vector<std::shared_ptr<const void>> owners;
-};
-
-} // namespace
-
 std::optional<ComponentLabels> tenon::labelsOfComponent(const SystemLeaf &leaf, Lowering &lowering) {
   const ComponentModel &component = *leaf.component;
   KnownLabels &known = lowering.memo<KnownLabels>();
@@ -154,10 +145,8 @@ std::optional<ComponentLabels> tenon::labelsOfComponent(const SystemLeaf &leaf, 
   return known[&component] = labelsOf(program);
 }
 
-/// The options complete the rules.
-static Lowered<Program> programWithinBudget(const ComponentModel &component, Lowering &lowering, TermContext &terms,
-                                            const ProgramOptions &options, StepRules rules = {},
-                                            ComponentLabels *labels = nullptr) {
+Lowered<Program> tenon::programWithinBudget(const ComponentModel &component, Lowering &lowering, TermContext &terms,
+                                            const ProgramOptions &options, StepRules rules, ComponentLabels *labels) {
   Activity activity("translating", &lowering.theDiagnostics().sourceManager());
   std::optional<Diagnostic> problem;
   const Budget &budget = lowering.theBudget();
@@ -221,165 +210,6 @@ Program tenon::programOf(const Lts &lts, const std::string &name) {
 //===----------------------------------------------------------------------===//
 // Systems
 //===----------------------------------------------------------------------===//
-
-namespace {
-
-/// All that the program of a component depends on, beside the options and the channels of its model.
-struct PartSource {
-  const ComponentModel *component = nullptr; ///< It is null for a process.
-  bool isCopy = false;                       ///< As isCopyForLeaf() says.
-  llvm::BitVector elastic = {}, ignoredByBound = {};
-
-  bool givesSameAs(const PartSource &other) const {
-    if (!component || !other.component || elastic != other.elastic || ignoredByBound != other.ignoredByBound)
-      return false;
-    return component == other.component ||
-           (!isCopy && !other.isCopy && component->code && component->code == other.component->code);
-  }
-};
-
-/// The parts of a system with what they were made of, so that equal ones need not be translated again.
-struct TracedParts {
-  SystemParts parts;
-  std::vector<PartSource> sources = {};
-  std::vector<ComponentLabels> labels = {};
-
-  /// Appends a copy of a part of `known` that has an equal source, if there is one. Its terms must be among the own.
-  bool takeFrom(const TracedParts &known, const PartSource &source) {
-    auto found = llvm::find_if(known.sources, [&](const PartSource &other) { return source.givesSameAs(other); });
-    if (found == known.sources.end())
-      return false;
-    size_t position = found - known.sources.begin();
-    add(source, known.parts.programs[position], known.labels[position]);
-    return true;
-  }
-
-  void add(PartSource source, Program program, ComponentLabels ownLabels) {
-    sources.push_back(std::move(source));
-    parts.programs.push_back(std::move(program));
-    labels.push_back(std::move(ownLabels));
-  }
-};
-
-/// The goals about a system and their review all begin with the same parts.
-struct LatestParts : TracedParts {
-  const SystemModel *system = nullptr;
-  std::optional<ProgramSystem> connected = {};
-};
-
-struct LatestPartsInColumns : LatestParts {};
-
-struct EarlierVersion {
-  Lowering *lowering = nullptr;
-};
-
-} // namespace
-
-/// Whether a leaf has a component of its own. Such a copy has the code of the original, but may have other names for
-/// its views of buffers (BufferViews.h).
-static bool isCopyForLeaf(const ComponentModel &component, const Model &model) {
-  auto isItsBuffer = [&](const ChannelModel &channel) { return channel.buffer.get() == &component; };
-  return llvm::none_of(model.channels, isItsBuffer) &&
-         !llvm::is_contained(llvm::make_pointer_range(model.components), &component);
-}
-
-/// `earlier` may be null. It has to be made with the same options.
-static Lowered<TracedParts> lowerEachPart(const SystemModel &system, Lowering &lowering, ProgramOptions options,
-                                          bool inColumns, const TracedParts *earlier = nullptr) {
-  if (std::string why = whyLooksUndefined(system, lowering.theModel()); !why.empty())
-    return LoweringFailure{Budget::Limit::States, std::move(why)};
-  if (options.ranges == RangeTests::AtOnce && system.hasBound())
-    options.ranges = RangeTests::AfterBound;
-  TracedParts result;
-  result.parts.terms = earlier ? std::make_shared<TermContext>(earlier->parts.terms, earlier->parts.terms->size())
-                               : std::make_shared<TermContext>();
-  ChannelNames channels(system, lowering.theModel());
-  for (const SystemLeaf &leaf : system.leaves) {
-    if (leaf.component) {
-      PartSource source{leaf.component, isCopyForLeaf(*leaf.component, lowering.theModel()),
-                        elasticVariablesOf(leaf, system), boundedVariablesOf(leaf, system).flip()};
-      if (!result.takeFrom(result, source) && !(earlier && result.takeFrom(*earlier, source))) {
-        ComponentLabels labels;
-        Lowered<Program> program = programWithinBudget(
-            *leaf.component, lowering, *result.parts.terms, options,
-            {.elastic = source.elastic, .inColumns = inColumns, .ignoredByBound = source.ignoredByBound}, &labels);
-        if (!program)
-          return program.failure();
-        result.add(std::move(source), std::move(*program), std::move(labels));
-      }
-    } else if (LoweredLts lts = lowering.process(leaf, channels)) {
-      result.add({}, programOf(*lts, leaf.name), {});
-    } else {
-      return lts.failure();
-    }
-    if (Budget::Limit limit = lowering.pollBudget(result.sources.size() - 1); limit != Budget::Limit::None)
-      return LoweringFailure::at(limit, lowering.theBudget());
-    if (leaf.component && options.ranges == RangeTests::AtOnce && !options.makesAttempts &&
-        lowering.theModel().findSystem(system.name) == &system)
-      lowering.memo<KnownLabels>()[leaf.component] = result.labels.back();
-  }
-  return result;
-}
-
-/// The program of a process can be too large to keep twice.
-static bool areKept(const SystemModel &system, const Lowering &lowering, const ProgramOptions &options) {
-  return options.clean && options.ranges != RangeTests::Never &&
-         lowering.theModel().findSystem(system.name) == &system &&
-         llvm::all_of(system.leaves, std::mem_fn(&SystemLeaf::component));
-}
-
-static LatestParts &latestPartsOf(Lowering &lowering, bool inColumns) {
-  return inColumns ? lowering.memo<LatestPartsInColumns>() : lowering.memo<LatestParts>();
-}
-
-void tenon::reusePartsOf(Lowering &earlier, Lowering &lowering) {
-  lowering.memo<EarlierVersion>().lowering = &earlier;
-}
-
-/// Returns the parts that an earlier version has of this system, or null.
-static const TracedParts *earlierPartsOf(const SystemModel &system, Lowering &lowering, bool inColumns) {
-  Lowering *earlier = lowering.memo<EarlierVersion>().lowering;
-  if (!earlier || earlier->theModel().writesOutDecisions != lowering.theModel().writesOutDecisions)
-    return nullptr;
-  const LatestParts &latest = latestPartsOf(*earlier, inColumns);
-  bool isSame = latest.system && latest.system->name == system.name && latest.system->hasBound() == system.hasBound();
-  return isSame ? &latest : nullptr;
-}
-
-static Lowered<SystemParts> partsInForm(const SystemModel &system, Lowering &lowering, const ProgramOptions &options,
-                                        bool inColumns) {
-  if (!areKept(system, lowering, options)) {
-    Lowered<TracedParts> traced = lowerEachPart(system, lowering, options, inColumns);
-    if (!traced)
-      return traced.failure();
-    return std::move(traced->parts);
-  }
-  LatestParts &latest = latestPartsOf(lowering, inColumns);
-  if (latest.system != &system) {
-    Lowered<TracedParts> traced =
-        lowerEachPart(system, lowering, options, inColumns, earlierPartsOf(system, lowering, inColumns));
-    if (!traced)
-      return traced.failure();
-    latest = {std::move(*traced), &system};
-  }
-  return SystemParts{std::make_shared<TermContext>(latest.parts.terms, latest.parts.terms->size()),
-                     latest.parts.programs};
-}
-
-Lowered<SystemParts> tenon::lowerParts(const SystemModel &system, Lowering &lowering, const ProgramOptions &options) {
-  return partsInForm(system, lowering, options, /*inColumns=*/false);
-}
-
-/// Only the rules of the connected parts tell for sure who sends a list.
-static bool triesColumns(const SystemModel &system, Lowering &lowering) {
-  const Model &model = lowering.theModel();
-  return llvm::any_of(model.channels, [](const ChannelModel &one) { return isLongMessage(one.message.get()); }) &&
-         SystemChannels(system, model).mayPassColumns();
-}
-
-bool tenon::prepareParts(const SystemModel &system, Lowering &lowering) {
-  return static_cast<bool>(partsInForm(system, lowering, {}, triesColumns(system, lowering)));
-}
 
 static bool hasMessagesInColumns(llvm::ArrayRef<Program> parts) {
   return llvm::any_of(parts, [](const Program &part) {
