@@ -58,7 +58,7 @@ private:
               row.lacksBraces ? std::vector{edit(inner, cat("{ ", first, "; ", inner, " ", second, "; }"))}
                               : std::vector{insertion(row, at, first), insertion(row, end, second)},
               cat(quote(first), " and ", quote(second), " are put around ", quoted));
-      if (!system.shapesAlphabet(opening) && !system.shapesAlphabet(closing))
+      if (!opening.shapesAlphabet && !closing.shapesAlphabet)
         made.probes = {insertion(row, at, ProbeAction)};
     };
     for (auto [first, second] : make_second_range(brackets)) {

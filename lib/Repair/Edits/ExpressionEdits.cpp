@@ -72,7 +72,7 @@ private:
       return {};
     const Outline::Step &step = row->steps[at];
     bool isTest = isa<ast::IfStatement>(step.core) || isa<ast::LoopStatement>(step.core);
-    if (isa<ast::DeclareStatement>(step.core) || (system[step].effects.isVisible() && !(isTest && where->isCondition)))
+    if (isa<ast::DeclareStatement>(step.core) || (system[step].shapesAlphabet && !(isTest && where->isCondition)))
       return {};
     return {insertion(*row, at, ProbeAction)};
   }

@@ -76,7 +76,7 @@ private:
     ModelEdit &made = add(step.isSimple ? EditKind::Remove : EditKind::Reshape, {removal(row, at)},
                           cat(quoteStep(step), " is left out"));
     made.changesValues = system[step].handlesValues();
-    if (!row.alternative && !system.shapesAlphabet(system[step]))
+    if (!row.alternative && !system[step].shapesAlphabet)
       made.probes = {probe};
   }
 
@@ -164,8 +164,8 @@ private:
     made.changesValues = other.handlesValues() && !(isKnown && other.receives());
     // An action that is new to an instance binds it wherever it stands. Parameters may keep one from a step of its
     // text.
-    if (!system.shapesAlphabet(other) || (vocabulary.timesWritten(other.key) > 0 &&
-                                          none_of(step.scope.variables, std::mem_fn(&Outline::Variable::isParameter))))
+    if (!other.shapesAlphabet || (vocabulary.timesWritten(other.key) > 0 &&
+                                  none_of(step.scope.variables, std::mem_fn(&Outline::Variable::isParameter))))
       made.probes = {probe};
     if (isPassedThrough(row, at))
       made.onlyAction = wordOfAction(other);
@@ -269,7 +269,7 @@ private:
       made.onlyAction = wordOfAction(system[step]);
     if (&target == &row)
       made.probes = {insertion(row, std::min(to, at), ProbeAction)};
-    else if (!system[step].effects.isVisible() || (isOwn && system[step].contents.names.empty()))
+    else if (!system[step].shapesAlphabet || (isOwn && system[step].contents.names.empty()))
       made.probes = {probe, insertion(target, to, ProbeAction)};
   }
 

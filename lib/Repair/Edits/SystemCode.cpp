@@ -23,16 +23,14 @@ bool WrittenStep::fitsIntoOneStep() const {
 }
 
 SystemCode::SystemCode(const EditWords &words) : words(words), effects(meanings, words.system) {
+  for (const ast::Definition *definition : words.system)
+    if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition))
+      for (const ast::Parameter &parameter : component->parameters)
+        parameters.insert(parameter.name.name);
   for (const ast::Definition *definition : words.system) {
     const Outline &outline = outlines.emplace_back(*definition, words);
     for (const Outline::Row &row : outline.rows)
       add(row, outline);
-    for (const ast::FunctionStatement *function : outline.functions)
-      if (!function->isOperation && effects.of(function->body).isVisible())
-        visibleFunctions.insert(function->name.name);
-    if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition))
-      for (const ast::Parameter &parameter : component->parameters)
-        parameters.insert(parameter.name.name);
   }
 }
 
@@ -88,6 +86,7 @@ WrittenStep SystemCode::describe(const Outline::Step &step) const {
     found.effects = effects.of(&*found.simple);
     found.effects.stores.clear(); // They would point into `found`, which moves.
   }
+  found.shapesAlphabet = !step.core || shapesAlphabet(found.effects);
   // Two assumptions about the same variables are alike, whichever values they select.
   if (const auto *claim = dyn_cast_or_null<ast::ClaimStatement>(step.core); claim && !claim->isAssert) {
     std::vector<StringRef> variables = found.contents.freeNames();
@@ -122,16 +121,8 @@ StepForm SystemCode::keyed(StepForm step) const {
   return step;
 }
 
-bool SystemCode::shapesAlphabet(const StepForm &step) const {
-  using enum StepForm::Kind;
-  if (step.communicates || !is_contained({Call, Store, Jump}, step.kind))
-    return true;
-  SmallVector<StringRef> tokens;
-  step.keyOfRest.split(tokens, ' ', /*MaxSplit=*/-1, /*KeepEmpty=*/false);
-  if (!tokens.empty() && tokens.front().find_first_not_of("+-") == StringRef::npos)
-    tokens.erase(tokens.begin());
-  return (step.kind == Store && !tokens.empty() && parameters.contains(tokens.front())) ||
-         any_of(tokens, [&](StringRef token) { return visibleFunctions.contains(token); });
+bool SystemCode::shapesAlphabet(const Effects &ofCode) const {
+  return ofCode.isVisible() || any_of(ofCode.writes, [&](StringRef name) { return parameters.contains(name); });
 }
 
 bool SystemCode::isUsers(const Outline &outline) const {

@@ -26,6 +26,9 @@ struct StepForm {
   llvm::StringRef key = {}, keyOfRest = {};
   llvm::StringRef target = {}; ///< A receive or a new store changes this variable.
   std::string value = {};      ///< A new store or a new send has this value.
+  /// An alphabet may depend on having the step at all, even where no run comes. That holds if it has an action or a
+  /// message, also in a function that it calls, or if it stores to a parameter, which would be a constant index.
+  bool shapesAlphabet = true;
 
   std::string text() const { return prefix + rest; }
   bool receives() const { return kind == Kind::Message && !target.empty(); }
@@ -57,9 +60,8 @@ public:
   bool isUsers(const Outline &outline) const;
   bool hasStep(const StepForm &step) const { return rowsWith.contains(step.key); }
 
-  /// Whether an alphabet may depend on having a step at all. That holds for an action, a message and the call of a
-  /// function that has one. It also holds for a store to a parameter, which would otherwise be a constant index.
-  bool shapesAlphabet(const StepForm &step) const;
+  /// StepForm::shapesAlphabet for code with these effects.
+  bool shapesAlphabet(const Effects &ofCode) const;
 
   struct Operation {
     const ast::FunctionStatement *function;
@@ -99,7 +101,7 @@ private:
   std::vector<Sequence> sequencesLike(llvm::ArrayRef<const StepForm *> steps, const Outline::Row &except) const;
 
   std::map<const Outline::Step *, WrittenStep> written;
-  llvm::StringSet<> visibleFunctions, parameters;
+  llvm::StringSet<> parameters;
   llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<Sequence>> neighbors;
   llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<const Outline::Row *>> neighborWords;
   llvm::DenseMap<llvm::StringRef, llvm::SetVector<const Outline::Row *>> rowsWith; ///< By the key of a step.

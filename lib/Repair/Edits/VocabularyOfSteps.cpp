@@ -149,11 +149,14 @@ std::vector<std::string> Vocabulary::fieldsOf(const WrittenType &type, const Sco
 
 StepForm Vocabulary::storeOf(StringRef place, StringRef value, const Scope &scope) const {
   StringRef sign = own.locals.empty() || scope.isAtomic ? " = " : " := ";
+  Effects ofStore;
+  ofStore.writes.insert(codeTokensOf(place).front().text);
   return {.kind = StepForm::Kind::Store,
           .rest = oneLineOf(cat(place, sign, value)),
           .stores = true,
-          .target = codeTokensOf(place).front().text,
-          .value = value.str()};
+          .target = *ofStore.writes.begin(),
+          .value = value.str(),
+          .shapesAlphabet = system.shapesAlphabet(ofStore)};
 }
 
 static void collectElementsAndFields(const ast::Expr &expression, std::vector<const ast::Expr *> &places) {
@@ -225,7 +228,12 @@ void Vocabulary::addPlainCalls(List<StepForm> &all, bool onlyWaiting) const {
         if (StringRef name = sibling->name.name; sibling->formals.empty() &&
                                                  sibling->result.kind == ast::TypeName::Kind::Void &&
                                                  (sibling->guard || !onlyWaiting))
-          add(all, {StepForm::Kind::Call, labelPrefixOf(*callee), cat(name, "()"), name, /*isPlainCall=*/true});
+          add(all, {.kind = StepForm::Kind::Call,
+                    .prefix = labelPrefixOf(*callee),
+                    .rest = cat(name, "()"),
+                    .word = name,
+                    .isPlainCall = true,
+                    .shapesAlphabet = false});
 }
 
 static bool isAssignableIn(const Outline::Scope &scope, StringRef operand) {
@@ -278,15 +286,25 @@ void Vocabulary::addCalls(List<StepForm> &all, const ast::FunctionStatement &cal
   std::vector<StringRef> arguments(1);
   if (!callee.formals.empty())
     arguments = operandsOf(system.meanings.typeOf(callee.formals.front().type), scope);
+  // The body of an operation belongs to the alphabet of its provider.
+  bool shapesAlphabet = !callee.isOperation && system.shapesAlphabet(system.effects.of(callee.body));
   for (StringRef argument : arguments) {
     std::string call = cat(callee.name.name, "(", oneLineOf(argument), ")");
     if (callee.result.kind == ast::TypeName::Kind::Void) {
-      add(all, {StepForm::Kind::Call, "", call, callee.name.name, callee.formals.empty()});
+      add(all, {.kind = StepForm::Kind::Call,
+                .rest = call,
+                .word = callee.name.name,
+                .isPlainCall = callee.formals.empty(),
+                .shapesAlphabet = shapesAlphabet});
       continue;
     }
-    for (StringRef target : operandsOf(system.meanings.typeOf(callee.result), scope))
-      if (isAssignableIn(scope, target) && !holdsPrimitive(scope.find(target)->resolved.type))
-        add(all, storeOf(target, call, scope));
+    for (StringRef target : operandsOf(system.meanings.typeOf(callee.result), scope)) {
+      if (!isAssignableIn(scope, target) || holdsPrimitive(scope.find(target)->resolved.type))
+        continue;
+      StepForm store = storeOf(target, call, scope);
+      store.shapesAlphabet |= shapesAlphabet;
+      add(all, store);
+    }
   }
 }
 

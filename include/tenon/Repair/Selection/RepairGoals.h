@@ -60,8 +60,7 @@ struct RepairSettings {
   unsigned alternatives = 1;    ///< How many repairs are reported at most.
   unsigned guesses = 3;         ///< If the best is a guess, so many are reported even if `alternatives` is less.
   bool needsAssumption = false; ///< Unless this is set, the search adds an assumption only if it is quickly learned.
-  bool showsAssumption =
-      true;               ///< If the report would not show an assumption, the search adds none unless it is needed.
+  bool showsAssumption = true;  ///< Without this, it adds none that is not needed.
   bool hasFailed = false; ///< A search has just failed for another goal of this system, so that this one is shorter.
   LearnerKind learner = LearnerKind::ObservationTable;
   SemaOptions sema;
