@@ -123,6 +123,10 @@ LockWords lockWordsOf(const EditWords &words) {
     for (const OperationCall &call : roles.callsIn(*definition)) {
       if (roles.of(call) == CallRole::Take)
         found.takes.insert(call.name);
+      if (roles.of(call) == CallRole::Release)
+        found.releases.insert(call.name);
+      if (roles.of(call) == CallRole::Wait)
+        found.waits.insert(call.name);
       if (!is_contained({CallRole::Read, CallRole::Write}, roles.of(call)))
         found.all.insert(call.name);
     }

@@ -19,6 +19,18 @@ std::optional<size_t> CodeItem::wayIn(const CodeItem &head) const {
   return std::nullopt;
 }
 
+bool CodeItem::hasCall() const {
+  bool found = false;
+  if (statement)
+    ast::walk(statement, [&](ast::Node node) {
+      const auto *call = node.as<ast::CallExpr>();
+      found |= call && range.Start.getPointer() <= call->range.Start.getPointer() &&
+               call->range.End.getPointer() <= range.End.getPointer();
+      return !found;
+    });
+  return found;
+}
+
 namespace {
 
 /// Appends the items of some definitions to a list.

@@ -44,6 +44,8 @@ struct CodeItem {
 
   /// Whether it does something that a user would miss, and is no mere means or check.
   bool isWork() const { return kind == Kind::Work || kind == Kind::Action; }
+  /// Whether an expression in its own text is a call, also of a built-in function.
+  bool hasCall() const;
   /// Returns the branch of a head in which it lies at any depth, if it does.
   std::optional<size_t> wayIn(const CodeItem &head) const;
 };

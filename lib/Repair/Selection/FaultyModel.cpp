@@ -72,9 +72,7 @@ Error FaultyModel::prepare(const Answer *known) {
     regret.findRace(question);
   if (std::optional<EditWords> words =
           expectedToStdOptional(wordsFor(original, Mentions(original), question, {}, settings.sema))) {
-    LockWords locks = lockWordsOf(*words);
-    regret.lockWords = locks.all;
-    regret.lockTakes = locks.takes;
+    regret.locks = lockWordsOf(*words);
     regret.receiving = receivingVariablesOf(*words);
   }
   regret.scenario = claims().scenario();
@@ -107,7 +105,7 @@ ClaimProver &FaultyModel::claims() {
 }
 
 const CodeItems &FaultyModel::items() {
-  return codeItems ? *codeItems : codeItems.emplace(original, regret.lockWords);
+  return codeItems ? *codeItems : codeItems.emplace(original, regret.locks.all);
 }
 
 const GhostCode &FaultyModel::ghosts() {

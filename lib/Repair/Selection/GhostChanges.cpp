@@ -221,7 +221,11 @@ private:
   /// Whether a new statement right before an assertion may store to one of its variables, or hides one by a new one.
   bool preparesAssertion(const CodeItem &now) const {
     const CodeItem *next = now.position + 1 < after.all.size() ? &after.all[now.position + 1] : nullptr;
-    if (!next || next->kind != Kind::Assertion || next->parent != now.parent || !versions.sameAs(*next))
+    // A new `if` around nothing but this statement clamps a value.
+    bool isClamp = now.parent && now.parent->condition && !versions.counterpartOf(*now.parent) &&
+                   now.parent->position + 1 == now.position && !now.hasCall();
+    if (!next || next->kind != Kind::Assertion || !versions.sameAs(*next) ||
+        (next->parent != now.parent && !(isClamp && next->parent == now.parent->parent)))
       return false;
     const auto *declare = dyn_cast_or_null<ast::DeclareStatement>(now.statement);
     StringSet<> asserted = after.variablesIn(next->range);
@@ -241,6 +245,25 @@ private:
     while (neighbor && isGhostCode(*neighbor))
       neighbor = before.neighborOf(*neighbor, direction);
     return neighbor && neighbor->kind == Kind::Action && versions.sameAs(*neighbor) ? neighbor : nullptr;
+  }
+
+  /// Whether a store no longer depends on the `if` around it, while the work beside it still does.
+  bool hasLeftItsBranch(const CodeItem &old, const CodeItem &now) const {
+    const CodeItem *head = old.parent->condition ? versions.sameAs(*old.parent) : nullptr;
+    return head && !now.wayIn(*head) && any_of(before.all, [&](const CodeItem &other) {
+             const CodeItem *work = other.isWork() && !isGhostCode(other) ? versions.sameAs(other) : nullptr;
+             return work && other.wayIn(*old.parent) == old.way && work->wayIn(*head);
+           });
+  }
+
+  /// Whether a store has changed places with another one to the same variable in its branch.
+  bool hasPassedOwnKind(const CodeItem &old, const CodeItem &now) const {
+    return versions.isMoved(old) && any_of(before.all, [&](const CodeItem &other) {
+             const CodeItem *same = versions.sameAs(other);
+             return same && ghosts.ghostStoredBy(other) == ghosts.ghostStoredBy(old) && other.code != old.code &&
+                    other.parent == old.parent && other.way == old.way && same->parent == now.parent &&
+                    (other.position < old.position) != (same->position < now.position);
+           });
   }
 
   void compareStore(const CodeItem &old) {
@@ -264,6 +287,12 @@ private:
         (before.neighborOf(old, -1) || before.neighborOf(old, 1)))
       return add("skips {0} under a new condition, while the work that it records goes on", old,
                  {after.replacing(head->condition->range, now->wayIn(*head) == 0 ? "true" : "false")});
+    if (hasLeftItsBranch(old, *now) || hasPassedOwnKind(old, *now)) {
+      std::vector<SourceEdit> undo = versions.restoring(old, asOneStep(old));
+      if (!undo.empty())
+        undo.push_back(after.replacing(now->range, "atomic { }"));
+      return add("moves {0} away from the work that it records", old, std::move(undo));
+    }
     auto staysBeside = [&](int direction) {
       const CodeItem *action = actionBeside(old, direction), *work = action ? versions.sameAs(*action) : nullptr;
       if (!work || (work->position > now->position) != (direction > 0))
@@ -334,9 +363,11 @@ private:
     if (!names.contains(ghost))
       return;
     constexpr const char *Invents = "puts in {0}, although only goals and assertions read that variable";
-    if (none_of(before.all, [&](const CodeItem &old) {
-          return ghosts.ghostStoredBy(old) == ghost && old.definition->name.name == now.definition->name.name;
-        }))
+    auto isInSameDefinition = [&](const CodeItem &old) {
+      return ghosts.ghostStoredBy(old) == ghost && old.definition->name.name == now.definition->name.name;
+    };
+    bool isCopy = any_of(before.all, [&](const CodeItem &old) { return old.code == now.code; });
+    if (none_of(before.all, isInSameDefinition) || (!isCopy && !copiesData(now, ghost, after)))
       return add(Invents, now, {after.replacing(now.range, "atomic { }")});
     for (int direction : {-1, 1})
       for (size_t at = now.position + direction; at < after.all.size(); at += direction) {

@@ -3,6 +3,7 @@
 #include "QuestionJudge.h"
 
 #include "GhostCode.h"
+#include "LostWorkRules.h"
 #include "RepairAnswers.h"
 
 #include "tenon/Repair/Edits/GivenEdits.h"
@@ -15,7 +16,7 @@ using namespace llvm;
 namespace tenon {
 
 QuestionJudge::QuestionJudge(FaultyModel &faulty, LoadedModel &version)
-    : faulty(faulty), version(version), items(version, faulty.regret.lockWords), alignment(faulty.items(), items),
+    : faulty(faulty), version(version), items(version, faulty.regret.locks.all), alignment(faulty.items(), items),
       found(changesOfQuestion(alignment, faulty.ghosts(), faulty.goal.system)) {}
 
 /// Of two edits that overlap, the one that begins first is kept.
@@ -37,8 +38,13 @@ bool QuestionJudge::meetsGoalsWithout(ArrayRef<const QuestionChange *> some) {
       return false;
     append_range(edits, change->undo);
   }
+  return meetsGoalsWith(std::move(edits));
+}
+
+bool QuestionJudge::meetsGoalsWith(std::vector<SourceEdit> edits, ArrayRef<RepairQuestion> further) {
   Allowance allowance(faulty.budget, 4 * ProofSeconds, faulty.mayNeedSolver(faulty.goal.system));
-  LoadedModel undone(applyEdits(version.text(), withoutOverlaps(edits)), faulty.file, faulty.settings.sema, allowance);
+  LoadedModel undone(applyEdits(version.text(), withoutOverlaps(std::move(edits))), faulty.file, faulty.settings.sema,
+                     allowance);
   if (!undone.isGood())
     return false;
   auto holds = [&](const RepairQuestion &question) {
@@ -49,7 +55,7 @@ bool QuestionJudge::meetsGoalsWithout(ArrayRef<const QuestionChange *> some) {
   // A known counterexample is quickly replayed. A fix could also hide a fault that it has made itself.
   return (faulty.aims.empty() || !faulty.isTraceAim(faulty.goal) ||
           !faulty.refute(faulty.aims.front(), undone.lowering())) &&
-         holds(faulty.goal) &&
+         all_of(further, holds) && holds(faulty.goal) &&
          all_of(faulty.aims, [&](const Aim &aim) { return aim.before != Verdict::Holds || holds(aim.question); });
 }
 
@@ -115,39 +121,22 @@ bool QuestionJudge::addsCode() const {
                 [&](const CodeItem &now) { return items.isEditable(*now.definition) && !alignment.sameAs(now); });
 }
 
-std::string QuestionJudge::describeLoss(const CodeItem &old, const LostWork &lost) const {
-  bool isAssertion = old.kind == CodeItem::Kind::Assertion, isGone = !alignment.sameAs(old);
-  auto isMeant = [&](StringRef code) { return isAssertion ? StringRef(old.code).ends_with(code) : old.code == code; };
-  std::string code = quotedCode(spellingOf(old.range));
-  // A new store may do the job of one in a function that is no longer called.
-  StringRef ghost = faulty.ghosts().ghostStoredBy(old);
-  auto isNewStore = [&](const CodeItem &now) {
-    return targetOfStore(now) && !alignment.sameAs(now) && items.variablesIn(now.range).contains(ghost);
+void QuestionJudge::judgeLostWork(Revision &revision) {
+  using enum Goal::Kind;
+  auto isEnoughToWait = [&](std::vector<SourceEdit> waits) {
+    const std::string &system = faulty.goal.system;
+    return meetsGoalsWith(std::move(waits), {{system, "", "", DeadlockFree}, {system, "", "", StuckFree}});
   };
-  if (any_of(lost.dead, isMeant) && (isAssertion || (!ghost.empty() && none_of(items.all, isNewStore))))
-    return code + " no longer runs, so the goals see less than they did";
-  // A fix that waits in another way, or that takes fewer locks, still lets the threads meet.
-  const auto *call = dyn_cast_or_null<ast::StepStatement>(old.statement);
-  bool isLock = old.kind == CodeItem::Kind::Bracket &&
-                (!call || faulty.regret.lockTakes.contains(call->step.target->parts.back().name));
-  bool isDropped = isGone && any_of(lost.otherWaits, isMeant) && !addsCode();
-  if (!isAssertion && !isLock && (isDropped || any_of(lost.deadWaits, isMeant)))
-    return "nobody waits at " + code + " any more, and nothing has taken its place";
-  if (StringRef variable = faulty.ghosts().judgedVariableStoredBy(old); isGone && lost.frozen.contains(variable.str()))
-    return "without " + code + ", " + variable.str() + " no longer changes, although a goal or an `assert` reads it";
-  for (const CodeItem *head = any_of(lost.shortened, isMeant) ? old.parent : nullptr; head; head = head->parent)
-    if (isa_and_nonnull<ast::LoopStatement, ast::ForEachStatement>(head->statement) && !alignment.sameAs(*head))
-      return "this loop has fewer rounds than in any good run: " + quotedCode(spellingOf(head->range));
-  return "";
-}
-
-void QuestionJudge::judgeLostWork(Revision &revision) const {
-  for (const CodeItem &old : faulty.items().all)
-    if (std::string loss = faulty.items().isEditable(*old.definition) ? describeLoss(old, revision.lostWork) : "";
-        !loss.empty() && !is_contained(revision.repair.costs, loss)) {
-      revision.changesQuestion = true;
-      revision.repair.costs.push_back(std::move(loss));
-    }
+  bool changesTerms =
+      any_of(found, [](const QuestionChange &one) { return one.effect == QuestionChange::Effect::Fair; });
+  StringSet<> joint = faulty.regret.factsAbout(faulty.goal.system).joint;
+  FixAndRuns fix{alignment, faulty.ghosts(), revision.lostWork, faulty.regret.locks,
+                 joint,     changesTerms,    isEnoughToWait};
+  for (WorkLoss &loss : lossesOfWork(fix)) {
+    (loss.changesQuestion ? revision.changesQuestion : revision.loses) = true;
+    if (!is_contained(revision.repair.costs, loss.sentence))
+      revision.repair.costs.push_back(std::move(loss.sentence));
+  }
 }
 
 StringSet<> QuestionJudge::untouchedActions() const {

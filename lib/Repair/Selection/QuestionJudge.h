@@ -24,17 +24,17 @@ public:
   void judgeChanges(Revision &revision);
   /// Marks a revision that has taken locking away, and so has a data race on a variable that had none.
   void judgeRaces(Revision &revision);
-  /// Marks a revision that meets the goals because it has lost ghost code, a wait or the rounds of a loop.
-  void judgeLostWork(Revision &revision) const;
+  /// Marks a revision that meets the goals because it has lost ghost code, a wait or work (LostWorkRules.h).
+  void judgeLostWork(Revision &revision);
   /// The last words of the actions and messages that stand under an `if`, and whose statements and conditions are as
   /// they were.
   llvm::StringSet<> untouchedActions() const;
 
 private:
+  /// Whether the version with these edits meets the goal, those that held, and the further ones.
+  bool meetsGoalsWith(std::vector<SourceEdit> edits, llvm::ArrayRef<RepairQuestion> further = {});
   bool meetsGoalsWithout(llvm::ArrayRef<const QuestionChange *> some);
   bool addsCode() const;
-  /// Says how the loss of an old statement makes the question easier, if it does.
-  std::string describeLoss(const CodeItem &old, const LostWork &lost) const;
 
   FaultyModel &faulty;
   LoadedModel &version;

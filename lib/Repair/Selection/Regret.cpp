@@ -248,6 +248,8 @@ ActionFacts Regret::factsAbout(const std::string &system) {
   const Baseline &baseline = baselineOf(system);
   ActionFacts facts;
   facts.isRace = isRace;
+  if (!baseline.space)
+    return facts;
   for (auto [action, partners] : baseline.space->partners) {
     if (partners > 1)
       facts.joint.insert(wordOf(action));
@@ -324,11 +326,22 @@ static size_t countJoint(const Behavior &behavior) {
                   [&](LabelId action) { return behavior.partners.lookup(action) > 1; });
 }
 
+/// The messages of such a channel are stores, and no actions.
+static bool isSharedChannel(StringRef name, const Model &model) {
+  return any_of(model.source.definitions, [&](const ast::Definition *definition) {
+    const auto *channel = dyn_cast<ast::ChannelDefinition>(definition);
+    return channel && channel->isShared && any_of(channel->names, [&](const ast::LabelElement *one) {
+             return one->parts.back().name == name || one->parts.front().name == name;
+           });
+  });
+}
+
 BehaviorChange Regret::changeOfActions(const Baseline &before, const Behavior &from, const Behavior &after,
-                                       bool renames) const {
+                                       const Model &version, bool renames) const {
   BehaviorChange change = compare(from, after);
   auto isRenamed = [&](LabelId action) {
-    return renames && after.partners.lookup(action) < from.partners.lookup(action);
+    return after.partners.lookup(action) < from.partners.lookup(action) &&
+           (renames || isSharedChannel(wordOf(action), version));
   };
   // The values that a process names are one action once a component uses their channel.
   auto isMessageNow = [&](LabelId action) {
@@ -432,8 +445,8 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
   // Actions may get other names, but that must not part those who did them together.
   bool renames = revision.has({EditKind::Relabel, EditKind::Respell}) && countJoint(after) >= countJoint(all);
   // The user is told all that has gone, but only what was owed is held against the repair.
-  BehaviorChange told = changeOfActions(before, all, after, renames),
-                 lost = changeOfActions(before, owed, after, renames);
+  BehaviorChange told = changeOfActions(before, all, after, lowering.theModel(), renames),
+                 lost = changeOfActions(before, owed, after, lowering.theModel(), renames);
   for (std::vector<LabelId> *actions : {&lost.ceasing, &lost.abandoned, &lost.endangered})
     erase_if(*actions, [&](LabelId action) { return before.allowed.limited.contains(action); });
   if (revision.isByHand && isAsked) {
@@ -459,12 +472,13 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
                                             threadsOf(system, lowering.theModel()), lowering.theModel());
   if (isWhole) {
     revision.lostWork = scene.work;
+    revision.lostWork.isKnown = scenario.has_value();
     revision.lostWork.frozen = set_difference(owed.varying, after.varying);
   }
   revision.forfeitsClaim |= !scene.deadCode.empty();
   auto isOldDeadlock = [&](const BadRun &run) { return hasDeadlock(run, system); };
   BeforeAndAfter change{revision,    *before.space, *space,         all,       after,     owed,   lost,   scene,
-                        newDeadlock, isOldDeadlock, before.allowed, lockWords, receiving, isRace, isWhole};
+                        newDeadlock, isOldDeadlock, before.allowed, locks.all, receiving, isRace, isWhole};
   std::vector<std::string> costs = told.describe(*space->labels);
   append_range(costs, applyRegretRules(change, revision));
   Behavior::Names dead = deadActions(before, all, allowed, after), dropped = change.droppedOperations();

@@ -12,6 +12,8 @@
 #include "GuaranteedActions.h"
 #include "RegretRules.h"
 
+#include "tenon/Repair/Edits/Synchronization.h"
+
 namespace tenon {
 
 /// Compares versions of a model with the faulty one.
@@ -46,8 +48,7 @@ public:
   std::unique_ptr<StateSpace> spaceFor(llvm::StringRef system, llvm::StringRef property, Lowering &lowering,
                                        bool showsStores = false) const;
 
-  llvm::StringSet<> lockWords;                         ///< As LockWords::all.
-  llvm::StringSet<> lockTakes;                         ///< As LockWords::takes.
+  LockWords locks;
   llvm::StringSet<> receiving;                         ///< As receivingVariablesOf() returns them.
   std::optional<FaultyScenario> scenario;              ///< That of the system which is asked about, if it is known.
   std::function<bool(LabelId)> recursOnlyInViolations; ///< It is needed only for a text by hand.
@@ -75,7 +76,7 @@ private:
   bool hasDeadlock(const BadRun &run, const std::string &system);
   /// Compares two behaviors, and leaves out the actions that are only means, or have only changed their names.
   BehaviorChange changeOfActions(const Baseline &before, const Behavior &from, const Behavior &after,
-                                 bool renames) const;
+                                 const Model &version, bool renames) const;
   /// Returns the sentences about the actions that the fault has kept from happening, and that still do not.
   std::vector<std::string> describeDead(const Baseline &before, const Behavior &all, StateSpace &space,
                                         const Behavior &after, Behavior::Names dead) const;

@@ -301,6 +301,16 @@ ScenarioChange compareScenarios(const FaultyScenario &before, const Scenario &af
   for (const auto &[code, old] : before.good.statements)
     if (old.waits && statementNow(code).run < old.run)
       (isDeadNow(old, statementNow(code)) ? change.work.deadWaits : change.work.otherWaits).push_back(code);
+  for (const auto &[code, old] : before.good.statements) {
+    auto now = after.statements.find(code);
+    std::optional<Repetitions> left = now == after.statements.end() ? Repetitions() : now->second.repetitions;
+    if (old.repetitions && left && left->least < old.repetitions->least)
+      change.work.skipped.push_back(code);
+  }
+  for (const auto &[code, old] : before.all.statements)
+    if (std::optional<Repetitions> left = statementNow(code).repetitions;
+        old.repetitions && left && left->most < old.repetitions->most)
+      change.work.capped.push_back(code);
   for (const auto &[code, now] : after.statements) {
     auto found = before.good.statements.find(code);
     if (found == before.good.statements.end())

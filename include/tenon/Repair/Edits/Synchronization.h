@@ -21,8 +21,9 @@ void addSynchronizations(std::vector<ModelEdit> &edits, const EditWords &words);
 
 /// The names of the operations with which the threads of a system wait for each other.
 struct LockWords {
-  llvm::StringSet<> takes; ///< These take a lock.
-  llvm::StringSet<> all;   ///< These take or release a lock, wait or wake.
+  llvm::StringSet<> takes, releases; ///< These take or release a lock.
+  llvm::StringSet<> waits;           ///< These wait for something else.
+  llvm::StringSet<> all;             ///< These take or release a lock, wait or wake.
 };
 LockWords lockWordsOf(const EditWords &words);
 

@@ -71,11 +71,14 @@ struct Departure {
 
 /// What the runs of a version no longer do. Only its text tells whether that makes the question easier.
 struct LostWork {
+  bool isKnown = false; ///< Both versions were small enough to be compared.
   // These have the code of statements.
   std::vector<std::string> dead;       ///< They ran in uninterrupted good runs. They are still there, but never run.
   std::vector<std::string> deadWaits;  ///< So are these, which waited for another thread in any good runs.
   std::vector<std::string> otherWaits; ///< Such waits are gone, or have become a part of a larger step.
   std::vector<std::string> shortened;  ///< Each good run did them more often than any run does now.
+  std::vector<std::string> skipped;    ///< Each good run did them more often than some run does now.
+  std::vector<std::string> capped;     ///< Some run did them more often than any run does now.
   std::set<std::string> frozen;        ///< These variables no longer change.
 };
 

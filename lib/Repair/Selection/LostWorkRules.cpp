@@ -1,0 +1,223 @@
+//===- LostWorkRules.cpp - A fix that meets its goals by doing less -------===//
+
+#include "LostWorkRules.h"
+
+#include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/Repair/Edits/GivenEdits.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static bool isLoopHead(const CodeItem &item) {
+  return isa_and_nonnull<ast::LoopStatement, ast::ForEachStatement>(item.statement);
+}
+
+static bool isSelectHead(const CodeItem &item) {
+  return isa_and_nonnull<ast::SelectStatement>(item.statement);
+}
+
+/// Whether an item is the first of a branch of a `select`.
+static bool beginsBranch(const CodeItem &item, const CodeItems &version) {
+  if (!item.parent || !isSelectHead(*item.parent))
+    return false;
+  return version.all[item.position - 1].wayIn(*item.parent) != item.way;
+}
+
+namespace {
+
+class LostWorkRules : FixAndRuns {
+public:
+  explicit LostWorkRules(const FixAndRuns &fix) : FixAndRuns(fix) {}
+
+  std::vector<WorkLoss> run() const {
+    std::vector<WorkLoss> losses;
+    for (const CodeItem &old : before.all)
+      if (std::string sentence = before.isEditable(*old.definition) ? easingByLossOf(old) : ""; !sentence.empty())
+        losses.push_back({std::move(sentence), /*changesQuestion=*/true});
+    if (std::string sentence = losses.empty() && !hasMeans ? avoidedWork() : ""; !sentence.empty())
+      losses.push_back({std::move(sentence)});
+    return losses;
+  }
+
+private:
+  using Kind = CodeItem::Kind;
+
+  static std::string quoted(const CodeItem &item) { return quotedCode(spellingOf(item.range)); }
+
+  /// The runs know an `atomic` block only as a whole.
+  const CodeItem &stepAround(const CodeItem &old) const {
+    for (const CodeItem &outer : make_range(before.all.begin(), before.all.begin() + old.position))
+      if (isa_and_nonnull<ast::AtomicStatement>(outer.statement) && outer.definition == old.definition &&
+          old.range.End.getPointer() <= outer.statement->range.End.getPointer())
+        return outer;
+    return old;
+  }
+
+  /// Whether a list of LostWork has the statement of an item.
+  static bool has(ArrayRef<std::string> codes, const CodeItem &old) {
+    if (isa_and_nonnull<ast::AtomicStatement>(old.statement))
+      return is_contained(codes, codeOf(spellingOf(old.statement->range)));
+    return any_of(codes, [&](StringRef code) {
+      return old.kind == Kind::Assertion ? StringRef(old.code).ends_with(code) : old.code == code;
+    });
+  }
+
+  bool isNew(const CodeItem &now) const { return after.isEditable(*now.definition) && !versions.sameAs(now); }
+
+  /// Whether an item is a call or a plain action with one of these words.
+  static bool isAmong(const CodeItem &item, const StringSet<> &words) {
+    const auto *step = dyn_cast_or_null<ast::StepStatement>(item.statement);
+    return step && words.contains(step->step.target->parts.back().name);
+  }
+
+  bool isMeans(const CodeItem &now) const {
+    if (!isNew(now))
+      return versions.isMoved(now) && !isSelectHead(now);
+    switch (now.kind) {
+    case Kind::Start:
+    case Kind::Assertion:
+      return false;
+    case Kind::Head:
+    case Kind::Jump:
+      return isLoopHead(now) || now.hasCall();
+    case Kind::Action:
+      return isAmong(now, joint);
+    case Kind::Bracket:
+      return !isAmong(now, locks.releases);
+    case Kind::Declaration:
+    case Kind::Guard:
+    case Kind::Work:
+      return true;
+    }
+    llvm_unreachable("all kinds are listed");
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Losses that make the question easier
+  //===--------------------------------------------------------------------===//
+
+  /// Whether a head has only got other numbers or constants.
+  bool hasOtherNumbers(const CodeItem &old) const {
+    const CodeItem *now = versions.counterpartOf(old);
+    if (!now || before.variablesIn(old.range).size() != after.variablesIn(now->range).size())
+      return false;
+    auto isNumber = [](const TextToken &token) {
+      return token.kind == TextToken::Kind::Number || token.kind == TextToken::Kind::UpperName;
+    };
+    return std::ranges::equal(tokenize(old.code), tokenize(now->code), [&](const TextToken &a, const TextToken &b) {
+      return a.text == b.text || (isNumber(a) && isNumber(b));
+    });
+  }
+
+  /// Returns the changed loop around an old statement that has cut its rounds. A number in the head of a loop is a
+  /// constant of the question, like one with a name.
+  const CodeItem *cutLoopAround(const CodeItem &old) const {
+    bool isCapped = ghosts.trustsRecords && has(lost.capped, old), isShortened = has(lost.shortened, old);
+    for (const CodeItem *head = old.parent; head; head = head->parent)
+      if (isLoopHead(*head) && !versions.sameAs(*head) && (isShortened || (isCapped && hasOtherNumbers(*head))))
+        return head;
+    return nullptr;
+  }
+
+  /// Says how the loss of an old statement makes the question easier, if it does.
+  std::string easingByLossOf(const CodeItem &old) const {
+    bool isAssertion = old.kind == Kind::Assertion, isGone = !versions.sameAs(old);
+    // A new store may do the job of one in a function that is no longer called.
+    StringRef ghost = ghosts.ghostStoredBy(old);
+    auto isNewStore = [&](const CodeItem &now) {
+      return targetOfStore(now) && !versions.sameAs(now) && after.variablesIn(now.range).contains(ghost);
+    };
+    if ((isAssertion || (!ghost.empty() && none_of(after.all, isNewStore))) && has(lost.dead, stepAround(old)))
+      return quoted(old) + " no longer runs, so the goals see less than they did";
+    // A fix that waits in another way, or that takes fewer locks, still lets the threads meet.
+    bool isLock = isAmong(old, locks.takes) || (old.kind == Kind::Bracket && !isa<ast::StepStatement>(old.statement));
+    bool isDropped = isGone && !hasMeans && (lost.isKnown ? has(lost.otherWaits, old) : isAmong(old, locks.waits));
+    if (!isAssertion && !isLock && (isDropped || has(lost.deadWaits, old)))
+      return "nobody waits at " + quoted(old) + " any more, and nothing has taken its place";
+    if (StringRef variable = ghosts.judgedVariableStoredBy(old); isGone && lost.frozen.contains(variable.str()))
+      return join_items("", "without ", quoted(old), ", ", variable,
+                        " no longer changes, although a goal or an `assert` reads it");
+    if (const CodeItem *loop = cutLoopAround(old))
+      return "this loop has fewer rounds than it had: " + quoted(*loop);
+    if (isGone && !hasMeans && old.isWork() && beginsBranch(old, before) && !versions.counterpartOf(old))
+      return "it only takes a choice away, the branch with " + quoted(old);
+    return "";
+  }
+
+  //===--------------------------------------------------------------------===//
+  // Work that is only avoided
+  //===--------------------------------------------------------------------===//
+
+  bool isNewTest(const CodeItem &now) const {
+    const CodeItem *old = versions.counterpartOf(now);
+    return now.condition && isNew(now) && !(old && old->condition);
+  }
+
+  /// Whether a statement stands under a new test of the variable that it stores to, and that a goal reads.
+  bool isClamped(const CodeItem &old) const {
+    StringRef variable = ghosts.judgedVariableStoredBy(old);
+    for (const CodeItem *now = versions.sameAs(old); now && !variable.empty(); now = now->parent)
+      if (isNewTest(*now) && after.variablesIn(now->range).contains(variable))
+        return true;
+    return false;
+  }
+
+  /// Whether a statement now shares a `select` with a new branch that begins with a plain action.
+  bool hasNewWayAround(const CodeItem &old) const {
+    const CodeItem *now = versions.sameAs(old);
+    return now && beginsBranch(*now, after) && any_of(after.all, [&](const CodeItem &other) {
+             return other.parent == now->parent && other.kind == Kind::Action && beginsBranch(other, after) &&
+                    !versions.counterpartOf(other);
+           });
+  }
+
+  /// Returns the edits that wait before each new test until it takes the way with the old work.
+  std::vector<SourceEdit> waitsBeforeTests() const {
+    std::vector<SourceEdit> edits;
+    for (const CodeItem &test : after.all) {
+      if (!isNewTest(test))
+        continue;
+      bool guardsWork = any_of(after.all, [&](const CodeItem &inner) {
+        return inner.wayIn(test) == 0 && inner.isWork() && versions.sameAs(inner);
+      });
+      StringRef condition = spellingOf(test.condition->range);
+      append_range(
+          edits, after.insertingBefore(test, join_items("", "assume(", guardsWork ? "" : "!", "(", condition, "));")));
+    }
+    return edits;
+  }
+
+  std::string avoidedWork() const {
+    const CodeItem *skipped = nullptr;
+    for (const CodeItem &old : before.all) {
+      if (hasNewWayAround(old))
+        return "a run can now give up on " + quoted(old) + " at any time";
+      if (!before.isEditable(*old.definition) || !old.isWork() || !has(lost.skipped, stepAround(old)))
+        continue;
+      if (!versions.counterpartOf(old))
+        return "it only leaves out " + quoted(old) + ", which every good run did";
+      if (has(lost.shortened, stepAround(old)))
+        return "no run does " + quoted(old) + " as often as every good run did";
+      if (isClamped(old))
+        return "it only skips " + quoted(old) + " where a goal would see the fault";
+      skipped = skipped ? skipped : &old;
+    }
+    if (std::vector<SourceEdit> waits = waitsBeforeTests(); skipped && !waits.empty() && isEnoughToWait(waits))
+      return "a run can now skip " + quoted(*skipped) + ", although it could wait for the new condition";
+    return "";
+  }
+
+  const CodeItems &before = versions.before, &after = versions.after;
+  const bool hasMeans = hasOtherMeans || any_of(after.all, [&](const CodeItem &now) { return isMeans(now); });
+};
+
+} // namespace
+
+std::vector<WorkLoss> lossesOfWork(const FixAndRuns &fix) {
+  return LostWorkRules(fix).run();
+}
+
+} // namespace tenon
