@@ -236,8 +236,8 @@ std::string ClaimProver::describeDoubt(Lowering &version) {
     kept = follow(before, after);
     if (!kept.lost)
       continue;
-    const char *counted = detail >= RunDetail::SharedStores      ? "if stores count, "
-                          : detail == RunDetail::ActionsAndCalls ? "if calls and new actions count, "
+    const char *counted = detail >= RunDetail::SharedStores      ? "comparing stores too, "
+                          : detail == RunDetail::ActionsAndCalls ? "comparing calls and new actions too, "
                                                                  : "";
     // The actions of a run are its story, so they all stay.
     std::vector<EventId> run = detail == RunDetail::OldActions ? *kept.lost : coreOfLostRun(*kept.lost, after, events);

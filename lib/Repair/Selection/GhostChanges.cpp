@@ -266,6 +266,22 @@ private:
            });
   }
 
+  /// Whether a new `if` around a store only keeps it from recording. A store may be the work itself, which a fix may
+  /// well do less often. That is likely if it copies data or has no action beside it, and if the `if` has other work.
+  bool skipsRecord(const CodeItem &old, const CodeItem &head) const {
+    if (!before.neighborOf(old, -1) && !before.neighborOf(old, 1))
+      return false;
+    bool hasAction = actionBeside(old, -1) || actionBeside(old, 1);
+    bool onlyMarks = !copiesData(old, ghosts.ghostStoredBy(old), before);
+    if (haveCommonName(after.variablesIn(head.range), names))
+      return hasAction || onlyMarks;
+    auto isOtherWork = [&](const CodeItem &now) {
+      return now.wayIn(head) && now.isWork() && !names.contains(nameStoredBy(now, after)) &&
+             any_of(before.all, [&](const CodeItem &known) { return known.code == now.code; });
+    };
+    return hasAction && onlyMarks && none_of(after.all, isOtherWork);
+  }
+
   void compareStore(const CodeItem &old) {
     const CodeItem *now = versions.sameAs(old);
     if (!now && (now = rewriteOf(old)))
@@ -278,13 +294,7 @@ private:
         add("drops {0}, which records the work beside it", old, std::move(undo));
       return;
     }
-    // A store without an action may be the work itself, which a fix may well do less often. But a count or a mark that
-    // depends on the ghost variables only stops before the goal fails.
-    bool onlyMarks = !copiesData(old, ghosts.ghostStoredBy(old), before);
-    if (const CodeItem *head = newConditionAround(old, *now);
-        head && head->condition &&
-        (hasAction || (onlyMarks && haveCommonName(after.variablesIn(head->range), names))) &&
-        (before.neighborOf(old, -1) || before.neighborOf(old, 1)))
+    if (const CodeItem *head = newConditionAround(old, *now); head && head->condition && skipsRecord(old, *head))
       return add("skips {0} under a new condition, while the work that it records goes on", old,
                  {after.replacing(head->condition->range, now->wayIn(*head) == 0 ? "true" : "false")});
     if (hasLeftItsBranch(old, *now) || hasPassedOwnKind(old, *now)) {
@@ -311,7 +321,7 @@ private:
         actionBeside(old, 1) ? after.insertingBefore(*versions.sameAs(*actionBeside(old, 1)), asOneStep(old))
                              : after.insertingBehind(*versions.sameAs(*actionBeside(old, -1)), asOneStep(old));
     undo.push_back(after.replacing(now->range, "atomic { }"));
-    add("moves {0} away from the work that it records", old, std::move(undo));
+    add("moves {0}, which only goals and assertions read, away from the action beside it", old, std::move(undo));
   }
 
   /// Returns a new store to the same variable, in the same definition if there is one.

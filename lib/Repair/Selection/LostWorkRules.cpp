@@ -26,6 +26,17 @@ static bool beginsBranch(const CodeItem &item, const CodeItems &version) {
   return version.all[item.position - 1].wayIn(*item.parent) != item.way;
 }
 
+static bool choosesValue(const CodeItem &store) {
+  bool found = false;
+  ast::walk(store.statement, [&](ast::Node node) {
+    const auto *call = node.as<ast::CallExpr>();
+    found |= node.is<ast::ConditionalExpr>() ||
+             (call && call->label && is_contained({"min", "max"}, call->label->parts.back().name));
+    return !found;
+  });
+  return found;
+}
+
 namespace {
 
 class LostWorkRules : FixAndRuns {
@@ -73,6 +84,15 @@ private:
     return step && words.contains(step->step.target->parts.back().name);
   }
 
+  /// Whether a store to a variable that a goal reads has only got a choice of values that depends on this variable, as
+  /// in `items = max(items - 1, 0)`.
+  bool clampsValue(const CodeItem &now) const {
+    const CodeItem *old = isNew(now) && targetOfStore(now) ? versions.counterpartOf(now) : nullptr;
+    StringRef variable = old ? ghosts.judgedVariableStoredBy(*old) : "";
+    return !variable.empty() && choosesValue(now) && !choosesValue(*old) &&
+           after.variablesIn(now.range) == before.variablesIn(old->range);
+  }
+
   bool isMeans(const CodeItem &now) const {
     if (!isNew(now))
       return versions.isMoved(now) && !isSelectHead(now);
@@ -89,8 +109,9 @@ private:
       return !isAmong(now, locks.releases);
     case Kind::Declaration:
     case Kind::Guard:
-    case Kind::Work:
       return true;
+    case Kind::Work:
+      return !clampsValue(now);
     }
     llvm_unreachable("all kinds are listed");
   }
@@ -130,14 +151,16 @@ private:
     auto isNewStore = [&](const CodeItem &now) {
       return targetOfStore(now) && !versions.sameAs(now) && after.variablesIn(now.range).contains(ghost);
     };
-    if ((isAssertion || (!ghost.empty() && none_of(after.all, isNewStore))) && has(lost.dead, stepAround(old)))
+    bool isReplaced = !ghost.empty() && any_of(after.all, isNewStore);
+    if ((isAssertion || !ghost.empty()) && !isReplaced && has(lost.dead, stepAround(old)))
       return quoted(old) + " no longer runs, so the goals see less than they did";
     // A fix that waits in another way, or that takes fewer locks, still lets the threads meet.
     bool isLock = isAmong(old, locks.takes) || (old.kind == Kind::Bracket && !isa<ast::StepStatement>(old.statement));
     bool isDropped = isGone && !hasMeans && (lost.isKnown ? has(lost.otherWaits, old) : isAmong(old, locks.waits));
     if (!isAssertion && !isLock && (isDropped || has(lost.deadWaits, old)))
       return "nobody waits at " + quoted(old) + " any more, and nothing has taken its place";
-    if (StringRef variable = ghosts.judgedVariableStoredBy(old); isGone && lost.frozen.contains(variable.str()))
+    if (StringRef variable = ghosts.judgedVariableStoredBy(old);
+        isGone && !isReplaced && lost.frozen.contains(variable.str()))
       return join_items("", "without ", quoted(old), ", ", variable,
                         " no longer changes, although a goal or an `assert` reads it");
     if (const CodeItem *loop = cutLoopAround(old))
@@ -156,8 +179,10 @@ private:
     return now.condition && isNew(now) && !(old && old->condition);
   }
 
-  /// Whether a statement stands under a new test of the variable that it stores to, and that a goal reads.
+  /// Whether a statement depends on a new test of the variable that it stores to, and that a goal reads.
   bool isClamped(const CodeItem &old) const {
+    if (const CodeItem *now = versions.counterpartOf(old); now && clampsValue(*now))
+      return true;
     StringRef variable = ghosts.judgedVariableStoredBy(old);
     for (const CodeItem *now = versions.sameAs(old); now && !variable.empty(); now = now->parent)
       if (isNewTest(*now) && after.variablesIn(now->range).contains(variable))
@@ -171,6 +196,14 @@ private:
     return now && beginsBranch(*now, after) && any_of(after.all, [&](const CodeItem &other) {
              return other.parent == now->parent && other.kind == Kind::Action && beginsBranch(other, after) &&
                     !versions.counterpartOf(other);
+           });
+  }
+
+  /// Whether a plain action has got a twin in its own branch, although the good runs needed none.
+  bool isFeigned(const CodeItem &old) const {
+    const CodeItem *now = old.kind == Kind::Action && ghosts.trustsRecords ? versions.sameAs(old) : nullptr;
+    return now && any_of(after.all, [&](const CodeItem &twin) {
+             return isNew(twin) && twin.code == now->code && twin.parent == now->parent && twin.way == now->way;
            });
   }
 
@@ -195,14 +228,16 @@ private:
     for (const CodeItem &old : before.all) {
       if (hasNewWayAround(old))
         return "a run can now give up on " + quoted(old) + " at any time";
+      if (isFeigned(old))
+        return "it only does " + quoted(old) + " once more, where a goal wants to see it";
       if (!before.isEditable(*old.definition) || !old.isWork() || !has(lost.skipped, stepAround(old)))
         continue;
       if (!versions.counterpartOf(old))
         return "it only leaves out " + quoted(old) + ", which every good run did";
-      if (has(lost.shortened, stepAround(old)))
-        return "no run does " + quoted(old) + " as often as every good run did";
       if (isClamped(old))
         return "it only skips " + quoted(old) + " where a goal would see the fault";
+      if (has(lost.shortened, stepAround(old)))
+        return "no run does " + quoted(old) + " as often as every good run did";
       skipped = skipped ? skipped : &old;
     }
     if (std::vector<SourceEdit> waits = waitsBeforeTests(); skipped && !waits.empty() && isEnoughToWait(waits))

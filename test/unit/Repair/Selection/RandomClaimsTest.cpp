@@ -125,10 +125,10 @@ struct Witness {
       confirmLoss(sentence, [&](const Event &event) {
         return event.kind == Event::End || (event.kind == Event::Action && isOld(event));
       });
-    } else if (says("guess: if calls and new actions count, it loses the good run ")) {
+    } else if (says("guess: comparing calls and new actions too, it loses the good run ")) {
       confirmCoreOfLoss(sentence,
                         [](const Event &event) { return event.kind != Event::Store && event.kind != Event::Link; });
-    } else if (says("guess: if stores count, it loses the good run ")) {
+    } else if (says("guess: comparing stores too, it loses the good run ")) {
       confirmCoreOfLoss(sentence, isWork);
     } else {
       confirmCost(sentence);
@@ -279,7 +279,7 @@ TEST(RandomClaims, TheReferenceConfirmsEachSentence) {
     outs() << count << ' ' << words << '\n';
   EXPECT_GT(tally["synchronization: each thread computes what it did"], 0U);
   EXPECT_GT(tally["condition: all good runs are kept"], 0U);
-  EXPECT_GT(tally["guess: if stores count, it loses the good run "], 0U);
+  EXPECT_GT(tally["guess: comparing stores too, it loses the good run "], 0U);
 }
 
 } // namespace tenon::test
