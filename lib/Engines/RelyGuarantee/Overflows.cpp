@@ -3,6 +3,7 @@
 #include "Overflows.h"
 
 #include "tenon/Core/CompiledSteps/StepPlan.h"
+#include "tenon/Lower/ClauseTerms.h"
 
 using namespace llvm;
 
@@ -58,14 +59,34 @@ static void addConjuncts(Term term, TermContext &terms, std::vector<Term> &conju
       addConjuncts(part, terms, conjuncts);
     return;
   }
+  if (term->op() == TermOp::IfThenElse && !term->operand(0)->hasVariables()) {
+    bool holds = evaluate(term->operand(0), nullptr).scalar() != Rational();
+    return addConjuncts(term->operand(holds ? 1 : 2), terms, conjuncts);
+  }
   if (term->op() != TermOp::Not || term->operand(0)->op() != TermOp::Exists)
     return conjuncts.push_back(term);
   BinderParts parts(term->operand(0));
   if (!isConstant(parts.low) || !isConstant(parts.high))
     return conjuncts.push_back(term);
+  const IndexRange &range = parts.index->range();
+  DynamicAPInt low = parts.low->constant().numerator, high = parts.high->constant().numerator;
   Term body = terms.implies(parts.filter, terms.notOf(parts.body));
-  for (DynamicAPInt i = parts.low->constant().numerator; i <= parts.high->constant().numerator; ++i)
+  for (DynamicAPInt i = std::max(low, range.least.value_or(low)); i <= std::min(high, range.most.value_or(high)); ++i)
     addConjuncts(terms.instantiate(body, parts.index, terms.number(Sort::integer(), i)), terms, conjuncts);
+}
+
+/// The parts of an assumption. To take those about members one by one, it has to be written out for the whole capacity.
+static std::vector<Term> conjunctsOf(const Condition &assumption, bool withMembers, const Premise &premise) {
+  const ProgramSystem &programs = premise.scene.programs;
+  Lowered<Term> term = assumption.term;
+  if (withMembers)
+    term = writtenOutClause(*term, programs.variables, *programs.terms, premise.context.lowering.theBudget());
+  std::vector<Term> conjuncts;
+  if (term)
+    addConjuncts(*term, *programs.terms, conjuncts);
+  else
+    premise.context.fail(term.failure());
+  return conjuncts;
 }
 
 /// The members need bits for the whole capacity here. So the parts of assumptions that read none come first, and mostly
@@ -95,19 +116,16 @@ Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<Var
   longer &= steps & scene.wellFormed & allInRange(scene.shared, Before);
 
   for (bool withMembers : {false, true})
-    for (const Condition &assumption : premise.conditions.assumptions) {
-      std::vector<Term> conjuncts;
-      addConjuncts(assumption.term, *scene.programs.terms, conjuncts);
-      for (Term part : conjuncts) {
+    for (const Condition &assumption : premise.conditions.assumptions)
+      for (Term part : longer.isFalse() ? std::vector<Term>() : conjunctsOf(assumption, withMembers, premise)) {
         std::vector<VariableId> read = variablesOf(part);
         llvm::erase_if(read, [&](VariableId id) { return !members.contains(id); });
-        if (longer.isFalse() || read.empty() == withMembers)
+        if (longer.isFalse() || (!withMembers && !read.empty()))
           continue;
         llvm::for_each(read, makeWhole);
         Bdd holds = scene.stepsOf(part, whole);
         longer &= assumption.isLasting ? holds : assumption.states.implies(holds);
       }
-    }
   return longer.forget(bitsOf(added, After) & bitsOf(scene.all, After));
 }
 
