@@ -118,7 +118,8 @@ private:
   static void addCauses(Way &way, llvm::ArrayRef<Cause> more);
   bool trustsInputs(const ProgramAction &action) const;
   bool isKnownWithin(const Way &way, const ProgramVariable &type, Term value) const;
-  void checkOpenRange(Way &way, const ProgramVariable &type, llvm::ArrayRef<Term> scalars);
+  Term staysInOpenRange(DataType range, Term array, llvm::DenseMap<Term, Term> &done);
+  void checkOpenRange(Way &way, const ProgramVariable &type, Term value);
   void checkRange(Way &way, const ProgramVariable &type, Term scalar);
   bool looksForPartner(const Way &way) const { return needsPartner && !way.step.communication; }
   void await(Way &way, Term condition);

@@ -275,12 +275,40 @@ bool AtomicRunner::isKnownWithin(const Way &way, const ProgramVariable &type, Te
   return value->op() == TermOp::Select ? isKnownWithin(way, type, value->operand(0)) : fits(ranges.bounds(value));
 }
 
+/// A condition without a part for each element, under which all of an array is within an open range. It is null unless
+/// the array is made of single values and of variables with that range.
+Term AtomicRunner::staysInOpenRange(DataType range, Term array, DenseMap<Term, Term> &done) {
+  if (auto known = done.find(array); known != done.end())
+    return known->second;
+  auto of = [&](Term part) { return staysInOpenRange(range, part, done); };
+  auto both = [&](Term a, Term b) { return a && b ? terms.andOf({a, b}) : nullptr; };
+  Term result = nullptr;
+  if (array->op() == TermOp::Variable && array->variable() < variables.size() &&
+      variables[array->variable()].item == range)
+    result = terms.boolean(true);
+  else if (array->op() == TermOp::Fill)
+    result = expressions.isWithinOpen(array->operand(0), range);
+  else if (array->op() == TermOp::Store)
+    result = both(of(array->operand(0)), expressions.isWithinOpen(array->operand(2), range));
+  else if (array->op() == TermOp::Copy)
+    result = both(of(array->operand(0)), of(CopyParts(array).source));
+  else if (array->op() == TermOp::IfThenElse && of(array->operand(1)) && of(array->operand(2)))
+    result = terms.ifThenElse(array->operand(0), of(array->operand(1)), of(array->operand(2)));
+  return done[array] = result;
+}
+
 /// Each check copies the failures before it, so one for each element of an array would take the square of its length.
-void AtomicRunner::checkOpenRange(Way &way, const ProgramVariable &type, ArrayRef<Term> scalars) {
-  std::vector<Term> conditions;
-  for (Term scalar : scalars)
-    conditions.push_back(expressions.isWithinOpen(scalar, type.item));
-  check(way, terms.andOf(conditions), {.range = {}, .detail = "a value is outside of its range"});
+void AtomicRunner::checkOpenRange(Way &way, const ProgramVariable &type, Term value) {
+  DenseMap<Term, Term> done;
+  Term stays = value->sort().kind == SortKind::Array ? staysInOpenRange(type.item, value, done)
+                                                     : expressions.isWithinOpen(value, type.item);
+  if (!stays) {
+    std::vector<Term> conditions;
+    for (Term scalar : scalarsOf(value))
+      conditions.push_back(expressions.isWithinOpen(scalar, type.item));
+    stays = terms.andOf(conditions);
+  }
+  check(way, stays, {.range = {}, .detail = "a value is outside of its range"});
 }
 
 void AtomicRunner::checkRange(Way &way, const ProgramVariable &type, Term scalar) {
@@ -380,7 +408,7 @@ Term AtomicRunner::mayLeaveRange(const Way &way, const ProgramVariable &type, Te
 
 void AtomicRunner::checkByLoop(Way &way, const ProgramVariable &type, Term array) {
   if (type.item.openOffset())
-    checkOpenRange(way, type, scalarsOf(array));
+    checkOpenRange(way, type, array);
   if (!type.low || rangeTests == RangeTests::Never)
     return;
   DenseMap<Term, Term> done;
