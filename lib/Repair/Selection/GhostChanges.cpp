@@ -35,6 +35,9 @@ public:
     for (const CodeItem &now : after.all)
       if (after.isEditable(*now.definition) && !versions.sameAs(now) && !rewritten.contains(&now))
         checkNewStore(now);
+    for (const CodeItem &now : after.all)
+      if (after.isEditable(*now.definition) && !versions.sameAs(now) && now.condition)
+        checkNewTest(now);
     return std::move(changes);
   }
 
@@ -160,12 +163,6 @@ private:
   // Stores
   //===--------------------------------------------------------------------===//
 
-  static StringRef nameStoredBy(const CodeItem &item, const CodeItems &version) {
-    const char *target = targetOfStore(item);
-    const Occurrence *name = target ? version.symbols.find(SMLoc::getFromPointer(target)) : nullptr;
-    return name ? version.symbols[name->symbol].name : "";
-  }
-
   /// Whether a statement hands a variable to a call that may store to it, as `cas` does.
   bool passesToCall(const CodeItem &now, StringRef variable) const {
     bool mayStore = false;
@@ -268,18 +265,18 @@ private:
 
   /// Whether a new `if` around a store only keeps it from recording. A store may be the work itself, which a fix may
   /// well do less often. That is likely if it copies data or has no action beside it, and if the `if` has other work.
+  /// But a count or a mark that depends on the ghost variables only stops before the goal fails.
   bool skipsRecord(const CodeItem &old, const CodeItem &head) const {
-    if (!before.neighborOf(old, -1) && !before.neighborOf(old, 1))
+    if (copiesData(old, ghosts.ghostStoredBy(old), before) ||
+        (!before.neighborOf(old, -1) && !before.neighborOf(old, 1)))
       return false;
-    bool hasAction = actionBeside(old, -1) || actionBeside(old, 1);
-    bool onlyMarks = !copiesData(old, ghosts.ghostStoredBy(old), before);
     if (haveCommonName(after.variablesIn(head.range), names))
-      return hasAction || onlyMarks;
+      return true;
     auto isOtherWork = [&](const CodeItem &now) {
       return now.wayIn(head) && now.isWork() && !names.contains(nameStoredBy(now, after)) &&
              any_of(before.all, [&](const CodeItem &known) { return known.code == now.code; });
     };
-    return hasAction && onlyMarks && none_of(after.all, isOtherWork);
+    return (actionBeside(old, -1) || actionBeside(old, 1)) && none_of(after.all, isOtherWork);
   }
 
   void compareStore(const CodeItem &old) {
@@ -376,8 +373,10 @@ private:
     auto isInSameDefinition = [&](const CodeItem &old) {
       return ghosts.ghostStoredBy(old) == ghost && old.definition->name.name == now.definition->name.name;
     };
-    bool isCopy = any_of(before.all, [&](const CodeItem &old) { return old.code == now.code; });
-    if (none_of(before.all, isInSameDefinition) || (!isCopy && !copiesData(now, ghost, after)))
+    // A count that only goes up may lack its reset, but nothing counts it back.
+    bool countsBack =
+        onlyCountsUp(ghost) && cast<ast::StepStatement>(now.statement)->step.op != std::nullopt && !addsNumber(now);
+    if (none_of(before.all, isInSameDefinition) || countsBack || (countsAction(ghost) && !addsNumber(now)))
       return add(Invents, now, {after.replacing(now.range, "atomic { }")});
     for (int direction : {-1, 1})
       for (size_t at = now.position + direction; at < after.all.size(); at += direction) {
@@ -389,6 +388,46 @@ private:
         if (!isGhostCode(*old))
           break;
       }
+  }
+
+  static bool addsNumber(const CodeItem &store) {
+    const ast::SimpleStatement &step = cast<ast::StepStatement>(store.statement)->step;
+    const ast::Expr *operand = operandOf(store);
+    bool adds = step.op == ast::BinaryOperator::Add || step.target->parts.front().name == "fetchAdd";
+    return adds && (!operand || isa<ast::IntegerExpr>(operand));
+  }
+
+  bool onlyCountsUp(StringRef ghost) const {
+    return ghosts.variables().contains(ghost) && all_of(before.all, [&](const CodeItem &old) {
+             return ghosts.ghostStoredBy(old) != ghost || addsNumber(old);
+           });
+  }
+
+  /// Whether a ghost variable only counts how often an action has happened.
+  bool countsAction(StringRef ghost) const {
+    return onlyCountsUp(ghost) && any_of(before.all, [&](const CodeItem &old) {
+             return ghosts.ghostStoredBy(old) == ghost && (actionBeside(old, -1) || actionBeside(old, 1));
+           });
+  }
+
+  /// The real program does not have such a count, so no `if` can ask for it. A loop may try to add to it in one step.
+  void checkNewTest(const CodeItem &now) {
+    for (const CodeItem *outer = now.parent; outer; outer = outer->parent)
+      if (isa_and_nonnull<ast::LoopStatement>(outer->statement) && !versions.sameAs(*outer))
+        return;
+    StringSet<> read = after.variablesIn(now.range);
+    if (any_of(read.keys(), [&](StringRef name) { return countsAction(name); }))
+      add("tests {0}, although that count is only there for goals and assertions", now, withoutTest(now));
+  }
+
+  /// Returns the edits that give a new test its old condition, or let it take the way without a jump.
+  std::vector<SourceEdit> withoutTest(const CodeItem &now) const {
+    const CodeItem *old = versions.counterpartOf(now);
+    if (old && old->condition)
+      return {after.replacing(now.range, spellingOf(old->range).str())};
+    bool jumps =
+        any_of(after.all, [&](const CodeItem &inner) { return inner.kind == Kind::Jump && inner.wayIn(now) == 0; });
+    return {after.replacing(now.condition->range, jumps ? "false" : "true")};
   }
 
   const GhostCode &ghosts;

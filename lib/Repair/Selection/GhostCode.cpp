@@ -21,6 +21,12 @@ const char *targetOfStore(const CodeItem &item) {
   return isBuiltInStore ? step.arguments.front()->range.Start.getPointer() : nullptr;
 }
 
+StringRef nameStoredBy(const CodeItem &item, const CodeItems &version) {
+  const char *target = targetOfStore(item);
+  const Occurrence *name = target ? version.symbols.find(SMLoc::getFromPointer(target)) : nullptr;
+  return name ? version.symbols[name->symbol].name : "";
+}
+
 static bool liesWithin(SMLoc place, SMRange range) {
   return range.Start.getPointer() <= place.getPointer() && place.getPointer() < range.End.getPointer();
 }
@@ -126,12 +132,8 @@ GhostCode::GhostCode(const CodeItems &items, bool trustsRecords) : trustsRecords
     return !flow.steering.contains(id) && (isShared ? flow.judged : flow.judgedDirectly).contains(id);
   };
   for (const CodeItem &item : items.all)
-    if (std::optional<SymbolId> target = flow.symbolAt(targetOfStore(item))) {
-      if (isGhost(*target))
-        stores[&item] = items.symbols[*target].name;
-      if (flow.judgedDirectly.contains(*target))
-        judgedStores[&item] = items.symbols[*target].name;
-    }
+    if (std::optional<SymbolId> target = flow.symbolAt(targetOfStore(item)); target && isGhost(*target))
+      stores[&item] = items.symbols[*target].name;
   for (bool isGiven : {true, false})
     for (const CodeItem &item : items.all) {
       std::optional<SymbolId> target = flow.symbolAt(targetOfStore(item));
@@ -145,6 +147,8 @@ GhostCode::GhostCode(const CodeItems &items, bool trustsRecords) : trustsRecords
   for (auto [id, symbol] : enumerate(items.symbols.symbols())) {
     if (isGhost(id) || (symbol.kind == SymbolKind::SharedVariable && flow.judgedDirectly.contains(id)))
       watched.insert(symbol.definition.Start.getPointer());
+    if (flow.judgedDirectly.contains(id))
+      judgedNames.insert(symbol.name);
     if (isGhost(id) && symbol.kind != SymbolKind::Function)
       names.insert(symbol.name);
     if (const auto *function = symbol.as<ast::FunctionStatement>();

@@ -19,8 +19,8 @@ public:
   const llvm::StringSet<> &variables() const { return names; }
   /// Returns the name of the ghost variable that an item stores to, or nothing.
   llvm::StringRef ghostStoredBy(const CodeItem &item) const { return stores.lookup(&item); }
-  /// The same for any variable that a goal or an assertion reads.
-  llvm::StringRef judgedVariableStoredBy(const CodeItem &item) const { return judgedStores.lookup(&item); }
+  /// Whether a goal or an assertion reads a variable of this name.
+  bool isJudged(llvm::StringRef variable) const { return judgedNames.contains(variable); }
   /// Whether the initial value of a variable is a part of the question. That holds of a ghost, and of a shared variable
   /// that a goal or an assertion reads.
   bool watchesStartOf(const ast::Declarator &variable) const {
@@ -38,14 +38,16 @@ public:
   const bool trustsRecords;
 
 private:
-  llvm::DenseMap<const CodeItem *, llvm::StringRef> stores, judgedStores;
+  llvm::DenseMap<const CodeItem *, llvm::StringRef> stores;
   llvm::DenseSet<const char *> watched; ///< The names of these variables are declared here.
-  llvm::StringSet<> names, predicates, ofGiven;
+  llvm::StringSet<> names, judgedNames, predicates, ofGiven;
 };
 
 /// Returns where the variable stands to which an item only stores, or null. A `fetchAdd` whose result is dropped
 /// counts.
 const char *targetOfStore(const CodeItem &item);
+/// The name of that variable, or nothing.
+llvm::StringRef nameStoredBy(const CodeItem &item, const CodeItems &version);
 
 } // namespace tenon
 

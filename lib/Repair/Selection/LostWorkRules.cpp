@@ -2,6 +2,8 @@
 
 #include "LostWorkRules.h"
 
+#include "ForcedValues.h"
+
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Repair/Edits/GivenEdits.h"
 
@@ -26,15 +28,11 @@ static bool beginsBranch(const CodeItem &item, const CodeItems &version) {
   return version.all[item.position - 1].wayIn(*item.parent) != item.way;
 }
 
-static bool choosesValue(const CodeItem &store) {
-  bool found = false;
-  ast::walk(store.statement, [&](ast::Node node) {
-    const auto *call = node.as<ast::CallExpr>();
-    found |= node.is<ast::ConditionalExpr>() ||
-             (call && call->label && is_contained({"min", "max"}, call->label->parts.back().name));
-    return !found;
-  });
-  return found;
+/// A timeout is the usual answer to a lost message or a crashed partner.
+static bool mayLeaveWaiting(const ast::Definition *definition) {
+  const auto *channel = dyn_cast<ast::ChannelDefinition>(definition);
+  const auto *component = dyn_cast<ast::ComponentDefinition>(definition);
+  return (channel && channel->lossy) || (component && component->crash.isValid());
 }
 
 namespace {
@@ -84,13 +82,11 @@ private:
     return step && words.contains(step->step.target->parts.back().name);
   }
 
-  /// Whether a store to a variable that a goal reads has only got a choice of values that depends on this variable, as
-  /// in `items = max(items - 1, 0)`.
-  bool clampsValue(const CodeItem &now) const {
-    const CodeItem *old = isNew(now) && targetOfStore(now) ? versions.counterpartOf(now) : nullptr;
-    StringRef variable = old ? ghosts.judgedVariableStoredBy(*old) : "";
-    return !variable.empty() && choosesValue(now) && !choosesValue(*old) &&
-           after.variablesIn(now.range) == before.variablesIn(old->range);
+  /// A new action may stand for a call that has been written out.
+  bool isDroppedCall(const CodeItem &old) const {
+    const auto *step = old.kind == Kind::Work ? dyn_cast<ast::StepStatement>(old.statement) : nullptr;
+    return step && step->step.kind == ast::SimpleStatement::Kind::Call && before.isEditable(*old.definition) &&
+           !versions.sameAs(old);
   }
 
   bool isMeans(const CodeItem &now) const {
@@ -104,14 +100,15 @@ private:
     case Kind::Jump:
       return isLoopHead(now) || now.hasCall();
     case Kind::Action:
-      return isAmong(now, joint);
+      return isAmong(now, joint) || any_of(before.all, [&](const CodeItem &old) { return isDroppedCall(old); });
     case Kind::Bracket:
       return !isAmong(now, locks.releases);
-    case Kind::Declaration:
     case Kind::Guard:
       return true;
+    case Kind::Declaration:
+      return (now.hasCall() || versions.counterpartOf(now)) && !forcesValue(now, versions, ghosts);
     case Kind::Work:
-      return !clampsValue(now);
+      return !forcesValue(now, versions, ghosts);
     }
     llvm_unreachable("all kinds are listed");
   }
@@ -157,10 +154,13 @@ private:
     // A fix that waits in another way, or that takes fewer locks, still lets the threads meet.
     bool isLock = isAmong(old, locks.takes) || (old.kind == Kind::Bracket && !isa<ast::StepStatement>(old.statement));
     bool isDropped = isGone && !hasMeans && (lost.isKnown ? has(lost.otherWaits, old) : isAmong(old, locks.waits));
-    if (!isAssertion && !isLock && (isDropped || has(lost.deadWaits, old)))
+    // A branch of a `select` may only have looked whether something has come.
+    auto isPoll = [&](const CodeItem &other) { return other.code == old.code && beginsBranch(other, before); };
+    bool isDead = has(lost.deadWaits, old) && !(hasMeans && any_of(before.all, isPoll));
+    if (!isAssertion && !isLock && (isDropped || isDead))
       return "nobody waits at " + quoted(old) + " any more, and nothing has taken its place";
-    if (StringRef variable = ghosts.judgedVariableStoredBy(old);
-        isGone && !isReplaced && lost.frozen.contains(variable.str()))
+    if (StringRef variable = nameStoredBy(old, before);
+        isGone && !isReplaced && ghosts.isJudged(variable) && lost.frozen.contains(variable.str()))
       return join_items("", "without ", quoted(old), ", ", variable,
                         " no longer changes, although a goal or an `assert` reads it");
     if (const CodeItem *loop = cutLoopAround(old))
@@ -179,13 +179,11 @@ private:
     return now.condition && isNew(now) && !(old && old->condition);
   }
 
-  /// Whether a statement depends on a new test of the variable that it stores to, and that a goal reads.
+  /// Whether a store stands under a new test of nothing but its own variable, which a goal reads.
   bool isClamped(const CodeItem &old) const {
-    if (const CodeItem *now = versions.counterpartOf(old); now && clampsValue(*now))
-      return true;
-    StringRef variable = ghosts.judgedVariableStoredBy(old);
-    for (const CodeItem *now = versions.sameAs(old); now && !variable.empty(); now = now->parent)
-      if (isNewTest(*now) && after.variablesIn(now->range).contains(variable))
+    StringRef variable = nameStoredBy(old, before);
+    for (const CodeItem *now = versions.sameAs(old); now && ghosts.isJudged(variable); now = now->parent)
+      if (isNewTest(*now) && after.variablesIn(now->range) == StringSet<>{variable})
         return true;
     return false;
   }
@@ -216,20 +214,33 @@ private:
       bool guardsWork = any_of(after.all, [&](const CodeItem &inner) {
         return inner.wayIn(test) == 0 && inner.isWork() && versions.sameAs(inner);
       });
-      StringRef condition = spellingOf(test.condition->range);
-      append_range(
-          edits, after.insertingBefore(test, join_items("", "assume(", guardsWork ? "" : "!", "(", condition, "));")));
+      std::string wanted = join_items("", guardsWork ? "(" : "!(", spellingOf(test.condition->range), ")");
+      // A copy that is made for the test has to be made again.
+      const CodeItem &previous = after.all[test.position - 1];
+      std::optional<ItemAssignment> copy = previous.hasCall() ? std::nullopt : assignmentOf(previous, after);
+      bool testsCopy = copy && copy->value && after.variablesIn(test.range).contains(copy->variable);
+      append_range(edits,
+                   after.insertingBefore(test, testsCopy ? join_items("", "while (!", wanted, ") ", copy->variable,
+                                                                      " = ", spellingOf(copy->value->range), ";")
+                                                         : "assume(" + wanted + ");"));
     }
     return edits;
   }
 
   std::string avoidedWork() const {
+    if (!lost.spinning.empty())
+      return "this can now spin for ever by itself: " + join(lost.spinning, ", ");
+    for (const CodeItem &now : after.all)
+      if (isNew(now) && forcesValue(now, versions, ghosts))
+        return quoted(now) + " only forces a value that the program used to compute";
     const CodeItem *skipped = nullptr;
     for (const CodeItem &old : before.all) {
-      if (hasNewWayAround(old))
+      if (hasNewWayAround(old) && none_of(before.loaded.definitions(), mayLeaveWaiting))
         return "a run can now give up on " + quoted(old) + " at any time";
       if (isFeigned(old))
         return "it only does " + quoted(old) + " once more, where a goal wants to see it";
+      if (versions.sameAs(old) && has(lost.running, old) && lost.frozen.contains(nameStoredBy(old, before).str()))
+        return quoted(old) + " no longer changes anything";
       if (!before.isEditable(*old.definition) || !old.isWork() || !has(lost.skipped, stepAround(old)))
         continue;
       if (!versions.counterpartOf(old))

@@ -479,6 +479,8 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
   auto isOldDeadlock = [&](const BadRun &run) { return hasDeadlock(run, system); };
   BeforeAndAfter change{revision,    *before.space, *space,         all,       after,     owed,   lost,   scene,
                         newDeadlock, isOldDeadlock, before.allowed, locks.all, receiving, isRace, isWhole};
+  if (isWhole)
+    revision.lostWork.spinning = change.newlySpinning();
   std::vector<std::string> costs = told.describe(*space->labels);
   append_range(costs, applyRegretRules(change, revision));
   Behavior::Names dead = deadActions(before, all, allowed, after), dropped = change.droppedOperations();

@@ -69,15 +69,8 @@ Breach newError(const BeforeAndAfter &change) {
   return breachIf(change.after.reachesError && !change.before.reachesError);
 }
 
-/// A loop that the fault has kept out of reach is not the repair's doing either.
 Breach newSpin(const BeforeAndAfter &change) {
-  if (!change.before.isComplete || change.after.unvisited < change.before.unvisited)
-    return std::nullopt;
-  // The copies in a family share their code, so that one which spins shows the loop to be meant.
-  Behavior::Names spinning = change.after.spinning;
-  for (StringRef old : change.before.spinning)
-    std::erase_if(spinning, [&](StringRef name) { return name.split('[').first == old.split('[').first; });
-  return breachBy(spinning, "this can now spin for ever by itself: ");
+  return breachBy(change.newlySpinning(), "this can now spin for ever by itself: ");
 }
 
 Breach stuckThread(const BeforeAndAfter &change) {
@@ -207,6 +200,17 @@ Behavior::Names BeforeAndAfter::droppedOperations() const {
 
 Behavior::Names BeforeAndAfter::frozenVariables() const {
   return isWhole && revision.changesValues ? set_difference(owed.varying, after.varying) : Behavior::Names();
+}
+
+/// A loop that the fault has kept out of reach is not the repair's doing.
+Behavior::Names BeforeAndAfter::newlySpinning() const {
+  if (!before.isComplete || after.unvisited < before.unvisited)
+    return {};
+  // The copies in a family share their code, so that one which spins shows the loop to be meant.
+  Behavior::Names spinning = after.spinning;
+  for (StringRef old : before.spinning)
+    std::erase_if(spinning, [&](StringRef name) { return name.split('[').first == old.split('[').first; });
+  return spinning;
 }
 
 Behavior::Names BeforeAndAfter::stuckAtWork() const {

@@ -37,6 +37,7 @@ struct BeforeAndAfter {
   Behavior::Names droppedOperations() const;
   /// The variables that could change, and after an edit of a value no longer can.
   Behavior::Names frozenVariables() const;
+  Behavior::Names newlySpinning() const;
   /// The threads that can get stuck after the revision, and have an end or an action. The others, such as the nodes of
   /// a protocol, also count as stuck when all their work is done.
   Behavior::Names stuckAtWork() const;

@@ -316,6 +316,8 @@ ScenarioChange compareScenarios(const FaultyScenario &before, const Scenario &af
     if (found == before.good.statements.end())
       continue;
     const Scenario::Statement &old = found->second;
+    if (old.run != 0 && now.run != 0)
+      change.work.running.push_back(code);
     if (isDeadNow(old, now))
       change.deadCode.insert(quotedCode(now.text));
     if (!old.repetitions || !now.repetitions || now.run == 0 || now.run + now.unrun < old.run + old.unrun)

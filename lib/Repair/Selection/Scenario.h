@@ -105,7 +105,7 @@ struct ScenarioChange {
   std::set<std::string> deadCode; ///< These quoted statements ran in good runs. They are still there, but never run.
   /// Some good run did each of these quoted actions and sends more often than any run does now.
   std::set<std::string> rarer;
-  LostWork work; ///< It has no frozen variables.
+  LostWork work; ///< It has no frozen variables and no spinning threads.
 };
 
 ScenarioChange compareScenarios(const FaultyScenario &before, const Scenario &after, const Model &version);

@@ -79,6 +79,8 @@ struct LostWork {
   std::vector<std::string> shortened;  ///< Each good run did them more often than any run does now.
   std::vector<std::string> skipped;    ///< Each good run did them more often than some run does now.
   std::vector<std::string> capped;     ///< Some run did them more often than any run does now.
+  std::vector<std::string> running;    ///< They ran in good runs, and still run.
+  std::set<std::string> spinning;      ///< These threads can newly go on for ever without doing anything.
   std::set<std::string> frozen;        ///< These variables no longer change.
 };
 
