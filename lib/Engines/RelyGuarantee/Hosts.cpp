@@ -44,8 +44,12 @@ static const SystemModel *hostOf(const Goal &contract, const Model &model, const
   for (const Goal &goal : model.goals)
     if (const SystemModel *system = model.findSystem(systemOf(goal)); system && isHost(*system))
       return system;
-  auto host = find_if(model.systems, isHost);
-  return host == model.systems.end() ? nullptr : &*host;
+  // A component that another one spawns does not start with the declared values either.
+  for (bool isSpawned : {false, true})
+    for (const SystemModel &system : model.systems)
+      if (model.spawned.contains(system.name) == isSpawned && isHost(system))
+        return &system;
+  return nullptr;
 }
 
 /// Whether a premise that has not failed yet also holds from these starts.

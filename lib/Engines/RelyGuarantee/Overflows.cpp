@@ -89,8 +89,8 @@ static std::vector<Term> conjunctsOf(const Condition &assumption, bool withMembe
   return conjuncts;
 }
 
-/// The members need bits for the whole capacity here. So the parts of assumptions that read none come first, and mostly
-/// settle the question.
+/// The members need bits for the whole capacity here. So the parts of assumptions that read none come first. If these
+/// bound the lengths, it is cheaper to make more room than to ask the others.
 Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<VariableId> open) {
   const Scene &scene = premise.scene;
   Cells &cells = premise.context.cells;
@@ -101,7 +101,7 @@ Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<Var
       append_range(added, whole[id] = cells.unshortenedOf(scene.programs.variables[id]));
   };
   std::set<VariableId> members;
-  Bdd longer;
+  Bdd longer, full;
   for (VariableId id : open) {
     if (!isAnyShortened(scene.cellsOf(id)))
       continue;
@@ -110,12 +110,14 @@ Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<Var
       continue;
     }
     makeWhole(id);
-    for (const Cell *length : whole[id])
+    for (const Cell *length : whole[id]) {
       longer |= Word(cells.room).isLess(length->value[After]) & length->admits(length->value[After]);
+      full |= length->value[After].equals(length->high);
+    }
   }
   longer &= steps & scene.wellFormed & allInRange(scene.shared, Before);
 
-  for (bool withMembers : {false, true})
+  auto keepAssumptions = [&](bool withMembers) {
     for (const Condition &assumption : premise.conditions.assumptions)
       for (Term part : longer.isFalse() ? std::vector<Term>() : conjunctsOf(assumption, withMembers, premise)) {
         std::vector<VariableId> read = variablesOf(part);
@@ -126,6 +128,10 @@ Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<Var
         Bdd holds = scene.stepsOf(part, whole);
         longer &= assumption.isLasting ? holds : assumption.states.implies(holds);
       }
+  };
+  keepAssumptions(/*withMembers=*/false);
+  if (longer.meets(full))
+    keepAssumptions(/*withMembers=*/true);
   return longer.forget(bitsOf(added, After) & bitsOf(scene.all, After));
 }
 

@@ -22,8 +22,8 @@ std::string overflowIn(const Premise &premise);
 /// Whether the environment takes a shared `int` to the end of its cells, or sends any `int`.
 bool isEnvironmentCut(const Premise &premise);
 
-/// The states from which one of these steps can keep the assumptions, and make an `open` list too long for its cells.
-/// The steps must allow any values of the open cells afterwards.
+/// At least the states from which one of these steps can keep the assumptions, and make an `open` list too long for its
+/// cells. The steps must allow any values of the open cells afterwards.
 Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, llvm::ArrayRef<VariableId> open);
 
 } // namespace tenon::rely

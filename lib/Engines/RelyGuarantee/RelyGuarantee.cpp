@@ -112,7 +112,8 @@ private:
   /// Checks a premise, and does that again as long as it shows that an `int` needs more digits, or a list more room.
   Expected<Finding> withEnoughCells(const Task &task, const Budget &budget,
                                     function_ref<std::unique_ptr<Premise>(Context &)> check) const {
-    ListRoom room;
+    // A diagram may grow exponentially with the places of a list, so it begins with fewer than a search does.
+    ListRoom room(2);
     for (unsigned digits = Context::FewDigits;;) {
       Context context(*task.lowering, budget, digits, room.ofStates().items);
       Expected<Finding> finding = findingOf(check(context).get(), context, budget);
