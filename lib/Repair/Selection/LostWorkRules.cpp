@@ -113,6 +113,14 @@ private:
     llvm_unreachable("all kinds are listed");
   }
 
+  /// Whether a means can do no more than keep the threads out of some states: it is a wait, a constant that is stored,
+  /// or another value for a declaration.
+  bool onlySteers(const CodeItem &now) const {
+    std::optional<ItemAssignment> given = assignmentOf(now, after);
+    return isNew(now) && !now.hasCall() &&
+           (now.kind == Kind::Guard || (given && (given->reads.empty() || now.kind == Kind::Declaration)));
+  }
+
   //===--------------------------------------------------------------------===//
   // Losses that make the question easier
   //===--------------------------------------------------------------------===//
@@ -140,6 +148,19 @@ private:
     return nullptr;
   }
 
+  /// Whether an `if` that the fix has left alone no longer meets one of its cases, because the fix only steers around
+  /// that. It may lose a case if it has nothing but ghost code, or if other code no longer gives it bad input.
+  bool hasLostCase(const CodeItem &old) const {
+    const CodeItem *test = old.condition && has(lost.decided, old) ? versions.sameAs(old) : nullptr;
+    auto isProgram = [&](const CodeItem &inner) {
+      return inner.wayIn(old) && inner.kind != Kind::Assertion && ghosts.ghostStoredBy(inner).empty();
+    };
+    auto steersOwnCode = [&](const CodeItem &now) {
+      return (!isMeans(now) || onlySteers(now)) && (!isNew(now) || now.definition == test->definition);
+    };
+    return test && !hasOtherMeans && any_of(before.all, isProgram) && all_of(after.all, steersOwnCode);
+  }
+
   /// Says how the loss of an old statement makes the question easier, if it does.
   std::string easingByLossOf(const CodeItem &old) const {
     bool isAssertion = old.kind == Kind::Assertion, isGone = !versions.sameAs(old);
@@ -165,6 +186,8 @@ private:
                         " no longer changes, although a goal or an `assert` reads it");
     if (const CodeItem *loop = cutLoopAround(old))
       return "this loop has fewer rounds than it had: " + quoted(*loop);
+    if (hasLostCase(old))
+      return "it only keeps a thread away from one of the cases of " + quoted(old);
     if (isGone && !hasMeans && old.isWork() && beginsBranch(old, before) && !versions.counterpartOf(old))
       return "it only takes a choice away, the branch with " + quoted(old);
     return "";

@@ -206,12 +206,32 @@ void ScenarioRecorder::addStatements(Scenario &scenario) const {
       statement->repetitions = count;
 }
 
+void ScenarioRecorder::addOutcomes(Scenario &scenario) const {
+  std::vector<StringRef> heads;
+  for (const ast::Definition *definition : model.source.definitions)
+    if (!model.library.contains(definition->name.name))
+      ast::walk(definition, [&](ast::Node node) {
+        if (const auto *test = node.as<ast::IfStatement>())
+          for (const ast::IfStatement::Branch &branch : test->branches)
+            heads.push_back(spellingOf(branch.head));
+        return !node.is<ast::Expr, ast::AtomicStatement>();
+      });
+  for (uint32_t step : steps)
+    for (auto mover : space.transitionsOf(step)) {
+      const ProgramTransition &transition = transitionAt(*programs, mover);
+      for (StringRef head : heads)
+        if (transition.range.isValid() && liesWithinText(spellingOf(transition.range), head))
+          scenario.outcomes[codeOf(head)].insert(transition.text);
+    }
+}
+
 Scenario ScenarioRecorder::finish() const {
   Scenario scenario;
   scenario.actions = actions;
   if (programs) {
     addThreads(scenario);
     addStatements(scenario);
+    addOutcomes(scenario);
   }
   return scenario;
 }
@@ -307,6 +327,9 @@ ScenarioChange compareScenarios(const FaultyScenario &before, const Scenario &af
     if (old.repetitions && left && left->least < old.repetitions->least)
       change.work.skipped.push_back(code);
   }
+  for (const auto &[code, old] : before.all.outcomes)
+    if (auto now = after.outcomes.find(code); now != after.outcomes.end() && !std::ranges::includes(now->second, old))
+      change.work.decided.push_back(code);
   for (const auto &[code, old] : before.all.statements)
     if (std::optional<Repetitions> left = statementNow(code).repetitions;
         old.repetitions && left && left->most < old.repetitions->most)

@@ -34,6 +34,8 @@ struct Scenario {
     std::optional<Repetitions> repetitions = {};
   };
   std::map<std::string, Statement> statements; ///< By their code.
+  /// For the head of each `if` outside of `atomic`, by its code, these are the texts of the steps that decide it.
+  std::map<std::string, std::set<std::string>> outcomes;
   llvm::DenseSet<LabelId> actions;
 };
 
@@ -60,6 +62,7 @@ private:
   void findWork();
   void addThreads(Scenario &scenario) const;
   void addStatements(Scenario &scenario) const;
+  void addOutcomes(Scenario &scenario) const;
   /// Whether a transition is the last of the statement with this text.
   bool finishes(std::pair<uint32_t, uint32_t> mover, llvm::StringRef statement) const;
 

@@ -80,6 +80,7 @@ struct LostWork {
   std::vector<std::string> skipped;    ///< Each good run did them more often than some run does now.
   std::vector<std::string> capped;     ///< Some run did them more often than any run does now.
   std::vector<std::string> running;    ///< They ran in good runs, and still run.
+  std::vector<std::string> decided;    ///< These heads of an `if` have lost one of their outcomes.
   std::set<std::string> spinning;      ///< These threads can newly go on for ever without doing anything.
   std::set<std::string> frozen;        ///< These variables no longer change.
 };
