@@ -188,7 +188,8 @@ CellList Cells::unshortenedOf(const ProgramVariable &variable) {
   ProgramVariable whole = variable;
   whole.name += " in full";
   whole.written = nullptr;
-  if (std::optional<Placement> placement = placementOf(variable))
+  // The whole lengths have more digits than their places are meant for, so they stand together with the inputs.
+  if (std::optional<Placement> placement = placementOf(variable); placement && capacityOfColumn(variable) == 0)
     place(whole, *placement);
   return of(whole);
 }

@@ -165,6 +165,11 @@ static std::unique_ptr<Premise> checkInHost(Premise &host) {
     if (part.premise->subject.mayFail() && part.premise->verdict && (!chosen || !whyVacuous(*chosen).empty()))
       chosen = std::move(part.premise);
   }
+  // The host may have left out the steps that lead to a start.
+  if (!chosen && host.context.mustBeginAgain()) {
+    declineForStarts(*host.subject.focus, host.subject.system, host.context);
+    return nullptr;
+  }
   // A copy that never starts has the declared values, but only its host can give it peers.
   for (Part &part : host.parts)
     if (!chosen && part.premise->subject.mayFail() && part.premise->subject.identity) {
