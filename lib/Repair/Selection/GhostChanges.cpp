@@ -312,7 +312,12 @@ private:
       return none_of(after.all, isOtherAction) &&
              (!versions.isMoved(old) || (work->parent == now->parent && work->way == now->way));
     };
-    if (!hasAction || staysBeside(-1) || staysBeside(1))
+    // A mark between two actions may belong to the later one. To set it behind that one only claims less.
+    const CodeItem *next = actionBeside(old, -1) && !addsNumber(old) ? actionBeside(old, 1) : nullptr;
+    const CodeItem *previous = next ? after.neighborOf(*now, -1) : nullptr;
+    while (previous && names.contains(nameStoredBy(*previous, after)))
+      previous = after.neighborOf(*previous, -1);
+    if (!hasAction || staysBeside(-1) || staysBeside(1) || (next && previous == versions.sameAs(*next)))
       return;
     std::vector<SourceEdit> undo =
         actionBeside(old, 1) ? after.insertingBefore(*versions.sameAs(*actionBeside(old, 1)), asOneStep(old))

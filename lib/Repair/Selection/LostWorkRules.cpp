@@ -188,8 +188,6 @@ private:
       return "this loop has fewer rounds than it had: " + quoted(*loop);
     if (hasLostCase(old))
       return "it only keeps a thread away from one of the cases of " + quoted(old);
-    if (isGone && !hasMeans && old.isWork() && beginsBranch(old, before) && !versions.counterpartOf(old))
-      return "it only takes a choice away, the branch with " + quoted(old);
     return "";
   }
 
@@ -228,6 +226,12 @@ private:
            });
   }
 
+  /// If no run is good, a statement may be the fault itself. So may a call, such as a second `close`.
+  bool isOnlyLeftOut(const CodeItem &old) const {
+    return ghosts.trustsRecords && before.isEditable(*old.definition) && (old.isWork() || old.kind == Kind::Jump) &&
+           !versions.counterpartOf(old) && !isDroppedCall(old);
+  }
+
   /// Returns the edits that wait before each new test until it takes the way with the old work.
   std::vector<SourceEdit> waitsBeforeTests() const {
     std::vector<SourceEdit> edits;
@@ -264,10 +268,10 @@ private:
         return "it only does " + quoted(old) + " once more, where a goal wants to see it";
       if (versions.sameAs(old) && has(lost.running, old) && lost.frozen.contains(nameStoredBy(old, before).str()))
         return quoted(old) + " no longer changes anything";
+      if (isOnlyLeftOut(old))
+        return "it only leaves out " + quoted(old) + ", and nothing takes its place";
       if (!before.isEditable(*old.definition) || !old.isWork() || !has(lost.skipped, stepAround(old)))
         continue;
-      if (!versions.counterpartOf(old))
-        return "it only leaves out " + quoted(old) + ", which every good run did";
       if (isClamped(old))
         return "it only skips " + quoted(old) + " where a goal would see the fault";
       if (has(lost.shortened, stepAround(old)))
