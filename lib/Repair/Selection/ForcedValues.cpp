@@ -69,8 +69,7 @@ bool forcesValue(const CodeItem &now, const CodeAlignment &versions, const Ghost
     return !was->reads.empty() || old->hasCall();
   if (choosesValue(now) && !choosesValue(*old))
     return isJudged && readsOnly(given->reads, given->variable);
-  return isa_and_nonnull<ast::NameExpr>(given->value) && ghosts.variables().contains(given->variable) &&
-         isAssertedWith(*given, versions.after);
+  return isa_and_nonnull<ast::NameExpr>(given->value) && isAssertedWith(*given, versions.after);
 }
 
 } // namespace tenon

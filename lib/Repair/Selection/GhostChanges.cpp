@@ -1,5 +1,6 @@
 //===- GhostChanges.cpp - Ghost code that no longer goes with its work ----===//
 
+#include "ForcedValues.h"
 #include "GhostCode.h"
 
 #include "tenon/Repair/Edits/GivenEdits.h"
@@ -279,10 +280,16 @@ private:
     return (actionBeside(old, -1) || actionBeside(old, 1)) && none_of(after.all, isOtherWork);
   }
 
+  /// The place comes first, because the edits that undo a move also restore the value.
   void compareStore(const CodeItem &old) {
-    const CodeItem *now = versions.sameAs(old);
-    if (!now && (now = rewriteOf(old)))
+    const CodeItem *same = versions.sameAs(old), *now = same ? same : rewriteOf(old);
+    comparePlaces(old, now);
+    if (now && !same)
       compareValues(old, *now);
+  }
+
+  /// `now` is null if the store is gone.
+  void comparePlaces(const CodeItem &old, const CodeItem *now) {
     bool hasAction = actionBeside(old, -1) || actionBeside(old, 1);
     if (!now) {
       bool hasCopy = any_of(after.all, [&](const CodeItem &other) { return other.code == old.code; });
@@ -369,19 +376,24 @@ private:
     if (ghosts.belongsToGiven(ghost))
       return add("puts in {0}, although only what is given stores to that variable", now,
                  {after.replacing(now.range, "atomic { }")});
-    if (ghosts.trustsRecords && preparesAssertion(now))
+    const CodeItem *replaced = versions.counterpartOf(now);
+    bool isEdit =
+        replaced && !ghost.empty() && nameStoredBy(*replaced, before) == ghost && !forcesValue(now, versions, ghosts);
+    if (ghosts.trustsRecords && !isEdit && preparesAssertion(now))
       return add("puts in {0} right before an assertion about that variable", now,
                  {after.replacing(now.range, "atomic { }")});
+    constexpr const char *Invents = "puts in {0}, although only goals and assertions read that variable";
+    if (countsAction(ghost) && !addsNumber(now))
+      return add(Invents, now, {after.replacing(now.range, "atomic { }")});
     if (!names.contains(ghost))
       return;
-    constexpr const char *Invents = "puts in {0}, although only goals and assertions read that variable";
     auto isInSameDefinition = [&](const CodeItem &old) {
       return ghosts.ghostStoredBy(old) == ghost && old.definition->name.name == now.definition->name.name;
     };
     // A count that only goes up may lack its reset, but nothing counts it back.
     bool countsBack =
         onlyCountsUp(ghost) && cast<ast::StepStatement>(now.statement)->step.op != std::nullopt && !addsNumber(now);
-    if (none_of(before.all, isInSameDefinition) || countsBack || (countsAction(ghost) && !addsNumber(now)))
+    if (none_of(before.all, isInSameDefinition) || countsBack)
       return add(Invents, now, {after.replacing(now.range, "atomic { }")});
     for (int direction : {-1, 1})
       for (size_t at = now.position + direction; at < after.all.size(); at += direction) {

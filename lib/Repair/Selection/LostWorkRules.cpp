@@ -158,7 +158,12 @@ private:
     auto steersOwnCode = [&](const CodeItem &now) {
       return (!isMeans(now) || onlySteers(now)) && (!isNew(now) || now.definition == test->definition);
     };
-    return test && !hasOtherMeans && any_of(before.all, isProgram) && all_of(after.all, steersOwnCode);
+    // Two sections that have become one leave nothing new in the text.
+    auto isLostBracket = [&](const CodeItem &item) {
+      return item.kind == Kind::Bracket && before.isEditable(*item.definition) && !versions.sameAs(item);
+    };
+    return test && !hasOtherMeans && none_of(before.all, isLostBracket) && any_of(before.all, isProgram) &&
+           all_of(after.all, steersOwnCode);
   }
 
   /// Says how the loss of an old statement makes the question easier, if it does.
