@@ -158,6 +158,7 @@ static std::unique_ptr<Premise> checkInHost(Premise &host) {
   if (host.failedPart && restrictsOwnStart(host, *host.failedPart))
     host.context.decline("'" + host.subject.focus->subject.text + "' breaks it if its variables start with any " +
                          "numbers, but '" + host.subject.system.name + "' rules some out; give them initializers");
+  host.context.cutsHost |= host.context.cells.hasInts && !overflowIn(host).empty();
   std::unique_ptr<Premise> chosen;
   for (Part &part : host.parts) {
     if (&part == host.failedPart)

@@ -140,9 +140,10 @@ static void mindIntegers(RuleEvidence &evidence, const Premise &premise) {
     return;
   DynamicAPInt size = powerOfTwo(context.cells.digitsOfInt);
   std::string range = DataType::range(-size, size - 1).name();
-  if (!premise.subject.question && isEnvironmentCut(premise)) {
+  bool isCut = !premise.subject.question && isEnvironmentCut(premise);
+  if (isCut || context.cutsHost)
     evidence.reason = "as long as each int stays within " + range;
-  } else if (std::string name = overflowIn(premise); !name.empty()) {
+  if (std::string name = isCut ? "" : overflowIn(premise); !name.empty()) {
     evidence.verdict = evidence.contracts->premises.back().verdict = Verdict::Unknown;
     evidence.reason = "the clauses let '" + name + "' leave " + range + ", and the proof follows an int no further";
     context.wantedDigits = std::max(context.wantedDigits, Context::ManyDigits);
