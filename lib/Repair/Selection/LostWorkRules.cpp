@@ -89,9 +89,18 @@ private:
            !versions.sameAs(old);
   }
 
+  /// The items of a definition that has moved as a whole keep their places.
+  bool hasOtherPlace(const CodeItem &now) const {
+    const CodeItem &old = *versions.sameAs(now);
+    return old.definition->name.name != now.definition->name.name || any_of(after.all, [&](const CodeItem &other) {
+             const CodeItem *was = other.definition == now.definition ? versions.sameAs(other) : nullptr;
+             return was && (was->position < old.position) != (other.position < now.position);
+           });
+  }
+
   bool isMeans(const CodeItem &now) const {
     if (!isNew(now))
-      return versions.isMoved(now) && !isSelectHead(now);
+      return versions.isMoved(now) && !isSelectHead(now) && hasOtherPlace(now);
     switch (now.kind) {
     case Kind::Start:
     case Kind::Assertion:
