@@ -192,8 +192,15 @@ struct Witness {
       EXPECT_TRUE(isDead);
     } else if (says("nobody waits at `")) {
       EXPECT_TRUE(isDead || isDropped);
-    } else if (says("without `")) {
+    } else if (says("without `") || says("it only leaves out `")) {
       EXPECT_TRUE(isDropped);
+    } else if (says("it only does `") || sentence.ends_with("` only forces a value that the program used to compute")) {
+      EXPECT_GT(StringRef(edited.text()).count(code), StringRef(faulty.text()).count(code));
+    } else if (says("a run can now skip `") || says("a run can now give up on `") || says("it only skips `") ||
+               says("no run does `") || says("it only keeps a thread away from one of the cases of `") ||
+               sentence.ends_with("` no longer changes anything")) {
+      // The reference does not count statements, so this confirms only that both versions have the one that is named.
+      EXPECT_TRUE(StringRef(faulty.text()).contains(code) && StringRef(edited.text()).contains(code));
     } else if (sentence.starts_with("no thread of ")) {
       for (StringRef part : split(sentence, "; "))
         for (StringRef thread = part.drop_front(strlen("no thread of ")).take_front();
