@@ -54,8 +54,8 @@ struct Context {
   unsigned wantedDigits = 0;
   /// Some state has been left out because a list is too long for its cells. Only a violation means anything then.
   bool needsMoreRoom = false;
-  bool cutsHost =
-      false; ///< The system that starts the thread has left out a step, because an `int` outgrows its cells.
+  /// The starts of a thread, or one of its copies, may lack values of an `int` that lie beyond its cells.
+  bool cutsInts = false;
   bool picksValues = false; ///< The goal or a process in some premise tells the values behind a name apart.
   std::string obstacle;
   std::optional<LoweringFailure> failure;

@@ -1,9 +1,13 @@
 //===- Hosts.cpp - A contract by itself, and the system that starts its thread -===//
 //
-// The starts of a thread come from the contracts of the others. These may allow starts that are not real, and they miss
-// those that come after a contract is broken. Where either could decide the verdict, a small host is composed to find
-// the real starts. In a large one, a contract holds after a breach only if it does for all starts that the code could
-// allow.
+// A contract holds if it does for each copy of its thread in the host, from starts that include all real ones.
+//
+// The starts come from the contracts of the others. These may allow starts that are not real, and they miss those that
+// come after a contract is broken. Where either could decide the verdict, a small host is composed to find the real
+// starts. In a large one, a contract holds after a breach only if it does for all starts that the code could allow. No
+// contract replaces a thread that spawns others, so such a *group* always gets all of these.
+//
+// Each search of a host follows an `int` only so far. Unless that has left nothing out, the verdict names the limit.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,6 +24,9 @@
 using namespace llvm;
 
 namespace tenon::rely {
+
+/// The premises of the copies that have been checked.
+using CheckedCopies = std::vector<std::unique_ptr<Premise>>;
 
 /// The first system that starts the definition of a contract as a thread, or gives it the arguments that the contract
 /// leaves open. By itself, the definition would start with other values than it ever does. A contract that names
@@ -71,6 +78,13 @@ static bool mayHaveLostStarts(const Premise &host) {
          any_of(host.parts, [](const Part &part) { return part.premise->exploration.hasLeftOutBreach(); });
 }
 
+/// Whether the search of a host may have left out a value of an `int`, in its own steps or in those of a copy.
+static bool mayHaveCutInts(const Premise &host) {
+  return host.context.cells.hasInts &&
+         (!overflowIn(host).empty() || host.scene.receivesAnyInt ||
+          any_of(host.parts, [](const Part &part) { return part.premise->scene.receivesAnyInt; }));
+}
+
 static bool holdsFromAllStarts(Premise &host) {
   Subject subject = host.original;
   subject.trustsParts = false;
@@ -83,6 +97,7 @@ static bool holdsFromAllStarts(Premise &host) {
     if (part.premise->subject.mayFail() && !holdsFrom(part.premise, known | wider.starts))
       return false;
   }
+  host.context.cutsInts |= host.context.cells.hasInts;
   return true;
 }
 
@@ -106,7 +121,7 @@ static bool checkFromRealStarts(Premise &host) {
   subject.tracked.clear();
   Premise whole(std::move(subject), host.context);
   whole.check(whole.declaredStart(), FewSituations);
-  if (host.context.hasStopped() || whole.verdict != Verdict::Holds || !overflowIn(whole).empty())
+  if (host.context.hasStopped() || whole.verdict != Verdict::Holds || mayHaveCutInts(whole))
     return false;
   host.failedPart = nullptr;
   for (Part &part : host.parts) {
@@ -136,11 +151,11 @@ static bool restrictsOwnStart(const Premise &host, const Part &part) {
          });
 }
 
-/// The premise of a copy that fails, or else of one that has checked something. It may be null if no copy starts.
-static std::unique_ptr<Premise> checkInHost(Premise &host) {
+/// Checks the copies that are single threads. If one fails, it is the only result. There may be none if no copy starts.
+static CheckedCopies checkInHost(Premise &host) {
   host.check(host.declaredStart());
   if (host.context.hasStopped())
-    return nullptr;
+    return {};
   bool isUnsettled = !host.failedPart && mayHaveLostStarts(host);
   // All starts would have lists of any length, so the real ones are cheaper to try first.
   if (isUnsettled && isAnyShortened(host.scene.all))
@@ -158,42 +173,44 @@ static std::unique_ptr<Premise> checkInHost(Premise &host) {
   if (host.failedPart && restrictsOwnStart(host, *host.failedPart))
     host.context.decline("'" + host.subject.focus->subject.text + "' breaks it if its variables start with any " +
                          "numbers, but '" + host.subject.system.name + "' rules some out; give them initializers");
-  host.context.cutsHost |= host.context.cells.hasInts && !overflowIn(host).empty();
-  std::unique_ptr<Premise> chosen;
-  for (Part &part : host.parts) {
-    if (&part == host.failedPart)
-      return std::move(part.premise);
-    if (part.premise->subject.mayFail() && part.premise->verdict && (!chosen || !whyVacuous(*chosen).empty()))
-      chosen = std::move(part.premise);
-  }
-  // The host may have left out the steps that lead to a start.
-  if (!chosen && host.context.mustBeginAgain()) {
-    declineForStarts(*host.subject.focus, host.subject.system, host.context);
-    return nullptr;
+  host.context.cutsInts |= mayHaveCutInts(host);
+  CheckedCopies checked;
+  for (Part &part : host.parts)
+    if (host.failedPart ? &part == host.failedPart : part.premise->subject.mayFail() && part.premise->verdict)
+      checked.push_back(std::move(part.premise));
+  if (!checked.empty())
+    return checked;
+  // The host may have left out the steps that lead to a start. If a list is to blame, the proof begins again.
+  if (host.context.cutsInts || host.context.mustBeginAgain()) {
+    if (host.context.cutsInts)
+      host.context.wantedDigits = std::max(host.context.wantedDigits, Context::ManyDigits);
+    host.context.decline("an int in '" + host.subject.system.name + "' outgrows the proof before '" +
+                         host.subject.focus->subject.text + "' starts");
+    return {};
   }
   // A copy that never starts has the declared values, but only its host can give it peers.
   for (Part &part : host.parts)
-    if (!chosen && part.premise->subject.mayFail() && part.premise->subject.identity) {
-      chosen = std::move(part.premise);
-      chosen->check(chosen->declaredStart());
+    if (checked.empty() && part.premise->subject.mayFail() && part.premise->subject.identity) {
+      part.premise->check(part.premise->declaredStart());
+      checked.push_back(std::move(part.premise));
     }
-  return chosen;
+  return checked;
 }
 
-/// The declared start of a thread that starts others, with any values in what the rest of its host stores to.
+/// The declared start of a thread that starts others, with any values in what the rest of its host stores to. Each of
+/// several copies is among the rest for the others.
 static Bdd startsOfGroup(const Premise &group, const Goal &contract, const SystemModel &host) {
-  Bdd declared = group.declaredStart();
-  auto own = find_if(host.leaves,
-                     [&](const SystemLeaf &leaf) { return leaf.definition == contract.subject.text && leaf.parent; });
-  if (own == host.leaves.end())
-    return declared;
   Lowered<SystemParts> parts = lowerParts(host, group.context.lowering, {.keepsChoices = true});
   if (!parts) {
     group.context.fail(parts.failure());
-    return declared;
+    return {};
   }
-  auto first = parts->programs.begin() + (own - host.leaves.begin());
-  parts->programs.erase(first, first + 1 + own->component->descendants);
+  auto isCopy = [&](const SystemLeaf &leaf) { return leaf.definition == contract.subject.text; };
+  if (count_if(host.leaves, isCopy) == 1) {
+    auto own = find_if(host.leaves, isCopy);
+    auto first = parts->programs.begin() + (own - host.leaves.begin());
+    parts->programs.erase(first, first + 1 + own->component->descendants);
+  }
   StringSet<> stored;
   for (const Program &program : parts->programs)
     for (const ProgramTransition &transition : program.transitions)
@@ -202,21 +219,23 @@ static Bdd startsOfGroup(const Premise &group, const Goal &contract, const Syste
           stored.insert(program.variables[id].name);
   CellList open;
   for (auto [id, variable, role] : enumerate(group.cast.programs.variables, group.cast.roles))
-    if (role == VariableRole::Shared && stored.contains(variable.name))
+    if (role == VariableRole::Shared && stored.contains(variable.name)) {
       append_range(open, group.scene.cellsOf(id));
+      group.context.cutsInts |= lacksRange(variable);
+    }
   group.context.noteAnyValueOf(open);
-  return declared.forget(bitsOf(open, Before)) & group.scene.wellFormed.in(Before);
+  return group.declaredStart().forget(bitsOf(open, Before)) & group.scene.wellFormed.in(Before);
 }
 
-std::unique_ptr<Premise> checkByItself(const Goal &contract, Context &context) {
-  const SystemModel *system = hostOf(contract, context.model, context.lowering.theDiagnostics().sourceManager());
-  bool isReplaced = false; // No contract replaces a thread that starts others, so its host does not list its starts.
-  if (system) {
-    Premise host({.system = *system, .focus = &contract}, context);
-    isReplaced = any_of(host.parts, [](const Part &part) { return part.premise->subject.mayFail(); });
-    if (std::unique_ptr<Premise> premise = isReplaced && !context.hasStopped() ? checkInHost(host) : nullptr)
-      return premise;
-  }
+static bool spawnsGroup(const SystemModel &host, const Goal &contract) {
+  return any_of(host.leaves, [&](const SystemLeaf &leaf) {
+    return leaf.definition == contract.subject.text && leaf.parent && leaf.component->descendants > 0;
+  });
+}
+
+/// Checks the definition with the contract's own arguments from the declared start. If a host spawns it as a group, it
+/// also has to hold from all starts there. The result is null after an error.
+static std::unique_ptr<Premise> checkWithOwnArguments(const Goal &contract, const SystemModel *host, Context &context) {
   std::optional<Subject> subject = context.hasStopped() ? std::nullopt : subjectOf(contract, context.lowering);
   if (!subject) {
     context.fail();
@@ -224,10 +243,40 @@ std::unique_ptr<Premise> checkByItself(const Goal &contract, Context &context) {
   }
   auto premise = std::make_unique<Premise>(std::move(*subject), context);
   checkOrCompose(premise, premise->declaredStart());
-  if (system && !isReplaced && premise->verdict == Verdict::Holds &&
-      !holdsFrom(premise, startsOfGroup(*premise, contract, *system)))
-    declineForStarts(contract, *system, context);
+  if (host && spawnsGroup(*host, contract) && premise->verdict == Verdict::Holds &&
+      !holdsFrom(premise, startsOfGroup(*premise, contract, *host)))
+    declineForStarts(contract, *host, context);
   return premise;
+}
+
+/// The copy that decides the verdict: one that fails, or overflows, or else has checked something.
+static std::unique_ptr<Premise> worstOf(CheckedCopies checked, Context &context) {
+  enum class Outcome { Fails, Overflows, Holds, IsVacuous };
+  auto outcomeOf = [&](const std::unique_ptr<Premise> &premise) {
+    if (premise->verdict != Verdict::Holds)
+      return Outcome::Fails;
+    if (context.cells.hasInts && isEnvironmentCut(*premise))
+      context.cutsInts = true;
+    else if (context.cells.hasInts && !overflowIn(*premise).empty())
+      return Outcome::Overflows;
+    return whyVacuous(*premise).empty() ? Outcome::Holds : Outcome::IsVacuous;
+  };
+  std::vector<Outcome> outcomes;
+  append_range(outcomes, map_range(checked, outcomeOf));
+  return std::move(checked[std::ranges::min_element(outcomes) - outcomes.begin()]);
+}
+
+std::unique_ptr<Premise> checkByItself(const Goal &contract, Context &context) {
+  const SystemModel *system = hostOf(contract, context.model, context.lowering.theDiagnostics().sourceManager());
+  CheckedCopies checked;
+  if (system) {
+    Premise host({.system = *system, .focus = &contract}, context);
+    if (!context.hasStopped() && any_of(host.parts, [](const Part &part) { return part.premise->subject.mayFail(); }))
+      checked = checkInHost(host);
+  }
+  if (checked.empty() || (spawnsGroup(*system, contract) && checked.front()->verdict == Verdict::Holds))
+    checked.push_back(checkWithOwnArguments(contract, system, context));
+  return context.hasStopped() ? nullptr : worstOf(std::move(checked), context);
 }
 
 } // namespace tenon::rely

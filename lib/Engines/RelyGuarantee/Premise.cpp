@@ -198,8 +198,8 @@ Bdd Premise::statesAgainst(const Condition &goal, const Situation &situation) co
 bool Premise::covers(const Bdd &start) const {
   auto first = exploration.situations().find(firstSituation());
   Bdd starts = start & ownStart & statesOfAll(conditions.assumptions);
-  // The others may lead to a state in which a guarantee is false, but the thread must not start in one.
-  if (subject.mayFail() && starts.meets(startEdge().faults))
+  // The others may lead to a state in which a guarantee is false, but a start in one is a breach that has to be seen.
+  if (!exploration.hasLeftOutBreach() && starts.meets(startEdge().faults))
     return false;
   Bdd states = exploration.after(starts, startEdge());
   return states.without(first == exploration.situations().end() ? Bdd() : first->second.reached).isFalse();

@@ -141,7 +141,7 @@ static void mindIntegers(RuleEvidence &evidence, const Premise &premise) {
   DynamicAPInt size = powerOfTwo(context.cells.digitsOfInt);
   std::string range = DataType::range(-size, size - 1).name();
   bool isCut = !premise.subject.question && isEnvironmentCut(premise);
-  if (isCut || context.cutsHost)
+  if (isCut || context.cutsInts)
     evidence.reason = "as long as each int stays within " + range;
   if (std::string name = isCut ? "" : overflowIn(premise); !name.empty()) {
     evidence.verdict = evidence.contracts->premises.back().verdict = Verdict::Unknown;
