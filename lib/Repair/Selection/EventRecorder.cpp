@@ -79,6 +79,10 @@ void EventRecorder::addCommunication(ArrayRef<Mover> movers, const SpaceEdge &ed
   // A space does not name a hidden action that uses shared variables.
   bool isNamed = edge.label != LabelTable::Tau;
   RunEvent event = eventWith(Action, isNamed ? edge.action : lead.label, isNamed ? edge.label : lead.label, 0);
+  // People know a spawned thread as `Client[0]`, which its labels spell `Client.0`.
+  if (StringRef action = labels.text(event.action);
+      system->components[movers.front().first].isSpawned && StringRef(event.text).starts_with(action))
+    event.text.replace(0, action.size(), sourceName(labels.path(event.action)));
   size_t reader = movers.size() > 1 && transitionAt(*system, movers[1]).action.kind == ActionKind::Read ? 1 : 0;
   size_t threads = 0;
   for (auto [position, mover] : enumerate(movers)) {

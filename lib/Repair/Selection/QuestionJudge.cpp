@@ -79,7 +79,8 @@ void QuestionJudge::judgeChanges(Revision &revision) {
   revision.changesQuestion |= needsSome;
   for (const QuestionChange *change : easier) {
     bool isNeeded = needsSome && !change->undo.empty() && (easier.size() == 1 || !meetsGoalsWithout(change));
-    costs.push_back(change->sentence + (isNeeded ? Needed : needsSome ? "" : ", but the fix works without that"));
+    const char *remark = isNeeded ? Needed : revision.changesQuestion ? "" : ", but the fix works without that";
+    costs.push_back(change->sentence + remark);
   }
 }
 
