@@ -39,7 +39,6 @@ void BeyondBound::prepare() {
   system = std::move(*unranged);
   system->variables = withoutRanges(std::move(system->variables));
   observeWrites(*system);
-  intervals.emplace(*system, bounded->variables, source.leaves, passive);
   if (FiniteStates::canEnumerate(*system))
     runs.emplace(*system, bounded->variables, source.leaves, passive);
 }
@@ -54,12 +53,23 @@ std::optional<ThreadRoles::Freed> BeyondBound::freed(StateMeaning state, const B
     return ThreadRoles::Freed{BitVector(waiting.size()), waiting};
   for (auto [same, location] : zip_equal(locations, state.locations))
     location = same[location];
-  std::optional<BitVector> possible = intervals->mayBeFreed(state, waiting, budget);
+  // Most threads go on within a few steps, which is much cheaper to see than to follow an interval for each scalar.
+  constexpr uint64_t FewSteps = 1000;
+  std::optional<ThreadRoles::Freed> soon =
+      runs ? runs->freed(state, waiting, budget, FewSteps) : ThreadRoles::Freed{BitVector(waiting.size()), waiting};
+  if (!soon || soon->perhaps.none())
+    return soon;
+  if (!intervals)
+    intervals.emplace(*system, bounded->variables, source.leaves, passive);
+  std::optional<BitVector> possible = intervals->mayBeFreed(state, soon->perhaps, budget);
   if (!possible)
     return std::nullopt;
   if (!runs || possible->none())
-    return ThreadRoles::Freed{BitVector(waiting.size()), std::move(*possible)};
-  return runs->freed(state, *possible, budget);
+    return ThreadRoles::Freed{std::move(soon->surely), std::move(*possible)};
+  std::optional<ThreadRoles::Freed> later = runs->freed(state, *possible, budget);
+  if (later)
+    later->surely |= soon->surely;
+  return later;
 }
 
 } // namespace tenon

@@ -24,7 +24,7 @@ public:
       : owner(owner), system(owner.system), states(owner.states), comparesAll(comparesAll), waiting(waiting),
         doubtful(waiting.size()) {}
 
-  std::optional<ThreadRoles::Freed> run(const FiniteStates::Loose &start, const Budget &budget);
+  std::optional<ThreadRoles::Freed> run(const FiniteStates::Loose &start, uint64_t maxSteps, const Budget &budget);
   bool hasEnded() const { return isExhaustive && pending.empty() && !states.hasOverflowed(); }
 
 private:
@@ -100,13 +100,14 @@ void BeyondRuns::Search::take(const Offer &offer, ArrayRef<DataValue> inputs, co
   reach(std::move(after));
 }
 
-std::optional<ThreadRoles::Freed> BeyondRuns::Search::run(const FiniteStates::Loose &start, const Budget &budget) {
+std::optional<ThreadRoles::Freed> BeyondRuns::Search::run(const FiniteStates::Loose &start, uint64_t maxSteps,
+                                                          const Budget &budget) {
   constexpr Work MaxWork = 300'000'000;
   const Work workOfStep = 1000 + 10 * start.row.size();
   const BitVector asked = waiting;
   WorkMeter meter(budget);
   std::vector<Offer> offers;
-  uint64_t stepsLeft = MaxWork / workOfStep;
+  uint64_t stepsLeft = std::min<uint64_t>(MaxWork / workOfStep, maxSteps);
   for (reach(start); !pending.empty() && waiting.any() && stepsLeft != 0; pending.pop_front()) {
     states.offers(pending.front(), offers);
     for (const Offer &offer : offers) {
@@ -156,7 +157,7 @@ bool BeyondRuns::decidesSteps(const Place &place, VariableId variable) const {
 }
 
 std::optional<ThreadRoles::Freed> BeyondRuns::freed(const StateMeaning &state, const BitVector &waiting,
-                                                    const Budget &budget) {
+                                                    const Budget &budget, uint64_t maxSteps) {
   FiniteStates::Loose start{state.locations, {}};
   for (auto [id, value] : enumerate(state.values)) {
     // The search within the bound forgets a variable that is read only beyond it.
@@ -166,10 +167,11 @@ std::optional<ThreadRoles::Freed> BeyondRuns::freed(const StateMeaning &state, c
       start.row.push_back(value ? static_cast<int64_t>(value->elements[i].numerator) : states.domain(id).low);
   }
   Search coarse(*this, waiting, /*comparesAll=*/false);
-  std::optional<ThreadRoles::Freed> first = coarse.run(start, budget);
+  std::optional<ThreadRoles::Freed> first = coarse.run(start, maxSteps, budget);
   if (!first || first->perhaps.none() || !coarse.hasEnded())
     return first;
-  std::optional<ThreadRoles::Freed> second = Search(*this, first->perhaps, /*comparesAll=*/true).run(start, budget);
+  std::optional<ThreadRoles::Freed> second =
+      Search(*this, first->perhaps, /*comparesAll=*/true).run(start, maxSteps, budget);
   if (second)
     second->surely |= first->surely;
   return second;

@@ -25,9 +25,9 @@ public:
              const llvm::BitVector &passive);
 
   /// Which of the `waiting` threads act or come to rest in some run from a state. The search stops when all have, or
-  /// after a few hundred thousand steps. There is no result if the budget ends.
+  /// after `maxSteps`, and takes at most a few hundred thousand. There is no result if the budget ends.
   std::optional<ThreadRoles::Freed> freed(const StateMeaning &state, const llvm::BitVector &waiting,
-                                          const Budget &budget);
+                                          const Budget &budget, uint64_t maxSteps = UINT64_MAX);
 
 private:
   class Search;

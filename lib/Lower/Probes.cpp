@@ -94,7 +94,7 @@ private:
     forEachValue(variables, [&](std::vector<DataValue> values) {
       for (auto [variable, value] : zip(variables, values))
         if (ArrayRef<int64_t> numbers = sparseValuesOf(variable); !numbers.empty())
-          for (Rational &element : value.elements)
+          for (Rational &element : value.elements.edit())
             element = Rational(DynamicAPInt(numbers[static_cast<size_t>(static_cast<int64_t>(element.numerator))]));
       DenseMap<VariableId, Term> constants;
       std::vector<Term> tests;

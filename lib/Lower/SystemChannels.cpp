@@ -207,7 +207,7 @@ static std::vector<Term> constantMessage(const ChannelModel &channel, ArrayRef<i
   std::vector<Term> message;
   for (const StepInput &field : messageOf(channel, terms)) {
     DataValue value = leastValue(field.type());
-    for (Rational &element : value.elements)
+    for (Rational &element : value.elements.edit())
       element = DynamicAPInt(std::exchange(values, values.drop_front()).front());
     message.push_back(constantOf(terms, value));
   }

@@ -169,7 +169,7 @@ void RandomLoops::addComponent(LabelId channel, LabelId event) {
 std::vector<DataValue> RandomLoops::valuation() {
   std::vector<DataValue> values;
   for (const ProgramVariable &one : system.variables)
-    for (Rational &element : values.emplace_back(leastValue(one)).elements)
+    for (Rational &element : values.emplace_back(leastValue(one)).elements.edit())
       element = one.low ? Rational(Integer(below(width))) : truth(below(width) < 2);
   return values;
 }

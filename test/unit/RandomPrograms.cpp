@@ -495,7 +495,7 @@ std::vector<DataValue> tenon::test::valuesOf(const ProgramVariable &variable, bo
     for (const DataValue &value : values)
       for (int64_t number = low; number <= high; ++number) {
         longer.push_back(value);
-        longer.back().elements.emplace_back(DynamicAPInt(number));
+        longer.back().elements.edit().emplace_back(DynamicAPInt(number));
       }
     values = std::move(longer);
   }

@@ -94,7 +94,7 @@ InputValues TranslatedSystem::inputsOf(const Program &program, const ProgramRun 
     std::vector<Rational> cells(intake->array->type.size());
     for (auto [variable, initial] : zip(system.variables, run.initialValues))
       if (variable.name == intake->array->name)
-        cells = initial.elements;
+        cells = initial.elements.all();
     const Variable &array = program.variables[program.inputs[intake->input].array];
     for (auto [cell, value] : enumerate(cells)) {
       InputRange range(program, program.cellType(array, static_cast<int64_t>(cell)));

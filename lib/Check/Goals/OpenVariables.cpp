@@ -493,7 +493,7 @@ static Expected<VariableId> provide(const OpenVariable &open, ProgramSystem &sys
   if (const std::optional<std::vector<Rational>> &initial = open.model->initial) {
     DataValue value{variable.sort, *initial};
     if (variable.sort.kind == SortKind::Array)
-      value.elements.resize(variable.sort.length, initial->front());
+      value.elements.edit().resize(variable.sort.length, initial->front());
     variable.initial = constantOf(*system.terms, value);
   }
   variable.component = static_cast<uint32_t>(system.components.size());

@@ -216,8 +216,8 @@ ProgramRun WalkedPrograms::runAlong(const Path &path) {
       continue;
     DataValue &value = values.emplace_back(layout.valueOf(id, next.row));
     if (SmallDomain domain = states.domain(id); !states.isLive(next.place, id))
-      value.elements.assign(value.elements.size(),
-                            Rational(DynamicAPInt(std::clamp<int64_t>(0, domain.low, domain.high))));
+      value.elements.edit().assign(value.elements.size(),
+                                   Rational(DynamicAPInt(std::clamp<int64_t>(0, domain.low, domain.high))));
   }
   std::vector<SystemStep> steps;
   for (Move move : drop_begin(path)) {
@@ -235,7 +235,7 @@ std::optional<Walkable::Path> WalkedPrograms::pathOf(const ProgramRun &run, Work
   Path path{{Start, 0}};
   for (VariableId id = system.variables.size(); id-- > 0;)
     if (SmallDomain domain = states.domain(id); !system.variables[id].initial && states.isLive(now.place, id))
-      for (const Rational &number : reverse(run.initialValues[id].elements))
+      for (const Rational &number : reverse(run.initialValues[id].elements.all()))
         path[0].choice = path[0].choice * domain.size() + (static_cast<int64_t>(number.numerator) - domain.low);
   RowLayout layout(system.variables);
   auto arrives = [&](Move move, const ConcreteState &wanted) {

@@ -88,7 +88,7 @@ static bool isAlwaysWithin(uint64_t &allowance, bool value, Term condition, cons
   for (uint64_t row = 0; row < rows; ++row) {
     uint64_t digits = row;
     for (const auto &[id, values] : tried)
-      for (Rational &element : state[id].elements) {
+      for (Rational &element : state[id].elements.edit()) {
         element = values[digits % values.size()];
         digits /= values.size();
       }

@@ -270,7 +270,7 @@ static Expected<DataValue> parseSets(const Sort &sort, StringRef text, DataType 
   for (std::string &member : members)
     std::erase(member, ' ');
   DataValue value{sort, {}};
-  value.elements.resize(sort.length);
+  value.elements.edit().resize(sort.length);
   StringRef rest = dense;
   bool isGood = sort.length == size || (rest.consume_front("{") && rest.consume_back("}"));
   for (size_t first = 0; isGood && first < sort.length; first += size) {
@@ -281,7 +281,7 @@ static Expected<DataValue> parseSets(const Sort &sort, StringRef text, DataType 
       });
       isGood = found != members.end();
       if (isGood)
-        value.elements[first + (found - members.begin())] = truth(true);
+        value.elements.edit()[first + (found - members.begin())] = truth(true);
     }
   }
   if (!isGood || !rest.empty())
@@ -302,7 +302,7 @@ Expected<DataValue> parseValue(const Sort &sort, StringRef text, DataType item) 
       Expected<DataValue> parsed = parseValue(sort.elementSort(), element, item);
       if (!parsed)
         return parsed.takeError();
-      value.elements.push_back(parsed->scalar());
+      value.elements.edit().push_back(parsed->scalar());
     }
     if (value.elements.size() != sort.length)
       return createStringError("the array has " + std::to_string(sort.length) + " elements");
@@ -312,13 +312,13 @@ Expected<DataValue> parseValue(const Sort &sort, StringRef text, DataType item) 
     std::optional<uint32_t> member = item.find(text.ltrim('\''));
     if (!member)
       return createStringError("'" + text.str() + "' is none of " + join(item.members(), ", "));
-    value.elements.emplace_back(DynamicAPInt(*member));
+    value.elements.edit().emplace_back(DynamicAPInt(*member));
     return value;
   }
   if (sort.kind == SortKind::Bool) {
     if (text != "true" && text != "false")
       return createStringError("'" + text.str() + "' is neither true nor false");
-    value.elements.emplace_back(DynamicAPInt(text == "true"));
+    value.elements.edit().emplace_back(DynamicAPInt(text == "true"));
     return value;
   }
   std::optional<Rational> number = parseNumber(text);
@@ -326,7 +326,7 @@ Expected<DataValue> parseValue(const Sort &sort, StringRef text, DataType item) 
     return createStringError("'" + text.str() + "' is no number");
   if (sort.kind != SortKind::Real && number->denominator != 1)
     return createStringError("'" + text.str() + "' is no integer");
-  value.elements.push_back(*number);
+  value.elements.edit().push_back(*number);
   return value;
 }
 

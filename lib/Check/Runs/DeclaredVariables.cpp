@@ -21,7 +21,7 @@ std::vector<Rational> DeclaredVariable::valueIn(ArrayRef<DataValue> state) const
 
 void DeclaredVariable::store(ArrayRef<Rational> value, MutableArrayRef<DataValue> state) const {
   for (auto [id, own] : zip_equal(columns, positions))
-    for (auto [position, element] : zip_equal(own, state[id].elements))
+    for (auto [position, element] : zip_equal(own, state[id].elements.edit()))
       element = value[position];
 }
 

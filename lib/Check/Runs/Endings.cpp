@@ -64,14 +64,17 @@ static std::string lackInQueue(Term part, bool wanted, const ProgramSystem &syst
     if (!lengths.queues)
       continue;
     std::string name = queueName(lengths, element);
-    Rational &tried = state.values[id].elements[element];
-    Rational length = std::exchange(tried, {});
-    if (holdsIn(state, part) == wanted)
+    Rational length = state.values[id].elements[element];
+    auto helps = [&, id = id, element = element](const Rational &tried) {
+      state.values[id].elements.edit()[element] = tried;
+      bool isEnough = holdsIn(state, part) == wanted;
+      state.values[id].elements.edit()[element] = length;
+      return isEnough;
+    };
+    if (helps({}))
       return length == *lengths.high ? "room in " + name + ", which is full" : "more room in " + name;
-    tried = *lengths.high;
-    if (holdsIn(state, part) == wanted)
+    if (helps(*lengths.high))
       return length == Rational() ? "a message in " + name + ", which is empty" : "more messages in " + name;
-    tried = length;
   }
   return {};
 }

@@ -19,7 +19,7 @@ namespace tenon {
 static uint32_t positionGivenBy(const ProgramSystem &system, std::pair<uint32_t, uint32_t> buffer,
                                 ConcreteState state) {
   auto length = find_if(system.variables, [&](const ProgramVariable &one) { return one.component == buffer.first; });
-  Rational &count = state.values[static_cast<size_t>(length - system.variables.begin())].elements.front();
+  Rational &count = state.values[static_cast<size_t>(length - system.variables.begin())].elements.edit().front();
   uint32_t position = 0;
   for (count = DynamicAPInt(1); count < *length->high && !holdsIn(state, transitionAt(system, buffer).action.guard);
        count.numerator += 1)

@@ -81,7 +81,7 @@ std::optional<Rational> HeldValue::freeValue(Term part, bool wanted) const {
     return std::nullopt;
   ConcreteState tried = run.stateOfLeaves;
   for (const Rational *value : reverse(history)) {
-    tried.values[id].elements[position] = *value;
+    tried.values[id].elements.edit()[position] = *value;
     if (holdsIn(tried, part) == wanted)
       return *value;
   }
@@ -134,7 +134,7 @@ bool HeldValue::gives(const ProgramAction &action, ArrayRef<Term> arguments) con
                    return read >= FirstInput || system.variables[read].component == variable.component;
                  });
   if (!isFixed)
-    std::ranges::fill(state.values[id].elements, now);
+    std::ranges::fill(state.values[id].elements.edit(), now);
   DataValue stored = valueIn(state, inputs, store->value);
   auto isGiven = [&](const Rational &after) { return takenBetween(now, after) < Rational(); };
   return isFixed ? isGiven(stored.elements[position]) : any_of(stored.elements, isGiven);

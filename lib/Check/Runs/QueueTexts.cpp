@@ -52,13 +52,15 @@ void describeQueues(MutableArrayRef<Valuation> shown, ArrayRef<ProgramVariable> 
     if (!first.queues)
       continue;
     std::vector<std::string> texts;
-    std::vector<std::vector<std::string>> now = queuedMessages(*first.queues, values.drop_front(id)), earlier;
-    if (!before.empty())
-      earlier = queuedMessages(*first.queues, before.drop_front(id));
-    for (auto [position, length] : enumerate(values[id].elements))
-      if (before.empty() ? length != Rational() : now[position] != earlier[position])
-        texts.push_back(queueName(first, position) + " = [" + join(now[position], ", ") + "]");
     ArrayRef<ProgramVariable> columns = variables.slice(id, first.queues->columns().size());
+    if (before.empty() || before.slice(id, columns.size()) != values.slice(id, columns.size())) {
+      std::vector<std::vector<std::string>> now = queuedMessages(*first.queues, values.drop_front(id)), earlier;
+      if (!before.empty())
+        earlier = queuedMessages(*first.queues, before.drop_front(id));
+      for (auto [position, length] : enumerate(values[id].elements))
+        if (before.empty() ? length != Rational() : now[position] != earlier[position])
+          texts.push_back(queueName(first, position) + " = [" + join(now[position], ", ") + "]");
+    }
     for (Valuation &value : shown)
       if (any_of(columns, [&](const ProgramVariable &column) { return column.name == value.variable; }))
         value.queues = std::exchange(texts, {});

@@ -27,15 +27,16 @@ public:
   size_t width() const { return areSets() ? whole.item.size() : 1; }
   size_t size() const { return whole.value.elements.size() / width(); }
   ArrayRef<Rational> in(const DataValue &value, size_t item) const {
-    return ArrayRef(value.elements).slice(item * width(), width());
+    return ArrayRef(value.elements.all()).slice(item * width(), width());
   }
 
   std::string text(size_t item) const {
     const Sort &sort = whole.value.sort;
     if (whole.written->isMutex)
       return isTrue(whole.value.elements[item]) ? "held" : "free";
-    return printValue({sort.kind == SortKind::Array && !areSets() ? sort.elementSort() : sort, in(whole.value, item)},
-                      whole.item);
+    return printValue(
+        {sort.kind == SortKind::Array && !areSets() ? sort.elementSort() : sort, in(whole.value, item).vec()},
+        whole.item);
   }
 
   std::string path(size_t item, bool withMembers) const {
@@ -195,7 +196,8 @@ static std::vector<std::string> textsOfValues(ArrayRef<Valuation> values, bool w
       append_range(parts, *value.queues);
     if (value.queues || value.filled == 0U || value.isScratch || (value.isInner && !withInner))
       continue;
-    value.value.elements.resize(value.filled.value_or(value.value.elements.size()));
+    if (value.filled)
+      value.value.elements.edit().resize(*value.filled);
     // Variables of different blocks can have one name.
     bool isNamesake = value.written && !names.insert(value.shownName()).second;
     for (const std::string &text : value.changes())

@@ -33,10 +33,13 @@ void CodeWriter::write(const Instruction &instruction) {
   if (!isReached())
     return;
   join();
-  // Constants that follow each other are written with one instruction for each word.
+  // Constants that follow each other are written with one instruction for each word. Those of one word stand close
+  // together, and looking further back would take quadratic time for a long array.
+  constexpr size_t Nearby = 64;
+  size_t first = std::max<size_t>(lastTarget, code.size() - std::min(code.size(), Nearby));
   Instruction *same = nullptr;
   if (instruction.code == Opcode::WriteBits)
-    for (size_t at = code.size(); at-- > lastTarget && code[at].code == Opcode::WriteBits && !same;)
+    for (size_t at = code.size(); at-- > first && code[at].code == Opcode::WriteBits && !same;)
       same = code[at].b == instruction.b ? &code[at] : nullptr;
   if (same) {
     same->x |= instruction.x;

@@ -379,7 +379,7 @@ std::optional<ProgramRun> CommandSystem::runAlong(std::vector<Term> state, Array
     DataValue &value =
         run.initialValues.emplace_back(variable.initial ? evaluate(variable.initial, {}) : leastValue(variable));
     for (size_t i = 0; !variable.initial && i < value.elements.size(); ++i)
-      value.elements[i] = state[first + i]->constant();
+      value.elements.edit()[i] = state[first + i]->constant();
   }
   std::vector<std::vector<const Command *>> writers(cells.size());
   for (const Command &command : commands)

@@ -58,7 +58,7 @@ std::optional<StateRow> ExactSteps::rowOf(const ConcreteState &state) {
 DataValue ExactSteps::variableIn(ArrayRef<int64_t> row, VariableId variable) const {
   ValueRow numbers = valuesIn(row).slice(layout.offset(variable), layout.size(variable));
   DataValue value = layout.valueOf(variable, valuesIn(row));
-  for (auto [element, number] : zip(value.elements, numbers))
+  for (auto [element, number] : zip(value.elements.edit(), numbers))
     if (number == MarkOfSlot)
       element = leastValue(system.variables[variable]).elements.front();
     else if (isCode(number))

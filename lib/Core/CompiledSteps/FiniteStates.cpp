@@ -232,7 +232,7 @@ bool FiniteStates::start(function_ref<int64_t(SmallDomain)> choose, Loose &state
       continue;
     DataValue &value = values.emplace_back(DataValue{update.value->sort(), {}});
     for (const BitField &field : table->layout.cellsOf(update.variable))
-      value.elements.emplace_back(
+      value.elements.edit().emplace_back(
           DynamicAPInt(listed && is_contained(listed->variables, update.variable) ? *number++ : choose(field.domain)));
   }
   std::fill(present.begin(), present.end(), 0);

@@ -165,7 +165,8 @@ std::map<VariableId, std::set<int64_t>> sampleValues(ProgramSystem system, const
       continue;
     DataValue unset = leastValue(variable);
     if (!variable.low)
-      unset.elements.assign(unset.elements.size(), Rational(DynamicAPInt(FiniteStates::domainOf(variable)->low)));
+      unset.elements.edit().assign(unset.elements.size(),
+                                   Rational(DynamicAPInt(FiniteStates::domainOf(variable)->low)));
     variable.initial = constantOf(*system.terms, unset);
   }
   for (ListRoom room;;) {

@@ -21,7 +21,7 @@ std::vector<DataValue> PackedCode::inputValues(const int64_t *sent) const {
   for (const Sort &sort : inputSorts) {
     values.push_back({sort, {}});
     for (uint64_t i = 0; i < std::max<uint64_t>(sort.length, 1); ++i)
-      values.back().elements.emplace_back(DynamicAPInt(*sent++));
+      values.back().elements.edit().emplace_back(DynamicAPInt(*sent++));
   }
   return values;
 }

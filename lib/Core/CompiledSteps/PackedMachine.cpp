@@ -374,14 +374,14 @@ std::optional<int64_t> PackedMachine::quickly(PackedCode::Root array, int64_t po
 }
 
 DataValue PackedMachine::variableIn(VariableId variable, const uint64_t *from) {
-  DataValue value{layout.variables[variable].sort, {}};
-  for (const BitField &field : layout.cellsOf(variable))
-    value.elements.emplace_back(DynamicAPInt(read(field, from)));
-  if (layout.isListed(variable))
-    for (const Rational &entry : std::exchange(value.elements, std::vector<Rational>(value.sort.length)))
-      if (entry.numerator != 0)
-        value.elements[static_cast<int64_t>(entry.numerator) - 1] = truth(true);
-  return value;
+  const Sort &sort = layout.variables[variable].sort;
+  std::vector<Rational> elements(layout.rows.size(variable));
+  for (auto [position, field] : enumerate(layout.cellsOf(variable)))
+    if (int64_t number = read(field, from); !layout.isListed(variable))
+      elements[position].numerator = number;
+    else if (number != 0)
+      elements[number - 1] = truth(true);
+  return {sort, std::move(elements)};
 }
 
 DataValue PackedMachine::slowly(Term term) {

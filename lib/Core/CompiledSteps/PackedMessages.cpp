@@ -30,7 +30,7 @@ std::vector<DataValue> MessageReader::values() {
     for (auto [value, type] : zip_first(row, typesOfRow(parts, /*inColumns=*/true)))
       message.push_back({value.term->sort(), type.innermost().leastValue()});
     auto store = [&](size_t value, uint64_t position, int64_t number) {
-      std::vector<Rational> &elements = message[value].elements;
+      std::vector<Rational> &elements = message[value].elements.edit();
       elements.resize(std::min<uint64_t>(position + 2, std::max<uint64_t>(message[value].sort.length, 1)),
                       Rational(elements.back()));
       elements[position] = Integer(number);

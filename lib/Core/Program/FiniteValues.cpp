@@ -21,10 +21,11 @@ RowLayout::RowLayout(llvm::ArrayRef<ProgramVariable> variables) : offsets{0} {
 }
 
 DataValue RowLayout::valueOf(VariableId id, ValueRow row) const {
-  DataValue value{sorts[id], {}};
+  std::vector<Rational> elements;
+  elements.reserve(size(id));
   for (int64_t number : row.slice(offset(id), size(id)))
-    value.elements.emplace_back(llvm::DynamicAPInt(number));
-  return value;
+    elements.emplace_back(llvm::DynamicAPInt(number));
+  return {sorts[id], std::move(elements)};
 }
 
 std::optional<SmallDomain> tenon::smallDomainOf(const ProgramVariable &variable) {
@@ -73,8 +74,8 @@ void tenon::forEachValue(llvm::ArrayRef<StepInput> inputs, llvm::function_ref<vo
   for (auto [input, value] : llvm::zip(inputs, values)) {
     SmallDomain domain = *domainOfInput(input);
     value.sort = input.name->sort();
-    value.elements.resize(std::max<uint64_t>(value.sort.length, 1));
-    for (Rational &number : value.elements)
+    value.elements.edit().resize(std::max<uint64_t>(value.sort.length, 1));
+    for (Rational &number : value.elements.edit())
       digits.emplace_back(&(number.numerator = domain.low), domain);
   }
   while (true) {
@@ -96,8 +97,8 @@ std::optional<std::vector<DataValue>> tenon::chooseValues(llvm::ArrayRef<StepInp
     if (!domain && input.low)
       return std::nullopt;
     DataValue &value = values.emplace_back(DataValue{input.name->sort(), {}});
-    value.elements.resize(std::max<uint64_t>(value.sort.length, 1));
-    for (Rational &number : value.elements)
+    value.elements.edit().resize(std::max<uint64_t>(value.sort.length, 1));
+    for (Rational &number : value.elements.edit())
       number.numerator = choose(domain.value_or(SmallDomain{0, UINT8_MAX}));
   }
   return values;

@@ -313,7 +313,7 @@ private:
       target = std::move(value);
     else if (llvm::DynamicAPInt index = valueOf(where.index).scalar().numerator;
              index >= 0 && index < static_cast<int64_t>(target.elements.size()))
-      target.elements[static_cast<size_t>(static_cast<int64_t>(index))] = value.scalar();
+      target.elements.edit()[static_cast<size_t>(static_cast<int64_t>(index))] = value.scalar();
     return true;
   }
 

@@ -105,7 +105,7 @@ bool meetsInitially(const ProgramSystem &system, ArrayRef<DataValue> values) {
 void setInitialRow(const ProgramSystem &system, size_t row, MutableArrayRef<DataValue> values) {
   const int64_t *number = system.initialRows->rows[row].data();
   for (VariableId id : system.initialRows->variables)
-    for (Rational &element : values[id].elements)
+    for (Rational &element : values[id].elements.edit())
       element = DynamicAPInt(*number++);
 }
 

@@ -49,7 +49,7 @@ std::optional<size_t> positionIn(const DataValue &array, const Rational &index) 
 
 DataValue withElement(DataValue array, const DataValue &index, const DataValue &element) {
   if (std::optional<size_t> position = positionIn(array, index.scalar()))
-    array.elements[*position] = element.scalar();
+    array.elements.edit()[*position] = element.scalar();
   return array;
 }
 

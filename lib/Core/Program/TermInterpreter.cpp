@@ -14,7 +14,7 @@ DataValue TermInterpreter::valueOf(Term term) {
   auto length = static_cast<int64_t>(term->sort().length);
   auto withRun = [&](DataValue array, const Integer &at, const Integer &count) {
     for (Integer position = std::max(at, Integer(0)); position < length && position < at + count; ++position)
-      array.elements[static_cast<size_t>(static_cast<int64_t>(position))] = elementOf(term, position);
+      array.elements.edit()[static_cast<size_t>(static_cast<int64_t>(position))] = elementOf(term, position);
     return array;
   };
   // Most arrays differ in a few elements from another, which is taken as a whole.

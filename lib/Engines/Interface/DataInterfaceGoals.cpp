@@ -357,7 +357,7 @@ static bool meetsCondition(Term condition, const LabelUse &use, ArrayRef<Rationa
     size_t count = value->sort().kind == SortKind::Array ? value->sort().length : 1;
     if (values.size() < count)
       return false;
-    message.push_back({value->sort(), {values.begin(), values.begin() + count}});
+    message.push_back({value->sort(), values.take_front(count).vec()});
     values = values.drop_front(count);
   }
   return isTrue(evaluate(condition, [&](VariableId id) { return message[use.positionOf(id)]; }).scalar());

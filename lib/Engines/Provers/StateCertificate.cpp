@@ -101,7 +101,7 @@ void StateChecker::unpack(StringRef key) {
     location = static_cast<Location>(next());
   for (auto [id, value] : enumerate(now.values))
     if (isLive(now.place, id))
-      for (Rational &number : value.elements)
+      for (Rational &number : value.elements.edit())
         number.numerator = next();
 }
 

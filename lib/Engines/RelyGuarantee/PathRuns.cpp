@@ -39,7 +39,7 @@ static std::vector<DataValue> inputsOf(const PathStep &step) {
     values.push_back({input.name->sort(), {}});
     Words words = wordsIn(cells, Before);
     for (int64_t i = 0; i < std::max<int64_t>(input.name->sort().length, 1); ++i)
-      values.back().elements.emplace_back(words[i].least(chosen));
+      values.back().elements.edit().emplace_back(words[i].least(chosen));
   }
   return values;
 }

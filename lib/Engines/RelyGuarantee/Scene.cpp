@@ -251,7 +251,7 @@ std::vector<DataValue> Scene::valuesIn(const Bdd &step, Row row) const {
     if (cast.roles[id] == VariableRole::Absent)
       continue;
     Words words = wordsOf(id, row);
-    for (auto [position, element] : enumerate(value.elements))
+    for (auto [position, element] : enumerate(value.elements.edit()))
       element = words[position].least(step);
   }
   return values;

@@ -276,7 +276,7 @@ private:
       if (auto given = thread.start.find(variable.name); given != thread.start.end()) {
         Words words = premise->scene.wordsOf(id, Before);
         for (auto [position, value] :
-             enumerate(ArrayRef(given->second.elements).take_front(std::max<uint64_t>(variable.sort.length, 1))))
+             enumerate(ArrayRef(given->second.elements.all()).take_front(std::max<uint64_t>(variable.sort.length, 1))))
           start &= words[position].equals(Word(value.numerator));
       } else if (role == VariableRole::Shared) {
         start &= premise->scene.initialValueOf(id);

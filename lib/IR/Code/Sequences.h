@@ -40,8 +40,7 @@ ExprRef sliced(const ExprRef &list, const ExprRef &first, const ExprRef &last);
 ExprRef permuted(DataType type, const ExprRef &sequence, const ExprRef &number);
 
 // SortedSets.cpp
-/// The order of values of any type, in which the first scalar that differs decides.
-ExprRef isBefore(const ExprRef &a, const ExprRef &b);
+
 ExprRef inserted(const ExprRef &set, const ExprRef &value, const ExprRef &sorts);
 
 // Accumulation.cpp

@@ -12,11 +12,10 @@ namespace tenon::ir {
 static ExprRef areItemsBeforeOr(const ExprRef &a, const ExprRef &b, const ExprRef &ifEqual) {
   ExprRef first = overPlaces(
       Op::First, a, [&](const ExprRef &place) { return binary(Op::NotEqual, itemAt(a, place), itemAt(b, place)); });
-  return withValue(first, [&](const ExprRef &found) {
-    ExprRef place = valueIfPresent(found);
-    return choiceOf(make({Op::HasValue, DataType::boolean(), {found}}), isBefore(itemAt(a, place), itemAt(b, place)),
-                    ifEqual);
-  });
+  // The uses share one node, because buffers are lowered in a stage that has no `let` any more.
+  ExprRef place = valueIfPresent(first);
+  return choiceOf(make({Op::HasValue, DataType::boolean(), {first}}), isBefore(itemAt(a, place), itemAt(b, place)),
+                  ifEqual);
 }
 
 /// `ifEqual` is the outcome if the two are equal.

@@ -78,8 +78,14 @@ ExprRef ValueLayout::constantAt(const Expr &e, uint32_t column, const ExprRef &p
   };
   if (position->constant)
     return at(int64_t(std::clamp(position->number(), DynamicAPInt(0), DynamicAPInt(shape.length() - 1))));
-  if (!e.type.isSet())
-    return pickAmong(position, 0, isAllZero(e.constant) || all_equal(*e.constant) ? 1 : shape.length(), at);
+  if (!e.type.isSet()) {
+    // Equal elements at the end, such as the free places of a list, are one alternative.
+    auto scalarAt = [&](uint32_t i) -> const Rational & { return (*e.constant)[scalarInColumn(e.type, column, i)]; };
+    uint32_t count = isAllZero(e.constant) ? 1 : shape.length();
+    while (count > 1 && scalarAt(count - 2) == scalarAt(count - 1))
+      --count;
+    return pickAmong(position, 0, count, at);
+  }
   std::vector<ExprRef> members{truth(false)};
   constexpr int64_t LongRun = 4;
   ArrayRef<Rational> flags = *e.constant;

@@ -3,6 +3,7 @@
 #include "PassList.h"
 
 #include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Passes/QueueCode.h"
 
 using namespace llvm;
@@ -38,19 +39,8 @@ StmtRef QueueCode::grow(int64_t by) const {
   return storeSafely(fields[0], binary(Op::Add, fields[0], number(by)));
 }
 
-/// Whether `a` comes before `b` in the order of their scalars, or else is equal and `tie` holds.
-static ExprRef comesFirst(const ExprRef &a, const ExprRef &b, ExprRef tie) {
-  if (a->type.isScalar()) {
-    auto key = [](const ExprRef &e) { return e->type.isFinite() ? ordinalOf(e) : e; };
-    return choiceOf(binary(Op::Equal, key(a), key(b)), tie, binary(Op::Less, key(a), key(b)));
-  }
-  for (uint32_t part = a->type.partCount(); part-- > 0;)
-    tie = comesFirst(partOf(a, part), partOf(b, part), tie);
-  return tie;
-}
-
 ExprRef QueueCode::staysInFront(uint32_t place, const ExprRef &message) const {
-  return bothOf(isFilled(place), comesFirst(messageAt(place), message, truth(true)));
+  return bothOf(isFilled(place), negation(isBefore(message, messageAt(place))));
 }
 
 StmtRef QueueCode::insert(const ExprRef &message, Fate fate) const {

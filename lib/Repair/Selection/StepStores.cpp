@@ -35,7 +35,8 @@ bool StepStores::mentions(Term term, VariableId id) {
 }
 
 void StepStores::addElements(VariableId id, const DataValue &value, size_t first, size_t count) {
-  auto [entry, isNew] = known.try_emplace({id, first, to_vector<1>(ArrayRef(value.elements).slice(first, count))});
+  auto [entry, isNew] =
+      known.try_emplace({id, first, to_vector<1>(ArrayRef(value.elements.all()).slice(first, count))});
   found.push_back(&entry->second);
   if (!isNew)
     return;
@@ -43,7 +44,7 @@ void StepStores::addElements(VariableId id, const DataValue &value, size_t first
   entry->second = {id, valuation.shownName(first), valuation.describeElements(first).front()};
   if (valuation.item.isSet() && count == 1) {
     DataValue other = value;
-    other.elements[first] = truth(!isTrue(value.elements[first]));
+    other.elements.edit()[first] = truth(!isTrue(value.elements[first]));
     valuation.compareWith(other);
     entry->second.text = valuation.changes().front();
   }

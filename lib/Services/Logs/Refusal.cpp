@@ -90,7 +90,7 @@ static void dropUnusedSlots(const Rules &rules, ConcreteState &state) {
   auto count = [](const Rational &number) { return static_cast<size_t>(static_cast<int64_t>(number.numerator)); };
   for (auto [program, own] : zip(rules.system.components, rules.components))
     for (VariableId id = own.first + 1; program.isBuffer && id < own.end; ++id) {
-      auto &elements = state.values[id].elements;
+      auto &elements = state.values[id].elements.edit();
       elements.resize(divideCeil(elements.size() * count(state.values[own.first].scalar()),
                                  count(*rules.system.variables[own.first].high)));
     }

@@ -34,7 +34,7 @@ std::vector<DataValue> valuesOf(ArrayRef<Term> sorts, ArrayRef<int64_t> numbers)
   for (Term term : sorts) {
     DataValue &value = values.emplace_back(DataValue{term->sort(), {}});
     while (value.elements.size() < std::max<uint64_t>(value.sort.length, 1))
-      value.elements.emplace_back(DynamicAPInt(*number++));
+      value.elements.edit().emplace_back(DynamicAPInt(*number++));
   }
   return values;
 }
@@ -141,7 +141,7 @@ void Stepper::take(const StepRule &rule, const Row &row, ArrayRef<int64_t> wante
     for (size_t i = 0; i < step.inputs.size(); ++i) {
       int64_t value = step.firstInput + i < wanted.size() ? wanted[step.firstInput + i] : Open;
       inputs[i].sort = step.inputs[i].name->sort();
-      inputs[i].elements.front().numerator = DynamicAPInt(value);
+      inputs[i].elements.edit().front().numerator = DynamicAPInt(value);
       if (value == Open)
         open.push_back(static_cast<int64_t>(i));
       else
@@ -160,7 +160,7 @@ void Stepper::take(const StepRule &rule, const Row &row, ArrayRef<int64_t> wante
       omission = "a value that the log leaves out has too many possibilities to try them all";
     for (const ValueSampler::Row &values : known->second.rows) {
       for (size_t i = 0; i < open.size(); ++i)
-        inputs[open[i]].elements.front() = values[i].scalar();
+        inputs[open[i]].elements.edit().front() = values[i].scalar();
       tryInputs(step, row, wanted, visit);
     }
   }

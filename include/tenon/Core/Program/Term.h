@@ -18,6 +18,7 @@
 #ifndef TENON_CORE_PROGRAM_TERM_H
 #define TENON_CORE_PROGRAM_TERM_H
 
+#include "tenon/Core/Program/Elements.h"
 #include "tenon/Support/Scalars.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -39,7 +40,7 @@ using VariableId = uint32_t;
 /// A value of a sort: one number, or one for each element of an array.
 struct DataValue {
   Sort sort;
-  std::vector<Rational> elements; ///< Exactly one unless sort is an Array.
+  Elements elements; ///< Exactly one unless sort is an Array.
 
   const Rational &scalar() const { return elements.front(); }
   friend bool operator==(const DataValue &, const DataValue &) = default;

@@ -57,9 +57,12 @@ bool needsExpansion(const Expr &e);
 Expansion expansionOf(const Expr &e, const ExprRef &sorts = truth(true));
 /// The equality of two values with parts, in which sequences are compared only as far as they have items.
 ExprRef areEqualByParts(const ExprRef &a, const ExprRef &b);
+/// The order of values of any type, in which the first scalar that differs decides. It has loops over the items, too.
+ExprRef isBefore(const ExprRef &a, const ExprRef &b);
 /// A list or a sorted set after `+=` or `-=`. If it was full, its length is outside of its range.
 ExprRef withMember(const ExprRef &sequence, const ExprRef &member, bool adds, const ExprRef &sorts = truth(true));
-/// The condition that the scalars of a value are those of some value of its type.
+/// The condition that the scalars of a value are those of some value of its type. It has loops over the places of long
+/// sequences.
 ExprRef isWellFormed(const ExprRef &value);
 /// The condition that a value lies in none of the gapsOf() a type.
 ExprRef avoidsGaps(const ExprRef &value, DataType type);

@@ -147,7 +147,7 @@ std::optional<DataValue> LeastSearch::fix(Term term) {
     std::optional<Rational> value = least(scalar);
     if (!value)
       return std::nullopt;
-    result.elements.push_back(*value);
+    result.elements.edit().push_back(*value);
     solver.add(terms.equal(scalar, terms.number(scalar->sort(), *value)));
     std::optional<DataValue> current = solver.value(scalar);
     if ((!current || !(current->scalar() == *value)) && solver.check(budget) != SmtAnswer::Satisfiable)

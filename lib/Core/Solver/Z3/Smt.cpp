@@ -213,7 +213,7 @@ std::optional<DataValue> SmtSolver::Engine::value(Term term) {
     std::optional<Rational> number =
         bridge.readValue(bridge.reason([&] { return model->eval(bridge.translate(scalar), true); }));
     if (number)
-      result.elements.push_back(*number);
+      result.elements.edit().push_back(*number);
     return number.has_value();
   };
   if (term->sort().kind != SortKind::Array)

@@ -33,7 +33,7 @@ static void compareSuccessors(const ProgramSystem &system, FiniteStates &states,
           value = evaluate(update.value,
                            [&](VariableId v) { return v < FirstInput ? before(v) : successor.inputs[v - FirstInput]; });
       if (!states.isLive(step.target, id))
-        value.elements.assign(value.elements.size(), Rational(llvm::DynamicAPInt(states.domain(id).low)));
+        value.elements.edit().assign(value.elements.size(), Rational(llvm::DynamicAPInt(states.domain(id).low)));
       EXPECT_TRUE(layout.valueOf(id, states.row(successor.state)) == value);
     }
   });

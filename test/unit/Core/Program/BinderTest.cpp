@@ -38,7 +38,7 @@ TEST(Binders, AgreeWithTheirExpansion) {
       auto [low, high] = boundsOf(term, system.variables);
       ASSERT_FALSE((low && value.scalar() < *low) || (high && *high < value.scalar())) << textOf(term);
       for (auto [id, element] : decisiveReadsOf(term, values))
-        others[id].elements[element] = values[id].elements[element];
+        others[id].elements.edit()[element] = values[id].elements[element];
       ASSERT_EQ(value, valueAt(term, others)) << textOf(term);
 
       std::string written;

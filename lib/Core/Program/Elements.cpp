@@ -1,0 +1,43 @@
+//===- Elements.cpp - The numbers of a value ------------------------------===//
+
+#include "tenon/Core/Program/Elements.h"
+
+namespace tenon {
+
+/// A shorter row is as cheap to copy as to share.
+static constexpr size_t LeastSharedLength = 16;
+
+Elements::Elements(std::vector<Rational> numbers) {
+  if (numbers.size() < LeastSharedLength)
+    own = std::move(numbers);
+  else
+    shared = std::make_shared<std::vector<Rational>>(std::move(numbers));
+}
+
+/// A row that has grown long by edits is shared from its first copy on.
+Elements::Elements(const Elements &other) : Elements(other.own) {
+  if (other.shared)
+    shared = other.shared;
+}
+
+Elements &Elements::operator=(const Elements &other) {
+  if (other.own.size() >= LeastSharedLength)
+    return *this = Elements(other);
+  own = other.own;
+  shared = other.shared;
+  return *this;
+}
+
+Elements::~Elements() = default;
+
+std::vector<Rational> &Elements::edit() {
+  if (shared.use_count() > 1)
+    shared = std::make_shared<std::vector<Rational>>(*shared);
+  return shared ? *shared : own;
+}
+
+bool Elements::operator==(const Elements &other) const {
+  return (shared && shared == other.shared) || all() == other.all();
+}
+
+} // namespace tenon
