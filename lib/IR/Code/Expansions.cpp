@@ -81,26 +81,30 @@ static ExprRef isLeast(const ExprRef &value, DataType type) {
   return joinAll(tests, bothOf);
 }
 
-/// A value is well formed if its parts are, its sets ascend, and its free slots have their least values.
-static ExprRef isWellFormedByParts(const ExprRef &value) {
+/// A value is well formed if its parts pass a test, its sets ascend, and its free slots have their least values.
+static ExprRef isWellFormedByParts(const ExprRef &value, function_ref<ExprRef(const ExprRef &)> testOfPart) {
   DataType type = value->type;
   std::vector<ExprRef> tests{truth(true)};
   if (type.isPadded() && !type.hasVariants())
     for (uint32_t part : seq(type.partCount()))
-      tests.push_back(isWellFormed(partOf(value, part)));
+      tests.push_back(testOfPart(partOf(value, part)));
   for (uint32_t slot : seq(type.slotCount())) {
     ExprRef part = type.isSequence() ? itemAt(value, number(slot)) : memberOf(value, slot + 1);
     ExprRef ascends = type.isSortedSet() && slot > 0 ? isBefore(itemAt(value, number(slot - 1)), part) : truth(true);
     tests.push_back(
-        choiceOf(isSlotPresent(value, slot), bothOf(ascends, isWellFormed(part)), isLeast(part, type.slot(slot))));
+        choiceOf(isSlotPresent(value, slot), bothOf(ascends, testOfPart(part)), isLeast(part, type.slot(slot))));
   }
   return joinAll(tests, bothOf);
 }
 
 ExprRef isWellFormed(const ExprRef &value) {
+  return isWellFormedByParts(value, isWellFormed);
+}
+
+ExprRef isWellFormedMessage(const ExprRef &value) {
   DataType type = value->type;
   if (!type.isSequence() || !holdsLongSequence(type))
-    return isWellFormedByParts(value);
+    return isWellFormedByParts(value, isWellFormedMessage);
 
   ExprRef isPadded = isBlankFrom(value, lengthOf(value));
   if (type.isList() && !type.element().isPadded())
@@ -110,7 +114,7 @@ ExprRef isWellFormed(const ExprRef &value) {
     ExprRef item = itemAt(value, place), previous = itemAt(value, binary(Op::Subtract, place, number(1)));
     ExprRef ascends =
         type.isList() ? truth(true) : eitherOf(binary(Op::Equal, place, number(0)), isBefore(previous, item));
-    return bothOf(ascends, isWellFormed(item));
+    return bothOf(ascends, isWellFormedMessage(item));
   };
   return bothOf(isPadded, overPlaces(Op::Forall, value, isGoodItem));
 }

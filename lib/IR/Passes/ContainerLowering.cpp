@@ -122,7 +122,7 @@ public:
     if (s->kind == Kind::Receive || s->kind == Kind::Invoke)
       for (const ExprRef &part : own.target->op == Op::Tuple ? ArrayRef(own.target->operands) : ArrayRef(own.target))
         if (part->type.isPadded())
-          isValue = bothOf(isValue, isWellFormed(withLastingIndices(part, parts)));
+          isValue = bothOf(isValue, isWellFormedMessage(withLastingIndices(part, parts)));
     StmtRef result = rewriteParts(make(std::move(own)));
     if (exists->constant && isValue->constant)
       return result;

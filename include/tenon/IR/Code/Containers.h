@@ -61,8 +61,7 @@ ExprRef areEqualByParts(const ExprRef &a, const ExprRef &b);
 ExprRef isBefore(const ExprRef &a, const ExprRef &b);
 /// A list or a sorted set after `+=` or `-=`. If it was full, its length is outside of its range.
 ExprRef withMember(const ExprRef &sequence, const ExprRef &member, bool adds, const ExprRef &sorts = truth(true));
-/// The condition that the scalars of a value are those of some value of its type. It has loops over the places of long
-/// sequences.
+/// The condition that the scalars of a value are those of some value of its type.
 ExprRef isWellFormed(const ExprRef &value);
 /// The condition that a value lies in none of the gapsOf() a type.
 ExprRef avoidsGaps(const ExprRef &value, DataType type);

@@ -17,6 +17,9 @@ bool holdsSequence(DataType type, uint32_t places = 0);
 /// Whether it holds one with more places than are worth writing out.
 bool holdsLongSequence(DataType type);
 
+/// The condition of isWellFormed(), with loops over the places of long sequences.
+ExprRef isWellFormedMessage(const ExprRef &value);
+
 /// The assumption that what a step has received is well formed. Only the environment could send anything else, so the
 /// statement is marked by a type, and may be left out where a component sends.
 StmtRef testOfMessage(const ExprRef &condition);
