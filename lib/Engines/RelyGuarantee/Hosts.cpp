@@ -227,26 +227,47 @@ static Bdd startsOfGroup(const Premise &group, const Goal &contract, const Syste
   return group.declaredStart().forget(bitsOf(open, Before)) & group.scene.wellFormed.in(Before);
 }
 
-static bool spawnsGroup(const SystemModel &host, const Goal &contract) {
-  return any_of(host.leaves, [&](const SystemLeaf &leaf) {
-    return leaf.definition == contract.subject.text && leaf.parent && leaf.component->descendants > 0;
-  });
+/// The copies of a contract's definition that start other threads.
+static std::vector<const SystemLeaf *> groupsIn(const SystemModel &host, const Goal &contract) {
+  std::vector<const SystemLeaf *> groups;
+  for (const SystemLeaf &leaf : host.leaves)
+    if (leaf.definition == contract.subject.text && leaf.component && leaf.component->descendants > 0)
+      groups.push_back(&leaf);
+  return groups;
 }
 
-/// Checks the definition with the contract's own arguments from the declared start. If a host spawns it as a group, it
-/// also has to hold from all starts there. The result is null after an error.
-static std::unique_ptr<Premise> checkWithOwnArguments(const Goal &contract, const SystemModel *host, Context &context) {
-  std::optional<Subject> subject = context.hasStopped() ? std::nullopt : subjectOf(contract, context.lowering);
+/// Checks the definition from the declared start, and from all starts in a system that spawns it. The result is null
+/// after an error.
+static std::unique_ptr<Premise> checkAlone(const Goal &contract, const std::vector<Value> &arguments,
+                                           const SystemModel *spawner, Context &context) {
+  std::optional<Subject> subject =
+      context.hasStopped() ? std::nullopt : subjectOf(contract, arguments, context.lowering);
   if (!subject) {
     context.fail();
     return nullptr;
   }
   auto premise = std::make_unique<Premise>(std::move(*subject), context);
   checkOrCompose(premise, premise->declaredStart());
-  if (host && spawnsGroup(*host, contract) && premise->verdict == Verdict::Holds &&
-      !holdsFrom(premise, startsOfGroup(*premise, contract, *host)))
-    declineForStarts(contract, *host, context);
+  if (spawner && premise->verdict == Verdict::Holds && !holdsFrom(premise, startsOfGroup(*premise, contract, *spawner)))
+    declineForStarts(contract, *spawner, context);
   return premise;
+}
+
+/// Adds a premise for each list of arguments that a group has, until one fails.
+static void checkGroups(const Goal &contract, const SystemModel &host, Context &context, CheckedCopies &checked) {
+  std::vector<const SystemLeaf *> groups = groupsIn(host, contract);
+  bool isSpawned = any_of(groups, [](const SystemLeaf *group) { return group->parent.has_value(); });
+  std::vector<std::vector<Value>> tried;
+  for (const SystemLeaf *group : groups) {
+    if (context.hasStopped() || (!checked.empty() && checked.back()->verdict != Verdict::Holds))
+      return;
+    const std::vector<Value> &arguments = group->component->arguments;
+    if (!context.model.findComponent(contract.subject.text, arguments))
+      return context.decline("'" + group->component->name + "' starts threads, and cannot be taken out of '" +
+                             host.name + "'");
+    if (!is_contained(tried, arguments))
+      checked.push_back(checkAlone(contract, tried.emplace_back(arguments), isSpawned ? &host : nullptr, context));
+  }
 }
 
 /// The copy that decides the verdict: one that fails, or overflows, or else has checked something.
@@ -273,9 +294,10 @@ std::unique_ptr<Premise> checkByItself(const Goal &contract, Context &context) {
     Premise host({.system = *system, .focus = &contract}, context);
     if (!context.hasStopped() && any_of(host.parts, [](const Part &part) { return part.premise->subject.mayFail(); }))
       checked = checkInHost(host);
+    checkGroups(contract, *system, context, checked);
   }
-  if (checked.empty() || (spawnsGroup(*system, contract) && checked.front()->verdict == Verdict::Holds))
-    checked.push_back(checkWithOwnArguments(contract, system, context));
+  if (checked.empty())
+    checked.push_back(checkAlone(contract, ownArgumentsOf(*contract.contract), nullptr, context));
   return context.hasStopped() ? nullptr : worstOf(std::move(checked), context);
 }
 

@@ -207,9 +207,8 @@ static bool fitsBoth(const ir::Expr &condition, const SystemModel &one, const Sy
   return fits;
 }
 
-std::optional<Subject> subjectOf(const Goal &contract, Lowering &lowering) {
+std::optional<Subject> subjectOf(const Goal &contract, const std::vector<Value> &arguments, Lowering &lowering) {
   const Model &model = lowering.theModel();
-  std::vector<Value> arguments = ownArgumentsOf(*contract.contract);
   std::optional<SystemModel> alone = flattenAlone(contract.subject.text, arguments, model, lowering.theEvaluator(), {});
   if (!alone)
     return std::nullopt;

@@ -59,8 +59,8 @@ std::vector<ContractCopy> copiesIn(const Subject &subject, const Model &model);
 
 /// A copy by itself. There is none after an error.
 std::optional<Subject> subjectOf(const ContractCopy &copy, const Subject &around, Lowering &lowering);
-/// The definition of a contract by itself, with the contract's own arguments.
-std::optional<Subject> subjectOf(const Goal &contract, Lowering &lowering);
+/// The definition of a contract by itself.
+std::optional<Subject> subjectOf(const Goal &contract, const std::vector<Value> &arguments, Lowering &lowering);
 
 /// The conditions of `initially` that apply to a definition by itself.
 std::vector<Restriction> writtenInitiallyOf(llvm::StringRef definition, const Model &model);

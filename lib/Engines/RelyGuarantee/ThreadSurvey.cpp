@@ -227,7 +227,7 @@ public:
     if (findSpawned())
       return;
     if (thread.arguments == ownArgumentsOf(*contract.contract))
-      take(subjectOf(contract, context.lowering));
+      take(subjectOf(contract, ownArgumentsOf(*contract.contract), context.lowering));
     else
       take(subjectOf({"", contract.subject.text.str(), thread.arguments, {&contract}, {}, /*isGroup=*/true}, Subject(),
                      context.lowering));

@@ -140,6 +140,15 @@ void Analyzer::instantiate(const ContractModel &contract) {
     SystemFlattener(*this, system).run(*model->findComposite(name), arguments);
 }
 
+/// The arguments with which a definition is spawned and starts threads itself.
+static std::vector<std::vector<Value>> argumentsOfGroups(StringRef definition, const Model &model) {
+  std::vector<std::vector<Value>> all;
+  for (const ComponentModel &instance : model.components)
+    if (instance.declaredName == definition && instance.links && instance.descendants > 0)
+      all.push_back(instance.arguments);
+  return all;
+}
+
 static std::string guaranteesOf(const ContractModel &contract) {
   SetVector<StringRef> names;
   for (const ContractModel::Clause &clause :
@@ -191,6 +200,12 @@ bool Analyzer::defineContract(const ast::GoalDefinition &definition, Goal &goal)
   }
   if (!diagnostics.hasErrors() && !contract.conditions.empty())
     checkFitOfConditions(contract);
+  // Such a thread is checked without its parent, so it needs an instance that waits for no `spawn`. Whatever is to be
+  // said about its code has been said about the spawned one.
+  size_t mark = diagnostics.all().size();
+  for (const std::vector<Value> &arguments : argumentsOfGroups(name, *model))
+    componentInstance(contract.definition, arguments);
+  diagnostics.takeSince(mark);
   std::string title = titleOf(contract, model->goals);
   ArrayRef<char> kept = model->copy(ArrayRef(title.data(), title.size()));
   goal.property = {{kept.data(), kept.size()},
