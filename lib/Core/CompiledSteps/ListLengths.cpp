@@ -166,10 +166,12 @@ bool ListRoom::growsFor(const CompiledSteps &steps) {
   return true;
 }
 
-/// An attempt with nearly all places would cost as much as one with all, and might still be in vain.
+/// A proof may cost twice as much for each further place, so it gets only half as many again. An attempt with nearly
+/// all places would save little, and might still be in vain.
 void ListRoom::growTowards(unsigned capacity) {
-  room.items *= GrowthOfItems;
-  if (GrowthOfItems * room.items > capacity)
+  auto next = [](unsigned items) { return items + std::max(items / 2, 1U); };
+  room.items = next(room.items);
+  if (next(room.items) > capacity)
     room.items = 0;
 }
 

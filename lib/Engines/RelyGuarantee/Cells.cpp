@@ -124,6 +124,10 @@ unsigned Cells::digitsOf(const ProgramVariable &variable) const {
   return std::max(Word(low).width(), Word(high).width()) - (low >= 0);
 }
 
+uint64_t Cells::countScalarsOf(const ProgramVariable &variable) const {
+  return std::max<uint64_t>(variable.sort.length, 1) - spareElementsOf(variable, room).count();
+}
+
 void Cells::place(const ProgramVariable &variable, Placement placement) {
   if (known.try_emplace(keyOf(variable), Entry{placement, count}).second)
     count += std::max<uint64_t>(variable.sort.length, 1);
@@ -173,7 +177,7 @@ CellList Cells::of(const ProgramVariable &variable) {
   greatestCapacity = std::max(greatestCapacity, capacityOfColumn(variable));
   std::string key = keyOf(variable);
   if (!known.contains(key)) {
-    Layout layout = layoutOf(digitsOf(variable), std::max<uint64_t>(variable.sort.length, 1));
+    Layout layout = layoutOf(digitsOf(variable), countScalarsOf(variable));
     place(variable, {blocksOfInputs[layout], layout});
   }
   Entry &entry = known.at(key);

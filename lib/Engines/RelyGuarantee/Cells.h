@@ -81,6 +81,8 @@ public:
   /// Two variables have the same cells if they have the same key.
   std::string keyOf(const ProgramVariable &variable) const;
   unsigned digitsOf(const ProgramVariable &variable) const;
+  /// How many scalars of a variable get bits. The spare places of a list do not.
+  uint64_t countScalarsOf(const ProgramVariable &variable) const;
 
   /// Only the first call for a variable counts. Within a block, it comes behind those that were placed earlier.
   void place(const ProgramVariable &variable, Placement placement);

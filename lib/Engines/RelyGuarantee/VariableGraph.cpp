@@ -91,7 +91,7 @@ private:
     });
     if (variables.empty())
       return;
-    uint64_t length = variables.size() * std::max<uint64_t>(variables.front()->sort.length, 1);
+    uint64_t length = variables.size() * cells.countScalarsOf(*variables.front());
     addVertex({name, layoutOf(cells.digitsOf(*variables.front()), length), length, variables});
   }
 
