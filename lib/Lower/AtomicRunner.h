@@ -130,8 +130,9 @@ private:
   void require(Way &way, const ir::Expr &condition, bool isNegated, bool isBranch);
   static bool hasComputedPositions(Term array, llvm::SmallPtrSetImpl<Term> &seen);
   Term mayLeaveRange(const Way &way, const ProgramVariable &type, Term array, llvm::DenseMap<Term, Term> &done);
-  void checkByLoop(Way &way, const ProgramVariable &type, Term array);
-  Term storedArray(Way &way, const ProgramVariable &type, Term array, bool checks);
+  Term lastDoubtfulPosition(const Way &way, const ProgramVariable &type, Term array, llvm::DenseMap<Term, Term> &done);
+  void checkByLoop(Way &way, const ProgramVariable &type, Term array, Term tested = nullptr);
+  Term storedArray(Way &way, const ProgramVariable &type, Term array, bool checks, Term tested = nullptr);
   void store(Way &way, const ir::ExprRef &target, llvm::ArrayRef<Term> values, bool checks = true,
              const decltype(Way::values) *earlier = nullptr);
 

@@ -406,12 +406,46 @@ Term AtomicRunner::mayLeaveRange(const Way &way, const ProgramVariable &type, Te
   return done[array] = terms.orOf(reasons);
 }
 
-void AtomicRunner::checkByLoop(Way &way, const ProgramVariable &type, Term array) {
+/// A position behind which all elements of an array are within a range, so that a test can skip a list's free places.
+Term AtomicRunner::lastDoubtfulPosition(const Way &way, const ProgramVariable &type, Term array,
+                                        DenseMap<Term, Term> &done) {
+  if (Term known = done.lookup(array))
+    return known;
+  Term none = terms.integer(-1), last = terms.integer(static_cast<int64_t>(array->sort().length) - 1);
+  if (isKnownWithin(way, type, array))
+    return none;
+  auto of = [&](Term part) { return lastDoubtfulPosition(way, type, part, done); };
+  auto later = [&](Term a, Term b) {
+    return a == none ? b : b == none ? a : terms.ifThenElse(terms.lessEqual(a, b), b, a);
+  };
+  Term result = none, base = array;
+  for (; base->op() == TermOp::Store; base = base->operand(0))
+    if (!isKnownWithin(way, type, base->operand(2)))
+      result = later(result, base->operand(1));
+  if (base != array) {
+    result = later(result, of(base));
+  } else if (array->op() == TermOp::IfThenElse) {
+    result = later(of(array->operand(1)), of(array->operand(2)));
+  } else if (array->op() == TermOp::Copy) {
+    CopyParts copy(array);
+    result = later(of(copy.array), of(copy.source) == none ? none : terms.add(terms.add(copy.at, copy.count), none));
+  } else if (array->op() != TermOp::Fill || !isKnownWithin(way, type, array->operand(0))) {
+    result = last;
+  }
+  return done[array] = result;
+}
+
+/// The elements that come from the array `tested` need no second test: if one is outside, the way has failed already.
+void AtomicRunner::checkByLoop(Way &way, const ProgramVariable &type, Term array, Term tested) {
   if (type.item.openOffset())
     checkOpenRange(way, type, array);
   if (!type.low || rangeTests == RangeTests::Never)
     return;
-  DenseMap<Term, Term> done;
+  DenseMap<Term, Term> done, positions;
+  if (tested) {
+    done[tested] = never;
+    positions[tested] = terms.integer(-1);
+  }
   Term mayLeave = mayLeaveRange(way, type, array, done);
   if (mayLeave == never)
     return;
@@ -419,17 +453,18 @@ void AtomicRunner::checkByLoop(Way &way, const ProgramVariable &type, Term array
        inside = terms.number(Sort::integer(), *type.low);
   Term at = terms.index(FirstOwnIndex, DynamicAPInt(0), last->constant().numerator), element = terms.select(array, at);
   Term isOutside = simplified(terms.notOf(withinRange(terms, type, element, /*element=*/true)));
-  checkRange(way, type,
-             terms.ifThenElse(
-                 mayLeave, terms.bind(TermOp::First, at, terms.integer(0), last, isOutside, element, inside), inside));
+  Term doubtful = lastDoubtfulPosition(way, type, array, positions);
+  Term end = simplified(terms.ifThenElse(terms.lessEqual(doubtful, last), doubtful, last));
+  Term outside = terms.bind(TermOp::First, at, terms.integer(0), end, isOutside, element, inside);
+  checkRange(way, type, terms.ifThenElse(mayLeave, outside, inside));
 }
 
 /// The value that a whole array gets. A short one is made of its elements, and any other is checked by a loop.
-Term AtomicRunner::storedArray(Way &way, const ProgramVariable &type, Term array, bool checks) {
+Term AtomicRunner::storedArray(Way &way, const ProgramVariable &type, Term array, bool checks, Term tested) {
   constexpr uint64_t Short = 64;
   if (SmallPtrSet<Term, 8> seen; type.sort.length > Short || hasComputedPositions(array, seen)) {
     if (checks)
-      checkByLoop(way, type, array);
+      checkByLoop(way, type, array, tested);
     return array;
   }
   std::vector<Term> scalars = scalarsOf(array);
@@ -469,7 +504,7 @@ void AtomicRunner::store(Way &way, const ir::ExprRef &target, ArrayRef<Term> val
     if (id >= ownVariables && is_contained(map_range(way.stretched, std::mem_fn(&Stretched::variable)), id))
       returning.insert(id);
     if (sort.kind == SortKind::Array)
-      value = storedArray(way, variables[id], value, checks);
+      value = storedArray(way, variables[id], value, checks, current(way, id));
     else if (checks)
       checkRange(way, variables[id], value);
     if (id >= ownVariables && id < stateVariables)

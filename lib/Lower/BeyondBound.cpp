@@ -39,6 +39,8 @@ void BeyondBound::prepare() {
   system = std::move(*unranged);
   system->variables = withoutRanges(std::move(system->variables));
   observeWrites(*system);
+  if (hasLongLists(bounded->variables))
+    roughIntervals.emplace(*system, bounded->variables, source.leaves, passive, BeyondIntervals::Lists::AsWhole);
   if (FiniteStates::canEnumerate(*system))
     runs.emplace(*system, bounded->variables, source.leaves, passive);
 }
@@ -53,14 +55,17 @@ std::optional<ThreadRoles::Freed> BeyondBound::freed(StateMeaning state, const B
     return ThreadRoles::Freed{BitVector(waiting.size()), waiting};
   for (auto [same, location] : zip_equal(locations, state.locations))
     location = same[location];
+  std::optional<BitVector> open = roughIntervals ? roughIntervals->mayBeFreed(state, waiting, budget) : waiting;
+  if (!open)
+    return std::nullopt;
   // Most threads go on within a few steps, which is much cheaper to see than to follow an interval for each scalar.
   constexpr uint64_t FewSteps = 1000;
-  std::optional<ThreadRoles::Freed> soon =
-      runs ? runs->freed(state, waiting, budget, FewSteps) : ThreadRoles::Freed{BitVector(waiting.size()), waiting};
+  std::optional<ThreadRoles::Freed> soon = runs && open->any() ? runs->freed(state, *open, budget, FewSteps)
+                                                               : ThreadRoles::Freed{BitVector(waiting.size()), *open};
   if (!soon || soon->perhaps.none())
     return soon;
   if (!intervals)
-    intervals.emplace(*system, bounded->variables, source.leaves, passive);
+    intervals.emplace(*system, bounded->variables, source.leaves, passive, BeyondIntervals::Lists::ByPlaces);
   std::optional<BitVector> possible = intervals->mayBeFreed(state, soon->perhaps, budget);
   if (!possible)
     return std::nullopt;

@@ -2,6 +2,7 @@
 
 #include "BeyondIntervals.h"
 
+#include "tenon/Core/CompiledSteps/ListRoom.h"
 #include "tenon/Core/Program/ArrayTerms.h"
 #include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/Expansion.h"
@@ -95,6 +96,10 @@ void BeyondIntervals::Search::reach(const Place &place, CellRow values) {
 
 /// A variable with constants for its known cells. `intervals` learns the values of the others.
 Term BeyondIntervals::Search::termOf(VariableId id, const CellRow &values, RangeSimplifier &intervals) {
+  if (size_t cell = owner.firstCell[id]; owner.isOneCell(id)) {
+    intervals.assume(owner.cells[cell].term, values[cell].bounds());
+    return owner.cells[cell].term;
+  }
   std::vector<Term> scalars;
   for (size_t cell : seq(owner.firstCell[id], owner.firstCell[id + 1])) {
     Term &scalar = scalars.emplace_back(owner.cells[cell].term);
@@ -117,7 +122,8 @@ std::optional<CellRow> BeyondIntervals::Search::after(const Move &move, Term con
   auto folded = [&](Term term) {
     term = terms.substitute(term, [&](VariableId id) { return known.lookup(id); });
     Term plain = term;
-    return intervals.simplified(expandBinders(plain, {}, terms, budget) ? term : plain);
+    return intervals.simplified(owner.lists == Lists::AsWhole || expandBinders(plain, {}, terms, budget) ? term
+                                                                                                         : plain);
   };
   auto valuesOf = [&](Term term) {
     TermBounds bounds = intervals.bounds(term);
@@ -168,15 +174,17 @@ std::optional<BitVector> BeyondIntervals::Search::run(const Place &start, CellRo
 }
 
 BeyondIntervals::BeyondIntervals(const ProgramSystem &system, ArrayRef<ProgramVariable> declared,
-                                 ArrayRef<SystemLeaf> leaves, const BitVector &passive)
-    : system(system), declared(declared), leaves(leaves), passive(passive) {
+                                 ArrayRef<SystemLeaf> leaves, const BitVector &passive, Lists lists)
+    : system(system), declared(declared), leaves(leaves), passive(passive), lists(lists) {
   TermContext &terms = *system.terms;
   for (auto [id, variable] : enumerate(system.variables)) {
     firstCell.push_back(cells.size());
     Term whole = terms.variable(id, variable.sort);
-    for (int64_t i = 0; i < std::max<int64_t>(variable.sort.length, 1); ++i)
-      cells.push_back({static_cast<VariableId>(id),
-                       variable.sort.kind == SortKind::Array ? terms.select(whole, terms.integer(i)) : whole});
+    if (variable.sort.kind != SortKind::Array || (lists == Lists::AsWhole && spareElementsOf(variable, 1).any()))
+      cells.push_back({static_cast<VariableId>(id), whole});
+    else
+      for (int64_t i : seq(static_cast<int64_t>(variable.sort.length)))
+        cells.push_back({static_cast<VariableId>(id), terms.select(whole, terms.integer(i))});
   }
   firstCell.push_back(cells.size());
 }
@@ -211,9 +219,15 @@ std::optional<BitVector> BeyondIntervals::mayBeFreed(const StateMeaning &state, 
     const ProgramVariable &variable = declared[cell.variable];
     values.emplace_back(CellValues::between(variable.low, variable.high)).isForgotten = true;
   }
-  for (auto [id, value] : enumerate(state.values))
+  for (auto [id, value] : enumerate(state.values)) {
+    if (value && isOneCell(id)) {
+      auto [least, greatest] = std::minmax_element(value->elements.begin(), value->elements.end());
+      values[firstCell[id]] = CellValues::between(*least, *greatest);
+      continue;
+    }
     for (size_t i = 0; value && i < value->elements.size(); ++i)
       values[firstCell[id] + i] = CellValues::between(value->elements[i], value->elements[i]);
+  }
   std::optional<BitVector> left = Search(*this, waiting, budget).run(state.locations, std::move(values));
   return left ? std::optional(BitVector(waiting).reset(*left)) : std::nullopt;
 }

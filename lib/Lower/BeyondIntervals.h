@@ -20,10 +20,13 @@ namespace tenon {
 
 class BeyondIntervals {
 public:
+  /// Whether the items of a list have an interval each, or one for all. The latter costs the same at any capacity.
+  enum class Lists { ByPlaces, AsWhole };
+
   /// The variables of the system are the `declared` ones without their ranges, and `passive` is as in ViewedSteps. The
   /// arguments must outlive this.
   BeyondIntervals(const ProgramSystem &system, llvm::ArrayRef<ProgramVariable> declared,
-                  llvm::ArrayRef<SystemLeaf> leaves, const llvm::BitVector &passive);
+                  llvm::ArrayRef<SystemLeaf> leaves, const llvm::BitVector &passive, Lists lists);
 
   /// Leaves out the `waiting` threads that can neither act nor come to rest after a state. It visits each combination
   /// of locations that may follow a few times for each scalar. There is no result if the budget ends.
@@ -33,7 +36,7 @@ public:
 private:
   class Search;
 
-  /// A scalar variable, or an element of an array.
+  /// A scalar variable, an element of an array, or all elements of a column of a list.
   struct Cell {
     VariableId variable;
     Term term;
@@ -44,12 +47,14 @@ private:
     std::vector<VariableId> mentioned = {};           ///< The variables that its conditions and these values read.
   };
 
+  bool isOneCell(VariableId id) const { return cells[firstCell[id]].term->sort().kind == SortKind::Array; }
   llvm::ArrayRef<Move> movesFrom(const Place &place);
 
   const ProgramSystem &system;
   llvm::ArrayRef<ProgramVariable> declared;
   llvm::ArrayRef<SystemLeaf> leaves;
   const llvm::BitVector &passive;
+  Lists lists;
   std::vector<Cell> cells;
   std::vector<size_t> firstCell; ///< By variable, and once more for the end.
   std::map<Place, std::vector<Move>> moves;

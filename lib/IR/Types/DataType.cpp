@@ -295,6 +295,8 @@ bool DataType::hasSlot(uint32_t variant, uint32_t slot) const {
 }
 
 uint32_t DataType::sortedCapacity() const {
+  if (isArray())
+    return element().sortedCapacity();
   uint32_t most = isSortedSet() ? size() : 0;
   if (isPadded())
     for (DataType inner : parts())
