@@ -69,8 +69,7 @@ bool forcesValue(const CodeItem &now, const CodeAlignment &versions, const Ghost
     return !was->reads.empty() || old->hasCall();
   if (choosesValue(now) && !choosesValue(*old))
     return isJudged && readsOnly(given->reads, given->variable);
-  return (!was->reads.empty() || old->hasCall()) && isa_and_nonnull<ast::NameExpr>(given->value) &&
-         isAssertedWith(*given, versions.after);
+  return isa_and_nonnull<ast::NameExpr>(given->value) && isAssertedWith(*given, versions.after);
 }
 
 } // namespace tenon
