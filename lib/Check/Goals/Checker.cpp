@@ -440,7 +440,7 @@ Answer Checker::outlineOf(const Question &question) const {
   Answer outline;
   outline.kind = observer && observer->isInvariant ? CheckKind::Invariant : kindOf(question);
   outline.system = question.system;
-  outline.property = question.property;
+  outline.property = question.property.substr(outline.kind == CheckKind::Contract ? ContractPrefix.size() : 0);
   return outline;
 }
 
