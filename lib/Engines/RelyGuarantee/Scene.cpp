@@ -171,6 +171,16 @@ static Bdd keepsSparePlaces(const Words &value, const Words &variable, uint64_t 
   return allOf(std::move(parts));
 }
 
+/// The words before a step. The bits of a shortened length can spell more than there is room for, but no state does. So
+/// such a number is read as 0, and the step need not be worked out for it.
+static Words wordsWithinRoom(ArrayRef<const Cell *> cells) {
+  Words words = wordsIn(cells, Before);
+  for (const Cell *cell : cells)
+    if (const Word &length = cell->value[Before]; cell->isShortened && cell->position != Cell::SparePlaces)
+      words.listed[cell->position] = length.onlyIf(cell->admits(length));
+  return words;
+}
+
 Move Scene::moveOf(const SystemStep &step) {
   Move move;
   move.step = step;
@@ -179,7 +189,9 @@ Move Scene::moveOf(const SystemStep &step) {
   for (size_t position = 0; position < step.inputs.size(); ++position)
     append_range(inputs, move.inputs.emplace_back(cellsOfInput(step, position)));
   auto ofVariable = [&](VariableId id) {
-    return id < FirstInput ? wordsOf(id, Before) : wordsIn(move.inputs[id - FirstInput], Before);
+    if (id >= FirstInput)
+      return wordsIn(move.inputs[id - FirstInput], Before);
+    return isAnyShortened(cellsOf(id)) ? wordsWithinRoom(cellsOf(id)) : wordsOf(id, Before);
   };
   TermWords words(*programs.terms, context, ofVariable, shortLengths);
   Bdd enabled = words.truthOf(step.guard) & allInRange(inputs, Before), inputBits = bitsOf(inputs, Before);
