@@ -21,6 +21,8 @@
 #include "tenon/Front/Sema/ContractScope.h"
 #include "tenon/Lower/SystemParts.h"
 
+#include "llvm/ADT/SmallPtrSet.h"
+
 using namespace llvm;
 
 namespace tenon::rely {
@@ -236,37 +238,54 @@ static std::vector<const SystemLeaf *> groupsIn(const SystemModel &host, const G
   return groups;
 }
 
-/// Checks the definition from the declared start, and from all starts in a system that spawns it. The result is null
-/// after an error.
-static std::unique_ptr<Premise> checkAlone(const Goal &contract, const std::vector<Value> &arguments,
-                                           const SystemModel *spawner, Context &context) {
+/// The definition by itself, not checked yet. It is null after an error.
+static std::unique_ptr<Premise> premiseOf(const Goal &contract, const std::vector<Value> &arguments, bool isSpawned,
+                                          Context &context) {
   std::optional<Subject> subject =
       context.hasStopped() ? std::nullopt : subjectOf(contract, arguments, context.lowering);
   if (!subject) {
     context.fail();
     return nullptr;
   }
-  auto premise = std::make_unique<Premise>(std::move(*subject), context);
-  checkOrCompose(premise, premise->declaredStart());
-  if (spawner && premise->verdict == Verdict::Holds && !holdsFrom(premise, startsOfGroup(*premise, contract, *spawner)))
-    declineForStarts(contract, *spawner, context);
+  // `initially` speaks of the time before `spawn` passes the arguments.
+  if (isSpawned)
+    erase_if(subject->system.restrictions, [](const Restriction &one) { return one.written && !one.isBound; });
+  return std::make_unique<Premise>(std::move(*subject), context);
+}
+
+static std::unique_ptr<Premise> checkFromDeclaredStart(std::unique_ptr<Premise> premise) {
+  if (premise)
+    checkOrCompose(premise, premise->declaredStart());
   return premise;
 }
 
-/// Adds a premise for each list of arguments that a group has, until one fails.
+/// The starts of a spawned group are not known, and it may never start at all. So a failure here decides nothing.
+static std::unique_ptr<Premise> checkSpawnedGroup(const Goal &contract, const ComponentModel &group,
+                                                  const SystemModel &host, Context &context) {
+  std::unique_ptr<Premise> premise;
+  if (context.model.findComponent(contract.subject.text, group.arguments))
+    premise = premiseOf(contract, group.arguments, /*isSpawned=*/true, context);
+  if (premise)
+    checkOrCompose(premise, startsOfGroup(*premise, contract, host));
+  if (!premise || premise->verdict != Verdict::Holds)
+    declineForStarts(contract, host, context);
+  return premise;
+}
+
+/// Adds the premises of the groups, until one fails. Spawned ones are first tried as the contract itself names them.
 static void checkGroups(const Goal &contract, const SystemModel &host, Context &context, CheckedCopies &checked) {
+  auto goesOn = [&] { return !context.hasStopped() && (checked.empty() || checked.back()->verdict == Verdict::Holds); };
   std::vector<const SystemLeaf *> groups = groupsIn(host, contract);
-  bool isSpawned = any_of(groups, [](const SystemLeaf *group) { return group->parent.has_value(); });
-  std::vector<std::vector<Value>> tried;
+  if (goesOn() && any_of(groups, [](const SystemLeaf *group) { return group->parent.has_value(); }))
+    checked.push_back(
+        checkFromDeclaredStart(premiseOf(contract, ownArgumentsOf(*contract.contract), /*isSpawned=*/true, context)));
+  SmallPtrSet<const ComponentModel *, 4> tried;
   for (const SystemLeaf *group : groups) {
-    if (context.hasStopped() || (!checked.empty() && checked.back()->verdict != Verdict::Holds))
-      return;
-    const std::vector<Value> &arguments = group->component->arguments;
-    if (!context.model.findComponent(contract.subject.text, arguments))
-      return context.decline("'" + group->component->name + "' starts threads, and cannot be taken out of '" +
-                             host.name + "'");
-    if (!is_contained(tried, arguments))
-      checked.push_back(checkAlone(contract, tried.emplace_back(arguments), isSpawned ? &host : nullptr, context));
+    const ComponentModel &code = *group->component;
+    if (goesOn() && tried.insert(&code).second)
+      checked.push_back(
+          group->parent ? checkSpawnedGroup(contract, code, host, context)
+                        : checkFromDeclaredStart(premiseOf(contract, code.arguments, /*isSpawned=*/false, context)));
   }
 }
 
@@ -297,7 +316,8 @@ std::unique_ptr<Premise> checkByItself(const Goal &contract, Context &context) {
     checkGroups(contract, *system, context, checked);
   }
   if (checked.empty())
-    checked.push_back(checkAlone(contract, ownArgumentsOf(*contract.contract), nullptr, context));
+    checked.push_back(
+        checkFromDeclaredStart(premiseOf(contract, ownArgumentsOf(*contract.contract), /*isSpawned=*/false, context)));
   return context.hasStopped() ? nullptr : worstOf(std::move(checked), context);
 }
 
