@@ -503,8 +503,10 @@ void AtomicRunner::store(Way &way, const ir::ExprRef &target, ArrayRef<Term> val
     storing = {id, index, running};
     if (id >= ownVariables && is_contained(map_range(way.stretched, std::mem_fn(&Stretched::variable)), id))
       returning.insert(id);
+    // A variable that is tested at the end may be outside of its range now, on a way that has not failed.
     if (sort.kind == SortKind::Array)
-      value = storedArray(way, variables[id], value, checks, current(way, id));
+      value =
+          storedArray(way, variables[id], value, checks, rangeTest == RangeTest::AtEnd ? nullptr : current(way, id));
     else if (checks)
       checkRange(way, variables[id], value);
     if (id >= ownVariables && id < stateVariables)

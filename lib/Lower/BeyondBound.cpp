@@ -39,7 +39,7 @@ void BeyondBound::prepare() {
   system = std::move(*unranged);
   system->variables = withoutRanges(std::move(system->variables));
   observeWrites(*system);
-  if (hasLongLists(bounded->variables))
+  if (greatestCapacityOf(*bounded) != 0)
     roughIntervals.emplace(*system, bounded->variables, source.leaves, passive, BeyondIntervals::Lists::AsWhole);
   if (FiniteStates::canEnumerate(*system))
     runs.emplace(*system, bounded->variables, source.leaves, passive);

@@ -36,7 +36,7 @@ private:
   bool isPrepared = false;
   std::optional<ProgramSystem> system;          ///< It has the variables of `bounded`, but no bound and no ranges.
   std::vector<std::vector<Location>> locations; ///< For each location of a component of `bounded`, that of `system`.
-  std::optional<BeyondIntervals> roughIntervals, intervals; ///< The first are only for systems with long lists.
+  std::optional<BeyondIntervals> roughIntervals, intervals; ///< The first are only for systems with lists.
   std::optional<BeyondRuns> runs;                           ///< There are none if the variables do not fit into words.
 };
 

@@ -1,8 +1,9 @@
 //===- BeyondIntervals.h - What cannot happen beyond a bound --------------===//
 //
 // This is an abstract interpretation with intervals and widening (Cousot and Cousot, "Abstract Interpretation", 1977).
-// It keeps the locations of all components exactly, and for each combination of them an interval for each scalar. It
-// may find a way out that no run takes, so it only serves to show that a thread has none.
+// It keeps the locations of all components exactly, and for each combination of them an interval for each scalar, or
+// one for all items of a list. It may find a way out that no run takes, so it only serves to show that a thread has
+// none.
 //
 //===----------------------------------------------------------------------===//
 
