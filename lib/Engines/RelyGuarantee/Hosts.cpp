@@ -19,6 +19,7 @@
 
 #include "tenon/Engines/Contracts/ContractEngine.h"
 #include "tenon/Front/Sema/ContractScope.h"
+#include "tenon/IR/Code/Walk.h"
 #include "tenon/Lower/SystemParts.h"
 
 #include "llvm/ADT/SmallPtrSet.h"
@@ -238,6 +239,16 @@ static std::vector<const SystemLeaf *> groupsIn(const SystemModel &host, const G
   return groups;
 }
 
+static bool readsOwnVariables(const Restriction &restriction, const SystemModel &system) {
+  bool reads = false;
+  auto note = [&](const ir::Expr &e) {
+    if (e.variable && e.variable->storage == ir::Storage::Observed)
+      reads |= !system.leaves[e.variable->leaf].component->isShared;
+  };
+  walk(*restriction.condition, {.expression = note});
+  return reads;
+}
+
 /// The definition by itself, not checked yet. It is null after an error.
 static std::unique_ptr<Premise> premiseOf(const Goal &contract, const std::vector<Value> &arguments, bool isSpawned,
                                           Context &context) {
@@ -249,7 +260,9 @@ static std::unique_ptr<Premise> premiseOf(const Goal &contract, const std::vecto
   }
   // `initially` speaks of the time before `spawn` passes the arguments.
   if (isSpawned)
-    erase_if(subject->system.restrictions, [](const Restriction &one) { return one.written && !one.isBound; });
+    erase_if(subject->system.restrictions, [&](const Restriction &one) {
+      return one.written && !one.isBound && readsOwnVariables(one, subject->system);
+    });
   return std::make_unique<Premise>(std::move(*subject), context);
 }
 
@@ -278,7 +291,7 @@ static void checkGroups(const Goal &contract, const SystemModel &host, Context &
   std::vector<const SystemLeaf *> groups = groupsIn(host, contract);
   if (goesOn() && any_of(groups, [](const SystemLeaf *group) { return group->parent.has_value(); }))
     checked.push_back(
-        checkFromDeclaredStart(premiseOf(contract, ownArgumentsOf(*contract.contract), /*isSpawned=*/true, context)));
+        checkFromDeclaredStart(premiseOf(contract, ownArgumentsOf(*contract.contract), /*isSpawned=*/false, context)));
   SmallPtrSet<const ComponentModel *, 4> tried;
   for (const SystemLeaf *group : groups) {
     const ComponentModel &code = *group->component;
