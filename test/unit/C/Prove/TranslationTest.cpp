@@ -104,7 +104,8 @@ ConcreteState initialState(const ProgramSystem &system) {
   for (const ProgramVariable &variable : system.variables)
     state.values.push_back(
         variable.initial ? evaluate(variable.initial, [](VariableId) { return DataValue(); })
-                         : DataValue{variable.sort, {std::min<size_t>(variable.sort.length, 8), Rational(Number(1))}});
+                         : DataValue{variable.sort, std::vector<Rational>(std::min<size_t>(variable.sort.length, 8),
+                                                                          Rational(Number(1)))});
   return state;
 }
 
