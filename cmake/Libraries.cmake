@@ -25,6 +25,9 @@ function(tenon_optimize target level)
     list(APPEND savings -fno-forward-propagate -fno-shrink-wrap -fno-cprop-registers -fno-if-conversion -fno-if-conversion2
          -fno-compare-elim -fno-combine-stack-adjustments -fno-dce -fno-ira-share-spill-slots -fira-region=one)
   endif()
+  if(EMSCRIPTEN AND level STREQUAL g)
+    set(level z) # The page has to stay small.
+  endif()
   target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O${level}>)
   target_compile_options(${target} PRIVATE "$<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:${savings}>")
 endfunction()

@@ -4,7 +4,7 @@
 //
 //===----------------------------------------------------------------------===//
 
-#include "AllowComments.h"
+#include "tenon/Support/AllowComments.h"
 
 #include "tenon/Support/NameSuggestion.h"
 

@@ -2,7 +2,7 @@
 
 #include "tenon/Support/Diagnostics.h"
 
-#include "AllowComments.h"
+#include "tenon/Support/AllowComments.h"
 
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/PlacedDiagnostic.h"

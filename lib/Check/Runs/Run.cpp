@@ -165,9 +165,16 @@ std::vector<std::string> describeAccess(const Run::Access &access, const Run &ru
 
 static std::vector<std::string> describeRace(const Run &run) {
   std::vector<std::string> lines{"in the race:"};
-  for (const Run::Access &access : run.race)
-    for (auto [number, line] : enumerate(describeAccess(access, run)))
-      lines.push_back((number == 0 ? "  " : "    ") + line);
+  auto describe = [&](ArrayRef<Run::Access> accesses) {
+    for (const Run::Access &access : accesses)
+      for (auto [number, line] : enumerate(describeAccess(access, run)))
+        lines.push_back((number == 0 ? "  " : "    ") + line);
+  };
+  describe(run.race);
+  for (const std::vector<Run::Access> &other : run.otherRaces) {
+    lines.push_back("there is also a race on `" + other.front().place + "`:");
+    describe(other);
+  }
   return lines;
 }
 

@@ -171,6 +171,11 @@ void writeEnding(json::OStream &json, const Run &run) {
   }
   if (!run.race.empty())
     json.attribute("race", json::Array(map_range(run.race, accessJson)));
+  if (!run.otherRaces.empty())
+    json.attributeArray("otherRaces", [&] {
+      for (const std::vector<Run::Access> &race : run.otherRaces)
+        json.value(json::Array(map_range(race, accessJson)));
+    });
   json::Array leaves;
   for (const Run::Leaf &leaf : run.leaves) {
     json::Object entry{{"component", utf8(leaf.name)},

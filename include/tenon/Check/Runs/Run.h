@@ -203,6 +203,8 @@ struct Run {
   std::optional<Failure> failure;
   std::optional<Condition> condition = {};
   std::vector<Access> race = {}; ///< There are two if the run ends in a data race, and otherwise none.
+  /// The two accesses of each further race that a C program has, in other runs.
+  std::vector<std::vector<Access>> otherRaces = {};
   std::vector<Leaf> leaves;
   ConcreteState stateOfLeaves = {}; ///< With leaves and programs, this is the state after the trace.
   std::vector<Wait> waits = {};     ///< locate() finds them for the leaves.

@@ -1,7 +1,7 @@
-//===- AllowComments.h - Comments that silence warnings -------------------===//
+//===- tenon/Support/AllowComments.h - Comments that silence warnings -----===//
 
-#ifndef TENON_LIB_SUPPORT_ALLOWCOMMENTS_H
-#define TENON_LIB_SUPPORT_ALLOWCOMMENTS_H
+#ifndef TENON_SUPPORT_ALLOWCOMMENTS_H
+#define TENON_SUPPORT_ALLOWCOMMENTS_H
 
 #include "tenon/Support/Diagnostics.h"
 
@@ -30,4 +30,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_LIB_SUPPORT_ALLOWCOMMENTS_H
+#endif // TENON_SUPPORT_ALLOWCOMMENTS_H
