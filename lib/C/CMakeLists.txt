@@ -1,5 +1,6 @@
 # Programs in C.
 add_subdirectory(Read)
+add_subdirectory(Machine)
 add_subdirectory(Run)
 add_subdirectory(Lower)
 add_subdirectory(Prove)

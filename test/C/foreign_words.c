@@ -1,6 +1,6 @@
 // Words of later standards and of compilers are reported by their names, and what is around them as usual.
 // RUN: %tenon-error check %s 2>&1 | FileCheck %s --implicit-check-not=error:
-// CHECK: [[@LINE+1]]:1: error: `_Alignas` is outside the subset of C
+// CHECK: [[@LINE+1]]:1: remark: an alignment has no effect here
 _Alignas(8) int tl;
 // CHECK: [[@LINE+1]]:16: error: the attribute `weak` is outside the subset of C
 __attribute__((weak)) void na(void);
@@ -12,8 +12,6 @@ wchar_t w;
 int al(int x) { return 1+_Alignof(int); }
 // CHECK: [[@LINE+1]]:25: error: `_Generic` is outside the subset of C
 int gen(int x) { return _Generic(x, int: 1, default: 2); }
-// CHECK: [[@LINE+1]]:18: error: `typeof` is outside the subset of C
-int tof(int x) { typeof(x) y = 1; return y; }
 // CHECK: [[@LINE+1]]:15: error: `static` in the brackets of a parameter is outside the subset of C
 int sta(int a[static 3]) { return a[0]; }
 // CHECK: [[@LINE+1]]:26: error: `?:` without an operand between is outside the subset of C

@@ -5,20 +5,13 @@ union both { int i; char c; };     // CHECK: :[[@LINE]]:{{.*}} error: unions are
 double noise(void), f;
 struct flags { int on : 1; };      // CHECK: :[[@LINE]]:{{.*}} error: bit fields are
 struct tail { int n; char d[]; };  // CHECK: :[[@LINE]]:{{.*}} error: flexible array members are
-int (*handler)(int);               // CHECK: :[[@LINE]]:{{.*}} error: pointers to functions are
 int any(int n, ...) { return n; }  // CHECK: :[[@LINE]]:{{.*}} error: functions with any number of arguments
 int sensor(int *), g;
 
 int main() {
-again:
-  handler(f);
   g = noise();                     // CHECK: :[[@LINE]]:{{.*}} error: arbitrary floating point numbers are
-  void *p = malloc(4), *q = &g;    // CHECK: :[[@LINE]]:{{.*}} error: memory without a type is
-  char *bytes = q;                 // CHECK: :[[@LINE]]:{{.*}} error: the bytes of other types are
   printf("%5.2a", g);              // CHECK: :[[@LINE]]:{{.*}} error: the conversion `%5.2a` is
   printf("%d %d", g);              // CHECK: :[[@LINE]]:{{.*}} error: this format takes 2 of the arguments, not 1
-  scanf("%s", &g);                 // CHECK: :[[@LINE]]:{{.*}} error: a conversion from `int *` to `char *` is
   fopen("a", "r");                 // CHECK: :[[@LINE]]:{{.*}} error: files are
   sensor(&g);                      // CHECK: :[[@LINE]]:{{.*}} error: `sensor` is defined nowhere
-  goto again;                      // CHECK: :[[@LINE]]:{{.*}} error: this `goto` is
 }

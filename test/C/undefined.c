@@ -47,7 +47,7 @@ int test(int n) {
   case 8: { return *escape(); }
   // CHECK: violated invalid `free` at undefined.c:[[@LINE+1]]:{{[0-9]+}}: the memory has been freed before
   case 9: { int *p = malloc(4); free(p); if (n) free(p); return 0; }
-  // CHECK: violated access beyond a member or with a wrong type at undefined.c:[[@LINE+1]]:{{[0-9]+}}: in `p`
+  // CHECK: violated access beyond a member at undefined.c:[[@LINE+1]]:{{[0-9]+}}: in `p`
   case 10: { struct pair p; strcpy(p.name, "ab"); return 0; }
   // CHECK: violated invalid length of an array at undefined.c:[[@LINE+1]]:{{[0-9]+}}: `a` would hold 0 values
   case 11: { int a[n]; return 0; }

@@ -68,8 +68,9 @@ static bool checkProgram(Session &session, ArrayRef<std::string> files, FileRepo
     return false;
   session.outcome().ask(CheckKind::Safety, program->functions[program->entry].name, "",
                         program->hasThreads ? "" : "bounded");
-  seq::ProgramAnswers found =
-      checkGoals(*program, frontend.sourceManager(), session.programOptions(), session.budget());
+  DiagnosticEngine remarks(frontend.sourceManager());
+  seq::ProgramAnswers found = checkGoals(*program, remarks, session.programOptions(), session.budget());
+  session.printRemarks(remarks);
   report.results = std::move(found.answers);
   report.coverage = std::move(found.coverage);
   return true;

@@ -61,7 +61,7 @@ void remarkOnOptionsOfOtherInputs(const Session &session, ArrayRef<std::string> 
   if (none_of(files, isCFile)) {
     remarkIfGiven(session,
                   {"unwind", "int", "check-bounds", "undefined", "I", "localization", "replay", "max-threads",
-                   "max-blocks", "no-spurious"},
+                   "max-blocks", "no-spurious", "stuckfree"},
                   "it is for C programs");
   } else if (all_of(files, isCFile)) {
     remarkIfGiven(session, {"system", "each", "without", "constraints", "fair", "learner", "compat"},
@@ -73,12 +73,12 @@ void remarkOnOptionsOfOtherInputs(const Session &session, ArrayRef<std::string> 
   }
 }
 
-void remarkOnOptionsOfProgram(const Session &session, bool hasThreads) {
+void remarkOnOptionsOfProgram(const Session &session, bool hasThreads, bool takesArguments) {
   if (hasThreads)
     return remarkIfGiven(session, {"unwind"}, "the loops of a program with threads are followed to their ends");
-  remarkIfGiven(session, {"max-states", "max-threads", "max-blocks", "no-spurious"}, "the program has no threads");
-  if (!session.options().programArguments.empty())
-    session.remark(Warning::IgnoredOption, "the words after -- have no effect here: the program has no threads");
+  remarkIfGiven(session, {"max-threads", "no-spurious"}, "the program has no threads");
+  if (!session.options().programArguments.empty() && !takesArguments)
+    session.remark(Warning::IgnoredOption, "the words after -- have no effect here: the program does not read `argv`");
 }
 
 static void remarkOnOptionsOfRules(const Session &session) {

@@ -244,6 +244,9 @@ cl::opt<bool>
     noSpurious("no-spurious",
                cl::desc("C: assume that no wait ends without a signal, and that a weak compare-exchange is strong"),
                cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
+cl::opt<bool> stuckfree("stuckfree",
+                        cl::desc("C: also require that no thread waits or spins for ever, and that not all runs abort"),
+                        cl::sub(checkingCommands), cl::sub(viewCommand), cl::cat(category));
 enum class Integers { Words, Math };
 ChoiceOption<Integers>
     integers("int", cl::desc("C: how integers behave"), cl::init(Integers::Words),
@@ -738,6 +741,7 @@ static void readCheckOptions(Options &options) {
   options.maxThreads = maxThreads;
   options.maxBlocks = maxBlocks;
   options.hasSpurious = !noSpurious;
+  options.stuckfree = stuckfree;
   if (testFolder.getNumOccurrences())
     options.tests = testFolder;
   if (reference.getNumOccurrences())

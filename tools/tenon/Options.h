@@ -80,7 +80,7 @@ struct Options {
   bool isMath = false; ///< C: integers are mathematical.
   bool checkBounds = false, checkUndefined = true;
   unsigned maxThreads = 0, maxBlocks = 0;
-  bool hasSpurious = true;
+  bool hasSpurious = true, stuckfree = false;
   std::vector<std::string> programArguments; ///< C: the words after `--`.
   std::vector<std::string> headerFolders;
   std::optional<std::string> tests;     ///< The folder.

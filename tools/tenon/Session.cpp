@@ -256,7 +256,7 @@ WorkspaceOptions Session::workspaceOptions() const {
 seq::ProgramOptions Session::programOptions() const {
   return {{settings.unwind, settings.checkBounds, settings.certify, settings.checkUndefined, settings.isUnwindGiven},
           {settings.checkUndefined, settings.checkBounds, settings.maxThreads, settings.maxBlocks, settings.hasSpurious,
-           settings.coverage},
+           settings.coverage, settings.stuckfree},
           settings.timeout > 0};
 }
 
@@ -298,10 +298,9 @@ const seq::Program *Session::load(CFrontend &frontend, ArrayRef<std::string> fil
   frontend.arguments = settings.programArguments;
   const seq::Program *program = frontend.analyze(settings.isMath);
   if (program && settings.command != Command::Test)
-    remarkOnOptionsOfProgram(*this, program->hasThreads);
-  if (program && !program->hasThreads && !settings.tests &&
-      seq::refuseFloating(*program, settings.command == Command::Repair, settings.checkUndefined,
-                          frontend.diagnosticEngine()))
+    remarkOnOptionsOfProgram(*this, program->hasThreads, program->takesArguments);
+  if (program && !program->hasThreads && !settings.tests && settings.command == Command::Repair &&
+      seq::refuseFloating(*program, frontend.diagnosticEngine()))
     program = nullptr;
   // Every construct outside the subset is shown, in files of any sensible size.
   constexpr unsigned MaxErrors = 2000;
@@ -315,6 +314,15 @@ bool Session::printDiagnostics(const Workspace &workspace) const {
   workspace.diagnostics().print(messages);
   known.keep(workspace.diagnostics());
   return workspace.diagnostics().hasErrors();
+}
+
+void Session::printRemarks(const DiagnosticEngine &remarks) const {
+  if (remarks.all().empty())
+    return;
+  clearProgressLine();
+  remarks.print(messages);
+  for (const PlacedDiagnostic &remark : placed(remarks))
+    known.keep(remark);
 }
 
 ExitCode Session::fail(Error error, ExitCode code) const {

@@ -53,6 +53,8 @@ public:
   bool checkOutputs() const;
   /// Prints the diagnostics to standard error; whether there were errors.
   bool printDiagnostics(const Workspace &workspace) const;
+  /// Prints what a check has found beside its answers, after the diagnostics of reading.
+  void printRemarks(const DiagnosticEngine &remarks) const;
   /// Says why a file could not be read as a model. For a C program, the errors of syntax would only mislead.
   void reportUnread(llvm::StringRef file, const Workspace &workspace) const;
   /// Prints and keeps a warning that is about the run, and not about an input.

@@ -4,26 +4,93 @@
 
 #include "ThreadProofs.h"
 #include "tenon/C/Prove/SequentialCheck.h"
+#include "tenon/Support/Advice.h"
+
+#include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
 namespace tenon::seq {
 
-ProgramAnswers checkGoals(const Program &program, const SourceMgr &sources, const ProgramOptions &options,
+/// The search gets what no formula expresses. It also knows the coverage, and loops that are stuck.
+static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMgr &sources,
+                                          const ProgramOptions &options, const ThreadOptions &searching,
+                                          const Budget &budget) {
+  Answer safety = checkSequential(program, sources, options.bounded, options.hasTimeLimit, budget);
+  bool needsSearch = lacksFormula(safety);
+  ProgramAnswers result;
+  if (needsSearch || searching.wantsCoverage || searching.wantsStuck) {
+    // Nobody has asked for a search without end.
+    constexpr Work WorkOfSearch = 20'000 * WorkPerMillisecond;
+    Budget share;
+    share.inherit(budget);
+    if (needsSearch && !options.hasTimeLimit)
+      share.limitWork(WorkOfSearch);
+    result = searchThreads(program, sources, searching, share);
+    erase_if(result.answers,
+             [](const Answer &one) { return one.kind == CheckKind::Race || one.kind == CheckKind::Deadlock; });
+    if (Answer &searched = result.answers.front(); needsSearch) {
+      if (searched.verdict == Verdict::Unknown && !StringRef(safety.reason).contains(searched.reason))
+        searched.notes.push_back(safety.reason);
+      if (searched.verdict == Verdict::Holds && searched.reason.empty())
+        searched.reason = remarkOnProof(program, options.bounded);
+      safety = std::move(searched);
+    }
+  }
+  result.answers.resize(std::max<size_t>(result.answers.size(), 1));
+  result.alwaysAborts |= safety.verdict == Verdict::Holds && alwaysAborts(program, options.bounded, budget);
+  if (safety.verdict == Verdict::Holds && program.takesArguments)
+    safety.notes.emplace_back("this is only for the given arguments" +
+                              std::string(optionAdvice(", which are the words after `--`")));
+  result.answers.front() = std::move(safety);
+  return result;
+}
+
+static ProgramAnswers checkWithThreads(const Program &program, const SourceMgr &sources, const ProgramOptions &options,
+                                       const ThreadOptions &searching, const Budget &budget) {
+  ProgramAnswers result = searchAndProve(program, sources, options, searching, budget);
+  // A program that only includes a header of threads is as easy as it would be without.
+  if (Answer &safety = result.answers.front(); safety.verdict == Verdict::Unknown && !program.startsThreads)
+    if (Answer alone = checkSequential(program, sources, options.bounded, options.hasTimeLimit, budget);
+        alone.verdict != Verdict::Unknown)
+      safety = std::move(alone);
+  return result;
+}
+
+static void remarkOnStuck(const Run &run, DiagnosticEngine &diagnostics) {
+  auto names = map_range(run.leaves, std::mem_fn(&Run::Leaf::name));
+  Diagnostic &remark = diagnostics.remark(Warning::StuckThread, run.leaves.front().source.range,
+                                          join(names, ", ") + " can get stuck for ever");
+  std::vector<std::string> lines = run.describeEnding(/*complete=*/false);
+  for (StringRef line : drop_begin(lines))
+    remark.note(line.trim());
+  if (std::string advice = optionAdvice("--stuckfree makes this a goal, and shows the run"); !advice.empty())
+    remark.note(advice);
+}
+
+ProgramAnswers checkGoals(const Program &program, DiagnosticEngine &diagnostics, const ProgramOptions &options,
                           const Budget &budget) {
   ThreadOptions searching = options.threads;
   if (options.hasTimeLimit)
     searching.workAfterFinding.reset();
-  if (!program.hasThreads) {
-    ProgramAnswers result{{checkSequential(program, sources, options.bounded, options.hasTimeLimit, budget)}};
-    if (searching.wantsCoverage)
-      result.coverage = searchThreads(program, sources, searching, budget).coverage;
-    return result;
-  }
-  ProgramAnswers result = searchAndProve(program, sources, options, searching, budget);
+  ProgramAnswers result = (program.hasThreads ? checkWithThreads : checkWithoutThreads)(
+      program, diagnostics.sourceManager(), options, searching, budget);
   for (Answer &answer : result.answers)
-    if (options.bounded.certify && answer.verdict != Verdict::Unknown && !answer.certified)
-      answer.notes.emplace_back("not certified: the search of a C program with threads has no certificate");
+    if (options.bounded.certify && answer.verdict != Verdict::Unknown && !answer.certified && answer.method.empty())
+      answer.notes.emplace_back("not certified: the search of a C program has no certificate");
+  if (result.stuck)
+    remarkOnStuck(*result.stuck, diagnostics);
+  if (!result.alwaysAborts)
+    return result;
+  constexpr const char *Aborts = "every run ends at `abort` or at a false assumption";
+  Answer &last = result.answers.back();
+  if (last.kind == CheckKind::Stuck && last.verdict == Verdict::Holds) {
+    last.verdict = Verdict::Violated;
+    last.reason = Aborts;
+  } else {
+    diagnostics.remark(Warning::AbortedRuns, program.functions[program.entry].range,
+                       Twine(Aborts) + ", so nothing behind these is checked");
+  }
   return result;
 }
 

@@ -119,12 +119,40 @@ Value Translator::assign(const Expr &node, bool isUsed) {
   return givesOld ? before : now;
 }
 
+/// A compound assignment evaluates its way and its right side first. Only its read and its write are atomic.
+Value Translator::update(const Expr &node, bool isUsed) {
+  auto withoutConversions = [&](ExprId id) -> const Expr & {
+    while (program.expr(id).op == Op::Convert || (program.expr(id).op == Op::NotEqual && program.expr(id).isImplicit))
+      id = program.expr(id).operands.front();
+    return program.expr(id);
+  };
+  const Expr &operation = withoutConversions(node.operands.front());
+  if (!operation.isCompound || (!node.isAtomic && !hasEffects(operation.operands.back()) && !program.hasThreads))
+    return assign(node, isUsed);
+  llvm::SmallVector<ExprId> early(llvm::drop_begin(node.operands));
+  early.push_back(operation.operands.back());
+  std::map<ExprId, Value> known;
+  for (ExprId id : early) {
+    Value given = writer.keep(value(id));
+    known[id] = given;
+  }
+  llvm::SaveAndRestore within(evaluated, std::move(known));
+  if (node.isAtomic)
+    writer.beginAtomic();
+  Value assigned = assign(node, isUsed);
+  if (node.isAtomic)
+    writer.endAtomic();
+  return assigned;
+}
+
 Value Translator::compare(const Expr &node, const Value &a, const Value &b) {
   static constexpr ir::Op Comparisons[] = {ir::Op::Less,         ir::Op::LessEqual, ir::Op::Greater,
                                            ir::Op::GreaterEqual, ir::Op::Equal,     ir::Op::NotEqual};
   ir::Op op = Comparisons[static_cast<size_t>(node.op) - static_cast<size_t>(Op::Less)];
   if (node.op < Op::Equal && program.expr(node.operands[0]).type.isPointer())
     return {asNumber(compute(op, pointers.distance(a, b), number(0)))};
+  if (program.expr(node.operands[0]).type.isPointer())
+    pointers.checkComparable(a, b);
   return {asNumber(compute(op, a.expr, b.expr))};
 }
 
@@ -139,6 +167,10 @@ Value Translator::operate(ExprId id, llvm::ArrayRef<Value> operands) {
     return node.op == Op::CallThrough ? callThrough(node, operands) : primitive(node, operands);
   }
   const Value &a = operands.front(), &b = operands.back();
+  for (auto [operand, given] : llvm::zip(node.operands, operands))
+    if (!program.expr(operand).type.isPointer() && isIdentity(given) &&
+        (node.op != Op::Convert || node.type.width != 64))
+      writer.decline("the use of a thread's identity");
   switch (node.op) {
   case Op::Element:
     return checked(pointers.load(movedBy(addressOf(objectFor(node.variable)), a.expr), node.type));
@@ -147,6 +179,7 @@ Value Translator::operate(ExprId id, llvm::ArrayRef<Value> operands) {
   case Op::Offset:
     return pointers.offset(a, b.expr, node);
   case Op::Distance:
+    pointers.checkRow(b, program.expr(node.operands[0]).type.pointee, differenceOf(a.expr, b.expr), /*isStep=*/true);
     return {compute(ir::Op::Divide, pointers.distance(a, b), number(node.constant))};
   case Op::Index:
     if (pointers.checksBounds())
@@ -166,12 +199,11 @@ Value Translator::operate(ExprId id, llvm::ArrayRef<Value> operands) {
   }
 }
 
-/// Objects have other numbers here than in the interpreter, so only the library may look at an address.
+/// The numbers that objects have here are not their addresses.
 Value Translator::convert(const Value &given, ScalarType from, ScalarType to) {
-  if (from.isPointer() && to.isPointer())
-    return pointers.cast(given, from.pointee, to.pointee);
-  bool showsAddress = to.width > 1 && from.isPointer() && !program.functions[frame->function].isLibrary;
-  if (showsAddress)
+  if ((from.isPointer() && to.isPointer()) || (isIdentity(given) && to.width == 64))
+    return given;
+  if (to.width > 1 && (from.isPointer() || to.isPointer()))
     writer.check(isBetween(given.expr, INT32_MIN, INT32_MAX));
   return {integers.convert(given.expr, from, to)};
 }
@@ -198,7 +230,7 @@ Value Translator::value(ExprId id, bool isUsed) {
     return choose(node);
   case Op::Assign:
   case Op::Store:
-    return node.isAtomic ? assignAtomically(node, isUsed) : assign(node, isUsed);
+    return update(node, isUsed);
   case Op::Statements:
     execute(static_cast<StmtId>(node.constant));
     return {};

@@ -86,6 +86,8 @@ struct Findings {
   std::map<std::pair<Context, StmtId>, Loop> loops;
   std::map<std::pair<Context, VarId>, int64_t> objectNumbers;
   std::map<int64_t, Object> objects;
+  std::map<int64_t, Slot> restingPlaces; ///< By thread: the condition variable at which it waits, or 0.
+  std::map<int64_t, int64_t> mutexes;    ///< By the address of a condition variable.
 };
 
 } // namespace tenon::seq::lowering

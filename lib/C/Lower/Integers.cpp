@@ -36,6 +36,10 @@ ExprRef Integers::constant(ScalarType type, int64_t bits) const {
 ExprRef Integers::input(InputId id, ScalarType type) {
   ExprRef value = writer.receive({id, type});
   InputRange range(program, type);
+  if (std::optional<int64_t> most = program.inputs[id].most) {
+    range.low = Integer(0);
+    range.high = Integer(*most);
+  }
   writer.assume(andOf(range.low ? isAtMost(number(*range.low), value) : ir::truth(true),
                       range.high ? isAtMost(value, number(*range.high)) : ir::truth(true)));
   return value;

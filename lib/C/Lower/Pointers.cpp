@@ -2,6 +2,7 @@
 
 #include "Pointers.h"
 
+#include "tenon/C/Read/Literals.h"
 #include "tenon/C/Read/SequentialArithmetic.h"
 
 #include "llvm/Support/SaveAndRestore.h"
@@ -101,21 +102,84 @@ void Pointers::store(const Value &pointer, ScalarType type, const Held &held) {
   writer.flow.join(std::move(done));
 }
 
-/// A pointer that has been cast to a type which its object does not have moves by bytes, which cells cannot express.
-bool Pointers::movesByCells(const Object &object, TypeId pointee) const {
-  const ObjectType &wanted = program.types[program.innermost(pointee)];
-  bool isScalar = wanted.kind == ObjectType::Kind::Scalar;
-  if (!objects.structOf(object))
-    return isScalar && wanted.scalar.isLike(objects.typeAt(object, 0));
-  for (std::vector<TypeId> parts{object.layout}; !parts.empty();) {
-    const ObjectType &part = program.types[program.innermost(parts.back())];
-    parts.pop_back();
-    if (&part == &wanted || (isScalar && part.kind == wanted.kind && part.scalar.isLike(wanted.scalar)))
-      return true;
-    for (const ObjectType::Member &member : part.members)
-      parts.push_back(member.type);
+ExprRef Pointers::isRowOf(TypeId layout, const ExprRef &cell, TypeId element, const ExprRef &count, bool isStep) const {
+  const ObjectType &inner = program.types[program.innermost(layout)];
+  ExprRef position = inner.cells == 1 ? number(0) : compute(ir::Op::Remainder, cell, number(inner.cells));
+  if (program.isLaidOutAlike(layout, element))
+    return isEqual(position, number(0));
+  ExprRef isInAny = ir::truth(false);
+  for (const ObjectType::Member &member : inner.members) {
+    ExprRef own = differenceOf(position, number(member.cell));
+    // Only an array has a cell for its end.
+    const ObjectType &type = program.types[member.type];
+    int64_t room = type.cells - (isStep && type.kind != ObjectType::Kind::Array);
+    ExprRef isInside = andOf(isAtMost(number(0), own), isAtMost(sumOf(own, count), number(room)));
+    if (!isInside->isSurely(false))
+      isInAny = orOf(isInAny, andOf(isInside, isRowOf(member.type, own, element, count, isStep)));
   }
-  return false;
+  return isInAny;
+}
+
+/// A pointer that has been cast to a type which its object does not have, or that steps out of a member, moves by
+/// bytes. Cells cannot express that.
+void Pointers::checkRow(const Value &pointer, TypeId element, const ExprRef &cells, bool isStep) {
+  if (!program.hasPointerCasts && !isStep)
+    return;
+  const ObjectType &wanted = program.types[program.innermost(element)];
+  ExprRef isBack = isLess(cells, number(0)), count = choiceOf(isBack, differenceOf(number(0), cells), cells);
+  for (int64_t target : pointer.targets) {
+    const Object &object = objects.numbered(target);
+    if (!program.hasPointerCasts && (!objects.structOf(object) || program.isLaidOutAlike(object.layout, element)))
+      continue;
+    ExprRef first = sumOf(cellIn(target, pointer), choiceOf(isBack, cells, number(0)));
+    ExprRef isRow = object.layout != None
+                        ? isRowOf(object.layout, first, element, count, isStep)
+                        : ir::truth(wanted.cells == 1 && wanted.bytes == object.variable->type.bytes());
+    writer.check(orOf(isRow, orOf(isEqual(cells, number(0)), notOf(belongsTo(target, pointer)))));
+  }
+}
+
+ExprRef Pointers::isBehindArray(TypeId layout, const ExprRef &cell) const {
+  const ObjectType &inner = program.types[program.innermost(layout)];
+  ExprRef isAny = ir::truth(false);
+  for (const ObjectType::Member &member : inner.members) {
+    const ObjectType &type = program.types[member.type];
+    ExprRef own = differenceOf(compute(ir::Op::Remainder, cell, number(inner.cells)), number(member.cell));
+    isAny = orOf(isAny, andOf(isBetween(own, 0, type.cells - 1), isBehindArray(member.type, own)));
+    if (type.kind == ObjectType::Kind::Array)
+      isAny = orOf(isAny, isEqual(own, number(type.cells)));
+  }
+  return isAny;
+}
+
+/// The cell for the end of an array in a struct may have the address of the next one.
+void Pointers::checkOrdered(const Value &low, const Value &high) {
+  for (int64_t target : low.targets)
+    if (const Object &object = objects.numbered(target); objects.structOf(object) && high.targets.contains(target))
+      writer.check(notOf(andOf(andOf(belongsTo(target, low), belongsTo(target, high)),
+                               andOf(isLess(low.expr, high.expr), isBehindArray(object.layout, cellIn(target, low))))));
+}
+
+void Pointers::checkComparable(const Value &a, const Value &b) {
+  checkOrdered(a, b);
+  checkOrdered(b, a);
+  auto areOneLiteral = [&](int64_t first, int64_t second) {
+    const Variable *x = objects.numbered(first).variable, *y = objects.numbered(second).variable;
+    return x && y && mayBeOneLiteral(*x, *y);
+  };
+  auto isInside = [&](int64_t target, const Value &pointer) {
+    return isLess(cellIn(target, pointer), slots.read(objects.numbered(target).extent));
+  };
+  for (int64_t first : a.targets)
+    for (int64_t second : b.targets) {
+      ExprRef areMeant = andOf(belongsTo(first, a), belongsTo(second, b));
+      if (first == second || areMeant->isSurely(false))
+        continue;
+      writer.beginAccess();
+      ExprRef areApart =
+          areOneLiteral(first, second) ? ir::truth(false) : andOf(isInside(first, a), isInside(second, b));
+      writer.check(orOf(notOf(areMeant), areApart));
+    }
 }
 
 Value Pointers::offset(const Value &pointer, const ExprRef &index, const Expr &node) {
@@ -123,11 +187,11 @@ Value Pointers::offset(const Value &pointer, const ExprRef &index, const Expr &n
     return pointer;
   writer.beginAccess();
   ExprRef cells = productOf(index, number(node.constant));
+  bool isChecked = checksBounds() && program.expr(node.operands.back()).op == Op::Index;
+  checkRow(pointer, program.expr(node.operands[0]).type.pointee, cells, /*isStep=*/!node.isMember && !isChecked);
   Value moved = movedBy(pointer, cells);
   ExprRef staysNear = checksBounds() ? isEqual(index, number(0)) : andOf(belongsTo(0, pointer), belongsTo(0, moved));
   for (int64_t target : pointer.targets) {
-    if (program.hasThreads && !movesByCells(objects.numbered(target), node.type.pointee))
-      continue;
     ExprRef isMeant = belongsTo(target, pointer), cell = cellIn(target, moved), stays = belongsTo(target, moved);
     if (checksBounds() && !isMeant->isSurely(false))
       stays = andOf(isAtMost(number(0), cell), isAtMost(cell, slots.read(objects.numbered(target).extent)));
@@ -137,26 +201,15 @@ Value Pointers::offset(const Value &pointer, const ExprRef &index, const Expr &n
   return moved;
 }
 
-/// The bytes of a struct are not followed, even if some of its members are characters.
-Value Pointers::cast(Value pointer, TypeId from, TypeId to) {
-  auto isByte = [&](TypeId type) {
-    const ObjectType &inner = program.types[program.innermost(type)];
-    return inner.kind == ObjectType::Kind::Scalar && inner.bytes == 1;
-  };
-  if (program.hasThreads && isByte(to) && !isByte(from))
-    std::erase_if(pointer.targets,
-                  [&](int64_t target) { return objects.structOf(objects.numbered(target)) != nullptr; });
-  return pointer;
-}
-
 ExprRef Pointers::distance(const Value &a, const Value &b) {
+  checkOrdered(a, b);
+  checkOrdered(b, a);
   ExprRef cells = differenceOf(a.expr, b.expr);
   writer.check(isBetween(cells, -4 * MostCells, 4 * MostCells));
   return cells;
 }
 
 Value Pointers::allocate(Object &object, const ExprRef &count) {
-
   ExprRef succeeds = writer.keep(writer.expect(isBetween(count, 0, MostCells)));
   objects.create(object, choiceOf(succeeds, count, number(-1)));
   Value pointer = addressOf(object);

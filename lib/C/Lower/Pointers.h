@@ -26,16 +26,19 @@ public:
   Pointers(const Program &program, StepWriter &writer, Slots &slots, Integers &integers, Objects &objects)
       : program(program), writer(writer), slots(slots), integers(integers), objects(objects) {}
 
-  /// Programs with threads may cast pointers freely, so an access that finds no cell here may still be valid.
+  /// After a cast, an access that finds no cell here may still be valid.
   bool checksBounds() const {
-    return program.hasThreads || writer.options.checkBounds || writer.options.checkUndefined;
+    return program.hasPointerCasts || writer.options.checkBounds || writer.options.checkUndefined;
   }
 
   Held load(const Value &pointer, ScalarType type);
   void store(const Value &pointer, ScalarType type, const Held &held);
   Value offset(const Value &pointer, const ExprRef &index, const Expr &node);
-  Value cast(Value pointer, TypeId from, TypeId to);
   ExprRef distance(const Value &a, const Value &b);
+  /// Checks that two pointers are equal or not wherever their objects lie.
+  void checkComparable(const Value &a, const Value &b);
+  /// Checks that the cells from a pointer up or down to that so many cells further on are a row of such elements.
+  void checkRow(const Value &pointer, TypeId element, const ExprRef &cells, bool isStep = false);
 
   // These are the primitives of the same names.
   Value allocate(Object &object, const ExprRef &count);
@@ -56,7 +59,9 @@ private:
     ExprRef condition;
   };
 
-  bool movesByCells(const Object &object, TypeId pointee) const;
+  ExprRef isRowOf(TypeId layout, const ExprRef &cell, TypeId element, const ExprRef &count, bool isStep) const;
+  ExprRef isBehindArray(TypeId layout, const ExprRef &cell) const;
+  void checkOrdered(const Value &low, const Value &high);
   ExprRef isInMember(TypeId layout, const ExprRef &cell, ScalarType type, const ExprRef &count) const;
   std::vector<Place> placesOf(const Value &pointer, std::optional<ScalarType> type, const ExprRef &count, bool isWrite);
   /// Expects that some place is meant. The last one then needs no condition, which is the result.

@@ -44,11 +44,39 @@ void Translator::forEachCell(const Expr &node, const ExprRef &count, const ExprR
   writer.flow = std::move(finished);
 }
 
+/// The cells of the whole elements that fit into so many bytes.
+ExprRef Translator::cellsIn(const ExprRef &bytes, TypeId element) {
+  const ObjectType &type = program.types[program.innermost(element)];
+  return writer.abbreviate(
+      productOf(type.bytes == 1 ? bytes : compute(ir::Op::Divide, bytes, number(type.bytes)), number(type.cells)));
+}
+
+ExprRef Translator::bytesIn(const ExprRef &cells, TypeId element) const {
+  const ObjectType &type = program.types[program.innermost(element)];
+  return productOf(type.cells == 1 ? cells : compute(ir::Op::Divide, cells, number(type.cells)), number(type.bytes));
+}
+
+/// The cells of a Fill or a Copy, which has to be one of whole elements.
+ExprRef Translator::countOf(const Expr &node, const ExprRef &bytes) {
+  if (int64_t size = program.types[program.innermost(node.type.pointee)].bytes; size != 1)
+    writer.check(isEqual(compute(ir::Op::Remainder, bytes, number(size)), number(0)));
+  return cellsIn(bytes, node.type.pointee);
+}
+
+Value Translator::allocate(const Expr &node, const ExprRef &bytes, bool hasZeros) {
+  Object &object = objects.allocation(context, node.type.pointee);
+  Value pointer = pointers.allocate(object, cellsIn(bytes, node.type.pointee));
+  if (hasZeros)
+    objects.fill(object, number(0));
+  return pointer;
+}
+
 void Translator::fill(const Expr &node, const Value &to, const ExprRef &byte, const ExprRef &count) {
   std::optional<int64_t> known = knownValueOf(byte);
   if (!known)
     return writer.decline("the filling of memory with a byte that is not constant");
   pointers.checkSpan(to, scalarPointee(program, node), count, /*isWrite=*/true);
+  pointers.checkRow(to, node.type.pointee, count);
   Flow whole = pointers.fillWhole(to, *known, count);
   forEachCell(node, count, ir::truth(true), [&](const ExprRef &cell, ScalarType type) {
     pointers.checkSpan(movedBy(to, cell), type, number(1), /*isWrite=*/true);
@@ -63,6 +91,8 @@ void Translator::copy(const Expr &node, const Value &to, const Value &from, cons
     pointers.checkSpan(movedBy(from, cell), type, cells, /*isWrite=*/false);
   };
   checkBoth(number(0), scalarPointee(program, node), count);
+  for (const Value &pointer : {to, from})
+    pointers.checkRow(pointer, node.type.pointee, count);
   bool mayOverlap = llvm::any_of(to.targets, [&](int64_t target) { return from.targets.contains(target); });
   ExprRef goesUp = mayOverlap ? isLess(to.expr, from.expr) : ir::truth(true);
   forEachCell(node, count, goesUp, [&](const ExprRef &cell, ScalarType type) {
@@ -100,18 +130,24 @@ Value Translator::primitive(const Expr &node, llvm::ArrayRef<Value> operands) {
     given.push_back(writer.keep(operand));
   switch (static_cast<Primitive>(node.constant)) {
   case Primitive::Allocate:
-    return pointers.allocate(objects.allocation(context, node.type.pointee), given[0].expr);
+    return allocate(node, given[0].expr, knownValueOf(given[1].expr) == 1);
   case Primitive::Free:
     pointers.free(given[0]);
     return {};
   case Primitive::Extent:
-    return {pointers.extent(given[0])};
+    return {bytesIn(pointers.extent(given[0]), program.expr(node.operands[0]).type.pointee)};
+  case Primitive::Gap: {
+    ExprRef cells = differenceOf(given[0].expr, given[1].expr);
+    return {choiceOf(isBetween(cells, -4 * MostCells, 4 * MostCells),
+                     bytesIn(cells, program.expr(node.operands[0]).type.pointee), number(FarApart))};
+  }
   case Primitive::Fill:
-    fill(node, given[0], given[1].expr, given[2].expr);
+    fill(node, given[0], given[1].expr, countOf(node, given[2].expr));
     return given[0];
   case Primitive::Copy:
-    copy(node, given[0], given[1], given[2].expr);
+    copy(node, given[0], given[1], countOf(node, given[2].expr));
     return given[0];
+  case Primitive::MayReuse:
   case Primitive::Text:
   case Primitive::Put:
     return {};

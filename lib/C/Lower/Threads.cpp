@@ -2,7 +2,7 @@
 //
 // Each thread that may start is a unit, which waits for a shared flag. Joins, mutexes and the rest are text of the
 // library, whose atomic sections become single steps. Its tables fall apart into a few variables, because the number of
-// each thread is a constant.
+// each thread is a constant that no other thread ever has.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,13 +19,38 @@ void Translator::writeOutLoops() {
     findings.note(findings.writtenOut, loop->statement);
 }
 
-/// Any wait may end without a signal, so one that has no timeout allows the same runs whether or not it sleeps.
-bool Translator::isNeedlessSleep(const Function &callee) const {
-  const Function &caller = program.functions[frame->function];
-  if (!caller.isLibrary || caller.name != "__thread_wait" || callee.name != "__thread_sleep")
-    return false;
-  auto isTimed = frame->arguments.find(caller.parameters.back());
-  return isTimed != frame->arguments.end() && knownValueOf(isTimed->second.expr) == 0;
+Value Translator::identityOf(int64_t thread) {
+  if (!markOfIdentities)
+    writer.decline("the use of a thread's identity");
+  return {number(thread), {markOfIdentities}};
+}
+
+Slot &Translator::restingPlace() {
+  Slot fresh{"waits#" + std::to_string(thread.number)};
+  fresh.initial = std::vector<Rational>(1);
+  auto [entry, isNew] = findings.restingPlaces.try_emplace(thread.number, std::move(fresh));
+  findings.hasGrown |= isNew;
+  return entry->second;
+}
+
+/// Any wait may end without a signal, so a thread allows the same runs whether or not it sleeps. It only notes where it
+/// is, for those that ask.
+void Translator::sleep(const Value &object, const Value &mutex) {
+  std::optional<int64_t> place = knownValueOf(object.expr), lock = knownValueOf(mutex.expr);
+  if (lock == 0)
+    return writer.decline("the barrier");
+  if (!place || !lock || findings.mutexes.try_emplace(*place, *lock).first->second != *lock)
+    return writer.decline("the wait with a varying condition variable or mutex");
+  writer.beginAccess();
+  slots.write(restingPlace(), object.expr);
+}
+
+ExprRef Translator::hasSleepers(const Value &object) {
+  writer.beginAccess();
+  ExprRef any = ir::truth(false);
+  for (Slot &place : llvm::make_second_range(findings.restingPlaces))
+    any = orOf(any, isEqual(slots.read(place), object.expr));
+  return any;
 }
 
 Value Translator::callThrough(const Expr &node, llvm::ArrayRef<Value> operands) {
@@ -53,37 +78,15 @@ Value Translator::callThrough(const Expr &node, llvm::ArrayRef<Value> operands) 
   return callee.result ? convert(returned, *callee.result, node.type) : Value();
 }
 
-/// The place and the right side are evaluated first. Only the read and the write are one step.
-Value Translator::assignAtomically(const Expr &node, bool isUsed) {
-  auto withoutConversions = [&](ExprId id) -> const Expr & {
-    while (program.expr(id).op == Op::Convert)
-      id = program.expr(id).operands.front();
-    return program.expr(id);
-  };
-  const Expr &operation = withoutConversions(node.operands.front());
-  if (!operation.isCompound)
-    return assign(node, isUsed);
-  llvm::SmallVector<ExprId> early(llvm::drop_begin(node.operands));
-  early.push_back(operation.operands.back());
-  std::map<ExprId, Value> known;
-  for (ExprId id : early)
-    known[id] = writer.keep(value(id));
-  for (ExprId way : withoutConversions(operation.operands.front()).operands)
-    known[way] = known[early.front()];
-  llvm::SaveAndRestore within(evaluated, std::move(known));
-  writer.beginAtomic();
-  Value assigned = assign(node, isUsed);
-  writer.endAtomic();
-  return assigned;
-}
-
-void Translator::startThread(const Expr &node) {
+Value Translator::startThread(const Expr &node) {
   constexpr size_t MostUnits = 8;
   writeOutLoops();
   const Expr &call = program.expr(node.operands[1]);
   std::optional<int64_t> self = knownValueOf(value(node.operands[0]).expr);
-  if (!self || !slots.loops.empty() || result.units.size() == MostUnits)
-    return writer.decline("the large or varying number of threads that start");
+  if (!self || !slots.loops.empty() || result.units.size() == MostUnits) {
+    writer.decline("the large or varying number of threads that start");
+    return {};
+  }
   std::vector<Object *> passed;
   for (auto [parameter, argument] : llvm::zip(program.functions[call.callee].parameters, values(call.operands)))
     objects.put(*passed.emplace_back(&objects.local(context, parameter)), number(0), {argument});
@@ -108,6 +111,7 @@ void Translator::startThread(const Expr &node) {
   invoke(call.callee, arguments, Result::Dropped);
   writer.finishUnit();
   slots.ancestors.pop_back();
+  return identityOf(*self);
 }
 
 Value Translator::threadPrimitive(const Expr &node) {
@@ -124,10 +128,39 @@ Value Translator::threadPrimitive(const Expr &node) {
     writer.halt(test(node.operands[0]));
     break;
   case ThreadPrimitive::Self:
-    return {number(thread.number)};
+    // The locks of the library keep an identity as an `int`, and a program gets it as a `pthread_t`.
+    return program.functions[frame->function].result.value_or(node.type).width == 64 ? identityOf(thread.number)
+                                                                                     : Value{number(thread.number)};
+  case ThreadPrimitive::Number:
+    return {value(node.operands[0]).expr};
+  case ThreadPrimitive::Find: {
+    Value identity = value(node.operands[0]);
+    // A plain number is the identity of no thread.
+    return {isIdentity(identity) ? identity.expr : number(0)};
+  }
+  case ThreadPrimitive::Admit:
+    return {number(std::ssize(result.units) + 1)};
   case ThreadPrimitive::Start:
-    startThread(node);
+    return startThread(node);
+  case ThreadPrimitive::Sleep: {
+    std::vector<Value> given = values(node.operands);
+    if (writer.isReached())
+      sleep(given[0], given[1]);
     break;
+  }
+  case ThreadPrimitive::Wake:
+    value(node.operands[0]);
+    break;
+  case ThreadPrimitive::Rest:
+    writer.beginAccess();
+    slots.write(restingPlace(), number(0));
+    break;
+  case ThreadPrimitive::Sleepers:
+    return {asNumber(hasSleepers(value(node.operands[0])))};
+  case ThreadPrimitive::IsHeld: {
+    Held owner = pointers.load(value(node.operands[0]), ScalarType::integer());
+    return {asNumber(andOf(owner.isSet, isLess(number(0), owner.value.expr)))};
+  }
   case ThreadPrimitive::Halt:
     release(0);
     for (auto [variable, object] : thread.locals)
@@ -149,9 +182,9 @@ Value Translator::threadPrimitive(const Expr &node) {
   case ThreadPrimitive::Misuse:
     writer.check(ir::truth(!options.checkUndefined));
     break;
-  case ThreadPrimitive::Admit:
+  case ThreadPrimitive::Forget:
+  case ThreadPrimitive::Pause:
   case ThreadPrimitive::Holds:
-  case ThreadPrimitive::Joined:
     break;
   }
   return {};

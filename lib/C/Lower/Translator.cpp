@@ -35,6 +35,9 @@ Translator::Translator(const Program &program, const TranslationOptions &options
   for (const Expr &node : program.exprs)
     if (node.op == Op::Assign)
       isAssigned[node.variable] = true;
+  for (auto [id, variable] : llvm::enumerate(program.variables))
+    if (variable.isByThread)
+      markOfIdentities = static_cast<int64_t>(id) + 1;
 }
 
 Translation Translator::run() {
@@ -70,8 +73,6 @@ Value Translator::invoke(FunctionId function, llvm::ArrayRef<Value> arguments, R
   if (depth > DeepestRecursion)
     writer.decline("the recursion");
   const Function &callee = program.functions[function];
-  if (isNeedlessSleep(callee))
-    return {};
   Frame own{function, frame, callee.result ? wanted : Result::Dropped};
   own.returned.living = living.size();
   llvm::SaveAndRestore within(frame, &own);

@@ -1,6 +1,6 @@
 //===- Translator.h - One walk through a C program ------------------------===//
 //
-// It follows the interpreter (C/Run/SequentialInterpreter.h), with expressions in the place of values. Each call gets
+// It follows the machine (C/Machine/Machine.h), with expressions in the place of values. Each call gets
 // its own copy of the function, so that constants and the targets of pointers are known apart for each.
 //
 //===----------------------------------------------------------------------===//
@@ -79,6 +79,7 @@ private:
   Value checked(const Held &held);
   Value readVariable(const Expr &node);
   Value assign(const Expr &node, bool isUsed);
+  Value update(const Expr &node, bool isUsed);
   Value choose(const Expr &node);
   Value connect(ExprId id);
   Value compare(const Expr &node, const Value &a, const Value &b);
@@ -89,6 +90,10 @@ private:
   Value primitive(const Expr &node, llvm::ArrayRef<Value> operands);
   void forEachCell(const Expr &node, const ExprRef &count, const ExprRef &goesUp,
                    llvm::function_ref<void(const ExprRef &, ScalarType)> visitCell);
+  ExprRef cellsIn(const ExprRef &bytes, TypeId element);
+  ExprRef bytesIn(const ExprRef &cells, TypeId element) const;
+  ExprRef countOf(const Expr &node, const ExprRef &bytes);
+  Value allocate(const Expr &node, const ExprRef &bytes, bool hasZeros);
   void fill(const Expr &node, const Value &to, const ExprRef &byte, const ExprRef &count);
   void copy(const Expr &node, const Value &to, const Value &from, const ExprRef &count);
   void takeString(const Stmt &statement);
@@ -96,10 +101,14 @@ private:
   // Threads.cpp
   /// Asks for a copy of each round of the loops around this point.
   void writeOutLoops();
-  bool isNeedlessSleep(const Function &callee) const;
+  /// The identity of a thread has a table of the library as its target, so that any computation with it is seen.
+  Value identityOf(int64_t number);
+  bool isIdentity(const Value &given) const { return given.targets.contains(markOfIdentities); }
   Value callThrough(const Expr &node, llvm::ArrayRef<Value> operands);
-  Value assignAtomically(const Expr &node, bool isUsed);
-  void startThread(const Expr &node);
+  Value startThread(const Expr &node);
+  Slot &restingPlace();
+  void sleep(const Value &object, const Value &mutex);
+  ExprRef hasSleepers(const Value &object);
   Value threadPrimitive(const Expr &node);
 
   const Program &program;
@@ -118,9 +127,10 @@ private:
   std::vector<Object *> living; ///< The local objects to which there may be pointers, the youngest last.
   std::vector<bool> isAssigned; ///< By variable.
   llvm::DenseMap<ExprId, bool> effects;
-  std::map<ExprId, Value> evaluated; ///< The operands of the atomic assignment at work.
+  std::map<ExprId, Value> evaluated; ///< The operands of the compound assignment at work.
   Value lastRead;                    ///< What the latest read of a variable or a cell has given.
   uint64_t nodes = 0;
+  int64_t markOfIdentities = 0;
 };
 
 } // namespace tenon::seq::lowering

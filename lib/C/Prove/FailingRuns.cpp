@@ -76,7 +76,7 @@ private:
 std::optional<Answer> violationOn(const Program &program, const SourceMgr &sources, const BoundedOptions &options,
                                   const InputValues &inputs) {
   TakenInputs taken(program);
-  if (!Interpreter(program).run(inputs, unboundedRun(options), Substitution(), {}, &taken).isError())
+  if (!Runner(program).run(inputs, unboundedRun(options), Substitution(), {}, &taken).isError())
     return std::nullopt;
   return replayViolation(program, sources, options, inputs, std::move(taken.named));
 }
@@ -87,7 +87,7 @@ std::optional<InputValues> sampleFailingInputs(const Program &program, const Bou
   if (program.inputs.empty())
     return std::nullopt;
   InputSampler sampler(program);
-  Interpreter interpreter(program);
+  Runner runner(program);
   RunOptions running = unboundedRun(options);
   for (uint32_t size : {16U, 128U, 1024U, 4096U, 32768U}) {
     running.maxSteps = StepsOfRound * size;
@@ -95,7 +95,7 @@ std::optional<InputValues> sampleFailingInputs(const Program &program, const Bou
       InputValues inputs;
       for (const Input &input : program.inputs)
         steps += StepsOfValue * inputs.emplace_back(sampler.valuesFor(input, size)).size();
-      Outcome outcome = interpreter.run(inputs, running);
+      Outcome outcome = runner.run(inputs, running);
       if (outcome.isError())
         return inputs;
       steps += StepsOfRun + outcome.steps;

@@ -20,8 +20,9 @@ std::optional<Answer> decideByLongRun(const Program &program, const SourceMgr &s
   running.maxSteps = MostSteps;
   // Where undefined behavior is ignored, a variable that is read without a value is an input.
   running.checkUnset = true;
-  Outcome outcome = Interpreter(program).run({}, running);
-  bool hasEnded = outcome.kind == Outcome::Kind::Finished || outcome.kind == Outcome::Kind::AssumptionFailed;
+  Outcome outcome = Runner(program).run({}, running);
+  bool hasEnded =
+      !outcome.gap && (outcome.kind == Outcome::Kind::Finished || outcome.kind == Outcome::Kind::AssumptionFailed);
   if ((!hasEnded && !outcome.isError()) || (outcome.kind == Outcome::Kind::Undefined && !options.checkUndefined))
     return std::nullopt;
   Answer answer;

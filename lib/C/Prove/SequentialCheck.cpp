@@ -26,7 +26,7 @@ static Answer checkInTurns(const Program &program, const SourceMgr &sources, con
     firstTurn.limitTo(SecondsOfFirstTurn);
   Answer bounded = checkBounded(program, sources, options, firstTurn);
   bool wasInterrupted = firstTurn.exceeded() != Budget::Limit::None;
-  if (bounded.verdict != Verdict::Unknown || budget.exceeded() != Budget::Limit::None)
+  if (bounded.verdict != Verdict::Unknown || lacksFormula(bounded) || budget.exceeded() != Budget::Limit::None)
     return bounded;
 
   auto replay = [&](const InputValues &inputs) { return violationOn(program, sources, options, inputs); };

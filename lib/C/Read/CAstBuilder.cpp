@@ -54,7 +54,7 @@ void CAstBuilder::namedType(const CToken &word, Specifiers &result) {
     result.type.isDefinition = false;
     return;
   }
-  if (word.text == "FILE" || word.text == "time_t") {
+  if (word.text == "FILE") {
     refuse(word.source, "the type `" + word.text + "` is");
     result.type.kind = CType::Kind::Bad;
     return;

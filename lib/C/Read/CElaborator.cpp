@@ -2,6 +2,8 @@
 
 #include "CElaborator.h"
 
+#include "tenon/C/Read/Literals.h"
+
 #include "CLibrary.h"
 
 #include "tenon/C/Read/ClaimNames.h"
@@ -21,17 +23,34 @@ CElaborator::Symbol *CElaborator::find(llvm::StringRef name) {
   for (Scope &scope : llvm::reverse(scopes))
     if (auto found = scope.find(name); found != scope.end())
       return &found->second;
-  if (isLibrary) {
-    auto found = libraryGlobals.find(name);
-    return found == libraryGlobals.end() ? nullptr : &found->second;
-  }
+  if (isLibrary)
+    return findInLibrary(name);
   if (file < statics.size())
     if (auto found = statics[file].find(name); found != statics[file].end())
       return &found->second;
   auto found = globals.find(name);
-  if (found == globals.end() && name == "errno" && program.hasThreads)
-    return &libraryGlobals[name];
+  if (found == globals.end() && name == "errno") {
+    program.readsErrno = true;
+    return findInLibrary(name);
+  }
   return found == globals.end() ? nullptr : &found->second;
+}
+
+CElaborator::Symbol *CElaborator::findInLibrary(llvm::StringRef name) {
+  if (auto found = libraryGlobals.find(name); found != libraryGlobals.end())
+    return &found->second;
+  const ast::CDeclaration *declaration = libraryDeclaration(name);
+  if (!declaration)
+    return nullptr;
+  llvm::SaveAndRestore inLibrary(isLibrary, true);
+  llvm::SaveAndRestore constants(scopes, std::vector<Scope>(1));
+  declareGlobals(*declaration);
+  for (const auto &[word, symbol] : scopes.back())
+    libraryGlobals[word] = symbol;
+  for (const ast::CDeclarator &item : declaration->items)
+    program.variables[libraryGlobals[item.name.name].id].isByThread =
+        item.type.size && item.type.size->name == "THREADS";
+  return &libraryGlobals[name];
 }
 
 /// An `extern` declaration or a prototype means what the file has declared `static`, if there is such a thing.
@@ -400,7 +419,10 @@ void CElaborator::makeEntry(Callable &callable) {
     return object;
   };
   const std::vector<VarId> parameters = program.functions[program.entry].parameters;
-  if (program.hasThreads && callable.declaration.name.name == "main") {
+  // The count is arbitrary in a program without threads that does not look at the words.
+  bool readsWords = readsStrings.isValid() && llvm::any_of(llvm::drop_begin(parameters, !parameters.empty()), isUsed);
+  program.takesArguments = (program.hasThreads || readsWords) && callable.declaration.name.name == "main";
+  if (program.takesArguments) {
     items.push_back(passArguments(parameters));
     program.start = sequence(std::move(items));
     return;
@@ -451,8 +473,6 @@ void CElaborator::chooseEntry() {
 
 void CElaborator::run(const std::deque<ast::CFile> &files, llvm::ArrayRef<std::string> arguments) {
   programArguments = arguments;
-  if (program.hasThreads)
-    declareThreadLibrary();
   for (const ast::CFile &source : files) {
     file = statics.size();
     declareAll(source);
@@ -469,14 +489,32 @@ void CElaborator::run(const std::deque<ast::CFile> &files, llvm::ArrayRef<std::s
   checkGlobalSizes();
   for (FunctionId &pointed : program.pointedFunctions)
     pointed = callables[pointed].id;
-  if (wideToVoid.isValid() && voidToBytes.isValid())
-    diagnostics.error(ErrorCause::OutsideSubset, voidToBytes, "the bytes of other types are outside the subset of C")
-        .note(wideToVoid, "a `void *` may come from here");
   if (program.isMath && program.floating.isValid())
     diagnostics.error(ErrorCause::OutsideSubset, program.floating,
                       "floating point numbers are outside the subset of C with `--int=math`");
   if (!diagnostics.hasErrors())
     chooseEntry();
+  if (!diagnostics.hasErrors())
+    remarkOnMissingBodies();
+}
+
+/// Such a function may well be defined in a file that the user has not named, and do more than give a number.
+void CElaborator::remarkOnMissingBodies() {
+  if (callsWithoutBody.empty())
+    return;
+  std::set<FunctionId> reached(program.pointedFunctions.begin(), program.pointedFunctions.end());
+  reached.insert(program.entry);
+  for (size_t known = 0; std::exchange(known, reached.size()) != reached.size();)
+    for (const Expr &call : program.exprs)
+      if (call.op == Op::Call && call.unit != None && reached.contains(program.units[call.unit].function))
+        reached.insert(call.callee);
+  llvm::StringSet<> named;
+  for (auto [within, call] : callsWithoutBody)
+    if (reached.contains(within) && named.insert(call.name).second)
+      diagnostics
+          .remark(Warning::MissingBody, call.source.range,
+                  "`" + call.name + "` has no body, so its result is arbitrary, and what else it does is left out")
+          .note("if another file defines it, check the two files together");
 }
 
 //===----------------------------------------------------------------------===//
@@ -544,6 +582,7 @@ StmtId CElaborator::block(const ast::CStmt *stmt, std::vector<StmtId> items) {
 StmtId CElaborator::goTo(StmtId label, llvm::SMRange range) {
   StmtId id = add(StmtKind::Goto, range);
   program.stmts[id].label = label;
+  program.stmts[id].leadsBack = passedLabels.contains(label);
   return id;
 }
 
@@ -634,17 +673,14 @@ StmtId CElaborator::statement(const ast::CStmt *stmt) {
     if (labelsAhead.contains(stmt->label))
       return goTo(labelsAhead[stmt->label], stmt->range);
     diagnostics.error(ErrorCause::OutsideSubset, stmt->range,
-                      "this `goto` is outside the subset of C: its label has to " +
-                          llvm::Twine(program.hasThreads ? "stand" : "come later,") + " in a block around it");
+                      "this `goto` is outside the subset of C: its label has to stand in a block around it");
     return None;
   case ast::CStmt::Kind::Case:
   case ast::CStmt::Kind::Label:
-    if (!program.hasThreads)
-      labelsAhead.erase(stmt->label);
     if (cases.nodes.contains(stmt))
       evaluateCase(stmt);
     if (labels.contains(stmt))
-      return labels[stmt];
+      return *passedLabels.insert(labels[stmt]).first;
     diagnostics.error(ErrorCause::OutsideSubset, stmt->range,
                       "a label within another statement is outside the subset of C");
     return None;
@@ -701,14 +737,8 @@ StmtId CElaborator::returnStatement(const ast::CStmt *stmt) {
   VarId place = program.functions[function].resultVariable;
   if (!stmt->expr || callables[caller].result == None)
     return id;
-  if (place == None &&
-      (stmt->expr->kind == ast::CExpr::Kind::Call || program.hasThreads || program.functions[function].name == "main"))
+  if (place == None)
     return sequence({expressionStatement(stmt->expr, stmt->range), id});
-  if (place == None) {
-    diagnostics.error(stmt->expr->source.range,
-                      "`" + program.functions[function].name + "` is `void`: it gives back no value");
-    return id;
-  }
   UnitScope scope(*this, newUnit(UnitKind::Returned, stmt->expr->source.range));
   TypeId type = callables[caller].result;
   ExprId result = valueAs(stmt->expr, valueType(type));
@@ -914,8 +944,8 @@ ExprId CElaborator::convert(ExprId id, ScalarType type, bool isImplicit) {
   Expr &from = program.exprs[id];
   if (from.type == type)
     return id;
-  bool isNumber =
-      from.op == Op::Constant && !from.type.isTruth() && type.width > 1 && !from.type.isFloat && !type.isFloat;
+  bool isNumber = from.op == Op::Constant && !from.type.isTruth() && type.width > 1 && !from.type.isFloat &&
+                  !type.isFloat && (from.constant == 0 || from.type.isPointer() == type.isPointer());
   if (isNumber && (program.isMath || Program::normalize(type, from.constant) == from.constant)) {
     from.type = type;
     return id;
@@ -1002,8 +1032,6 @@ ExprId CElaborator::value(const ast::CExpr *expr) {
   case Kind::Block:
     return statementsAsValue(expr);
   case Kind::CallThrough:
-    if (!requireThreads(expr->mark.range, "calls of what is not the name of a function are outside the subset of C"))
-      return None;
     return callThrough(expr, expr->operands[0], expr->operands.drop_front());
   case Kind::Integer:
     return integerLiteral(expr);
@@ -1062,7 +1090,9 @@ ExprId CElaborator::integerLiteral(const ast::CExpr *expr) {
 
 ExprId CElaborator::name(const ast::CExpr *expr) {
   Symbol *symbol = find(expr->name);
-  if (!symbol && program.hasThreads && !(libraryText(expr->name) + threadLibraryText(expr->name)).empty())
+  if (!symbol && isLibrary && expr->name == "__compare")
+    return pointerToCallable(instance.comparison, expr);
+  if (!symbol && !(libraryText(expr->name) + threadLibraryText(expr->name)).empty())
     return functionPointer(expr);
   if (!symbol) {
     if (undeclared.insert(expr->name).second) {
@@ -1108,10 +1138,14 @@ ExprId CElaborator::cast(const ast::CExpr *expr) {
   }
   ScalarType wanted = valueType(type);
   if (wanted.isPointer())
-    return valueAs(expr->operands[0], wanted);
+    return valueAs(expr->operands[0], wanted, /*isCast=*/true);
   ExprId inner = value(expr->operands[0]);
+  // `offsetof` is the address of a member of what NULL points to.
+  if (inner != None && node(inner).type.isPointer() && !node(inner).type.isStruct && !wanted.isFloat)
+    if (std::optional<int64_t> byte = fold(inner); byte && objectOf(*byte) == 0)
+      return number(*byte, wanted, expr, true);
   if (inner == None || node(inner).type.isPointer())
-    return coerce(inner, wanted, expr);
+    return coerce(inner, wanted, expr, /*isCast=*/true);
   inner = integer(inner);
   return node(inner).type == wanted ? inner : make(Op::Convert, wanted, expr->source, expr->mark, {inner});
 }
@@ -1363,7 +1397,7 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
   Symbol *symbol = find(expr->name);
   if (symbol && symbol->kind == Symbol::Kind::Bad)
     return None;
-  if (symbol && symbol->kind == Symbol::Kind::Variable && program.hasThreads) {
+  if (symbol && symbol->kind == Symbol::Kind::Variable) {
     ast::CExpr pointer = *expr;
     pointer.kind = Kind::Name;
     pointer.source = expr->mark;
@@ -1380,14 +1414,14 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
   }
   if (std::optional<ExprId> made = libraryCall(expr))
     return *made;
-  if (llvm::StringRef what = refusedLibrary(expr->name, program.hasThreads); !what.empty()) {
+  if (llvm::StringRef what = refusedLibrary(expr->name, /*mayOwnName=*/symbol && !program.hasThreads); !what.empty()) {
     diagnostics.error(ErrorCause::OutsideSubset, expr->mark.range,
                       what + " outside the subset of C: `" + expr->name + "`");
     return None;
   }
   bool isClaim =
       llvm::is_contained({"assert", "assume", "__CPROVER_assume", "__CPROVER_assert", "__VERIFIER_assume"}, expr->name);
-  if (isClaim && program.hasThreads && discarded.contains(expr))
+  if (isClaim && discarded.contains(expr))
     return running(expressionStatement(expr, expr->source.range), expr);
   if (isClaim) {
     diagnostics.error(expr->mark.range, "`" + expr->name + "` is a statement: it has no value");
@@ -1407,6 +1441,8 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
           .note("a function that gives back a number may be without a definition: its values are arbitrary");
       return None;
     }
+    if (!nondetType(expr))
+      callsWithoutBody.push_back({function, {expr->name, expr->mark}});
     return inputCall(expr, scalar(declared.result));
   }
   if (std::optional<ScalarType> type = nondetType(expr)) {
@@ -1524,6 +1560,10 @@ std::optional<int64_t> CElaborator::fold(ExprId id) const {
   case Op::Complement:
     return Program::normalize(expr.type, ~operands[0]);
   case Op::Convert:
+    if (node(expr.operands[0]).type.isPointer() && !expr.type.isPointer() && objectOf(operands[0]) != 0)
+      return std::nullopt;
+    if (!node(expr.operands[0]).type.isPointer() && expr.type.isPointer() && looksLikePointer(operands[0]))
+      return std::nullopt;
     return Program::normalize(expr.type, operands[0]);
   case Op::And:
     return operands[0] && operands[1];
@@ -1536,9 +1576,7 @@ std::optional<int64_t> CElaborator::fold(ExprId id) const {
                ? std::optional(pointerTo(expr.variable + 1))
                : std::nullopt;
   case Op::Offset:
-    if (operands[1] < 0 || operands[1] > MostCells / std::abs(expr.constant))
-      return std::nullopt;
-    return operands[0] + operands[1] * expr.constant;
+    return foldOffset(expr, operands[0], operands[1]);
   case Op::Index:
     return operands[0];
   default:
@@ -1553,6 +1591,28 @@ std::optional<int64_t> CElaborator::fold(ExprId id) const {
       (expr.op >= Op::ShiftLeft && static_cast<uint64_t>(operands[1]) >= type.width))
     return std::nullopt;
   return WordArithmetic::binary(expr.op, expr.type, operands[0], operands[1]);
+}
+
+/// A pointer to no object is a number of bytes. Any other counts cells, which is right only for the type of its object.
+std::optional<int64_t> CElaborator::foldOffset(const Expr &offset, int64_t pointer, int64_t index) const {
+  if (index < 0 || index > MostCells / std::abs(offset.constant))
+    return std::nullopt;
+  const Expr &base = node(offset.operands[0]);
+  int64_t cells = index * offset.constant;
+  if (!looksLikePointer(pointer) || objectOf(pointer) > std::ssize(program.variables))
+    return pointer + (cells < 0 ? -1 : 1) * program.byteOfCell(base.type.pointee, std::abs(cells));
+  for (const Expr *cast = &base; cast->op == Op::Convert; cast = &node(cast->operands[0]))
+    if (TypeId from = node(cast->operands[0]).type.pointee;
+        from == None || !program.isLaidOutAlike(from, base.type.pointee))
+      return std::nullopt;
+  // Cells count neither the padding behind a member nor the bytes of the next one.
+  TypeId layout = program.variables[objectOf(pointer) - 1].layout;
+  int64_t from = cellOf(pointer), to = from + cells;
+  if (layout != None && std::min(from, to) >= 0 &&
+      std::abs(program.byteOfCell(layout, to) - program.byteOfCell(layout, from)) !=
+          program.byteOfCell(base.type.pointee, std::abs(cells)))
+    return std::nullopt;
+  return pointer + cells;
 }
 
 /// As `fold`, but mathematical integers do not wrap around.

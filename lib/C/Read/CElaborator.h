@@ -116,8 +116,8 @@ private:
   ExprId assign(const Place &place, ExprId value, const ast::CExpr *expr);
   ExprId offset(ExprId pointer, ExprId index, int64_t sign, const ast::CExpr *expr);
   ExprId pointerArithmetic(Op op, ExprId left, ExprId right, const ast::CExpr *expr);
-  ExprId coerce(ExprId id, ScalarType type, const ast::CExpr *expr);
-  ExprId valueAs(const ast::CExpr *expr, ScalarType type);
+  ExprId coerce(ExprId id, ScalarType type, const ast::CExpr *expr, bool isCast = false);
+  ExprId valueAs(const ast::CExpr *expr, ScalarType type, bool isCast = false);
   ExprId primitive(Primitive which, ScalarType type, llvm::ArrayRef<ExprId> operands, const ast::CExpr *expr);
 
   // Initial values (CObjects.cpp).
@@ -151,6 +151,8 @@ private:
   VarId temporary(TypeId type);
   void setType(VarId variable, TypeId type);
   Symbol *find(llvm::StringRef name);
+  Symbol *findInLibrary(llvm::StringRef name);
+  void remarkOnMissingBodies();
   Scope &innermostScope() { return scopes.empty() ? statics[file] : scopes.back(); }
   Scope &linkedScope(llvm::StringRef name);
   void bind(Scope &scope, const ast::CName &name, const Symbol &symbol);
@@ -159,6 +161,7 @@ private:
   // Constants.
   std::optional<int64_t> constantValue(const ast::CExpr *expr, llvm::StringRef what, TypeId type = None);
   std::optional<int64_t> fold(ExprId id) const;
+  std::optional<int64_t> foldOffset(const Expr &offset, int64_t pointer, int64_t index) const;
   std::optional<llvm::DynamicAPInt> foldExactly(ExprId id) const;
 
   // Statements.
@@ -219,23 +222,26 @@ private:
   bool dropStream(ast::CExpr &call);
   std::string formatText(const ast::CExpr *call, Instance &wanted);
   bool findElement(const ast::CExpr *call, Instance &wanted);
+  uint32_t comparisonOf(const ast::CExpr *call);
   uint32_t callableOfLibrary(llvm::StringRef text, const Instance &wanted);
   bool checkCount(const ast::CExpr *expr, size_t wanted, llvm::SMRange declared = {});
 
-  // What only programs with threads have (CThreadConstructs.cpp).
-  /// Returns whether the program has threads, and else refuses the construct.
-  bool requireThreads(llvm::SMRange where, const llvm::Twine &message);
-  TypeId withAtomic(TypeId type, bool isAtomic);
+  // Pointers to functions (CFunctionPointers.cpp).
   TypeId functionType(TypeId result);
   bool pointsToFunction(ExprId id) const;
   ExprId functionPointer(const ast::CExpr *name);
+  ExprId pointerToCallable(uint32_t callable, const ast::CExpr *expr);
   ExprId callThrough(const ast::CExpr *expr, const ast::CExpr *callee, llvm::ArrayRef<const ast::CExpr *> arguments);
+
+  // Statements within expressions (CStatementValues.cpp).
   ExprId statementsAsValue(const ast::CExpr *expr);
   ExprId running(StmtId statement, const ast::CExpr *expr);
   StmtId keepValue(const ast::CStmt *last);
+
+  // Threads and the surroundings of a program (CThreadConstructs.cpp).
+  TypeId withAtomic(TypeId type, bool isAtomic);
   std::optional<ExprId> threadCall(const ast::CExpr *expr);
   void remarkOnOrders(const ast::CExpr *call, const ast::CFunction &declared);
-  void declareThreadLibrary();
   bool isAllZero(const ast::CInitializer *initial);
   StmtId passArguments(llvm::ArrayRef<VarId> parameters);
 
@@ -330,10 +336,10 @@ private:
   llvm::ArrayRef<std::string> programArguments;
   const ast::CStmt *valued = nullptr; ///< The last statement of `({ … })`, whose value is wanted,
   VarId keptValue = None;             ///< and the variable that has got it.
-  /// Objects have cells and no bytes, so a program must not do both of these.
-  llvm::SMRange wideToVoid, voidToBytes;
-  llvm::SMRange readsStrings; ///< Where a parameter like `argv` is looked into.
-  unsigned hidden = 0;        ///< Variables made so far.
+  llvm::DenseSet<StmtId> passedLabels;
+  std::vector<std::pair<FunctionId, ast::CName>> callsWithoutBody; ///< With the function that they stand in.
+  llvm::SMRange readsStrings;                                      ///< Where a parameter like `argv` is looked into.
+  unsigned hidden = 0;                                             ///< Variables made so far.
 };
 
 } // namespace tenon::seq

@@ -65,16 +65,22 @@ static bool isHarmlessAttribute(llvm::StringRef name) {
       name.trim('_'));
 }
 
+static void remarkOnAlignment(const CToken &token, DiagnosticEngine &diagnostics) {
+  diagnostics.remark(Warning::IgnoredConstruct, token.source.range,
+                     "an alignment has no effect here, so sizes and offsets can be less than in the compiled program");
+}
+
 /// Reports what is not harmless in `((a, b(…)))`.
-static void checkAttributes(llvm::ArrayRef<CToken *> list, bool hasThreads, DiagnosticEngine &diagnostics) {
+static void checkAttributes(llvm::ArrayRef<CToken *> list, DiagnosticEngine &diagnostics) {
   size_t depth = 0;
   for (const CToken *token : list)
     if (token->type == CTokenType::LeftParen)
       ++depth;
     else if (token->type == CTokenType::RightParen)
       --depth;
-    else if (depth <= 2 && token->type != CTokenType::Comma && !isHarmlessAttribute(token->text) &&
-             !(hasThreads && token->text.trim('_') == "aligned"))
+    else if (depth <= 2 && token->text.trim('_') == "aligned")
+      remarkOnAlignment(*token, diagnostics);
+    else if (depth <= 2 && token->type != CTokenType::Comma && !isHarmlessAttribute(token->text))
       diagnostics.error(token->source.range, "the attribute `" + token->text + "` is outside the subset of C");
 }
 
@@ -120,8 +126,7 @@ static void markWordOfThreads(CToken &token, bool isBeforeParenthesis) {
     token.type = CTokenType::Typeof;
 }
 
-std::vector<CToken *> withoutForeignWords(const std::vector<CToken *> &tokens, bool hasThreads,
-                                          DiagnosticEngine &diagnostics) {
+std::vector<CToken *> withoutForeignWords(const std::vector<CToken *> &tokens, DiagnosticEngine &diagnostics) {
   std::vector<CToken *> result;
   auto typeAt = [&](size_t i) { return i < tokens.size() ? tokens[i]->type : antlr4::Token::EOF; };
   auto refuse = [&](const CToken &token, const llvm::Twine &what) {
@@ -133,17 +138,18 @@ std::vector<CToken *> withoutForeignWords(const std::vector<CToken *> &tokens, b
   for (size_t i = 0; i < tokens.size(); ++i) {
     CToken &token = *tokens[i];
     llvm::ArrayRef rest = llvm::ArrayRef(tokens).drop_front(i);
-    if (size_t skipped = std::max(skipPragma(rest, diagnostics), hasThreads ? skipHardwareHint(rest) : 0)) {
+    if (size_t skipped = std::max(skipPragma(rest, diagnostics), skipHardwareHint(rest))) {
+      if (token.text == "_Alignas")
+        remarkOnAlignment(token, diagnostics);
       i += skipped - 1;
       continue;
     }
-    if (hasThreads)
-      markWordOfThreads(token, typeAt(i + 1) == CTokenType::LeftParen);
+    markWordOfThreads(token, typeAt(i + 1) == CTokenType::LeftParen);
     if (token.text == "__extension__" || token.text == "_Noreturn")
       continue;
     if ((token.text == "__attribute__" || token.text == "__attribute") && typeAt(i + 1) == CTokenType::LeftParen) {
       size_t end = endOfParentheses(tokens, i + 1);
-      checkAttributes(llvm::ArrayRef(tokens).slice(i + 1, end - i - 1), hasThreads, diagnostics);
+      checkAttributes(llvm::ArrayRef(tokens).slice(i + 1, end - i - 1), diagnostics);
       i = end - 1;
       continue;
     }

@@ -9,8 +9,7 @@ namespace tenon {
 
 /// Reports words of newer standards and of compilers, each by its name, and leaves something in their place that the
 /// grammar knows, so that what follows is read as usual. Linear in the tokens.
-std::vector<CToken *> withoutForeignWords(const std::vector<CToken *> &tokens, bool hasThreads,
-                                          DiagnosticEngine &diagnostics);
+std::vector<CToken *> withoutForeignWords(const std::vector<CToken *> &tokens, DiagnosticEngine &diagnostics);
 
 } // namespace tenon
 

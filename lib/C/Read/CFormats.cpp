@@ -79,7 +79,7 @@ static std::string wrongArgument(size_t position, FormatArgument given, FormatAr
 }
 
 FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given,
-                             bool isMath, bool hasThreads) {
+                             bool isMath) {
   FormatFunction result;
   bool isToString = name.starts_with("s"), hasRoom = name == "snprintf";
   result.text =
@@ -116,7 +116,7 @@ FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm:
         body += llvm::formatv("if (__is_overlong(size{0}, {1}, {2})) __put_overlong(size{0}, {3}); else ", number,
                               c.base(), c.bits, style);
       body += llvm::formatv("__put_number(&size{0}, {1});", number, style);
-    } else if (c.is('p') && hasThreads) {
+    } else if (c.is('p')) {
       addParameter(result, "void *", 0);
       body += "__unsupported();"; // An address has no digits, which matters only if the program looks at the text.
     } else if (c.is('c')) {

@@ -75,6 +75,7 @@ const seq::Program *CFrontend::analyze(bool isMath) {
     analyzed->files.emplace_back(SMLoc::getFromPointer(text.begin()), SMLoc::getFromPointer(text.end()));
   }
   analyzed->hasThreads = any_of(parsed, std::mem_fn(&ast::CFile::hasThreads));
+  analyzed->startsThreads = any_of(parsed, std::mem_fn(&ast::CFile::startsThreads));
   size_t mark = diagnostics.all().size();
   seq::CElaborator(*analyzed, diagnostics).run(parsed, arguments);
   if (any_of(parsed, [](const ast::CFile &file) { return file.hasSyntaxErrors; })) {

@@ -1,13 +1,13 @@
 //===- CLibrary.cpp - The functions of C that Tenon provides --------------===//
 //
-// The library is written in C, so the interpreter and the formula need to know nothing of it. Its texts have some words
+// The library is written in C, so the machine and the formula need to know nothing of it. Its texts have some words
 // of their own:
 //   - `struct T` is the type that the caller's first argument points to, or that the result of `malloc` is to point to.
-//     `__cells()` counts its cells, and `__compare` is the function that was given to `qsort`.
+//     It is `char` if that type is not known. `__compare` is the function that was given to `qsort`.
 //   - `__is_used()` says whether the caller looks at the result, `__is_seen()` whether anything calls `tenon_output`.
-//   - `__allocate`, `__free`, `__extent`, `__fill`, `__copy`, `__text`, `__digits`, `__span`, `__real` and `__write`
-//     are the seq::Primitives, and `__exit` and `__unsupported` are statements.
-//   - `__is_strict`, `__is_known` and the faults are in CLibraryFaults.h. `__address` gives a pointer as a number.
+//   - `__allocate`, `__free`, `__extent`, `__fill`, `__copy`, `__gap`, `__may_reuse`, `__text`, `__digits`, `__span`,
+//     `__real` and `__write` are the seq::Primitives, and `__exit` and `__unsupported` are statements.
+//   - `__is_strict`, `__is_known` and the faults are in CLibraryFaults.h. `__starts_threads()` is as in the Program.
 //   - `__unsupported_if(c)` is a statement for formulas, which may stand only where `__is_known` has given 0.
 //   - Only the loops of `qsort` and of functions named `__any…` are subject to the bound.
 // There are no operators on bits, since mathematical integers have none. Results that C leaves open are those of glibc.
@@ -59,9 +59,9 @@ int __unknown_command(char *command) { return 127 * 256; }
 
 size_t strlen(char *s) { int n = 0; while (s[n]) n++; return n; }
 size_t strnlen(char *s, size_t most) { int n = 0; while (n != most && s[n]) n++; return n; }
-void __keep_apart(long gap, int n) { if (__is_strict() && labs(gap) < 2147483647 && labs(gap) < n) __overlap(); }
+void __keep_apart(long gap, long n) { if (__is_strict() && labs(gap) < 2147483647 && labs(gap) < n) __overlap(); }
 char *strcpy(char *to, char *from) {
-  long gap = __address(to) - __address(from);
+  long gap = __gap(to, from);
   /* The loop would overwrite the end of such a source. */
   if (gap > 0 && gap < 2147483647 && strlen(from) >= gap) return memcpy(to, from, strlen(from) + 1);
   int i = 0;
@@ -135,44 +135,53 @@ long lround(double x) { return fabs(x) < 0x1p63 ? (long)round(x) : -922337203685
 long llround(double x) { return lround(x); }
 double modf(double x, double *whole) { *whole = trunc(x); return copysign(isinf(x) ? 0 : x - *whole, x); }
 
-struct T *malloc(size_t n) { return __allocate(n / sizeof(struct T) * __cells()); }
+struct T *malloc(size_t n) { return __allocate(n, 0); }
 struct T *calloc(size_t n, size_t size) {
   if (n > 4294967295 || size > 4294967295) return 0;
-  struct T *p = malloc(n * size);
-  return p ? __fill(p, 0, __extent(p)) : p;
+  return __allocate(n * size, 1);
 }
 struct T *realloc(struct T *old, size_t n) {
   if (old && !n) { __free(old); return 0; }
+  if (__may_reuse() && old && n < 268435456) {
+    /* The block makes room first, so that the new one can have its address. */
+    struct T *aside = __copy(malloc(__extent(old)), old, __extent(old));
+    __free(old);
+    old = aside;
+  }
   struct T *p = malloc(n);
   if (p && old) { __copy(p, old, __extent(p) < __extent(old) ? __extent(p) : __extent(old)); __free(old); }
   return p;
 }
 void free(struct T *p) { if (p) __free(p); }
-struct T *memset(struct T *p, int c, size_t n) {
-  if (n % sizeof *p) __unsupported();
-  return __fill(p, (c % 256 + 256) % 256, n / sizeof *p * __cells());
-}
+struct T *memset(struct T *p, int c, size_t n) { return __fill(p, (c % 256 + 256) % 256, n); }
 struct T *memcpy(struct T *to, struct T *from, size_t n) {
-  memmove(to, from, n);
-  __keep_apart(__address(to) - __address(from), n / sizeof *to * __cells());
+  __copy(to, from, n);
+  __keep_apart(__gap(to, from), n);
   return to;
 }
-struct T *memmove(struct T *to, struct T *from, size_t n) {
-  if (n % sizeof *to) __unsupported();
-  return __copy(to, from, n / sizeof *to * __cells());
-}
+struct T *memmove(struct T *to, struct T *from, size_t n) { return __copy(to, from, n); }
 void qsort(struct T *a, long n, size_t size) {
-  if (size != sizeof *a) __unsupported();
+  if (size != sizeof *a) return __any_qsort((void *)a, n, size, __compare);
   struct T held;
   for (int i = 1; i < n; i++)
     for (int j = i; j > 0 && __compare((void *)(a + j - 1), (void *)(a + j)) > 0; j--) {
-      __copy(&held, a + j, __cells());
-      __copy(a + j, a + j - 1, __cells());
-      __copy(a + j - 1, &held, __cells());
+      __copy(&held, a + j, sizeof held);
+      __copy(a + j, a + j - 1, sizeof held);
+      __copy(a + j - 1, &held, sizeof held);
+    }
+}
+void __any_qsort(char *a, long n, size_t size, int (*compare)(void *, void *)) {
+  if (n < 2 || !size) return;
+  char held[size];
+  for (int i = 1; i < n; i++)
+    for (char *p = a + i * size; p > a && compare(p - size, p) > 0; p -= size) {
+      memmove(held, p, size);
+      memmove(p, p - size, size);
+      memmove(p - size, held, size);
     }
 }
 
-char *tenon_output(void) { return __output; }
+char *tenon_output(void) { if (__starts_threads()) __unsupported(); return __output; }
 void __put(char c) {
   if (__room >= 0) {
     if (__count < __room - 1) __to[__count] = c;
@@ -220,7 +229,8 @@ void __put_overlong(unsigned long size, int sign, unsigned base, int ten, int wi
 }
 void __put_real(double x, int plus, int letter, int width, int precision, int zeros, int point) {
   if (precision > 4095) __unsupported(); /* C promises no longer conversions. */
-  char *digits = __digits(fabs(x), letter, precision, point);
+  char digits[4608];
+  __digits(digits, fabs(x), letter, precision, point);
   int sign = signbit(x) ? '-' : plus, used = strlen(digits) + (sign != 0);
   if (!zeros || !isfinite(x)) __pad(width, used, ' ');
   if (sign) __put(sign);
@@ -304,9 +314,41 @@ char *fgets(char *to, int n) {
 }
 )c";
 
-llvm::StringRef libraryVariables() {
-  return "char *__in, *__to, *__token, __output[65536]; int __ended, __count, __length, __is_minus, __is_huge;"
-         "long __room = -1; size_t __number;";
+/// Each thread has its own copy of the variables with which the library formats and reads. `strtok` has only one.
+static constexpr llvm::StringLiteral CLibraryVariables = R"c(
+char *__token;
+_Thread_local char *__in, *__to;
+_Thread_local char __output[65536];
+_Thread_local int __ended, __count, __length, __is_minus, __is_huge;
+_Thread_local long __room = -1;
+_Thread_local size_t __number;
+)c";
+
+const ast::CDeclaration *libraryDeclaration(llvm::StringRef name) {
+  using Declarations = llvm::StringMap<const ast::CDeclaration *>;
+  auto declarationsIn = [](llvm::StringRef text) {
+    Declarations byName;
+    for (const ast::CExternal &item : parseLibrary(text)) {
+      const ast::CDeclaration *declaration = item.declaration ? &*item.declaration : nullptr;
+      for (const ast::CDeclarator &variable : declaration->items)
+        byName[variable.name.name] = declaration;
+      if (const ast::CEnum *enumeration = declaration->base.enumeration)
+        for (const ast::CConstant &constant : enumeration->constants)
+          byName[constant.name.name] = declaration;
+    }
+    return byName;
+  };
+  // Parsing takes time, so a text is left alone until one of its words is asked for.
+  if (CLibraryVariables.contains(name)) {
+    static const Declarations plain = declarationsIn(CLibraryVariables);
+    if (const ast::CDeclaration *found = plain.lookup(name))
+      return found;
+  }
+  static const std::string ofThreads = threadLibraryVariables();
+  if (!llvm::StringRef(ofThreads).contains(name))
+    return nullptr;
+  static const Declarations others = declarationsIn(ofThreads);
+  return others.lookup(name);
 }
 
 llvm::StringMap<std::string> functionsOf(llvm::StringRef source) {
@@ -344,16 +386,14 @@ llvm::ArrayRef<ast::CExternal> parseLibrary(llvm::StringRef text) {
 /// These are the functions of C11 that have no text above, and some of POSIX whose results follow from their arguments.
 /// A prototype must not turn one of them into an arbitrary input. A star stands for any ending.
 static constexpr std::pair<const char *, const char *> RefusedFunctions[] = {
-    {"files are",
-     "clearerr fclose feof ferror fgetpos fopen fread freopen fseek fsetpos ftell fwrite perror remove rename "
-     "rewind setvbuf tmpfile tmpnam"},
+    {"files are", "clearerr fclose feof ferror fgetpos fopen fread freopen fseek fsetpos ftell fwrite remove rename "
+                  "rewind tmpfile tmpnam"},
     {"this part of floating point is",
-     "difftime feclearexcept fegetenv fegetexceptflag fegetround feholdexcept feraiseexcept fesetenv fesetexceptflag "
+     "feclearexcept fegetenv fegetexceptflag fegetround feholdexcept feraiseexcept fesetenv fesetexceptflag "
      "fesetround fetestexcept feupdateenv fpclassify isgreater isgreaterequal isless islessequal islessgreater "
      "isnormal isunordered"},
     {"the surroundings of a program are",
-     "asctime clock ctime getenv gmtime localeconv localtime mktime rand setlocale srand strftime system time "
-     "timespec_get"},
+     "asctime ctime getenv gmtime localeconv localtime mktime setlocale strftime system"},
     {"jumps out of a function are", "at_quick_exit atexit longjmp raise setjmp signal"},
     {"functions with any number of arguments are",
      "va_arg va_copy va_end va_start vfprintf vfscanf vprintf vscanf vsnprintf vsprintf vsscanf"},
@@ -363,12 +403,11 @@ static constexpr std::pair<const char *, const char *> RefusedFunctions[] = {
      "iswxdigit mblen mbrlen mbrtoc16 mbrtoc32 mbrtowc mbsinit mbsrtowcs mbstowcs mbtowc putwc putwchar swprintf"
      " swscanf towctrans towlower towupper ungetwc vfwprintf vfwscanf vswprintf vswscanf vwprintf vwscanf "
      "wcrtomb wcs* wctob wctomb wctrans wctype wcwidth wmem* wprintf wscanf"},
-    {"this part of threads is",
-     "atomic_flag_* atomic_signal_fence atomic_thread_fence call_once cnd_* mtx_* thrd_* tss_*"},
+    {"this part of threads is", "atomic_flag_* cnd_* mtx_* thrd_* tss_*"},
     {"this function is",
-     "_Exit _tolower _toupper __builtin_* aligned_alloc bcmp bsearch div ffs ffsl ffsll getline htonl htons "
-     "imaxdiv ldiv lldiv memchr ntohl ntohs quick_exit strcasecmp strcoll strerror strncasecmp strndup strtoimax"
-     " strtol strtoll strtoul strtoull strtoumax strxfrm ungetc"},
+     "_tolower _toupper __builtin_* aligned_alloc bcmp bsearch div ffs ffsl ffsll getline htonl htons "
+     "imaxdiv ldiv lldiv memchr ntohl ntohs quick_exit strcasecmp strcoll strncasecmp strndup strtoimax"
+     " strtoumax strxfrm ungetc"},
 };
 
 /// Each of these also has versions that end in `f` and `l`.
@@ -376,13 +415,13 @@ static constexpr llvm::StringLiteral MathFunctions =
     "cabs cacos cacosh carg casin casinh catan catanh ccos ccosh cexp cimag clog conj cpow cproj creal csin csinh "
     "csqrt ctan ctanh fma frexp ilogb ldexp llrint llround lrint lround modf nan nexttoward remquo scalbln scalbn";
 
-llvm::StringRef refusedLibrary(llvm::StringRef name, bool hasThreads) {
+llvm::StringRef refusedLibrary(llvm::StringRef name, bool mayOwnName) {
   for (llvm::StringRef family : {"pthread_", "sem_", "sched_", "atomic_", "__atomic_", "__sync_"})
-    if (hasThreads && name.starts_with(family))
+    if (!mayOwnName && name.starts_with(family))
       return "this part of threads is";
-  if (hasThreads && llvm::is_contained({"fork", "wait", "waitpid", "kill", "pipe", "open", "close", "read", "write",
-                                        "mmap", "syscall", "alarm", "sigaction", "getopt"},
-                                       name))
+  if (!mayOwnName && llvm::is_contained({"fork", "wait", "waitpid", "kill", "pipe", "open", "close", "read", "write",
+                                         "mmap", "syscall", "alarm", "sigaction", "getopt"},
+                                        name))
     return "calls of the operating system are";
   for (auto [reason, names] : RefusedFunctions)
     for (llvm::StringRef known : llvm::split(names, ' '))

@@ -10,8 +10,8 @@ namespace tenon {
 /// The text of a function of the standard library that can be used; empty if it cannot.
 std::string libraryText(llvm::StringRef name);
 
-/// The text that declares the state of the streams.
-llvm::StringRef libraryVariables();
+/// The declaration of a variable or a constant of the library, or null. A program gets only those that it needs.
+const ast::CDeclaration *libraryDeclaration(llvm::StringRef name);
 
 /// Each text is parsed once in a process, because a repair reads thousands of versions of a program.
 llvm::ArrayRef<ast::CExternal> parseLibrary(llvm::StringRef text);
@@ -30,15 +30,16 @@ struct FormatFunction {
 };
 /// `eprintf` is `fprintf` to the standard error, which nobody sees.
 FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given,
-                             bool isMath, bool hasThreads);
+                             bool isMath);
 FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given);
 
-/// Why a function cannot be used: `files are`; empty if it is unknown.
-llvm::StringRef refusedLibrary(llvm::StringRef name, bool hasThreads);
+/// Why a function cannot be used: `files are`; empty if it is unknown. The names of POSIX count unless the program
+/// `mayOwnName`.
+llvm::StringRef refusedLibrary(llvm::StringRef name, bool mayOwnName);
 
 /// The functions in a text, by their names. Each begins at the start of a line.
 llvm::StringMap<std::string> functionsOf(llvm::StringRef source);
-/// As libraryText() and libraryVariables(), for what only programs with threads can use (CThreadLibrary.cpp).
+/// As libraryText(), for threads, atomics and the surroundings of a program (CThreadLibrary.cpp).
 std::string threadLibraryText(llvm::StringRef name);
 std::string threadLibraryVariables();
 

@@ -18,9 +18,6 @@ uint32_t CElaborator::callableOfLibrary(llvm::StringRef text, const Instance &wa
     return entry->second;
   llvm::SaveAndRestore inLibrary(isLibrary, true);
   llvm::SaveAndRestore outer(instance, wanted);
-  if (libraryGlobals.empty() && text.contains("__"))
-    for (const ast::CExternal &item : parseLibrary(libraryVariables()))
-      declareGlobals(item.declaration.value_or(ast::CDeclaration()));
   Callable &callable = callables.emplace_back();
   callable.declaration = parseLibrary(text).back().function.value_or(ast::CFunction());
   callable.isDefined = callable.isLibrary = true;
@@ -33,29 +30,34 @@ uint32_t CElaborator::callableOfLibrary(llvm::StringRef text, const Instance &wa
 std::optional<ExprId> CElaborator::intrinsicCall(const ast::CExpr *expr) {
   if (expr->name == "__compare")
     return functionCall(expr, instance.comparison);
-  if (expr->name == "__cells")
-    return size(instance.element, &ObjectType::cells);
+  if (expr->name == "__starts_threads")
+    return number(program.startsThreads, ScalarType::integer(), expr, true);
+  if (expr->name == "__random") {
+    ExprId id = make(Op::Input, ScalarType::integer(), {}, {});
+    program.exprs[id].input = static_cast<InputId>(program.inputs.size());
+    program.inputs.push_back({"rand", ScalarType::integer(), None, {}, INT32_MAX});
+    return id;
+  }
   if (expr->name == "__is_used" || expr->name == "__is_seen")
     return number(expr->name == "__is_used" ? instance.isUsed : isOutputSeen, ScalarType::integer(), expr, true);
-  if (expr->name == "__address")
-    return convert(value(expr->operands[0]), ScalarType::wide());
   using Meaning = std::pair<Primitive, ScalarType>;
   ScalarType pointer = ScalarType::pointer(instance.element);
-  auto meaning =
-      llvm::StringSwitch<std::optional<Meaning>>(expr->name)
-          .Case("__allocate", Meaning(Primitive::Allocate, pointer))
-          .Case("__free", Meaning(Primitive::Free, ScalarType::integer()))
-          .Case("__extent", Meaning(Primitive::Extent, ScalarType::wide()))
-          .Case("__fill", Meaning(Primitive::Fill, pointer))
-          .Case("__copy", Meaning(Primitive::Copy, pointer))
-          .Case("__text", Meaning(Primitive::Text, ScalarType::pointer(typeFor(ScalarType::character()))))
-          .Case("__digits", Meaning(Primitive::Digits, ScalarType::pointer(typeFor(ScalarType::character()))))
-          .Case("__span", Meaning(Primitive::Span, ScalarType::integer()))
-          .Case("__real", Meaning(Primitive::Real, ScalarType::floating()))
-          .Case("__write", Meaning(Primitive::Put, ScalarType::integer()))
-          .Case("__is_strict", Meaning(Primitive{IsStrictPrimitive}, ScalarType::integer()))
-          .Case("__is_known", Meaning(Primitive{IsKnownPrimitive}, ScalarType::integer()))
-          .Default(std::nullopt);
+  auto meaning = llvm::StringSwitch<std::optional<Meaning>>(expr->name)
+                     .Case("__allocate", Meaning(Primitive::Allocate, pointer))
+                     .Case("__free", Meaning(Primitive::Free, ScalarType::integer()))
+                     .Case("__extent", Meaning(Primitive::Extent, ScalarType::wide()))
+                     .Case("__fill", Meaning(Primitive::Fill, pointer))
+                     .Case("__copy", Meaning(Primitive::Copy, pointer))
+                     .Case("__gap", Meaning(Primitive::Gap, ScalarType::wide()))
+                     .Case("__may_reuse", Meaning(Primitive::MayReuse, ScalarType::integer()))
+                     .Case("__text", Meaning(Primitive::Text, ScalarType::pointer(typeFor(ScalarType::character()))))
+                     .Case("__digits", Meaning(Primitive::Digits, ScalarType::integer()))
+                     .Case("__span", Meaning(Primitive::Span, ScalarType::integer()))
+                     .Case("__real", Meaning(Primitive::Real, ScalarType::floating()))
+                     .Case("__write", Meaning(Primitive::Put, ScalarType::integer()))
+                     .Case("__is_strict", Meaning(Primitive{IsStrictPrimitive}, ScalarType::integer()))
+                     .Case("__is_known", Meaning(Primitive{IsKnownPrimitive}, ScalarType::integer()))
+                     .Default(std::nullopt);
   for (auto [i, fault] : llvm::enumerate(LibraryFaults))
     if (expr->name == fault.name)
       meaning = Meaning(static_cast<Primitive>(FirstFaultPrimitive + i), ScalarType::integer());
@@ -134,7 +136,7 @@ std::string CElaborator::formatText(const ast::CExpr *call, Instance &wanted) {
     given.push_back({isNumber ? valueType(type).width : 0U, isNumber && valueType(type).isFloat, isPointer});
   }
   FormatFunction made = isScan ? scanFunction(call->name, format->text, given)
-                               : printFunction(call->name, format->text, given, program.isMath, program.hasThreads);
+                               : printFunction(call->name, format->text, given, program.isMath);
   if (!made.refused.empty()) {
     llvm::StringRef shown = llvm::StringRef(made.refused).rtrim();
     refuse(format, "the conversion `" + shown + "` is outside the subset of C" +
@@ -192,7 +194,7 @@ ExprId CElaborator::printEither(const ast::CExpr *call) {
   return conditional(&choice);
 }
 
-/// Finds the type that a function for any type works on, and the function that `qsort` compares with.
+/// Finds the type that a function for any type works on. Returns false if an error was reported.
 bool CElaborator::findElement(const ast::CExpr *call, Instance &wanted) {
   if (call->name != "malloc" && call->name != "calloc" && !call->operands.empty()) {
     TypeId first = typeOf(call->operands[0]);
@@ -207,35 +209,30 @@ bool CElaborator::findElement(const ast::CExpr *call, Instance &wanted) {
   }
   if (wanted.element != None && call->name != "qsort")
     wanted.element = program.innermost(wanted.element);
-  // The search of threads gives a block of bytes the first type to which its pointer is converted.
-  if (program.hasThreads && (wanted.element == None || is(wanted.element, ObjectType::Kind::Void)))
+  if (wanted.element == None || program.types[wanted.element].cells == 0)
     wanted.element = typeFor(ScalarType::character());
-  if (wanted.element == None || program.types[wanted.element].cells == 0) {
-    refuse(call, "memory without a type is outside the subset of C: `" + call->name + "` needs a pointer like `int *`");
-    return false;
-  }
-  if (call->name != "qsort")
-    return true;
+  return true;
+}
+
+/// The function that a call of `qsort` compares with, if the call names one of the program. A formula can follow that.
+uint32_t CElaborator::comparisonOf(const ast::CExpr *call) {
   const ast::CExpr *order = call->operands.size() == 4 ? call->operands[3] : &nowhere;
   while (order->kind == Kind::Address || order->kind == Kind::Dereference)
     order = order->operands[0];
   Symbol *symbol = order->kind == Kind::Name ? find(order->name) : nullptr;
+  if (!symbol || symbol->kind != Symbol::Kind::Function)
+    return None;
   auto isPointer = [&](TypeId type) { return is(type, ObjectType::Kind::Scalar) && valueType(type).isPointer(); };
-  if (symbol && symbol->kind == Symbol::Kind::Function) {
-    const Callable &callable = callables[symbol->id];
-    wanted.comparison = symbol->id;
-    if (callable.parameters.size() == 2 && llvm::all_of(callable.parameters, isPointer) &&
-        callable.result == typeFor(ScalarType::integer()))
-      return true;
-  }
-  error(call, "the fourth argument of `qsort` is the name of a function of the program from two pointers to `int`");
-  return false;
+  const Callable &callable = callables[symbol->id];
+  bool fits = callable.parameters.size() == 2 && llvm::all_of(callable.parameters, isPointer) &&
+              callable.result == typeFor(ScalarType::integer());
+  return fits ? symbol->id : None;
 }
 
 std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wanted) {
   if (std::optional<ExprId> made = isLibrary ? intrinsicCall(expr) : std::nullopt)
     return made;
-  if (std::optional<ExprId> made = program.hasThreads ? threadCall(expr) : std::nullopt)
+  if (std::optional<ExprId> made = threadCall(expr))
     return made;
   if (std::optional<ExprId> made = mathCall(expr))
     return made;
@@ -259,7 +256,10 @@ std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wa
   if (!dropStream(call))
     return None;
   Instance made;
-  std::string text = hasFormat ? formatText(&call, made) : libraryText(call.name);
+  if (call.name == "qsort")
+    made.comparison = comparisonOf(&call);
+  bool sortsBytes = call.name == "qsort" && made.comparison == None;
+  std::string text = hasFormat ? formatText(&call, made) : libraryText(sortsBytes ? "__any_qsort" : call.name);
   if (text.empty())
     return None;
   made.isUsed = !discarded.contains(expr) && llvm::StringRef(text).contains("__is_used");

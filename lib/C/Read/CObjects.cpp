@@ -29,7 +29,7 @@ TypeId CElaborator::typeFor(ScalarType scalar) {
   type.kind = TypeKind::Scalar;
   type.scalar = scalar.isTruth() ? ScalarType::integer() : scalar;
   type.cells = 1;
-  type.bytes = type.alignment = (type.scalar.width + 7) / 8;
+  type.bytes = type.alignment = type.scalar.bytes();
   return intern(type);
 }
 
@@ -84,6 +84,7 @@ void CElaborator::defineStruct(const ast::CStruct *record) {
     type.cells += info.cells + (info.kind == TypeKind::Array ? 1 : 0);
     align(info.alignment);
     type.members.back().byte = type.bytes;
+    type.members.back().range = item.name.source.range;
     type.bytes += info.bytes;
     type.alignment = std::max(type.alignment, info.alignment);
     if (type.cells > MostCells) {
@@ -91,6 +92,9 @@ void CElaborator::defineStruct(const ast::CStruct *record) {
       return;
     }
   }
+  // The locks of Linux hold pointers, although the library sees only numbers.
+  if (type.isOpaque && type.bytes > type.alignment)
+    type.alignment = 8;
   align(type.alignment);
   program.types[id] = type;
   for (const ast::CAssertion &assertion : record->assertions)
@@ -145,9 +149,7 @@ TypeId CElaborator::resolvePlain(const ast::CType &type, std::vector<StmtId> *it
   case ast::CType::Kind::Typeof:
     return typeOf(type.size);
   case ast::CType::Kind::Function:
-    return requireThreads(type.range, "pointers to functions are outside the subset of C")
-               ? functionType(resolve(*type.inner))
-               : None;
+    return functionType(resolve(*type.inner));
   case ast::CType::Kind::Array:
     return resolveArray(type, items);
   case ast::CType::Kind::Pointer: {
@@ -419,6 +421,7 @@ CElaborator::Place CElaborator::part(const Place &outer, int64_t cell, TypeId ty
   ExprId base = outer.address != None ? outer.address : implicit(read(outer, &nowhere));
   ExprId id = implicit(make(Op::Offset, ScalarType::pointer(type), expr->source, expr->mark, {base, index}));
   program.exprs[id].constant = 1;
+  program.exprs[id].isMember = true;
   return {type, None, None, id};
 }
 
@@ -472,7 +475,7 @@ ExprId CElaborator::assign(const Place &place, ExprId value, const ast::CExpr *e
     return None;
   if (type.isStruct)
     return primitive(Primitive::Copy, type,
-                     {address(place, type, &nowhere), value, size(place.type, &ObjectType::cells)}, expr);
+                     {address(place, type, &nowhere), value, size(place.type, &ObjectType::bytes)}, expr);
   ExprId id = make(place.address != None ? Op::Store : Op::Assign, type, expr->source, expr->mark, value);
   program.exprs[id].variable = place.variable;
   program.exprs[id].isAtomic = program.types[place.type].isAtomic;
@@ -513,6 +516,9 @@ ExprId CElaborator::pointerArithmetic(Op op, ExprId left, ExprId right, const as
   ScalarType a = node(left).type, b = node(right).type, type = a.isPointer() ? a : b;
   bool areBoth = a.isPointer() && b.isPointer(), isComparison = op >= Op::Less && op <= Op::NotEqual;
   bool isMove = !areBoth && (op == Op::Add || (op == Op::Subtract && a.isPointer()));
+  ScalarType bytes = ScalarType::pointer(typeFor(ScalarType::character()));
+  if (areBoth && op == Op::Subtract && is(type.pointee, TypeKind::Void))
+    type = bytes;
   bool isDistance = areBoth && op == Op::Subtract && program.types[type.pointee].cells;
   if (a.isStruct || b.isStruct || !(isComparison || isMove || isDistance)) {
     diagnostics.error(expr->mark.range,
@@ -522,6 +528,9 @@ ExprId CElaborator::pointerArithmetic(Op op, ExprId left, ExprId right, const as
   if (isMove) {
     if (!a.isPointer())
       std::swap(left, right);
+    // GCC moves a `void *` by bytes.
+    if (is(type.pointee, TypeKind::Void))
+      return convert(pointerArithmetic(op, coerce(left, bytes, expr), right, expr), type);
     return hasSize(type.pointee, expr->source.range) ? offset(left, promoted(right), op == Op::Add ? 1 : -1, expr)
                                                      : None;
   }
@@ -536,8 +545,8 @@ ExprId CElaborator::pointerArithmetic(Op op, ExprId left, ExprId right, const as
   return id;
 }
 
-/// Converts as an assignment does.
-ExprId CElaborator::coerce(ExprId id, ScalarType type, const ast::CExpr *expr) {
+/// Converts as an assignment or a cast does.
+ExprId CElaborator::coerce(ExprId id, ScalarType type, const ast::CExpr *expr, bool isCast) {
   if (id == None)
     return None;
   ScalarType from = node(id).type;
@@ -547,31 +556,25 @@ ExprId CElaborator::coerce(ExprId id, ScalarType type, const ast::CExpr *expr) {
     return convert(truth(id), type);
   if (type.isPointer() && !type.isStruct && !from.isFloat && fold(id) == 0)
     return convert(id, type);
-  // The search of threads sees at each access what a pointer really points to.
-  if (program.hasThreads && !from.isStruct && !type.isStruct && !from.isFloat && !type.isFloat)
-    return convert(integer(id), type);
-  if (from.isPointer() && type.isPointer() && from.isStruct == type.isStruct) {
-    TypeId a = program.innermost(from.pointee), b = program.innermost(type.pointee);
-    if (isCompatible(a, b))
-      return convert(id, type);
-    if (is(b, TypeKind::Void) && program.types[a].bytes > 1 && !isLibrary)
-      wideToVoid = expr->source.range;
-    if (is(a, TypeKind::Void) && program.types[b].bytes == 1 && !isLibrary)
-      voidToBytes = expr->source.range;
-    if (is(a, TypeKind::Void) || is(b, TypeKind::Void))
-      return convert(id, type);
+  bool areBoth = from.isPointer() && type.isPointer() && from.isStruct == type.isStruct;
+  TypeId a = areBoth ? program.innermost(from.pointee) : None, b = areBoth ? program.innermost(type.pointee) : None;
+  if (areBoth && (isCompatible(a, b) || is(b, TypeKind::Void)))
+    return convert(id, type);
+  if (from.isStruct || type.isStruct || from.isFloat || type.isFloat) {
+    error(expr, "a `" + spell(typeFor(from)) + "` cannot be converted to a `" + spell(typeFor(type)) + "`");
+    return None;
   }
-  refuse(expr, "a conversion from `" + spell(typeFor(from)) + "` to `" + spell(typeFor(type)) +
-                   "` is outside the subset of C");
-  return None;
+  program.hasPointerCasts |= !isLibrary;
+  program.missingCasts += !isCast && !isLibrary && !is(a, TypeKind::Void);
+  return convert(integer(id), type);
 }
 
 /// The type also tells `malloc` what it makes.
-ExprId CElaborator::valueAs(const ast::CExpr *expr, ScalarType type) {
+ExprId CElaborator::valueAs(const ast::CExpr *expr, ScalarType type, bool isCast) {
   if (expr->kind == Kind::Call && type.isPointer() && isProvided(expr->name))
     if (std::optional<ExprId> made = libraryCall(expr, type.pointee))
-      return coerce(*made, type, expr);
-  return coerce(value(expr), type, expr);
+      return coerce(*made, type, expr, isCast);
+  return coerce(value(expr), type, expr, isCast);
 }
 
 //===----------------------------------------------------------------------===//
@@ -683,16 +686,31 @@ void CElaborator::initializeStatic(VarId variable, const ast::CInitializer *init
   program.variables[variable].initial = std::move(values);
 }
 
+static int64_t bytesWithoutPadding(const seq::Program &program, seq::TypeId type) {
+  const seq::ObjectType &inner = program.types[program.innermost(type)];
+  int64_t bytes = inner.members.empty() ? inner.bytes : 0;
+  for (const seq::ObjectType::Member &member : inner.members)
+    bytes += bytesWithoutPadding(program, member.type);
+  return inner.bytes ? program.types[type].bytes / inner.bytes * bytes : 0;
+}
+
 std::vector<ExprId> CElaborator::initialize(VarId variable, const ast::CDeclarator &item) {
   Place all = whole(variable);
   std::vector<InitialPart> parts = initialParts(variable, item.initial);
   std::vector<ExprId> steps;
   bool isWhole = parts.size() == 1 && parts[0].type == all.type;
-  if (!isWhole) {
+  // The padding stays without a value if the list names all members.
+  int64_t data = bytesWithoutPadding(program, all.type), named = 0, next = 0;
+  for (const InitialPart &one : parts)
+    if (one.cell >= next) {
+      named += bytesWithoutPadding(program, one.type);
+      next = one.cell + program.types[one.type].cells;
+    }
+  if (!isWhole && (named < data || data == program.types[all.type].bytes)) {
     ScalarType pointer = ScalarType::pointer(all.type);
     steps.push_back(primitive(Primitive::Fill, pointer,
                               {implicit(address(all, pointer, &nowhere)),
-                               number(0, ScalarType::integer(), &nowhere, true), size(all.type, &ObjectType::cells)},
+                               number(0, ScalarType::integer(), &nowhere, true), size(all.type, &ObjectType::bytes)},
                               &nowhere));
   }
   for (const InitialPart &one : parts) {

@@ -32,7 +32,6 @@ PTHREAD_PROCESS_SHARED 1
 PTHREAD_SCOPE_SYSTEM 0
 PTHREAD_SCOPE_PROCESS 1
 PTHREAD_STACK_MIN 16384
-offsetof(type, member) ((unsigned long)&((type *)0)->member)
 PTHREAD_BARRIER_SERIAL_THREAD (-1)
 )c";
 
@@ -104,14 +103,17 @@ enum { mtx_plain, mtx_recursive, mtx_timed };
 
 /// A header stands behind those whose types it uses.
 static constexpr ThreadHeader ThreadHeaders[] = {
-    {"", "", OrderMacros, IntegerTypes},
-    {"errno.h", "", "EPERM 1\nESRCH 3\nEINTR 4\nEAGAIN 11\nEBUSY 16\nEDEADLK 35\nETIMEDOUT 110"},
+    {"", "", OrderMacros},
+    {"stdint.h", "", "", IntegerTypes},
+    {"inttypes.h", "stdint.h"},
+    {"stddef.h", "", "offsetof(type, member) ((unsigned long)&((type *)0)->member)"},
+    {"limits.h", "", "SEM_VALUE_MAX 2147483647\nPTHREAD_STACK_MIN 16384"},
     {"time.h", "", "CLOCK_REALTIME 0\nCLOCK_MONOTONIC 1\nCLOCKS_PER_SEC 1000000L\nTIME_UTC 1", TimeTypes},
     {"sys/time.h", "time.h"},
     {"sched.h", "time.h"},
     {"stdio.h", "", "_IOFBF 0\n_IOLBF 1\n_IONBF 2"},
     {"stdalign.h", "", "alignas _Alignas\nalignof _Alignof"},
-    {"pthread.h", "time.h", PthreadMacros, PthreadTypes},
+    {"pthread.h", "time.h stddef.h", PthreadMacros, PthreadTypes},
     {"semaphore.h", "time.h", "", "typedef struct sem_t { int __opaque[8]; } sem_t;"},
     {"stdatomic.h", "stdint.h", "ATOMIC_VAR_INIT(v) (v)\nATOMIC_FLAG_INIT {0}\nkill_dependency(v) (v)", AtomicTypes},
     {"threads.h", "pthread.h", "thread_local _Thread_local\nONCE_FLAG_INIT 0", StandardThreadTypes},
@@ -141,7 +143,7 @@ bool speaksOfThreads(const StringSet<> &headers, ArrayRef<CToken *> tokens) {
   });
 }
 
-std::string threadDeclarations(const StringSet<> &headers) {
+std::string headerDeclarations(const StringSet<> &headers) {
   std::string text;
   for (const ThreadHeader &header : ThreadHeaders)
     if (headers.contains(header.name))

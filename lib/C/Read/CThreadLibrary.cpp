@@ -19,84 +19,131 @@ namespace tenon {
 std::string threadLibraryVariables() {
   return "enum { THREADS = " + std::to_string(seq::MostThreads + 2) + R"c( };
 enum { LOCK, THREAD, SIGNAL, SEMAPHORE, BARRIER };
-enum { EPERM = 1, ESRCH = 3, EAGAIN = 11, EBUSY = 16, EINVAL = 22, ERANGE = 34, EDEADLK = 35, ETIMEDOUT = 110 };
-enum { OWNER, DEPTH, KIND, READERS = 1, SIZE = 1, ARRIVED = 2, RECURSIVE = 1, KEYS = 128, DESTROYED = -1 };
-enum { FIRST_READER = 2, LAST_READER = 13 };
-int __exists[THREADS] = {0, 1}, __has_ended[THREADS], __is_detached[THREADS], __sleeps[THREADS], __next[THREADS], __keys;
-void *__result[THREADS], (*__destructor[KEYS])(void *);
-_Thread_local int errno, __keys_set, __cleanups;
+enum { SELF, ONE, ALL, CHOSEN };
+enum { AWAKE, ASLEEP };
+enum { RELEASED, TAKEN, POSTED, COUNTED_DOWN };
+enum { EPERM = 1, ESRCH = 3, EAGAIN = 11, EBUSY = 16, EINVAL = 22, EDEADLK = 35, EOVERFLOW = 75, ENOTSUP = 95,
+       ETIMEDOUT = 110 };
+enum { OWNER, DEPTH, KIND, IS_SPIN_LOCK, RECURSIVE = 1 };
+enum { READERS = 1, FIRST_READER, LAST_READER = 13 };
+enum { SLEEPERS, STATE, SIZE, ARRIVED, CURIOUS, VALUE = 0, STACK = 1 };
+enum { READY = 1, DESTROYED = -1, TOO_LARGE = -2 };
+enum { KEYS = 128, DESTRUCTOR_ROUNDS = 4 };
+int __exists[THREADS] = {0, 1}, __has_ended[THREADS], __is_detached[THREADS];
+void *__result[THREADS];
+int __keys, __is_deleted[KEYS];
+void (*__destructor[KEYS])(void *);
+int __process;
+_Thread_local int errno;
+_Thread_local int __keys_set, __cleanups, __unlisted_reads;
 _Thread_local void *__specific[KEYS], (*__cleanup[KEYS])(void *), *__to_clean[KEYS];
 )c";
 }
 
 static constexpr StringLiteral ThreadsSource = R"c(
+int __thread_attribute(int *attributes) {
+  if (!attributes) return 0;
+  if (*attributes == DESTROYED) return __misuse("the attributes have been destroyed");
+  return *attributes;
+}
 int pthread_create(unsigned long *thread, int *attributes, void *(*routine)(void *), void *argument) {
-  int detaches = attributes && *attributes, id = 2;
+  int detaches = __thread_attribute(attributes);
   if (!routine) __misuse("the start routine is NULL");
+  *thread = 0; /* The store is not atomic, but it comes before the new thread runs, as in glibc. */
   __begin();
-  while (__exists[id]) id++;
-  __admit(id);
+  int id = __admit(detaches);
   __exists[id] = 1;
   __is_detached[id] = detaches;
-  *thread = id;
-  __start(id, __thread_run(routine, argument));
+  *thread = __start(id, __thread_run(routine, argument));
   __end();
   return 0;
 }
 void __thread_run(void *(*routine)(void *), void *argument) { pthread_exit(routine(argument)); }
-void __thread_forget(int id) { __exists[id] = __has_ended[id] = __is_detached[id] = 0; __result[id] = 0; }
+void __thread_forget(int id, int is_joined) {
+  __exists[id] = __has_ended[id] = __is_detached[id] = 0;
+  __result[id] = 0;
+  __forget(id, is_joined);
+}
 void pthread_cleanup_push(void (*routine)(void *), void *argument) {
   if (__cleanups == KEYS) __unsupported();
   __cleanup[__cleanups] = routine;
   __to_clean[__cleanups++] = argument;
 }
 void pthread_cleanup_pop(int runs) { int top = --__cleanups; if (runs) __cleanup[top](__to_clean[top]); }
+void __thread_destroy_values(void) {
+  int count = __keys_set;
+  __keys_set = 0;
+  for (int key = 0; key < count; key++) {
+    void *value = __specific[key];
+    if (!value) continue;
+    __specific[key] = 0;
+    __begin(); void (*destructor)(void *) = __destructor[key]; __end();
+    if (destructor) destructor(value);
+  }
+}
 void pthread_exit(void *result) {
   while (__cleanups) pthread_cleanup_pop(1);
-  for (int key = 0; key < __keys_set; key++) {
-    void *value = __specific[key];
-    __specific[key] = 0;
-    if (value && __destructor[key]) __destructor[key](value);
-  }
+  for (int round = 0; __keys_set && round < DESTRUCTOR_ROUNDS; round++) __thread_destroy_values();
   __begin();
-  __has_ended[__self()] = 1;
-  __result[__self()] = result;
-  if (__is_detached[__self()]) __thread_forget(__self());
-  __halt();
+  int id = __number_of(__self());
+  __has_ended[id] = 1;
+  __result[id] = result;
+  if (__is_detached[id]) __thread_forget(id, 0);
+  __halt(result);
 }
-int __thread_is_joinable(unsigned long id) {
-  if (id < THREADS && __exists[id] && !__is_detached[id]) return 1;
-  __misuse("the thread has not been created, or has been joined or detached before");
-  return 0;
+int __thread_joinable(unsigned long thread, int joins) {
+  int id = __find(thread, joins);
+  if (__exists[id] && !__is_detached[id]) return id;
+  return __misuse("the thread has not been created, or has been joined or detached before");
 }
-int pthread_join(unsigned long id, void **result) {
-  if (id == __self()) return EDEADLK;
+int pthread_join(unsigned long thread, void **result) {
+  __pause(0);
   __begin();
-  if (!__thread_is_joinable(id)) { __end(); return ESRCH; }
+  int id = __thread_joinable(thread, 1);
+  if (!id || id == __number_of(__self())) { __end(); return id ? EDEADLK : ESRCH; }
   __await(__has_ended[id], THREAD, 0, id);
   void *value = __result[id];
-  __joined(id);
-  __thread_forget(id);
+  __thread_forget(id, 1);
   __end();
   if (result) *result = value;
   return 0;
 }
-int pthread_detach(unsigned long id) {
+int pthread_detach(unsigned long thread) {
   __begin();
-  if (!__thread_is_joinable(id)) { __end(); return ESRCH; }
+  int id = __thread_joinable(thread, 0);
+  if (!id) { __end(); return ESRCH; }
   __is_detached[id] = 1;
-  if (__has_ended[id]) __thread_forget(id);
+  if (__has_ended[id]) __thread_forget(id, 0);
   __end();
   return 0;
 }
 unsigned long pthread_self(void) { return __self(); }
 int pthread_equal(unsigned long a, unsigned long b) { return a == b; }
-int pthread_attr_setdetachstate(int *attributes, int state) { *attributes = state; return 0; }
-int pthread_attr_getdetachstate(int *attributes, int *state) { *state = *attributes; return 0; }
-int pthread_attr_getstacksize(int *attributes, size_t *size) { *size = 8388608; return 0; }
+int pthread_setconcurrency(int level) { return level < 0 ? EINVAL : 0; }
+int pthread_attr_init(int *attributes) { return *attributes = attributes[STACK] = 0; }
+int pthread_attr_setdetachstate(int *attributes, int state) {
+  if (__thread_attribute(attributes), state < 0 || state > 1) return EINVAL;
+  *attributes = state;
+  return 0;
+}
+int pthread_attr_getdetachstate(int *attributes, int *state) { *state = __thread_attribute(attributes); return 0; }
+int pthread_attr_setscope(int *attributes, int scope) {
+  __thread_attribute(attributes);
+  return scope == 0 ? 0 : scope == 1 ? ENOTSUP : EINVAL;
+}
+int pthread_attr_setstacksize(int *attributes, size_t size) {
+  if (__thread_attribute(attributes), size < 16384) return EINVAL;
+  attributes[STACK] = size > 2147483647 ? -1 : size;
+  return 0;
+}
+int pthread_attr_getstacksize(int *attributes, size_t *size) {
+  if (__thread_attribute(attributes), attributes[STACK] < 0) __unsupported();
+  *size = attributes[STACK] ? attributes[STACK] : 16384L + __random();
+  return 0;
+}
 int pthread_once(int *control, void (*routine)(void)) {
   __begin();
-  int state = *control;
+  int state = __number_of(*control);
   __await(state <= 0, LOCK, control, state);
   if (!state) *control = __self();
   __end();
@@ -114,80 +161,127 @@ int pthread_key_create(unsigned *key, void (*destructor)(void *)) {
   *key = fresh;
   return 0;
 }
-int pthread_key_delete(unsigned key) { __destructor[key] = 0; return 0; }
-void *pthread_getspecific(unsigned key) { return __specific[key]; }
+int __thread_is_key(unsigned key) {
+  __begin(); int is_key = key < __keys && !__is_deleted[key]; __end();
+  if (!is_key) __misuse("the key has not been created, or has been deleted");
+  return is_key;
+}
+int pthread_key_delete(unsigned key) {
+  __begin();
+  int is_key = __thread_is_key(key);
+  if (is_key) __is_deleted[key] = 1, __destructor[key] = 0;
+  __end();
+  return is_key ? 0 : EINVAL;
+}
+void *pthread_getspecific(unsigned key) { return __thread_is_key(key) ? __specific[key] : 0; }
 int pthread_setspecific(unsigned key, void *value) {
+  if (!__thread_is_key(key)) return EINVAL;
   __specific[key] = value;
   if (key >= __keys_set) __keys_set = key + 1;
   return 0;
 }
 )c";
 
+/// A deadline matters only to a call that cannot go on at once. `busy` is what a call gives in that case, or 0 if it
+/// waits.
 static constexpr StringLiteral LocksSource = R"c(
-int pthread_mutexattr_settype(int *attributes, int kind) { *attributes = kind; return 0; }
-int pthread_mutexattr_gettype(int *attributes, int *kind) { *kind = *attributes; return 0; }
+int __thread_is_time(long *time) { return *time, time[1] >= 0 && time[1] <= 999999999; }
+int __thread_timed(int result, long *deadline) {
+  if (result != ETIMEDOUT) return result;
+  __pause(1);
+  return __thread_is_time(deadline) ? result : EINVAL;
+}
+int pthread_mutexattr_settype(int *attributes, int kind) {
+  if (__thread_attribute(attributes), kind < 0 || kind > 3) return EINVAL;
+  if (kind == 3) __unsupported();
+  *attributes = kind;
+  return 0;
+}
+int pthread_mutexattr_gettype(int *attributes, int *kind) { *kind = __thread_attribute(attributes); return 0; }
 int pthread_mutex_init(int *m, int *attributes) {
+  if (__is_held(m)) __misuse("the mutex is locked");
   m[OWNER] = m[DEPTH] = 0;
-  m[KIND] = attributes ? *attributes : 0;
+  m[KIND] = __thread_attribute(attributes);
   return 0;
 }
 int pthread_mutex_destroy(int *m) {
-  if (m[OWNER] <= 0) return m[OWNER] = DESTROYED, 0;
-  if (!__is_used()) __misuse("the mutex is still locked");
+  int owner = __number_of(m[OWNER]);
+  if (owner < 0) __misuse("the mutex has been destroyed");
+  if (owner <= 0) return m[OWNER] = DESTROYED, 0;
+  __misuse("the mutex is still locked");
   return EBUSY;
 }
 int __thread_lock(int *m, int busy) {
   __begin();
-  int owner = m[OWNER], result = 0;
+  int owner = __number_of(m[OWNER]), result = 0;
   if (owner < 0) __misuse("the mutex has been destroyed");
-  if (owner <= 0) m[OWNER] = __self(), __holds(m, 1);
-  else if (owner == __self() && m[KIND] == RECURSIVE) m[DEPTH]++;
-  else if (owner == __self() && m[KIND] && busy != EBUSY) result = EDEADLK;
+  if (owner <= 0 && !busy) __await(1, LOCK, m, 0); /* A search learns from this that the call can block. */
+  if (owner <= 0) m[OWNER] = __self(), __holds(m, TAKEN);
+  else if (owner == __number_of(__self()) && m[KIND] == RECURSIVE) m[DEPTH]++;
+  else if (owner == __number_of(__self()) && m[KIND] && busy != EBUSY) result = EDEADLK;
   else __await(result = busy, LOCK, m, owner);
   __end();
   return result;
 }
 int pthread_mutex_lock(int *m) { return __thread_lock(m, 0); }
 int pthread_mutex_trylock(int *m) { return __thread_lock(m, EBUSY); }
-int pthread_mutex_timedlock(int *m, void *time) { return __thread_lock(m, ETIMEDOUT); }
+int pthread_mutex_timedlock(int *m, long *time) { return __thread_timed(__thread_lock(m, ETIMEDOUT), time); }
 int pthread_mutex_unlock(int *m) {
   __begin();
-  if (m[OWNER] != __self()) {
-    if (m[KIND]) { __end(); return EPERM; }
-    __misuse("this thread does not hold the mutex");
+  int owner = __number_of(m[OWNER]);
+  if (owner != __number_of(__self())) {
+    if (m[KIND] && owner >= 0) { __end(); return EPERM; }
+    __misuse(owner < 0 ? "the mutex has been destroyed" : "this thread does not hold the mutex");
   }
   if (m[DEPTH]) m[DEPTH]--;
-  else m[OWNER] = 0, __holds(m, 0);
+  else m[OWNER] = 0, __holds(m, RELEASED);
   __end();
   return 0;
 }
-int pthread_spin_init(int *m, int shared) { return pthread_mutex_init(m, 0); }
-int pthread_spin_lock(int *m) { return pthread_mutex_lock(m); }
-int pthread_spin_trylock(int *m) { return pthread_mutex_trylock(m); }
+int pthread_spin_init(int *m, int shared) { m[IS_SPIN_LOCK] = 1; return pthread_mutex_init(m, 0); }
+int *__thread_spin_lock(int *m) { if (!m[IS_SPIN_LOCK]) __misuse("the spin lock has not been initialized"); return m; }
+int pthread_spin_lock(int *m) { return pthread_mutex_lock(__thread_spin_lock(m)); }
+int pthread_spin_trylock(int *m) { return pthread_mutex_trylock(__thread_spin_lock(m)); }
 int pthread_spin_unlock(int *m) { return pthread_mutex_unlock(m); }
+int pthread_spin_destroy(int *m) { return pthread_mutex_destroy(__thread_spin_lock(m)); }
 
-int pthread_rwlock_init(int *l, void *attributes) { for (int i = 0; i <= LAST_READER; i++) l[i] = 0; return 0; }
-void __thread_list_reader(int *l, int old, int now) {
+int pthread_rwlock_init(int *l, int *attributes) {
+  __thread_attribute(attributes);
+  if (__is_held(l) || __is_held(l + FIRST_READER)) __misuse("the lock is held");
+  for (int i = 0; i <= LAST_READER; i++) l[i] = 0;
+  return 0;
+}
+int __thread_writer(int *l) {
+  int owner = __number_of(l[OWNER]);
+  return owner < 0 ? __misuse("the lock has been destroyed") : owner;
+}
+int pthread_rwlock_destroy(int *l) {
+  if (__thread_writer(l) || l[READERS]) return __misuse("a thread still holds it, or waits for it"), EBUSY;
+  return l[OWNER] = DESTROYED, 0;
+}
+int __thread_list_reader(int *l, int old, int now) {
   /* The lock lists as many readers as it has room for, in descending order, so that a cycle through them is seen. */
   int i = FIRST_READER;
-  while (i <= LAST_READER && l[i] != old) i++;
-  if (i > LAST_READER) return;
-  for (; i > FIRST_READER && l[i - 1] < now; i--) l[i] = l[i - 1];
-  for (; i < LAST_READER && l[i + 1] > now; i++) l[i] = l[i + 1];
+  while (i <= LAST_READER && __number_of(l[i]) != __number_of(old)) i++;
+  if (i > LAST_READER) return 0;
+  for (; i > FIRST_READER && __number_of(l[i - 1]) < __number_of(now); i--) l[i] = l[i - 1];
+  for (; i < LAST_READER && __number_of(l[i + 1]) > __number_of(now); i++) l[i] = l[i + 1];
   l[i] = now;
+  return 1;
 }
 int __thread_some_holder(int *l) {
   int i = FIRST_READER;
-  while (i < LAST_READER && l[i + 1] && __upto(1)) i++;
-  return l[OWNER] ? l[OWNER] : l[i];
+  while (i < LAST_READER && __number_of(l[i + 1]) && __upto(1)) i++;
+  return __number_of(__number_of(l[OWNER]) ? l[OWNER] : l[i]);
 }
 int __thread_rwlock(int *l, int writes, int busy) {
   __begin();
-  int is_free = !l[OWNER] && !(writes && l[READERS]);
+  int writer = __thread_writer(l), is_free = !writer && !(writes && l[READERS]);
   if (!is_free && !busy) __await(0, LOCK, l, __thread_some_holder(l));
+  if (writer == __number_of(__self()) && busy == ETIMEDOUT) busy = EDEADLK;
   if (is_free && writes) l[OWNER] = __self();
-  else if (is_free) l[READERS]++, __thread_list_reader(l, 0, __self());
-  if (is_free) __holds(l, 1);
+  else if (is_free && (l[READERS]++, !__thread_list_reader(l, 0, __self()))) __unlisted_reads++;
+  if (is_free) __holds(l, TAKEN);
   __end();
   return is_free ? 0 : busy;
 }
@@ -195,99 +289,156 @@ int pthread_rwlock_rdlock(int *l) { return __thread_rwlock(l, 0, 0); }
 int pthread_rwlock_wrlock(int *l) { return __thread_rwlock(l, 1, 0); }
 int pthread_rwlock_tryrdlock(int *l) { return __thread_rwlock(l, 0, EBUSY); }
 int pthread_rwlock_trywrlock(int *l) { return __thread_rwlock(l, 1, EBUSY); }
-int pthread_rwlock_timedrdlock(int *l, void *time) { return __thread_rwlock(l, 0, ETIMEDOUT); }
-int pthread_rwlock_timedwrlock(int *l, void *time) { return __thread_rwlock(l, 1, ETIMEDOUT); }
+int pthread_rwlock_timedrdlock(int *l, long *time) { return __thread_timed(__thread_rwlock(l, 0, ETIMEDOUT), time); }
+int pthread_rwlock_timedwrlock(int *l, long *time) { return __thread_timed(__thread_rwlock(l, 1, ETIMEDOUT), time); }
 int pthread_rwlock_unlock(int *l) {
   __begin();
-  if (l[OWNER] == __self()) l[OWNER] = 0;
-  else if (l[READERS]) l[READERS]--, __thread_list_reader(l, __self(), 0);
+  if (__thread_writer(l) == __number_of(__self())) l[OWNER] = 0;
+  else if (__thread_list_reader(l, __self(), 0)) l[READERS]--;
+  else if (__unlisted_reads && l[READERS]) __unlisted_reads--, l[READERS]--;
   else __misuse("this thread does not hold the lock");
-  __holds(l, 0);
+  __holds(l, RELEASED);
   __end();
   return 0;
 }
 )c";
 
-/// The threads that sleep at a condition variable or a barrier are a list, sorted so that equal sets are equal states.
+/// The primitives for sleeping count the sleepers of an object in its first `int`.
 static constexpr StringLiteral WaitingSource = R"c(
-int *__thread_own_link(int *link) { while (*link && *link < __self()) link = &__next[*link]; return link; }
-void __thread_sleep(int *list) {
-  int *link = __thread_own_link(list);
-  __next[__self()] = *link;
-  *link = __self();
-  __sleeps[__self()] = 1;
+int pthread_condattr_setclock(int *attributes, int clock) {
+  return __thread_attribute(attributes), clock == 0 || clock == 1 ? 0 : EINVAL;
 }
-void __thread_wake(int *link) { int id = *link; *link = __next[id]; __next[id] = __sleeps[id] = 0; }
-int pthread_cond_init(int *c, void *attributes) { return *c = 0; }
+int pthread_cond_init(int *c, int *attributes) {
+  __thread_attribute(attributes);
+  if (__sleepers(c)) __misuse("a thread waits for it");
+  return c[SLEEPERS] = c[STATE] = 0;
+}
+int *__thread_condition(int *c) {
+  if (c[STATE] == DESTROYED) __misuse("the condition variable has been destroyed");
+  return c;
+}
+int pthread_cond_destroy(int *c) {
+  if (__sleepers(__thread_condition(c))) return __misuse("a thread still holds it, or waits for it");
+  c[STATE] = DESTROYED;
+  return c[SLEEPERS] = 0;
+}
 int __thread_wait(int *c, int *m, int is_timed) {
   __begin();
   int result = pthread_mutex_unlock(m);
-  if (!result) __thread_sleep(c);
+  if (!result && __sleep(__thread_condition(c), m)) __misuse("another thread waits there with another mutex");
+  __pause(0);
   __end();
   if (result) return result;
   __begin();
-  if (__sleeps[__self()]) {
+  if (__rest() == ASLEEP) {
     if (!__spurious()) __await(is_timed, SIGNAL, c, 0), result = ETIMEDOUT;
-    __thread_wake(__thread_own_link(c));
+    __wake(c, SELF);
+    /* Signals go elsewhere while a thread whose time is up waits for the mutex. */
+    if (result) __end(), __begin();
+  } else if (is_timed && __spurious()) {
+    result = ETIMEDOUT; /* POSIX lets a timeout use up a signal. */
   }
-  __end();
   pthread_mutex_lock(m);
+  __end();
+  if (result) __pause(1);
   return result;
 }
 int pthread_cond_wait(int *c, int *m) { return __thread_wait(c, m, 0); }
-int pthread_cond_timedwait(int *c, int *m, long *time) { return *time, __thread_wait(c, m, 1); }
-int pthread_cond_signal(int *c) {
-  __begin();
-  while (*c && __next[*c] && __upto(1)) c = &__next[*c];
-  if (*c) __thread_wake(c);
-  __end();
+int pthread_cond_timedwait(int *c, int *m, long *time) {
+  return __thread_is_time(time) ? __thread_wait(c, m, 1) : EINVAL;
+}
+int pthread_cond_signal(int *c) { __begin(); __wake(__thread_condition(c), ONE); __end(); return 0; }
+int pthread_cond_broadcast(int *c) { __begin(); __wake(__thread_condition(c), ALL); __end(); return 0; }
+
+int pthread_barrier_init(int *b, int *attributes, unsigned size) {
+  if (__thread_attribute(attributes), !size || size >= 2147483647) return EINVAL;
+  if (__sleepers(b)) __misuse("a thread waits for it");
+  b[SLEEPERS] = b[ARRIVED] = b[CURIOUS] = 0;
+  b[STATE] = READY;
+  b[SIZE] = size;
   return 0;
 }
-int pthread_cond_broadcast(int *c) { __begin(); while (*c) __thread_wake(c); __end(); return 0; }
-
-int pthread_barrier_init(int *b, void *attributes, unsigned size) {
-  *b = b[ARRIVED] = 0;
-  b[SIZE] = size;
-  return size ? 0 : EINVAL;
+void __thread_check_barrier(int *b) {
+  if (b[STATE] != READY) __misuse(b[STATE] ? "the barrier has been destroyed" : "the barrier has not been initialized");
+}
+int pthread_barrier_destroy(int *b) {
+  __thread_check_barrier(b);
+  if (b[ARRIVED]) return __misuse("a thread still holds it, or waits for it");
+  return b[STATE] = DESTROYED, 0;
 }
 int pthread_barrier_wait(int *b) {
+  __pause(0);
   __begin();
-  int is_last = ++b[ARRIVED] == b[SIZE];
-  if (is_last) b[ARRIVED] = 0, pthread_cond_broadcast(b);
-  else __thread_sleep(b);
+  __thread_check_barrier(b);
+  if (__is_used()) b[CURIOUS] = 1;
+  if (++b[ARRIVED] != b[SIZE]) {
+    __sleep(b, 0);
+    __end();
+    __begin(); int rest = __rest(); __await(rest != ASLEEP, BARRIER, b, 0); __end();
+    return rest == AWAKE ? 0 : -1;
+  }
+  /* Any one thread is the serial one, which matters only if some thread looks at its result. */
+  int is_serial = !b[CURIOUS] || b[SIZE] == 1 || __upto(1);
+  if (!is_serial) __wake(b, CHOSEN);
+  __wake(b, ALL);
+  b[ARRIVED] = b[CURIOUS] = 0;
   __end();
-  if (is_last) return -1;
-  __begin(); __await(!__sleeps[__self()], BARRIER, b, 0); __end();
-  return 0;
+  return -is_serial;
 }
 
-int sem_init(int *s, int shared, unsigned value) { *s = value; return 0; }
+int sem_init(int *s, int shared, unsigned value) {
+  if (value > 2147483647) return s[VALUE] = 0, s[STATE] = TOO_LARGE, errno = EINVAL, -1;
+  s[VALUE] = value;
+  s[STATE] = READY;
+  return 0;
+}
+void __thread_check_semaphore(int *s) {
+  if (s[STATE] == READY) return;
+  __misuse(s[STATE] == DESTROYED ? "the semaphore has been destroyed"
+           : s[STATE] == TOO_LARGE ? "`sem_init` has failed, because its value was negative or above SEM_VALUE_MAX"
+                                   : "the semaphore has not been initialized");
+}
 int __thread_down(int *s, int busy) {
   __begin();
-  if (*s < 0) __misuse("the semaphore has been destroyed");
-  int is_free = *s > 0;
-  __await(is_free || busy, SEMAPHORE, s, 0);
-  if (is_free) --*s, __holds(s, 1);
+  __thread_check_semaphore(s);
+  int is_free = s[VALUE] > 0;
+  if (!busy) __await(is_free, SEMAPHORE, s, 0);
+  if (is_free) s[VALUE]--, __holds(s, COUNTED_DOWN);
   else errno = busy;
   __end();
   return is_free - 1;
 }
-int sem_destroy(int *s) { *s = DESTROYED; return 0; }
-int sem_wait(int *s) { return __thread_down(s, 0); }
+int sem_destroy(int *s) { __thread_check_semaphore(s); s[STATE] = DESTROYED; return 0; }
+int sem_wait(int *s) { __pause(0); return __thread_down(s, 0); }
 int sem_trywait(int *s) { return __thread_down(s, EAGAIN); }
-int sem_timedwait(int *s, void *time) { return __thread_down(s, ETIMEDOUT); }
+int sem_timedwait(int *s, long *time) {
+  /* POSIX lets the call look at a deadline that it does not need. */
+  int is_time = __thread_is_time(time);
+  if (!is_time && __upto(1)) return errno = EINVAL, -1;
+  __pause(0);
+  if (!__thread_down(s, is_time ? ETIMEDOUT : EINVAL)) return 0;
+  __pause(1);
+  return -1;
+}
 int sem_post(int *s) {
   __begin();
-  if (++*s == 0) __misuse("the semaphore has been destroyed");
-  __holds(s, 0);
+  __thread_check_semaphore(s);
+  int is_full = s[VALUE] == 2147483647;
+  if (is_full) errno = EOVERFLOW;
+  else s[VALUE]++, __holds(s, POSTED);
   __end();
+  return -is_full;
+}
+int sem_getvalue(int *s, int *value) {
+  __begin(); __thread_check_semaphore(s); int now = s[VALUE]; __end();
+  *value = now;
   return 0;
 }
-int sem_getvalue(int *s, int *value) { __begin(); int now = *s; __end(); *value = now; return 0; }
 )c";
 
 /// These are the functions of C11's threads.h.
 static constexpr StringLiteral StandardThreadsSource = R"c(
+int __thread_status(int error) { return !error ? 0 : error == EBUSY ? 1 : error == ETIMEDOUT ? 4 : 2; }
 int thrd_create(unsigned long *thread, void *routine, void *argument) {
   return pthread_create(thread, 0, routine, argument);
 }
@@ -297,39 +448,78 @@ int thrd_join(unsigned long id, int *result) {
   if (result) *result = (long)value;
   return 0;
 }
-int thrd_detach(unsigned long id) { return pthread_detach(id) ? 2 : 0; }
+int thrd_detach(unsigned long id) { return __thread_status(pthread_detach(id)); }
 void thrd_exit(long result) { pthread_exit((void *)result); }
 unsigned long thrd_current(void) { return __self(); }
 int thrd_equal(unsigned long a, unsigned long b) { return a == b; }
+int thrd_sleep(long *time, void *rest) { return 2 * nanosleep(time, rest); }
 void call_once(int *flag, void *routine) { pthread_once(flag, routine); }
 int mtx_init(int *m, int kind) { kind %= 2; return pthread_mutex_init(m, &kind); }
 void mtx_destroy(int *m) { pthread_mutex_destroy(m); }
 int mtx_lock(int *m) { return pthread_mutex_lock(m); }
-int mtx_trylock(int *m) { return __thread_lock(m, 1); }
-int mtx_timedlock(int *m, void *time) { return __thread_lock(m, 4); }
-int mtx_unlock(int *m) { return pthread_mutex_unlock(m) ? 2 : 0; }
-int cnd_init(int *c) { return *c = 0; }
-int cnd_wait(int *c, int *m) { return pthread_cond_wait(c, m); }
-int cnd_timedwait(int *c, int *m, void *time) { return __thread_wait(c, m, 1) ? 4 : 0; }
+int mtx_trylock(int *m) { return __thread_status(pthread_mutex_trylock(m)); }
+int mtx_timedlock(int *m, long *time) { return __thread_status(pthread_mutex_timedlock(m, time)); }
+int mtx_unlock(int *m) {
+  if (pthread_mutex_unlock(m)) __misuse("this thread does not hold the mutex");
+  return 0;
+}
+int cnd_init(int *c) { return pthread_cond_init(c, 0); }
+void cnd_destroy(int *c) { pthread_cond_destroy(c); }
+int cnd_wait(int *c, int *m) { return __thread_status(pthread_cond_wait(c, m)); }
+int cnd_timedwait(int *c, int *m, long *time) { return __thread_status(pthread_cond_timedwait(c, m, time)); }
 int cnd_signal(int *c) { return pthread_cond_signal(c); }
 int cnd_broadcast(int *c) { return pthread_cond_broadcast(c); }
 )c";
 
+/// Seconds are those before the year 2242, whose nanoseconds fit into a `long`.
 static constexpr StringLiteral SurroundingsSource = R"c(
-int rand(void) { return __upto(2147483647); }
+int rand(void) { return __random(); }
 int rand_r(unsigned *seed) { *seed = rand(); return rand(); }
-int getpid(void) { return __clock(); }
-void perror(char *text) { if (text) strlen(text); }
 long random(void) { return rand(); }
-long clock(void) { return __clock(); }
-long time(long *to) { if (to) *to = __clock(); return __clock(); }
-int gettimeofday(long *to, void *zone) { to[0] = to[1] = __clock(); return 0; }
-int clock_gettime(int which, long *to) { return gettimeofday(to, 0); }
-int timespec_get(long *to, int base) { gettimeofday(to, 0); return base; }
+int getpid(void) {
+  __begin(); if (!__process) __process = 1 + __upto(4194303); int process = __process; __end();
+  return process;
+}
+void perror(char *text) { if (text) strlen(text); }
+long clock(void) { return __clock(1000, 10000, 1099511627775); }
+long time(long *to) { long now = __clock(1800000000, 100000, 8589934591); if (to) *to = now; return now; }
+int gettimeofday(long *to, void *zone) { if (to) time(to), to[1] = __clock(0, 0, 999999); return 0; }
+int clock_gettime(int which, long *to) {
+  if (which < 0 || which > 7) __unsupported();
+  time(to);
+  to[1] = __clock(0, 0, 999999999);
+  return 0;
+}
+int timespec_get(long *to, int base) { return base == 1 && !clock_gettime(0, to); }
 double difftime(long a, long b) { return a - b; }
+int nanosleep(long *time, void *rest) {
+  if (*time < 0 || !__thread_is_time(time)) return errno = EINVAL, -1;
+  return __pause(1);
+}
 int *__errno_location(void) { return &errno; }
-char *strerror(int number) { return "error"; }
-int setvbuf(char *buffer, int mode, size_t size) { return 0; }
+char *strerror(int number) {
+  switch (number) {
+  case 0: return "Success";
+  case EPERM: return "Operation not permitted";
+  case 2: return "No such file or directory";
+  case ESRCH: return "No such process";
+  case 4: return "Interrupted system call";
+  case EAGAIN: return "Resource temporarily unavailable";
+  case 12: return "Cannot allocate memory";
+  case EBUSY: return "Device or resource busy";
+  case EINVAL: return "Invalid argument";
+  case EDEADLK: return "Resource deadlock avoided";
+  case EOVERFLOW: return "Value too large for defined data type";
+  case ENOTSUP: return "Operation not supported";
+  case ETIMEDOUT: return "Connection timed out";
+  }
+  __unsupported();
+}
+int setvbuf(char *buffer, int mode, size_t size) {
+  if (mode < 0 || mode > 2) return -1;
+  if (buffer && size && mode != 2) buffer[size - 1] = 0;
+  return 0;
+}
 void _exit(int status) { exit(status); }
 void _Exit(int status) { exit(status); }
 long __builtin_expect(long value, long usual) { return value; }
@@ -337,9 +527,11 @@ void __builtin_unreachable(void) { assert(0); }
 void __ESBMC_assume(_Bool condition) { assume(condition); }
 void __ESBMC_assert(_Bool condition, char *reason) { assert(condition); }
 unsigned long strtoul(char *s, char **end, int base) {
+  if (base < 0 || base == 1 || base > 36) __unsupported();
   char *outer = __in;
   __in = s;
   int found = __get_number(base, 2147483647);
+  if (found == 1 && base % 16 == 0 && tolower(__in[-1]) == 'x') __in--;
   if (end) *end = found ? __in : s;
   __in = outer;
   if (__is_huge || __number > 9223372036854775807) __unsupported();
@@ -348,7 +540,6 @@ unsigned long strtoul(char *s, char **end, int base) {
 unsigned long strtoull(char *s, char **end, int base) { return strtoul(s, end, base); }
 long strtol(char *s, char **end, int base) { return strtoul(s, end, base); }
 long strtoll(char *s, char **end, int base) { return strtoul(s, end, base); }
-char *tenon_output(void) { __unsupported(); }
 )c";
 
 static constexpr StringLiteral AtomicsSource = R"c(
@@ -424,20 +615,19 @@ static std::string atomicOperations() {
 /// These share their whole text with others. Most do nothing, as any thread may be delayed anywhere.
 static std::string uniformFunctions() {
   static constexpr std::pair<const char *, const char *> Groups[] = {
-      {"(void) { return 0; }", "sched_yield pthread_yield thrd_yield __sync_synchronize __builtin_ia32_pause"},
-      {"(long n) { return 0; }", "sleep usleep srand srandom pthread_setconcurrency"},
+      {"(void) { return 0; }", "__sync_synchronize __builtin_ia32_pause"},
+      {"(void) { return __pause(0); }", "sched_yield pthread_yield thrd_yield"},
+      {"(long n) { return __pause(1); }", "sleep usleep"},
+      {"(long n) { return 0; }", "srand srandom"},
       {"(int order) { return 0; }",
        "atomic_thread_fence atomic_signal_fence __atomic_thread_fence __atomic_signal_fence"},
-      {"(long *time, void *rest) { return *time, 0; }", "nanosleep thrd_sleep"},
-      {"(void *p) { return 0; }", "pthread_attr_destroy pthread_mutexattr_destroy pthread_condattr_destroy "
-                                  "pthread_rwlockattr_destroy pthread_barrierattr_destroy"},
-      {"(int *p) { if (*p) return __misuse(\"a thread still holds it, or waits for it\"); return *p = 0; }",
-       "pthread_cond_destroy pthread_rwlock_destroy pthread_barrier_destroy pthread_spin_destroy cnd_destroy"},
-      {"(void *p, long n) { return 0; }",
-       "pthread_attr_setscope pthread_attr_setstacksize pthread_mutexattr_setpshared pthread_condattr_setpshared "
-       "pthread_condattr_setclock"},
-      {"(int *p) { return *p = 0; }", "pthread_attr_init pthread_mutexattr_init pthread_condattr_init "
-                                      "pthread_rwlockattr_init pthread_barrierattr_init"},
+      {"(int *p) { __thread_attribute(p); *p = DESTROYED; return 0; }",
+       "pthread_attr_destroy pthread_mutexattr_destroy pthread_condattr_destroy pthread_rwlockattr_destroy "
+       "pthread_barrierattr_destroy"},
+      {"(int *p, int n) { return __thread_attribute(p), n == 0 || n == 1 ? 0 : EINVAL; }",
+       "pthread_mutexattr_setpshared pthread_condattr_setpshared"},
+      {"(int *p) { return *p = 0; }",
+       "pthread_mutexattr_init pthread_condattr_init pthread_rwlockattr_init pthread_barrierattr_init"},
       {"(void) { return __begin(); }", "__VERIFIER_atomic_begin __CPROVER_atomic_begin __ESBMC_atomic_begin"},
       {"(void) { return __end(); }", "__VERIFIER_atomic_end __CPROVER_atomic_end __ESBMC_atomic_end"},
   };

@@ -18,8 +18,11 @@ CTokenBuffer::CTokenBuffer(llvm::StringRef text, const CSurroundings &surroundin
   usesThreads = speaksOfThreads(headers, tokens);
   if (usesThreads) {
     dropExpandedHeaders(tokens, headers);
+    headers.insert("stdint.h");
+  }
+  if (std::string declared = headerDeclarations(headers); !declared.empty()) {
     size_t own = storage.size();
-    preprocess(context.copy(llvm::StringRef(threadDeclarations(headers))), {}, context, diagnostics, storage, headers);
+    preprocess(context.copy(llvm::StringRef(declared)), {}, context, diagnostics, storage, headers);
     std::vector<CToken *> declarations;
     for (CToken &token : llvm::drop_begin(storage, own)) {
       token.source = {};
@@ -29,10 +32,15 @@ CTokenBuffer::CTokenBuffer(llvm::StringRef text, const CSurroundings &surroundin
   }
   llvm::StringRef end = text.substr(text.size());
   tokens.push_back(&storage.emplace_back(antlr4::Token::EOF, end, SourceSpan::of(end)));
-  tokens = withoutForeignWords(tokens, usesThreads, diagnostics);
+  tokens = withoutForeignWords(tokens, diagnostics);
   markTypeNames(tokens);
   for (size_t i = 0; i < tokens.size(); ++i)
     tokens[i]->index = i;
+}
+
+bool CTokenBuffer::startsThreads() const {
+  return llvm::any_of(
+      tokens, [](const CToken *token) { return token->text == "pthread_create" || token->text == "thrd_create"; });
 }
 
 } // namespace tenon

@@ -50,6 +50,7 @@ public:
   bool hasErrors() const { return isIncomplete; } ///< Tokens were left out.
 
   bool hasThreads() const { return usesThreads; }
+  bool startsThreads() const;
 
 private:
   bool isIncomplete = false, usesThreads = false;

@@ -53,7 +53,7 @@ static FloatingResult convertedTo(ScalarType type, ScalarType from, int64_t valu
   return {bitsOf(from.isSigned ? once(value) : once(static_cast<uint64_t>(value)))};
 }
 
-FloatingResult computeFloating(const Expr &node, ScalarType from, int64_t a, int64_t b) {
+FloatingResult computeFloating(const Operation &node, ScalarType from, int64_t a, int64_t b) {
   double x = realOf(a), y = realOf(b);
   // Processors differ in the sign that they give to a NaN, and `printf` shows it.
   auto result = [&](double real) -> FloatingResult {

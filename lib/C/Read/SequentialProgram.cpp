@@ -44,16 +44,25 @@ int64_t Program::byteOfCell(TypeId type, int64_t cell) const {
   return cell / inner.cells * inner.bytes + member.byte + byteOfCell(member.type, cell % inner.cells - member.cell);
 }
 
-std::optional<int64_t> Program::cellAtByte(TypeId type, int64_t byte) const {
+int64_t Program::cellAtByte(TypeId type, int64_t byte) const {
   const ObjectType &inner = types[innermost(type)];
   int64_t first = byte / inner.bytes * inner.cells, rest = byte % inner.bytes;
-  if (rest == 0)
+  if (inner.members.empty())
     return first;
-  for (const ObjectType::Member &member : inner.members)
-    if (rest >= member.byte && rest < member.byte + types[member.type].bytes)
-      if (std::optional<int64_t> cell = cellAtByte(member.type, rest - member.byte))
-        return first + member.cell + *cell;
-  return std::nullopt;
+  const auto &member = *std::prev(llvm::partition_point(inner.members, [&](const auto &m) { return m.byte <= rest; }));
+  return first + member.cell + cellAtByte(member.type, std::min(rest - member.byte, types[member.type].bytes - 1));
+}
+
+bool Program::isLaidOutAlike(TypeId a, TypeId b) const {
+  const ObjectType &x = types[innermost(a)], &y = types[innermost(b)];
+  if (&x == &y || x.kind != y.kind)
+    return &x == &y;
+  if (x.kind != ObjectType::Kind::Struct)
+    return x.scalar.isLike(y.scalar);
+  auto isAlike = [&](const ObjectType::Member &m, const ObjectType::Member &n) {
+    return m.cell == n.cell && m.byte == n.byte && isLaidOutAlike(m.type, n.type);
+  };
+  return x.cells == y.cells && x.bytes == y.bytes && std::ranges::equal(x.members, y.members, isAlike);
 }
 
 bool Program::isOpaqueCell(TypeId type, int64_t cell) const {

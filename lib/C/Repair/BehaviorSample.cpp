@@ -33,7 +33,7 @@ private:
 } // namespace
 
 BehaviorSample::BehaviorSample(const Program &sequential, const RunOptions &runOptions)
-    : program(sequential), options(runOptions), interpreter(sequential) {
+    : program(sequential), options(runOptions), runner(sequential) {
   constexpr size_t Wanted = 100, Tries = 400;
   std::vector<int64_t> constants = {0, 1, 2, 3, 10};
   for (const Expr &expr : program.exprs)
@@ -44,7 +44,7 @@ BehaviorSample::BehaviorSample(const Program &sequential, const RunOptions &runO
   for (size_t i = 0; i < Tries && runs.size() < Wanted; ++i) {
     Run run{draw(random, constants), 0};
     Summary summary;
-    Outcome outcome = interpreter.run(run.inputs, options, Substitution(), {}, &summary);
+    Outcome outcome = runner.run(run.inputs, options, Substitution(), {}, &summary);
     run.trace = summary.trace;
     if (outcome.kind == Outcome::Kind::Finished)
       runs.push_back(std::move(run));
@@ -78,13 +78,13 @@ std::optional<size_t> BehaviorSample::sameRuns(const Substitution &mutants, Arra
   size_t same = 0;
   for (const Run &run : runs) {
     Summary summary;
-    Outcome outcome = interpreter.run(run.inputs, options, mutants, constants, &summary);
+    Outcome outcome = runner.run(run.inputs, options, mutants, constants, &summary);
     if (outcome.isError())
       return std::nullopt;
     same += outcome.kind == Outcome::Kind::Finished && summary.trace == run.trace;
   }
   for (const InputValues &inputs : others)
-    if (interpreter.run(inputs, options, mutants, constants).isError())
+    if (runner.run(inputs, options, mutants, constants).isError())
       return std::nullopt;
   return same;
 }
@@ -118,7 +118,7 @@ Outcome BehaviorSample::failureBeyondBound() {
     for (std::vector<Number> &values : inputs)
       for (Number &value : values)
         value = abs(value);
-    Outcome outcome = interpreter.run(inputs, unbounded);
+    Outcome outcome = runner.run(inputs, unbounded);
     if (outcome.isError() || outcome.steps >= unbounded.maxSteps)
       return outcome;
     unbounded.maxSteps -= outcome.steps;
@@ -132,17 +132,16 @@ bool BehaviorSample::holdsBeyondBound(const Substitution &mutants, ArrayRef<Numb
   if (!ending) {
     ending.emplace();
     Program lenient = withoutAssertions(program);
-    Interpreter original(lenient);
+    Runner original(lenient);
     for (InputValues &inputs : smallInputs())
       if (original.run(inputs, {NoBound, false, Steps}).kind == Outcome::Kind::Finished)
         ending->push_back(std::move(inputs));
   }
   RunOptions unbounded{NoBound, options.checkBounds, Steps * Patience};
   return llvm::none_of(*ending, [&](const InputValues &inputs) {
-    Outcome outcome = interpreter.run(inputs, unbounded, mutants, constants);
-    return llvm::is_contained({Outcome::Kind::AssertionFailed, Outcome::Kind::StepsExhausted,
-                               Outcome::Kind::StackOverflow, Outcome::Kind::TooDeep},
-                              outcome.kind);
+    Outcome outcome = runner.run(inputs, unbounded, mutants, constants);
+    return llvm::is_contained(
+        {Outcome::Kind::AssertionFailed, Outcome::Kind::StepsExhausted, Outcome::Kind::StackOverflow}, outcome.kind);
   });
 }
 

@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_C_REPAIR_BEHAVIORSAMPLE_H
 #define TENON_LIB_C_REPAIR_BEHAVIORSAMPLE_H
 
-#include "tenon/C/Run/SequentialInterpreter.h"
+#include "tenon/C/Machine/Runner.h"
 
 #include <random>
 
@@ -39,7 +39,7 @@ private:
 
   const Program &program;
   RunOptions options;
-  Interpreter interpreter;
+  Runner runner;
   std::vector<Run> runs;
   std::vector<InputValues> others;                ///< Inputs with an error.
   std::optional<std::vector<InputValues>> ending; ///< They are drawn when they are first needed.

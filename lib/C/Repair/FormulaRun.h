@@ -8,8 +8,8 @@
 #ifndef TENON_LIB_C_REPAIR_FORMULARUN_H
 #define TENON_LIB_C_REPAIR_FORMULARUN_H
 
+#include "tenon/C/Machine/Runner.h"
 #include "tenon/C/Repair/Mutation.h"
-#include "tenon/C/Run/SequentialInterpreter.h"
 #include "tenon/C/Run/UnwoundFormula.h"
 
 #include <optional>

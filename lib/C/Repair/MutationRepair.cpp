@@ -6,6 +6,8 @@
 #include "MutantValidator.h"
 #include "PatchEnumerator.h"
 
+#include "tenon/C/Run/BoundedChecker.h"
+
 #include "tenon/Repair/Edits/ModelEdits.h"
 #include "tenon/Support/Stopwatch.h"
 
@@ -38,6 +40,24 @@ static SmtAnswer canBreak(const Program &program, const MutantRules &rules, uint
     solver.add(assumption);
   solver.add(violation);
   return solver.check(budget);
+}
+
+/// The formula counts what it cannot express as a failure, which is all that is left without the checks.
+static bool outgrowsFormula(const Program &program, MutantRules rules, uint64_t effort, const Budget &budget) {
+  Program lenient = withoutAssertions(program);
+  rules.mustEnd = rules.run.checkBounds = rules.run.checkUndefined = false;
+  TermContext terms;
+  UnwoundFormula formula(lenient, terms, rules.unwinding(), budget);
+  if (formula.limit() != Budget::Limit::None || rules.violation(terms, formula) == terms.boolean(false))
+    return false;
+  SmtContext smt(terms);
+  SmtSolver solver(smt, effort, program.isMath ? SmtTheory::General : SmtTheory::Bits);
+  for (Term assumption : formula.assumptions())
+    solver.add(assumption);
+  solver.add(rules.violation(terms, formula));
+  rules.run.checkBounds = program.hasPointerCasts;
+  return solver.check(budget) == SmtAnswer::Satisfiable &&
+         !Runner(lenient).run(inputsOf(lenient, formula, solver), rules.run).isError();
 }
 
 static MutantRules rulesOf(const Program &program, const MutationRepairOptions &options, const Budget &budget) {
@@ -97,7 +117,7 @@ public:
          MutantFormula &formula, MutationRepairResult &repairs)
       : program(sequential), options(repairOptions), budget(runBudget), mutants(formula), result(repairs),
         validator(formula, repairOptions, repairs.statistics, runBudget), enumerator(countsOf(formula)),
-        behavior(sequential, formula.rules.run), interpreter(sequential) {}
+        behavior(sequential, formula.rules.run), runner(sequential) {}
 
   void run(const std::function<void(const ProgramRepair &)> &onRepair);
 
@@ -127,7 +147,7 @@ private:
   MutantValidator validator;
   PatchEnumerator enumerator;
   BehaviorSample behavior;
-  Interpreter interpreter;
+  Runner runner;
   Stopwatch watch;
   const std::function<void(const ProgramRepair &)> *report = nullptr;
   std::vector<std::pair<std::vector<Choice>, ProgramRepair>> postponed;
@@ -194,14 +214,14 @@ void Search::refute(ArrayRef<Choice> choices) {
 // The search
 //===----------------------------------------------------------------------===//
 
-/// The interpreter shares nothing with the formula.
+/// The machine shares nothing with the formula.
 bool Search::isConfirmed(ArrayRef<Choice> choices, size_t sample) {
   std::vector<Number> constants;
   for (uint64_t bits : validator.constants())
     constants.push_back(Number(static_cast<int64_t>(bits)));
   InputValues inputs = validator.inputsOf(choices, sample);
   Substitution substitution = substitutionOf(result.mutations, patchOf(choices));
-  Outcome outcome = interpreter.run(inputs, mutants.rules.run, substitution, constants);
+  Outcome outcome = runner.run(inputs, mutants.rules.run, substitution, constants);
   if (substitution.empty())
     result.failure = outcome;
   return mutants.rules.isBrokenBy(outcome);
@@ -243,7 +263,7 @@ SmtAnswer Search::reaches(const Program &version, StmtId assertion) const {
   Program probe = failingAt(assertion, version);
   MutantRules rules{mutants.rules.run};
   rules.run.checkBounds = rules.run.checkUndefined = false;
-  if (Interpreter(probe).run(result.counterexample, rules.run).kind == Outcome::Kind::AssertionFailed)
+  if (Runner(probe).run(result.counterexample, rules.run).kind == Outcome::Kind::AssertionFailed)
     return SmtAnswer::Satisfiable;
   return canBreak(probe, rules, usualEffort(), budget);
 }
@@ -345,6 +365,9 @@ bool Search::runSize(size_t size) {
 
 void Search::run(const std::function<void(const ProgramRepair &)> &onRepair) {
   report = &onRepair;
+  result.lacksFormula = outgrowsFormula(program, mutants.rules, usualEffort(), budget);
+  if (result.lacksFormula)
+    return;
   std::vector<Choice> original(mutants.units.size(), 0);
   MutantValidator::Answer answer = validator.validate(original);
   if (answer == MutantValidator::Answer::Unknown &&

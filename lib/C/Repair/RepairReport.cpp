@@ -91,6 +91,9 @@ MutationReport reportOf(const seq::Program &program, const MutationRepairResult 
     report.summary = "no assertion fails" + report.summary + ": nothing to repair";
   else if (program.floating.isValid())
     report.summary = "a program with floating point numbers is only repaired with --tests";
+  else if (result.lacksFormula)
+    report.summary = "no formula expresses what this program does with pointers, jumps or its library, so it is only "
+                     "repaired with --tests";
   else if (!hasSolver() && result.verdict == RepairVerdict::Unknown)
     report.summary = needsSolver();
   else

@@ -56,9 +56,7 @@ private:
     bool passes() const { return outcome.kind == Outcome::Kind::Finished && missing == 0; }
     bool needsMoreSteps() const { return outcome.kind == Outcome::Kind::StepsExhausted; }
     /// Tenon cannot follow the run, which is no fault of the program.
-    bool isUndecided() const {
-      return outcome.kind == Outcome::Kind::TooDeep || outcome.kind == Outcome::Kind::BoundReached;
-    }
+    bool isUndecided() const { return outcome.kind == Outcome::Kind::BoundReached; }
     bool isUnfinished() const {
       return needsMoreSteps() || isUndecided() || outcome.kind == Outcome::Kind::StackOverflow;
     }
@@ -81,17 +79,19 @@ private:
 
   static bool isVaried(const ProgramTest &test) { return test.name.empty(); }
   bool isLate() { return (result.limit = budget.exceeded()) != Budget::Limit::None; }
+  /// Gives null for a text that has an error, or a new conversion of a pointer that C allows only with a cast.
   std::unique_ptr<CFrontend> read(const Version &version) const {
-    return readProgram(files, version.texts, reading, original.program().isMath);
+    std::unique_ptr<CFrontend> frontend = readProgram(files, version.texts, reading, original.program().isMath);
+    return frontend && frontend->program().missingCasts <= original.program().missingCasts ? std::move(frontend)
+                                                                                           : nullptr;
   }
   RunOptions runOptions(StringRef input, uint64_t steps, std::function<bool(char)> output) const {
     return {NoBound, reading.checkBounds, steps, reading.checkUndefined, LoopRounds(), input, std::move(output)};
   }
-  Trial attempt(Interpreter &interpreter, const ProgramTest &test, uint64_t steps,
-                RunObserver *observer = nullptr) const;
+  Trial attempt(Runner &runner, const ProgramTest &test, uint64_t steps, RunObserver *observer = nullptr) const;
   std::string failureOf(const ProgramTest &test, const Trial &trial) const;
   void describeWhiteSpace(const Program &program, StringRef subject);
-  std::optional<std::string> outputOf(Interpreter &interpreter, StringRef input, uint64_t &steps) const;
+  std::optional<std::string> outputOf(Runner &runner, StringRef input, uint64_t &steps) const;
   Baseline survey(const Program &program);
   void describe(const Baseline &baseline);
   static Version edited(Version version, const SlipEdit &edit);
@@ -127,16 +127,16 @@ private:
 // Running tests
 //===----------------------------------------------------------------------===//
 
-TestSearch::Trial TestSearch::attempt(Interpreter &interpreter, const ProgramTest &test, uint64_t steps,
+TestSearch::Trial TestSearch::attempt(Runner &runner, const ProgramTest &test, uint64_t steps,
                                       RunObserver *observer) const {
   OutputMatcher matcher{isExact ? test.exactOutput : test.output, isExact};
-  Trial trial{interpreter.run({}, runOptions(test.input, steps, std::ref(matcher)), Substitution(), {}, observer)};
+  Trial trial{runner.run({}, runOptions(test.input, steps, std::ref(matcher)), Substitution(), {}, observer)};
   trial.missing = matcher.rest.size();
   // Two right formulas round differently now and then, and nobody has chosen the varied inputs so that they do not.
   if (trial.outcome.kind == Outcome::Kind::WrongOutput && isVaried(test) && !isExact &&
       StringRef(test.output).contains('.')) {
     uint64_t left = 2 * steps;
-    if (auto output = outputOf(interpreter, test.input, left);
+    if (auto output = outputOf(runner, test.input, left);
         output && isSameButRounding(trimmedOutput(*output), test.output)) {
       trial = {};
       trial.outcome.steps = 2 * steps - left;
@@ -148,17 +148,17 @@ TestSearch::Trial TestSearch::attempt(Interpreter &interpreter, const ProgramTes
 TestSearch::Baseline TestSearch::survey(const Program &program) {
   constexpr uint64_t StepsForCharacter = 200, Growth = 4;
   Baseline baseline;
-  Interpreter interpreter(program);
+  Runner runner(program);
   uint64_t most = &program == &original.program() ? MostSteps : MostSteps / Patience;
   for (size_t test = 0; test < tests.size() && !isLate(); ++test) {
     BranchRecorder recorder(program);
     uint64_t least = FewSteps + StepsForCharacter * (tests[test].input.size() + tests[test].output.size()) +
                      tests[test].steps,
              steps = least;
-    Trial trial = attempt(interpreter, tests[test], steps, &recorder);
+    Trial trial = attempt(runner, tests[test], steps, &recorder);
     while (trial.needsMoreSteps() && steps < most && !isLate()) {
       steps = std::min(Growth * steps, most);
-      trial = attempt(interpreter, tests[test], steps, &recorder);
+      trial = attempt(runner, tests[test], steps, &recorder);
     }
     // One long wait for a program that seems not to end is enough.
     if (trial.isUnfinished() && !trial.isUndecided())
@@ -187,9 +187,9 @@ TestSearch::Baseline TestSearch::survey(const Program &program) {
 }
 
 /// Nothing if the run does not end well within half of the steps, from which it takes its own.
-std::optional<std::string> TestSearch::outputOf(Interpreter &interpreter, StringRef input, uint64_t &steps) const {
+std::optional<std::string> TestSearch::outputOf(Runner &runner, StringRef input, uint64_t &steps) const {
   std::string output;
-  Outcome outcome = interpreter.run({}, runOptions(input, steps / 2, appendingTo(output)));
+  Outcome outcome = runner.run({}, runOptions(input, steps / 2, appendingTo(output)));
   steps -= std::min(steps, outcome.steps);
   return outcome.kind == Outcome::Kind::Finished ? std::optional(output) : std::nullopt;
 }
@@ -208,7 +208,7 @@ std::string TestSearch::failureOf(const ProgramTest &test, const Trial &trial) c
   if (trial.outcome.isError() && trial.outcome.kind != Outcome::Kind::WrongOutput)
     return name + describeError(original.program(), original.sourceManager(), trial.outcome) +
            (trial.outcome.isUndefined() && !reading.checkBounds ? " (--undefined=ignore allows it)" : "");
-  Interpreter(original.program())
+  Runner(original.program())
       .run({}, runOptions(test.input, Patience * FewSteps + trial.outcome.steps, appendingTo(output)));
   return name + describeDifference(output, test, isExact);
 }
@@ -230,10 +230,10 @@ void TestSearch::describe(const Baseline &baseline) {
 
 /// Says so if a program passes the tests only because some white space does not count.
 void TestSearch::describeWhiteSpace(const Program &program, StringRef subject) {
-  Interpreter interpreter(program);
+  Runner runner(program);
   for (const ProgramTest &test : tests.take_front(isExact ? 0 : given))
     if (uint64_t steps = MostSteps; !isLate())
-      if (auto output = outputOf(interpreter, test.input, steps); output && *output != test.exactOutput)
+      if (auto output = outputOf(runner, test.input, steps); output && *output != test.exactOutput)
         return result.remarks.push_back(formatv("{0} would fail with --exact-output; {1}: {2}", subject, test.name,
                                                 describeDifference(*output, test, true)));
 }
@@ -258,11 +258,11 @@ TestSearch::Answer TestSearch::examine(const Version &version, Baseline &baselin
   if (!frontend)
     return Answer::Fails;
   ++result.statistics.candidates;
-  Interpreter interpreter(frontend->program());
+  Runner runner(frontend->program());
   std::vector<size_t> slow;
   bool hasMended = false;
   for (auto test = baseline.order.begin(); test != baseline.order.end(); ++test) {
-    Trial trial = attempt(interpreter, tests[*test], std::min(patience * baseline.steps[*test], MostSteps));
+    Trial trial = attempt(runner, tests[*test], std::min(patience * baseline.steps[*test], MostSteps));
     if (isLate() || (trial.isUnfinished() && !hasMended))
       return Answer::Unfinished;
     if (trial.isUnfinished()) {
@@ -277,8 +277,7 @@ TestSearch::Answer TestSearch::examine(const Version &version, Baseline &baselin
     hasMended |= !baseline.trials[*test].passes();
   }
   for (size_t test : slow)
-    if (Trial trial =
-            attempt(interpreter, tests[test], std::min(Patience * patience * baseline.steps[test], MostSteps));
+    if (Trial trial = attempt(runner, tests[test], std::min(Patience * patience * baseline.steps[test], MostSteps));
         isLate() || !trial.passes())
       return trial.isUnfinished() ? Answer::Unfinished : Answer::Fails;
   if (repairs.empty() && oddRepairs.empty())
@@ -334,12 +333,12 @@ void TestSearch::keepPromising(const Version &base, ArrayRef<SlipEdit> edits, co
     std::unique_ptr<CFrontend> frontend = isNew(version, measured) ? read(version) : nullptr;
     if (!frontend || countOddities(*frontend) > oddities)
       continue;
-    Interpreter interpreter(frontend->program());
+    Runner runner(frontend->program());
     Conduct conduct;
     version.passed = 0;
     version.progress = 0;
     for (size_t test : chosen) {
-      Trial trial = attempt(interpreter, tests[test], baseline.steps[test]);
+      Trial trial = attempt(runner, tests[test], baseline.steps[test]);
       if (trial.isUnfinished() || isLate())
         break;
       record(conduct, trial);
@@ -370,11 +369,11 @@ void TestSearch::rank() {
     varied =
         varyTests(read(repairs.front())->program(), tests.take_front(given), {Inputs, reading.checkUndefined}, budget);
   auto outputsOf = [&](const Program &program) {
-    Interpreter interpreter(program);
+    Runner runner(program);
     Outputs outputs;
     uint64_t steps = MostSteps / Compared;
     for (const ProgramTest &test : varied)
-      outputs.push_back(isLate() ? std::nullopt : outputOf(interpreter, test.input, steps));
+      outputs.push_back(isLate() ? std::nullopt : outputOf(runner, test.input, steps));
     return outputs;
   };
   Outputs before = outputsOf(original.program());

@@ -47,14 +47,14 @@ struct InputReading {
 
 class InputWatcher final : public RunObserver {
 public:
-  explicit InputWatcher(const Program &watched) : program(watched), interpreter(watched) {}
+  explicit InputWatcher(const Program &watched) : program(watched), runner(watched) {}
 
   InputReading read(const std::string &input, uint64_t steps, bool checkUndefined) {
     reading = {input};
     words = splitWords(reading.input);
     erase_if(words, [](StringRef word) { return word.trim().empty(); });
     RunOptions options{NoBound, false, steps, checkUndefined, LoopRounds(), input, appendingTo(reading.output)};
-    reading.outcome = interpreter.run({}, options, Substitution(), {}, this);
+    reading.outcome = runner.run({}, options, Substitution(), {}, this);
     return std::move(reading);
   }
 
@@ -67,7 +67,7 @@ public:
       return;
     auto isCursor = [](const Variable &variable) { return variable.isHidden && variable.name == "__in"; };
     auto cursor = static_cast<VarId>(find_if(program.variables, isCursor) - program.variables.begin());
-    auto position = static_cast<size_t>(cellOf(static_cast<int64_t>(interpreter.valueOf(cursor))));
+    auto position = static_cast<size_t>(static_cast<int64_t>(runner.valueOf(cursor)));
     reading.endings += position >= reading.input.size();
     for (auto [place, word] : enumerate(ArrayRef(words).drop_front(reading.words.size()))) {
       auto offset = static_cast<size_t>(word.data() - reading.input.data());
@@ -83,7 +83,7 @@ public:
 
 private:
   const Program &program;
-  Interpreter interpreter;
+  Runner runner;
   InputReading reading;
   std::vector<StringRef> words;
   SmallVector<ExprId> calls;

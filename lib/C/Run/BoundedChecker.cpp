@@ -12,6 +12,9 @@ using namespace llvm;
 
 namespace tenon::seq {
 
+/// What an answer has for its engine if the formula has declined.
+static constexpr StringLiteral NoFormula = "none";
+
 namespace {
 
 /// What of a run's inputs matters, by name.
@@ -60,7 +63,7 @@ struct PlainRun : RunObserver {
   PlainRun(const Program &program, RunOptions options) {
     // Where undefined behavior is ignored, a variable without a value is an input. That matters only if it is read.
     options.checkUnset = true;
-    outcome = Interpreter(program).run({}, options, Substitution(), {}, this);
+    outcome = Runner(program).run({}, options, Substitution(), {}, this);
     hasTaken |= !options.checkUndefined && outcome.kind == Outcome::Kind::Undefined;
   }
   void took(InputId, uint64_t, const Number &) override { hasTaken = true; }
@@ -92,19 +95,25 @@ public:
       decide(/*followsConstants=*/false, most);
       if (isTooLarge)
         return std::nullopt;
+      if (lacksFormula(result) && !runsWithoutInputs() && !limitOfRun().empty())
+        decline(limitOfRun());
       if (isCut && ((hasInputs && options.checkUndefined) || !runsWithoutInputs()) && (isLast() || !earlier.isEndless))
         decide(/*followsConstants=*/true, std::nullopt);
-      if (result.verdict == Verdict::Unknown && !cutOff.empty() && !limitOfRun().empty())
+      if (lacksFormula(result) && isCut)
+        runsWithoutInputs();
+      if (result.verdict == Verdict::Unknown && !lacksFormula(result) && !cutOff.empty() && !limitOfRun().empty())
         unknownByCut(limitOfRun());
     } else if (!runsWithoutInputs()) {
       std::string place = placeOf(sources, program.floating);
-      unknown(!limitOfRun().empty() ? limitOfRun()
+      decline(!limitOfRun().empty() ? limitOfRun()
               : place.empty()
                   ? needsSolver()
                   : "the run does not decide, and proofs cannot use the floating point numbers at " + place);
     }
-    if (result.verdict != Verdict::Unknown)
+    if (result.verdict != Verdict::Unknown) {
       result.evidence = std::monostate();
+      result.engine.clear();
+    }
     return result;
   }
 
@@ -128,6 +137,11 @@ private:
     result.evidence = std::monostate();
   }
 
+  void decline(const Twine &reason) {
+    unknown(reason);
+    result.engine = NoFormula;
+  }
+
   void unknownByCut(const Twine &found, StringRef advice = "") {
     unknown(found + "; the " + cutOff + " can go on" + advice);
     result.evidence = CutReport{cutOff};
@@ -136,7 +150,7 @@ private:
   /// A program that takes no input has one execution, which decides if it ends soon enough.
   bool runsWithoutInputs() {
     const PlainRun &run = earlier.plain ? *earlier.plain : earlier.plain.emplace(program, unboundedRun(options));
-    if (run.hasTaken || !limitOfRun().empty())
+    if (run.hasTaken || !limitOfRun().empty() || (run.outcome.gap && !run.outcome.isError()))
       return false;
     if (run.outcome.isError())
       replay({}, {});
@@ -262,7 +276,7 @@ private:
   void replay(const InputValues &values, std::vector<Valuation> listed) {
     std::optional<Answer> violation = replayViolation(program, sources, options, values, std::move(listed));
     if (!violation)
-      return unknown("internal error: the counterexample does not fail when it is replayed; this is a fault in Tenon");
+      return decline("a formula cannot express all that the program does with pointers, jumps or its library");
     result = std::move(*violation);
   }
 
@@ -359,10 +373,8 @@ std::string describeImpasse(const Program &program, const SourceMgr &sources, co
   switch (outcome.kind) {
   case Outcome::Kind::StackOverflow:
     return call + " is nested too deeply for a stack of 8 MiB";
-  case Outcome::Kind::TooDeep:
-    return call + " is nested more deeply than Tenon can follow";
   case Outcome::Kind::BoundReached:
-    return call + " has arguments outside the subset of C, or exceeds the 65,535 characters of `tenon_output`";
+    return describeGap(outcome.gap.value_or(Gap{Gap::Kind::Calls, {}}).kind, place.empty() ? "" : " at " + place);
   default:
     return "";
   }
@@ -400,7 +412,6 @@ Answer checkBounded(const Program &program, const SourceMgr &sources, const Boun
   constexpr uint64_t FirstSteps = 4096, Growth = 8;
   Stopwatch watch;
   EarlierChecks earlier;
-  bool isOnlyRun = !hasSolver() || program.floating.isValid();
   for (unsigned done = 0, bound = std::min(options.bound, BoundedOptions().bound);;) {
     std::optional<uint64_t> most;
     if (bound > done + 1)
@@ -410,7 +421,7 @@ Answer checkBounded(const Program &program, const SourceMgr &sources, const Boun
       bound = done + std::max(1U, (bound - done) / 4);
       continue;
     }
-    if (answer->verdict == Verdict::Unknown && bound < options.bound && !isOnlyRun &&
+    if (answer->verdict == Verdict::Unknown && bound < options.bound && !lacksFormula(*answer) &&
         earlier.steps <= UnwindOptions().maxSteps) {
       done = std::exchange(bound, options.bound);
       continue;
@@ -423,15 +434,44 @@ Answer checkBounded(const Program &program, const SourceMgr &sources, const Boun
   }
 }
 
-bool refuseFloating(const Program &program, bool isForRepair, bool checkUndefined, DiagnosticEngine &diagnostics) {
-  if (!program.floating.isValid() ||
-      (!isForRepair && !PlainRun(program, unboundedRun({.checkUndefined = checkUndefined})).hasTaken))
+bool lacksFormula(const Answer &answer) {
+  return answer.verdict == Verdict::Unknown && answer.engine == NoFormula;
+}
+
+bool alwaysAborts(const Program &program, const BoundedOptions &options, const Budget &budget) {
+  constexpr uint64_t FewSteps = 1'000'000, Effort = 1'000'000;
+  if (none_of(program.stmts, [](const Stmt &statement) { return statement.kind == StmtKind::Assume; }))
     return false;
-  diagnostics
-      .error(program.floating, "floating point numbers are outside the subset of C in " +
-                                   Twine(isForRepair ? "repairs by assertions" : "proofs over arbitrary inputs"))
-      .note("they work where a program is simply run: in `repair --tests`, and in `check` if it takes no input, or "
-            "only that of `tenon_input`");
+  RunOptions running = unboundedRun(options);
+  running.maxSteps = FewSteps;
+  PlainRun plain(program, running);
+  if (plain.outcome.kind != Outcome::Kind::AssumptionFailed)
+    return false;
+  if (!plain.hasTaken || !hasSolver() || program.floating.isValid())
+    return !plain.hasTaken && !plain.outcome.gap;
+  TermContext terms;
+  UnwindOptions unwinding;
+  unwinding.bound = options.bound;
+  unwinding.maxSteps = FewSteps;
+  UnwoundFormula formula(program, terms, unwinding, budget);
+  std::vector<Term> otherEnds = formula.endings();
+  append_range(otherEnds, map_range(formula.cuts(), std::mem_fn(&Cut::condition)));
+  append_range(otherEnds, map_range(formula.violations(), std::mem_fn(&Violation::condition)));
+  if (formula.limit() != Budget::Limit::None)
+    return false;
+  SmtContext smt(terms);
+  SmtSolver solver(smt, Effort, program.isMath ? SmtTheory::General : SmtTheory::Bits);
+  for (Term assumption : formula.assumptions())
+    solver.add(assumption);
+  solver.add(terms.orOf(otherEnds));
+  return solver.check(budget) == SmtAnswer::Unsatisfiable;
+}
+
+bool refuseFloating(const Program &program, DiagnosticEngine &diagnostics) {
+  if (!program.floating.isValid())
+    return false;
+  diagnostics.error(program.floating, "floating point numbers are outside the subset of C in repairs by assertions")
+      .note("they work where a program is run: in `check` and in `repair --tests`");
   return true;
 }
 

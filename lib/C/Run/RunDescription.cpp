@@ -152,9 +152,9 @@ private:
 
 Run describeRun(const Program &program, const SourceMgr &sources, const InputValues &inputs, const RunOptions &options,
                 const Substitution &mutants, std::vector<Valuation> named, Outcome &outcome) {
-  Interpreter interpreter(program);
+  Runner runner(program);
   RunRecorder recorder(program, sources);
-  outcome = interpreter.run(inputs, options, mutants, {}, &recorder);
+  outcome = runner.run(inputs, options, mutants, {}, &recorder);
   Run result;
   result.initialValues = std::move(named);
   result.areInputs = true;

@@ -3,6 +3,7 @@
 #include "UnwoundMemory.h"
 #include "tenon/C/Read/CLibraryFaults.h"
 #include "tenon/C/Read/SequentialArithmetic.h"
+#include "tenon/C/Read/ThreadPrimitives.h"
 
 #include "tenon/C/Run/UnwoundFormula.h"
 
@@ -14,7 +15,7 @@
 namespace tenon::seq {
 
 static bool isEffect(const Expr &node) {
-  return llvm::is_contained({Op::Call, Op::Assign, Op::Store, Op::Input, Op::Primitive}, node.op);
+  return llvm::is_contained({Op::Call, Op::Assign, Op::Store, Op::Input, Op::Primitive}, node.op) || node.op > Op::Math;
 }
 
 /// Walks through the program once, along all paths at the same time.
@@ -33,7 +34,7 @@ public:
   std::vector<InputInstance> inputs;
   std::vector<Violation> violations;
   std::vector<Cut> cuts;
-  std::vector<Term> assumptions;
+  std::vector<Term> assumptions, endings;
   LoopRounds rounds;
   Budget::Limit limit = Budget::Limit::None;
 
@@ -95,6 +96,11 @@ private:
   Effect enter(const Expr &node, llvm::ArrayRef<Term> arguments);
   Term assign(ExprId id, Term guard);
   Term primitive(ExprId id, Term guard);
+  Term allocate(const Expr &node, Term bytes, Term hasZeros);
+  void fillOrCopy(ExprId id, llvm::ArrayRef<Term> given, Term guard);
+  Term cellsIn(Term bytes, TypeId element) const;
+  Term bytesIn(Term cells, TypeId element) const;
+  void decline(ExprId id, Term guard);
   Term define(ExprId root, Definition::Form form, Term outer, Time start, Term value);
   void fail(ExprId id, llvm::ArrayRef<Term> conditions);
 
@@ -106,7 +112,6 @@ private:
   const UnwindOptions &options;
   const Budget &budget;
   const bool checksBounds;
-  bool hasFaults; ///< Whether an expression can fail from here on.
   TimedSlots slots;
   UnwoundMemory memory;
   /// Of each variable: its value, or the pointer to its object. The next slot says whether it has a value.
@@ -137,7 +142,7 @@ private:
 UnwoundFormula::Builder::Builder(const Program &sequential, TermContext &context, const UnwindOptions &unwindOptions,
                                  const Budget &runBudget)
     : program(sequential), scalars(context, sequential.isMath), terms(context), options(unwindOptions),
-      budget(runBudget), checksBounds(options.checkBounds || options.checkUndefined), hasFaults(checksBounds),
+      budget(runBudget), checksBounds(options.checkBounds || options.checkUndefined || program.hasPointerCasts),
       memory(program, scalars, slots, [this] { return outOfBudget(); }), reached(terms.boolean(true)),
       depths(program.functions.size()) {
   for (VarId id = 0; id < program.variables.size(); ++id) {
@@ -157,6 +162,7 @@ void UnwoundFormula::Builder::run() {
   depths[program.entry] = 1;
   execute(program.start);
   executeBody(program.functions[program.entry]);
+  endings.push_back(reached);
 }
 
 Term UnwoundFormula::Builder::fresh(const Sort &sort) {
@@ -277,6 +283,9 @@ void UnwoundFormula::Builder::execute(StmtId id) {
   }
   case StmtKind::Goto:
     ++leaves;
+    ends += statement.leadsBack;
+    if (statement.leadsBack)
+      return violations.push_back({id, None, terms.andOf({leave().reached, isUncut})});
     return arrivals[statement.label].push_back(leave());
   case StmtKind::Label:
     arrivals[id].push_back(leave());
@@ -285,7 +294,7 @@ void UnwoundFormula::Builder::execute(StmtId id) {
     return;
   case StmtKind::Exit:
     ++ends;
-    reached = terms.boolean(false);
+    endings.push_back(std::exchange(reached, terms.boolean(false)));
     return;
   case StmtKind::Unsupported:
     return statement.expr == None ? cut(id, {}) : cutIf(id, evaluate(statement.expr));
@@ -415,7 +424,6 @@ void UnwoundFormula::Builder::declare(const Stmt &statement) {
       longestArray =
           std::max(longestArray, static_cast<uint64_t>(tenon::isConstant(count) ? ScalarTerms::numberOf(count) : 0));
     }
-    hasFaults |= statement.expr != None || variable.cells() > MostArbitraryCells;
     setVariable(statement.variable, memory.create(statement.variable, variable.layout, count, isArbitrary));
   }
   if (isArbitrary)
@@ -499,6 +507,9 @@ llvm::ArrayRef<Cut> UnwoundFormula::cuts() const {
 }
 llvm::ArrayRef<Term> UnwoundFormula::assumptions() const {
   return builder->assumptions;
+}
+llvm::ArrayRef<Term> UnwoundFormula::endings() const {
+  return builder->endings;
 }
 const LoopRounds &UnwoundFormula::rounds() const {
   return builder->rounds;
@@ -624,13 +635,36 @@ private:
     return cell.value;
   }
 
+  /// The way to what is read. That of the target of a compound assignment has been evaluated before the right side.
+  Term way(const Expr &node) {
+    llvm::SaveAndRestore earlier(cursor, timeOfWay.value_or(cursor));
+    llvm::SaveAndRestore within(timeOfWay, std::optional<Time>());
+    return operand(node, 0);
+  }
+
+  /// Declines unless the cells between a pointer and that so many cells further on have the type that it claims.
+  void expectRow(const Expr &node, UnwoundMemory::Pointer pointer, Term cells) {
+    bool isChecked = builder.checksBounds && builder.program.exprs[resolve(node.operands[1])].op == Op::Index,
+         mayLeave = !node.isMember && !isChecked, isCast = builder.program.hasPointerCasts;
+    failIf(mayLeave || isCast, [&] {
+      TypeId element = typeOf(node, 0).pointee;
+      Term isBack = scalars.compare(Op::Less, ScalarType::integer(), cells, memory.number(0));
+      pointer.cell = terms.ifThenElse(isBack, terms.add(pointer.cell, cells), pointer.cell);
+      Term count = terms.ifThenElse(isBack, scalars.negate(cells), cells), no = terms.boolean(false);
+      return terms.andOf({terms.notEqual(cells, memory.number(0)),
+                          terms.orOf({mayLeave ? memory.leavesMember(pointer, element, count, cursor) : no,
+                                      isCast ? terms.notOf(memory.isRowOf(pointer, element, count, cursor)) : no})});
+    });
+  }
+
   Term offset(const Expr &node, UnwoundMemory::Pointer pointer, Term index) {
     ScalarType type = typeOf(node, 1);
+    Term cells = terms.multiply(memory.number(node.constant), scalars.convert(index, type, ScalarType::integer()));
+    expectRow(node, pointer, cells);
     int64_t most = MostCells / std::abs(node.constant), back = type.isSigned || scalars.isMath ? most : 0;
     Term isNear =
         scalars.isBelow(terms.add(index, scalars.constant(type, back)), scalars.constant(type, back + most + 1));
-    pointer.cell = terms.add(pointer.cell, terms.multiply(memory.number(node.constant),
-                                                          scalars.convert(index, type, ScalarType::integer())));
+    pointer.cell = terms.add(pointer.cell, cells);
     failIf(builder.checksBounds, [&] {
       Term isInside = terms.andOf({isNear, memory.isValid(pointer, std::nullopt, memory.number(0), false, cursor)});
       return terms.andOf({terms.notEqual(index, scalars.constant(type, 0)), terms.notOf(isInside)});
@@ -643,11 +677,20 @@ private:
   Term ofPointers(const Expr &node, Term first, Term second) {
     UnwoundMemory::Pointer a = memory.split(first), b = memory.split(second);
     Term isOneObject = scalars.compare(Op::Equal, ScalarType::integer(), a.object, b.object);
-    if (node.op == Op::Equal || node.op == Op::NotEqual)
+    for (const auto &sides : {std::pair(a, b), std::pair(b, a)})
+      failIf(true, [&] {
+        auto [low, high] = sides;
+        return terms.andOf({memory.isBehindArray(low, cursor), isOneObject,
+                            scalars.compare(Op::Less, ScalarType::integer(), low.cell, high.cell)});
+      });
+    if (node.op == Op::Equal || node.op == Op::NotEqual) {
+      failIf(true, [&] { return memory.mayCoincide(a, b, cursor); });
       return terms.equal(terms.andOf({isOneObject, terms.equal(a.cell, b.cell)}), terms.boolean(node.op == Op::Equal));
+    }
     failIf(builder.options.checkUndefined, [&] { return terms.notOf(isOneObject); });
     if (node.op != Op::Distance)
       return scalars.compare(node.op, ScalarType::integer(), a.cell, b.cell);
+    expectRow(node, b, terms.subtract(a.cell, b.cell));
     Term count =
         scalars.binary(Op::Divide, ScalarType::integer(), terms.subtract(a.cell, b.cell), memory.number(node.constant));
     return scalars.convert(count, ScalarType::integer(), node.type);
@@ -667,10 +710,9 @@ private:
     case Op::Address:
       return held(node.variable);
     case Op::Element:
-      return load({memory.split(held(node.variable)).object, scalars.narrowed(operand(node, 0), typeOf(node, 0))},
-                  node.type);
+      return load({memory.split(held(node.variable)).object, scalars.narrowed(way(node), typeOf(node, 0))}, node.type);
     case Op::Load:
-      return load(memory.split(operand(node, 0)), node.type);
+      return load(memory.split(way(node)), node.type);
     case Op::Not:
       return terms.notOf(operand(node, 0));
     case Op::Negate: {
@@ -681,13 +723,20 @@ private:
     }
     case Op::Complement:
       return scalars.complement(operand(node, 0));
-    case Op::Convert:
-      return scalars.convert(operand(node, 0), typeOf(node, 0), node.type);
+    case Op::Convert: {
+      Term inner = operand(node, 0);
+      failIf(typeOf(node, 0).isPointer() != node.type.isPointer(),
+             [&] { return terms.notEqual(inner, scalars.constant(typeOf(node, 0), 0)); });
+      return scalars.convert(inner, typeOf(node, 0), node.type);
+    }
     case Op::Call:
     case Op::Assign:
     case Op::Input:
     case Op::Store:
     case Op::Primitive:
+    case Op::CallThrough:
+    case Op::Statements:
+    case Op::Thread:
       // A mutant with effects of its own needs a formula of its own.
       return scalars.constant(node.type, 0);
     default:
@@ -696,6 +745,12 @@ private:
   }
 
   Term ofSeveral(const Expr &node) {
+    if (node.isCompound) {
+      Time before = cursor;
+      Term right = operand(node, 1);
+      llvm::SaveAndRestore earlier(timeOfWay, std::optional(before));
+      return ofTwo(node, operand(node, 0), right);
+    }
     Term first = operand(node, 0);
     if (node.op == Op::And)
       return terms.andOf({first, guardedOperand(node, 1, first)});
@@ -705,7 +760,10 @@ private:
       Term then = guardedOperand(node, 1, first);
       return terms.ifThenElse(first, then, guardedOperand(node, 2, terms.notOf(first)));
     }
-    Term second = operand(node, 1);
+    return ofTwo(node, first, operand(node, 1));
+  }
+
+  Term ofTwo(const Expr &node, Term first, Term second) {
     switch (node.op) {
     case Op::Comma:
       return second;
@@ -738,6 +796,7 @@ private:
   const Occurrence &happened;
   UnitId unit;
   Time cursor;
+  std::optional<Time> timeOfWay;
   TermContext &terms;
   UnwoundMemory &memory;
   bool wantsFaults;
@@ -791,10 +850,9 @@ Term UnwoundFormula::Builder::operandValue(ExprId root, Term guard, bool isUsed)
   Term reachedBefore = reached;
   UnitId unit = program.exprs[root].unit;
   effects(root, guard, unit);
-  Translator translator(*this, nullptr, occurrence, unit, start, hasFaults);
+  Translator translator(*this, nullptr, occurrence, unit, start, /*wantsFaults=*/true);
   Term value = translator.value(root, true);
-  if (hasFaults)
-    fail(root, {reachedBefore, guard, define(root, Definition::Form::Fault, nullptr, start, translator.fault())});
+  fail(root, {reachedBefore, guard, define(root, Definition::Form::Fault, nullptr, start, translator.fault())});
   return isUsed ? define(root, Definition::Form::Value, nullptr, start, value) : value;
 }
 
@@ -827,6 +885,13 @@ void UnwoundFormula::Builder::effects(ExprId id, Term guard, UnitId around) {
   } else if (node.op == Op::Input) {
     effect.result = freshInput(node.type);
     inputs.push_back({node.input, {effect.result}, terms.andOf({reached, guard})});
+    if (std::optional<int64_t> most = program.inputs[node.input].most)
+      assumptions.push_back(
+          terms.andOf({scalars.compare(Op::GreaterEqual, node.type, effect.result, scalars.constant(node.type, 0)),
+                       scalars.compare(Op::LessEqual, node.type, effect.result, scalars.constant(node.type, *most))}));
+  } else if (isEffect(node)) {
+    decline(id, guard);
+    effect.result = scalars.constant(node.type, 0);
   } else {
     return effectsOfOperands(id, guard);
   }
@@ -946,6 +1011,66 @@ Term UnwoundFormula::Builder::assign(ExprId id, Term guard) {
   return result;
 }
 
+/// Atomic sections and pauses mean nothing to a single thread.
+void UnwoundFormula::Builder::decline(ExprId id, Term guard) {
+  const Expr &node = program.exprs[id];
+  if (node.op != Op::Thread ||
+      !llvm::is_contained({ThreadPrimitive::Begin, ThreadPrimitive::End, ThreadPrimitive::Pause},
+                          static_cast<ThreadPrimitive>(node.constant)))
+    fail(id, {reached, guard});
+}
+
+/// The cells of the whole elements that fit into so many bytes, as an `int`.
+Term UnwoundFormula::Builder::cellsIn(Term bytes, TypeId element) const {
+  constexpr ScalarType Size{64, false};
+  const ObjectType &type = program.types[program.innermost(element)];
+  Term elements = scalars.binary(Op::Divide, Size, bytes, scalars.constant(Size, type.bytes));
+  return scalars.narrowed(terms.multiply(elements, scalars.constant(Size, type.cells)), ScalarType::wide());
+}
+
+Term UnwoundFormula::Builder::bytesIn(Term cells, TypeId element) const {
+  const ObjectType &type = program.types[program.innermost(element)];
+  Term elements = scalars.binary(Op::Divide, ScalarType::integer(), cells, memory.number(type.cells));
+  return terms.multiply(scalars.convert(elements, ScalarType::integer(), ScalarType::wide()),
+                        scalars.constant(ScalarType::wide(), type.bytes));
+}
+
+Term UnwoundFormula::Builder::allocate(const Expr &node, Term bytes, Term hasZeros) {
+  Term count = cellsIn(bytes, node.type.pointee);
+  longestArray =
+      std::max(longestArray, static_cast<uint64_t>(tenon::isConstant(count) ? ScalarTerms::numberOf(count) : 0));
+  Term pointer = memory.create(None, node.type.pointee, count, false);
+  if (ScalarTerms::numberOf(hasZeros))
+    memory.fill(memory.split(pointer), memory.number(0), count, terms.boolean(true));
+  return terms.ifThenElse(scalars.isBelow(count, memory.number(MostCells + 1)), pointer,
+                          scalars.constant(node.type, 0));
+}
+
+void UnwoundFormula::Builder::fillOrCopy(ExprId id, llvm::ArrayRef<Term> given, Term guard) {
+  constexpr ScalarType Size{64, false};
+  const Expr &node = program.exprs[id];
+  bool isCopy = static_cast<Primitive>(node.constant) == Primitive::Copy;
+  TypeId element = program.innermost(node.type.pointee);
+  UnwoundMemory::Pointer to = memory.split(given[0]), from = isCopy ? memory.split(given[1]) : to;
+  Term count = cellsIn(given[2], element),
+       rest = scalars.binary(Op::Remainder, Size, given[2], scalars.constant(Size, program.types[element].bytes));
+  fail(id, {reached, guard, terms.notEqual(rest, scalars.constant(Size, 0))});
+  std::optional<ScalarType> type = scalarPointee(program, node);
+  Term isValid = terms.andOf({memory.isValid(to, type, count, options.checkUndefined, slots.time),
+                              memory.isValid(from, type, count, false, slots.time)});
+  if (program.hasPointerCasts && !type)
+    isValid = terms.andOf(
+        {isValid, memory.isRowOf(to, element, count, slots.time), memory.isRowOf(from, element, count, slots.time)});
+  if (checksBounds)
+    fail(id, {reached, guard, terms.notOf(isValid)});
+  else
+    guard = terms.andOf({guard, isValid});
+  if (isCopy)
+    memory.copy(to, from, count, guard);
+  else
+    memory.fill(to, given[1], count, guard);
+}
+
 Term UnwoundFormula::Builder::primitive(ExprId id, Term guard) {
   const Expr &node = program.exprs[id];
   llvm::SmallVector<Term, 3> given;
@@ -958,38 +1083,25 @@ Term UnwoundFormula::Builder::primitive(ExprId id, Term guard) {
     return scalars.constant(node.type, tenon::isConstant(given[0]));
   if (node.constant >= FirstFaultPrimitive)
     fail(id, {terms.boolean(options.checkUndefined), reached, guard});
-  switch (auto which = static_cast<Primitive>(node.constant)) {
-  case Primitive::Allocate: {
-    Term count = scalars.narrowed(given[0], ScalarType::wide());
-    hasFaults = true;
-    longestArray =
-        std::max(longestArray, static_cast<uint64_t>(tenon::isConstant(count) ? ScalarTerms::numberOf(count) : 0));
-    Term pointer = memory.create(None, node.type.pointee, count, false);
-    return terms.ifThenElse(scalars.isBelow(count, memory.number(MostCells + 1)), pointer, nothing);
-  }
+  switch (static_cast<Primitive>(node.constant)) {
+  case Primitive::Allocate:
+    return allocate(node, given[0], given[1]);
   case Primitive::Free:
     fail(id, {terms.boolean(options.checkUndefined), reached, guard,
               terms.notOf(memory.free(memory.split(given[0]), guard))});
     return nothing;
   case Primitive::Extent:
-    return scalars.convert(memory.extent(memory.split(given[0]), slots.time), ScalarType::integer(), node.type);
-  case Primitive::Fill:
-  case Primitive::Copy: {
-    UnwoundMemory::Pointer to = memory.split(given[0]), from = which == Primitive::Copy ? memory.split(given[1]) : to;
-    Term count = scalars.narrowed(given[2], ScalarType::wide());
-    std::optional<ScalarType> type = scalarPointee(program, node);
-    Term isValid = terms.andOf({memory.isValid(to, type, count, options.checkUndefined, slots.time),
-                                memory.isValid(from, type, count, false, slots.time)});
-    if (checksBounds)
-      fail(id, {reached, guard, terms.notOf(isValid)});
-    else
-      guard = terms.andOf({guard, isValid});
-    if (which == Primitive::Copy)
-      memory.copy(to, from, count, guard);
-    else
-      memory.fill(to, given[1], count, guard);
-    return given[0];
+    return bytesIn(memory.extent(memory.split(given[0]), slots.time), program.exprs[node.operands[0]].type.pointee);
+  case Primitive::Gap: {
+    UnwoundMemory::Pointer a = memory.split(given[0]), b = memory.split(given[1]);
+    return terms.ifThenElse(terms.equal(a.object, b.object),
+                            bytesIn(terms.subtract(a.cell, b.cell), program.exprs[node.operands[0]].type.pointee),
+                            scalars.constant(node.type, FarApart));
   }
+  case Primitive::Fill:
+  case Primitive::Copy:
+    fillOrCopy(id, given, guard);
+    return given[0];
   default:
     return nothing;
   }

@@ -2,6 +2,8 @@
 
 #include "UnwoundMemory.h"
 
+#include "tenon/C/Read/Literals.h"
+
 #include "tenon/C/Read/SequentialArithmetic.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -167,6 +169,92 @@ Term UnwoundMemory::isValid(Pointer pointer, std::optional<ScalarType> type, Ter
       ways.push_back(terms.andOf({condition, isWithin(pointer.cell, count, object->count),
                                   type ? fits(*object, pointer.cell, *type, count) : terms.boolean(true)}));
   return terms.orOf(ways);
+}
+
+Term UnwoundMemory::hasRow(TypeId whole, Term cell, TypeId wanted, Term count, bool isStep) const {
+  const ObjectType &inner = program.types[program.innermost(whole)];
+  if (inner.kind != ObjectType::Kind::Struct)
+    return terms.boolean(program.isLaidOutAlike(whole, wanted));
+  cell = scalars.binary(Op::Remainder, {32, false}, cell, number(inner.cells));
+  if (program.isLaidOutAlike(whole, wanted))
+    return terms.equal(cell, number(0));
+  std::vector<Term> ways;
+  for (const ObjectType::Member &member : inner.members) {
+    const ObjectType &type = program.types[member.type];
+    Term own = terms.subtract(cell, number(member.cell));
+    int64_t room = type.cells - (isStep && type.kind != ObjectType::Kind::Array);
+    ways.push_back(terms.andOf({isWithin(own, count, number(room)), hasRow(member.type, own, wanted, count, isStep)}));
+  }
+  return terms.orOf(ways);
+}
+
+bool UnwoundMemory::hasMembers(const Object &object) const {
+  return object.type != None && !program.types[program.innermost(object.type)].members.empty();
+}
+
+Term UnwoundMemory::leavesMember(Pointer pointer, TypeId element, Term count, Time when) {
+  std::vector<Term> ways;
+  for (auto [object, condition] : targets(pointer, when))
+    if (hasMembers(*object) && !program.isLaidOutAlike(object->type, element))
+      ways.push_back(
+          terms.andOf({condition, terms.notOf(hasRow(object->type, pointer.cell, element, count, /*isStep=*/true))}));
+  return terms.orOf(ways);
+}
+
+Term UnwoundMemory::isBehindArray(TypeId whole, Term cell) const {
+  const ObjectType &inner = program.types[program.innermost(whole)];
+  std::vector<Term> ways;
+  for (const ObjectType::Member &member : inner.members) {
+    const ObjectType &type = program.types[member.type];
+    Term own =
+        terms.subtract(scalars.binary(Op::Remainder, {32, false}, cell, number(inner.cells)), number(member.cell));
+    ways.push_back(terms.andOf({isWithin(own, number(1), number(type.cells)), isBehindArray(member.type, own)}));
+    if (type.kind == ObjectType::Kind::Array)
+      ways.push_back(terms.equal(own, number(type.cells)));
+  }
+  return terms.orOf(ways);
+}
+
+Term UnwoundMemory::isBehindArray(Pointer pointer, Time when) {
+  std::vector<Term> ways;
+  for (auto [object, condition] : targets(pointer, when))
+    if (hasMembers(*object))
+      ways.push_back(terms.andOf({condition, isBehindArray(object->type, pointer.cell)}));
+  return terms.orOf(ways);
+}
+
+Term UnwoundMemory::isRowOf(Pointer pointer, TypeId element, Term count, Time when) {
+  if (const ObjectType &inner = program.types[program.innermost(element)]; inner.kind != ObjectType::Kind::Struct)
+    return isValid(pointer, inner.scalar, count, /*isWrite=*/false, when);
+  std::vector<Term> ways;
+  for (auto [object, condition] : targets(pointer, when))
+    if (object->type != None)
+      ways.push_back(terms.andOf({condition, isWithin(pointer.cell, count, object->count),
+                                  hasRow(object->type, pointer.cell, element, count, /*isStep=*/false)}));
+  return terms.orOf(ways);
+}
+
+Term UnwoundMemory::mayCoincide(Pointer a, Pointer b, Time when) {
+  auto hasObject = [&](Pointer pointer) { return scalars.compare(Op::Less, {}, number(0), pointer.object); };
+  Term areApart = terms.andOf({hasObject(a), hasObject(b), terms.notEqual(a.object, b.object)});
+  if (areApart == terms.boolean(false))
+    return areApart;
+  // A block that had not been freed when the other one was made has another address.
+  auto isApart = [&](Pointer pointer, Pointer other) {
+    std::vector<Term> ways{isValid(pointer, std::nullopt, number(1), /*isWrite=*/false, when)};
+    for (auto [object, condition] : targets(other, when))
+      if (object->variable == None)
+        ways.push_back(
+            terms.andOf({condition, isValid(pointer, std::nullopt, number(1), /*isWrite=*/false, object->begin)}));
+    return terms.orOf(ways);
+  };
+  std::vector<Term> ways{terms.notOf(isApart(a, b)), terms.notOf(isApart(b, a))};
+  for (auto [first, isFirst] : targets(a, when))
+    for (auto [second, isSecond] : targets(b, when))
+      if (first->variable != None && second->variable != None &&
+          mayBeOneLiteral(program.variables[first->variable], program.variables[second->variable]))
+        ways.push_back(terms.andOf({isFirst, isSecond}));
+  return terms.andOf({areApart, terms.orOf(ways)});
 }
 
 //===----------------------------------------------------------------------===//

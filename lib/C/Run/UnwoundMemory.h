@@ -60,6 +60,16 @@ public:
   Term extent(Pointer pointer, Time when);
   /// Whether so many cells are there. Those of a scalar `type` must have it and be in one member.
   Term isValid(Pointer pointer, std::optional<ScalarType> type, Term count, bool isWrite, Time when);
+  /// Whether so many cells are whole elements like this one, in one row. Only then are they the bytes that the machine
+  /// has there.
+  Term isRowOf(Pointer pointer, TypeId element, Term count, Time when);
+  /// Whether a step over so many cells leaves a member of a struct. Only an array has a cell for its end.
+  Term leavesMember(Pointer pointer, TypeId element, Term count, Time when);
+  /// Whether a pointer is at such a cell, which may have the address of the next one.
+  Term isBehindArray(Pointer pointer, Time when);
+  /// Whether the platform decides if two pointers are equal: one is dangling or at the end of its object, or both are
+  /// into literals that end alike.
+  Term mayCoincide(Pointer a, Pointer b, Time when);
   /// It is 0 where there is no such cell.
   Cell read(Pointer pointer, ScalarType type, Time when);
   void store(Pointer pointer, ScalarType type, Term value, Term guard);
@@ -100,6 +110,9 @@ private:
   Term isWithin(Term cell, Term count, Term extent) const;
   Term fits(TypeId whole, Term cell, ScalarType type, Term count) const;
   Term fits(const Object &object, Term cell, ScalarType type, Term count) const;
+  bool hasMembers(const Object &object) const;
+  Term hasRow(TypeId whole, Term cell, TypeId wanted, Term count, bool isStep) const;
+  Term isBehindArray(TypeId whole, Term cell) const;
   Cell choose(Term condition, Cell a, Cell b) const;
   Cell lookUp(Term version, Term cell, ScalarType type);
   Cell resolve(Term version, Term cell, ScalarType type, llvm::function_ref<Cell(Term, Term)> earlier);

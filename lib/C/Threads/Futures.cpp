@@ -6,19 +6,33 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-uint32_t Futures::pointFor(Word row) {
-  auto [entry, isNew] = pointIds.try_emplace(row, points.size());
+void Futures::clear() {
+  views = {View()};
+  pointIds.clear();
+  wasAlone = false;
+}
+
+size_t Futures::bitOf(PlaceId id, ThreadId user) const {
+  if (!machine.isSymmetric)
+    return BitsOfRole * size_t(id);
+  const Place &place = machine.places[id];
+  return BitsOfRole * size_t(place.role + (place.owner && place.owner == user));
+}
+
+uint32_t Futures::pointFor(Point point) {
+  auto [entry, isNew] = pointIds.try_emplace(point, pointIds.size());
   if (isNew)
-    points.emplace_back();
+    for (View &view : views)
+      view.points.emplace_back();
   return entry->second;
 }
 
 /// Adds a use to the future of a point and of all that lead to it. Returns whether it is new.
-bool Futures::spread(uint32_t point, size_t bit) {
+bool Futures::View::spread(uint32_t point, size_t bit) {
   if (points[point].has(bit))
     return false;
   for (SmallVector<uint32_t> pending{point}; !pending.empty();) {
-    Point &next = points[pending.pop_back_val()];
+    Future &next = points[pending.pop_back_val()];
     if (next.has(bit))
       continue;
     if (bit >= next.future.size())
@@ -29,6 +43,49 @@ bool Futures::spread(uint32_t point, size_t bit) {
   return true;
 }
 
+/// Each view costs as much as the first. A lock that moves with its thread has none.
+bool Futures::addView(PlaceId lock) {
+  constexpr size_t MostViews = 8;
+  if (lock == None || views.size() == MostViews || machine.places[lock].owner > 1 ||
+      any_of(views, [&](const View &view) { return view.lock == lock; }))
+    return false;
+  views.push_back({lock, std::vector<Future>(pointIds.size())});
+  return true;
+}
+
+bool Futures::learn(View &view, const Step &step, bool isAlone) {
+  bool isNew = false, isHeldUp = view.lock != None && step.awaitedLock == view.lock;
+  uint32_t point = pointFor(step.point);
+  for (const Use &used : ArrayRef(step.uses).take_front(isAlone ? 0 : isHeldUp ? step.usesBeforeLock : SIZE_MAX)) {
+    // The end of a thread makes a join possible, but the two never compete.
+    if (used.modes == Peeks || (step.joinsAny && machine.places[used.place].owner && !(used.modes & QuietRead)) ||
+        (isHeldUp && used.place == view.lock))
+      continue;
+    size_t bit = bitOf(used.place, step.thread);
+    isNew |= view.spread(point, bit + AnyUse);
+    if (used.modes & Writes)
+      isNew |= view.spread(point, bit + Write);
+    if (machine.isSymmetric && used.place != step.semaphore)
+      isNew |= view.spread(point, bit + OtherThanCounting);
+  }
+  for (Point row : isHeldUp ? ArrayRef<Point>() : ArrayRef(step.nextPoints)) {
+    if (!view.edges.insert({step.point, row}).second)
+      continue;
+    uint32_t next = pointFor(row);
+    view.points[next].predecessors.push_back(point);
+    for (unsigned bit : view.points[next].future.set_bits())
+      isNew |= view.spread(point, bit);
+  }
+  return isNew;
+}
+
+bool Futures::learn(const Step &step, bool isAlone) {
+  bool isNew = addView(step.awaitedLock);
+  for (View &view : views)
+    isNew |= learn(view, step, isAlone);
+  return isNew;
+}
+
 bool Futures::learn(const Outlook &outlook) {
   bool isNew = false;
   present.clear();
@@ -37,34 +94,43 @@ bool Futures::learn(const Outlook &outlook) {
   for (const Step &step : outlook.steps()) {
     if (step.variant == 0)
       present.push_back(pointFor(step.point));
-    if (step.isRepeated && knowsRepeated)
-      continue;
-    uint32_t point = present.back();
-    for (const Use &used : isAlone ? ArrayRef<Use>() : ArrayRef(step.uses)) {
-      isNew |= spread(point, 2 * used.place);
-      if (used.modes & Writes)
-        isNew |= spread(point, 2 * used.place + 1);
-    }
-    for (Word row : step.nextPoints) {
-      if (!edges.insert({step.point, row}).second)
-        continue;
-      uint32_t next = pointFor(row);
-      points[next].predecessors.push_back(point);
-      for (unsigned bit : points[next].future.set_bits())
-        isNew |= spread(point, bit);
-    }
+    if (!step.isRepeated || !knowsRepeated)
+      isNew |= learn(step, isAlone);
   }
   return isNew;
 }
 
+/// The view of a lock that the thread holds before this step.
+const Futures::View &Futures::viewFor(const Step &step) const {
+  for (const View &view : drop_begin(views))
+    if (machine.store.decode(machine.store.at(step.base, view.lock)) == Value{step.thread, Value::Kind::Thread})
+      return view;
+  return views.front();
+}
+
 /// Whether the thread at a position may ever change what these steps do, or see that they have happened.
-bool Futures::mayDisturb(size_t position, ArrayRef<Step> steps) const {
-  const Point &point = points[present[position]];
+bool Futures::mayDisturb(const View &view, size_t position, ThreadId thread, ArrayRef<Step> steps,
+                         bool waitsCommute) const {
+  const Future &point = view.points[present[position]];
+  if (view.lock != None && point.has(bitOf(view.lock, thread) + Write))
+    return true;
   for (const Step &step : steps)
-    for (const Use &used : step.uses)
-      if (point.has(2 * used.place + !(used.modes & Writes)))
+    for (const Use &used : step.uses) {
+      Bit conflict = used.place == step.semaphore && (step.posts || waitsCommute) ? OtherThanCounting
+                     : used.modes & Writes                                        ? AnyUse
+                                                                                  : Write;
+      if (used.modes != Peeks && point.has(bitOf(used.place, thread) + conflict))
         return true;
+    }
   return false;
+}
+
+bool Futures::isOnlyCounting(const Outlook &outlook, size_t position) const {
+  for (size_t other = 0; other < outlook.threadCount(); ++other)
+    if (other != position && mayDisturb(views.front(), other, outlook.stepsOf(other).front().thread,
+                                        outlook.stepsOf(position), /*waitsCommute=*/true))
+      return false;
+  return true;
 }
 
 Futures::Stubborn Futures::choose(const Outlook &outlook, bool byNumber) {
@@ -81,18 +147,19 @@ Futures::Stubborn Futures::choose(const Outlook &outlook, bool byNumber) {
     size_t key = (first + i) % count;
     if (!all_of(outlook.stepsOf(key), moves))
       continue;
+    const View &view = viewFor(outlook.stepsOf(key).front());
     BitVector members(count);
     members.set(key);
     size_t moving = 1;
     for (SmallVector<size_t> pending{key}; !pending.empty() && moving < fewest;) {
       ArrayRef<Step> steps = outlook.stepsOf(pending.pop_back_val());
       for (size_t other = 0; other < count && moving < fewest; ++other) {
-        if (members[other] || !mayDisturb(other, steps))
+        if (members[other] || !mayDisturb(view, other, outlook.stepsOf(other).front().thread, steps))
           continue;
         members.set(other);
         pending.push_back(other);
-        // A set with an earlier key has all of that one's set.
-        moving = tried[other] ? fewest : moving + movers.test(other);
+        // A set with an earlier key has all of that one's set, unless a lock keeps threads out.
+        moving = tried[other] && view.lock == None ? fewest : moving + movers.test(other);
       }
     }
     tried.set(key);

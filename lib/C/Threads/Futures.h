@@ -5,6 +5,12 @@
 // says little about that future. So it is learned from the steps that the search has seen, for each point of each
 // thread.
 //
+// Threads that a search exchanges share what is learned. It then speaks of the roles of their places, and of whether a
+// thread uses its own or that of another.
+//
+// A proof with equal threads knows two more rules. While a thread of the set holds a lock, the others get no further
+// than to their next wait for that lock. And a post of a semaphore can come before any number of waits and posts.
+//
 // A search that learns nothing new has missed nothing. For take a shortest run, from one of its states, that ends with
 // an unknown use. All steps before that one are known, and so they commute with the stubborn steps. The search ignores
 // no thread for ever, so it gets to a state with a shorter such run.
@@ -22,8 +28,15 @@ namespace tenon::seq::threads {
 
 class Futures {
 public:
+  explicit Futures(StepMachine &machine) : machine(machine) {}
+
+  void clear();
   /// Adds what the steps do, and returns whether any of it is new.
   bool learn(const Outlook &outlook);
+  bool learn(const Step &step, bool isAlone = false);
+  /// Whether the others have nothing to do with the steps at a position, except that they wait for the same semaphore
+  /// or post it. learn() must have seen this outlook last.
+  bool isOnlyCounting(const Outlook &outlook, size_t position) const;
 
   struct Stubborn {
     llvm::BitVector threads;   ///< By their positions in the outlook.
@@ -35,18 +48,31 @@ public:
   Stubborn choose(const Outlook &outlook, bool byNumber);
 
 private:
-  struct Point {
-    llvm::BitVector future; ///< A place has one bit for any use, and the next for a write.
+  /// A role has one bit for each of these.
+  enum Bit : uint8_t { AnyUse, Write, OtherThanCounting, BitsOfRole };
+  struct Future {
+    llvm::BitVector future;
     llvm::SmallVector<uint32_t, 2> predecessors;
     bool has(size_t bit) const { return bit < future.size() && future[bit]; }
   };
-  uint32_t pointFor(Word row);
-  bool spread(uint32_t point, size_t bit);
-  bool mayDisturb(size_t position, llvm::ArrayRef<Step> steps) const;
+  /// What the threads can do without getting a certain lock, if any.
+  struct View {
+    PlaceId lock = None;
+    std::vector<Future> points = {};
+    llvm::DenseSet<std::pair<Point, Point>> edges = {};
+    bool spread(uint32_t point, size_t bit);
+  };
+  uint32_t pointFor(Point point);
+  size_t bitOf(PlaceId place, ThreadId user) const;
+  bool addView(PlaceId lock);
+  bool learn(View &view, const Step &step, bool isAlone);
+  const View &viewFor(const Step &step) const;
+  bool mayDisturb(const View &view, size_t position, ThreadId thread, llvm::ArrayRef<Step> steps,
+                  bool waitsCommute = false) const;
 
-  std::vector<Point> points;
-  llvm::DenseMap<Word, uint32_t> pointIds;
-  llvm::DenseSet<std::pair<Word, Word>> edges;
+  StepMachine &machine;
+  std::vector<View> views = {View()};
+  llvm::DenseMap<Point, uint32_t> pointIds;
   bool wasAlone = false;
   std::vector<uint32_t> present; ///< The points of the last outlook.
 };

@@ -10,8 +10,9 @@ static constexpr Work WorkOfInstruction = 15, WorkOfStep = 300, WorkOfThread = 1
 /// A search that takes longer gets help from walks, and no longer leaves spurious steps to the end.
 static constexpr Work ShortSearch = 300 * WorkPerMillisecond;
 
-InterleavingSearch::InterleavingSearch(Machine &machine, const SourceMgr &sources, const Budget &budget)
-    : machine(machine), sources(sources), meter(budget), outlook(machine) {
+InterleavingSearch::InterleavingSearch(StepMachine &machine, const SourceMgr &sources, const Budget &budget)
+    : races(machine, sources), machine(machine), sources(sources), meter(budget), outlook(machine), futures(machine),
+      sorter(machine), hasGraph(!machine.isSymmetric && machine.precision != Precision::Needed) {
   restart();
 }
 
@@ -22,15 +23,24 @@ void InterleavingSearch::restart() {
   nodeOfState[nodes.front().state] = 0;
   open = {{0}};
   outlook.forget();
-  hasLearned = isOutdated = machine.hasIgnored = machine.mayHideFault = machine.hasRefined = false;
+  sorter.forget();
+  graph.clear();
+  machine.restart();
+  hasLearned = isOutdated = false;
   statistics = {};
-  if (watcher)
-    watcher->restarted();
+}
+
+void InterleavingSearch::reopen() {
+  // The steps keep more numbers, but use the places that they have used before.
+  isComplete = false;
+  fault = race = deadlock = stuck = std::nullopt;
+  restart();
 }
 
 bool InterleavingSearch::isOver() const {
   bool isExact = machine.precision == Precision::Exact;
-  bool isOpen = (wantsFault && !fault) || (wantsRace && !race) || (wantsDeadlock && !deadlock);
+  bool isOpen = (wantsFault && !fault) || (wantsRace && !race) || (wantsDeadlock && !deadlock) ||
+                (wantsStuck && !deadlock && hasGraph);
   return isComplete || limit != Budget::Limit::None ||
          (isExact ? !isOpen && !machine.options.wantsCoverage : !isOpen || machine.gap);
 }
@@ -44,35 +54,82 @@ bool InterleavingSearch::mayGoOn() {
          !(machine.options.workAfterFinding == 0 && (fault || race || deadlock || machine.gap));
 }
 
+/// The first race gets its run, and of the others an exact search lists the accesses.
+void InterleavingSearch::noteRaces(ArrayRef<Outlook::Race> found, function_ref<std::vector<Turn>()> path) {
+  for (const Outlook::Race &one : found) {
+    if (machine.precision != Precision::Exact)
+      race.emplace();
+    else if (!races.add(one))
+      continue;
+    else if (Finding finding = describeRace(machine, sources, path(), one); race)
+      race->run.otherRaces.push_back(std::move(finding.run.race));
+    else
+      race = std::move(finding);
+  }
+}
+
 /// Looks at a state, and describes what is wrong with it. Returns false if the steps so far have been too long or too
 /// vague.
 bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::vector<Turn>()> path) {
-  outlook.look(state, first);
+  if (machine.isSymmetric) {
+    twins = sorter.twinsIn(state);
+    ++examinedStates;
+    statesWithTwins += any_of(twins, std::identity());
+  }
+  outlook.look(state, first, twins);
   meter.count(WorkOfStep * (outlook.stepsRun() + 1) + WorkOfThread * outlook.threadCount());
+  if ((isOutdated = machine.hasRefined))
+    return false;
   bool isExact = machine.precision == Precision::Exact;
-  for (const Step &step : outlook.steps())
+  for (const Step &step : outlook.steps()) {
+    isCutOff |= step.end == Step::End::Stops && step.stop == Stop::Fault;
+    mayEnd |= step.end == Step::End::Stops && step.stop == Stop::Exit;
     if (step.fault && !fault)
       fault = isExact ? describeFault(machine, sources, path(), step) : Finding();
-  std::optional<Outlook::Race> found;
-  isOutdated = machine.hasRefined || outlook.markRaces(found);
-  if (isOutdated)
+  }
+  mayEnd |= outlook.steps().empty();
+  if ((isOutdated = outlook.markRaces()))
     return false;
-  if (found && !race)
-    race = isExact ? describeRace(machine, sources, path(), *found) : Finding();
+  SmallVector<Outlook::Race> found = outlook.races();
+  erase_if(found, [&](const Outlook::Race &one) { return races.isIntended(one); });
+  noteRaces(found, path);
   if (!deadlock && outlook.isDeadlock())
     deadlock = isExact ? describeDeadlock(machine, sources, path(), outlook) : Finding();
   if (watcher)
-    watcher->examined(state, outlook, found.has_value());
+    watcher->examined(state, outlook, found);
   hasLearned |= futures.learn(outlook);
   return true;
 }
 
-uint32_t InterleavingSearch::add(uint32_t parent, const Step &step, size_t delays) {
+Word InterleavingSearch::successor(const Step &step) {
+  Word state = machine.successor(step);
+  if (!machine.isSymmetric)
+    return state;
+  meter.count(WorkOfThread * machine.places.lastThread() / 4);
+  return sorter.sorted(state);
+}
+
+/// A thread that waits for a semaphore and then only takes a lock might as well wait until it can do both (Lipton,
+/// "Reduction: a method of proving properties of parallel programs", 1975). That needs all steps of the state before.
+Word InterleavingSearch::successorWithLock(const Step &step) {
+  Word state = machine.successor(step);
+  machine.runFirst(state, step.thread, following);
+  auto isOfLock = [&](const Use &used) {
+    return used.modes < QuietRead ? machine.places[used.place].isHidden : !(used.modes & Writes);
+  };
+  if (machine.hasNext() || following.end != Step::End::Moves || following.fault || following.awaitedLock == None ||
+      following.joinsAny || !all_of(following.uses, isOfLock))
+    return sorter.sorted(state);
+  hasLearned |= futures.learn(following);
+  return successor(following);
+}
+
+uint32_t InterleavingSearch::add(uint32_t parent, const Step &step, Word state, size_t delays) {
   ++statistics.transitions;
   meter.count(WorkOfStep);
-  auto [entry, isNew] = nodeOfState.try_emplace(machine.successor(step), nodes.size());
-  if (watcher)
-    watcher->moved(nodes[parent].state, step, entry->first);
+  auto [entry, isNew] = nodeOfState.try_emplace(state, nodes.size());
+  if (hasGraph)
+    graph.add(step, entry->second);
   if (!isNew)
     return entry->second;
   uint32_t depth = nodes[parent].depth + 1;
@@ -97,27 +154,38 @@ uint32_t InterleavingSearch::escapeOf(uint32_t node) {
   return node;
 }
 
+std::vector<Turn> InterleavingSearch::pathTo(uint32_t node) const {
+  std::vector<Turn> turns;
+  for (uint32_t at = node; at != 0; at = nodes[at].parent)
+    turns.push_back(nodes[at].turn);
+  std::ranges::reverse(turns);
+  return turns;
+}
+
 void InterleavingSearch::expand(uint32_t node) {
-  auto path = [&] {
-    std::vector<Turn> turns;
-    for (uint32_t at = node; at != 0; at = nodes[at].parent)
-      turns.push_back(nodes[at].turn);
-    std::ranges::reverse(turns);
-    return turns;
-  };
-  if (!examine(nodes[node].state, nodes[node].turn.thread, path))
+  if (!examine(nodes[node].state, machine.isSymmetric ? 1 : nodes[node].turn.thread, [&] { return pathTo(node); }))
     return;
+  if (hasGraph)
+    graph.beginNode(node, outlook.steps().empty() ||
+                              any_of(outlook.steps(), [](const Step &step) { return step.end == Step::End::Stops; }));
   Futures::Stubborn stubborn =
       futures.choose(outlook, machine.precision != Precision::Exact || meter.spent() > ShortSearch / 10);
   size_t passedOver = 0;
   auto takeSteps = [&] {
     for (unsigned position : stubborn.threads.set_bits()) {
+      // A twin leads to the same states as the thread before it.
+      if (ThreadId thread = outlook.stepsOf(position).front().thread;
+          thread < twins.size() && twins[thread] && stubborn.key != position && stubborn.threads[position - 1])
+        continue;
       size_t taken = 0;
       for (const Step &step : outlook.stepsOf(position)) {
         if (step.end != Step::End::Moves)
           continue;
-        uint32_t next = add(node, step, passedOver + (taken++ > 0) + step.isSpurious);
-        if (stubborn.key == position && nodes[node].escape == node)
+        bool mayWait =
+            !stubborn.key && step.semaphore != None && !step.posts && futures.isOnlyCounting(outlook, position);
+        uint32_t next = add(node, step, mayWait ? successorWithLock(step) : successor(step),
+                            passedOver + (taken++ > 0) + step.isSpurious);
+        if (stubborn.key == position && !step.isSpurious && nodes[node].escape == node)
           nodes[node].escape = escapeOf(next);
       }
       passedOver += taken > 0;
@@ -140,7 +208,8 @@ void InterleavingSearch::walk() {
   bool keepsPriorities = random() % 2;
   std::vector<int64_t> priorities;
   std::vector<Turn> path;
-  for (Word state = nodes.front().state; path.size() < length && meter.spent() < began + began / 8 && mayGoOn() &&
+  for (Word state = nodes.front().state; path.size() < length &&
+                                         meter.spent() < began + std::max(began, ShortSearch) / 8 && mayGoOn() &&
                                          examine(state, 1, [&] { return path; });) {
     while (priorities.size() <= machine.places.lastThread())
       priorities.push_back(static_cast<int64_t>(random() >> 1));
@@ -153,7 +222,7 @@ void InterleavingSearch::walk() {
     if (!best)
       break;
     path.push_back({best->thread, best->variant});
-    state = machine.successor(*best);
+    state = successor(*best);
     if (random() % stay != 0)
       continue;
     priorities[best->thread] = -std::ssize(path);
@@ -163,27 +232,61 @@ void InterleavingSearch::walk() {
   walked += meter.spent() - began;
 }
 
+/// A proof has to see all states, so it pays to learn as much as possible before it starts again.
+void InterleavingSearch::learnByWalks() {
+  constexpr size_t IdleWalks = 8;
+  for (size_t idle = 0; idle < IdleWalks && !isOutdated && meter.limit() == Budget::Limit::None;) {
+    hasLearned = false;
+    walk();
+    idle = hasLearned ? 0 : idle + 1;
+  }
+}
+
+void InterleavingSearch::findStuck() {
+  for (const Trap &trap : graph.findTraps(machine.code)) {
+    hasEndlessRuns = true;
+    if (trap.isDoubtful && machine.precision != Precision::Exact) {
+      machine.hasGuessed = true;
+      return;
+    }
+    outlook.look(nodes[trap.node].state, 1);
+    auto waits = [&](const Step &step) { return trap.waitsForEver(step); };
+    if (trap.spinners.empty() && none_of(outlook.steps(), waits))
+      continue;
+    if (!stuck)
+      stuck = describeTrap(machine, sources, pathTo(trap.node), outlook, trap);
+    if (!watcher)
+      return;
+    watcher->trapped(nodes[trap.node].state, outlook, trap);
+  }
+}
+
 void InterleavingSearch::advance(Work work) {
   constexpr size_t Growth = 4, ShareOfWalks = 6;
   for (pauseAt = meter.spent() + work; mayGoOn();) {
     for (; !open.empty() && open.front().empty(); open.pop_front())
       isFirstRun = false;
-    bool isLong = meter.spent() > ShortSearch, isDone = open.empty() && !hasLearned;
+    bool isLong = meter.spent() > ShortSearch && !machine.isSymmetric, isDone = open.empty() && !hasLearned;
     if (isOutdated) {
       // What has been learned of the old steps would only stand in the way, and so would a violation that was not real.
-      if (machine.hasRefined)
-        fault = race = deadlock = std::nullopt;
-      futures = {};
+      if (machine.hasRefined && machine.precision != Precision::Exact)
+        fault = race = deadlock = stuck = std::nullopt;
+      futures.clear();
       restart();
     } else if (hasLearned && (open.empty() || nodes.size() > restartAt)) {
       restartAt = std::max(restartAt, Growth * nodes.size());
-      restart();
+      if (machine.isSymmetric)
+        learnByWalks();
+      if (!isOutdated)
+        restart();
     } else if ((isDone || isLong) && machine.couldBeSpurious && !machine.allowsSpurious &&
                machine.options.hasSpurious) {
       machine.allowsSpurious = true;
       restart();
     } else if (isDone) {
       isComplete = true;
+      if (knowsStuck() && !deadlock)
+        findStuck();
       break;
     } else if (isLong && walked * ShareOfWalks < meter.spent() - ShortSearch) {
       walk();

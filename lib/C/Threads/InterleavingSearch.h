@@ -10,7 +10,9 @@
 #define TENON_LIB_C_THREADS_INTERLEAVINGSEARCH_H
 
 #include "Futures.h"
-#include "ThreadRuns.h"
+#include "RaceList.h"
+#include "ThreadSorter.h"
+#include "Traps.h"
 
 #include "tenon/Support/WorkMeter.h"
 
@@ -22,24 +24,37 @@ namespace tenon::seq::threads {
 class SearchWatcher {
 public:
   virtual ~SearchWatcher() = default;
-  virtual void restarted() = 0;
-  virtual void examined(Word state, Outlook &outlook, bool hasRace) = 0;
-  virtual void moved(Word from, const Step &step, Word to) = 0;
+  /// The races are those that the user has not marked as intended.
+  virtual void examined(Word state, Outlook &outlook, llvm::ArrayRef<Outlook::Race> races) = 0;
+  /// These threads can never go on. Those that wait have a step in the outlook.
+  virtual void trapped(Word state, const Outlook &outlook, const Trap &trap) = 0;
 };
 
 class InterleavingSearch {
 public:
-  InterleavingSearch(Machine &machine, const llvm::SourceMgr &sources, const Budget &budget);
+  InterleavingSearch(StepMachine &machine, const llvm::SourceMgr &sources, const Budget &budget);
 
   /// Goes on for about so much work, or until the search is over.
   void advance(Work work);
   /// It is also over when it has violated all goals that are wanted. One that is not exact ends at a gap.
   bool isOver() const;
 
-  bool wantsFault = true, wantsRace = true, wantsDeadlock = true;
+  /// Has a search that is complete begin again, after its machine has been told to keep more numbers.
+  void reopen();
+  /// Whether the search is complete, and would have found a thread that is stuck.
+  bool knowsStuck() const { return isComplete && hasGraph && !machine.hasGuessed && !machine.gap; }
+  /// The share of the states so far that have had equal threads.
+  double shareOfTwins() const { return double(statesWithTwins) / double(std::max<uint64_t>(examinedStates, 1)); }
+
+  bool wantsFault = true, wantsRace = true, wantsDeadlock = true, wantsStuck = false;
   /// Only an exact machine gives them runs.
   std::optional<Finding> fault, race, deadlock;
-  bool isComplete = false;                   ///< All runs have been followed, except for the gap of the machine.
+  std::optional<Finding> stuck; ///< It is looked for when the search is complete, unless there is a deadlock.
+  RaceList races;
+  bool isCutOff = false;       ///< Some run stops at a fault.
+  bool mayEnd = false;         ///< Some run ends the program.
+  bool hasEndlessRuns = false; ///< After some state, all runs are. This is found out together with `stuck`.
+  bool isComplete = false;     ///< All runs have been followed, except for the gap of the machine.
   Budget::Limit limit = Budget::Limit::None; ///< Of the budget.
   SearchStatistics statistics;
   SearchWatcher *watcher = nullptr;
@@ -56,16 +71,28 @@ private:
   void restart();
   bool mayGoOn();
   bool examine(Word state, ThreadId first, llvm::function_ref<std::vector<Turn>()> path);
-  uint32_t add(uint32_t parent, const Step &step, size_t delays);
+  std::vector<Turn> pathTo(uint32_t node) const;
+  void noteRaces(llvm::ArrayRef<Outlook::Race> found, llvm::function_ref<std::vector<Turn>()> path);
+  Word successor(const Step &step);
+  void findStuck();
+  Word successorWithLock(const Step &step);
+  uint32_t add(uint32_t parent, const Step &step, Word state, size_t delays);
   uint32_t escapeOf(uint32_t node);
   void expand(uint32_t node);
   void walk();
+  void learnByWalks();
 
-  Machine &machine;
+  StepMachine &machine;
   const llvm::SourceMgr &sources;
   WorkMeter meter;
   Outlook outlook;
   Futures futures;
+  ThreadSorter sorter;
+  std::vector<uint32_t> twins; ///< Of the state in the outlook.
+  Step following;
+  uint64_t examinedStates = 0, statesWithTwins = 0;
+  const bool hasGraph;
+  TransitionGraph graph;
   std::deque<Node> nodes;
   llvm::DenseMap<Word, uint32_t> nodeOfState;
   std::deque<std::vector<uint32_t>> open;      ///< By their delays, from the least that any has.

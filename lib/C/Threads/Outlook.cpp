@@ -10,7 +10,7 @@ namespace tenon::seq::threads {
 
 void Outlook::update(ThreadId thread, Word state) {
   Known &own = known[thread];
-  auto hasChanged = [&](PlaceId place) { return changedAt[place] == looks; };
+  auto hasChanged = [&](PlaceId place) { return place < changedAt.size() && changedAt[place] == looks; };
   own.isValid &= !hasChanged(machine.places.frames(thread));
   for (Step &step : MutableArrayRef(own.pool).take_front(own.count)) {
     own.isValid =
@@ -32,7 +32,7 @@ void Outlook::update(ThreadId thread, Word state) {
   freshCount += own.count;
 }
 
-void Outlook::look(Word state, ThreadId first) {
+void Outlook::look(Word state, ThreadId first, ArrayRef<uint32_t> twins) {
   ++looks;
   changedAt.resize(machine.places.size());
   machine.store.compare(std::exchange(lastState, state), state, [&](PlaceId place) { changedAt[place] = looks; });
@@ -42,6 +42,10 @@ void Outlook::look(Word state, ThreadId first) {
   all.clear();
   freshCount = 0;
   for (ThreadId i = 0, thread = first; i < last; ++i, thread = thread == last ? 1 : thread + 1) {
+    if (thread < twins.size() && twins[thread] > 1) {
+      known[thread].isValid = false;
+      continue;
+    }
     update(thread, state);
     if (const Known &own = known[thread]; own.count)
       for (const Step &step : byThread.emplace_back(own.pool.data(), own.count))
@@ -50,33 +54,34 @@ void Outlook::look(Word state, ThreadId first) {
 }
 
 /// The end of a variable's life is no access, and neither is an atomic section that cannot run.
-std::optional<Outlook::Race> Outlook::raceWithEarlier(const Step &later, const Use &used) {
-  const Place &place = machine.places[used.place];
-  if (place.cell == Place::Life && machine.places.object(place.object).kind != Object::Kind::Heap)
-    return std::nullopt;
-  auto modesOf = [](const Step &step, const Use &one) {
-    return step.end == Step::End::Moves ? one.modes : one.modes & (PlainRead | PlainWrite);
-  };
-  for (const Step &earlier : steps())
-    for (const Use &other : earlier.uses)
-      if (other.place == used.place && earlier.thread != later.thread &&
-          areRacing(modesOf(earlier, other), modesOf(later, used)))
-        return Race{used.place, &earlier, &later};
-  return std::nullopt;
+SmallVector<Outlook::Race> Outlook::races() const {
+  SmallVector<std::pair<const Step *, Use>> racy;
+  SmallVector<Race> found;
+  for (const Step *step : hasRaces ? ArrayRef(all) : ArrayRef<const Step *>())
+    for (Use used : step->uses) {
+      const Place &place = machine.places[used.place];
+      if (used.site == None ||
+          (place.offset == Place::Life && machine.places.object(place.object).kind != Object::Kind::Heap))
+        continue;
+      used.modes &= step->end == Step::End::Moves ? UINT8_MAX : PlainRead | PlainWrite;
+      for (const auto &[earlier, other] : racy)
+        if (other.place == used.place && earlier->thread != step->thread && areRacing(other.modes, used.modes))
+          found.push_back({used.place, earlier, step, other.site, used.site});
+      racy.emplace_back(step, used);
+    }
+  return found;
 }
 
-bool Outlook::markRaces(std::optional<Race> &race) {
+bool Outlook::markRaces() {
   modesSoFar.resize(machine.places.size());
-  bool isNew = false;
+  bool isNew = hasRaces = false;
   for (size_t position = 0; position < threadCount(); ++position) {
     for (const Step &step : stepsOf(position))
-      for (const Use &used : step.uses) {
-        if (!areRacing(modesSoFar[used.place], used.modes))
-          continue;
-        isNew |= !std::exchange(machine.places[used.place].isRacy, true);
-        if (!isNew && !race)
-          race = raceWithEarlier(step, used);
-      }
+      for (const Use &used : step.uses)
+        if (areRacing(modesSoFar[used.place], used.modes)) {
+          hasRaces = true;
+          isNew |= !std::exchange(machine.places[used.place].isRacy, true);
+        }
     for (const Step &step : stepsOf(position))
       for (const Use &used : step.uses)
         modesSoFar[used.place] |= used.modes;
@@ -89,14 +94,16 @@ bool Outlook::markRaces(std::optional<Race> &race) {
 
 std::vector<ThreadId> Outlook::waitCycle() const {
   // A writer has a step for each reader that it waits for. Threads that wait for none of the rest drop out in turn.
+  // One that sleeps at a condition variable also needs its mutex, as its spurious step tells.
   SmallVector<ThreadId, 16> holderOf(machine.places.lastThread() + 1);
+  auto holderIn = [&](const Step &step) { return step.holder < holderOf.size() ? step.holder : 0; };
   for (ArrayRef<Step> own : byThread)
-    if (all_of(own, [&](const Step &step) { return step.holder && step.holder < holderOf.size(); }))
-      holderOf[own.front().thread] = own.front().holder;
+    if (all_of(own, [&](const Step &step) { return step.end == Step::End::Blocks; }))
+      holderOf[own.front().thread] = holderIn(own.back());
   for (bool hasChanged = true; std::exchange(hasChanged, false);)
     for (ArrayRef<Step> own : byThread)
       if (ThreadId &holder = holderOf[own.front().thread]; holder && !holderOf[holder]) {
-        const Step *other = find_if(own, [&](const Step &step) { return holderOf[step.holder] != 0; });
+        const Step *other = find_if(own, [&](const Step &step) { return holderOf[holderIn(step)] != 0; });
         holder = other == own.end() ? 0 : other->holder;
         hasChanged = true;
       }

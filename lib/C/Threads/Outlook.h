@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_C_THREADS_OUTLOOK_H
 #define TENON_LIB_C_THREADS_OUTLOOK_H
 
-#include "Machine.h"
+#include "StepMachine.h"
 
 namespace tenon::seq::threads {
 
@@ -12,13 +12,15 @@ public:
   struct Race {
     PlaceId place;
     const Step *first, *second;
+    Address firstSite, secondSite;
   };
 
-  explicit Outlook(Machine &machine) : machine(machine) {}
+  explicit Outlook(StepMachine &machine) : machine(machine) {}
 
   /// Runs all steps of all threads, in turn from the thread `first` on.
   /// A step is not run again if the last state has had the same values in all that it uses.
-  void look(Word state, ThreadId first);
+  /// Of threads that are `twins`, only the first two are looked at, since all others do as the second does.
+  void look(Word state, ThreadId first, llvm::ArrayRef<uint32_t> twins = {});
   /// This has to be called when the machine would run some step differently.
   void forget() { known.clear(); }
   auto steps() const { return llvm::make_pointee_range(all); }
@@ -28,15 +30,15 @@ public:
   /// The steps of the thread at a position in that order. There is at least one.
   llvm::ArrayRef<Step> stepsOf(size_t position) const { return byThread[position]; }
 
-  /// Marks each place for which two steps race, and returns whether one of them is new. If none is, `race` gets a race
-  /// that the program is to blame for. Without races, the time is linear in the uses.
-  bool markRaces(std::optional<Race> &race);
+  /// Marks each place for which two steps race, and returns whether one of them is new. Without races, the time is
+  /// linear in the uses.
+  bool markRaces();
+  /// After markRaces() has found no new place, these are the races that the program is to blame for.
+  llvm::SmallVector<Race> races() const;
   /// Threads of which each waits for the next, and the last for the first. It is empty if there are none.
   std::vector<ThreadId> waitCycle() const;
   /// Whether all threads block, or some in a cycle.
   bool isDeadlock();
-  /// A race of this use with a step of another thread, if the program is to blame for it.
-  std::optional<Race> raceWithEarlier(const Step &later, const Use &used);
 
 private:
   /// The steps of a thread. Those beyond the count only keep their memory for later ones.
@@ -48,13 +50,14 @@ private:
 
   void update(ThreadId thread, Word state);
 
-  Machine &machine;
+  StepMachine &machine;
   std::vector<Known> known; ///< By thread.
   std::vector<llvm::ArrayRef<Step>> byThread;
   std::vector<const Step *> all;
   Word lastState = 0;
   size_t freshCount = 0;
   uint64_t looks = 0;
+  bool hasRaces = false;
   std::vector<uint64_t> changedAt; ///< By place: the last look at which it had another value than before.
   std::vector<uint8_t> modesSoFar; ///< By place. It is all zeros between calls.
 };

@@ -1,69 +1,197 @@
-//===- Places.cpp - The names of objects and their cells ------------------===//
+//===- Places.cpp - The names of objects and their bytes ------------------===//
 
 #include "Places.h"
+
+#include "tenon/C/Read/ThreadPrimitives.h"
+
+#include <numeric>
 
 using namespace llvm;
 
 namespace tenon::seq::threads {
 
-Places::Places(const Program &program) : program(program), objects(1) {
-  for (VarId id = 0; id < program.variables.size(); ++id)
-    objects.push_back({.variable = id});
+Places::Places(const Program &program, const Bytecode &code, PieceTable &pieces)
+    : program(program), code(code), pieces(pieces), objects(1) {
+  for (VarId id = 0; id < program.variables.size(); ++id) {
+    families.push_back({program.variables[id].layout});
+    objects.push_back({.variable = id, .family = id, .layout = program.variables[id].layout});
+  }
+}
+
+/// A place that has an owner takes two roles, so that Futures can tell its owner's uses from those of others.
+PlaceId Places::add(Place place, uint32_t depth, int64_t offsetInRole) {
+  auto id = static_cast<PlaceId>(all.size());
+  if (!place.owner) {
+    place.role = roleCount++;
+  } else {
+    uint32_t family = place.object ? objects[place.object].family : None - 2;
+    auto [entry, isNew] = roles.try_emplace({family, depth, offsetInRole}, roleCount);
+    roleCount += isNew ? 2 : 0;
+    place.role = entry->second;
+    threads.resize(std::max<size_t>(threads.size(), place.owner + 1));
+    threads[place.owner].owned.push_back(id);
+  }
+  all.push_back(place);
+  return id;
+}
+
+/// `main` is never exchanged with another thread, so it owns nothing.
+static ThreadId ownerAmong(ThreadId thread) {
+  return thread > 1 && thread <= MostThreads ? thread : 0;
+}
+
+PlaceId Places::addOwn(ThreadId thread, Own which) {
+  threads.resize(std::max<size_t>(threads.size(), thread + 1));
+  auto position = static_cast<int64_t>(which);
+  PlaceId id = add({.offset = position, .owner = ownerAmong(thread)}, 0, position);
+  return threads[thread].kept[position] = id;
+}
+
+PlaceId Places::shared(Shared which, FunctionId routine) {
+  auto [entry, isNew] = placeIds.try_emplace(static_cast<int64_t>(which) + routine);
+  return isNew ? entry->second = add({}, 0, 0) : entry->second;
+}
+
+PlaceId Places::firstFree(ObjectId firstBlock) {
+  auto [entry, isNew] = placeIds.try_emplace(Value::pointer(firstBlock, -Value::MostOffset).bits);
+  return isNew ? entry->second = add({firstBlock, Place::FirstFree}, 0, 0) : entry->second;
 }
 
 ObjectId Places::find(Object wanted) {
-  auto [entry, isNew] = objectIds.try_emplace(
-      {wanted.thread, wanted.site == None ? wanted.variable : wanted.element, wanted.site, wanted.number},
-      objects.size());
-  if (isNew) {
-    Object &made = objects.emplace_back(std::move(wanted));
-    made.life = cell(entry->second, Place::Life);
-    if (made.kind != Object::Kind::Heap)
-      threads[made.thread].locals.push_back(entry->second);
-  }
+  auto [entry, isNew] = objectIds.try_emplace({wanted.thread, wanted.family, wanted.number}, objects.size());
+  if (!isNew)
+    return entry->second;
+  Object &made = objects.emplace_back(std::move(wanted));
+  made.layout = families[made.family].layout;
+  bool isLocal = made.kind != Object::Kind::Heap;
+  made.life = add({.object = entry->second, .offset = Place::Life, .owner = isLocal ? ownerAmong(made.thread) : 0},
+                  made.number, Place::Life);
+  if (isLocal)
+    threads[made.thread].locals.push_back(entry->second);
   return entry->second;
 }
 
 ObjectId Places::variable(VarId id, ThreadId thread, size_t depth) {
-  const Variable &declared = program.variables[id];
-  if (declared.isThreadLocal)
-    return find({Object::Kind::ThreadLocal, thread, id});
-  return declared.function == None ? id + 1
-                                   : find({Object::Kind::Stack, thread, id, None, static_cast<uint32_t>(depth)});
+  if (program.variables[id].isThreadLocal)
+    return find({Object::Kind::ThreadLocal, thread, id, id});
+  return find({Object::Kind::Stack, thread, id, id, static_cast<uint32_t>(depth)});
 }
 
-ObjectId Places::block(ThreadId thread, uint32_t site, uint32_t number, TypeId element, ObjectId bytes) {
-  return find({Object::Kind::Heap, thread, None, site, number, element, bytes});
-}
-
-PlaceId Places::cell(ObjectId id, int64_t position) {
-  auto [entry, isNew] = placeIds.try_emplace({id, static_cast<int32_t>(position)}, all.size());
-  if (!isNew)
-    return entry->second;
-  all.push_back({id, static_cast<int32_t>(position)});
-  if (Object &owner = objects[id]; position >= 0) {
-    owner.cells.push_back(entry->second);
-    all.back().type = owner.variable == None ? program.cellType(owner.element, position)
-                                             : program.cellType(program.variables[owner.variable], position);
-  }
+uint32_t Places::familyOfBlocks(TypeId element, int64_t bytes) {
+  auto [entry, isNew] =
+      familyIds.try_emplace({element, program.types[element].bytes == 1 ? bytes : 0}, families.size());
+  if (isNew)
+    families.push_back({element});
   return entry->second;
 }
 
-PlaceId Places::frames(ThreadId thread) {
-  while (threads.size() <= thread) {
-    threads.push_back({static_cast<PlaceId>(all.size())});
-    all.emplace_back();
-  }
-  return threads[thread].frames;
+ObjectId Places::block(ThreadId thread, uint32_t family, uint32_t number) {
+  return find({Object::Kind::Heap, thread, None, family, number});
 }
 
-Value Places::initialValue(PlaceId id) const {
-  const Place &place = all[id];
-  const std::vector<int64_t> &initial = program.variables[objects[place.object].variable].initial;
-  int64_t bits = place.cell < std::ssize(initial) ? initial[place.cell] : 0;
-  bool isPointer = place.type.isPointer() && objectOf(bits) > 0 && objectOf(bits) <= std::ssize(program.variables) &&
-                   program.variables[objectOf(bits) - 1].isObject();
-  return {bits, isPointer ? Value::Kind::Pointer : Value::Kind::Number};
+Value Places::initialValue(VarId variable, int64_t offset, unsigned size) {
+  const std::vector<Bytecode::InitialValue> &given = code.storage[variable].initial;
+  Pieces bytes(size);
+  for (auto next = partition_point(given, [&](const auto &one) { return one.offset + one.size <= offset; });
+       next != given.end() && next->offset < offset + size; ++next) {
+    if (next->offset == offset && next->size == size)
+      return next->value;
+    Pieces whole;
+    pieces.split(next->value, next->size, whole);
+    for (auto [i, piece] : enumerate(whole))
+      if (int64_t position = next->offset + static_cast<int64_t>(i) - offset; position >= 0 && position < size)
+        bytes[position] = piece;
+  }
+  return pieces.join(bytes);
+}
+
+PlaceId Places::addBytes(Value pointer, unsigned size) {
+  Object &object = objects[pointer.object()];
+  Place place{pointer.object(), pointer.offset(), size};
+  int64_t offsetInRole = place.offset;
+  if (object.layout != None)
+    place.isHidden = program.isOpaqueCell(object.layout, program.cellAtByte(object.layout, place.offset));
+  if (object.kind != Object::Kind::Heap) {
+    const Variable &variable = program.variables[object.variable];
+    place.isHidden |= variable.isHidden;
+    place.owner = ownerAmong(object.thread);
+    if (object.kind != Object::Kind::Stack)
+      place.initial = initialValue(object.variable, place.offset, size);
+    if (variable.isByThread) {
+      place.owner = ownerAmong(static_cast<ThreadId>(place.offset / variable.type.bytes()));
+      offsetInRole = 0;
+    }
+  }
+  PlaceId id = add(place, object.number, offsetInRole);
+  object.places.push_back(id);
+  return placeIds[pointer.bits] = id;
+}
+
+PlaceId Places::existing(Value pointer) const {
+  for (int64_t back = 0; back < WidestValue && back <= pointer.offset(); ++back)
+    if (auto found = placeIds.find(pointer.bits - back); found != placeIds.end())
+      return all[found->second].size > back ? found->second : None;
+  return None;
+}
+
+PlaceId Places::covering(Value pointer, int64_t most) {
+  if (PlaceId found = existing(pointer); found != None)
+    return found;
+  int64_t grain = families[objects[pointer.object()].family].grain;
+  unsigned size = 1;
+  while (size < most && (pointer.offset() + size) % grain != 0 && !placeIds.contains(pointer.bits + size))
+    ++size;
+  return addBytes(pointer, size);
+}
+
+std::optional<std::pair<int64_t, int64_t>> Places::extentAround(Value pointer) const {
+  if (PlaceId found = existing(pointer); found != None)
+    return std::pair(all[found].offset, all[found].offset + all[found].size);
+  const Object &object = objects[pointer.object()];
+  if (object.layout == None)
+    return std::nullopt;
+  int64_t cell = program.cellAtByte(object.layout, pointer.offset()), begin = program.byteOfCell(object.layout, cell),
+          size = std::min(program.cellType(object.layout, cell).bytes(), WidestValue);
+  if (object.kind == Object::Kind::Heap && program.types[object.layout].bytes == 1)
+    return std::nullopt;
+  if (pointer.offset() < begin + size)
+    return std::pair(begin, begin + size);
+  // The padding behind a member ends where the next one begins.
+  int64_t end = pointer.offset() + 1;
+  while (end % WidestValue != 0 && program.cellAtByte(object.layout, end) == cell)
+    ++end;
+  return std::pair(std::max(begin + size, pointer.offset() / WidestValue * WidestValue), end);
+}
+
+void Places::divide(ObjectId id, int64_t offset) {
+  uint32_t family = objects[id].family;
+  families[family].grain = std::gcd(families[family].grain, offset);
+  for (auto [member, object] : enumerate(objects)) {
+    if (member == 0 || object.family != family)
+      continue;
+    for (PlaceId place : std::exchange(object.places, {})) {
+      placeIds.erase(Value::pointer(static_cast<ObjectId>(member), all[place].offset).bits);
+      if (all[place].owner)
+        erase(threads[all[place].owner].owned, place);
+    }
+  }
+}
+
+ObjectId Places::counterpartOfObject(ObjectId id, ThreadId thread) {
+  return variable(objects[id].variable, thread, objects[id].number);
+}
+
+PlaceId Places::counterpart(PlaceId id, ThreadId thread) {
+  Place place = all[id];
+  if (!place.object)
+    return own(thread, static_cast<Own>(place.offset));
+  bool isTable = objects[place.object].kind == Object::Kind::Global;
+  ObjectId object = isTable ? place.object : counterpartOfObject(place.object, thread);
+  if (place.offset == Place::Life)
+    return objects[object].life;
+  int64_t offset = isTable ? int64_t(thread) * place.size : place.offset;
+  PlaceId other = covering(Value::pointer(object, offset), place.size);
+  return all[other].offset == offset && all[other].size == place.size ? other : None;
 }
 
 } // namespace tenon::seq::threads

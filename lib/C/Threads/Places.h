@@ -1,14 +1,20 @@
-//===- Places.h - The names of objects and their cells --------------------===//
+//===- Places.h - The names of objects and their bytes --------------------===//
 //
 // An object is named by who has made it and where, and not by when. So threads that allocate in either order get to the
 // same state. The names are the same in all states, and only those that some run has used exist.
+//
+// A place has the bytes that the first access to them has had. Later ones may cover several places, or read a part of
+// one. Only a write to a part needs smaller places, for which the search starts again. So two accesses of which one is
+// a write share a place exactly if they share a byte.
 //
 //===----------------------------------------------------------------------===//
 
 #ifndef TENON_LIB_C_THREADS_PLACES_H
 #define TENON_LIB_C_THREADS_PLACES_H
 
-#include "Value.h"
+#include "StateStore.h"
+
+#include "tenon/C/Machine/Bytecode.h"
 
 #include <deque>
 
@@ -19,70 +25,127 @@ struct Object {
   Kind kind = Kind::Global;
   ThreadId thread = 0;
   VarId variable = None;
-  uint32_t site = None;  ///< On the heap, this is the instruction that allocates.
-  uint32_t number = 0;   ///< The depth of the call, or which of the blocks of that instruction and thread it is.
-  TypeId element = None; ///< On the heap.
-  ObjectId bytes = 0;    ///< If it has been allocated as bytes, that block lives on to keep its number.
-  std::vector<PlaceId> cells = {};
+  uint32_t family = 0; ///< Objects of one variable, or blocks of one type, are divided into places alike.
+  uint32_t number = 0; ///< The depth of the call, or which of the blocks of that family and thread it is.
+  TypeId layout = None;
+  bool isOrdered = false; ///< Its address has been compared with that of another.
+  std::vector<PlaceId> places = {};
   /// Unless it is global, each access reads this place, and its death writes it. It holds a Shape while an object on
   /// the stack or the heap lives.
   PlaceId life = None;
 };
 
-/// The size of a living object, and what its cells hold until they are written.
+/// The size of a living object, and what its bytes hold until they are written.
 struct Shape {
   static constexpr int64_t NoByte = 256;
-  int64_t count = 0, byte = NoByte;
+  int64_t bytes = 0, byte = NoByte;
 
   static Shape of(Value value) { return {value.bits / (NoByte + 1), value.bits % (NoByte + 1)}; }
-  Value value() const { return {count * (NoByte + 1) + byte}; }
+  Value value() const { return {bytes * (NoByte + 1) + byte}; }
 };
 
+/// What the machine keeps for each thread.
+enum class Own : uint8_t {
+  Frames,    ///< Its calls and registers. It is Unset from its end until it is joined.
+  Rest,      ///< A pointer to the object at which it sleeps, or else a seq::Rest.
+  RestMutex, ///< The mutex with which it does so.
+  Locks,     ///< How many it holds, if somebody asks.
+  // Only a search with symmetry has the rest.
+  Routine, ///< Its start routine, plus 1.
+  HasEnded,
+  IsDetached,
+  Unjoined, ///< A bit for each routine of whose threads it has joined some, but not all.
+};
+constexpr size_t OwnPlaces = static_cast<size_t>(Own::Unjoined) + 1;
+
+/// What the machine keeps once. The first two only make steps depend on each other.
+enum class Shared : uint8_t { Threads, Heap, AddressOrder, Clock, FirstArguments };
+
 struct Place {
-  static constexpr int32_t Life = -1, FirstFree = -2;
-  ObjectId object = 0; ///< It is 0 for the place with the calls and registers of a thread.
-  int32_t cell = 0; ///< The first block of the heap also has FirstFree, which is the least number that is not in use.
-  ScalarType type = {};
-  bool isRacy = false; ///< Two threads have raced for it, so that each access ends a step.
+  static constexpr int64_t Life = -1, FirstFree = -2;
+  ObjectId object = 0; ///< It is 0 for what the machine keeps.
+  int64_t offset = 0; ///< The first block of a family also has FirstFree, which is the least number that is not in use.
+  unsigned size = 0;
+  bool isRacy = false;    ///< Two threads have raced for it, so that each access ends a step.
+  bool isHidden = false;  ///< It is a part of a lock or the like, or a variable of the library.
+  bool isVisited = false; ///< A thread has used it that does not own it.
+  ThreadId owner = 0;     ///< It is a part of this thread, and goes with it when threads are exchanged.
+  uint32_t role = 0;      ///< The places of different owners have one role if they correspond to each other.
+  Value initial = {};     ///< What it holds at the start, in a global or thread-local variable.
 };
 
 class Places {
 public:
-  explicit Places(const Program &program);
+  Places(const Program &program, const Bytecode &code, PieceTable &pieces);
 
   /// The object of a variable, for a thread whose calls have this depth.
   ObjectId variable(VarId id, ThreadId thread, size_t depth);
-  ObjectId block(ThreadId thread, uint32_t site, uint32_t number, TypeId element, ObjectId bytes = 0);
-  /// The type of an array, a struct or the elements of a block. It is None for a scalar variable.
-  TypeId layoutOf(const Object &object) const {
-    return object.variable == None ? object.element : program.variables[object.variable].layout;
-  }
+  /// The family of blocks. Those that have no type but `char` are told apart by their size.
+  uint32_t familyOfBlocks(TypeId element, int64_t bytes);
+  ObjectId block(ThreadId thread, uint32_t family, uint32_t number);
+  Object &object(ObjectId id) { return objects[id]; }
   const Object &object(ObjectId id) const { return objects[id]; }
   llvm::ArrayRef<ObjectId> localsOf(ThreadId thread) const { return threads[thread].locals; }
 
-  PlaceId cell(ObjectId id, int64_t position);
-  PlaceId frames(ThreadId thread);
+  /// The place that has the byte at a pointer. If there is none yet, a new one begins there, with at most so many
+  /// bytes.
+  PlaceId covering(Value pointer, int64_t most);
+  /// Where the place of a byte begins and ends, or else the scalar that the object's type has there, if any.
+  std::optional<std::pair<int64_t, int64_t>> extentAround(Value pointer) const;
+  /// Forgets the places of a family, and sees to it that no new one reaches over this offset. All states are then void.
+  void divide(ObjectId id, int64_t offset);
+
+  PlaceId firstFree(ObjectId firstBlock);
+  PlaceId own(ThreadId thread, Own which) {
+    return thread < threads.size() && threads[thread].kept[size_t(which)] != None ? threads[thread].kept[size_t(which)]
+                                                                                  : addOwn(thread, which);
+  }
+  PlaceId frames(ThreadId thread) { return own(thread, Own::Frames); }
+  /// FirstArguments has a place for each routine.
+  PlaceId shared(Shared which, FunctionId routine = 0);
+
+  llvm::ArrayRef<PlaceId> ownedBy(ThreadId thread) const { return threads[thread].owned; }
+  /// The place of another thread that has the role of this one, or None if its object is divided differently.
+  PlaceId counterpart(PlaceId id, ThreadId thread);
+  ObjectId counterpartOfObject(ObjectId id, ThreadId thread);
+
   Place &operator[](PlaceId id) { return all[id]; }
+  const Place &operator[](PlaceId id) const { return all[id]; }
   size_t size() const { return all.size(); }
   /// No state has a thread with a larger number.
   ThreadId lastThread() const { return static_cast<ThreadId>(threads.size() - 1); }
 
-  /// What the cell of a global or thread-local variable holds at the start.
-  Value initialValue(PlaceId id) const;
-
 private:
   struct Thread {
-    PlaceId frames = None;
+    std::array<PlaceId, OwnPlaces> kept;
     std::vector<ObjectId> locals = {};
+    std::vector<PlaceId> owned = {};
+    Thread() { kept.fill(None); }
   };
+  struct Family {
+    TypeId layout = None;
+    int64_t grain = WidestValue; ///< No place reaches over a multiple of this.
+  };
+
   ObjectId find(Object wanted);
+  PlaceId add(Place place, uint32_t depth, int64_t offsetInRole);
+  PlaceId addOwn(ThreadId thread, Own which);
+  PlaceId addBytes(Value pointer, unsigned size);
+  PlaceId existing(Value pointer) const;
+  Value initialValue(VarId variable, int64_t offset, unsigned size);
 
   const Program &program;
+  const Bytecode &code;
+  PieceTable &pieces;
   std::deque<Object> objects;
   std::vector<Place> all;
   std::vector<Thread> threads = std::vector<Thread>(1);
-  llvm::DenseMap<std::tuple<ThreadId, VarId, uint32_t, uint32_t>, ObjectId> objectIds;
-  llvm::DenseMap<std::pair<ObjectId, int32_t>, PlaceId> placeIds;
+  std::vector<Family> families; ///< Those of the variables come first.
+  llvm::DenseMap<std::pair<TypeId, int64_t>, uint32_t> familyIds;
+  llvm::DenseMap<std::tuple<ThreadId, uint32_t, uint32_t>, ObjectId> objectIds;
+  llvm::DenseMap<int64_t, PlaceId> placeIds; ///< By the bits of a pointer to their first byte.
+  llvm::DenseMap<std::tuple<uint32_t, uint32_t, int64_t>, uint32_t> roles;
+  uint32_t roleCount = 0;
 };
 
 } // namespace tenon::seq::threads

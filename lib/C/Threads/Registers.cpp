@@ -1,74 +1,177 @@
 //===- Registers.cpp - Which registers matter -----------------------------===//
 
-#include "Bytecode.h"
+#include "Registers.h"
 
 #include "llvm/ADT/BitVector.h"
+#include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
+using namespace tenon::seq::bytecode;
 
 namespace tenon::seq::threads {
 
-/// Goes back from each read to the writes that reach it. Code that control cannot get to reads nothing.
-static void findLiveRegisters(Bytecode &code, BitVector &reachable) {
-  std::vector<SmallVector<Address, 1>> predecessors(code.instructions.size());
-  std::vector<Address> pending{code.start};
+static SmallVector<Address, 2> successorsOf(const Bytecode &code, Address at) {
+  const Instruction &instruction = code.instructions[at];
+  SmallVector<Address, 2> next;
+  if (instruction.target != None)
+    next.push_back(instruction.target);
+  if (!is_contained({Code::Jump, Code::Round, Code::Return}, instruction.code))
+    next.push_back(at + 1);
+  return next;
+}
+
+namespace {
+
+/// Goes back from each read that matters to the writes that reach it.
+class RegisterFlow {
+public:
+  using Sets = std::vector<SmallVector<Register, 4>>;
+
+  RegisterFlow(const Bytecode &code, const Program &program);
+
+  /// All registers that are read, or only those that are needed.
+  Sets follow(bool takesAll);
+  bool isNeeded(Address at) const { return resultIsNeeded[at]; }
+
+private:
+  bool mayBeUnset(Address read) const;
+  bool isTotal(Address at) const;
+  bool passesOn(const Instruction &instruction, size_t position) const;
+  void demand(Address at, Register read);
+  void demandArgument(FunctionId callee, Register parameter);
+
+  const Bytecode &code;
+  const Program &program;
+  std::vector<SmallVector<Address, 1>> predecessors;
+  BitVector reachable, resultIsNeeded;
+  std::vector<std::vector<Address>> calls; ///< By function.
+  Sets sets;
+  std::vector<std::pair<Address, Register>> pending;
+};
+
+} // namespace
+
+RegisterFlow::RegisterFlow(const Bytecode &code, const Program &program)
+    : code(code), program(program), predecessors(code.instructions.size()), reachable(code.instructions.size()),
+      calls(code.routines.size()) {
+  SmallVector<Address> open{code.start};
   for (const Bytecode::Routine &routine : code.routines)
-    pending.push_back(routine.entry);
-  while (!pending.empty()) {
-    Address at = pending.back();
-    pending.pop_back();
+    open.push_back(routine.entry);
+  while (!open.empty()) {
+    Address at = open.pop_back_val();
     if (reachable[at])
       continue;
     reachable.set(at);
-    const Instruction &instruction = code.instructions[at];
-    bool goesOn = !is_contained({Code::Jump, Code::Round, Code::Return}, instruction.code);
-    for (Address next : {instruction.target, goesOn ? at + 1 : None})
-      if (next != None) {
-        predecessors[next].push_back(at);
-        pending.push_back(next);
-      }
-  }
-  code.live.resize(code.instructions.size());
-  for (Address reader : reachable.set_bits())
-    for (Register read : code.instructions[reader].from)
-      for (pending = {reader}; !pending.empty();) {
-        Address at = pending.back();
-        pending.pop_back();
-        auto *position = lower_bound(code.live[at], read);
-        if (position != code.live[at].end() && *position == read)
-          continue;
-        code.live[at].insert(position, read);
-        for (Address before : predecessors[at])
-          if (code.instructions[before].to != read)
-            pending.push_back(before);
-      }
-}
-
-static void findFaintResults(Bytecode &code, const BitVector &reachable) {
-  std::vector<BitVector> matters;
-  matters.reserve(code.routines.size());
-  for (const Bytecode::Routine &routine : code.routines)
-    matters.emplace_back(routine.registers);
-  for (bool hasGrown = true; std::exchange(hasGrown, false);)
-    for (int at = reachable.find_last(); at >= 0; at = reachable.find_prev(at)) {
-      Instruction &instruction = code.instructions[at];
-      BitVector &own = matters[instruction.function];
-      instruction.isFaint = is_contained({Code::Move, Code::Read, Code::Write, Code::Compute}, instruction.code) &&
-                            !instruction.needsAllValues && !own[instruction.to];
-      for (auto [i, read] : enumerate(instruction.from))
-        if (!own[read] &&
-            (instruction.code == Code::Call ? matters[instruction.constant].test(i) : !instruction.isFaint)) {
-          own.set(read);
-          hasGrown = true;
-        }
+    for (Address next : successorsOf(code, at)) {
+      predecessors[next].push_back(at);
+      open.push_back(next);
     }
+    if (code.instructions[at].code == Code::Call)
+      calls[code.instructions[at].constant].push_back(at);
+    if (code.instructions[at].code == Code::CallThrough)
+      for (FunctionId function : program.pointedFunctions)
+        calls[function].push_back(at);
+  }
 }
 
-void analyzeRegisters(Bytecode &code) {
-  BitVector reachable(code.instructions.size());
-  findLiveRegisters(code, reachable);
-  findFaintResults(code, reachable);
+/// A parameter has no value if a call through a pointer leaves it out, and a byte may have been copied without one.
+bool RegisterFlow::mayBeUnset(Address read) const {
+  const Instruction &reader = code.instructions[read];
+  Register variable = reader.from.front();
+  auto leavesOut = [&](Address call) {
+    return code.instructions[call].code == Code::CallThrough && code.instructions[call].from.size() <= variable + 1;
+  };
+  if (variable < program.functions[reader.function].parameters.size())
+    return any_of(calls[reader.function], leavesOut);
+  if (reader.type.width == 8 && program.hasPointerCasts)
+    return true;
+  SmallDenseSet<Address, 32> seen;
+  for (SmallVector<Address> open{read}; !open.empty();)
+    for (Address before : predecessors[open.pop_back_val()]) {
+      if (code.instructions[before].to == variable && code.instructions[before].code == Code::Forget)
+        return true;
+      if (code.instructions[before].to != variable && seen.insert(before).second)
+        open.push_back(before);
+    }
+  return false;
+}
+
+/// Whether an instruction only gives a result, whatever its operands are.
+bool RegisterFlow::isTotal(Address at) const {
+  const Instruction &now = code.instructions[at];
+  if (now.code != Code::Compute)
+    return is_contained({Code::Move, Code::Write, Code::Cast}, now.code) || (now.code == Code::Read && !mayBeUnset(at));
+  if (now.operandType.isFloat)
+    return now.op != Op::Math && (now.op != Op::Convert || now.type.isFloat);
+  if (is_contained({Op::Negate, Op::Add, Op::Subtract, Op::Multiply}, now.op))
+    return !now.type.isSigned || program.isMath;
+  return !is_contained({Op::Divide, Op::Remainder, Op::ShiftLeft, Op::ShiftRight, Op::Index}, now.op);
+}
+
+/// Whether an operand is an argument, which matters only if its parameter does.
+bool RegisterFlow::passesOn(const Instruction &instruction, size_t position) const {
+  return instruction.code == Code::Call || (instruction.code == Code::CallThrough && position > 0 &&
+                                            !code.signatures[instruction.constant][position - 1].isFloat);
+}
+
+void RegisterFlow::demandArgument(FunctionId callee, Register parameter) {
+  for (Address call : calls[callee])
+    if (size_t position = parameter + (code.instructions[call].code == Code::CallThrough);
+        position < code.instructions[call].from.size())
+      pending.emplace_back(call, code.instructions[call].from[position]);
+}
+
+void RegisterFlow::demand(Address at, Register read) {
+  auto *position = lower_bound(sets[at], read);
+  if (position != sets[at].end() && *position == read)
+    return;
+  sets[at].insert(position, read);
+  if (FunctionId function = code.instructions[at].function; at == code.routines[function].entry)
+    demandArgument(function, read);
+  for (Address before : predecessors[at]) {
+    const Instruction &earlier = code.instructions[before];
+    if (earlier.to != read) {
+      pending.emplace_back(before, read);
+    } else if (!resultIsNeeded[before]) {
+      resultIsNeeded.set(before);
+      for (auto [i, operand] : enumerate(earlier.from))
+        if (!passesOn(earlier, i))
+          pending.emplace_back(before, operand);
+    }
+  }
+}
+
+RegisterFlow::Sets RegisterFlow::follow(bool takesAll) {
+  sets.assign(code.instructions.size(), {});
+  resultIsNeeded = BitVector(code.instructions.size());
+  for (Address at : reachable.set_bits())
+    if (const Instruction &now = code.instructions[at]; takesAll || !isTotal(at))
+      for (auto [i, operand] : enumerate(now.from))
+        if (takesAll || !passesOn(now, i))
+          pending.emplace_back(at, operand);
+  while (!pending.empty()) {
+    auto [at, read] = pending.back();
+    pending.pop_back();
+    demand(at, read);
+  }
+  if (!takesAll)
+    for (Address at : reachable.set_bits())
+      if (code.instructions[at].code != Code::Load && !resultIsNeeded[at] && !isTotal(at))
+        resultIsNeeded.set(at);
+  return std::move(sets);
+}
+
+std::vector<LiveRegisters> analyzeRegisters(Bytecode &code, const Program &program) {
+  RegisterFlow flow(code, program);
+  RegisterFlow::Sets all = flow.follow(/*takesAll=*/true), needed = flow.follow(/*takesAll=*/false);
+  std::vector<LiveRegisters> live(code.instructions.size());
+  for (Address at = 0; at < live.size(); ++at) {
+    code.instructions[at].isFaint = !flow.isNeeded(at);
+    std::ranges::set_difference(all[at], needed[at], std::back_inserter(live[at].faint));
+    live[at].needed = std::move(needed[at]);
+  }
+  return live;
 }
 
 } // namespace tenon::seq::threads

@@ -10,42 +10,81 @@ namespace tenon::seq::threads {
 
 namespace {
 
-struct CoarseSearch {
-  CoarseSearch(const Machine &exact, Precision precision, const SourceMgr &sources, const Budget &budget)
-      : machine(exact.program, exact.options, precision), search(machine, sources, budget) {}
+class CoarseSearch {
+public:
+  CoarseSearch(const StepMachine &exact, Precision precision, bool isSymmetric, const SourceMgr &sources,
+               const Budget &budget)
+      : machine(exact.program, exact.options, precision, isSymmetric), search(machine, sources, budget) {}
 
   /// Works on the goals that the exact search still wants, and returns whether more turns are of no use.
-  bool takeTurn(Work work, InterleavingSearch &exact, Proofs &proofs) {
-    search.wantsFault = exact.wantsFault && !exact.fault && !machine.mayHideFault;
-    search.wantsRace = exact.wantsRace && !exact.race;
-    search.wantsDeadlock = exact.wantsDeadlock && !exact.deadlock;
-    search.advance(work);
-    auto settle = [&](CheckKind kind, bool holds, bool &isWanted) {
-      if (holds && search.isComplete && !machine.gap && std::exchange(isWanted, false))
-        proofs[kind] = search.statistics;
-    };
-    settle(CheckKind::Safety, !search.fault && !machine.mayHideFault, exact.wantsFault);
-    settle(CheckKind::Race, !search.race, exact.wantsRace);
-    settle(CheckKind::Deadlock, !search.deadlock, exact.wantsDeadlock);
-    constexpr uint64_t ManyStates = 10'000;
-    return search.isOver() || (!machine.hasIgnored && search.statistics.states > ManyStates);
-  }
+  bool takeTurn(Work work, InterleavingSearch &exact, Proofs &proofs);
+  /// Whether it has seen nothing that speaks against a proof of all that is wanted.
+  bool isPromising() const { return !hasObjection && machine.isSymmetric && machine.precision == Precision::Tested; }
 
-  Machine machine;
+  StepMachine machine;
+
+private:
+  void settle(InterleavingSearch &exact, Proofs &proofs);
+
   InterleavingSearch search;
+  bool hasObjection = false;
 };
 
 } // namespace
 
-Proofs searchInTurns(InterleavingSearch &exact, const Machine &machine, const SourceMgr &sources,
+void CoarseSearch::settle(InterleavingSearch &exact, Proofs &proofs) {
+  auto prove = [&](CheckKind kind, bool holds, bool &isWanted) {
+    if (holds && std::exchange(isWanted, false))
+      proofs[kind] = {search.statistics, machine.isSymmetric};
+  };
+  prove(CheckKind::Safety, !search.fault && !machine.mayHideFault(), exact.wantsFault);
+  prove(CheckKind::Race, !search.race, exact.wantsRace);
+  prove(CheckKind::Deadlock, !search.deadlock && !machine.mayHideDeadlock, exact.wantsDeadlock);
+  exact.races.hasIntended |= search.races.hasIntended;
+  // Without a guess, the runs of this search are those of the program.
+  if (search.knowsStuck() && !search.deadlock) {
+    prove(CheckKind::Stuck, !search.stuck, exact.wantsStuck);
+    if (search.stuck && !exact.stuck)
+      exact.stuck = search.stuck;
+    exact.wantsStuck = false;
+  }
+}
+
+bool CoarseSearch::takeTurn(Work work, InterleavingSearch &exact, Proofs &proofs) {
+  constexpr uint64_t ManyStates = 10'000;
+  constexpr double FewTwins = 0.1;
+  bool mayKeepDoubts = machine.precision == Precision::Tested;
+  search.wantsFault = exact.wantsFault && !exact.fault && (mayKeepDoubts || !machine.mayHideFault());
+  search.wantsRace = exact.wantsRace && !exact.race;
+  search.wantsDeadlock = exact.wantsDeadlock && !exact.deadlock && !machine.mayHideDeadlock;
+  search.wantsStuck = exact.wantsStuck && !exact.deadlock && !machine.hasGuessed;
+  search.advance(work);
+  hasObjection = (search.fault && !exact.fault) || (search.race && !exact.race) || (search.deadlock && !exact.deadlock);
+  if (search.isComplete && !machine.gap) {
+    settle(exact, proofs);
+    // Numbers that only safety needs are kept once the other goals have had their chance without them.
+    if (mayKeepDoubts && exact.wantsFault && !exact.fault && !search.fault)
+      machine.keepDoubts();
+    if (machine.hasRefined)
+      search.reopen();
+  }
+  bool saves = machine.isSymmetric ? search.shareOfTwins() >= FewTwins : machine.hasIgnored;
+  return search.isOver() || (!saves && search.statistics.states > ManyStates);
+}
+
+Proofs searchInTurns(InterleavingSearch &exact, const StepMachine &machine, const SourceMgr &sources,
                      const Budget &budget) {
-  constexpr Work Turn = 200 * WorkPerMillisecond, ShareOfCoarse = 4, PatienceAfterProof = 10;
+  constexpr Work Turn = 200 * WorkPerMillisecond, ShareOfCoarse = 4, PatienceAfterProof = 10, PartsOfFirstTurn = 20;
+  constexpr size_t FewestEqual = 3, ManyEqual = 8;
   Budget silent;
   silent.inherit(budget);
   std::list<CoarseSearch> coarse;
   Proofs proofs;
+  exact.wantsStuck = machine.options.wantsStuck;
   for (Work spent = 0, last = WorkMeter::Endless;; spent += Turn) {
-    exact.advance(Turn);
+    // After a gap, only the other searches can prove something.
+    for (Work part = 0; part < PartsOfFirstTurn && (part == 0 || spent || !machine.gap); ++part)
+      exact.advance(Turn / PartsOfFirstTurn);
     if (machine.options.isSafetyDecided && machine.options.isSafetyDecided())
       exact.wantsFault = false;
     bool hasFinding = exact.fault || exact.race || exact.deadlock || machine.gap;
@@ -54,11 +93,23 @@ Proofs searchInTurns(InterleavingSearch &exact, const Machine &machine, const So
       last = std::min(last, spent + *more * (hasFinding ? 1 : PatienceAfterProof));
     if ((exact.isComplete && !machine.gap) || spent >= last)
       return proofs;
+    size_t equal = machine.mostEqualThreads();
     if (spent == 0)
-      for (Precision precision : {Precision::Needed, Precision::Tested})
-        coarse.emplace_back(machine, precision, sources, silent);
-    coarse.remove_if(
-        [&](CoarseSearch &one) { return one.takeTurn(exact.isOver() ? Turn : Turn / ShareOfCoarse, exact, proofs); });
+      for (Precision precision : {Precision::Tested, Precision::Needed})
+        coarse.emplace_back(machine, precision, equal >= FewestEqual, sources, silent);
+    for (auto one = coarse.begin(); one != coarse.end();) {
+      // The more threads are equal, the less hope there is for the exact search.
+      Work share = exact.isOver() ? Turn : Turn / ShareOfCoarse;
+      if (one->isPromising())
+        share <<= std::clamp(equal, FewestEqual, ManyEqual) - FewestEqual;
+      if (!one->takeTurn(share, exact, proofs)) {
+        ++one;
+        continue;
+      }
+      if (one->machine.isSymmetric)
+        coarse.emplace_back(machine, one->machine.precision, /*isSymmetric=*/false, sources, silent);
+      one = coarse.erase(one);
+    }
     if (exact.isOver() && coarse.empty())
       return proofs;
   }

@@ -1,8 +1,8 @@
 //===- SearchTurns.h - The exact search, and two with fewer numbers -------===//
 //
 // Most numbers of a program, such as its sums and the rounds of its loops, multiply its states and have no part in
-// races or deadlocks. So a long search takes turns with two that ignore them (see Precision). These can only prove
-// goals.
+// races or deadlocks. So a long search takes turns with two that ignore them (see Precision), and that take
+// equal threads as one for as long as that pays. These can only prove goals.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,11 +13,15 @@
 
 namespace tenon::seq::threads {
 
-/// The goals that a search with fewer numbers has proved, with the size of that search.
-using Proofs = std::map<CheckKind, SearchStatistics>;
+struct Proof {
+  SearchStatistics statistics;
+  bool isSymmetric = false;
+};
+/// The goals that a search with fewer numbers has proved.
+using Proofs = std::map<CheckKind, Proof>;
 
 /// Advances an exact search until its goals are decided in one way or the other, or a limit is reached.
-Proofs searchInTurns(InterleavingSearch &exact, const Machine &machine, const llvm::SourceMgr &sources,
+Proofs searchInTurns(InterleavingSearch &exact, const StepMachine &machine, const llvm::SourceMgr &sources,
                      const Budget &budget);
 
 } // namespace tenon::seq::threads

@@ -13,17 +13,28 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-StateStore::Traits StateStore::traitsOf(Value value) {
-  constexpr unsigned InputBit = 31;
-  if (value.kind == Value::Kind::Pointer)
-    return 1U << (objectOf(value.bits) % InputBit);
-  return value.kind == Value::Kind::Arbitrary ? 1U << InputBit : 0;
+StateStore::Traits StateStore::traitsOf(Value value) const {
+  switch (value.kind) {
+  case Value::Kind::Pointer:
+    return traitOfObject(value.object()) | (belongsToThread(value.object()) ? ThreadTrait : 0);
+  case Value::Kind::Dangling:
+    return DanglingTrait;
+  case Value::Kind::Thread:
+  case Value::Kind::Handle:
+    return ThreadTrait;
+  case Value::Kind::Arbitrary:
+    return InputTrait;
+  case Value::Kind::Pieces:
+    return ~Traits(0);
+  default:
+    return 0;
+  }
 }
 
 StateStore::Traits StateStore::traitsOf(Word word) const {
   if (word & NumberTag)
     return 0;
-  return word & BoxTag ? traitsOf(boxes[word >> 2]) : cells[(word >> 2) + 1];
+  return word & BoxTag ? traitsOfBoxes[word >> 2] : cells[(word >> 2) + 1];
 }
 
 Word StateStore::encode(Value value) {
@@ -31,9 +42,11 @@ Word StateStore::encode(Value value) {
     return static_cast<Word>(value.bits) << 1 | NumberTag;
   if (value.kind == Value::Kind::Row || value.kind == Value::Kind::Initial)
     return static_cast<Word>(value.bits);
-  auto [entry, isNew] = boxed.try_emplace({value.bits, static_cast<unsigned>(value.kind)}, boxes.size() << 2 | BoxTag);
-  if (isNew)
+  auto [entry, isNew] = boxed.try_emplace({value.bits, value.tag()}, boxes.size() << 2 | BoxTag);
+  if (isNew) {
     boxes.push_back(value);
+    traitsOfBoxes.push_back(traitsOf(value));
+  }
   return entry->second;
 }
 

@@ -9,11 +9,18 @@
 #ifndef TENON_LIB_C_THREADS_STATESTORE_H
 #define TENON_LIB_C_THREADS_STATESTORE_H
 
-#include "Value.h"
+#include "tenon/C/Machine/Value.h"
 
 #include "llvm/ADT/STLFunctionalExtras.h"
 
+#include <functional>
+
 namespace tenon::seq::threads {
+
+using namespace bytecode;
+
+using ThreadId = uint32_t; ///< It is 1 for `main`.
+using PlaceId = uint32_t;  ///< The number of something that a state gives a value to.
 
 /// A value in 32 bits. 0 is both Value::Kind::Initial and the empty row.
 using Word = uint32_t;
@@ -22,7 +29,13 @@ class StateStore {
 public:
   /// Each row knows roughly which pointers and inputs it has, so that a search for one skips most rows.
   using Traits = uint32_t;
-  static Traits traitsOf(Value value);
+  static constexpr Traits InputTrait = 1U << 31, DanglingTrait = 1U << 30;
+  /// The identity of a thread has this one, and so has a pointer into an object of a thread that `main` has started.
+  static constexpr Traits ThreadTrait = 1U << 29;
+  static Traits traitOfObject(ObjectId object) { return 1U << object % 29; }
+
+  explicit StateStore(std::function<bool(ObjectId)> belongsToThread) : belongsToThread(std::move(belongsToThread)) {}
+  Traits traitsOf(Word word) const;
 
   Word encode(Value value);
   Value decode(Word word) const {
@@ -59,7 +72,7 @@ private:
     Word word = 0;
   };
 
-  Traits traitsOf(Word word) const;
+  Traits traitsOf(Value value) const;
   Word itemOf(Word word, size_t position) const {
     return position < itemsOf(word).size() ? itemsOf(word)[position] : 0;
   }
@@ -71,7 +84,9 @@ private:
   std::vector<Slot> slots = std::vector<Slot>(1024);
   size_t rows = 0;
   std::vector<Value> boxes;
-  llvm::DenseMap<std::pair<int64_t, unsigned>, Word> boxed;
+  std::vector<Traits> traitsOfBoxes;
+  llvm::DenseMap<std::pair<int64_t, uint64_t>, Word> boxed;
+  std::function<bool(ObjectId)> belongsToThread;
 };
 
 } // namespace tenon::seq::threads

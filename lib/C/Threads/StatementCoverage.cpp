@@ -9,7 +9,7 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-static void collectUnvisited(const Machine &machine, StmtId id, std::vector<SMRange> &ranges) {
+static void collectUnvisited(const StepMachine &machine, StmtId id, std::vector<SMRange> &ranges) {
   if (id == None || machine.code.statements[id] == None)
     return;
   const Stmt &statement = machine.program.stmt(id);
@@ -28,7 +28,7 @@ static void collectUnvisited(const Machine &machine, StmtId id, std::vector<SMRa
     collectUnvisited(machine, item, ranges);
 }
 
-std::vector<Coverage::Gap> statementsNeverRun(const Machine &machine, const SourceMgr &sources) {
+std::vector<Coverage::Gap> statementsNeverRun(const StepMachine &machine, const SourceMgr &sources) {
   std::vector<Coverage::Gap> gaps;
   for (auto [function, routine] : zip(machine.program.functions, machine.code.routines)) {
     if (function.isLibrary)

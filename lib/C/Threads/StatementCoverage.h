@@ -3,12 +3,12 @@
 #ifndef TENON_LIB_C_THREADS_STATEMENTCOVERAGE_H
 #define TENON_LIB_C_THREADS_STATEMENTCOVERAGE_H
 
-#include "Machine.h"
+#include "StepMachine.h"
 
 namespace tenon::seq::threads {
 
 /// Lists the functions and statements of which the machine has run nothing so far.
-std::vector<Coverage::Gap> statementsNeverRun(const Machine &machine, const llvm::SourceMgr &sources);
+std::vector<Coverage::Gap> statementsNeverRun(const StepMachine &machine, const llvm::SourceMgr &sources);
 
 } // namespace tenon::seq::threads
 

@@ -12,6 +12,9 @@
 
 #include "StateStore.h"
 
+#include "tenon/C/Machine/Machine.h"
+#include "tenon/C/Read/ThreadPrimitives.h"
+
 namespace tenon::seq::threads {
 
 /// How a step uses a place. Each bit for a write follows that for the read.
@@ -24,6 +27,7 @@ enum Mode : uint8_t {
   QuietRead = 16,
   QuietWrite = 32,
   Commutes = 64, ///< It changes the place, but depends on others only as a read does.
+  Peeks = 128,   ///< It reads the place, but another one of its uses has all the dependence.
   Writes = PlainWrite | AtomicWrite | QuietWrite,
 };
 
@@ -38,22 +42,20 @@ constexpr bool areRacing(unsigned a, unsigned b) {
 struct Use {
   PlaceId place = 0;
   uint8_t modes = 0;
-  Value value = {}; ///< What the place holds after the step.
+  Address site = None; ///< If the place is racy, this instruction of the program has accessed it.
+  Value value = {};    ///< What the place holds after the step.
 };
 
 /// A failed assertion, or undefined behavior.
-struct Fault {
+struct Failure {
   const char *what = "";
   std::string detail;
   llvm::SMRange range;
 };
 
-/// Why some runs are not followed.
-struct Gap {
-  enum class Kind { Threads, Blocks, Calls, Inputs, Address, Time, Type, Library, Section, Width };
-  Kind kind = Kind::Threads;
-  llvm::SMRange range;
-};
+/// The row of the addresses in a thread's calls, and above it the number of that thread. Threads that a search
+/// exchanges have the number 0 here.
+using Point = uint64_t;
 
 struct Step {
   /// Only a step that moves has a successor. A thread stops before it would end the program or the run, so that the
@@ -63,16 +65,29 @@ struct Step {
   ThreadId thread = 0;
   uint32_t variant = 0; ///< Its position among the steps of that thread.
   bool isSpurious = false;
-  bool seesAll = false;    ///< It has gone through the whole state, and so depends on more than its uses.
-  bool isRepeated = false; ///< The outlook before has had the same step.
-  ThreadId holder = 0;     ///< If it blocks and only one thread can help, this is that thread.
-  Word base = 0;           ///< The state before, without the pointers and the values of inputs that the step rules out.
+  bool seesAll = false;               ///< It has gone through the whole state, and so depends on more than its uses.
+  bool isRepeated = false;            ///< The outlook before has had the same step.
+  ThreadId holder = 0;                ///< If it blocks and only one thread can help, this is that thread.
+  Obstacle obstacle = Obstacle::Lock; ///< What it waits for, if it blocks.
+  Stop stop = Stop::Exit;             ///< Why it stops, if it does.
+  bool joinsAny = false;              ///< It joins any one of some equal threads, or waits to do so.
+  bool hasEffect = false;             ///< It changes data that other threads can see, or lets one of them go on.
+  bool storesIgnored = false;         ///< It writes a number there that the search does not keep.
+  /// It blocks while another thread holds this lock, after so many of its uses.
+  PlaceId awaitedLock = None;
+  size_t usesBeforeLock = 0;
+  /// It only waits for this semaphore, or else only posts it.
+  PlaceId semaphore = None;
+  bool posts = false;
+  /// The outermost loop of the program that it repeats, and the depth of that call.
+  Address round = None;
+  uint32_t depthOfRound = 0;
+  Word base = 0; ///< The state before, without the pointers and the values of inputs that the step rules out.
   std::vector<Use> uses;
-  std::optional<Fault> fault;
-  /// A point is the row of a thread's number and of the addresses in its calls. The step leaves one, and leads to the
-  /// next of its own thread and to the first of each that it starts.
-  Word point = 0;
-  llvm::SmallVector<Word, 2> nextPoints;
+  std::optional<Failure> fault;
+  /// The step leaves a point, and leads to the next of its own thread and to the first of each that it starts.
+  Point point = 0;
+  llvm::SmallVector<Point, 2> nextPoints;
 };
 
 } // namespace tenon::seq::threads

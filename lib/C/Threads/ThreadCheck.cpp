@@ -12,82 +12,94 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-static std::string describeGap(threads::Gap gap, const SourceMgr &sources, const ThreadOptions &options) {
-  using Kind = threads::Gap::Kind;
+static std::string explainGap(Gap gap, const SourceMgr &sources, const ThreadOptions &options) {
   std::string at = gap.range.isValid() ? " at " + placeOf(sources, gap.range) : "";
-  switch (gap.kind) {
-  case Kind::Threads:
+  if (gap.kind == Gap::Kind::Threads)
     return "a run has more than " + countOf(options.maxThreads, "thread") + at +
            optionAdvice(": --max-threads raises the bound");
-  case Kind::Blocks:
+  if (gap.kind == Gap::Kind::Blocks)
     return "a thread has allocated more than " + countOf(options.maxBlocks, "living block") + at +
            optionAdvice(": --max-blocks raises the bound");
-  case Kind::Calls:
-    return "the call" + at + " is nested more deeply than Tenon can follow";
-  case Kind::Inputs:
-    return "only some values of an input were tried" + at + "; an `assume` can make them few";
-  case Kind::Address:
-    return "computing with the number of an address" + at + " is outside the subset of C";
-  case Kind::Time:
-    return "the value of a clock is needed" + at;
-  case Kind::Type:
-    return "using memory as another type" + at + " is outside the subset of C";
-  case Kind::Library:
-    return "the call" + at + " is outside the subset of C for threads";
-  case Kind::Section:
-    return "the atomic section" + at + " has too many rounds or choices";
-  case Kind::Width:
-    return "a number" + at + " needs more than 64 bits";
-  }
-  llvm_unreachable("all gaps are listed");
+  return describeGap(gap.kind, at);
+}
+
+/// Why the exact search says nothing of a goal that it has not violated. It is empty if that holds.
+static std::string obstacleOf(const threads::InterleavingSearch &search, const threads::StepMachine &machine,
+                              const SourceMgr &sources, const Budget &budget) {
+  if (machine.gap)
+    return "no violation found, but " + explainGap(*machine.gap, sources, machine.options);
+  if (search.limit != Budget::Limit::None)
+    return budget.describe(search.limit);
+  if (search.isComplete)
+    return "";
+  return "the search has ended early, since another goal is decided" +
+         std::string(optionAdvice("; with --timeout it goes on"));
+}
+
+/// What a goal that holds has left out.
+static std::string reservationOf(CheckKind kind, const threads::InterleavingSearch &search,
+                                 const threads::StepMachine &machine, const SourceMgr &sources) {
+  if (search.isCutOff && kind != CheckKind::Safety)
+    return "only as far as the runs get: the violation of safety cuts some off";
+  if (machine.firstAbort.isValid())
+    return "only as far as the runs get: `abort` at " + placeOf(sources, machine.firstAbort) + " cuts some off";
+  return kind == CheckKind::Race && search.races.hasIntended ? "apart from the races that are marked as intended" : "";
 }
 
 ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, const ThreadOptions &options,
                              const Budget &budget) {
   Stopwatch watch;
-  threads::Machine machine(program, options);
+  threads::StepMachine machine(program, options);
   threads::InterleavingSearch search(machine, sources, budget);
+  search.wantsRace = search.wantsDeadlock = program.hasThreads;
   threads::Proofs proofs = searchInTurns(search, machine, sources, budget);
-  std::string obstacle;
-  if (machine.gap)
-    obstacle = "no violation found, but " + describeGap(*machine.gap, sources, options);
-  else if (search.limit != Budget::Limit::None)
-    obstacle = budget.describe(search.limit);
-  else if (!search.isComplete)
-    obstacle = "the search has ended early, since another goal is decided" +
-               std::string(optionAdvice("; with --timeout it goes on"));
+  std::string obstacle = obstacleOf(search, machine, sources, budget);
   ProgramAnswers result;
-  for (auto [kind, finding] : {std::pair(CheckKind::Safety, &search.fault), std::pair(CheckKind::Race, &search.race),
-                               std::pair(CheckKind::Deadlock, &search.deadlock)}) {
-    Answer &answer = result.answers.emplace_back();
-    answer.kind = kind;
-    answer.system = program.functions[program.entry].name;
-    answer.statistics = search.statistics;
-    answer.searched = !*finding;
-    answer.seconds = kind == CheckKind::Safety ? watch.seconds() : 0;
-    answer.verdict = obstacle.empty() ? Verdict::Holds : Verdict::Unknown;
-    answer.reason = obstacle;
-    if (auto proof = proofs.find(kind); proof != proofs.end() && !obstacle.empty()) {
-      answer.verdict = Verdict::Holds;
-      answer.reason.clear();
-      answer.statistics = proof->second;
-      answer.verboseNotes = {"the proof has left out numbers that do not matter for this goal"};
+  result.alwaysAborts =
+      search.knowsStuck() && !search.mayEnd && !search.hasEndlessRuns && !search.isCutOff && !search.deadlock;
+  auto answer = [&](CheckKind kind, const std::optional<threads::Finding> &finding) {
+    Answer &made = result.answers.emplace_back();
+    made.kind = kind;
+    made.system = program.functions[program.entry].name;
+    made.statistics = search.statistics;
+    made.searched = !finding;
+    made.seconds = kind == CheckKind::Safety ? watch.seconds() : 0;
+    auto proof = obstacle.empty() ? proofs.end() : proofs.find(kind);
+    if (finding) {
+      made.verdict = Verdict::Violated;
+      made.reason = finding->reason;
+      made.counterexample = finding->run;
+    } else if (obstacle.empty() || proof != proofs.end()) {
+      made.verdict = Verdict::Holds;
+      made.reason = reservationOf(kind, search, machine, sources);
+    } else {
+      made.reason = obstacle;
     }
-    if (std::optional<threads::Finding> found = std::move(*finding)) {
-      answer.verdict = Verdict::Violated;
-      answer.reason = std::move(found->reason);
-      answer.counterexample = std::move(found->run);
+    if (!finding && proof != proofs.end()) {
+      made.statistics = proof->second.statistics;
+      made.verboseNotes = {"the proof has left out numbers that do not matter for this goal"};
+      if (proof->second.isSymmetric)
+        made.verboseNotes.emplace_back("it has counted states as one that differ only in the order of equal threads");
     }
-  }
+  };
+  answer(CheckKind::Safety, search.fault);
+  answer(CheckKind::Race, search.race);
+  if (search.race && !obstacle.empty())
+    result.answers.back().notes.emplace_back("there may be more races, since not all runs have been followed");
+  answer(CheckKind::Deadlock, search.deadlock);
   if (obstacle.empty() && machine.places.lastThread() == 1 && program.findFunction("pthread_create"))
     result.answers.back().notes.push_back(
         "no run has started a thread" +
         std::string(optionAdvice("; if the program needs arguments, give them after `--`")));
+  if (options.wantsStuck)
+    answer(CheckKind::Stuck, search.deadlock ? search.deadlock : search.stuck);
+  else if (search.stuck && !search.deadlock)
+    result.stuck = search.stuck->run;
   if (options.wantsCoverage) {
     Coverage &coverage = result.coverage.emplace();
     coverage.gaps = statementsNeverRun(machine, sources);
     if (!obstacle.empty())
-      coverage.obstacles = {machine.gap ? describeGap(*machine.gap, sources, options) : obstacle};
+      coverage.obstacles = {machine.gap ? explainGap(*machine.gap, sources, options) : obstacle};
   }
   return result;
 }

@@ -8,16 +8,16 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-Finding describeFault(Machine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const Step &faulty) {
+Finding describeFault(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const Step &faulty) {
   TraceRecorder recorder(machine, sources, path);
   recorder.runToFault(faulty);
-  Fault fault = faulty.fault.value_or(Fault());
+  Failure fault = faulty.fault.value_or(Failure());
   std::string place = placeOf(sources, fault.range);
   return {recorder.finish(),
           fault.what + (place.empty() ? "" : " at " + place) + (fault.detail.empty() ? "" : ": ") + fault.detail};
 }
 
-Finding describeRace(Machine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const Outlook::Race &race) {
+Finding describeRace(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const Outlook::Race &race) {
   TraceRecorder recorder(machine, sources, path);
   std::vector accesses{recorder.runToAccess(*race.first, race.place), recorder.runToAccess(*race.second, race.place)};
   Finding finding{recorder.finish(), "data race on `" + accesses.front().place + "`"};
@@ -41,11 +41,12 @@ static std::string describeObstacle(Obstacle obstacle, const std::string &name) 
   llvm_unreachable("all obstacles are listed");
 }
 
-Finding describeDeadlock(Machine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const Outlook &outlook) {
-  TraceRecorder recorder(machine, sources, path);
+/// Ends the run, and says what the threads wait for that are not among the movers.
+static Finding describeWaits(TraceRecorder &recorder, const SourceMgr &sources, const Outlook &outlook,
+                             const std::set<ThreadId> &movers) {
   std::map<ThreadId, const Step *> blocked;
   for (const Step &step : outlook.steps())
-    if (step.end == Step::End::Blocks)
+    if (step.end == Step::End::Blocks && !movers.contains(step.thread))
       blocked.emplace(step.thread, &step);
   std::vector<Run::Leaf> leaves;
   std::vector<Run::Wait> waits;
@@ -71,11 +72,40 @@ Finding describeDeadlock(Machine &machine, const SourceMgr &sources, ArrayRef<Tu
       waits.push_back(std::move(wait));
   }
   Finding finding{recorder.finish(), ""};
-  finding.run.ending = Run::Ending::Deadlock;
   finding.run.leaves = std::move(leaves);
   finding.run.waits = std::move(waits);
   for (ThreadId thread : cycle)
     finding.run.waitCycle.push_back(waitOf[thread]);
+  return finding;
+}
+
+Finding describeDeadlock(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const Outlook &outlook) {
+  TraceRecorder recorder(machine, sources, path);
+  Finding finding = describeWaits(recorder, sources, outlook, {});
+  finding.run.ending = Run::Ending::Deadlock;
+  return finding;
+}
+
+SMRange sourceOfRound(const StepMachine &machine, Address round) {
+  const Stmt &loop = machine.program.stmt(machine.code.instructions[round].within);
+  return loop.expr == None ? loop.range : machine.program.expr(loop.expr).source.range;
+}
+
+Finding describeTrap(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const Outlook &outlook,
+                     const Trap &trap) {
+  TraceRecorder recorder(machine, sources, path);
+  std::set<ThreadId> others = trap.movers;
+  for (const Step &step : outlook.steps())
+    if (step.end == Step::End::Blocks && step.obstacle == Obstacle::Thread)
+      others.insert(step.thread);
+  Finding finding = describeWaits(recorder, sources, outlook, others);
+  for (auto [thread, round] : trap.spinners) {
+    SMRange range = sourceOfRound(machine, round);
+    finding.run.leaves.push_back({.name = recorder.threadName(thread),
+                                  .standing = Run::Leaf::Standing::Spins,
+                                  .statement = StringRef(textOf(range)).split('{').first.trim().str(),
+                                  .source = sourcePlaceOf(sources, range)});
+  }
   return finding;
 }
 

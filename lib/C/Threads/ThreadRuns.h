@@ -4,6 +4,7 @@
 #define TENON_LIB_C_THREADS_THREADRUNS_H
 
 #include "Outlook.h"
+#include "Traps.h"
 
 namespace tenon::seq::threads {
 
@@ -20,11 +21,16 @@ struct Finding {
 };
 
 // These replay a path from the initial state. No place may have become racy since the path was found.
-Finding describeFault(Machine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<Turn> path, const Step &faulty);
-Finding describeRace(Machine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<Turn> path,
+Finding describeFault(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<Turn> path,
+                      const Step &faulty);
+Finding describeRace(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<Turn> path,
                      const Outlook::Race &race);
-Finding describeDeadlock(Machine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<Turn> path,
+Finding describeDeadlock(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<Turn> path,
                          const Outlook &outlook);
+Finding describeTrap(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<Turn> path,
+                     const Outlook &outlook, const Trap &trap);
+/// The condition of the loop that an instruction repeats, or else the whole statement.
+llvm::SMRange sourceOfRound(const StepMachine &machine, Address round);
 
 } // namespace tenon::seq::threads
 

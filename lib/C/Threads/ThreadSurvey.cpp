@@ -4,94 +4,86 @@
 
 #include "SearchTurns.h"
 
-#include "llvm/Support/SaveAndRestore.h"
-
 using namespace llvm;
 
 namespace tenon::seq::threads {
 
 namespace {
 
+/// The calls at work that are not in the library, from the inside out.
+std::vector<Address> ownCalls(const StepMachine &machine) {
+  std::vector<Address> calls;
+  for (StepMachine::Frame frame : reverse(machine.calls()))
+    if (machine.code.instructions[frame.at].range.isValid())
+      calls.push_back(frame.at);
+  return calls;
+}
+
+std::vector<SMRange> rangesOf(const StepMachine &machine, ArrayRef<Address> calls) {
+  std::vector<SMRange> ranges;
+  for (Address call : calls)
+    ranges.push_back(machine.code.instructions[call].range);
+  return ranges;
+}
+
 /// Runs a step again to see where it fails, waits or accesses a place.
-class SymptomLocator final : StepObserver {
+class SymptomLocator final : public StepObserver {
 public:
-  SymptomLocator(Machine &machine, Word state, const Step &step, CheckKind goal, Use wanted)
-      : machine(machine), goal(goal), wanted(wanted) {
+  SymptomLocator(StepMachine &machine, Word state, const Step &step, CheckKind goal, PlaceId place)
+      : machine(machine), goal(goal), wanted(place) {
     Step again;
-    for (uint32_t variant = 0; variant <= step.variant; ++variant) {
-      SaveAndRestore<StepObserver *> watching(machine.observer, variant == step.variant ? this : nullptr);
-      if (variant == 0)
-        machine.runFirst(state, step.thread, again);
-      else if (machine.hasNext())
-        machine.runNext(again);
-    }
+    machine.replay(state, step.thread, step.variant, *this, again);
   }
 
   std::vector<Address> calls;
-  bool endsProgram = false;
 
 private:
-  void locate() {
-    calls.clear();
-    for (Machine::Frame frame : reverse(machine.calls()))
-      if (machine.sourceOf(frame.at).isValid())
-        calls.push_back(frame.at);
-  }
   void runs(const Instruction &instruction) override {
-    endsProgram = instruction.code == Code::Exit || instruction.code == Code::LeaveEntry;
-    if (goal == CheckKind::Deadlock && instruction.code == Code::Thread)
-      locate();
+    if ((goal == CheckKind::Deadlock || goal == CheckKind::Stuck) && instruction.code == Code::Thread)
+      calls = ownCalls(machine);
   }
   void accessed(PlaceId place, Mode) override {
-    if (place == wanted.place)
-      locate();
+    if (place == wanted)
+      calls = ownCalls(machine);
   }
   void failed() override {
     if (goal == CheckKind::Safety)
-      locate();
+      calls = ownCalls(machine);
   }
-  void passed(PlaceId, Value, ScalarType, bool) override {}
-  void decided(bool) override {}
-  void narrowed(InputRange, bool) override {}
 
-  Machine &machine;
+  StepMachine &machine;
   CheckKind goal;
-  Use wanted;
+  PlaceId wanted;
 };
 
 class Surveyor final : public SearchWatcher {
 public:
-  Surveyor(Machine &machine, ThreadSurvey &survey) : machine(machine), survey(survey) {}
+  Surveyor(StepMachine &machine, ThreadSurvey &survey) : machine(machine), survey(survey) {
+    machine.onExposure = [this](bool isPause, unsigned locks) { noteExposure(isPause, locks); };
+  }
 
-  void restarted() override {
-    arrivals.clear();
-    lastStates.clear();
-  }
-  void moved(Word from, const Step &step, Word to) override {
-    if (!step.isSpurious)
-      arrivals.emplace_back(to, from);
-  }
-  void examined(Word state, Outlook &outlook, bool hasRace) override;
-  bool canSpin();
+  void examined(Word state, Outlook &outlook, ArrayRef<Outlook::Race> races) override;
+  void trapped(Word state, const Outlook &outlook, const Trap &trap) override;
 
 private:
   void note(Word state, const Step &step, CheckKind goal, Use used = {None});
   void noteEnd(Word state);
+  void noteExposure(bool isPause, unsigned locks);
 
-  Machine &machine;
+  StepMachine &machine;
   ThreadSurvey &survey;
-  std::set<std::tuple<CheckKind, Word, PlaceId, uint8_t, const char *>> knownSteps;
+  std::set<std::tuple<CheckKind, Point, PlaceId, uint8_t, const char *>> knownSteps;
   std::set<std::tuple<CheckKind, std::vector<Address>, VarId>> knownSymptoms;
-  std::vector<std::pair<Word, Word>> arrivals;
-  std::vector<Word> lastStates;
+  std::map<std::vector<Address>, size_t> knownExposures;
   Word firstEnd = 0;
+  size_t restartsAtFirstEnd = 0;
 };
 
 } // namespace
 
 void Surveyor::note(Word state, const Step &step, CheckKind goal, Use used) {
   // Steps from one point may take different branches, and then lead to different points.
-  Word point = step.nextPoints.empty() ? step.point : step.nextPoints.back();
+  Point point = step.nextPoints.empty() ? step.point : step.nextPoints.back();
   const char *failure = step.fault ? step.fault->range.Start.getPointer() : nullptr;
   if (!knownSteps.emplace(goal, point, used.place, used.modes, failure).second)
     return;
@@ -99,61 +91,63 @@ void Surveyor::note(Word state, const Step &step, CheckKind goal, Use used) {
   if (used.place != None) {
     const Object &object = machine.places.object(machine.places[used.place].object);
     symptom.variable = object.variable;
-    symptom.block = object.element;
+    symptom.block = object.variable == None ? object.layout : None;
   }
-  SymptomLocator found(machine, state, step, goal, used);
-  for (Address call : found.calls)
-    symptom.calls.push_back(machine.sourceOf(call));
+  SymptomLocator found(machine, state, step, goal, used.place);
+  symptom.calls = rangesOf(machine, found.calls);
   if (knownSymptoms.emplace(goal, found.calls, symptom.variable).second)
-    survey.symptoms.push_back(std::move(symptom));
+    (goal == CheckKind::Stuck ? survey.stuck : survey.symptoms).push_back(std::move(symptom));
 }
 
 void Surveyor::noteEnd(Word state) {
-  if (!std::exchange(survey.canEnd, true))
+  // The states of a machine that has since been refined are void.
+  if (!std::exchange(survey.canEnd, true) || restartsAtFirstEnd != machine.refinements)
     firstEnd = state;
-  for (PlaceId place = 0; place < machine.places.size(); ++place) {
+  restartsAtFirstEnd = machine.refinements;
+  machine.store.compare(firstEnd, state, [&](PlaceId place) {
     const Object &object = machine.places.object(machine.places[place].object);
-    if (object.kind != Object::Kind::Global || object.variable == None)
-      continue;
     Value first = machine.store.decode(machine.store.at(firstEnd, place));
     Value now = machine.store.decode(machine.store.at(state, place));
-    if (first != now && std::max(first.kind, now.kind) == Value::Kind::Number)
+    if (object.kind == Object::Kind::Global && object.variable != None &&
+        std::max<Value::Kind>({first.kind, now.kind}) == Value::Kind::Number)
       survey.varying.insert(object.variable);
-  }
+  });
 }
 
-void Surveyor::examined(Word state, Outlook &outlook, bool hasRace) {
-  bool isDeadlock = outlook.isDeadlock(), isLast = isDeadlock || outlook.steps().empty();
+void Surveyor::noteExposure(bool isPause, unsigned locks) {
+  auto [entry, isNew] = knownExposures.try_emplace(ownCalls(machine), survey.exposures.size());
+  if (isNew)
+    survey.exposures.push_back(
+        {isPause ? Exposure::Kind::Wait : Exposure::Kind::Callback, rangesOf(machine, entry->first)});
+  Exposure &exposure = survey.exposures[entry->second];
+  exposure.locks = std::max(exposure.locks, locks);
+}
+
+void Surveyor::examined(Word state, Outlook &outlook, ArrayRef<Outlook::Race> races) {
+  bool isDeadlock = outlook.isDeadlock();
   if (outlook.steps().empty())
     noteEnd(state);
   for (const Step &step : outlook.steps()) {
-    isLast |= step.end == Step::End::Stops;
     if (step.fault)
       note(state, step, CheckKind::Safety);
-    else if (step.end == Step::End::Stops &&
-             SymptomLocator(machine, state, step, CheckKind::Safety, {None}).endsProgram)
+    else if (step.end == Step::End::Stops && step.stop == Stop::Exit)
       noteEnd(machine.successor(step));
-    if (isDeadlock && step.end == Step::End::Blocks)
+    if (isDeadlock && step.end == Step::End::Blocks && !step.isSpurious)
       note(state, step, CheckKind::Deadlock);
-    for (const Use &used : step.uses)
-      if (hasRace && machine.places[used.place].isRacy && outlook.raceWithEarlier(step, used))
-        note(state, step, CheckKind::Race, used);
   }
-  if (isLast)
-    lastStates.push_back(state);
+  for (const Outlook::Race &race : races)
+    for (const Step *step : {race.first, race.second})
+      note(state, *step, CheckKind::Race,
+           *find_if(step->uses, [&](const Use &used) { return used.place == race.place; }));
 }
 
-bool Surveyor::canSpin() {
-  sort(arrivals);
-  DenseSet<Word> ending(lastStates.begin(), lastStates.end());
-  for (SmallVector<Word> open(lastStates.begin(), lastStates.end()); !open.empty();) {
-    Word state = open.pop_back_val();
-    for (auto [to, from] :
-         make_range(std::equal_range(arrivals.begin(), arrivals.end(), std::pair(state, state), less_first())))
-      if (ending.insert(from).second)
-        open.push_back(from);
-  }
-  return any_of(arrivals, [&](std::pair<Word, Word> arrival) { return !ending.contains(arrival.first); });
+void Surveyor::trapped(Word state, const Outlook &outlook, const Trap &trap) {
+  for (const Step &step : outlook.steps())
+    if (trap.waitsForEver(step) && !step.isSpurious)
+      note(state, step, CheckKind::Stuck);
+  for (Address round : make_second_range(trap.spinners))
+    if (knownSymptoms.emplace(CheckKind::Stuck, std::vector{round}, None).second)
+      survey.stuck.push_back({CheckKind::Stuck, {sourceOfRound(machine, round)}});
 }
 
 } // namespace tenon::seq::threads
@@ -164,7 +158,7 @@ ThreadSurvey surveyThreads(const Program &program, const SourceMgr &sources, Thr
                            const Budget &budget) {
   options.wantsCoverage = true;
   ThreadSurvey survey;
-  threads::Machine machine(program, options);
+  threads::StepMachine machine(program, options);
   threads::Surveyor surveyor(machine, survey);
   threads::InterleavingSearch search(machine, sources, budget);
   search.watcher = &surveyor;
@@ -189,7 +183,7 @@ ThreadSurvey surveyThreads(const Program &program, const SourceMgr &sources, Thr
   for (CheckKind goal : {CheckKind::Safety, CheckKind::Race, CheckKind::Deadlock})
     if (survey.isComplete && !survey.violates(goal))
       survey.proved.insert(goal);
-  survey.canSpin = search.isComplete && surveyor.canSpin();
+  survey.canSpin = search.hasEndlessRuns;
   for (threads::Address start : machine.code.statements)
     survey.reached.push_back(start != None && machine.visited[start]);
   return survey;

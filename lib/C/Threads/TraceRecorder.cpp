@@ -6,7 +6,6 @@
 #include "tenon/C/Run/BoundedChecker.h"
 
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -20,7 +19,7 @@ SourcePlace sourcePlaceOf(const SourceMgr &sources, SMRange range) {
           sources.FindLineNumber(range.Start, buffer), buffer != sources.getMainFileID()};
 }
 
-TraceRecorder::TraceRecorder(Machine &machine, const SourceMgr &sources, ArrayRef<Turn> path)
+TraceRecorder::TraceRecorder(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path)
     : machine(machine), program(machine.program), sources(sources), state(machine.initialState()) {
   threadNames[1] = program.functions[program.entry].name;
   for (Turn turn : path) {
@@ -32,13 +31,7 @@ TraceRecorder::TraceRecorder(Machine &machine, const SourceMgr &sources, ArrayRe
 
 void TraceRecorder::replay(Turn turn) {
   isMuted = false;
-  for (uint32_t variant = 0; variant <= turn.variant; ++variant) {
-    SaveAndRestore<StepObserver *> watching(machine.observer, variant == turn.variant ? this : nullptr);
-    if (variant == 0)
-      machine.runFirst(state, turn.thread, last);
-    else if (machine.hasNext())
-      machine.runNext(last);
-  }
+  machine.replay(state, turn.thread, turn.variant, *this, last);
   if (Line *line = last.isSpurious ? currentLine() : nullptr)
     line->asides.emplace_back("spurious");
 }
@@ -62,27 +55,29 @@ TraceRecorder::Wait TraceRecorder::runToWait(const Step &step) {
 }
 
 std::string TraceRecorder::nameAt(Value pointer, bool isWhole) {
-  const Object &object = machine.places.object(objectOf(pointer.bits));
-  int64_t cell = cellOf(pointer.bits);
+  const Object &object = machine.places.object(pointer.object());
+  int64_t byte = pointer.offset();
   Variable block;
   if (object.variable == None) {
-    block.name = "heap" + std::to_string(
-                              blockNumbers.try_emplace(objectOf(pointer.bits), blockNumbers.size() + 1).first->second);
-    block.layout = object.element;
-    int64_t size = program.types[object.element].cells;
-    if (cell >= size || (!isWhole && program.types[object.element].kind == ObjectType::Kind::Scalar))
-      block.name += "[" + std::to_string(cell / size) + "]";
-    cell %= size;
+    block.name =
+        "heap" + std::to_string(blockNumbers.try_emplace(pointer.object(), blockNumbers.size() + 1).first->second);
+    block.layout = object.layout;
+    int64_t size = program.types[object.layout].bytes;
+    if (byte >= size || (!isWhole && program.types[object.layout].kind == ObjectType::Kind::Scalar))
+      block.name += "[" + std::to_string(byte / size) + "]";
+    byte %= size;
   }
   const Variable &variable = object.variable == None ? block : program.variables[object.variable];
   if (variable.isHidden)
     return variable.isLiteral ? "(a string literal)" : variable.name;
-  return cell < 0 || (isWhole && cell == 0) ? variable.name : program.cellName(variable, cell);
+  if (byte < 0 || (isWhole && byte == 0) || object.layout == None)
+    return variable.name;
+  return program.cellName(variable, program.cellAtByte(object.layout, byte));
 }
 
 /// The innermost statement that the user has written, or its condition if it has a body.
 SMRange TraceRecorder::statementRange() const {
-  for (Machine::Frame frame : reverse(machine.calls())) {
+  for (StepMachine::Frame frame : reverse(machine.calls())) {
     const Instruction &instruction = machine.code.instructions[frame.at];
     if (instruction.within == None || program.functions[instruction.function].isLibrary)
       continue;
@@ -122,21 +117,24 @@ void TraceRecorder::shorten() {
 void TraceRecorder::add(std::string name, Value value, ScalarType type, bool isWrite) {
   constexpr size_t MostItems = 8;
   Line *line = currentLine();
-  if (!line || line->items.size() >= MostItems || value.kind == Value::Kind::Unset || type.isTruth())
+  using Kind = Value::Kind;
+  bool isShown = value.isAddress() || is_contained({Kind::Number, Kind::Function, Kind::Arbitrary}, value.kind) ||
+                 (value.kind == Kind::Thread && threadNames.contains(static_cast<ThreadId>(value.bits)));
+  if (!line || line->items.size() >= MostItems || !isShown || type.isTruth())
     return;
   Item &item = line->items.emplace_back(Item{std::move(name), value, type, isWrite});
   if (value.kind == Value::Kind::Arbitrary)
     item.value.bits = inputOfIdentity[machine.rangeOf(value).identity];
-  else if (value.kind == Value::Kind::Time)
-    item.target = "some time";
+  else if (value.kind == Kind::Thread)
+    item.target = threadName(static_cast<ThreadId>(value.bits));
+  else if (value.kind == Kind::Function)
+    item.target = program.functions[value.bits].name;
   else if (value.isAddress())
     item.target = "&" + nameAt(value, /*isWhole=*/true);
   else if (type.isFloat)
     item.target = printFloating(type, value.bits);
   else if (type.isPointer() && value.bits == 0)
     item.target = "NULL";
-  else if (type.isPointer() && machine.functionAt(value) != None)
-    item.target = program.functions[machine.functionAt(value)].name;
 }
 
 void TraceRecorder::runsPrimitive(ThreadPrimitive primitive) {
@@ -147,8 +145,8 @@ void TraceRecorder::runsPrimitive(ThreadPrimitive primitive) {
   if (primitive == ThreadPrimitive::Await)
     wait = {static_cast<Obstacle>(machine.operand(1).bits), machine.operand(2), machine.where()};
   if (primitive == ThreadPrimitive::Start && line) {
-    FunctionId routine = machine.functionAt(machine.operand(1));
-    std::string name = routine == None ? "thread" : program.functions[routine].name;
+    Value routine = machine.operand(1);
+    std::string name = routine.kind == Value::Kind::Function ? program.functions[routine.bits].name : "thread";
     name += "[" + std::to_string(started[name]++) + "]";
     threadNames[machine.operand(0).bits] = name;
     line->items.clear();
@@ -160,11 +158,12 @@ void TraceRecorder::runsPrimitive(ThreadPrimitive primitive) {
   if (isShown)
     line->asides.push_back("wakes, and takes " + nameAt(lock));
   auto own = find_if(held, [&](const Hold &hold) { return hold.lock == lock && hold.thread == last.thread; });
-  if (machine.operand(1).bits && own == held.end())
+  bool takes = is_contained({Holding::Taken, Holding::CountedDown}, static_cast<Holding>(machine.operand(1).bits));
+  if (takes && own == held.end())
     held.push_back({lock, last.thread, line->thread, lines.size() - 1});
-  else if (!machine.operand(1).bits && own != held.end())
+  else if (!takes && own != held.end())
     held.erase(own);
-  else if (!machine.operand(1).bits)
+  else if (!takes)
     erase_if(held, [&](const Hold &hold) { return hold.lock == lock; });
 }
 
@@ -195,17 +194,17 @@ void TraceRecorder::accessed(PlaceId id, Mode mode) {
   isMuted = true;
   const Place &place = machine.places[id];
   found = {threadName(last.thread),
-           nameAt({pointerTo(place.object) + std::max(place.cell, 0)}, place.cell < 0),
+           nameAt(Value::pointer(place.object, std::max<int64_t>(place.offset, 0)), place.offset < 0),
            isWrite,
            mode >= AtomicRead,
            statementText(statementRange()),
            sourcePlaceOf(sources, machine.where()),
            {},
            {}};
-  ArrayRef<Machine::Frame> frames = machine.calls();
+  ArrayRef<StepMachine::Frame> frames = machine.calls();
   for (size_t i = frames.size(); i-- > 1;) {
     const Function &function = program.functions[machine.code.instructions[frames[i].at].function];
-    if (SMRange call = machine.sourceOf(frames[i - 1].at); !function.isLibrary && call.isValid())
+    if (SMRange call = machine.code.instructions[frames[i - 1].at].range; !function.isLibrary && call.isValid())
       found.calls.push_back(function.name + ", called at " + sourcePlaceOf(sources, call).text());
   }
   for (const Hold &hold : held)
@@ -214,17 +213,28 @@ void TraceRecorder::accessed(PlaceId id, Mode mode) {
 }
 
 /// A trace shows all writes, and the reads that another thread could have changed.
-void TraceRecorder::passed(PlaceId id, Value value, ScalarType type, bool isWrite) {
-  const Place &place = machine.places[id];
+void TraceRecorder::passed(Value pointer, unsigned size, Value value, bool isWrite) {
+  const Instruction &instruction = machine.instruction();
+  const Place &place = machine.places[machine.places.covering(pointer, size)];
   const Object &object = machine.places.object(place.object);
-  const Variable *variable = object.variable == None ? nullptr : &program.variables[object.variable];
-  if ((variable && variable->isHidden) || program.isOpaqueCell(machine.places.layoutOf(object), place.cell))
+  bool isInLibrary = program.functions[instruction.function].isLibrary;
+  if (place.isHidden || (isInLibrary && value.kind == Value::Kind::Thread))
     return;
-  bool isOwn = variable && object.thread == last.thread && !place.isRacy;
-  if (isWrite && machine.instruction().code == Code::FillCell)
+  ScalarType own = object.layout == None
+                       ? program.variables[object.variable].type
+                       : program.cellType(object.layout, program.cellAtByte(object.layout, pointer.offset()));
+  bool isAccess = instruction.code == Code::Load || instruction.code == Code::Store;
+  ScalarType type = isAccess ? instruction.type : own;
+  bool isCell = own.isLike(type) && std::min(own.bytes(), WidestValue) == size;
+  if (value.kind == Value::Kind::Number || value.kind == Value::Kind::Extended)
+    value = {type == ScalarType::floating(32) ? bitsOf(std::bit_cast<float>(static_cast<int32_t>(value.bits)))
+             : program.isMath                 ? value.bits
+                                              : Program::normalize(type, value.bits)};
+  bool isOwn = object.variable != None && object.thread == last.thread && !place.isRacy;
+  if (isWrite && (instruction.code == Code::Fill || !isCell))
     currentLine();
-  else if (isWrite || (!isOwn && (type.width != 8 || !program.functions[machine.instruction().function].isLibrary)))
-    add(nameAt({pointerTo(place.object) + place.cell}), value, type, isWrite);
+  else if (isCell && (isWrite || (!isOwn && isAccess && (type.width != 8 || !isInLibrary))))
+    add(nameAt(pointer), value, type, isWrite);
 }
 
 void TraceRecorder::decided(bool isTrue) {

@@ -25,7 +25,7 @@ public:
     llvm::SMRange range;
   };
 
-  TraceRecorder(Machine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<Turn> path);
+  TraceRecorder(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<Turn> path);
 
   // These add the beginning of a step in the state after the path, and stay in that state.
   void runToFault(const Step &step);
@@ -57,7 +57,7 @@ private:
 
   void runs(const Instruction &instruction) override;
   void accessed(PlaceId place, Mode mode) override;
-  void passed(PlaceId place, Value value, ScalarType type, bool isWrite) override;
+  void passed(Value pointer, unsigned size, Value value, bool isWrite) override;
   void decided(bool isTrue) override;
   void narrowed(InputRange range, bool isNew) override;
   void failed() override;
@@ -71,7 +71,7 @@ private:
   void add(std::string name, Value value, ScalarType type, bool isWrite);
   Run::Step stepOf(const Line &line) const;
 
-  Machine &machine;
+  StepMachine &machine;
   const Program &program;
   const llvm::SourceMgr &sources;
   Word state;

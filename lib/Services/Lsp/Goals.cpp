@@ -154,7 +154,7 @@ static json::Object checkProgram(const Snapshot &snapshot, const Budget &budget)
   CFrontend &frontend = *snapshot.parsed.program;
   json::Array results;
   if (const seq::Program *program = frontend.analyze(/*isMath=*/false)) {
-    seq::ProgramAnswers found = checkGoals(*program, frontend.sourceManager(), {}, budget);
+    seq::ProgramAnswers found = checkGoals(*program, frontend.diagnosticEngine(), {}, budget);
     std::optional<SymbolId> entry = snapshot.parsed.symbols.findGlobal("main");
     SMRange where = entry ? snapshot.parsed.symbols[*entry].definition : SMRange();
     for (const Answer &result : found.answers)

@@ -172,7 +172,7 @@ void writeEnding(json::OStream &json, const Run &run) {
   if (!run.race.empty())
     json.attribute("race", json::Array(map_range(run.race, accessJson)));
   if (!run.otherRaces.empty())
-    json.attributeArray("otherRaces", [&] {
+    json.attributeArray("other_races", [&] {
       for (const std::vector<Run::Access> &race : run.otherRaces)
         json.value(json::Array(map_range(race, accessJson)));
     });

@@ -34,7 +34,8 @@ Page programPage(CFrontend &frontend, ArrayRef<std::string> files, const Program
   for (const seq::SourceFile &file : texts)
     buffers.push_back(sources.FindBufferContainingLoc(SMLoc::getFromPointer(file.text.data())));
   std::string name = join(files, " ");
-  std::vector<Answer> results = checkGoals(frontend.program(), sources, options.check, budget).answers;
+  std::vector<Answer> results =
+      checkGoals(frontend.program(), frontend.diagnosticEngine(), options.check, budget).answers;
   std::string title = join(map_range(files, [](StringRef file) { return sys::path::filename(file); }), " ");
   return {title, pageData(name, sources, buffers, [&](json::OStream &json) {
             json.attributeArray("results", [&] {

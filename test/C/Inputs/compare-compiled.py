@@ -1,7 +1,7 @@
 """Compares `tenon check` with compiled programs, on random programs of the whole subset of C.
 
 A program has two inputs with three values each, and gives a sum of all that it has computed. It runs on each pair under
-Clang's checks of undefined behavior, the address sanitizer and Valgrind. Tenon must prove the sums for the pairs on
+Clang's checks of undefined behavior, the address sanitizer and Valgrind. Tenon must prove GCC's sums for the pairs on
 which nothing fails, and find a violation for one of the others. TENON_RUNS is the number of programs.
 Usage: compare-compiled.py FOLDER [FIRST-SEED]
 """
@@ -14,6 +14,7 @@ import sys
 
 COMMON = r"""
 #include <assert.h>
+#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -26,12 +27,17 @@ void swap(int *p, int *q) { int t = *p; *p = *q; *q = t; }
 int depth(int n, int *p) { int own = n; if (n <= 0) return *p; return depth(n - 1, &own) ^ own; }
 int partial(int n) { if (n) return 1; }
 node changed(node n, int key) { n.key = key; return n; }
+int bump(int *p) { return *p ^= 6; }
+int half(int n) { return n / 2; }
+int twice(int n) { return n * 2; }
+int (*const ops[3])(int) = {half, twice};
 int order(const void *p, const void *q) { return *(int *)p < *(int *)q ? -1 : *(int *)p > *(int *)q; }
 """
 START = """unsigned run%d(int a, int b) {
   int x = a, y = b - 1, late, v[3] = {b, 5}, m[2][3] = {{1, a}, {[2] = b}}, *p = &x, *h = calloc(3, sizeof *h);
   unsigned u = a - 1, sum = 0; long l = b; char c = 126 + a, text[12] = "ab";
   node s = {1, {2, a}}, t = {.key = b, .next = &s}, *q = &t;
+  int (*op)(int) = half;
   memset(big, 0, sizeof big);
 """
 END = """  for (int i = 0; i < 3; i++) sum = (sum << 3) ^ v[i] ^ m[0][i] ^ m[1][i] ^ s.row[i] ^ t.row[i] ^ text[i] ^ h[i];
@@ -76,6 +82,18 @@ RULES = {
           "for (int *@ = v; @ < v + <I>; @++) sum += @ - v + *@;", "memmove(v + 1, v, b * sizeof *v);",
           "memset(m[1], -1, a * sizeof(int));", "qsort(v, 3, sizeof *v, order);", "strcpy(text, names[<I>]);",
           'sum += snprintf(text, 4, "%<F>", a * 9 - b);', 'sum += sscanf(names[<I>], "%d %c", &y, &c);'],
+    # Casts, partial copies, calls in compound assignments, pointers to functions and `free`.
+    "B": ["sum += ((unsigned char *)p)[<I>];", "((char *)v)[<I> * 5] = <E>;", "((unsigned char *)&l)[b + 5] ^= <E>;",
+          "*(unsigned *)p += <E>;", "p = (void *)q;", "p = (int *)((char *)v + <I> * sizeof *v);",
+          "q = (node *)((char *)q->row - offsetof(node, row));", "sum += ((char *)h)[<I> * 6];",
+          "memcpy(&u, &y, <I> + 1);", "memcpy(&l, v, <I> * 3);", "memcpy(s.row, &l, 3 + <I>);",
+          "memcpy((char *)h + 1, &x, <I>);", "memset(&u, <E>, <I>);", "memmove((char *)v + <I>, v, 7);",
+          "{ int @; memcpy(&@, &y, 2 + <I>); if (@ == 1) sum++; }", "sum += !memcmp(&x, &y, <I> + 1);",
+          "{ int *@; memcpy(&@, &p, 3); memcpy((char *)&@ + 3, (char *)&p + 3, 5); sum += *@; }",
+          "x <O>= bump(p);", "*p <O>= bump(&x);", "v[a] <O>= bump(p);", "s.key <O>= bump(&q->key);",
+          "op = <E> ? twice : ops[<I>]; y = op(y);", "x = op(<E>);", "sum += (*ops[<I>])(<E>);",
+          "sum += op == ops[<I>];", "free(h); h = calloc(<I> + 2, sizeof *h);", "p = h + <I>;", "if (b == 2) free(p);",
+          "{ int *@ = malloc(4 + 2 * <I>); *@ = <E>; sum += *@; if (a) @[1] = 0; free(@); if (a + b == 4) free(@); }"],
     "A": ["  sum += <E> <O> <E>;\n", "  <P> <O>= (<P> <O> <K>);\n"],
     "F": ["d", "03d", "-2d|", "x", "+.2d"],
 }
@@ -92,7 +110,8 @@ def program(seed):
                 text = text.replace(f"<{part}>", expand(part, depth + 1), 1)
         return text
 
-    return START % seed + "".join(f"  {expand('S', 0)}\n" for _ in range(3)) + expand("A", 1) + END
+    statements = chance.choices("SB", k=4)
+    return START % seed + "".join(f"  {expand(kind, 0)}\n" for kind in statements) + expand("A", 1) + END
 
 
 def sums_of(seeds):
@@ -104,8 +123,9 @@ def sums_of(seeds):
     # Clang is often installed without the library of this sanitizer, and GCC drops needless reads.
     subprocess.run("clang -w -fsanitize=address -c all.c".split(), check=True)
     subprocess.run("gcc -fsanitize=address all.o -o address".split(), check=True)
+    subprocess.run("gcc -w all.c -o plain".split(), check=True)
     sums = [(n, pair) for n in range(len(seeds)) for pair in range(9)]
-    for command in ("./undefined", "./address", "valgrind -q --error-limit=no ./undefined"):
+    for command in ("./undefined", "./address", "valgrind -q --error-limit=no ./undefined", "./plain"):
         output = subprocess.run(command.split(), input="".join("%d %d\n" % run for run in sums), text=True, check=True,
                                 capture_output=True, env=dict(os.environ, ASAN_OPTIONS="symbolize=0:detect_leaks=0"))
         sums = {(int(n), int(pair)): total for n, pair, total in map(str.split, output.stdout.splitlines())}

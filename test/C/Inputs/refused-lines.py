@@ -4,22 +4,14 @@ import sys
 CONSTRUCTS = [
     "struct s{n} {{ _Complex float x; }};",
     "int f{n}(int x) {{ switch (x) {{ case 1 ... 3: break; }} return 0; }}",
-    "int f{n}(int x) {{ back: if (x) goto back; return 0; }}",
-    "int d{n} __attribute__((aligned(8)));",
-    "int *p{n} = 4;",
-    "int f{n}(int x) {{ return rand(); }}",
     "int f{n}(int x) {{ while (x) printf(\"%a\", x); return 0; }}",
     "int f{n}(int x) {{ return fma(x, x, x); }}",
-    "int f{n}(int x) {{ for (;;) {{ malloc(1); }} }}",
     "union u{n} {{ int i; char c; }};",
     "int f{n}(int x, ...) {{ return x; }}",
-    "int (*f{n})(int);",
     "__int128 t{n};",
     "int f{n}(a) int a; {{ return (union s{n}){{ 1 }}.x; }}",
-    "int f{n}(int x) {{ return ({{ x; }}); }}",
     "int f{n}(int x) {{ struct {{ unsigned a : 3; }} b; return 0; }}",
     "int f{n}(int x) {{ return sizeof(union s{n}); }}",
-    "int f{n}(int x) {{ return *(char *)&x; }}",
 ]
 
 lines = [CONSTRUCTS[n % len(CONSTRUCTS)].format(n=n) for n in range(500)]

@@ -1,7 +1,8 @@
 """verdicts.py TENON FOLDER FILE: checks each program of a file, and compares its report.
 
 A program follows a line `//--- name: safety race deadlock [options]` with its verdicts, or with `refused` for exactly one
-error. Each of its lines that begins with `//> ` has a text that the report must have.
+error. Each of its lines that begins with `//> ` has a text that the report must have, and each with `//! ` one that it must
+not have. A program that includes a header itself gets no others.
 """
 
 import pathlib
@@ -22,11 +23,12 @@ folder.mkdir(exist_ok=True)
 programs = re.findall(r"(?ms)^//--- (\S+): ([a-z ]+)([^\n]*)\n(.*?)(?=^//---|\Z)", listing.read_text())
 failures = 0
 for name, wanted, options, text in programs:
-    (folder / name).write_text(text if name.endswith(".i") else HEAD + text)
+    (folder / name).write_text(text if name.endswith(".i") or "#include" in text else HEAD + text)
     done = subprocess.run([tenon, "check", name, *options.split()], cwd=folder, capture_output=True, text=True)
     report = done.stderr + done.stdout
     verdicts = re.findall(r"(?m)^main  .*?  (holds|violated|unknown)", report) or ["refused"] * report.count("error:")
-    if verdicts != wanted.split() or any(part not in report for part in re.findall(r"(?m)^//> (.*)", text)):
+    parts = re.findall(r"(?m)^//([>!]) (.*)", text)
+    if verdicts != wanted.split() or any((part in report) != (sign == ">") for sign, part in parts):
         print(f"{name} should be {wanted}:\n{report[:2500]}")
         failures += 1
 sys.exit(failures > 0 or not programs)

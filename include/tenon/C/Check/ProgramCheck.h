@@ -15,8 +15,8 @@ struct ProgramOptions {
 };
 
 /// Answers `safety`, and for a program with threads also `race` and `deadlock`. The commands, the page and the editor
-/// all ask here.
-ProgramAnswers checkGoals(const Program &program, const llvm::SourceMgr &sources, const ProgramOptions &options,
+/// all ask here. Threads that get stuck, and a program that always aborts, are reported as remarks.
+ProgramAnswers checkGoals(const Program &program, DiagnosticEngine &diagnostics, const ProgramOptions &options,
                           const Budget &budget);
 
 } // namespace tenon::seq

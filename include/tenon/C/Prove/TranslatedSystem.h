@@ -4,7 +4,7 @@
 #define TENON_C_PROVE_TRANSLATEDSYSTEM_H
 
 #include "tenon/C/Lower/Translation.h"
-#include "tenon/C/Run/SequentialInterpreter.h"
+#include "tenon/C/Machine/Runner.h"
 #include "tenon/Core/Program/TraceFormula.h"
 
 namespace tenon::seq {

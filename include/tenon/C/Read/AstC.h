@@ -188,6 +188,7 @@ struct CFile {
   unsigned bufferId = 0;
   bool hasSyntaxErrors = false; ///< Parts of it are missing here.
   bool hasThreads = false;      ///< It includes a header of threads or atomics, or uses their words.
+  bool startsThreads = false;   ///< It names a function that starts one.
   std::vector<CExternal> items;
 };
 

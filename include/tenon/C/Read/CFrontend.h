@@ -33,7 +33,7 @@ public:
   void provideHeader(llvm::StringRef text, llvm::StringRef path);
   /// This is called with each path at which a header is looked for, whether or not it is there.
   std::function<void(llvm::StringRef path)> onHeaderLookup;
-  /// A program with threads finds these words in `argv`, behind its name.
+  /// A program finds these words in `argv`, behind its name.
   std::vector<std::string> arguments;
   /// Checks all files parsed so far; null if errors were reported. What the parser has reported does not hide other
   /// mistakes; a syntax error leaves those constructs that are outside the subset.

@@ -1,6 +1,6 @@
 //===- tenon/C/Read/CLibraryFaults.h - Undefined behavior in the library --===//
 //
-// The library finds some undefined behavior by itself. It reports that to the interpreter and the formula by nodes of
+// The library finds some undefined behavior by itself. It reports that to the machine and the formula by nodes of
 // Op::Primitive whose numbers follow those of seq::Primitive.
 //
 //===----------------------------------------------------------------------===//

@@ -1,6 +1,6 @@
 //===- tenon/C/Read/FloatingPoint.h - Floating point numbers of C ---------===//
 //
-// The arithmetic of IEEE 754, as x86-64 has it, for constant expressions and for the interpreter. A value of any
+// The arithmetic of IEEE 754, as x86-64 has it, for constant expressions and for the machine. A value of any
 // floating type is kept as the bits of the `double` that equals it, so `long double` has no more precision than that.
 // The functions of math.h are those of the C library that Tenon runs with.
 //
@@ -37,7 +37,7 @@ struct FloatingResult {
 };
 /// Computes a node that has floating operands of the type `from`, or converts an integer of that type to a floating
 /// one. A node with one operand ignores `b`.
-FloatingResult computeFloating(const Expr &node, ScalarType from, int64_t a, int64_t b);
+FloatingResult computeFloating(const Operation &node, ScalarType from, int64_t a, int64_t b);
 
 /// The shortest text that stands for the value in its type.
 std::string printFloating(ScalarType type, int64_t value);

@@ -25,7 +25,7 @@ inline std::optional<ScalarType> scalarPointee(const Program &program, const Exp
   return type.kind == ObjectType::Kind::Scalar ? std::optional(type.scalar) : std::nullopt;
 }
 
-inline unsigned shiftedWidth(const Expr &node) {
+inline unsigned shiftedWidth(const Operation &node) {
   return node.constant ? static_cast<unsigned>(node.constant) : node.type.width;
 }
 
@@ -76,7 +76,7 @@ struct WordArithmetic {
   static int64_t toIndex(ScalarType type, Value index) { return index < 0 && !type.isSigned ? INT64_MAX : index; }
 
   /// What is undefined about an operation, or null. Negate is taken as `0 - b`.
-  static const char *fault(const Expr &node, Value a, Value b) {
+  static const char *fault(const Operation &node, Value a, Value b) {
     Value exact = 0;
     bool overflows = false;
     switch (node.op) {
@@ -165,7 +165,7 @@ struct MathArithmetic {
   static int64_t toIndex(ScalarType, const Value &index) {
     return index < INT64_MIN || index > INT64_MAX ? INT64_MAX : static_cast<int64_t>(index);
   }
-  static const char *fault(const Expr &node, const Value &, const Value &b) {
+  static const char *fault(const Operation &node, const Value &, const Value &b) {
     return (node.op == Op::Divide || node.op == Op::Remainder) && b == 0 ? "division by 0" : nullptr;
   }
   static bool compare(Op op, ScalarType, const Value &a, const Value &b) { return compareValues(op, a, b); }

@@ -1,8 +1,8 @@
 //===- tenon/C/Read/SequentialProgram.h - A C program, checked ------------===//
 //
 // This is a program of the C subset (docs/c-subset.md), with names resolved and conversions made explicit: functions
-// over a flat table of variables, statements, and expressions in one table. It is what the interpreter runs, what the
-// bounded checker unwinds, and what mutation repair changes.
+// over a flat table of variables, statements, and expressions in one table. It is what is compiled for the machine,
+// what the bounded checker unwinds, and what mutation repair changes.
 //
 // Sites. An expression is a tree of nodes; the number of a node (ExprId) is stable and is a *site* of mutation: an
 // operator, a constant, a variable, an index, a call. A mutant is a Substitution: site -> node that stands in its
@@ -17,6 +17,9 @@
 // each of which holds one number or pointer. A pointer is the number of an object times 2^32 plus the position of a
 // cell; NULL is 0, and the object of the global variable v has the number v + 1. Locals and parameters are in the flat
 // table too; a recursive call puts those of its function aside until it returns.
+//
+// Cells are the typed view that formulas and proofs take. What a program means is decided by the machine, whose memory
+// has bytes (C/Machine/Machine.h). The two agree until a pointer is used as a type that its object does not have there.
 //
 //===----------------------------------------------------------------------===//
 
@@ -51,6 +54,8 @@ constexpr uint32_t None = ~0U; ///< Stands for a missing id of any of the kinds 
 constexpr int64_t MostCells = int64_t(1) << 28;
 /// No larger object takes arbitrary values, since each of them is an input.
 constexpr int64_t MostArbitraryCells = 65536;
+/// No object has so many bytes.
+constexpr int64_t FarApart = int64_t(1) << 33;
 constexpr int64_t pointerTo(int64_t object) {
   return object << 32;
 }
@@ -82,6 +87,7 @@ struct ScalarType {
     return width == other.width && isFloat == other.isFloat && isPointer() == other.isPointer();
   }
   bool isTruth() const { return width == 0; }
+  unsigned bytes() const { return (width + 7U) / 8; }
   friend bool operator==(const ScalarType &, const ScalarType &) = default;
 };
 
@@ -93,6 +99,7 @@ struct ObjectType {
     TypeId type = None;
     int64_t cell = 0; ///< An array is followed by a cell that belongs to no member, so that running over it is seen.
     int64_t byte = 0;
+    llvm::SMRange range = {}; ///< Of its name.
   };
   Kind kind = Kind::Void;
   ScalarType scalar;
@@ -106,15 +113,18 @@ struct ObjectType {
   int64_t cells = 0, bytes = 0, alignment = 1; ///< The sizes are 0 unless they are known and constant.
 };
 
-/// The library and the operations on structs are built from these primitives. Counts are in cells, of the type `wide`.
+/// The library and the operations on structs are built from these primitives. Counts are in bytes, and have 64 bits.
+/// The type to which the first pointer or the result points says which cells these are expected to be.
 enum class Primitive : uint8_t {
-  Allocate, ///< (count) gives a new object without values, or NULL if that would be too large.
+  Allocate, ///< (count, is filled with zeros) gives a new object, or NULL if that would have more than MostCells.
   Free,     ///< (pointer)
   Extent,   ///< (pointer) gives the count of its object.
   Fill,     ///< (pointer, byte, count) gives the pointer.
-  Copy,     ///< (to, from, count) gives `to`. Cells without a value may be copied; the two may overlap.
+  Copy,     ///< (to, from, count) gives `to`. Bytes without a value may be copied; the two may overlap.
+  Gap,      ///< (a, b) gives how far a lies behind b, or FarApart if they point into different objects.
+  MayReuse, ///< () gives whether the reuse of freed blocks is being tried. Only a search does that.
   Text,     ///< () gives the standard input of a test as a string, or NULL.
-  Digits,   ///< (real, letter, precision, has `#`) gives what `printf` writes, as a string that the next call replaces.
+  Digits,   ///< (string, real, letter, precision, has `#`) puts what `printf` writes into the string.
   Span,     ///< (string, most) gives how many characters `strtod` takes for a number.
   Real,     ///< (string, most, is for a `float`) gives that number.
   Put,      ///< (character) writes to the standard output of a test.
@@ -160,21 +170,32 @@ enum class Op : uint8_t {
   Store,       ///< As Assign, to the cell that operand 1 points to.
   Primitive,   ///< `constant` says which.
   Math,        ///< A function of math.h; `constant` says which.
-  // Only a program with threads has the rest.
+  // A formula cannot express the rest.
   CallThrough, ///< Operand 0 points to a function, and the others are converted to the types of its parameters.
   Statements,  ///< It runs the statement `constant`, and gives 0.
   Thread,      ///< `constant` is a ThreadPrimitive.
 };
 
+/// An operator with the type of its result. `constant` is as in a node.
+struct Operation {
+  Op op = Op::Constant;
+  ScalarType type;
+  int64_t constant = 0;
+};
+
 struct Expr {
+  operator Operation() const { return {op, type, constant}; }
+
   Op op = Op::Constant;
   ScalarType type; ///< Of the result.
   /// Not in the text: a conversion, or the `!= 0` of an integer that is used as a condition (then also its 0).
   bool isImplicit = false;
   bool isPostfix = false; ///< Assign: the result is the value before (`i++`).
   /// Whether the operator is written as part of its assignment, as in `+=` or `++`, to which `mark` then points. The 1
-  /// of `++` is implicit. Operand 0 is the target of the assignment, possibly below a conversion.
+  /// of `++` is implicit. Operand 0 is the target of the assignment, possibly below a conversion. The way to the target
+  /// is evaluated first, then operand 1, and only then is the target read (C11 6.5.16.2).
   bool isCompound = false;
+  bool isMember = false;    ///< Offset: it leads to the part of an aggregate that begins at the cell operand 1.
   bool isDiscarded = false; ///< Call: nothing uses the result, so there need not be one.
   bool isAtomic = false;    ///< It reads or writes an `_Atomic` place. A compound assignment does both at once.
   UnitId unit = None;
@@ -203,7 +224,7 @@ enum class StmtKind : uint8_t {
   /// `variable` lives from here to the end of the block, and has no value; `expr` (None) counts its cells. Where
   /// undefined behavior is ignored, it takes those of `input` (None).
   Declare,
-  Goto, ///< To `label`, which is a later item of a block around it.
+  Goto, ///< To `label`, which is an item of a block around it.
   Label,
   Exit,        ///< The program ends.
   Unsupported, ///< The library cannot say what happens next, so the execution is cut off.
@@ -213,6 +234,7 @@ struct Stmt {
   StmtKind kind = StmtKind::Block;
   bool isDoWhile = false;   ///< The body comes before the first test.
   bool isUnbounded = false; ///< Loop: of a library function, which ends by itself.
+  bool leadsBack = false;   ///< Goto: its label comes before it.
   ExprId expr = None;
   StmtId first = None, second = None;
   StmtId label = None;
@@ -231,6 +253,7 @@ struct Variable {
   bool isAggregate = false; ///< It is another array or a struct, which only Address reaches.
   bool isAddressed = false; ///< Address may be applied to it.
   bool isAtomic = false, isThreadLocal = false;
+  bool isByThread = false;      ///< It is a table of the library, whose index is the number of a thread.
   bool isLiteral = false;       ///< It must not be written to.
   bool isHidden = false;        ///< Made by Tenon: a literal's text, a function's result.
   FunctionId function = None;   ///< None: global, and 0 unless `initial` says another value.
@@ -272,7 +295,8 @@ struct Input {
   ScalarType type;
   /// The array that takes arbitrary values, if any. Its elements are consecutive values of the input.
   VarId array = None;
-  llvm::SMRange range; ///< The call, or the variable's name.
+  llvm::SMRange range;              ///< The call, or the variable's name.
+  std::optional<int64_t> most = {}; ///< If this is set, its values are those from 0 to here.
 };
 
 /// Mutants: for each mutated site the node that stands there instead. It is looked up once for a node: the replacement
@@ -283,10 +307,14 @@ using Substitution = llvm::DenseMap<ExprId, ExprId>;
 using LoopRounds = llvm::DenseMap<StmtId, unsigned>;
 
 struct Program {
-  bool isMath = false; ///< `--int=math`
-  /// It has the wider subset of docs/c-threads.md, which neither the interpreter nor the formula can take. A Goto may
-  /// then lead back, and Convert may change between any pointers and integers.
-  bool hasThreads = false;
+  bool isMath = false;         ///< `--int=math`
+  bool hasThreads = false;     ///< It speaks of threads or atomics, so races and deadlocks are among its goals.
+  bool startsThreads = false;  ///< It names a function that starts one.
+  bool takesArguments = false; ///< `main` gets the words that were given for it.
+  bool readsErrno = false;
+  bool hasPointerCasts = false; ///< Some pointer may have a type that its object does not have.
+  /// So many conversions of pointers have no cast although C asks for one. Compilers only warn of them.
+  unsigned missingCasts = 0;
   /// The constant `pointerTo(-1 - i)` points to the function at the position i.
   std::vector<FunctionId> pointedFunctions;
   std::vector<Expr> exprs;
@@ -317,9 +345,12 @@ struct Program {
   ScalarType cellType(const Variable &variable, int64_t cell) const {
     return variable.isAggregate ? cellType(variable.layout, cell) : variable.type;
   }
-  /// Where that cell begins, and the cell that begins at a byte, if one does. Neither number may be negative.
+  /// Where that cell begins, and the last cell of a member that begins at a byte or before it. Neither number may be
+  /// negative.
   int64_t byteOfCell(TypeId type, int64_t cell) const;
-  std::optional<int64_t> cellAtByte(TypeId type, int64_t byte) const;
+  int64_t cellAtByte(TypeId type, int64_t byte) const;
+  /// Whether the innermost elements of two types have like cells at the same bytes.
+  bool isLaidOutAlike(TypeId a, TypeId b) const;
   /// Whether that cell is within a mutex or the like. The type may be None.
   bool isOpaqueCell(TypeId type, int64_t cell) const;
   /// Returns the name of a cell, such as `grid[1][2].x`.

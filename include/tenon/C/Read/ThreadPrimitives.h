@@ -18,18 +18,41 @@ constexpr unsigned MostThreads = 4096;
 enum class ThreadPrimitive : uint8_t {
   Begin, ///< No other thread runs until the matching End, and the accesses in between are atomic.
   End,
-  Await,    ///< (condition, Obstacle, object, holder) The section can begin only where the condition will hold here.
-  Self,     ///< It gives the number of the running thread.
-  Admit,    ///< (thread) The run is cut off if that number is beyond the bound on threads.
-  Start,    ///< (thread, call) That thread makes the call, whose first argument is its start routine.
-  Halt,     ///< The running thread ends.
+  Await, ///< (condition, Obstacle, object, holder) The section can begin only where the condition will hold here.
+  Self,  ///< It gives the identity of the running thread, which a program can only copy and compare for equality.
+  /// (identity) gives the number of that thread, for use within one section. It is MostThreads + 1 if the thread is
+  /// gone. A plain number stays as it is.
+  Number,
+  Admit,    ///< (is detached) gives a number that no thread has. The run is cut off if that is beyond the bound.
+  Start,    ///< (number, call) gives the identity of a new thread. The call's first argument is the start routine.
+  Halt,     ///< (result) The running thread ends.
+  Find,     ///< (identity, is for a join) is as Number, for a thread that is to be joined or detached.
+  Forget,   ///< (number, has been joined) makes the number of an ended thread free.
+  Sleep,    ///< (object, mutex) The thread sleeps there. It gives whether another does so with another mutex.
+  Wake,     ///< (object, Waking)
+  Rest,     ///< It gives the Rest of the running thread.
+  Sleepers, ///< (object) gives whether a thread sleeps there. The object need not have a value.
+  IsHeld,   ///< (pointer) gives whether the `int` there has the identity of a thread. It need not have a value.
   Spurious, ///< It gives 0, or now and then 1. Nobody can rely on a 1 to get out of a deadlock.
   Upto,     ///< (n) gives any number from 0 to n.
-  Clock,    ///< It gives a time. Any test of what is computed from it can go either way.
-  Holds,    ///< (lock, flag) tells reports that the running thread has taken or released the lock.
-  Misuse,   ///< (literal) reports undefined behavior, which the string explains.
-  Joined,   ///< (thread) tells the search that this thread has been joined.
+  /// (first, step, most) reads a clock, whose values lie between 0 and `most`. A clock that reads `first` and then goes
+  /// on by `step` is a plausible one. With a step of 0 it is the fraction of a second.
+  Clock,
+  Pause,  ///< (time is sure to pass) tells that the thread sleeps, or may wait for others.
+  Holds,  ///< (lock, Holding) tells reports that the running thread has taken or released the lock.
+  Misuse, ///< (literal) reports undefined behavior, which the string explains.
 };
+/// What the library calls them.
+inline constexpr const char *ThreadPrimitiveNames[] = {
+    "__begin",   "__end",      "__await",  "__self",  "__number_of", "__admit", "__start",
+    "__halt",    "__find",     "__forget", "__sleep", "__wake",      "__rest",  "__sleepers",
+    "__is_held", "__spurious", "__upto",   "__clock", "__pause",     "__holds", "__misuse"};
+
+/// Who is woken. The chosen sleeper of a barrier gets another result than the rest.
+enum class Waking : uint8_t { Self, One, All, Chosen };
+enum class Rest : uint8_t { Awake, Asleep, Chosen };
+/// A semaphore may or may not be used as a lock.
+enum class Holding : uint8_t { Released, Taken, Posted, CountedDown };
 
 /// What a thread waits for.
 enum class Obstacle : uint8_t { Lock, Thread, Signal, Semaphore, Barrier };

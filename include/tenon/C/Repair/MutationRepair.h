@@ -23,8 +23,8 @@
 #ifndef TENON_C_REPAIR_MUTATIONREPAIR_H
 #define TENON_C_REPAIR_MUTATIONREPAIR_H
 
+#include "tenon/C/Machine/Runner.h"
 #include "tenon/C/Repair/Mutation.h"
-#include "tenon/C/Run/SequentialInterpreter.h"
 #include "tenon/Support/Budget.h"
 
 #include <functional>
@@ -84,8 +84,9 @@ struct MutationRepairResult {
   std::vector<Refutation> refutations; ///< With `explain`.
   /// All minimal repairs up to this size are there.
   size_t finishedSize = 0;
-  bool isComplete = false; ///< There are no minimal repairs of any other size.
-  bool hasCuts = false;    ///< Some executions may go on after the bound.
+  bool isComplete = false;   ///< There are no minimal repairs of any other size.
+  bool hasCuts = false;      ///< Some executions may go on after the bound.
+  bool lacksFormula = false; ///< Nothing was searched, because a run does what the formula cannot express.
   Budget::Limit limit = Budget::Limit::None;
   InputValues counterexample;          ///< Inputs on which the unrepaired program fails.
   Outcome failure;                     ///< The outcome of that run.

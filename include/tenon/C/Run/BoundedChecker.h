@@ -8,7 +8,7 @@
 #ifndef TENON_C_RUN_BOUNDEDCHECKER_H
 #define TENON_C_RUN_BOUNDEDCHECKER_H
 
-#include "tenon/C/Run/SequentialInterpreter.h"
+#include "tenon/C/Machine/Runner.h"
 #include "tenon/C/Run/UnwoundFormula.h"
 #include "tenon/Check/Goals/Answer.h"
 #include "tenon/Support/Budget.h"
@@ -32,12 +32,19 @@ struct BoundedOptions {
 
 /// Checks whether some execution fails. The verdict is Holds if none does and none is cut off by the bound. Violated
 /// comes with the inputs nearest to 0, if they are found with little effort, and with the run line by line; the
-/// interpreter replays every counterexample. Unknown means that no execution within the bound fails but there are
-/// longer ones, or that the budget ran out. Smaller bounds are tried first, so a failure that one of them shows is not
-/// lost in a formula that is too large. A program with floating point numbers is only run, which decides if it takes no
-/// input.
+/// machine replays every counterexample. Unknown means that no execution within the bound fails but there are longer
+/// ones, that the formula cannot express one, or that the budget ran out. Smaller bounds are tried first, so a failure
+/// that one of them shows is not lost in a formula that is too large. A program with floating point numbers is only
+/// run, which decides if it takes no input.
 Answer checkBounded(const seq::Program &program, const llvm::SourceMgr &sources, const BoundedOptions &options,
                     const Budget &budget);
+
+/// Whether checkBounded() has left a program undecided because it could make no formula that says all about it.
+bool lacksFormula(const Answer &answer);
+
+/// Whether all executions are sure to end at `abort` or at a false assumption. This takes little effort, and may miss
+/// it.
+bool alwaysAborts(const Program &program, const BoundedOptions &options, const Budget &budget);
 
 /// The options of a run that has the same errors as a check, and no bound.
 RunOptions unboundedRun(const BoundedOptions &options);
@@ -53,9 +60,9 @@ std::string remarkOnProof(const Program &program, const BoundedOptions &options)
 /// Returns `x` or `a[2]`, and `x#2` for the second input of that name that a run takes.
 std::string nameOfInput(const Program &program, InputId id, uint64_t element, unsigned repeated);
 
-/// Reports an error, and returns true, if the program has floating point numbers and would need a formula: to be
-/// repaired, or because its run takes an arbitrary input.
-bool refuseFloating(const Program &program, bool isForRepair, bool checkUndefined, DiagnosticEngine &diagnostics);
+/// Reports an error, and returns true, if the program has floating point numbers, which a repair by assertions cannot
+/// take.
+bool refuseFloating(const Program &program, DiagnosticEngine &diagnostics);
 
 /// Returns the run of the program on these inputs, as a counterexample. `named` holds the inputs to be listed, with
 /// their values.

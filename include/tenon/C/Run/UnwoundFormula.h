@@ -11,6 +11,9 @@
 // and its models are the executions with an error. An execution that would enter a loop once more than the bound
 // allows is cut off there; whether there is one is asked with `cuts`.
 //
+// What the formula cannot express counts as a violation too: a pointer that is used as another type or as a number, a
+// call through a pointer, a `goto` that leads back. So a model shows an error only if the machine fails on its inputs.
+//
 // Mutants. A definition belongs to a unit; copies of a unit (of a loop's iterations, of calls) are different
 // definitions of it, and a mutant changes all of them: `valueOf(d, mutants)` is what definition d says then. Values
 // where paths meet are no definitions: they are in the terms, `ite(condition, value, value)`, over names. So a
@@ -102,6 +105,8 @@ public:
   llvm::ArrayRef<Cut> cuts() const;
   /// True in all executions: the domains of inputs.
   llvm::ArrayRef<Term> assumptions() const;
+  /// One of these holds if the execution returns from the entry function or calls `exit`.
+  llvm::ArrayRef<Term> endings() const;
   /// The loops that `followsConstants` took beyond the bound.
   const LoopRounds &rounds() const;
   /// What has been counted against `maxSteps`.

@@ -2,7 +2,7 @@
 //
 // This is the direct search for programs in C (docs/c-threads.md). It runs all interleavings of the threads under
 // sequential consistency, on the values that they really compute. Time and memory are linear in the states that remain
-// after two reductions, which lib/C/Threads/Step.h and Futures.h explain.
+// after the reductions that Step.h, Futures.h, IgnoredNumbers.h and ThreadSorter.h in lib/C/Threads explain.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,6 +23,7 @@ struct ThreadOptions {
   unsigned maxBlocks = 65536; ///< The living blocks of one type that one thread has allocated.
   bool hasSpurious = true;    ///< A wait may end without a signal, and a weak compare-exchange may fail for no reason.
   bool wantsCoverage = false;
+  bool wantsStuck = false; ///< It is a goal that no thread gets stuck.
   /// Once a goal is violated or a run is cut off, the search goes on for at most so long. After a proof, it gets ten
   /// times that.
   std::optional<Work> workAfterFinding = 5000 * WorkPerMillisecond;
@@ -34,10 +35,13 @@ struct ThreadOptions {
 struct ProgramAnswers {
   std::vector<Answer> answers;
   std::optional<Coverage> coverage = {};
+  std::optional<Run> stuck = {}; ///< After it, some threads can never go on. It is set only if that is no goal.
+  bool alwaysAborts = false;     ///< Every run ends at `abort` or at a false assumption.
 };
 
-/// Answers `safety`, `race` and `deadlock`, in this order. A goal that is not violated is Unknown if a limit has ended
-/// the search, or if some run could not be followed. The result depends on the clock only through the budget.
+/// Answers `safety`, `race` and `deadlock` in this order, and then `stuck` if that is wanted. A goal that is not
+/// violated is Unknown if a limit has ended the search, or if some run could not be followed. The result depends on the
+/// clock only through the budget.
 ProgramAnswers searchThreads(const Program &program, const llvm::SourceMgr &sources, const ThreadOptions &options,
                              const Budget &budget);
 

@@ -16,7 +16,7 @@
 
 namespace tenon::seq {
 
-/// A thread fails here, races with another, or waits in a deadlock.
+/// A thread fails here, races with another, waits in a deadlock, or is stuck.
 struct Symptom {
   CheckKind goal = CheckKind::Safety;
   std::vector<llvm::SMRange> calls = {}; ///< The place itself, and then the calls around it from the inside out.
@@ -25,8 +25,19 @@ struct Symptom {
   TypeId block = None;   ///< or for a block of the heap with this type.
 };
 
+/// A thread calls through a pointer here, or waits for something other than a lock.
+struct Exposure {
+  enum class Kind { Callback, Wait };
+  Kind kind = Kind::Callback;
+  std::vector<llvm::SMRange> calls = {}; ///< As in a Symptom.
+  unsigned locks = 0; ///< It holds at most so many mutexes and read-write locks, apart from one that the wait releases.
+};
+
 struct ThreadSurvey {
   std::vector<Symptom> symptoms;
+  /// Where a thread waits or spins for ever, if the search is complete and there is no deadlock.
+  std::vector<Symptom> stuck;
+  std::vector<Exposure> exposures;
   std::set<CheckKind> proved; ///< The goals that hold.
   std::string fault;          ///< Why `safety` is violated, if it is.
   bool isComplete = false;    ///< All runs have been followed.
@@ -41,7 +52,7 @@ struct ThreadSurvey {
   }
 };
 
-/// Searches as searchThreads() does, and also keeps the transitions in memory.
+/// Searches as searchThreads() does.
 ThreadSurvey surveyThreads(const Program &program, const llvm::SourceMgr &sources, ThreadOptions options,
                            const Budget &budget);
 

@@ -161,8 +161,8 @@ protected:
 
   void compareRuns(const seq::Program &program, const TranslatedSystem &translated,
                    const seq::TranslationOptions &options, const InputValues &inputs) {
-    seq::Interpreter interpreter(program);
-    seq::Outcome outcome = interpreter.run(inputs, {4, options.checkBounds, 10'000, options.checkUndefined});
+    seq::Runner runner(program);
+    seq::Outcome outcome = runner.run(inputs, {4, options.checkBounds, 10'000, options.checkUndefined});
     if (outcome.kind >= seq::Outcome::Kind::BoundReached)
       return;
     ConcreteState last = finalState(translated, inputs);
@@ -176,7 +176,7 @@ protected:
     for (auto [id, global] : llvm::enumerate(program.variables))
       for (auto [variable, value] : llvm::zip(translated.system.variables, last.values))
         if (!fails && global.name == "seen" && variable.name == global.name) {
-          EXPECT_TRUE(value.scalar().numerator == interpreter.valueOf(static_cast<seq::VarId>(id)));
+          EXPECT_TRUE(value.scalar().numerator == runner.valueOf(static_cast<seq::VarId>(id)));
         }
   }
 

@@ -228,7 +228,7 @@ private:
 class BruteForce {
 public:
   BruteForce(const Program &sequential, llvm::ArrayRef<Mutation> all, unsigned runBound)
-      : program(sequential), mutations(all), options{runBound}, interpreter(sequential) {
+      : program(sequential), mutations(all), options{runBound}, runner(sequential) {
     UnwindOptions following;
     following.maxSteps = 20'000;
     following.followsConstants = true;
@@ -240,14 +240,14 @@ public:
         options.rounds[loop] = rounds + 1;
     for (int x = -1; x < 4; ++x)
       for (int y = -1; y < 4; ++y)
-        mustEnd &= interpreter.run({{Number(x)}, {Number(y)}}, options).kind != Outcome::Kind::BoundReached;
+        mustEnd &= runner.run({{Number(x)}, {Number(y)}}, options).kind != Outcome::Kind::BoundReached;
   }
 
   bool isCorrect(const Patch &patch, llvm::ArrayRef<Number> constants = {}) {
     Substitution substitution = substitutionOf(mutations, patch);
     for (int x = -1; x < 4; ++x)
       for (int y = -1; y < 4; ++y)
-        if (Outcome outcome = interpreter.run({{Number(x)}, {Number(y)}}, options, substitution, constants);
+        if (Outcome outcome = runner.run({{Number(x)}, {Number(y)}}, options, substitution, constants);
             outcome.isError() || (mustEnd && outcome.kind == Outcome::Kind::BoundReached))
           return false;
     return true;
@@ -282,7 +282,7 @@ private:
   llvm::ArrayRef<Mutation> mutations;
   RunOptions options;
   bool mustEnd = true;
-  Interpreter interpreter;
+  Runner runner;
 };
 
 std::set<Patch> patchesOf(const MutationRepairResult &result) {

@@ -32,14 +32,14 @@ struct Parsed {
 };
 
 /// What is visible of a run: how it ends, and the globals then.
-std::string traceOf(Interpreter &interpreter, const Program &program, const InputValues &inputs,
-                    const Substitution &mutants, llvm::ArrayRef<Number> constants) {
-  Outcome outcome = interpreter.run(inputs, {3, false, 100000}, mutants, constants);
+std::string traceOf(Runner &runner, const Program &program, const InputValues &inputs, const Substitution &mutants,
+                    llvm::ArrayRef<Number> constants) {
+  Outcome outcome = runner.run(inputs, {3, false, 100000}, mutants, constants);
   std::string trace = std::to_string(static_cast<int>(outcome.kind));
   for (VarId variable = 0; variable < program.variables.size(); ++variable) {
     const Variable &info = program.variables[variable];
     for (uint64_t i = 0; info.function == None && !info.isHidden && i < (info.isArray ? info.length : 1); ++i)
-      llvm::raw_string_ostream(trace) << ' ' << interpreter.valueOf(variable, i);
+      llvm::raw_string_ostream(trace) << ' ' << runner.valueOf(variable, i);
   }
   return trace;
 }
@@ -53,7 +53,7 @@ TEST(MutationText, MeansWhatTheMutantDoes) {
     Parsed original(randomC(seed));
     ASSERT_TRUE(original.program) << "seed " << seed;
     std::vector<Mutation> mutations = collectMutations(*original.program, {3, {}});
-    Interpreter interpreter(*original.program);
+    Runner runner(*original.program);
     for (size_t i = seed % 11; i < mutations.size(); i += 23) {
       ProgramRepair repair;
       repair.patch = {i};
@@ -62,11 +62,11 @@ TEST(MutationText, MeansWhatTheMutantDoes) {
       ASSERT_TRUE(text != original.text || mutations[i].kind == Mutation::Kind::Unknown) << text;
       Parsed repaired(text);
       ASSERT_TRUE(repaired.program) << "seed " << seed << "\n" << text;
-      Interpreter other(*repaired.program);
+      Runner other(*repaired.program);
       Substitution substitution = substitutionOf(mutations, repair.patch);
       for (int64_t x : {-3, 0, 1, 2, 7}) {
         InputValues inputs(original.program->inputs.size(), {Number(x), Number(1), Number(x + 1), Number(2)});
-        ASSERT_EQ(traceOf(interpreter, *original.program, inputs, substitution, repair.constants),
+        ASSERT_EQ(traceOf(runner, *original.program, inputs, substitution, repair.constants),
                   traceOf(other, *repaired.program, inputs, Substitution(), {}))
             << "seed " << seed << ", mutation of kind " << static_cast<int>(mutations[i].kind) << "\n"
             << original.text.str() << text;

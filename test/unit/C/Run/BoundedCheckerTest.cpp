@@ -38,18 +38,18 @@ void compareVerdicts(const std::string &text, uint32_t seed, Verdicts &verdicts)
   options.checkUndefined = false;
   Budget budget;
   Answer result = checkBounded(*program, frontend.sourceManager(), options, budget);
-  Interpreter interpreter(*program);
+  Runner runner(*program);
   std::mt19937 random(seed);
   bool isCut = false;
   for (unsigned run = 0; run < 60; ++run) {
     InputValues inputs = randomInputs(*program, random);
-    Outcome within = interpreter.run(inputs, {options.bound});
+    Outcome within = runner.run(inputs, {options.bound});
     isCut |= within.kind == Outcome::Kind::BoundReached;
     if (result.verdict != Verdict::Violated) {
       ASSERT_FALSE(within.isError()) << text << "seed " << seed;
     }
     if (result.verdict == Verdict::Holds) {
-      Outcome whole = interpreter.run(inputs, {1'000'000, false, 200'000});
+      Outcome whole = runner.run(inputs, {1'000'000, false, 200'000});
       ASSERT_FALSE(whole.isError()) << text << "seed " << seed;
       ASSERT_NE(whole.kind, Outcome::Kind::StepsExhausted) << text << "seed " << seed;
     }

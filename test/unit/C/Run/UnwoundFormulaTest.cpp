@@ -4,8 +4,8 @@
 #include "RandomSystems.h"
 #include "SequentialSketch.h"
 
+#include "tenon/C/Machine/Runner.h"
 #include "tenon/C/Read/CFrontend.h"
-#include "tenon/C/Run/SequentialInterpreter.h"
 #include "tenon/C/Run/UnwoundFormula.h"
 
 #include "llvm/Support/raw_ostream.h"
@@ -129,13 +129,13 @@ void compare(const std::string &text, bool isMath, uint32_t seed) {
   Budget budget;
   UnwoundFormula formula(program, terms, options, budget);
   ASSERT_EQ(formula.limit(), Budget::Limit::None);
-  Interpreter interpreter(program);
+  Runner runner(program);
   for (unsigned round = 0; round < 6; ++round) {
     Substitution mutants = round % 2 && seed % 5 ? randomMutants(program, random) : Substitution();
     Evaluation evaluation(formula, mutants, random, isMath);
     RunOptions running{options.bound, options.checkBounds};
     running.checkUndefined = options.checkUndefined;
-    Outcome outcome = interpreter.run(evaluation.inputs(program), running, mutants);
+    Outcome outcome = runner.run(evaluation.inputs(program), running, mutants);
     ASSERT_NE(outcome.kind, Outcome::Kind::StepsExhausted);
     bool isViolated =
         llvm::any_of(formula.violations(), [&](const Violation &v) { return evaluation.isTrue(v.condition); });
@@ -186,13 +186,13 @@ TEST(UnwoundFormulaTest, FindsTheUndefinedOperationsOnAllSmallWords) {
     Budget budget;
     UnwoundFormula formula(sketch.program, terms, options, budget);
     ASSERT_EQ(formula.violations().size(), 1U);
-    Interpreter interpreter(sketch.program);
+    Runner runner(sketch.program);
     for (int64_t pair = 0; pair < 32 * 32; ++pair) {
       InputValues values{{Number(pair / 32)}, {Number(pair % 32)}};
       DataValue fails = evaluate(formula.violations()[0].condition, [&](VariableId id) {
         return DataValue{Sort::bits(5), {Rational(values[id][0])}};
       });
-      ASSERT_EQ(fails.scalar().numerator != 0, interpreter.run(values, running).isError())
+      ASSERT_EQ(fails.scalar().numerator != 0, runner.run(values, running).isError())
           << static_cast<int>(op) << " " << pair;
     }
   }
@@ -275,19 +275,19 @@ TEST(InterpreterTest, TakesInputsInOrderAndTellsWhatHappens) {
       "int main() { int s = 0, i; for (i = 0; i < 3; i++) s += nondet_int(); assert(s != 60); return s; }", "inputs.c");
   const seq::Program *program = frontend.analyze(/*isMath=*/false);
   ASSERT_TRUE(program);
-  Interpreter interpreter(*program);
+  Runner runner(*program);
   InputId input = program->exprs[siteOf(*program, Op::Input)].input;
   InputValues values(program->inputs.size());
   values[input] = {Number(10), Number(20), Number(30)};
-  EXPECT_EQ(interpreter.run(values, {}).kind, Outcome::Kind::AssertionFailed);
+  EXPECT_EQ(runner.run(values, {}).kind, Outcome::Kind::AssertionFailed);
   values[input].pop_back();
-  EXPECT_EQ(interpreter.run(values, {}).kind, Outcome::Kind::Finished);
-  EXPECT_EQ(interpreter.run(values, {2}).kind, Outcome::Kind::BoundReached);
+  EXPECT_EQ(runner.run(values, {}).kind, Outcome::Kind::Finished);
+  EXPECT_EQ(runner.run(values, {2}).kind, Outcome::Kind::BoundReached);
   ExprId site = siteOf(*program, Op::Less), replacement = frontend.program().cloneExpr(site);
   frontend.program().exprs[replacement].op = Op::LessEqual;
   Substitution mutants;
   mutants[site] = replacement;
   values[input] = {Number(10), Number(10), Number(10), Number(30)};
-  EXPECT_EQ(interpreter.run(values, {}, mutants).kind, Outcome::Kind::AssertionFailed);
-  EXPECT_EQ(interpreter.run(values, {}).kind, Outcome::Kind::Finished);
+  EXPECT_EQ(runner.run(values, {}, mutants).kind, Outcome::Kind::AssertionFailed);
+  EXPECT_EQ(runner.run(values, {}).kind, Outcome::Kind::Finished);
 }

@@ -1,17 +1,18 @@
-//===- tenon/C/Run/SequentialInterpreter.h - Running a C program ----------===//
+//===- tenon/C/Machine/Runner.h - One run of a C program ------------------===//
 //
-// Runs a sequential program, or a mutant of it, on given inputs: to replay counterexamples, to print what happens in
-// them, and to refute candidates of a repair before a solver sees them. It shares nothing with the program formula
-// except the program.
+// Has the machine run a program without threads, or a mutant of it, on given inputs: to replay counterexamples, to
+// print what happens in them, and to refute candidates of a repair before a solver sees them. It shares nothing with
+// the program formula except the program.
 //
 // The body of a loop is entered at most `bound` times, and a function calls itself at most so deep; an execution
 // that would go on is no evidence of anything.
 //
 //===----------------------------------------------------------------------===//
 
-#ifndef TENON_C_RUN_SEQUENTIALINTERPRETER_H
-#define TENON_C_RUN_SEQUENTIALINTERPRETER_H
+#ifndef TENON_C_MACHINE_RUNNER_H
+#define TENON_C_MACHINE_RUNNER_H
 
+#include "tenon/C/Machine/Gap.h"
 #include "tenon/C/Read/SequentialProgram.h"
 
 #include "llvm/ADT/DynamicAPInt.h"
@@ -32,7 +33,7 @@ constexpr unsigned NoBound = ~0U;
 struct RunOptions {
   unsigned bound = 5;
   bool checkBounds = false;       ///< An access outside an array ends the run. Otherwise it reads 0, or writes nothing.
-  uint64_t maxSteps = 10'000'000; ///< Evaluations of nodes.
+  uint64_t maxSteps = 10'000'000; ///< Instructions.
   bool checkUndefined = false;    ///< All undefined behavior ends the run, that of `checkBounds` too.
   LoopRounds rounds = LoopRounds();
   /// The standard input of a test. Without it, what the program reads is among its InputValues.
@@ -46,14 +47,13 @@ struct Outcome {
   enum class Kind : uint8_t {
     Finished,
     AssertionFailed, ///< `statement`; if that is in the library, `expr` is the call.
-    OutOfBounds,     ///< `expr` reaches no cell of a living object.
+    OutOfBounds,     ///< `expr` reaches no bytes of a living object.
     Undefined,       ///< `expr` has some other undefined behavior.
     WrongOutput,
     AssumptionFailed,
-    BoundReached,   ///< `statement` is the loop, or `expr` a call that is recursive or that the library cannot do.
+    BoundReached,   ///< `statement` is the loop, or `expr` a recursive call or the place of the gap.
     StepsExhausted, ///< The run has used up its steps, or the room for objects.
     StackOverflow,  ///< At the call `expr`, the compiled program would have used up a stack of 8 MiB.
-    TooDeep,        ///< The interpreter's own stack has no room for the call `expr`, which says nothing of the program.
   };
   Kind kind = Kind::Finished;
   StmtId statement = None;
@@ -61,6 +61,8 @@ struct Outcome {
   /// What is undefined, as in "division by 0", and with which values, as in "7 / 0".
   std::string what, detail;
   uint64_t steps = 0;
+  /// If this is set, the platform could also have gone another way, or the run could not be followed.
+  std::optional<Gap> gap = {};
   bool isUndefined() const { return kind == Kind::OutOfBounds || kind == Kind::Undefined; }
   bool isError() const { return kind == Kind::AssertionFailed || kind == Kind::WrongOutput || isUndefined(); }
 };
@@ -79,29 +81,29 @@ public:
   virtual void left(FunctionId) {}
 };
 
-/// An interpreter must not be used by several threads at once. The program may grow between runs, but its variables and
+/// A runner must not be used by several threads at once. The program may grow between runs, but its variables and
 /// functions may not.
-class Interpreter {
+class Runner {
 public:
-  explicit Interpreter(const Program &program);
-  ~Interpreter();
-  Interpreter(const Interpreter &) = delete;
-  Interpreter &operator=(const Interpreter &) = delete;
+  /// Compiles the program, in linear time.
+  explicit Runner(const Program &program);
+  ~Runner();
+  Runner(const Runner &) = delete;
+  Runner &operator=(const Runner &) = delete;
 
   /// Runs the entry function. `mutants`: sites that are replaced; `unknowns`: the values of Op::Unknown, by number.
-  /// Linear in the steps made and, once for a run, in the number of variables and initial values.
+  /// Linear in the steps made and, when the mutants change, in the size of their functions.
   Outcome run(const InputValues &inputs, const RunOptions &options, const Substitution &mutants = Substitution(),
               llvm::ArrayRef<Number> unknowns = {}, RunObserver *observer = nullptr);
 
-  /// The value of a global variable's cell after the last run.
+  /// The value of a global variable's cell after the last run. That of a pointer is its offset in bytes.
   Number valueOf(VarId variable, uint64_t element = 0) const;
 
 private:
-  class Machine;
-  template <typename Arithmetic> class MachineOf;
-  std::unique_ptr<Machine> machine;
+  class SingleRun;
+  std::unique_ptr<SingleRun> machine;
 };
 
 } // namespace tenon::seq
 
-#endif // TENON_C_RUN_SEQUENTIALINTERPRETER_H
+#endif // TENON_C_MACHINE_RUNNER_H

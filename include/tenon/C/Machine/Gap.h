@@ -1,0 +1,35 @@
+//===- tenon/C/Machine/Gap.h - Why some runs are not followed -------------===//
+
+#ifndef TENON_C_MACHINE_GAP_H
+#define TENON_C_MACHINE_GAP_H
+
+#include "llvm/Support/SMLoc.h"
+
+#include <string>
+
+namespace tenon::seq {
+
+struct Gap {
+  enum class Kind : uint8_t {
+    Threads,
+    Blocks,
+    Calls,
+    Inputs,
+    Address,  ///< The number of an address is needed,
+    Identity, ///< or that of a thread.
+    Time,
+    Bytes, ///< Of a `long double` or a mathematical integer.
+    Library,
+    Section,
+    Width,
+  };
+  Kind kind = Kind::Threads;
+  llvm::SMRange range;
+};
+
+/// A clause that says what has happened. `at` is empty, or like " at prog.c:3:10".
+std::string describeGap(Gap::Kind kind, const std::string &at);
+
+} // namespace tenon::seq
+
+#endif // TENON_C_MACHINE_GAP_H

@@ -1,0 +1,220 @@
+//===- Accesses.cpp - Pointers, and what they reach -----------------------===//
+
+#include "tenon/C/Machine/Machine.h"
+
+#include "tenon/C/Read/FloatingPoint.h"
+
+using namespace llvm;
+
+namespace tenon::seq::bytecode {
+
+std::string Machine::nameOf(ObjectFacts facts, std::optional<int64_t> offset) const {
+  if (facts.variable == None)
+    return "memory of the heap";
+  const Variable &variable = program.variables[facts.variable];
+  if (variable.isHidden)
+    return variable.isLiteral ? "a string literal" : "a temporary value";
+  if (!offset || facts.layout == None)
+    return "`" + variable.name + "`";
+  return "`" + program.cellName(variable, program.cellAtByte(facts.layout, *offset)) + "`";
+}
+
+/// Reports that `size` bytes at a pointer are not within a living object, or not within their member.
+void Machine::miss(Value pointer, int64_t size, const char *what) {
+  constexpr int64_t NullPage = 4096;
+  if (pointer.kind == Kind::Open || pointer.kind == Kind::Pieces)
+    return cut(Gap::Kind::Address);
+  if (!checksBounds)
+    return;
+  auto fail = [&](const char *why, const Twine &detail) {
+    report(Fault::OutOfBounds, why, detail);
+    stop(Stop::Fault);
+  };
+  if (!pointer.isAddress())
+    return fail(pointer.kind == Kind::Number && pointer.bits >= 0 && pointer.bits < NullPage
+                    ? "use of a NULL pointer"
+                    : "use of an invalid pointer",
+                "");
+  ObjectFacts facts = factsOf(pointer, /*isAccess=*/false);
+  if (!facts.lives())
+    return fail("use of a dangling pointer",
+                nameOf(facts) + (facts.variable == None ? " has been freed" : " exists no more"));
+  int64_t first = pointer.offset();
+  if (first >= 0 && size >= 0 && size <= facts.bytes - first)
+    return fail("access beyond a member", "in " + nameOf(facts));
+  int64_t element = facts.layout != None     ? program.types[program.innermost(facts.layout)].bytes
+                    : facts.variable != None ? program.variables[facts.variable].type.bytes()
+                                             : 1;
+  int64_t outside = first < 0 ? first : std::max(first, facts.bytes);
+  fail(what, "index " + Twine(divideFloorSigned(outside, element)) + " of " + nameOf(facts) + ", whose length is " +
+                 Twine(facts.bytes / element));
+}
+
+bool Machine::reach(Value pointer, int64_t size, bool isWrite) {
+  ObjectFacts facts = pointer.isAddress() ? factsOf(pointer, /*isAccess=*/true) : ObjectFacts();
+  int64_t first = pointer.offset(), end = pointer.end ? std::min<int64_t>(pointer.end, facts.bytes) : facts.bytes;
+  if (first < static_cast<int64_t>(pointer.begin) || size < 0 || size > end - first) {
+    miss(pointer, size, "access outside of the array");
+    return false;
+  }
+  if (isWrite && facts.variable != None && program.variables[facts.variable].isLiteral)
+    undefined("write to a string literal");
+  return true;
+}
+
+Value Machine::move(const Instruction &now, int64_t bytes) {
+  Value pointer = pointerAt(0);
+  if (bytes == 0 || pointer.kind == Kind::Open)
+    return pointer;
+  if (!pointer.isAddress()) {
+    if (pointer.kind != Kind::Number)
+      return {static_cast<int64_t>(Gap::Kind::Address), Kind::Open};
+    if (now.isChecked && pointer.bits == 0)
+      miss(pointer, 0, "");
+    return {static_cast<int64_t>(static_cast<uint64_t>(pointer.bits) + static_cast<uint64_t>(bytes))};
+  }
+  pointer = pointer.movedBy(bytes);
+  if (now.isChecked && checksBounds &&
+      (pointer.offset() < 0 || pointer.offset() > factsOf(pointer, /*isAccess=*/false).bytes))
+    miss(pointer, 0, now.isWritten ? "pointer outside of the array" : "access outside of the array");
+  return pointer;
+}
+
+Value Machine::offset(const Instruction &now) {
+  int64_t index = number(1), bytes = 0;
+  if (index < 0 && !now.operandType.isSigned)
+    index = INT64_MAX;
+  if (MulOverflow(index, now.constant, bytes))
+    bytes = (index < 0) == (now.constant < 0) ? INT64_MAX : INT64_MIN;
+  return move(now, bytes);
+}
+
+Value Machine::member(const Instruction &now) {
+  Value pointer = move(now, now.constant);
+  if (!pointer.isAddress())
+    return pointer;
+  bool isBounded = now.size && pointer.offset() >= 0 && isUInt<Value::BoundBits>(pointer.offset() + now.size);
+  pointer.begin = isBounded ? pointer.offset() : 0;
+  pointer.end = isBounded ? pointer.offset() + now.size : 0;
+  return pointer;
+}
+
+/// A pointer to a member can be turned into one to its struct.
+Value Machine::cast(const Instruction &now) {
+  Value pointer = operand(0);
+  if (pointer.kind != Kind::Pointer)
+    return pointer;
+  TypeId element = program.innermost(now.type.pointee);
+  noteType(pointer, element);
+  if (program.types[element].kind == ObjectType::Kind::Struct &&
+      program.types[element].bytes > static_cast<int64_t>(pointer.end) - pointer.offset())
+    pointer.begin = pointer.end = 0;
+  return pointer;
+}
+
+Value Machine::distance(const Instruction &now) {
+  Value a = pointerAt(0), b = pointerAt(1);
+  if (!a.isAddress())
+    a = {number(0)};
+  if (!b.isAddress())
+    b = {number(1)};
+  if (a.isAddress() != b.isAddress() || (a.isAddress() && a.object() != b.object()))
+    undefined("pointers into different objects");
+  auto position = [](Value pointer) {
+    return static_cast<uint64_t>(pointer.isAddress() ? pointer.offset() : pointer.bits);
+  };
+  return {static_cast<int64_t>(position(a) - position(b)) / now.constant};
+}
+
+bool Machine::lacksValue(Value value) const {
+  auto isUnset = [](const Piece &piece) { return piece.whole.kind == Kind::Unset; };
+  return value.kind == Kind::Unset || (value.kind == Kind::Pieces && any_of(pieces.of(value), isUnset));
+}
+
+/// What a register holds for bytes that all have values.
+Value Machine::typed(Value value, const Instruction &as) {
+  ScalarType type = as.type;
+  if (value.kind != Kind::Number && !as.isFaint && !as.isCopied)
+    value = retype(value, type);
+  if (value.kind == Kind::Extended)
+    return type.width > 64 ? Value{value.bits} : Value{static_cast<int64_t>(Gap::Kind::Bytes), Kind::Open};
+  if (value.kind != Kind::Number)
+    return value;
+  if (!type.isFloat)
+    return program.isMath && type.width > 1 ? value : Value{Program::normalize(type, value.bits)};
+  if (type.width == 32)
+    return {bitsOf(std::bit_cast<float>(static_cast<int32_t>(value.bits)))};
+  return type.width > 64 && value.bits ? Value{static_cast<int64_t>(Gap::Kind::Bytes), Kind::Open} : value;
+}
+
+Value Machine::load(Value pointer, const Instruction &as) {
+  if (!reach(pointer, as.type.bytes(), /*isWrite=*/false))
+    return {};
+  Value value = read(pointer, static_cast<unsigned>(as.size));
+  if (value.kind != Kind::Number && !as.isCopied && lacksValue(value))
+    return readUnset(pointer, as.type, nameOf(factsOf(pointer, /*isAccess=*/false), pointer.offset()));
+  return typed(value, as);
+}
+
+void Machine::store(const Instruction &now) {
+  if (Value pointer = pointerAt(0); reach(pointer, now.type.bytes(), /*isWrite=*/true))
+    write(pointer, static_cast<unsigned>(now.size),
+          inMemory(isLazy ? willStore(operand(1)) : operand(1), now.type, program.isMath));
+}
+
+static bool hasUnsigned(const Program &program, TypeId layout) {
+  const ObjectType &inner = program.types[program.innermost(layout)];
+  return inner.members.empty()
+             ? !inner.scalar.isSigned
+             : any_of(inner.members, [&](const ObjectType::Member &one) { return hasUnsigned(program, one.type); });
+}
+
+bool Machine::fillOrCopy(const Instruction &now) {
+  int64_t count = number(2);
+  Value to = pointerAt(0), from = now.code == Code::Copy ? pointerAt(1) : Value{number(1)};
+  if (!reach(to, count, /*isWrite=*/true))
+    return true;
+  // A mathematical integer is read whole, so its bytes would always have a sign.
+  if (now.code == Code::Fill && program.isMath && from.bits > INT8_MAX)
+    if (ObjectFacts facts = factsOf(to, /*isAccess=*/false);
+        facts.layout != None ? hasUnsigned(program, facts.layout)
+                             : facts.variable == None || !program.variables[facts.variable].type.isSigned)
+      cut(Gap::Kind::Bytes);
+  if (now.code == Code::Fill)
+    return fill(to, from.bits, count);
+  return !reach(from, count, /*isWrite=*/false) || copy(to, from, count);
+}
+
+void Machine::takeArbitrary(Value pointer, VarId id, InputId source) {
+  const Variable &variable = program.variables[id];
+  for (int64_t cell = 0; cell < variable.cells() && !isOver; ++cell) {
+    ScalarType type = program.cellType(variable, cell);
+    Value given = input(source, type, static_cast<uint64_t>(cell));
+    int64_t byte = variable.isAggregate ? program.byteOfCell(variable.layout, cell) : cell * type.bytes();
+    if (!type.isTruth())
+      write(pointer.movedBy(byte), std::min(type.bytes(), WidestValue),
+            type.isPointer() ? Value() : inMemory(given, type, program.isMath));
+  }
+}
+
+void Machine::takeString(const Instruction &now) {
+  Value pointer = pointerAt(0);
+  if (!reach(pointer, 1, /*isWrite=*/false))
+    return;
+  int64_t length = factsOf(pointer, /*isAccess=*/false).bytes - pointer.offset() - 1;
+  for (int64_t i = 0; i < length && !isOver; ++i)
+    write(pointer.movedBy(i), 1, input(static_cast<InputId>(now.constant), ScalarType::character(), i));
+  write(pointer.movedBy(length), 1, {});
+}
+
+Value Machine::declareObject(const Instruction &now) {
+  int64_t count = now.from.empty() ? 1 : number(0);
+  if (count < 1 || count > MostCells || count > FarApart / 2 / now.size) {
+    undefined("invalid length of an array",
+              "`" + program.variables[now.constant].name + "` would hold " + Twine(count) + " values");
+    count = 0;
+  }
+  return declare(now, count * now.size);
+}
+
+} // namespace tenon::seq::bytecode

@@ -1,0 +1,134 @@
+//===- Addresses.cpp - Operators on addresses and identities --------------===//
+
+#include "tenon/C/Machine/Machine.h"
+
+#include "tenon/C/Read/SequentialArithmetic.h"
+
+using namespace llvm;
+
+namespace tenon::seq::bytecode {
+
+/// `malloc` gives addresses that are multiples of this.
+static constexpr int64_t AlignmentOfBlocks = 16;
+
+/// Whether the same characters follow, so that a compiler may keep two literals in one place.
+bool Machine::areSameLiteral(Value a, Value b) {
+  int64_t length = factsOf(a, /*isAccess=*/false).bytes - a.offset();
+  if (a.offset() < 0 || b.offset() < 0 || length != factsOf(b, /*isAccess=*/false).bytes - b.offset())
+    return false;
+  for (int64_t i = 0; i < length; ++i)
+    if (read(a.movedBy(i), 1) != read(b.movedBy(i), 1))
+      return false;
+  return true;
+}
+
+/// Another object may lie there.
+static bool isAstray(Value address, ObjectFacts facts) {
+  return facts.lives() && (address.offset() < 0 || address.offset() > facts.bytes);
+}
+
+bool Machine::areSameAddress(Value a, Value b) {
+  if (a.kind == Kind::Pointer && b.kind == Kind::Pointer && a.object() == b.object())
+    return a.bits == b.bits;
+  ObjectFacts x = factsOf(a, /*isAccess=*/false), y = factsOf(b, /*isAccess=*/false);
+  auto isGlobal = [&](ObjectFacts facts) {
+    const Variable &variable = program.variables[facts.variable];
+    return variable.function == None && !variable.isThreadLocal;
+  };
+  bool areBlocks = x.variable == None && y.variable == None, mayBeEqual = false;
+  if (areBlocks && (!x.lives() || !y.lives())) {
+    if (a.offset() == b.offset())
+      return isReused(a, b);
+    mayBeEqual = (a.offset() - b.offset()) % AlignmentOfBlocks == 0;
+  } else if (x.variable != None && y.variable != None) {
+    bool touch = (a.offset() >= x.bytes && b.offset() == 0) || (b.offset() >= y.bytes && a.offset() == 0);
+    if (x.lives() && y.lives())
+      mayBeEqual = touch || (program.variables[x.variable].isLiteral && program.variables[y.variable].isLiteral &&
+                             areSameLiteral(a, b));
+    else
+      mayBeEqual = !isGlobal(x) && !isGlobal(y);
+  }
+  if (mayBeEqual || isAstray(a, x) || isAstray(b, y))
+    noteGap(Gap::Kind::Address);
+  return a.bits == b.bits;
+}
+
+/// Compares two values of which one is no number, unless the platform decides that.
+std::optional<bool> Machine::areEqual(Value a, Value b) {
+  constexpr int64_t LeastAddress = 4096;
+  if (a.isAddress() && b.isAddress())
+    return areSameAddress(a, b);
+  if (a.kind == Kind::Number)
+    std::swap(a, b);
+  auto isKnown = [](Value value) {
+    return value.isAddress() || is_contained({Kind::Function, Kind::Thread, Kind::Handle}, value.kind);
+  };
+  auto isThread = [](Value value) { return value.kind == Kind::Thread || value.kind == Kind::Handle; };
+  // On Linux, the identity of a thread is an address too.
+  if (isKnown(a) && b.kind == Kind::Number && b.bits < LeastAddress)
+    return false;
+  if (!isKnown(a) || !isKnown(b))
+    return std::nullopt;
+  // A new thread may have got the identity of one that is gone.
+  if (isThread(a) && isThread(b) && (a.kind != b.kind || a == Value{0, Kind::Thread} || b == Value{0, Kind::Thread}))
+    return std::nullopt;
+  return a == b;
+}
+
+/// The bits below the alignment of an object are those of the offset, and programs keep marks in them.
+std::optional<Value> Machine::computeOnLowBits(Op op, Value address, int64_t bits) {
+  VarId variable = factsOf(address, /*isAccess=*/false).variable;
+  int64_t alignment = variable == None ? AlignmentOfBlocks : code.storage[variable].alignment,
+          offset = address.offset();
+  bool isLow = bits >= 0 && bits < alignment;
+  if (op == Op::BitAnd && isLow)
+    return Value{offset & bits};
+  if (op == Op::Remainder && bits > 0 && alignment % bits == 0)
+    return Value{offset & (bits - 1)};
+  if (op == Op::BitAnd && bits < 0 && ~bits < alignment)
+    return address.movedBy((offset & bits) - offset);
+  if ((op == Op::BitOr || op == Op::BitXor) && isLow)
+    return address.movedBy((op == Op::BitOr ? offset | bits : offset ^ bits) - offset);
+  return std::nullopt;
+}
+
+/// Gives the results that are the same wherever objects lie, and those for which all ways are tried.
+std::optional<Value> Machine::computeOnAddress(const Instruction &now, Value a, Value b) {
+  if (now.op == Op::Equal || now.op == Op::NotEqual) {
+    std::optional<bool> isEqual = areEqual(a, b);
+    return isEqual ? std::optional(Value{*isEqual == (now.op == Op::Equal)}) : std::nullopt;
+  }
+  if (now.op == Op::Convert) {
+    if (now.type.width == 1) {
+      std::optional<bool> isZero = areEqual(a, {});
+      return isZero ? std::optional(Value{!*isZero}) : std::nullopt;
+    }
+    a.begin = a.end = 0;
+    bool isKept = now.type.width == now.operandType.width || (now.type.width == 64 && a.kind == Kind::Thread);
+    return isKept ? std::optional(a) : std::nullopt;
+  }
+  bool isOrder = now.op >= Op::Less && now.op <= Op::GreaterEqual;
+  if (a.isAddress() && b.isAddress() && (isOrder || now.op == Op::Subtract)) {
+    if (a.object() == b.object() && a.kind == b.kind)
+      return Value{isOrder ? compareValues(now.op, a.bits, b.bits) : a.bits - b.bits};
+    ObjectFacts x = factsOf(a, /*isAccess=*/false), y = factsOf(b, /*isAccess=*/false);
+    // One variable may begin where another ends, which a strict comparison would show.
+    bool mayTouch = x.variable != None && y.variable != None &&
+                    (now.op == Op::Less || now.op == Op::GreaterEqual ? a.offset() == x.bytes && b.offset() == 0
+                                                                      : b.offset() == y.bytes && a.offset() == 0);
+    if (isOrder && x.lives() && y.lives() && !isAstray(a, x) && !isAstray(b, y) && !mayTouch)
+      return Value{isBelow(a.object(), b.object()) == (now.op <= Op::LessEqual)};
+    return std::nullopt;
+  }
+  if (isOrder && (a.isAddress() ? b : a) == Value() && (a.isAddress() || b.isAddress()))
+    return Value{compareValues(now.op, a.isAddress(), b.isAddress())};
+  if (b.isAddress() && is_contained({Op::Add, Op::BitAnd, Op::BitOr, Op::BitXor}, now.op))
+    std::swap(a, b);
+  if (!a.isAddress() || b.kind != Kind::Number)
+    return std::nullopt;
+  if ((now.op == Op::Add || now.op == Op::Subtract) && isInt<Value::OffsetBits - 3>(b.bits))
+    return a.movedBy(now.op == Op::Add ? b.bits : -b.bits);
+  return computeOnLowBits(now.op, a, b.bits);
+}
+
+} // namespace tenon::seq::bytecode

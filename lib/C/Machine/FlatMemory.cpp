@@ -1,0 +1,211 @@
+//===- FlatMemory.cpp - The bytes of a single run -------------------------===//
+
+#include "FlatMemory.h"
+
+#include "llvm/Support/Endian.h"
+
+using namespace llvm;
+using support::endian::read64le, support::endian::write64le;
+
+namespace tenon::seq::bytecode {
+
+/// The tags of eight bytes of a number, and of a pointer.
+static constexpr uint64_t NumberTags = 0x0101010101010101, PointerTags = 0x0f0e0d0c0b0a0908;
+
+static uint64_t maskOfBytes(unsigned size) {
+  return ~uint64_t(0) >> (64 - 8 * size);
+}
+
+FlatMemory::FlatMemory(const Program &program, const Bytecode &code, PieceTable &pieces)
+    : code(code), pieces(pieces), objects(program.variables.size() + 1), globals(objects.size()) {
+  for (auto [id, variable] : enumerate(program.variables))
+    if (variable.function == None)
+      objects[id + 1] = {{code.storage[id].bytes, static_cast<VarId>(id), variable.layout}, 0, true};
+}
+
+void FlatMemory::reset() {
+  objects.resize(globals);
+  for (ObjectId id : usedGlobals)
+    objects[id] = {objects[id].facts, 0, true};
+  usedGlobals.clear();
+  others.clear();
+  pageBytes = 0;
+}
+
+Value FlatMemory::create(ObjectFacts facts, int byte) {
+  objects.push_back({facts, byte});
+  return Value::pointer(static_cast<ObjectId>(objects.size() - 1));
+}
+
+void FlatMemory::dropPages(Object &object) {
+  for (const std::unique_ptr<uint8_t[]> &page : object.pages)
+    pageBytes -= page ? static_cast<size_t>(object.pageSize()) : 0;
+  object.pages.clear();
+}
+
+void FlatMemory::destroy(ObjectId id) {
+  dropPages(objects[id]);
+  objects[id].facts.bytes = -1;
+}
+
+/// A page has room to spare, so that eight bytes or tags can be read and written back at once.
+void FlatMemory::addPage(ObjectId id, size_t number) {
+  Object &object = objects[id];
+  if (id < globals && object.pages.empty())
+    usedGlobals.push_back(id);
+  if (number >= object.pages.size())
+    object.pages.resize(number + 1);
+  auto size = static_cast<size_t>(object.pageSize());
+  pageBytes += size;
+  uint8_t *page = new uint8_t[2 * size + WidestValue];
+  object.pages[number].reset(page);
+  std::fill_n(page, size, object.byte);
+  std::fill_n(page + size, size + WidestValue, object.byte == NoByte ? UnsetTag : NumberTag);
+  if (!object.hasInitialValues)
+    return;
+  int64_t first = static_cast<int64_t>(number) * PageSize;
+  const std::vector<Bytecode::InitialValue> &all = code.storage[object.facts.variable].initial;
+  for (auto next = partition_point(all, [&](const auto &initial) { return initial.offset < first; });
+       next != all.end() && next->offset < first + PageSize; ++next)
+    put(Value::pointer(id, next->offset), next->size, next->value);
+}
+
+FlatMemory::Span FlatMemory::spanAt(Value pointer) {
+  Object &object = objects[pointer.object()];
+  auto number = static_cast<size_t>(pointer.offset()) / PageSize,
+       within = static_cast<size_t>(pointer.offset()) % PageSize;
+  if (number >= object.pages.size() || !object.pages[number])
+    addPage(pointer.object(), number);
+  uint8_t *bytes = object.pages[number].get() + within;
+  return {bytes, bytes + object.pageSize(), object.pageSize() - static_cast<int64_t>(within)};
+}
+
+/// The value that begins at a byte. A number counts as one of a single byte.
+FlatMemory::Stored FlatMemory::storedAt(Value start) {
+  Span span = spanAt(start);
+  if (*span.tags == OtherTag)
+    return others.lookup(start.bits);
+  if (*span.tags != PointerTag)
+    return {*span.tags == UnsetTag ? Value{0, Value::Kind::Unset} : Value{lowBytes(*span.bytes, 1)}, 1};
+  uint64_t bits = 0;
+  for (unsigned i = 0; i < WidestValue; ++i)
+    bits |= uint64_t(*spanAt(start.movedBy(i)).bytes) << 8 * i;
+  return {{static_cast<int64_t>(bits), Value::Kind::Pointer}, WidestValue};
+}
+
+Value FlatMemory::readPieces(Value pointer, unsigned size) {
+  uint8_t tag = *spanAt(pointer).tags;
+  unsigned before = tag < PointerTag ? 0 : tag % WidestValue;
+  Pieces all;
+  while (all.size() < before + size) {
+    Stored stored = storedAt(pointer.movedBy(std::ssize(all) - before));
+    if (all.empty() && before == 0 && stored.size == size)
+      return stored.value;
+    pieces.split(stored.value, stored.size, all);
+  }
+  return pieces.join(ArrayRef(all).slice(before, size));
+}
+
+Value FlatMemory::read(Value pointer, unsigned size) {
+  if (Span span = spanAt(pointer); size <= span.room) {
+    uint64_t tags = read64le(span.tags) & maskOfBytes(size);
+    auto bits = static_cast<int64_t>(read64le(span.bytes));
+    if (tags == (NumberTags & maskOfBytes(size)))
+      return {lowBytes(bits, size)};
+    if (tags == PointerTags)
+      return {bits, Value::Kind::Pointer};
+  }
+  return readPieces(pointer, size);
+}
+
+/// No value may lie partly within the bytes.
+void FlatMemory::put(Value pointer, unsigned size, Value value) {
+  uint64_t tags = PointerTags + PointerTag * NumberTags;
+  if (value.kind == Value::Kind::Number && value.bits == lowBytes(value.bits, size))
+    tags = NumberTags;
+  else if (value.kind == Value::Kind::Unset)
+    tags = UnsetTag;
+  else if (value.kind == Value::Kind::Pointer && !value.end && size == WidestValue)
+    tags = PointerTags;
+  else
+    others[pointer.bits] = {value, size};
+  auto bits = static_cast<uint64_t>(value.bits);
+  if (Span span = spanAt(pointer); size <= span.room) {
+    uint64_t mask = maskOfBytes(size);
+    write64le(span.bytes, (read64le(span.bytes) & ~mask) | (bits & mask));
+    write64le(span.tags, (read64le(span.tags) & ~mask) | (tags & mask));
+    return;
+  }
+  for (unsigned i = 0; i < size; ++i) {
+    Span span = spanAt(pointer.movedBy(i));
+    *span.bytes = static_cast<uint8_t>(bits >> 8 * i);
+    *span.tags = static_cast<uint8_t>(tags >> 8 * i);
+  }
+}
+
+/// Takes the values apart that lie partly within so many bytes.
+void FlatMemory::separate(Value pointer, int64_t count) {
+  for (Value edge : {pointer, pointer.movedBy(count)}) {
+    uint8_t tag = edge.offset() < objects[edge.object()].facts.bytes ? *spanAt(edge).tags : uint8_t(UnsetTag);
+    if (tag < PointerTag || tag % WidestValue == 0)
+      continue;
+    Value start = edge.movedBy(-int64_t(tag % WidestValue));
+    Stored stored = storedAt(start);
+    for (unsigned i = 0; i < stored.size; ++i)
+      put(start.movedBy(i), 1, pieces.slice(stored.value, stored.size, i, 1));
+  }
+}
+
+void FlatMemory::write(Value pointer, unsigned size, Value value) {
+  Span span = spanAt(pointer);
+  uint64_t tags = read64le(span.tags) & maskOfBytes(size);
+  if (size > span.room || ((tags & ~NumberTags) && tags != PointerTags))
+    separate(pointer, size);
+  put(pointer, size, value);
+}
+
+void FlatMemory::fill(Value to, int byte, int64_t count) {
+  if (Object &object = objects[to.object()]; count == object.facts.bytes && count > PageSize) {
+    dropPages(object);
+    if (std::exchange(object.hasInitialValues, false))
+      usedGlobals.push_back(to.object());
+    object.byte = byte;
+    return;
+  }
+  separate(to, count);
+  for (int64_t done = 0; done < count && !isExhausted();) {
+    Span span = spanAt(to.movedBy(done));
+    int64_t part = std::min(span.room, count - done);
+    std::fill_n(span.bytes, part, byte);
+    std::fill_n(span.tags, part, NumberTag);
+    done += part;
+  }
+}
+
+void FlatMemory::copy(Value to, Value from, int64_t count) {
+  separate(from, count);
+  separate(to, count);
+  copiedBytes.clear();
+  copiedTags.clear();
+  while (std::ssize(copiedBytes) < count) {
+    Span span = spanAt(from.movedBy(std::ssize(copiedBytes)));
+    int64_t part = std::min(span.room, count - std::ssize(copiedBytes));
+    copiedBytes.insert(copiedBytes.end(), span.bytes, span.bytes + part);
+    copiedTags.insert(copiedTags.end(), span.tags, span.tags + part);
+  }
+  SmallVector<std::pair<int64_t, Stored>> copiedOthers;
+  for (int64_t i = 0; i < count && !others.empty(); ++i)
+    if (copiedTags[i] == OtherTag)
+      copiedOthers.emplace_back(to.bits + i, others.lookup(from.bits + i));
+  for (const auto &[start, stored] : copiedOthers)
+    others[start] = stored;
+  for (int64_t done = 0; done < count;) {
+    Span span = spanAt(to.movedBy(done));
+    int64_t part = std::min(span.room, count - done);
+    std::copy_n(&copiedBytes[done], part, span.bytes);
+    std::copy_n(&copiedTags[done], part, span.tags);
+    done += part;
+  }
+}
+
+} // namespace tenon::seq::bytecode

@@ -1,0 +1,39 @@
+//===- Gap.cpp - Why some runs are not followed ---------------------------===//
+
+#include "tenon/C/Machine/Gap.h"
+
+#include "llvm/Support/ErrorHandling.h"
+
+namespace tenon::seq {
+
+std::string describeGap(Gap::Kind kind, const std::string &at) {
+  using Kind = Gap::Kind;
+  switch (kind) {
+  case Kind::Threads:
+    return "a run has too many threads" + at;
+  case Kind::Blocks:
+    return "a thread has allocated too many living blocks" + at;
+  case Kind::Calls:
+    return "the call" + at + " is nested more deeply than Tenon can follow";
+  case Kind::Inputs:
+    return "only some values of an input were tried" + at + "; an `assume` can make them few";
+  case Kind::Address:
+    return "the number of an address is needed" + at + ", which differs from run to run";
+  case Kind::Identity:
+    return "the number of a thread is needed" + at + ", which differs from run to run";
+  case Kind::Time:
+    return "the value of a clock is needed" + at;
+  case Kind::Bytes:
+    return "the bytes of a `long double` or of a mathematical integer are needed" + at;
+  case Kind::Library:
+    return "the call" + at +
+           " has arguments outside the subset of C, or exceeds the 65,535 characters of `tenon_output`";
+  case Kind::Section:
+    return "the atomic section" + at + " has too many rounds or choices";
+  case Kind::Width:
+    return "too many numbers" + at + " need more than 64 bits";
+  }
+  llvm_unreachable("all gaps are listed");
+}
+
+} // namespace tenon::seq

@@ -1,0 +1,293 @@
+//===- Machine.cpp - The control of a thread ------------------------------===//
+
+#include "tenon/C/Machine/Machine.h"
+
+#include "tenon/C/Read/SequentialArithmetic.h"
+#include "tenon/C/Read/ThreadPrimitives.h"
+
+using namespace llvm;
+
+namespace tenon::seq::bytecode {
+
+Machine::Machine(const Program &program, Purpose purpose)
+    : program(program), code(compile(program, purpose)), visited(code.instructions.size()) {}
+
+Address Machine::site() const {
+  for (Frame frame : reverse(frames))
+    if (code.instructions[frame.at].range.isValid())
+      return frame.at;
+  return frames.back().at;
+}
+
+void Machine::undefined(const char *what, const Twine &detail) {
+  if (checksUndefined)
+    report(Fault::Undefined, what, detail);
+}
+
+void Machine::cut(Gap::Kind kind) {
+  noteGap(kind);
+  stop(Stop::Gap);
+}
+
+void Machine::forgetValues() {
+  pieces.clear();
+  bigs.clear();
+  bigNumbers.clear();
+}
+
+int64_t Machine::asNumber(size_t position) {
+  Value value = decide(operand(position));
+  switch (value.kind) {
+  case Kind::Number:
+    return value.bits;
+  case Kind::Big:
+    return *bigs[value.bits] < 0 ? INT64_MIN : INT64_MAX;
+  case Kind::Open:
+    cut(static_cast<Gap::Kind>(value.bits));
+    return 0;
+  default:
+    cut(value.kind == Kind::Thread || value.kind == Kind::Handle ? Gap::Kind::Identity : Gap::Kind::Address);
+    return 0;
+  }
+}
+
+int64_t Machine::numberOfThread(size_t position) {
+  if (Value identity = operand(position); identity.kind == Kind::Thread)
+    return identity.bits ? identity.bits : MostThreads + 1;
+  return number(position);
+}
+
+Machine::Frame Machine::newFrame(FunctionId function) {
+  size_t first = frames.empty() ? 0 : frames.back().base + code.routines[instruction().function].registers;
+  if (size_t needed = first + code.routines[function].registers; needed > registers.size()) {
+    registers.resize(2 * needed);
+    own = frames.empty() ? nullptr : &registers[frames.back().base];
+  }
+  return {code.routines[function].entry, first};
+}
+
+/// The type of a pointer to a function says nothing of its parameters, so arguments are converted when it is called.
+Value Machine::passThrough(size_t position, ScalarType from, ScalarType to) {
+  if (program.isMath && to.width > 1)
+    return operand(position);
+  bool keepsValue = from.isFloat == to.isFloat &&
+                    (from.width == to.width ? from.isSigned == to.isSigned || to.width == 64
+                                            : from.width < to.width && to.width > 1 && (to.isSigned || !from.isSigned));
+  if (keepsValue || operand(position).kind == Kind::Forgotten)
+    return operand(position);
+  if (to.width == 1 && operand(position).isAddress())
+    return {1};
+  if (from.isFloat || to.isFloat)
+    return computeFloating({Op::Convert, to}, from, number(position), 0);
+  return {Program::normalize(to, number(position))};
+}
+
+void Machine::call(const Instruction &now) {
+  bool isDirect = now.code == Code::Call;
+  Value pointer = isDirect ? Value{now.constant, Kind::Function} : decide(operand(0));
+  if (pointer.kind == Kind::Open || pointer.kind == Kind::Pieces)
+    return cut(Gap::Kind::Address);
+  if (pointer.kind != Kind::Function) {
+    report(Fault::OutOfBounds, "call through an invalid pointer", "");
+    return stop(Stop::Fault);
+  }
+  auto callee = static_cast<FunctionId>(pointer.bits);
+  Frame frame = newFrame(callee);
+  if (isDirect) {
+    for (size_t i = 0; i < now.from.size(); ++i)
+      registers[frame.base + i] = operand(i);
+  } else {
+    // Converting one argument may narrow an input of which another is a copy, so all are converted before any is
+    // passed.
+    ArrayRef<ScalarType> given = code.signatures[now.constant];
+    ArrayRef<VarId> parameters = program.functions[callee].parameters;
+    // The library calls start routines and handlers as loosely as programs declare them, and so does `f()`.
+    std::optional<ScalarType> result = program.functions[callee].result;
+    bool hasOtherResult =
+        result && !now.isDiscarded && (result->width != now.type.width || result->isFloat != now.type.isFloat);
+    if (!program.functions[now.function].isLibrary &&
+        (hasOtherResult || (!parameters.empty() && parameters.size() < given.size())))
+      undefined("invalid call", "`" + Twine(program.functions[callee].name) + "` has another type than the pointer");
+    for (bool passes : {false, true})
+      for (auto [i, parameter] : enumerate(parameters)) {
+        Value passed =
+            i < given.size() ? passThrough(i + 1, given[i], program.variables[parameter].type) : Value{0, Kind::Unset};
+        if (passes)
+          registers[frame.base + i] = passed;
+      }
+  }
+  if (enter(callee, frame))
+    frames.push_back(frame);
+}
+
+void Machine::leave(Value result) {
+  const Function &callee = program.functions[running->function];
+  frames.pop_back();
+  running = &instruction();
+  own = &registers[frames.back().base];
+  if (result.kind == Kind::Unset) {
+    if (!running->isDiscarded)
+      undefined("missing return value", "`" + Twine(callee.name) + "` gives back no value");
+    result = {};
+  }
+  finish(result);
+}
+
+void Machine::claim(const Instruction &now) {
+  if (isTrue())
+    return;
+  if (now.code == Code::Assume)
+    return stop(Stop::Assumption);
+  report(Fault::Assertion, "assertion fails", "");
+  stop(Stop::Fault);
+}
+
+Value Machine::readVariable(const Instruction &now) {
+  if (now.isCopied)
+    return operand(0);
+  if (lacksValue(operand(0))) {
+    Value given = readUnset({}, now.type, "`" + program.variables[now.constant].name + "`");
+    own[now.from[0]] = given;
+  }
+  // The variable may hold a byte that has been copied as it was.
+  return now.type.width == 8 ? typed(operand(0), now) : operand(0);
+}
+
+void Machine::finish(Value result) {
+  if (running->to != None)
+    own[running->to] = result;
+  ++frames.back().at;
+}
+
+uint64_t Machine::run(uint64_t most) {
+  uint64_t count = 0;
+  for (; !isOver && count < most; ++count) {
+    Frame &frame = frames.back();
+    const Instruction &now = code.instructions[frame.at];
+    running = &now;
+    own = &registers[frame.base];
+    if (isWatched && !watch(now))
+      continue;
+    visited[frame.at] = true;
+    auto give = [&](Value result) {
+      own[now.to] = result;
+      ++frame.at;
+    };
+    switch (now.code) {
+    case Code::Constant:
+      give({now.constant});
+      break;
+    case Code::FunctionAddress:
+      give({now.constant, Kind::Function});
+      break;
+    case Code::Read:
+      give(operand(0).kind <= Kind::Pointer && now.type.width != 8 ? operand(0) : readVariable(now));
+      break;
+    case Code::Move:
+    case Code::Write:
+      give(operand(0));
+      break;
+    case Code::Input:
+      give(input(static_cast<InputId>(now.constant), now.type, 0));
+      break;
+    case Code::Compute:
+      give(compute(now));
+      break;
+    case Code::Round:
+      repeat();
+      [[fallthrough]];
+    case Code::Jump:
+      frame.at = now.target;
+      break;
+    case Code::Branch:
+      frame.at =
+          (operand(0).kind == Kind::Number && !isWatched ? operand(0).bits : isTrue()) ? frame.at + 1 : now.target;
+      break;
+    case Code::Locate:
+      give(Value::pointer(static_cast<ObjectId>(now.constant) + 1));
+      break;
+    case Code::LocateOwn:
+      give(locateOwn(static_cast<VarId>(now.constant)));
+      break;
+    case Code::Offset:
+      give(offset(now));
+      break;
+    case Code::Member:
+      give(member(now));
+      break;
+    case Code::Cast:
+      give(cast(now));
+      break;
+    case Code::Distance:
+      give(distance(now));
+      break;
+    case Code::Load:
+      give(load(pointerAt(0), now));
+      break;
+    case Code::Store:
+      store(now);
+      ++frame.at;
+      break;
+    case Code::Fill:
+    case Code::Copy:
+      if (fillOrCopy(now))
+        give(operand(0));
+      break;
+    case Code::Arbitrary:
+      takeArbitrary(operand(0), static_cast<VarId>(now.size), static_cast<InputId>(now.constant));
+      ++frame.at;
+      break;
+    case Code::AnyString:
+      takeString(now);
+      ++frame.at;
+      break;
+    case Code::Declare:
+      give(declareObject(now));
+      break;
+    case Code::Release:
+      destroy(operand(0));
+      ++frame.at;
+      break;
+    case Code::Allocate: {
+      int64_t bytes = number(0);
+      give(bytes < 0 || bytes > now.size ? Value() : allocate(now.type.pointee, bytes, number(1)));
+      break;
+    }
+    case Code::Primitive:
+      give(primitive(now));
+      break;
+    case Code::Forget:
+    case Code::Unknown:
+    case Code::Count:
+    case Code::Thread:
+      // A thread that has ended has no frames.
+      if (Value result = perform(now); !frames.empty())
+        give(result);
+      break;
+    case Code::Call:
+    case Code::CallThrough:
+      call(now);
+      break;
+    case Code::Return:
+      leave(operand(0));
+      break;
+    case Code::Assume:
+    case Code::Assert:
+      claim(now);
+      ++frame.at;
+      break;
+    case Code::LeaveEntry:
+    case Code::Exit:
+      if (now.code == Code::Exit || frames.size() == 1)
+        stop(Stop::Exit);
+      ++frame.at;
+      break;
+    case Code::Unsupported:
+      cut(Gap::Kind::Library);
+      break;
+    }
+  }
+  return count;
+}
+
+} // namespace tenon::seq::bytecode

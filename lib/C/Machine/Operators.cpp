@@ -1,0 +1,146 @@
+//===- Operators.cpp - Operators on numbers -------------------------------===//
+
+#include "tenon/C/Machine/Machine.h"
+
+#include "tenon/C/Read/SequentialArithmetic.h"
+
+#include <cerrno>
+
+using namespace llvm;
+
+namespace tenon::seq::bytecode {
+
+static bool isComparison(Op op) {
+  return op >= Op::Less && op <= Op::NotEqual;
+}
+
+DynamicAPInt Machine::integerOf(Value value, ScalarType type) const {
+  if (value.kind == Kind::Big)
+    return *bigs[value.bits];
+  return program.isMath ? DynamicAPInt(value.bits) : WordArithmetic::toNumber(type, value.bits);
+}
+
+Value Machine::valueOf(const DynamicAPInt &integer) {
+  constexpr size_t MostBigNumbers = 1 << 22;
+  if (integer >= INT64_MIN && integer <= INT64_MAX)
+    return {static_cast<int64_t>(integer)};
+  if (bigs.size() == MostBigNumbers) {
+    cut(Gap::Kind::Width);
+    return {};
+  }
+  auto [entry, isNew] = bigNumbers.try_emplace(integer, bigs.size());
+  if (isNew)
+    bigs.push_back(&entry->first);
+  return {entry->second, Kind::Big};
+}
+
+Value Machine::computeFloating(const Operation &operation, ScalarType from, int64_t a, int64_t b) {
+  errno = 0;
+  FloatingResult result = seq::computeFloating(operation, from, a, b);
+  if (errno && program.readsErrno)
+    cut(Gap::Kind::Library);
+  if (!result.isDefined)
+    undefined("conversion out of range", printFloating(from, a) + " does not fit into " +
+                                             (operation.type.isSigned ? "a signed" : "an unsigned") + " integer of " +
+                                             Twine(unsigned(operation.type.width)) + " bits");
+  return {result.value};
+}
+
+Value Machine::computeExactly(const Instruction &now, const DynamicAPInt &a, const DynamicAPInt &b) {
+  if (isComparison(now.op))
+    return {compareValues(now.op, a, b)};
+  if (now.op == Op::Convert)
+    return valueOf(MathArithmetic::normalize(now.type, a));
+  if (now.op == Op::Index)
+    return computeNumbers(now, number(0), number(1));
+  if (const char *what = MathArithmetic::fault(now, a, b))
+    undefined(what, describeOperation(now.op, a, b));
+  return valueOf(now.op == Op::Negate ? -b : MathArithmetic::binary(now.op, now.type, a, b));
+}
+
+Value Machine::computeNumbers(const Instruction &now, int64_t a, int64_t b) {
+  if (now.operandType.isFloat || now.type.isFloat)
+    return computeFloating(now, now.operandType, a, b);
+  if (isComparison(now.op))
+    return {WordArithmetic::compare(now.op, now.operandType, a, b)};
+  switch (now.op) {
+  case Op::Not:
+    return {!a};
+  case Op::Complement:
+    return {Program::normalize(now.type, ~a)};
+  case Op::Convert:
+    return {Program::normalize(now.type, a)};
+  case Op::Index:
+    if (int64_t index = WordArithmetic::toIndex(now.type, a); checksBounds && (index < 0 || index >= b)) {
+      report(Fault::OutOfBounds, "access outside of the array",
+             "index " + Twine(index) + ", but the length is " + Twine(b));
+      stop(Stop::Fault);
+    }
+    return {a};
+  case Op::Negate:
+    a = 0;
+    break;
+  default:
+    break;
+  }
+  if (const char *what = WordArithmetic::fault(now, a, b); what && !now.wraps) {
+    if (program.isMath)
+      return computeExactly(now, DynamicAPInt(a), DynamicAPInt(b));
+    if (checksUndefined)
+      undefined(what, describeOperation(now.op, WordArithmetic::toNumber(now.type, a),
+                                        WordArithmetic::toNumber(now.type, b)));
+  }
+  return {WordArithmetic::binary(now.op == Op::Negate ? Op::Subtract : now.op, now.type, a, b)};
+}
+
+/// Gives the result of an operator on a number that the platform decides. That will do unless the operator can fail.
+Value Machine::open(const Instruction &now, Gap::Kind why) {
+  Value last = operand(now.from.size() - 1);
+  bool isPlain = last.kind == Kind::Number, isTotal = true;
+  if (now.operandType.isFloat)
+    isTotal = now.op != Op::Convert || now.type.isFloat;
+  else if (now.op == Op::Divide || now.op == Op::Remainder)
+    isTotal = isPlain && last.bits > 0;
+  else if (now.op == Op::ShiftLeft || now.op == Op::ShiftRight)
+    isTotal =
+        isPlain && last.bits >= 0 && last.bits < shiftedWidth(now) && (now.op == Op::ShiftRight || !now.type.isSigned);
+  else if (now.op == Op::Negate || (now.op >= Op::Add && now.op <= Op::Multiply))
+    isTotal = !now.type.isSigned || now.wraps;
+  if (now.op == Op::Index || (!isTotal && checksUndefined))
+    cut(why);
+  return {static_cast<int64_t>(why), Kind::Open};
+}
+
+Value Machine::computeOnOthers(const Instruction &now) {
+  size_t last = now.from.size() - 1;
+  if (now.isFaint && (operand(0).kind != Kind::Number || operand(last).kind != Kind::Number))
+    return {0, Kind::Forgotten};
+  if (std::optional<Value> result = computeLazily(now))
+    return *result;
+  // A Handle is left to areEqual().
+  auto plain = [&](size_t position) {
+    return operand(position).kind == Kind::Handle ? operand(position) : decide(operand(position));
+  };
+  Value a = plain(0), b = plain(last);
+  if (a.kind == Kind::Number && b.kind == Kind::Number)
+    return computeNumbers(now, a.bits, b.bits);
+  auto isInteger = [](Value value) { return value.kind == Kind::Number || value.kind == Kind::Big; };
+  if (isInteger(a) && isInteger(b))
+    return computeExactly(now, integerOf(a, now.type), integerOf(b, now.type));
+  if (std::optional<Value> result =
+          now.operandType.isFloat || now.type.isFloat ? std::nullopt : computeOnAddress(now, a, b))
+    return *result;
+  Value other = isInteger(a) ? b : a;
+  if (other.kind == Kind::Open)
+    return open(now, static_cast<Gap::Kind>(other.bits));
+  return open(now, other.kind == Kind::Thread || other.kind == Kind::Handle ? Gap::Kind::Identity : Gap::Kind::Address);
+}
+
+Value Machine::compute(const Instruction &now) {
+  Value a = operand(0), b = own[now.from.back()];
+  if (a.kind != Kind::Number || b.kind != Kind::Number || isLazy)
+    return computeOnOthers(now);
+  return computeNumbers(now, a.bits, b.bits);
+}
+
+} // namespace tenon::seq::bytecode

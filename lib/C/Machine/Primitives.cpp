@@ -1,0 +1,106 @@
+//===- Primitives.cpp - What the library of C is built from ---------------===//
+
+#include "tenon/C/Machine/Machine.h"
+
+#include "tenon/C/Read/CLibraryFaults.h"
+#include "tenon/C/Read/FloatingPoint.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/Format.h"
+
+#include <cerrno>
+
+using namespace llvm;
+
+namespace tenon::seq::bytecode {
+
+void Machine::reportMisuse() {
+  std::string text;
+  for (const Bytecode::InitialValue &letter : code.storage[operand(0).object() - 1].initial)
+    text += static_cast<char>(letter.value.bits);
+  undefined("invalid call", text);
+}
+
+void Machine::freeBlock(Value pointer) {
+  if (pointer.kind == Kind::Open || pointer.kind == Kind::Pieces)
+    return cut(Gap::Kind::Address);
+  ObjectFacts facts = pointer.isAddress() ? factsOf(pointer, /*isAccess=*/false) : ObjectFacts();
+  if (!pointer.isAddress() || facts.variable != None || pointer.offset() != 0)
+    undefined("invalid `free`", "`malloc` has not given this pointer");
+  else if (!facts.lives())
+    undefined("invalid `free`", "the memory has been freed before");
+  else
+    destroy(pointer);
+}
+
+void Machine::printReal(Value to) {
+  double real = realOf(number(1));
+  auto letter = static_cast<char>(number(2));
+  auto precision = static_cast<int>(number(3));
+  std::string format = (number(4) ? "%#.*" : "%.*") + std::string(1, letter), printed;
+  if (isOver)
+    return;
+  raw_string_ostream(printed) << llvm::format(format.c_str(), precision, real);
+  printed += '\0';
+  if (reach(to, std::ssize(printed), /*isWrite=*/true))
+    for (auto [i, c] : enumerate(printed))
+      write(to.movedBy(static_cast<int64_t>(i)), 1, {c});
+}
+
+/// The length and the value of the number with which a string begins.
+std::pair<int64_t, double> Machine::readReal(Value from, int64_t most, bool isFloat) {
+  const Instruction character{.code = Code::Load, .size = 1, .type = ScalarType::character()};
+  std::string word;
+  for (int64_t i = 0; i < most; ++i) {
+    Value letter = decide(load(from.isAddress() ? from.movedBy(i) : from, character));
+    if (letter.kind != Kind::Number)
+      cut(Gap::Kind::Address);
+    auto c = static_cast<char>(letter.bits);
+    if (letter.kind != Kind::Number || (!isAlnum(c) && !StringRef("+-.").contains(c)))
+      break;
+    word += c;
+  }
+  char *end = nullptr;
+  errno = 0;
+  double real = isFloat ? std::strtof(word.c_str(), &end) : std::strtod(word.c_str(), &end);
+  if (errno && program.readsErrno)
+    cut(Gap::Kind::Library);
+  return {end - word.c_str(), real};
+}
+
+Value Machine::primitive(const Instruction &now) {
+  if (now.constant == IsStrictPrimitive)
+    return {checksUndefined};
+  if (now.constant == IsKnownPrimitive)
+    return {1};
+  if (now.constant >= FirstFaultPrimitive) {
+    const LibraryFault &fault = LibraryFaults[now.constant - FirstFaultPrimitive];
+    std::string detail = fault.detail;
+    for (size_t i = 0; i < now.from.size(); ++i)
+      detail.replace(detail.find('#'), 1, std::to_string(number(i)));
+    undefined(fault.what, detail);
+    return {};
+  }
+  switch (static_cast<Primitive>(now.constant)) {
+  case Primitive::Free:
+    freeBlock(pointerAt(0));
+    return {};
+  case Primitive::Extent:
+    return {pointerAt(0).isAddress() ? factsOf(operand(0), /*isAccess=*/false).bytes : -1};
+  case Primitive::Gap: {
+    Value a = pointerAt(0), b = pointerAt(1);
+    return {a.isAddress() && b.isAddress() && a.object() == b.object() ? a.bits - b.bits : FarApart};
+  }
+  case Primitive::Digits:
+    printReal(operand(0));
+    return {};
+  case Primitive::Span:
+    return {readReal(pointerAt(0), number(1), /*isFloat=*/false).first};
+  case Primitive::Real:
+    return {bitsOf(readReal(pointerAt(0), number(1), number(2)).second)};
+  default:
+    return perform(now);
+  }
+}
+
+} // namespace tenon::seq::bytecode

@@ -1,0 +1,67 @@
+//===- RaceList.cpp - The distinct races of a program ---------------------===//
+
+#include "RaceList.h"
+
+#include "TraceRecorder.h"
+
+using namespace llvm;
+
+namespace tenon::seq::threads {
+
+std::vector<SMLoc> RaceList::declarationsOf(PlaceId id) const {
+  const Program &program = machine.program;
+  const Place &place = machine.places[id];
+  const Object &object = machine.places.object(place.object);
+  std::vector<SMLoc> declarations;
+  if (object.variable != None) {
+    for (SMRange declared : program.variables[object.variable].declared)
+      declarations.push_back(declared.Start);
+    declarations.push_back(program.variables[object.variable].range.Start);
+  }
+  int64_t byte = place.offset;
+  for (TypeId type = object.layout; type != None && byte >= 0;) {
+    const ObjectType &inner = program.types[program.innermost(type)];
+    if (inner.members.empty() || inner.isOpaque)
+      break;
+    byte %= inner.bytes;
+    const auto &member = *std::prev(partition_point(inner.members, [&](const auto &one) { return one.byte <= byte; }));
+    declarations.push_back(member.range.Start);
+    byte -= member.byte;
+    type = member.type;
+  }
+  return declarations;
+}
+
+bool RaceList::isIntended(const Outlook::Race &race) {
+  auto [entry, isNew] = intended.try_emplace({race.place, race.firstSite, race.secondSite});
+  if (!isNew)
+    return entry->second;
+  if (!comments)
+    comments.emplace(sources);
+  std::vector<SMLoc> spots = declarationsOf(race.place);
+  for (Address site : {race.firstSite, race.secondSite})
+    spots.push_back(machine.code.instructions[site].range.Start);
+  entry->second = any_of(spots, [&](SMLoc spot) {
+    return comments->silences({Severity::Remark, {spot, spot}, "", {}, WarningNames[size_t(Warning::DataRace)]});
+  });
+  hasIntended |= entry->second;
+  return entry->second;
+}
+
+bool RaceList::add(const Outlook::Race &race) {
+  bool isNew = false;
+  for (Address site : {race.firstSite, race.secondSite}) {
+    if (!seen.insert({race.place, site}).second)
+      continue;
+    std::vector<SMLoc> declarations = declarationsOf(race.place);
+    SourcePlace line = sourcePlaceOf(sources, machine.code.instructions[site].range);
+    isNew |= listed
+                 .emplace(machine.places.object(machine.places[race.place].object).family,
+                          declarations.empty() ? nullptr : declarations.back().getPointer(),
+                          line.file + ":" + std::to_string(line.line))
+                 .second;
+  }
+  return isNew;
+}
+
+} // namespace tenon::seq::threads

@@ -1,0 +1,38 @@
+//===- RaceList.h - The distinct races of a program -----------------------===//
+
+#ifndef TENON_LIB_C_THREADS_RACELIST_H
+#define TENON_LIB_C_THREADS_RACELIST_H
+
+#include "ThreadRuns.h"
+
+#include "tenon/Support/AllowComments.h"
+
+#include "llvm/ADT/DenseSet.h"
+
+namespace tenon::seq::threads {
+
+class RaceList {
+public:
+  RaceList(const StepMachine &machine, const llvm::SourceMgr &sources) : machine(machine), sources(sources) {}
+
+  /// Whether a comment `tenon: allow data-race` covers one of the accesses, or the declaration of what they access.
+  bool isIntended(const Outlook::Race &race);
+  /// Whether a race has a line that no earlier one for the same variable or member has had. It counts from now on.
+  bool add(const Outlook::Race &race);
+  bool hasIntended = false;
+
+private:
+  /// The declarations of a place's variable, and of the members that lead to it.
+  std::vector<llvm::SMLoc> declarationsOf(PlaceId place) const;
+
+  const StepMachine &machine;
+  const llvm::SourceMgr &sources;
+  std::optional<AllowComments> comments;
+  llvm::DenseMap<std::tuple<PlaceId, Address, Address>, bool> intended;
+  llvm::DenseSet<std::pair<PlaceId, Address>> seen;
+  std::set<std::tuple<uint32_t, const char *, std::string>> listed;
+};
+
+} // namespace tenon::seq::threads
+
+#endif // TENON_LIB_C_THREADS_RACELIST_H

@@ -1,0 +1,199 @@
+//===- StepInputs.cpp - Arbitrary values, chosen late ---------------------===//
+//
+// An input stays an interval while the program only copies it. A comparison with a number divides the interval, in all
+// copies at once. Any other operator needs a value. Then all are tried if they are few, and else some, which is a Gap.
+//
+//===----------------------------------------------------------------------===//
+
+#include "StepMachine.h"
+
+#include "tenon/C/Read/SequentialArithmetic.h"
+
+#include <bitset>
+
+using namespace llvm;
+
+namespace tenon::seq::threads {
+
+static constexpr uint64_t FewValues = 1024;
+static constexpr uint32_t InputsOfThread = 1024;
+
+static InputRange valuesOf(ScalarType type) {
+  if (type.isSigned || type.width == 64)
+    return {0, minIntN(type.width), maxIntN(type.width)};
+  return {0, 0, static_cast<int64_t>(maxUIntN(type.width))};
+}
+
+static uint64_t spanOf(InputRange range) {
+  return static_cast<uint64_t>(range.high) - static_cast<uint64_t>(range.low);
+}
+
+bool StepMachine::hasManyValues(Value value) const {
+  return value.kind == Kind::Arbitrary && spanOf(rangeOf(value)) >= FewValues;
+}
+
+Value StepMachine::valueOf(InputRange range) {
+  if (range.low == range.high)
+    return {range.low};
+  auto [entry, isNew] = rangeIds.try_emplace(range, ranges.size());
+  if (isNew)
+    ranges.push_back(range);
+  return {entry->second, Kind::Arbitrary};
+}
+
+Value StepMachine::newInput(int64_t low, int64_t high) {
+  std::bitset<InputsOfThread> taken;
+  forEachValue(StateStore::InputTrait, [&](Value value) {
+    if (value.kind == Kind::Arbitrary && rangeOf(value).identity / InputsOfThread == self)
+      taken.set(rangeOf(value).identity % InputsOfThread);
+  });
+  if (taken.all()) {
+    noteGap(Gap::Kind::Inputs);
+    return {low};
+  }
+  InputRange range{self * InputsOfThread, low, high};
+  while (taken[range.identity % InputsOfThread])
+    ++range.identity;
+  if (observer)
+    observer->narrowed(range, /*isNew=*/true);
+  return valueOf(range);
+}
+
+/// The result of the running instruction is any number of an interval.
+Value StepMachine::anyOf(ScalarType type, int64_t low, int64_t high) {
+  if (ignored.isKept(here()))
+    return newInput(low, high);
+  bool isAll = (low < 0 && !type.isSigned) || (program.isMath && high == INT64_MAX);
+  ignored.noteValues(here(), type,
+                     isAll ? Interval::ofType(type, program.isMath) : Interval{DynamicAPInt(low), DynamicAPInt(high)});
+  return ignoring(here());
+}
+
+Value StepMachine::input(InputId id, ScalarType type, uint64_t) {
+  if (type.isTruth() || type.isPointer())
+    return {};
+  if (type.isFloat) {
+    noteGap(Gap::Kind::Inputs);
+    return {};
+  }
+  InputRange range = valuesOf(type);
+  if (program.isMath && type.width >= 32)
+    range = {0, type.isSigned ? INT64_MIN : 0, INT64_MAX};
+  if (std::optional<int64_t> most = id == None ? std::nullopt : program.inputs[id].most)
+    range = {0, 0, *most};
+  return running->code == Code::Input ? anyOf(type, range.low, range.high) : newInput(range.low, range.high);
+}
+
+/// A time is an input. But an exact search has to show real runs, and nothing says that inputs grow as times do. So
+/// once a time matters, it has a clock that stands still or goes on by a step. The state keeps twice the count of these
+/// steps, plus 1 if time is sure to have passed since.
+Value StepMachine::readClock() {
+  constexpr int64_t MostSteps = 1000;
+  int64_t first = number(0), stride = number(1), most = number(2);
+  if (precision == Precision::Exact && ignored.isKept(here()) && !std::exchange(needsClock, true))
+    refine();
+  if (!needsClock)
+    return anyOf(running->type, 0, most);
+  noteGap(Gap::Kind::Time);
+  PlaceId place = places.shared(Shared::Clock);
+  int64_t state = use(place, QuietRead).bits, steps = state / 2;
+  if (stride == 0)
+    return {steps % 2 ? most : 0};
+  if (steps < MostSteps)
+    steps += state % 2 ? 1 : choose(2);
+  use(place, QuietWrite) = {2 * steps, steps ? Kind::Number : Kind::Initial};
+  return {first + steps * stride};
+}
+
+/// Whether nothing has this input once the instruction has run.
+bool StepMachine::isOnlyCopy(size_t position) {
+  size_t copies = 0;
+  forEachValue(StateStore::InputTrait, [&](Value value) { copies += value == operand(position); });
+  return copies == 1 && !is_contained(live[here() + 1].needed, running->from[position]);
+}
+
+Value StepMachine::narrow(Value input, int64_t low, int64_t high) {
+  InputRange range{rangeOf(input).identity, low, high};
+  if (observer)
+    observer->narrowed(range, /*isNew=*/false);
+  Value now = valueOf(range);
+  if (now == input)
+    return now;
+  replaceEverywhere(StateStore::InputTrait, [&](Value value) { return value == input ? now : value; });
+  return now;
+}
+
+/// Divides an input into parts that begin at these numbers, and chooses one.
+Value StepMachine::splitAt(Value input, ArrayRef<int64_t> starts) {
+  if (input.kind != Kind::Arbitrary)
+    return input;
+  InputRange range = rangeOf(input);
+  SmallVector<int64_t, 4> lows{range.low};
+  for (int64_t start : starts)
+    if (start > range.low && start <= range.high && !is_contained(lows, start))
+      lows.push_back(start);
+  sort(lows);
+  size_t part = lows.size() - 1 - choose(lows.size());
+  return narrow(input, lows[part], part + 1 < lows.size() ? lows[part + 1] - 1 : range.high);
+}
+
+Value StepMachine::pick(Value input) {
+  InputRange range = rangeOf(input);
+  if (spanOf(range) < FewValues) {
+    int64_t chosen = range.low + choose(spanOf(range) + 1);
+    return narrow(input, chosen, chosen);
+  }
+  noteGap(Gap::Kind::Inputs);
+  SmallVector<int64_t> samples;
+  int64_t near = std::clamp<int64_t>(0, range.low + 1, range.high - 3);
+  const int64_t usual[] = {near, near + 1, near - 1, near + 2, near + 3, range.high, range.low};
+  for (int64_t sample : concat<const int64_t>(options.samples, usual))
+    if (sample >= range.low && sample <= range.high && !is_contained(samples, sample))
+      samples.push_back(sample);
+  int64_t chosen = samples[choose(samples.size())];
+  return narrow(input, chosen, chosen);
+}
+
+/// Applies an operator to an input without choosing its value, if that is possible.
+std::optional<Value> StepMachine::computeOnInput(const Instruction &now) {
+  auto isInput = [&](size_t position) { return operand(position).kind == Kind::Arbitrary; };
+  ScalarType from = now.operandType;
+  if (now.op >= Op::Less && now.op <= Op::NotEqual) {
+    int64_t sides[2] = {};
+    if (operand(0) != operand(1)) {
+      size_t open = isInput(1) && (!isInput(0) || spanOf(rangeOf(operand(0))) < spanOf(rangeOf(operand(1))));
+      int64_t known = sides[1 - open] = number(1 - open), next = known + (known < INT64_MAX);
+      bool isEquality = now.op >= Op::Equal,
+           endsBelow = (now.op == Op::Less || now.op == Op::GreaterEqual) == (open == 0);
+      int64_t wraps = from.isSigned ? INT64_MIN : 0;
+      sides[open] =
+          lowestOf(splitAt(operand(open), {isEquality || endsBelow ? known : next, isEquality ? next : wraps}));
+    }
+    return Value{WordArithmetic::compare(now.op, from, sides[0], sides[1])};
+  }
+  if (!isInput(0))
+    return std::nullopt;
+  // The remaining operators map all numbers into an interval, and leave those alone that are in it.
+  InputRange range = rangeOf(operand(0)), results;
+  if (now.op == Op::Convert) {
+    if (now.type.width == 1)
+      return Value{lowestOf(splitAt(operand(0), {0, 1})) != 0};
+    results = valuesOf(now.type);
+  } else if (int64_t n = operand(now.from.size() - 1).bits;
+             now.op == Op::Remainder && operand(1).kind == Kind::Number && n > 0) {
+    results = {0, from.isSigned && range.low < 0 ? 1 - n : 0, n - 1};
+  } else if (now.op == Op::BitAnd && operand(1).kind == Kind::Number && n > 0 && isMask_64(n)) {
+    results = {0, 0, n};
+  } else {
+    return std::nullopt;
+  }
+  if (range.low >= results.low && range.high <= results.high)
+    return operand(0);
+  bool givesAll =
+      now.op == Op::Convert ? spanOf(range) >= spanOf(results) : range.low <= results.low && range.high >= results.high;
+  if (!givesAll || !isOnlyCopy(0))
+    return std::nullopt;
+  return narrow(operand(0), results.low, results.high);
+}
+
+} // namespace tenon::seq::threads

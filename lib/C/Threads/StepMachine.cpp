@@ -1,0 +1,280 @@
+//===- StepMachine.cpp - The control of a step ----------------------------===//
+
+#include "StepMachine.h"
+
+using namespace llvm;
+
+namespace tenon::seq::threads {
+
+/// A step ends after so many rounds of loops and calls. Within an atomic section it cannot, and is given up much later.
+static constexpr unsigned RoundsOfStep = 1 << 10, RoundsOfSection = 1 << 17;
+static constexpr size_t MostCalls = 10'000, MostVariants = 1 << 14;
+
+StepMachine::StepMachine(const Program &program, const ThreadOptions &options, Precision precision, bool isSymmetric)
+    : Machine(program, Purpose::Search), options(options), precision(precision), isSymmetric(isSymmetric),
+      store([this](ObjectId id) { return places.object(id).thread > 1 && places.object(id).variable != None; }),
+      places(program, code, pieces), live(analyzeRegisters(code, program)),
+      ignored(code, program.isMath, options.checkUndefined) {
+  checksUndefined = options.checkUndefined;
+  checksBounds = options.checkUndefined || options.checkBounds;
+  allowsSpurious = isSymmetric && options.hasSpurious;
+  isLazy = precision != Precision::Exact;
+  if (precision == Precision::Exact)
+    ignored.keepDoubts();
+  ignored.takeRefinement();
+}
+
+void StepMachine::keepDoubts() {
+  ignored.keepDoubts();
+  hasRefined |= ignored.takeRefinement();
+}
+
+void StepMachine::restart() {
+  refinements += hasRefined;
+  hasIgnored = hasRefined = hasGuessed = hasUncheckedInput = mayHideDeadlock = false;
+}
+
+size_t StepMachine::mostEqualThreads() const {
+  size_t most = 0;
+  for (const Routine &routine : make_second_range(routines))
+    most = std::max(most, routine.threads.size());
+  return most;
+}
+
+//===-- Between steps -----------------------------------------------------===//
+
+void StepMachine::forEachLive(ArrayRef<Frame> stack, function_ref<void(Value &)> visit) {
+  for (const Frame &frame : stack) {
+    bool isCaller = &frame != &stack.back();
+    for (Register needed : live[frame.at + isCaller].needed)
+      if (!isCaller || needed != code.instructions[frame.at].to)
+        visit(registers[frame.base + needed]);
+  }
+}
+
+Point StepMachine::pointOf(ThreadId thread, Word addresses) const {
+  return Point(isSymmetric && thread > 1 ? 0 : thread) << 32 | addresses;
+}
+
+/// A thread is stored as the row of its addresses and the registers that it needs. The tables of the library order its
+/// start and its join.
+void StepMachine::suspend(ThreadId thread, ArrayRef<Frame> stack) {
+  SmallVector<Word, 32> words;
+  for (Frame frame : stack)
+    words.push_back(store.encode({frame.at}));
+  words = {store.row(words)};
+  step->nextPoints.push_back(pointOf(thread, words.front()));
+  forEachLive(stack, [&](Value &value) { words.push_back(store.encode(value)); });
+  use(places.frames(thread), Commutes) = store.decode(store.row(words));
+}
+
+void StepMachine::resume(Word row) {
+  const Word *next = store.itemsOf(row).begin();
+  step->point = pointOf(self, *next);
+  frames.clear();
+  ArrayRef<Word> addresses = store.itemsOf(*next);
+  for (const Word &word : addresses) {
+    auto address = static_cast<Address>(store.decode(word).bits);
+    frames.push_back({address, newFrame(code.instructions[address].function).base});
+    for (Register faint : live[address + (&word != &addresses.back())].faint)
+      registers[frames.back().base + faint] = {0, Kind::Forgotten};
+  }
+  forEachLive(frames, [&](Value &value) { value = store.decode(*++next); });
+}
+
+Word StepMachine::initialState() {
+  Step first;
+  step = &first;
+  frames.clear();
+  registers.clear();
+  suspend(1, Frame{code.start, newFrame(program.entry).base});
+  step = nullptr;
+  return successor(first);
+}
+
+/// What `main` does after the end of a detached thread may come before that end in another run.
+bool StepMachine::isMainAlone(Word state) {
+  for (ThreadId thread = 2; thread <= places.lastThread(); ++thread)
+    if (store.at(state, places.frames(thread)))
+      return false;
+  return !detaches;
+}
+
+Word StepMachine::successor(const Step &taken) {
+  SmallVector<StateStore::Change, 16> changes;
+  for (const Use &used : taken.uses)
+    if (used.modes & (Writes | Commutes))
+      changes.emplace_back(used.place, store.encode(used.value));
+  sort(changes, less_first());
+  return store.with(taken.base, changes);
+}
+
+void StepMachine::runFirst(Word state, ThreadId thread, Step &result) {
+  before = state;
+  self = thread;
+  variants = 0;
+  choices.clear();
+  runNext(result);
+}
+
+bool StepMachine::hasNext() {
+  while (!choices.empty() && ++choices.back().taken == choices.back().count)
+    choices.pop_back();
+  if (variants < MostVariants)
+    return !choices.empty() && !hasRefined;
+  noteGap(Gap::Kind::Section);
+  return false;
+}
+
+void StepMachine::replay(Word state, ThreadId thread, uint32_t variant, StepObserver &watching, Step &result) {
+  for (uint32_t next = 0; next <= variant; ++next) {
+    observer = next == variant ? &watching : nullptr;
+    if (next == 0)
+      runFirst(state, thread, result);
+    else if (hasNext())
+      runNext(result);
+  }
+  observer = nullptr;
+}
+
+void StepMachine::runNext(Step &result) {
+  step = &result;
+  result.end = Step::End::Moves;
+  result.thread = self;
+  result.variant = variants++;
+  result.isSpurious = result.seesAll = result.isRepeated = result.joinsAny = result.hasEffect = result.storesIgnored =
+      false;
+  result.holder = newest = atomicDepth = rounds = 0;
+  result.round = result.awaitedLock = result.semaphore = None;
+  result.base = before;
+  result.uses.clear();
+  result.fault.reset();
+  result.nextPoints.clear();
+  choicesMade = 0;
+  isOver = isForgotten = isPausedAtHead = false;
+  resume(store.at(before, places.frames(self)));
+  isAtHead = frames.size() == 1 && here() == code.routines[instruction().function].entry;
+  isWatched = observer || hasHiddenPointers || (isSymmetric && isAtHead);
+  bool hasUnjoined = isSymmetric && peek(places.own(self, Own::Unjoined)).bits;
+  instructionsRun += run(UINT64_MAX);
+  if (ignored.takeRefinement())
+    refine();
+  mayHideDeadlock |= hasUnjoined && !result.joinsAny && !isPausedAtHead;
+  if (result.end == Step::End::Moves && !frames.empty())
+    suspend(self, frames);
+}
+
+//===-- Ends of a step ----------------------------------------------------===//
+
+/// After a choice, a step ends before anything that others could see or prevent, and before the next choice. So a
+/// state has the values that a race or a deadlock needs, and choices in a row do not multiply.
+bool StepMachine::mustPauseBefore(const Instruction &next) const {
+  if (is_contained({Code::Load, Code::Store, Code::Fill, Code::Copy, Code::Arbitrary, Code::AnyString, Code::Release,
+                    Code::Allocate, Code::Thread, Code::Primitive, Code::Round},
+                   next.code))
+    return true;
+  for (size_t i = 0; i < next.from.size() && !next.isFaint; ++i)
+    if (operand(i).kind == Kind::Arbitrary || (operand(i).kind == Kind::Ignored && next.code == Code::Branch))
+      return true;
+  return false;
+}
+
+/// Equal threads also pause before the first section of a round. They then look alike however they have got there.
+bool StepMachine::watch(const Instruction &now) {
+  if (!atomicDepth) {
+    bool beginsSection =
+        now.code == Code::Thread && static_cast<ThreadPrimitive>(now.constant) == ThreadPrimitive::Begin;
+    isPausedAtHead = isSymmetric && isAtHead && beginsSection;
+    isOver = isPausedAtHead || (choicesMade && mustPauseBefore(now));
+    if (isOver)
+      return false;
+  }
+  if (observer)
+    observer->runs(now);
+  return !hasHiddenPointers || !runOnArgument(now);
+}
+
+void StepMachine::end(Step::End how) {
+  step->end = std::max(step->end, how);
+  isOver = true;
+}
+
+void StepMachine::stop(Stop why) {
+  if (step->end != Step::End::Stops)
+    step->stop = why;
+  const Function &function = program.functions[running->function];
+  if (!firstAbort.isValid() && function.isLibrary && function.name == "abort")
+    firstAbort = where();
+  end(Step::End::Stops);
+}
+
+void StepMachine::refine() {
+  hasRefined = true;
+  stop(Stop::Gap);
+}
+
+uint32_t StepMachine::choose(uint32_t count) {
+  if (count == 1)
+    return 0;
+  if (choicesMade == choices.size())
+    choices.push_back({0, count});
+  isWatched = true;
+  return choices[choicesMade++].taken;
+}
+
+/// What an instruction does after the step has stopped means nothing.
+void StepMachine::noteGap(Gap::Kind kind) {
+  if (!gap && !hasRefined)
+    gap = {kind, where()};
+}
+
+/// After undefined behavior the thread goes on as with `--undefined=ignore`, so that it hides no race and no deadlock.
+void StepMachine::report(Fault, const char *what, const Twine &detail) {
+  if (step->fault || step->end == Step::End::Stops)
+    return;
+  step->fault = {what, detail.str(), where()};
+  if (observer)
+    observer->failed();
+}
+
+void StepMachine::countRound() {
+  if (++rounds >= RoundsOfSection)
+    cut(Gap::Kind::Section);
+  else if (rounds >= RoundsOfStep)
+    endUnlessAtomic();
+}
+
+void StepMachine::repeat() {
+  countRound();
+  if (program.functions[running->function].isLibrary)
+    return;
+  isAtHead = !atomicDepth;
+  isWatched |= isSymmetric;
+  // The jump of an outer loop stands behind those of the loops within it.
+  if (step->round == None || frames.size() < step->depthOfRound ||
+      (frames.size() == step->depthOfRound && here() > step->round)) {
+    step->round = here();
+    step->depthOfRound = static_cast<uint32_t>(frames.size());
+  }
+}
+
+bool StepMachine::enter(FunctionId, const Frame &) {
+  if (frames.size() == MostCalls) {
+    cut(Gap::Kind::Calls);
+    return false;
+  }
+  if (onExposure && running->code == Code::CallThrough && !program.functions[running->function].isLibrary)
+    onExposure(/*isPause=*/false, static_cast<unsigned>(peek(places.own(self, Own::Locks)).bits));
+  countRound();
+  return true;
+}
+
+Value StepMachine::perform(const Instruction &now) {
+  if (now.code == Code::Forget)
+    return {0, Kind::Unset};
+  if (now.code == Code::Thread)
+    return performThread(now);
+  return {now.code == Code::Primitive && static_cast<Primitive>(now.constant) == Primitive::MayReuse && comparesFreed};
+}
+
+} // namespace tenon::seq::threads

@@ -1,0 +1,237 @@
+//===- StepMachine.h - Running one step of a thread -----------------------===//
+
+#ifndef TENON_LIB_C_THREADS_STEPMACHINE_H
+#define TENON_LIB_C_THREADS_STEPMACHINE_H
+
+#include "IgnoredNumbers.h"
+#include "Places.h"
+#include "Registers.h"
+#include "Step.h"
+
+#include "tenon/C/Threads/ThreadCheck.h"
+
+#include <set>
+
+namespace tenon::seq::threads {
+
+/// The values that an input can still have. Those of 64 bits without a sign are taken as signed.
+struct InputRange {
+  uint32_t identity = 0; ///< It tells the inputs of one state apart.
+  int64_t low = 0, high = 0;
+  friend auto operator<=>(const InputRange &, const InputRange &) = default;
+};
+
+/// Watches a step that is run again for a report.
+class StepObserver {
+public:
+  virtual ~StepObserver() = default;
+  /// The instruction is about to run.
+  virtual void runs(const Instruction & /*instruction*/) {}
+  virtual void accessed(PlaceId /*place*/, Mode /*mode*/) {}
+  /// Memory has given or taken a value of so many bytes.
+  virtual void passed(Value /*pointer*/, unsigned /*size*/, Value /*value*/, bool /*isWrite*/) {}
+  virtual void decided(bool /*isTrue*/) {}
+  virtual void narrowed(InputRange /*range*/, bool /*isNew*/) {}
+  virtual void failed() {}
+};
+
+/// Which numbers a machine keeps. It begins by ignoring all that it may (IgnoredNumbers.h), and learns the instructions
+/// whose results it has to keep. With fewer numbers it has all the runs of the program, and perhaps more.
+enum class Precision {
+  Needed, ///< Of the results of arithmetic, those that are indices or that the library tests. Other tests go both ways.
+  Tested, ///< Of those and of what is stored, the ones that decide a branch.
+  Exact,  ///< All but the inputs and times that make no difference.
+};
+
+class StepMachine final : public Machine {
+public:
+  /// With `isSymmetric`, threads that have one start routine are taken to be equal (StepSymmetry.cpp).
+  StepMachine(const Program &program, const ThreadOptions &options, Precision precision = Precision::Exact,
+              bool isSymmetric = false);
+
+  Word initialState();
+  bool isAlive(Word state, ThreadId thread) {
+    return store.decode(store.at(state, places.frames(thread))).kind == Value::Kind::Row;
+  }
+  /// Whether all threads that `main` or others have started have been joined.
+  bool isMainAlone(Word state);
+  /// Runs the first step that a living thread has.
+  void runFirst(Word state, ThreadId thread, Step &result);
+  /// Whether that thread has another step, with other choices. runNext() then runs it.
+  bool hasNext();
+  void runNext(Step &result);
+  /// Runs a step again, for an observer.
+  void replay(Word state, ThreadId thread, uint32_t variant, StepObserver &watching, Step &result);
+  Word successor(const Step &taken);
+
+  InputRange rangeOf(Value input) const { return ranges[input.bits]; }
+  PieceTable &pieceTable() { return pieces; }
+  /// Whether ignored numbers or an overflow of an input could hide a fault.
+  bool mayHideFault() const { return hasUncheckedInput || ignored.hasDoubts(); }
+  /// From now on, numbers are kept if they could hide a fault.
+  void keepDoubts();
+  /// Forgets what has been found out about the last search, which is void.
+  void restart();
+  /// The largest number of threads with one start routine that have existed at once, as far as their numbers tell.
+  size_t mostEqualThreads() const;
+
+  const ThreadOptions &options;
+  const Precision precision;
+  const bool isSymmetric;
+  bool hasIgnored = false;
+  bool hasRefined = false; ///< The machine runs steps differently from now on, so all states are void.
+  size_t refinements = 0;
+  bool hasGuessed = false; ///< Some step may be none of the program.
+  bool mayHideDeadlock = false;
+  StateStore store;
+  Places places;
+  bool allowsSpurious = false, couldBeSpurious = false;
+  std::optional<Gap> gap;   ///< The first one.
+  llvm::SMRange firstAbort; ///< Of the calls of `abort` that have been reached.
+  uint64_t instructionsRun = 0;
+  /// If this is set, it is told of each call through a pointer and each pause, with the number of the thread's locks.
+  std::function<void(bool isPause, unsigned locks)> onExposure;
+
+private:
+  struct Choice {
+    uint32_t taken, count;
+  };
+
+  // Control (StepMachine.cpp).
+  void resume(Word row);
+  void suspend(ThreadId thread, llvm::ArrayRef<Frame> stack);
+  Point pointOf(ThreadId thread, Word addresses) const;
+  void forEachLive(llvm::ArrayRef<Frame> stack, llvm::function_ref<void(Value &)> visit);
+  bool mustPauseBefore(const Instruction &next) const;
+  void countRound();
+  void end(Step::End how);
+  void endUnlessAtomic() { isOver |= atomicDepth == 0; }
+  void refine();
+  uint32_t choose(uint32_t count);
+  Address here() const { return frames.back().at; }
+  void noteGap(Gap::Kind kind) override;
+  Value perform(const Instruction &now) override;
+  bool enter(FunctionId callee, const Frame &frame) override;
+  void repeat() override;
+  bool watch(const Instruction &now) override;
+  void report(Fault fault, const char *what, const llvm::Twine &detail) override;
+  void stop(Stop why) override;
+
+  // Memory (StepMemory.cpp).
+  Use *findUse(PlaceId place);
+  Value peek(PlaceId place);
+  Use &useOf(PlaceId place, Mode mode);
+  Value &use(PlaceId place, Mode mode) { return useOf(place, mode).value; }
+  Value &access(PlaceId place, bool isWrite);
+  Value blankOf(PlaceId place);
+  std::pair<int64_t, int64_t> nextChunk(Value to, Value from, int64_t first, int64_t end, bool isBackward);
+  void replaceEverywhere(StateStore::Traits traits, llvm::function_ref<Value(Value)> replacement);
+  void forEachValue(StateStore::Traits traits, llvm::function_ref<void(Value)> visit);
+  ObjectFacts factsOf(Value pointer, bool isAccess) override;
+  Value read(Value pointer, unsigned size) override;
+  void write(Value pointer, unsigned size, Value value) override;
+  bool fill(Value to, int64_t byte, int64_t count) override;
+  bool copy(Value to, Value from, int64_t count) override;
+  Value locateOwn(VarId variable) override { return Value::pointer(places.variable(variable, self, 0)); }
+  Value declare(const Instruction &now, int64_t bytes) override;
+  void destroy(Value pointer) override;
+  Value readUnset(Value pointer, ScalarType type, const std::string &name) override;
+
+  // The heap, and where objects lie (StepHeap.cpp).
+  ObjectId nextBlock(uint32_t family);
+  ObjectId anyBlock(uint32_t family);
+  void releaseBlock(const Object &block);
+  void forgetOrder(ObjectId id);
+  Value allocate(TypeId element, int64_t bytes, bool hasZeros) override;
+  void noteType(Value pointer, TypeId element) override;
+  bool isReused(Value a, Value b) override;
+  bool isBelow(ObjectId a, ObjectId b) override;
+
+  // Operators (StepOperators.cpp).
+  void keep(Origin origin);
+  Value ignoring(Origin origin);
+  Value ignoreResult(const Instruction &now);
+  Interval intervalOf(Value value, ScalarType type) const;
+  Value widenInputs(const Instruction &now);
+  Value decide(Value value) override;
+  std::optional<Value> computeLazily(const Instruction &now) override;
+  Value retype(Value value, ScalarType type) override;
+  bool isTrue() override;
+  Value willStore(Value value) override;
+
+  // Inputs (StepInputs.cpp).
+  Value valueOf(InputRange range);
+  Value newInput(int64_t low, int64_t high);
+  Value anyOf(ScalarType type, int64_t low, int64_t high);
+  Value readClock();
+  bool hasManyValues(Value value) const;
+  bool isOnlyCopy(size_t position);
+  Value narrow(Value input, int64_t low, int64_t high);
+  Value splitAt(Value input, llvm::ArrayRef<int64_t> starts);
+  int64_t lowestOf(Value value) const { return value.kind == Kind::Arbitrary ? rangeOf(value).low : value.bits; }
+  Value pick(Value input);
+  std::optional<Value> computeOnInput(const Instruction &now);
+  Value input(InputId id, ScalarType type, uint64_t element) override;
+
+  // Threads (StepThreads.cpp).
+  bool exists(int64_t thread);
+  int64_t admit();
+  Value start(const Instruction &now);
+  void halt();
+  int64_t findThread();
+  void forget(ThreadId thread, bool isJoined);
+  llvm::SmallVector<ThreadId> sleepersAt(Value object);
+  bool sleep();
+  void wake();
+  int64_t rest();
+  void pause();
+  void hold();
+  PlaceId placeOfObject(Value object);
+  void noteCounting(Value semaphore, bool posts);
+  void await();
+  Value performThread(const Instruction &now);
+
+  // Equal threads (StepSymmetry.cpp).
+  llvm::SmallVector<ThreadId> membersOf(FunctionId routine);
+  Value hideArgument(FunctionId routine, Value argument);
+  Value startMember(ThreadId thread, FunctionId routine);
+  void endMember();
+  int64_t findMember(Value handle, bool joins);
+  void noteFinding(ThreadId thread, bool byHandle);
+  bool runOnArgument(const Instruction &now);
+  Value loadThroughArgument(const Instruction &now, Value argument);
+
+  std::vector<LiveRegisters> live; ///< By address.
+  IgnoredNumbers ignored;
+  StepObserver *observer = nullptr;
+  Word before = 0;
+  ThreadId self = 0;
+  uint32_t variants = 0;
+  std::vector<Choice> choices;
+  size_t choicesMade = 0;
+  Step *step = nullptr;
+  std::vector<uint32_t> useOfPlace; ///< A position in Step::uses, which counts only if that use is of this place.
+  unsigned atomicDepth = 0, rounds = 0;
+  bool isForgotten = false, isNextDetached = false;
+  bool isAtHead = false; ///< The step has begun its thread or a round, and no section since.
+  bool isPausedAtHead = false;
+  ObjectId newest = 0; ///< This step has just made it, and has not written to it.
+  std::vector<InputRange> ranges;
+  std::map<InputRange, int64_t> rangeIds;
+  std::map<Address, std::set<std::pair<int64_t, int64_t>>> widenedInputs;
+  bool hasUncheckedInput = false;
+
+  // The machine learns what the program does, and pays for nothing else.
+  bool comparesFreed = false, detaches = false, needsClock = false, hasHiddenPointers = false;
+  struct Routine {
+    std::set<ThreadId> threads = {};
+    std::optional<Value> result = {};
+    bool hasVaryingResults = false;
+    bool isFound[2] = {}; ///< By its own identity, and by a handle.
+  };
+  std::map<FunctionId, Routine> routines;
+};
+
+} // namespace tenon::seq::threads
+
+#endif // TENON_LIB_C_THREADS_STEPMACHINE_H

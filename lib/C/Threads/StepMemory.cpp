@@ -1,0 +1,245 @@
+//===- StepMemory.cpp - The accesses of a step ----------------------------===//
+
+#include "StepMachine.h"
+
+using namespace llvm;
+
+namespace tenon::seq::threads {
+
+Use *StepMachine::findUse(PlaceId place) {
+  if (place >= useOfPlace.size())
+    useOfPlace.resize(places.size());
+  uint32_t position = useOfPlace[place];
+  return position < step->uses.size() && step->uses[position].place == place ? &step->uses[position] : nullptr;
+}
+
+Value StepMachine::peek(PlaceId place) {
+  const Use *used = findUse(place);
+  return used ? used->value : store.decode(store.at(step->base, place));
+}
+
+/// The result lasts until the next call.
+Use &StepMachine::useOf(PlaceId place, Mode mode) {
+  Use *used = findUse(place);
+  if (!used) {
+    useOfPlace[place] = static_cast<uint32_t>(step->uses.size());
+    used = &step->uses.emplace_back(Use{place, 0, None, store.decode(store.at(step->base, place))});
+  }
+  used->modes |= mode;
+  return *used;
+}
+
+Value &StepMachine::access(PlaceId place, bool isWrite) {
+  auto mode = static_cast<Mode>((atomicDepth ? AtomicRead : PlainRead) << isWrite);
+  if (observer)
+    observer->accessed(place, mode);
+  Use &used = useOf(place, mode);
+  if (places[place].isRacy) {
+    used.site = site();
+    endUnlessAtomic();
+  }
+  return used.value;
+}
+
+ObjectFacts StepMachine::factsOf(Value pointer, bool isAccess) {
+  const Object &object = places.object(pointer.object());
+  ObjectFacts facts{-1, object.variable, object.layout};
+  Value life;
+  if (object.life != None)
+    life = isAccess && pointer.kind == Kind::Pointer ? access(object.life, /*isWrite=*/false)
+                                                     : use(object.life, QuietRead);
+  if (pointer.kind == Kind::Pointer)
+    facts.bytes = object.kind < Object::Kind::Stack ? code.storage[object.variable].bytes : Shape::of(life).bytes;
+  return facts;
+}
+
+/// An object's shape is the same for as long as a pointer to it exists, so nothing depends on this read.
+Value StepMachine::blankOf(PlaceId id) {
+  const Place &place = places[id];
+  const Object &object = places.object(place.object);
+  if (object.kind < Object::Kind::Stack)
+    return place.initial;
+  int64_t byte = Shape::of(peek(object.life)).byte;
+  return byte == Shape::NoByte ? Value{0, Kind::Unset} : Value{lowBytes(byte * 0x0101010101010101, place.size)};
+}
+
+Value StepMachine::read(Value pointer, unsigned size) {
+  Value result;
+  Pieces all;
+  for (unsigned done = 0; done < size;) {
+    PlaceId id = places.covering(pointer.movedBy(done), size - done);
+    Value held = access(id, /*isWrite=*/false);
+    Place &place = places[id];
+    place.isVisited |= places.object(place.object).thread != self;
+    if (held.kind == Kind::Initial)
+      held = blankOf(id);
+    auto skipped = static_cast<unsigned>(pointer.offset() + done - place.offset),
+         count = std::min(place.size - skipped, size - done);
+    if (count == size) {
+      result = pieces.slice(held, place.size, skipped, size);
+      break;
+    }
+    pieces.split(pieces.slice(held, place.size, skipped, count), count, all);
+    if ((done += count) == size)
+      result = pieces.join(all);
+  }
+  if (observer)
+    observer->passed(pointer, size, result, /*isWrite=*/false);
+  return result;
+}
+
+void StepMachine::write(Value pointer, unsigned size, Value value) {
+  newest = 0;
+  for (unsigned done = 0; done < size && !hasRefined;) {
+    Value at = pointer.movedBy(done);
+    PlaceId id = places.covering(at, size - done);
+    const Place &place = places[id];
+    if (place.offset != at.offset() || place.size > size - done) {
+      places.divide(at.object(), place.offset != at.offset() ? at.offset() : pointer.offset() + size);
+      return refine();
+    }
+    Value part = pieces.slice(value, size, done, place.size);
+    if (part == blankOf(id))
+      part = {0, Kind::Initial};
+    Value old = std::exchange(access(id, /*isWrite=*/true), part);
+    step->hasEffect |= old != part && !place.isHidden && place.isVisited;
+    step->storesIgnored |= part.kind == Kind::Ignored && place.isVisited;
+    done += place.size;
+  }
+  if (observer)
+    observer->passed(pointer, size, value, /*isWrite=*/true);
+}
+
+/// The offsets from `to` of the first or the last bytes between two that are likely to be one value.
+std::pair<int64_t, int64_t> StepMachine::nextChunk(Value to, Value from, int64_t first, int64_t end, bool isBackward) {
+  int64_t position = isBackward ? end - 1 : first, base = to.offset();
+  auto extent = places.extentAround(to.movedBy(position));
+  if (!extent && (extent = places.extentAround(from.movedBy(position))))
+    base = from.offset();
+  if (!extent) {
+    int64_t word = (base + position) / WidestValue * WidestValue;
+    extent = {word, word + WidestValue};
+  }
+  return {isBackward ? std::max(first, extent->first - base) : first,
+          isBackward ? end : std::min(end, extent->second - base)};
+}
+
+bool StepMachine::fill(Value to, int64_t byte, int64_t count) {
+  if (to.bits == Value::pointer(newest).bits && Shape::of(peek(places.object(newest).life)).bytes == count) {
+    use(places.object(newest).life, QuietWrite) = Shape{count, byte}.value();
+    return true;
+  }
+  for (int64_t &done = own[running->from[3]].bits; done < count; countRound()) {
+    if (isOver && (done || hasRefined))
+      return false;
+    auto size = static_cast<unsigned>(nextChunk(to, to, done, count, /*isBackward=*/false).second - done);
+    write(to.movedBy(done), size, {lowBytes(static_cast<int64_t>(uint64_t(byte) * 0x0101010101010101U), size)});
+    done += size;
+  }
+  return true;
+}
+
+/// Each value is read and written by accesses of its own, so that another thread can see half of a struct.
+bool StepMachine::copy(Value to, Value from, int64_t count) {
+  int64_t &done = own[running->from[3]].bits, &size = own[running->from[4]].bits;
+  Value &held = own[running->from[5]];
+  bool isBackward = to.object() == from.object() && to.bits > from.bits;
+  for (bool isFirst = true; done < count; isFirst = false) {
+    if (isOver && (!isFirst || hasRefined))
+      return false;
+    bool reads = size == 0;
+    if (reads) {
+      auto [first, end] = nextChunk(to, from, isBackward ? 0 : done, isBackward ? count - done : count, isBackward);
+      size = end - first;
+    }
+    int64_t position = isBackward ? count - done - size : done;
+    if (reads) {
+      held = read(from.movedBy(position), static_cast<unsigned>(size));
+      continue;
+    }
+    write(to.movedBy(position), static_cast<unsigned>(size), std::exchange(held, {}));
+    done += std::exchange(size, 0);
+    countRound();
+  }
+  return true;
+}
+
+Value StepMachine::declare(const Instruction &now, int64_t bytes) {
+  newest = places.variable(static_cast<VarId>(now.constant), self, frames.size());
+  use(places.object(newest).life, QuietWrite) = Shape{bytes}.value();
+  return Value::pointer(newest);
+}
+
+void StepMachine::replaceEverywhere(StateStore::Traits traits, function_ref<Value(Value)> replacement) {
+  auto replace = [&](Value value) { return pieces.rewrite(value, replacement); };
+  step->seesAll = true;
+  step->base = store.rewrite(step->base, traits, replace);
+  for (Use &used : step->uses)
+    used.value = used.value.kind == Kind::Row ? store.decode(store.rewrite(store.encode(used.value), traits, replace))
+                                              : replace(used.value);
+  for (const Frame &frame : frames)
+    for (Register faint : live[frame.at + (&frame != &frames.back())].faint)
+      registers[frame.base + faint] = replace(registers[frame.base + faint]);
+  forEachLive(frames, [&](Value &value) { value = replace(value); });
+  instructionsRun += step->uses.size();
+}
+
+/// Visits each copy of the values that have one of the traits in the state as it is now, and perhaps others.
+void StepMachine::forEachValue(StateStore::Traits traits, function_ref<void(Value)> visit) {
+  auto look = [&](Value value) {
+    if (value.kind != Kind::Pieces)
+      visit(value);
+    else
+      for (const Piece &piece : pieces.of(value))
+        visit(piece.whole);
+    return value;
+  };
+  step->seesAll = true;
+  Value stored = std::exchange(use(places.frames(self), Commutes), {0, Kind::Initial});
+  store.rewrite(successor(*step), traits, look);
+  use(places.frames(self), Commutes) = stored;
+  forEachLive(frames, [&](Value value) { look(value); });
+  instructionsRun += step->uses.size();
+}
+
+/// Nothing remains of the object but dangling pointers, so its name can be used again.
+void StepMachine::destroy(Value pointer) {
+  ObjectId id = pointer.object();
+  const Object &object = places.object(id);
+  if (object.kind != Object::Kind::ThreadLocal && peek(object.life).kind == Kind::Initial)
+    return;
+  access(object.life, /*isWrite=*/true) = {0, Kind::Initial};
+  for (PlaceId place : object.places)
+    if (peek(place).kind != Kind::Initial)
+      use(place, QuietWrite) = {0, Kind::Initial};
+  instructionsRun += object.places.size();
+  if (object.isOrdered)
+    forgetOrder(id);
+  replaceEverywhere(StateStore::traitOfObject(id), [&](Value value) {
+    if (value.kind == Kind::Pointer && value.object() == id)
+      value.kind = Kind::Dangling;
+    return value;
+  });
+  if (object.kind == Object::Kind::Heap)
+    releaseBlock(object);
+}
+
+/// The library takes memory without a value as zeros, so that a lock which nobody has set up is free.
+Value StepMachine::readUnset(Value pointer, ScalarType type, const std::string &name) {
+  undefined("uninitialized read", name + " has no value");
+  bool isZero = type.isPointer() || program.functions[running->function].isLibrary;
+  Value given = isZero ? Value() : input(None, type, 0);
+  unsigned size = std::min(type.bytes(), WidestValue);
+  for (unsigned done = 0; pointer.isAddress() && done < size;) {
+    PlaceId id = places.covering(pointer.movedBy(done), size - done);
+    if (places[id].offset != pointer.offset() + done || places[id].size > size - done) {
+      write(pointer, size, given);
+      break;
+    }
+    use(id, QuietWrite) = pieces.slice(given, size, done, places[id].size);
+    done += places[id].size;
+  }
+  return given;
+}
+
+} // namespace tenon::seq::threads

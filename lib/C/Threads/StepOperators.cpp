@@ -1,0 +1,157 @@
+//===- StepOperators.cpp - Numbers that a search leaves open --------------===//
+
+#include "StepMachine.h"
+
+using namespace llvm;
+
+namespace tenon::seq::threads {
+
+/// The search has to start again, with plain numbers from this origin.
+void StepMachine::keep(Origin origin) {
+  ignored.keep(origin);
+  refine();
+}
+
+Value StepMachine::ignoring(Origin origin) {
+  hasIgnored = true;
+  return {origin, Kind::Ignored};
+}
+
+Value StepMachine::decide(Value value) {
+  switch (value.kind) {
+  case Kind::Arbitrary:
+    return pick(value);
+  case Kind::Ignored:
+    keep(static_cast<Origin>(value.bits));
+    return {};
+  case Kind::Pieces:
+    for (const Piece &piece : pieces.of(value))
+      if (piece.whole.kind == Kind::Argument)
+        keep(ignored.argumentsOf(static_cast<FunctionId>(piece.whole.object())));
+    for (size_t i = 0; value.kind == Kind::Pieces && i < pieces.of(value).size(); ++i)
+      if (Value whole = pieces.of(value)[i].whole; whole.kind == Kind::Arbitrary || whole.kind == Kind::Ignored) {
+        Value plain = decide(whole);
+        value = pieces.rewrite(value, [&](Value part) { return part == whole ? plain : part; });
+      }
+    return value;
+  default:
+    return value;
+  }
+}
+
+Value StepMachine::retype(Value value, ScalarType type) {
+  if (value.kind == Kind::Ignored && ignored.fits(static_cast<Origin>(value.bits), type))
+    return value;
+  if (value.kind == Kind::Arbitrary && !type.isFloat) {
+    Interval all = Interval::ofType(type, program.isMath);
+    if (type.width == 64 || all.contains(intervalOf(value, ScalarType::wide())))
+      return value;
+    // The values that have the other sign are another input, so only they have to be tried one by one.
+    value = splitAt(value, {0, static_cast<int64_t>(all.high) + 1});
+    if (value.kind == Kind::Number || all.contains(intervalOf(value, ScalarType::wide())))
+      return value;
+  }
+  return decide(value);
+}
+
+Interval StepMachine::intervalOf(Value value, ScalarType type) const {
+  if (value.kind == Kind::Number)
+    return Interval::ofNumber(value.bits, type, program.isMath);
+  InputRange range = rangeOf(value);
+  bool isCut = program.isMath && (range.low == INT64_MIN || range.high == INT64_MAX);
+  return (range.low < 0 && !type.isSigned) || isCut ? Interval::ofType(type, program.isMath)
+                                                    : Interval{DynamicAPInt(range.low), DynamicAPInt(range.high)};
+}
+
+Value StepMachine::ignoreResult(const Instruction &now) {
+  for (size_t position : {0, 1}) {
+    Value given = operand(position ? now.from.size() - 1 : 0);
+    if (given.kind == Kind::Ignored)
+      ignored.noteOperand(here(), position, static_cast<Origin>(given.bits));
+    else
+      ignored.noteOperand(here(), position, intervalOf(given, now.operandType));
+  }
+  return ignoring(here());
+}
+
+/// Gives a new input that has all results of an operator on inputs with many values, and has nothing to do with these.
+Value StepMachine::widenInputs(const Instruction &now) {
+  constexpr size_t MostIntervals = 8;
+  Results results = computeOnIntervals(now, intervalOf(operand(0), now.operandType),
+                                       intervalOf(operand(now.from.size() - 1), now.operandType), program.isMath);
+  hasGuessed = true;
+  hasUncheckedInput |= results.mayFail && checksUndefined;
+  auto bounds = [](const Interval &values) {
+    return values.low < INT64_MIN || values.high > INT64_MAX
+               ? std::pair(INT64_MIN, INT64_MAX)
+               : std::pair(static_cast<int64_t>(values.low), static_cast<int64_t>(values.high));
+  };
+  // A loop would shift an interval for ever.
+  std::pair<int64_t, int64_t> range = bounds(results.values);
+  if (auto &earlier = widenedInputs[here()]; earlier.size() < MostIntervals)
+    earlier.insert(range);
+  else if (!earlier.contains(range))
+    range = bounds(Interval::ofType(now.type, program.isMath));
+  return now.type.width <= 1 ? Value{range.first + choose(range.second - range.first + 1)}
+                             : newInput(range.first, range.second);
+}
+
+std::optional<Value> StepMachine::computeLazily(const Instruction &now) {
+  Value a = operand(0), b = operand(now.from.size() - 1);
+  auto isNumber = [](Value value) { return is_contained({Kind::Number, Kind::Arbitrary, Kind::Ignored}, value.kind); };
+  // Programs mix a time with the identity of a thread to get a seed.
+  bool cannotFail = is_contained({Op::BitAnd, Op::BitOr, Op::BitXor}, now.op) ||
+                    (!now.type.isSigned && is_contained({Op::Add, Op::Subtract, Op::Multiply}, now.op));
+  if (cannotFail && (isNumber(a) ? b : a).kind == Kind::Thread)
+    return Value{static_cast<int64_t>(Gap::Kind::Identity), Kind::Open};
+  if (!isNumber(a) || !isNumber(b) || now.op == Op::Index)
+    return std::nullopt;
+  bool mayIgnore = !ignored.isKept(here()) && (now.op != Op::Math || !program.readsErrno),
+       computes = now.op == Op::Negate || (now.op >= Op::Add && now.op <= Op::ShiftRight);
+  if (a.kind == Kind::Ignored || b.kind == Kind::Ignored)
+    return mayIgnore ? std::optional(ignoreResult(now)) : std::nullopt;
+  bool isFloating = now.operandType.isFloat || now.type.isFloat;
+  if (a.kind == Kind::Number && b.kind == Kind::Number)
+    return mayIgnore && computes ? std::optional(ignoreResult(now)) : std::nullopt;
+  if (mayIgnore && (computes || isFloating))
+    return ignoreResult(now);
+  bool widens = precision != Precision::Exact && !isFloating && !program.isMath;
+  if (widens && a != b && hasManyValues(a) && hasManyValues(b))
+    return widenInputs(now);
+  if (std::optional<Value> result = isFloating ? std::nullopt : computeOnInput(now))
+    return result;
+  if (mayIgnore)
+    return ignoreResult(now);
+  return widens && (hasManyValues(a) || hasManyValues(b)) ? std::optional(widenInputs(now)) : std::nullopt;
+}
+
+Value StepMachine::willStore(Value value) {
+  if (precision != Precision::Tested || value.kind != Kind::Number || running->type.isPointer() ||
+      ignored.isKept(here()) || program.functions[running->function].isLibrary)
+    return value;
+  ignored.noteValues(here(), running->type, intervalOf(value, running->type));
+  return ignoring(here());
+}
+
+bool StepMachine::isTrue() {
+  std::optional<bool> result;
+  if (Value tested = operand(0); tested.kind == Kind::Ignored) {
+    auto origin = static_cast<Origin>(tested.bits);
+    if (running->code == Code::Assert) {
+      ignored.noteClaim(origin);
+      result = true;
+    } else if (precision == Precision::Needed && !program.functions[running->function].isLibrary) {
+      hasGuessed = true;
+      result = choose(2);
+    } else {
+      result = ignored.relyOnTruth(origin);
+    }
+  }
+  if (!result)
+    result = number(0) != 0;
+  if (observer)
+    observer->decided(*result);
+  return *result;
+}
+
+} // namespace tenon::seq::threads

@@ -1,0 +1,181 @@
+//===- StepSymmetry.cpp - Steps that do not tell equal threads apart ------===//
+//
+// Equal threads are seldom equal in a state: each has got another argument, and `main` has their identities in an
+// array. So this machine forgets both, which only adds runs. It can prove goals, but what it finds need not be real.
+//
+// An argument that is a number is ignored. One that is a pointer stands for those of all threads with that routine, and
+// can only be read through. If more is needed, the routine's arguments are kept from then on.
+//
+// A handle stands for any thread of its routine, and a join takes one that has ended. That would hide a deadlock if the
+// joining thread went on to do something else while others of that routine are left, so the machine notes if it does.
+//
+//===----------------------------------------------------------------------===//
+
+#include "StepMachine.h"
+
+using namespace llvm;
+
+namespace tenon::seq::threads {
+
+/// A Handle and an Argument have their routine where a pointer has its object.
+static Value ofRoutine(FunctionId routine, int64_t offset, Value::Kind kind) {
+  return {Value::pointer(routine, offset).bits, kind};
+}
+
+/// The threads with this start routine that can be joined.
+SmallVector<ThreadId> StepMachine::membersOf(FunctionId routine) {
+  SmallVector<ThreadId> members;
+  for (ThreadId thread = 2; thread <= places.lastThread(); ++thread)
+    if (use(places.own(thread, Own::Routine), Peeks).bits == routine + 1 &&
+        !use(places.own(thread, Own::IsDetached), Peeks).bits)
+      members.push_back(thread);
+  return members;
+}
+
+/// Returns the handle of the new thread. Only their serial numbers tell handles apart.
+Value StepMachine::startMember(ThreadId thread, FunctionId routine) {
+  use(places.own(thread, Own::Routine), Commutes) = {routine + 1};
+  if (isNextDetached) {
+    use(places.own(thread, Own::IsDetached), Commutes) = {1};
+    return {0, Kind::Thread};
+  }
+  std::set<Value> taken;
+  forEachValue(StateStore::ThreadTrait, [&](Value value) { taken.insert(value); });
+  int64_t serial = 0;
+  while (taken.contains(ofRoutine(routine, serial, Kind::Handle)))
+    ++serial;
+  return ofRoutine(routine, serial, Kind::Handle);
+}
+
+Value StepMachine::hideArgument(FunctionId routine, Value argument) {
+  Origin origin = ignored.argumentsOf(routine);
+  if (ignored.isKept(origin))
+    return argument;
+  if (argument.kind == Kind::Number) {
+    ignored.noteValues(origin, ScalarType::wide(), intervalOf(argument, ScalarType::wide()));
+    return ignoring(origin);
+  }
+  if (argument.kind != Kind::Pointer)
+    return argument;
+  hasHiddenPointers = true;
+  PlaceId place = places.shared(Shared::FirstArguments, routine);
+  SmallVector<Word> all(store.itemsOf(static_cast<Word>(peek(place).bits)));
+  if (Word word = store.encode(argument); !is_contained(all, word))
+    all.push_back(word);
+  use(place, Commutes) = store.decode(store.row(all));
+  return ofRoutine(routine, 0, Kind::Argument);
+}
+
+void StepMachine::endMember() {
+  if (self == 1)
+    return;
+  use(places.own(self, Own::HasEnded), QuietWrite) = {1};
+  Routine &routine = routines[static_cast<FunctionId>(peek(places.own(self, Own::Routine)).bits - 1)];
+  if (!routine.result)
+    routine.result = operand(0);
+  if (routine.result != operand(0) && !std::exchange(routine.hasVaryingResults, true))
+    refine();
+}
+
+/// A thread that is joined or detached by its own identity may be the one that any handle stands for.
+void StepMachine::noteFinding(ThreadId thread, bool byHandle) {
+  Routine &routine = routines[static_cast<FunctionId>(peek(places.own(thread, Own::Routine)).bits - 1)];
+  routine.isFound[byHandle] = true;
+  if (routine.isFound[!byHandle])
+    cut(Gap::Kind::Identity);
+}
+
+/// Chooses the thread that a handle is taken to stand for.
+int64_t StepMachine::findMember(Value handle, bool joins) {
+  FunctionId routine = handle.object();
+  SmallVector<ThreadId> members = membersOf(routine);
+  auto position = std::distance(program.pointedFunctions.begin(), find(program.pointedFunctions, routine));
+  if (members.empty() || is_contained(members, self) || position >= 62) {
+    cut(Gap::Kind::Identity);
+    return 0;
+  }
+  bool isVarying = routines[routine].hasVaryingResults;
+  SmallVector<ThreadId> ended;
+  for (ThreadId member : members)
+    if (use(places.own(member, Own::HasEnded), isVarying ? QuietRead : Peeks).bits)
+      ended.push_back(member);
+  step->joinsAny = joins;
+  // A join that waits may stand for an earlier one, which has taken another thread than it should.
+  int64_t earlier = joins && ended.empty() ? use(places.own(self, Own::Unjoined), Peeks).bits : 0;
+  for (auto [bit, other] : enumerate(ArrayRef(program.pointedFunctions).take_front(62)))
+    if (earlier >> bit & 1 && other != routine)
+      copy_if(membersOf(other), std::back_inserter(members),
+              [&](ThreadId member) { return !use(places.own(member, Own::HasEnded), Peeks).bits; });
+  ArrayRef<ThreadId> candidates =
+      joins && !ended.empty() ? ArrayRef(ended).take_front(isVarying ? ended.size() : 1) : members;
+  ThreadId chosen = candidates[choose(candidates.size())];
+  noteFinding(chosen, /*byHandle=*/true);
+  if (joins && ended.empty())
+    return chosen;
+  replaceEverywhere(StateStore::ThreadTrait, [&](Value value) {
+    return value == handle ? Value{0, Kind::Thread} : value;
+  });
+  if (!joins) {
+    use(places.own(chosen, Own::IsDetached), Commutes) = {1};
+    return chosen;
+  }
+  Value &unjoined = use(places.own(self, Own::Unjoined), Commutes);
+  int64_t bit = int64_t(1) << position,
+          bits = members.size() > ended.size() ? unjoined.bits | bit : unjoined.bits & ~bit;
+  unjoined = {bits, bits ? Kind::Number : Kind::Initial};
+  return chosen;
+}
+
+/// Reads through the arguments of all equal threads so far. Its own is always among them, so later ones do not matter.
+Value StepMachine::loadThroughArgument(const Instruction &now, Value argument) {
+  Value row = use(places.shared(Shared::FirstArguments, argument.object()), Peeks);
+  SmallVector<Value> values;
+  for (Word word : SmallVector<Word>(store.itemsOf(static_cast<Word>(row.bits)))) {
+    // What is wrong with one of them, or needs a choice, may be no concern of this thread.
+    Value pointer = store.decode(word).movedBy(argument.offset());
+    ObjectFacts facts = factsOf(pointer, /*isAccess=*/false);
+    if (pointer.end || pointer.offset() < 0 || pointer.offset() + now.type.bytes() > facts.bytes)
+      break;
+    if (Kind kind = read(pointer, static_cast<unsigned>(now.size)).kind;
+        is_contained({Kind::Unset, Kind::Pieces, Kind::Arbitrary}, kind))
+      break;
+    values.push_back(load(pointer, now));
+  }
+  bool areAllRead = values.size() == store.itemsOf(static_cast<Word>(row.bits)).size();
+  if (areAllRead && (now.isFaint || all_equal(values)))
+    return now.isFaint ? Value{0, Kind::Forgotten} : values.front();
+  auto isIgnored = [](Value value) { return value.kind == Kind::Ignored; };
+  if (const Value *unknown = find_if(values, isIgnored); areAllRead && unknown != values.end()) {
+    keep(static_cast<Origin>(unknown->bits));
+  } else if (areAllRead && !ignored.isKept(here()) &&
+             all_of(values, [](Value value) { return value.kind == Kind::Number; })) {
+    for (Value value : values)
+      ignored.noteValues(here(), now.type, intervalOf(value, now.type));
+    return ignoring(here());
+  } else {
+    keep(ignored.argumentsOf(argument.object()));
+  }
+  return {};
+}
+
+/// Returns whether the instruction does more with an Argument than to copy it. It has then been run.
+bool StepMachine::runOnArgument(const Instruction &now) {
+  size_t position = 0;
+  while (position < now.from.size() && operand(position).kind != Kind::Argument)
+    ++position;
+  bool ends = now.code == Code::Thread && static_cast<ThreadPrimitive>(now.constant) == ThreadPrimitive::Halt;
+  if (position == now.from.size() || ends || (now.isFaint && now.code != Code::Load) ||
+      is_contained({Code::Move, Code::Read, Code::Write, Code::Cast, Code::Call, Code::Return}, now.code) ||
+      (position > 0 && (now.code == Code::Store || now.code == Code::CallThrough)))
+    return false;
+  Value argument = operand(position);
+  if (now.code == Code::Load)
+    finish(loadThroughArgument(now, argument));
+  else if (now.code == Code::Member && now.size == 0)
+    finish(argument.movedBy(now.constant));
+  else
+    keep(ignored.argumentsOf(argument.object()));
+  return true;
+}
+
+} // namespace tenon::seq::threads

@@ -1,0 +1,257 @@
+//===- StepThreads.cpp - What the library of threads is built from --------===//
+
+#include "StepMachine.h"
+
+using namespace llvm;
+
+namespace tenon::seq::threads {
+
+static constexpr Value GoneThread{0, Value::Kind::Thread};
+
+/// What the machine keeps has no value for 0, so that equal states have equal words.
+static Value keptNumber(int64_t number) {
+  return {number, number ? Value::Kind::Number : Value::Kind::Initial};
+}
+
+/// A thread exists from its start until it is joined, or has ended and is detached.
+bool StepMachine::exists(int64_t thread) {
+  return thread >= 1 && thread <= places.lastThread() &&
+         peek(places.frames(static_cast<ThreadId>(thread))).kind != Kind::Initial;
+}
+
+/// The new thread may get the identity of any that is gone, so these can no longer be told from it.
+int64_t StepMachine::admit() {
+  use(places.shared(Shared::Threads), QuietWrite);
+  isNextDetached = number(0);
+  replaceEverywhere(StateStore::ThreadTrait, [&](Value value) {
+    return value.kind == Kind::Thread && !exists(value.bits) ? GoneThread : value;
+  });
+  int64_t thread = 2;
+  while (exists(thread))
+    ++thread;
+  if (thread > options.maxThreads)
+    cut(Gap::Kind::Threads);
+  return thread;
+}
+
+Value StepMachine::start(const Instruction &now) {
+  auto thread = static_cast<ThreadId>(number(0));
+  Value routine = decide(operand(1));
+  FunctionId function = routine.kind == Kind::Function ? static_cast<FunctionId>(routine.bits) : program.entry;
+  routines[function].threads.insert(thread);
+  Value identity = isSymmetric ? startMember(thread, function) : Value{thread, Kind::Thread};
+  Value argument = isSymmetric ? hideArgument(function, operand(2)) : operand(2);
+  Frame first = newFrame(static_cast<FunctionId>(now.size));
+  registers[first.base] = routine;
+  registers[first.base + 1] = argument;
+  suspend(thread, first);
+  step->hasEffect = true;
+  return identity;
+}
+
+void StepMachine::halt() {
+  if (isSymmetric && !isForgotten)
+    endMember();
+  for (ObjectId local : places.localsOf(self))
+    destroy(Value::pointer(local));
+  if (peek(places.own(self, Own::Locks)).bits)
+    use(places.own(self, Own::Locks), Commutes) = keptNumber(0);
+  use(places.frames(self), Commutes) = {0, isForgotten ? Kind::Initial : Kind::Unset};
+  frames.clear();
+  isOver = true;
+}
+
+/// A plain number is the identity of no thread.
+int64_t StepMachine::findThread() {
+  Value identity = decide(operand(0));
+  if (identity.kind == Kind::Handle)
+    return findMember(identity, number(1));
+  int64_t thread = numberOfThread(0);
+  if (identity.kind != Kind::Thread)
+    return 0;
+  if (isSymmetric && thread > 1 && exists(thread))
+    noteFinding(static_cast<ThreadId>(thread), /*byHandle=*/false);
+  return thread;
+}
+
+void StepMachine::forget(ThreadId thread, bool isJoined) {
+  if (!isJoined && !std::exchange(detaches, true))
+    return refine();
+  use(places.shared(Shared::Threads), QuietRead);
+  use(places.frames(thread), Commutes) = {0, Kind::Initial};
+  isForgotten = thread == self;
+  if (!isSymmetric || thread == 1)
+    return;
+  // Another thread is about to take its number.
+  for (Own which : {Own::Routine, Own::HasEnded, Own::IsDetached, Own::Unjoined})
+    use(places.own(thread, which), Commutes) = keptNumber(0);
+  replaceEverywhere(StateStore::ThreadTrait, [&](Value value) {
+    return value == Value{thread, Kind::Thread} ? GoneThread : value;
+  });
+}
+
+/// Each step that changes the result also changes the count of sleepers in the object, on which others depend.
+SmallVector<ThreadId> StepMachine::sleepersAt(Value object) {
+  SmallVector<ThreadId> sleepers;
+  for (ThreadId thread = 1; thread <= places.lastThread(); ++thread)
+    if (Value rest = use(places.own(thread, Own::Rest), Peeks); rest.kind == Kind::Pointer && rest.bits == object.bits)
+      sleepers.push_back(thread);
+  return sleepers;
+}
+
+bool StepMachine::sleep() {
+  Value object = operand(0), mutex = operand(1);
+  if (!reach(object, sizeof(int32_t), /*isWrite=*/true))
+    return false;
+  SmallVector<ThreadId> others = sleepersAt(object);
+  bool hasOtherMutex = !others.empty() && use(places.own(others.front(), Own::RestMutex), Peeks).bits != mutex.bits;
+  write(object, sizeof(int32_t), {std::ssize(others) + 1});
+  use(places.own(self, Own::Rest), QuietWrite) = object;
+  if (mutex.isAddress())
+    use(places.own(self, Own::RestMutex), Commutes) = mutex;
+  return hasOtherMutex;
+}
+
+void StepMachine::wake() {
+  Value object = operand(0);
+  auto waking = static_cast<Waking>(number(1));
+  if (!reach(object, sizeof(int32_t), /*isWrite=*/true) || read(object, sizeof(int32_t)) == Value())
+    return;
+  SmallVector<ThreadId> woken = sleepersAt(object);
+  int64_t count = std::ssize(woken);
+  if (waking == Waking::Self)
+    woken = {self};
+  else if (waking != Waking::All && count)
+    woken = {woken[choose(woken.size())]};
+  write(object, sizeof(int32_t), {count - std::ssize(woken)});
+  for (ThreadId thread : woken) {
+    use(places.own(thread, Own::Rest), QuietWrite) =
+        keptNumber(static_cast<int64_t>(waking == Waking::Chosen ? Rest::Chosen : Rest::Awake));
+    use(places.own(thread, Own::RestMutex), Commutes) = keptNumber(0);
+  }
+  step->hasEffect |= waking != Waking::Self;
+}
+
+int64_t StepMachine::rest() {
+  Value rest = use(places.own(self, Own::Rest), QuietRead);
+  if (rest.isAddress())
+    return static_cast<int64_t>(Rest::Asleep);
+  if (rest.bits)
+    use(places.own(self, Own::Rest), QuietWrite) = keptNumber(0);
+  return rest.bits;
+}
+
+void StepMachine::pause() {
+  if (onExposure)
+    onExposure(/*isPause=*/true, static_cast<unsigned>(peek(places.own(self, Own::Locks)).bits));
+  if (needsClock && number(0)) {
+    Value &clock = use(places.shared(Shared::Clock), QuietWrite);
+    clock = {clock.bits | 1};
+  }
+}
+
+/// The place of the owner of a lock or the value of a semaphore, if this step has used it only within its section.
+PlaceId StepMachine::placeOfObject(Value object) {
+  if (!isSymmetric || object.kind != Kind::Pointer || step->fault)
+    return None;
+  PlaceId place = places.covering(object, sizeof(int32_t));
+  const Use *used = findUse(place);
+  return used && !(used->modes & (PlainRead | PlainWrite)) ? place : None;
+}
+
+/// A section of the program around the call could also look at the value.
+void StepMachine::noteCounting(Value semaphore, bool posts) {
+  step->semaphore = atomicDepth == 1 ? placeOfObject(semaphore) : None;
+  step->posts = posts;
+}
+
+void StepMachine::await() {
+  auto obstacle = static_cast<Obstacle>(number(1));
+  if (obstacle == Obstacle::Semaphore)
+    noteCounting(operand(2), /*posts=*/false);
+  if (obstacle == Obstacle::Lock && step->awaitedLock == None)
+    if (PlaceId lock = placeOfObject(operand(2)); lock != None && !(findUse(lock)->modes & Writes)) {
+      step->awaitedLock = lock;
+      step->usesBeforeLock = step->uses.size();
+    }
+  if (isTrue())
+    return;
+  step->obstacle = obstacle;
+  step->holder = static_cast<ThreadId>(number(3));
+  end(Step::End::Blocks);
+}
+
+void StepMachine::hold() {
+  auto holding = static_cast<Holding>(number(1));
+  if (holding == Holding::Posted)
+    noteCounting(operand(0), /*posts=*/true);
+  step->hasEffect |= holding == Holding::Posted;
+  if (!onExposure || holding > Holding::Taken)
+    return;
+  Value &locks = use(places.own(self, Own::Locks), Commutes);
+  locks = keptNumber(std::max<int64_t>(0, locks.bits + (holding == Holding::Taken ? 1 : -1)));
+}
+
+Value StepMachine::performThread(const Instruction &now) {
+  constexpr int64_t FewChoices = 2;
+  switch (static_cast<ThreadPrimitive>(now.constant)) {
+  case ThreadPrimitive::Begin:
+    ++atomicDepth;
+    break;
+  case ThreadPrimitive::End:
+    atomicDepth -= atomicDepth > 0;
+    endUnlessAtomic();
+    break;
+  case ThreadPrimitive::Await:
+    await();
+    break;
+  case ThreadPrimitive::Self:
+    return {self, Kind::Thread};
+  case ThreadPrimitive::Number:
+    return {numberOfThread(0)};
+  case ThreadPrimitive::Admit:
+    return {admit()};
+  case ThreadPrimitive::Start:
+    return start(now);
+  case ThreadPrimitive::Halt:
+    halt();
+    break;
+  case ThreadPrimitive::Find:
+    return {findThread()};
+  case ThreadPrimitive::Forget:
+    forget(static_cast<ThreadId>(number(0)), number(1));
+    break;
+  case ThreadPrimitive::Sleep:
+    return {sleep()};
+  case ThreadPrimitive::Wake:
+    wake();
+    break;
+  case ThreadPrimitive::Rest:
+    return {rest()};
+  case ThreadPrimitive::Sleepers:
+    return {!sleepersAt(operand(0)).empty()};
+  case ThreadPrimitive::IsHeld:
+    return {reach(decide(operand(0)), sizeof(int32_t), /*isWrite=*/false) &&
+            read(operand(0), sizeof(int32_t)).kind == Kind::Thread};
+  case ThreadPrimitive::Spurious:
+    couldBeSpurious = true;
+    step->isSpurious = allowsSpurious && choose(2);
+    return {step->isSpurious};
+  case ThreadPrimitive::Upto:
+    return number(0) < FewChoices ? Value{choose(number(0) + 1)} : anyOf(now.type, 0, number(0));
+  case ThreadPrimitive::Clock:
+    return readClock();
+  case ThreadPrimitive::Pause:
+    pause();
+    break;
+  case ThreadPrimitive::Holds:
+    hold();
+    break;
+  case ThreadPrimitive::Misuse:
+    reportMisuse();
+    break;
+  }
+  return {};
+}
+
+} // namespace tenon::seq::threads

@@ -1,0 +1,137 @@
+//===- ThreadSorter.cpp - One state for all orders of equal threads -------===//
+
+#include "ThreadSorter.h"
+
+using namespace llvm;
+
+namespace tenon::seq::threads {
+
+static uint64_t mixed(uint64_t a, uint64_t b) {
+  uint64_t mix = (a * 0x9e3779b97f4a7c15U ^ b) * 0xff51afd7ed558ccdU;
+  mix = (mix ^ mix >> 32) * 0xc4ceb9fe1a85ec53U;
+  return mix ^ mix >> 29;
+}
+
+void ThreadSorter::forget() {
+  lastState = 0;
+  signatures.clear();
+}
+
+/// A hash that is the same whichever threads a value speaks of.
+uint64_t ThreadSorter::blindHash(Word word) {
+  if (!(machine.store.traitsOf(word) & StateStore::ThreadTrait))
+    return word;
+  if (auto known = blindHashes.find(word); known != blindHashes.end())
+    return known->second;
+  Value value = machine.store.decode(word);
+  uint64_t hash = mixed(value.tag(), value.kind == Value::Kind::Handle ? word : 0);
+  if (value.kind == Value::Kind::Pointer)
+    hash = mixed(mixed(hash, machine.places.object(value.object()).family), static_cast<uint64_t>(value.offset()));
+  if (value.kind == Value::Kind::Row)
+    for (Word item : machine.store.itemsOf(word))
+      hash = mixed(hash, blindHash(item));
+  return blindHashes[word] = hash;
+}
+
+/// Takes time only for the places in which the state differs from the last one.
+void ThreadSorter::sign(Word state) {
+  signatures.resize(machine.places.lastThread() + 1);
+  machine.store.compare(lastState, state, [&](PlaceId id) {
+    const Place &place = machine.places[id];
+    if (!place.owner)
+      return;
+    Signature &signature = signatures[place.owner];
+    for (auto [word, sign] :
+         {std::pair(machine.store.at(lastState, id), -1), std::pair(machine.store.at(state, id), 1)})
+      if (word) {
+        signature.hash += static_cast<uint64_t>(sign) * mixed(place.role + 1, blindHash(word));
+        signature.references += machine.store.traitsOf(word) & StateStore::ThreadTrait ? sign : 0;
+      }
+  });
+  lastState = state;
+}
+
+/// Gives each thread the number that `targets` has for it.
+Word ThreadSorter::exchange(Word state, ArrayRef<ThreadId> targets) {
+  Places &places = machine.places;
+  SmallVector<StateStore::Change, 32> changes, cleared;
+  for (ThreadId thread = 2; thread < targets.size(); ++thread)
+    for (size_t i = 0; targets[thread] != thread && i < places.ownedBy(thread).size(); ++i) {
+      PlaceId place = places.ownedBy(thread)[i];
+      Word word = machine.store.at(state, place);
+      if (!word)
+        continue;
+      PlaceId other = places.counterpart(place, targets[thread]);
+      if (other == None)
+        return state;
+      changes.emplace_back(other, word);
+      cleared.emplace_back(place, 0);
+    }
+  machine.instructionsRun += 4 * changes.size();
+  append_range(changes, cleared);
+  std::ranges::sort(changes, {}, [](StateStore::Change change) { return std::pair(change.first, !change.second); });
+  changes.erase(std::unique(changes.begin(), changes.end(), [](auto a, auto b) { return a.first == b.first; }),
+                changes.end());
+  auto rename = [&](Value value) {
+    if (value.kind == Value::Kind::Thread && value.bits > 1 && value.bits < std::ssize(targets))
+      value.bits = targets[value.bits];
+    if (value.kind != Value::Kind::Pointer)
+      return value;
+    const Object &object = places.object(value.object());
+    if (object.kind != Object::Kind::Heap && object.thread > 1 && targets[object.thread] != object.thread) {
+      ObjectId other = places.counterpartOfObject(value.object(), targets[object.thread]);
+      places.object(other).isOrdered |= object.isOrdered;
+      value.bits = Value::pointer(other, value.offset()).bits;
+    }
+    return value;
+  };
+  return machine.store.rewrite(machine.store.with(state, changes), StateStore::ThreadTrait,
+                               [&](Value value) { return machine.pieceTable().rewrite(value, rename); });
+}
+
+Word ThreadSorter::sorted(Word state) {
+  sign(state);
+  auto count = static_cast<ThreadId>(signatures.size());
+  // A number that is free has no routine, and comes last.
+  SmallVector<std::pair<Word, uint64_t>, 32> keys(count);
+  for (ThreadId thread = 2; thread < count; ++thread)
+    keys[thread] = {machine.store.at(state, machine.places.own(thread, Own::Routine)) - 1, signatures[thread].hash};
+  auto wanted = keys;
+  if (count <= 2 || (sort(drop_begin(wanted, 2)), wanted == keys))
+    return state;
+  // Only the threads move whose number is for another signature.
+  SmallVector<ThreadId, 32> targets(count), movers, vacant;
+  for (ThreadId thread = 0; thread < count; ++thread) {
+    targets[thread] = thread;
+    if (keys[thread] != wanted[thread])
+      movers.push_back(thread);
+  }
+  vacant = movers;
+  std::ranges::sort(movers, {}, [&](ThreadId thread) { return std::pair(keys[thread], thread); });
+  for (auto [mover, target] : zip(movers, vacant))
+    targets[mover] = target;
+  return exchange(state, targets);
+}
+
+std::vector<uint32_t> ThreadSorter::twinsIn(Word state) {
+  sign(state);
+  std::vector<bool> isNamed(signatures.size());
+  auto note = [&](Value value) {
+    if (value.kind == Value::Kind::Thread && value.bits < std::ssize(isNamed))
+      isNamed[value.bits] = true;
+    if (value.kind == Value::Kind::Pointer && machine.places.object(value.object()).kind != Object::Kind::Heap)
+      isNamed[machine.places.object(value.object()).thread] = true;
+    return value;
+  };
+  machine.store.rewrite(state, StateStore::ThreadTrait,
+                        [&](Value value) { return machine.pieceTable().rewrite(value, note); });
+  auto isPlain = [&](ThreadId thread) { return !isNamed[thread] && !signatures[thread].references; };
+  std::vector<uint32_t> twins(signatures.size());
+  for (ThreadId thread = 3; thread < twins.size(); ++thread)
+    if (signatures[thread].hash && signatures[thread].hash == signatures[thread - 1].hash && isPlain(thread) &&
+        isPlain(thread - 1))
+      twins[thread] = twins[thread - 1] + 1;
+  return twins;
+}
+
+} // namespace tenon::seq::threads

@@ -1,0 +1,128 @@
+//===- Traps.cpp - Where all runs are endless -----------------------------===//
+
+#include "Traps.h"
+
+#include "tenon/Support/StrongComponents.h"
+
+using namespace llvm;
+
+namespace tenon::seq::threads {
+
+void TransitionGraph::clear() {
+  nodes.clear();
+  edges.clear();
+}
+
+void TransitionGraph::beginNode(uint32_t node, bool mayEnd) {
+  nodes.resize(std::max<size_t>(nodes.size(), node + 1));
+  nodes[node] = {static_cast<uint32_t>(edges.size()), 0, mayEnd};
+  current = node;
+}
+
+void TransitionGraph::add(const Step &step, uint32_t target) {
+  if (step.isSpurious)
+    return;
+  edges.push_back({target, step.round, static_cast<uint16_t>(step.thread), static_cast<uint16_t>(step.depthOfRound),
+                   step.hasEffect, step.storesIgnored});
+  ++nodes[current].count;
+}
+
+/// `thrd_exit` does so by a call of `pthread_exit`.
+static bool endsThread(const Bytecode &code, FunctionId function, bool followsCalls = true) {
+  for (Address at = code.routines[function].entry;
+       at < code.instructions.size() && code.instructions[at].function == function; ++at) {
+    const Instruction &now = code.instructions[at];
+    if ((now.code == Code::Thread && static_cast<ThreadPrimitive>(now.constant) == ThreadPrimitive::Halt) ||
+        (now.code == Code::Call && followsCalls &&
+         endsThread(code, static_cast<FunctionId>(now.constant), /*followsCalls=*/false)))
+      return true;
+  }
+  return false;
+}
+
+/// A loop without a way out is meant to go on for ever, as that of a server is.
+static bool hasWayOut(const Bytecode &code, Address round) {
+  Address head = code.instructions[round].target;
+  return any_of(ArrayRef(code.instructions).slice(head, round - head), [&](const Instruction &now) {
+    return now.code == Code::Return || (now.target != None && (now.target < head || now.target > round)) ||
+           (now.code == Code::Call && endsThread(code, static_cast<FunctionId>(now.constant)));
+  });
+}
+
+/// Whether one round of a thread alone leads back to the state before it, if the graph has that round.
+std::optional<bool> TransitionGraph::comesBack(uint32_t node, ThreadId thread, Address loop) const {
+  constexpr unsigned LongestRound = 64;
+  uint32_t at = node;
+  for (unsigned steps = 0; steps < LongestRound; ++steps) {
+    auto own = make_filter_range(edgesOf(at), [&](const Edge &edge) { return edge.thread == thread; });
+    if (own.empty() || own.begin()->target == at)
+      return std::nullopt;
+    if (!hasSingleElement(own))
+      return false;
+    at = own.begin()->target;
+    if (own.begin()->round == loop)
+      return at == node;
+  }
+  return std::nullopt;
+}
+
+std::vector<Trap> TransitionGraph::findTraps(const Bytecode &code) const {
+  auto count = static_cast<uint32_t>(nodes.size());
+  Components components = findComponents(count, [&](uint32_t node, size_t i) {
+    return i < nodes[node].count ? std::optional(edgesOf(node)[i].target) : std::nullopt;
+  });
+  std::vector<bool> isLeft(components.count());
+  for (uint32_t node = 0; node < count; ++node)
+    if (nodes[node].mayEnd ||
+        any_of(edgesOf(node), [&](const Edge &edge) { return components.of[edge.target] != components.of[node]; }))
+      isLeft[components.of[node]] = true;
+
+  // A thread stays in the outermost loop that it repeats.
+  struct Conduct {
+    std::pair<int, int64_t> loop{INT_MIN, None};
+    bool hasEffect = false, storesIgnored = false;
+    std::vector<std::pair<uint32_t, Address>> heads = {}; ///< The states after its rounds.
+  };
+  std::vector<Trap> traps;
+  std::vector<SmallVector<Conduct, 4>> conducts;
+  DenseMap<uint32_t, size_t> trapOfComponent;
+  for (uint32_t node = 0; node < count; ++node) {
+    if (isLeft[components.of[node]])
+      continue;
+    auto [entry, isNew] = trapOfComponent.try_emplace(components.of[node], traps.size());
+    if (isNew) {
+      traps.push_back({node, {}, {}});
+      conducts.emplace_back();
+    }
+    for (const Edge &edge : edgesOf(node)) {
+      SmallVector<Conduct, 4> &byThread = conducts[entry->second];
+      byThread.resize(std::max<size_t>(byThread.size(), edge.thread + 1));
+      traps[entry->second].movers.insert(edge.thread);
+      byThread[edge.thread].hasEffect |= edge.hasEffect;
+      byThread[edge.thread].storesIgnored |= edge.storesIgnored;
+      if (edge.round == None)
+        continue;
+      byThread[edge.thread].loop = std::max(byThread[edge.thread].loop, {-int(edge.depthOfRound), edge.round});
+      byThread[edge.thread].heads.emplace_back(edge.target, edge.round);
+    }
+  }
+  // A thread that polls under a semaphore, or under a lock of its own making, takes back all that it does.
+  auto undoesEffects = [&](const Conduct &conduct, ThreadId thread) {
+    std::set<bool> results;
+    for (auto [head, loop] : conduct.heads)
+      if (std::optional<bool> isBack = loop == conduct.loop.second ? comesBack(head, thread, loop) : std::nullopt)
+        results.insert(*isBack);
+    return results == std::set{true};
+  };
+  for (auto [trap, byThread] : zip(traps, conducts))
+    for (auto [thread, conduct] : enumerate(byThread))
+      if (auto round = static_cast<Address>(conduct.loop.second);
+          round != None && hasWayOut(code, round) &&
+          (!conduct.hasEffect || undoesEffects(conduct, static_cast<ThreadId>(thread)))) {
+        trap.spinners[static_cast<ThreadId>(thread)] = round;
+        trap.isDoubtful |= conduct.storesIgnored;
+      }
+  return traps;
+}
+
+} // namespace tenon::seq::threads

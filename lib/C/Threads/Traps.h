@@ -1,0 +1,68 @@
+//===- Traps.h - Where all runs are endless -------------------------------===//
+//
+// A thread can never go on if the runs get into a terminal component of the state graph in which it has no step, or
+// only steps that wait actively. Stubborn sets keep these components, since the search ignores no thread for ever.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_C_THREADS_TRAPS_H
+#define TENON_LIB_C_THREADS_TRAPS_H
+
+#include "StepMachine.h"
+
+namespace tenon::seq::threads {
+
+/// States that no run leaves, and in which none ends.
+struct Trap {
+  uint32_t node = 0;         ///< The first of them.
+  std::set<ThreadId> movers; ///< All other threads wait for ever.
+  /// These change nothing for longer than a round, and never leave a loop that has a way out. Each has the address of
+  /// its jump back.
+  std::map<ThreadId, Address> spinners;
+  bool isDoubtful = false; ///< One of them may change a number that the search does not keep.
+
+  /// Waiting for the end of another thread does not count: either that one goes on, or it is stuck itself.
+  bool waitsForEver(const Step &step) const {
+    return step.end == Step::End::Blocks && step.obstacle != Obstacle::Thread && !movers.contains(step.thread);
+  }
+};
+
+/// The transitions of a search, without the spurious ones.
+class TransitionGraph {
+public:
+  void clear();
+  /// The transitions that are added next are those of this node.
+  void beginNode(uint32_t node, bool mayEnd);
+  void add(const Step &step, uint32_t target);
+
+  /// Needs all nodes, and takes linear time.
+  std::vector<Trap> findTraps(const Bytecode &code) const;
+
+private:
+  struct Edge {
+    uint32_t target;
+    Address round;
+    uint16_t thread;
+    uint16_t depthOfRound : 14;
+    bool hasEffect : 1, storesIgnored : 1;
+  };
+  struct Node {
+    uint32_t firstEdge = 0;
+    uint32_t count : 31 = 0;
+    bool mayEnd : 1 = false;
+  };
+
+  llvm::ArrayRef<Edge> edgesOf(uint32_t node) const {
+    return llvm::ArrayRef(edges).slice(nodes[node].firstEdge, nodes[node].count);
+  }
+
+  std::optional<bool> comesBack(uint32_t node, ThreadId thread, Address loop) const;
+
+  std::vector<Node> nodes;
+  std::vector<Edge> edges;
+  uint32_t current = 0;
+};
+
+} // namespace tenon::seq::threads
+
+#endif // TENON_LIB_C_THREADS_TRAPS_H
