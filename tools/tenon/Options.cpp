@@ -267,6 +267,10 @@ cl::list<std::string> headerFolders("I", cl::Prefix, cl::desc("C: also look for 
                                     cl::sub(viewCommand), cl::cat(category));
 cl::opt<std::string> testFolder("tests", cl::desc("C: judge repairs by the inputs and expected outputs in this folder"),
                                 cl::value_desc("folder"), cl::sub(repairCommand), cl::cat(category));
+cl::list<std::string> testFiles("test-file",
+                                cl::desc("C: this file or header of the program is its test, and is never edited; "
+                                         "the option can be repeated"),
+                                cl::value_desc("file"), cl::sub(repairCommand), cl::cat(category));
 cl::opt<std::string> reference(
     "reference",
     cl::desc("C: a correct program, with which repairs must also agree on inputs varied from those of --tests"),
@@ -444,7 +448,8 @@ ChoiceOption<Placement> place(
     cl::sub(repairCommand), cl::cat(category));
 cl::opt<bool> allowTrivial(
     "allow-trivial",
-    cl::desc("If every repair makes an action impossible or breaks another goal, take the best of them anyway"),
+    cl::desc("If every repair makes an action impossible, breaks another goal or does other harm, take the best of "
+             "them anyway"),
     cl::sub(repairCommand), cl::cat(category));
 cl::opt<bool>
     noGuess("no-guess",
@@ -675,9 +680,9 @@ static void noteRepairOptions(Options &options) {
       {count(level), count(firstRepair), count(allRepairs), count(maxSize), count(explain), count(fixedFunctions)});
   options.forPrograms =
       given({count(unwind), count(integers), count(checkBounds), count(undefinedBehavior), count(headerFolders),
-             count(testFolder), count(reference), count(exactOutput), count(freeFunctions)});
+             count(testFolder), count(reference), count(exactOutput), count(freeFunctions), count(testFiles)});
   options.forComponents = given({count(componentName), count(systemName), count(propertyName), count(place),
-                                 count(emitAssumption), count(allowTrivial), count(noGuess)});
+                                 count(emitAssumption), count(noGuess)});
   options.hasPlace = place.getNumOccurrences();
   for (const cl::opt<std::string> *name : {&componentName, &systemName, &propertyName})
     options.hasNoNames |= name->getNumOccurrences() && name->empty();
@@ -802,6 +807,7 @@ static void readRepairOptions(Options &options) {
   options.diff = diff || editIncludes;
   options.editIncludes = editIncludes;
   options.emitSource = emitSource;
+  options.testFiles = testFiles;
   if (tried.getNumOccurrences())
     options.tried = tried;
   if (options.command == Command::Repair)

@@ -85,6 +85,7 @@ struct Options {
   std::vector<std::string> headerFolders;
   std::optional<std::string> tests;     ///< The folder.
   std::optional<std::string> reference; ///< The file of a correct program.
+  std::vector<std::string> testFiles;   ///< A repair leaves these files of the program alone.
   bool exactOutput = false;
 
   seq::MutationRepairOptions mutation;

@@ -4,6 +4,7 @@
 
 #include "tenon/C/Repair/RepairReport.h"
 #include "tenon/C/Repair/RepairedText.h"
+#include "tenon/C/Repair/TestFiles.h"
 #include "tenon/C/Sync/SyncRepair.h"
 #include "tenon/Repair/Edits/FileDiff.h"
 #include "tenon/Services/Report/MutationOutput.h"
@@ -112,7 +113,7 @@ static Error checkNames(const seq::Program &program, StringRef option, ArrayRef<
   return Error::success();
 }
 
-static ExitCode repairThreads(Session &session, const CFrontend &frontend) {
+static ExitCode repairThreads(Session &session, const CFrontend &frontend, ArrayRef<std::string> testFiles) {
   const Options &options = session.options();
   for (const char *name : {"tests", "method", "level", "mutate", "explain", "localization", "replay"})
     if (options.givenNames.contains(name))
@@ -132,6 +133,7 @@ static ExitCode repairThreads(Session &session, const CFrontend &frontend) {
                           .alternatives = std::max<size_t>(options.mutation.maxRepairs, 1),
                           .maxSize = options.givenNames.contains("max-size") ? options.mutation.maxSize : 0,
                           .fixedFunctions = options.mutation.mutations.fixedFunctions,
+                          .testFiles = testFiles,
                           .hasTimeLimit = options.timeout > 0};
   if (options.tried)
     search.tried = seq::sourceFilesOf(tried).front().text;
@@ -156,14 +158,16 @@ ExitCode runRepairProgram(Session &session) {
     return session.fail(std::move(unknown));
   if (Error unknown = checkNames(program, "--no-mutate", options.mutation.mutations.fixedFunctions))
     return session.fail(std::move(unknown));
+  std::vector<seq::SourceFile> files = seq::sourceFilesOf(frontend);
+  if (Error wrong = seq::findTestFiles(files, options.testFiles).moveInto(reading.testFiles))
+    return session.fail(problem("--test-file: " + toString(std::move(wrong))));
   if (program.hasThreads)
-    return repairThreads(session, frontend);
+    return repairThreads(session, frontend, reading.testFiles);
   if (options.tried)
     return session.fail(
         problem("--try is for models and programs with threads; 'tenon check' checks a new version of this program"));
   if (options.reference && reference.program().hasThreads)
     return session.fail(problem("--reference takes a program without threads"));
-  std::vector<seq::SourceFile> files = seq::sourceFilesOf(frontend);
   seq::MutationRepairOptions search = options.mutation;
   search.write = [&](ArrayRef<seq::Mutation> mutations, const seq::ProgramRepair &repair) {
     return seq::writeRepair(program, mutations, repair, files, reading, session.budget());
@@ -182,6 +186,7 @@ ExitCode runRepairProgram(Session &session) {
       return session.fail(result.takeError());
     return writeMutations(session, reportOf(program, *result, files, session.budget()));
   }
+  seq::protectTestFiles(program, files, reading.testFiles);
   seq::MutationRepairResult result = seq::repairByMutation(program, search, session.budget());
   MutationReport report = reportOf(program, result, files, search, session.budget());
   return writeMutations(session, report);

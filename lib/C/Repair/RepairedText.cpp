@@ -244,6 +244,13 @@ std::optional<WrittenRepair> writeRepair(const Program &program, ArrayRef<Mutati
     if (style == TextStyle::WhereTyped && !hasArguments)
       continue;
     WrittenRepair result{applyRepair(program, mutations, repair, files, style), ""};
+    // A test may define a macro that the program uses.
+    auto editsTest = [&](const auto &version) {
+      const auto &[file, text] = version;
+      return file.text != text && is_contained(options.testFiles, file.name);
+    };
+    if (any_of(zip(files, result.texts), editsTest))
+      continue;
     std::optional<Answer> again = readAgain(program, mutations, repair, files, result.texts, options, budget);
     if (!again)
       continue;

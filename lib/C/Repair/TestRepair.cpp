@@ -411,6 +411,8 @@ TestRepairResult TestSearch::run() {
         continue;
       std::vector<SlipEdit> edits = slipEdits(frontend, baseline.failing, options.mutations);
       erase_if(edits, [&](const SlipEdit &edit) {
+        if (is_contained(reading.testFiles, files[edit.file].name))
+          return true;
         return size > 1 && (edit.rarity > SlipEdit::Occasional || base.rarity + edit.rarity > SlipEdit::SpecialCase);
       });
       auto likely =

@@ -6,7 +6,11 @@ using namespace llvm;
 
 namespace tenon::seq::sync {
 
-LockStyles::LockStyles(const CodeOutline &outline) : outline(outline) {
+LockStyles::LockStyles(const CodeOutline &outline, ArrayRef<std::string> testFiles) : outline(outline) {
+  for (const Node *body : outline.bodies)
+    if (const SourceFile &file = *outline.fileOf(body->text); !file.isHeader && !is_contained(testFiles, file.name) &&
+                                                              (!home || body == outline.bodyOf(outline.program.entry)))
+      home = body;
   auto add = [&](std::optional<Lock> lock) {
     auto isSame = [&](const Lock &other) { return other.name == lock->name; };
     if (lock && none_of(known, isSame))
@@ -113,9 +117,8 @@ Lock LockStyles::newLock(ArrayRef<Region> regions, ArrayRef<VarId> guarded, Rewr
   for (Region region : regions)
     firstUsers.emplace(outline.fileOf(region.text()), region.first->function);
   // Each file that includes a header would get a mutex of its own from it.
-  if (firstUsers.begin()->first->isHeader && outline.frontend.files().size() > 1)
-    if (const Node *entry = outline.bodyOf(outline.program.entry))
-      firstUsers.emplace(outline.fileOf(entry->text), entry->function);
+  if (firstUsers.begin()->first->isHeader && outline.frontend.files().size() > 1 && home)
+    firstUsers.emplace(outline.fileOf(home->text), home->function);
   for (auto [file, function] : firstUsers) {
     std::string declared = "pthread_mutex_t " + name;
     if (file != firstUsers.begin()->first)

@@ -9,7 +9,7 @@ namespace tenon::seq::sync {
 
 class LockStyles {
 public:
-  explicit LockStyles(const CodeOutline &outline);
+  LockStyles(const CodeOutline &outline, llvm::ArrayRef<std::string> testFiles);
 
   /// The lock or semaphore that a statement takes. There is none if it is not known how to give it back.
   std::optional<Lock> lockOf(const Node &taker) const;
@@ -28,6 +28,7 @@ private:
   std::optional<Lock> declaredLock(TypeId type, const std::string &name) const;
 
   const CodeOutline &outline;
+  const Node *home = nullptr; ///< The file of this function defines a new mutex that a header only declares.
 };
 
 } // namespace tenon::seq::sync

@@ -14,7 +14,7 @@ bool Site::holds(const Lock &lock) const {
 }
 
 Proposer::Proposer(const CodeOutline &outline, const ThreadSurvey &survey, const SyncOptions &options)
-    : outline(outline), locks(outline), options(options) {
+    : outline(outline), locks(outline, options.testFiles), options(options) {
   for (const Symptom &symptom : survey.symptoms) {
     Site site{&symptom, {}};
     for (SMRange call : symptom.calls)
@@ -29,9 +29,12 @@ Proposer::Proposer(const CodeOutline &outline, const ThreadSurvey &survey, const
       append_range(nodes, drop_begin(all));
 }
 
+bool Proposer::mayEdit(const SourceFile &file) const {
+  return (options.editsHeaders || !file.isHeader) && !is_contained(options.testFiles, file.name);
+}
+
 bool Proposer::mayEdit(const Node &node) const {
-  return !is_contained(options.fixedFunctions, node.function->name.name) &&
-         (options.editsHeaders || !outline.fileOf(node.text)->isHeader);
+  return !is_contained(options.fixedFunctions, node.function->name.name) && mayEdit(*outline.fileOf(node.text));
 }
 
 bool Proposer::has(ArrayRef<Site> sites, const Node &node) const {
@@ -51,7 +54,7 @@ void Proposer::offer(Rewriter &rewriter, unsigned price, const std::string &chan
   for (auto [file, own] : zip(outline.files, *edits))
     for (const SourceEdit &edit : own) {
       const Node *node = outline.nodeAt(SMLoc::getFromPointer(file.text.begin() + edit.offset));
-      if ((file.isHeader && !options.editsHeaders) || (node && !mayEdit(*node)))
+      if (!mayEdit(file) || (node && !mayEdit(*node)))
         return;
     }
   proposals.push_back({std::move(*edits), change, price});

@@ -47,6 +47,7 @@ public:
   void offer(Rewriter &rewriter, unsigned price, const std::string &change);
   /// The same, and the words say in which function it is.
   void offer(Rewriter &rewriter, unsigned price, const std::string &change, const Node &where);
+  bool mayEdit(const SourceFile &file) const;
   bool mayEdit(const Node &node) const;
   /// Whether some site lies within the statement, or in what it calls.
   bool has(llvm::ArrayRef<Site> sites, const Node &node) const;

@@ -28,6 +28,7 @@ struct ReadingOptions {
   bool checkUndefined = false;
   std::vector<std::string> folders = {};   ///< Of headers.
   std::vector<std::string> arguments = {}; ///< A program with threads gets them.
+  std::vector<std::string> testFiles = {}; ///< No repair edits the files with these names.
 };
 
 /// The files that were parsed, then their headers.
@@ -37,9 +38,9 @@ std::vector<SourceFile> sourceFilesOf(const CFrontend &frontend);
 std::unique_ptr<CFrontend> readProgram(llvm::ArrayRef<SourceFile> files, llvm::ArrayRef<std::string> texts,
                                        const ReadingOptions &options, bool isMath);
 
-/// Returns the repaired files in the first TextStyle in which they parse back to the repair and pass the bounded check.
-/// Returns nullopt if no style works, so that the repair cannot be written at this place. A check that does not finish
-/// within the budget does not reject the repair.
+/// Returns the repaired files in the first TextStyle in which they spare the test files, parse back to the repair and
+/// pass the bounded check. Returns nullopt if no style works, so that the repair cannot be written at this place. A
+/// check that does not finish within the budget does not reject the repair.
 std::optional<WrittenRepair> writeRepair(const Program &program, llvm::ArrayRef<Mutation> mutations,
                                          const ProgramRepair &repair, llvm::ArrayRef<SourceFile> files,
                                          const ReadingOptions &options, const Budget &budget);

@@ -19,6 +19,7 @@ struct SyncOptions {
   size_t alternatives = 1;
   size_t maxSize = 0; ///< The most edits in one patch. 0 means any number.
   std::vector<std::string> fixedFunctions = {};
+  std::vector<std::string> testFiles = {}; ///< No patch may change the files with these names.
   bool editsHeaders = true;
   bool hasTimeLimit = false; ///< The user has set one, so a search without a result does not give up before it.
   std::optional<llvm::StringRef> tried = {}; ///< This new text of the first file is judged, and nothing is searched.
