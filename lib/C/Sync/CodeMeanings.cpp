@@ -35,6 +35,12 @@ static unsigned roleOf(const Function &function) {
       .Default(0);
 }
 
+static bool isSleep(const Function &function) {
+  return function.isLibrary &&
+         is_contained({"sleep", "usleep", "nanosleep", "thrd_sleep", "sched_yield", "pthread_yield", "thrd_yield"},
+                      function.name);
+}
+
 /// Whether the expression is a constant other than 0, or nothing if it is no constant.
 static std::optional<bool> truthOf(const Program &program, ExprId id) {
   const Expr &expr = program.expr(id);
@@ -77,6 +83,8 @@ static unsigned effectsOf(const Program &program, const Expr &expr) {
     return Assigns;
   if (expr.op == Op::CallThrough || (expr.op == Op::Call && !program.functions[expr.callee].isLibrary))
     return UsesMemory | CallsOwn;
+  if (expr.op == Op::Call && isSleep(program.functions[expr.callee]))
+    return UsesMemory | Sleeps;
   if (isMemory || expr.op == Op::Load || expr.op == Op::Call || expr.op == Op::Primitive)
     return UsesMemory;
   return 0;

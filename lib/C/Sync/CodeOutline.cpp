@@ -30,6 +30,10 @@ bool Node::isJump() const {
   return is_contained({Form::Return, Form::Break, Form::Continue, Form::Goto}, form) || is(EndsThread);
 }
 
+bool Node::onlySleeps() const {
+  return form == Form::Expression && effects & Sleeps && !roles && !(effects & (WritesMemory | Asserts));
+}
+
 bool Node::isDoomed() const {
   const Node *at = this;
   while (at && !at->fails && at->children.empty() && !at->isJump())

@@ -58,6 +58,7 @@ enum Effect : unsigned {
   Asserts = 1 << 3,
   CallsOwn = 1 << 4,
   Repeats = 1 << 5,
+  Sleeps = 1 << 6, ///< It only lets time pass, or lets other threads run.
 };
 
 using Form = ast::CStmt::Kind;
@@ -85,6 +86,8 @@ struct Node {
   bool is(unsigned role, llvm::StringRef object) const { return is(role) && operation.object == object; }
   bool isLoop() const { return form == Form::While || form == Form::DoWhile || form == Form::For; }
   bool isJump() const;
+  /// Whether it is a single call that sleeps, and does nothing else.
+  bool onlySleeps() const;
   /// Whether nothing but a failure can follow.
   bool isDoomed() const;
   /// The innermost loop around it, or null.

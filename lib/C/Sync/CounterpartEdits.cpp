@@ -19,7 +19,9 @@ static void addUnlocks(Proposer &proposer, const Node &taker) {
         giveBefore(*node, lock->give, rewriter);
     if (!last.isJump() && !last.is(Gives, lock->object))
       rewriter.after(last, lock->give);
-    proposer.offer(rewriter, total, "release " + lock->name + " on every way out", taker);
+    bool endsEarly = last.next && !last.isJump() && !last.is(Gives, lock->object) && !last.next->isJump();
+    std::string where = endsEarly ? " before " + quote(last.next->text) : " on every way out";
+    proposer.offer(rewriter, total, "release " + lock->name + where, taker);
   };
   if (const Node *giver = giverOf(taker))
     return offer(*giver, price::Slip);
@@ -31,7 +33,8 @@ static void addUnlocks(Proposer &proposer, const Node &taker) {
   unsigned total = taker.is(Locks) ? price::Slip : price::OwnMeans;
   for (const Node *last = &taker; last; last = last->next) {
     bool isEnd = !last->next || last->isJump() || last->next->is(Takes, lock->object);
-    if (isEnd || last->next->roles & (Takes | NeedsOthers))
+    // A call that fails may be one that needs the lock to be free, such as that which destroys it.
+    if (isEnd || last->next->roles & (Takes | NeedsOthers) || proposer.has(proposer.faults, *last->next))
       offer(*last, total + !isEnd);
     if (isEnd && last->next && last->next->is(Locks)) {
       Rewriter rewriter(proposer.outline);
@@ -224,7 +227,7 @@ void proposeCounterparts(Proposer &proposer) {
       addPosts(proposer, node);
   }
   for (const Node *node : proposer.nodes) {
-    if (node->is(Takes) && !proposer.waits.empty())
+    if ((node->is(Takes) && !proposer.waits.empty()) || (node->is(Locks) && !proposer.faults.empty()))
       addUnlocks(proposer, *node);
     if (node->is(Gives))
       addTakers(proposer, *node);

@@ -101,26 +101,43 @@ static bool hasSeparateRounds(Region region) {
          loop.children[0]->form == Form::Block && !loop.children[0]->children.empty();
 }
 
+/// What the description of a section has to add.
+static std::string exceptionsOf(Enclosure made) {
+  return std::string(made.pausesLoop ? ", but not while a loop waits" : "") +
+         (made.movesSleep ? ", and sleep before the section instead of within it" : "");
+}
+
+/// Either changes the timing of a thread, which a patch had better leave alone.
+static unsigned priceOf(Enclosure made) {
+  return made.pausesLoop || made.movesSleep ? price::Wider : 0;
+}
+
 void RaceGuard::offer(ArrayRef<Guarded> all, Rewriter &rewriter, unsigned total) {
   SetVector<StringRef> functions, names;
+  Enclosure together;
   for (const Guarded &guarded : all)
     for (Region region : regionsOf(guarded)) {
       functions.insert(region.first->function->name.name);
       names.insert(guarded.lock.name);
+      Enclosure made;
       if (grain != Grain::Function && hasSeparateRounds(region)) {
         const Node *last = nullptr;
         for (const Node *item : region.first->children[0]->children)
           if (proposer.has(sites, *item) || item->is(Gives, guarded.lock.object))
             last = item;
-        encloseRounds(*region.first, last, guarded.lock, rewriter);
-      } else if (!enclose(region, guarded.lock, proposer.outline, rewriter)) {
-        return;
+        made = encloseRounds(*region.first, last, guarded.lock, rewriter);
+      } else {
+        made = enclose(region, guarded.lock, /*widens=*/grain != Grain::Statement, proposer.outline, rewriter);
       }
+      if (!made.isWritten)
+        return;
+      together.movesSleep |= made.movesSleep;
+      together.pausesLoop |= made.pausesLoop;
     }
   total += price::Wider * (level + (grain == Grain::Function)) + (grain == Grain::Statement ? price::Splintered : 0);
-  proposer.offer(rewriter, total,
+  proposer.offer(rewriter, total + priceOf(together),
                  "in `" + join(functions, "`, `") + "`, hold " + join(names, " or ") +
-                     " around the accesses that race");
+                     " around the accesses that race" + exceptionsOf(together));
 }
 
 void RaceGuard::withKnownLock(const Lock &lock) {
@@ -197,6 +214,15 @@ static void exchangeLock(Proposer &proposer, const Node &taker) {
   }
 }
 
+/// Whether the region takes the lock once, at its start, and reaches no further than that section.
+static bool isOneSection(Region region, const Lock &lock) {
+  auto takes = [&](const Node *node) { return node->is(Takes, lock.object); };
+  if (!takes(region.first) || count_if(region.all(), takes) > 1)
+    return false;
+  const Node *giver = giverOf(*region.first);
+  return !giver || giver == region.last;
+}
+
 /// Each step of the region is safe by itself, but another thread may come between them.
 static void joinSteps(Proposer &proposer, Region region, unsigned extra) {
   if (region.roles() & (Creates | Joins | Meets))
@@ -210,14 +236,14 @@ static void joinSteps(Proposer &proposer, Region region, unsigned extra) {
              [&](FunctionId id) { return proposer.outline.bodyOf(id) == region.first->parent; }))
     extra += price::Wider;
   auto offer = [&](Region whole, const Lock &lock, Rewriter &rewriter, unsigned base) {
-    if (enclose(whole, lock, proposer.outline, rewriter))
-      proposer.offer(
-          rewriter, base + extra,
-          "hold " + lock.name + " without a break from " +
-              quote(
-                  (whole.first->is(Takes, lock.object) && whole.first->next ? whole.first->next : whole.first)->text) +
-              ending,
-          *whole.first);
+    // Such a region has no break to close. All that it could get is a missing release, which is another edit.
+    if (isOneSection(whole, lock))
+      return;
+    const Node *start = whole.first->is(Takes, lock.object) && whole.first->next ? whole.first->next : whole.first;
+    if (Enclosure made = enclose(whole, lock, /*widens=*/true, proposer.outline, rewriter); made.isWritten)
+      proposer.offer(rewriter, base + extra + priceOf(made),
+                     "hold " + lock.name + " without a break from " + quote(start->text) + ending + exceptionsOf(made),
+                     *whole.first);
   };
   for (const Lock &lock : proposer.locks.known) {
     Rewriter rewriter(proposer.outline);

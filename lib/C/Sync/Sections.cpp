@@ -131,14 +131,79 @@ static bool hasSideEntrance(Region region) {
          });
 }
 
-bool enclose(Region region, const Lock &lock, const CodeOutline &outline, Rewriter &rewriter) {
+/// Whether only another thread can end the loop, since nothing in it changes what it tests.
+static bool isPolling(const Node &loop) {
+  return loop.isLoop() && !(loop.effects & WritesMemory) && !(loop.roles & ~IsAtomic) && loop.effects & UsesMemory &&
+         !haveCommonName(loop.assigned, namesIn(loop.syntax->expr));
+}
+
+/// Lets other threads have the lock in each round of a loop that does not sleep.
+static void pauseSpinning(const Node &loop, const Lock &lock, const std::string &take, Rewriter &rewriter) {
+  const Node &body = *loop.children.back();
+  if (body.form == Form::Block && body.children.empty())
+    return rewriter.replaceText(body.text.take_front(1), "{ " + lock.give + " " + take + " ");
+  const Node &first = body.form == Form::Block ? *body.children.front() : body;
+  rewriter.before(first, lock.give + "\n" + take);
+  if (first.form == Form::Empty)
+    rewriter.remove(first);
+}
+
+/// A loop lets go of the lock while it waits. Any other sleep moves before the region, since it orders nothing.
+static Enclosure keepWaitsOutside(Region region, const Lock &lock, const std::string &take, Rewriter &rewriter) {
+  Enclosure made{.isWritten = true};
+  std::vector<const Node *> all = region.all();
+  for (const Node *node : all) {
+    if (takerOf(*node, lock.object))
+      continue;
+    if (isPolling(*node) && !(node->effects & Sleeps) && !node->children.empty()) {
+      pauseSpinning(*node, lock, take, rewriter);
+      made.pausesLoop = true;
+    }
+    if (!node->onlySleeps())
+      continue;
+    auto setsItsTime = [&](const Node *other) { return haveCommonName(other->assigned, node->mentioned); };
+    if (const Node *loop = node->loop(); loop && encloses(region.text(), loop->text)) {
+      rewriter.before(*node, lock.give);
+      rewriter.after(*node, take);
+      made.pausesLoop = true;
+    } else if (none_of(all, setsItsTime)) {
+      rewriter.before(*region.first, rewriter.codeOf(*node));
+      if (node->parent->form == Form::Block)
+        rewriter.remove(*node);
+      else
+        rewriter.replaceText(node->text, "{}");
+      made.movesSleep = true;
+    }
+  }
+  return made;
+}
+
+/// The neighbor, if it takes or gives the lock and can move without taking a declaration along.
+static const Node *ifMovable(const Node *neighbor, unsigned role, const Lock &lock) {
+  return neighbor && neighbor->is(role, lock.object) && neighbor->form != Form::Declare ? neighbor : nullptr;
+}
+
+Enclosure enclose(Region region, const Lock &lock, bool widens, const CodeOutline &outline, Rewriter &rewriter) {
   if (hasSideEntrance(region))
-    return false;
-  std::string take = lock.takeToRead.empty() || region.effects() & WritesMemory ? lock.take : lock.takeToRead;
-  if (!region.first->is(Takes, lock.object))
-    rewriter.before(*region.first, take);
-  else if (region.first->operation.statement() == lock.takeToRead)
-    rewriter.replaceText(region.first->operation.call, StringRef(take).drop_back().str());
+    return {};
+  bool opens = !region.first->is(Takes, lock.object);
+  bool closes = !region.last->isJump() && !region.last->is(Gives, lock.object);
+  const Node *earlierEnd = widens && opens ? ifMovable(region.first->previous, Gives, lock) : nullptr;
+  const Node *laterStart = widens && closes ? ifMovable(region.last->next, Takes, lock) : nullptr;
+  bool onlyReads = !lock.takeToRead.empty() && !(region.effects() & WritesMemory) &&
+                   (!laterStart || laterStart->operation.statement() == lock.takeToRead);
+  std::string take = onlyReads ? lock.takeToRead : lock.take;
+  Enclosure made = keepWaitsOutside(region, lock, take, rewriter);
+  const Node *taker = opens ? nullptr : region.first;
+  if (earlierEnd && !made.movesSleep)
+    taker = takerOf(*earlierEnd, lock.object);
+  if (!taker)
+    rewriter.before(*region.first, laterStart && lock.takeToRead.empty() ? rewriter.codeOf(*laterStart) : take);
+  else if (taker->operation.statement() == lock.takeToRead)
+    rewriter.replaceText(taker->operation.call, StringRef(take).drop_back().str());
+  bool continuesEarlier = taker && opens;
+  if (continuesEarlier)
+    rewriter.remove(*earlierEnd);
   auto givesOnExit = [&](const Node *node) {
     return node && node->is(Gives, lock.object) &&
            (node == region.last || (node->next && region.isLeftBy(*node->next) && !(node->next->effects & UsesMemory)));
@@ -154,21 +219,26 @@ bool enclose(Region region, const Lock &lock, const CodeOutline &outline, Rewrit
       if (std::string reading = readingOf(outline.program.expr(id), *node, lock, outline); !reading.empty())
         rewriter.replaceText(textAt(outline.program.expr(id).source.range), reading);
   }
-  if (!region.last->isJump() && !givesOnExit(region.last))
-    rewriter.after(*region.last, lock.give);
-  return true;
+  if (laterStart)
+    rewriter.remove(*laterStart);
+  else if (closes)
+    rewriter.after(*region.last, continuesEarlier ? rewriter.codeOf(*earlierEnd) : lock.give);
+  return made;
 }
 
-void encloseRounds(const Node &loop, const Node *last, const Lock &lock, Rewriter &rewriter) {
+Enclosure encloseRounds(const Node &loop, const Node *last, const Lock &lock, Rewriter &rewriter) {
   const Node &first = *loop.children.front()->children.front();
   const ast::CExpr &test = *loop.syntax->expr;
   bool isNegation = test.kind == ExprForm::Unary && loop.condition().starts_with("!");
   std::string opposite = isNegation ? loop.condition().drop_front().str() : "!(" + loop.condition().str() + ")";
+  Enclosure made = last ? keepWaitsOutside({&first, last}, lock, lock.take, rewriter) : Enclosure{.isWritten = true};
   rewriter.replaceText(loop.condition(), "1");
   rewriter.before(first, lock.take);
   rewriter.before(first, "if (" + opposite + ") {\n" + rewriter.indented(lock.give + "\nbreak;", loop) + "\n}");
-  if (!last)
-    return rewriter.before(first, lock.give);
+  if (!last) {
+    rewriter.before(first, lock.give);
+    return made;
+  }
   Region round{&first, last};
   for (const Node *node : round.all())
     if (node->is(Takes | Gives, lock.object))
@@ -177,6 +247,7 @@ void encloseRounds(const Node &loop, const Node *last, const Lock &lock, Rewrite
       giveBefore(*node, lock.give, rewriter);
   if (!last->isJump())
     rewriter.after(*last, lock.give);
+  return made;
 }
 
 } // namespace tenon::seq::sync

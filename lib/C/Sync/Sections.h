@@ -43,10 +43,17 @@ const Node *giverOf(const Node &taker);
 void giveBefore(const Node &jump, const std::string &give, Rewriter &rewriter);
 /// Grows a region until no section of the lock lies partly in it.
 Region withWholeSections(Region region, const Lock &lock);
-/// Makes such a region one critical section, into which those within it merge. Returns false if that cannot be written.
-bool enclose(Region region, const Lock &lock, const CodeOutline &outline, Rewriter &rewriter);
+/// Whether a section has been written, and what it leaves out so that no thread waits with the lock.
+struct Enclosure {
+  bool isWritten = false;
+  bool movesSleep = false;
+  bool pausesLoop = false;
+};
+/// Makes such a region one critical section, into which those within it merge. With `widens`, a section of the lock
+/// that ends or begins right beside it takes it in.
+Enclosure enclose(Region region, const Lock &lock, bool widens, const CodeOutline &outline, Rewriter &rewriter);
 /// Makes a section of each round of a `while` with a block, from the test up to an item `last`, which may be null.
-void encloseRounds(const Node &loop, const Node *last, const Lock &lock, Rewriter &rewriter);
+Enclosure encloseRounds(const Node &loop, const Node *last, const Lock &lock, Rewriter &rewriter);
 
 } // namespace tenon::seq::sync
 
