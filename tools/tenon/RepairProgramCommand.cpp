@@ -134,6 +134,7 @@ static ExitCode repairThreads(Session &session, const CFrontend &frontend, Array
                           .maxSize = options.givenNames.contains("max-size") ? options.mutation.maxSize : 0,
                           .fixedFunctions = options.mutation.mutations.fixedFunctions,
                           .testFiles = testFiles,
+                          .allowsTrivial = options.repair.allowTrivial,
                           .hasTimeLimit = options.timeout > 0};
   if (options.tried)
     search.tried = seq::sourceFilesOf(tried).front().text;
@@ -166,6 +167,8 @@ ExitCode runRepairProgram(Session &session) {
   if (options.tried)
     return session.fail(
         problem("--try is for models and programs with threads; 'tenon check' checks a new version of this program"));
+  if (options.repair.allowTrivial)
+    return session.fail(problem("--allow-trivial is for models and programs with threads"));
   if (options.reference && reference.program().hasThreads)
     return session.fail(problem("--reference takes a program without threads"));
   seq::MutationRepairOptions search = options.mutation;

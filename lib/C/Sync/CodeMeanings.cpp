@@ -74,6 +74,14 @@ static bool alwaysFails(const Program &program, StmtId id, unsigned depth) {
   return alwaysFails(program, callee.body, depth + 1);
 }
 
+/// Whether the statement calls a function of the library that ends the program at once.
+static bool callsExit(const Program &program, const Stmt &statement) {
+  if (statement.kind != StmtKind::Evaluate || program.expr(statement.expr).op != Op::Call)
+    return false;
+  const Function &callee = program.functions[program.expr(statement.expr).callee];
+  return callee.isLibrary && is_contained({"exit", "_exit", "_Exit", "quick_exit"}, callee.name);
+}
+
 static unsigned effectsOf(const Program &program, const Expr &expr) {
   const Variable *variable = expr.variable == None ? nullptr : &program.variables[expr.variable];
   bool isMemory = variable && (variable->function == None || variable->isObject());
@@ -96,6 +104,8 @@ void CodeOutline::attachProgram() {
     if (!node)
       continue;
     node->effects |= effectsOf(program, expr);
+    if (expr.op == Op::Load || (expr.variable != None && program.variables[expr.variable].function == None))
+      node->effects |= SeesShared;
     if (expr.isAtomic)
       node->roles |= IsAtomic;
     if (expr.op == Op::Call) {
@@ -109,6 +119,9 @@ void CodeOutline::attachProgram() {
       continue;
     node->statements.push_back(id);
     node->fails = node->statements.size() == 1 && node->children.empty() && alwaysFails(program, id, 0);
+    node->exits = node->fails || (node->statements.size() == 1 && callsExit(program, statement));
+    node->asserts |= statement.kind == StmtKind::Assert;
+    node->assumes |= statement.kind == StmtKind::Assume;
     if (statement.kind == StmtKind::Assert)
       node->effects |= Asserts;
     if (node->isLoop())

@@ -4,6 +4,7 @@
 
 #include "tenon/C/Repair/RepairedText.h"
 
+#include "llvm/ADT/SmallPtrSet.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -22,6 +23,10 @@ std::string quote(StringRef text) {
   return "`" + text.split('\n').first.rtrim(" \t\r;{").str() + "`";
 }
 
+std::string describe(const Node &node) {
+  return quote(node.text) + " in " + quote(node.function->name.name);
+}
+
 bool haveCommonName(const Names &a, const Names &b) {
   return any_of(a, [&](StringRef name) { return b.contains(name); });
 }
@@ -31,7 +36,8 @@ bool Node::isJump() const {
 }
 
 bool Node::onlySleeps() const {
-  return form == Form::Expression && effects & Sleeps && !roles && !(effects & (WritesMemory | Asserts));
+  bool mayWork = effects & (WritesMemory | Asserts) || (effects & CallsOwn && effects & SeesShared);
+  return form == Form::Expression && effects & Sleeps && !roles && !mayWork;
 }
 
 bool Node::isDoomed() const {
@@ -56,7 +62,7 @@ StringRef Node::condition() const {
   return syntax->expr ? textAt(syntax->expr->source.range) : "";
 }
 
-static void flatten(const ast::CExpr *expr, std::vector<const ast::CExpr *> &found) {
+void flatten(const ast::CExpr *expr, std::vector<const ast::CExpr *> &found) {
   if (!expr)
     return;
   found.push_back(expr);
@@ -64,7 +70,7 @@ static void flatten(const ast::CExpr *expr, std::vector<const ast::CExpr *> &fou
     flatten(operand, found);
 }
 
-static void flatten(const ast::CInitializer *initial, std::vector<const ast::CExpr *> &found) {
+void flatten(const ast::CInitializer *initial, std::vector<const ast::CExpr *> &found) {
   if (!initial)
     return;
   flatten(initial->value, found);
@@ -192,6 +198,14 @@ Node *CodeOutline::find(SMLoc place) const {
   return found;
 }
 
+std::vector<const Node *> CodeOutline::nodesAt(ArrayRef<SMRange> places) const {
+  std::vector<const Node *> found;
+  for (SMRange place : places)
+    if (const Node *node = find(place.Start); node && node->parent)
+      found.push_back(node);
+  return found;
+}
+
 const Node *CodeOutline::bodyOf(FunctionId function) const {
   StmtId body = program.functions[function].body;
   if (body == None || program.functions[function].isLibrary)
@@ -200,6 +214,20 @@ const Node *CodeOutline::bodyOf(FunctionId function) const {
     if (node->function->name.source.range.Start == program.functions[function].range.Start)
       return node;
   return find(program.stmt(body).range.Start);
+}
+
+Names CodeOutline::namesWithCallees(const Node &node) const {
+  Names names;
+  SmallPtrSet<const Node *, 8> seen;
+  for (SmallVector<const Node *> open{&node}; !open.empty();) {
+    const Node *next = open.pop_back_val();
+    names.insert(next->mentioned.begin(), next->mentioned.end());
+    for (const Node *part : next->all())
+      for (ExprId call : part->calls)
+        if (const Node *body = bodyOf(program.expr(call).callee); body && seen.insert(body).second)
+          open.push_back(body);
+  }
+  return names;
 }
 
 const SourceFile *CodeOutline::fileOf(StringRef text) const {

@@ -58,7 +58,8 @@ enum Effect : unsigned {
   Asserts = 1 << 3,
   CallsOwn = 1 << 4,
   Repeats = 1 << 5,
-  Sleeps = 1 << 6, ///< It only lets time pass, or lets other threads run.
+  Sleeps = 1 << 6,     ///< It only lets time pass, or lets other threads run.
+  SeesShared = 1 << 7, ///< It uses a global variable, or what a pointer points to.
 };
 
 using Form = ast::CStmt::Kind;
@@ -75,8 +76,10 @@ struct Node {
   bool isElseIf = false; ///< Its text begins at the condition, so nothing can be put around it.
   unsigned roles = 0, effects = 0;
   Operation operation;
-  bool fails = false;        ///< It always ends the program with an error.
-  Names mentioned, assigned; ///< Variables and members, with those of its parts.
+  bool fails = false;                    ///< It always ends the program with an error.
+  bool exits = false;                    ///< It always ends the program, with or without an error.
+  bool asserts = false, assumes = false; ///< It does so itself, and not through a function or a child.
+  Names mentioned, assigned;             ///< Variables and members, with those of its parts.
   // These leave out what belongs to its children.
   std::vector<const ast::CExpr *> expressions;
   std::vector<ExprId> calls;
@@ -95,6 +98,8 @@ struct Node {
   /// Itself and all statements within, in the order of the text.
   std::vector<const Node *> all() const;
   llvm::StringRef condition() const;
+  /// Whether it comes before another statement in the text of their function.
+  bool precedes(const Node &other) const { return text.begin() < other.text.begin(); }
 };
 
 inline llvm::StringRef textAt(llvm::SMRange range) {
@@ -109,9 +114,14 @@ inline bool encloses(llvm::StringRef outer, llvm::StringRef inner) {
 }
 /// The text with another in the place of one of its parts.
 std::string withPart(llvm::StringRef whole, llvm::StringRef part, llvm::StringRef other);
+/// Appends all expressions within, each before its operands. The first argument may be null.
+void flatten(const ast::CExpr *expr, std::vector<const ast::CExpr *> &found);
+void flatten(const ast::CInitializer *initial, std::vector<const ast::CExpr *> &found);
 /// The variables and members in an expression.
 Names namesIn(const ast::CExpr *expr);
 bool haveCommonName(const Names &a, const Names &b);
+/// The quoted statement and its function, as in "`n++` in `main`".
+std::string describe(const Node &node);
 /// The first line of a text, in backquotes and without a final `;` or `{`.
 std::string quote(llvm::StringRef text);
 
@@ -124,6 +134,10 @@ public:
   const Node *nodeAt(llvm::SMLoc place) const { return find(place); }
   /// It is null for a function of the library.
   const Node *bodyOf(FunctionId function) const;
+  /// The variables and members that a statement or the functions that it calls mention.
+  Names namesWithCallees(const Node &node) const;
+  /// The statements at these places, without those of the library.
+  std::vector<const Node *> nodesAt(llvm::ArrayRef<llvm::SMRange> places) const;
   /// The file that has this text as a part, or null.
   const SourceFile *fileOf(llvm::StringRef text) const;
 

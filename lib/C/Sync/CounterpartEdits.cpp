@@ -101,12 +101,24 @@ static void removeSurplus(Proposer &proposer, const Node &node) {
   }
 }
 
-/// The variables in the test around a wait, without those that only lead to the condition variable.
-static Names awaitedBy(const Node &wait) {
+/// The variables that decide whether a thread goes on waiting, also within functions that the tests call. Those that
+/// only lead to the condition variable are left out.
+static Names awaitedBy(const Node &wait, const CodeOutline &outline) {
   const Node *test = wait.parent;
   while (test && test->form == Form::Block)
     test = test->parent;
-  Names names = test ? namesIn(test->syntax->expr) : Names();
+  if (!test)
+    return {};
+  // An endless loop has its tests within.
+  Names names = namesIn(test->syntax->expr);
+  for (const Node *part : names.empty() ? test->all() : std::vector{test}) {
+    if (part->children.empty())
+      continue;
+    names.merge(namesIn(part->syntax->expr));
+    for (ExprId call : part->calls)
+      if (const Node *body = outline.bodyOf(outline.program.expr(call).callee))
+        names.merge(outline.namesWithCallees(*body));
+  }
   std::erase_if(names, [&](StringRef name) { return wait.mentioned.contains(name); });
   return names;
 }
@@ -117,7 +129,7 @@ static std::string wakingCall(const Proposer &proposer, const Operation &other, 
 }
 
 static void addSignals(Proposer &proposer, const Node &wait) {
-  Names awaited = awaitedBy(wait);
+  Names awaited = awaitedBy(wait, proposer.outline);
   for (const Node *node : proposer.nodes)
     for (bool wakesAll : {false, true}) {
       std::string call = wakingCall(proposer, wait.operation, wakesAll);

@@ -119,16 +119,17 @@ static void orderLocks(Proposer &proposer, const Node &first) {
       exchange.replace(*second, exchange.codeOf(first));
       proposer.offer(exchange, price::Slip, "exchange " + both, first);
     }
-    // The search knows one order of addresses. Only two locks that change places from call to call are like any order.
+    // Two fixed locks only need sorting to agree with another place that sorts.
     bool isComputed = any_of(proposer.outline.program.variables, [&](const Variable &variable) {
       return encloses(textAt(first.function->range), textAt(variable.range)) && first.mentioned.contains(variable.name);
     });
-    if (!isComputed || first.operation.argument.empty() || second->operation.argument.empty() ||
+    if (first.operation.argument.empty() || second->operation.argument.empty() ||
         first.operation.primitive != second->operation.primitive)
       continue;
     Rewriter sorting(proposer.outline);
     orderByAddress(first, *second, sorting);
-    proposer.offer(sorting, price::OwnMeans, "do " + both + " in the order of the addresses", first);
+    proposer.offer(sorting, price::OwnMeans + (isComputed ? 0 : price::Wider),
+                   "do " + both + " in the order of the addresses", first);
   }
 }
 

@@ -2,6 +2,8 @@
 
 #include "PatchJudge.h"
 
+#include "ProgramQuestionJudge.h"
+
 #include "tenon/C/Repair/RepairedText.h"
 #include "tenon/C/Run/BoundedChecker.h"
 
@@ -72,60 +74,46 @@ static bool runs(const Node &node, const ThreadSurvey &survey) {
   return any_of(node.statements, [&](StmtId id) { return survey.reached[id]; });
 }
 
-/// Where a place of the new text has been before the edits, unless its line is new.
-static std::optional<size_t> offsetBefore(size_t offset, ArrayRef<SourceEdit> edits) {
-  for (const SourceEdit &edit : edits) {
-    if (offset < edit.offset)
-      break;
-    if (offset < edit.offset + edit.text.size())
-      return std::nullopt;
-    offset = offset + edit.length - edit.text.size();
-  }
-  return offset;
+void Judgement::addCost(const std::string &sentence) {
+  if (!is_contained(costs, sentence))
+    costs.push_back(sentence);
 }
 
 /// The statements of the original that have run, and that are still there but never run.
-std::vector<const Node *> PatchJudge::lostStatements(const CodeOutline &outline, const ThreadSurvey &after) const {
+static std::vector<const Node *> lostStatements(const SurveyedVersions &versions) {
   std::vector<const Node *> lost;
-  for (const SourceFile &now : outline.files) {
-    auto namesake = std::ranges::find(original.files, now.name, &SourceFile::name);
-    if (namesake == original.files.end())
+  for (const Node &old : versions.code.old.nodes) {
+    const Node *now = versions.code.twinOf(old);
+    if (!now || now->statements.empty() || !runs(old, versions.before) || runs(*now, versions.after))
       continue;
-    const SourceFile &old = *namesake;
-    std::vector<SourceEdit> edits = lineEdits(old.text, now.text);
-    for (const Node &node : outline.nodes) {
-      if (!encloses(now.text, node.text) || node.statements.empty() || runs(node, after))
-        continue;
-      std::optional<size_t> offset = offsetBefore(node.text.begin() - now.text.begin(), edits);
-      const char *place = offset ? old.text.begin() + *offset : nullptr;
-      auto same = find_if(original.nodes, [&](const Node &earlier) {
-        return runs(earlier, before) &&
-               (place ? earlier.text.begin() == place
-                      : !node.is(Takes | Gives) && earlier.function->name.name == node.function->name.name &&
-                            quote(earlier.text) == quote(node.text));
-      });
-      if (same != original.nodes.end())
-        lost.push_back(&*same);
-    }
+    // A patch may copy a statement into several branches, of which the program takes only some.
+    auto isRunningCopy = [&](const Node *other) {
+      return !versions.code.twinOf(*other) && runs(*other, versions.after) &&
+             keyOf(*other, Detail::Exact) == keyOf(old, Detail::Exact);
+    };
+    if (none_of(bodyAround(*now).all(), isRunningCopy))
+      lost.push_back(&old);
   }
   return lost;
 }
 
-bool PatchJudge::keepsWork(const CodeOutline &outline, const ThreadSurvey &after, Judgement &judgement) const {
-  if (before.canEnd && !after.canEnd)
-    judgement.costs.emplace_back("the program can no longer end");
-  else if (after.canSpin && after.canEnd && !before.canSpin)
-    judgement.costs.emplace_back("some runs cannot come to an end");
-  if (!judgement.costs.empty())
-    return false;
-  std::vector<const Node *> lost = lostStatements(outline, after);
+void PatchJudge::judgeWork(const SurveyedVersions &versions, Judgement &judgement) const {
+  const ThreadSurvey &after = versions.after;
+  bool isEndless = before.canEnd && !after.canEnd;
+  if (isEndless || (after.canSpin && after.canEnd && !before.canSpin)) {
+    judgement.costs.emplace_back(isEndless ? "the program can no longer end" : "some runs cannot come to an end");
+    judgement.isTrivial = true;
+    return;
+  }
+  std::vector<const Node *> lost = lostStatements(versions);
   for (const Node *node : lost) {
     if (node->isDoomed())
       continue;
-    judgement.costs.push_back(quote(node->text) + " in " + quote(node->function->name.name) + " no longer runs");
+    judgement.costs.push_back(describe(*node) + " no longer runs");
     // A program may report a wrong result in words, and then that message has to go.
-    if (!node->is(Gives) && (node->roles || node->effects & (Assigns | Asserts | CallsOwn)))
-      return false;
+    judgement.isTrivial = !node->is(Gives) && (node->roles || node->effects & (Assigns | Asserts | CallsOwn));
+    if (judgement.isTrivial)
+      return;
   }
   std::string ran = before.isComplete ? "ran" : "was seen to run";
   if (judgement.costs.empty())
@@ -138,7 +126,38 @@ bool PatchJudge::keepsWork(const CodeOutline &outline, const ThreadSurvey &after
     judgement.costs.emplace_back("some runs cannot come to an end");
     judgement.surcharge += price::Varying;
   }
-  return true;
+}
+
+/// Looks for what the three goals do not show. The question comes last, since it may need further searches.
+void PatchJudge::judgeSideEffects(const SurveyedVersions &versions, const Budget &budget, Judgement &judgement) const {
+  std::vector<Harm> harms = findStuckThreads(versions);
+  append_range(harms, findExposures(versions));
+  if (harms.empty() && versions.after.isComplete)
+    judgement.grounds.emplace_back("no thread gets stuck, and no callback or wait newly comes under a lock");
+  append_range(harms, findSplitUpdates(versions));
+  for (const Harm &harm : harms) {
+    judgement.addCost(harm.sentence);
+    judgement.isTrivial |= harm.isCertain;
+  }
+  judgement.surcharge += harms.empty() ? 0 : price::Varying;
+  // The search needs only one reason to leave a patch out.
+  if (judgement.isTrivial && !options.allowsTrivial && !options.tried)
+    return;
+  auto survey = [&](const std::vector<std::string> &texts) -> std::optional<ThreadSurvey> {
+    std::unique_ptr<CFrontend> read = reread(versions.code.now.files, texts);
+    if (!read)
+      return std::nullopt;
+    // A race that comes back must not end the search for a failing assertion.
+    ThreadOptions check = options.check;
+    check.workAfterFinding = ThreadOptions().workAfterFinding;
+    return surveyThreads(read->program(), read->sourceManager(), check, budget);
+  };
+  QuestionVerdict question = judgeQuestion(versions.code, versions.after, survey);
+  for (const std::string &cost : question.costs)
+    judgement.addCost(cost);
+  judgement.isTrivial |= question.isEasier;
+  if (question.isUndecided && judgement.standing == Judgement::Standing::Repaired)
+    judgement.standing = Judgement::Standing::Unproved;
 }
 
 void PatchJudge::noteVarying(const Program &program, const ThreadSurvey &after, Judgement &judgement) const {
@@ -156,10 +175,34 @@ void PatchJudge::noteVarying(const Program &program, const ThreadSurvey &after, 
   }
 }
 
-std::unique_ptr<CFrontend> PatchJudge::reread(const Draft &draft) const {
+std::unique_ptr<CFrontend> PatchJudge::reread(ArrayRef<SourceFile> files, ArrayRef<std::string> texts) const {
   const CFrontend &given = original.frontend;
   ReadingOptions reading{.macros = given.givenMacros(), .folders = given.headerFolders(), .arguments = given.arguments};
-  return readProgram(original.files, draft.texts, reading, original.program.isMath);
+  return readProgram(files, texts, reading, original.program.isMath);
+}
+
+std::unique_ptr<CFrontend> PatchJudge::reread(const Draft &draft) const {
+  return reread(original.files, draft.texts);
+}
+
+void PatchJudge::compareVersions(const SurveyedVersions &versions, const Budget &budget, Judgement &judgement) const {
+  const ThreadSurvey &after = versions.after;
+  if (judgement.standing == Judgement::Standing::Unproved) {
+    judgement.surcharge = before.canEnd && !after.canEnd ? price::LastResort : 0;
+    judgement.costs = {"not all goals are proved: no violation was found, but not all runs could be followed"};
+  } else {
+    judgeWork(versions, judgement);
+  }
+  if (judgement.standing == Judgement::Standing::Repaired) {
+    // A proof without numbers does not say what really runs.
+    if (!after.isComplete && !judgement.costs.empty()) {
+      judgement.costs = {"it is not known whether all statements still run, and whether the program can end"};
+      judgement.surcharge += price::Varying;
+      judgement.isTrivial = false;
+    }
+    noteVarying(versions.code.now.program, after, judgement);
+  }
+  judgeSideEffects(versions, budget, judgement);
 }
 
 Judgement PatchJudge::judge(const Draft &draft, Work workAfterFinding, const Budget &budget) const {
@@ -180,31 +223,22 @@ Judgement PatchJudge::judge(const CodeOutline &outline, Work workAfterFinding, c
   Judgement judgement;
   if (!after.proved.empty())
     judgement.grounds = {describeProofs(after)};
-  if (after.symptoms.empty() && !after.provesAll()) {
-    judgement.standing = Unproved;
-    judgement.surcharge = before.canEnd && !after.canEnd ? price::LastResort : 0;
-    judgement.costs = {"not all goals are proved: no violation was found, but not all runs could be followed"};
-  } else if (after.symptoms.empty()) {
-    bool keeps = keepsWork(outline, after, judgement);
-    judgement.standing = keeps || !after.isComplete ? Repaired : Dropped;
-    // A proof without numbers does not say what really runs.
-    if (!after.isComplete && !judgement.costs.empty()) {
-      judgement.costs = {"it is not known whether all statements still run, and whether the program can end"};
-      judgement.surcharge += price::Varying;
-    }
-    noteVarying(outline.program, after, judgement);
-  } else {
+  if (!after.symptoms.empty()) {
     auto isInStep = [](const ThreadSurvey &survey) {
       return !survey.violates(CheckKind::Race) && !survey.violates(CheckKind::Deadlock);
     };
     judgement.complaints = complaintsOf(outline, after);
     judgement.proposals = proposeEdits(outline, after, options);
     bool isPartial = after.isComplete && isInStep(after) && !isInStep(before) &&
-                     std::ranges::includes(complaints, judgement.complaints) && keepsWork(outline, after, judgement);
+                     std::ranges::includes(complaints, judgement.complaints);
     judgement.standing = isPartial ? Partial : Faulty;
-    for (const std::string &symptom : describeSymptoms(after, outline.frontend.sourceManager()))
-      judgement.costs.push_back("in the new text, " + symptom);
+  } else {
+    judgement.standing = after.provesAll() ? Repaired : Unproved;
   }
+  if (judgement.standing != Faulty)
+    compareVersions({ProgramVersions(original, outline), before, after}, budget, judgement);
+  for (const std::string &symptom : describeSymptoms(after, outline.frontend.sourceManager()))
+    judgement.costs.push_back("in the new text, " + symptom);
   return judgement;
 }
 

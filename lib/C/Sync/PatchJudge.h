@@ -3,6 +3,7 @@
 #ifndef TENON_LIB_C_SYNC_PATCHJUDGE_H
 #define TENON_LIB_C_SYNC_PATCHJUDGE_H
 
+#include "PatchHarms.h"
 #include "Proposals.h"
 
 namespace tenon::seq::sync {
@@ -26,13 +27,17 @@ struct Judgement {
     Unproved, ///< Nothing wrong was found, but not all runs were followed.
     Partial,  ///< Races and deadlocks are gone, and a fault of the original remains.
     Faulty,
-    Dropped, ///< It cannot be read, or it meets the goals by doing less.
+    Unreadable,
   };
-  Standing standing = Standing::Dropped;
+  Standing standing = Standing::Unreadable;
+  bool isTrivial = false; ///< It gets that standing by doing less, by doing harm or by changing the question.
   unsigned surcharge = 0;
   std::vector<std::string> grounds, costs;
   Complaints complaints;
   std::vector<Proposal> proposals; ///< Further edits for what is still wrong.
+
+  /// Adds the cost, unless it is there.
+  void addCost(const std::string &sentence);
 };
 
 class PatchJudge {
@@ -46,8 +51,10 @@ public:
   Judgement judge(const CodeOutline &outline, Work workAfterFinding, const Budget &budget) const;
 
 private:
-  std::vector<const Node *> lostStatements(const CodeOutline &outline, const ThreadSurvey &after) const;
-  bool keepsWork(const CodeOutline &outline, const ThreadSurvey &after, Judgement &judgement) const;
+  std::unique_ptr<CFrontend> reread(llvm::ArrayRef<SourceFile> files, llvm::ArrayRef<std::string> texts) const;
+  void compareVersions(const SurveyedVersions &versions, const Budget &budget, Judgement &judgement) const;
+  void judgeWork(const SurveyedVersions &versions, Judgement &judgement) const;
+  void judgeSideEffects(const SurveyedVersions &versions, const Budget &budget, Judgement &judgement) const;
   void noteVarying(const Program &program, const ThreadSurvey &after, Judgement &judgement) const;
 
   const CodeOutline &original;

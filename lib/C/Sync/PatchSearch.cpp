@@ -63,7 +63,17 @@ static bool hasAllChangesOf(const Draft &draft, const Draft &other) {
 
 bool PatchSearch::isWorthTrying(const Draft &draft) const {
   return found.size() < options.alternatives ||
-         std::pair(Standing::Repaired, draft.price) < found[options.alternatives - 1].rank();
+         std::pair(std::pair(Standing::Repaired, false), draft.price) < found[options.alternatives - 1].rank();
+}
+
+bool PatchSearch::admits(const Judgement &judgement) {
+  if (judgement.standing >= Standing::Faulty)
+    return false;
+  if (!judgement.isTrivial || options.allowsTrivial)
+    return true;
+  if (refusal.empty() && judgement.standing == Standing::Repaired)
+    refusal = join(judgement.costs, "; ");
+  return false;
 }
 
 /// A patch is no alternative if it only adds to one that is as good.
@@ -75,8 +85,8 @@ void PatchSearch::keep(Draft draft, Judgement judgement) {
   if (any_of(found, [&](const Found &other) { return outdoes(other, fresh); }))
     return;
   erase_if(found, [&](const Found &other) { return outdoes(fresh, other); });
-  bool isPartial = fresh.judgement.standing == Standing::Partial;
-  lastWork = std::min(lastWork, spent + (isPartial ? WorkOfSearch : WorkForBetter * options.alternatives));
+  bool isMakeshift = fresh.judgement.standing == Standing::Partial || fresh.judgement.isTrivial;
+  lastWork = std::min(lastWork, spent + (isMakeshift ? WorkOfSearch : WorkForBetter * options.alternatives));
   auto place = std::ranges::upper_bound(found, fresh.rank(), {}, &Found::rank);
   found.insert(place, std::move(fresh));
 }
@@ -99,7 +109,7 @@ void PatchSearch::tryEdit(const Base &base, const Proposal &proposal) {
     if (!hasNew || !hasAll)
       extend({draft, now, base.detours + (hasNew || hasAll)}, std::exchange(judgement.proposals, {}));
   }
-  if (judgement.standing < Standing::Faulty)
+  if (admits(judgement))
     keep(std::move(draft), std::move(judgement));
 }
 
@@ -114,12 +124,11 @@ std::vector<PatchSearch::Found> PatchSearch::run() {
     Judgement &best = found.front().judgement;
     best = judgeWithin(found.front().draft, options.hasTimeLimit ? NoEnd : WorkOfProof,
                        options.hasTimeLimit ? WorkOfProof : WorkOfTrial);
-    if (best.standing <= Standing::Unproved)
+    if (best.standing <= Standing::Unproved && admits(best))
       break;
     found.erase(found.begin());
   }
-  while (!found.empty() &&
-         (found.size() > options.alternatives || found.back().judgement.standing != found.front().judgement.standing))
+  while (!found.empty() && (found.size() > options.alternatives || found.back().quality() != found.front().quality()))
     found.pop_back();
   return std::move(found);
 }

@@ -20,16 +20,18 @@ public:
     Draft draft;
     Judgement judgement;
 
-    auto rank() const { return std::pair(judgement.standing, draft.price + judgement.surcharge); }
+    auto quality() const { return std::pair(judgement.standing, judgement.isTrivial); }
+    auto rank() const { return std::pair(quality(), draft.price + judgement.surcharge); }
   };
 
   PatchSearch(const CodeOutline &original, const ThreadSurvey &survey, const SyncOptions &options,
               const Budget &budget);
 
-  /// Returns the best patches, which all have the same standing.
+  /// Returns the best patches, which all have the same quality.
   std::vector<Found> run();
 
   MutationStatistics statistics;
+  std::string refusal;     ///< This is why the first trivial patch was left out, if one was.
   bool hasGivenUp = false; ///< Drafts were left that a time limit would have let it try.
 
 private:
@@ -42,6 +44,7 @@ private:
   void extend(Base base, std::vector<Proposal> proposals);
   Judgement judgeWithin(const Draft &draft, Work limit, Work afterFinding);
   bool isWorthTrying(const Draft &draft) const;
+  bool admits(const Judgement &judgement);
   void tryEdit(const Base &base, const Proposal &proposal);
   void keep(Draft draft, Judgement judgement);
 

@@ -16,10 +16,7 @@ bool Site::holds(const Lock &lock) const {
 Proposer::Proposer(const CodeOutline &outline, const ThreadSurvey &survey, const SyncOptions &options)
     : outline(outline), locks(outline, options.testFiles), options(options) {
   for (const Symptom &symptom : survey.symptoms) {
-    Site site{&symptom, {}};
-    for (SMRange call : symptom.calls)
-      if (const Node *node = outline.nodeAt(call.Start); node && node->parent)
-        site.nodes.push_back(node);
+    Site site{&symptom, outline.nodesAt(symptom.calls)};
     if (!site.nodes.empty())
       (symptom.goal == CheckKind::Safety ? faults : symptom.goal == CheckKind::Race ? races : waits).push_back(site);
   }

@@ -179,6 +179,11 @@ std::optional<FileEdits> Rewriter::finish() {
   }
   std::ranges::stable_sort(splices, {},
                            [](const Splice &one) { return std::tuple(one.part.begin(), one.part.size(), one.order); });
+  // Several uses of a macro may ask for the same replacement in its definition.
+  auto isSameReplacement = [](const Splice &a, const Splice &b) {
+    return !a.part.empty() && a.part.begin() == b.part.begin() && a.part.size() == b.part.size() && a.text == b.text;
+  };
+  splices.erase(std::unique(splices.begin(), splices.end(), isSameReplacement), splices.end());
   FileEdits edits(outline.files.size());
   for (const Splice &splice : splices) {
     const SourceFile *file = outline.fileOf(splice.part);

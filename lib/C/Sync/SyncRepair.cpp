@@ -41,6 +41,8 @@ static void searchPatches(const sync::CodeOutline &outline, const ThreadSurvey &
   if (patches.empty()) {
     report.verdict = isLate ? Verdict::Unknown : Verdict::Violated;
     report.summary = "no repair of the synchronization found among " + tried;
+    if (!search.refusal.empty())
+      report.summary += "; one meets the goals, but " + search.refusal + optionAdvice(" (--allow-trivial takes it)");
     if (search.hasGivenUp && !isLate)
       report.summary += optionAdvice("; with --timeout the search goes on");
   } else if (patches.front().judgement.standing == sync::Judgement::Standing::Partial) {
@@ -54,21 +56,6 @@ static void searchPatches(const sync::CodeOutline &outline, const ThreadSurvey &
   }
 }
 
-/// The assertions of a program, each with its function and without blanks.
-static std::multiset<std::string> assertionsOf(const sync::CodeOutline &outline) {
-  std::multiset<std::string> found;
-  for (const sync::Node &node : outline.nodes) {
-    bool asserts =
-        any_of(node.statements, [&](StmtId id) { return outline.program.stmt(id).kind == StmtKind::Assert; });
-    if ((!asserts && !node.fails) || node.operation.role)
-      continue;
-    std::string text = (node.function->name.name + ":" + node.text).str();
-    erase_if(text, isSpace);
-    found.insert(text);
-  }
-  return found;
-}
-
 static void judgeGivenText(StringRef text, const sync::CodeOutline &outline, const ThreadSurvey &survey,
                            const SyncOptions &options, const Budget &budget, MutationReport &report) {
   using Standing = sync::Judgement::Standing;
@@ -78,14 +65,19 @@ static void judgeGivenText(StringRef text, const sync::CodeOutline &outline, con
   sync::PatchJudge judge(outline, survey, options);
   std::unique_ptr<CFrontend> read = judge.reread(draft);
   sync::Judgement judgement;
-  if (!read || !read->program().hasThreads) {
+  if (const SourceFile &first = outline.files.front();
+      text != first.text && is_contained(options.testFiles, first.name))
+    judgement.costs = {"the new text changes " + first.name + ", which is a test"};
+  else if (!read || !read->program().hasThreads)
     judgement.costs = {"in the place of the old text, the new one is no program with threads"};
-  } else if (sync::CodeOutline given(*read); !std::ranges::includes(assertionsOf(given), assertionsOf(outline))) {
-    judgement.costs = {"the new text changes or removes an assertion"};
-  } else {
-    judgement = judge.judge(given, WorkForAllSymptoms, budget);
-  }
-  if (judgement.standing == Standing::Repaired) {
+  else
+    judgement = judge.judge(sync::CodeOutline(*read), WorkForAllSymptoms, budget);
+  if (judgement.isTrivial && !options.allowsTrivial) {
+    report.verdict = Verdict::Violated;
+    report.summary = "no repair: " + join(judgement.costs, "; ");
+    if (judgement.standing == Standing::Repaired)
+      report.summary += optionAdvice(" (--allow-trivial takes it)");
+  } else if (judgement.standing == Standing::Repaired) {
     report.repairs = {describePatch({draft, judgement}, outline.files)};
     report.verdict = Verdict::Holds;
   } else if (judgement.standing == Standing::Unproved) {

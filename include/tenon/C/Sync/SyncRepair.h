@@ -21,7 +21,8 @@ struct SyncOptions {
   std::vector<std::string> fixedFunctions = {};
   std::vector<std::string> testFiles = {}; ///< No patch may change the files with these names.
   bool editsHeaders = true;
-  bool hasTimeLimit = false; ///< The user has set one, so a search without a result does not give up before it.
+  bool allowsTrivial = false; ///< If all patches do less, do harm or change the question, the best is taken.
+  bool hasTimeLimit = false;  ///< The user has set one, so a search without a result does not give up before it.
   std::optional<llvm::StringRef> tried = {}; ///< This new text of the first file is judged, and nothing is searched.
 };
 

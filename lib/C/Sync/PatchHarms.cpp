@@ -1,0 +1,173 @@
+//===- PatchHarms.cpp - What a patch makes worse although all goals hold --===//
+
+#include "PatchHarms.h"
+
+#include "Sections.h"
+
+using namespace llvm;
+
+namespace tenon::seq::sync {
+
+/// A statement and the calls around it, from the inside out.
+using Chain = std::vector<const Node *>;
+
+/// The same chain in the other version. It has null for a statement that is not there.
+static Chain counterpartsOf(Chain chain, const ProgramVersions &code) {
+  for (const Node *&node : chain)
+    node = code.counterpartOf(*node);
+  return chain;
+}
+
+static bool hasPlaceAt(const Symptom &symptom, const Node *node, const CodeOutline &outline) {
+  Chain chain = outline.nodesAt(symptom.calls);
+  return node && !chain.empty() && chain.front() == node;
+}
+
+std::vector<Harm> findStuckThreads(const SurveyedVersions &versions) {
+  const ProgramVersions &code = versions.code;
+  std::vector<Harm> harms;
+  for (const Symptom &stuck : versions.after.stuck) {
+    Chain chain = code.now.nodesAt(stuck.calls);
+    if (chain.empty())
+      continue;
+    // Any statement of a loop may stand for a thread that spins in it.
+    const Node *place = chain.front(), *old = code.counterpartOf(*place);
+    const Node *loop = place->isLoop() ? place : place->loop();
+    const Node *oldLoop = loop && !place->operation.role ? code.counterpartOf(*loop) : nullptr;
+    auto isHere = [&](const Symptom &symptom) {
+      return hasPlaceAt(symptom, old, code.old) ||
+             (oldLoop && any_of(oldLoop->all(), [&](const Node *part) { return hasPlaceAt(symptom, part, code.old); }));
+    };
+    // A thread may be meant to rest for ever, unless it waits for a lock or has been a part of the deadlock.
+    bool wasInDeadlock = any_of(versions.before.symptoms, [&](const Symptom &symptom) {
+      return symptom.goal == CheckKind::Deadlock && isHere(symptom);
+    });
+    bool mayHaveRested = versions.before.isComplete ? any_of(versions.before.stuck, isHere) : old || oldLoop;
+    harms.push_back(
+        {"a thread can get stuck at " + describe(*place), place->is(Locks) || wasInDeadlock || !mayHaveRested});
+  }
+  return harms;
+}
+
+/// Counts the sections of the text around a chain that a statement with this role opens.
+static size_t countSections(const Chain &chain, unsigned role) {
+  std::set<StringRef> objects;
+  for (const Node *node : chain)
+    for (const Node *taker : node ? bodyAround(*node).all() : Chain())
+      if (taker->is(role) && takerOf(*node, taker->operation.object) == taker && giverOf(*taker))
+        objects.insert(taker->operation.object);
+  return objects.size();
+}
+
+/// The most locks that the old version held at the chain, or else at its first statement, if a run was seen there.
+static std::optional<unsigned> locksBefore(const Chain &chain, Exposure::Kind kind, const SurveyedVersions &versions) {
+  std::optional<unsigned> atChain, atPlace;
+  for (const Exposure &exposure : versions.before.exposures) {
+    Chain other = versions.code.old.nodesAt(exposure.calls);
+    if (exposure.kind != kind || other.empty() || other.front() != chain.front())
+      continue;
+    atPlace = std::max(atPlace.value_or(0), exposure.locks);
+    if (other == chain)
+      atChain = std::max(atChain.value_or(0), exposure.locks);
+  }
+  return atChain || !is_contained(chain, nullptr) ? atChain : atPlace;
+}
+
+std::vector<Harm> findExposures(const SurveyedVersions &versions) {
+  std::vector<Harm> harms;
+  for (const Exposure &exposure : versions.after.exposures) {
+    Chain now = versions.code.now.nodesAt(exposure.calls);
+    if (now.empty())
+      continue;
+    Chain old = counterpartsOf(now, versions.code);
+    // The text has to tell where the fault has kept all runs away, and which semaphores serve as locks.
+    std::optional<unsigned> known = locksBefore(old, exposure.kind, versions);
+    bool hasMore = known ? exposure.locks > *known
+                         : exposure.locks && (!old.front() || countSections(now, Locks) > countSections(old, Locks));
+    bool takesSemaphore = now.front()->is(CountsDown) && giverOf(*now.front());
+    if (!hasMore && (takesSemaphore || countSections(now, CountsDown) <= countSections(old, CountsDown)))
+      continue;
+    bool isCallback = exposure.kind == Exposure::Kind::Callback;
+    harms.push_back({(isCallback ? "the callback " : "the wait ") + describe(*now.front()) + " comes under a lock"});
+  }
+  return harms;
+}
+
+/// Whether the value of one statement decides what a later one of the same function does.
+static bool flowsTo(const Node &source, const Node &target) {
+  if (source.form == Form::If && encloses(source.text, target.text))
+    return true;
+  if (!source.children.empty() || !source.precedes(target))
+    return &source == &target;
+  // A statement that writes memory may leave its result behind any of its pointers.
+  Names copies = source.effects & WritesMemory ? source.mentioned : Names();
+  copies.insert(source.assigned.begin(), source.assigned.end());
+  for (const Node *node : bodyAround(source).all()) {
+    if (!source.precedes(*node) || !node->precedes(target))
+      continue;
+    if (node->form == Form::If && encloses(node->text, target.text) &&
+        haveCommonName(namesIn(node->syntax->expr), copies))
+      return true;
+    if (node->children.empty() && haveCommonName(node->mentioned, copies))
+      copies.insert(node->assigned.begin(), node->assigned.end());
+  }
+  return haveCommonName(target.mentioned, copies);
+}
+
+/// Whether some lock is held from one statement to the other. The callers are those of their function.
+static bool shareSection(const Node &first, const Node &last, ArrayRef<const Node *> callers) {
+  if (countSections(callers.vec(), Takes))
+    return true;
+  Chain all = bodyAround(first).all();
+  return any_of(all, [&](const Node *taker) {
+    StringRef object = taker->operation.object;
+    auto interrupts = [&](const Node *node) {
+      return node->is(Takes, object) && first.precedes(*node) && node->precedes(last);
+    };
+    return taker->is(Takes) && takerOf(first, object) == taker && takerOf(last, object) && none_of(all, interrupts);
+  });
+}
+
+/// Whether both statements may access the same part of their object.
+static bool haveSameMember(const Node &reader, const Node &writer) {
+  auto isMember = [](const ast::CExpr *expr) { return expr->kind == ExprForm::Member; };
+  return none_of(writer.expressions, isMember) || haveCommonName(reader.mentioned, writer.assigned);
+}
+
+static std::optional<Harm> splitOf(const Symptom &read, const Symptom &write, const ProgramVersions &code) {
+  Chain reading = code.old.nodesAt(read.calls), writing = code.old.nodesAt(write.calls), callers;
+  if (reading.empty() || writing.empty() || reading == writing || !haveSameMember(*reading.front(), *writing.front()))
+    return std::nullopt;
+  while (reading.size() > 1 && writing.size() > 1 && reading.back() == writing.back() &&
+         reading.end()[-2]->function == writing.end()[-2]->function) {
+    callers.push_back(reading.back());
+    reading.pop_back();
+    writing.pop_back();
+  }
+  const Node &source = *reading.back(), &target = *writing.back();
+  const Node *first = code.twinOf(source), *last = code.twinOf(target);
+  if (source.function != target.function || !first || !last || !flowsTo(source, target) ||
+      shareSection(*first, *last, counterpartsOf(callers, code)))
+    return std::nullopt;
+  std::string where = first == last ? "within " : "between " + quote(first->text) + " and ";
+  return Harm{"another thread can still come " + where + describe(*last) + ", so an update may be lost", false};
+}
+
+std::vector<Harm> findSplitUpdates(const SurveyedVersions &versions) {
+  const Program &program = versions.code.old.program;
+  std::vector<Harm> harms;
+  for (const Symptom &write : versions.before.symptoms) {
+    const Variable *variable = write.variable == None ? nullptr : &program.variables[write.variable];
+    bool isCompared = variable && variable->function == None && variable->isScalar() && !variable->type.isPointer() &&
+                      versions.after.canEnd;
+    if (write.goal != CheckKind::Race || !write.isWrite || isCompared)
+      continue;
+    for (const Symptom &read : versions.before.symptoms)
+      if (read.goal == CheckKind::Race && !read.isWrite && read.variable == write.variable && read.block == write.block)
+        if (std::optional<Harm> harm = splitOf(read, write, versions.code))
+          harms.push_back(std::move(*harm));
+  }
+  return harms;
+}
+
+} // namespace tenon::seq::sync

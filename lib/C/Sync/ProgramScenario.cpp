@@ -1,0 +1,111 @@
+//===- ProgramScenario.cpp - The threads, and that they overlap -----------===//
+
+#include "ProgramQuestion.h"
+
+using namespace llvm;
+
+namespace tenon::seq::sync {
+
+using Nodes = std::vector<const Node *>;
+
+/// The statements of a function that start threads or join them, themselves or by a call.
+static Nodes statementsThat(unsigned role, const Node &body) {
+  Nodes found = body.all();
+  erase_if(found, [&](const Node *node) {
+    auto hasRole = [&](const Node *child) { return child->roles & role; };
+    return !hasRole(node) || any_of(node->children, hasRole);
+  });
+  return found;
+}
+
+/// The functions whose addresses a statement passes on.
+static Names routinesOf(const Node &start, const CodeOutline &outline) {
+  Names routines;
+  for (const Node *body : outline.bodies)
+    if (start.mentioned.contains(body->function->name.name))
+      routines.insert(body->function->name.name);
+  return routines;
+}
+
+/// Whether a start of the old version may have become a round of a new loop, or a part of a new function.
+static bool isRestructured(const Node &start, const ProgramVersions &versions) {
+  return any_of(versions.now.nodes, [&](const Node &now) {
+    return now.is(Creates) && routinesOf(now, versions.now) == routinesOf(start, versions.old) &&
+           (!versions.otherBodyOf(now) || (now.loop() && !versions.counterpartOf(*now.loop())));
+  });
+}
+
+static void findLostThreads(const Node &start, const ProgramVersions &versions, ChangesOfQuestion &changes) {
+  using enum ChangeOfQuestion::Effect;
+  const Node *now = versions.counterpartOf(start);
+  bool isKept = now && now->roles & Creates && routinesOf(*now, versions.now) == routinesOf(start, versions.old);
+  if (isKept && start.loop() && !now->loop())
+    changes.push_back({Other, "it takes " + describe(start) + " out of its loop"});
+  if (!isKept && !isRestructured(start, versions))
+    changes.push_back({Other, "it no longer starts the thread of " + describe(start)});
+  if (isKept && versions.twinOf(start))
+    for (Guard guard : newGuardsOf(*now, versions))
+      changes.push_back(changeOf(guard, Easier, "it can skip " + describe(start), versions));
+}
+
+/// Counts the starts that have to wait for a join which comes after another start, or after an earlier round of theirs.
+static size_t countDelayedStarts(const Node &body) {
+  Nodes starts = statementsThat(Creates, body), joins = statementsThat(Joins, body);
+  return count_if(starts, [&](const Node *start) {
+    return any_of(joins, [&](const Node *join) {
+      bool sharesLoop = start->loop() && encloses(start->loop()->text, join->text);
+      return sharesLoop || (join->precedes(*start) && !join->precedes(*starts.front()));
+    });
+  });
+}
+
+/// The names whose values may come from other threads: what they store to, and the copies of that in this function.
+static Names sharedNamesIn(const Node &body, const CodeOutline &outline) {
+  Names shared;
+  for (const Node &node : outline.nodes) {
+    if (node.children.empty() && node.effects & WritesMemory && node.form != Form::Declare)
+      shared.insert(node.assigned.begin(), node.assigned.end());
+    for (const ast::CExpr *expr : node.expressions)
+      if (expr->kind == ExprForm::Address)
+        shared.merge(namesIn(expr));
+  }
+  for (size_t known = 0; std::exchange(known, shared.size()) != shared.size();)
+    for (const Node *node : body.all())
+      if (node->children.empty() && (!node->calls.empty() || haveCommonName(node->mentioned, shared)))
+        shared.insert(node->assigned.begin(), node->assigned.end());
+  return shared;
+}
+
+/// A new test that looks at nothing shared can only pick the threads and the rounds that still do some work.
+static void findIdleThreads(const Node &body, const ProgramVersions &versions, ChangesOfQuestion &changes) {
+  std::optional<Names> shared;
+  for (const Node *work : body.all()) {
+    if (!work->children.empty() || !(work->effects & UsesMemory) || work->operation.role || !versions.twinOf(*work))
+      continue;
+    for (Guard guard : newGuardsOf(*work, versions)) {
+      if (!shared)
+        shared = sharedNamesIn(body, versions.now);
+      if (guard.test->form == Form::If && guard.test->calls.empty() &&
+          !haveCommonName(namesIn(guard.test->syntax->expr), *shared))
+        changes.push_back(changeOf(guard, ChangeOfQuestion::Effect::Easier,
+                                   "it lets fewer threads or rounds do " + describe(*work), versions));
+    }
+  }
+}
+
+void findChangedScenario(const ProgramVersions &versions, ChangesOfQuestion &changes) {
+  for (const Node *old : versions.old.bodies) {
+    const Node *now = versions.counterpartOf(*old);
+    for (const Node *start : statementsThat(Creates, *old))
+      findLostThreads(*start, versions, changes);
+    if (!now)
+      continue;
+    if (countDelayedStarts(*now) > countDelayedStarts(*old))
+      changes.push_back({ChangeOfQuestion::Effect::Other,
+                         "in " + quote(old->function->name.name) + ", it starts threads one after the other"});
+    if (now->text != old->text)
+      findIdleThreads(*now, versions, changes);
+  }
+}
+
+} // namespace tenon::seq::sync
