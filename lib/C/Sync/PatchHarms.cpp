@@ -25,11 +25,14 @@ static bool hasPlaceAt(const Symptom &symptom, const Node *node, const CodeOutli
 
 std::vector<Harm> findStuckThreads(const SurveyedVersions &versions) {
   const ProgramVersions &code = versions.code;
+  bool knowsStuck = versions.before.isComplete && !versions.before.violates(CheckKind::Deadlock);
   std::vector<Harm> harms;
   for (const Symptom &stuck : versions.after.stuck) {
     Chain chain = code.now.nodesAt(stuck.calls);
-    if (chain.empty())
+    if (chain.empty()) {
+      harms.push_back({"a thread can get stuck", versions.before.stuck.empty()});
       continue;
+    }
     // Any statement of a loop may stand for a thread that spins in it.
     const Node *place = chain.front(), *old = code.counterpartOf(*place);
     const Node *loop = place->isLoop() ? place : place->loop();
@@ -42,7 +45,7 @@ std::vector<Harm> findStuckThreads(const SurveyedVersions &versions) {
     bool wasInDeadlock = any_of(versions.before.symptoms, [&](const Symptom &symptom) {
       return symptom.goal == CheckKind::Deadlock && isHere(symptom);
     });
-    bool mayHaveRested = versions.before.isComplete ? any_of(versions.before.stuck, isHere) : old || oldLoop;
+    bool mayHaveRested = knowsStuck ? any_of(versions.before.stuck, isHere) : old || oldLoop;
     harms.push_back(
         {"a thread can get stuck at " + describe(*place), place->is(Locks) || wasInDeadlock || !mayHaveRested});
   }

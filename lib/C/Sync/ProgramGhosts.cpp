@@ -238,31 +238,45 @@ void GhostComparison::findPartedStore(const Node &old, const Node &now) {
           changeOf(guard, ChangeOfQuestion::Effect::Hides, "it can skip " + describe(old) + Records + ",", versions));
 }
 
-void GhostComparison::compareStores(StringRef ghost) {
-  auto hasStayed = [&](const Node &node) {
-    const Node *twin = versions.twinOf(node);
-    return twin && keyOf(node, Detail::Exact) == keyOf(*twin, Detail::Exact);
-  };
+static bool hasStayed(const Node &node, const ProgramVersions &versions) {
+  const Node *twin = versions.twinOf(node);
+  return twin && keyOf(node, Detail::Exact) == keyOf(*twin, Detail::Exact);
+}
+
+static std::vector<const Node *> newStoresTo(StringRef ghost, const ProgramVersions &versions) {
   std::vector<const Node *> added;
   for (const Node &now : versions.now.nodes) {
     // The loop around an exchange is a part of the store.
     bool exchanges = now.roles & Exchanges && ownNamesOf(now).contains(ghost);
     bool isWithinLast = !added.empty() && encloses(added.back()->text, now.text);
-    if ((storesTo(now, ghost) || exchanges) && !hasStayed(now) && !isWithinLast)
+    if ((storesTo(now, ghost) || exchanges) && !hasStayed(now, versions) && !isWithinLast)
       added.push_back(&now);
   }
+  return added;
+}
+
+void GhostComparison::compareStores(StringRef ghost) {
+  std::vector<const Node *> added = newStoresTo(ghost, versions);
   std::vector<std::function<void(Rewriter &)>> edits;
   const Node *changed = nullptr;
   for (const Node &old : versions.old.nodes) {
     if (!storesTo(old, ghost))
       continue;
-    if (hasStayed(old)) {
+    if (hasStayed(old, versions)) {
       findPartedStore(old, *versions.twinOf(old));
       continue;
     }
-    bool isReplaced = any_of(added, [&](const Node *now) {
-      return versions.otherBodyOf(*now) == &bodyAround(old) || !versions.otherBodyOf(*now);
-    });
+    // In a function that has got another name, the store has no twin.
+    auto isRenamed = [&](const Node *now) {
+      return !versions.otherBodyOf(*now) && keyOf(*now, Detail::Exact) == keyOf(old, Detail::Exact);
+    };
+    if (auto same = find_if(added, isRenamed); same != added.end() && !versions.otherBodyOf(old)) {
+      added.erase(same);
+      continue;
+    }
+    bool isReplaced = versions.otherBodyOf(old) && any_of(added, [&](const Node *now) {
+                        return versions.otherBodyOf(*now) == &bodyAround(old) || !versions.otherBodyOf(*now);
+                      });
     if (!isReplaced) {
       changes.push_back({ChangeOfQuestion::Effect::Easier, "it drops " + describe(old) + Records,
                          restoringOf(old, old.text.str(), versions)});

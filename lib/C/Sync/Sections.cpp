@@ -73,7 +73,14 @@ static std::string resultTypeOf(const ast::CFunction &function) {
   return type.back() == '*' ? type : type + " ";
 }
 
+/// Whether a sleep is the last thing before a jump that needs no lock.
+static bool isLastNap(const Node *node) {
+  return node && node->onlySleeps() && node->next && node->next->isJump() && !(node->next->effects & UsesMemory);
+}
+
 void giveBefore(const Node &jump, const std::string &give, Rewriter &rewriter) {
+  if (isLastNap(jump.previous))
+    return rewriter.before(*jump.previous, give);
   if (jump.form != Form::Return || !(jump.effects & UsesMemory))
     return rewriter.before(jump, give);
   std::string name = rewriter.freshName("result");
@@ -159,7 +166,7 @@ static Enclosure keepWaitsOutside(Region region, const Lock &lock, const std::st
       pauseSpinning(*node, lock, take, rewriter);
       made.pausesLoop = true;
     }
-    if (!node->onlySleeps())
+    if (!node->onlySleeps() || (isLastNap(node) && region.isLeftBy(*node->next)))
       continue;
     auto setsItsTime = [&](const Node *other) { return haveCommonName(other->assigned, node->mentioned); };
     if (const Node *loop = node->loop(); loop && encloses(region.text(), loop->text)) {

@@ -39,7 +39,8 @@ const Node *takerOf(const Node &node, llvm::StringRef object);
 /// The later statement of the same block that gives this lock back, or null.
 const Node *giverOf(const Node &taker);
 
-/// Gives a lock back before a jump. A value that is returned is computed before that.
+/// Gives a lock back before a jump, and before a sleep in front of it. A value that is returned is computed before
+/// that.
 void giveBefore(const Node &jump, const std::string &give, Rewriter &rewriter);
 /// Grows a region until no section of the lock lies partly in it.
 Region withWholeSections(Region region, const Lock &lock);

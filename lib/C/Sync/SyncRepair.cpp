@@ -38,11 +38,11 @@ static void searchPatches(const sync::CodeOutline &outline, const ThreadSurvey &
     report.repairs.push_back(describePatch(patch, outline.files));
   bool isLate = budget.exceeded() != Budget::Limit::None;
   std::string tried = countOf(search.statistics.candidates, "candidate");
+  if (!search.refusal.empty())
+    tried += "; one meets the goals, but " + search.refusal + optionAdvice(" (--allow-trivial takes it)");
   if (patches.empty()) {
     report.verdict = isLate ? Verdict::Unknown : Verdict::Violated;
     report.summary = "no repair of the synchronization found among " + tried;
-    if (!search.refusal.empty())
-      report.summary += "; one meets the goals, but " + search.refusal + optionAdvice(" (--allow-trivial takes it)");
     if (search.hasGivenUp && !isLate)
       report.summary += optionAdvice("; with --timeout the search goes on");
   } else if (patches.front().judgement.standing == sync::Judgement::Standing::Partial) {
