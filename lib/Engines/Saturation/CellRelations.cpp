@@ -2,6 +2,8 @@
 
 #include "CellRelations.h"
 
+#include "Positions.h"
+
 #include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -85,6 +87,19 @@ uint32_t CellRelations::topOf(Term term) {
   return factsOf(term).top;
 }
 
+/// Sums are flat, so one may have the operands of another among its own. This puts the constant in their place.
+static void replaceSummands(SmallVectorImpl<Term> &summands, Term sum, Term constant) {
+  SmallVector<Term, 8> rest(summands.begin(), summands.end());
+  for (Term summand : sum->operands()) {
+    auto *found = find(rest, summand);
+    if (found == rest.end())
+      return;
+    rest.erase(found);
+  }
+  rest.push_back(constant);
+  summands = std::move(rest);
+}
+
 /// Puts a constant in the place of a part of the terms, and says whether the guard may still hold.
 bool CellRelations::assume(Term part, Term constant, Term &guard, Needs &needs) {
   uint32_t level = topOf(part);
@@ -94,6 +109,8 @@ bool CellRelations::assume(Term part, Term constant, Term &guard, Needs &needs) 
   auto replace = [&](Term &root) {
     visitUpward(root, isDone, [&](Term term) {
       SmallVector<Term, 8> operands(map_range(term->operands(), resultOf));
+      if (term->op() == TermOp::Add && part->op() == TermOp::Add)
+        replaceSummands(operands, part, constant);
       bool isSame = ArrayRef(operands) == term->operands();
       meter.spend(isSame ? 30 + 15 * operands.size() : 150 + 100 * operands.size());
       factsOf(term).result = isSame ? term : terms.make(term->op(), operands, term->sort());
@@ -110,14 +127,17 @@ bool CellRelations::assume(Term part, Term constant, Term &guard, Needs &needs) 
   return true;
 }
 
-/// The cell or the condition to guess first for the value of a term. Tests for constants are not guessed one by one,
-/// because most combinations of them would contradict each other.
+/// The cell, the count or the condition to guess first for the value of a term. Tests for constants are not guessed one
+/// by one, because most combinations of them would contradict each other.
 Term CellRelations::pivotOf(Term term) {
-  while (term->op() != TermOp::Variable &&
-         (term->sort().kind != SortKind::Bool || (term->op() == TermOp::Equal && any_of(term->operands(), isConstant))))
+  while (term->op() != TermOp::Variable && (term->sort().kind != SortKind::Bool ||
+                                            (term->op() == TermOp::Equal && any_of(term->operands(), isConstant)))) {
+    if (Term count = countWithin(term, terms))
+      return count;
     term = term->op() == TermOp::IfThenElse
                ? term->operand(0)
                : *max_element(term->operands(), [&](Term a, Term b) { return topOf(a) < topOf(b); });
+  }
   return term;
 }
 
@@ -145,8 +165,12 @@ CellRelations::Residue CellRelations::residueOf(const Command &command, bool wri
   Needs needs;
   for (auto [element, index] : command.lookups)
     needs.push_back({topOf(element), false, index});
-  for (auto [cell, value] : writes ? ArrayRef(command.writes) : ArrayRef<std::pair<uint32_t, Term>>())
-    needs.push_back({levelOf[cell], true, value});
+  if (writes) {
+    for (auto [number, level] : positionsOf(command, levelOf, meter))
+      needs.push_back({level, false, number});
+    for (auto [cell, value] : command.writes)
+      needs.push_back({levelOf[cell], true, value});
+  }
   return intern(command.guard, std::move(needs));
 }
 
@@ -223,7 +247,11 @@ void CellRelations::addMoves(Term guard, Needs needs, Lesson &lesson) {
   }
   Term pivot = pivotOf(open->term), truths[] = {falsity, truth};
   ArrayRef<Term> guesses = truths;
-  if (pivot->sort().kind != SortKind::Bool) {
+  std::vector<Term> sums;
+  if (pivot->op() == TermOp::Add) {
+    sums = valuesOfCount(pivot, terms, meter);
+    guesses = sums;
+  } else if (pivot->sort().kind != SortKind::Bool) {
     guesses = levels[topOf(pivot)].noted;
     levels[topOf(pivot)].guessers.emplace_back(lesson.relation, lesson.value);
   }

@@ -13,8 +13,12 @@ static ExprRef areItemsBeforeOr(const ExprRef &a, const ExprRef &b, const ExprRe
   ExprRef first = overPlaces(
       Op::First, a, [&](const ExprRef &place) { return binary(Op::NotEqual, itemAt(a, place), itemAt(b, place)); });
   // The uses share one node, because buffers are lowered in a stage that has no `let` any more.
-  ExprRef place = valueIfPresent(first);
-  return choiceOf(make({Op::HasValue, DataType::boolean(), {first}}), isBefore(itemAt(a, place), itemAt(b, place)),
+  ExprRef found = valueIfPresent(first);
+  // This loop has one round. Whoever writes it out gets items at constant places, which suits diagrams and solvers.
+  VariableRef place = newVariable("place", DataType::positions(a->type.size()), Storage::Bound);
+  ExprRef isLess = isBefore(itemAt(a, use(place)), itemAt(b, use(place)));
+  return choiceOf(make({Op::HasValue, DataType::boolean(), {first}}),
+                  make({Op::Exists, DataType::boolean(), {binary(Op::Span, found, found), isLess}, {}, place}),
                   ifEqual);
 }
 
@@ -38,8 +42,10 @@ ExprRef isBefore(const ExprRef &a, const ExprRef &b) {
 }
 
 ExprRef inserted(const ExprRef &set, const ExprRef &value, const ExprRef &sorts) {
-  ExprRef lesser =
-      overPlaces(Op::Sum, set, [&](const ExprRef &place) { return ordinalOf(isBefore(itemAt(set, place), value)); });
+  // A count of the lesser members would be the same place, but diagrams pay more for a sum than for cases.
+  ExprRef next =
+      overPlaces(Op::First, set, [&](const ExprRef &place) { return negation(isBefore(itemAt(set, place), value)); });
+  ExprRef lesser = choiceOf(make({Op::HasValue, DataType::boolean(), {next}}), valueIfPresent(next), keptLengthOf(set));
   return withValue(choiceOf(sorts, lesser, keptLengthOf(set)), [&](const ExprRef &place) {
     ExprRef longer = sequenceOf(set->type, binary(Op::Add, lengthOf(set), number(1)), itemsWith(set, place, value));
     ExprRef isThere = bothOf(binary(Op::Less, place, keptLengthOf(set)), binary(Op::Equal, itemAt(set, place), value));

@@ -9,6 +9,7 @@
 #include "tenon/Check/Certify/CertifyCommands.h"
 #include "tenon/Check/Goals/ProgramWalks.h"
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
+#include "tenon/Core/Program/Expansion.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include <gtest/gtest.h>
@@ -138,6 +139,86 @@ TEST(SaturationWithData, AgreesOnThreadsWithBuffersAndOperations) {
     compare(*system, false, seed, tally);
   }
   EXPECT_GT(std::min(tally.found, tally.absent), runs / 4);
+}
+
+/// Its steps shift items from a computed place on, and compare counts with many constants.
+const TextGrammar Containers = {
+    {'n', {"0", "1", "3", "Me", "x", "#s % 4", "count [v:l] (v > 0) % 4", "(x + 1) % 4"}},
+    {'u',
+     {"s += $n;", "s -= $n;", "if (#l < 4) l += $n;", "l -= $n;", "x = $n;", "if (#l > 1) l = l[1..#l-1];",
+      "for [i:0..3] a[i] = i < count [v:s] (v != x) ? 1 : 0;", "for [i:0..3] a[i] = x <= i ? a[3-i] : 1;",
+      "if (#l < 3 && #all < 2) all += l;", "assert(#s < 3 || x != 1);"}},
+    {'s', {"atomic { $u }", "atomic { $u $u }", "atomic { $u $u $u }"}},
+    {'C', {"{ $s $s }", "{ while (true) $s }", "{ $s select { $s or $s } }"}},
+};
+
+TEST(SaturationWithData, AgreesOnListsAndSets) {
+  Tally tally;
+  unsigned runs = systemsToTry(150);
+  for (uint64_t seed = 0; seed < runs && !HasFailure(); ++seed) {
+    RandomSystems random(seed);
+    std::string source = derived(Containers, R"(shared set<0..3, 4> s = {2};
+      shared list<0..3, 4> l = {1};
+      shared set<list<0..3, 4>, 2> all = {};
+      shared 0..3 x = 0;
+      shared 0..1 a[4] = 0;
+      component A(Me=0) $C
+      component B(Me=2) $C
+      ||S = (A || B).)",
+                                 random);
+    SCOPED_TRACE("seed " + std::to_string(seed) + "\n" + source);
+    LoweredText text(source);
+    ASSERT_TRUE(text.ok()) << text.diagnostics();
+    std::optional<ProgramSystem> system = lowerSystem(*text.model().findSystem("S"), *text.lowering);
+    ASSERT_TRUE(system) << text.diagnostics();
+    ASSERT_FALSE(expandBinders(*system, Budget(), {.arithmetic = true}));
+    compare(*system, seed % 2 == 0, seed, tally);
+  }
+  EXPECT_GT(tally.absent, runs / 4);
+}
+
+/// Saturates the system `Main` with limited work.
+void expectStatesSoon(const std::string &source, uint64_t states) {
+  constexpr Work Little = 1000 * WorkPerMillisecond;
+  LoweredText text(source);
+  ASSERT_TRUE(text.ok()) << text.diagnostics();
+  std::optional<ProgramSystem> system = lowerSystem(*text.model().findSystem("Main"), *text.lowering);
+  ASSERT_TRUE(system) << text.diagnostics();
+  Budget budget;
+  ASSERT_FALSE(expandBinders(*system, budget, {.arithmetic = true}));
+  CommandSystem commands(*system, {}, /*stopsAtViolation=*/true, [](Work) { return true; });
+  diagram::Meter meter(budget, Little);
+  CommandSearch search = saturateCommands(commands, /*wantsDeadlock=*/false, meter, {});
+  ASSERT_EQ(search.limit, Budget::Limit::None);
+  EXPECT_FALSE(search.run);
+  EXPECT_EQ(search.statistics.states, states);
+}
+
+TEST(SaturationWithData, GuessesThePlaceOfANewMember) {
+  expectStatesSoon(R"(shared set<0..2, 12> s = {};
+    shared 0..2 last = 0;
+    component W(int me) { atomic { s += me; } atomic { s -= me; if (#s == 2) s += last; last = me; } }
+    component Main { for [i:0..2] spawn W(i); })",
+                   205);
+}
+
+TEST(SaturationWithData, GuessesThePlaceOfARemovedItem) {
+  expectStatesSoon(R"(shared list<0..1, 12> l = {};
+    component W(int me) { while (true) select { when (#l < 12) l += me; or atomic { l -= me; } } }
+    component Main { for [i:0..1] spawn W(i); })",
+                   16467);
+}
+
+TEST(SaturationWithData, OrdersListsWithoutGuessingWhereTheyDiffer) {
+  expectStatesSoon(R"(typedef list<1..3, 12> Batch;
+    shared channel c : Batch buffer 3 reordering;
+    shared Batch first = {2}, second = {1, 1}, third = {1, 2};
+    component A { c!first; }
+    component B { c!second; }
+    component C { c!third; }
+    component R { Batch m = {}; while (true) { idle c?m; assert(m == first || m == second || m == third); } }
+    component Main { spawn A; spawn B; spawn C; joinAll(); spawn R; })",
+                   190);
 }
 
 } // namespace

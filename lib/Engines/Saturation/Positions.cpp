@@ -1,0 +1,137 @@
+//===- Positions.cpp - Numbers that decide many writes of a command -------===//
+
+#include "Positions.h"
+
+#include "llvm/ADT/MapVector.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SetVector.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon::diagram {
+
+using TermSet = SmallSetVector<Term, 8>;
+
+/// The operands that the value of a term is made of. The condition of a case only picks among them.
+static ArrayRef<Term> ingredientsOf(Term term) {
+  return term->operands().drop_front(term->op() == TermOp::IfThenElse);
+}
+
+/// A term with its ingredients and theirs, each of which comes behind some term that it is one of.
+static TermSet allIngredientsOf(Term term) {
+  TermSet all;
+  all.insert(term);
+  for (size_t next = 0; next < all.size(); ++next)
+    for (Term ingredient : ingredientsOf(all[next]))
+      all.insert(ingredient);
+  return all;
+}
+
+/// The numbers that a condition or one of its conjuncts orders against a constant.
+static TermSet numbersOrderedIn(Term condition) {
+  TermSet numbers;
+  for (Term test : condition->op() == TermOp::And ? condition->operands() : ArrayRef(condition))
+    if ((test->op() == TermOp::Less || test->op() == TermOp::LessEqual) && any_of(test->operands(), isConstant))
+      numbers.insert(test->operand(isConstant(test->operand(0)) ? 1 : 0));
+  return numbers;
+}
+
+std::vector<Position> positionsOf(const Command &command, ArrayRef<uint32_t> levelOf, Meter &meter) {
+  struct Uses {
+    TermSet conditions;
+    uint32_t level = 0;
+  };
+  // The highest write comes first, so a case that several writes share has to be seen only once.
+  CellWrites writes = command.writes;
+  sort(writes, [&](const auto &a, const auto &b) { return levelOf[a.first] > levelOf[b.first]; });
+  SmallMapVector<Term, Uses, 4> uses;
+  TermSet seen;
+  for (auto [cell, value] : writes) {
+    size_t next = seen.size();
+    for (seen.insert(value); next < seen.size(); ++next) {
+      Term choice = seen[next];
+      meter.spend(30);
+      if (choice->op() != TermOp::IfThenElse)
+        continue;
+      seen.insert(choice->operand(1));
+      seen.insert(choice->operand(2));
+      for (Term number : numbersOrderedIn(choice->operand(0))) {
+        Uses &own = uses[number];
+        own.conditions.insert(choice->operand(0));
+        own.level = std::max(own.level, levelOf[cell]);
+      }
+    }
+  }
+
+  std::vector<Position> positions;
+  for (const auto &[number, own] : uses) {
+    auto cells = allIngredientsOf(number).takeVector();
+    meter.spend(30 * cells.size());
+    erase_if(cells, [](Term part) { return part->op() != TermOp::Variable; });
+    // The guess of a number takes one for each cell that it is made of, and one for its cases.
+    if (cells.size() + 1 >= own.conditions.size())
+      continue;
+    // The cells come first. If one is the length of a list, no place behind that has to be guessed.
+    for (Term cell : cells)
+      positions.push_back({cell, own.level});
+    positions.push_back({number, own.level});
+  }
+  auto keyOf = [](const Position &position) { return std::pair(position.number->id(), ~position.level); };
+  sort(positions, [&](const Position &a, const Position &b) { return keyOf(a) < keyOf(b); });
+  positions.erase(unique(positions, [](const Position &a, const Position &b) { return a.number == b.number; }),
+                  positions.end());
+  return positions;
+}
+
+static bool isCount(Term term) {
+  return all_of(allIngredientsOf(term), [](Term part) {
+    return isConstant(part) || part->op() == TermOp::IfThenElse || part->op() == TermOp::Add;
+  });
+}
+
+Term countWithin(Term sum, TermContext &terms) {
+  if (sum->op() != TermOp::Add || sum->sort() != Sort::integer())
+    return nullptr;
+  SmallVector<Term, 8> counts;
+  copy_if(sum->operands(), std::back_inserter(counts), [](Term part) { return !isConstant(part) && isCount(part); });
+  return counts.size() > 1 ? terms.make(TermOp::Add, counts, sum->sort()) : nullptr;
+}
+
+using NumberSet = std::set<DynamicAPInt>;
+
+static NumberSet sumsOf(const NumberSet &left, const NumberSet &right, Meter &meter) {
+  NumberSet sums;
+  for (const DynamicAPInt &a : left)
+    if (meter.spend(60 * right.size()))
+      for (const DynamicAPInt &b : right)
+        sums.insert(a + b);
+  return sums;
+}
+
+std::vector<Term> valuesOfCount(Term count, TermContext &terms, Meter &meter) {
+  // A term is made after its operands.
+  auto parts = allIngredientsOf(count).takeVector();
+  sort(parts, [](Term a, Term b) { return a->id() < b->id(); });
+  DenseMap<Term, NumberSet> known;
+  for (Term part : parts) {
+    NumberSet values;
+    if (part->op() == TermOp::IfThenElse) {
+      for (Term branch : ingredientsOf(part))
+        values.insert(known.at(branch).begin(), known.at(branch).end());
+    } else {
+      values.insert(isConstant(part) ? part->constant().numerator : DynamicAPInt(0));
+      for (Term summand : part->operands())
+        values = sumsOf(values, known.at(summand), meter);
+    }
+    meter.spend(100 + 60 * values.size());
+    known[part] = std::move(values);
+  }
+  std::vector<Term> constants;
+  for (const DynamicAPInt &value : known.at(count))
+    constants.push_back(terms.number(count->sort(), Rational(value)));
+  return constants;
+}
+
+} // namespace tenon::diagram
