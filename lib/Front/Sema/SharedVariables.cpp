@@ -147,7 +147,7 @@ void addProviders(SystemModel &system) {
   for (auto [number, entry] : enumerate(used)) {
     Declared &group = groups[together[number]];
     group.firstUser = group.firstUser ? group.firstUser : entry.second.firstUser;
-    append_range(group.variables, entry.second.variables);
+    llvm::move(entry.second.variables, std::back_inserter(group.variables));
   }
   std::vector<SystemLeaf> leaves;
   for (Declared &group : groups) {

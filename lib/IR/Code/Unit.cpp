@@ -13,6 +13,8 @@ namespace tenon::ir {
 std::vector<VariableModel> columnsOf(const Variable &variable, const std::string &name) {
   std::vector<VariableModel> all;
   bool startsWithZeros = variable.initial && isAllZero(variable.initial);
+  // A temporary is always written first, and a goal only looks at the variable of another.
+  bool hasStart = variable.storage != Storage::Temporary && variable.storage != Storage::Observed;
   for (const Column &column : variable.type.columns()) {
     VariableModel &model = all.emplace_back(VariableModel{name, column.type, column.item, variable.range});
     for (const PartStep &step : column.steps)
@@ -23,7 +25,7 @@ std::vector<VariableModel> columnsOf(const Variable &variable, const std::string
                      static_cast<uint32_t>(all.size() - 1),  variable.isChosen, variable.isCond};
     if (startsWithZeros)
       model.initial.emplace(column.length());
-    else if (column.isInVariant && !variable.isOpen && variable.storage != Storage::Temporary)
+    else if (column.isInVariant && !variable.isOpen && hasStart)
       model.initial = column.type.leastValue(); // Without an initializer, such a part starts as `{}`.
     model.isScratch |= variable.isCond || variable.isCursor || variable.linksThreads;
     model.linksThreads = variable.linksThreads && variable.storage == Storage::Shared;
