@@ -88,12 +88,8 @@ static bool mayHaveCutInts(const Premise &host) {
           any_of(host.parts, [](const Part &part) { return part.premise->scene.receivesAnyInt; }));
 }
 
-static bool holdsFromAllStarts(Premise &host) {
-  Subject subject = host.original;
-  subject.trustsParts = false;
-  subject.tracked.clear();
-  Premise distrustful(std::move(subject), host.context);
-  distrustful.findAllStarts();
+/// `distrustful` is the same host, after it has found all starts.
+static bool holdsFromAllStarts(Premise &host, const Premise &distrustful) {
   for (auto [part, wider] : zip(host.parts, distrustful.parts)) {
     // A copy that has had no start so far may have none at all. It is then checked with the declared values.
     Bdd known = part.starts.isFalse() ? part.premise->declaredStart() : part.starts;
@@ -145,6 +141,24 @@ static bool checkFromRealStarts(Premise &host) {
   return true;
 }
 
+/// Decides the copies of the contract also for the starts that come after a breach. Returns whether it has.
+static bool checkAfterBreach(Premise &host) {
+  Context &context = host.context;
+  Subject subject = host.original;
+  subject.trustsParts = false;
+  subject.tracked.clear();
+  Premise distrustful(std::move(subject), context);
+  bool lackedRoom = std::exchange(context.needsMoreRoom, false);
+  distrustful.findAllStarts();
+  // If all starts take lists of any length, the real ones are cheaper to try first.
+  if (std::exchange(context.needsMoreRoom, lackedRoom)) {
+    if (checkFromRealStarts(host))
+      return true;
+    context.needsMoreRoom = true;
+  }
+  return holdsFromAllStarts(host, distrustful);
+}
+
 /// Whether the host restricts the initial values of a copy's own variables. The premise of the copy starts with all.
 static bool restrictsOwnStart(const Premise &host, const Part &part) {
   const ProgramSystem &programs = host.cast.programs;
@@ -159,11 +173,7 @@ static CheckedCopies checkInHost(Premise &host) {
   host.check(host.declaredStart());
   if (host.context.hasStopped())
     return {};
-  bool isUnsettled = !host.failedPart && mayHaveLostStarts(host);
-  // All starts would have lists of any length, so the real ones are cheaper to try first.
-  if (isUnsettled && isAnyShortened(host.scene.all))
-    isUnsettled = !checkFromRealStarts(host);
-  isUnsettled = isUnsettled && !holdsFromAllStarts(host);
+  bool isUnsettled = !host.failedPart && mayHaveLostStarts(host) && !checkAfterBreach(host);
   if ((isUnsettled || mayFailFalsely(host)) && !host.context.hasStopped())
     if (std::optional<Subject> finer = host.plan->finerSubject()) {
       Premise tracking(std::move(*finer), host.context);

@@ -91,7 +91,8 @@ static std::vector<Term> conjunctsOf(const Condition &assumption, bool withMembe
 
 /// The members need bits for the whole capacity here. So the parts of assumptions that read none come first. If these
 /// bound the lengths, it is cheaper to make more room than to ask the others.
-Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<VariableId> open) {
+Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<VariableId> open,
+                          ArrayRef<Condition> assumptions) {
   const Scene &scene = premise.scene;
   Cells &cells = premise.context.cells;
   std::map<VariableId, CellList> whole;
@@ -115,10 +116,10 @@ Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<Var
       full |= length->value[After].equals(length->high);
     }
   }
-  longer &= steps & scene.wellFormed & allInRange(scene.shared, Before);
+  longer &= steps;
 
   auto keepAssumptions = [&](bool withMembers) {
-    for (const Condition &assumption : premise.conditions.assumptions)
+    for (const Condition &assumption : assumptions)
       for (Term part : longer.isFalse() ? std::vector<Term>() : conjunctsOf(assumption, withMembers, premise)) {
         std::vector<VariableId> read = variablesOf(part);
         llvm::erase_if(read, [&](VariableId id) { return !members.contains(id); });
@@ -130,9 +131,57 @@ Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<Var
       }
   };
   keepAssumptions(/*withMembers=*/false);
+  // This diagram orders the members of sets, so it is large. Mostly, the lengths have left nothing to combine it with.
+  longer = longer & scene.wellFormed & allInRange(scene.shared, Before);
   if (longer.meets(full))
     keepAssumptions(/*withMembers=*/true);
   return longer.forget(bitsOf(added, After) & bitsOf(scene.all, After));
+}
+
+static bool usesShortenedList(const SystemStep &step, const Scene &scene) {
+  auto isShortened = [&](VariableId id) { return id < FirstInput && isAnyShortened(scene.cellsOf(id)); };
+  auto readsOne = [&](Term term) { return any_of(variablesOf(term), isShortened); };
+  return readsOne(step.guard) || any_of(step.message, readsOne) ||
+         any_of(step.updates, [&](const SystemStep::Update &update) {
+           return isShortened(update.variable) || readsOne(update.value);
+         });
+}
+
+/// Whether the assumptions of a part let it start with one of these lengths beyond its cells.
+static bool mayStartWithLongerList(const Premise &part, ArrayRef<const Cell *> lengths) {
+  std::vector<VariableId> lists;
+  for (auto [id, role] : enumerate(part.cast.roles))
+    if (role == VariableRole::Shared)
+      if (CellList cells = part.scene.cellsOf(id);
+          capacityOfColumn(part.cast.programs.variables[id]) == 0 || cellsWithout(cells, lengths).size() < cells.size())
+        lists.push_back(id);
+  // The start counts as the end of any step, after which each assumption without `old` is true.
+  std::vector<Condition> atStart;
+  for (const LoweredClause &clause : part.cast.clauses)
+    if (!clause.written->isGuarantee && !clause.written->isAboutSteps)
+      atStart.push_back({.name = {}, .term = clause.withBinders, .isLasting = true});
+  return !statesWithLongerLists(part, Bdd::of(true), lists, atStart).isFalse();
+}
+
+bool startsDependOnLongerLists(const Premise &host, ArrayRef<const Cell *> stored) {
+  // Wherever a copy could have left a longer list, it could also have left one that just fills its cells.
+  CellList lengths;
+  Bdd full;
+  for (const Cell *cell : stored)
+    if (cell->isShortened && cell->position != Cell::SparePlaces) {
+      lengths.push_back(cell);
+      full |= cell->value[Before].equals(cell->high);
+    }
+  if (lengths.empty())
+    return false;
+
+  auto usesList = [&](const Edge &edge) { return edge.move && usesShortenedList(edge.move->step, host.scene); };
+  for (const Exploration::Node &node : make_second_range(host.exploration.situations()))
+    if (node.reached.meets(full) && any_of(node.edges, usesList))
+      return true;
+  return any_of(host.parts, [&](const Part &part) {
+    return part.premise->subject.mayFail() && mayStartWithLongerList(*part.premise, lengths);
+  });
 }
 
 } // namespace tenon::rely

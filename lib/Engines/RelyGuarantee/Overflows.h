@@ -22,9 +22,15 @@ std::string overflowIn(const Premise &premise);
 /// Whether the environment takes a shared `int` to the end of its cells, or sends any `int`.
 bool isEnvironmentCut(const Premise &premise);
 
-/// At least the states from which one of these steps can keep the assumptions, and make an `open` list too long for its
-/// cells. The steps must allow any values of the open cells afterwards.
-Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, llvm::ArrayRef<VariableId> open);
+/// At least the states from which one of these steps can keep the `assumptions`, and make an `open` list too long for
+/// its cells. The steps must allow any values of the open cells afterwards.
+Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, llvm::ArrayRef<VariableId> open,
+                          llvm::ArrayRef<Condition> assumptions);
+
+/// Whether Premise::findAllStarts() may have missed a start because its copies have only stored short lists to these
+/// cells. It has not if the host's own steps never meet a longer one, and the contract in focus assumes that there is
+/// none.
+bool startsDependOnLongerLists(const Premise &host, llvm::ArrayRef<const Cell *> stored);
 
 } // namespace tenon::rely
 

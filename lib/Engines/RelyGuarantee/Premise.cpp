@@ -56,7 +56,8 @@ void Premise::prepareSteps() {
   if (!open.empty()) {
     environment.relation = allStay(cellsWithout(scene.all, open)) & scene.mutexes.sparesSubject();
     if (isAnyShortened(open))
-      environment.outgrowsRoom = statesWithLongerLists(*this, environment.relation, openVariables);
+      environment.outgrowsRoom =
+          statesWithLongerLists(*this, environment.relation, openVariables, conditions.assumptions);
     environment.targets = scene.wellFormed.in(Before);
     for (const Condition &assumption : conditions.assumptions)
       if (assumption.isLasting)
@@ -308,9 +309,10 @@ void Premise::findAllStarts() {
     append_range(tracked, scene.cellsOf(cast.firstVariables[leaf] + id));
   context.noteAnyValueOf(tracked);
   CellList untracked = cellsWithout(scene.all, tracked);
+  CellList storedByAny;
   for (const Part &part : parts) {
     CellList stored = cellsStoredBy(*part.premise);
-    context.noteAnyValueOf(stored);
+    append_range(storedByAny, stored);
     Bdd steps = allStay(cellsWithout(untracked, stored)) & scene.wellFormed & allInRange(tracked, After);
     for (uint32_t copy : part.copies) {
       singles[copy] = {steps};
@@ -321,6 +323,7 @@ void Premise::findAllStarts() {
   addStartsOfComposed(start);
   exploration.run(firstSituation(), start, {.kind = Edge::Kind::Start, .relation = nothingChanges}, SIZE_MAX);
   addStartsOfThreads();
+  context.needsMoreRoom |= startsDependOnLongerLists(*this, storedByAny);
 }
 
 bool mayFailFalsely(const Premise &premise) {

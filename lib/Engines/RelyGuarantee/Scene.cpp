@@ -6,6 +6,7 @@
 #include "WellFormed.h"
 
 #include "tenon/Core/CompiledSteps/StepPlan.h"
+#include "tenon/Core/Program/Clean.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Lower/StateNames.h"
 
@@ -147,9 +148,26 @@ Bdd Scene::initialValuesOf(VariableRole role) const {
   return allOf(std::move(parts));
 }
 
+/// The type of an input, without the values that the guard allows only with longer lists. So the choice of a member has
+/// bits only for the places that there is room for.
+static ProgramVariable typeWithinRoom(const StepInput &input, Term guard, ArrayRef<ProgramVariable> shortLengths) {
+  ProgramVariable type = input.type();
+  if (!type.high)
+    return type;
+  auto isInput = [](VariableId id) { return id >= FirstInput; };
+  for (Term test : guard->op() == TermOp::And ? guard->operands() : ArrayRef(guard)) {
+    if (test->op() != TermOp::LessEqual || test->operand(0) != input.name || !test->operand(1)->hasVariables() ||
+        any_of(variablesOf(test->operand(1)), isInput))
+      continue;
+    if (std::optional<Rational> most = boundsOf(test->operand(1), shortLengths).high)
+      type.high = std::clamp(*most, *type.low, *type.high);
+  }
+  return type;
+}
+
 /// The partner of a part sends no `int` that the cells cannot hold, or else it overflows itself.
 CellList Scene::cellsOfInput(const SystemStep &step, size_t position) {
-  ProgramVariable type = step.inputs[position].type();
+  ProgramVariable type = typeWithinRoom(step.inputs[position], step.guard, shortLengths);
   type.name = "input " + std::to_string(position);
   size_t choices = 0;
   for (auto mover : step.movers)
