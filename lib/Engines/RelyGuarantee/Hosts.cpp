@@ -13,6 +13,7 @@
 
 #include "Hosts.h"
 
+#include "ClosedChannels.h"
 #include "Overflows.h"
 #include "ThreadLinks.h"
 #include "Verdicts.h"
@@ -338,10 +339,18 @@ std::unique_ptr<Premise> checkByItself(const Goal &contract, Context &context) {
       checked = checkInHost(host);
     checkGroups(contract, *system, context, checked);
   }
+  // A single thread that is checked as a part of its host leaves all buffers to the environment.
+  ClosedCopies closed = checked.empty() ? ClosedCopies::All : ClosedCopies::Groups;
   if (checked.empty())
     checked.push_back(
         checkFromDeclaredStart(premiseOf(contract, ownArgumentsOf(*contract.contract), /*isSpawned=*/false, context)));
-  return context.hasStopped() ? nullptr : worstOf(std::move(checked), context);
+  if (context.hasStopped())
+    return nullptr;
+  std::unique_ptr<Premise> worst = worstOf(std::move(checked), context);
+  if (worst->verdict == Verdict::Holds)
+    if (std::string why = whyClosedToOthers(contract.subject.text, closed, context.model); !why.empty())
+      context.decline(why);
+  return worst;
 }
 
 } // namespace tenon::rely

@@ -2,6 +2,7 @@
 
 #include "tenon/Engines/RelyGuarantee/RelyGuarantee.h"
 
+#include "ClosedChannels.h"
 #include "GoalMonitor.h"
 #include "Hosts.h"
 #include "Overflows.h"
@@ -43,6 +44,10 @@ public:
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     if (!isAboutThreads(task)) {
       Expected<Finding> finding = ofActions->run(task, budget);
+      if (finding && finding->verdict() == Verdict::Holds && contractOf(task))
+        if (std::string why = whyClosedToOthers(task.question->system, ClosedCopies::All, task.lowering->theModel());
+            !why.empty())
+          return createStringError(why);
       // The engine for actions also starts in the states that `initially` rules out.
       if (finding && finding->verdict() == Verdict::Violated && contractOf(task) &&
           !writtenInitiallyOf(task.question->system, task.lowering->theModel()).empty())
