@@ -90,12 +90,6 @@ void CAstBuilder::addWord(const CToken &word, Specifiers &result, unsigned (&cou
   case CTokenType::ThreadLocal:
     result.isThreadLocal = true;
     return;
-  case CTokenType::Volatile:
-    diagnostics
-        .warning(Warning::IgnoredConstruct, word.source.range,
-                 "`volatile` has no effect here: only the program changes its variables")
-        .note("a value from outside comes from a function like `nondet_int()`");
-    return;
   case CTokenType::Char:
     ++counts[CharWord];
     return;

@@ -96,10 +96,8 @@ static size_t skipPragma(llvm::ArrayRef<CToken *> rest, DiagnosticEngine &diagno
 }
 
 /// How many tokens at the front only speak of caches or of the order of accesses, which makes no difference under
-/// sequential consistency: `volatile`, an alignment, or assembler that is a fence or a pause.
+/// sequential consistency: an alignment, or assembler that is a fence or a pause.
 static size_t skipHardwareHint(llvm::ArrayRef<CToken *> rest) {
-  if (rest[0]->type == CTokenType::Volatile)
-    return 1;
   bool isAssembler = rest[0]->type == CTokenType::Identifier && placeOf(rest[0]->text) == Place::Statement;
   if (!isAssembler && rest[0]->text != "_Alignas")
     return 0;

@@ -219,7 +219,8 @@ int __thread_lock(int *m, int busy) {
   if (owner <= 0) m[OWNER] = __self(), __holds(m, TAKEN);
   else if (owner == __number_of(__self()) && m[KIND] == RECURSIVE) m[DEPTH]++;
   else if (owner == __number_of(__self()) && m[KIND] && busy != EBUSY) result = EDEADLK;
-  else __await(result = busy, LOCK, m, owner);
+  else if (busy) result = busy;
+  else __await(0, LOCK, m, owner);
   __end();
   return result;
 }
@@ -383,7 +384,7 @@ int pthread_barrier_wait(int *b) {
   __wake(b, ALL);
   b[ARRIVED] = b[CURIOUS] = 0;
   __end();
-  return -is_serial;
+  return is_serial ? -1 : 0;
 }
 
 int sem_init(int *s, int shared, unsigned value) {
@@ -406,7 +407,7 @@ int __thread_down(int *s, int busy) {
   if (is_free) s[VALUE]--, __holds(s, COUNTED_DOWN);
   else errno = busy;
   __end();
-  return is_free - 1;
+  return is_free ? 0 : -1;
 }
 int sem_destroy(int *s) { __thread_check_semaphore(s); s[STATE] = DESTROYED; return 0; }
 int sem_wait(int *s) { __pause(0); return __thread_down(s, 0); }
@@ -427,7 +428,7 @@ int sem_post(int *s) {
   if (is_full) errno = EOVERFLOW;
   else s[VALUE]++, __holds(s, POSTED);
   __end();
-  return -is_full;
+  return is_full ? -1 : 0;
 }
 int sem_getvalue(int *s, int *value) {
   __begin(); __thread_check_semaphore(s); int now = s[VALUE]; __end();
@@ -452,7 +453,7 @@ int thrd_detach(unsigned long id) { return __thread_status(pthread_detach(id)); 
 void thrd_exit(long result) { pthread_exit((void *)result); }
 unsigned long thrd_current(void) { return __self(); }
 int thrd_equal(unsigned long a, unsigned long b) { return a == b; }
-int thrd_sleep(long *time, void *rest) { return 2 * nanosleep(time, rest); }
+int thrd_sleep(long *time, void *rest) { return nanosleep(time, rest) ? -2 : 0; }
 void call_once(int *flag, void *routine) { pthread_once(flag, routine); }
 int mtx_init(int *m, int kind) { kind %= 2; return pthread_mutex_init(m, &kind); }
 void mtx_destroy(int *m) { pthread_mutex_destroy(m); }

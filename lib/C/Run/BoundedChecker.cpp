@@ -270,13 +270,22 @@ private:
     if (solver.check(budget) != SmtAnswer::Satisfiable)
       return unknown(whyUnknown());
     InputValues values = inputsOf(program, formula, solver);
-    replay(values, names.list(formula, solver, values));
+    replay(values, names.list(formula, solver, values), placeOfViolation(formula));
   }
 
-  void replay(const InputValues &values, std::vector<Valuation> listed) {
+  /// The first place in the user's text at which the solver's run fails, if any.
+  SMRange placeOfViolation(const UnwoundFormula &formula) {
+    for (const Violation &violation : formula.violations())
+      if (std::optional<DataValue> fails = solver.value(violation.condition); fails && fails->scalar().numerator != 0)
+        return violation.access == None ? SMRange() : program.expr(violation.access).source.range;
+    return {};
+  }
+
+  void replay(const InputValues &values, std::vector<Valuation> listed, SMRange failure = {}) {
     std::optional<Answer> violation = replayViolation(program, sources, options, values, std::move(listed));
     if (!violation)
-      return decline("a formula cannot express all that the program does with pointers, jumps or its library");
+      return decline("a formula cannot express all that the program does with pointers, jumps or its library" +
+                     (failure.isValid() ? ", as at " + placeOf(sources, failure) : ""));
     result = std::move(*violation);
   }
 

@@ -112,6 +112,7 @@ private:
   const UnwindOptions &options;
   const Budget &budget;
   const bool checksBounds;
+  bool hasFaults; ///< Whether a mutant can fail from here on, although its expression cannot.
   TimedSlots slots;
   UnwoundMemory memory;
   /// Of each variable: its value, or the pointer to its object. The next slot says whether it has a value.
@@ -143,8 +144,8 @@ UnwoundFormula::Builder::Builder(const Program &sequential, TermContext &context
                                  const Budget &runBudget)
     : program(sequential), scalars(context, sequential.isMath), terms(context), options(unwindOptions),
       budget(runBudget), checksBounds(options.checkBounds || options.checkUndefined || program.hasPointerCasts),
-      memory(program, scalars, slots, [this] { return outOfBudget(); }), reached(terms.boolean(true)),
-      depths(program.functions.size()) {
+      hasFaults(checksBounds), memory(program, scalars, slots, [this] { return outOfBudget(); }),
+      reached(terms.boolean(true)), depths(program.functions.size()) {
   for (VarId id = 0; id < program.variables.size(); ++id) {
     const Variable &variable = program.variables[id];
     if (variable.isAddressed)
@@ -424,6 +425,7 @@ void UnwoundFormula::Builder::declare(const Stmt &statement) {
       longestArray =
           std::max(longestArray, static_cast<uint64_t>(tenon::isConstant(count) ? ScalarTerms::numberOf(count) : 0));
     }
+    hasFaults |= statement.expr != None || variable.cells() > MostArbitraryCells;
     setVariable(statement.variable, memory.create(statement.variable, variable.layout, count, isArbitrary));
   }
   if (isArbitrary)
@@ -852,7 +854,8 @@ Term UnwoundFormula::Builder::operandValue(ExprId root, Term guard, bool isUsed)
   effects(root, guard, unit);
   Translator translator(*this, nullptr, occurrence, unit, start, /*wantsFaults=*/true);
   Term value = translator.value(root, true);
-  fail(root, {reachedBefore, guard, define(root, Definition::Form::Fault, nullptr, start, translator.fault())});
+  if (hasFaults || translator.fault() != terms.boolean(false))
+    fail(root, {reachedBefore, guard, define(root, Definition::Form::Fault, nullptr, start, translator.fault())});
   return isUsed ? define(root, Definition::Form::Value, nullptr, start, value) : value;
 }
 
@@ -1037,6 +1040,7 @@ Term UnwoundFormula::Builder::bytesIn(Term cells, TypeId element) const {
 
 Term UnwoundFormula::Builder::allocate(const Expr &node, Term bytes, Term hasZeros) {
   Term count = cellsIn(bytes, node.type.pointee);
+  hasFaults = true;
   longestArray =
       std::max(longestArray, static_cast<uint64_t>(tenon::isConstant(count) ? ScalarTerms::numberOf(count) : 0));
   Term pointer = memory.create(None, node.type.pointee, count, false);
@@ -1084,6 +1088,9 @@ Term UnwoundFormula::Builder::primitive(ExprId id, Term guard) {
   if (node.constant >= FirstFaultPrimitive)
     fail(id, {terms.boolean(options.checkUndefined), reached, guard});
   switch (static_cast<Primitive>(node.constant)) {
+  case Primitive::MayReuse:
+    memory.expectResized();
+    return nothing;
   case Primitive::Allocate:
     return allocate(node, given[0], given[1]);
   case Primitive::Free:

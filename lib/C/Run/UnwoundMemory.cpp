@@ -54,6 +54,7 @@ Term UnwoundMemory::create(VarId variable, TypeId type, Term count, bool isSet) 
     slots.add(terms.boolean(true));
   else
     locals.push_back(objects.size());
+  object.isResized = variable == None && std::exchange(isNextResized, false);
   objects.push_back(object);
   return scalars.constant(ScalarType::wide(), pointerTo(std::ssize(objects) - 1));
 }
@@ -103,7 +104,8 @@ Term UnwoundMemory::joined(Pointer pointer) {
 }
 
 /// The living objects that a pointer may point into. One that a mutant may change can point into any.
-llvm::SmallVector<UnwoundMemory::Target, 2> UnwoundMemory::targets(Pointer pointer, Time when) {
+/// The objects that a pointer may mean, whether or not they live.
+llvm::SmallVector<size_t, 4> UnwoundMemory::candidates(Pointer pointer) const {
   llvm::SmallSetVector<Term, 4> choices;
   llvm::SmallSetVector<size_t, 4> numbers;
   choices.insert(pointer.object);
@@ -117,9 +119,14 @@ llvm::SmallVector<UnwoundMemory::Target, 2> UnwoundMemory::targets(Pointer point
       for (size_t id = 0; id < objects.size(); ++id)
         numbers.insert(id);
   }
+  numbers.remove_if([&](size_t id) { return id >= objects.size() || !objects[id].count; });
+  return numbers.takeVector();
+}
+
+llvm::SmallVector<UnwoundMemory::Target, 2> UnwoundMemory::targets(Pointer pointer, Time when) {
   llvm::SmallVector<Target, 2> result;
-  for (size_t id : numbers) {
-    if (id >= objects.size() || !objects[id].count || when < objects[id].begin || when >= objects[id].end)
+  for (size_t id : candidates(pointer)) {
+    if (when < objects[id].begin || when >= objects[id].end)
       continue;
     Term condition = terms.equal(pointer.object, number(static_cast<int64_t>(id)));
     if (objects[id].variable == None)
@@ -239,16 +246,24 @@ Term UnwoundMemory::mayCoincide(Pointer a, Pointer b, Time when) {
   Term areApart = terms.andOf({hasObject(a), hasObject(b), terms.notEqual(a.object, b.object)});
   if (areApart == terms.boolean(false))
     return areApart;
-  // A block that had not been freed when the other one was made has another address.
-  auto isApart = [&](Pointer pointer, Pointer other) {
-    std::vector<Term> ways{isValid(pointer, std::nullopt, number(1), /*isWrite=*/false, when)};
-    for (auto [object, condition] : targets(other, when))
-      if (object->variable == None)
-        ways.push_back(
-            terms.andOf({condition, isValid(pointer, std::nullopt, number(1), /*isWrite=*/false, object->begin)}));
-    return terms.orOf(ways);
+  // Objects that have lived at the same time have different addresses.
+  llvm::SmallVector<size_t, 4> all = candidates(a);
+  llvm::append_range(all, candidates(b));
+  std::vector<Time> times{when};
+  auto mayBeDead = [&](size_t id) {
+    const Object &object = objects[id];
+    return object.begin <= when &&
+           (object.end <= when || (object.variable == None && slots.at(object.slot + 1, when) != terms.boolean(true)));
   };
-  std::vector<Term> ways{terms.notOf(isApart(a, b)), terms.notOf(isApart(b, a))};
+  for (size_t id : llvm::any_of(all, mayBeDead) ? llvm::ArrayRef(all) : llvm::ArrayRef<size_t>())
+    if (!objects[id].isResized)
+      times.push_back(std::min(objects[id].begin, when));
+  std::vector<Term> together;
+  together.reserve(times.size());
+  for (Time time : times)
+    together.push_back(terms.andOf({isValid(a, std::nullopt, number(1), /*isWrite=*/false, time),
+                                    isValid(b, std::nullopt, number(1), /*isWrite=*/false, time)}));
+  std::vector<Term> ways{terms.notOf(terms.orOf(together))};
   for (auto [first, isFirst] : targets(a, when))
     for (auto [second, isSecond] : targets(b, when))
       if (first->variable != None && second->variable != None &&

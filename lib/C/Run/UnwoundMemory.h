@@ -47,6 +47,8 @@ public:
 
   /// A new object of a local variable, or else one of the heap with elements of a type. Counts are of the type `int`.
   Term create(VarId variable, TypeId type, Term count, bool isSet);
+  /// The next block is that of `realloc`, which may have the address of one that still lives.
+  void expectResized() { isNextResized = true; }
   size_t mark() const { return locals.size(); }
   /// Ends the life of the local objects that were made after the mark.
   void release(size_t mark);
@@ -83,6 +85,7 @@ private:
     Term count = nullptr;
     size_t slot = 0; ///< Of its version. On the heap, the next one says whether it lives.
     Time begin = 0, end = ~Time(0);
+    bool isResized = false;
   };
   struct Write {
     enum class Kind : uint8_t { Initial, Unset, Store, Fill, Copy } kind;
@@ -104,6 +107,7 @@ private:
   };
   using Question = std::tuple<Term, Term, unsigned>;
 
+  llvm::SmallVector<size_t, 4> candidates(Pointer pointer) const;
   llvm::SmallVector<Target, 2> targets(Pointer pointer, Time when);
   Term add(Write write);
   void apply(Pointer pointer, Write write, Term guard);
@@ -124,6 +128,7 @@ private:
   TimedSlots &slots;
   std::function<bool()> isOver;
   std::vector<Object> objects;
+  bool isNextResized = false;
   std::vector<size_t> locals, spareSlots;
   std::vector<Write> writes;
   std::vector<Row> rows;

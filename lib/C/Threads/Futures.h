@@ -22,6 +22,7 @@
 
 #include "Outlook.h"
 
+#include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/DenseSet.h"
 
 namespace tenon::seq::threads {

@@ -2,6 +2,8 @@
 
 #include "InterleavingSearch.h"
 
+#include "llvm/ADT/Sequence.h"
+
 using namespace llvm;
 
 namespace tenon::seq::threads {
@@ -25,6 +27,8 @@ void InterleavingSearch::restart() {
   outlook.forget();
   sorter.forget();
   graph.clear();
+  if (machine.hasRefined)
+    examinedStates = statesWithTwins = 0;
   machine.restart();
   hasLearned = isOutdated = false;
   statistics = {};
@@ -74,7 +78,8 @@ bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::v
   if (machine.isSymmetric) {
     twins = sorter.twinsIn(state);
     ++examinedStates;
-    statesWithTwins += any_of(twins, std::identity());
+    statesWithTwins += any_of(llvm::seq<ThreadId>(twins.size()),
+                              [&](ThreadId thread) { return twins[thread] && machine.isAlive(state, thread); });
   }
   outlook.look(state, first, twins);
   meter.count(WorkOfStep * (outlook.stepsRun() + 1) + WorkOfThread * outlook.threadCount());
@@ -115,7 +120,10 @@ Word InterleavingSearch::successorWithLock(const Step &step) {
   Word state = machine.successor(step);
   machine.runFirst(state, step.thread, following);
   auto isOfLock = [&](const Use &used) {
-    return used.modes < QuietRead ? machine.places[used.place].isHidden : !(used.modes & Writes);
+    bool isAtomic = used.modes & (AtomicRead | AtomicWrite);
+    return !(used.modes & (PlainRead | PlainWrite | QuietWrite)) &&
+           (!isAtomic || (machine.places[used.place].isHidden &&
+                          machine.places[used.place].object == machine.places[following.awaitedLock].object));
   };
   if (machine.hasNext() || following.end != Step::End::Moves || following.fault || following.awaitedLock == None ||
       following.joinsAny || !all_of(following.uses, isOfLock))

@@ -44,7 +44,8 @@ bool RaceList::isIntended(const Outlook::Race &race) {
   entry->second = any_of(spots, [&](SMLoc spot) {
     return comments->silences({Severity::Remark, {spot, spot}, "", {}, WarningNames[size_t(Warning::DataRace)]});
   });
-  hasIntended |= entry->second;
+  if (VarId variable = machine.places.object(machine.places[race.place].object).variable; entry->second)
+    intendedObjects.insert(variable == None ? "the heap" : "`" + machine.program.variables[variable].name + "`");
   return entry->second;
 }
 

@@ -19,7 +19,7 @@ public:
   bool isIntended(const Outlook::Race &race);
   /// Whether a race has a line that no earlier one for the same variable or member has had. It counts from now on.
   bool add(const Outlook::Race &race);
-  bool hasIntended = false;
+  std::set<std::string> intendedObjects; ///< What the races have been for that were intended, as people call it.
 
 private:
   /// The declarations of a place's variable, and of the members that lead to it.

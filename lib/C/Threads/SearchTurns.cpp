@@ -14,18 +14,24 @@ class CoarseSearch {
 public:
   CoarseSearch(const StepMachine &exact, Precision precision, bool isSymmetric, const SourceMgr &sources,
                const Budget &budget)
-      : machine(exact.program, exact.options, precision, isSymmetric), search(machine, sources, budget) {}
+      : machine(exact.program, exact.options, precision, isSymmetric), exactMachine(exact),
+        search(machine, sources, budget) {}
 
   /// Works on the goals that the exact search still wants, and returns whether more turns are of no use.
   bool takeTurn(Work work, InterleavingSearch &exact, Proofs &proofs);
   /// Whether it has seen nothing that speaks against a proof of all that is wanted.
-  bool isPromising() const { return !hasObjection && machine.isSymmetric && machine.precision == Precision::Tested; }
+  bool isPromising() const {
+    return !hasObjection && saves() && machine.isSymmetric && machine.precision == Precision::Tested;
+  }
 
   StepMachine machine;
 
 private:
+  static constexpr double FewTwins = 0.1;
+  bool saves() const { return machine.isSymmetric ? search.shareOfTwins() >= FewTwins : machine.hasIgnored; }
   void settle(InterleavingSearch &exact, Proofs &proofs);
 
+  const StepMachine &exactMachine;
   InterleavingSearch search;
   bool hasObjection = false;
 };
@@ -40,7 +46,7 @@ void CoarseSearch::settle(InterleavingSearch &exact, Proofs &proofs) {
   prove(CheckKind::Safety, !search.fault && !machine.mayHideFault(), exact.wantsFault);
   prove(CheckKind::Race, !search.race, exact.wantsRace);
   prove(CheckKind::Deadlock, !search.deadlock && !machine.mayHideDeadlock, exact.wantsDeadlock);
-  exact.races.hasIntended |= search.races.hasIntended;
+  exact.races.intendedObjects.merge(search.races.intendedObjects);
   // Without a guess, the runs of this search are those of the program.
   if (search.knowsStuck() && !search.deadlock) {
     prove(CheckKind::Stuck, !search.stuck, exact.wantsStuck);
@@ -51,9 +57,9 @@ void CoarseSearch::settle(InterleavingSearch &exact, Proofs &proofs) {
 }
 
 bool CoarseSearch::takeTurn(Work work, InterleavingSearch &exact, Proofs &proofs) {
-  constexpr uint64_t ManyStates = 10'000;
-  constexpr double FewTwins = 0.1;
-  bool mayKeepDoubts = machine.precision == Precision::Tested;
+  constexpr uint64_t ManyStates = 10'000, SampleOfTwins = 300;
+  // What has led to a gap is likely to be tested, so then only the coarsest search is left for safety.
+  bool mayKeepDoubts = machine.precision == Precision::Tested || exactMachine.gap;
   search.wantsFault = exact.wantsFault && !exact.fault && (mayKeepDoubts || !machine.mayHideFault());
   search.wantsRace = exact.wantsRace && !exact.race;
   search.wantsDeadlock = exact.wantsDeadlock && !exact.deadlock && !machine.mayHideDeadlock;
@@ -68,8 +74,7 @@ bool CoarseSearch::takeTurn(Work work, InterleavingSearch &exact, Proofs &proofs
     if (machine.hasRefined)
       search.reopen();
   }
-  bool saves = machine.isSymmetric ? search.shareOfTwins() >= FewTwins : machine.hasIgnored;
-  return search.isOver() || (!saves && search.statistics.states > ManyStates);
+  return search.isOver() || (!saves() && search.statistics.states > (machine.isSymmetric ? SampleOfTwins : ManyStates));
 }
 
 Proofs searchInTurns(InterleavingSearch &exact, const StepMachine &machine, const SourceMgr &sources,

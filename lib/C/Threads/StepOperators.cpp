@@ -111,8 +111,9 @@ std::optional<Value> StepMachine::computeLazily(const Instruction &now) {
   if (a.kind == Kind::Ignored || b.kind == Kind::Ignored)
     return mayIgnore ? std::optional(ignoreResult(now)) : std::nullopt;
   bool isFloating = now.operandType.isFloat || now.type.isFloat;
+  // A change of sign adds no states, and is how C writes a negative constant.
   if (a.kind == Kind::Number && b.kind == Kind::Number)
-    return mayIgnore && computes ? std::optional(ignoreResult(now)) : std::nullopt;
+    return mayIgnore && computes && now.op != Op::Negate ? std::optional(ignoreResult(now)) : std::nullopt;
   if (mayIgnore && (computes || isFloating))
     return ignoreResult(now);
   bool widens = precision != Precision::Exact && !isFloating && !program.isMath;

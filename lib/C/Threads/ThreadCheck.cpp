@@ -8,6 +8,8 @@
 #include "tenon/Support/Plural.h"
 #include "tenon/Support/Stopwatch.h"
 
+#include "llvm/ADT/StringExtras.h"
+
 using namespace llvm;
 
 namespace tenon::seq {
@@ -39,11 +41,15 @@ static std::string obstacleOf(const threads::InterleavingSearch &search, const t
 /// What a goal that holds has left out.
 static std::string reservationOf(CheckKind kind, const threads::InterleavingSearch &search,
                                  const threads::StepMachine &machine, const SourceMgr &sources) {
+  std::vector<std::string> parts;
+  if (kind == CheckKind::Race && !search.races.intendedObjects.empty())
+    parts.push_back("apart from the races that are marked as intended, on " + join(search.races.intendedObjects, ", "));
   if (search.isCutOff && kind != CheckKind::Safety)
-    return "only as far as the runs get: the violation of safety cuts some off";
-  if (machine.firstAbort.isValid())
-    return "only as far as the runs get: `abort` at " + placeOf(sources, machine.firstAbort) + " cuts some off";
-  return kind == CheckKind::Race && search.races.hasIntended ? "apart from the races that are marked as intended" : "";
+    parts.emplace_back("only as far as the runs get: the violation of safety cuts some off");
+  else if (machine.firstAbort.isValid())
+    parts.push_back("only as far as the runs get: `abort` at " + placeOf(sources, machine.firstAbort) +
+                    " cuts some off");
+  return join(parts, "; ");
 }
 
 ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, const ThreadOptions &options,

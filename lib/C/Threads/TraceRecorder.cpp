@@ -96,9 +96,25 @@ TraceRecorder::Line *TraceRecorder::lineAt(SMRange range) {
   if (isMuted || !range.isValid())
     return nullptr;
   std::string thread = threadName(last.thread);
-  if (!std::exchange(isLineOpen, true) || lines.back().thread != thread || lines.back().range.Start != range.Start)
+  if (!std::exchange(isLineOpen, true) || lines.back().thread != thread || lines.back().range.Start != range.Start) {
+    dropRepetition();
     lines.push_back({thread, range, statementText(range)});
+  }
   return &lines.back();
+}
+
+/// A thread that waits actively reads the same values in each round.
+void TraceRecorder::dropRepetition() {
+  if (lines.size() < 2)
+    return;
+  const Line &before = lines.end()[-2], &now = lines.back();
+  auto isSameRead = [](const Item &a, const Item &b) {
+    return !a.isWrite && !b.isWrite && a.name == b.name && a.value == b.value;
+  };
+  if (now.thread == before.thread && now.range.Start == before.range.Start && now.text == before.text &&
+      now.asides.empty() && !now.items.empty() && std::ranges::equal(now.items, before.items, isSameRead) &&
+      none_of(held, [&](const Hold &hold) { return hold.line == lines.size() - 1; }))
+    lines.pop_back();
 }
 
 /// Keeps the beginning and the end of a very long run.

@@ -67,6 +67,7 @@ private:
   llvm::SMRange statementRange() const;
   Line *lineAt(llvm::SMRange range);
   Line *currentLine() { return lineAt(statementRange()); }
+  void dropRepetition();
   void shorten();
   void add(std::string name, Value value, ScalarType type, bool isWrite);
   Run::Step stepOf(const Line &line) const;

@@ -76,24 +76,26 @@ RULES = {
           "switch (<E>) { case 0: { <S> } case 1: { <S> } break; default: { <S> } case -1: sum++; }",
           "{ if (<E>) goto @; <S> @: sum++; }", "p = <E> ? &y : v + <I>;", "p = &q->key;", "p = a ? &m[1][b] : NULL;",
           "q = q->next;", "s = changed(t, <E>);", "*q = (node){<E>, {b}, &t};", "swap(p, &v[<I>]);",
-          "if (a == 2) { int @ = 1; p = &@; }", "if (a + b == 3) free(h);", "h = realloc(h, (b + 2) * sizeof(int));",
+          "if (a == 2) { int @ = 1; p = &@; } sum += *p;", "if (a + b == 3) free(h);",
+          "h = realloc(h, (b + 2) * sizeof(int));",
           "if (<E>) late = a; if (b && late) sum++;", "if (partial(<E>)) sum++;", "assert(<E> != 2);",
           "{ int @[a + 1][2]; @[a][1] = 1; @[0][1] = 0; if (@[b][1]) sum++; }",
           "for (int *@ = v; @ < v + <I>; @++) sum += @ - v + *@;", "memmove(v + 1, v, b * sizeof *v);",
           "memset(m[1], -1, a * sizeof(int));", "qsort(v, 3, sizeof *v, order);", "strcpy(text, names[<I>]);",
           'sum += snprintf(text, 4, "%<F>", a * 9 - b);', 'sum += sscanf(names[<I>], "%d %c", &y, &c);'],
     # Casts, partial copies, calls in compound assignments, pointers to functions and `free`.
-    "B": ["sum += ((unsigned char *)p)[<I>];", "((char *)v)[<I> * 5] = <E>;", "((unsigned char *)&l)[b + 5] ^= <E>;",
-          "*(unsigned *)p += <E>;", "p = (void *)q;", "p = (int *)((char *)v + <I> * sizeof *v);",
-          "q = (node *)((char *)q->row - offsetof(node, row));", "sum += ((char *)h)[<I> * 6];",
-          "memcpy(&u, &y, <I> + 1);", "memcpy(&l, v, <I> * 3);", "memcpy(s.row, &l, 3 + <I>);",
-          "memcpy((char *)h + 1, &x, <I>);", "memset(&u, <E>, <I>);", "memmove((char *)v + <I>, v, 7);",
-          "{ int @; memcpy(&@, &y, 2 + <I>); if (@ == 1) sum++; }", "sum += !memcmp(&x, &y, <I> + 1);",
+    "B": ["sum += ((unsigned char *)p)[<I>];", "((char *)v)[(<I>) * 5] = <E>;", "((unsigned char *)&l)[b + 5] ^= <E>;",
+          "*(unsigned *)p += <E>;", "p = (void *)q;", "p = (int *)((char *)v + (<I>) * sizeof *v);",
+          "q = (node *)((char *)q->row - offsetof(node, row));", "sum += ((char *)h)[(<I>) * 5];",
+          "memcpy(&u, &y, <I> + 1);", "memcpy(&l, v, (<I>) * 3);", "memcpy(s.row, &l, 3 + <I>);",
+          "memcpy((char *)h + 1, &x, <I>);", "memset(&u, <E>, <I>);", "memmove((char *)v + (<I>), v, 7);",
+          "{ int @; memcpy(&@, &y, 2 + <I>); if (@ / 7) sum++; }", "sum += !memcmp(&x, &y, <I> + 1);",
           "{ int *@; memcpy(&@, &p, 3); memcpy((char *)&@ + 3, (char *)&p + 3, 5); sum += *@; }",
           "x <O>= bump(p);", "*p <O>= bump(&x);", "v[a] <O>= bump(p);", "s.key <O>= bump(&q->key);",
           "op = <E> ? twice : ops[<I>]; y = op(y);", "x = op(<E>);", "sum += (*ops[<I>])(<E>);",
-          "sum += op == ops[<I>];", "free(h); h = calloc(<I> + 2, sizeof *h);", "p = h + <I>;", "if (b == 2) free(p);",
-          "{ int *@ = malloc(4 + 2 * <I>); *@ = <E>; sum += *@; if (a) @[1] = 0; free(@); if (a + b == 4) free(@); }"],
+          "sum += op == ops[<I>];", "free(h); h = calloc(<I> + 3, sizeof *h);", "p = h + (<I>);",
+          "if (b == 2) free(p);", "{ int *@ = malloc(4); free(@); if (a + b == 4) free(@); }",
+          "{ int *@ = malloc(4 + 2 * (<I>)); *@ = <E>; sum += *@; if (a) @[1] = 0; free(@); }"],
     "A": ["  sum += <E> <O> <E>;\n", "  <P> <O>= (<P> <O> <K>);\n"],
     "F": ["d", "03d", "-2d|", "x", "+.2d"],
 }
@@ -123,7 +125,8 @@ def sums_of(seeds):
     # Clang is often installed without the library of this sanitizer, and GCC drops needless reads.
     subprocess.run("clang -w -fsanitize=address -c all.c".split(), check=True)
     subprocess.run("gcc -fsanitize=address all.o -o address".split(), check=True)
-    subprocess.run("gcc -w all.c -o plain".split(), check=True)
+    # Clang cuts the count of `>>=` to the width of its left side before it checks it.
+    subprocess.run("gcc -w -fsanitize=shift -fsanitize-undefined-trap-on-error all.c -o plain".split(), check=True)
     sums = [(n, pair) for n in range(len(seeds)) for pair in range(9)]
     for command in ("./undefined", "./address", "valgrind -q --error-limit=no ./undefined", "./plain"):
         output = subprocess.run(command.split(), input="".join("%d %d\n" % run for run in sums), text=True, check=True,

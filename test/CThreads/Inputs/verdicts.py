@@ -1,8 +1,8 @@
 """verdicts.py TENON FOLDER FILE: checks each program of a file, and compares its report.
 
 A program follows a line `//--- name: safety race deadlock [options]` with its verdicts, or with `refused` for exactly one
-error. Each of its lines that begins with `//> ` has a text that the report must have, and each with `//! ` one that it must
-not have. A program that includes a header itself gets no others.
+error. Each of its lines that begins with `//> ` has a text that the report must have, and each with `//! ` one that
+it must not have. A program that includes a header itself gets no others.
 """
 
 import pathlib
