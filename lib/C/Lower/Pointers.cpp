@@ -183,8 +183,14 @@ void Pointers::checkComparable(const Value &a, const Value &b) {
 }
 
 Value Pointers::offset(const Value &pointer, const ExprRef &index, const Expr &node) {
-  if (knownValueOf(index) == 0)
+  if (knownValueOf(index) == 0) {
+    // NULL has no members, not even a first one.
+    if (ExprRef isNull = belongsTo(0, pointer); node.isMember && checksBounds() && !isNull->isSurely(false)) {
+      writer.beginAccess();
+      writer.check(notOf(isNull));
+    }
     return pointer;
+  }
   writer.beginAccess();
   ExprRef cells = productOf(index, number(node.constant));
   bool isChecked = checksBounds() && program.expr(node.operands.back()).op == Op::Index;

@@ -64,7 +64,8 @@ bool Machine::reach(Value pointer, int64_t size, bool isWrite) {
 
 Value Machine::move(const Instruction &now, int64_t bytes) {
   Value pointer = pointerAt(0);
-  if (bytes == 0 || pointer.kind == Kind::Open)
+  // NULL has no members, not even a first one.
+  if ((bytes == 0 && (now.code != Code::Member || pointer != Value())) || pointer.kind == Kind::Open)
     return pointer;
   if (!pointer.isAddress()) {
     if (pointer.kind != Kind::Number)

@@ -141,7 +141,7 @@ private:
     if (node.isMember) {
       int64_t byte = program.byteOfCell(nodeAt(node.operands[0]).type.pointee, nodeAt(node.operands[1]).constant);
       return produce({.code = Code::Member,
-                      .isChecked = byte != 0,
+                      .isChecked = true,
                       .from = {pointer},
                       .constant = byte,
                       .size = pointee.kind == ObjectType::Kind::Array ? pointee.bytes : 0});

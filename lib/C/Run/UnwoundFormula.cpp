@@ -671,6 +671,7 @@ private:
       Term isInside = terms.andOf({isNear, memory.isValid(pointer, std::nullopt, memory.number(0), false, cursor)});
       return terms.andOf({terms.notEqual(index, scalars.constant(type, 0)), terms.notOf(isInside)});
     });
+    failIf(builder.checksBounds && node.isMember, [&] { return terms.equal(pointer.object, memory.number(0)); });
     if (!builder.checksBounds)
       pointer.cell = terms.ifThenElse(isNear, pointer.cell, memory.number(-2 * MostCells));
     return memory.joined(pointer);
