@@ -182,6 +182,8 @@ Value Translator::threadPrimitive(const Expr &node) {
   case ThreadPrimitive::Misuse:
     writer.check(ir::truth(!options.checkUndefined));
     break;
+  case ThreadPrimitive::Defer:
+    return {number(0)};
   case ThreadPrimitive::Forget:
   case ThreadPrimitive::Pause:
   case ThreadPrimitive::Holds:

@@ -298,7 +298,7 @@ private:
   Register callThread(const Expr &node) {
     Instruction made{.code = Code::Thread, .constant = node.constant, .type = node.type};
     auto operands = node.operands;
-    if (static_cast<ThreadPrimitive>(node.constant) == ThreadPrimitive::Start) {
+    if (is_contained({ThreadPrimitive::Start, ThreadPrimitive::Defer}, static_cast<ThreadPrimitive>(node.constant))) {
       const Expr &call = program.expr(operands.pop_back_val());
       made.size = call.callee;
       append_range(operands, call.operands);

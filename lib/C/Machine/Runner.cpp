@@ -280,6 +280,7 @@ Value Runner::SingleRun::performThread(const Instruction &now) {
   case ThreadPrimitive::Holds:
   case ThreadPrimitive::Wake:
   case ThreadPrimitive::Sleepers:
+  case ThreadPrimitive::Defer:
     return {};
   case ThreadPrimitive::Await:
     if (!isTrue())

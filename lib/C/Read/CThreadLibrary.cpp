@@ -224,7 +224,14 @@ int __thread_lock(int *m, int busy) {
   __end();
   return result;
 }
-int pthread_mutex_lock(int *m) { return __thread_lock(m, 0); }
+void __thread_acquire(int *m) {
+  /* This stands for a lock and for the end of a wait, both of which have already returned 0. */
+  __begin();
+  if (__thread_lock(m, 0)) __unsupported();
+  if (__rest() == ASLEEP) __await(__spurious(), SIGNAL, 0, 0), __wake(0, SELF);
+  __end();
+}
+int pthread_mutex_lock(int *m) { return __defer(__thread_acquire(m)) ? 0 : __thread_lock(m, 0); }
 int pthread_mutex_trylock(int *m) { return __thread_lock(m, EBUSY); }
 int pthread_mutex_timedlock(int *m, long *time) { return __thread_timed(__thread_lock(m, ETIMEDOUT), time); }
 int pthread_mutex_unlock(int *m) {
@@ -329,11 +336,11 @@ int __thread_wait(int *c, int *m, int is_timed) {
   if (!result && __sleep(__thread_condition(c), m)) __misuse("another thread waits there with another mutex");
   __pause(0);
   __end();
-  if (result) return result;
+  if (result || (!is_timed && __defer(__thread_acquire(m)))) return result;
   __begin();
   if (__rest() == ASLEEP) {
     if (!__spurious()) __await(is_timed, SIGNAL, c, 0), result = ETIMEDOUT;
-    __wake(c, SELF);
+    __wake(0, SELF);
     /* Signals go elsewhere while a thread whose time is up waits for the mutex. */
     if (result) __end(), __begin();
   } else if (is_timed && __spurious()) {

@@ -133,6 +133,19 @@ bool Futures::isOnlyCounting(const Outlook &outlook, size_t position) const {
   return true;
 }
 
+bool Futures::needsNoOther(const Outlook &outlook, ArrayRef<uint32_t> twins, size_t position,
+                           ArrayRef<Step> steps) const {
+  const View &view = viewFor(steps.front());
+  for (size_t other = 0; other < outlook.threadCount(); ++other) {
+    ThreadId thread = outlook.stepsOf(other).front().thread;
+    do {
+      if (thread != outlook.stepsOf(position).front().thread && mayDisturb(view, other, thread, steps))
+        return false;
+    } while (++thread < twins.size() && twins[thread] > 1);
+  }
+  return true;
+}
+
 Futures::Stubborn Futures::choose(const Outlook &outlook, bool byNumber) {
   size_t count = outlook.threadCount();
   auto moves = [](const Step &step) { return step.end == Step::End::Moves; };

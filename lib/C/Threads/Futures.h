@@ -38,6 +38,10 @@ public:
   /// Whether the others have nothing to do with the steps at a position, except that they wait for the same semaphore
   /// or post it. learn() must have seen this outlook last.
   bool isOnlyCounting(const Outlook &outlook, size_t position) const;
+  /// Whether these are a stubborn set by themselves. They are all steps that the thread at a position has after it has
+  /// gone on alone from the outlook, which learn() must have seen last. That has left out some of its `twins`.
+  bool needsNoOther(const Outlook &outlook, llvm::ArrayRef<uint32_t> twins, size_t position,
+                    llvm::ArrayRef<Step> steps) const;
 
   struct Stubborn {
     llvm::BitVector threads;   ///< By their positions in the outlook.

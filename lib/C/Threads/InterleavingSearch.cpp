@@ -81,6 +81,7 @@ bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::v
     statesWithTwins += any_of(llvm::seq<ThreadId>(twins.size()),
                               [&](ThreadId thread) { return twins[thread] && machine.isAlive(state, thread); });
   }
+  machine.twins = twins;
   outlook.look(state, first, twins);
   meter.count(WorkOfStep * (outlook.stepsRun() + 1) + WorkOfThread * outlook.threadCount());
   if ((isOutdated = machine.hasRefined))
@@ -100,36 +101,77 @@ bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::v
   noteRaces(found, path);
   if (!deadlock && outlook.isDeadlock())
     deadlock = isExact ? describeDeadlock(machine, sources, path(), outlook) : Finding();
+  // What shared rounds have led to need not be real, so a proof has to do without them.
+  if (((fault && wantsFault) || (race && wantsRace) || (deadlock && wantsDeadlock) || machine.gap) &&
+      machine.stopSharingRounds()) {
+    machine.gap.reset();
+    isOutdated = true;
+    return false;
+  }
+  // A sleeper may fail where the thread that it stands for goes on.
+  if (fault && std::exchange(mayLeaveStates, false) && hasLeftStates) {
+    isOutdated = true;
+    return false;
+  }
   if (watcher)
     watcher->examined(state, outlook, found);
   hasLearned |= futures.learn(outlook);
   return true;
 }
 
-Word InterleavingSearch::successor(const Step &step) {
-  Word state = machine.successor(step);
+Word InterleavingSearch::canonical(Word state) {
   if (!machine.isSymmetric)
     return state;
   meter.count(WorkOfThread * machine.places.lastThread() / 4);
   return sorter.sorted(state);
 }
 
-/// A thread that waits for a semaphore and then only takes a lock might as well wait until it can do both (Lipton,
-/// "Reduction: a method of proving properties of parallel programs", 1975). That needs all steps of the state before.
-Word InterleavingSearch::successorWithLock(const Step &step) {
+static bool onlyTakesLock(const Step &step, const Places &places) {
+  return step.awaitedLock != None && !step.joinsAny && all_of(step.uses, [&](const Use &used) {
+           bool isAtomic = used.modes & (AtomicRead | AtomicWrite);
+           return !(used.modes & (PlainRead | PlainWrite | QuietWrite)) &&
+                  (!isAtomic ||
+                   (places[used.place].isHidden && places[used.place].object == places[step.awaitedLock].object));
+         });
+}
+
+/// Runs the next steps of a thread, and returns them if all of them move and are fine.
+ArrayRef<Step> InterleavingSearch::plainSteps(Word state, ThreadId thread, std::vector<Step> &pool) {
+  size_t count = 0;
+  do {
+    Step &step = count < pool.size() ? pool[count] : pool.emplace_back();
+    count++ ? machine.runNext(step) : machine.runFirst(state, thread, step);
+    meter.count(WorkOfStep);
+    if (step.end != Step::End::Moves || step.fault || step.isSpurious)
+      return {};
+  } while (machine.hasNext());
+  return machine.hasRefined || machine.gap ? ArrayRef<Step>() : ArrayRef(pool).take_front(count);
+}
+
+/// Visits the states to which a step leads. A proof with equal threads lets the thread go on while its steps are a
+/// stubborn set by themselves, and stores no state between these.
+///
+/// A thread that `mayWait` has counted a semaphore down. If it then only takes a lock, it might as well wait until it
+/// can do both (Lipton, "Reduction: a method of proving properties of parallel programs", 1975). That needs all steps
+/// of the state before.
+void InterleavingSearch::follow(const Step &step, size_t position, bool mayWait, size_t length,
+                                function_ref<void(Word)> visit) {
   Word state = machine.successor(step);
-  machine.runFirst(state, step.thread, following);
-  auto isOfLock = [&](const Use &used) {
-    bool isAtomic = used.modes & (AtomicRead | AtomicWrite);
-    return !(used.modes & (PlainRead | PlainWrite | QuietWrite)) &&
-           (!isAtomic || (machine.places[used.place].isHidden &&
-                          machine.places[used.place].object == machine.places[following.awaitedLock].object));
-  };
-  if (machine.hasNext() || following.end != Step::End::Moves || following.fault || following.awaitedLock == None ||
-      following.joinsAny || !all_of(following.uses, isOfLock))
-    return sorter.sorted(state);
-  hasLearned |= futures.learn(following);
-  return successor(following);
+  bool startsOrEnds = step.nextPoints.size() != 1 || !machine.isAlive(state, step.thread);
+  if (!machine.isSymmetric || step.thread == 1 || startsOrEnds || length == stepsAhead.size())
+    return visit(canonical(state));
+  for (const Use &used : step.uses)
+    if (ThreadId owner = machine.places[used.place].owner; owner && used.modes & (Writes | Commutes))
+      for (ThreadId changed = owner; changed < std::min<size_t>(owner + 2, twinsAhead.size()); ++changed)
+        twinsAhead[changed] = 0;
+  ArrayRef<Step> next = plainSteps(state, step.thread, stepsAhead[length]);
+  for (const Step &one : next)
+    hasLearned |= futures.learn(one);
+  if (next.empty() || !((mayWait && next.size() == 1 && onlyTakesLock(next.front(), machine.places)) ||
+                        futures.needsNoOther(outlook, twins, position, next)))
+    return visit(canonical(state));
+  for (const Step &one : next)
+    follow(one, position, /*mayWait=*/false, length + 1, visit);
 }
 
 uint32_t InterleavingSearch::add(uint32_t parent, const Step &step, Word state, size_t delays) {
@@ -170,8 +212,27 @@ std::vector<Turn> InterleavingSearch::pathTo(uint32_t node) const {
   return turns;
 }
 
+/// Whether the search has the same state with one more thread asleep, and so leaves this one to that.
+bool InterleavingSearch::leavesToSleepier(uint32_t node) {
+  Word state = nodes[node].state, tried = 0;
+  for (ThreadId thread = 1; mayLeaveStates && thread <= machine.places.lastThread(); ++thread) {
+    Word frames = machine.store.at(state, machine.places.frames(thread));
+    std::optional<Word> sleepier = frames == tried ? std::nullopt : machine.withSleeper(state, thread);
+    if (!sleepier)
+      continue;
+    tried = frames;
+    if (auto found = nodeOfState.find(canonical(*sleepier));
+        found != nodeOfState.end() && escapeOf(found->second) != node) {
+      nodes[node].escape = escapeOf(found->second);
+      return hasLeftStates = true;
+    }
+  }
+  return false;
+}
+
 void InterleavingSearch::expand(uint32_t node) {
-  if (!examine(nodes[node].state, machine.isSymmetric ? 1 : nodes[node].turn.thread, [&] { return pathTo(node); }))
+  if (leavesToSleepier(node) ||
+      !examine(nodes[node].state, machine.isSymmetric ? 1 : nodes[node].turn.thread, [&] { return pathTo(node); }))
     return;
   if (hasGraph)
     graph.beginNode(node, outlook.steps().empty() ||
@@ -191,10 +252,12 @@ void InterleavingSearch::expand(uint32_t node) {
           continue;
         bool mayWait =
             !stubborn.key && step.semaphore != None && !step.posts && futures.isOnlyCounting(outlook, position);
-        uint32_t next = add(node, step, mayWait ? successorWithLock(step) : successor(step),
-                            passedOver + (taken++ > 0) + step.isSpurious);
-        if (stubborn.key == position && !step.isSpurious && nodes[node].escape == node)
-          nodes[node].escape = escapeOf(next);
+        machine.twins = twinsAhead = twins;
+        follow(step, position, mayWait, 0, [&](Word state) {
+          uint32_t next = add(node, step, state, passedOver + (taken++ > 0) + step.isSpurious);
+          if (stubborn.key == position && !step.isSpurious && nodes[node].escape == node)
+            nodes[node].escape = escapeOf(next);
+        });
       }
       passedOver += taken > 0;
     }
@@ -205,6 +268,7 @@ void InterleavingSearch::expand(uint32_t node) {
     stubborn.threads.flip();
     takeSteps();
   }
+  isOutdated = machine.hasRefined;
 }
 
 /// Half of the walks run the thread with the highest priority, and lower that now and then (Burckhardt, Kothari,
@@ -230,7 +294,7 @@ void InterleavingSearch::walk() {
     if (!best)
       break;
     path.push_back({best->thread, best->variant});
-    state = successor(*best);
+    state = canonical(machine.successor(*best));
     if (random() % stay != 0)
       continue;
     priorities[best->thread] = -std::ssize(path);

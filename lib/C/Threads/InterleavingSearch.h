@@ -73,11 +73,13 @@ private:
   bool examine(Word state, ThreadId first, llvm::function_ref<std::vector<Turn>()> path);
   std::vector<Turn> pathTo(uint32_t node) const;
   void noteRaces(llvm::ArrayRef<Outlook::Race> found, llvm::function_ref<std::vector<Turn>()> path);
-  Word successor(const Step &step);
+  Word canonical(Word state);
   void findStuck();
-  Word successorWithLock(const Step &step);
+  llvm::ArrayRef<Step> plainSteps(Word state, ThreadId thread, std::vector<Step> &pool);
+  void follow(const Step &step, size_t position, bool mayWait, size_t length, llvm::function_ref<void(Word)> visit);
   uint32_t add(uint32_t parent, const Step &step, Word state, size_t delays);
   uint32_t escapeOf(uint32_t node);
+  bool leavesToSleepier(uint32_t node);
   void expand(uint32_t node);
   void walk();
   void learnByWalks();
@@ -88,8 +90,9 @@ private:
   Outlook outlook;
   Futures futures;
   ThreadSorter sorter;
-  std::vector<uint32_t> twins; ///< Of the state in the outlook.
-  Step following;
+  std::vector<uint32_t> twins;                 ///< Of the state in the outlook.
+  std::vector<uint32_t> twinsAhead;            ///< Those of them that the steps since then have left alone.
+  std::array<std::vector<Step>, 8> stepsAhead; ///< A thread takes at most so many further steps at once.
   uint64_t examinedStates = 0, statesWithTwins = 0;
   const bool hasGraph;
   TransitionGraph graph;
@@ -98,6 +101,7 @@ private:
   std::deque<std::vector<uint32_t>> open;      ///< By their delays, from the least that any has.
   bool hasLearned = false, isOutdated = false; ///< Since the last restart.
   bool isFirstRun = true;
+  bool mayLeaveStates = machine.isSymmetric, hasLeftStates = false; ///< To those with more sleepers.
   size_t restartAt = 1024, mostStates = 0;
   Work walked = 0, pauseAt = 0;
   std::mt19937_64 random;

@@ -47,8 +47,8 @@ PlaceId Places::addOwn(ThreadId thread, Own which) {
   return threads[thread].kept[position] = id;
 }
 
-PlaceId Places::shared(Shared which, FunctionId routine) {
-  auto [entry, isNew] = placeIds.try_emplace(static_cast<int64_t>(which) + routine);
+PlaceId Places::shared(Shared which, uint32_t number) {
+  auto [entry, isNew] = sharedIds.try_emplace({static_cast<unsigned>(which), number});
   return isNew ? entry->second = add({}, 0, 0) : entry->second;
 }
 

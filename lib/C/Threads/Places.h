@@ -59,7 +59,7 @@ enum class Own : uint8_t {
 constexpr size_t OwnPlaces = static_cast<size_t>(Own::Unjoined) + 1;
 
 /// What the machine keeps once. The first two only make steps depend on each other.
-enum class Shared : uint8_t { Threads, Heap, AddressOrder, Clock, FirstArguments };
+enum class Shared : uint8_t { Threads, Heap, AddressOrder, Clock, FirstArguments, Rounds };
 
 struct Place {
   static constexpr int64_t Life = -1, FirstFree = -2;
@@ -101,8 +101,8 @@ public:
                                                                                   : addOwn(thread, which);
   }
   PlaceId frames(ThreadId thread) { return own(thread, Own::Frames); }
-  /// FirstArguments has a place for each routine.
-  PlaceId shared(Shared which, FunctionId routine = 0);
+  /// FirstArguments has a place for each routine, and Rounds for each loop.
+  PlaceId shared(Shared which, uint32_t number = 0);
 
   llvm::ArrayRef<PlaceId> ownedBy(ThreadId thread) const { return threads[thread].owned; }
   /// The place of another thread that has the role of this one, or None if its object is divided differently.
@@ -144,6 +144,7 @@ private:
   llvm::DenseMap<std::pair<TypeId, int64_t>, uint32_t> familyIds;
   llvm::DenseMap<std::tuple<ThreadId, uint32_t, uint32_t>, ObjectId> objectIds;
   llvm::DenseMap<int64_t, PlaceId> placeIds; ///< By the bits of a pointer to their first byte.
+  llvm::DenseMap<std::pair<unsigned, uint32_t>, PlaceId> sharedIds;
   llvm::DenseMap<std::tuple<uint32_t, uint32_t, int64_t>, uint32_t> roles;
   uint32_t roleCount = 0;
 };

@@ -14,7 +14,7 @@ StepMachine::StepMachine(const Program &program, const ThreadOptions &options, P
     : Machine(program, Purpose::Search), options(options), precision(precision), isSymmetric(isSymmetric),
       store([this](ObjectId id) { return places.object(id).thread > 1 && places.object(id).variable != None; }),
       places(program, code, pieces), live(analyzeRegisters(code, program)),
-      ignored(code, program.isMath, options.checkUndefined) {
+      ignored(code, program.isMath, options.checkUndefined), acquisition(findAcquisition()) {
   checksUndefined = options.checkUndefined;
   checksBounds = options.checkUndefined || options.checkBounds;
   allowsSpurious = isSymmetric && options.hasSpurious;
@@ -22,6 +22,8 @@ StepMachine::StepMachine(const Program &program, const ThreadOptions &options, P
   if (precision == Precision::Exact)
     ignored.keepDoubts();
   ignored.takeRefinement();
+  if (isSymmetric && precision == Precision::Tested)
+    findSharedLoops();
 }
 
 void StepMachine::keepDoubts() {
@@ -43,11 +45,16 @@ size_t StepMachine::mostEqualThreads() const {
 
 //===-- Between steps -----------------------------------------------------===//
 
+/// Whether a frame is within its instruction. Below a deferred call, it stands before it.
+bool StepMachine::isCaller(ArrayRef<Frame> stack, const Frame &frame) const {
+  return &frame != &stack.back() && code.instructions[std::next(&frame)->at].function != acquisition;
+}
+
 void StepMachine::forEachLive(ArrayRef<Frame> stack, function_ref<void(Value &)> visit) {
   for (const Frame &frame : stack) {
-    bool isCaller = &frame != &stack.back();
-    for (Register needed : live[frame.at + isCaller].needed)
-      if (!isCaller || needed != code.instructions[frame.at].to)
+    bool calls = isCaller(stack, frame);
+    for (Register needed : live[frame.at + calls].needed)
+      if (!calls || needed != code.instructions[frame.at].to)
         visit(registers[frame.base + needed]);
   }
 }
@@ -72,13 +79,13 @@ void StepMachine::resume(Word row) {
   const Word *next = store.itemsOf(row).begin();
   step->point = pointOf(self, *next);
   frames.clear();
-  ArrayRef<Word> addresses = store.itemsOf(*next);
-  for (const Word &word : addresses) {
+  for (Word word : store.itemsOf(*next)) {
     auto address = static_cast<Address>(store.decode(word).bits);
     frames.push_back({address, newFrame(code.instructions[address].function).base});
-    for (Register faint : live[address + (&word != &addresses.back())].faint)
-      registers[frames.back().base + faint] = {0, Kind::Forgotten};
   }
+  for (const Frame &frame : frames)
+    for (Register faint : live[frame.at + isCaller(frames, frame)].faint)
+      registers[frame.base + faint] = {0, Kind::Forgotten};
   forEachLive(frames, [&](Value &value) { value = store.decode(*++next); });
 }
 
@@ -156,7 +163,14 @@ void StepMachine::runNext(Step &result) {
   isAtHead = frames.size() == 1 && here() == code.routines[instruction().function].entry;
   isWatched = observer || hasHiddenPointers || (isSymmetric && isAtHead);
   bool hasUnjoined = isSymmetric && peek(places.own(self, Own::Unjoined)).bits;
+  bool acquires = instruction().function == acquisition;
+  if (acquires)
+    noteRestingPlace();
   instructionsRun += run(UINT64_MAX);
+  if (acquires)
+    frames.pop_back();
+  if (deferredLock)
+    pushAcquisition();
   if (ignored.takeRefinement())
     refine();
   mayHideDeadlock |= hasUnjoined && !result.joinsAny && !isPausedAtHead;
@@ -185,7 +199,7 @@ bool StepMachine::watch(const Instruction &now) {
     bool beginsSection =
         now.code == Code::Thread && static_cast<ThreadPrimitive>(now.constant) == ThreadPrimitive::Begin;
     isPausedAtHead = isSymmetric && isAtHead && beginsSection;
-    isOver = isPausedAtHead || (choicesMade && mustPauseBefore(now));
+    isOver = isPausedAtHead || (choicesMade && mustPauseBefore(now)) || (deferredLock && !mayPassLock(now));
     if (isOver)
       return false;
   }

@@ -4,6 +4,7 @@
 #define TENON_LIB_C_THREADS_STEPMACHINE_H
 
 #include "IgnoredNumbers.h"
+#include "LoopCounters.h"
 #include "Places.h"
 #include "Registers.h"
 #include "Step.h"
@@ -63,6 +64,9 @@ public:
   /// Runs a step again, for an observer.
   void replay(Word state, ThreadId thread, uint32_t variant, StepObserver &watching, Step &result);
   Word successor(const Step &taken);
+  /// The state in which a thread that is about to take a mutex sleeps instead, if one has slept at that point. All that
+  /// can follow the given state can also follow that one (StepDeferral.cpp).
+  std::optional<Word> withSleeper(Word state, ThreadId thread);
 
   InputRange rangeOf(Value input) const { return ranges[input.bits]; }
   PieceTable &pieceTable() { return pieces; }
@@ -70,6 +74,8 @@ public:
   bool mayHideFault() const { return hasUncheckedInput || ignored.hasDoubts(); }
   /// From now on, numbers are kept if they could hide a fault.
   void keepDoubts();
+  /// From now on, each thread counts its own rounds (StepRounds.cpp). Returns whether that changes anything.
+  bool stopSharingRounds();
   /// Forgets what has been found out about the last search, which is void.
   void restart();
   /// The largest number of threads with one start routine that have existed at once, as far as their numbers tell.
@@ -89,6 +95,8 @@ public:
   std::optional<Gap> gap;   ///< The first one.
   llvm::SMRange firstAbort; ///< Of the calls of `abort` that have been reached.
   uint64_t instructionsRun = 0;
+  /// For each thread, how many threads directly before it are just like it. A signal wakes only the first of these.
+  llvm::ArrayRef<uint32_t> twins;
   /// If this is set, it is told of each call through a pointer and each pause, with the number of the thread's locks.
   std::function<void(bool isPause, unsigned locks)> onExposure;
 
@@ -96,11 +104,17 @@ private:
   struct Choice {
     uint32_t taken, count;
   };
+  struct SharedLoop {
+    LoopCounter counter;
+    int64_t first = 0, rounds = 0;  ///< Of each thread. There are no rounds until a thread has got there.
+    std::set<size_t> variants = {}; ///< Hashes of the registers with which threads have counted.
+  };
 
   // Control (StepMachine.cpp).
   void resume(Word row);
   void suspend(ThreadId thread, llvm::ArrayRef<Frame> stack);
   Point pointOf(ThreadId thread, Word addresses) const;
+  bool isCaller(llvm::ArrayRef<Frame> stack, const Frame &frame) const;
   void forEachLive(llvm::ArrayRef<Frame> stack, llvm::function_ref<void(Value &)> visit);
   bool mustPauseBefore(const Instruction &next) const;
   void countRound();
@@ -182,6 +196,7 @@ private:
   void forget(ThreadId thread, bool isJoined);
   llvm::SmallVector<ThreadId> sleepersAt(Value object);
   bool sleep();
+  ThreadId chooseAmong(llvm::ArrayRef<ThreadId> sleepers);
   void wake();
   int64_t rest();
   void pause();
@@ -201,6 +216,18 @@ private:
   bool runOnArgument(const Instruction &now);
   Value loadThroughArgument(const Instruction &now, Value argument);
 
+  // Locks that are taken later (StepDeferral.cpp).
+  FunctionId findAcquisition() const;
+  bool defer(const Instruction &now);
+  bool mayPassLock(const Instruction &next) const;
+  void pushAcquisition();
+  void noteRestingPlace();
+
+  // Rounds that equal threads share (StepRounds.cpp).
+  void findSharedLoops();
+  void enterSharedLoop(SharedLoop &loop, const Instruction &test);
+  std::optional<Value> countSharedRound(SharedLoop &loop);
+
   std::vector<LiveRegisters> live; ///< By address.
   IgnoredNumbers ignored;
   StepObserver *observer = nullptr;
@@ -215,11 +242,16 @@ private:
   bool isForgotten = false, isNextDetached = false;
   bool isAtHead = false; ///< The step has begun its thread or a round, and no section since.
   bool isPausedAtHead = false;
+  const FunctionId acquisition;      ///< The function that takes a deferred lock, or None if none is deferred.
+  std::optional<Value> deferredLock; ///< The thread has gone on without it in this step.
+  llvm::DenseMap<Word, std::pair<Value, Value>> restingPlaces; ///< The condition and mutex, by a sleeper's frames.
   ObjectId newest = 0; ///< This step has just made it, and has not written to it.
   std::vector<InputRange> ranges;
   std::map<InputRange, int64_t> rangeIds;
   std::map<Address, std::set<std::pair<int64_t, int64_t>>> widenedInputs;
   bool hasUncheckedInput = false;
+  std::vector<SharedLoop> sharedLoops;
+  std::vector<uint32_t> sharedLoopAt; ///< By the address of its test and its step. It is empty if there is none.
 
   // The machine learns what the program does, and pays for nothing else.
   bool comparesFreed = false, detaches = false, needsClock = false, hasHiddenPointers = false;

@@ -178,7 +178,7 @@ void StepMachine::replaceEverywhere(StateStore::Traits traits, function_ref<Valu
     used.value = used.value.kind == Kind::Row ? store.decode(store.rewrite(store.encode(used.value), traits, replace))
                                               : replace(used.value);
   for (const Frame &frame : frames)
-    for (Register faint : live[frame.at + (&frame != &frames.back())].faint)
+    for (Register faint : live[frame.at + isCaller(frames, frame)].faint)
       registers[frame.base + faint] = replace(registers[frame.base + faint]);
   forEachLive(frames, [&](Value &value) { value = replace(value); });
   instructionsRun += step->uses.size();

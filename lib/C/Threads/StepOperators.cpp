@@ -97,6 +97,13 @@ Value StepMachine::widenInputs(const Instruction &now) {
 }
 
 std::optional<Value> StepMachine::computeLazily(const Instruction &now) {
+  if (!sharedLoopAt.empty() && sharedLoopAt[here()] != None)
+    if (SharedLoop &loop = sharedLoops[sharedLoopAt[here()]]; !ignored.isKept(loop.counter.step)) {
+      if (here() == loop.counter.test)
+        enterSharedLoop(loop, now);
+      else if (loop.rounds)
+        return countSharedRound(loop);
+    }
   Value a = operand(0), b = operand(now.from.size() - 1);
   auto isNumber = [](Value value) { return is_contained({Kind::Number, Kind::Arbitrary, Kind::Ignored}, value.kind); };
   // Programs mix a time with the identity of a thread to get a seed.

@@ -112,9 +112,18 @@ bool StepMachine::sleep() {
   return hasOtherMutex;
 }
 
+ThreadId StepMachine::chooseAmong(ArrayRef<ThreadId> sleepers) {
+  SmallVector<ThreadId> different;
+  for (auto [i, thread] : enumerate(sleepers))
+    if (i == 0 || sleepers[i - 1] != thread - 1 || thread >= twins.size() || !twins[thread])
+      different.push_back(thread);
+  step->seesAll |= different.size() < sleepers.size();
+  return different[choose(different.size())];
+}
+
 void StepMachine::wake() {
-  Value object = operand(0);
   auto waking = static_cast<Waking>(number(1));
+  Value object = waking == Waking::Self ? peek(places.own(self, Own::Rest)) : operand(0);
   if (!reach(object, sizeof(int32_t), /*isWrite=*/true) || read(object, sizeof(int32_t)) == Value())
     return;
   SmallVector<ThreadId> woken = sleepersAt(object);
@@ -122,7 +131,7 @@ void StepMachine::wake() {
   if (waking == Waking::Self)
     woken = {self};
   else if (waking != Waking::All && count)
-    woken = {woken[choose(woken.size())]};
+    woken = {chooseAmong(woken)};
   write(object, sizeof(int32_t), {count - std::ssize(woken)});
   for (ThreadId thread : woken) {
     use(places.own(thread, Own::Rest), QuietWrite) =
@@ -250,6 +259,8 @@ Value StepMachine::performThread(const Instruction &now) {
   case ThreadPrimitive::Misuse:
     reportMisuse();
     break;
+  case ThreadPrimitive::Defer:
+    return {defer(now)};
   }
   return {};
 }

@@ -47,7 +47,7 @@ enum class Code : uint8_t {
   Release,     ///< The local object of a dies.
   Allocate,    ///< A new block of a bytes for `type`, with zeros if b holds. It is NULL if a is above `size`.
   Primitive,   ///< `constant` is a seq::Primitive.
-  Thread,      ///< `constant` is a ThreadPrimitive. Start calls the function `size`.
+  Thread,      ///< `constant` is a ThreadPrimitive. Start and Defer call the function `size`.
   Call,        ///< It calls the function `constant`.
   CallThrough, ///< It calls a. The types of the other operands are the signature `constant`.
   LeaveEntry,  ///< It ends the program unless the entry function has been called by another.

@@ -29,7 +29,7 @@ enum class ThreadPrimitive : uint8_t {
   Find,     ///< (identity, is for a join) is as Number, for a thread that is to be joined or detached.
   Forget,   ///< (number, has been joined) makes the number of an ended thread free.
   Sleep,    ///< (object, mutex) The thread sleeps there. It gives whether another does so with another mutex.
-  Wake,     ///< (object, Waking)
+  Wake,     ///< (object, Waking) A thread that wakes itself need not name the object.
   Rest,     ///< It gives the Rest of the running thread.
   Sleepers, ///< (object) gives whether a thread sleeps there. The object need not have a value.
   IsHeld,   ///< (pointer) gives whether the `int` there has the identity of a thread. It need not have a value.
@@ -41,12 +41,15 @@ enum class ThreadPrimitive : uint8_t {
   Pause,  ///< (time is sure to pass) tells that the thread sleeps, or may wait for others.
   Holds,  ///< (lock, Holding) tells reports that the running thread has taken or released the lock.
   Misuse, ///< (literal) reports undefined behavior, which the string explains.
+  /// (call) gives 0 and does nothing. Or it gives 1, and the thread makes the call before it does anything else that
+  /// others could notice. The function has to be a single section.
+  Defer,
 };
 /// What the library calls them.
 inline constexpr const char *ThreadPrimitiveNames[] = {
-    "__begin",   "__end",      "__await",  "__self",  "__number_of", "__admit", "__start",
-    "__halt",    "__find",     "__forget", "__sleep", "__wake",      "__rest",  "__sleepers",
-    "__is_held", "__spurious", "__upto",   "__clock", "__pause",     "__holds", "__misuse"};
+    "__begin", "__end",    "__await", "__self",  "__number_of", "__admit",    "__start",   "__halt",
+    "__find",  "__forget", "__sleep", "__wake",  "__rest",      "__sleepers", "__is_held", "__spurious",
+    "__upto",  "__clock",  "__pause", "__holds", "__misuse",    "__defer"};
 
 /// Who is woken. The chosen sleeper of a barrier gets another result than the rest.
 enum class Waking : uint8_t { Self, One, All, Chosen };

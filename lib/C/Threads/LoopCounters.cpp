@@ -1,0 +1,93 @@
+//===- LoopCounters.cpp - Variables that count the rounds of a loop -------===//
+
+#include "LoopCounters.h"
+
+#include "tenon/C/Read/ThreadPrimitives.h"
+
+#include "llvm/ADT/BitVector.h"
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+using namespace tenon::seq::bytecode;
+
+namespace tenon::seq::threads {
+
+static bool maySynchronize(const Instruction &now, const BitVector &synchronizing) {
+  return now.code == Code::CallThrough || (now.code == Code::Call && synchronizing[now.constant]) ||
+         (now.code == Code::Thread && static_cast<ThreadPrimitive>(now.constant) == ThreadPrimitive::Begin);
+}
+
+static BitVector synchronizingFunctions(const Bytecode &code) {
+  BitVector found(code.routines.size());
+  for (bool hasGrown = true; std::exchange(hasGrown, false);)
+    for (const Instruction &now : code.instructions)
+      if (!found[now.function] && maySynchronize(now, found))
+        found[now.function] = hasGrown = true;
+  return found;
+}
+
+/// The instruction that has computed an operand. Only that of `?:`, `&&` or `||` has several, which are moves.
+static const Instruction &sourceOf(const Instruction &user, size_t position) {
+  const Instruction *source = &user - 1;
+  while (source->to != user.from[position])
+    --source;
+  return *source;
+}
+
+/// The instruction that counts, if the variable gets only constants otherwise.
+static const Instruction *stepOf(const Bytecode &code, FunctionId function, Register variable) {
+  const Instruction *step = nullptr;
+  for (const Instruction &now : drop_begin(code.instructions, code.routines[function].entry)) {
+    if (now.function != function)
+      break;
+    if (now.to != variable || now.code == Code::Forget ||
+        (now.code == Code::Write && sourceOf(now, 0).code == Code::Constant))
+      continue;
+    if (step || now.code != Code::Write)
+      return nullptr;
+    step = &sourceOf(now, 0);
+  }
+  if (!step || step->code != Code::Compute || (step->op != Op::Add && step->op != Op::Subtract) || step->type.isFloat)
+    return nullptr;
+  const Instruction &old = sourceOf(*step, 0), &stride = sourceOf(*step, 1);
+  bool counts = old.code == Code::Read && old.from.front() == variable && stride.code == Code::Constant;
+  return counts && stride.constant == 1 ? step : nullptr;
+}
+
+static std::optional<LoopCounter> counterOf(const Bytecode &code, const Program &program, Address round) {
+  const Instruction *first = code.instructions.data(), &back = first[round];
+  const Instruction *branch = std::find_if(first + back.target, &back, [](const Instruction &now) {
+    return now.code == Code::Branch && now.statement != None;
+  });
+  if (branch == &back || branch->target != round + 1)
+    return std::nullopt;
+  const Instruction &test = sourceOf(*branch, 0);
+  if (test.code != Code::Compute ||
+      !is_contained({Op::Less, Op::LessEqual, Op::Greater, Op::GreaterEqual, Op::NotEqual}, test.op))
+    return std::nullopt;
+  const Instruction &read = sourceOf(test, 0);
+  if (read.code != Code::Read || read.from.front() < program.functions[back.function].parameters.size())
+    return std::nullopt;
+  const Instruction *step = stepOf(code, back.function, read.from.front());
+  if (!step || step < branch || step > &back)
+    return std::nullopt;
+  return LoopCounter{read.from.front(), static_cast<Address>(&test - first), static_cast<Address>(step - first),
+                     step->op == Op::Add ? 1 : -1};
+}
+
+std::vector<LoopCounter> findLoopCounters(const Bytecode &code, const Program &program) {
+  BitVector synchronizing = synchronizingFunctions(code);
+  std::vector<LoopCounter> counters;
+  for (auto [at, now] : enumerate(code.instructions)) {
+    if (now.code != Code::Round || program.functions[now.function].isLibrary ||
+        none_of(ArrayRef(code.instructions).slice(now.target, at - now.target),
+                [&](const Instruction &inner) { return maySynchronize(inner, synchronizing); }))
+      continue;
+    std::optional<LoopCounter> counter = counterOf(code, program, static_cast<Address>(at));
+    if (counter && none_of(counters, [&](const LoopCounter &other) { return other.step == counter->step; }))
+      counters.push_back(*counter);
+  }
+  return counters;
+}
+
+} // namespace tenon::seq::threads

@@ -1,0 +1,89 @@
+//===- StepDeferral.cpp - Locks that are taken later ----------------------===//
+//
+// In `lock(m); while (full) wait(c, m);` a thread that has been woken has the same future as one that has not begun:
+// it takes the mutex, and then tests. To give both one state, a thread runs on without its mutex as long as it only
+// touches its registers, and then pauses with a call on its stack that takes the mutex. For n equal threads, that
+// leaves n + 1 ways to wait instead of about half the square of that.
+//
+// A thread that sleeps there can do all that one can do which is awake, since a wait may end without a signal. It may
+// also use up a signal, but it could have woken before. So a search that has the state with the sleeper needs no other.
+//
+//===----------------------------------------------------------------------===//
+
+#include "StepMachine.h"
+
+using namespace llvm;
+
+namespace tenon::seq::threads {
+
+/// Deferring costs a step for each lock, which pays only for equal threads that can sleep.
+FunctionId StepMachine::findAcquisition() const {
+  auto findCall = [&](ThreadPrimitive primitive) {
+    return find_if(code.instructions, [&](const Instruction &now) {
+      return now.code == Code::Thread && static_cast<ThreadPrimitive>(now.constant) == primitive;
+    });
+  };
+  if (!isSymmetric || findCall(ThreadPrimitive::Sleep) == code.instructions.end())
+    return None;
+  auto deferral = findCall(ThreadPrimitive::Defer);
+  return deferral == code.instructions.end() ? None : static_cast<FunctionId>(deferral->size);
+}
+
+bool StepMachine::defer(const Instruction &now) {
+  if (now.size != acquisition || atomicDepth)
+    return false;
+  deferredLock = operand(0);
+  isWatched = true;
+  return true;
+}
+
+/// Whether an instruction does the same before a lock as after it: it uses no place, and neither chooses nor stops.
+bool StepMachine::mayPassLock(const Instruction &next) const {
+  auto isNumber = [&](size_t position) { return operand(position).kind == Kind::Number; };
+  switch (next.code) {
+  case Code::Constant:
+  case Code::Move:
+  case Code::Write:
+  case Code::Forget:
+  case Code::Jump:
+  case Code::Round:
+  case Code::Call:
+  case Code::Return:
+    return true;
+  case Code::Read:
+  case Code::Branch:
+    return isNumber(0);
+  case Code::Assert:
+    return isNumber(0) && operand(0).bits != 0;
+  case Code::Compute:
+    return next.op != Op::Index && !next.operandType.isFloat && isNumber(0) && isNumber(next.from.size() - 1);
+  default:
+    return false;
+  }
+}
+
+void StepMachine::pushAcquisition() {
+  Frame frame = newFrame(acquisition);
+  registers[frame.base] = *std::exchange(deferredLock, std::nullopt);
+  frames.push_back(frame);
+}
+
+void StepMachine::noteRestingPlace() {
+  if (Value condition = peek(places.own(self, Own::Rest)); condition.kind == Kind::Pointer && allowsSpurious)
+    restingPlaces.try_emplace(store.at(before, places.frames(self)), condition, peek(places.own(self, Own::RestMutex)));
+}
+
+std::optional<Word> StepMachine::withSleeper(Word state, ThreadId thread) {
+  auto known = restingPlaces.find(store.at(state, places.frames(thread)));
+  if (known == restingPlaces.end() || store.at(state, places.own(thread, Own::Rest)))
+    return std::nullopt;
+  auto [condition, mutex] = known->second;
+  PlaceId sleepers = places.covering(condition, sizeof(int32_t));
+  StateStore::Change changes[] = {{places.own(thread, Own::Rest), store.encode(condition)},
+                                  {places.own(thread, Own::RestMutex), store.encode(mutex)},
+                                  {sleepers, store.encode({store.decode(store.at(state, sleepers)).bits + 1})}};
+  sort(changes, less_first());
+  return store.with(state, changes);
+}
+
+} // namespace tenon::seq::threads

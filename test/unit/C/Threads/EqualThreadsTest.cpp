@@ -1,0 +1,110 @@
+//===- EqualThreadsTest.cpp - Proofs that do not tell threads apart -------===//
+//
+// In a small program the exact search is done before a proof gets its turn. So these tests run each by itself.
+//
+//===----------------------------------------------------------------------===//
+
+#include "../../../../lib/C/Threads/InterleavingSearch.h"
+#include "RandomSystems.h"
+
+#include "tenon/C/Read/CFrontend.h"
+
+#include <gtest/gtest.h>
+
+using namespace tenon;
+using namespace tenon::seq::threads;
+
+/// Two kinds of threads, which give and take in loops. Most pairs fit together, and some are off in one detail.
+static std::string randomWorkers(std::mt19937 &random) {
+  auto oneOf = [&](std::initializer_list<std::string> choices) { return choices.begin()[random() % choices.size()]; };
+  auto rarely = [&](std::initializer_list<std::string> choices) { return random() % 8 ? "" : oneOf(choices); };
+  bool hasSemaphores = random() % 4 == 0;
+  std::string capacity = oneOf({"1", "2"}), otherCondition = oneOf({"d", "d", "d", "c"});
+  auto work = [&](bool gives) {
+    std::string change = gives ? "n++; assert(n <= " + capacity + ");" : "n--; assert(n >= 0);";
+    change += rarely({"total++;", "last = i;", "assert(++own < 3);", "if (n == 2) flag = 1;", "assert(++total < 6);"});
+    if (hasSemaphores)
+      return std::string(gives ? "sem_wait(&room);" : "sem_wait(&items);") + "LOCK;" + change + "UNLOCK;" +
+             (gives ? "sem_post(&items);" : "sem_post(&room);");
+    std::string wait = oneOf({"while", "while", "while", "while", "while", "while", "while", "if"}) +
+                       (gives ? "(n == " + capacity + ")" : "(n == 0)") + " pthread_cond_wait(&" +
+                       (gives ? "c" : otherCondition) + ", &m);";
+    std::string wake = rarely({"if (n == 1)", "if (n != 1)"}) + " pthread_cond_" + oneOf({"signal", "broadcast"}) +
+                       "(&" + (gives ? otherCondition : "c") + ");";
+    return oneOf({"LOCK;", "if (pthread_mutex_lock(&m)) abort();"}) + wait + change +
+           oneOf({wake + "UNLOCK;", wake + "UNLOCK;", "UNLOCK;" + wake});
+  };
+  auto routine = [&](bool gives, unsigned rounds) {
+    std::string count = std::to_string(rounds);
+    std::string head = oneOf({"for (i = 0; i < " + count + "; i++)", "for (i = 1; i <= " + count + "; i += 1)",
+                              "for (i = " + count + "; i > 0; i--)", "for (i = " + count + "; i-- != 0;)"});
+    std::string aside = rarely({"if (flag) total++;", "pthread_barrier_wait(&b);", "if (flag) break;",
+                                "if (flag) i = 1;", "LOCK; if (n == 2) return 0; UNLOCK;", "if (i == 1) continue;",
+                                "free(block);", "LOCK; if (!n) pthread_cond_destroy(&c); UNLOCK;"});
+    return "(void *id) { int i, own = 0; " + (rounds ? head : "for (i = 0;;)") + "{" + work(gives) + aside +
+           "} return 0; }\n";
+  };
+  struct Sizes {
+    unsigned givers, gifts, takers, takes;
+  };
+  static constexpr Sizes AllSizes[] = {{3, 1, 1, 3}, {2, 2, 2, 2}, {2, 3, 2, 3}, {3, 2, 2, 3}, {1, 4, 2, 2},
+                                       {2, 0, 2, 0}, {2, 2, 1, 3}, {1, 3, 2, 2}, {2, 1, 2, 1}};
+  Sizes sizes = AllSizes[random() % std::size(AllSizes)];
+  std::string all = std::to_string(sizes.givers + sizes.takers);
+  std::string text = "#include <pthread.h>\n#include <semaphore.h>\n"
+                     "#define LOCK pthread_mutex_lock(&m)\n#define UNLOCK pthread_mutex_unlock(&m)\n"
+                     "pthread_mutex_t m; pthread_cond_t c, d; pthread_barrier_t b; sem_t room, items;\n"
+                     "int n, flag, last, *block; unsigned char total;\n";
+  text += "void *give" + routine(true, sizes.gifts);
+  text += "void *take" + routine(false, sizes.takes);
+  text += "int main(void) { pthread_t t[5]; block = malloc(4); pthread_barrier_init(&b, 0, 2);\n";
+  text += "sem_init(&room, 0, " + capacity + "); sem_init(&items, 0, 0);\n";
+  text += "for (int i = 0; i < " + all + "; i++) pthread_create(&t[i], 0, i < " + std::to_string(sizes.givers) +
+          " ? give : take, 0);\n";
+  text += rarely({"LOCK; flag = 1; UNLOCK;", "LOCK; while (!n) pthread_cond_wait(&d, &m); UNLOCK;"});
+  text += "for (int i = 0; i < " + all + "; i++) pthread_join(t[i], 0);\n";
+  return text + rarely({"assert(n == 0);", "assert(last != 1);", "assert(total != 4);"}) + "}\n";
+}
+
+TEST(EqualThreadsTest, NoProofHidesAViolation) {
+  constexpr Work Patience = 2000 * WorkPerMillisecond;
+  std::mt19937 random;
+  unsigned proofs = 0, violations = 0;
+  Budget budget;
+  for (unsigned round = 0; round < test::systemsToTry(100) && !HasFailure(); ++round) {
+    std::string text = randomWorkers(random);
+    seq::ThreadOptions options{.hasSpurious = random() % 4 != 0};
+    SCOPED_TRACE(text + (options.hasSpurious ? "" : "--no-spurious"));
+    CFrontend frontend;
+    frontend.parseText(text, "random.c");
+    const seq::Program *program = frontend.analyze(/*isMath=*/false);
+    ASSERT_TRUE(program);
+    StepMachine exactMachine(*program, options);
+    InterleavingSearch exact(exactMachine, frontend.sourceManager(), budget);
+    exact.advance(Patience);
+    violations += exact.fault.has_value() + exact.race.has_value() + exact.deadlock.has_value();
+    for (Precision precision : {Precision::Tested, Precision::Needed}) {
+      StepMachine machine(*program, options, precision, /*isSymmetric=*/true);
+      InterleavingSearch search(machine, frontend.sourceManager(), budget);
+      // A goal that the exact search has violated is no longer wanted, but a proof of it would be wrong all the same.
+      search.wantsFault = !exact.fault || random() % 2;
+      search.wantsDeadlock = !exact.deadlock || random() % 2;
+      for (bool keepsDoubts : {false, true}) {
+        if (keepsDoubts) {
+          machine.keepDoubts();
+          search.reopen();
+        }
+        search.advance(Patience);
+        if (!search.isComplete || machine.gap)
+          break;
+        bool isSafe = !search.fault && !machine.mayHideFault(), goesOn = !search.deadlock && !machine.mayHideDeadlock;
+        EXPECT_FALSE(isSafe && exact.fault);
+        EXPECT_FALSE(!search.race && exact.race);
+        EXPECT_FALSE(goesOn && exact.deadlock);
+        proofs += keepsDoubts && precision == Precision::Tested && isSafe && goesOn;
+      }
+    }
+  }
+  EXPECT_GT(proofs, test::casesToSee(20));
+  EXPECT_GT(violations, test::casesToSee(20));
+}
