@@ -99,21 +99,21 @@ Proofs searchInTurns(InterleavingSearch &exact, const StepMachine &machine, cons
     if ((exact.isComplete && !machine.gap) || spent >= last)
       return proofs;
     size_t equal = machine.mostEqualThreads();
-    if (spent == 0)
+    for (bool isSymmetric : {false, true})
       for (Precision precision : {Precision::Tested, Precision::Needed})
-        coarse.emplace_back(machine, precision, equal >= FewestEqual, sources, silent);
+        if (spent == 0 && (!isSymmetric || equal >= FewestEqual))
+          coarse.emplace_back(machine, precision, isSymmetric, sources, silent);
     for (auto one = coarse.begin(); one != coarse.end();) {
+      // A symmetric step costs more. So a plain search has one turn first, and then waits for its symmetric partner.
+      bool waits =
+          spent && any_of(coarse, [&](const CoarseSearch &other) {
+            return &other != &*one && other.machine.isSymmetric && other.machine.precision == one->machine.precision;
+          });
       // The more threads are equal, the less hope there is for the exact search.
       Work share = exact.isOver() ? Turn : Turn / ShareOfCoarse;
       if (one->isPromising())
         share <<= std::clamp(equal, FewestEqual, ManyEqual) - FewestEqual;
-      if (!one->takeTurn(share, exact, proofs)) {
-        ++one;
-        continue;
-      }
-      if (one->machine.isSymmetric)
-        coarse.emplace_back(machine, one->machine.precision, /*isSymmetric=*/false, sources, silent);
-      one = coarse.erase(one);
+      one = !waits && one->takeTurn(share, exact, proofs) ? coarse.erase(one) : std::next(one);
     }
     if (exact.isOver() && coarse.empty())
       return proofs;
