@@ -41,6 +41,11 @@ void IgnoredNumbers::keepDoubts() {
     keep(origin);
 }
 
+void IgnoredNumbers::forgetDoubts() {
+  if (!std::exchange(doubtful, {}).empty())
+    entries.clear();
+}
+
 bool IgnoredNumbers::grow(Origin origin, const Interval &values) {
   Entry &entry = entryOf(origin);
   if (!entry.values.include(values))

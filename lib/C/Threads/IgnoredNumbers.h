@@ -47,6 +47,9 @@ public:
   bool hasDoubts() const { return !doubtful.empty(); }
   /// Keeps what may fail, now and from now on.
   void keepDoubts();
+  /// A doubt may stem from an origin that is kept by now. A search that begins again finds the others anew, together
+  /// with all intervals.
+  void forgetDoubts();
 
 private:
   struct Entry {

@@ -33,6 +33,8 @@ void StepMachine::keepDoubts() {
 
 void StepMachine::restart() {
   refinements += hasRefined;
+  if (hasRefined)
+    ignored.forgetDoubts();
   hasIgnored = hasRefined = hasGuessed = hasUncheckedInput = mayHideDeadlock = false;
 }
 

@@ -56,20 +56,18 @@ void StepMachine::enterSharedLoop(SharedLoop &loop, const Instruction &test) {
   Value &counter = own[loop.counter.variable];
   if (self == 1 || counter.kind != Kind::Number || counter.bits < 0 || counter.bits > Pool::MostRounds)
     return;
+  ScalarType type = code.instructions[loop.counter.step].type;
   if (!loop.rounds) {
     Value limit = decide(operand(1));
     if (hasRefined || limit.kind != Kind::Number || limit.bits < 0 || limit.bits > Pool::MostRounds)
       return;
     int64_t rounds = (limit.bits - counter.bits) * loop.counter.stride +
                      (test.op == Op::LessEqual || test.op == Op::GreaterEqual),
-            end = counter.bits + rounds * loop.counter.stride, last = end - loop.counter.stride;
-    ScalarType type = code.instructions[loop.counter.step].type;
+            end = counter.bits + rounds * loop.counter.stride;
     if (rounds < 2 || !Interval::ofType(type, program.isMath).contains({DynamicAPInt(end), DynamicAPInt(end)}))
       return;
     loop.first = counter.bits;
     loop.rounds = rounds;
-    ignored.noteValues(loop.counter.step, type,
-                       {DynamicAPInt(std::min(loop.first, last)), DynamicAPInt(std::max(loop.first, last))});
     // So far, the results of the step have been ignored numbers of the usual kind.
     return refine();
   }
@@ -80,6 +78,9 @@ void StepMachine::enterSharedLoop(SharedLoop &loop, const Instruction &test) {
   if (pool.entered == places.lastThread())
     return keep(loop.counter.step);
   kept = Pool{pool.entered + 1, pool.inside + 1, pool.left + loop.rounds - 1}.value();
+  int64_t last = loop.first + (loop.rounds - 1) * loop.counter.stride;
+  ignored.noteValues(loop.counter.step, type,
+                     {DynamicAPInt(std::min(loop.first, last)), DynamicAPInt(std::max(loop.first, last))});
   counter = ignoring(loop.counter.step);
 }
 
