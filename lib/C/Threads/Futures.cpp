@@ -53,13 +53,19 @@ bool Futures::addView(PlaceId lock) {
   return true;
 }
 
+/// Whether a join only takes over what is kept about a thread. The end of that thread makes the join possible, but the
+/// two never compete.
+bool Futures::isPartOfJoin(const Step &step, const Use &used) const {
+  const Place &place = machine.places[used.place];
+  bool isLocalVariable = place.object && machine.places.object(place.object).kind != Object::Kind::Global;
+  return step.joinsAny && place.owner && !isLocalVariable && !(used.modes & QuietRead);
+}
+
 bool Futures::learn(View &view, const Step &step, bool isAlone) {
   bool isNew = false, isHeldUp = view.lock != None && step.awaitedLock == view.lock;
   uint32_t point = pointFor(step.point);
   for (const Use &used : ArrayRef(step.uses).take_front(isAlone ? 0 : isHeldUp ? step.usesBeforeLock : SIZE_MAX)) {
-    // The end of a thread makes a join possible, but the two never compete.
-    if (used.modes == Peeks || (step.joinsAny && machine.places[used.place].owner && !(used.modes & QuietRead)) ||
-        (isHeldUp && used.place == view.lock))
+    if (used.modes == Peeks || isPartOfJoin(step, used) || (isHeldUp && used.place == view.lock))
       continue;
     size_t bit = bitOf(used.place, step.thread);
     isNew |= view.spread(point, bit + AnyUse);
@@ -67,6 +73,8 @@ bool Futures::learn(View &view, const Step &step, bool isAlone) {
       isNew |= view.spread(point, bit + Write);
     if (machine.isSymmetric && used.place != step.semaphore)
       isNew |= view.spread(point, bit + OtherThanCounting);
+    if (machine.isSymmetric && used.modes & (PlainRead | PlainWrite) && machine.places[used.place].isHidden)
+      isNew |= view.spread(point, bit + PlainUseOfHidden);
   }
   for (Point row : isHeldUp ? ArrayRef<Point>() : ArrayRef(step.nextPoints)) {
     if (!view.edges.insert({step.point, row}).second)
@@ -131,6 +139,16 @@ bool Futures::isOnlyCounting(const Outlook &outlook, size_t position) const {
                                         outlook.stepsOf(position), /*waitsCommute=*/true))
       return false;
   return true;
+}
+
+bool Futures::mayRaceForLock(const Step &step) const {
+  return any_of(present, [&](uint32_t point) {
+    const Future &future = views.front().points[point];
+    return any_of(step.uses, [&](const Use &used) {
+      return future.has(bitOf(used.place, /*user=*/0) + PlainUseOfHidden) ||
+             future.has(bitOf(used.place, machine.places[used.place].owner) + PlainUseOfHidden);
+    });
+  });
 }
 
 bool Futures::needsNoOther(const Outlook &outlook, ArrayRef<uint32_t> twins, size_t position,

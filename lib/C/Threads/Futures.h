@@ -38,6 +38,8 @@ public:
   /// Whether the others have nothing to do with the steps at a position, except that they wait for the same semaphore
   /// or post it. learn() must have seen this outlook last.
   bool isOnlyCounting(const Outlook &outlook, size_t position) const;
+  /// Whether a thread of the last outlook may ever copy, initialize or overwrite the lock that this step takes.
+  bool mayRaceForLock(const Step &step) const;
   /// Whether these are a stubborn set by themselves. They are all steps that the thread at a position has after it has
   /// gone on alone from the outlook, which learn() must have seen last. That has left out some of its `twins`.
   bool needsNoOther(const Outlook &outlook, llvm::ArrayRef<uint32_t> twins, size_t position,
@@ -54,7 +56,7 @@ public:
 
 private:
   /// A role has one bit for each of these.
-  enum Bit : uint8_t { AnyUse, Write, OtherThanCounting, BitsOfRole };
+  enum Bit : uint8_t { AnyUse, Write, OtherThanCounting, PlainUseOfHidden, BitsOfRole };
   struct Future {
     llvm::BitVector future;
     llvm::SmallVector<uint32_t, 2> predecessors;
@@ -70,6 +72,7 @@ private:
   uint32_t pointFor(Point point);
   size_t bitOf(PlaceId place, ThreadId user) const;
   bool addView(PlaceId lock);
+  bool isPartOfJoin(const Step &step, const Use &used) const;
   bool learn(View &view, const Step &step, bool isAlone);
   const View &viewFor(const Step &step) const;
   bool mayDisturb(const View &view, size_t position, ThreadId thread, llvm::ArrayRef<Step> steps,

@@ -13,8 +13,9 @@ static constexpr Work WorkOfInstruction = 15, WorkOfStep = 300, WorkOfThread = 1
 static constexpr Work ShortSearch = 300 * WorkPerMillisecond;
 
 InterleavingSearch::InterleavingSearch(StepMachine &machine, const SourceMgr &sources, const Budget &budget)
-    : races(machine, sources), machine(machine), sources(sources), meter(budget), outlook(machine), futures(machine),
-      sorter(machine), hasGraph(!machine.isSymmetric && machine.precision != Precision::Needed) {
+    : learnsByWalks(machine.isSymmetric), races(machine, sources), machine(machine), sources(sources), meter(budget),
+      outlook(machine), futures(machine), sorter(machine),
+      hasGraph(!machine.isSymmetric && machine.precision != Precision::Needed) {
   restart();
 }
 
@@ -167,8 +168,9 @@ void InterleavingSearch::follow(const Step &step, size_t position, bool mayWait,
   ArrayRef<Step> next = plainSteps(state, step.thread, stepsAhead[length]);
   for (const Step &one : next)
     hasLearned |= futures.learn(one);
-  if (next.empty() || !((mayWait && next.size() == 1 && onlyTakesLock(next.front(), machine.places)) ||
-                        futures.needsNoOther(outlook, twins, position, next)))
+  bool waitsForBoth = mayWait && next.size() == 1 && onlyTakesLock(next.front(), machine.places) &&
+                      !futures.mayRaceForLock(next.front());
+  if (next.empty() || !(waitsForBoth || futures.needsNoOther(outlook, twins, position, next)))
     return visit(canonical(state));
   for (const Step &one : next)
     follow(one, position, /*mayWait=*/false, length + 1, visit);
@@ -347,7 +349,7 @@ void InterleavingSearch::advance(Work work) {
       restart();
     } else if (hasLearned && (open.empty() || nodes.size() > restartAt)) {
       restartAt = std::max(restartAt, Growth * nodes.size());
-      if (machine.isSymmetric)
+      if (learnsByWalks)
         learnByWalks();
       if (!isOutdated)
         restart();

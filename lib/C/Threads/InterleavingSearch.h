@@ -47,6 +47,8 @@ public:
   double shareOfTwins() const { return double(statesWithTwins) / double(std::max<uint64_t>(examinedStates, 1)); }
 
   bool wantsFault = true, wantsRace = true, wantsDeadlock = true, wantsStuck = false;
+  /// Whether random walks, which reduce nothing, teach it the futures before it starts again.
+  bool learnsByWalks;
   /// Only an exact machine gives them runs.
   std::optional<Finding> fault, race, deadlock;
   std::optional<Finding> stuck; ///< It is looked for when the search is complete, unless there is a deadlock.

@@ -8,6 +8,7 @@
 //
 // A handle stands for any thread of its routine, and a join takes one that has ended. That would hide a deadlock if the
 // joining thread went on to do something else while others of that routine are left, so the machine notes if it does.
+// Only `main` may use handles, because two threads would compete for the one that has ended.
 //
 //===----------------------------------------------------------------------===//
 
@@ -90,7 +91,7 @@ int64_t StepMachine::findMember(Value handle, bool joins) {
   FunctionId routine = handle.object();
   SmallVector<ThreadId> members = membersOf(routine);
   auto position = std::distance(program.pointedFunctions.begin(), find(program.pointedFunctions, routine));
-  if (members.empty() || is_contained(members, self) || position >= 62) {
+  if (self != 1 || members.empty() || position >= 62) {
     cut(Gap::Kind::Identity);
     return 0;
   }

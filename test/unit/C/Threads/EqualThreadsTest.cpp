@@ -66,45 +66,129 @@ static std::string randomWorkers(std::mt19937 &random) {
   return text + rarely({"assert(n == 0);", "assert(last != 1);", "assert(total != 4);"}) + "}\n";
 }
 
-TEST(EqualThreadsTest, NoProofHidesAViolation) {
-  constexpr Work Patience = 2000 * WorkPerMillisecond;
-  std::mt19937 random;
+namespace {
+struct Tally {
   unsigned proofs = 0, violations = 0;
+};
+} // namespace
+
+static void compareWithExactSearch(const std::string &text, seq::ThreadOptions options, std::mt19937 &random,
+                                   Tally &tally) {
+  constexpr Work Patience = 2000 * WorkPerMillisecond;
+  SCOPED_TRACE(text + (options.hasSpurious ? "" : "--no-spurious"));
   Budget budget;
-  for (unsigned round = 0; round < test::systemsToTry(100) && !HasFailure(); ++round) {
-    std::string text = randomWorkers(random);
-    seq::ThreadOptions options{.hasSpurious = random() % 4 != 0};
-    SCOPED_TRACE(text + (options.hasSpurious ? "" : "--no-spurious"));
-    CFrontend frontend;
-    frontend.parseText(text, "random.c");
-    const seq::Program *program = frontend.analyze(/*isMath=*/false);
-    ASSERT_TRUE(program);
-    StepMachine exactMachine(*program, options);
-    InterleavingSearch exact(exactMachine, frontend.sourceManager(), budget);
-    exact.advance(Patience);
-    violations += exact.fault.has_value() + exact.race.has_value() + exact.deadlock.has_value();
-    for (Precision precision : {Precision::Tested, Precision::Needed}) {
-      StepMachine machine(*program, options, precision, /*isSymmetric=*/true);
-      InterleavingSearch search(machine, frontend.sourceManager(), budget);
-      // A goal that the exact search has violated is no longer wanted, but a proof of it would be wrong all the same.
-      search.wantsFault = !exact.fault || random() % 2;
-      search.wantsDeadlock = !exact.deadlock || random() % 2;
-      for (bool keepsDoubts : {false, true}) {
-        if (keepsDoubts) {
-          machine.keepDoubts();
-          search.reopen();
-        }
-        search.advance(Patience);
-        if (!search.isComplete || machine.gap)
-          break;
-        bool isSafe = !search.fault && !machine.mayHideFault(), goesOn = !search.deadlock && !machine.mayHideDeadlock;
-        EXPECT_FALSE(isSafe && exact.fault);
-        EXPECT_FALSE(!search.race && exact.race);
-        EXPECT_FALSE(goesOn && exact.deadlock);
-        proofs += keepsDoubts && precision == Precision::Tested && isSafe && goesOn;
+  CFrontend frontend;
+  frontend.parseText(text, "random.c");
+  const seq::Program *program = frontend.analyze(/*isMath=*/false);
+  ASSERT_TRUE(program);
+  StepMachine exactMachine(*program, options);
+  InterleavingSearch exact(exactMachine, frontend.sourceManager(), budget);
+  exact.advance(Patience);
+  tally.violations += exact.fault.has_value() + exact.race.has_value() + exact.deadlock.has_value();
+  for (Precision precision : {Precision::Tested, Precision::Needed}) {
+    StepMachine machine(*program, options, precision, /*isSymmetric=*/true);
+    InterleavingSearch search(machine, frontend.sourceManager(), budget);
+    // In a small program, the walks would find what a wrong reduction misses.
+    search.learnsByWalks = false;
+    // A goal that the exact search has violated is no longer wanted, but a proof of it would be wrong all the same.
+    search.wantsFault = !exact.fault || random() % 2;
+    search.wantsDeadlock = !exact.deadlock || random() % 2;
+    for (bool keepsDoubts : {false, true}) {
+      if (keepsDoubts) {
+        machine.keepDoubts();
+        search.reopen();
       }
+      search.advance(Patience);
+      if (!search.isComplete || machine.gap)
+        break;
+      bool isSafe = !search.fault && !machine.mayHideFault(), goesOn = !search.deadlock && !machine.mayHideDeadlock;
+      EXPECT_FALSE(isSafe && exact.fault);
+      EXPECT_FALSE(!search.race && exact.race);
+      EXPECT_FALSE(goesOn && exact.deadlock);
+      tally.proofs += keepsDoubts && precision == Precision::Tested && isSafe && goesOn;
     }
   }
-  EXPECT_GT(proofs, test::casesToSee(20));
-  EXPECT_GT(violations, test::casesToSee(20));
+}
+
+TEST(EqualThreadsTest, NoProofHidesAViolation) {
+  std::mt19937 random;
+  Tally tally;
+  for (unsigned round = 0; round < test::systemsToTry(100) && !HasFailure(); ++round) {
+    std::string text = randomWorkers(random);
+    compareWithExactSearch(text, {.hasSpurious = random() % 4 != 0}, random, tally);
+  }
+  EXPECT_GT(tally.proofs, test::casesToSee(20));
+  EXPECT_GT(tally.violations, test::casesToSee(20));
+}
+
+static void expectNoProofOfBug(const std::string &code) {
+  std::mt19937 random;
+  Tally tally;
+  compareWithExactSearch("#include <pthread.h>\n#include <semaphore.h>\n#include <stdatomic.h>\n"
+                         "pthread_mutex_t m, copy; pthread_t t[4]; sem_t s, go; atomic_int done; int *_Atomic seen;\n" +
+                             code,
+                         {}, random, tally);
+  EXPECT_GT(tally.violations, 0U);
+}
+
+TEST(EqualThreadsTest, TwoThreadsJoinEqualOnes) {
+  expectNoProofOfBug(R"(
+    void *work(void *id) { sem_wait(&s); done++; return 0; }
+    void *first(void *id) { pthread_join(t[0], 0); return 0; }
+    void *second(void *id) { pthread_join(t[1], 0); assert(done == 2); return 0; }
+    int main(void) {
+      sem_init(&s, 0, 0);
+      pthread_create(&t[0], 0, work, 0); pthread_create(&t[1], 0, work, 0);
+      pthread_create(&t[2], 0, first, 0); pthread_create(&t[3], 0, second, 0);
+      sem_post(&s); sem_post(&s);
+      pthread_join(t[2], 0); pthread_join(t[3], 0);
+    })");
+}
+
+TEST(EqualThreadsTest, AThreadWritesALocalVariableBeforeItJoins) {
+  expectNoProofOfBug(R"(
+    void *work(void *flag) {
+      if (rand() % 2) { assert(*(int *)flag == 0); pthread_mutex_lock(&m); pthread_mutex_unlock(&m); }
+      return 0;
+    }
+    void *boss(void *id) { int flag = 0; pthread_create(&t[0], 0, work, &flag); flag = 1; pthread_join(t[0], 0); exit(0); }
+    int main(void) { pthread_create(&t[1], 0, boss, 0); pthread_join(t[1], 0); })");
+}
+
+TEST(EqualThreadsTest, MainWritesALocalVariableOfAnotherThreadBeforeItJoins) {
+  expectNoProofOfBug(R"(
+    void *work(void *id) {
+      int flag = 0;
+      seen = &flag;
+      sem_post(&s);
+      if (rand() % 2) { assert(flag == 0); pthread_mutex_lock(&m); pthread_mutex_unlock(&m); }
+      sem_wait(&go);
+      return 0;
+    }
+    void *idle(void *id) { return 0; }
+    int main(void) {
+      sem_init(&s, 0, 0); sem_init(&go, 0, 0);
+      pthread_create(&t[0], 0, idle, 0); pthread_create(&t[1], 0, work, 0);
+      sem_wait(&s);
+      int *flag = seen;
+      *flag = 1;
+      pthread_join(t[0], 0);
+      sem_post(&go);
+      pthread_join(t[1], 0);
+    })");
+}
+
+TEST(EqualThreadsTest, AMutexIsCopiedWhileThreadsWaitForASemaphore) {
+  expectNoProofOfBug(R"(
+    void *work(void *id) {
+      sem_wait(&s); pthread_mutex_lock(&m); sem_wait(&go); pthread_mutex_unlock(&m); sem_post(&go); sem_post(&s);
+      return 0;
+    }
+    int main(void) {
+      sem_init(&s, 0, 1); sem_init(&go, 0, 0);
+      for (int i = 0; i < 3; i++) pthread_create(&t[i], 0, work, 0);
+      copy = m;
+      sem_post(&go);
+      for (int i = 0; i < 3; i++) pthread_join(t[i], 0);
+    })");
 }
