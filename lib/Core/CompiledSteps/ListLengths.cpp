@@ -14,22 +14,34 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The capacity of the list whose length a column of a type has, or else 0.
-static unsigned capacityOfColumn(DataType type, uint32_t column) {
+/// The list or sorted set whose length a column of a type has, if any.
+static std::optional<DataType> sequenceOfColumn(DataType type, uint32_t column) {
   if (!type.isPadded())
-    return 0;
+    return std::nullopt;
   if (type.isSequence() && column == 0)
-    return type.size();
+    return type;
   if (type.isArray() || type.isSequence())
-    return capacityOfColumn(type.element(), column - !type.isArray());
+    return sequenceOfColumn(type.element(), column - !type.isArray());
   uint32_t field = 0;
   for (; column >= type.part(field).columns().size(); ++field)
     column -= type.part(field).columns().size();
-  return capacityOfColumn(type.part(field), column);
+  return sequenceOfColumn(type.part(field), column);
+}
+
+static std::optional<DataType> sequenceOf(const ProgramVariable &variable) {
+  return variable.written ? sequenceOfColumn(variable.written->type, variable.written->column) : std::nullopt;
 }
 
 unsigned capacityOfColumn(const ProgramVariable &variable) {
-  return variable.written ? capacityOfColumn(variable.written->type, variable.written->column) : 0;
+  std::optional<DataType> sequence = sequenceOf(variable);
+  return sequence ? sequence->size() : 0;
+}
+
+unsigned mostItemsOfColumn(const ProgramVariable &variable) {
+  std::optional<DataType> sequence = sequenceOf(variable);
+  if (!sequence || !sequence->isSortedSet() || !sequence->element().isFinite())
+    return capacityOfColumn(variable);
+  return static_cast<int64_t>(std::min(sequence->element().valueCount(), DynamicAPInt(sequence->size())));
 }
 
 std::vector<LengthSlot> lengthSlotsOf(const ProgramSystem &system) {
@@ -168,8 +180,8 @@ bool ListRoom::growsFor(const CompiledSteps &steps) {
 
 /// A proof may cost twice as much for each further place, so it gets only half as many again. An attempt with nearly
 /// all places would save little, and might still be in vain.
-void ListRoom::growTowards(unsigned capacity) {
-  auto next = [](unsigned items) { return items + std::max(items / 2, 1U); };
+void ListRoom::growTowards(unsigned capacity, bool growsSteeply) {
+  auto next = [&](unsigned items) { return items + (growsSteeply ? 1 : std::max(items / 2, 1U)); };
   room.items = next(room.items);
   if (next(room.items) > capacity)
     room.items = 0;

@@ -36,8 +36,10 @@ BddTable::BddTable(const Budget &budget)
 
 bool BddTable::spend(Work work) {
   unreported += work;
-  if (unreported >= WorkPerMillisecond)
+  if (unreported >= WorkPerMillisecond) {
+    reported += unreported;
     stop(budget.spend(std::exchange(unreported, 0)));
+  }
   return !isSpent();
 }
 

@@ -93,6 +93,7 @@ public:
   void stop(Budget::Limit why) { reached = isSpent() ? reached : why; }
   /// Counts work for the budget, and says whether to go on.
   bool spend(Work work);
+  Work spent() const { return reported + unreported; }
 
 private:
   friend class Bdd;
@@ -135,7 +136,7 @@ private:
 
   const Budget &budget;
   Budget::Limit reached = Budget::Limit::None;
-  Work unreported = 0;
+  Work reported = 0, unreported = 0;
   std::vector<Node> nodes;
   std::vector<uint32_t> handles; ///< How many objects of the class Bdd name each node.
   std::vector<Id> freed;         ///< Both branches of these nodes are 0.

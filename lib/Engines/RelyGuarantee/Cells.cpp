@@ -192,8 +192,10 @@ CellList Cells::unshortenedOf(const ProgramVariable &variable) {
   ProgramVariable whole = variable;
   whole.name += " in full";
   whole.written = nullptr;
-  // The whole lengths have more digits than their places are meant for, so they stand together with the inputs.
-  if (std::optional<Placement> placement = placementOf(variable); placement && capacityOfColumn(variable) == 0)
+  // A length says which members count. Behind them, it would take a node for each subset of the places.
+  if (isShortenedLength(variable))
+    place(whole, {/*block=*/0, layoutOf(digitsOf(whole), countScalarsOf(whole))});
+  else if (std::optional<Placement> placement = placementOf(variable))
     place(whole, *placement);
   return of(whole);
 }

@@ -81,6 +81,8 @@ public:
   /// Two variables have the same cells if they have the same key.
   std::string keyOf(const ProgramVariable &variable) const;
   unsigned digitsOf(const ProgramVariable &variable) const;
+  /// Whether a variable has the lengths of lists whose capacity is beyond the room.
+  bool isShortenedLength(const ProgramVariable &variable) const;
   /// How many scalars of a variable get bits. The spare places of a list do not.
   uint64_t countScalarsOf(const ProgramVariable &variable) const;
 
@@ -104,7 +106,6 @@ private:
   };
 
   std::pair<llvm::DynamicAPInt, llvm::DynamicAPInt> boundsOf(const ProgramVariable &variable) const;
-  bool isShortenedLength(const ProgramVariable &variable) const;
   void makeCells(const ProgramVariable &variable, Entry &entry);
 
   BddTable &table;

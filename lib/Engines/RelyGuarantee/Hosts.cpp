@@ -347,9 +347,13 @@ std::unique_ptr<Premise> checkByItself(const Goal &contract, Context &context) {
   if (context.hasStopped())
     return nullptr;
   std::unique_ptr<Premise> worst = worstOf(std::move(checked), context);
-  if (worst->verdict == Verdict::Holds)
-    if (std::string why = whyClosedToOthers(contract.subject.text, closed, context.model); !why.empty())
-      context.decline(why);
+  if (worst->verdict != Verdict::Holds)
+    return worst;
+  Lowered<std::string> why = whyClosedToOthers(contract.subject.text, closed, context.lowering);
+  if (!why)
+    context.fail(why.failure());
+  else if (!why->empty())
+    context.decline(*why);
   return worst;
 }
 

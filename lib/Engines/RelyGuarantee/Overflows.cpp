@@ -106,13 +106,15 @@ Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<Var
   for (VariableId id : open) {
     if (!isAnyShortened(scene.cellsOf(id)))
       continue;
-    if (capacityOfColumn(scene.programs.variables[id]) == 0) {
+    // The length of an inner list that always fits is like a member of the outer one.
+    const ProgramVariable &variable = scene.programs.variables[id];
+    if (!cells.isShortenedLength(variable)) {
       members.insert(id);
       continue;
     }
     makeWhole(id);
     for (const Cell *length : whole[id]) {
-      longer |= Word(cells.room).isLess(length->value[After]) & length->admits(length->value[After]);
+      longer |= length->value[After].isWithin(Word(cells.room + 1), Word(mostItemsOfColumn(variable)));
       full |= length->value[After].equals(length->high);
     }
   }
@@ -149,12 +151,14 @@ static bool usesShortenedList(const SystemStep &step, const Scene &scene) {
 
 /// Whether the assumptions of a part let it start with one of these lengths beyond its cells.
 static bool mayStartWithLongerList(const Premise &part, ArrayRef<const Cell *> lengths) {
+  // A column that is left out here would have only its padding in the spare places.
+  auto mayBeLonger = [&](const Cell *cell) {
+    return cell->position == Cell::SparePlaces || is_contained(lengths, cell);
+  };
   std::vector<VariableId> lists;
   for (auto [id, role] : enumerate(part.cast.roles))
-    if (role == VariableRole::Shared)
-      if (CellList cells = part.scene.cellsOf(id);
-          capacityOfColumn(part.cast.programs.variables[id]) == 0 || cellsWithout(cells, lengths).size() < cells.size())
-        lists.push_back(id);
+    if (role == VariableRole::Shared && any_of(part.scene.cellsOf(id), mayBeLonger))
+      lists.push_back(id);
   // The start counts as the end of any step, after which each assumption without `old` is true.
   std::vector<Condition> atStart;
   for (const LoweredClause &clause : part.cast.clauses)

@@ -44,10 +44,13 @@ public:
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     if (!isAboutThreads(task)) {
       Expected<Finding> finding = ofActions->run(task, budget);
-      if (finding && finding->verdict() == Verdict::Holds && contractOf(task))
-        if (std::string why = whyClosedToOthers(task.question->system, ClosedCopies::All, task.lowering->theModel());
-            !why.empty())
-          return createStringError(why);
+      if (finding && finding->verdict() == Verdict::Holds && contractOf(task)) {
+        Lowered<std::string> why = whyClosedToOthers(task.question->system, ClosedCopies::All, *task.lowering);
+        if (!why)
+          return Finding{why.failure()};
+        if (!why->empty())
+          return createStringError(*why);
+      }
       // The engine for actions also starts in the states that `initially` rules out.
       if (finding && finding->verdict() == Verdict::Violated && contractOf(task) &&
           !writtenInitiallyOf(task.question->system, task.lowering->theModel()).empty())
@@ -119,14 +122,17 @@ private:
                                     function_ref<std::unique_ptr<Premise>(Context &)> check) const {
     // A diagram may grow exponentially with the places of a list, so it begins with fewer than a search does.
     ListRoom room(2);
+    Work workBefore = 0;
     for (unsigned digits = Context::FewDigits;;) {
       Context context(*task.lowering, budget, digits, room.ofStates().items);
       Expected<Finding> finding = findingOf(check(context).get(), context, budget);
       if (!context.mustBeginAgain() || context.failure || (finding && finding->verdict() == Verdict::Violated))
         return finding;
       consumeError(finding.takeError());
+      Work work = context.table.spent();
       if (context.needsMoreRoom)
-        room.growTowards(context.cells.greatestCapacity);
+        room.growTowards(context.cells.greatestCapacity, /*growsSteeply=*/work > 2 * workBefore);
+      workBefore = work;
       if (context.needsMoreDigits())
         digits = std::min(context.wantedDigits, Context::MostDigits);
     }

@@ -61,7 +61,7 @@ std::vector<const Goal *> contractsWithin(const SystemModel &system, const Model
 }
 
 /// The copies that begin with a leaf, from the outside in.
-static std::vector<ContractCopy> candidatesAt(uint32_t first, const SystemModel &system, const Model &model) {
+std::vector<ContractCopy> candidatesAt(uint32_t first, const SystemModel &system, const Model &model) {
   const SystemLeaf &leaf = system.leaves[first];
   std::vector<ContractCopy> all;
   for (size_t level = leaf.operations.size(); level-- > 0;) {
@@ -77,7 +77,9 @@ static std::vector<ContractCopy> candidatesAt(uint32_t first, const SystemModel 
                    border->environment,
                    {},
                    {},
-                   /*isGroup=*/true});
+                   /*isGroup=*/true,
+                   /*isSpawned=*/false,
+                   whole.operations.size()});
     for (uint32_t i = first; i < system.leaves.size() && is_contained(system.leaves[i].operations, border); ++i)
       all.back().leaves.push_back(i);
   }
@@ -88,7 +90,8 @@ static std::vector<ContractCopy> candidatesAt(uint32_t first, const SystemModel 
                  {},
                  {},
                  /*isGroup=*/descendants > 0,
-                 leaf.parent.has_value()});
+                 leaf.parent.has_value(),
+                 leaf.operations.size()});
   append_range(all.back().leaves, seq_inclusive(first, first + descendants));
   return all;
 }

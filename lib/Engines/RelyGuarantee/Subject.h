@@ -41,6 +41,7 @@ struct ContractCopy {
   std::vector<const Goal *> contracts;
   std::vector<uint32_t> leaves;
   bool isGroup = false, isSpawned = false;
+  size_t outerOperations = 0; ///< So many of the last SystemLeaf::operations of its leaves apply to it as a whole.
 };
 
 /// The contracts of all definitions that occur in a system.
@@ -53,6 +54,8 @@ bool hasOpenArgument(llvm::ArrayRef<Value> arguments, const Model &model);
 /// How many leaves are neither buffers nor memories.
 size_t countActiveLeaves(const SystemModel &system);
 
+/// The definitions whose first leaf in a system is this one, from the outside in. Their contracts are not filled in.
+std::vector<ContractCopy> candidatesAt(uint32_t first, const SystemModel &system, const Model &model);
 /// The outermost copies. The parts of a group that passes messages, or whose contracts speak of actions, count instead
 /// of the group. A process whose contracts speak of actions stands for itself.
 std::vector<ContractCopy> copiesIn(const Subject &subject, const Model &model);

@@ -36,7 +36,8 @@ public:
   /// it has. If the steps rest on such proofs, they have to be planned anew.
   bool growsFor(const CompiledSteps &steps);
   /// Makes more room for a proof that a list may have outgrown. No list has a greater capacity than this.
-  void growTowards(unsigned capacity);
+  /// If the work of the attempts `growsSteeply`, a spare place costs more than another attempt, so it adds only one.
+  void growTowards(unsigned capacity, bool growsSteeply = false);
 
 private:
   StateRoom room;

@@ -104,6 +104,8 @@ unsigned greatestCapacityOf(const ProgramSystem &system);
 bool hasLongLists(llvm::ArrayRef<ProgramVariable> variables);
 /// The capacity of the lists or sorted sets whose lengths a variable has. It is 0 for any other variable.
 unsigned capacityOfColumn(const ProgramVariable &variable);
+/// The same, except that a set has no more members than their type has values.
+unsigned mostItemsOfColumn(const ProgramVariable &variable);
 /// The variables with the ranges that they have while no list or sorted set has more than so many members.
 std::vector<ProgramVariable> withShortLists(std::vector<ProgramVariable> variables, unsigned longest);
 
