@@ -77,7 +77,7 @@ RULES = {
           "{ if (<E>) goto @; <S> @: sum++; }", "p = <E> ? &y : v + <I>;", "p = &q->key;", "p = a ? &m[1][b] : NULL;",
           "q = q->next;", "s = changed(t, <E>);", "*q = (node){<E>, {b}, &t};", "swap(p, &v[<I>]);",
           "if (a == 2) { int @ = 1; p = &@; } sum += *p;", "if (a + b == 3) free(h);",
-          "h = realloc(h, (b + 2) * sizeof(int));",
+          "h = realloc(h, (b + 2) * sizeof(int)); if (b == 2) { if (a == 1 && h[3]) sum++; h[3] = 0; }",
           "if (<E>) late = a; if (b && late) sum++;", "if (partial(<E>)) sum++;", "assert(<E> != 2);",
           "{ int @[a + 1][2]; @[a][1] = 1; @[0][1] = 0; if (@[b][1]) sum++; }",
           "for (int *@ = v; @ < v + <I>; @++) sum += @ - v + *@;", "memmove(v + 1, v, b * sizeof *v);",
