@@ -210,6 +210,7 @@ private:
   llvm::SmallVector<ThreadId> membersOf(FunctionId routine);
   Value hideArgument(FunctionId routine, Value argument);
   Value startMember(ThreadId thread, FunctionId routine);
+  bool mayChangeLater(Value value) const;
   void endMember();
   int64_t findMember(Value handle, bool joins);
   void noteFinding(ThreadId thread, bool byHandle);

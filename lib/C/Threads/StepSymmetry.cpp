@@ -8,7 +8,8 @@
 //
 // A handle stands for any thread of its routine, and a join takes one that has ended. That would hide a deadlock if the
 // joining thread went on to do something else while others of that routine are left, so the machine notes if it does.
-// Only `main` may use handles, because two threads would compete for the one that has ended.
+// Only `main` may use handles, because two threads would compete for the one that has ended. It may not within an
+// atomic section of the program, where the step would do more than to join.
 //
 //===----------------------------------------------------------------------===//
 
@@ -67,6 +68,14 @@ Value StepMachine::hideArgument(FunctionId routine, Value argument) {
   return ofRoutine(routine, 0, Kind::Argument);
 }
 
+/// Whether a value that lies in the state may be replaced by another, as a pointer is when its object dies.
+bool StepMachine::mayChangeLater(Value value) const {
+  if (value.kind == Kind::Pointer)
+    return places.object(value.object()).kind != Object::Kind::Global;
+  return !is_contained({Kind::Number, Kind::Function, Kind::Unset, Kind::Ignored, Kind::Forgotten, Kind::Argument},
+                       value.kind);
+}
+
 void StepMachine::endMember() {
   if (self == 1)
     return;
@@ -74,7 +83,7 @@ void StepMachine::endMember() {
   Routine &routine = routines[static_cast<FunctionId>(peek(places.own(self, Own::Routine)).bits - 1)];
   if (!routine.result)
     routine.result = operand(0);
-  if (routine.result != operand(0) && !std::exchange(routine.hasVaryingResults, true))
+  if ((routine.result != operand(0) || mayChangeLater(operand(0))) && !std::exchange(routine.hasVaryingResults, true))
     refine();
 }
 
@@ -91,7 +100,7 @@ int64_t StepMachine::findMember(Value handle, bool joins) {
   FunctionId routine = handle.object();
   SmallVector<ThreadId> members = membersOf(routine);
   auto position = std::distance(program.pointedFunctions.begin(), find(program.pointedFunctions, routine));
-  if (self != 1 || members.empty() || position >= 62) {
+  if (self != 1 || atomicDepth > 1 || members.empty() || position >= 62) {
     cut(Gap::Kind::Identity);
     return 0;
   }

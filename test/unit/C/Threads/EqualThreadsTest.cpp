@@ -192,3 +192,28 @@ TEST(EqualThreadsTest, AMutexIsCopiedWhileThreadsWaitForASemaphore) {
       for (int i = 0; i < 3; i++) pthread_join(t[i], 0);
     })");
 }
+
+TEST(EqualThreadsTest, AResultIsFreedBeforeItsThreadIsJoined) {
+  expectNoProofOfBug(R"(
+    int *block;
+    void *work(void *id) { sem_wait(&go); void *result = block; sem_post(&s); return result; }
+    int main(void) {
+      void *result;
+      sem_init(&s, 0, 0); sem_init(&go, 0, 0);
+      for (int i = 0; i < 3; i++) pthread_create(&t[i], 0, work, 0);
+      for (int i = 0; i < 3; i++) { block = calloc(1, 4); sem_post(&go); sem_wait(&s); if (i < 2) free(block); }
+      for (int i = 0; i < 3; i++) pthread_join(t[i], &result);
+      return *(int *)result;
+    })");
+}
+
+TEST(EqualThreadsTest, AJoinIsAPartOfAnAtomicSection) {
+  expectNoProofOfBug(R"(
+    void *work(void *id) { if (done++ == 0) sem_wait(&s); return 0; }
+    int main(void) {
+      sem_init(&s, 0, 0);
+      for (int i = 0; i < 3; i++) pthread_create(&t[i], 0, work, 0);
+      __VERIFIER_atomic_begin(); pthread_join(t[0], 0); sem_post(&s); __VERIFIER_atomic_end();
+      pthread_join(t[1], 0); pthread_join(t[2], 0);
+    })");
+}
