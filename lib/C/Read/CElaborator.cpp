@@ -553,6 +553,7 @@ StmtId CElaborator::sequence(std::vector<StmtId> items, llvm::SMRange range) {
 /// `items` come first.
 StmtId CElaborator::block(const ast::CStmt *stmt, std::vector<StmtId> items) {
   scopes.emplace_back();
+  llvm::SaveAndRestore outerLiterals(literals, {});
   for (const ast::CStmt *item : stmt->items)
     if (item->kind == ast::CStmt::Kind::Label)
       labelsAhead[item->label] = labels[item] = add(StmtKind::Label, item->range);
@@ -566,6 +567,7 @@ StmtId CElaborator::block(const ast::CStmt *stmt, std::vector<StmtId> items) {
   for (const ast::CStmt *item : stmt->items)
     if (item->kind == ast::CStmt::Kind::Label)
       labelsAhead.erase(item->label);
+  items.insert(items.begin(), literals.begin(), literals.end());
   // A variable exists even if a jump passes its declaration.
   auto isLabel = [&](StmtId id) { return program.stmts[id].kind == StmtKind::Label; };
   auto end = std::find_if(items.rbegin(), items.rend(), isLabel).base();
@@ -633,9 +635,13 @@ void CElaborator::evaluateCase(const ast::CStmt *stmt) {
 /// An `if`, a `switch`, a loop and the statements within them are scopes, even without braces.
 StmtId CElaborator::innerStatement(const ast::CStmt *stmt) {
   scopes.emplace_back();
+  llvm::SaveAndRestore outerLiterals(literals, {});
   StmtId id = statement(stmt);
   scopes.pop_back();
-  return id;
+  if (literals.empty())
+    return id;
+  literals.push_back(id);
+  return sequence(literals, stmt->range);
 }
 
 StmtId CElaborator::statement(const ast::CStmt *stmt) {

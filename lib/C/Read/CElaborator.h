@@ -328,6 +328,7 @@ private:
   llvm::StringMap<StmtId> labelsAhead; ///< Where a `goto` can go from here.
   StmtId switchEnd = None;             ///< Where a `break` goes, unless it leaves a loop.
   std::vector<StmtId> temporaries;     ///< Declarations for the start of the function at work.
+  std::vector<StmtId> literals;        ///< Declarations for the start of the innermost block.
   std::map<VarId, bool> isDefinedGlobal;
   Scope libraryGlobals;
   std::map<std::pair<std::string, Instance>, uint32_t> instances;

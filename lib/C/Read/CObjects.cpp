@@ -440,6 +440,11 @@ std::optional<CElaborator::Place> CElaborator::literal(const ast::CExpr *expr) {
   if (type == None)
     return std::nullopt;
   VarId id = temporary(type);
+  // A compound literal lives only as long as the block around it (C11 6.5.2.5).
+  if (function != None) {
+    literals.push_back(temporaries.back());
+    temporaries.pop_back();
+  }
   std::vector<ExprId> steps = initialize(id, item);
   ExprId result = implicit(address(whole(id), ScalarType::pointer(type), &nowhere));
   for (ExprId step : llvm::reverse(steps))
