@@ -18,6 +18,7 @@
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringMap.h"
+#include "llvm/ADT/StringSet.h"
 
 #include <mutex>
 
@@ -324,6 +325,14 @@ _Thread_local long __room = -1;
 _Thread_local size_t __number;
 )c";
 
+static llvm::StringSet<> wordsOf(llvm::StringRef text) {
+  auto isInWord = [](char letter) { return llvm::isAlnum(letter) || letter == '_'; };
+  llvm::StringSet<> words;
+  for (; !(text = text.drop_until(isInWord)).empty(); text = text.drop_while(isInWord))
+    words.insert(text.take_while(isInWord));
+  return words;
+}
+
 const ast::CDeclaration *libraryDeclaration(llvm::StringRef name) {
   using Declarations = llvm::StringMap<const ast::CDeclaration *>;
   auto declarationsIn = [](llvm::StringRef text) {
@@ -339,15 +348,16 @@ const ast::CDeclaration *libraryDeclaration(llvm::StringRef name) {
     return byName;
   };
   // Parsing takes time, so a text is left alone until one of its words is asked for.
-  if (CLibraryVariables.contains(name)) {
+  static const llvm::StringSet<> plainWords = wordsOf(CLibraryVariables),
+                                 threadWords = wordsOf(threadLibraryVariables());
+  if (plainWords.contains(name)) {
     static const Declarations plain = declarationsIn(CLibraryVariables);
     if (const ast::CDeclaration *found = plain.lookup(name))
       return found;
   }
-  static const std::string ofThreads = threadLibraryVariables();
-  if (!llvm::StringRef(ofThreads).contains(name))
+  if (!threadWords.contains(name))
     return nullptr;
-  static const Declarations others = declarationsIn(ofThreads);
+  static const Declarations others = declarationsIn(threadLibraryVariables());
   return others.lookup(name);
 }
 

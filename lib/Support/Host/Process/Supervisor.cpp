@@ -114,6 +114,13 @@ static void prepareForShortage() {
 #endif
 }
 
+/// A repair makes and drops thousands of programs, and glibc would give the memory of each back to the system. It keeps
+/// twice as much as the largest block that it has seen freed. mallopt() would keep that limit from growing further.
+static void keepSomeFreeMemory() {
+  void *volatile block = std::malloc(4 << 20);
+  std::free(block);
+}
+
 static bool awaitSignal() {
   sigset_t signals = endingSignals();
   timespec tick{0, 20'000'000};
@@ -176,6 +183,7 @@ bool runGuarded(llvm::function_ref<void()> work) {
 void runSupervised(const Supervision &run) {
   supervised = {run, getpid()};
   prepareForShortage();
+  keepSomeFreeMemory();
   // Z3 and LLVM install handlers of their own, which would swallow a signal that is not blocked.
   if (run.isWatched)
     maskEndingSignals(SIG_BLOCK);
