@@ -1,4 +1,9 @@
 //===- ClosedChannels.cpp - Messages that a contract by itself does not see -===//
+//
+// A closed channel has up to three labels: its own, and the output and the clearing of its buffer. A system has to
+// leave each of them to the users and the buffer that it has in the definition by itself.
+//
+//===----------------------------------------------------------------------===//
 
 #include "ClosedChannels.h"
 
@@ -6,7 +11,7 @@
 
 #include "tenon/Check/Goals/OpenVariables.h"
 
-#include "llvm/ADT/MapVector.h"
+#include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/SmallPtrSet.h"
 
 using namespace llvm;
@@ -15,138 +20,205 @@ namespace tenon::rely {
 
 namespace {
 
-/// One end of a channel or an operation in a system.
-struct End {
+/// The names that a label of a leaf has before each operation of that leaf, and then in the system.
+using Way = std::vector<LabelId>;
+
+/// A component's part in one label.
+struct Use {
+  enum class Kind { Reads, Writes, Acts };
   const SystemLeaf *leaf;
-  const ChannelModel *declared;
-  bool reads;
-  std::vector<LabelId> way; ///< Its name before each operation of the leaf, and in the system.
+  Kind kind;
+  Way way;
 };
 
-/// A copy of the definition, with the buffers that it has by itself.
-struct Group {
-  SmallPtrSet<const SystemLeaf *, 8> members;
-  size_t outerOperations;
+struct ClosedChannel {
+  const SystemLeaf *writer;
+  const ChannelModel *channel;
+};
 
-  bool has(const End &end) const { return members.contains(end.leaf); }
-  /// Whether two of its ends are on one channel also when the definition is by itself. A buffer takes its operations
-  /// from its first user, who need not be a member, so it goes with any name.
-  bool areOnOneChannel(const End &one, const End &other) const {
-    auto innerName = [&](const End &end) { return end.way[end.way.size() - 1 - outerOperations]; };
-    return one.leaf->component->isBuffer || other.leaf->component->isBuffer || innerName(one) == innerName(other);
+/// One copy of the definition in a system.
+class CopyInSystem {
+public:
+  using UsesByName = DenseMap<LabelId, std::vector<Use>>;
+
+  CopyInSystem(const ContractCopy &copy, const SystemModel &system, const UsesByName &uses, Lowering &lowering)
+      : copy(copy), system(system), uses(uses), lowering(lowering) {}
+
+  std::vector<ClosedChannel> closedChannels() const;
+  /// What the system does to the channel that the definition by itself does not, as a clause. It may be empty.
+  Lowered<std::string> changeOf(const ClosedChannel &closed) const;
+
+private:
+  bool isMember(const SystemLeaf &leaf) const;
+  LabelId innerName(const Way &way) const { return way[way.size() - 1 - copy.outerOperations]; }
+  bool isOwn(const Use &use, const Way &way) const {
+    return isMember(*use.leaf) && innerName(use.way) == innerName(way);
   }
+  ArrayRef<Use> usesOf(LabelId name) const;
+  Lowered<const SystemLeaf *> otherProcessOn(const Way &way) const;
+  std::string describeUser(const SystemLeaf &other) const;
+
+  const ContractCopy &copy;
+  const SystemModel &system;
+  const UsesByName &uses;
+  Lowering &lowering;
+  const Model &model = lowering.theModel();
 };
 
 } // namespace
 
-static MapVector<LabelId, std::vector<End>> endsByName(const SystemModel &system, const Model &model) {
-  MapVector<LabelId, std::vector<End>> ends;
+static std::vector<Way> waysOf(LabelId label, const SystemLeaf &leaf, const Model &model) {
+  std::vector<Way> ways;
+  followLabel(label, leaf, *model.labels, [&](ArrayRef<LabelId> way, size_t) { ways.push_back(way); });
+  return ways;
+}
+
+static CopyInSystem::UsesByName usesIn(const SystemModel &system, const Model &model) {
+  CopyInSystem::UsesByName uses;
   for (const SystemLeaf &leaf : system.leaves) {
     if (!leaf.component)
       continue;
-    for (bool reads : {true, false})
-      for (uint32_t number : reads ? leaf.component->reads : leaf.component->writes)
-        followLabel(model.channels[number].label, leaf, *model.labels, [&](ArrayRef<LabelId> way, size_t) {
-          ends[way.back()].push_back({&leaf, &model.channels[number], reads, way});
-        });
-  }
-  return ends;
-}
-
-static Group groupOf(const ContractCopy &copy, const SystemModel &system, const Model &model) {
-  ArrayRef<SystemLeaf> own = ArrayRef(system.leaves).slice(copy.leaves.front(), copy.leaves.size());
-  Group group{{}, copy.outerOperations};
-  for (const SystemLeaf &leaf : system.leaves) {
-    bool isBuffer = leaf.component && leaf.component->isBuffer;
-    if (isBuffer ? haveBothEnds(own, leaf, model) : &leaf >= own.begin() && &leaf < own.end())
-      group.members.insert(&leaf);
-  }
-  return group;
-}
-
-/// Whether members meet each other at these ends. A thread does not meet itself, so the environment stays the partner
-/// of one that is the only user.
-static bool isClosed(ArrayRef<End> ends, const Group &group) {
-  return any_of(ends, [&](const End &reader) {
-    return reader.reads && group.has(reader) && any_of(ends, [&](const End &writer) {
-             return !writer.reads && writer.leaf != reader.leaf && group.has(writer) &&
-                    group.areOnOneChannel(reader, writer);
-           });
-  });
-}
-
-/// A component or process outside of the group that can clear a buffer, or null.
-static Lowered<const SystemLeaf *> clearerOf(const SystemLeaf &buffer, const Group &group, const SystemModel &system,
-                                             Lowering &lowering) {
-  LabelTable &labels = *lowering.theModel().labels;
-  std::vector<LabelId> clearings = labelsInSystem(buffer.component->alphabet.front(), buffer, labels);
-  for (const SystemLeaf &leaf : system.leaves) {
-    if (group.members.contains(&leaf) || leaf.isProperty)
-      continue;
-    auto clears = [&](LabelId action) {
-      return any_of(labelsInSystem(action, leaf, labels), [&](LabelId name) { return is_contained(clearings, name); });
+    auto add = [&](LabelId label, Use::Kind kind) {
+      for (const Way &way : waysOf(label, leaf, model))
+        uses[way.back()].push_back({&leaf, kind, way});
     };
-    if (leaf.component) {
-      if (any_of(leaf.component->alphabet, clears))
-        return &leaf;
+    for (uint32_t number : leaf.component->reads)
+      add(model.channels[number].label, Use::Kind::Reads);
+    for (uint32_t number : leaf.component->writes)
+      add(model.channels[number].label, Use::Kind::Writes);
+    for (LabelId action : leaf.component->alphabet)
+      add(action, Use::Kind::Acts);
+  }
+  return uses;
+}
+
+static bool isBuffer(const SystemLeaf &leaf) {
+  return leaf.component && leaf.component->isBuffer;
+}
+
+bool CopyInSystem::isMember(const SystemLeaf &leaf) const {
+  auto number = static_cast<uint32_t>(&leaf - system.leaves.data());
+  return !isBuffer(leaf) && number >= copy.leaves.front() && number <= copy.leaves.back();
+}
+
+ArrayRef<Use> CopyInSystem::usesOf(LabelId name) const {
+  auto found = uses.find(name);
+  return found == uses.end() ? ArrayRef<Use>() : ArrayRef(found->second);
+}
+
+/// The label that the readers of a channel have.
+static LabelId outputOf(const ChannelModel &channel, const Model &model) {
+  return channel.buffer ? model.channels[channel.buffer->writes.front()].label : channel.label;
+}
+
+std::vector<ClosedChannel> CopyInSystem::closedChannels() const {
+  std::vector<ClosedChannel> closed;
+  for (uint32_t number : copy.leaves) {
+    const SystemLeaf &writer = system.leaves[number];
+    if (!writer.component || !isMember(writer))
       continue;
+    for (uint32_t written : writer.component->writes) {
+      const ChannelModel &channel = model.channels[written];
+      // Without a buffer, a thread does not meet itself, so the environment stays the partner of the only user.
+      auto hasReader = [&](const Way &way) {
+        return any_of(usesOf(way.back()), [&](const Use &use) {
+          return use.kind == Use::Kind::Reads && isOwn(use, way) && (channel.buffer || use.leaf != &writer);
+        });
+      };
+      if (any_of(waysOf(outputOf(channel, model), writer, model), hasReader))
+        closed.push_back({&writer, &channel});
     }
+  }
+  return closed;
+}
+
+/// A process that has the name at the end of this way, but not in the definition by itself. It may be null.
+Lowered<const SystemLeaf *> CopyInSystem::otherProcessOn(const Way &way) const {
+  for (const SystemLeaf &leaf : system.leaves) {
+    if (leaf.component || leaf.isProperty)
+      continue;
     LoweredLts process = lowering.process(leaf);
     if (!process)
       return process.failure();
-    if (any_of(process->alphabet().labels(), clears))
-      return &leaf;
+    for (LabelId action : process->alphabet().labels())
+      for (const Way &its : waysOf(action, leaf, model))
+        if (its.back() == way.back() && !isOwn({&leaf, Use::Kind::Acts, its}, way))
+          return &leaf;
   }
   return nullptr;
 }
 
-/// A user of a closed channel that the definition by itself does not have there, or null.
-static Lowered<const SystemLeaf *> intruderAt(ArrayRef<End> ends, const Group &group, const SystemModel &system,
-                                              Lowering &lowering) {
-  for (const End &end : ends)
-    if (!group.has(end))
-      return end.leaf;
-  for (const End &end : ends)
-    if (!all_of(ends, [&](const End &other) { return group.areOnOneChannel(end, other); }))
-      return end.leaf;
-  for (const End &end : ends)
-    if (end.reads && end.leaf->component->isBuffer)
-      if (Lowered<const SystemLeaf *> clearer = clearerOf(*end.leaf, group, system, lowering); !clearer || *clearer)
-        return clearer;
-  return nullptr;
+std::string CopyInSystem::describeUser(const SystemLeaf &other) const {
+  if (isMember(other) || isBuffer(other))
+    return "that stays as it is, but '" + system.name + "' joins it with another";
+  return "no other thread uses that, but '" + other.definition + "' in '" + system.name + "' does";
 }
 
-static std::string describeIntrusion(StringRef definition, const ChannelModel &channel, const SystemLeaf &intruder,
-                                     const Group &group, const SystemModel &system) {
-  std::string name = channel.buffer ? channel.buffer->declaredName : channel.name;
-  std::string closed = "'" + definition.str() + "' has both ends of '" + name + "', so it keeps the contract only ";
-  if (group.members.contains(&intruder))
-    return closed + "as long as that is a channel of its own, but '" + system.name + "' joins it with another";
-  return closed + "as long as no other thread uses that, but '" + intruder.definition + "' in '" + system.name +
-         "' does";
+Lowered<std::string> CopyInSystem::changeOf(const ClosedChannel &closed) const {
+  const ComponentModel *buffer = closed.channel->buffer.get();
+  SmallVector<LabelId, 3> labels = {closed.channel->label};
+  if (buffer)
+    labels.append({outputOf(*closed.channel, model), buffer->alphabet.front()});
+  SmallPtrSet<const SystemLeaf *, 2> buffers;
+  SmallDenseSet<LabelId> innerInputs;
+  for (LabelId label : labels)
+    for (const Way &way : waysOf(label, *closed.writer, model)) {
+      if (label == labels.front())
+        innerInputs.insert(innerName(way));
+      bool isClearing = buffer && label == labels.back(), hasOwnUser = false;
+      for (const Use &use : usesOf(way.back())) {
+        // An action with the name of a message only follows it.
+        if (use.kind == Use::Kind::Acts && !isClearing)
+          continue;
+        if (buffer && isBuffer(*use.leaf))
+          buffers.insert(use.leaf);
+        else if (isOwn(use, way))
+          hasOwnUser = true;
+        else
+          return describeUser(*use.leaf);
+      }
+      // A process follows the clearing of a component, but does it alone if there is none.
+      Lowered<const SystemLeaf *> process = isClearing && !hasOwnUser ? otherProcessOn(way) : nullptr;
+      if (!process)
+        return process.failure();
+      if (*process)
+        return describeUser(**process);
+    }
+  if (buffers.size() > innerInputs.size())
+    return "that stays as it is, but '" + system.name + "' gives it a second buffer";
+  return std::string();
+}
+
+static Lowered<std::string> whyClosedIn(const SystemModel &system, StringRef definition, ClosedCopies wanted,
+                                        Lowering &lowering) {
+  std::vector<ContractCopy> copies;
+  for (uint32_t first = 0; first < system.leaves.size(); ++first)
+    for (ContractCopy &copy : candidatesAt(first, system, lowering.theModel()))
+      if (copy.definition == definition && (wanted == ClosedCopies::All || copy.isGroup))
+        copies.push_back(std::move(copy));
+  if (copies.empty())
+    return std::string();
+  CopyInSystem::UsesByName uses = usesIn(system, lowering.theModel());
+  for (const ContractCopy &copy : copies) {
+    CopyInSystem inSystem(copy, system, uses, lowering);
+    for (const ClosedChannel &closed : inSystem.closedChannels()) {
+      Lowered<std::string> change = inSystem.changeOf(closed);
+      if (!change)
+        return change;
+      const ChannelModel &channel = *closed.channel;
+      if (!change->empty())
+        return "'" + definition.str() + "' has both ends of '" +
+               (channel.buffer ? channel.buffer->declaredName : channel.name) +
+               "', so it keeps the contract only as long as " + *change;
+    }
+  }
+  return std::string();
 }
 
 Lowered<std::string> whyClosedToOthers(StringRef definition, ClosedCopies copies, Lowering &lowering) {
-  const Model &model = lowering.theModel();
-  for (const SystemModel *system : compositionsOf(model)) {
-    std::vector<Group> groups;
-    for (uint32_t first = 0; first < system->leaves.size(); ++first)
-      for (const ContractCopy &copy : candidatesAt(first, *system, model))
-        if (copy.definition == definition && (copies == ClosedCopies::All || copy.isGroup))
-          groups.push_back(groupOf(copy, *system, model));
-    if (groups.empty())
-      continue;
-    for (const auto &[name, ends] : endsByName(*system, model))
-      for (const Group &group : groups) {
-        if (!isClosed(ends, group))
-          continue;
-        Lowered<const SystemLeaf *> intruder = intruderAt(ends, group, *system, lowering);
-        if (!intruder)
-          return intruder.failure();
-        if (*intruder)
-          return describeIntrusion(definition, *ends.front().declared, **intruder, group, *system);
-      }
-  }
+  for (const SystemModel *system : compositionsOf(lowering.theModel()))
+    if (Lowered<std::string> why = whyClosedIn(*system, definition, copies, lowering); !why || !why->empty())
+      return why;
   return std::string();
 }
 
