@@ -183,6 +183,10 @@ bool Machine::fillOrCopy(const Instruction &now) {
       cut(Gap::Kind::Bytes);
   if (now.code == Code::Fill)
     return fill(to, from.bits, count);
+  // A struct may be assigned to itself, but not to a place that has only some of its bytes (C11 6.5.16.1).
+  if (int64_t gap = std::abs(to.offset() - from.offset());
+      now.type.isStruct && from.kind == Kind::Pointer && to.object() == from.object() && gap > 0 && gap < count)
+    undefined("overlapping copy", "the two sides of an assignment overlap in part");
   return !reach(from, count, /*isWrite=*/false) || copy(to, from, count);
 }
 

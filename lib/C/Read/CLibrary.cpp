@@ -7,7 +7,8 @@
 //   - `__is_used()` says whether the caller looks at the result, `__is_seen()` whether anything calls `tenon_output`.
 //   - `__allocate`, `__free`, `__extent`, `__fill`, `__copy`, `__gap`, `__may_reuse`, `__text`, `__digits`, `__span`,
 //     `__real` and `__write` are the seq::Primitives, and `__exit` and `__unsupported` are statements.
-//   - `__is_strict`, `__is_known` and the faults are in CLibraryFaults.h. `__starts_threads()` is as in the Program.
+//   - `__is_strict`, `__is_known` and the faults are in CLibraryFaults.h. `__starts_threads()` and
+//     `__reads_errno()` are as in the Program.
 //   - `__unsupported_if(c)` is a statement for formulas, which may stand only where `__is_known` has given 0.
 //   - Only the loops of `qsort` and of functions named `__any…` are subject to the bound.
 // There are no operators on bits, since mathematical integers have none. Results that C leaves open are those of glibc.
@@ -26,8 +27,13 @@ namespace tenon {
 
 /// A function begins at the start of a line.
 static constexpr llvm::StringLiteral CLibrarySource = R"c(
-int toupper(int c) { if (c >= 'a' && c <= 'z') return c - 32; return c; }
-int tolower(int c) { if (c >= 'A' && c <= 'Z') return c + 32; return c; }
+int __same_letter(int c) {
+  if (!__is_strict()) return c;
+  if (c < -128 || c > 255) __no_character(c);
+  return c < -1 ? c + 256 : c;
+}
+int toupper(int c) { if (c >= 'a' && c <= 'z') return c - 32; return __same_letter(c); }
+int tolower(int c) { if (c >= 'A' && c <= 'Z') return c + 32; return __same_letter(c); }
 int __class(int c, int bit, int is) {
   if (!__is_strict()) return is;
   if (c < -128 || c > 255) __no_character(c);
@@ -59,7 +65,17 @@ void reach_error(void) { assert(0); }
 int __unknown_command(char *command) { return 127 * 256; }
 
 size_t strlen(char *s) { int n = 0; while (s[n]) n++; return n; }
-size_t strnlen(char *s, size_t most) { int n = 0; while (n != most && s[n]) n++; return n; }
+void __need_valid(struct T *p) { struct T none; memmove(&none, p, 0); /* C asks for that even if no byte is read. */ }
+size_t strnlen(char *s, size_t most) {
+  if (!most) __need_valid(s);
+  int n = 0;
+  while (n != most && s[n]) n++;
+  return n;
+}
+void __keep_ranges_apart(char *to, long written, char *from, long read) {
+  long gap = __gap(to, from);
+  if (written && read) __keep_apart(gap, gap < 0 ? written : read);
+}
 void __keep_apart(long gap, long n) { if (__is_strict() && labs(gap) < 2147483647 && labs(gap) < n) __overlap(); }
 char *strcpy(char *to, char *from) {
   long gap = __gap(to, from);
@@ -72,14 +88,16 @@ char *strcpy(char *to, char *from) {
 }
 char *strncpy(char *to, char *from, size_t n) {
   size_t length = strnlen(from, n);
+  __keep_ranges_apart(to, n, from, length + (length < n));
   memcpy(to, from, length);
   memset(to + length, 0, n - length);
   return to;
 }
 char *strcat(char *to, char *from) { strcpy(to + strlen(to), from); return to; }
 char *strncat(char *to, char *from, size_t n) {
-  n = strnlen(from, n);
-  memcpy(to + strlen(to), from, n)[n] = 0;
+  size_t kept = strlen(to), length = strnlen(from, n);
+  __keep_ranges_apart(to, kept + length + 1, from, length + (length < n));
+  memcpy(to + kept, from, length)[length] = 0;
   return to;
 }
 int __order(int a, int b) { if (__is_strict()) return a - b; return a < b ? -1 : 1; }
@@ -89,6 +107,7 @@ int __literal_strncmp(char *a, char *b, size_t n) { return __sign(strncmp(a, b, 
 int __literal_memcmp(char *a, char *b, size_t n) { return __sign(memcmp(a, b, n)); }
 int strcmp(char *a, char *b) { return strncmp(a, b, -1); }
 int strncmp(unsigned char *a, unsigned char *b, size_t n) {
+  if (!n) __need_valid(a), __need_valid(b);
   for (int i = 0; i != n; i++) {
     if (a[i] != b[i]) return __order(a[i], b[i]);
     if (!a[i] || !b[i]) break;
@@ -96,6 +115,7 @@ int strncmp(unsigned char *a, unsigned char *b, size_t n) {
   return 0;
 }
 int memcmp(unsigned char *a, unsigned char *b, size_t n) {
+  if (!n) __need_valid(a), __need_valid(b);
   unsigned char *endOfA = a + n, *endOfB = b + n; /* Both must be long enough, wherever they differ. */
   for (int i = 0; i != n; i++) if (a[i] != b[i]) return __order(a[i], b[i]);
   return 0;
@@ -103,8 +123,8 @@ int memcmp(unsigned char *a, unsigned char *b, size_t n) {
 char *strchr(char *s, char c) { for (; *s != c; s++) if (!*s) return 0; return s; }
 char *strrchr(char *s, char c) { char *last = 0; do if (*s == c) last = s; while (*s++); return last; }
 char *strstr(char *s, char *part) { for (int n = strlen(part); strncmp(s, part, n); s++) if (!*s) return 0; return s; }
-size_t strspn(char *s, char *set) { int n = 0; while (s[n] && strchr(set, s[n])) n++; return n; }
-size_t strcspn(char *s, char *set) { int n = 0; while (s[n] && !strchr(set, s[n])) n++; return n; }
+size_t strspn(char *s, char *set) { int n = 0; while (strchr(set, s[n]) && s[n]) n++; return n; }
+size_t strcspn(char *s, char *set) { int n = 0; while (!strchr(set, s[n])) n++; return n; }
 char *strpbrk(char *s, char *set) { s += strcspn(s, set); return *s ? s : 0; }
 char *strdup(char *s) { return strcpy(malloc(strlen(s) + 1), s); }
 char *strtok(char *s, char *set) {
@@ -136,10 +156,15 @@ long lround(double x) { return fabs(x) < 0x1p63 ? (long)round(x) : -922337203685
 long llround(double x) { return lround(x); }
 double modf(double x, double *whole) { *whole = trunc(x); return copysign(isinf(x) ? 0 : x - *whole, x); }
 
-struct T *malloc(size_t n) { return __allocate(n, 0); }
+struct T *malloc(size_t n) {
+  struct T *p = __allocate(n, 0);
+  if (__reads_errno() && !p) __unsupported();
+  return p;
+}
 struct T *calloc(size_t n, size_t size) {
-  if (n > 4294967295 || size > 4294967295) return 0;
-  return __allocate(n * size, 1);
+  struct T *p = n && size && (n > 4294967295 || size > 4294967295) ? 0 : __allocate(n * size, 1);
+  if (__reads_errno() && !p) __unsupported();
+  return p;
 }
 struct T *realloc(struct T *old, size_t n) {
   if (old && !n) { __free(old); return 0; }
@@ -161,9 +186,10 @@ struct T *memcpy(struct T *to, struct T *from, size_t n) {
   return to;
 }
 struct T *memmove(struct T *to, struct T *from, size_t n) { return __copy(to, from, n); }
-void qsort(struct T *a, long n, size_t size) {
+void qsort(struct T *a, size_t n, size_t size) {
   if (size != sizeof *a) return __any_qsort((void *)a, n, size, __compare);
   struct T held;
+  if (!n) __need_valid(a);
   for (int i = 1; i < n; i++)
     for (int j = i; j > 0 && __compare((void *)(a + j - 1), (void *)(a + j)) > 0; j--) {
       __copy(&held, a + j, sizeof held);
@@ -171,7 +197,8 @@ void qsort(struct T *a, long n, size_t size) {
       __copy(a + j - 1, &held, sizeof held);
     }
 }
-void __any_qsort(char *a, long n, size_t size, int (*compare)(void *, void *)) {
+void __any_qsort(char *a, size_t n, size_t size, int (*compare)(void *, void *)) {
+  __need_valid(a);
   if (n < 2 || !size) return;
   char held[size];
   for (int i = 1; i < n; i++)
@@ -195,7 +222,7 @@ void __put(char c) {
 void __put_some(char *s, int n) { for (int i = 0; i != n && s[i]; i++) __put(s[i]); }
 void __pad(int width, int used, char c) { for (int i = 0; i < width; i++) if (i >= used) __put(c); }
 void __put_string(char *s, int width, int most) {
-  int n = width ? strnlen(s, most) : 0;
+  int n = width || !most ? strnlen(s, most) : 0;
   __pad(width, n, ' '); __put_some(s, most); __pad(-width, n, ' ');
 }
 void __put_number(struct T *size, int sign, unsigned base, int ten, int width, int least, int zeros) {
@@ -247,7 +274,7 @@ int __drop_character(int c) { return (unsigned char)c; }
 int puts(char *s) { __count = 0; __put_some(s, -1); __put('\n'); return __count; }
 int fputs(char *s) { __count = 0; __put_some(s, -1); return 1; }
 int fflush(void) { return 0; }
-void setbuf(char *buffer) {}
+void setbuf(char *buffer) { if (buffer) buffer[8191] = 0; /* It has BUFSIZ bytes. */ }
 
 void tenon_input(char *text) { __in = text; }
 int __has_text(void) { return __in || (__in = __text()); }
@@ -308,6 +335,7 @@ char *gets(char *to) {
   return to;
 }
 char *fgets(char *to, int n) {
+  if (n <= 0) return 0;
   int had_ended = __ended;
   to = __any_line(to, n - 1, '\n');
   assume(to || __is_used() || __in || had_ended);

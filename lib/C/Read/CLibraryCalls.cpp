@@ -32,6 +32,8 @@ std::optional<ExprId> CElaborator::intrinsicCall(const ast::CExpr *expr) {
     return functionCall(expr, instance.comparison);
   if (expr->name == "__starts_threads")
     return number(program.startsThreads, ScalarType::integer(), expr, true);
+  if (expr->name == "__reads_errno")
+    return number(program.readsErrno, ScalarType::integer(), expr, true);
   if (expr->name == "__random") {
     ExprId id = make(Op::Input, ScalarType::integer(), {}, {});
     program.exprs[id].input = static_cast<InputId>(program.inputs.size());
