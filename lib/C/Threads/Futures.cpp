@@ -68,7 +68,7 @@ bool Futures::learn(View &view, const Step &step, bool isAlone) {
     if (used.modes == Peeks || isPartOfJoin(step, used) || (isHeldUp && used.place == view.lock))
       continue;
     size_t bit = bitOf(used.place, step.thread);
-    isNew |= view.spread(point, bit + AnyUse);
+    isNew |= view.spread(point, bit + (used.isThroughArgument ? ReadThroughArgument : AnyUse));
     if (used.modes & Writes)
       isNew |= view.spread(point, bit + Write);
     if (machine.isSymmetric && used.place != step.semaphore)
@@ -97,6 +97,7 @@ bool Futures::learn(const Step &step, bool isAlone) {
 bool Futures::learn(const Outlook &outlook) {
   bool isNew = false;
   present.clear();
+  presentState = outlook.state();
   // What `main` does when it has joined all threads cannot come before a step of one of them.
   bool isAlone = outlook.isMainAlone(), knowsRepeated = !std::exchange(wasAlone, isAlone);
   for (const Step &step : outlook.steps()) {
@@ -116,6 +117,16 @@ const Futures::View &Futures::viewFor(const Step &step) const {
   return views.front();
 }
 
+/// Whether `main` writes a place whose argument no thread has yet, and which only `main` can give to one.
+bool Futures::preparesArgument(const Step &step, PlaceId place) const {
+  if (step.thread != 1 || machine.hasBeenGiven(machine.places[place].argument, presentState))
+    return false;
+  size_t startsThread = bitOf(machine.places.shared(Shared::Threads), step.thread) + Write;
+  uint32_t own = pointIds.lookup(step.point);
+  return none_of(present,
+                 [&](uint32_t point) { return point != own && views.front().points[point].has(startsThread); });
+}
+
 /// Whether the thread at a position may ever change what these steps do, or see that they have happened.
 bool Futures::mayDisturb(const View &view, size_t position, ThreadId thread, ArrayRef<Step> steps,
                          bool waitsCommute) const {
@@ -127,7 +138,10 @@ bool Futures::mayDisturb(const View &view, size_t position, ThreadId thread, Arr
       Bit conflict = used.place == step.semaphore && (step.posts || waitsCommute) ? OtherThanCounting
                      : used.modes & Writes                                        ? AnyUse
                                                                                   : Write;
-      if (used.modes != Peeks && point.has(bitOf(used.place, thread) + conflict))
+      size_t bit = bitOf(used.place, thread);
+      if (used.modes != Peeks && point.has(bit + conflict))
+        return true;
+      if (used.modes & Writes && point.has(bit + ReadThroughArgument) && !preparesArgument(step, used.place))
         return true;
     }
   return false;

@@ -8,8 +8,9 @@
 // Threads that a search exchanges share what is learned. It then speaks of the roles of their places, and of whether a
 // thread uses its own or that of another.
 //
-// A proof with equal threads knows two more rules. While a thread of the set holds a lock, the others get no further
-// than to their next wait for that lock. And a post of a semaphore can come before any number of waits and posts.
+// A proof with equal threads knows three more rules. While a thread of the set holds a lock, the others get no further
+// than to their next wait for that lock. A post of a semaphore can come before any number of waits and posts. And no
+// thread reads through an argument before `main` has started one with it.
 //
 // A search that learns nothing new has missed nothing. For take a shortest run, from one of its states, that ends with
 // an unknown use. All steps before that one are known, and so they commute with the stubborn steps. The search ignores
@@ -56,7 +57,7 @@ public:
 
 private:
   /// A role has one bit for each of these.
-  enum Bit : uint8_t { AnyUse, Write, OtherThanCounting, PlainUseOfHidden, BitsOfRole };
+  enum Bit : uint8_t { AnyUse, Write, OtherThanCounting, PlainUseOfHidden, ReadThroughArgument, BitsOfRole };
   struct Future {
     llvm::BitVector future;
     llvm::SmallVector<uint32_t, 2> predecessors;
@@ -75,6 +76,7 @@ private:
   bool isPartOfJoin(const Step &step, const Use &used) const;
   bool learn(View &view, const Step &step, bool isAlone);
   const View &viewFor(const Step &step) const;
+  bool preparesArgument(const Step &step, PlaceId place) const;
   bool mayDisturb(const View &view, size_t position, ThreadId thread, llvm::ArrayRef<Step> steps,
                   bool waitsCommute = false) const;
 
@@ -83,6 +85,7 @@ private:
   llvm::DenseMap<Point, uint32_t> pointIds;
   bool wasAlone = false;
   std::vector<uint32_t> present; ///< The points of the last outlook.
+  Word presentState = 0;
 };
 
 } // namespace tenon::seq::threads

@@ -24,6 +24,7 @@ public:
   /// This has to be called when the machine would run some step differently.
   void forget() { known.clear(); }
   auto steps() const { return llvm::make_pointee_range(all); }
+  Word state() const { return lastState; }
   bool isMainAlone() const { return threadCount() == 1 && machine.isMainAlone(lastState); }
   size_t stepsRun() const { return freshCount; }
   size_t threadCount() const { return byThread.size(); }

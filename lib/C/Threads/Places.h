@@ -28,7 +28,8 @@ struct Object {
   uint32_t family = 0; ///< Objects of one variable, or blocks of one type, are divided into places alike.
   uint32_t number = 0; ///< The depth of the call, or which of the blocks of that family and thread it is.
   TypeId layout = None;
-  bool isOrdered = false; ///< Its address has been compared with that of another.
+  bool isOrdered = false;  ///< Its address has been compared with that of another.
+  bool hasEscaped = false; ///< In a search with symmetry, a pointer to it has left the registers of one thread.
   std::vector<PlaceId> places = {};
   /// Unless it is global, each access reads this place, and its death writes it. It holds a Shape while an object on
   /// the stack or the heap lives.
@@ -61,17 +62,25 @@ constexpr size_t OwnPlaces = static_cast<size_t>(Own::Unjoined) + 1;
 /// What the machine keeps once. The first two only make steps depend on each other.
 enum class Shared : uint8_t { Threads, Heap, AddressOrder, Clock, FirstArguments, Rounds };
 
+/// One of the pointers with which the equal threads of a routine are started.
+struct HiddenArgument {
+  FunctionId routine = None;
+  Word pointer = 0;
+  friend bool operator==(HiddenArgument, HiddenArgument) = default;
+};
+
 struct Place {
   static constexpr int64_t Life = -1, FirstFree = -2;
   ObjectId object = 0; ///< It is 0 for what the machine keeps.
   int64_t offset = 0; ///< The first block of a family also has FirstFree, which is the least number that is not in use.
   unsigned size = 0;
-  bool isRacy = false;    ///< Two threads have raced for it, so that each access ends a step.
-  bool isHidden = false;  ///< It is a part of a lock or the like, or a variable of the library.
-  bool isVisited = false; ///< A thread has used it that does not own it.
-  ThreadId owner = 0;     ///< It is a part of this thread, and goes with it when threads are exchanged.
-  uint32_t role = 0;      ///< The places of different owners have one role if they correspond to each other.
-  Value initial = {};     ///< What it holds at the start, in a global or thread-local variable.
+  bool isRacy = false;          ///< Two threads have raced for it, so that each access ends a step.
+  bool isHidden = false;        ///< It is a part of a lock or the like, or a variable of the library.
+  bool isVisited = false;       ///< A thread has used it that does not own it.
+  ThreadId owner = 0;           ///< It is a part of this thread, and goes with it when threads are exchanged.
+  uint32_t role = 0;            ///< The places of different owners have one role if they correspond to each other.
+  Value initial = {};           ///< What it holds at the start, in a global or thread-local variable.
+  HiddenArgument argument = {}; ///< The first through which it has been read.
 };
 
 class Places {

@@ -113,6 +113,9 @@ Proofs searchInTurns(InterleavingSearch &exact, const StepMachine &machine, cons
       Work share = exact.isOver() ? Turn : Turn / ShareOfCoarse;
       if (one->isPromising())
         share <<= std::clamp(equal, FewestEqual, ManyEqual) - FewestEqual;
+      // After a violation, the patience is for all searches together.
+      if (!waits && last != WorkMeter::Endless && (exact.fault || exact.race || exact.deadlock))
+        last -= std::min(last, share);
       one = !waits && one->takeTurn(share, exact, proofs) ? coarse.erase(one) : std::next(one);
     }
     if (exact.isOver() && coarse.empty())

@@ -42,8 +42,9 @@ constexpr bool areRacing(unsigned a, unsigned b) {
 struct Use {
   PlaceId place = 0;
   uint8_t modes = 0;
-  Address site = None; ///< If the place is racy, this instruction of the program has accessed it.
-  Value value = {};    ///< What the place holds after the step.
+  bool isThroughArgument = false; ///< The step only reads it, through its Place::argument.
+  Address site = None;            ///< If the place is racy, this instruction of the program has accessed it.
+  Value value = {};               ///< What the place holds after the step.
 };
 
 /// A failed assertion, or undefined behavior.

@@ -68,6 +68,9 @@ public:
   /// can follow the given state can also follow that one (StepDeferral.cpp).
   std::optional<Word> withSleeper(Word state, ThreadId thread);
 
+  /// Whether some thread has been started with this pointer on the way to a state (StepSymmetry.cpp).
+  bool hasBeenGiven(HiddenArgument argument, Word state);
+
   InputRange rangeOf(Value input) const { return ranges[input.bits]; }
   PieceTable &pieceTable() { return pieces; }
   /// Whether ignored numbers or an overflow of an input could hide a fault.
@@ -210,6 +213,12 @@ private:
   llvm::SmallVector<ThreadId> membersOf(FunctionId routine);
   Value hideArgument(FunctionId routine, Value argument);
   Value startMember(ThreadId thread, FunctionId routine);
+  struct Routine;
+  bool isReachedByArgument(PlaceId id);
+  bool handsOver(Value pointer);
+  void noteEscape(Value value);
+  void noteOnArguments(FunctionId routine, bool Routine::*fact);
+  void freeArgument(Value argument);
   bool mayChangeLater(Value value) const;
   void endMember();
   int64_t findMember(Value handle, bool joins);
@@ -254,13 +263,17 @@ private:
   std::vector<SharedLoop> sharedLoops;
   std::vector<uint32_t> sharedLoopAt; ///< By the address of its test and its step. It is empty if there is none.
 
+  std::optional<HiddenArgument> followedArgument; ///< The running instruction reads through it.
+
   // The machine learns what the program does, and pays for nothing else.
   bool comparesFreed = false, detaches = false, needsClock = false, hasHiddenPointers = false;
   struct Routine {
     std::set<ThreadId> threads = {};
     std::optional<Value> result = {};
-    bool hasVaryingResults = false;
-    bool isFound[2] = {}; ///< By its own identity, and by a handle.
+    bool hasDistinctEnds = false; ///< Threads that have ended may differ in their results, or be named in the state.
+    bool freesArguments = false;
+    bool sharesArguments = false; ///< Some argument may not be the only pointer to a block of the heap.
+    bool isFound[2] = {};         ///< By its own identity, and by a handle.
   };
   std::map<FunctionId, Routine> routines;
 };

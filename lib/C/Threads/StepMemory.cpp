@@ -23,8 +23,9 @@ Use &StepMachine::useOf(PlaceId place, Mode mode) {
   Use *used = findUse(place);
   if (!used) {
     useOfPlace[place] = static_cast<uint32_t>(step->uses.size());
-    used = &step->uses.emplace_back(Use{place, 0, None, store.decode(store.at(step->base, place))});
+    used = &step->uses.emplace_back(Use{place, 0, true, None, store.decode(store.at(step->base, place))});
   }
+  used->isThroughArgument = used->isThroughArgument && followedArgument && isReachedByArgument(place);
   used->modes |= mode;
   return *used;
 }
@@ -90,6 +91,8 @@ Value StepMachine::read(Value pointer, unsigned size) {
 
 void StepMachine::write(Value pointer, unsigned size, Value value) {
   newest = 0;
+  if (isSymmetric)
+    noteEscape(value);
   for (unsigned done = 0; done < size && !hasRefined;) {
     Value at = pointer.movedBy(done);
     PlaceId id = places.covering(at, size - done);

@@ -5,6 +5,8 @@
 //
 // An argument that is a number is ignored. One that is a pointer stands for those of all threads with that routine, and
 // can only be read through. If more is needed, the routine's arguments are kept from then on.
+// A thread may also free its argument if that is a block to which nothing else points. The block then stays as it is,
+// and only that thread's pointers to it are no longer of use.
 //
 // A handle stands for any thread of its routine, and a join takes one that has ended. That would hide a deadlock if the
 // joining thread went on to do something else while others of that routine are left, so the machine notes if it does.
@@ -14,6 +16,8 @@
 //===----------------------------------------------------------------------===//
 
 #include "StepMachine.h"
+
+#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -49,10 +53,42 @@ Value StepMachine::startMember(ThreadId thread, FunctionId routine) {
   return ofRoutine(routine, serial, Kind::Handle);
 }
 
+/// Whether the thread that starts another gives it the only pointer to a block.
+bool StepMachine::handsOver(Value pointer) {
+  const Object &block = places.object(pointer.object());
+  // A program that compares freed blocks could tell that this one is never used again.
+  if (block.kind != Object::Kind::Heap || block.hasEscaped || pointer.offset() != 0 || comparesFreed)
+    return false;
+  SmallVector<Frame> afterwards(frames.begin(), frames.end());
+  ++afterwards.back().at;
+  own[instruction().to] = {};
+  bool isStillUsed = false;
+  forEachLive(afterwards,
+              [&](Value value) { isStillUsed |= value.kind == Kind::Pointer && value.object() == pointer.object(); });
+  return !isStillUsed;
+}
+
+/// A pointer goes where other threads may find it.
+void StepMachine::noteEscape(Value value) {
+  if (value.kind == Kind::Pointer)
+    places.object(value.object()).hasEscaped = true;
+  if (value.kind == Kind::Argument)
+    noteOnArguments(value.object(), &Routine::sharesArguments);
+}
+
+void StepMachine::noteOnArguments(FunctionId routine, bool Routine::*fact) {
+  Routine &known = routines[routine];
+  known.*fact = true;
+  if (known.sharesArguments && known.freesArguments && !ignored.isKept(ignored.argumentsOf(routine)))
+    keep(ignored.argumentsOf(routine));
+}
+
 Value StepMachine::hideArgument(FunctionId routine, Value argument) {
   Origin origin = ignored.argumentsOf(routine);
-  if (ignored.isKept(origin))
+  if (ignored.isKept(origin)) {
+    noteEscape(argument);
     return argument;
+  }
   if (argument.kind == Kind::Number) {
     ignored.noteValues(origin, ScalarType::wide(), intervalOf(argument, ScalarType::wide()));
     return ignoring(origin);
@@ -60,6 +96,10 @@ Value StepMachine::hideArgument(FunctionId routine, Value argument) {
   if (argument.kind != Kind::Pointer)
     return argument;
   hasHiddenPointers = true;
+  if (!handsOver(argument)) {
+    noteEscape(argument);
+    noteOnArguments(routine, &Routine::sharesArguments);
+  }
   PlaceId place = places.shared(Shared::FirstArguments, routine);
   SmallVector<Word> all(store.itemsOf(static_cast<Word>(peek(place).bits)));
   if (Word word = store.encode(argument); !is_contained(all, word))
@@ -81,9 +121,16 @@ void StepMachine::endMember() {
     return;
   use(places.own(self, Own::HasEnded), QuietWrite) = {1};
   Routine &routine = routines[static_cast<FunctionId>(peek(places.own(self, Own::Routine)).bits - 1)];
+  if (routine.hasDistinctEnds)
+    return;
   if (!routine.result)
     routine.result = operand(0);
-  if ((routine.result != operand(0) || mayChangeLater(operand(0))) && !std::exchange(routine.hasVaryingResults, true))
+  // A join may take the first thread that has ended only while nothing in the state tells such threads apart.
+  routine.hasDistinctEnds = routine.result != operand(0) || mayChangeLater(operand(0));
+  forEachValue(StateStore::ThreadTrait, [&](Value value) {
+    routine.hasDistinctEnds |= value == Value{self, Kind::Thread};
+  });
+  if (routine.hasDistinctEnds)
     refine();
 }
 
@@ -104,7 +151,7 @@ int64_t StepMachine::findMember(Value handle, bool joins) {
     cut(Gap::Kind::Identity);
     return 0;
   }
-  bool isVarying = routines[routine].hasVaryingResults;
+  bool isVarying = routines[routine].hasDistinctEnds;
   SmallVector<ThreadId> ended;
   for (ThreadId member : members)
     if (use(places.own(member, Own::HasEnded), isVarying ? QuietRead : Peeks).bits)
@@ -136,11 +183,26 @@ int64_t StepMachine::findMember(Value handle, bool joins) {
   return chosen;
 }
 
+/// Whether the argument that is being followed is the one that a place is known by. A place that moves with its thread
+/// has none.
+bool StepMachine::isReachedByArgument(PlaceId id) {
+  Place &place = places[id];
+  if (place.argument.routine == None && !place.owner)
+    place.argument = *followedArgument;
+  return place.argument == *followedArgument;
+}
+
+bool StepMachine::hasBeenGiven(HiddenArgument argument, Word state) {
+  Value row = store.decode(store.at(state, places.shared(Shared::FirstArguments, argument.routine)));
+  return is_contained(store.itemsOf(static_cast<Word>(row.bits)), argument.pointer);
+}
+
 /// Reads through the arguments of all equal threads so far. Its own is always among them, so later ones do not matter.
 Value StepMachine::loadThroughArgument(const Instruction &now, Value argument) {
   Value row = use(places.shared(Shared::FirstArguments, argument.object()), Peeks);
   SmallVector<Value> values;
   for (Word word : SmallVector<Word>(store.itemsOf(static_cast<Word>(row.bits)))) {
+    SaveAndRestore outside(followedArgument, {{argument.object(), word}});
     // What is wrong with one of them, or needs a choice, may be no concern of this thread.
     Value pointer = store.decode(word).movedBy(argument.offset());
     ObjectFacts facts = factsOf(pointer, /*isAccess=*/false);
@@ -168,6 +230,16 @@ Value StepMachine::loadThroughArgument(const Instruction &now, Value argument) {
   return {};
 }
 
+/// The pointers of this thread go so far in front of the block that each use of them needs the real arguments.
+void StepMachine::freeArgument(Value argument) {
+  noteOnArguments(argument.object(), &Routine::freesArguments);
+  forEachLive(frames, [](Value &value) {
+    if (value.kind == Kind::Argument)
+      value = value.movedBy(-2 * Value::MostOffset);
+  });
+  finish({});
+}
+
 /// Returns whether the instruction does more with an Argument than to copy it. It has then been run.
 bool StepMachine::runOnArgument(const Instruction &now) {
   size_t position = 0;
@@ -179,10 +251,17 @@ bool StepMachine::runOnArgument(const Instruction &now) {
       (position > 0 && (now.code == Code::Store || now.code == Code::CallThrough)))
     return false;
   Value argument = operand(position);
+  bool isAsGiven = argument.offset() == 0;
+  bool isTestForNull =
+      now.code == Code::Compute && (now.op == Op::Equal || now.op == Op::NotEqual) && operand(1 - position) == Value();
   if (now.code == Code::Load)
     finish(loadThroughArgument(now, argument));
-  else if (now.code == Code::Member && now.size == 0)
+  else if (now.code == Code::Member && now.size == 0 && argument.offset() >= 0)
     finish(argument.movedBy(now.constant));
+  else if (isAsGiven && isTestForNull)
+    finish({now.op == Op::NotEqual});
+  else if (isAsGiven && now.code == Code::Primitive && static_cast<Primitive>(now.constant) == Primitive::Free)
+    freeArgument(argument);
   else
     keep(ignored.argumentsOf(argument.object()));
   return true;

@@ -121,6 +121,44 @@ TEST(EqualThreadsTest, NoProofHidesAViolation) {
   EXPECT_GT(tally.violations, test::casesToSee(20));
 }
 
+/// Three threads get records as their arguments. In some programs, these are written or freed at a wrong time.
+static std::string randomArguments(std::mt19937 &random) {
+  auto oneOf = [&](std::initializer_list<std::string> choices) { return choices.begin()[random() % choices.size()]; };
+  auto rarely = [&](std::initializer_list<std::string> choices) { return random() % 4 ? "" : oneOf(choices); };
+  bool isOnHeap = random() % 3 != 0;
+  auto maybeFree = [&] { return isOnHeap && random() % 3 == 0 ? "free(job);" : ""; };
+  auto aside = [&] {
+    return rarely({"LOCK; last = job; UNLOCK;", "if (!job) abort();", "printf(\"%d\", job->id);",
+                   "LOCK; if (last) assert(last->limit == 3); UNLOCK;", "if (rand() % 2) return 0;"});
+  };
+  std::string text = "#include <pthread.h>\n"
+                     "#define LOCK pthread_mutex_lock(&m)\n#define UNLOCK pthread_mutex_unlock(&m)\n"
+                     "typedef struct { int id, limit; } Job;\n"
+                     "pthread_mutex_t m; int n; Job *last, jobs[3];\n"
+                     "void *work(void *given) { Job *job = given;\n";
+  text += aside() + "LOCK; assert(++n <= job->limit); UNLOCK;\n";
+  text += maybeFree();
+  text += aside();
+  text += maybeFree();
+  text += "return 0; }\nint main(void) { pthread_t t[3]; Job *job = 0;\nfor (int i = 0; i < 3; i++) {\n";
+  text += rarely({"if (i != 2)"});
+  text += isOnHeap ? "job = malloc(sizeof *job);" : "job = &jobs[i];";
+  text += "job->id = i; job->limit = 3;" + rarely({"LOCK; last = job; UNLOCK;", "if (i == 1) job->limit = 2;"});
+  text += "pthread_create(&t[i], 0, work, job);\n";
+  text += rarely({"job->limit = 3;", "LOCK; job->limit = 1; UNLOCK;", "LOCK; jobs[0].limit = 0; UNLOCK;",
+                  "if (i == 2) free(job);"});
+  return text + "}\nfor (int i = 0; i < 3; i++) pthread_join(t[i], 0);\n}\n";
+}
+
+TEST(EqualThreadsTest, NoProofHidesAMisuseOfArguments) {
+  std::mt19937 random;
+  Tally tally;
+  for (unsigned round = 0; round < test::systemsToTry(100) && !HasFailure(); ++round)
+    compareWithExactSearch(randomArguments(random), {}, random, tally);
+  EXPECT_GT(tally.proofs, test::casesToSee(20));
+  EXPECT_GT(tally.violations, test::casesToSee(20));
+}
+
 static void expectNoProofOfBug(const std::string &code) {
   std::mt19937 random;
   Tally tally;
@@ -216,4 +254,31 @@ TEST(EqualThreadsTest, AJoinIsAPartOfAnAtomicSection) {
       __VERIFIER_atomic_begin(); pthread_join(t[0], 0); sem_post(&s); __VERIFIER_atomic_end();
       pthread_join(t[1], 0); pthread_join(t[2], 0);
     })");
+}
+
+TEST(EqualThreadsTest, AJoinFreesAnIdentityThatTheStateNames) {
+  CFrontend frontend;
+  frontend.parseText(R"(
+    #include <pthread.h>
+    #include <stdatomic.h>
+    atomic_int ended; pthread_t who, t[4];
+    void *work(void *isLast) {
+      if (isLast) { while (ended < 2); who = pthread_self(); }
+      __VERIFIER_atomic_begin(); ended++; return 0;
+    }
+    void *late(void *id) { assert(!pthread_equal(who, pthread_self())); return 0; }
+    int main(void) {
+      for (long i = 0; i < 3; i++) pthread_create(&t[i], 0, work, (void *)(long)(i == 1));
+      while (ended < 3);
+      pthread_join(t[1], 0); pthread_create(&t[3], 0, late, 0); pthread_join(t[3], 0);
+    })",
+                     "identity.c");
+  const seq::Program *program = frontend.analyze(/*isMath=*/false);
+  ASSERT_TRUE(program);
+  Budget budget;
+  seq::ThreadOptions options;
+  StepMachine machine(*program, options, Precision::Tested, /*isSymmetric=*/true);
+  InterleavingSearch search(machine, frontend.sourceManager(), budget);
+  search.advance(2000 * WorkPerMillisecond);
+  EXPECT_TRUE(machine.gap);
 }
