@@ -16,7 +16,7 @@ int test(int n) {
   long wide;
   switch (CASE) {
   case -2:
-    assert(strcmp(s, "/") == -1 && isdigit('1') == 1 && isalpha(n) <= 1);
+    assert(strcmp(s, "/") == -3 && isdigit('1') == 2048 && !isalpha(1000) && toupper(-23) == 233);
     assert(sscanf("5", "%d", &wide) == 1 && wide == 5);
     return 0;
   case -1:

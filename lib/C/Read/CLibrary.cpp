@@ -28,14 +28,13 @@ namespace tenon {
 /// A function begins at the start of a line.
 static constexpr llvm::StringLiteral CLibrarySource = R"c(
 int __same_letter(int c) {
-  if (!__is_strict()) return c;
-  if (c < -128 || c > 255) __no_character(c);
-  return c < -1 ? c + 256 : c;
+  if (c < -128 || c > 255) return __no_character(c), c;
+  /* A mathematical `char` would not wrap back. */
+  return c < -1 && (char)255 < 0 ? c + 256 : c;
 }
 int toupper(int c) { if (c >= 'a' && c <= 'z') return c - 32; return __same_letter(c); }
 int tolower(int c) { if (c >= 'A' && c <= 'Z') return c + 32; return __same_letter(c); }
 int __class(int c, int bit, int is) {
-  if (!__is_strict()) return is;
   if (c < -128 || c > 255) __no_character(c);
   return is ? bit : 0;
 }
@@ -100,7 +99,6 @@ char *strncat(char *to, char *from, size_t n) {
   memcpy(to + kept, from, length)[length] = 0;
   return to;
 }
-int __order(int a, int b) { if (__is_strict()) return a - b; return a < b ? -1 : 1; }
 int __sign(int n) { return (n > 0) - (n < 0); }
 int __literal_strcmp(char *a, char *b) { return __sign(strcmp(a, b)); }
 int __literal_strncmp(char *a, char *b, size_t n) { return __sign(strncmp(a, b, n)); }
@@ -109,7 +107,7 @@ int strcmp(char *a, char *b) { return strncmp(a, b, -1); }
 int strncmp(unsigned char *a, unsigned char *b, size_t n) {
   if (!n) __need_valid(a), __need_valid(b);
   for (int i = 0; i != n; i++) {
-    if (a[i] != b[i]) return __order(a[i], b[i]);
+    if (a[i] != b[i]) return a[i] - b[i];
     if (!a[i] || !b[i]) break;
   }
   return 0;
@@ -117,7 +115,7 @@ int strncmp(unsigned char *a, unsigned char *b, size_t n) {
 int memcmp(unsigned char *a, unsigned char *b, size_t n) {
   if (!n) __need_valid(a), __need_valid(b);
   unsigned char *endOfA = a + n, *endOfB = b + n; /* Both must be long enough, wherever they differ. */
-  for (int i = 0; i != n; i++) if (a[i] != b[i]) return __order(a[i], b[i]);
+  for (int i = 0; i != n; i++) if (a[i] != b[i]) return a[i] - b[i];
   return 0;
 }
 char *strchr(char *s, char c) { for (; *s != c; s++) if (!*s) return 0; return s; }
@@ -188,8 +186,8 @@ struct T *memcpy(struct T *to, struct T *from, size_t n) {
 struct T *memmove(struct T *to, struct T *from, size_t n) { return __copy(to, from, n); }
 void qsort(struct T *a, size_t n, size_t size) {
   if (size != sizeof *a) return __any_qsort((void *)a, n, size, __compare);
-  struct T held;
-  if (!n) __need_valid(a);
+  if (n < 2) __need_valid(a);
+  struct T held, *end = a + n; /* The array must be long enough, whatever is compared. */
   for (int i = 1; i < n; i++)
     for (int j = i; j > 0 && __compare((void *)(a + j - 1), (void *)(a + j)) > 0; j--) {
       __copy(&held, a + j, sizeof held);
@@ -199,6 +197,7 @@ void qsort(struct T *a, size_t n, size_t size) {
 }
 void __any_qsort(char *a, size_t n, size_t size, int (*compare)(void *, void *)) {
   __need_valid(a);
+  char *end = a + n * size;
   if (n < 2 || !size) return;
   char held[size];
   for (int i = 1; i < n; i++)
