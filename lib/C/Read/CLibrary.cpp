@@ -122,7 +122,7 @@ char *strchr(char *s, char c) { for (; *s != c; s++) if (!*s) return 0; return s
 char *strrchr(char *s, char c) { char *last = 0; do if (*s == c) last = s; while (*s++); return last; }
 char *strstr(char *s, char *part) { for (int n = strlen(part); strncmp(s, part, n); s++) if (!*s) return 0; return s; }
 size_t strspn(char *s, char *set) { int n = 0; while (strchr(set, s[n]) && s[n]) n++; return n; }
-size_t strcspn(char *s, char *set) { int n = 0; while (!strchr(set, s[n])) n++; return n; }
+size_t strcspn(char *s, char *set) { int n = 0; strlen(set); while (!strchr(set, s[n])) n++; return n; }
 char *strpbrk(char *s, char *set) { s += strcspn(s, set); return *s ? s : 0; }
 char *strdup(char *s) { return strcpy(malloc(strlen(s) + 1), s); }
 char *strtok(char *s, char *set) {
@@ -194,9 +194,16 @@ void qsort(struct T *a, size_t n, size_t size) {
       __copy(a + j, a + j - 1, sizeof held);
       __copy(a + j - 1, &held, sizeof held);
     }
+  if (n < 2) return;
+  /* Another algorithm would write although all is in order, and would compare other pairs. */
+  __copy(a, a, sizeof held);
+  if (__is_strict() && !__text())
+    for (int i = 2; i < n; i++)
+      for (int j = 0; j < i - 1; j++) if (__compare((void *)(a + j), (void *)(a + i)) > 0) __no_order();
 }
 void __any_qsort(char *a, size_t n, size_t size, int (*compare)(void *, void *)) {
   __need_valid(a);
+  if (!compare) compare(a, a); /* This fails, as it would with more items. */
   char *end = a + n * size;
   if (n < 2 || !size) return;
   char held[size];
@@ -206,6 +213,10 @@ void __any_qsort(char *a, size_t n, size_t size, int (*compare)(void *, void *))
       memmove(p, p - size, size);
       memmove(p - size, held, size);
     }
+  memmove(a, a, size);
+  if (__is_strict() && !__text())
+    for (int i = 2; i < n; i++)
+      for (int j = 0; j < i - 1; j++) if (compare(a + j * size, a + i * size) > 0) __no_order();
 }
 
 char *tenon_output(void) { if (__starts_threads()) __unsupported(); return __output; }
@@ -270,6 +281,7 @@ int putchar(int c) { __count = 0; __put(c); return (unsigned char)c; }
 int putc(int c) { return putchar(c); }
 int fputc(int c) { return putchar(c); }
 int __drop_character(int c) { return (unsigned char)c; }
+int __drop_string(char *s) { strlen(s); return 1; }
 int puts(char *s) { __count = 0; __put_some(s, -1); __put('\n'); return __count; }
 int fputs(char *s) { __count = 0; __put_some(s, -1); return 1; }
 int fflush(void) { return 0; }

@@ -104,10 +104,12 @@ bool CElaborator::dropStream(ast::CExpr &call) {
   const ast::CExpr *stream = isFirst ? call.operands.front() : call.operands.back();
   call.operands = isFirst ? call.operands.drop_front() : call.operands.drop_back();
   if (stream->name == "stderr" && !isRead && !isIdle) {
-    call.name = isFirst ? "eprintf" : call.name == "fputs" ? "strlen" : "__drop_character";
+    call.name = isFirst ? "eprintf" : call.name == "fputs" ? "__drop_string" : "__drop_character";
     return true;
   }
-  if (stream->name == (isRead ? "stdin" : "stdout") || isIdle)
+  // The stream is not evaluated, so it must be a name or NULL.
+  const ast::CExpr *inner = stream->kind == Kind::Cast ? stream->operands.front() : stream;
+  if (stream->name == (isRead ? "stdin" : "stdout") || (isIdle && inner->operands.empty() && inner->kind != Kind::Call))
     return true;
   refuse(stream,
          "streams other than `" + llvm::Twine(isRead ? "stdin" : "stdout") + "` are outside the subset of C here");

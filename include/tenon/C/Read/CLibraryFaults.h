@@ -26,6 +26,7 @@ struct LibraryFault {
 inline constexpr LibraryFault LibraryFaults[] = {
     {"__no_character", "invalid character", "# is neither a character nor EOF"},
     {"__overlap", "overlapping copy", "source and destination overlap, which only `memmove` allows"},
+    {"__no_order", "inconsistent order", "the comparison that `qsort` is given contradicts itself"},
     {"__too_large", "number out of range", "the number that is read does not fit into # bits"},
     {"__wrong_width", "wrong format", "argument # after the format has # bits, but its conversion is for #"},
     {"__no_integer", "wrong format", "argument # after the format is floating, but its conversion is not"},
