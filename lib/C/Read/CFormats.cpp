@@ -141,6 +141,8 @@ FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm:
       result.text += "if (!__is_used()) {" + reads + "return 0; } char *to = 0; int room = 0;";
     else if (!hasRoom)
       result.text += "int room = 2147483647;";
+    else
+      result.text += "if (room < 0) room = 2147483647;"; // The parameter of C has no sign.
     result.text +=
         "__to = to; __room = room;" + body + "__room = -1; if (room) to[__count < room ? __count : room - 1] = 0;";
   } else {
@@ -150,15 +152,23 @@ FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm:
   return result;
 }
 
-/// Takes the set behind `%[`, and gives the arguments that `__is_among` needs for it.
-static std::string scanSet(llvm::StringRef &rest) {
+/// Takes the set behind `%[`, and gives the arguments that `__is_among` needs for it. There are none if it does not
+/// end, or has a range whose meaning C leaves open.
+static std::optional<std::string> scanSet(llvm::StringRef &rest) {
   bool isInverse = rest.consume_front("^");
   llvm::StringRef set = rest.substr(0, rest.find(']', 1));
+  if (set.size() == rest.size())
+    return std::nullopt;
   rest = rest.substr(set.size() + 1);
   std::string ranges;
   for (size_t i = 0; i < set.size(); ++i) {
     ranges += "\\x" + llvm::toHex(set.substr(i, 1));
-    i += i + 2 < set.size() && set[i + 1] == '-' ? 2U : 0U;
+    auto beginsRange = [&] { return i + 2 < set.size() && set[i + 1] == '-'; };
+    if (beginsRange()) {
+      i += 2;
+      if (set.bytes_begin()[i] < set.bytes_begin()[i - 2] || beginsRange())
+        return std::nullopt;
+    }
     ranges += "\\x" + llvm::toHex(set.substr(i, 1));
   }
   return "\"" + ranges + (isInverse ? "\", 0" : "\", 1");
@@ -168,7 +178,10 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::
   FormatFunction result;
   bool isFromString = name == "sscanf";
   result.text = llvm::formatv("int {0}({1}char *format", name, isFromString ? "char *from, " : "");
-  std::string faults, fromText, arbitrary;
+  std::string faults = isFromString && format.empty() ? "__need_valid(from);" : "", fromText, arbitrary;
+  const std::string mayEnd = "if (__is_used() && __ends()) return n ? n : -1;",
+                    mayDiffer = "if (__is_used() && nondet_bool()) return n;";
+  bool followsBlank = false;
   // Compilers accept an argument of the wrong type, so the parameter takes that type and the call is undefined.
   auto addTarget = [&](const std::string &type, unsigned bits, bool isFloat = false) {
     size_t position = result.wanted.size() + 1;
@@ -187,8 +200,11 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::
     if (rest.front() != '%' || rest.starts_with("%%")) {
       if (llvm::isSpace(rest.front()) || rest.consume_front("%"))
         fromText += "__skip();";
-      if (!llvm::isSpace(rest.front()))
+      followsBlank = llvm::isSpace(rest.front());
+      if (!followsBlank) {
         fromText += llvm::formatv("if (*__in != (char){0}) goto end; __in++;", static_cast<int>(rest.front()));
+        arbitrary += mayEnd + mayDiffer;
+      }
       rest = rest.drop_front();
       continue;
     }
@@ -202,7 +218,8 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::
     std::string store, any;
     if (c.isNumber()) {
       std::string to = c.has('*') ? "" : addTarget(c.type(), c.bits);
-      fromText += llvm::formatv("if (!__get_number({0}, {1})) goto end;", c.letter == 'i' ? 0 : c.base(), most);
+      fromText += llvm::formatv("__skip(); if (!*__in) goto end; if (!__get_number({0}, {1})) goto done;",
+                                c.letter == 'i' ? 0 : c.base(), most);
       // A signed type has one more negative number than positive ones.
       store = llvm::formatv("size = __number{1};"
                             "if (__is_huge || ({2})size != size || ({2})size < 0) __too_large({3});"
@@ -214,7 +231,7 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::
     } else if (c.isReal()) {
       result.hasFloat = true;
       std::string to = c.has('*') ? "" : addTarget(c.type(), c.bits, true);
-      fromText += llvm::formatv("__skip(); if (!(size = __span(__in, {0}))) goto end; __in += size;", most);
+      fromText += llvm::formatv("__skip(); if (!*__in) goto end; if (!(size = __get_real({0}))) goto done;", most);
       store = llvm::formatv("*{0} = __real(__in - size, size, {1});", to, int(c.bits == 32));
       any = "*" + to + " = nondet_int();"; // Such a run is refused as soon as it takes an input.
     } else if (c.is('c') && (c.width == "0" || c.width == "1")) {
@@ -222,21 +239,24 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::
       fromText += "if (!*__in) goto end; __in++;";
       store = "*" + to + " = __in[-1];";
       any = "*" + to + " = nondet_char();";
+      if (followsBlank)
+        any += llvm::formatv("assume(*{0} != ' ' && (*{0} < 9 || *{0} > 13));", to);
     } else if (c.is('s') || c.is('[')) {
       std::string to = c.has('*') ? "0" : addTarget("char", 0);
-      std::string set = c.is('s') ? R"("\t\r  ", 0)" : scanSet(rest);
+      std::string set = c.is('s') ? R"("\t\r  ", 0)" : scanSet(rest).value_or("");
+      if (set.empty())
+        result.refused = c.text.str() + "…";
       fromText += llvm::formatv("{0} if (!__get_word({1}, {2}, {3}, {4})) goto end;", c.is('s') ? "__skip();" : "", to,
                                 1 - c.has('*'), most, set);
       any = llvm::formatv("__any_word({0}, {1}, {2});", to, most, set);
     } else {
       result.refused = c.text.str();
     }
+    followsBlank = false;
+    arbitrary += mayEnd + (c.is('c') || c.is('s') ? "" : mayDiffer);
     if (c.has('*'))
       continue;
     fromText += store + "n++;";
-    arbitrary += "if (__is_used() && __ends()) return n ? n : -1;";
-    if (c.isNumber() || c.is('['))
-      arbitrary += "if (__is_used() && nondet_bool()) return n;";
     arbitrary += any + "n++;";
   }
   result.text += ") { int n = 0; size_t size;" + faults;

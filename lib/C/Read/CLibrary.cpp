@@ -199,7 +199,9 @@ void qsort(struct T *a, size_t n, size_t size) {
   __copy(a, a, sizeof held);
   if (__is_strict() && !__text())
     for (int i = 2; i < n; i++)
-      for (int j = 0; j < i - 1; j++) if (__compare((void *)(a + j), (void *)(a + i)) > 0) __no_order();
+      for (int j = 0; j < i - 1; j++)
+        if (__compare((void *)(a + j), (void *)(a + i)) > 0 && __compare((void *)(a + i), (void *)(a + j)) <= 0)
+          __no_order();
 }
 void __any_qsort(char *a, size_t n, size_t size, int (*compare)(void *, void *)) {
   __need_valid(a);
@@ -216,7 +218,8 @@ void __any_qsort(char *a, size_t n, size_t size, int (*compare)(void *, void *))
   memmove(a, a, size);
   if (__is_strict() && !__text())
     for (int i = 2; i < n; i++)
-      for (int j = 0; j < i - 1; j++) if (compare(a + j * size, a + i * size) > 0) __no_order();
+      for (int j = 0; j < i - 1; j++)
+        if (compare(a + j * size, a + i * size) > 0 && compare(a + i * size, a + j * size) <= 0) __no_order();
 }
 
 char *tenon_output(void) { if (__starts_threads()) __unsupported(); return __output; }
@@ -317,6 +320,22 @@ int __get_number(int base, int most) {
     __number = __number * base + digit;
   }
   return found;
+}
+void __drop_no_real(int most) {
+  char *first = __in;
+  if (*__in == '-' || *__in == '+') __in++;
+  char *word = tolower(*__in) == 'n' ? "nan" : tolower(*__in) == 'i' ? "inf" : *__in == '.' ? "." : "";
+  while (*word && *__in && __in - first < most && tolower(*__in++) == *word++) {}
+}
+int __get_real(int most) {
+  /* Unlike `strtod`, `scanf` does not give back what has only looked like a part of a number. */
+  int n = __span(__in, most);
+  if (!n) return __drop_no_real(most), 0;
+  int next = n < most ? tolower(__in[n]) : 0, last = tolower(__in[n - 1]);
+  int is_hex = n > 2 && (tolower(__in[1]) == 'x' || tolower(__in[2]) == 'x');
+  if (next == (is_hex ? 'p' : 'e') || (last == '0' && next == 'x') || (last == 'f' && next == 'i')) __unsupported();
+  __in += n;
+  return n;
 }
 int __is_among(unsigned char c, unsigned char *ranges) {
   for (; *ranges; ranges += 2) if (c <= ranges[1] && c >= *ranges) return 1;

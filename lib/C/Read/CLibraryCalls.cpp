@@ -107,9 +107,10 @@ bool CElaborator::dropStream(ast::CExpr &call) {
     call.name = isFirst ? "eprintf" : call.name == "fputs" ? "__drop_string" : "__drop_character";
     return true;
   }
-  // The stream is not evaluated, so it must be a name or NULL.
   const ast::CExpr *inner = stream->kind == Kind::Cast ? stream->operands.front() : stream;
-  if (stream->name == (isRead ? "stdin" : "stdout") || (isIdle && inner->operands.empty() && inner->kind != Kind::Call))
+  bool isNull = inner->kind == Kind::Integer && inner->value == 0;
+  bool isStandard = stream->kind == Kind::Name && llvm::is_contained({"stdin", "stdout", "stderr"}, stream->name);
+  if (stream->name == (isRead ? "stdin" : "stdout") || (isIdle && (isStandard || (isNull && call.name == "fflush"))))
     return true;
   refuse(stream,
          "streams other than `" + llvm::Twine(isRead ? "stdin" : "stdout") + "` are outside the subset of C here");
