@@ -6,7 +6,7 @@ import subprocess
 VERIFY = "verify m.fsp --system S --property P"
 INTERFACE = "interface m.fsp --component A --alphabet a,b"
 FOR_C = "--unwind=3 --int=math --check-bounds --undefined=ignore -I."
-FOR_MODELS = "--compat=ltsa --max-states=99 --fair=off --constraints=interleaved --without=por"
+FOR_MODELS = "--compat=ltsa --fair=off --constraints=interleaved --without=por"
 LIMITS = "--timeout=600 --max-memory=4"
 
 # A call, the options that it ignores, and some that it does not.
@@ -22,9 +22,9 @@ CALLS = [
     ("lts m.fsp S", "--quiet", "--emit=dot --format=json"),
     ("lts m.fsp S --format=json", "--emit=dot", "--emit=json --minimize=weak"),
     ("view m.fsp", f"--quiet --verbose {FOR_C}", FOR_MODELS),
-    ("check m.fsp", FOR_C, f"--quiet --verbose {FOR_MODELS}"),
+    ("check m.fsp", FOR_C, f"--quiet --verbose --max-states=99 {FOR_MODELS}"),
     ("check m.fsp --format=json", "--quiet --verbose", ""),
-    ("check p.c", f"{FOR_MODELS} --system=S --each --method=direct --seed=2 --jobs=2", f"{FOR_C} --certify"),
+    ("check p.c", f"{FOR_MODELS} --system=S --each --method=direct --seed=2 --jobs=2", f"{FOR_C} --certify --max-states=99"),
     ("check p.c m.fsp", "", "--unwind=3 --fair=off"),
     ("test m.fsp", FOR_C, FOR_MODELS),
     ("test p.c", "--fair=off", "--unwind=3 --jobs=2"),

@@ -52,7 +52,8 @@ class Model:
 
     def is_endless(self):
         ask = ["--property=deadlockfree", "--method=direct", "--max-states=50000"]
-        return tenon("verify", self.file, *ask, codes=(0, 1, 3)).returncode == 3
+        done = tenon("verify", self.file, *ask, codes=(0, 1, 3))
+        return done.returncode == 3 or "answered by intervals" in done.stdout  # The search has not ended either way.
 
 
 def rule(name, model):
