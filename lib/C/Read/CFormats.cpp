@@ -152,26 +152,38 @@ FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm:
   return result;
 }
 
-/// Takes the set behind `%[`, and gives the arguments that `__is_among` needs for it. There are none if it does not
-/// end, or has a range whose meaning C leaves open.
-static std::optional<std::string> scanSet(llvm::StringRef &rest) {
-  bool isInverse = rest.consume_front("^");
-  llvm::StringRef set = rest.substr(0, rest.find(']', 1));
-  if (set.size() == rest.size())
-    return std::nullopt;
-  rest = rest.substr(set.size() + 1);
-  std::string ranges;
-  for (size_t i = 0; i < set.size(); ++i) {
-    ranges += "\\x" + llvm::toHex(set.substr(i, 1));
-    auto beginsRange = [&] { return i + 2 < set.size() && set[i + 1] == '-'; };
-    if (beginsRange()) {
-      i += 2;
-      if (set.bytes_begin()[i] < set.bytes_begin()[i - 2] || beginsRange())
-        return std::nullopt;
+namespace {
+
+/// What stands between `%[` and `]`.
+struct ScanSet {
+  llvm::StringRef members;
+  bool isInverse = false, hasEnd = true;
+
+  /// The arguments that `__is_among` needs. As in glibc, a `-` between ascending characters makes a range.
+  std::string arguments() const {
+    std::string ranges;
+    llvm::ArrayRef<uint8_t> bytes = llvm::arrayRefFromStringRef(members);
+    for (size_t i = 0; i < bytes.size(); ++i) {
+      size_t reach = bytes[i] == '-' && i > 0 && i + 1 < bytes.size() && bytes[i - 1] <= bytes[i + 1];
+      ranges += "\\x" + llvm::toHex(bytes[i - reach]) + "\\x" + llvm::toHex(bytes[i + reach]);
     }
-    ranges += "\\x" + llvm::toHex(set.substr(i, 1));
+    return "\"" + ranges + (isInverse ? "\", 0" : "\", 1");
   }
-  return "\"" + ranges + (isInverse ? "\", 0" : "\", 1");
+  bool lacksOnlyBlanks() const { return isInverse && llvm::all_of(members, llvm::isSpace); }
+};
+
+} // namespace
+
+static ScanSet takeScanSet(llvm::StringRef &rest) {
+  bool isInverse = rest.consume_front("^");
+  size_t end = rest.find(']', 1);
+  ScanSet set{rest.substr(0, end), isInverse, end != llvm::StringRef::npos};
+  rest = rest.substr(set.members.size() + 1);
+  return set;
+}
+
+static std::string assumeNoBlank(const std::string &pointer) {
+  return llvm::formatv("assume(*{0} != ' ' && (*{0} < 9 || *{0} > 13));", pointer);
 }
 
 FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given) {
@@ -212,10 +224,11 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::
     llvm::StringRef most = c.width == "0" || c.width == "*" ? "2147483647" : c.width;
     // Only printf has a precision. The library of GNU stops reading at one.
     if (c.text.contains('.')) {
-      fromText += "goto done;";
+      fromText += c.is('c') || c.is('[') ? "goto done;" : "__skip(); goto done;";
       arbitrary += "return n;";
     }
     std::string store, any;
+    bool alwaysMatches = c.is('c');
     if (c.isNumber()) {
       std::string to = c.has('*') ? "" : addTarget(c.type(), c.bits);
       fromText += llvm::formatv("__skip(); if (!*__in) goto end; if (!__get_number({0}, {1})) goto done;",
@@ -240,20 +253,24 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::
       store = "*" + to + " = __in[-1];";
       any = "*" + to + " = nondet_char();";
       if (followsBlank)
-        any += llvm::formatv("assume(*{0} != ' ' && (*{0} < 9 || *{0} > 13));", to);
+        any += assumeNoBlank(to);
     } else if (c.is('s') || c.is('[')) {
       std::string to = c.has('*') ? "0" : addTarget("char", 0);
-      std::string set = c.is('s') ? R"("\t\r  ", 0)" : scanSet(rest).value_or("");
-      if (set.empty())
-        result.refused = c.text.str() + "…";
+      ScanSet taken = c.is('s') ? ScanSet() : takeScanSet(rest);
+      if (!taken.hasEnd)
+        result.refused = c.text.str() + taken.members.str();
+      std::string set = c.is('s') ? R"("\t\r  ", 0)" : taken.arguments();
+      alwaysMatches = c.is('s') || (followsBlank && taken.lacksOnlyBlanks());
       fromText += llvm::formatv("{0} if (!__get_word({1}, {2}, {3}, {4})) goto end;", c.is('s') ? "__skip();" : "", to,
                                 1 - c.has('*'), most, set);
       any = llvm::formatv("__any_word({0}, {1}, {2});", to, most, set);
+      if (followsBlank && c.is('['))
+        any += assumeNoBlank(to);
     } else {
       result.refused = c.text.str();
     }
     followsBlank = false;
-    arbitrary += mayEnd + (c.is('c') || c.is('s') ? "" : mayDiffer);
+    arbitrary += mayEnd + (alwaysMatches ? "" : mayDiffer);
     if (c.has('*'))
       continue;
     fromText += store + "n++;";

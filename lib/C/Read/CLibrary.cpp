@@ -198,10 +198,13 @@ void qsort(struct T *a, size_t n, size_t size) {
   /* Another algorithm would write although all is in order, and would compare other pairs. */
   __copy(a, a, sizeof held);
   if (__is_strict() && !__text())
-    for (int i = 2; i < n; i++)
-      for (int j = 0; j < i - 1; j++)
-        if (__compare((void *)(a + j), (void *)(a + i)) > 0 && __compare((void *)(a + i), (void *)(a + j)) <= 0)
-          __no_order();
+    for (int i = 1, first_equal = 0; i < n; i++)
+      for (int j = i - 1; j >= 0; j--) {
+        int order = __compare((void *)(a + j), (void *)(a + i)), is_equal = !order;
+        if (order > 0) is_equal = __compare((void *)(a + i), (void *)(a + j)) > 0;
+        if (j == i - 1 && !is_equal) first_equal = i;
+        if (is_equal ? j < first_equal : order > 0 || j >= first_equal) __no_order();
+      }
 }
 void __any_qsort(char *a, size_t n, size_t size, int (*compare)(void *, void *)) {
   __need_valid(a);
@@ -217,9 +220,13 @@ void __any_qsort(char *a, size_t n, size_t size, int (*compare)(void *, void *))
     }
   memmove(a, a, size);
   if (__is_strict() && !__text())
-    for (int i = 2; i < n; i++)
-      for (int j = 0; j < i - 1; j++)
-        if (compare(a + j * size, a + i * size) > 0 && compare(a + i * size, a + j * size) <= 0) __no_order();
+    for (int i = 1, first_equal = 0; i < n; i++)
+      for (int j = i - 1; j >= 0; j--) {
+        int order = compare(a + j * size, a + i * size), is_equal = !order;
+        if (order > 0) is_equal = compare(a + i * size, a + j * size) > 0;
+        if (j == i - 1 && !is_equal) first_equal = i;
+        if (is_equal ? j < first_equal : order > 0 || j >= first_equal) __no_order();
+      }
 }
 
 char *tenon_output(void) { if (__starts_threads()) __unsupported(); return __output; }
@@ -332,8 +339,9 @@ int __get_real(int most) {
   int n = __span(__in, most);
   if (!n) return __drop_no_real(most), 0;
   int next = n < most ? tolower(__in[n]) : 0, last = tolower(__in[n - 1]);
+  int is_zero = last == '0' && n == 1 + (*__in == '-' || *__in == '+');
   int is_hex = n > 2 && (tolower(__in[1]) == 'x' || tolower(__in[2]) == 'x');
-  if (next == (is_hex ? 'p' : 'e') || (last == '0' && next == 'x') || (last == 'f' && next == 'i')) __unsupported();
+  if (next == (is_hex ? 'p' : 'e') || (is_zero && next == 'x') || (last == 'f' && next == 'i')) __unsupported();
   __in += n;
   return n;
 }

@@ -72,7 +72,7 @@ struct Tally {
 };
 } // namespace
 
-static void compareWithExactSearch(const std::string &text, seq::ThreadOptions options, std::mt19937 &random,
+static void compareWithExactSearch(const std::string &text, const seq::ThreadOptions &options, std::mt19937 &random,
                                    Tally &tally) {
   constexpr Work Patience = 2000 * WorkPerMillisecond;
   SCOPED_TRACE(text + (options.hasSpurious ? "" : "--no-spurious"));
