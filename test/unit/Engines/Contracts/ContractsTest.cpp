@@ -354,8 +354,13 @@ TEST(Contracts, AreDraftedForWhatHolds) {
     ++drafted;
     Loaded both(draft->source + text.model + "check S satisfies P using contracts;");
     ASSERT_TRUE(both.isGood) << both.errors() << draft->source;
+    // A contract by itself says nothing about other users of a channel of which its definition has both ends.
+    auto isClosedToOthers = [](const Answer &result) {
+      return result.verdict == Verdict::Unknown && result.reason.find("has both ends") != string::npos;
+    };
     for (const Answer &result : both.workspace.check())
-      ASSERT_TRUE(result.kind == CheckKind::Contract ? result.asWanted() : result.verdict == Verdict::Holds)
+      ASSERT_TRUE(result.kind == CheckKind::Contract ? result.asWanted() || isClosedToOthers(result)
+                                                     : result.verdict == Verdict::Holds)
           << draft->source;
     ASSERT_EQ(both.errors(), "");
   }
