@@ -53,7 +53,7 @@ class Model:
     def is_endless(self):
         ask = ["--property=deadlockfree", "--method=direct", "--max-states=50000"]
         done = tenon("verify", self.file, *ask, codes=(0, 1, 3))
-        return done.returncode == 3 or "answered by intervals" in done.stdout  # The search has not ended either way.
+        return done.returncode == 3 or "has too many values" in done.stdout  # A prover has answered instead.
 
 
 def rule(name, model):
