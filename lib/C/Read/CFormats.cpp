@@ -2,6 +2,7 @@
 
 #include "CLibrary.h"
 
+#include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
 
@@ -159,17 +160,33 @@ struct ScanSet {
   llvm::StringRef members;
   bool isInverse = false, hasEnd = true;
 
-  /// The arguments that `__is_among` needs. As in glibc, a `-` between ascending characters makes a range.
-  std::string arguments() const {
-    std::string ranges;
+  /// As in glibc, a `-` between ascending characters makes a range.
+  std::vector<std::pair<uint8_t, uint8_t>> ranges() const {
+    std::vector<std::pair<uint8_t, uint8_t>> all;
     llvm::ArrayRef<uint8_t> bytes = llvm::arrayRefFromStringRef(members);
     for (size_t i = 0; i < bytes.size(); ++i) {
       size_t reach = bytes[i] == '-' && i > 0 && i + 1 < bytes.size() && bytes[i - 1] <= bytes[i + 1];
-      ranges += "\\x" + llvm::toHex(bytes[i - reach]) + "\\x" + llvm::toHex(bytes[i + reach]);
+      all.emplace_back(bytes[i - reach], bytes[i + reach]);
     }
-    return "\"" + ranges + (isInverse ? "\", 0" : "\", 1");
+    return all;
   }
-  bool lacksOnlyBlanks() const { return isInverse && llvm::all_of(members, llvm::isSpace); }
+
+  /// The arguments that `__is_among` needs.
+  std::string arguments() const {
+    std::string text;
+    for (auto [low, high] : ranges())
+      text += "\\x" + llvm::toHex(low) + "\\x" + llvm::toHex(high);
+    return "\"" + text + (isInverse ? "\", 0" : "\", 1");
+  }
+
+  /// Whether the set has, or else lacks, some character that is neither 0 nor white space.
+  bool isSomeNonBlank(bool isMember) const {
+    std::vector<std::pair<uint8_t, uint8_t>> all = ranges();
+    return llvm::any_of(llvm::seq(1, 256), [&](int byte) {
+      bool isListed = llvm::any_of(all, [&](auto range) { return range.first <= byte && byte <= range.second; });
+      return !llvm::isSpace(static_cast<char>(byte)) && (isListed != isInverse) == isMember;
+    });
+  }
 };
 
 } // namespace
@@ -224,7 +241,7 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::
     llvm::StringRef most = c.width == "0" || c.width == "*" ? "2147483647" : c.width;
     // Only printf has a precision. The library of GNU stops reading at one.
     if (c.text.contains('.')) {
-      fromText += c.is('c') || c.is('[') ? "goto done;" : "__skip(); goto done;";
+      fromText += "__skip(); goto done;";
       arbitrary += "return n;";
     }
     std::string store, any;
@@ -260,12 +277,12 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::
       if (!taken.hasEnd)
         result.refused = c.text.str() + taken.members.str();
       std::string set = c.is('s') ? R"("\t\r  ", 0)" : taken.arguments();
-      alwaysMatches = c.is('s') || (followsBlank && taken.lacksOnlyBlanks());
+      alwaysMatches = c.is('s') || (followsBlank && !taken.isSomeNonBlank(/*isMember=*/false));
       fromText += llvm::formatv("{0} if (!__get_word({1}, {2}, {3}, {4})) goto end;", c.is('s') ? "__skip();" : "", to,
                                 1 - c.has('*'), most, set);
       any = llvm::formatv("__any_word({0}, {1}, {2});", to, most, set);
       if (followsBlank && c.is('['))
-        any += assumeNoBlank(to);
+        any = taken.isSomeNonBlank(/*isMember=*/true) ? any + assumeNoBlank(to) : "return n;";
     } else {
       result.refused = c.text.str();
     }

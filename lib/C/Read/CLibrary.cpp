@@ -195,15 +195,17 @@ void qsort(struct T *a, size_t n, size_t size) {
       __copy(a + j - 1, &held, sizeof held);
     }
   if (n < 2) return;
-  /* Another algorithm would write although all is in order, and would compare other pairs. */
+  /* Another algorithm would write although all is in order, and would compare other pairs. It gives the same result if
+     equal items stand together, and the comparison swaps either all of those or none. */
   __copy(a, a, sizeof held);
   if (__is_strict() && !__text())
-    for (int i = 1, first_equal = 0; i < n; i++)
+    for (int i = 1, first_equal = 0, swaps_equal = 0; i < n; i++)
       for (int j = i - 1; j >= 0; j--) {
-        int order = __compare((void *)(a + j), (void *)(a + i)), is_equal = !order;
-        if (order > 0) is_equal = __compare((void *)(a + i), (void *)(a + j)) > 0;
+        int swaps = __compare((void *)(a + j), (void *)(a + i)) > 0;
+        int is_equal = swaps == (__compare((void *)(a + i), (void *)(a + j)) > 0);
         if (j == i - 1 && !is_equal) first_equal = i;
-        if (is_equal ? j < first_equal : order > 0 || j >= first_equal) __no_order();
+        if (j == i - 1 && j == first_equal) swaps_equal = swaps;
+        if (is_equal != (j >= first_equal) || swaps != (is_equal && swaps_equal)) __no_order();
       }
 }
 void __any_qsort(char *a, size_t n, size_t size, int (*compare)(void *, void *)) {
@@ -220,12 +222,13 @@ void __any_qsort(char *a, size_t n, size_t size, int (*compare)(void *, void *))
     }
   memmove(a, a, size);
   if (__is_strict() && !__text())
-    for (int i = 1, first_equal = 0; i < n; i++)
+    for (int i = 1, first_equal = 0, swaps_equal = 0; i < n; i++)
       for (int j = i - 1; j >= 0; j--) {
-        int order = compare(a + j * size, a + i * size), is_equal = !order;
-        if (order > 0) is_equal = compare(a + i * size, a + j * size) > 0;
+        int swaps = compare(a + j * size, a + i * size) > 0;
+        int is_equal = swaps == (compare(a + i * size, a + j * size) > 0);
         if (j == i - 1 && !is_equal) first_equal = i;
-        if (is_equal ? j < first_equal : order > 0 || j >= first_equal) __no_order();
+        if (j == i - 1 && j == first_equal) swaps_equal = swaps;
+        if (is_equal != (j >= first_equal) || swaps != (is_equal && swaps_equal)) __no_order();
       }
 }
 
