@@ -101,12 +101,14 @@ void Machine::call(const Instruction &now) {
     // passed.
     ArrayRef<ScalarType> given = code.signatures[now.constant];
     ArrayRef<VarId> parameters = program.functions[callee].parameters;
-    // The library calls start routines and handlers as loosely as programs declare them, and so does `f()`.
     std::optional<ScalarType> result = program.functions[callee].result;
-    bool hasOtherResult =
-        result && !now.isDiscarded && (result->width != now.type.width || result->isFloat != now.type.isFloat);
-    if (!program.functions[now.function].isLibrary &&
-        (hasOtherResult || (!parameters.empty() && parameters.size() < given.size())))
+    bool hasOtherResult = result && !now.isDiscarded &&
+                          (result->width != now.type.width || result->isFloat != now.type.isFloat ||
+                           (result->width < 64 && result->isSigned != now.type.isSigned));
+    // The library calls start routines and handlers as loosely as programs declare them, and so does `f()`.
+    bool hasFewerParameters =
+        !program.functions[now.function].isLibrary && !parameters.empty() && parameters.size() < given.size();
+    if (hasOtherResult || hasFewerParameters)
       undefined("invalid call", "`" + Twine(program.functions[callee].name) + "` has another type than the pointer");
     for (bool passes : {false, true})
       for (auto [i, parameter] : enumerate(parameters)) {

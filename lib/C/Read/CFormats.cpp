@@ -280,9 +280,11 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::
       alwaysMatches = c.is('s') || (followsBlank && !taken.isSomeNonBlank(/*isMember=*/false));
       fromText += llvm::formatv("{0} if (!__get_word({1}, {2}, {3}, {4})) goto end;", c.is('s') ? "__skip();" : "", to,
                                 1 - c.has('*'), most, set);
+      if (followsBlank && c.is('[') && !taken.isSomeNonBlank(/*isMember=*/true))
+        arbitrary += mayEnd + "return n;";
       any = llvm::formatv("__any_word({0}, {1}, {2});", to, most, set);
       if (followsBlank && c.is('['))
-        any = taken.isSomeNonBlank(/*isMember=*/true) ? any + assumeNoBlank(to) : "return n;";
+        any += assumeNoBlank(to);
     } else {
       result.refused = c.text.str();
     }

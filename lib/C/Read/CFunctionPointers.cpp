@@ -62,7 +62,9 @@ ExprId CElaborator::callThrough(const ast::CExpr *expr, const ast::CExpr *callee
   if (is(result, ObjectType::Kind::Struct))
     operands.push_back(address(whole(temporary(result)), ScalarType::pointer(result), &nowhere));
   ExprId id = make(Op::CallThrough, valueType(result), expr->source, expr->mark, operands);
-  program.exprs[id].isDiscarded = isLibrary || discarded.contains(expr);
+  // Many start routines return nothing, or have another type than POSIX asks for.
+  bool runsThread = isLibrary && program.functions[function].name == "__thread_run";
+  program.exprs[id].isDiscarded = runsThread || discarded.contains(expr);
   return id;
 }
 
