@@ -1,7 +1,8 @@
 //===- ClosedChannels.cpp - Messages that a contract by itself does not see -===//
 //
-// A closed channel has up to three labels: its own, and the output and the clearing of its buffer. A system has to
-// leave each of them to the users and the buffer that it has in the definition by itself.
+// The users of a channel are those who agree on the name of its input. It has up to two more labels, which any of them
+// may rename: the output and the clearing of its buffer. A system has to leave each label to the users and the buffer
+// that it has in the definition by itself.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,7 +13,6 @@
 #include "tenon/Check/Goals/OpenVariables.h"
 
 #include "llvm/ADT/DenseSet.h"
-#include "llvm/ADT/SmallPtrSet.h"
 
 using namespace llvm;
 
@@ -31,8 +31,9 @@ struct Use {
   Way way;
 };
 
+/// A closed channel as one of its users names it.
 struct ClosedChannel {
-  const SystemLeaf *writer;
+  const SystemLeaf *user;
   const ChannelModel *channel;
 };
 
@@ -54,6 +55,7 @@ private:
   bool isOwn(const Use &use, const Way &way) const {
     return isMember(*use.leaf) && innerName(use.way) == innerName(way);
   }
+  bool isOwnBuffer(const SystemLeaf &buffer) const;
   ArrayRef<Use> usesOf(LabelId name) const;
   Lowered<const SystemLeaf *> otherProcessOn(const Way &way) const;
   std::string describeUser(const SystemLeaf &other) const;
@@ -73,6 +75,15 @@ static std::vector<Way> waysOf(LabelId label, const SystemLeaf &leaf, const Mode
   return ways;
 }
 
+static const ChannelModel &inputOf(const ChannelModel &end, const Model &model) {
+  return end.buffer ? model.channels[end.buffer->reads.front()] : end;
+}
+
+static bool isBuffer(const SystemLeaf &leaf) {
+  return leaf.component && leaf.component->isBuffer;
+}
+
+/// The reader of a buffer counts both at its output and at its input.
 static CopyInSystem::UsesByName usesIn(const SystemModel &system, const Model &model) {
   CopyInSystem::UsesByName uses;
   for (const SystemLeaf &leaf : system.leaves) {
@@ -82,18 +93,18 @@ static CopyInSystem::UsesByName usesIn(const SystemModel &system, const Model &m
       for (const Way &way : waysOf(label, leaf, model))
         uses[way.back()].push_back({&leaf, kind, way});
     };
-    for (uint32_t number : leaf.component->reads)
-      add(model.channels[number].label, Use::Kind::Reads);
+    for (uint32_t number : leaf.component->reads) {
+      const ChannelModel &end = model.channels[number];
+      add(end.label, Use::Kind::Reads);
+      if (end.buffer && !isBuffer(leaf))
+        add(inputOf(end, model).label, Use::Kind::Reads);
+    }
     for (uint32_t number : leaf.component->writes)
       add(model.channels[number].label, Use::Kind::Writes);
     for (LabelId action : leaf.component->alphabet)
       add(action, Use::Kind::Acts);
   }
   return uses;
-}
-
-static bool isBuffer(const SystemLeaf &leaf) {
-  return leaf.component && leaf.component->isBuffer;
 }
 
 bool CopyInSystem::isMember(const SystemLeaf &leaf) const {
@@ -106,30 +117,38 @@ ArrayRef<Use> CopyInSystem::usesOf(LabelId name) const {
   return found == uses.end() ? ArrayRef<Use>() : ArrayRef(found->second);
 }
 
-/// The label that the readers of a channel have.
-static LabelId outputOf(const ChannelModel &channel, const Model &model) {
-  return channel.buffer ? model.channels[channel.buffer->writes.front()].label : channel.label;
-}
-
 std::vector<ClosedChannel> CopyInSystem::closedChannels() const {
   std::vector<ClosedChannel> closed;
   for (uint32_t number : copy.leaves) {
-    const SystemLeaf &writer = system.leaves[number];
-    if (!writer.component || !isMember(writer))
+    const SystemLeaf &user = system.leaves[number];
+    if (!user.component || !isMember(user))
       continue;
-    for (uint32_t written : writer.component->writes) {
-      const ChannelModel &channel = model.channels[written];
-      // Without a buffer, a thread does not meet itself, so the environment stays the partner of the only user.
-      auto hasReader = [&](const Way &way) {
-        return any_of(usesOf(way.back()), [&](const Use &use) {
-          return use.kind == Use::Kind::Reads && isOwn(use, way) && (channel.buffer || use.leaf != &writer);
-        });
-      };
-      if (any_of(waysOf(outputOf(channel, model), writer, model), hasReader))
-        closed.push_back({&writer, &channel});
-    }
+    for (auto [ends, otherKind] :
+         {std::pair(&user.component->reads, Use::Kind::Writes), std::pair(&user.component->writes, Use::Kind::Reads)})
+      for (uint32_t end : *ends) {
+        const ChannelModel &channel = inputOf(model.channels[end], model);
+        // Without a buffer, a thread does not meet itself, so the environment stays the partner of the only user.
+        auto hasPartner = [&, wanted = otherKind](const Way &way) {
+          return any_of(usesOf(way.back()), [&](const Use &use) {
+            return use.kind == wanted && isOwn(use, way) && (channel.buffer || use.leaf != &user);
+          });
+        };
+        if (any_of(waysOf(channel.label, user, model), hasPartner))
+          closed.push_back({&user, &channel});
+      }
   }
   return closed;
+}
+
+/// Whether members of the copy both write and read a buffer.
+bool CopyInSystem::isOwnBuffer(const SystemLeaf &buffer) const {
+  LabelId input = model.channels[buffer.component->reads.front()].label;
+  return any_of(labelsInSystem(input, buffer, *model.labels), [&](LabelId name) {
+    auto hasMember = [&](Use::Kind kind) {
+      return any_of(usesOf(name), [&](const Use &use) { return use.kind == kind && isMember(*use.leaf); });
+    };
+    return hasMember(Use::Kind::Reads) && hasMember(Use::Kind::Writes);
+  });
 }
 
 /// A process that has the name at the end of this way, but not in the definition by itself. It may be null.
@@ -158,20 +177,19 @@ Lowered<std::string> CopyInSystem::changeOf(const ClosedChannel &closed) const {
   const ComponentModel *buffer = closed.channel->buffer.get();
   SmallVector<LabelId, 3> labels = {closed.channel->label};
   if (buffer)
-    labels.append({outputOf(*closed.channel, model), buffer->alphabet.front()});
-  SmallPtrSet<const SystemLeaf *, 2> buffers;
+    labels.append({model.channels[buffer->writes.front()].label, buffer->alphabet.front()});
   SmallDenseSet<LabelId> innerInputs;
+  bool hasSecondBuffer = false;
   for (LabelId label : labels)
-    for (const Way &way : waysOf(label, *closed.writer, model)) {
-      if (label == labels.front())
-        innerInputs.insert(innerName(way));
+    for (const Way &way : waysOf(label, *closed.user, model)) {
+      hasSecondBuffer |= buffer && label == labels.front() && !innerInputs.insert(innerName(way)).second;
       bool isClearing = buffer && label == labels.back(), hasOwnUser = false;
       for (const Use &use : usesOf(way.back())) {
         // An action with the name of a message only follows it.
         if (use.kind == Use::Kind::Acts && !isClearing)
           continue;
         if (buffer && isBuffer(*use.leaf))
-          buffers.insert(use.leaf);
+          hasSecondBuffer |= !isOwnBuffer(*use.leaf);
         else if (isOwn(use, way))
           hasOwnUser = true;
         else
@@ -184,8 +202,8 @@ Lowered<std::string> CopyInSystem::changeOf(const ClosedChannel &closed) const {
       if (*process)
         return describeUser(**process);
     }
-  if (buffers.size() > innerInputs.size())
-    return "that stays as it is, but '" + system.name + "' gives it a second buffer";
+  if (hasSecondBuffer)
+    return "that has a single buffer, but it has a second one in '" + system.name + "'";
   return std::string();
 }
 
