@@ -62,7 +62,9 @@ Value Translator::callThrough(const Expr &node, llvm::ArrayRef<Value> operands) 
   }
   FunctionId function = program.pointedFunctions[static_cast<size_t>(position)];
   const Function &callee = program.functions[function];
-  if (callee.parameters.size() >= operands.size() || (!callee.result && !node.isDiscarded))
+  // The machine judges the calls that do not fit exactly. Only start routines and `f()` may leave out their parameters.
+  bool hasOtherParameters = !callee.parameters.empty() && callee.parameters.size() != operands.size() - 1;
+  if (hasOtherParameters || (!node.isDiscarded && callee.result != node.type))
     writer.decline("the call through a pointer of another type");
   std::vector<Value> arguments;
   for (auto [parameter, id, given] :

@@ -104,7 +104,8 @@ void Machine::call(const Instruction &now) {
     std::optional<ScalarType> result = program.functions[callee].result;
     bool hasOtherResult = result && !now.isDiscarded &&
                           (result->width != now.type.width || result->isFloat != now.type.isFloat ||
-                           (result->width < 64 && result->isSigned != now.type.isSigned));
+                           (result->width < 64 && result->isSigned != now.type.isSigned) ||
+                           ((result->isStruct || now.type.isStruct) && *result != now.type));
     // The library calls start routines and handlers as loosely as programs declare them, and so does `f()`.
     bool hasFewerParameters =
         !program.functions[now.function].isLibrary && !parameters.empty() && parameters.size() < given.size();

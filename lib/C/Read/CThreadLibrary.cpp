@@ -500,6 +500,7 @@ int clock_gettime(int which, long *to) {
 }
 int timespec_get(long *to, int base) { return base == 1 && !clock_gettime(0, to); }
 double difftime(long a, long b) { return a - b; }
+unsigned sleep(long n) { return __pause(1); }
 int nanosleep(long *time, void *rest) {
   if (*time < 0 || !__thread_is_time(time)) return errno = EINVAL, -1;
   return __pause(1);
@@ -625,7 +626,7 @@ static std::string uniformFunctions() {
   static constexpr std::pair<const char *, const char *> Groups[] = {
       {"(void) { return 0; }", "__sync_synchronize __builtin_ia32_pause"},
       {"(void) { return __pause(0); }", "sched_yield pthread_yield thrd_yield"},
-      {"(long n) { return __pause(1); }", "sleep usleep"},
+      {"(long n) { return __pause(1); }", "usleep"},
       {"(long n) { return 0; }", "srand srandom"},
       {"(int order) { return 0; }",
        "atomic_thread_fence atomic_signal_fence __atomic_thread_fence __atomic_signal_fence"},
