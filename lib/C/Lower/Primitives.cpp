@@ -64,6 +64,8 @@ ExprRef Translator::countOf(const Expr &node, const ExprRef &bytes) {
 }
 
 Value Translator::allocate(const Expr &node, const ExprRef &bytes, bool hasZeros) {
+  if (std::optional<int64_t> known = knownValueOf(bytes); known && program.isOversized(node.type.pointee, *known))
+    writer.decline("the large block");
   Object &object = objects.allocation(context, node.type.pointee);
   Value pointer = pointers.allocate(object, cellsIn(bytes, node.type.pointee));
   if (hasZeros)

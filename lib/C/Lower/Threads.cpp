@@ -76,8 +76,10 @@ Value Translator::callThrough(const Expr &node, llvm::ArrayRef<Value> operands) 
   }
   if (writer.unit != 0 && !std::exchange(thread.isNamed, true))
     result.units[writer.unit].name = callee.name + "#" + std::to_string(writer.unit);
-  Value returned = invoke(function, arguments, node.isDiscarded ? Result::Optional : Result::Required);
-  return callee.result ? convert(returned, *callee.result, node.type) : Value();
+  if (callee.result == node.type || (callee.result && callee.result->isPointer() && node.type.isPointer()))
+    return invoke(function, arguments, node.isDiscarded ? Result::Optional : Result::Required);
+  invoke(function, arguments, Result::Dropped);
+  return openResult(node.type);
 }
 
 Value Translator::startThread(const Expr &node) {

@@ -97,10 +97,19 @@ Value Translator::invoke(FunctionId function, llvm::ArrayRef<Value> arguments, R
   return own.result != Result::Dropped ? objects.get(objectFor(callee.resultVariable), number(0)).value : Value();
 }
 
+/// A caller that takes a result which the function has not given may get any number.
+Value Translator::openResult(ScalarType type) {
+  ExprRef any = writer.receive({None, type});
+  integers.assumeWithin(any, type);
+  return {any};
+}
+
 void Translator::giveBack(ExprId returned) {
   Value given = returned == None ? Value() : value(returned, frame->result != Result::Dropped);
   if (!frame->caller)
     return writer.halt(writer.takeFlow());
+  if (returned == None && frame->result == Result::Optional && writer.isReached())
+    given = openResult(*program.functions[frame->function].result);
   if (frame->result != Result::Dropped) {
     writer.check(ir::truth(returned != None || frame->result == Result::Optional || !options.checkUndefined));
     objects.put(objectFor(program.functions[frame->function].resultVariable), number(0), {given});

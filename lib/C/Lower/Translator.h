@@ -51,6 +51,7 @@ private:
   /// Counts a node, and says whether it is to be translated.
   bool visit();
   Object &objectFor(VarId variable);
+  Value openResult(ScalarType type);
   Value invoke(FunctionId function, llvm::ArrayRef<Value> arguments, Result wanted);
   void giveBack(ExprId returned);
 

@@ -23,7 +23,7 @@ std::string Machine::nameOf(ObjectFacts facts, std::optional<int64_t> offset) co
 void Machine::miss(Value pointer, int64_t size, const char *what) {
   constexpr int64_t NullPage = 4096;
   if (pointer.kind == Kind::Open || pointer.kind == Kind::Pieces)
-    return cut(Gap::Kind::Address);
+    return cut(whyNoNumber(pointer));
   if (!checksBounds)
     return;
   auto fail = [&](const char *why, const Twine &detail) {
@@ -210,6 +210,15 @@ void Machine::takeString(const Instruction &now) {
   for (int64_t i = 0; i < length && !isOver; ++i)
     write(pointer.movedBy(i), 1, input(static_cast<InputId>(now.constant), ScalarType::character(), i));
   write(pointer.movedBy(length), 1, {});
+}
+
+Value Machine::allocateBlock(const Instruction &now) {
+  int64_t bytes = number(0);
+  if (bytes >= 0 && bytes <= now.size)
+    return allocate(now.type.pointee, bytes, number(1));
+  if (bytes >= 0 && bytes < ImpossibleBlock)
+    noteGap(Gap::Kind::Size);
+  return {};
 }
 
 Value Machine::declareObject(const Instruction &now) {

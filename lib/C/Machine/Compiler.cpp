@@ -285,11 +285,9 @@ private:
       return apply({.code = Code::Fill, .type = node.type}, node.operands);
     case Primitive::Copy:
       return apply({.code = Code::Copy, .type = node.type}, node.operands);
-    case Primitive::Allocate: {
-      const ObjectType &element = program.types[node.type.pointee];
-      int64_t most = (MostCells / element.cells + 1) * element.bytes - 1;
-      return apply({.code = Code::Allocate, .size = most, .type = node.type}, node.operands);
-    }
+    case Primitive::Allocate:
+      return apply({.code = Code::Allocate, .size = program.largestBlock(node.type.pointee), .type = node.type},
+                   node.operands);
     default:
       return apply({.code = Code::Primitive, .constant = node.constant}, node.operands);
     }

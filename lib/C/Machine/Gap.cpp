@@ -32,6 +32,10 @@ std::string describeGap(Gap::Kind kind, const std::string &at) {
     return "the atomic section" + at + " has too many rounds or choices";
   case Kind::Width:
     return "too many numbers" + at + " need more than 64 bits";
+  case Kind::Result:
+    return "the result of a thread is needed" + at + ", but its function returns nothing, or another type";
+  case Kind::Size:
+    return "the block that is allocated" + at + " has more than 2^28 values, so only its failure was checked";
   }
   llvm_unreachable("all gaps are listed");
 }

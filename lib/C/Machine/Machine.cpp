@@ -35,6 +35,16 @@ void Machine::forgetValues() {
   bigNumbers.clear();
 }
 
+Gap::Kind Machine::whyNoNumber(Value value) const {
+  if (value.kind == Kind::Pieces)
+    for (const Piece &piece : pieces.of(value))
+      if (piece.whole.kind != Kind::Number)
+        return whyNoNumber(piece.whole);
+  if (value.kind == Kind::Open)
+    return static_cast<Gap::Kind>(value.bits);
+  return value.kind == Kind::Thread || value.kind == Kind::Handle ? Gap::Kind::Identity : Gap::Kind::Address;
+}
+
 int64_t Machine::asNumber(size_t position) {
   Value value = decide(operand(position));
   switch (value.kind) {
@@ -42,11 +52,8 @@ int64_t Machine::asNumber(size_t position) {
     return value.bits;
   case Kind::Big:
     return *bigs[value.bits] < 0 ? INT64_MIN : INT64_MAX;
-  case Kind::Open:
-    cut(static_cast<Gap::Kind>(value.bits));
-    return 0;
   default:
-    cut(value.kind == Kind::Thread || value.kind == Kind::Handle ? Gap::Kind::Identity : Gap::Kind::Address);
+    cut(whyNoNumber(value));
     return 0;
   }
 }
@@ -82,11 +89,19 @@ Value Machine::passThrough(size_t position, ScalarType from, ScalarType to) {
   return {Program::normalize(to, number(position))};
 }
 
+/// Whether the result of a function can be taken for one of the type that a call through a pointer expects.
+static bool fitsCall(ScalarType result, ScalarType expected) {
+  if (result.isStruct || expected.isStruct)
+    return result == expected;
+  return result.width == expected.width && result.isFloat == expected.isFloat &&
+         (result.width == 64 || result.isSigned == expected.isSigned);
+}
+
 void Machine::call(const Instruction &now) {
   bool isDirect = now.code == Code::Call;
   Value pointer = isDirect ? Value{now.constant, Kind::Function} : decide(operand(0));
   if (pointer.kind == Kind::Open || pointer.kind == Kind::Pieces)
-    return cut(Gap::Kind::Address);
+    return cut(whyNoNumber(pointer));
   if (pointer.kind != Kind::Function) {
     report(Fault::OutOfBounds, "call through an invalid pointer", "");
     return stop(Stop::Fault);
@@ -102,10 +117,7 @@ void Machine::call(const Instruction &now) {
     ArrayRef<ScalarType> given = code.signatures[now.constant];
     ArrayRef<VarId> parameters = program.functions[callee].parameters;
     std::optional<ScalarType> result = program.functions[callee].result;
-    bool hasOtherResult = result && !now.isDiscarded &&
-                          (result->width != now.type.width || result->isFloat != now.type.isFloat ||
-                           (result->width < 64 && result->isSigned != now.type.isSigned) ||
-                           ((result->isStruct || now.type.isStruct) && *result != now.type));
+    bool hasOtherResult = result && !now.isDiscarded && !fitsCall(*result, now.type);
     // The library calls start routines and handlers as loosely as programs declare them, and so does `f()`.
     bool hasFewerParameters =
         !program.functions[now.function].isLibrary && !parameters.empty() && parameters.size() < given.size();
@@ -128,11 +140,15 @@ void Machine::leave(Value result) {
   frames.pop_back();
   running = &instruction();
   own = &registers[frames.back().base];
-  if (result.kind == Kind::Unset) {
-    if (!running->isDiscarded)
-      undefined("missing return value", "`" + Twine(callee.name) + "` gives back no value");
-    result = {};
+  if (running->isDiscarded) {
+    if (running->code == Code::CallThrough &&
+        (result.kind == Kind::Unset || !callee.result || !fitsCall(*callee.result, running->type)))
+      result = {static_cast<int64_t>(Gap::Kind::Result), Kind::Open};
+  } else if (result.kind == Kind::Unset) {
+    undefined("missing return value", "`" + Twine(callee.name) + "` gives back no value");
   }
+  if (result.kind == Kind::Unset)
+    result = {};
   finish(result);
 }
 
@@ -251,11 +267,9 @@ uint64_t Machine::run(uint64_t most) {
       destroy(operand(0));
       ++frame.at;
       break;
-    case Code::Allocate: {
-      int64_t bytes = number(0);
-      give(bytes < 0 || bytes > now.size ? Value() : allocate(now.type.pointee, bytes, number(1)));
+    case Code::Allocate:
+      give(allocateBlock(now));
       break;
-    }
     case Code::Primitive:
       give(primitive(now));
       break;

@@ -130,10 +130,7 @@ Value Machine::computeOnOthers(const Instruction &now) {
   if (std::optional<Value> result =
           now.operandType.isFloat || now.type.isFloat ? std::nullopt : computeOnAddress(now, a, b))
     return *result;
-  Value other = isInteger(a) ? b : a;
-  if (other.kind == Kind::Open)
-    return open(now, static_cast<Gap::Kind>(other.bits));
-  return open(now, other.kind == Kind::Thread || other.kind == Kind::Handle ? Gap::Kind::Identity : Gap::Kind::Address);
+  return open(now, whyNoNumber(isInteger(a) || b.kind == Kind::Open ? b : a));
 }
 
 Value Machine::compute(const Instruction &now) {

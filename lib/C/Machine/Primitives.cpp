@@ -23,7 +23,7 @@ void Machine::reportMisuse() {
 
 void Machine::freeBlock(Value pointer) {
   if (pointer.kind == Kind::Open || pointer.kind == Kind::Pieces)
-    return cut(Gap::Kind::Address);
+    return cut(whyNoNumber(pointer));
   ObjectFacts facts = pointer.isAddress() ? factsOf(pointer, /*isAccess=*/false) : ObjectFacts();
   if (!pointer.isAddress() || facts.variable != None || pointer.offset() != 0)
     undefined("invalid `free`", "`malloc` has not given this pointer");

@@ -62,9 +62,7 @@ ExprId CElaborator::callThrough(const ast::CExpr *expr, const ast::CExpr *callee
   if (is(result, ObjectType::Kind::Struct))
     operands.push_back(address(whole(temporary(result)), ScalarType::pointer(result), &nowhere));
   ExprId id = make(Op::CallThrough, valueType(result), expr->source, expr->mark, operands);
-  // Many start routines return nothing, or have another type than POSIX asks for.
-  bool runsThread = isLibrary && program.functions[function].name == "__thread_run";
-  program.exprs[id].isDiscarded = runsThread || discarded.contains(expr);
+  program.exprs[id].isDiscarded = discarded.contains(expr);
   return id;
 }
 

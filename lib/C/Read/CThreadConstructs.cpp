@@ -42,6 +42,11 @@ std::optional<ExprId> CElaborator::threadCall(const ast::CExpr *expr) {
     program.exprs[id].constant = static_cast<int64_t>(which);
     return id;
   }
+  if (isLibrary && expr->name == "__loosely") {
+    ExprId call = value(expr->operands.front());
+    program.exprs[call].isDiscarded = true;
+    return call;
+  }
   std::string text = threadLibraryText(expr->name);
   if (text.empty() || (!isLibrary && expr->name.starts_with("__thread_")))
     return std::nullopt;

@@ -1,7 +1,8 @@
 //===- CThreadLibrary.cpp - Threads, locks and atomics --------------------===//
 //
 // The texts have the words of CLibrary.cpp, and the ThreadPrimitives as `__begin`, `__await` and so on. Functions named
-// `__thread_…` are private. A parameter whose name ends in `order` is a memory order.
+// `__thread_…` are private. A parameter whose name ends in `order` is a memory order. `__loosely(call)` accepts a
+// function that returns nothing, or another type, as many start routines do. The result is then open.
 //
 //===----------------------------------------------------------------------===//
 
@@ -46,19 +47,23 @@ int __thread_attribute(int *attributes) {
   if (*attributes == DESTROYED) return __misuse("the attributes have been destroyed");
   return *attributes;
 }
-int pthread_create(unsigned long *thread, int *attributes, void *(*routine)(void *), void *argument) {
-  int detaches = __thread_attribute(attributes);
+int pthread_create(unsigned long *thread, int *attributes, void *routine, void *argument) {
+  return __thread_create(thread, __thread_attribute(attributes), routine, argument, 0);
+}
+int __thread_create(unsigned long *thread, int detaches, void *routine, void *argument, int gives_int) {
   if (!routine) __misuse("the start routine is NULL");
   *thread = 0; /* The store is not atomic, but it comes before the new thread runs, as in glibc. */
   __begin();
   int id = __admit(detaches);
   __exists[id] = 1;
   __is_detached[id] = detaches;
-  *thread = __start(id, __thread_run(routine, argument));
+  if (gives_int) *thread = __start(id, __thread_run_int(routine, argument));
+  else *thread = __start(id, __thread_run(routine, argument));
   __end();
   return 0;
 }
-void __thread_run(void *(*routine)(void *), void *argument) { pthread_exit(routine(argument)); }
+void __thread_run(void *(*routine)(void *), void *argument) { pthread_exit(__loosely(routine(argument))); }
+void __thread_run_int(int (*routine)(void *), void *argument) { thrd_exit(__loosely(routine(argument))); }
 void __thread_forget(int id, int is_joined) {
   __exists[id] = __has_ended[id] = __is_detached[id] = 0;
   __result[id] = 0;
@@ -448,7 +453,7 @@ int sem_getvalue(int *s, int *value) {
 static constexpr StringLiteral StandardThreadsSource = R"c(
 int __thread_status(int error) { return !error ? 0 : error == EBUSY ? 1 : error == ETIMEDOUT ? 4 : 2; }
 int thrd_create(unsigned long *thread, void *routine, void *argument) {
-  return pthread_create(thread, 0, routine, argument);
+  return __thread_create(thread, 0, routine, argument, 1);
 }
 int thrd_join(unsigned long id, int *result) {
   void *value;

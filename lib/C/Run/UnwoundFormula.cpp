@@ -1093,6 +1093,9 @@ Term UnwoundFormula::Builder::primitive(ExprId id, Term guard) {
     memory.expectResized();
     return nothing;
   case Primitive::Allocate:
+    // The machine says that the code behind a test of the pointer is not checked.
+    if (tenon::isConstant(given[0]) && program.isOversized(node.type.pointee, ScalarTerms::numberOf(given[0])))
+      fail(id, {reached, guard});
     return allocate(node, given[0], given[1]);
   case Primitive::Free:
     fail(id, {terms.boolean(options.checkUndefined), reached, guard,

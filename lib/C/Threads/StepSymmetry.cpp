@@ -112,8 +112,9 @@ Value StepMachine::hideArgument(FunctionId routine, Value argument) {
 bool StepMachine::mayChangeLater(Value value) const {
   if (value.kind == Kind::Pointer)
     return places.object(value.object()).kind != Object::Kind::Global;
-  return !is_contained({Kind::Number, Kind::Function, Kind::Unset, Kind::Ignored, Kind::Forgotten, Kind::Argument},
-                       value.kind);
+  return !is_contained(
+      {Kind::Number, Kind::Function, Kind::Unset, Kind::Open, Kind::Ignored, Kind::Forgotten, Kind::Argument},
+      value.kind);
 }
 
 void StepMachine::endMember() {

@@ -22,6 +22,8 @@ struct Gap {
     Library,
     Section,
     Width,
+    Result, ///< A function has returned nothing, or another type than its caller takes.
+    Size,   ///< A block is too large for Tenon, but perhaps not for the platform.
   };
   Kind kind = Kind::Threads;
   llvm::SMRange range;

@@ -150,6 +150,7 @@ private:
   void leave(Value result);
   void claim(const Instruction &now);
   Value readVariable(const Instruction &now);
+  Gap::Kind whyNoNumber(Value value) const;
   int64_t asNumber(size_t position);
 
   // Memory (Accesses.cpp).
@@ -168,6 +169,7 @@ private:
   void store(const Instruction &now);
   bool fillOrCopy(const Instruction &now);
   void takeString(const Instruction &now);
+  Value allocateBlock(const Instruction &now);
   Value declareObject(const Instruction &now);
 
   // Operators (Operators.cpp).

@@ -56,6 +56,8 @@ constexpr int64_t MostCells = int64_t(1) << 28;
 constexpr int64_t MostArbitraryCells = 65536;
 /// No object has so many bytes.
 constexpr int64_t FarApart = int64_t(1) << 33;
+/// No address space has room for a block of so many bytes, so `malloc` is sure to fail.
+constexpr int64_t ImpossibleBlock = int64_t(1) << 47;
 constexpr int64_t pointerTo(int64_t object) {
   return object << 32;
 }
@@ -196,7 +198,7 @@ struct Expr {
   /// is evaluated first, then operand 1, and only then is the target read (C11 6.5.16.2).
   bool isCompound = false;
   bool isMember = false;    ///< Offset: it leads to the part of an aggregate that begins at the cell operand 1.
-  bool isDiscarded = false; ///< Call: nothing uses the result, so there need not be one.
+  bool isDiscarded = false; ///< Call: there need not be a result, mostly because nothing uses it.
   bool isAtomic = false;    ///< It reads or writes an `_Atomic` place. A compound assignment does both at once.
   UnitId unit = None;
   /// A Constant's value, normalized for its type. An unsigned 64-bit value is stored as its bit pattern.
@@ -353,6 +355,14 @@ struct Program {
   bool isLaidOutAlike(TypeId a, TypeId b) const;
   /// Whether that cell is within a mutex or the like. The type may be None.
   bool isOpaqueCell(TypeId type, int64_t cell) const;
+  /// How many bytes a block with such elements can have.
+  int64_t largestBlock(TypeId element) const {
+    return (MostCells / types[element].cells + 1) * types[element].bytes - 1;
+  }
+  /// Whether a block is larger than that, although the platform may have room for it.
+  bool isOversized(TypeId element, int64_t bytes) const {
+    return bytes > largestBlock(element) && bytes < ImpossibleBlock;
+  }
   /// Returns the name of a cell, such as `grid[1][2].x`.
   std::string cellName(const Variable &variable, int64_t cell) const;
   /// `value` as a variable of that type holds it.
