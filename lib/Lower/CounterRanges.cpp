@@ -83,7 +83,7 @@ void CounterAnalysis::reach(Location location, SmallDomain values, bool goesBack
 /// Returns false if the variable has no small bounds after the step.
 bool CounterAnalysis::take(const ProgramTransition &step) {
   const ProgramAction &action = step.action.general();
-  Term value = terms.variable(id, Sort::integer());
+  Term old = terms.variable(id, Sort::integer()), value = old;
   RangeSimplifier intervals(program.variables, terms);
   intervals.assume(value, {DynamicAPInt(reached[step.from]->low), DynamicAPInt(reached[step.from]->high)});
   for (Term guard : {action.guard, action.guardAfter})
@@ -95,7 +95,9 @@ bool CounterAnalysis::take(const ProgramTransition &step) {
   std::optional<SmallDomain> values = smallDomainWithin(intervals.bounds(value));
   if (!values)
     return false;
-  all = hullOf(all, *values);
+  // A step that leaves the variable alone adds no value, however far its interval has been widened.
+  if (value != old)
+    all = hullOf(all, *values);
   if (step.to != ErrorLocation)
     reach(step.to, *values, step.to <= step.from);
   return true;
