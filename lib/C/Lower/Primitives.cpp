@@ -64,8 +64,9 @@ ExprRef Translator::countOf(const Expr &node, const ExprRef &bytes) {
 }
 
 Value Translator::allocate(const Expr &node, const ExprRef &bytes, bool hasZeros) {
-  if (std::optional<int64_t> known = knownValueOf(bytes); known && program.isOversized(node.type.pointee, *known))
-    writer.decline("the large block");
+  // Only a size that depends on an input may be taken to fail, since that input also has smaller values.
+  if (knownValueOf(bytes) || !program.takesInput())
+    writer.check(notOf(isBetween(bytes, program.largestBlock(node.type.pointee) + 1, ImpossibleBlock - 1)));
   Object &object = objects.allocation(context, node.type.pointee);
   Value pointer = pointers.allocate(object, cellsIn(bytes, node.type.pointee));
   if (hasZeros)

@@ -64,7 +64,8 @@ Value Translator::callThrough(const Expr &node, llvm::ArrayRef<Value> operands) 
   const Function &callee = program.functions[function];
   // The machine judges the calls that do not fit exactly. Only start routines and `f()` may leave out their parameters.
   bool hasOtherParameters = !callee.parameters.empty() && callee.parameters.size() != operands.size() - 1;
-  if (hasOtherParameters || (!node.isDiscarded && callee.result != node.type))
+  if (hasOtherParameters ||
+      ((!node.isDiscarded || callee.result.value_or(node.type).isStruct) && callee.result != node.type))
     writer.decline("the call through a pointer of another type");
   std::vector<Value> arguments;
   for (auto [parameter, id, given] :

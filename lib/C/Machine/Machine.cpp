@@ -117,7 +117,8 @@ void Machine::call(const Instruction &now) {
     ArrayRef<ScalarType> given = code.signatures[now.constant];
     ArrayRef<VarId> parameters = program.functions[callee].parameters;
     std::optional<ScalarType> result = program.functions[callee].result;
-    bool hasOtherResult = result && !now.isDiscarded && !fitsCall(*result, now.type);
+    // The room for a struct is passed as an argument, so it matters even if nobody looks at the result.
+    bool hasOtherResult = result && (!now.isDiscarded || result->isStruct) && !fitsCall(*result, now.type);
     // The library calls start routines and handlers as loosely as programs declare them, and so does `f()`.
     bool hasFewerParameters =
         !program.functions[now.function].isLibrary && !parameters.empty() && parameters.size() < given.size();

@@ -56,7 +56,7 @@ std::pair<int64_t, double> Machine::readReal(Value from, int64_t most, bool isFl
     if (letter.kind != Kind::Number)
       cut(Gap::Kind::Address);
     auto c = static_cast<char>(letter.bits);
-    if (letter.kind != Kind::Number || (!isAlnum(c) && !StringRef("+-.").contains(c)))
+    if (letter.kind != Kind::Number || (!isAlnum(c) && !StringRef("+-.()_").contains(c)))
       break;
     word += c;
   }

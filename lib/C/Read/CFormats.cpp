@@ -250,6 +250,8 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::
       std::string to = c.has('*') ? "" : addTarget(c.type(), c.bits);
       fromText += llvm::formatv("__skip(); if (!*__in) goto end; if (!__get_number({0}, {1})) goto done;",
                                 c.letter == 'i' ? 0 : c.base(), most);
+      if (c.has('*'))
+        fromText += "if (__reads_errno() && (__is_huge || __number > 9223372036854775807)) __unsupported();";
       // A signed type has one more negative number than positive ones.
       store = llvm::formatv("size = __number{1};"
                             "if (__is_huge || ({2})size != size || ({2})size < 0) __too_large({3});"

@@ -160,7 +160,9 @@ struct T *malloc(size_t n) {
   return p;
 }
 struct T *calloc(size_t n, size_t size) {
-  struct T *p = n && size && (n > 4294967295 || size > 4294967295) ? 0 : __allocate(n * size, 1);
+  /* A product that could wrap around is at least 2^47. Telling that by a division would slow the solver down. */
+  size_t less = n < size ? n : size, more = n < size ? size : n;
+  struct T *p = less && more >= (less < 32768 ? 140737488355328 : 4294967296) ? 0 : __allocate(n * size, 1);
   if (__reads_errno() && !p) __unsupported();
   return p;
 }

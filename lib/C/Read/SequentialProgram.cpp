@@ -16,6 +16,13 @@ std::optional<FunctionId> Program::findFunction(llvm::StringRef name) const {
   return std::nullopt;
 }
 
+bool Program::takesInput() const {
+  return llvm::any_of(exprs, [](const Expr &node) { return node.op == Op::Input; }) ||
+         llvm::any_of(stmts, [](const Stmt &statement) {
+           return statement.kind == StmtKind::Arbitrary || statement.kind == StmtKind::ArbitraryString;
+         });
+}
+
 TypeId Program::innermost(TypeId type) const {
   while (types[type].kind == ObjectType::Kind::Array)
     type = types[type].element;

@@ -338,6 +338,8 @@ struct Program {
   /// A copy of one node, with the same operands.
   ExprId cloneExpr(ExprId id) { return addExpr(Expr(exprs[id])); }
   std::optional<FunctionId> findFunction(llvm::StringRef name) const;
+  /// Whether it asks for an arbitrary value anywhere. Variables that lack an initializer do not count.
+  bool takesInput() const;
   /// Whether a place comes after one of the declarations, in the same file.
   bool isDeclared(llvm::ArrayRef<llvm::SMRange> declarations, llvm::SMLoc place) const;
   /// What remains of a type without the dimensions of arrays.
