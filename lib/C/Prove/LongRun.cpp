@@ -35,7 +35,9 @@ std::optional<Answer> decideByLongRun(const Program &program, const SourceMgr &s
     return answer;
   answer.notes.push_back("the run has " + std::to_string(outcome.steps) + " operations, and the trace only the first");
   running.maxSteps = ShownSteps;
+  SourcePlace fault = placeOfError(program, sources, outcome);
   answer.counterexample = describeRun(program, sources, {}, running, Substitution(), {}, outcome);
+  answer.counterexample->fault = std::move(fault);
   return answer;
 }
 

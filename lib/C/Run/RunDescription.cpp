@@ -11,13 +11,24 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-std::string placeOf(const SourceMgr &sources, SMRange range) {
+SourcePlace locatedPlace(const SourceMgr &sources, SMRange range) {
   unsigned buffer = range.isValid() ? sources.FindBufferContainingLoc(range.Start) : 0;
   if (!buffer)
+    return {};
+  // The library has sources of its own, so each of these buffers is a file or a header of the user.
+  return {.range = range,
+          .file = sources.getMemoryBuffer(buffer)->getBufferIdentifier().str(),
+          .line = sources.FindLineNumber(range.Start, buffer),
+          .isIncluded = buffer != sources.getMainFileID(),
+          .showsPath = sources.getNumBuffers() > 1};
+}
+
+std::string placeOf(const SourceMgr &sources, SMRange range) {
+  SourcePlace place = locatedPlace(sources, range);
+  if (place.line == 0)
     return "";
-  auto [line, column] = sources.getLineAndColumn(range.Start, buffer);
-  StringRef file = sys::path::filename(sources.getMemoryBuffer(buffer)->getBufferIdentifier());
-  return (file + ":" + Twine(line) + ":" + Twine(column)).str();
+  StringRef file = place.showsPath ? StringRef(place.file) : sys::path::filename(place.file);
+  return (file + ":" + Twine(place.line) + ":" + Twine(sources.getLineAndColumn(range.Start).second)).str();
 }
 
 std::string textOf(SMRange range) {
@@ -33,12 +44,15 @@ Run::Step stepAt(const SourceMgr &sources, SMRange range, std::string text, cons
   Run::Step step;
   step.action = "  " + text;
   step.movers = {function};
-  if (unsigned buffer = range.isValid() ? sources.FindBufferContainingLoc(range.Start) : 0) {
-    Run::Code code{sys::path::filename(sources.getMemoryBuffer(buffer)->getBufferIdentifier()).str(),
-                   sources.FindLineNumber(range.Start, buffer), std::move(text)};
-    step.action.insert(0, code.file + ":" + std::to_string(code.line));
-    step.code = std::make_shared<const Run::Code>(std::move(code));
-  }
+  SourcePlace place = locatedPlace(sources, range);
+  if (place.line == 0)
+    return step;
+  Run::Code code{sys::path::filename(place.file).str(), static_cast<unsigned>(place.line), std::move(text), place.file};
+  // JSON has the action as it was released, so only the text for people gets the folders.
+  if (place.showsPath && code.path != code.file)
+    step.text = place.text() + step.action;
+  step.action.insert(0, code.file + ":" + std::to_string(code.line));
+  step.code = std::make_shared<const Run::Code>(std::move(code));
   return step;
 }
 
@@ -133,7 +147,7 @@ private:
     if (!range.isValid())
       return;
     Run::Step step = stepAt(sources, range, text.empty() ? textOf(range) : std::move(text), functionName());
-    if (steps.empty() || steps.back().action != step.action || lastName == name || name.empty())
+    if (steps.empty() || steps.back().shown() != step.shown() || lastName == name || name.empty())
       steps.push_back(std::move(step));
     lastName = name;
     std::optional<Rational> shown = type.isFloat ? decimalOf(type, static_cast<int64_t>(value)) : Rational(value);
@@ -158,20 +172,29 @@ Run describeRun(const Program &program, const SourceMgr &sources, const InputVal
   Run result;
   result.initialValues = std::move(named);
   result.areInputs = true;
+  result.areMoversFunctions = true;
   result.trace = std::move(recorder.steps);
   if (outcome.isUndefined() || outcome.kind == Outcome::Kind::WrongOutput) {
     outcome.expr = recorder.visible(outcome.expr);
     SMRange range = program.exprs[outcome.expr].source.range;
     result.trace.push_back(stepAt(sources, range, textOf(range), recorder.functionName()));
   }
+  if (outcome.isError())
+    result.fault = placeOfError(program, sources, outcome);
   return result;
 }
 
+SourcePlace placeOfError(const Program &program, const SourceMgr &sources, const Outcome &outcome) {
+  if (outcome.expr != None)
+    return locatedPlace(sources, program.exprs[outcome.expr].source.range);
+  bool isAssertion = outcome.kind == Outcome::Kind::AssertionFailed;
+  return locatedPlace(sources, isAssertion ? program.stmts[outcome.statement].range : SMRange());
+}
+
 std::string describeError(const Program &program, const SourceMgr &sources, const Outcome &outcome) {
+  std::string place = placeOf(sources, placeOfError(program, sources, outcome).range);
   if (outcome.kind == Outcome::Kind::AssertionFailed)
-    return "assertion fails at " + placeOf(sources, outcome.expr == None ? program.stmts[outcome.statement].range
-                                                                         : program.exprs[outcome.expr].source.range);
-  std::string place = outcome.expr == None ? "" : placeOf(sources, program.exprs[outcome.expr].source.range);
+    return "assertion fails at " + place;
   return outcome.what + (place.empty() ? "" : " at " + place) + (outcome.detail.empty() ? "" : ": " + outcome.detail);
 }
 

@@ -13,8 +13,10 @@ Finding describeFault(StepMachine &machine, const SourceMgr &sources, ArrayRef<T
   recorder.runToFault(faulty);
   Failure fault = faulty.fault.value_or(Failure());
   std::string place = placeOf(sources, fault.range);
-  return {recorder.finish(),
-          fault.what + (place.empty() ? "" : " at " + place) + (fault.detail.empty() ? "" : ": ") + fault.detail};
+  Finding finding{recorder.finish(), fault.what + (place.empty() ? "" : " at " + place) +
+                                         (fault.detail.empty() ? "" : ": ") + fault.detail};
+  finding.run.fault = sourcePlaceOf(sources, fault.range);
+  return finding;
 }
 
 Finding describeRace(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const Outlook::Race &race) {

@@ -12,11 +12,7 @@ using namespace llvm;
 namespace tenon::seq::threads {
 
 SourcePlace sourcePlaceOf(const SourceMgr &sources, SMRange range) {
-  unsigned buffer = range.isValid() ? sources.FindBufferContainingLoc(range.Start) : 0;
-  if (!buffer)
-    return {};
-  return {range, sources.getMemoryBuffer(buffer)->getBufferIdentifier().str(),
-          sources.FindLineNumber(range.Start, buffer), buffer != sources.getMainFileID()};
+  return locatedPlace(sources, range);
 }
 
 TraceRecorder::TraceRecorder(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path)

@@ -29,7 +29,11 @@ Run runOfWord(ArrayRef<std::string> word) {
 }
 
 std::string SourcePlace::text() const {
-  return line == 0 ? "" : (isIncluded ? sys::path::filename(file).str() + ":" : "line ") + std::to_string(line);
+  if (line == 0)
+    return "";
+  if (showsPath)
+    return file + ":" + std::to_string(line);
+  return (isIncluded ? sys::path::filename(file).str() + ":" : "line ") + std::to_string(line);
 }
 
 std::string Run::Step::named() const {

@@ -23,8 +23,7 @@ static std::string exactCountOf(uint64_t count, StringRef digits, StringRef noun
   return digits.empty() ? countOf(count, noun) : (digits + " " + noun + "s").str();
 }
 
-/// What was asked, in a few words: `no deadlock`, `safety MUTEX`.
-static std::string question(const Answer &result) {
+std::string describeQuestion(const Answer &result) {
   std::string text = checkKindName(result.kind).str();
   switch (result.kind) {
   case CheckKind::Deadlock:
@@ -245,8 +244,10 @@ void writeSteps(const Run &run, ArrayRef<Run::Step> steps, const ReportOptions &
            join_items(fluents.empty() || values.empty() ? "" : "  ", fluents, values), step.lines()};
     while (row.size() > 1 && row.back().empty())
       row.pop_back();
+    // The folders in front of a line of C take no room from its statement.
+    size_t folders = step.code && !step.text.empty() ? step.code->path.size() - step.code->file.size() : 0;
     for (size_t i = 0; i < std::max<size_t>(row.size() - 1, 1); ++i)
-      widths[i] = std::max(widths[i], std::min(row[i].size(), MaxWidths[i]));
+      widths[i] = std::max(widths[i], std::min(row[i].size(), MaxWidths[i] + (i == 0 ? folders : 0)));
   }
   for (auto [number, row] : enumerate(rows)) {
     // Both ends of a very long trace say more than its middle; JSON has all of it.
@@ -294,7 +295,7 @@ private:
 static void writeRun(const Run &run, const Twine &title, const Answer *earlier, bool isAboutEnd,
                      const ReportOptions &options, raw_ostream &os) {
   if (earlier && !options.verbose) {
-    os << "  " << title << ": see `" << earlier->system << ' ' << question(*earlier) << "` above\n";
+    os << "  " << title << ": see `" << earlier->system << ' ' << describeQuestion(*earlier) << "` above\n";
   } else {
     std::vector<Run::Step> trace = run.trace;
     erase_if(trace, [](const Run::Step &step) { return step.isInitialChoice; });
@@ -504,7 +505,7 @@ static void writeFile(const FileReport &report, const ReportOptions &options, ra
   size_t systemWidth = 0, questionWidth = 0;
   for (const Answer &result : report.outline.empty() ? report.results : report.outline) {
     systemWidth = std::max(systemWidth, result.system.size());
-    questionWidth = std::max(questionWidth, question(result).size());
+    questionWidth = std::max(questionWidth, describeQuestion(result).size());
   }
   systemWidth = std::min<size_t>(systemWidth, 32);
   questionWidth = std::min<size_t>(questionWidth, 40);
@@ -512,7 +513,8 @@ static void writeFile(const FileReport &report, const ReportOptions &options, ra
   for (const Answer &result : report.results) {
     if (options.quiet && result.asWanted())
       continue;
-    os << left_justify(result.system, systemWidth) << "  " << left_justify(question(result), questionWidth) << "  ";
+    os << left_justify(result.system, systemWidth) << "  " << left_justify(describeQuestion(result), questionWidth)
+       << "  ";
     if (std::string rest = remark(result, options); rest.empty())
       os << result.word() << '\n';
     else

@@ -79,7 +79,12 @@ std::string describeImpasse(const Program &program, const llvm::SourceMgr &sourc
 /// After a Satisfiable answer, returns for each input the values that the model's execution reads, in order.
 seq::InputValues inputsOf(const seq::Program &program, const seq::UnwoundFormula &formula, const SmtSolver &solver);
 
-/// Formats a position as `prog.c:12:3`. The result is empty for a place in the library.
+/// Returns the file and line at which a range begins. The place is not known if that is in the library.
+SourcePlace locatedPlace(const llvm::SourceMgr &sources, llvm::SMRange range);
+/// Returns the place of the assertion or the undefined behavior at which a run has ended with an error.
+SourcePlace placeOfError(const Program &program, const llvm::SourceMgr &sources, const Outcome &outcome);
+/// Formats a position as `prog.c:12:3`, with the folders of the file if the program has several files or headers of its
+/// own. The result is empty for a place in the library.
 std::string placeOf(const llvm::SourceMgr &sources, llvm::SMRange range);
 
 /// Returns the source text of the range, on one line.

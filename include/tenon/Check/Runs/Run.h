@@ -66,8 +66,10 @@ struct SourcePlace {
   std::string file = {};
   size_t line = 0; ///< It counts from 1, and is 0 if the place is not known.
   bool isIncluded = false;
+  bool showsPath = false; ///< It is in a C program of several files, where only the whole path tells which is meant.
 
-  /// `line 4`, or `<mutex>:4` in an included file. It is empty if the place is not known.
+  /// `line 4`, or `<mutex>:4` in an included file, or `lib/part.c:4` if it shows its path. It is empty if the place is
+  /// not known.
   std::string text() const;
 };
 
@@ -84,6 +86,7 @@ struct Run {
     std::string file; ///< Without its folders.
     unsigned line = 0;
     std::string text;
+    std::string path = {}; ///< The file as the user or an `#include` has named it.
   };
 
   struct Step {
@@ -197,10 +200,12 @@ struct Run {
   std::vector<Step> cycle;              ///< Liveness: repeated for ever after the trace.
   std::vector<Valuation> initialValues; ///< For a system with data, the initial values of all variables.
   bool areInputs = false;               ///< Set for C programs, where `initialValues` are the program's inputs.
+  bool areMoversFunctions = false;      ///< Set for a run of a C program that names functions, since it has no threads.
   Ending ending = Ending::Open;
   std::string culprit;                         ///< Safety: the first component in ERROR.
   std::vector<std::string> otherCulprits = {}; ///< They go to ERROR in the same step.
   std::optional<Failure> failure;
+  SourcePlace fault = {}; ///< In a C program, this is the assertion that fails or the undefined behavior.
   std::optional<Condition> condition = {};
   std::vector<Access> race = {}; ///< There are two if the run ends in a data race, and otherwise none.
   /// The two accesses of each further race that a C program has, in other runs.

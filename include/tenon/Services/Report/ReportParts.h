@@ -7,6 +7,9 @@
 
 namespace tenon {
 
+/// What was asked, in a few words: `no deadlock`, `safety MUTEX`.
+std::string describeQuestion(const Answer &result);
+
 /// Writes a line for each of these steps of a run. If there are `margins`, they stand in the place of the numbers.
 void writeSteps(const Run &run, llvm::ArrayRef<Run::Step> steps, const ReportOptions &options, llvm::raw_ostream &os,
                 llvm::ArrayRef<std::string> margins = {});
