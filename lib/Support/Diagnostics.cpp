@@ -185,7 +185,12 @@ PlacedDiagnostic::Position positionOf(const llvm::SourceMgr &sources, unsigned b
   const char *start = sources.getMemoryBuffer(buffer)->getBufferStart();
   llvm::StringRef before(start, static_cast<size_t>(at.getPointer() - start));
   before.consume_front(ByteOrderMark);
-  return {sources.FindLineNumber(at, buffer), before.size() - before.rfind('\n')}; // npos counts as -1.
+  llvm::StringRef line = before.substr(before.rfind('\n') + 1); // npos counts as -1.
+  // A byte that continues a character adds no unit, and a character of four bytes has two.
+  size_t units = 0;
+  for (unsigned char byte : line.bytes())
+    units += byte >= 0xF0 ? 2 : (byte & 0xC0) == 0x80 ? 0 : 1;
+  return {sources.FindLineNumber(at, buffer), line.size() + 1, units + 1};
 }
 
 class Renderer {
@@ -199,10 +204,10 @@ public:
       renderMessage(diagnostic);
     } else {
       const llvm::MemoryBuffer *text = sources.getMemoryBuffer(buffer);
-      auto [line, column] = positionOf(sources, buffer, diagnostic.range.Start);
-      os << text->getBufferIdentifier() << ':' << line << ':' << column << ": ";
+      PlacedDiagnostic::Position position = positionOf(sources, buffer, diagnostic.range.Start);
+      os << text->getBufferIdentifier() << ':' << position.line << ':' << position.column << ": ";
       renderMessage(diagnostic);
-      size_t caret = column - 1;
+      size_t caret = position.column - 1;
       renderLine(text->getBuffer().drop_front(static_cast<size_t>(at - text->getBufferStart()) - caret), caret,
                  diagnostic.range);
     }

@@ -66,12 +66,15 @@ static bool checkProgram(Session &session, ArrayRef<std::string> files, FileRepo
   const seq::Program *program = session.load(frontend, files);
   if (!program)
     return false;
+  SourcePlace entry = seq::locatedPlace(frontend.sourceManager(), program->functions[program->entry].range);
   session.outcome().ask(CheckKind::Safety, program->functions[program->entry].name, "",
-                        program->hasThreads ? "" : "bounded");
+                        program->hasThreads ? "" : "bounded", entry);
   DiagnosticEngine remarks(frontend.sourceManager());
   seq::ProgramAnswers found = checkGoals(*program, remarks, session.programOptions(), session.budget());
   session.printRemarks(remarks);
   report.results = std::move(found.answers);
+  for (Answer &result : report.results)
+    result.source = entry;
   report.coverage = std::move(found.coverage);
   return true;
 }

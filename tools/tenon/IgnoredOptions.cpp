@@ -37,13 +37,15 @@ static void remarkOnOutputOptions(const Session &session) {
       isOneOf(options, {Check, Test, Verify, Interface, Repair, Synthesize, Compare, Follow, Drive, Grade});
   if (!printsVerdicts && !options.checkFormat)
     remarkIfGiven(session, {"quiet"}, "this call prints no verdicts that it could leave out");
-  else if (printsVerdicts && (options.json || options.csv))
+  else if (printsVerdicts && (options.writesDocument() || options.csv))
     remarkIfGiven(session, {"quiet"}, "it shortens reports in text");
 
   if (isOneOf(options, {View, Grade, Fmt, Lsp, Guide, Help, Completion, Man}))
     remarkIfGiven(session, {"verbose"}, "this command has no further details to print");
   else if (options.json && !isOneOf(options, {Test, Animate})) // These two have text beside or within their JSON.
     remarkIfGiven(session, {"verbose"}, "JSON always has all details");
+  if (options.sarif)
+    remarkIfGiven(session, {"coverage"}, "only reports in text and JSON list what never runs");
 }
 
 /// So are the limits, and the options for reading a model.

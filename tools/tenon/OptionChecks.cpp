@@ -175,7 +175,7 @@ static bool checkOutput(const Options &options) {
   noteInput(options.tried.value_or(""));
   noteInput(options.drive.repeat);
   noteInput(options.reference.value_or(""));
-  if (options.json) // The session refuses the call instead, so that the JSON tells why.
+  if (options.writesDocument()) // The session refuses the call instead, so that the document tells why.
     return true;
   Error error = checkOutputFiles(options);
   return !error || usageError(toString(std::move(error)));
@@ -276,6 +276,8 @@ static bool checkUsage(const Options &options) {
   size_t count = options.arguments.size();
   if (!checkOutput(options))
     return false;
+  if (options.sarif && !is_contained({Command::Check, Command::Verify, Command::Test}, options.command))
+    return usageError("--format=sarif is for check, verify and test");
   if (options.csv && options.command != Command::Grade)
     return usageError("--format=csv is for grade");
   if (options.markdown && options.command != Command::Man)

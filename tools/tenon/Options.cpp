@@ -104,11 +104,12 @@ ArrayRef<CommandRow> commandTable() {
 
 cl::list<std::string> arguments(cl::Positional, cl::desc("FILE..."), cl::sub(cl::SubCommand::getAll()),
                                 cl::cat(category));
-enum class OutputFormat { Text, Json, Csv, Markdown };
+enum class OutputFormat { Text, Json, Sarif, Csv, Markdown };
 ChoiceOption<OutputFormat>
     format("format", cl::desc("How results are printed"), cl::init(OutputFormat::Text),
            cl::values(clEnumValN(OutputFormat::Text, "text", "for people (default)"),
                       clEnumValN(OutputFormat::Json, "json", "for programs; see the manual's schema.json"),
+                      clEnumValN(OutputFormat::Sarif, "sarif", "for code scanning; check, verify and test only"),
                       clEnumValN(OutputFormat::Csv, "csv", "for spreadsheets; grade only"),
                       clEnumValN(OutputFormat::Markdown, "markdown", "a reference of all options; man only")),
            cl::sub(cl::SubCommand::getAll()), cl::cat(category));
@@ -699,6 +700,7 @@ static void readCommonOptions(Options &options) {
     }
   options.arguments.assign(arguments.begin(), arguments.end());
   options.json = format == OutputFormat::Json;
+  options.sarif = format == OutputFormat::Sarif;
   options.quiet = quiet;
   options.strict = strict;
   options.verbose = verbose;

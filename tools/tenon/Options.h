@@ -58,7 +58,7 @@ struct Options {
   std::vector<std::string> arguments;   ///< Files, then names, as the command takes them.
   std::set<std::string> givenNames;     ///< Those of the options on the command line, without dashes.
 
-  bool json = false, quiet = false, verbose = false, strict = false;
+  bool json = false, sarif = false, quiet = false, verbose = false, strict = false;
   std::string output = "-";
   double timeout = 0;                   ///< Seconds; 0: none.
   double maxMemory = 0;                 ///< GiB; 0: most of the machine's.
@@ -139,6 +139,8 @@ struct Options {
     return engine.input == Engine::Input::Source && !engine.name.empty() && engine.name != ContractsMethod;
   }
   bool usesRule() const { return method && isRule(*method); }
+  /// Whether the report is a single document, which has the diagnostics too and is written however the run ends.
+  bool writesDocument() const { return json || sarif; }
   bool uses(Rule rule) const { return method && method->name == ruleName(rule); }
   bool isMutation() const { return repairMethod == RepairMethod::Mutation; }
   /// Repair: of C programs, by mutation.

@@ -80,7 +80,7 @@ bool Outcome::abandon(const std::string &reason) {
 
 void Outcome::printKnown(ArrayRef<Answer> open) {
   std::scoped_lock lock(mutex);
-  if (options.command != Command::Check || options.json || options.output != "-" || !isLastOpen)
+  if (options.command != Command::Check || options.writesDocument() || options.output != "-" || !isLastOpen)
     return;
 
   if (std::vector<Answer> &outline = reports.back().outline; outline.empty())
@@ -114,13 +114,14 @@ void Outcome::writeRest(ArrayRef<FileReport> all, ReportOptions how, double seco
   os << StringRef(text).substr(std::exchange(printedBytes, text.size()));
 }
 
-void Outcome::ask(CheckKind kind, StringRef system, StringRef property, StringRef method) {
+void Outcome::ask(CheckKind kind, StringRef system, StringRef property, StringRef method, SourcePlace source) {
   std::scoped_lock lock(mutex);
   Answer &result = question.emplace();
   result.kind = kind;
   result.system = system;
   result.property = property;
   result.method = method;
+  result.source = std::move(source);
 }
 
 bool Outcome::hasFailures() {
@@ -139,6 +140,19 @@ std::vector<PlacedDiagnostic> Outcome::diagnostics() {
     append_range(all, input.diagnostics);
   append_range(all, failures);
   return all;
+}
+
+std::vector<Alert> Outcome::alerts(ArrayRef<FileReport> all) {
+  // The input of a C program is named by all its files together, and the first of them stands for it.
+  auto fileOf = [&](StringRef input) -> std::string {
+    if (is_contained(options.arguments, input))
+      return input.str();
+    auto program = find_if(options.arguments, isCFile);
+    if (!input.empty() && program != options.arguments.end())
+      return *program;
+    return options.arguments.empty() ? "." : options.arguments.front();
+  };
+  return alertsOf(all, diagnostics(), fileOf);
 }
 
 void Outcome::protectOutput() {
@@ -205,12 +219,14 @@ Error Outcome::close(double seconds) {
                                                options.command);
   bool hasText = options.command == Command::Check &&
                  any_of(reports, [](const FileReport &report) { return !report.results.empty(); });
-  if (isWritten || !(hasJson || hasText))
+  if (isWritten || !(hasJson || options.sarif || hasText))
     return Error::success();
   if (options.command == Command::Animate || !mayReplaceOutput()) // `animate` does not take -o.
     protectOutput();
   return print([&](raw_ostream &os) {
-    if (!hasJson)
+    if (options.sarif)
+      writeSarif(alerts(knownReports()), os);
+    else if (!hasJson)
       writeRest(reports, style(), seconds, os);
     else if (options.stats)
       writeStatisticsJson(options.arguments.front(), {}, diagnostics(), os);

@@ -6,6 +6,7 @@
 #include "Options.h"
 
 #include "tenon/Services/Report/Report.h"
+#include "tenon/Services/Report/SarifReport.h"
 
 #include "llvm/ADT/MapVector.h"
 
@@ -43,8 +44,11 @@ public:
   /// Writes a report in text, as far as printKnown() has not.
   void writeRest(llvm::ArrayRef<FileReport> all, ReportOptions how, double seconds, llvm::raw_ostream &os);
   /// The question that is worked on. It is unknown if the run ends undecided before the next report is kept.
-  void ask(CheckKind kind, llvm::StringRef system, llvm::StringRef property, llvm::StringRef method);
+  void ask(CheckKind kind, llvm::StringRef system, llvm::StringRef property, llvm::StringRef method,
+           SourcePlace source = {});
   std::vector<PlacedDiagnostic> diagnostics();
+  /// What is wrong according to these reports and the diagnostics that are kept.
+  std::vector<Alert> alerts(llvm::ArrayRef<FileReport> all);
   size_t warningCount();
   /// Whether a diagnostic has been kept by itself, and not with the engine of an input.
   bool hasFailures();

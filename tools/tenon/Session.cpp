@@ -364,6 +364,8 @@ Error writeReport(const Session &session, ArrayRef<FileReport> reports, bool asS
   return session.outcome().print([&](raw_ostream &os) {
     if (options.json)
       writeJson(reports, session.outcome().diagnostics(), session.seconds(), os);
+    else if (options.sarif)
+      writeSarif(session.outcome().alerts(reports), os);
     else
       session.outcome().writeRest(reports, session.outcome().style(asSource), session.seconds(), os);
   });
@@ -376,8 +378,8 @@ ExitCode conclude(const Session &session, const FileReport &report, bool asSourc
 ExitCode writeWithFiles(const Session &session, ExitCode code, function_ref<Error()> report,
                         function_ref<Error()> files) {
   // JSON tells of a file that could not be written, so it comes last, unless something follows it on standard output.
-  bool isReportLast =
-      session.options().json && session.options().emitAssumption != "-" && session.options().emitContracts != "-";
+  bool isReportLast = session.options().writesDocument() && session.options().emitAssumption != "-" &&
+                      session.options().emitContracts != "-";
   if (Error error = isReportLast ? files() : Error::success())
     code = session.fail(std::move(error));
   if (Error error = report())

@@ -3,6 +3,7 @@
 #ifndef TENON_TOOLS_TENON_SUITE_H
 #define TENON_TOOLS_TENON_SUITE_H
 
+#include "tenon/Services/Report/Alerts.h"
 #include "tenon/Support/ExitCode.h"
 #include "tenon/Support/PlacedDiagnostic.h"
 
@@ -27,7 +28,8 @@ struct TestCase {
   std::string report = {};   ///< The JSON of `tenon check`, if it was asked for and the check came to its end.
   std::string includer = {}; ///< A file of the suite that includes this one, and that no other includes.
   double seconds = 0;
-  std::string output = {}; ///< What JUnit shows if the case has passed.
+  std::string output = {};        ///< What JUnit shows if the case has passed.
+  std::vector<Alert> alerts = {}; ///< They are there if SARIF was asked for and the check came to its end.
 };
 
 /// Returns the files among `paths`, and the models and C programs below the folders in the order of their names. Each
@@ -49,6 +51,8 @@ void writeSuiteTally(llvm::ArrayRef<TestCase> tests, llvm::raw_ostream &os);
 /// Writes the object `suite` of docs/schema.json.
 void writeSuiteJson(llvm::ArrayRef<TestCase> tests, llvm::ArrayRef<PlacedDiagnostic> diagnostics, double seconds,
                     llvm::raw_ostream &os);
+/// Returns the alerts of all files, and one for each file that has not passed and has no alert to say why.
+std::vector<Alert> alertsOfSuite(llvm::ArrayRef<TestCase> tests);
 /// Writes JUnit's XML with one test case for each file. It is well-formed whatever the names and texts are.
 void writeJUnit(llvm::ArrayRef<TestCase> tests, double seconds, llvm::raw_ostream &os);
 

@@ -77,6 +77,19 @@ void writeSuiteJson(ArrayRef<TestCase> tests, ArrayRef<PlacedDiagnostic> diagnos
   });
 }
 
+std::vector<Alert> alertsOfSuite(ArrayRef<TestCase> tests) {
+  using enum TestCase::Status;
+  std::vector<Alert> all;
+  for (const TestCase &test : tests) {
+    append_range(all, test.alerts);
+    if (!test.alerts.empty() || test.status == Passed || test.status == Skipped)
+      continue;
+    PlacedDiagnostic why{test.status == Error ? PlacedDiagnostic::Error : PlacedDiagnostic::Undecided, test.summary};
+    append_range(all, alertsOf({}, why, [&](StringRef) { return test.path; }));
+  }
+  return all;
+}
+
 static std::string xmlText(StringRef text, bool isAttribute = false) {
   std::string result;
   for (char c : printable(text, "\t\n\r")) {

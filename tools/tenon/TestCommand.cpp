@@ -82,6 +82,8 @@ static void checkTest(Session &session, TestCase &test) {
     test.details.clear();
   if (raw_string_ostream os(test.report); session.options().json)
     writeJson(reports, diagnostics, session.seconds(), os);
+  if (session.options().sarif)
+    test.alerts = session.outcome().alerts(reports);
 }
 
 //===----------------------------------------------------------------------===//
@@ -183,7 +185,7 @@ static size_t checkTests(Session &session, MutableArrayRef<TestCase> tests) {
     tests[number] = std::move(result.test);
     for (const std::string &input : result.inputs)
       protectFromOutputs(options, input);
-    if (options.json || options.output != "-")
+    if (options.writesDocument() || options.output != "-")
       return;
     ArrayRef<TestCase> done = tests.drop_front(shown).take_while(
         [](const TestCase &test) { return test.status != TestCase::Status::Unchecked; });
@@ -233,6 +235,11 @@ ExitCode runTest(Session &session) {
   Error written = session.outcome().print([&](raw_ostream &os) {
     if (options.json)
       return writeSuiteJson(tests, session.outcome().diagnostics(), session.seconds(), os);
+    if (options.sarif) {
+      std::vector<Alert> alerts = alertsOfSuite(tests);
+      append_range(alerts, session.outcome().alerts({}));
+      return writeSarif(alerts, os);
+    }
     writeTestLines(options, ArrayRef(tests).drop_front(shown), os);
     if (!tests.empty() && (!options.quiet || code != ExitCode::Success))
       writeSuiteTally(tests, os);

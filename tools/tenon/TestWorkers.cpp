@@ -65,7 +65,7 @@ static TestCase workWithinLimits(const Options &options, const TestCase &test, T
 
 static void carryMembers(Parcel &parcel, TestResult &result) {
   TestCase &test = result.test;
-  parcel.carry(test.path, test.status, test.summary, test.details, test.report, result.inputs);
+  parcel.carry(test.path, test.status, test.summary, test.details, test.report, test.alerts, result.inputs);
 }
 
 static std::string whyUnanswered(EndedJob::Status status, const Budget &budget) {

@@ -12,6 +12,7 @@ struct PlacedDiagnostic {
   /// Both count from 1. Columns count bytes, as the printed ones do.
   struct Position {
     size_t line = 0, column = 0;
+    size_t utf16Column = 0; ///< The column as editors count it.
     bool operator==(const Position &) const = default;
   };
 

@@ -326,8 +326,19 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
   return result;
 }
 
+/// What no goal of the source asks is about the definition of its system.
+static SourcePlace placeOfGoal(SMRange goal, StringRef system, Lowering &lowering) {
+  SourcePlace place{goal};
+  for (const ast::Definition *definition : lowering.theModel().source.definitions)
+    if (!place.range.isValid() && definition->name.name == system)
+      place.range = definition->name.range;
+  locate(place, lowering);
+  return place;
+}
+
 void Checker::add(const Question &question, Answer result) {
   result.system = question.system;
+  result.source = placeOfGoal(question.range(), question.system, lowering);
   if (result.property.empty())
     result.property = question.property;
   if (question.aim == Goal::Kind::Repair)
@@ -414,6 +425,8 @@ std::vector<Answer> Checker::run(StringRef system, Listener listener) {
 
   if (options.review) {
     std::vector<Answer> controllers = checkControllers(!useGoals && system.empty(), system);
+    for (Answer &controller : controllers)
+      controller.source = placeOfGoal({}, controller.system, lowering);
     all.insert(all.begin(), controllers.begin(), controllers.end());
     lowering.warnOfDeferred();
   }
@@ -440,6 +453,7 @@ Answer Checker::outlineOf(const Question &question) const {
   Answer outline;
   outline.kind = observer && observer->isInvariant ? CheckKind::Invariant : kindOf(question);
   outline.system = question.system;
+  outline.source = placeOfGoal(question.range(), question.system, lowering);
   outline.property = question.property.substr(outline.kind == CheckKind::Contract ? ContractPrefix.size() : 0);
   return outline;
 }

@@ -306,6 +306,8 @@ struct Answer {
   std::optional<Unconfirmed> unconfirmed = {}; ///< Unknown: the reason is made from this, if it is set.
   std::vector<std::string> verboseNotes = {};  ///< Notes that people see only with --verbose.
   std::optional<SizeReport> every = {};        ///< It is set if all values of a constant were asked.
+  /// Where the goal stands, or else the definition of the system. For a C program, it is the function that starts it.
+  SourcePlace source = {};
 
   /// These give the evidence if it is of their kind, and else null or nothing.
   const InvariantReport *invariant() const { return std::get_if<InvariantReport>(&evidence); }

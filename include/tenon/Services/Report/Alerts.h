@@ -1,0 +1,61 @@
+//===- tenon/Services/Report/Alerts.h - What is wrong, and where ----------===//
+//
+// Code scanning and editors want one list in which each entry has a rule, a place and a message, whether it comes from
+// a goal or from a diagnostic. An alert is such an entry. It is plain data, so a worker can send it back.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_SERVICES_REPORT_ALERTS_H
+#define TENON_SERVICES_REPORT_ALERTS_H
+
+#include "tenon/Services/Report/Report.h"
+#include "tenon/Support/Parcel.h"
+
+namespace tenon {
+
+/// The rules of alerts that are neither about a goal nor a named warning or remark.
+constexpr llvm::StringRef InputErrorRule = "input-error", UndecidedRule = "undecided";
+
+struct Alert {
+  enum class Level { Error, Warning, Note };
+
+  /// Lines and columns count from 1, and are 0 if they are not known. Columns count units of UTF-16.
+  struct Place {
+    std::string file; ///< It is empty if the place is in no file that the user could open.
+    size_t line = 0, column = 0;
+    size_t endLine = 0, endColumn = 0; ///< The end is behind the last character.
+    std::string message = {};
+  };
+
+  /// A step of the run that leads to the fault.
+  struct Step {
+    std::string thread;
+    Place place;
+    bool isRepeated = false; ///< It belongs to the cycle that follows the trace for ever.
+  };
+
+  std::string rule; ///< The checkKindName() of a goal, the name of a warning or remark, or one of the two above.
+  Level level = Level::Error;
+  std::string message;
+  Place place;
+  std::vector<Place> related = {};
+  std::vector<Step> steps = {}; ///< Of a run with more than a thousand, these are the first and the last.
+  bool endsCheck = false;       ///< An error or a limit has kept Tenon from checking all that was asked.
+};
+
+/// Returns an alert for each diagnostic, for each goal that is unknown or not as wanted, and for each further race.
+///
+/// The alert of a goal is at the line at fault: the statement that fails, the first access of a race, or the first
+/// statement at which a thread is stuck. The other access and the other statements are related places. If the run
+/// blames no line, the alert is at the goal. What has no place at all is put into the file that `fileOf` returns for
+/// the name of its input, which may be empty.
+std::vector<Alert> alertsOf(llvm::ArrayRef<FileReport> reports, llvm::ArrayRef<PlacedDiagnostic> diagnostics,
+                            llvm::function_ref<std::string(llvm::StringRef input)> fileOf);
+
+void carryMembers(Parcel &parcel, Alert::Place &place);
+void carryMembers(Parcel &parcel, Alert::Step &step);
+void carryMembers(Parcel &parcel, Alert &alert);
+
+} // namespace tenon
+
+#endif // TENON_SERVICES_REPORT_ALERTS_H

@@ -1,0 +1,244 @@
+//===- Alerts.cpp - What is wrong, and where ------------------------------===//
+
+#include "tenon/Services/Report/Alerts.h"
+
+#include "tenon/Check/Runs/AccessText.h"
+#include "tenon/Services/Report/ReportParts.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+void carryMembers(Parcel &parcel, Alert::Place &place) {
+  parcel.carry(place.file, place.line, place.column, place.endLine, place.endColumn, place.message);
+}
+
+void carryMembers(Parcel &parcel, Alert::Step &step) {
+  parcel.carry(step.thread, step.place, step.isRepeated);
+}
+
+void carryMembers(Parcel &parcel, Alert &alert) {
+  parcel.carry(alert.rule, alert.level, alert.message, alert.place, alert.related, alert.steps, alert.endsCheck);
+}
+
+/// The built-in library and standard input have names such as `<mutex>`.
+static bool canBeOpened(StringRef file) {
+  return !file.empty() && file != "-" && !(file.starts_with('<') && file.ends_with('>'));
+}
+
+static Alert::Place alertPlaceOf(const SourcePlace &source, std::string message = "") {
+  if (source.line == 0 || !canBeOpened(source.file))
+    return {.file = "", .message = std::move(message)};
+  return {.file = source.file, .line = source.line, .message = std::move(message)};
+}
+
+/// The first place that is in a file becomes that of the alert, and the later ones are related to it.
+static void addPlace(Alert &alert, Alert::Place place) {
+  if (place.file.empty())
+    return;
+  if (alert.place.file.empty())
+    alert.place = std::move(place);
+  else
+    alert.related.push_back(std::move(place));
+}
+
+//===----------------------------------------------------------------------===//
+// Runs
+//===----------------------------------------------------------------------===//
+
+static Alert::Step alertStepOf(const Run::Step &step, const Run &run, bool isRepeated) {
+  std::string text = step.code                                         ? step.code->text
+                     : step.hiddenAction.empty() || !step.text.empty() ? step.named()
+                                                                       : step.action + " (" + step.hiddenAction + ")";
+  if (std::vector<std::string> values = describeValues(step.values, /*withInner=*/false); !values.empty())
+    text += "; " + join(values, ", ");
+  auto movers = map_range(step.movers, [&](const std::string &name) { return run.shown(name); });
+  std::string thread = step.movers.empty() || run.areMoversFunctions ? "" : run.shown(step.movers.front());
+  if (!step.movers.empty())
+    text = join(movers, ", ") + ": " + text;
+
+  SourcePlace source;
+  if (step.code)
+    source = {.file = step.code->path, .line = step.code->line};
+  // Several components may take the step together. It is shown in the first that the user has written.
+  auto own = find_if(step.statements, [](const Run::Statement &statement) {
+    return !statement.isInner && statement.source.line != 0 && canBeOpened(statement.source.file);
+  });
+  if (own != step.statements.end()) {
+    source = own->source;
+    thread = run.shown(own->component);
+  }
+  return {std::move(thread), alertPlaceOf(source, std::move(text)), isRepeated};
+}
+
+static std::vector<Alert::Step> alertStepsOf(const Run &run) {
+  std::vector<Alert::Step> steps;
+  for (const Run::Step &step : run.trace)
+    if (!step.isInitialChoice)
+      steps.push_back(alertStepOf(step, run, /*isRepeated=*/false));
+  for (const Run::Step &step : ArrayRef(run.cycle).drop_front(run.rests()))
+    steps.push_back(alertStepOf(step, run, /*isRepeated=*/true));
+  // GitHub shows a thousand steps, and refuses a log with far more. Both ends of a run say more than its middle.
+  constexpr size_t KeptAtEachEnd = 499;
+  if (steps.size() > 2 * KeptAtEachEnd + 1) {
+    steps[KeptAtEachEnd].place.message = "(" + countOf(steps.size() - 2 * KeptAtEachEnd, "step") + " are left out)";
+    steps.erase(steps.begin() + KeptAtEachEnd + 1, steps.end() - KeptAtEachEnd);
+  }
+  return steps;
+}
+
+static void addRace(Alert &alert, ArrayRef<Run::Access> accesses, const Run &run) {
+  for (const Run::Access &access : accesses) {
+    std::string text = join(describeAccess(access, run), "; ");
+    alert.message += "\n" + text;
+    addPlace(alert, alertPlaceOf(access.source, text));
+  }
+}
+
+static void addStuckLeaves(Alert &alert, const Run &run) {
+  using enum Run::Leaf::Standing;
+  for (const Run::Leaf &leaf : run.leaves) {
+    if (leaf.standing == Ended || leaf.standing == Idle)
+      continue;
+    StringRef verb = leaf.standing == Waits   ? " waits here"
+                     : leaf.standing == Spins ? " spins here"
+                                              : " has stopped here";
+    std::string obstacle = leaf.obstacle.empty() ? "" : " for " + leaf.obstacle;
+    addPlace(alert, alertPlaceOf(leaf.source, run.shown(leaf.name) + verb.str() + obstacle));
+  }
+}
+
+/// Says how the run ends, and adds the places that are to blame for that.
+static void addEnding(Alert &alert, const Run &run, CheckKind kind) {
+  if (!run.race.empty())
+    return addRace(alert, run.race, run);
+  // A run that breaks a formula may happen to be stuck as well, which is then not the point.
+  bool isAboutEnd =
+      kind == CheckKind::Deadlock || kind == CheckKind::Stuck || kind == CheckKind::Progress || run.rests();
+  if (isAboutEnd || run.failure || run.condition)
+    for (const std::string &line : run.describeEnding(/*complete=*/false))
+      alert.message += "\n" + line;
+  addPlace(alert, alertPlaceOf(run.fault));
+  if (run.failure)
+    addPlace(alert, alertPlaceOf(run.failure->source));
+  else if (run.condition)
+    addPlace(alert, alertPlaceOf(run.condition->source));
+  else if (isAboutEnd)
+    addStuckLeaves(alert, run);
+}
+
+//===----------------------------------------------------------------------===//
+// Goals and diagnostics
+//===----------------------------------------------------------------------===//
+
+/// Names the system, the question and the verdict, and gives the reason.
+static std::string headlineOf(const Answer &result) {
+  std::string text = result.system + ": `" + describeQuestion(result) + "` ";
+  text += result.word() == verdictName(Verdict::Holds) ? "holds" : "is " + result.word().str();
+  if (result.verdict != Verdict::Unknown && !result.asWanted()) {
+    if (result.expectation == Expectation::Vacuous)
+      text += ", but was expected to be vacuous";
+    else if (result.expectation == Expectation::Violated && !result.vacuous)
+      text += ", but was expected to be violated";
+  }
+  if (result.certified == false)
+    text += ", and the independent check disagrees";
+  return result.reason.empty() ? text : text + ": " + result.reason;
+}
+
+static Alert alertOfGoal(const Answer &result, const Alert::Place &goal) {
+  bool isOnlyOpen = result.verdict == Verdict::Unknown && result.certified != false && !result.vacuous;
+  Alert alert{checkKindName(result.kind).str(),
+              isOnlyOpen ? Alert::Level::Warning : Alert::Level::Error,
+              headlineOf(result),
+              {}};
+  if (const std::optional<Run> &run = result.counterexample) {
+    if (std::string inputs = join(describeValues(run->initialValues, /*withInner=*/false), ", ");
+        run->areInputs && !inputs.empty())
+      alert.message += "\ninputs: " + inputs;
+    addEnding(alert, *run, result.kind);
+    alert.steps = alertStepsOf(*run);
+  }
+  for (const std::string &note : result.notes)
+    alert.message += "\n" + note;
+
+  // The goals of a C program are not written anywhere, so its entry is only the last resort.
+  bool isProgram = result.counterexample && result.counterexample->areInputs;
+  if (alert.place.file.empty())
+    alert.place = goal;
+  else if (!isProgram && goal.line != 0 && (goal.line != alert.place.line || goal.file != alert.place.file))
+    alert.related.push_back({.file = goal.file, .line = goal.line, .message = "the goal is checked here"});
+  return alert;
+}
+
+/// Only the first race has a trace.
+static Alert alertOfOtherRace(const Answer &result, ArrayRef<Run::Access> accesses, const Alert::Place &goal) {
+  Alert alert{checkKindName(CheckKind::Race).str(),
+              Alert::Level::Error,
+              result.system + ": there is also a data race on `" + accesses.front().place + "`",
+              {}};
+  addRace(alert, accesses, *result.counterexample);
+  if (alert.place.file.empty())
+    alert.place = goal;
+  return alert;
+}
+
+static Alert::Place alertPlaceOf(const PlacedDiagnostic &diagnostic, std::string message = "") {
+  Alert::Place place{.file = "", .message = std::move(message)};
+  if (!canBeOpened(diagnostic.file))
+    return place;
+  place.file = diagnostic.file;
+  place.line = diagnostic.begin.line;
+  place.column = diagnostic.begin.utf16Column;
+  if (diagnostic.end != diagnostic.begin) {
+    place.endLine = diagnostic.end.line;
+    place.endColumn = diagnostic.end.utf16Column;
+  }
+  return place;
+}
+
+static Alert alertOfDiagnostic(const PlacedDiagnostic &diagnostic) {
+  // In the order of PlacedDiagnostic::Level.
+  constexpr Alert::Level Levels[] = {Alert::Level::Error, Alert::Level::Warning, Alert::Level::Note, Alert::Level::Note,
+                                     Alert::Level::Warning};
+  bool isUndecided = diagnostic.severity == PlacedDiagnostic::Undecided;
+  std::string rule = !diagnostic.name.empty() ? diagnostic.name : (isUndecided ? UndecidedRule : InputErrorRule).str();
+  Alert alert{std::move(rule), Levels[diagnostic.severity], diagnostic.message, alertPlaceOf(diagnostic)};
+  alert.endsCheck = isUndecided || diagnostic.severity == PlacedDiagnostic::Error;
+  for (const PlacedDiagnostic &note : diagnostic.notes)
+    if (canBeOpened(note.file))
+      addPlace(alert, alertPlaceOf(note, note.message));
+    else
+      alert.message += "\n" + note.message;
+  return alert;
+}
+
+std::vector<Alert> alertsOf(ArrayRef<FileReport> reports, ArrayRef<PlacedDiagnostic> diagnostics,
+                            function_ref<std::string(StringRef)> fileOf) {
+  auto orInput = [&](Alert::Place place, StringRef input) {
+    if (std::string file = fileOf(input); place.file.empty() && canBeOpened(file))
+      place.file = std::move(file);
+    return place;
+  };
+  std::vector<Alert> alerts;
+  for (const FileReport &report : reports)
+    for (const Answer &result : report.results) {
+      if (result.asWanted() && result.certified != false)
+        continue;
+      Alert::Place goal = orInput(alertPlaceOf(result.source), report.file);
+      alerts.push_back(alertOfGoal(result, goal));
+      if (result.counterexample)
+        for (const std::vector<Run::Access> &race : result.counterexample->otherRaces)
+          alerts.push_back(alertOfOtherRace(result, race, goal));
+    }
+  for (const PlacedDiagnostic &diagnostic : diagnostics) {
+    Alert &alert = alerts.emplace_back(alertOfDiagnostic(diagnostic));
+    alert.place = orInput(alert.place, diagnostic.input);
+  }
+  return alerts;
+}
+
+} // namespace tenon

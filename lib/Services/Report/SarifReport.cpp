@@ -1,0 +1,276 @@
+//===- SarifReport.cpp - Results for code scanning ------------------------===//
+//
+// The format is "Static Analysis Results Interchange Format (SARIF) Version 2.1.0" by OASIS. GitHub asks for more than
+// its schema does: each result needs a place with a line, and so does each step of a trace.
+//
+//===----------------------------------------------------------------------===//
+
+#include "tenon/Services/Report/SarifReport.h"
+
+#include "tenon/Config/Version.h"
+
+#include "llvm/ADT/MapVector.h"
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SmallString.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Path.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+//===----------------------------------------------------------------------===//
+// Rules
+//===----------------------------------------------------------------------===//
+
+namespace {
+
+struct SarifRule {
+  StringRef id, description;
+  Alert::Level level = Alert::Level::Warning;
+};
+
+} // namespace
+
+/// Returns nothing for a number that is no kind.
+static StringRef describeGoalKind(CheckKind kind) {
+  switch (kind) {
+  case CheckKind::Deadlock:
+    return "The system must not deadlock.";
+  case CheckKind::Safety:
+    return "No run may fail an assertion, have undefined behavior, break a property or reach ERROR.";
+  case CheckKind::Progress:
+    return "The actions of a progress test must keep happening.";
+  case CheckKind::Ltl:
+    return "All runs must satisfy a temporal formula.";
+  case CheckKind::Refinement:
+    return "The system must refine its specification.";
+  case CheckKind::Simulation:
+    return "One system must simulate another.";
+  case CheckKind::Interface:
+    return "A component must have an interface under which it keeps a property.";
+  case CheckKind::Repair:
+    return "A goal that asks for a repair must hold.";
+  case CheckKind::Equivalence:
+    return "Two systems must be equivalent.";
+  case CheckKind::Controller:
+    return "A controller must exist for the plant and its goals.";
+  case CheckKind::Compatibility:
+    return "No controller may escape its goals by making an assumption fail.";
+  case CheckKind::Reachability:
+    return "Some run must reach the target.";
+  case CheckKind::Stuck:
+    return "No thread may wait or spin for ever.";
+  case CheckKind::Invariant:
+    return "An invariant must hold in every state.";
+  case CheckKind::Contract:
+    return "A component must keep its contract.";
+  case CheckKind::Race:
+    return "Threads must not have a data race.";
+  }
+  return "";
+}
+
+static std::vector<SarifRule> allSarifRules() {
+  static constexpr SarifRule NamedWarnings[] = {
+#include "tenon/Config/WarningMeanings.inc"
+  };
+  std::vector<SarifRule> rules;
+  for (int number = 0; !describeGoalKind(static_cast<CheckKind>(number)).empty(); ++number) {
+    auto kind = static_cast<CheckKind>(number);
+    rules.push_back({checkKindName(kind), describeGoalKind(kind), Alert::Level::Error});
+  }
+  rules.push_back({InputErrorRule, "The input or the call has an error.", Alert::Level::Error});
+  rules.push_back({UndecidedRule, "A limit or an interrupt has ended the check before its verdict."});
+  append_range(rules, NamedWarnings);
+  return rules;
+}
+
+static StringRef sarifLevelOf(Alert::Level level) {
+  return level == Alert::Level::Error ? "error" : level == Alert::Level::Warning ? "warning" : "note";
+}
+
+//===----------------------------------------------------------------------===//
+// Places and texts
+//===----------------------------------------------------------------------===//
+
+/// Encodes every byte but the slash and the unreserved characters of RFC 3986. A colon would look like a scheme.
+static std::string percentEncoded(StringRef path) {
+  std::string uri;
+  for (char c : path)
+    if (isAlnum(c) || StringRef("/-._~").contains(c))
+      uri += c;
+    else
+      uri += "%" + toHex(StringRef(&c, 1));
+  return uri;
+}
+
+/// SARIF takes a single brace for a placeholder, and `table[2](0)` for a link. It has no escape for the latter.
+static json::Object sarifMessageOf(StringRef text) {
+  std::string literal;
+  for (char c : text) {
+    if (c == '(' && literal.ends_with(']'))
+      literal += ' ';
+    literal.append(c == '{' || c == '}' ? 2 : 1, c);
+  }
+  return json::Object{{"text", utf8(literal)}};
+}
+
+namespace {
+
+class SarifWriter {
+public:
+  explicit SarifWriter(raw_ostream &os) : json(os, 2) {
+    // Without a current folder, the paths stay as they were given.
+    if (sys::fs::current_path(root))
+      root.clear();
+    else if (!root.ends_with("/"))
+      root += '/';
+  }
+
+  void writeLog(ArrayRef<Alert> alerts);
+
+private:
+  void writeTool();
+  void writeInvocation(ArrayRef<Alert> alerts);
+  void writeAlert(const Alert &alert);
+  void writeCodeFlow(const Alert &alert);
+  void writeArtifact(StringRef file);
+  void writePlace(const Alert::Place &place);
+
+  static constexpr StringRef RootName = "%SRCROOT%";
+
+  json::OStream json;
+  std::vector<SarifRule> rules = allSarifRules();
+  SmallString<128> root; ///< The current folder, with a slash at its end.
+};
+
+} // namespace
+
+void SarifWriter::writeArtifact(StringRef file) {
+  SmallString<128> path(sys::path::is_absolute(file) ? "" : root.str());
+  path += file;
+  // A reader takes `..` out of a URI by its text, but behind a link it leads elsewhere.
+  SmallString<128> direct = path;
+  sys::path::remove_dots(direct, /*remove_dot_dot=*/true);
+  if (SmallString<128> real; direct != path && !sys::fs::equivalent(direct, path) && !sys::fs::real_path(path, real))
+    direct = real;
+
+  StringRef name = direct;
+  bool isBelowRoot = !root.empty() && name.consume_front(root);
+  json.attribute("uri", (sys::path::is_absolute(name) ? "file://" : "") + percentEncoded(name));
+  if (isBelowRoot)
+    json.attribute("uriBaseId", RootName);
+}
+
+void SarifWriter::writePlace(const Alert::Place &place) {
+  if (!place.file.empty())
+    json.attributeObject("physicalLocation", [&] {
+      json.attributeObject("artifactLocation", [&] { writeArtifact(place.file); });
+      json.attributeObject("region", [&] {
+        json.attribute("startLine", std::max<size_t>(place.line, 1));
+        if (place.column != 0)
+          json.attribute("startColumn", place.column);
+        if (place.endColumn == 0)
+          return;
+        json.attribute("endLine", place.endLine);
+        json.attribute("endColumn", place.endColumn);
+      });
+    });
+  if (!place.message.empty())
+    json.attribute("message", sarifMessageOf(place.message));
+}
+
+//===----------------------------------------------------------------------===//
+// The log
+//===----------------------------------------------------------------------===//
+
+/// Each thread has a flow of its own, and `executionOrder` tells how they interleave.
+void SarifWriter::writeCodeFlow(const Alert &alert) {
+  MapVector<StringRef, std::vector<size_t>> threads;
+  for (auto [number, step] : enumerate(alert.steps))
+    threads[step.thread].push_back(number);
+  writeObjects(json, "threadFlows", threads, [&](const auto &thread) {
+    if (!thread.first.empty())
+      json.attribute("id", utf8(thread.first));
+    writeObjects(json, "locations", thread.second, [&](size_t number) {
+      const Alert::Step &step = alert.steps[number];
+      // The step of a process has no line, so it is shown where the alert is.
+      Alert::Place place = step.place.file.empty() ? alert.place : step.place;
+      place.message = (step.isRepeated ? "for ever: " : "") + step.place.message;
+      json.attribute("executionOrder", number + 1);
+      json.attributeObject("location", [&] { writePlace(place); });
+    });
+  });
+}
+
+void SarifWriter::writeAlert(const Alert &alert) {
+  json.attribute("ruleId", alert.rule);
+  if (auto rule = find_if(rules, [&](const SarifRule &one) { return one.id == alert.rule; }); rule != rules.end())
+    json.attribute("ruleIndex", rule - rules.begin());
+  json.attribute("level", sarifLevelOf(alert.level));
+  json.attribute("message", sarifMessageOf(alert.message));
+  if (!alert.place.file.empty())
+    writeObjects(json, "locations", ArrayRef(alert.place), [&](const Alert::Place &place) { writePlace(place); });
+  // The numbers also keep equal places apart, which the schema asks for.
+  if (!alert.related.empty())
+    writeObjects(json, "relatedLocations", alert.related, [&](const Alert::Place &place) {
+      json.attribute("id", &place - alert.related.data() + 1);
+      writePlace(place);
+    });
+  if (!alert.steps.empty())
+    json.attributeArray("codeFlows", [&] { json.object([&] { writeCodeFlow(alert); }); });
+}
+
+void SarifWriter::writeTool() {
+  json.attributeObject("driver", [&] {
+    json.attribute("name", "Tenon");
+    json.attribute("version", TENON_VERSION_STRING);
+    json.attribute("semanticVersion", TENON_VERSION_STRING);
+    writeObjects(json, "rules", rules, [&](const SarifRule &rule) {
+      json.attribute("id", rule.id);
+      json.attribute("shortDescription", json::Object{{"text", rule.description}});
+      json.attribute("defaultConfiguration", json::Object{{"level", sarifLevelOf(rule.level)}});
+    });
+  });
+}
+
+/// A run that finds a violation has succeeded. One that could not do its checks has not, and its notifications say why.
+void SarifWriter::writeInvocation(ArrayRef<Alert> alerts) {
+  auto obstacles = make_filter_range(alerts, [](const Alert &alert) { return alert.endsCheck; });
+  json.attribute("executionSuccessful", obstacles.empty());
+  if (obstacles.empty())
+    return;
+  writeObjects(json, "toolExecutionNotifications", obstacles, [&](const Alert &alert) {
+    json.attribute("level", "error");
+    json.attribute("message", sarifMessageOf(alert.message));
+    if (!alert.place.file.empty())
+      writeObjects(json, "locations", ArrayRef(alert.place), [&](const Alert::Place &place) { writePlace(place); });
+  });
+}
+
+void SarifWriter::writeLog(ArrayRef<Alert> alerts) {
+  auto writeRun = [&] {
+    json.attributeObject("tool", [&] { writeTool(); });
+    json.attributeArray("invocations", [&] { json.object([&] { writeInvocation(alerts); }); });
+    if (!root.empty())
+      json.attribute("originalUriBaseIds",
+                     json::Object{{RootName, json::Object{{"uri", "file://" + percentEncoded(root)}}}});
+    json.attribute("columnKind", "utf16CodeUnits");
+    writeObjects(json, "results", alerts, [&](const Alert &alert) { writeAlert(alert); });
+  };
+  json.object([&] {
+    json.attribute("$schema",
+                   "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json");
+    json.attribute("version", "2.1.0");
+    json.attributeArray("runs", [&] { json.object(writeRun); });
+  });
+}
+
+void writeSarif(ArrayRef<Alert> alerts, raw_ostream &os) {
+  SarifWriter(os).writeLog(alerts);
+  os << '\n';
+}
+
+} // namespace tenon
