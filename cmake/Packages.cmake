@@ -7,6 +7,9 @@ install(DIRECTORY docs examples licenses TYPE DOC)
 install(FILES lib/Services/View/vendor/LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR}/licenses RENAME wasm-graphviz.txt)
 install(FILES lib/Services/View/vendor/LICENSE.graphviz DESTINATION ${CMAKE_INSTALL_DOCDIR}/licenses RENAME graphviz.txt)
 
+# It stands beside TenonConfig.cmake, which includes it. Unlike that file, it is there without the library, too.
+install(FILES cmake/TenonCheck.cmake DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/Tenon COMPONENT library)
+
 # This target builds all that is installed, and not the tests.
 add_custom_target(tenon-installed)
 set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)
