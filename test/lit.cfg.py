@@ -71,6 +71,8 @@ if shutil.which("node") and os.path.isfile(os.path.join(web, "tenon.html")):
 config.available_features.update(shell for shell in ("fish", "zsh") if shutil.which(shell))
 if shutil.which("g++") and shutil.which("ccache"):
     config.available_features.add("gcc-ccache")
+if shutil.which("clang"):
+    config.available_features.add("clang")
 if all(map(shutil.which, ("gcc", "clang", "valgrind"))):
     config.available_features.add("c-sanitizers")
 if shutil.which("gcc") and os.uname().machine == "x86_64":

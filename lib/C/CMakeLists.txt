@@ -1,6 +1,8 @@
 # Programs in C.
 add_subdirectory(Read)
 add_subdirectory(Machine)
+add_subdirectory(Clang)
+add_subdirectory(Project)
 add_subdirectory(Run)
 add_subdirectory(Lower)
 add_subdirectory(Prove)

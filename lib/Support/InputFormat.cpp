@@ -52,8 +52,12 @@ static InputFormat formatByContent(llvm::StringRef text) {
   return InputFormat::Source;
 }
 
+bool isCxxFile(llvm::StringRef path) {
+  return llvm::is_contained({".cc", ".cpp", ".cxx", ".c++"}, llvm::sys::path::extension(path).lower());
+}
+
 bool isCFile(llvm::StringRef path) {
-  return path.ends_with_insensitive(".c") || path.ends_with(".i");
+  return path.ends_with_insensitive(".c") || path.ends_with(".i") || isCxxFile(path);
 }
 
 InputFormat inputFormatOf(llvm::StringRef path, llvm::StringRef text) {

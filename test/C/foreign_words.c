@@ -1,5 +1,5 @@
 // Words of later standards and of compilers are reported by their names, and what is around them as usual.
-// RUN: %tenon-error check %s 2>&1 | FileCheck %s --implicit-check-not=error:
+// RUN: %tenon-error check --reader=built-in %s 2>&1 | FileCheck %s --implicit-check-not=error:
 // CHECK: [[@LINE+1]]:1: remark: an alignment has no effect here
 _Alignas(8) int tl;
 // CHECK: [[@LINE+1]]:16: error: the attribute `weak` is outside the subset of C

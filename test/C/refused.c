@@ -1,6 +1,6 @@
 // What is outside of the subset is reported by its name, all of it in one run, each at its place; what follows from it
 // is not.
-// RUN: %tenon-error check %s 2>&1 | grep "^[^ ]*: error:" | FileCheck %s --implicit-check-not=error:
+// RUN: %tenon-error check --reader=built-in %s 2>&1 | grep "^[^ ]*: error:" | FileCheck %s --implicit-check-not=error:
 union both { int i; char c; };     // CHECK: :[[@LINE]]:{{.*}} error: unions are outside the subset of C
 double noise(void), f;
 struct flags { int on : 1; };      // CHECK: :[[@LINE]]:{{.*}} error: bit fields are

@@ -1,6 +1,6 @@
 // Names mean what the nearest declaration before them says.
 // RUN: tenon check %s | FileCheck %s
-// RUN: %tenon-error check %s -D WRONG=1 2>&1 | FileCheck %s --check-prefix=WRONG
+// RUN: %tenon-error check --reader=built-in %s -D WRONG=1 2>&1 | FileCheck %s --check-prefix=WRONG
 // CHECK: main safety holds
 #include <assert.h>
 #include <endian.h>

@@ -62,17 +62,26 @@ static bool checkProgram(Session &session, ArrayRef<std::string> files, FileRepo
   report.file = join(files, " ");
   if (session.options().every)
     session.remark(Warning::IgnoredOption, "--every has no effect here: it is for models, and not for C programs");
-  CFrontend frontend(session.options().definitions, session.options().headerFolders);
-  const seq::Program *program = session.load(frontend, files);
+  seq::ProgramReader reader(session.readerOptions());
+  const seq::Program *program = session.load(reader, files);
+  if (std::optional<std::string> limit = program ? std::nullopt : session.limitOfLoad(reader)) {
+    Answer &unknown = report.results.emplace_back();
+    unknown.kind = CheckKind::Safety;
+    unknown.system = "main";
+    unknown.reason = *limit;
+    return true;
+  }
   if (!program)
     return false;
-  SourcePlace entry = seq::locatedPlace(frontend.sourceManager(), program->functions[program->entry].range);
+  SourcePlace entry = seq::locatedPlace(reader.diagnostics().sourceManager(), program->functions[program->entry].range);
   session.outcome().ask(CheckKind::Safety, program->functions[program->entry].name, "",
-                        program->hasThreads ? "" : "bounded", entry);
-  DiagnosticEngine remarks(frontend.sourceManager());
+                        program->hasThreads || program->translated ? "" : "bounded", entry);
+  DiagnosticEngine remarks(reader.diagnostics().sourceManager());
   seq::ProgramAnswers found = checkGoals(*program, remarks, session.programOptions(), session.budget());
   session.printRemarks(remarks);
   report.results = std::move(found.answers);
+  if (!reader.note().empty())
+    report.results.back().notes.push_back(reader.note());
   for (Answer &result : report.results)
     result.source = entry;
   report.coverage = std::move(found.coverage);

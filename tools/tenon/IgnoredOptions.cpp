@@ -60,10 +60,13 @@ static void remarkOnOptionsOfAnalysis(const Session &session) {
 
 void remarkOnOptionsOfOtherInputs(const Session &session, ArrayRef<std::string> files) {
   Command command = session.options().command;
+  if (!session.options().droppedFlags.empty())
+    session.remark(Warning::IgnoredOption, "the compiler's flag " + session.options().droppedFlags.front() +
+                                               " has no effect here: it is none that changes the meaning of a source");
   if (none_of(files, isCFile)) {
     remarkIfGiven(session,
-                  {"unwind", "int", "check-bounds", "undefined", "I", "localization", "replay", "max-threads",
-                   "max-blocks", "no-spurious", "stuckfree"},
+                  {"unwind", "int", "check-bounds", "undefined", "I", "p", "reader", "localization", "replay",
+                   "max-threads", "max-blocks", "no-spurious", "stuckfree"},
                   "it is for C programs");
   } else if (all_of(files, isCFile)) {
     remarkIfGiven(session, {"system", "each", "without", "constraints", "fair", "learner", "compat"},
@@ -75,11 +78,15 @@ void remarkOnOptionsOfOtherInputs(const Session &session, ArrayRef<std::string> 
   }
 }
 
-void remarkOnOptionsOfProgram(const Session &session, bool hasThreads, bool takesArguments) {
-  if (hasThreads)
-    return remarkIfGiven(session, {"unwind"}, "the loops of a program with threads are followed to their ends");
+void remarkOnOptionsOfProgram(const Session &session, const seq::Program &program) {
+  if (program.translated)
+    remarkIfGiven(session, {"unwind"}, "the loops of a program that Clang reads are followed to their ends");
+  else if (program.hasThreads)
+    remarkIfGiven(session, {"unwind"}, "the loops of a program with threads are followed to their ends");
+  if (program.hasThreads)
+    return;
   remarkIfGiven(session, {"max-threads", "no-spurious"}, "the program has no threads");
-  if (!session.options().programArguments.empty() && !takesArguments)
+  if (!session.options().programArguments.empty() && !program.takesArguments)
     session.remark(Warning::IgnoredOption, "the words after -- have no effect here: the program does not read `argv`");
 }
 

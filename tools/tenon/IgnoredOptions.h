@@ -22,7 +22,7 @@ void remarkOnOptionsOfOtherInputs(const Session &session, llvm::ArrayRef<std::st
 void remarkIfGiven(const Session &session, std::initializer_list<llvm::StringRef> names, const llvm::Twine &why);
 
 /// Remarks on the options that only C programs with threads, or only those without, have a use for.
-void remarkOnOptionsOfProgram(const Session &session, bool hasThreads, bool takesArguments);
+void remarkOnOptionsOfProgram(const Session &session, const seq::Program &program);
 
 } // namespace tenon::driver
 

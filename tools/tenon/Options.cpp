@@ -2,6 +2,7 @@
 
 #include "Options.h"
 
+#include "GivenFlags.h"
 #include "Help.h"
 #include "OptionChecks.h"
 #include "Session.h"
@@ -266,6 +267,17 @@ ChoiceOption<UndefinedBehavior> undefinedBehavior(
 cl::list<std::string> headerFolders("I", cl::Prefix, cl::desc("C: also look for headers in this folder"),
                                     cl::value_desc("folder"), cl::sub(checkingCommands), cl::sub(repairCommand),
                                     cl::sub(viewCommand), cl::cat(category));
+ChoiceOption<seq::Reader> reader(
+    "reader", cl::desc("C: what reads the program"), cl::init(seq::Reader::Auto),
+    cl::values(clEnumValN(seq::Reader::Auto, "auto", "the built-in reader where it can, and else Clang (default)"),
+               clEnumValN(seq::Reader::BuiltIn, "built-in", "Tenon's own reader, which proofs and patches need"),
+               clEnumValN(seq::Reader::Clang, "clang", "the installed Clang, or that of TENON_CLANG")),
+    cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
+cl::opt<std::string> database("p",
+                              cl::desc("C: take flags, and the files that define what the program calls, from the "
+                                       "compilation database in this folder (docs/c-projects.md)"),
+                              cl::value_desc("folder"), cl::sub(checkingCommands), cl::sub(repairCommand),
+                              cl::sub(viewCommand), cl::cat(category));
 cl::opt<std::string> testFolder("tests", cl::desc("C: judge repairs by the inputs and expected outputs in this folder"),
                                 cl::value_desc("folder"), cl::sub(repairCommand), cl::cat(category));
 cl::list<std::string> testFiles("test-file",
@@ -679,9 +691,9 @@ static void noteRepairOptions(Options &options) {
   auto count = [](const auto &option) { return std::pair(StringRef(option.ArgStr), option.getNumOccurrences()); };
   options.forMutations = given(
       {count(level), count(firstRepair), count(allRepairs), count(maxSize), count(explain), count(fixedFunctions)});
-  options.forPrograms =
-      given({count(unwind), count(integers), count(checkBounds), count(undefinedBehavior), count(headerFolders),
-             count(testFolder), count(reference), count(exactOutput), count(freeFunctions), count(testFiles)});
+  options.forPrograms = given({count(unwind), count(integers), count(checkBounds), count(undefinedBehavior),
+                               count(headerFolders), count(reader), count(database), count(testFolder),
+                               count(reference), count(exactOutput), count(freeFunctions), count(testFiles)});
   options.forComponents = given({count(componentName), count(systemName), count(propertyName), count(place),
                                  count(emitAssumption), count(noGuess)});
   options.hasPlace = place.getNumOccurrences();
@@ -745,6 +757,8 @@ static void readCheckOptions(Options &options) {
   options.checkBounds = checkBounds;
   options.checkUndefined = undefinedBehavior == UndefinedBehavior::Error;
   options.headerFolders = headerFolders;
+  options.reader = reader;
+  options.database = database;
   options.maxThreads = maxThreads;
   options.maxBlocks = maxBlocks;
   options.hasSpurious = !noSpurious;
@@ -924,9 +938,11 @@ std::optional<Options> parseCommandLine(int argc, char **argv, int &exitCode) {
     return std::nullopt;
   }
   cl::SetVersionPrinter(printVersion);
-  if (!cl::ParseCommandLineOptions(argc, argv, "Tenon checks and repairs models and C programs\n", &errs()))
-    return std::nullopt;
   Options options;
+  std::vector<const char *> words = withoutCompilerFlags(ArrayRef(argv, argc), commands, options);
+  if (!cl::ParseCommandLineOptions(static_cast<int>(words.size()), words.data(),
+                                   "Tenon checks and repairs models and C programs\n", &errs()))
+    return std::nullopt;
   readCommonOptions(options);
   readProgramArguments(ArrayRef(argv, argc), options);
   readCheckOptions(options);

@@ -3,6 +3,7 @@
 #ifndef TENON_TOOLS_TENON_OPTIONS_H
 #define TENON_TOOLS_TENON_OPTIONS_H
 
+#include "tenon/C/Project/ProgramReader.h"
 #include "tenon/C/Repair/MutationRepair.h"
 #include "tenon/Core/Formats/LabelNames.h"
 #include "tenon/Core/Lts/Minimize.h"
@@ -83,9 +84,13 @@ struct Options {
   bool hasSpurious = true, stuckfree = false;
   std::vector<std::string> programArguments; ///< C: the words after `--`.
   std::vector<std::string> headerFolders;
-  std::optional<std::string> tests;     ///< The folder.
-  std::optional<std::string> reference; ///< The file of a correct program.
-  std::vector<std::string> testFiles;   ///< A repair leaves these files of the program alone.
+  seq::Reader reader = seq::Reader::Auto;
+  std::string database;                   ///< C: the argument of -p.
+  std::vector<std::string> compilerFlags; ///< C: those that were given and change the meaning of a source.
+  std::vector<std::string> droppedFlags;  ///< C: those that choose a feature which Tenon does not pass on.
+  std::optional<std::string> tests;       ///< The folder.
+  std::optional<std::string> reference;   ///< The file of a correct program.
+  std::vector<std::string> testFiles;     ///< A repair leaves these files of the program alone.
   bool exactOutput = false;
 
   seq::MutationRepairOptions mutation;

@@ -113,32 +113,97 @@ static Error checkNames(const seq::Program &program, StringRef option, ArrayRef<
   return Error::success();
 }
 
-static ExitCode repairThreads(Session &session, const CFrontend &frontend, ArrayRef<std::string> testFiles) {
+static seq::SyncOptions syncOptionsOf(const Session &session, ArrayRef<std::string> testFiles) {
+  const Options &options = session.options();
+  return {.check = session.programOptions().threads,
+          .alternatives = std::max<size_t>(options.mutation.maxRepairs, 1),
+          .maxSize = options.givenNames.contains("max-size") ? options.mutation.maxSize : 0,
+          .fixedFunctions = options.mutation.mutations.fixedFunctions,
+          .testFiles = testFiles,
+          .allowsTrivial = options.repair.allowTrivial,
+          .hasTimeLimit = options.timeout > 0};
+}
+
+/// The versions that Clang reads. The new text stands in the place of the first file, so it gets that file's flags.
+static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, ArrayRef<std::string> testFiles) {
+  const Options &options = session.options();
+  seq::ReaderOptions reading = given.options;
+  reading.reader = seq::Reader::Clang;
+  seq::ProgramReader again(reading);
+  seq::ProgramReader &old = given.builtIn() ? again : given;
+  if (given.builtIn() && !session.load(again, options.arguments))
+    return session.failToLoad(again);
+  std::string text;
+  reading.overlay = [&](StringRef path) {
+    return fileIdentity(path) == fileIdentity(options.arguments.front()) ? std::optional(text) : std::nullopt;
+  };
+  seq::ProgramReader tried(reading);
+  std::optional<seq::TranslatedVersion> version;
+  if (options.tried) {
+    ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = readInput(*options.tried);
+    if (!buffer)
+      return session.fail(problem("cannot read '" + *options.tried + "': " + buffer.getError().message()));
+    text = (*buffer)->getBuffer();
+    if (!session.load(tried, options.arguments))
+      return session.limitOfLoad(tried)
+                 ? session.failToLoad(tried)
+                 : session.fail(problem("these errors are in the program with the text of '" + *options.tried + "'"));
+    version.emplace(tried.program(), tried.diagnostics().sourceManager());
+  }
+  MutationReport report = seq::judgeTranslated({old.program(), old.diagnostics().sourceManager()}, version,
+                                               syncOptionsOf(session, testFiles), session.budget());
+  report.notes.insert(report.notes.begin(), given.builtIn() ? again.note() : given.note());
+  return writeMutations(session, std::move(report));
+}
+
+static ExitCode repairThreads(Session &session, seq::ProgramReader &reader, ArrayRef<std::string> testFiles) {
   const Options &options = session.options();
   for (const char *name : {"tests", "method", "level", "mutate", "explain", "localization", "replay"})
     if (options.givenNames.contains(name))
       return session.fail(
           problem(Twine("--") + name +
                   " is for repair by mutation; in a program with threads, the synchronization is repaired"));
-  // The new text is read under its own name first, so that its errors are reported there.
-  std::vector<std::string> folders = options.headerFolders, files = options.arguments;
-  folders.push_back(sys::path::parent_path(files.front()).str());
-  files.front() = options.tried.value_or("");
-  CFrontend tried(options.definitions, folders);
-  if (options.tried && !session.load(tried, files))
-    return ExitCode::BadInput;
-  const seq::Program &program = frontend.program();
+  const seq::Program &program = reader.program();
   session.outcome().ask(CheckKind::Repair, program.functions[program.entry].name, "", "synchronization");
-  seq::SyncOptions search{.check = session.programOptions().threads,
-                          .alternatives = std::max<size_t>(options.mutation.maxRepairs, 1),
-                          .maxSize = options.givenNames.contains("max-size") ? options.mutation.maxSize : 0,
-                          .fixedFunctions = options.mutation.mutations.fixedFunctions,
-                          .testFiles = testFiles,
-                          .allowsTrivial = options.repair.allowTrivial,
-                          .hasTimeLimit = options.timeout > 0};
+  if (!reader.builtIn())
+    return judgeByClang(session, reader, testFiles);
+  // The new text is read under its own name first, so that its errors are reported there.
+  seq::ReaderOptions reading = reader.options;
+  std::vector<std::string> files = options.arguments;
+  reading.folders.push_back(sys::path::parent_path(files.front()).str());
+  files.front() = options.tried.value_or("");
+  seq::ProgramReader tried(reading);
+  if (options.tried && !session.load(tried, files))
+    return session.failToLoad(tried);
+  if (!tried.builtIn())
+    return judgeByClang(session, reader, testFiles);
+  seq::SyncOptions search = syncOptionsOf(session, testFiles);
   if (options.tried)
-    search.tried = seq::sourceFilesOf(tried).front().text;
-  return writeMutations(session, seq::repairSynchronization(frontend, search, session.budget()));
+    search.tried = seq::sourceFilesOf(*tried.builtIn()).front().text;
+  return writeMutations(session, seq::repairSynchronization(*reader.builtIn(), search, session.budget()));
+}
+
+/// The program's own files, in the order in which they were read.
+static std::vector<seq::SourceFile> filesOf(seq::ProgramReader &reader) {
+  if (reader.builtIn())
+    return seq::sourceFilesOf(*reader.builtIn());
+  std::vector<seq::SourceFile> files;
+  const SourceMgr &sources = reader.diagnostics().sourceManager();
+  for (unsigned id = 1; id <= sources.getNumBuffers(); ++id)
+    files.push_back(
+        {sources.getMemoryBuffer(id)->getBufferIdentifier().str(), sources.getMemoryBuffer(id)->getBuffer()});
+  return files;
+}
+
+/// Mutations need trees. The user is shown what the built-in reader objects to, if it could have read the files at all.
+static ExitCode refuseMutations(const Session &session, const seq::ProgramReader &reader) {
+  if (session.options().reader == seq::Reader::Auto && reader.hasTriedBuiltIn()) {
+    seq::ReaderOptions reading = reader.options;
+    reading.reader = seq::Reader::BuiltIn;
+    seq::ProgramReader own(reading);
+    session.load(own, session.options().arguments);
+  }
+  return session.fail(problem("a program without threads is repaired only if the built-in reader reads it"));
 }
 
 ExitCode runRepairProgram(Session &session) {
@@ -148,22 +213,29 @@ ExitCode runRepairProgram(Session &session) {
   // Programs that are written for judges read a file instead of the standard input without it.
   if (options.tests)
     reading.macros.try_emplace("ONLINE_JUDGE", "1");
-  CFrontend frontend(reading.macros, reading.folders);
-  if (!session.load(frontend, options.arguments))
+  seq::ReaderOptions how = session.readerOptions();
+  how.macros = reading.macros;
+  seq::ProgramReader reader(how);
+  if (!session.load(reader, options.arguments))
+    return session.failToLoad(reader);
+  if (!reader.builtIn() && !reader.program().hasThreads)
+    return refuseMutations(session, reader);
+  how.reader = seq::Reader::BuiltIn;
+  seq::ProgramReader referenceReader(how);
+  if (options.reference && !session.load(referenceReader, *options.reference))
     return ExitCode::BadInput;
-  CFrontend reference(reading.macros, reading.folders);
-  if (options.reference && !session.load(reference, *options.reference))
-    return ExitCode::BadInput;
-  seq::Program &program = frontend.program();
-  if (Error unknown = checkNames(program, "--mutate", options.mutation.mutations.freeFunctions))
+  CFrontend &reference = *referenceReader.builtIn();
+  if (Error unknown = checkNames(reader.program(), "--mutate", options.mutation.mutations.freeFunctions))
     return session.fail(std::move(unknown));
-  if (Error unknown = checkNames(program, "--no-mutate", options.mutation.mutations.fixedFunctions))
+  if (Error unknown = checkNames(reader.program(), "--no-mutate", options.mutation.mutations.fixedFunctions))
     return session.fail(std::move(unknown));
-  std::vector<seq::SourceFile> files = seq::sourceFilesOf(frontend);
+  std::vector<seq::SourceFile> files = filesOf(reader);
   if (Error wrong = seq::findTestFiles(files, options.testFiles).moveInto(reading.testFiles))
     return session.fail(problem("--test-file: " + toString(std::move(wrong))));
-  if (program.hasThreads)
-    return repairThreads(session, frontend, reading.testFiles);
+  if (reader.program().hasThreads)
+    return repairThreads(session, reader, reading.testFiles);
+  CFrontend &frontend = *reader.builtIn();
+  seq::Program &program = frontend.program();
   if (options.tried)
     return session.fail(
         problem("--try is for models and programs with threads; 'tenon check' checks a new version of this program"));

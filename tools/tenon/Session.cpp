@@ -291,22 +291,43 @@ bool Session::checkOutputs() const {
   return false;
 }
 
-const seq::Program *Session::load(CFrontend &frontend, ArrayRef<std::string> files) const {
-  known.beginInput(join(files, " "), frontend.diagnosticEngine());
-  for (const std::string &file : files)
-    frontend.parse(file);
-  frontend.arguments = settings.programArguments;
-  const seq::Program *program = frontend.analyze(settings.isMath);
+seq::ReaderOptions Session::readerOptions() const {
+  return {.reader = settings.reader,
+          .macros = settings.definitions,
+          .folders = settings.headerFolders,
+          .flags = settings.compilerFlags,
+          .database = settings.database,
+          .arguments = settings.programArguments,
+          .isMath = settings.isMath,
+          .needsTrees = settings.command == Command::Repair || settings.isUnwindGiven};
+}
+
+const seq::Program *Session::load(seq::ProgramReader &reader, ArrayRef<std::string> files) const {
+  const seq::Program *program = reader.read(files, limits);
+  DiagnosticEngine &diagnostics = reader.diagnostics();
+  known.beginInput(join(files, " "), diagnostics);
   if (program && settings.command != Command::Test)
-    remarkOnOptionsOfProgram(*this, program->hasThreads, program->takesArguments);
-  if (program && !program->hasThreads && !settings.tests && settings.command == Command::Repair &&
-      seq::refuseFloating(*program, frontend.diagnosticEngine()))
+    remarkOnOptionsOfProgram(*this, *program);
+  if (program && !program->hasThreads && !settings.tests && settings.command == Command::Repair && reader.builtIn() &&
+      seq::refuseFloating(*program, diagnostics))
     program = nullptr;
   // Every construct outside the subset is shown, in files of any sensible size.
   constexpr unsigned MaxErrors = 2000;
-  frontend.diagnosticEngine().print(messages, MaxErrors);
-  known.keep(frontend.diagnosticEngine());
+  diagnostics.print(messages, MaxErrors);
+  known.keep(diagnostics);
   return checkOutputs() ? program : nullptr;
+}
+
+std::optional<std::string> Session::limitOfLoad(seq::ProgramReader &reader) const {
+  Budget::Limit limit = limits.exceeded();
+  if (limit == Budget::Limit::None || reader.diagnostics().hasErrors() || known.hasFailures())
+    return std::nullopt;
+  return limits.describe(limit) + "; it was reading the program with Clang";
+}
+
+ExitCode Session::failToLoad(seq::ProgramReader &reader) const {
+  std::optional<std::string> limit = limitOfLoad(reader);
+  return limit ? undecided(*limit) : ExitCode::BadInput;
 }
 
 bool Session::printDiagnostics(const Workspace &workspace) const {

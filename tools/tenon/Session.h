@@ -28,6 +28,7 @@ public:
   /// What the command line says of reading and asking.
   WorkspaceOptions workspaceOptions() const;
   seq::ProgramOptions programOptions() const;
+  seq::ReaderOptions readerOptions() const;
   double seconds() const { return watch.seconds(); }
   Outcome &outcome() const { return known; }
   void cancel() { limits.cancel(); }
@@ -48,7 +49,11 @@ public:
   std::unique_ptr<Workspace> open(llvm::StringRef file) const { return open(file, workspaceOptions()); }
   std::unique_ptr<Workspace> open(llvm::StringRef file, WorkspaceOptions how) const;
   /// Parses and analyzes files that are one C program; null, if that fails. Prints the diagnostics, whatever they are.
-  const seq::Program *load(CFrontend &frontend, llvm::ArrayRef<std::string> files) const;
+  const seq::Program *load(seq::ProgramReader &reader, llvm::ArrayRef<std::string> files) const;
+  /// Why load() has failed, if it is a limit and no error.
+  std::optional<std::string> limitOfLoad(seq::ProgramReader &reader) const;
+  /// How a command ends after load() has failed.
+  ExitCode failToLoad(seq::ProgramReader &reader) const;
   /// Returns false, with an error printed, if an output would replace a file that has been read so far.
   bool checkOutputs() const;
   /// Prints the diagnostics to standard error; whether there were errors.

@@ -35,8 +35,9 @@ struct TestCase {
 /// Returns the files among `paths`, and the models and C programs below the folders in the order of their names. Each
 /// comes once, and is Unchecked unless there is a reason not to check it. What matches one of the patterns in
 /// `excluded` is left out. Only a malformed pattern is an error.
-llvm::Expected<std::vector<TestCase>> findTests(llvm::ArrayRef<std::string> paths,
-                                                llvm::ArrayRef<std::string> excluded);
+/// Files of C++ in a folder count only with `takesCxx`, since suites of models have adapters in that language.
+llvm::Expected<std::vector<TestCase>> findTests(llvm::ArrayRef<std::string> paths, llvm::ArrayRef<std::string> excluded,
+                                                bool takesCxx);
 
 /// Fails if an option would replace a file that is not in its format, which is XML or HTML.
 llvm::Error checkIsEarlierMarkup(llvm::StringRef option, llvm::StringRef path, llvm::StringRef format);

@@ -22,6 +22,7 @@ namespace {
 class TestFinder {
 public:
   std::vector<std::pair<StringRef, GlobPattern>> excluded; ///< Each pattern comes with its text.
+  bool takesCxx = false;
   std::vector<TestCase> found;
 
   /// They come last, because a later argument may name one of them.
@@ -94,14 +95,15 @@ private:
   /// Tools write files in the other formats that `check` reads, such as `.i` and `.dot`, beside those that people
   /// write. So they are no tests, but nobody should believe that they have passed.
   void noteOtherInput(const std::string &path) {
-    if ((isCFile(path) || inputFormatOf(path, "") != InputFormat::Source) && !isExcluded(path))
+    if (((isCFile(path) && !isCxxFile(path)) || inputFormatOf(path, "") != InputFormat::Source) && !isExcluded(path))
       otherInputs.push_back(path);
   }
 
   void addEntry(const std::string &path) {
     sys::fs::file_status status;
     std::error_code error = sys::fs::status(path, status);
-    bool isTest = is_contained({".c", ".fsp", ".lts"}, sys::path::extension(path).lower());
+    bool isTest =
+        is_contained({".c", ".fsp", ".lts"}, sys::path::extension(path).lower()) || (takesCxx && isCxxFile(path));
     // What cannot be looked at may be a folder of models.
     if (!isTest && !is_directory(status) && error != std::errc::permission_denied)
       return noteOtherInput(path);
@@ -126,8 +128,9 @@ private:
 
 } // namespace
 
-Expected<std::vector<TestCase>> findTests(ArrayRef<std::string> paths, ArrayRef<std::string> excluded) {
+Expected<std::vector<TestCase>> findTests(ArrayRef<std::string> paths, ArrayRef<std::string> excluded, bool takesCxx) {
   TestFinder finder;
+  finder.takesCxx = takesCxx;
   for (StringRef text : excluded) {
     StringRef written = sys::path::remove_leading_dotslash(text).rtrim('/');
     Expected<GlobPattern> pattern = GlobPattern::create(written);

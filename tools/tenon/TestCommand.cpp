@@ -38,11 +38,12 @@ static bool standsAlone(const Session &session, const std::string &path) {
     Workspace workspace(session.workspaceOptions(), session.budget());
     return workspace.load(path) && !workspace.model().goals.empty();
   }
-  CFrontend frontend(session.options().definitions, session.options().headerFolders);
-  return frontend.parse(path) && frontend.analyze(session.options().isMath) &&
-         any_of(frontend.files().back().items, [](const ast::CExternal &item) {
-           return item.function && item.function->body && item.function->name.name == "main";
-         });
+  seq::ProgramReader reader(session.readerOptions());
+  const seq::Program *program = reader.read(path, session.budget());
+  if (!program || program->functions[program->entry].name != "main")
+    return false;
+  const SourceMgr &sources = reader.diagnostics().sourceManager();
+  return sources.FindBufferContainingLoc(program->functions[program->entry].range.Start) == sources.getMainFileID();
 }
 
 static std::string reportText(const Session &session, ArrayRef<FileReport> reports, bool quiet, bool verbose) {
@@ -199,7 +200,7 @@ static size_t checkTests(Session &session, MutableArrayRef<TestCase> tests) {
 ExitCode runTest(Session &session) {
   const Options &options = session.options();
   std::vector<TestCase> tests;
-  if (Error error = findTests(options.arguments, options.excluded).moveInto(tests))
+  if (Error error = findTests(options.arguments, options.excluded, !options.database.empty()).moveInto(tests))
     return session.fail(std::move(error));
   std::vector<std::string> files;
   for (const TestCase &test : tests) {

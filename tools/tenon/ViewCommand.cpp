@@ -34,11 +34,11 @@ static ModelPageOptions optionsOf(const Options &options) {
 
 static ExitCode viewProgram(const Session &session) {
   const Options &options = session.options();
-  CFrontend frontend(options.definitions, options.headerFolders);
-  if (!session.load(frontend, options.arguments))
-    return ExitCode::BadInput;
+  seq::ProgramReader reader(session.readerOptions());
+  if (!session.load(reader, options.arguments))
+    return session.failToLoad(reader);
   ProgramPageOptions page{session.programOptions(), options.mutation};
-  return write(session, programPage(frontend, options.arguments, page, session.budget()));
+  return write(session, programPage(reader, options.arguments, page, session.budget()));
 }
 
 ExitCode runView(Session &session) {

@@ -25,8 +25,10 @@ constexpr bool isAutomaton(InputFormat format) {
 /// number and then a line that begins with `[`. Everything else is source.
 InputFormat inputFormatOf(llvm::StringRef path, llvm::StringRef text);
 
-/// Says whether a file is a C program, which is so if its name ends in `.c` or `.C`.
+/// Says whether a file is a program in C or C++. That of C has a name that ends in `.c`, `.C` or `.i`.
 bool isCFile(llvm::StringRef path);
+/// Says whether the name of a file ends in `.cc`, `.cpp`, `.cxx` or `.c++`.
+bool isCxxFile(llvm::StringRef path);
 
 /// The name of a process for the system in a file: the file's name without folder and extension, with `_` in place of
 /// what an identifier cannot contain, and an upper-case letter first: `AbpSender` for `tests/abpSender.aut`.

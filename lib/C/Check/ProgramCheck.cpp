@@ -4,6 +4,7 @@
 
 #include "ThreadProofs.h"
 #include "tenon/C/Prove/SequentialCheck.h"
+#include "tenon/C/Read/CFrontend.h"
 #include "tenon/Support/Advice.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -16,8 +17,9 @@ namespace tenon::seq {
 static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMgr &sources,
                                           const ProgramOptions &options, const ThreadOptions &searching,
                                           const Budget &budget) {
-  Answer safety = checkSequential(program, sources, options.bounded, options.hasTimeLimit, budget);
-  bool needsSearch = lacksFormula(safety);
+  Answer safety =
+      program.translated ? Answer() : checkSequential(program, sources, options.bounded, options.hasTimeLimit, budget);
+  bool needsSearch = program.translated || lacksFormula(safety);
   ProgramAnswers result;
   if (needsSearch || searching.wantsCoverage || searching.wantsStuck) {
     // Nobody has asked for a search without end.
@@ -30,7 +32,8 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
     erase_if(result.answers,
              [](const Answer &one) { return one.kind == CheckKind::Race || one.kind == CheckKind::Deadlock; });
     if (Answer &searched = result.answers.front(); needsSearch) {
-      if (searched.verdict == Verdict::Unknown && !StringRef(safety.reason).contains(searched.reason))
+      if (searched.verdict == Verdict::Unknown && !program.translated &&
+          !StringRef(safety.reason).contains(searched.reason))
         searched.notes.push_back(safety.reason);
       if (searched.verdict == Verdict::Holds && searched.reason.empty())
         searched.reason = remarkOnProof(program, options.bounded);
@@ -38,7 +41,8 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
     }
   }
   result.answers.resize(std::max<size_t>(result.answers.size(), 1));
-  result.alwaysAborts |= safety.verdict == Verdict::Holds && alwaysAborts(program, options.bounded, budget);
+  result.alwaysAborts |=
+      safety.verdict == Verdict::Holds && !program.translated && alwaysAborts(program, options.bounded, budget);
   if (safety.verdict == Verdict::Holds && program.takesArguments)
     safety.notes.emplace_back("this is only for the given arguments" +
                               std::string(optionAdvice(", which are the words after `--`")));
@@ -48,6 +52,8 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
 
 static ProgramAnswers checkWithThreads(const Program &program, const SourceMgr &sources, const ProgramOptions &options,
                                        const ThreadOptions &searching, const Budget &budget) {
+  if (program.translated)
+    return searchThreads(program, sources, searching, budget);
   ProgramAnswers result = searchAndProve(program, sources, options, searching, budget);
   // A program that only includes a header of threads is as easy as it would be without.
   if (Answer &safety = result.answers.front(); safety.verdict == Verdict::Unknown && !program.startsThreads)
@@ -78,6 +84,12 @@ ProgramAnswers checkGoals(const Program &program, DiagnosticEngine &diagnostics,
   for (Answer &answer : result.answers)
     if (options.bounded.certify && answer.verdict != Verdict::Unknown && !answer.certified && answer.method.empty())
       answer.notes.emplace_back("not certified: the search of a C program has no certificate");
+  if (result.weakOrder.isValid())
+    remarkOnWeakOrder(result.weakOrder, diagnostics);
+  if (program.hasThreads && (result.weakOrder.isValid() || program.weakOrder.isValid()))
+    for (Answer &answer : result.answers)
+      if (answer.verdict == Verdict::Holds)
+        answer.reason += (answer.reason.empty() ? "" : "; ") + std::string("if memory is sequentially consistent");
   if (result.stuck)
     remarkOnStuck(*result.stuck, diagnostics);
   if (!result.alwaysAborts)

@@ -58,7 +58,7 @@ bool Machine::reach(Value pointer, int64_t size, bool isWrite) {
     return false;
   }
   if (isWrite && facts.variable != None && program.variables[facts.variable].isLiteral)
-    undefined("write to a string literal");
+    undefined(program.variables[facts.variable].isHidden ? "write to a string literal" : "write to a constant");
   return true;
 }
 
@@ -128,8 +128,9 @@ Value Machine::distance(const Instruction &now) {
 }
 
 bool Machine::lacksValue(Value value) const {
-  auto isUnset = [](const Piece &piece) { return piece.whole.kind == Kind::Unset; };
-  return value.kind == Kind::Unset || (value.kind == Kind::Pieces && any_of(pieces.of(value), isUnset));
+  if (value.kind == Kind::Pieces)
+    return any_of(pieces.of(value), [&](const Piece &piece) { return lacksValue(piece.whole); });
+  return value.kind == Kind::Unset || value.kind == Kind::Partial;
 }
 
 /// What a register holds for bytes that all have values.
@@ -215,7 +216,8 @@ void Machine::takeString(const Instruction &now) {
 Value Machine::allocateBlock(const Instruction &now) {
   int64_t bytes = number(0);
   if (bytes >= 0 && bytes <= now.size)
-    return allocate(now.type.pointee, bytes, number(1));
+    return allocate(now.type.pointee, bytes, number(1),
+                    std::max(now.from.size() > 2 ? number(2) : 0, AlignmentOfBlocks));
   if (bytes >= 0 && bytes < ImpossibleBlock)
     noteGap(Gap::Kind::Size);
   return {};
@@ -223,7 +225,7 @@ Value Machine::allocateBlock(const Instruction &now) {
 
 Value Machine::declareObject(const Instruction &now) {
   int64_t count = now.from.empty() ? 1 : number(0);
-  if (count < 1 || count > MostCells || count > FarApart / 2 / now.size) {
+  if (count < 1 || count > MostCells || count > FarApart / 2 / std::max<int64_t>(now.size, 1)) {
     undefined("invalid length of an array",
               "`" + program.variables[now.constant].name + "` would hold " + Twine(count) + " values");
     count = 0;

@@ -8,9 +8,6 @@ using namespace llvm;
 
 namespace tenon::seq::bytecode {
 
-/// `malloc` gives addresses that are multiples of this.
-static constexpr int64_t AlignmentOfBlocks = 16;
-
 /// Whether the same characters follow, so that a compiler may keep two literals in one place.
 bool Machine::areSameLiteral(Value a, Value b) {
   int64_t length = factsOf(a, /*isAccess=*/false).bytes - a.offset();
@@ -35,6 +32,9 @@ bool Machine::areSameAddress(Value a, Value b) {
     const Variable &variable = program.variables[facts.variable];
     return variable.function == None && !variable.isThreadLocal;
   };
+  auto isText = [&](ObjectFacts facts) {
+    return program.variables[facts.variable].isLiteral && program.variables[facts.variable].isHidden;
+  };
   bool areBlocks = x.variable == None && y.variable == None, mayBeEqual = false;
   if (areBlocks && (!x.lives() || !y.lives())) {
     if (a.offset() == b.offset())
@@ -43,8 +43,7 @@ bool Machine::areSameAddress(Value a, Value b) {
   } else if (x.variable != None && y.variable != None) {
     bool touch = (a.offset() >= x.bytes && b.offset() == 0) || (b.offset() >= y.bytes && a.offset() == 0);
     if (x.lives() && y.lives())
-      mayBeEqual = touch || (program.variables[x.variable].isLiteral && program.variables[y.variable].isLiteral &&
-                             areSameLiteral(a, b));
+      mayBeEqual = touch || (isText(x) && isText(y) && areSameLiteral(a, b));
     else
       mayBeEqual = !isGlobal(x) && !isGlobal(y);
   }
@@ -77,8 +76,8 @@ std::optional<bool> Machine::areEqual(Value a, Value b) {
 
 /// The bits below the alignment of an object are those of the offset, and programs keep marks in them.
 std::optional<Value> Machine::computeOnLowBits(Op op, Value address, int64_t bits) {
-  VarId variable = factsOf(address, /*isAccess=*/false).variable;
-  int64_t alignment = variable == None ? AlignmentOfBlocks : code.storage[variable].alignment,
+  ObjectFacts facts = factsOf(address, /*isAccess=*/false);
+  int64_t alignment = facts.variable == None ? facts.alignment : code.storage[facts.variable].alignment,
           offset = address.offset();
   bool isLow = bits >= 0 && bits < alignment;
   if (op == Op::BitAnd && isLow)
@@ -120,10 +119,18 @@ std::optional<Value> Machine::computeOnAddress(const Instruction &now, Value a, 
       return Value{isBelow(a.object(), b.object()) == (now.op <= Op::LessEqual)};
     return std::nullopt;
   }
-  if (isOrder && (a.isAddress() ? b : a) == Value() && (a.isAddress() || b.isAddress()))
+  if (isOrder && (a.isAddress() ? b : a) == Value() && (a.isAddress() || b.isAddress())) {
+    // No object lies in the first page, but one may lie right behind it.
+    constexpr int64_t Page = 4096;
+    if ((a.isAddress() ? a : b).offset() <= -Page)
+      return std::nullopt;
     return Value{compareValues(now.op, a.isAddress(), b.isAddress())};
+  }
   if (b.isAddress() && is_contained({Op::Add, Op::BitAnd, Op::BitOr, Op::BitXor}, now.op))
     std::swap(a, b);
+  // C++ tells a pointer to a virtual member by its lowest bit, which the address of a function does not have.
+  if (a.kind == Kind::Function && now.op == Op::BitAnd && b == Value{1} && program.translated)
+    return Value();
   if (!a.isAddress() || b.kind != Kind::Number)
     return std::nullopt;
   if ((now.op == Op::Add || now.op == Op::Subtract) && isInt<Value::OffsetBits - 3>(b.bits))

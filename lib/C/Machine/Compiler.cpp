@@ -601,17 +601,18 @@ static std::vector<std::vector<VarId>> localsOfFunctions(const Program &program)
   return locals;
 }
 
-Bytecode compile(const Program &program, Purpose purpose) {
-  Bytecode code;
-  code.instructions.reserve(program.exprs.size() + program.stmts.size());
+Bytecode compile(const Program &program, Purpose purpose, Bytecode given) {
+  Bytecode code = std::move(given);
+  code.instructions.reserve(code.instructions.size() + program.exprs.size() + program.stmts.size());
   code.routines.resize(program.functions.size());
-  code.statements.assign(program.stmts.size(), None);
+  code.statements.resize(program.stmts.size(), None);
   code.storage.reserve(program.variables.size());
   for (const Variable &variable : program.variables)
     code.storage.push_back(storageOf(program, variable));
   Substitution none;
   for (auto [id, locals] : enumerate(localsOfFunctions(program)))
-    FunctionCompiler(program, purpose, none, static_cast<FunctionId>(id), code).run(locals);
+    if (code.routines[id].entry == None)
+      FunctionCompiler(program, purpose, none, static_cast<FunctionId>(id), code).run(locals);
   return code;
 }
 

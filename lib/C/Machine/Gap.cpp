@@ -6,9 +6,9 @@
 
 namespace tenon::seq {
 
-std::string describeGap(Gap::Kind kind, const std::string &at) {
+std::string describeGap(const Gap &gap, const std::string &at) {
   using Kind = Gap::Kind;
-  switch (kind) {
+  switch (gap.kind) {
   case Kind::Threads:
     return "a run has too many threads" + at;
   case Kind::Blocks:
@@ -36,6 +36,10 @@ std::string describeGap(Gap::Kind kind, const std::string &at) {
     return "the result of a thread is needed" + at + ", but its function returns nothing, or another type";
   case Kind::Size:
     return "the block that is allocated" + at + " has more than 2^28 values, so only its failure was checked";
+  case Kind::Lacking:
+    return gap.lacking + at + " is not modelled";
+  case Kind::Foreign:
+    return "a variable is used" + at + " that no file of the program defines";
   }
   llvm_unreachable("all gaps are listed");
 }

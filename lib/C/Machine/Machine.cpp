@@ -10,7 +10,8 @@ using namespace llvm;
 namespace tenon::seq::bytecode {
 
 Machine::Machine(const Program &program, Purpose purpose)
-    : program(program), code(compile(program, purpose)), visited(code.instructions.size()) {}
+    : program(program), code(program.translated ? *program.translated : compile(program, purpose)),
+      visited(code.instructions.size()) {}
 
 Address Machine::site() const {
   for (Frame frame : reverse(frames))
@@ -153,6 +154,25 @@ void Machine::leave(Value result) {
   finish(result);
 }
 
+/// The library cannot clean up after a callback that throws.
+void Machine::unwind() {
+  auto handlerOf = [&](Frame frame) {
+    const Instruction &next = code.instructions[frame.at + 1];
+    return next.code == Code::Catch ? &next : nullptr;
+  };
+  auto isInLibrary = [&](Frame frame) { return program.functions[code.instructions[frame.at].function].isLibrary; };
+  if (none_of(drop_end(frames), [&](Frame frame) { return handlerOf(frame) && handlerOf(frame)->constant; })) {
+    report(Fault::Assertion, "uncaught exception", "");
+    return stop(Stop::Fault);
+  }
+  auto handling = std::find_if(frames.rbegin() + 1, frames.rend(), handlerOf);
+  if (std::any_of(frames.rbegin(), handling, isInLibrary))
+    return cut(Gap::Kind::Library);
+  handling->at = handlerOf(*handling)->target;
+  frames.erase(handling.base(), frames.end());
+  destroyAbove(frames.size());
+}
+
 void Machine::claim(const Instruction &now) {
   if (isTrue())
     return;
@@ -166,7 +186,8 @@ Value Machine::readVariable(const Instruction &now) {
   if (now.isCopied)
     return operand(0);
   if (lacksValue(operand(0))) {
-    Value given = readUnset({}, now.type, "`" + program.variables[now.constant].name + "`");
+    const Variable &variable = program.variables[now.constant];
+    Value given = readUnset({}, now.type, variable.name.empty() ? "what is read" : "`" + variable.name + "`");
     own[now.from[0]] = given;
   }
   // The variable may hold a byte that has been copied as it was.
@@ -199,6 +220,9 @@ uint64_t Machine::run(uint64_t most) {
       break;
     case Code::FunctionAddress:
       give({now.constant, Kind::Function});
+      break;
+    case Code::Open:
+      give({now.constant, Kind::Open});
       break;
     case Code::Read:
       give(operand(0).kind <= Kind::Pointer && now.type.width != 8 ? operand(0) : readVariable(now));
@@ -265,7 +289,8 @@ uint64_t Machine::run(uint64_t most) {
       give(declareObject(now));
       break;
     case Code::Release:
-      destroy(operand(0));
+      if (operand(0).isAddress())
+        destroy(operand(0));
       ++frame.at;
       break;
     case Code::Allocate:
@@ -289,6 +314,12 @@ uint64_t Machine::run(uint64_t most) {
     case Code::Return:
       leave(operand(0));
       break;
+    case Code::Unwind:
+      unwind();
+      break;
+    case Code::Catch:
+      ++frame.at;
+      break;
     case Code::Assume:
     case Code::Assert:
       claim(now);
@@ -301,7 +332,7 @@ uint64_t Machine::run(uint64_t most) {
       ++frame.at;
       break;
     case Code::Unsupported:
-      cut(Gap::Kind::Library);
+      cut(now.constant ? Gap::Kind::Lacking : Gap::Kind::Library);
       break;
     }
   }

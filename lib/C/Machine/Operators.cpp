@@ -115,6 +115,8 @@ Value Machine::computeOnOthers(const Instruction &now) {
   size_t last = now.from.size() - 1;
   if (now.isFaint && (operand(0).kind != Kind::Number || operand(last).kind != Kind::Number))
     return {0, Kind::Forgotten};
+  if (now.isCopied && lacksValue(operand(0)))
+    return computeOnBits(now);
   if (std::optional<Value> result = computeLazily(now))
     return *result;
   // A Handle is left to areEqual().

@@ -41,8 +41,8 @@ private:
   bool fill(Value to, int64_t byte, int64_t count) override;
   bool copy(Value to, Value from, int64_t count) override;
   Value declare(const Instruction &now, int64_t bytes) override;
-  Value allocate(TypeId element, int64_t bytes, bool hasZeros) override {
-    return create({bytes, None, element}, hasZeros ? 0 : blank());
+  Value allocate(TypeId element, int64_t bytes, bool hasZeros, int64_t alignment) override {
+    return create({bytes, None, element, alignment}, hasZeros ? 0 : blank());
   }
   void destroy(Value pointer) override;
   Value readUnset(Value, ScalarType, const std::string &name) override {

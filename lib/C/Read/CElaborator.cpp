@@ -40,6 +40,8 @@ CElaborator::Symbol *CElaborator::findInLibrary(llvm::StringRef name) {
   if (auto found = libraryGlobals.find(name); found != libraryGlobals.end())
     return &found->second;
   const ast::CDeclaration *declaration = libraryDeclaration(name);
+  if (!declaration && extension)
+    declaration = declarationsIn(extension->variables).lookup(name);
   if (!declaration)
     return nullptr;
   llvm::SaveAndRestore inLibrary(isLibrary, true);
@@ -471,6 +473,15 @@ void CElaborator::chooseEntry() {
                           candidates[0]->declaration.name.name + "` or `" + candidates[1]->declaration.name.name + "`");
 }
 
+void CElaborator::defineAll() {
+  for (uint32_t i = 0; i < callables.size(); ++i)
+    if (callables[i].isDefined)
+      defineFunction(i);
+  checkGlobalSizes();
+  for (FunctionId &pointed : program.pointedFunctions)
+    pointed = callables[pointed].id;
+}
+
 void CElaborator::run(const std::deque<ast::CFile> &files, llvm::ArrayRef<std::string> arguments) {
   programArguments = arguments;
   for (const ast::CFile &source : files) {
@@ -483,12 +494,7 @@ void CElaborator::run(const std::deque<ast::CFile> &files, llvm::ArrayRef<std::s
       file = callables[i].file;
       resolveSignature(callables[i]);
     }
-  for (uint32_t i = 0; i < callables.size(); ++i)
-    if (callables[i].isDefined)
-      defineFunction(i);
-  checkGlobalSizes();
-  for (FunctionId &pointed : program.pointedFunctions)
-    pointed = callables[pointed].id;
+  defineAll();
   if (program.isMath && program.floating.isValid())
     diagnostics.error(ErrorCause::OutsideSubset, program.floating,
                       "floating point numbers are outside the subset of C with `--int=math`");
@@ -841,7 +847,7 @@ StmtId CElaborator::expressionStatement(const ast::CExpr *expr, llvm::SMRange ra
       if (isAssert || isAssume)
         return claim(expr, isAssert, range);
       bool isCopy = expr->name == "strcpy" && expr->operands.size() == 2 && expr->operands[1]->kind == E::Call;
-      if (isCopy && isProvided(expr->operands[1]->name) && nondetType(expr->operands[1]))
+      if (isCopy && isProvided(expr->operands[1]->name) && typeOfInputFunction(expr->operands[1]->name))
         return arbitraryString(expr, range);
       bool isUnknown = symbol && symbol->kind == Symbol::Kind::Function;
       if (isUnknown && callables[symbol->id].declaration.result.kind == ast::CType::Kind::Void &&
@@ -1371,8 +1377,7 @@ ExprId CElaborator::assignment(const ast::CExpr *expr) {
 //===----------------------------------------------------------------------===//
 
 /// `nondet_int`, `__VERIFIER_nondet_uint`; a truth value if the name tells no type.
-std::optional<ScalarType> CElaborator::nondetType(const ast::CExpr *call) {
-  llvm::StringRef name = call->name;
+std::optional<ScalarType> typeOfInputFunction(llvm::StringRef name) {
   name.consume_front("__VERIFIER_");
   if (!name.consume_front("nondet"))
     return std::nullopt;
@@ -1447,11 +1452,11 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
           .note("a function that gives back a number may be without a definition: its values are arbitrary");
       return None;
     }
-    if (!nondetType(expr))
+    if (!typeOfInputFunction(expr->name))
       callsWithoutBody.push_back({function, {expr->name, expr->mark}});
     return inputCall(expr, scalar(declared.result));
   }
-  if (std::optional<ScalarType> type = nondetType(expr)) {
+  if (std::optional<ScalarType> type = typeOfInputFunction(expr->name)) {
     if (!type->isTruth())
       return inputCall(expr, *type);
     if (llvm::any_of(std::array{"float", "double", "128", "pointer"},

@@ -4,6 +4,7 @@
 #define TENON_LIB_C_READ_CELABORATOR_H
 
 #include "tenon/C/Read/AstC.h"
+#include "tenon/C/Read/LibraryLinker.h"
 #include "tenon/C/Read/SequentialProgram.h"
 #include "tenon/Support/Diagnostics.h"
 
@@ -26,6 +27,7 @@ public:
   void run(const std::deque<ast::CFile> &files, llvm::ArrayRef<std::string> arguments);
 
 private:
+  friend class LibraryLinker;
   using ExprId = seq::ExprId;
   using Op = seq::Op;
   /// What a name stands for.
@@ -144,6 +146,7 @@ private:
   void resolveSignature(Callable &callable);
   std::vector<StmtId> defineParameters(const ast::CFunction &declared);
   void copyParameters(std::vector<StmtId> &items);
+  void defineAll();
   void chooseEntry();
   void makeEntry(Callable &callable);
   StmtId arbitrary(VarId variable, StmtKind kind);
@@ -211,7 +214,6 @@ private:
   ExprId call(const ast::CExpr *expr);
   ExprId inputCall(const ast::CExpr *expr, seq::ScalarType type);
   ExprId functionCall(const ast::CExpr *expr, uint32_t callable);
-  std::optional<ScalarType> nondetType(const ast::CExpr *call);
   bool isProvided(llvm::StringRef name);
   // Calls of the library (CLibraryCalls.cpp).
   /// `wanted` is the type that the result is to point to. Nullopt: the library has no such function.
@@ -331,9 +333,10 @@ private:
   std::vector<StmtId> literals;        ///< Declarations for the start of the innermost block.
   std::map<VarId, bool> isDefinedGlobal;
   Scope libraryGlobals;
+  const LibraryExtension *extension = nullptr;
   std::map<std::pair<std::string, Instance>, uint32_t> instances;
   Instance instance; ///< Of the function at work.
-  bool isOutputSeen = false, hasWeakOrder = false;
+  bool isOutputSeen = false;
   llvm::ArrayRef<std::string> programArguments;
   const ast::CStmt *valued = nullptr; ///< The last statement of `({ … })`, whose value is wanted,
   VarId keptValue = None;             ///< and the variable that has got it.

@@ -199,7 +199,7 @@ void qsort(struct T *a, size_t n, size_t size) {
   if (n < 2) return;
   /* Another algorithm would write although all is in order, and would compare other pairs. It gives the same result if
      equal items stand together, and the comparison swaps either all of those or none. */
-  __copy(a, a, sizeof held);
+  __copy(a, a, (__starts_threads() ? n : 1) * sizeof held);
   if (__is_strict() && !__text())
     for (int i = 1, first_equal = 0, swaps_equal = 0; i < n; i++)
       for (int j = i - 1; j >= 0; j--) {
@@ -222,7 +222,7 @@ void __any_qsort(char *a, size_t n, size_t size, int (*compare)(void *, void *))
       memmove(p, p - size, size);
       memmove(p - size, held, size);
     }
-  memmove(a, a, size);
+  memmove(a, a, (__starts_threads() ? n : 1) * size);
   if (__is_strict() && !__text())
     for (int i = 1, first_equal = 0, swaps_equal = 0; i < n; i++)
       for (int j = i - 1; j >= 0; j--) {
@@ -302,7 +302,7 @@ int fputs(char *s) { __count = 0; __put_some(s, -1); return 1; }
 int fflush(void) { return 0; }
 void setbuf(char *buffer) { if (buffer) buffer[8191] = 0; /* It has BUFSIZ bytes. */ }
 
-void tenon_input(char *text) { __in = text; }
+void tenon_input(char *text) { if (__starts_threads()) __unsupported(); __in = text; }
 int __has_text(void) { return __in || (__in = __text()); }
 int __ends(void) { return __ended || (__ended = nondet_bool()); }
 int getchar(void) {
@@ -346,7 +346,7 @@ int __get_real(int most) {
   int next = n < most ? tolower(__in[n]) : 0, last = tolower(__in[n - 1]);
   int is_zero = last == '0' && n == 1 + (*__in == '-' || *__in == '+');
   int is_hex = n > 2 && (tolower(__in[1]) == 'x' || tolower(__in[2]) == 'x');
-  if (next == (is_hex ? 'p' : 'e') || (is_zero && next == 'x') || (last == 'f' && next == 'i')) __unsupported();
+  if (next == (is_hex ? 'p' : 'e') || (is_zero && next == 'x') || (last == 'f' && next == 'i') || last == ')') __unsupported();
   __in += n;
   return n;
 }
@@ -404,20 +404,21 @@ static llvm::StringSet<> wordsOf(llvm::StringRef text) {
   return words;
 }
 
+llvm::StringMap<const ast::CDeclaration *> declarationsIn(llvm::StringRef text) {
+  llvm::StringMap<const ast::CDeclaration *> byName;
+  for (const ast::CExternal &item : parseLibrary(text)) {
+    const ast::CDeclaration *declaration = item.declaration ? &*item.declaration : nullptr;
+    for (const ast::CDeclarator &variable : declaration->items)
+      byName[variable.name.name] = declaration;
+    if (const ast::CEnum *enumeration = declaration->base.enumeration)
+      for (const ast::CConstant &constant : enumeration->constants)
+        byName[constant.name.name] = declaration;
+  }
+  return byName;
+}
+
 const ast::CDeclaration *libraryDeclaration(llvm::StringRef name) {
   using Declarations = llvm::StringMap<const ast::CDeclaration *>;
-  auto declarationsIn = [](llvm::StringRef text) {
-    Declarations byName;
-    for (const ast::CExternal &item : parseLibrary(text)) {
-      const ast::CDeclaration *declaration = item.declaration ? &*item.declaration : nullptr;
-      for (const ast::CDeclarator &variable : declaration->items)
-        byName[variable.name.name] = declaration;
-      if (const ast::CEnum *enumeration = declaration->base.enumeration)
-        for (const ast::CConstant &constant : enumeration->constants)
-          byName[constant.name.name] = declaration;
-    }
-    return byName;
-  };
   // Parsing takes time, so a text is left alone until one of its words is asked for.
   static const llvm::StringSet<> plainWords = wordsOf(CLibraryVariables),
                                  threadWords = wordsOf(threadLibraryVariables());

@@ -13,6 +13,9 @@ std::string libraryText(llvm::StringRef name);
 /// The declaration of a variable or a constant of the library, or null. A program gets only those that it needs.
 const ast::CDeclaration *libraryDeclaration(llvm::StringRef name);
 
+/// The declarations in a text without functions, by the names of their variables and constants.
+llvm::StringMap<const ast::CDeclaration *> declarationsIn(llvm::StringRef text);
+
 /// Each text is parsed once in a process, because a repair reads thousands of versions of a program.
 llvm::ArrayRef<ast::CExternal> parseLibrary(llvm::StringRef text);
 

@@ -237,6 +237,8 @@ uint32_t CElaborator::comparisonOf(const ast::CExpr *call) {
 std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wanted) {
   if (std::optional<ExprId> made = isLibrary ? intrinsicCall(expr) : std::nullopt)
     return made;
+  if (std::string text = extension ? extension->functions.lookup(expr->name) : ""; !text.empty())
+    return functionCall(expr, callableOfLibrary(text, {typeFor(ScalarType::character()), None, true, {}}));
   if (std::optional<ExprId> made = threadCall(expr))
     return made;
   if (std::optional<ExprId> made = mathCall(expr))

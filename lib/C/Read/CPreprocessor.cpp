@@ -70,6 +70,7 @@ private:
   void directive(const Word &line, llvm::StringRef file);
   void condition(llvm::StringRef name, llvm::ArrayRef<Word> rest, llvm::SMRange where);
   bool isTrue(llvm::StringRef name, llvm::ArrayRef<Word> rest, llvm::SMRange where);
+  bool isDefined(const Word &name);
   void define(llvm::ArrayRef<Word> words);
   bool readParameters(llvm::ArrayRef<Word> &words, Macro &macro);
   bool includeStandard(llvm::StringRef header);
@@ -92,6 +93,7 @@ private:
   llvm::StringMap<Macro> macros;
   std::vector<Conditional> conditionals; ///< Those of the file that is being read.
   llvm::DenseSet<const char *> readOnce;
+  std::vector<Word> missing; ///< These names were not defined when a condition tested them.
   size_t work = 0;
   unsigned depth = 0, pieces = 0, failures = 0;
   int brackets = 0;
@@ -233,6 +235,9 @@ bool CPreprocessor::run(llvm::StringRef text) {
   }
   includeStandard("");
   readFile(text);
+  for (const Word &name : missing)
+    if (surroundings.onMissingMacro)
+      surroundings.onMissingMacro(name.text, name.source.range, macros.contains(name.text));
   return failures == 0;
 }
 
@@ -290,13 +295,22 @@ void CPreprocessor::condition(llvm::StringRef name, llvm::ArrayRef<Word> rest, l
   open.isDone |= open.isActive;
 }
 
+bool CPreprocessor::isDefined(const Word &name) {
+  if (!macros.contains(name.text) && name.isName())
+    missing.push_back(name);
+  return macros.contains(name.text);
+}
+
 bool CPreprocessor::isTrue(llvm::StringRef name, llvm::ArrayRef<Word> rest, llvm::SMRange where) {
   if (name.ends_with("def") && !rest.empty())
-    return macros.contains(rest.front().text) != name.ends_with("ndef");
+    return isDefined(rest.front()) != name.ends_with("ndef");
   llvm::SaveAndRestore inside(isInCondition, true);
   std::vector<CToken> tokens;
-  for (const Word &word : expand(rest))
+  for (const Word &word : expand(rest)) {
+    if (word.isName())
+      missing.push_back(word);
     tokens.emplace_back(word.type, word.text, word.source);
+  }
   return isTrueCondition(tokens, where, diagnostics);
 }
 
@@ -464,7 +478,7 @@ void CPreprocessor::expandNext(Pending &pending, Words &result) {
       if (isNext("("))
         result.push_back(take(pending));
       if (!pending.words.empty() && pending.words.back().isName())
-        result.push_back(made(macros.contains(take(pending).text) ? "1" : "0", word));
+        result.push_back(made(isDefined(take(pending)) ? "1" : "0", word));
     } else if (!macro || (macro->hasParameters && !isNext("("))) {
       result.push_back(word);
     } else if (word.text == "__LINE__" || word.text == "__FILE__") {

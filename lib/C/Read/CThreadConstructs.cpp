@@ -3,6 +3,7 @@
 #include "CElaborator.h"
 #include "CLibrary.h"
 
+#include "tenon/C/Read/CFrontend.h"
 #include "tenon/C/Read/ThreadPrimitives.h"
 
 using namespace llvm;
@@ -17,15 +18,21 @@ TypeId CElaborator::withAtomic(TypeId type, bool isAtomic) {
   return intern(changed);
 }
 
+void remarkOnWeakOrder(SMRange order, DiagnosticEngine &diagnostics) {
+  diagnostics
+      .remark(Warning::WeakMemoryOrder, order,
+              "this memory order is checked as if it were `memory_order_seq_cst`, and so are all others")
+      .note("a goal that holds may fail on hardware that reorders accesses, but any violation that is found is real");
+}
+
 void CElaborator::remarkOnOrders(const ast::CExpr *expr, const ast::CFunction &declared) {
   constexpr int64_t SequentiallyConsistent = 5;
   for (auto [argument, formal] : zip(expr->operands, declared.parameters))
     if (formal.name.name.ends_with("order") && constantValue(argument, "") != SequentiallyConsistent &&
-        !std::exchange(hasWeakOrder, true))
-      diagnostics
-          .remark(Warning::WeakMemoryOrder, argument->source.range,
-                  "this memory order is checked as if it were `memory_order_seq_cst`, and so are all others")
-          .note("a violation is real, but a goal that holds may fail on hardware that reorders accesses");
+        !program.weakOrder.isValid()) {
+      program.weakOrder = argument->source.range;
+      remarkOnWeakOrder(program.weakOrder, diagnostics);
+    }
 }
 
 std::optional<ExprId> CElaborator::threadCall(const ast::CExpr *expr) {

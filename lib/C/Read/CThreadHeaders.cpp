@@ -1,6 +1,7 @@
 //===- CThreadHeaders.cpp - The headers that threads need -----------------===//
 //
-// Numbers are those of Linux. The library sees a struct with the member `__opaque` as an array of `int`.
+// Numbers are those of Linux, and the kind of a mutex stands where glibc has it. The library sees a struct with the
+// member `__opaque` as an array of `int`.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,8 +15,8 @@ namespace tenon {
 
 static constexpr StringLiteral PthreadMacros = R"c(
 PTHREAD_MUTEX_INITIALIZER {{0}}
-PTHREAD_RECURSIVE_MUTEX_INITIALIZER_NP {{0, 0, 1}}
-PTHREAD_ERRORCHECK_MUTEX_INITIALIZER_NP {{0, 0, 2}}
+PTHREAD_RECURSIVE_MUTEX_INITIALIZER_NP {{0, 0, 0, 0, 1}}
+PTHREAD_ERRORCHECK_MUTEX_INITIALIZER_NP {{0, 0, 0, 0, 2}}
 PTHREAD_COND_INITIALIZER {{0}}
 PTHREAD_RWLOCK_INITIALIZER {{0}}
 PTHREAD_ONCE_INIT 0
@@ -39,7 +40,8 @@ static constexpr StringLiteral PthreadTypes = R"c(
 typedef unsigned long pthread_t;
 typedef unsigned pthread_key_t;
 typedef int pthread_once_t;
-typedef struct pthread_mutex_t { int __opaque[10]; } pthread_mutex_t, pthread_spinlock_t;
+typedef struct pthread_mutex_t { int __opaque[10]; } pthread_mutex_t;
+typedef struct pthread_spinlock_t { int __opaque[1]; } pthread_spinlock_t;
 typedef struct pthread_cond_t { int __opaque[12]; } pthread_cond_t;
 typedef struct pthread_rwlock_t { int __opaque[14]; } pthread_rwlock_t;
 typedef struct pthread_barrier_t { int __opaque[8]; } pthread_barrier_t;

@@ -25,10 +25,12 @@ enum { AWAKE, ASLEEP };
 enum { RELEASED, TAKEN, POSTED, COUNTED_DOWN };
 enum { EPERM = 1, ESRCH = 3, EAGAIN = 11, EBUSY = 16, EINVAL = 22, EDEADLK = 35, EOVERFLOW = 75, ENOTSUP = 95,
        ETIMEDOUT = 110 };
-enum { OWNER, DEPTH, KIND, IS_SPIN_LOCK, RECURSIVE = 1 };
+enum { OWNER, DEPTH, KIND = 4, RECURSIVE = 1 };
 enum { READERS = 1, FIRST_READER, LAST_READER = 13 };
 enum { SLEEPERS, STATE, SIZE, ARRIVED, CURIOUS, VALUE = 0, STACK = 1 };
-enum { READY = 1, DESTROYED = -1, TOO_LARGE = -2 };
+/* An initialization also writes the last `int` of its object, so that one which is too small is found. */
+enum { END_OF_MUTEX = 9, END_OF_CONDITION = 11, END_OF_BARRIER = 7, END_OF_SEMAPHORE = 7, END_OF_ATTRIBUTES = 13 };
+enum { READY = 1, DESTROYED = -1, TOO_LARGE = -2, FREE_SPIN_LOCK = -3 };
 enum { KEYS = 128, DESTRUCTOR_ROUNDS = 4 };
 int __exists[THREADS] = {0, 1}, __has_ended[THREADS], __is_detached[THREADS];
 void *__result[THREADS];
@@ -47,22 +49,31 @@ int __thread_attribute(int *attributes) {
   if (*attributes == DESTROYED) return __misuse("the attributes have been destroyed");
   return *attributes;
 }
-int pthread_create(unsigned long *thread, int *attributes, void *routine, void *argument) {
-  return __thread_create(thread, __thread_attribute(attributes), routine, argument, 0);
-}
-int __thread_create(unsigned long *thread, int detaches, void *routine, void *argument, int gives_int) {
+int __thread_prepare(unsigned long *thread, int *attributes, void *routine) {
+  int detaches = __thread_attribute(attributes);
   if (!routine) __misuse("the start routine is NULL");
   *thread = 0; /* The store is not atomic, but it comes before the new thread runs, as in glibc. */
-  __begin();
+  return detaches;
+}
+int __thread_admit(int detaches) {
   int id = __admit(detaches);
   __exists[id] = 1;
   __is_detached[id] = detaches;
-  if (gives_int) *thread = __start(id, __thread_run_int(routine, argument));
-  else *thread = __start(id, __thread_run(routine, argument));
+  return id;
+}
+int pthread_create(unsigned long *thread, int *attributes, void *routine, void *argument) {
+  int detaches = __thread_prepare(thread, attributes, routine);
+  __begin();
+  int id = __thread_admit(detaches);
+  *thread = __start(id, __thread_run(routine, argument));
   __end();
   return 0;
 }
-void __thread_run(void *(*routine)(void *), void *argument) { pthread_exit(__loosely(routine(argument))); }
+void *__thread_returns(void *result) {
+  if (__cleanups) __misuse("the thread has left a `pthread_cleanup_push` without its `pthread_cleanup_pop`"), __cleanups = 0;
+  return result;
+}
+void __thread_run(void *(*routine)(void *), void *argument) { pthread_exit(__thread_returns(__loosely(routine(argument)))); }
 void __thread_run_int(int (*routine)(void *), void *argument) { thrd_exit(__loosely(routine(argument))); }
 void __thread_forget(int id, int is_joined) {
   __exists[id] = __has_ended[id] = __is_detached[id] = 0;
@@ -125,7 +136,7 @@ int pthread_detach(unsigned long thread) {
 unsigned long pthread_self(void) { return __self(); }
 int pthread_equal(unsigned long a, unsigned long b) { return a == b; }
 int pthread_setconcurrency(int level) { return level < 0 ? EINVAL : 0; }
-int pthread_attr_init(int *attributes) { return *attributes = attributes[STACK] = 0; }
+int pthread_attr_init(int *attributes) { return *attributes = attributes[STACK] = attributes[END_OF_ATTRIBUTES] = 0; }
 int pthread_attr_setdetachstate(int *attributes, int state) {
   if (__thread_attribute(attributes), state < 0 || state > 1) return EINVAL;
   *attributes = state;
@@ -205,7 +216,7 @@ int pthread_mutexattr_settype(int *attributes, int kind) {
 int pthread_mutexattr_gettype(int *attributes, int *kind) { *kind = __thread_attribute(attributes); return 0; }
 int pthread_mutex_init(int *m, int *attributes) {
   if (__is_held(m)) __misuse("the mutex is locked");
-  m[OWNER] = m[DEPTH] = 0;
+  m[OWNER] = m[DEPTH] = m[END_OF_MUTEX] = 0;
   m[KIND] = __thread_attribute(attributes);
   return 0;
 }
@@ -251,12 +262,38 @@ int pthread_mutex_unlock(int *m) {
   __end();
   return 0;
 }
-int pthread_spin_init(int *m, int shared) { m[IS_SPIN_LOCK] = 1; return pthread_mutex_init(m, 0); }
-int *__thread_spin_lock(int *m) { if (!m[IS_SPIN_LOCK]) __misuse("the spin lock has not been initialized"); return m; }
-int pthread_spin_lock(int *m) { return pthread_mutex_lock(__thread_spin_lock(m)); }
-int pthread_spin_trylock(int *m) { return pthread_mutex_trylock(__thread_spin_lock(m)); }
-int pthread_spin_unlock(int *m) { return pthread_mutex_unlock(m); }
-int pthread_spin_destroy(int *m) { return pthread_mutex_destroy(__thread_spin_lock(m)); }
+int pthread_spin_init(int *lock, int shared) {
+  if (__is_held(lock)) __misuse("the spin lock is locked");
+  return *lock = FREE_SPIN_LOCK, 0;
+}
+int __thread_spin_owner(int *lock) {
+  int owner = __number_of(*lock);
+  if (!owner) __misuse("the spin lock has not been initialized");
+  if (owner == DESTROYED) __misuse("the spin lock has been destroyed");
+  return owner;
+}
+int __thread_spin_lock(int *lock, int waits) {
+  __begin();
+  int owner = __thread_spin_owner(lock);
+  if (waits) __await(owner <= 0, LOCK, lock, owner);
+  if (owner <= 0) *lock = __self(), __holds(lock, TAKEN);
+  __end();
+  return owner <= 0 ? 0 : EBUSY;
+}
+int pthread_spin_lock(int *lock) { return __thread_spin_lock(lock, 1); }
+int pthread_spin_trylock(int *lock) { return __thread_spin_lock(lock, 0); }
+int pthread_spin_unlock(int *lock) {
+  __begin();
+  if (__thread_spin_owner(lock) != __number_of(__self())) __misuse("this thread does not hold the spin lock");
+  *lock = FREE_SPIN_LOCK;
+  __holds(lock, RELEASED);
+  __end();
+  return 0;
+}
+int pthread_spin_destroy(int *lock) {
+  if (__thread_spin_owner(lock) > 0) return __misuse("the spin lock is still locked"), EBUSY;
+  return *lock = DESTROYED, 0;
+}
 
 int pthread_rwlock_init(int *l, int *attributes) {
   __thread_attribute(attributes);
@@ -324,7 +361,7 @@ int pthread_condattr_setclock(int *attributes, int clock) {
 int pthread_cond_init(int *c, int *attributes) {
   __thread_attribute(attributes);
   if (__sleepers(c)) __misuse("a thread waits for it");
-  return c[SLEEPERS] = c[STATE] = 0;
+  return c[SLEEPERS] = c[STATE] = c[END_OF_CONDITION] = 0;
 }
 int *__thread_condition(int *c) {
   if (c[STATE] == DESTROYED) __misuse("the condition variable has been destroyed");
@@ -366,7 +403,7 @@ int pthread_cond_broadcast(int *c) { __begin(); __wake(__thread_condition(c), AL
 int pthread_barrier_init(int *b, int *attributes, unsigned size) {
   if (__thread_attribute(attributes), !size || size >= 2147483647) return EINVAL;
   if (__sleepers(b)) __misuse("a thread waits for it");
-  b[SLEEPERS] = b[ARRIVED] = b[CURIOUS] = 0;
+  b[SLEEPERS] = b[ARRIVED] = b[CURIOUS] = b[END_OF_BARRIER] = 0;
   b[STATE] = READY;
   b[SIZE] = size;
   return 0;
@@ -400,6 +437,7 @@ int pthread_barrier_wait(int *b) {
 }
 
 int sem_init(int *s, int shared, unsigned value) {
+  s[END_OF_SEMAPHORE] = 0;
   if (value > 2147483647) return s[VALUE] = 0, s[STATE] = TOO_LARGE, errno = EINVAL, -1;
   s[VALUE] = value;
   s[STATE] = READY;
@@ -453,7 +491,12 @@ int sem_getvalue(int *s, int *value) {
 static constexpr StringLiteral StandardThreadsSource = R"c(
 int __thread_status(int error) { return !error ? 0 : error == EBUSY ? 1 : error == ETIMEDOUT ? 4 : 2; }
 int thrd_create(unsigned long *thread, void *routine, void *argument) {
-  return __thread_create(thread, 0, routine, argument, 1);
+  __thread_prepare(thread, 0, routine);
+  __begin();
+  int id = __thread_admit(0);
+  *thread = __start(id, __thread_run_int(routine, argument));
+  __end();
+  return 0;
 }
 int thrd_join(unsigned long id, int *result) {
   void *value;
@@ -487,7 +530,7 @@ int cnd_broadcast(int *c) { return pthread_cond_broadcast(c); }
 /// Seconds are those before the year 2242, whose nanoseconds fit into a `long`.
 static constexpr StringLiteral SurroundingsSource = R"c(
 int rand(void) { return __random(); }
-int rand_r(unsigned *seed) { *seed = rand(); return rand(); }
+int rand_r(unsigned *seed) { unsigned old = *seed; *seed = rand(); return rand(); }
 long random(void) { return rand(); }
 int getpid(void) {
   __begin(); if (!__process) __process = 1 + __upto(4194303); int process = __process; __end();

@@ -85,7 +85,7 @@ std::string Program::cellName(const Variable &variable, int64_t cell) const {
   for (TypeId id = variable.layout; id != None && types[id].kind != ObjectType::Kind::Scalar && !types[id].isOpaque;) {
     if (types[id].kind == ObjectType::Kind::Struct) {
       const ObjectType::Member &member = memberAt(types[id], cell);
-      name += "." + member.name;
+      name += member.name.empty() ? "" : "." + member.name;
       cell -= member.cell;
       id = member.type;
       continue;

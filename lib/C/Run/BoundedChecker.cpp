@@ -383,7 +383,7 @@ std::string describeImpasse(const Program &program, const SourceMgr &sources, co
   case Outcome::Kind::StackOverflow:
     return call + " is nested too deeply for a stack of 8 MiB";
   case Outcome::Kind::BoundReached:
-    return describeGap(outcome.gap.value_or(Gap{Gap::Kind::Calls, {}}).kind, place.empty() ? "" : " at " + place);
+    return describeGap(outcome.gap.value_or(Gap{Gap::Kind::Calls, {}}), place.empty() ? "" : " at " + place);
   default:
     return "";
   }

@@ -1,1 +1,1 @@
-tenon_add_library(CSync OPTIMIZE g DEPENDS Support Goals Edits Selection CRead CRun CThreads CRepair)
+tenon_add_library(CSync OPTIMIZE g DEPENDS Support Goals Edits Selection CRead CMachine CRun CThreads CRepair)

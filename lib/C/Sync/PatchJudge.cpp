@@ -4,6 +4,7 @@
 
 #include "ProgramQuestionJudge.h"
 
+#include "tenon/C/Repair/RepairReport.h"
 #include "tenon/C/Repair/RepairedText.h"
 #include "tenon/C/Run/BoundedChecker.h"
 
@@ -38,7 +39,7 @@ std::vector<std::string> describeSymptoms(const ThreadSurvey &survey, const Sour
   return lines;
 }
 
-static std::string describeProofs(const ThreadSurvey &survey) {
+std::string describeProofs(const ThreadSurvey &survey) {
   SmallVector<StringRef> absent;
   for (auto [goal, words] : {std::pair(CheckKind::Safety, "no violation of safety"),
                              std::pair(CheckKind::Race, "no race"), std::pair(CheckKind::Deadlock, "no deadlock")})
@@ -46,6 +47,27 @@ static std::string describeProofs(const ThreadSurvey &survey) {
       absent.push_back(words);
   StringRef last = absent.pop_back_val();
   return "the new text has " + join(absent, ", ") + (absent.empty() ? "" : " and ") + last.str();
+}
+
+MutationReport::Repair describePatch(const Draft &draft, const Judgement &judgement, ArrayRef<SourceFile> files) {
+  MutationReport::Repair repair;
+  repair.size = draft.changes.size();
+  repair.source = draft.texts.front();
+  repair.diff = diffOfProgram(files, draft.texts);
+  repair.changes = draft.changes;
+  repair.grounds = judgement.grounds;
+  repair.costs = judgement.costs;
+  for (auto [file, text] : zip(files, draft.texts))
+    for (const SourceEdit &edit : lineEdits(file.text, text))
+      addPlace(repair.places, file.name, file.text.take_front(edit.offset).count('\n') + 1);
+  return repair;
+}
+
+void describeSoundProgram(const ThreadSurvey &survey, MutationReport &report) {
+  report.isComplete = survey.provesAll();
+  report.verdict = survey.provesAll() ? Verdict::Holds : Verdict::Unknown;
+  report.summary = survey.provesAll() ? "all three goals hold: nothing to repair"
+                                      : "no violation was found, but not all runs could be followed";
 }
 
 /// Counts the uses of functions and globals that have no declaration before them, which a compiler would refuse.

@@ -20,6 +20,8 @@ using Complaints = std::set<std::tuple<CheckKind, std::string, std::string>>;
 Complaints complaintsOf(const CodeOutline &outline, const ThreadSurvey &survey);
 /// One sentence for each goal that is violated.
 std::vector<std::string> describeSymptoms(const ThreadSurvey &survey, const llvm::SourceMgr &sources);
+/// The sentence that names the goals which hold. There has to be one.
+std::string describeProofs(const ThreadSurvey &survey);
 
 struct Judgement {
   enum class Standing {
@@ -39,6 +41,10 @@ struct Judgement {
   /// Adds the cost, unless it is there.
   void addCost(const std::string &sentence);
 };
+
+MutationReport::Repair describePatch(const Draft &draft, const Judgement &judgement, llvm::ArrayRef<SourceFile> files);
+/// Gives the report its verdict on a program without symptoms.
+void describeSoundProgram(const ThreadSurvey &survey, MutationReport &report);
 
 class PatchJudge {
 public:

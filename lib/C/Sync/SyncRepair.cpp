@@ -15,27 +15,13 @@ namespace tenon::seq {
 
 static constexpr Work WorkForAllSymptoms = 500 * WorkPerMillisecond;
 
-static MutationReport::Repair describePatch(const sync::PatchSearch::Found &patch, ArrayRef<SourceFile> files) {
-  MutationReport::Repair repair;
-  repair.size = patch.draft.changes.size();
-  repair.source = patch.draft.texts.front();
-  repair.diff = diffOfProgram(files, patch.draft.texts);
-  repair.changes = patch.draft.changes;
-  repair.grounds = patch.judgement.grounds;
-  repair.costs = patch.judgement.costs;
-  for (auto [file, text] : zip(files, patch.draft.texts))
-    for (const SourceEdit &edit : lineEdits(file.text, text))
-      addPlace(repair.places, file.name, file.text.take_front(edit.offset).count('\n') + 1);
-  return repair;
-}
-
 static void searchPatches(const sync::CodeOutline &outline, const ThreadSurvey &survey, const SyncOptions &options,
                           const Budget &budget, MutationReport &report) {
   sync::PatchSearch search(outline, survey, options, budget);
   std::vector<sync::PatchSearch::Found> patches = search.run();
   report.statistics = search.statistics;
   for (const sync::PatchSearch::Found &patch : patches)
-    report.repairs.push_back(describePatch(patch, outline.files));
+    report.repairs.push_back(describePatch(patch.draft, patch.judgement, outline.files));
   bool isLate = budget.exceeded() != Budget::Limit::None;
   std::string tried = countOf(search.statistics.candidates, "candidate");
   if (!search.refusal.empty())
@@ -78,7 +64,7 @@ static void judgeGivenText(StringRef text, const sync::CodeOutline &outline, con
     if (judgement.standing == Standing::Repaired)
       report.summary += optionAdvice(" (--allow-trivial takes it)");
   } else if (judgement.standing == Standing::Repaired) {
-    report.repairs = {describePatch({draft, judgement}, outline.files)};
+    report.repairs = {describePatch(draft, judgement, outline.files)};
     report.verdict = Verdict::Holds;
   } else if (judgement.standing == Standing::Unproved) {
     report.summary = join(judgement.costs, "; ");
@@ -103,12 +89,8 @@ MutationReport repairSynchronization(const CFrontend &frontend, const SyncOption
     judgeGivenText(*options.tried, outline, survey, options, budget, report);
   } else if (!survey.symptoms.empty()) {
     searchPatches(outline, survey, options, budget, report);
-  } else if (survey.provesAll()) {
-    report.verdict = Verdict::Holds;
-    report.isComplete = true;
-    report.summary = "all three goals hold: nothing to repair";
   } else {
-    report.summary = "no violation was found, but not all runs could be followed";
+    sync::describeSoundProgram(survey, report);
   }
   if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None && !report.isComplete)
     report.summary += "; " + budget.describe(limit);

@@ -26,12 +26,14 @@ static BitVector synchronizingFunctions(const Bytecode &code) {
   return found;
 }
 
-/// The instruction that has computed an operand. Only that of `?:`, `&&` or `||` has several, which are moves.
-static const Instruction &sourceOf(const Instruction &user, size_t position) {
-  const Instruction *source = &user - 1;
-  while (source->to != user.from[position])
-    --source;
-  return *source;
+/// The instruction that has computed an operand. Only that of `?:`, `&&` or `||` has several, which are moves. So is
+/// the result if no instruction before the user has computed it, as with a parameter.
+static const Instruction &sourceOf(const Bytecode &code, const Instruction &user, size_t position) {
+  static const Instruction Unknown;
+  for (const Instruction &source : reverse(ArrayRef(&code.instructions[code.routines[user.function].entry], &user)))
+    if (source.to == user.from[position])
+      return source;
+  return Unknown;
 }
 
 /// The instruction that counts, if the variable gets only constants otherwise.
@@ -41,15 +43,15 @@ static const Instruction *stepOf(const Bytecode &code, FunctionId function, Regi
     if (now.function != function)
       break;
     if (now.to != variable || now.code == Code::Forget ||
-        (now.code == Code::Write && sourceOf(now, 0).code == Code::Constant))
+        (now.code == Code::Write && sourceOf(code, now, 0).code == Code::Constant))
       continue;
     if (step || now.code != Code::Write)
       return nullptr;
-    step = &sourceOf(now, 0);
+    step = &sourceOf(code, now, 0);
   }
   if (!step || step->code != Code::Compute || (step->op != Op::Add && step->op != Op::Subtract) || step->type.isFloat)
     return nullptr;
-  const Instruction &old = sourceOf(*step, 0), &stride = sourceOf(*step, 1);
+  const Instruction &old = sourceOf(code, *step, 0), &stride = sourceOf(code, *step, 1);
   bool counts = old.code == Code::Read && old.from.front() == variable && stride.code == Code::Constant;
   return counts && stride.constant == 1 ? step : nullptr;
 }
@@ -61,11 +63,11 @@ static std::optional<LoopCounter> counterOf(const Bytecode &code, const Program 
   });
   if (branch == &back || branch->target != round + 1)
     return std::nullopt;
-  const Instruction &test = sourceOf(*branch, 0);
+  const Instruction &test = sourceOf(code, *branch, 0);
   if (test.code != Code::Compute ||
       !is_contained({Op::Less, Op::LessEqual, Op::Greater, Op::GreaterEqual, Op::NotEqual}, test.op))
     return std::nullopt;
-  const Instruction &read = sourceOf(test, 0);
+  const Instruction &read = sourceOf(code, test, 0);
   if (read.code != Code::Read || read.from.front() < program.functions[back.function].parameters.size())
     return std::nullopt;
   const Instruction *step = stepOf(code, back.function, read.from.front());
@@ -79,7 +81,7 @@ std::vector<LoopCounter> findLoopCounters(const Bytecode &code, const Program &p
   BitVector synchronizing = synchronizingFunctions(code);
   std::vector<LoopCounter> counters;
   for (auto [at, now] : enumerate(code.instructions)) {
-    if (now.code != Code::Round || program.functions[now.function].isLibrary ||
+    if (now.code != Code::Round || !program.functions[now.function].isOwn() ||
         none_of(ArrayRef(code.instructions).slice(now.target, at - now.target),
                 [&](const Instruction &inner) { return maySynchronize(inner, synchronizing); }))
       continue;

@@ -63,6 +63,7 @@ ObjectId Places::find(Object wanted) {
     return entry->second;
   Object &made = objects.emplace_back(std::move(wanted));
   made.layout = families[made.family].layout;
+  made.alignment = families[made.family].alignment;
   bool isLocal = made.kind != Object::Kind::Heap;
   made.life = add({.object = entry->second, .offset = Place::Life, .owner = isLocal ? ownerAmong(made.thread) : 0},
                   made.number, Place::Life);
@@ -77,11 +78,12 @@ ObjectId Places::variable(VarId id, ThreadId thread, size_t depth) {
   return find({Object::Kind::Stack, thread, id, id, static_cast<uint32_t>(depth)});
 }
 
-uint32_t Places::familyOfBlocks(TypeId element, int64_t bytes) {
+uint32_t Places::familyOfBlocks(TypeId element, int64_t bytes, int64_t alignment, Address site) {
+  bool hasType = program.types[element].bytes != 1;
   auto [entry, isNew] =
-      familyIds.try_emplace({element, program.types[element].bytes == 1 ? bytes : 0}, families.size());
+      familyIds.try_emplace({element, hasType ? 0 : bytes, alignment, hasType ? 0 : site}, families.size());
   if (isNew)
-    families.push_back({element});
+    families.push_back({element, alignment});
   return entry->second;
 }
 

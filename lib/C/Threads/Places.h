@@ -28,8 +28,10 @@ struct Object {
   uint32_t family = 0; ///< Objects of one variable, or blocks of one type, are divided into places alike.
   uint32_t number = 0; ///< The depth of the call, or which of the blocks of that family and thread it is.
   TypeId layout = None;
-  bool isOrdered = false;  ///< Its address has been compared with that of another.
-  bool hasEscaped = false; ///< In a search with symmetry, a pointer to it has left the registers of one thread.
+  int64_t alignment = 1;      ///< Of a block.
+  bool hasOtherTypes = false; ///< A run has taken this block for something else than its `layout`.
+  bool isOrdered = false;     ///< Its address has been compared with that of another.
+  bool hasEscaped = false;    ///< In a search with symmetry, a pointer to it has left the registers of one thread.
   std::vector<PlaceId> places = {};
   /// Unless it is global, each access reads this place, and its death writes it. It holds a Shape while an object on
   /// the stack or the heap lives.
@@ -89,8 +91,9 @@ public:
 
   /// The object of a variable, for a thread whose calls have this depth.
   ObjectId variable(VarId id, ThreadId thread, size_t depth);
-  /// The family of blocks. Those that have no type but `char` are told apart by their size.
-  uint32_t familyOfBlocks(TypeId element, int64_t bytes);
+  /// The family of blocks. Those that have no type but `char` are told apart by their size, and by the instruction of
+  /// the program that allocates them.
+  uint32_t familyOfBlocks(TypeId element, int64_t bytes, int64_t alignment, Address site);
   ObjectId block(ThreadId thread, uint32_t family, uint32_t number);
   Object &object(ObjectId id) { return objects[id]; }
   const Object &object(ObjectId id) const { return objects[id]; }
@@ -133,6 +136,7 @@ private:
   };
   struct Family {
     TypeId layout = None;
+    int64_t alignment = 1;
     int64_t grain = WidestValue; ///< No place reaches over a multiple of this.
   };
 
@@ -150,7 +154,7 @@ private:
   std::vector<Place> all;
   std::vector<Thread> threads = std::vector<Thread>(1);
   std::vector<Family> families; ///< Those of the variables come first.
-  llvm::DenseMap<std::pair<TypeId, int64_t>, uint32_t> familyIds;
+  llvm::DenseMap<std::tuple<TypeId, int64_t, int64_t, Address>, uint32_t> familyIds;
   llvm::DenseMap<std::tuple<ThreadId, uint32_t, uint32_t>, ObjectId> objectIds;
   llvm::DenseMap<int64_t, PlaceId> placeIds; ///< By the bits of a pointer to their first byte.
   llvm::DenseMap<std::pair<unsigned, uint32_t>, PlaceId> sharedIds;

@@ -16,7 +16,7 @@ static SmallVector<Address, 2> successorsOf(const Bytecode &code, Address at) {
   SmallVector<Address, 2> next;
   if (instruction.target != None)
     next.push_back(instruction.target);
-  if (!is_contained({Code::Jump, Code::Round, Code::Return}, instruction.code))
+  if (!is_contained({Code::Jump, Code::Round, Code::Return, Code::Unwind, Code::Unsupported}, instruction.code))
     next.push_back(at + 1);
   return next;
 }
@@ -82,10 +82,10 @@ bool RegisterFlow::mayBeUnset(Address read) const {
   auto leavesOut = [&](Address call) {
     return code.instructions[call].code == Code::CallThrough && code.instructions[call].from.size() <= variable + 1;
   };
-  if (variable < program.functions[reader.function].parameters.size())
-    return any_of(calls[reader.function], leavesOut);
   if (reader.type.width == 8 && program.hasPointerCasts)
     return true;
+  if (variable < program.functions[reader.function].parameters.size())
+    return any_of(calls[reader.function], leavesOut);
   SmallDenseSet<Address, 32> seen;
   for (SmallVector<Address> open{read}; !open.empty();)
     for (Address before : predecessors[open.pop_back_val()]) {
@@ -105,7 +105,7 @@ bool RegisterFlow::isTotal(Address at) const {
   if (now.operandType.isFloat)
     return now.op != Op::Math && (now.op != Op::Convert || now.type.isFloat);
   if (is_contained({Op::Negate, Op::Add, Op::Subtract, Op::Multiply}, now.op))
-    return !now.type.isSigned || program.isMath;
+    return !now.type.isSigned || now.wraps || program.isMath;
   return !is_contained({Op::Divide, Op::Remainder, Op::ShiftLeft, Op::ShiftRight, Op::Index}, now.op);
 }
 

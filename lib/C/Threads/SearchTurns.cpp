@@ -41,7 +41,7 @@ private:
 void CoarseSearch::settle(InterleavingSearch &exact, Proofs &proofs) {
   auto prove = [&](CheckKind kind, bool holds, bool &isWanted) {
     if (holds && std::exchange(isWanted, false))
-      proofs[kind] = {search.statistics, machine.isSymmetric};
+      proofs[kind] = {search.statistics, machine.isSymmetric, machine.firstWeakOrder};
   };
   prove(CheckKind::Safety, !search.fault && !machine.mayHideFault(), exact.wantsFault);
   prove(CheckKind::Race, !search.race, exact.wantsRace);

@@ -16,6 +16,7 @@ namespace tenon::seq::threads {
 struct Proof {
   SearchStatistics statistics;
   bool isSymmetric = false;
+  llvm::SMRange weakOrder = {}; ///< As StepMachine::firstWeakOrder.
 };
 /// The goals that a search with fewer numbers has proved.
 using Proofs = std::map<CheckKind, Proof>;

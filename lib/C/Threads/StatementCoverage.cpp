@@ -31,7 +31,7 @@ static void collectUnvisited(const StepMachine &machine, StmtId id, std::vector<
 std::vector<Coverage::Gap> statementsNeverRun(const StepMachine &machine, const SourceMgr &sources) {
   std::vector<Coverage::Gap> gaps;
   for (auto [function, routine] : zip(machine.program.functions, machine.code.routines)) {
-    if (function.isLibrary)
+    if (!function.isOwn())
       continue;
     std::vector<SMRange> ranges;
     if (machine.visited[routine.entry])

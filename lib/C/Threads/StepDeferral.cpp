@@ -48,6 +48,7 @@ bool StepMachine::mayPassLock(const Instruction &next) const {
   case Code::Jump:
   case Code::Round:
   case Code::Call:
+  case Code::Catch:
   case Code::Return:
     return true;
   case Code::Read:

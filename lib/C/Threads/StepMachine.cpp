@@ -240,8 +240,18 @@ uint32_t StepMachine::choose(uint32_t count) {
 
 /// What an instruction does after the step has stopped means nothing.
 void StepMachine::noteGap(Gap::Kind kind) {
-  if (!gap && !hasRefined)
-    gap = {kind, where()};
+  if (gap || hasRefined)
+    return;
+  gap = {kind, where(), kind == Gap::Kind::Lacking ? code.lacking[running->constant - 1] : ""};
+  if (kind != Gap::Kind::Library || !program.translated)
+    return;
+  // The call of the program is named, unless only a compiler makes it.
+  StringRef called;
+  for (size_t i = frames.size(); i-- > 0 && program.functions[code.instructions[frames[i].at].function].isLibrary;)
+    called = program.functions[code.instructions[frames[i].at].function].name;
+  gap->kind = Gap::Kind::Lacking;
+  gap->lacking = called.empty() || called.starts_with("__") ? "what the library does"
+                                                            : "the call of `" + called.str() + "` with these arguments";
 }
 
 /// After undefined behavior the thread goes on as with `--undefined=ignore`, so that it hides no race and no deadlock.
@@ -262,7 +272,7 @@ void StepMachine::countRound() {
 
 void StepMachine::repeat() {
   countRound();
-  if (program.functions[running->function].isLibrary)
+  if (!program.functions[running->function].isOwn())
     return;
   isAtHead = !atomicDepth;
   isWatched |= isSymmetric;
@@ -279,7 +289,7 @@ bool StepMachine::enter(FunctionId, const Frame &) {
     cut(Gap::Kind::Calls);
     return false;
   }
-  if (onExposure && running->code == Code::CallThrough && !program.functions[running->function].isLibrary)
+  if (onExposure && running->code == Code::CallThrough && program.functions[running->function].isOwn())
     onExposure(/*isPause=*/false, static_cast<unsigned>(peek(places.own(self, Own::Locks)).bits));
   countRound();
   return true;

@@ -95,8 +95,9 @@ public:
   StateStore store;
   Places places;
   bool allowsSpurious = false, couldBeSpurious = false;
-  std::optional<Gap> gap;   ///< The first one.
-  llvm::SMRange firstAbort; ///< Of the calls of `abort` that have been reached.
+  std::optional<Gap> gap;       ///< The first one.
+  llvm::SMRange firstAbort;     ///< Of the calls of `abort` that have been reached.
+  llvm::SMRange firstWeakOrder; ///< Of the atomic accesses that have run.
   uint64_t instructionsRun = 0;
   /// For each thread, how many threads directly before it are just like it. A signal wakes only the first of these.
   llvm::ArrayRef<uint32_t> twins;
@@ -152,6 +153,7 @@ private:
   Value locateOwn(VarId variable) override { return Value::pointer(places.variable(variable, self, 0)); }
   Value declare(const Instruction &now, int64_t bytes) override;
   void destroy(Value pointer) override;
+  void destroyAbove(size_t calls) override;
   Value readUnset(Value pointer, ScalarType type, const std::string &name) override;
 
   // The heap, and where objects lie (StepHeap.cpp).
@@ -159,7 +161,7 @@ private:
   ObjectId anyBlock(uint32_t family);
   void releaseBlock(const Object &block);
   void forgetOrder(ObjectId id);
-  Value allocate(TypeId element, int64_t bytes, bool hasZeros) override;
+  Value allocate(TypeId element, int64_t bytes, bool hasZeros, int64_t alignment) override;
   void noteType(Value pointer, TypeId element) override;
   bool isReused(Value a, Value b) override;
   bool isBelow(ObjectId a, ObjectId b) override;
@@ -207,6 +209,7 @@ private:
   PlaceId placeOfObject(Value object);
   void noteCounting(Value semaphore, bool posts);
   void await();
+  void noteWeakOrder();
   Value performThread(const Instruction &now);
 
   // Equal threads (StepSymmetry.cpp).

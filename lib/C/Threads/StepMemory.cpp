@@ -44,7 +44,7 @@ Value &StepMachine::access(PlaceId place, bool isWrite) {
 
 ObjectFacts StepMachine::factsOf(Value pointer, bool isAccess) {
   const Object &object = places.object(pointer.object());
-  ObjectFacts facts{-1, object.variable, object.layout};
+  ObjectFacts facts{-1, object.variable, object.layout, object.alignment};
   Value life;
   if (object.life != None)
     life = isAccess && pointer.kind == Kind::Pointer ? access(object.life, /*isWrite=*/false)
@@ -132,8 +132,10 @@ bool StepMachine::fill(Value to, int64_t byte, int64_t count) {
     use(places.object(newest).life, QuietWrite) = Shape{count, byte}.value();
     return true;
   }
-  for (int64_t &done = own[running->from[3]].bits; done < count; countRound()) {
-    if (isOver && (done || hasRefined))
+  // The test that the object lives may have ended the step already, but each step has to get further.
+  int64_t &done = own[running->from[3]].bits;
+  for (int64_t first = done; done < count; countRound()) {
+    if (isOver && (done > first || hasRefined))
       return false;
     auto size = static_cast<unsigned>(nextChunk(to, to, done, count, /*isBackward=*/false).second - done);
     write(to.movedBy(done), size, {lowBytes(static_cast<int64_t>(uint64_t(byte) * 0x0101010101010101U), size)});
@@ -225,6 +227,12 @@ void StepMachine::destroy(Value pointer) {
   });
   if (object.kind == Object::Kind::Heap)
     releaseBlock(object);
+}
+
+void StepMachine::destroyAbove(size_t calls) {
+  for (ObjectId local : places.localsOf(self))
+    if (places.object(local).number > calls)
+      destroy(Value::pointer(local));
 }
 
 /// The library takes memory without a value as zeros, so that a lock which nobody has set up is free.

@@ -108,7 +108,7 @@ std::optional<Value> StepMachine::computeLazily(const Instruction &now) {
   auto isNumber = [](Value value) { return is_contained({Kind::Number, Kind::Arbitrary, Kind::Ignored}, value.kind); };
   // Programs mix a time with the identity of a thread to get a seed.
   bool cannotFail = is_contained({Op::BitAnd, Op::BitOr, Op::BitXor}, now.op) ||
-                    (!now.type.isSigned && is_contained({Op::Add, Op::Subtract, Op::Multiply}, now.op));
+                    ((!now.type.isSigned || now.wraps) && is_contained({Op::Add, Op::Subtract, Op::Multiply}, now.op));
   if (cannotFail && (isNumber(a) ? b : a).kind == Kind::Thread)
     return Value{static_cast<int64_t>(Gap::Kind::Identity), Kind::Open};
   if (!isNumber(a) || !isNumber(b) || now.op == Op::Index)
@@ -135,7 +135,7 @@ std::optional<Value> StepMachine::computeLazily(const Instruction &now) {
 
 Value StepMachine::willStore(Value value) {
   if (precision != Precision::Tested || value.kind != Kind::Number || running->type.isPointer() ||
-      ignored.isKept(here()) || program.functions[running->function].isLibrary)
+      ignored.isKept(here()) || !program.functions[running->function].isOwn())
     return value;
   ignored.noteValues(here(), running->type, intervalOf(value, running->type));
   return ignoring(here());

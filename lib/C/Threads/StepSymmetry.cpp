@@ -210,7 +210,7 @@ Value StepMachine::loadThroughArgument(const Instruction &now, Value argument) {
     if (pointer.end || pointer.offset() < 0 || pointer.offset() + now.type.bytes() > facts.bytes)
       break;
     if (Kind kind = read(pointer, static_cast<unsigned>(now.size)).kind;
-        is_contained({Kind::Unset, Kind::Pieces, Kind::Arbitrary}, kind))
+        is_contained({Kind::Unset, Kind::Partial, Kind::Pieces, Kind::Arbitrary}, kind))
       break;
     values.push_back(load(pointer, now));
   }
@@ -255,9 +255,17 @@ bool StepMachine::runOnArgument(const Instruction &now) {
   bool isAsGiven = argument.offset() == 0;
   bool isTestForNull =
       now.code == Code::Compute && (now.op == Op::Equal || now.op == Op::NotEqual) && operand(1 - position) == Value();
+  auto allHaveMember = [&] {
+    Value row = use(places.shared(Shared::FirstArguments, argument.object()), Peeks);
+    return all_of(SmallVector<Word>(store.itemsOf(static_cast<Word>(row.bits))), [&](Word word) {
+      SaveAndRestore outside(followedArgument, {{argument.object(), word}});
+      Value member = store.decode(word).movedBy(argument.offset() + now.constant);
+      return member.offset() >= 0 && member.offset() <= factsOf(member, /*isAccess=*/false).bytes;
+    });
+  };
   if (now.code == Code::Load)
     finish(loadThroughArgument(now, argument));
-  else if (now.code == Code::Member && now.size == 0 && argument.offset() >= 0)
+  else if (now.code == Code::Member && now.size == 0 && argument.offset() >= 0 && (!now.isChecked || allHaveMember()))
     finish(argument.movedBy(now.constant));
   else if (isAsGiven && isTestForNull)
     finish({now.op == Op::NotEqual});

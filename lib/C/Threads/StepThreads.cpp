@@ -201,11 +201,23 @@ void StepMachine::hold() {
   locks = keptNumber(std::max<int64_t>(0, locks.bits + (holding == Holding::Taken ? 1 : -1)));
 }
 
+void StepMachine::noteWeakOrder() {
+  for (Frame frame : reverse(frames)) {
+    const Function &function = program.functions[code.instructions[frame.at].function];
+    if (function.isOwn())
+      firstWeakOrder = where();
+    if (function.isOwn() || function.isSynchronized)
+      return;
+  }
+}
+
 Value StepMachine::performThread(const Instruction &now) {
   constexpr int64_t FewChoices = 2;
   switch (static_cast<ThreadPrimitive>(now.constant)) {
   case ThreadPrimitive::Begin:
     ++atomicDepth;
+    if (now.order != MemoryOrder::Sequential && !firstWeakOrder.isValid())
+      noteWeakOrder();
     break;
   case ThreadPrimitive::End:
     atomicDepth -= atomicDepth > 0;

@@ -14,7 +14,7 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-static std::string explainGap(Gap gap, const SourceMgr &sources, const ThreadOptions &options) {
+static std::string explainGap(const Gap &gap, const SourceMgr &sources, const ThreadOptions &options) {
   std::string at = gap.range.isValid() ? " at " + placeOf(sources, gap.range) : "";
   if (gap.kind == Gap::Kind::Threads)
     return "a run has more than " + countOf(options.maxThreads, "thread") + at +
@@ -22,7 +22,7 @@ static std::string explainGap(Gap gap, const SourceMgr &sources, const ThreadOpt
   if (gap.kind == Gap::Kind::Blocks)
     return "a thread has allocated more than " + countOf(options.maxBlocks, "living block") + at +
            optionAdvice(": --max-blocks raises the bound");
-  return describeGap(gap.kind, at);
+  return describeGap(gap, at);
 }
 
 /// Why the exact search says nothing of a goal that it has not violated. It is empty if that holds.
@@ -61,6 +61,10 @@ ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, c
   threads::Proofs proofs = searchInTurns(search, machine, sources, budget);
   std::string obstacle = obstacleOf(search, machine, sources, budget);
   ProgramAnswers result;
+  result.weakOrder = machine.firstWeakOrder;
+  for (const auto &proof : make_second_range(proofs))
+    if (!result.weakOrder.isValid())
+      result.weakOrder = proof.weakOrder;
   result.alwaysAborts =
       search.knowsStuck() && !search.mayEnd && !search.hasEndlessRuns && !search.isCutOff && !search.deadlock;
   auto answer = [&](CheckKind kind, const std::optional<threads::Finding> &finding) {
@@ -93,7 +97,7 @@ ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, c
   if (search.race && !obstacle.empty())
     result.answers.back().notes.emplace_back("there may be more races, since not all runs have been followed");
   answer(CheckKind::Deadlock, search.deadlock);
-  if (obstacle.empty() && machine.places.lastThread() == 1 && program.findFunction("__thread_create"))
+  if (obstacle.empty() && machine.places.lastThread() == 1 && program.findFunction("__thread_admit"))
     result.answers.back().notes.push_back(
         "no run has started a thread" +
         std::string(optionAdvice("; if the program needs arguments, give them after `--`")));

@@ -65,7 +65,7 @@ std::string TraceRecorder::nameAt(Value pointer, bool isWhole) {
   }
   const Variable &variable = object.variable == None ? block : program.variables[object.variable];
   if (variable.isHidden)
-    return variable.isLiteral ? "(a string literal)" : variable.name;
+    return variable.isLiteral ? "(a string literal)" : variable.name.empty() ? "(a temporary value)" : variable.name;
   if (byte < 0 || (isWhole && byte == 0) || object.layout == None)
     return variable.name;
   return program.cellName(variable, program.cellAtByte(object.layout, byte));
@@ -75,7 +75,7 @@ std::string TraceRecorder::nameAt(Value pointer, bool isWhole) {
 SMRange TraceRecorder::statementRange() const {
   for (StepMachine::Frame frame : reverse(machine.calls())) {
     const Instruction &instruction = machine.code.instructions[frame.at];
-    if (instruction.within == None || program.functions[instruction.function].isLibrary)
+    if (instruction.within == None || !program.functions[instruction.function].isOwn())
       continue;
     const Stmt &statement = program.stmt(instruction.within);
     bool hasBody = statement.kind == StmtKind::If || statement.kind == StmtKind::Loop;
@@ -135,6 +135,8 @@ void TraceRecorder::add(std::string name, Value value, ScalarType type, bool isW
   if (!line || line->items.size() >= MostItems || !isShown || type.isTruth())
     return;
   Item &item = line->items.emplace_back(Item{std::move(name), value, type, isWrite});
+  if (value.kind == Kind::Number && !program.isMath)
+    item.value.bits = Program::normalize(type, value.bits);
   if (value.kind == Value::Kind::Arbitrary)
     item.value.bits = inputOfIdentity[machine.rangeOf(value).identity];
   else if (value.kind == Kind::Thread)
@@ -158,7 +160,8 @@ void TraceRecorder::runsPrimitive(ThreadPrimitive primitive) {
     wait = {static_cast<Obstacle>(machine.operand(1).bits), machine.operand(2), machine.where()};
   if (primitive == ThreadPrimitive::Start && line) {
     Value routine = machine.operand(1);
-    std::string name = routine.kind == Value::Kind::Function ? program.functions[routine.bits].name : "thread";
+    bool hasName = routine.kind == Value::Kind::Function && !program.functions[routine.bits].isSystem;
+    std::string name = hasName ? program.functions[routine.bits].name : "thread";
     name += "[" + std::to_string(started[name]++) + "]";
     threadNames[machine.operand(0).bits] = name;
     line->items.clear();
@@ -184,18 +187,20 @@ void TraceRecorder::runs(const Instruction &instruction) {
     return runsPrimitive(static_cast<ThreadPrimitive>(instruction.constant));
   if (instruction.code == Code::Primitive && static_cast<Primitive>(instruction.constant) == Primitive::Free)
     currentLine();
-  if (program.functions[instruction.function].isLibrary)
+  if (!program.functions[instruction.function].isOwn())
     return;
   shownCalls.erase(last.thread);
   if (instruction.code == Code::Round)
     isLineOpen = false;
   if (instruction.code == Code::Write && !program.variables[instruction.constant].isHidden)
-    add(program.variables[instruction.constant].name, machine.operand(0), instruction.type, /*isWrite=*/true);
-  if (instruction.code != Code::Call || program.functions[instruction.constant].isLibrary)
+    add(program.variables[instruction.constant].name, machine.operand(0), program.variables[instruction.constant].type,
+        /*isWrite=*/true);
+  if (instruction.code != Code::Call || !program.functions[instruction.constant].isOwn())
     return;
   currentLine();
   for (auto [i, parameter] : enumerate(program.functions[instruction.constant].parameters))
-    if (const Variable &variable = program.variables[parameter]; !variable.name.starts_with('#'))
+    if (const Variable &variable = program.variables[parameter];
+        !variable.name.empty() && !variable.name.starts_with('#'))
       add(variable.name, machine.operand(i), variable.type, /*isWrite=*/true);
 }
 
@@ -216,7 +221,7 @@ void TraceRecorder::accessed(PlaceId id, Mode mode) {
   ArrayRef<StepMachine::Frame> frames = machine.calls();
   for (size_t i = frames.size(); i-- > 1;) {
     const Function &function = program.functions[machine.code.instructions[frames[i].at].function];
-    if (SMRange call = machine.code.instructions[frames[i - 1].at].range; !function.isLibrary && call.isValid())
+    if (SMRange call = machine.code.instructions[frames[i - 1].at].range; function.isOwn() && call.isValid())
       found.calls.push_back(function.name + ", called at " + sourcePlaceOf(sources, call).text());
   }
   for (const Hold &hold : held)
@@ -229,14 +234,16 @@ void TraceRecorder::passed(Value pointer, unsigned size, Value value, bool isWri
   const Instruction &instruction = machine.instruction();
   const Place &place = machine.places[machine.places.covering(pointer, size)];
   const Object &object = machine.places.object(place.object);
-  bool isInLibrary = program.functions[instruction.function].isLibrary;
+  bool isInLibrary = !program.functions[instruction.function].isOwn();
   if (place.isHidden || (isInLibrary && value.kind == Value::Kind::Thread))
     return;
   ScalarType own = object.layout == None
                        ? program.variables[object.variable].type
                        : program.cellType(object.layout, program.cellAtByte(object.layout, pointer.offset()));
   bool isAccess = instruction.code == Code::Load || instruction.code == Code::Store;
-  ScalarType type = isAccess ? instruction.type : own;
+  // The accesses that Clang makes have no sign, and those to atomic pointers or truth values may be to integers.
+  bool fits = !own.isTruth() && own.bytes() == instruction.type.bytes() && own.isFloat == instruction.type.isFloat;
+  ScalarType type = isAccess && !(program.translated && fits) ? instruction.type : own;
   bool isCell = own.isLike(type) && std::min(own.bytes(), WidestValue) == size;
   if (value.kind == Value::Kind::Number || value.kind == Value::Kind::Extended)
     value = {type == ScalarType::floating(32) ? bitsOf(std::bit_cast<float>(static_cast<int32_t>(value.bits)))
@@ -251,7 +258,7 @@ void TraceRecorder::passed(Value pointer, unsigned size, Value value, bool isWri
 
 void TraceRecorder::decided(bool isTrue) {
   const Instruction &instruction = machine.instruction();
-  if (instruction.statement == None || program.functions[instruction.function].isLibrary)
+  if (instruction.statement == None || !program.functions[instruction.function].isOwn())
     return;
   if (Line *line = currentLine(); line && instruction.code == Code::Branch) {
     line->text = isTrue ? "[" + textOf(line->range) + "]" : "[!(" + textOf(line->range) + ")]";

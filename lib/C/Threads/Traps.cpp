@@ -44,7 +44,8 @@ static bool endsThread(const Bytecode &code, FunctionId function, bool followsCa
 static bool hasWayOut(const Bytecode &code, Address round) {
   Address head = code.instructions[round].target;
   return any_of(ArrayRef(code.instructions).slice(head, round - head), [&](const Instruction &now) {
-    return now.code == Code::Return || (now.target != None && (now.target < head || now.target > round)) ||
+    return now.code == Code::Return ||
+           (now.target != None && now.code != Code::Catch && (now.target < head || now.target > round)) ||
            (now.code == Code::Call && endsThread(code, static_cast<FunctionId>(now.constant)));
   });
 }

@@ -85,7 +85,14 @@ static void readForeign(ForeignText &text) {
 
 json::Value analyzeTask(const Snapshot &snapshot, bool lower) {
   if (snapshot.parsed.isC()) {
-    snapshot.parsed.program->analyze(/*isMath=*/false);
+    Budget budget;
+    budget.setTimeout(snapshot.options.checkSeconds);
+    snapshot.parsed.readProgram(budget);
+    // Most files of a project have no `main`.
+    if (DiagnosticEngine &all = snapshot.parsed.diagnostics(); !snapshot.parsed.reader->builtIn())
+      for (const Diagnostic &diagnostic : all.takeSince(0))
+        if (diagnostic.cause != ErrorCause::NoEntry)
+          all.add(diagnostic);
     return diagnosticsOf(snapshot);
   }
   if (ForeignText *foreign = snapshot.parsed.foreign.get()) {

@@ -1,3 +1,3 @@
 tenon_add_library(Lsp OPTIMIZE g
-                  DEPENDS Support Syntax Sema Formats Lower Edits CRead CRun CThreads CCheck CRepair CSync
+                  DEPENDS Support Syntax Sema Formats Lower Edits CRead CProject CRun CThreads CCheck CRepair CSync
                           Report Workspace View)

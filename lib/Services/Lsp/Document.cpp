@@ -3,6 +3,7 @@
 #include "Document.h"
 #include "FileNames.h"
 
+#include "tenon/C/Project/CompilationDatabase.h"
 #include "tenon/Support/Input.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -40,6 +41,7 @@ ParsedText::ParsedText(StringRef text, const std::string &path, bool isC, const 
         program->provideHeader(*content, header);
     };
     program->parseText(text, path);
+    readFile = read;
     symbols = collectSymbols(program->files());
     return;
   }
@@ -62,6 +64,20 @@ ParsedText::ParsedText(StringRef text, const std::string &path, bool isC, const 
         imports.push_back(target.str().str());
       }
   symbols = Meanings(model->files()).table();
+}
+
+const seq::Program *ParsedText::readProgram(const Budget &budget) {
+  std::string path = sources().getMemoryBuffer(sources().getMainFileID())->getBufferIdentifier().str();
+  seq::ReaderOptions options{.macros = program->givenMacros()};
+  options.overlay = [this, path, own = text().str()](StringRef file) { return file == path ? own : readFile(file); };
+  // A header is no program, and without Clang a database is of no use.
+  if (!isCFile(path))
+    options.reader = seq::Reader::BuiltIn;
+  else if (std::string database = seq::CompilationDatabase::findFor(path);
+           !database.empty() && !errorToBool(seq::findClang().takeError()))
+    options.database = database;
+  reader = std::make_unique<seq::ProgramReader>(std::move(options));
+  return reader->read(path, budget);
 }
 
 void ParsedText::checkNames(const SemaOptions &options) {

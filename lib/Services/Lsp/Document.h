@@ -5,6 +5,7 @@
 
 #include "Dependencies.h"
 
+#include "tenon/C/Project/ProgramReader.h"
 #include "tenon/C/Read/CFrontend.h"
 #include "tenon/C/Read/CSymbols.h"
 #include "tenon/Front/Sema/Frontend.h"
@@ -47,13 +48,24 @@ public:
   /// it.
   void checkNames(const SemaOptions &options);
 
+  /// Reads a C program as `tenon check` does, with the compilation database that lists it, if there is one. This may
+  /// start Clang, so only workers do it. sources() and diagnostics() are then those of `reader`. It is null after
+  /// errors.
+  const seq::Program *readProgram(const Budget &budget);
+
   bool isC() const { return program != nullptr; }
   bool isForeign() const { return foreign != nullptr; }
   const llvm::SourceMgr &sources() const {
-    return foreign ? foreign->sources : model ? model->sourceManager() : program->sourceManager();
+    return foreign  ? foreign->sources
+           : model  ? model->sourceManager()
+           : reader ? reader->diagnostics().sourceManager()
+                    : program->sourceManager();
   }
   DiagnosticEngine &diagnostics() {
-    return foreign ? foreign->diagnostics : model ? model->diagnosticEngine() : program->diagnosticEngine();
+    return foreign  ? foreign->diagnostics
+           : model  ? model->diagnosticEngine()
+           : reader ? reader->diagnostics()
+                    : program->diagnosticEngine();
   }
   /// The text that the ranges of its own definitions point into.
   llvm::StringRef text() const { return sources().getMemoryBuffer(sources().getMainFileID())->getBuffer(); }
@@ -76,6 +88,10 @@ public:
   std::unique_ptr<Frontend> model;      ///< Of a model.
   std::unique_ptr<CFrontend> program;   ///< Of a C program.
   std::unique_ptr<ForeignText> foreign; ///< Of what is neither.
+  std::unique_ptr<seq::ProgramReader> reader;
+
+private:
+  Overlay readFile;
 };
 
 class Document {

@@ -91,7 +91,8 @@ void Session::didOpen(const Params &params) {
   if (!uri || !text)
     return log("didOpen without a text");
   std::string path = pathOfUri(*uri);
-  bool isC = item->getString("languageId") == StringRef("c") || isCFile(path) || path.ends_with(".h");
+  bool isC =
+      is_contained({"c", "cpp"}, item->getString("languageId").value_or("")) || isCFile(path) || path.ends_with(".h");
   auto document = std::make_unique<Document>(uri->str(), text->str(), isC, options.workspace.sema.overrides,
                                              item->getInteger("version").value_or(0), encoding);
   documents.erase(uri->str());

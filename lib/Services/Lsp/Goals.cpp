@@ -151,12 +151,13 @@ static json::Object resultJson(const Snapshot &snapshot, const Answer &result, c
 }
 
 static json::Object checkProgram(const Snapshot &snapshot, const Budget &budget) {
-  CFrontend &frontend = *snapshot.parsed.program;
   json::Array results;
-  if (const seq::Program *program = frontend.analyze(/*isMath=*/false)) {
-    seq::ProgramAnswers found = checkGoals(*program, frontend.diagnosticEngine(), {}, budget);
-    std::optional<SymbolId> entry = snapshot.parsed.symbols.findGlobal("main");
-    SMRange where = entry ? snapshot.parsed.symbols[*entry].definition : SMRange();
+  if (const seq::Program *program = snapshot.parsed.readProgram(budget)) {
+    seq::ProgramAnswers found = checkGoals(*program, snapshot.parsed.diagnostics(), {}, budget);
+    if (!snapshot.parsed.reader->builtIn())
+      found.answers.back().notes.push_back(snapshot.parsed.reader->note());
+    const seq::Function &entry = program->functions[program->entry];
+    SMRange where = entry.name == "main" && snapshot.parsed.isMain(entry.range.Start) ? entry.range : SMRange();
     for (const Answer &result : found.answers)
       results.push_back(resultJson(snapshot, result, {std::nullopt, where}));
   }
@@ -322,7 +323,9 @@ static json::Object mutationAnswer(const Snapshot &snapshot, const MutationRepor
 static json::Value repairProgram(const Snapshot &snapshot, const Budget &budget) {
   CFrontend &frontend = *snapshot.parsed.program;
   if (!frontend.analyze(/*isMath=*/false))
-    return failed("the program has errors");
+    return failed(snapshot.parsed.readProgram(budget)
+                      ? "patches need the built-in reader, which cannot read this program"
+                      : "the program has errors");
   if (frontend.program().hasThreads) {
     seq::SyncOptions inDocument{.alternatives = MaxFixes, .editsHeaders = false};
     return mutationAnswer(snapshot, seq::repairSynchronization(frontend, inDocument, budget), "the program");

@@ -1,5 +1,5 @@
 tenon_add_library(View OPTIMIZE g
-                  DEPENDS Support Sema Lts Search Program Lower Runs Goals CRead CRun CThreads CCheck CRepair CSync
+                  DEPENDS Support Sema Lts Search Program Lower Runs Goals CRead CProject CRun CThreads CCheck CRepair CSync
                           Report Workspace)
 
 if(NOT EMSCRIPTEN)

@@ -26,16 +26,19 @@ static MutationReport repairsForPage(CFrontend &frontend, ArrayRef<seq::SourceFi
   return reportOf(frontend.program(), repaired, texts, options.mutation, budget);
 }
 
-Page programPage(CFrontend &frontend, ArrayRef<std::string> files, const ProgramPageOptions &options,
+Page programPage(seq::ProgramReader &reader, ArrayRef<std::string> files, const ProgramPageOptions &options,
                  const Budget &budget) {
-  const SourceMgr &sources = frontend.sourceManager();
+  const SourceMgr &sources = reader.diagnostics().sourceManager();
+  CFrontend *frontend = reader.builtIn();
   std::vector<unsigned> buffers;
-  std::vector<seq::SourceFile> texts = seq::sourceFilesOf(frontend);
+  std::vector<seq::SourceFile> texts = frontend ? seq::sourceFilesOf(*frontend) : std::vector<seq::SourceFile>();
   for (const seq::SourceFile &file : texts)
     buffers.push_back(sources.FindBufferContainingLoc(SMLoc::getFromPointer(file.text.data())));
+  for (unsigned buffer = 1; !frontend && buffer <= sources.getNumBuffers(); ++buffer)
+    buffers.push_back(buffer);
   std::string name = join(files, " ");
-  std::vector<Answer> results =
-      checkGoals(frontend.program(), frontend.diagnosticEngine(), options.check, budget).answers;
+  std::vector<Answer> results = checkGoals(reader.program(), reader.diagnostics(), options.check, budget).answers;
+
   std::string title = join(map_range(files, [](StringRef file) { return sys::path::filename(file); }), " ");
   return {title, pageData(name, sources, buffers, [&](json::OStream &json) {
             json.attributeArray("results", [&] {
@@ -48,8 +51,8 @@ Page programPage(CFrontend &frontend, ArrayRef<std::string> files, const Program
                   Runs::writePlain(*run, i, json);
             });
             json.attributeArray("repairs", [&] {
-              if (any_of(results, [](const Answer &result) { return result.verdict == Verdict::Violated; }))
-                writeJson(repairsForPage(frontend, texts, options, budget), json);
+              if (frontend && any_of(results, [](const Answer &result) { return result.verdict == Verdict::Violated; }))
+                writeJson(repairsForPage(*frontend, texts, options, budget), json);
             });
           })};
 }

@@ -2,7 +2,8 @@
 
 A program has two inputs with three values each, and gives a sum of all that it has computed. It runs on each pair under
 Clang's checks of undefined behavior, the address sanitizer and Valgrind. Tenon must prove GCC's sums for the pairs on
-which nothing fails, and find a violation for one of the others. TENON_RUNS is the number of programs.
+which nothing fails, and find a violation for one of the others. TENON_RUNS is the number of programs, and
+TENON_READER is passed to `--reader`.
 Usage: compare-compiled.py FOLDER [FIRST-SEED]
 """
 import collections
@@ -141,7 +142,8 @@ def agrees(seed, pairs, claim, wanted, counts):
     with open(path, "w") as file:
         file.write(COMMON + program(seed) + "int main(void) {\n  int a = nondet_int() & 3, b = nondet_int() & 3;\n"
                    f"  assume({allowed});\n  unsigned sum = run{seed}(a, b);\n  {claim}\n}}\n")
-    run = subprocess.run(["tenon", "check", path, "--format=json", "--timeout=60"], capture_output=True, text=True)
+    reader = "--reader=" + os.environ.get("TENON_READER", "built-in")
+    run = subprocess.run(["tenon", "check", path, reader, "--format=json", "--timeout=60"], capture_output=True, text=True)
     result = json.loads(run.stdout)["results"][0] if run.returncode in (0, 1, 3) else {"verdict": run.stderr}
     if result["verdict"] != wanted:
         print(path, result["verdict"], result.get("reason"), flush=True)

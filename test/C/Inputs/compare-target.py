@@ -20,7 +20,7 @@ def gcc(options: str, text: str = "") -> str:
 
 def check(text: str) -> subprocess.CompletedProcess[str]:
     pathlib.Path("checked.c").write_text(text)
-    return subprocess.run(["tenon", "check", "checked.c"], capture_output=True, text=True)
+    return subprocess.run(["tenon", "check", "--reader=built-in", "checked.c"], capture_output=True, text=True)
 
 
 def compare_values() -> None:

@@ -1,4 +1,4 @@
-"""verdicts.py TENON FOLDER FILE: checks each program of a file, and compares its report.
+"""verdicts.py TENON FOLDER FILE [OPTION...]: checks each program of a file with the options, and compares its report.
 
 A program follows a line `//--- name: safety race deadlock [options]` with its verdicts, or with `refused` for exactly one
 error. Each of its lines that begins with `//> ` has a text that the report must have, and each with `//! ` one that
@@ -24,7 +24,8 @@ programs = re.findall(r"(?ms)^//--- (\S+): ([a-z ]+)([^\n]*)\n(.*?)(?=^//---|\Z)
 failures = 0
 for name, wanted, options, text in programs:
     (folder / name).write_text(text if name.endswith(".i") or "#include" in text else HEAD + text)
-    done = subprocess.run([tenon, "check", name, *options.split()], cwd=folder, capture_output=True, text=True)
+    done = subprocess.run([tenon, "check", name, *options.split(), *sys.argv[4:]], cwd=folder,
+                          capture_output=True, text=True)
     report = done.stderr + done.stdout
     verdicts = re.findall(r"(?m)^main  .*?  (holds|violated|unknown)", report) or ["refused"] * report.count("error:")
     parts = re.findall(r"(?m)^//([>!]) (.*)", text)

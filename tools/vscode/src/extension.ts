@@ -35,7 +35,7 @@ function serverOptions(): ServerOptions {
 }
 
 function languages(): string[] {
-  return settings().get<boolean>('checkCPrograms', false) ? ['fsp', 'c'] : ['fsp'];
+  return settings().get<boolean>('checkCPrograms', false) ? ['fsp', 'c', 'cpp'] : ['fsp'];
 }
 
 function makeClient(): LanguageClient {

@@ -20,6 +20,7 @@ using Address = uint32_t; ///< The position of an instruction.
 enum class Code : uint8_t {
   Constant,
   FunctionAddress, ///< Of the function `constant`.
+  Open,            ///< A value that the platform decides, for the Gap::Kind `constant`.
   Move,
   Read,    ///< a is the register of the variable `constant`, which may have no value.
   Write,   ///< A Move to the register of that variable.
@@ -28,35 +29,41 @@ enum class Code : uint8_t {
   Unknown, ///< The constant of a mutant that has the number `constant`.
   Compute, ///< `op`, on operands of `operandType`.
   Jump,
-  Branch,      ///< It jumps unless a holds.
-  Round,       ///< It jumps back.
-  Count,       ///< The body of the loop `statement` is entered, which it has been a times.
-  Locate,      ///< A pointer to the global variable `constant`.
-  LocateOwn,   ///< A pointer to the running thread's copy of it.
-  Offset,      ///< a, moved by b times `constant`.
-  Member,      ///< a, moved by `constant`. Unless `size` is 0, the result may access only so many bytes from there.
-  Cast,        ///< a, as a pointer of `type`.
-  Distance,    ///< Of two pointers into one object, in steps of `constant`.
-  Load,        ///< The `size` bytes at a, as a value of `type`.
-  Store,       ///< It writes b there.
-  Fill,        ///< It gives c bytes at a the value b. The operands behind c are 0 at first, and keep its progress.
-  Copy,        ///< It copies c bytes from b to a, with such operands. Both give a.
-  Arbitrary,   ///< The variable `size`, to which a points, takes values of the input `constant`.
-  AnyString,   ///< Likewise for the characters from a to the end of its object, of which the last is 0.
-  Declare,     ///< A pointer to a new object for the variable `constant`, with `size` bytes, times a if that is given.
-  Release,     ///< The local object of a dies.
-  Allocate,    ///< A new block of a bytes for `type`, with zeros if b holds. It is NULL if a is above `size`.
-  Primitive,   ///< `constant` is a seq::Primitive.
-  Thread,      ///< `constant` is a ThreadPrimitive. Start and Defer call the function `size`.
-  Call,        ///< It calls the function `constant`.
+  Branch,    ///< It jumps unless a holds.
+  Round,     ///< It jumps back.
+  Count,     ///< The body of the loop `statement` is entered, which it has been a times.
+  Locate,    ///< A pointer to the global variable `constant`.
+  LocateOwn, ///< A pointer to the running thread's copy of it.
+  Offset,    ///< a, moved by b times `constant`.
+  Member,    ///< a, moved by `constant`. Unless `size` is 0, the result may access only so many bytes from there.
+  Cast,      ///< a, as a pointer of `type`.
+  Distance,  ///< Of two pointers into one object, in steps of `constant`.
+  Load,      ///< The `size` bytes at a, as a value of `type`.
+  Store,     ///< It writes b there.
+  Fill,      ///< It gives c bytes at a the value b. The operands behind c are 0 at first, and keep its progress.
+  Copy,      ///< It copies c bytes from b to a, with such operands. Both give a.
+  Arbitrary, ///< The variable `size`, to which a points, takes values of the input `constant`.
+  AnyString, ///< Likewise for the characters from a to the end of its object, of which the last is 0.
+  Declare,   ///< A pointer to a new object for the variable `constant`, with `size` bytes, times a if that is given.
+  Release,   ///< The local object of a dies, unless a is NULL.
+  Allocate,  ///< A new block of a bytes for `type`, with zeros if b holds. It is NULL if a is above `size`. c may align
+             ///< it.
+  Primitive, ///< `constant` is a seq::Primitive.
+  Thread,    ///< `constant` is a ThreadPrimitive. Start and Defer call the function `size`.
+  Call,      ///< It calls the function `constant`.
   CallThrough, ///< It calls a. The types of the other operands are the signature `constant`.
   LeaveEntry,  ///< It ends the program unless the entry function has been called by another.
   Return,
+  Unwind, ///< It leaves this call, and all others up to the first that a Catch follows.
+  Catch,  ///< It does nothing, but an Unwind goes on at its target. With a `constant` of 0, that only cleans up.
   Assume,
   Assert,
   Exit,
-  Unsupported,
+  Unsupported, ///< Unless `constant` is 0, it is the position of a name in `lacking`, plus 1.
 };
+
+/// The machine runs each atomic access as if it were sequentially consistent.
+enum class MemoryOrder : uint8_t { Sequential, Relaxed, Acquire, Release, AcquireRelease };
 
 struct Instruction {
   operator Operation() const { return {op, type, constant}; }
@@ -66,9 +73,10 @@ struct Instruction {
   bool isChecked = false;   ///< Offset, Member: the result has to stay within its object.
   bool isWritten = false;   ///< Offset: the program says `+` or `-`, and not an index.
   bool wraps = false;       ///< Compute: an overflow is defined, as it is for atomics.
-  bool isCopied = false;    ///< Read, Load: the byte is only copied, so it need not have a value.
+  bool isCopied = false;    ///< Read, Load, Compute: the bits are only copied, so they need not have values.
   bool isDiscarded = false; ///< Of a call: there need not be a result.
   bool isFaint = false;     ///< Nothing but the output depends on its result. Only a search finds that out.
+  MemoryOrder order = MemoryOrder::Sequential; ///< Of the access that a ThreadPrimitive::Begin stands before.
   Register to = None;
   Address target = None;
   llvm::SmallVector<Register, 2> from = {};
@@ -103,15 +111,16 @@ struct Bytecode {
   std::vector<Routine> routines; ///< By function.
   std::vector<Storage> storage;  ///< By variable.
   std::vector<std::vector<ScalarType>> signatures;
-  Address start = 0;               ///< The program begins here, with the registers of the entry function.
-  std::vector<Address> statements; ///< Where each statement begins, or None if it has no instruction.
+  std::vector<std::string> lacking; ///< What is not modelled, each as the subject of a sentence.
+  Address start = 0;                ///< The program begins here, with the registers of the entry function.
+  std::vector<Address> statements;  ///< Where each statement begins, or None if it has no instruction.
 };
 
 /// A single run counts the rounds of its loops, and may have the input and output of a test. A search has neither.
 enum class Purpose { Run, Search };
 
-/// Compiles a program, in linear time.
-Bytecode compile(const Program &program, Purpose purpose);
+/// Compiles a program, in linear time. The functions that have a routine in `given` keep it.
+Bytecode compile(const Program &program, Purpose purpose, Bytecode given = {});
 
 /// Adds a new version of a function for a run, with these mutants, and has all calls go there.
 void recompile(Bytecode &code, const Program &program, FunctionId function, const Substitution &mutants);

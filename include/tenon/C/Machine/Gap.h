@@ -22,15 +22,18 @@ struct Gap {
     Library,
     Section,
     Width,
-    Result, ///< A function has returned nothing, or another type than its caller takes.
-    Size,   ///< A block is too large for Tenon, but perhaps not for the platform.
+    Result,  ///< A function has returned nothing, or another type than its caller takes.
+    Size,    ///< A block is too large for Tenon, but perhaps not for the platform.
+    Lacking, ///< A function or a construct is not modelled.
+    Foreign, ///< No file of the program defines a variable.
   };
   Kind kind = Kind::Threads;
   llvm::SMRange range;
+  std::string lacking = {}; ///< What that is, as the subject of a sentence.
 };
 
 /// A clause that says what has happened. `at` is empty, or like " at prog.c:3:10".
-std::string describeGap(Gap::Kind kind, const std::string &at);
+std::string describeGap(const Gap &gap, const std::string &at);
 
 } // namespace tenon::seq
 

@@ -20,11 +20,15 @@
 
 namespace tenon::seq::bytecode {
 
+/// `malloc` gives addresses that are multiples of this.
+constexpr int64_t AlignmentOfBlocks = 16;
+
 /// What is known of the object of a pointer.
 struct ObjectFacts {
   int64_t bytes = -1;    ///< It is negative if the object has died.
   VarId variable = None; ///< It is None on the heap.
   TypeId layout = None;  ///< The type that it has been given, if it is an aggregate or a block. Only names use it.
+  int64_t alignment = AlignmentOfBlocks; ///< Of a block.
   bool lives() const { return bytes >= 0; }
 };
 
@@ -97,8 +101,10 @@ protected:
   virtual bool copy(Value to, Value from, int64_t count) = 0;
   virtual Value locateOwn(VarId variable) { return Value::pointer(variable + 1); }
   virtual Value declare(const Instruction &now, int64_t bytes) = 0;
-  virtual Value allocate(TypeId element, int64_t bytes, bool hasZeros) = 0;
+  virtual Value allocate(TypeId element, int64_t bytes, bool hasZeros, int64_t alignment) = 0;
   virtual void destroy(Value pointer) = 0;
+  /// Destroys the local objects of the calls beyond the first so many. Only a search runs programs that unwind.
+  virtual void destroyAbove(size_t /*calls*/) {}
   /// The program takes a pointer for one to this type.
   virtual void noteType(Value /*pointer*/, TypeId) {}
   /// Gives a value to what has none, which has been reported if it is checked. `pointer` is NULL for a register.
@@ -148,6 +154,7 @@ private:
   void call(const Instruction &now);
   Value passThrough(size_t position, ScalarType from, ScalarType to);
   void leave(Value result);
+  void unwind();
   void claim(const Instruction &now);
   Value readVariable(const Instruction &now);
   Gap::Kind whyNoNumber(Value value) const;
@@ -178,6 +185,9 @@ private:
   Value computeFloating(const Operation &operation, ScalarType from, int64_t a, int64_t b);
   Value computeExactly(const Instruction &now, const llvm::DynamicAPInt &a, const llvm::DynamicAPInt &b);
   Value open(const Instruction &now, Gap::Kind why);
+
+  // Bit fields (BitFields.cpp).
+  Value computeOnBits(const Instruction &now);
 
   // Addresses and identities (Addresses.cpp).
   std::optional<bool> areEqual(Value a, Value b);

@@ -20,6 +20,7 @@ struct Value {
     Function, ///< It points to the function `bits`.
     Thread,   ///< It is the identity of the thread `bits`, or of one that is gone if that is 0.
     Unset,
+    Partial,  ///< Some bits of this byte have no value. `bits` has the others, and above them a mask of those.
     Pieces,   ///< It has bytes of several values, or only some of one. `bits` is its number in a PieceTable.
     Big,      ///< A mathematical integer beyond 64 bits has its number in a table of the machine.
     Extended, ///< A `long double` in memory has the bits of a `double`, which are not those of the platform.

@@ -42,6 +42,13 @@ public:
   const std::deque<ast::CFile> &files() const { return parsed; }
   /// The texts of the program's own headers, by their paths.
   const std::map<std::string, llvm::StringRef> &headers() const { return included; }
+  /// A name that a condition has tested, and that neither the program nor Tenon defines. A real compiler may.
+  struct MissingMacro {
+    std::string name;
+    llvm::SMRange test;
+    bool isDefinedLater = false; ///< The guard of a header is such a macro, and so is one with a default.
+  };
+  llvm::ArrayRef<MissingMacro> missingMacros() const { return missing; }
   const std::map<std::string, std::string> &givenMacros() const { return macros; }
   const std::vector<std::string> &headerFolders() const { return folders; }
   const llvm::SourceMgr &sourceManager() const { return sources; }
@@ -59,10 +66,16 @@ private:
   std::map<std::string, std::string> macros;
   std::vector<std::string> folders;
   std::map<std::string, llvm::StringRef> included;
+  std::vector<MissingMacro> missing;
   ast::AstContext context;
   std::deque<ast::CFile> parsed;
   std::unique_ptr<seq::Program> analyzed;
 };
+
+namespace seq {
+/// Says that an atomic operation with a weaker order is checked as if memory were sequentially consistent.
+void remarkOnWeakOrder(llvm::SMRange order, DiagnosticEngine &diagnostics);
+} // namespace seq
 
 } // namespace tenon
 

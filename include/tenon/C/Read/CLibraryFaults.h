@@ -31,7 +31,11 @@ inline constexpr LibraryFault LibraryFaults[] = {
     {"__wrong_width", "wrong format", "argument # after the format has # bits, but its conversion is for #"},
     {"__no_integer", "wrong format", "argument # after the format is floating, but its conversion is not"},
     {"__no_real", "wrong format", "argument # after the format is an integer, but its conversion is floating"},
-    {"__no_pointer", "missing `&`", "argument # after the format is no pointer"}};
+    {"__no_pointer", "missing `&`", "argument # after the format is no pointer"},
+    {"__bad_index", "access outside of the array", "the index is outside of the declared length"},
+    {"__bad_shift", "invalid shift", "the count is negative or too large, or a signed result does not fit"},
+    {"__bad_number", "undefined constant", "a constant is divided by 0, or does not fit into its type"},
+    {"__unreachable", "unreachable code", "a run gets where the program says that none does"}};
 
 } // namespace tenon::seq
 

@@ -35,11 +35,16 @@
 #include "llvm/Support/SMLoc.h"
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 namespace tenon::seq {
+
+namespace bytecode {
+struct Bytecode;
+} // namespace bytecode
 
 using ExprId = uint32_t;
 using StmtId = uint32_t;
@@ -118,7 +123,9 @@ struct ObjectType {
 /// The library and the operations on structs are built from these primitives. Counts are in bytes, and have 64 bits.
 /// The type to which the first pointer or the result points says which cells these are expected to be.
 enum class Primitive : uint8_t {
-  Allocate, ///< (count, is filled with zeros) gives a new object, or NULL if that would have more than MostCells.
+  /// (count, is filled with zeros) gives a new object, or NULL if that would have more than MostCells. For the machine,
+  /// an alignment may follow.
+  Allocate,
   Free,     ///< (pointer)
   Extent,   ///< (pointer) gives the count of its object.
   Fill,     ///< (pointer, byte, count) gives the pointer.
@@ -278,8 +285,14 @@ struct Function {
   StmtId body = None;
   bool isAtomic = false;                        ///< No other thread runs during a call of it.
   bool isLibrary = false;                       ///< Provided by Tenon: no sites, loops without a bound of unwinding.
+  bool isSystem = false;                        ///< It comes from a header of the system, or from the compiler.
+  /// It is a part of the library of C++ other than the atomics, so its weak memory orders are no concern of the user.
+  bool isSynchronized = false;
   llvm::SMRange range;                          ///< Of the name.
   llvm::SmallVector<llvm::SMRange, 1> declared; ///< The name, in each declaration.
+
+  /// Whether reports show its statements. What the others do is shown at their calls.
+  bool isOwn() const { return !isLibrary && !isSystem; }
 };
 
 enum class UnitKind : uint8_t { Assignment, Argument, Returned, Condition, Operand, Effect };
@@ -330,6 +343,10 @@ struct Program {
   StmtId start = None;              ///< Comes before the entry, and gives arbitrary values to its parameters.
   std::vector<llvm::SMRange> files; ///< The texts; empty if it is not one of C files.
   llvm::SMRange floating;           ///< The first use of floating point, if any. Such a program has no formula.
+  llvm::SMRange weakOrder; ///< The first memory order that is not sequentially consistent, if the text shows one.
+  /// If this is set, another reader has made the bytecode (C/Clang/ClangReader.h). Only the library then has trees, and
+  /// the statements of the program are nothing but places in its text. So only a search can check it.
+  std::shared_ptr<const bytecode::Bytecode> translated;
 
   const Expr &expr(ExprId id) const { return exprs[id]; }
   const Stmt &stmt(StmtId id) const { return stmts[id]; }

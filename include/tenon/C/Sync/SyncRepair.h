@@ -30,6 +30,18 @@ struct SyncOptions {
 /// only through the budget.
 MutationReport repairSynchronization(const CFrontend &frontend, const SyncOptions &options, const Budget &budget);
 
+/// A program that Clang has read, with its own files. The first of these is the one that may change.
+struct TranslatedVersion {
+  const Program &program;
+  const llvm::SourceMgr &sources;
+};
+
+/// Says what is wrong with such a program, and judges a new version of it if there is one. No patch is searched, since
+/// that needs the trees of the built-in reader. For the same reason, the versions are compared only by their runs and
+/// by the texts of their statements. `options.tried` is not used.
+MutationReport judgeTranslated(TranslatedVersion old, std::optional<TranslatedVersion> tried,
+                               const SyncOptions &options, const Budget &budget);
+
 } // namespace tenon::seq
 
 #endif // TENON_C_SYNC_SYNCREPAIR_H

@@ -37,6 +37,7 @@ struct ProgramAnswers {
   std::optional<Coverage> coverage = {};
   std::optional<Run> stuck = {}; ///< After it, some threads can never go on. It is set only if that is no goal.
   bool alwaysAborts = false;     ///< Every run ends at `abort` or at a false assumption.
+  llvm::SMRange weakOrder = {};  ///< The first access of a run whose memory order is not sequentially consistent.
 };
 
 /// Answers `safety`, `race` and `deadlock` in this order, and then `stuck` if that is wanted. A goal that is not

@@ -4,6 +4,7 @@
 #define TENON_SERVICES_VIEW_MODELPAGE_H
 
 #include "tenon/C/Check/ProgramCheck.h"
+#include "tenon/C/Project/ProgramReader.h"
 #include "tenon/C/Read/CFrontend.h"
 #include "tenon/C/Repair/MutationRepair.h"
 #include "tenon/Services/View/Page.h"
@@ -49,7 +50,7 @@ struct ProgramPageOptions {
 
 /// The same for a C program that the front end has analyzed: the verdict, the run line by line with its values, and
 /// the repairs by mutation if an execution fails.
-Page programPage(CFrontend &frontend, llvm::ArrayRef<std::string> files, const ProgramPageOptions &options,
+Page programPage(seq::ProgramReader &reader, llvm::ArrayRef<std::string> files, const ProgramPageOptions &options,
                  const Budget &budget);
 
 } // namespace tenon

@@ -1,0 +1,62 @@
+//===- tenon/C/Clang/ClangReader.h - C and C++, read by Clang -------------===//
+//
+// This is the second reader of programs (docs/c-projects.md). It has the user's Clang compile each file to bitcode,
+// without optimization, and translates all that `main` can reach into the bytecode of the machine. Names and places
+// come from the debug information. Functions that no file defines come from Tenon's library, or else cut a run off.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_C_CLANG_CLANGREADER_H
+#define TENON_C_CLANG_CLANGREADER_H
+
+#include "tenon/C/Read/SequentialProgram.h"
+#include "tenon/Support/Budget.h"
+#include "tenon/Support/Diagnostics.h"
+
+#include "llvm/Support/Error.h"
+
+#include <functional>
+#include <map>
+
+namespace tenon::seq {
+
+struct ClangInstallation {
+  std::string path;
+  unsigned version = 0; ///< The major one.
+};
+
+/// Finds the program that the variable TENON_CLANG names, or else a Clang on the PATH whose bitcode Tenon can read. The
+/// error says what to install.
+llvm::Expected<ClangInstallation> findClang();
+
+struct TranslationUnit {
+  std::string path;
+  /// They are passed on as they are, so they have to be among those that C/Project/CompilerFlags.h keeps.
+  std::vector<std::string> flags = {};
+};
+
+struct ClangRequest {
+  std::vector<TranslationUnit> units;
+  std::map<std::string, std::string> macros = {}; ///< A `#define` of one of these in the program has no effect.
+  std::vector<std::string> arguments = {};        ///< `main` finds them in `argv`.
+  /// If this is set, it may give a text that is read instead of a file of the program.
+  std::function<std::optional<std::string>(llvm::StringRef path)> overlay = {};
+  /// If these are set, they list the files that seem to define an identifier which the program needs, and those that go
+  /// with one of its own headers. The file that does define the name is added to the program.
+  std::function<std::vector<TranslationUnit>(llvm::StringRef name)> definersOf = {};
+  std::function<std::vector<TranslationUnit>(llvm::ArrayRef<std::string> headers)> companionsOf = {};
+};
+
+/// Returns the program, whose `translated` is set, or null after errors or at the end of the budget. Clang's errors are
+/// reported in its words. `sources` gets the program's own files, and `diagnostics` has to be about these. Most of the
+/// time is Clang's.
+std::unique_ptr<Program> readWithClang(const ClangInstallation &clang, const ClangRequest &request,
+                                       llvm::SourceMgr &sources, DiagnosticEngine &diagnostics, const Budget &budget);
+
+/// Those of the names that are macros at the end of a unit, as Clang reads it. There are none if it has errors.
+std::vector<std::string> definedMacros(const ClangInstallation &clang, const TranslationUnit &unit,
+                                       llvm::ArrayRef<std::string> names, const Budget &budget);
+
+} // namespace tenon::seq
+
+#endif // TENON_C_CLANG_CLANGREADER_H

@@ -1,0 +1,40 @@
+//===- tenon/C/Project/CompilationDatabase.h - compile_commands.json ------===//
+//
+// The format is that of Clang's "JSON Compilation Database Format Specification". Nothing in it is ever run.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_C_PROJECT_COMPILATIONDATABASE_H
+#define TENON_C_PROJECT_COMPILATIONDATABASE_H
+
+#include "tenon/C/Clang/ClangReader.h"
+
+#include "llvm/ADT/StringMap.h"
+
+namespace tenon::seq {
+
+class CompilationDatabase {
+public:
+  /// The path is that of the file or of its folder. Of several commands for one file, the first counts.
+  static llvm::Expected<CompilationDatabase> load(llvm::StringRef path);
+  /// The nearest database that lists a source. It lies in the folder of that source, in one above it, or in a folder
+  /// `build` there. The result is empty if there is none.
+  static std::string findFor(llvm::StringRef source);
+
+  /// A file without a command gets the flags of the nearest one in its language, and the folders of headers of all.
+  TranslationUnit unitFor(llvm::StringRef path) const;
+  /// The files whose text seems to define a name. The first call reads all files, in linear time.
+  std::vector<TranslationUnit> definersOf(llvm::StringRef name);
+  /// The files that are named like one of these headers.
+  std::vector<TranslationUnit> companionsOf(llvm::ArrayRef<std::string> headers) const;
+
+private:
+  bool lists(llvm::StringRef path) const;
+
+  std::vector<TranslationUnit> units; ///< With real paths.
+  std::optional<llvm::StringMap<std::vector<size_t>>> definers;
+};
+
+} // namespace tenon::seq
+
+#endif // TENON_C_PROJECT_COMPILATIONDATABASE_H

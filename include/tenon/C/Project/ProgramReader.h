@@ -1,0 +1,73 @@
+//===- tenon/C/Project/ProgramReader.h - Which reader reads a program -----===//
+//
+// The built-in reader needs nothing installed, and gives the trees that proofs and patches need. Clang reads the rest:
+// C++, the files of a compilation database, what the built-in reader refuses, and a program that tests a macro which
+// only a real compiler defines (docs/c-projects.md).
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_C_PROJECT_PROGRAMREADER_H
+#define TENON_C_PROJECT_PROGRAMREADER_H
+
+#include "tenon/C/Clang/ClangReader.h"
+#include "tenon/C/Read/CFrontend.h"
+
+namespace tenon::seq {
+
+enum class Reader { Auto, BuiltIn, Clang };
+
+struct ReaderOptions {
+  Reader reader = Reader::Auto;
+  std::map<std::string, std::string> macros = {}; ///< They override those of the files.
+  std::vector<std::string> folders = {};          ///< Of headers.
+  std::vector<std::string> flags = {};            ///< Further ones, as meaningfulFlags() gives them.
+  std::string database = {};                      ///< A compilation database or its folder, if any.
+  std::vector<std::string> arguments = {};        ///< `main` finds them in `argv`.
+  bool isMath = false;                            ///< Only the built-in reader has mathematical integers.
+  bool needsTrees = false; ///< The built-in reader is kept wherever it reads the files, as for a repair.
+  /// If this is set, it may give a text that is read instead of a file.
+  std::function<std::optional<std::string>(llvm::StringRef path)> overlay = {};
+};
+
+/// Owns a program, its texts and its diagnostics.
+class ProgramReader {
+public:
+  explicit ProgramReader(ReaderOptions options);
+
+  /// Reads files that are one program together, once. The result is null after errors, or if the budget has ended.
+  const Program *read(llvm::ArrayRef<std::string> files, const Budget &budget);
+
+  // These are about the reader whose result counts.
+  DiagnosticEngine &diagnostics() { return byClang ? byClang->diagnostics : frontend.diagnosticEngine(); }
+  const Program &program() const { return byClang ? *byClang->program : frontend.program(); }
+  /// It is null if Clang has read the program.
+  CFrontend *builtIn() { return byClang ? nullptr : &frontend; }
+  bool hasTriedBuiltIn() const { return !frontend.files().empty(); }
+  /// A sentence for reports that names Clang, and says why it was chosen. It is empty for the built-in reader.
+  const std::string &note() const { return choice; }
+
+  const ReaderOptions options;
+
+private:
+  struct ClangResult {
+    llvm::SourceMgr sources;
+    DiagnosticEngine diagnostics{sources};
+    std::unique_ptr<Program> program;
+  };
+
+  std::optional<std::string> reasonForClang(llvm::ArrayRef<std::string> files) const;
+  TranslationUnit withOwnFlags(TranslationUnit unit) const;
+  const Program *readBuiltIn(llvm::ArrayRef<std::string> files);
+  const Program *readByClang(const ClangInstallation &clang, llvm::ArrayRef<std::string> files, llvm::StringRef reason,
+                             const Budget &budget);
+  const Program *mindMacros(llvm::ArrayRef<std::string> files, const Budget &budget);
+  const Program *retry(llvm::ArrayRef<std::string> files, const Budget &budget);
+
+  CFrontend frontend;
+  std::unique_ptr<ClangResult> byClang;
+  std::string choice;
+};
+
+} // namespace tenon::seq
+
+#endif // TENON_C_PROJECT_PROGRAMREADER_H

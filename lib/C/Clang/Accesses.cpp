@@ -1,0 +1,264 @@
+//===- Accesses.cpp - Loads, stores and addresses -------------------------===//
+
+#include "FunctionTranslator.h"
+
+#include "llvm/IR/GetElementPtrTypeIterator.h"
+#include "llvm/IR/Operator.h"
+
+using namespace llvm;
+
+namespace tenon::seq::bitcode {
+
+const DIGlobalVariable *debugInfoOf(const GlobalVariable &global) {
+  SmallVector<DIGlobalVariableExpression *, 1> all;
+  global.getDebugInfo(all);
+  return all.empty() ? nullptr : all.front()->getVariable();
+}
+
+//===-- What the declarations say -----------------------------------------===//
+
+FunctionTranslator::Target FunctionTranslator::targetOf(llvm::Value *pointer) {
+  if (const Local *local = localAt(pointer))
+    return {local->type};
+  if (auto *conversion = dyn_cast<BitCastOperator>(pointer))
+    return targetOf(conversion->getOperand(0));
+  if (auto *global = dyn_cast<GlobalVariable>(pointer)) {
+    auto *definition = dyn_cast<GlobalVariable>(whole.linkage.resolve(global));
+    const DIGlobalVariable *declared = definition ? debugInfoOf(*definition) : nullptr;
+    return {declared ? declared->getType() : nullptr};
+  }
+  auto *path = dyn_cast<GEPOperator>(pointer);
+  if (!path)
+    return {DebugTypes::pointeeOf(declaredTypeOf(pointer))};
+  // All elements of a row have one type, so an index that varies counts as 0.
+  Target target = targetOf(path->getPointerOperand());
+  MapVector<llvm::Value *, APInt> varying;
+  APInt constant(64, 0);
+  path->collectOffset(whole.layout, 64, varying, constant);
+  return {target.type, target.byte + constant.getSExtValue()};
+}
+
+/// The type that the source gives to what has been loaded, or null.
+const DIType *FunctionTranslator::declaredTypeOf(llvm::Value *value) {
+  auto *load = dyn_cast<LoadInst>(value);
+  Target target = load ? targetOf(load->getPointerOperand()) : Target();
+  const DIType *type = DebugTypes::scalarAt(target.type, target.byte);
+  return type && type->getSizeInBits() == whole.layout.getTypeAllocSizeInBits(load->getType()) ? type : nullptr;
+}
+
+/// Whether what is loaded need not have a value. Clang passes a small struct as a number, with its padding and with the
+/// members that nobody has set. It does not say `noundef` of such an argument. A program may also copy bytes.
+bool FunctionTranslator::isOnlyCopied(LoadInst &load) {
+  bool isVariable = isOwn && !source.getSubprogram()->isArtificial() && declaredTypeOf(&load);
+  return all_of(load.uses(), [&](const llvm::Use &use) {
+    if (auto *call = dyn_cast<CallBase>(use.getUser()))
+      return call->isArgOperand(&use) && !isa<IntrinsicInst>(call) && !call->isInlineAsm() &&
+             !call->paramHasAttr(call->getArgOperandNo(&use), Attribute::NoUndef);
+    if (isa<StoreInst>(use.getUser()))
+      return use.getOperandNo() == 0 && (!isVariable || load.getType()->isIntegerTy(8));
+    return isa<ReturnInst>(use.getUser()) && !isVariable;
+  });
+}
+
+/// Cuts the run off if the pointer leads into a variable that nothing defines.
+bool FunctionTranslator::isMissing(llvm::Value *pointer) {
+  auto *global = dyn_cast<GlobalVariable>(pointer->stripInBoundsOffsets());
+  if (!global || whole.valueOf(global).kind != bytecode::Value::Kind::Open)
+    return false;
+  writer.cutOff("`" + demangledName(global->getName()) + "`, which no file of the program defines,");
+  return true;
+}
+
+//===-- Accesses ----------------------------------------------------------===//
+
+void FunctionTranslator::beginAtomic(AtomicOrdering order) {
+  using bytecode::MemoryOrder;
+  writer.primitive(ThreadPrimitive::Begin, order == AtomicOrdering::SequentiallyConsistent ? MemoryOrder::Sequential
+                                           : order == AtomicOrdering::AcquireRelease       ? MemoryOrder::AcquireRelease
+                                           : order == AtomicOrdering::Acquire              ? MemoryOrder::Acquire
+                                           : order == AtomicOrdering::Release              ? MemoryOrder::Release
+                                                                                           : MemoryOrder::Relaxed);
+}
+
+void FunctionTranslator::load(LoadInst &load) {
+  if (isMissing(load.getPointerOperand()))
+    return;
+  Parts parts = partsOf(load.getType());
+  bool hasBitFields = load.getName().starts_with("bf.load") && parts.size() == 1;
+  bool isCopied = hasBitFields || load.getType()->isAggregateType() || isOnlyCopied(load);
+  if (hasBitFields && !isOnlyCopied(load))
+    partial.insert(&load);
+  if (const Local *local = localAt(load.getPointerOperand()); local && local->isInRegister)
+    return define(&load, writer.produce({.code = Code::Read,
+                                         .isCopied = isCopied,
+                                         .from = {local->in},
+                                         .constant = local->variable,
+                                         .type = parts.front().type}));
+  Register pointer = registerOf(load.getPointerOperand());
+  // The compiler answers for the order with which it tests the guard of a static variable.
+  bool isGuard = load.getPointerOperand()->stripPointerCasts()->getName().starts_with("_ZGV");
+  if (load.isAtomic())
+    beginAtomic(isGuard ? AtomicOrdering::SequentiallyConsistent : load.getOrdering());
+  Registers loaded;
+  for (Part part : parts)
+    loaded.push_back(writer.load(pointer, part, isCopied));
+  if (load.isAtomic())
+    writer.primitive(ThreadPrimitive::End);
+  define(&load, loaded);
+}
+
+/// A block of the heap is named after the first type that a declared pointer to it has.
+Register FunctionTranslator::noteType(StoreInst &store, Register pointer) {
+  Target target = targetOf(store.getPointerOperand());
+  const DIType *pointee = DebugTypes::pointeeOf(DebugTypes::scalarAt(target.type, target.byte));
+  if (!pointee || isa<Constant>(store.getValueOperand()) || targetOf(store.getValueOperand()).type == pointee)
+    return pointer;
+  return writer.produce(
+      {.code = Code::Cast, .from = {pointer}, .type = ScalarType::pointer(whole.types.layoutOf(pointee))});
+}
+
+void FunctionTranslator::store(StoreInst &store) {
+  if (isMissing(store.getPointerOperand()))
+    return;
+  Parts parts = partsOf(store.getValueOperand()->getType());
+  Registers stored = registersOf(store.getValueOperand());
+  if (store.getValueOperand()->getType()->isPointerTy())
+    stored = {noteType(store, stored.front())};
+  if (const Local *local = localAt(store.getPointerOperand()); local && local->isInRegister)
+    return writer.emit({.code = Code::Write,
+                        .to = local->in,
+                        .from = stored,
+                        .constant = local->variable,
+                        .type = parts.front().type});
+  Register pointer = registerOf(store.getPointerOperand());
+  if (store.isAtomic())
+    beginAtomic(store.getOrdering());
+  for (auto [part, value] : zip(parts, stored))
+    writer.store(pointer, part, value);
+  if (store.isAtomic())
+    writer.primitive(ThreadPrimitive::End);
+}
+
+void FunctionTranslator::compareAndExchange(AtomicCmpXchgInst &exchange) {
+  Parts parts = partsOf(exchange.getNewValOperand()->getType());
+  Register pointer = registerOf(exchange.getPointerOperand());
+  Registers expected = registersOf(exchange.getCompareOperand()), given = registersOf(exchange.getNewValOperand());
+  Registers results;
+  beginAtomic(exchange.getSuccessOrdering() == AtomicOrdering::SequentiallyConsistent ? exchange.getFailureOrdering()
+                                                                                      : exchange.getSuccessOrdering());
+  for (Part part : parts)
+    results.push_back(writer.load(pointer, part));
+  Register swaps = writer.constant(0);
+  Label end = writer.newLabel();
+  for (auto [part, old, wanted] : zip(parts, results, expected))
+    writer.jumpUnless(writer.compute(Op::Equal, part.type, {old, wanted}), end);
+  if (exchange.isWeak())
+    writer.jumpUnless(writer.compute(Op::Not, ScalarType::boolean(), writer.primitive(ThreadPrimitive::Spurious)), end);
+  for (auto [part, value] : zip(parts, given))
+    writer.store(pointer, part, value);
+  writer.move(swaps, writer.constant(1));
+  writer.place(end);
+  writer.primitive(ThreadPrimitive::End);
+  results.push_back(swaps);
+  define(&exchange, results);
+}
+
+std::optional<Register> FunctionTranslator::updated(AtomicRMWInst &update, Register old, Register given) {
+  ScalarType type = typeOf(&update);
+  auto extreme = [&](Op keeps, bool isSigned) {
+    return writer.choose(writer.compute(keeps, {64, isSigned}, {old, given}), old, given);
+  };
+  switch (update.getOperation()) {
+  case AtomicRMWInst::Add:
+  case AtomicRMWInst::FAdd:
+    return writer.compute(Op::Add, type, {old, given});
+  case AtomicRMWInst::Sub:
+  case AtomicRMWInst::FSub:
+    return writer.compute(Op::Subtract, type, {old, given});
+  case AtomicRMWInst::And:
+    return writer.compute(Op::BitAnd, type, {old, given});
+  case AtomicRMWInst::Nand:
+    return writer.compute(Op::Complement, type, writer.compute(Op::BitAnd, type, {old, given}));
+  case AtomicRMWInst::Or:
+    return writer.compute(Op::BitOr, type, {old, given});
+  case AtomicRMWInst::Xor:
+    return writer.compute(Op::BitXor, type, {old, given});
+  case AtomicRMWInst::Max:
+  case AtomicRMWInst::UMax:
+    return extreme(Op::Greater, update.getOperation() == AtomicRMWInst::Max);
+  case AtomicRMWInst::Min:
+  case AtomicRMWInst::UMin:
+    return extreme(Op::Less, update.getOperation() == AtomicRMWInst::Min);
+  default:
+    return std::nullopt;
+  }
+}
+
+void FunctionTranslator::update(AtomicRMWInst &update) {
+  Parts parts = partsOf(update.getType());
+  Register pointer = registerOf(update.getPointerOperand());
+  Registers given = registersOf(update.getValOperand()), old;
+  beginAtomic(update.getOrdering());
+  for (Part part : parts)
+    old.push_back(writer.load(pointer, part));
+  if (update.getOperation() != AtomicRMWInst::Xchg) {
+    std::optional<Register> result = parts.size() == 1 ? updated(update, old[0], given[0]) : std::nullopt;
+    if (!result)
+      return writer.cutOff("the atomic operation");
+    given = {*result};
+  }
+  for (auto [part, value] : zip(parts, given))
+    writer.store(pointer, part, value);
+  writer.primitive(ThreadPrimitive::End);
+  define(&update, old);
+}
+
+//===-- Addresses ---------------------------------------------------------===//
+
+/// The bytes of the array that the path goes into, if that is a member of a struct. It is 0 for the last member, which
+/// programs allocate longer than they declare it.
+static int64_t boundOfMember(GetElementPtrInst &path, const DataLayout &layout) {
+  auto *array = dyn_cast<ArrayType>(path.getSourceElementType());
+  auto *member = dyn_cast<GetElementPtrInst>(path.getPointerOperand());
+  auto *record = member ? dyn_cast<StructType>(member->getSourceElementType()) : nullptr;
+  if (!array || !record || member->getResultElementType() != array || member->getNumIndices() != 2 ||
+      array->getNumElements() <= 1)
+    return 0;
+  bool isLast = cast<ConstantInt>(member->getOperand(2))->getZExtValue() + 1 == record->getNumElements();
+  return isLast ? 0 : static_cast<int64_t>(layout.getTypeAllocSize(array));
+}
+
+/// Arithmetic has to stay within its object. But programs go back from a member to a struct that need not be there, as
+/// at the head of a list, so neither that nor the way to a member is tested.
+void FunctionTranslator::follow(GetElementPtrInst &path) {
+  Register pointer = registerOf(path.getPointerOperand());
+  auto toMember = [&](int64_t bytes, int64_t bound) {
+    pointer = writer.produce({.code = Code::Member, .from = {pointer}, .constant = bytes, .size = bound});
+  };
+  Target target = targetOf(path.getPointerOperand());
+  const DIType *element = DebugTypes::scalarAt(target.type, target.byte);
+  bool isText =
+      element && element->getSizeInBits() == 8 && isa<LoadInst>(path.getPointerOperand()) && target.type == element;
+  if (int64_t bound = boundOfMember(path, whole.layout))
+    toMember(0, bound);
+  for (auto step = gep_type_begin(path); step != gep_type_end(path); ++step) {
+    auto *known = dyn_cast<ConstantInt>(step.getOperand());
+    if (StructType *record = step.getStructTypeOrNull()) {
+      toMember(offsetOfElement(record, known->getZExtValue(), whole.layout), 0);
+      continue;
+    }
+    auto stride = static_cast<int64_t>(step.getSequentialElementStride(whole.layout));
+    if (known && path.getSourceElementType()->isIntegerTy(8) && known->getSExtValue() < 0 && !isText)
+      toMember(known->getSExtValue(), 0);
+    else if (!known || !known->isZero())
+      pointer = writer.produce({.code = Code::Offset,
+                                .isChecked = path.isInBounds() || path.getName().starts_with("add.ptr"),
+                                .isWritten = !path.getName().starts_with("arrayidx"),
+                                .from = {pointer, registerOf(step.getOperand())},
+                                .constant = stride,
+                                .operandType = ScalarType::wide()});
+  }
+  define(&path, pointer);
+}
+
+} // namespace tenon::seq::bitcode

@@ -1,0 +1,222 @@
+//===- Calls.cpp - Calls of the program and of the library ----------------===//
+
+#include "Externals.h"
+#include "FunctionTranslator.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/IR/InlineAsm.h"
+
+using namespace llvm;
+
+namespace tenon::seq::bitcode {
+
+SmallVector<Operand, 4> FunctionTranslator::argumentsOf(CallBase &call, size_t first, size_t end) {
+  SmallVector<Operand, 4> arguments;
+  for (size_t i = first; i < end; ++i) {
+    llvm::Value *argument = call.getArgOperand(i);
+    if (partial.contains(argument))
+      arguments.push_back(operandOf(argument));
+    else
+      for (auto [part, in] : zip(partsOf(argument->getType()), registersOf(argument)))
+        arguments.push_back({in, part.type});
+  }
+  return arguments;
+}
+
+/// Puts the arguments from a position on into a new object, as x86-64 puts them on the stack. The caller releases it.
+Register FunctionTranslator::passVariadic(CallBase &call, size_t first) {
+  SmallVector<int64_t> offsets, sizes;
+  uint64_t end = 0;
+  for (size_t i = first; i < call.arg_size(); ++i) {
+    llvm::Type *type = call.isByValArgument(i) ? call.getParamByValType(i) : call.getArgOperand(i)->getType();
+    end = alignTo(end, std::max(whole.layout.getABITypeAlign(type), Align(8)));
+    offsets.push_back(static_cast<int64_t>(end));
+    end += sizes.emplace_back(whole.layout.getTypeAllocSize(type));
+  }
+  auto bytes = static_cast<int64_t>(alignTo(end, 8));
+  Register area = declare(addTemporary(bytes), bytes);
+  for (size_t i = first; i < call.arg_size(); ++i) {
+    llvm::Value *argument = call.getArgOperand(i);
+    Register slot = writer.moved(area, offsets[i - first]);
+    if (call.isByValArgument(i))
+      fillOrCopy(Code::Copy, {slot, registerOf(argument), writer.constant(sizes[i - first])});
+    else
+      for (auto [part, value] : zip(partsOf(argument->getType()), registersOf(argument)))
+        writer.store(slot, part, value);
+  }
+  return area;
+}
+
+/// Fetches a result that has several parts. Their places are cleared, so that they tell no states apart.
+void FunctionTranslator::takeResults(CallBase &call) {
+  Registers results;
+  for (auto [i, part] : enumerate(partsOf(call.getType()))) {
+    Part slot{part.type, 16 * static_cast<int64_t>(i)};
+    results.push_back(writer.load(resultSlots(), slot, /*isCopied=*/true));
+    writer.store(resultSlots(), slot, writer.constant(0));
+  }
+  define(&call, results);
+}
+
+void FunctionTranslator::takeResult(CallBase &call, Operand result) {
+  if (size_t parts = partsOf(call.getType()).size(); parts > 1)
+    takeResults(call);
+  else if (parts == 1 && !call.use_empty())
+    define(&call, writer.convert(result, typeOf(&call)));
+}
+
+/// The callee is null for a call through a pointer. The machine judges a call whose type is not that of its callee.
+void FunctionTranslator::callDefinition(CallBase &call, llvm::Function *callee) {
+  bool isDirect = callee && callee->getFunctionType() == call.getFunctionType();
+  Parts result = partsOf(call.getType());
+  bytecode::Instruction made{.code = isDirect ? Code::Call : Code::CallThrough,
+                             .isDiscarded = call.use_empty() || result.size() != 1,
+                             .type = result.size() == 1 ? result.front().type : ScalarType()};
+  size_t named = call.getFunctionType()->getNumParams();
+  SmallVector<Operand, 4> arguments = argumentsOf(call, 0, named);
+  Register area = named < call.arg_size() || (isDirect && callee->isVarArg()) ? passVariadic(call, named) : None;
+  if (area != None)
+    arguments.push_back({area, whole.types.pointer()});
+  if (isDirect) {
+    made.constant = whole.functionFor(callee);
+  } else {
+    made.from.push_back(registerOf(call.getCalledOperand()));
+    made.constant = std::ssize(whole.code.signatures);
+    append_range(whole.code.signatures.emplace_back(), map_range(arguments, std::mem_fn(&Operand::type)));
+  }
+  append_range(made.from, map_range(arguments, std::mem_fn(&Operand::in)));
+  Operand given{writer.produce(made), made.type};
+  addHandler(call);
+  if (area != None)
+    writer.emit({.code = Code::Release, .from = {area}});
+  takeResult(call, given);
+}
+
+static std::optional<StringRef> literalAt(llvm::Value *pointer) {
+  auto *global = dyn_cast<GlobalVariable>(pointer->stripPointerCasts());
+  auto *text = global && global->isConstant() && global->hasDefinitiveInitializer()
+                   ? dyn_cast<ConstantDataArray>(global->getInitializer())
+                   : nullptr;
+  return text && text->isCString() ? std::optional(text->getAsCString()) : std::nullopt;
+}
+
+/// Calls `printf`, `scanf` or one of their kin, without the stream before the argument `first`. A format that is a
+/// literal becomes a function, so that a value which is only printed is not stored.
+void FunctionTranslator::callFormatted(CallBase &call, StringRef name, size_t first) {
+  size_t position = first + positionOfFormat(name);
+  if (call.arg_size() <= position)
+    return writer.cutOff("the call of `" + name + "` without a format");
+  SmallVector<Operand, 4> arguments = argumentsOf(call, first, call.arg_size());
+  auto given = to_vector(map_range(drop_begin(arguments, position - first + 1), std::mem_fn(&Operand::type)));
+  std::optional<StringRef> format = literalAt(call.getArgOperand(position));
+  bool isUsed = !call.use_empty();
+  if (auto callee = format ? whole.library.formatFunction(name, *format, given, isUsed) : std::nullopt)
+    return takeResult(call, writer.call(*callee, arguments, isUsed));
+  if (name.ends_with("scanf"))
+    return writer.cutOff("the format of `" + name + "`");
+  arguments.resize(position - first + 1);
+  Register area = passVariadic(call, position + 1);
+  arguments.push_back({area, whole.types.pointer()});
+  Operand result = writer.callLibrary(("__any_" + name).str(), arguments, isUsed);
+  writer.emit({.code = Code::Release, .from = {area}});
+  takeResult(call, result);
+}
+
+/// Translates assumptions, assertions and inputs, and returns whether the call is one of these.
+bool FunctionTranslator::callVerifier(CallBase &call, StringRef name) {
+  if (std::optional<Code> claim = claimOf(name); claim && call.arg_size() > 0) {
+    writer.emit({.code = *claim, .from = {writer.convert(operandOf(call.getArgOperand(0)), ScalarType::boolean())}});
+    takeResult(call, {writer.constant(0), ScalarType::integer()});
+    return true;
+  }
+  std::optional<ScalarType> named = typeOfInputFunction(name);
+  if (!named || !call.getType()->isIntegerTy() || partsOf(call.getType()).size() != 1)
+    return false;
+  // Without a prototype the call gives an `int`, and only the name tells the values.
+  ScalarType type = typeOf(&call);
+  if (call.getFunctionType()->isVarArg() && !named->isTruth() && named->width < type.width)
+    type = *named;
+  program.inputs.push_back({name.str(), type, None, writer.range});
+  takeResult(call,
+             {writer.produce({.code = Code::Input, .constant = std::ssize(program.inputs) - 1, .type = type}), type});
+  return true;
+}
+
+/// Whether libstdc++ would call the program's own `operator new`, `operator delete` or manipulator, as the model does
+/// not.
+static bool callsProgramBack(CallBase &call, StringRef symbol, const Linkage &linkage) {
+  auto definesOne = [&](ArrayRef<StringRef> names) {
+    return any_of(names, [&](StringRef name) { return linkage.definitionOf(name); });
+  };
+  if (symbol.starts_with("_Znw") || symbol.starts_with("_Zna"))
+    return definesOne({"_Znwm", "_ZnwmSt11align_val_t"}) ||
+           (symbol.starts_with("_Zna") && definesOne({"_Znam", "_ZnamSt11align_val_t"}));
+  if (symbol.starts_with("_Zdl") || symbol.starts_with("_Zda"))
+    return definesOne({"_ZdlPv", "_ZdlPvSt11align_val_t"}) ||
+           (symbol.starts_with("_Zda") && definesOne({"_ZdaPv", "_ZdaPvSt11align_val_t"}));
+  return symbol.starts_with("_ZNSolsEPFRSt") &&
+         !StringRef(demangledName(call.getArgOperand(1)->getName())).starts_with("std::");
+}
+
+void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
+  if (callVerifier(call, identifierOf(symbol)))
+    return;
+  if (Parts result = partsOf(call.getType()); result.size() == 1 && result.front().type.isFloat) {
+    ScalarType type = result.front().type;
+    Registers operands;
+    for (Operand argument : argumentsOf(call, 0, call.arg_size()))
+      operands.push_back(argument.in);
+    if (std::optional<Register> computed = computeMath(symbol.drop_back(type.width != 64), type, operands))
+      return define(&call, *computed);
+  }
+  External external = externalFor(symbol);
+  // A pointer to a function with any number of arguments leads here with only the named ones.
+  bool isThroughPointer = !source.hasName() && source.isVarArg();
+  if (external.function.empty() || isThroughPointer)
+    return writer.cutOff(describeMissing(symbol));
+  if (callsProgramBack(call, symbol, whole.linkage))
+    return writer.cutOff("the way in which `" + demangledName(symbol) + "` calls a function of the program");
+  if (is_contained({"pthread_exit", "thrd_exit"}, symbol) && (isa<InvokeInst>(call) || whole.mayHaveCleanups(&source)))
+    return writer.cutOff("the unwinding of the stack by `" + symbol + "`");
+
+  SmallVector<Operand, 4> arguments = argumentsOf(call, 0, call.arg_size());
+  if (external.stream && *external.stream < arguments.size()) {
+    writer.callLibrary(external.streamTest, arguments[*external.stream]);
+    arguments.erase(arguments.begin() + *external.stream);
+  }
+  if (external.hasFormat)
+    return callFormatted(call, external.function, external.stream.has_value());
+  if (!external.table.empty())
+    arguments.insert(arguments.begin(), operandOf(whole.linkage.definitionOf(external.table)));
+  Operand result = writer.callLibrary(external.function, arguments, !call.use_empty());
+  addHandler(call);
+  takeResult(call, result);
+  if (external.throws)
+    throwFrom(call);
+}
+
+/// Assembler has no effect here if it only orders accesses, or tells the processor that a thread waits.
+void FunctionTranslator::callAssembler(CallBase &call) {
+  StringRef text = cast<InlineAsm>(call.getCalledOperand())->getAsmString();
+  SmallVector<StringRef> words;
+  SplitString(text, words, " \t\n;");
+  bool isHint = all_of(words, [](StringRef word) {
+    return is_contained({"mfence", "lfence", "sfence", "pause", "rep", "nop", "yield", "isb", "dmb", "ish"}, word);
+  });
+  if (!isHint || !call.getType()->isVoidTy())
+    writer.cutOff("the assembler `" + join(words, " ") + "`");
+}
+
+void FunctionTranslator::call(CallBase &call) {
+  if (auto *intrinsic = dyn_cast<IntrinsicInst>(&call))
+    return callIntrinsic(*intrinsic);
+  if (call.isInlineAsm())
+    return callAssembler(call);
+  auto *named = dyn_cast<GlobalValue>(call.getCalledOperand());
+  auto *callee = named ? dyn_cast<llvm::Function>(whole.linkage.resolve(named)) : nullptr;
+  if (callee && callee->isDeclaration())
+    return callExternal(call, callee->getName());
+  callDefinition(call, callee);
+}
+
+} // namespace tenon::seq::bitcode

@@ -1,0 +1,186 @@
+//===- ClangProcess.cpp - Running Clang -----------------------------------===//
+
+#include "ClangProcess.h"
+
+#include "tenon/Support/InputFormat.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Program.h"
+
+#include <csignal>
+#include <thread>
+
+using namespace llvm;
+
+namespace tenon::seq::bitcode {
+
+/// glibc's macros for cleanup handlers use `setjmp` or destructors. This header has them call Tenon's library instead.
+static constexpr StringLiteral PthreadHeader = R"c(
+#include_next <pthread.h>
+#undef pthread_cleanup_push
+#undef pthread_cleanup_pop
+#ifdef __cplusplus
+extern "C" {
+#endif
+void pthread_cleanup_push(void (*)(void *), void *);
+void pthread_cleanup_pop(int);
+#ifdef __cplusplus
+}
+#endif
+#define pthread_cleanup_push(routine, argument) do { (pthread_cleanup_push)(routine, argument); do {
+#define pthread_cleanup_pop(runs) do {} while (0); } while (0); (pthread_cleanup_pop)(runs); } while (0)
+)c";
+
+/// Assertions are checked even if the program itself turns them off.
+static constexpr StringLiteral AssertHeader = "#undef NDEBUG\n#include_next <assert.h>\n";
+
+static constexpr const char *BitcodeFlags[] = {
+    "-c", "-emit-llvm", "-O0", "-g", "-fstandalone-debug", "-Xclang", "-disable-llvm-passes", "-o", "-",
+    // The names of values tell bit fields and the two sides of a condition.
+    "-fno-discard-value-names",
+    // Without optimization, only this flag has Clang mark where the life of a local variable ends.
+    "-Xclang", "-fsanitize-address-use-after-scope",
+    // The bitcode has lost the types that decide whether a shift or an index is defined, so Clang tests these.
+    "-fsanitize=shift,array-bounds", "-fsanitize-minimal-runtime",
+    // Tenon prints the line below a message itself.
+    "-fno-caret-diagnostics", "-fno-color-diagnostics"};
+
+std::vector<std::string> ClangProcess::argumentsFor(const TranslationUnit &unit) {
+  std::vector<std::string> arguments{"-w", "-D__NO_CTYPE"};
+  if (isCxxFile(unit.path)) {
+    // With its assertions, libstdc++ tests indices and has all of std::string in its headers.
+    append_range(arguments, std::array{"-xc++", "-std=gnu++17", "-D_GLIBCXX_ASSERTIONS"});
+  } else {
+    // GCC 12 and Clang 14 only warn of these.
+    append_range(arguments, std::array{"-xc", "-fcommon", "-Wno-error=implicit-function-declaration",
+                                       "-Wno-error=implicit-int", "-Wno-error=int-conversion",
+                                       "-Wno-error=incompatible-function-pointer-types", "-Wno-error=return-type"});
+  }
+  append_range(arguments, unit.flags);
+  arguments.emplace_back("-UNDEBUG");
+  // Clang would take such a name for a flag, or for a file of flags.
+  arguments.push_back((is_contained({'-', '@'}, unit.path.front()) ? "./" : "") + unit.path);
+  return arguments;
+}
+
+ClangProcess::~ClangProcess() {
+  if (!folder.empty())
+    (void)sys::fs::remove_directories(folder);
+}
+
+Error ClangProcess::makeFolder() {
+  if (!folder.empty())
+    return Error::success();
+  if (std::error_code error = sys::fs::createUniqueDirectory("tenon-clang", folder)) {
+    folder.clear();
+    return problem("cannot make a temporary folder for Clang: " + error.message());
+  }
+  if (Error error = write("assert.h", AssertHeader))
+    return error;
+  return write("pthread.h", PthreadHeader);
+}
+
+Error ClangProcess::write(const Twine &name, StringRef text) const {
+  return writeToOutput(pathOf(name), [&](raw_ostream &file) {
+    file << text;
+    return Error::success();
+  });
+}
+
+Expected<ClangProcess::Ending> ClangProcess::run(ArrayRef<std::string> arguments) {
+  if (Error error = makeFolder())
+    return error;
+  SmallVector<StringRef> words{clang.path};
+  append_range(words, arguments);
+  std::string output = pathOf(".output"), messages = pathOf(".messages"), failure;
+  for (StringRef stale : {output, messages})
+    (void)sys::fs::remove(stale);
+  const std::optional<StringRef> streams[] = {"", output, messages};
+  // A few macros can make Clang take all memory, so it gets only what the budget has left.
+  constexpr unsigned LeastMebibytes = 512;
+  unsigned mebibytes = 1 << 16;
+  while (mebibytes > LeastMebibytes && !budget.allows(size_t(mebibytes) << 20))
+    mebibytes /= 2;
+  sys::ProcessInfo child = sys::ExecuteNoWait(clang.path, words, std::nullopt, streams, mebibytes, &failure), ended;
+  if (!child.Pid)
+    return problem("cannot start '" + clang.path + "': " + failure);
+  while (!(ended = sys::Wait(child, /*SecondsToWait=*/0, &failure)).Pid) {
+    if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None) {
+      kill(child.Pid, SIGKILL);
+      sys::Wait(child, std::nullopt);
+      return createStringError(std::make_error_code(std::errc::operation_canceled), budget.describe(limit));
+    }
+    std::this_thread::sleep_for(std::chrono::milliseconds(1));
+  }
+  auto written = MemoryBuffer::getFile(output, false, false, /*IsVolatile=*/true),
+       said = MemoryBuffer::getFile(messages);
+  if (ended.ReturnCode < 0 || !written || !said)
+    return problem("'" + clang.path + "' has failed: " + failure);
+  return Ending{ended.ReturnCode == 0, std::move(*written), (*said)->getBuffer().str()};
+}
+
+Expected<std::string> ClangProcess::ask(ArrayRef<std::string> arguments) {
+  Expected<Ending> ending = run(arguments);
+  if (!ending)
+    return ending.takeError();
+  if (!ending->succeeded)
+    return problem(ending->messages);
+  return ending->output->getBuffer().str();
+}
+
+/// Reads the rule that `-MMD` writes for `make`.
+static std::vector<std::string> prerequisitesOf(StringRef rule) {
+  std::vector<std::string> paths(1);
+  for (StringRef rest = rule.split(':').second; !rest.empty(); rest = rest.drop_front()) {
+    if (rest.starts_with("\\\n"))
+      continue;
+    if (rest.starts_with("\\ ") || rest.starts_with("\\#") || rest.starts_with("$$"))
+      paths.back() += (rest = rest.drop_front()).front();
+    else if (isSpace(rest.front()))
+      paths.emplace_back();
+    else
+      paths.back() += rest.front();
+  }
+  erase(paths, "");
+  return paths;
+}
+
+/// Whether the flags define what a signed overflow gives.
+static bool wrapsAround(const TranslationUnit &unit) {
+  auto isOn = [&](StringRef on, StringRef off) {
+    auto last = find_if(reverse(unit.flags), [&](StringRef flag) { return flag == on || flag == off; });
+    return last != unit.flags.rend() && *last == on;
+  };
+  return isOn("-fwrapv", "-fno-wrapv") || isOn("-fno-strict-overflow", "-fstrict-overflow");
+}
+
+Expected<Compilation> ClangProcess::compile(const TranslationUnit &unit,
+                                            const std::map<std::string, std::string> &texts) {
+  if (Error error = makeFolder())
+    return error;
+  std::string rule = pathOf(".rule");
+  (void)sys::fs::remove(rule);
+  std::vector<std::string> arguments(std::begin(BitcodeFlags), std::end(BitcodeFlags));
+  append_range(arguments, std::array<std::string, 4>{"-MMD", "-MTunit", "-MF" + rule, "-isystem" + folder.str().str()});
+  for (const auto &[path, text] : texts) {
+    std::string name = ".text" + std::to_string(arguments.size());
+    if (Error error = write(name, text))
+      return error;
+    std::string pair = (StringRef(path).starts_with("@") ? "./" : "") + path + ";" + pathOf(name);
+    append_range(arguments, std::array<std::string, 4>{"-Xclang", "-remap-file", "-Xclang", pair});
+  }
+  if (!wrapsAround(unit))
+    arguments.emplace_back("-fsanitize=signed-integer-overflow"); // OverflowChecks.h says why.
+  append_range(arguments, argumentsFor(unit));
+  Expected<Ending> ending = run(arguments);
+  if (!ending)
+    return ending.takeError();
+  Compilation result{ending->succeeded ? std::move(ending->output) : nullptr, std::move(ending->messages)};
+  if (auto written = MemoryBuffer::getFile(rule))
+    result.ownFiles = prerequisitesOf((*written)->getBuffer());
+  return result;
+}
+
+} // namespace tenon::seq::bitcode

@@ -1,0 +1,54 @@
+//===- ClangProcess.h - Running Clang -------------------------------------===//
+
+#ifndef TENON_LIB_C_CLANG_CLANGPROCESS_H
+#define TENON_LIB_C_CLANG_CLANGPROCESS_H
+
+#include "tenon/C/Clang/ClangReader.h"
+
+#include "llvm/Support/MemoryBuffer.h"
+
+namespace tenon::seq::bitcode {
+
+/// What Clang has made of one file.
+struct Compilation {
+  std::unique_ptr<llvm::MemoryBuffer> bitcode; ///< It is null after errors.
+  std::string messages;
+  std::vector<std::string> ownFiles = {}; ///< The file and those of its headers that are not of the system.
+};
+
+/// Starts Clang without a shell. What it writes goes to a temporary folder, which is removed with this object.
+class ClangProcess {
+public:
+  ClangProcess(const ClangInstallation &clang, const Budget &budget) : clang(clang), budget(budget) {}
+  ~ClangProcess();
+  ClangProcess(const ClangProcess &) = delete;
+  ClangProcess &operator=(const ClangProcess &) = delete;
+
+  /// `texts` are read instead of the files with these paths. The error is about the process, and not about the text.
+  llvm::Expected<Compilation> compile(const TranslationUnit &unit, const std::map<std::string, std::string> &texts);
+  /// Returns the standard output, or an error if the exit code is not 0.
+  llvm::Expected<std::string> ask(llvm::ArrayRef<std::string> arguments);
+
+  /// The flags that say how a unit is read, and then its path.
+  static std::vector<std::string> argumentsFor(const TranslationUnit &unit);
+
+private:
+  struct Ending {
+    bool succeeded = false;
+    std::unique_ptr<llvm::MemoryBuffer> output;
+    std::string messages;
+  };
+
+  llvm::Error makeFolder();
+  std::string pathOf(const llvm::Twine &name) const { return (folder + "/" + name).str(); }
+  llvm::Error write(const llvm::Twine &name, llvm::StringRef text) const;
+  llvm::Expected<Ending> run(llvm::ArrayRef<std::string> arguments);
+
+  const ClangInstallation &clang;
+  const Budget &budget;
+  llvm::SmallString<128> folder;
+};
+
+} // namespace tenon::seq::bitcode
+
+#endif // TENON_LIB_C_CLANG_CLANGPROCESS_H

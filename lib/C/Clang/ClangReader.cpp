@@ -1,0 +1,265 @@
+//===- ClangReader.cpp - From files to linked modules ---------------------===//
+
+#include "tenon/C/Clang/ClangReader.h"
+
+#include "ClangMessages.h"
+#include "ClangProcess.h"
+#include "Externals.h"
+#include "OverflowChecks.h"
+#include "ProgramTranslator.h"
+
+#include "tenon/Support/Input.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Bitcode/BitcodeReader.h"
+#include "llvm/IR/LLVMContext.h"
+#include "llvm/TargetParser/Triple.h"
+
+using namespace llvm;
+
+namespace tenon::seq {
+namespace bitcode {
+
+/// The text with blanks in place of each `#define` of one of these macros, or nothing if it has none.
+static std::optional<std::string> withoutDefinitions(StringRef text, const std::map<std::string, std::string> &macros) {
+  std::optional<std::string> result;
+  for (StringRef rest = text; !macros.empty() && !rest.empty();) {
+    size_t end = rest.find('\n');
+    while (end != StringRef::npos && rest.take_front(end).rtrim('\r').ends_with("\\"))
+      end = rest.find('\n', end + 1);
+    StringRef line = rest.substr(0, end), words = line.ltrim();
+    rest = rest.substr(line.size() + 1);
+    if (!words.consume_front("#") || !(words = words.ltrim()).consume_front("define") || words.ltrim() == words)
+      continue;
+    StringRef name = words.ltrim().take_while([](char letter) { return isAlnum(letter) || letter == '_'; });
+    if (none_of(make_first_range(macros), [&](StringRef given) { return given.split('(').first == name; }))
+      continue;
+    // A comment that begins behind the definition may go on in the next line.
+    if (size_t comment = line.rfind("/*"); comment != StringRef::npos && !line.substr(comment).contains("*/"))
+      line = line.take_front(comment);
+    if (!result)
+      result = text.str();
+    for (char &letter : MutableArrayRef(result->data() + (line.data() - text.data()), line.size()))
+      letter = letter == '\n' ? letter : ' ';
+  }
+  return result;
+}
+
+namespace {
+
+class ModuleLoader {
+public:
+  ModuleLoader(const ClangInstallation &clang, const ClangRequest &request, SourceMgr &sourceManager,
+               DiagnosticEngine &diagnostics, const Budget &budget)
+      : sources(sourceManager), request(request), diagnostics(diagnostics), budget(budget), process(clang, budget) {}
+
+  /// Returns false after errors, or if the budget has ended.
+  bool loadAll();
+
+private:
+  LLVMContext context; ///< It has to outlive the modules.
+
+public:
+  SourceMap sources;
+  Linkage linkage;
+
+private:
+  /// A module of the database that has been compiled, but need not be a part of the program.
+  struct Candidate {
+    std::unique_ptr<Module> module;
+    std::vector<std::string> ownFiles = {};
+    std::string messages = {};
+  };
+
+  bool addSource(const std::string &path, std::map<std::string, std::string> &texts);
+  std::optional<Candidate> compile(const TranslationUnit &unit);
+  bool link(Candidate &compiled);
+  std::optional<bool> findDefinition(const GlobalValue &missing);
+  bool checkDeclarations();
+
+  const ClangRequest &request;
+  DiagnosticEngine &diagnostics;
+  const Budget &budget;
+  ClangProcess process;
+  std::vector<std::string> linkedFiles;
+  StringMap<Candidate> candidates; ///< By their real paths. Those that are linked have no module any more.
+};
+
+} // namespace
+
+/// Adds the text that Clang is to read instead of the file, if it is another, and returns whether that is new.
+bool ModuleLoader::addSource(const std::string &path, std::map<std::string, std::string> &texts) {
+  std::optional<std::string> given = request.overlay ? request.overlay(path) : std::nullopt;
+  ErrorOr<std::unique_ptr<MemoryBuffer>> saved = readInput(path);
+  if (!given && !saved)
+    return false;
+  StringRef text = given ? *given : (*saved)->getBuffer();
+  sources.add(path, text);
+  std::optional<std::string> changed = withoutDefinitions(text, request.macros);
+  // Clang reads no UTF-16.
+  if (!changed &&
+      ((given && (!saved || *given != (*saved)->getBuffer())) || savedEncodingOf(path) != FileEncoding::Bytes))
+    changed = text;
+  return changed && texts.try_emplace(path, *changed).second;
+}
+
+/// The module is null if the text has errors, and there is no result if Clang has failed or has been stopped.
+std::optional<ModuleLoader::Candidate> ModuleLoader::compile(const TranslationUnit &given) {
+  TranslationUnit unit = given;
+  for (const auto &[name, value] : request.macros)
+    unit.flags.push_back("-D" + name + "=" + value);
+  std::map<std::string, std::string> texts;
+  addSource(unit.path, texts);
+  Compilation compilation;
+  // Only Clang knows which headers there are, so it may have to read the unit again with other texts for them.
+  for (bool hasNewTexts = true; std::exchange(hasNewTexts, false);) {
+    if (Error error = process.compile(unit, texts).moveInto(compilation)) {
+      std::string message = toString(std::move(error));
+      if (budget.exceeded() == Budget::Limit::None)
+        diagnostics.error(SMRange(), message);
+      return std::nullopt;
+    }
+    for (const std::string &path : compilation.ownFiles)
+      hasNewTexts |= addSource(path, texts);
+  }
+  Candidate result{nullptr, std::move(compilation.ownFiles), std::move(compilation.messages)};
+  if (!compilation.bitcode)
+    return result;
+  if (Error error = parseBitcodeFile(*compilation.bitcode, context).moveInto(result.module)) {
+    diagnostics.error(SMRange(),
+                      "cannot read what Clang has made of '" + unit.path + "': " + toString(std::move(error)));
+    return std::nullopt;
+  }
+  result.module->setModuleIdentifier(unit.path);
+  removeOverflowChecks(*result.module);
+  return result;
+}
+
+bool ModuleLoader::link(Candidate &compiled) {
+  if (!compiled.module) {
+    reportClangMessages(compiled.messages, sources, diagnostics);
+    return false;
+  }
+  if (Triple target(compiled.module->getTargetTriple());
+      !target.isOSLinux() || !target.isLittleEndian() || compiled.module->getDataLayout().getPointerSize() != 8) {
+    diagnostics.error(SMRange(), "Clang compiles for " + target.str() + ", but Tenon knows only Linux with 64 bits");
+    return false;
+  }
+  append_range(linkedFiles, compiled.ownFiles);
+  compiled.messages.clear();
+  std::optional<Linkage::Clash> clash = linkage.add(std::move(compiled.module));
+  if (clash)
+    diagnostics.error(SMRange(), "`" + demangledName(clash->first->getName()) + "` is defined twice, in '" +
+                                     clash->first->getParent()->getModuleIdentifier() + "' and in '" +
+                                     clash->second->getParent()->getModuleIdentifier() + "'");
+  return !clash;
+}
+
+/// Links the file of the project that defines a name, and returns whether there is one. There is no result after
+/// errors.
+std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
+  Candidate *definer = nullptr, *broken = nullptr;
+  std::vector<TranslationUnit> units = request.definersOf(identifierOf(missing.getName()));
+  size_t likely = isModelled(missing.getName()) ? 0 : units.size();
+  // A macro may have made the name, or the whole definition.
+  if (!isModelled(missing.getName()))
+    append_range(units, request.companionsOf(linkedFiles));
+  for (auto [position, unit] : enumerate(units)) {
+    auto [entry, isNew] = candidates.try_emplace(realPathOf(unit.path));
+    Candidate &candidate = entry->second;
+    if (isNew) {
+      std::optional<Candidate> compiled = compile(unit);
+      if (!compiled)
+        return std::nullopt;
+      candidate = std::move(*compiled);
+    }
+    if (!broken && !candidate.module && !candidate.messages.empty() && position < likely && missing.isDeclaration())
+      broken = &candidate;
+    auto defines = [&](StringRef name) {
+      GlobalValue *value = candidate.module ? candidate.module->getNamedValue(name) : nullptr;
+      return value && !value->isDeclarationForLinker() && !value->hasLocalLinkage() &&
+             (missing.isDeclaration() || value->isStrongDefinitionForLinker());
+    };
+    // A file with a `main` of its own belongs to another program.
+    if (!defines(missing.getName()) || defines("main") || &candidate == definer)
+      continue;
+    if (definer && candidate.module->getNamedValue(missing.getName())->isStrongDefinitionForLinker()) {
+      if (definer->module->getNamedValue(missing.getName())->isStrongDefinitionForLinker()) {
+        diagnostics
+            .error(SMRange(), "both '" + definer->module->getModuleIdentifier() + "' and '" + unit.path + "' define `" +
+                                  demangledName(missing.getName()) + "`")
+            .note("name the one that belongs to the program on the command line");
+        return std::nullopt;
+      }
+      definer = nullptr;
+    }
+    definer = definer ? definer : &candidate;
+  }
+  if (!definer && !broken)
+    return false;
+  return link(definer ? *definer : *broken) ? std::optional(true) : std::nullopt;
+}
+
+/// A function that has neither a prototype nor a body is likely a slip of the pen. C takes it to return an `int`.
+bool ModuleLoader::checkDeclarations() {
+  for (GlobalValue *used : linkage.reached()) {
+    auto *function = dyn_cast<llvm::Function>(used);
+    if (!function || !function->isDeclaration() || !function->isVarArg() || !function->arg_empty() ||
+        !function->getReturnType()->isIntegerTy(32) || isModelled(function->getName()))
+      continue;
+    for (const User *user : function->users())
+      if (const auto *call = dyn_cast<llvm::Instruction>(user))
+        diagnostics.error(sources.spotOf(call->getDebugLoc()).rest,
+                          "the function `" + function->getName() + "` has no prototype, and no file defines it");
+  }
+  return !diagnostics.hasErrors();
+}
+
+bool ModuleLoader::loadAll() {
+  bool isGood = true;
+  for (const TranslationUnit &unit : request.units) {
+    std::optional<Candidate> compiled = compile(unit);
+    if (!compiled)
+      return false;
+    isGood &= link(*compiled);
+    candidates.try_emplace(realPathOf(unit.path));
+  }
+  if (isGood && !isa_and_nonnull<llvm::Function>(linkage.definitionOf("main"))) {
+    diagnostics.error(ErrorCause::NoEntry, SMRange(), "there is no function to start with: `main` is missing");
+    return false;
+  }
+  linkage.add(makeStandardTypes(context));
+  StringSet<> asked;
+  for (bool hasGrown = isGood && request.definersOf; std::exchange(hasGrown, false);)
+    for (GlobalValue *used : linkage.reached()) {
+      // A weak or a tentative definition gives way to a proper one.
+      const GlobalValue *known = linkage.resolve(used);
+      if (!(known->isDeclaration() || known->hasWeakAnyLinkage() || known->hasCommonLinkage()) ||
+          used->getName().starts_with("llvm.") || !asked.insert(used->getName()).second)
+        continue;
+      std::optional<bool> isFound = findDefinition(*used);
+      if (!isFound)
+        return false;
+      hasGrown |= *isFound;
+    }
+  return isGood && checkDeclarations();
+}
+
+} // namespace bitcode
+
+std::unique_ptr<Program> readWithClang(const ClangInstallation &clang, const ClangRequest &request, SourceMgr &sources,
+                                       DiagnosticEngine &diagnostics, const Budget &budget) {
+  bitcode::ModuleLoader loader(clang, request, sources, diagnostics, budget);
+  if (!loader.loadAll())
+    return nullptr;
+  SourceMgr none;
+  DiagnosticEngine ofLibrary(none);
+  std::unique_ptr<Program> program =
+      bitcode::ProgramTranslator(loader.linkage, loader.sources, ofLibrary).run(request.arguments);
+  if (ofLibrary.hasErrors())
+    ofLibrary.print(errs());
+  assert(!ofLibrary.hasErrors() && "the texts of the library are within the subset");
+  return program;
+}
+
+} // namespace tenon::seq

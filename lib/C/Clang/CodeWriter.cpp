@@ -1,0 +1,118 @@
+//===- CodeWriter.cpp - The instructions of one function ------------------===//
+
+#include "CodeWriter.h"
+
+using namespace llvm;
+
+namespace tenon::seq::bitcode {
+
+CodeWriter::CodeWriter(ProgramTranslator &whole, FunctionId function)
+    : whole(whole), function(function), first(here()) {}
+
+void CodeWriter::finish() {
+  for (bytecode::Instruction &made : drop_begin(whole.code.instructions, first))
+    if (made.target != None)
+      made.target = labels[made.target];
+  whole.code.routines.resize(whole.program.functions.size());
+  whole.code.routines[function] = {first, registers};
+}
+
+CodeWriter::Label CodeWriter::newLabel() {
+  labels.push_back(None);
+  return static_cast<Label>(labels.size() - 1);
+}
+
+void CodeWriter::emit(bytecode::Instruction instruction) {
+  instruction.function = function;
+  instruction.range = range;
+  instruction.within = statement;
+  whole.code.instructions.push_back(std::move(instruction));
+}
+
+Register CodeWriter::produce(bytecode::Instruction instruction) {
+  Register result = instruction.to = newRegister();
+  emit(std::move(instruction));
+  return result;
+}
+
+Register CodeWriter::give(bytecode::Value value) {
+  using Kind = bytecode::Value::Kind;
+  if (value.kind == Kind::Pointer) {
+    VarId variable = value.object() - 1;
+    Code code = whole.program.variables[variable].isThreadLocal ? Code::LocateOwn : Code::Locate;
+    return moved(produce({.code = code, .constant = variable}), value.offset());
+  }
+  Code code = value.kind == Kind::Number     ? Code::Constant
+              : value.kind == Kind::Function ? Code::FunctionAddress
+              : value.kind == Kind::Open     ? Code::Open
+                                             : Code::Forget;
+  return produce({.code = code, .constant = value.bits});
+}
+
+void CodeWriter::cutOff(const Twine &description) {
+  emit({.code = Code::Unsupported, .constant = whole.lacks(description)});
+}
+
+Register CodeWriter::compute(Op op, ScalarType type, ArrayRef<Register> operands) {
+  bool isTest = op == Op::Not || (op >= Op::Less && op <= Op::NotEqual);
+  return produce({.code = Code::Compute,
+                  .op = op,
+                  .wraps = op >= Op::Negate && op <= Op::Multiply,
+                  .from = SmallVector<Register, 2>(operands),
+                  .type = isTest ? ScalarType::truth() : type,
+                  .operandType = type});
+}
+
+Register CodeWriter::convert(Operand value, ScalarType to) {
+  ScalarType from = value.type;
+  bool keepsBits = !from.isFloat && !to.isFloat &&
+                   (to.width == 64 || (from.width < to.width && (to.isSigned || !from.isSigned)) ||
+                    (from.width == to.width && from.isSigned == to.isSigned));
+  if (keepsBits || from == to)
+    return value.in;
+  return produce({.code = Code::Compute, .op = Op::Convert, .from = {value.in}, .type = to, .operandType = from});
+}
+
+Register CodeWriter::choose(Register condition, Register ifTrue, Register ifFalse) {
+  Label end = newLabel();
+  Register result = produce({.from = {ifFalse}});
+  jumpUnless(condition, end);
+  move(result, ifTrue);
+  place(end);
+  return result;
+}
+
+Register CodeWriter::moved(Register pointer, int64_t bytes) {
+  return bytes ? produce({.code = Code::Member, .from = {pointer}, .constant = bytes}) : pointer;
+}
+
+Register CodeWriter::load(Register pointer, Part part, bool isCopied) {
+  return produce({.code = Code::Load,
+                  .isCopied = isCopied,
+                  .from = {moved(pointer, part.offset)},
+                  .size = part.size(),
+                  .type = part.type});
+}
+
+void CodeWriter::store(Register pointer, Part part, Register value) {
+  emit({.code = Code::Store, .from = {moved(pointer, part.offset), value}, .size = part.size(), .type = part.type});
+}
+
+Register CodeWriter::primitive(ThreadPrimitive which, bytecode::MemoryOrder order) {
+  return produce({.code = Code::Thread, .order = order, .constant = static_cast<int64_t>(which)});
+}
+
+Operand CodeWriter::call(const LibraryLinker::Callee &callee, ArrayRef<Operand> arguments, bool isUsed) {
+  bytecode::Instruction made{.code = Code::Call, .isDiscarded = !isUsed || !callee.result, .constant = callee.id};
+  for (auto [i, type] : enumerate(callee.parameters))
+    made.from.push_back(i < arguments.size() ? convert(arguments[i], type) : constant(0));
+  return {produce(std::move(made)), callee.result.value_or(ScalarType::integer())};
+}
+
+Operand CodeWriter::callLibrary(StringRef name, ArrayRef<Operand> arguments, bool isUsed) {
+  std::optional<LibraryLinker::Callee> callee = whole.library.function(name, isUsed);
+  assert(callee && "the translator asks only for functions that the library has");
+  return call(*callee, arguments, isUsed);
+}
+
+} // namespace tenon::seq::bitcode

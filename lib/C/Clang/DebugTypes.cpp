@@ -1,0 +1,197 @@
+//===- DebugTypes.cpp - The types of the source, from debug information ---===//
+
+#include "DebugTypes.h"
+
+#include "llvm/BinaryFormat/Dwarf.h"
+#include "llvm/IR/Constants.h"
+
+using namespace llvm;
+
+namespace tenon::seq::bitcode {
+
+/// An array without a length is taken to have this one, so that all bytes behind its start have names.
+static constexpr int64_t AnyLength = 1 << 24;
+
+/// The type behind a typedef or a qualifier, or null for any other type.
+static const DIDerivedType *asSynonym(const DIType *type) {
+  using namespace dwarf;
+  const auto *derived = dyn_cast_or_null<DIDerivedType>(type);
+  bool isSynonym = derived && is_contained({DW_TAG_typedef, DW_TAG_const_type, DW_TAG_volatile_type,
+                                            DW_TAG_restrict_type, DW_TAG_atomic_type},
+                                           derived->getTag());
+  return isSynonym ? derived : nullptr;
+}
+
+static const DIType *withoutSynonyms(const DIType *type) {
+  while (const DIDerivedType *synonym = asSynonym(type))
+    type = synonym->getBaseType();
+  return type;
+}
+
+static int64_t bytesOf(const DIType *type) {
+  type = withoutSynonyms(type);
+  return type ? static_cast<int64_t>(type->getSizeInBits() / 8) : 0;
+}
+
+static bool isPointerType(const DIType *type) {
+  return is_contained({dwarf::DW_TAG_pointer_type, dwarf::DW_TAG_reference_type, dwarf::DW_TAG_rvalue_reference_type},
+                      type->getTag());
+}
+
+/// The members and base classes that have a fixed place in a record.
+static SmallVector<const DIDerivedType *> partsOf(const DICompositeType &record) {
+  SmallVector<const DIDerivedType *> parts;
+  for (const DINode *element : record.getElements())
+    if (const auto *part = dyn_cast<DIDerivedType>(element);
+        part && is_contained({dwarf::DW_TAG_member, dwarf::DW_TAG_inheritance}, part->getTag()) &&
+        !part->isStaticMember() && !part->isVirtual())
+      parts.push_back(part);
+  return parts;
+}
+
+const DIType *DebugTypes::scalarAt(const DIType *type, int64_t byte) {
+  type = withoutSynonyms(type);
+  if (!type || byte < 0)
+    return nullptr;
+  if (type->getTag() == dwarf::DW_TAG_array_type)
+    return scalarAt(cast<DICompositeType>(type)->getBaseType(), byte);
+  if (bytesOf(type) == 0 || type->getTag() == dwarf::DW_TAG_union_type)
+    return nullptr;
+  byte %= bytesOf(type);
+  if (isa<DIBasicType>(type) || isPointerType(type) || type->getTag() == dwarf::DW_TAG_enumeration_type)
+    return byte == 0 ? type : nullptr;
+  if (const auto *record = dyn_cast<DICompositeType>(type))
+    for (const DIDerivedType *part : partsOf(*record))
+      if (int64_t within = byte - static_cast<int64_t>(part->getOffsetInBits() / 8);
+          !part->isBitField() && within < bytesOf(part->getBaseType()))
+        if (const DIType *found = scalarAt(part->getBaseType(), within))
+          return found;
+  return nullptr;
+}
+
+const DIType *DebugTypes::pointeeOf(const DIType *type) {
+  type = withoutSynonyms(type);
+  const DIType *pointee = type && isPointerType(type) ? cast<DIDerivedType>(type)->getBaseType() : nullptr;
+  return bytesOf(pointee) ? pointee : nullptr;
+}
+
+DebugTypes::DebugTypes(Program &program, SourceMap &sources)
+    : program(program), sources(sources), character(scalar(ScalarType::character(), 1)) {}
+
+TypeId DebugTypes::add(ObjectType type) {
+  program.types.push_back(std::move(type));
+  return static_cast<TypeId>(program.types.size() - 1);
+}
+
+TypeId DebugTypes::scalar(ScalarType type, int64_t size) {
+  ObjectType made;
+  made.kind = ObjectType::Kind::Scalar;
+  made.scalar = type;
+  made.cells = 1;
+  made.bytes = size;
+  return add(std::move(made));
+}
+
+TypeId DebugTypes::arrayOf(TypeId element, int64_t length) {
+  ObjectType made;
+  made.kind = ObjectType::Kind::Array;
+  made.element = element;
+  made.length = std::clamp<int64_t>(length, 1, std::max<int64_t>(FarApart / program.types[element].bytes, 1));
+  made.cells = made.length * program.types[element].cells;
+  made.bytes = made.length * program.types[element].bytes;
+  return add(std::move(made));
+}
+
+TypeId DebugTypes::translateArray(const DICompositeType &array) {
+  TypeId type = layoutOf(array.getBaseType());
+  for (unsigned i = array.getElements().size(); i-- > 0;) {
+    const auto *range = dyn_cast<DISubrange>(array.getElements()[i]);
+    const auto *count = range ? dyn_cast_if_present<ConstantInt *>(range->getCount()) : nullptr;
+    type = arrayOf(type, count && count->getSExtValue() > 0 ? count->getSExtValue() : AnyLength);
+  }
+  return type;
+}
+
+/// Of the members that begin at one byte, the largest stays.
+TypeId DebugTypes::recordOf(std::vector<ObjectType::Member> members, int64_t size) {
+  members.push_back({"", scalar(ScalarType::truth(), 1)});
+  std::ranges::stable_sort(members, {}, [&](const ObjectType::Member &member) {
+    return std::pair(member.byte, -program.types[member.type].bytes);
+  });
+  ObjectType made;
+  made.kind = ObjectType::Kind::Struct;
+  made.bytes = size;
+  for (ObjectType::Member &member : members) {
+    if (!made.members.empty() && made.members.back().byte == member.byte)
+      continue;
+    member.cell = made.cells;
+    made.cells += program.types[member.type].cells;
+    made.bytes = std::max(made.bytes, member.byte + program.types[member.type].bytes);
+    made.members.push_back(std::move(member));
+  }
+  return add(std::move(made));
+}
+
+TypeId DebugTypes::translateRecord(const DICompositeType &record) {
+  std::vector<ObjectType::Member> members;
+  SmallVector<const DIDerivedType *> parts = partsOf(record);
+  for (const DIDerivedType *part : parts) {
+    bool isShown = !part->isArtificial() && (sources.has(part->getFile()) || !part->getName().starts_with("_"));
+    TypeId type = layoutOf(part->getBaseType());
+    // A truth value is never shown. Nobody has use for the inner pointers of a container, or for a reference.
+    const DIType *own = withoutSynonyms(part->getBaseType());
+    bool isInner = !isShown && parts.size() > 1 && program.types[type].kind == ObjectType::Kind::Scalar;
+    if (part->isBitField() || isInner || (own && isPointerType(own) && own->getTag() != dwarf::DW_TAG_pointer_type))
+      type = scalar(ScalarType::truth(), part->isBitField() ? 1 : program.types[type].bytes);
+    members.push_back({isShown ? part->getName().str() : "", type, 0, static_cast<int64_t>(part->getOffsetInBits() / 8),
+                       sources.lineAt(part->getFile(), part->getLine())});
+  }
+  return recordOf(std::move(members), bytesOf(&record));
+}
+
+TypeId DebugTypes::translate(const DIType *type) {
+  static constexpr StringLiteral Opaque[] = {"pthread_mutex_t",
+                                             "pthread_spinlock_t",
+                                             "pthread_cond_t",
+                                             "pthread_rwlock_t",
+                                             "pthread_barrier_t",
+                                             "pthread_attr_t",
+                                             "sem_t",
+                                             "mtx_t",
+                                             "cnd_t"};
+  int64_t size = bytesOf(type);
+  if (size && is_contained(Opaque, type->getName()) && !sources.has(type->getFile())) {
+    TypeId made = recordOf({{"", arrayOf(scalar(ScalarType::integer(), 4), size / 4)}}, size);
+    program.types[made].isOpaque = true;
+    return made;
+  }
+  if (const DIDerivedType *synonym = asSynonym(type))
+    return layoutOf(synonym->getBaseType());
+  if (isPointerType(type))
+    return scalar(pointer(), 8);
+  if (const auto *composite = dyn_cast<DICompositeType>(type)) {
+    if (type->getTag() == dwarf::DW_TAG_enumeration_type)
+      return composite->getBaseType() ? layoutOf(composite->getBaseType()) : bytes(size);
+    return type->getTag() == dwarf::DW_TAG_array_type ? translateArray(*composite) : translateRecord(*composite);
+  }
+  const auto *basic = dyn_cast<DIBasicType>(type);
+  auto width = static_cast<uint8_t>(8 * size);
+  if (basic && basic->getEncoding() == dwarf::DW_ATE_float)
+    return scalar(ScalarType::floating(width), size);
+  if (!basic || size < 1 || size > 8)
+    return bytes(size);
+  if (basic->getEncoding() == dwarf::DW_ATE_boolean)
+    return scalar(ScalarType::boolean(), size);
+  return scalar({width, basic->getSignedness() == DIBasicType::Signedness::Signed}, size);
+}
+
+TypeId DebugTypes::layoutOf(const DIType *type) {
+  if (!type)
+    return character;
+  if (auto found = known.find(type); found != known.end())
+    return found->second;
+  TypeId made = translate(type);
+  return known[type] = made;
+}
+
+} // namespace tenon::seq::bitcode

@@ -1,0 +1,205 @@
+//===- ExceptionLibrary.cpp - Exceptions, and the standard classes of them ===//
+//
+// The texts are written as those of SystemLibrary.cpp are. An exception has a header in front of it, with its type, its
+// destructor and the number of its owners. These are the flight, each handler at work and each `std::exception_ptr`.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Externals.h"
+#include "Linkage.h"
+
+#include "llvm/IR/Constants.h"
+
+using namespace llvm;
+
+namespace tenon::seq::bitcode {
+
+const StringLiteral ExceptionVariables = R"c(
+enum { HEADER = 4, TYPE = -4, DESTRUCTOR, OWNERS, NESTED_HANDLERS = 32 };
+_Thread_local void **__in_flight, **__caught[NESTED_HANDLERS];
+_Thread_local int __uncaught, __catching;
+)c";
+
+const StringLiteral ExceptionFunctions = R"c(
+void **__cxa_allocate_exception(size_t size) { return (void **)__new(HEADER * sizeof(void *) + size) + HEADER; }
+void __cxa_free_exception(void **object) { free(object - HEADER); }
+void **__cxa_init_primary_exception(void **object, void *type, void *destructor) {
+  object[TYPE] = type;
+  object[DESTRUCTOR] = destructor;
+  *(long *)(object + OWNERS) = 0;
+  return object;
+}
+long __count_owners(void **object, int more) { __begin(); long now = *(long *)(object + OWNERS) += more; __end(); return now; }
+void __share_exception(void ***pointer) { if (*pointer) __count_owners(*pointer, 1); }
+void __point_to_exception(void ***pointer, void **object) { *pointer = object; __share_exception(pointer); }
+void __drop_exception(void ***pointer) {
+  void **object = *pointer;
+  if (!object || __count_owners(object, -1)) return;
+  void (*destructor)(void *) = object[DESTRUCTOR];
+  if (destructor) destructor(object);
+  __cxa_free_exception(object);
+  *pointer = 0;
+}
+void __launch(void **object) {
+  if (__cleanups) __unsupported(); /* An exception would run the handlers of `pthread_cleanup_push` that it passes. */
+  __point_to_exception(&__in_flight, object);
+  __uncaught++;
+}
+void __cxa_throw(void **object, void *type, void *destructor) {
+  __launch(__cxa_init_primary_exception(object, type, destructor));
+}
+void __cxa_rethrow(void) { if (!__catching) __terminate(); __launch(__caught[__catching - 1]); }
+void __rethrow(void ***pointer) { __launch(*pointer); }
+void __current_exception(void ***pointer) { __point_to_exception(pointer, __catching ? __caught[__catching - 1] : 0); }
+int __count_uncaught(void) { return __uncaught; }
+int __is_pointer_type(void **type) { return *type == _ZTVN10__cxxabiv119__pointer_type_infoE + 2; }
+int __is_caught_as(void **type) {
+  if (!type || type == __in_flight[TYPE]) return 1;
+  if (__is_pointer_type(type) && __is_pointer_type(__in_flight[TYPE])) __unsupported();
+  return __derives_from(__in_flight[TYPE], type);
+}
+void **__land(void) { void **object = __in_flight; __in_flight = 0; return object; }
+void __resume(void **object) { __in_flight = object; }
+void *__cxa_get_exception_ptr(void **object) { return __is_pointer_type(object[TYPE]) ? *object : object; }
+void *__cxa_begin_catch(void **object) {
+  if (__catching == NESTED_HANDLERS) __unsupported();
+  __uncaught--;
+  return __cxa_get_exception_ptr(__caught[__catching++] = object);
+}
+void __cxa_end_catch(void) {
+  void **object = __caught[--__catching];
+  __caught[__catching] = 0;
+  __drop_exception(&object);
+}
+
+void __make_error(void **table, void **error, char *text) { error[0] = table + 2; error[1] = strdup(text); }
+void __make_error_of_string(void **table, void **error, char **string) { __make_error(table, error, *string); }
+void __copy_error(void **table, void **error, char **other) { __make_error(table, error, other[1]); }
+char *__error_text(char **error) { return error[1]; }
+void __destroy_error(void **error) { free(error[1]); }
+void __delete_error(void **error) { __destroy_error(error); free(error); }
+char *__name_of_exception(void) { return "std::exception"; }
+void __throw_plain(void **table) {
+  void **error = __cxa_allocate_exception(sizeof(void *));
+  *error = table + 2;
+  __cxa_throw(error, table[1], 0);
+}
+void __throw_error(void **table, char *text) {
+  void **error = __cxa_allocate_exception(2 * sizeof(void *));
+  __make_error(table, error, text);
+  __cxa_throw(error, table[1], table[2]);
+}
+)c";
+
+namespace {
+
+struct StandardException {
+  StringLiteral name, base;
+  bool hasText = false;
+
+  std::string mangled() const { return "St" + std::to_string(name.size()) + name.str(); }
+};
+
+} // namespace
+
+/// A class stands behind its base.
+static constexpr StandardException StandardExceptions[] = {
+    {"exception", ""},
+    {"bad_alloc", "exception"},
+    {"bad_array_new_length", "bad_alloc"},
+    {"bad_cast", "exception"},
+    {"bad_function_call", "exception"},
+    {"logic_error", "exception", true},
+    {"domain_error", "logic_error", true},
+    {"invalid_argument", "logic_error", true},
+    {"length_error", "logic_error", true},
+    {"out_of_range", "logic_error", true},
+    {"future_error", "logic_error", true},
+    {"runtime_error", "exception", true},
+    {"range_error", "runtime_error", true},
+    {"overflow_error", "runtime_error", true},
+    {"underflow_error", "runtime_error", true},
+    {"system_error", "runtime_error", true},
+};
+
+static const StandardException *findException(StringRef name) {
+  const auto *found = find_if(StandardExceptions, [&](const StandardException &one) { return one.name == name; });
+  return found == std::end(StandardExceptions) ? nullptr : found;
+}
+
+std::optional<External> exceptionFunctionFor(StringRef symbol) {
+  std::string demangled = demangledName(symbol, /*withParameters=*/true);
+  StringRef name = demangled;
+  if (symbol == "__cxa_throw" || symbol == "__cxa_rethrow" || name.starts_with("std::rethrow_exception("))
+    return External{.function = symbol.starts_with("_Z") ? "__rethrow" : symbol.str(), .throws = true};
+  if (!name.consume_front("std::"))
+    return std::nullopt;
+  bool throws = name.consume_front("__throw_");
+  StringRef className = name.take_front(name.find_first_of(":("));
+  className.consume_back("_fmt");
+  // Two of the classes also have a code of an error, whose categories are not modelled.
+  const StandardException *known = findException(className);
+  if (!known || className == "future_error" || className == "system_error")
+    return std::nullopt;
+  std::string table = "_ZTV" + known->mangled();
+  if (throws)
+    return External{.function = known->hasText ? "__throw_error" : "__throw_plain", .table = table, .throws = true};
+  auto [member, parameters] = name.split("::").second.split('(');
+  if (member.starts_with("~") && symbol.ends_with("D0Ev"))
+    return External{known->hasText ? "__delete_error" : "free"};
+  if (member.starts_with("~"))
+    return External{known->hasText ? "__destroy_error" : "__nothing"};
+  if (member == "what")
+    return External{known->hasText ? "__error_text" : "__name_of_exception"};
+  if (member != className || !known->hasText)
+    return std::nullopt;
+  return External{.function = parameters.starts_with("char const*") ? "__make_error"
+                              : parameters.contains("basic_string") ? "__make_error_of_string"
+                                                                    : "__copy_error",
+                  .table = table};
+}
+
+std::unique_ptr<Module> makeStandardTypes(LLVMContext &context) {
+  auto module = std::make_unique<Module>("libstdc++", context);
+  PointerType *pointer = PointerType::getUnqual(context);
+  auto define = [&](const Twine &name, Constant *value) {
+    auto *global = cast<GlobalVariable>(module->getOrInsertGlobal(name.str(), value->getType()));
+    global->setInitializer(value);
+    global->setLinkage(GlobalValue::WeakODRLinkage);
+    global->setConstant(true);
+    return global;
+  };
+  auto defineRow = [&](const Twine &name, ArrayRef<Constant *> items) {
+    return define(name, ConstantArray::get(ArrayType::get(pointer, items.size()), items));
+  };
+  // An object points behind the first two entries of the table of its class.
+  auto describe = [&](StringRef mangled, StringRef kind, Constant *base) {
+    Constant *table = module->getOrInsertGlobal(("_ZTVN10__cxxabiv1" + kind + "_type_infoE").str(), pointer);
+    Constant *start = ConstantExpr::getGetElementPtr(pointer, table, ConstantInt::get(Type::getInt64Ty(context), 2));
+    return defineRow("_ZTI" + mangled,
+                     {start, define("_ZTS" + mangled, ConstantDataArray::getString(context, mangled)), base});
+  };
+  Constant *null = ConstantPointerNull::get(pointer);
+  for (StringRef letter : {"b", "c", "a", "h", "s", "t", "i", "j", "l", "m", "x", "y", "f", "d"})
+    describe(letter, "23__fundamental", null);
+  for (StringRef text : {"Pc", "PKc"})
+    describe(text, "19__pointer", null);
+  // Nothing throws this here, but the handlers of libstdc++ ask for it.
+  describe("N10__cxxabiv115__forced_unwindE", "17__class", null);
+
+  for (const StandardException &one : StandardExceptions) {
+    const StandardException *base = findException(one.base);
+    std::string name = one.mangled();
+    Constant *type = describe(name, base ? "20__si_class" : "17__class",
+                              base ? module->getNamedGlobal("_ZTI" + base->mangled()) : null);
+    auto method = [&](const Twine &symbol, Type *result) {
+      return cast<Constant>(module->getOrInsertFunction(symbol.str(), result, pointer).getCallee());
+    };
+    defineRow("_ZTV" + name,
+              {null, type, method("_ZN" + name + "D1Ev", Type::getVoidTy(context)),
+               method("_ZN" + name + "D0Ev", Type::getVoidTy(context)), method("_ZNK" + name + "4whatEv", pointer)});
+  }
+  return module;
+}
+
+} // namespace tenon::seq::bitcode

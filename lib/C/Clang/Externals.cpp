@@ -1,0 +1,96 @@
+//===- Externals.cpp - What stands for a function without a body ----------===//
+
+#include "Externals.h"
+
+#include "Linkage.h"
+
+#include "tenon/C/Read/FloatingPoint.h"
+
+using namespace llvm;
+
+namespace tenon::seq::bitcode {
+
+const LibraryExtension &libraryExtension() {
+  static const LibraryExtension Extension((SystemFunctions + FileFunctions + CxxFunctions + ExceptionFunctions).str(),
+                                          (SystemVariables + FileVariables + CxxVariables + ExceptionVariables).str());
+  return Extension;
+}
+
+namespace {
+
+struct StreamFunction {
+  StringLiteral name;
+  size_t stream;
+  StringLiteral test, without = "";
+};
+
+} // namespace
+
+/// The library has only the standard streams, so its functions have no parameter for one.
+static constexpr StreamFunction StreamFunctions[] = {
+    {"fprintf", 0, "__use_output", "printf"},
+    {"vfprintf", 0, "__use_output", "vprintf"},
+    {"fputs", 1, "__use_output"},
+    {"fputc", 1, "__use_output"},
+    {"putc", 1, "__use_output"},
+    {"fwrite", 3, "__use_output"},
+    {"fscanf", 0, "__use_input", "scanf"},
+    {"fgets", 2, "__use_input"},
+    {"fgetc", 0, "__use_input"},
+    {"getc", 0, "__use_input"},
+    {"fflush", 0, "__use_any_streams"},
+    {"setbuf", 0, "__use_stream"},
+    {"setvbuf", 0, "__use_stream"},
+};
+
+External externalFor(StringRef symbol) {
+  if (std::optional<External> thrower = exceptionFunctionFor(symbol))
+    return *thrower;
+  if (symbol.starts_with("_Z"))
+    return {cxxFunctionFor(symbol).str()};
+  // glibc has versions of some functions for each standard.
+  (void)(symbol.consume_front("__isoc99_") || symbol.consume_front("__isoc23_"));
+  External external;
+  if (const auto *found = find_if(StreamFunctions, [&](const StreamFunction &one) { return one.name == symbol; });
+      found != std::end(StreamFunctions)) {
+    external = {"", found->stream, found->test};
+    symbol = found->without.empty() ? symbol : StringRef(found->without);
+  }
+  external.hasFormat = is_contained({"printf", "sprintf", "snprintf", "scanf", "sscanf"}, symbol);
+  if (std::string adapted = ("__system_" + symbol).str(); LibraryLinker::hasFunction(adapted, libraryExtension()))
+    external.function = adapted;
+  else if (external.hasFormat || LibraryLinker::hasFunction(symbol, libraryExtension()))
+    external.function = symbol;
+  return external;
+}
+
+size_t positionOfFormat(StringRef function) {
+  return function == "snprintf" ? 2 : function == "sprintf" || function == "sscanf" ? 1 : 0;
+}
+
+std::optional<bytecode::Code> claimOf(StringRef name) {
+  if (is_contained({"assume", "__CPROVER_assume", "__VERIFIER_assume"}, name))
+    return bytecode::Code::Assume;
+  if (is_contained({"assert", "__CPROVER_assert", "__VERIFIER_assert"}, name))
+    return bytecode::Code::Assert;
+  return std::nullopt;
+}
+
+bool isModelled(StringRef symbol) {
+  auto isMath = [&](const MathFunction &known) {
+    StringRef ending = symbol;
+    return ending.consume_front(known.name) && is_contained({"", "f", "l"}, ending);
+  };
+  std::string name = identifierOf(symbol);
+  return symbol.starts_with("llvm.") || !externalFor(symbol).function.empty() || any_of(mathFunctions(), isMath) ||
+         claimOf(name) || typeOfInputFunction(name);
+}
+
+std::string describeMissing(StringRef symbol) {
+  std::string name = demangledName(symbol);
+  if (StringRef(name).starts_with("std::__throw_"))
+    return "the exception that `" + name + "` throws";
+  return "the call of `" + name + "`, which has no body,";
+}
+
+} // namespace tenon::seq::bitcode

@@ -1,0 +1,333 @@
+//===- FunctionTranslator.cpp - Values and control ------------------------===//
+
+#include "FunctionTranslator.h"
+
+#include "llvm/IR/Constants.h"
+#include "llvm/Support/SaveAndRestore.h"
+
+using namespace llvm;
+
+namespace tenon::seq::bitcode {
+
+FunctionTranslator::FunctionTranslator(ProgramTranslator &whole, llvm::Function &source)
+    : whole(whole), source(source), id(whole.functionFor(&source)), isOwn(program.functions[id].isOwn()),
+      endsProgram(source.getName() == "main" && source.use_empty()), writer(whole, id) {}
+
+//===-- Values ------------------------------------------------------------===//
+
+/// A value that the machine cannot hold has no parts. Each instruction with one cuts the run off.
+Parts FunctionTranslator::partsOf(llvm::Type *type) const {
+  return bitcode::partsOf(type, whole).value_or(Parts());
+}
+
+FunctionTranslator::Registers FunctionTranslator::registersOf(llvm::Value *value) {
+  Registers parts;
+  if (auto *constant = dyn_cast<Constant>(value)) {
+    for (Constant *scalar : scalarsOf(constant))
+      parts.push_back(writer.give(whole.valueOf(scalar)));
+    return parts;
+  }
+  auto [entry, isNew] = values.try_emplace(value);
+  for (size_t count = isNew ? partsOf(value->getType()).size() : 0; count > 0; --count)
+    entry->second.push_back(writer.newRegister());
+  return entry->second;
+}
+
+/// The value has to have one part. If that is a bit field, this is where it needs a value.
+Register FunctionTranslator::registerOf(llvm::Value *value) {
+  Register in = registersOf(value).front();
+  if (!partial.contains(value))
+    return in;
+  return writer.produce({.code = Code::Read, .from = {in}, .constant = addTemporary(1), .type = typeOf(value)});
+}
+
+/// A value shares the registers of what it is made of, unless an earlier block has already used it.
+void FunctionTranslator::define(llvm::Value *value, ArrayRef<Register> parts) {
+  if (auto [entry, isNew] = values.try_emplace(value, parts); !isNew)
+    for (auto [to, from] : zip(entry->second, parts))
+      writer.move(to, from);
+}
+
+/// The result of a function has one register. If it needs more, each thread has a place for them.
+Register FunctionTranslator::resultSlots() {
+  return writer.give(bytecode::Value::pointer(whole.library.variable("__results") + 1));
+}
+
+/// Has the instructions that follow stand where this one does.
+void FunctionTranslator::locate(const llvm::Instruction &instruction) {
+  SourceMap::Spot spot = isOwn ? whole.sources.spotOf(instruction.getDebugLoc()) : SourceMap::Spot();
+  // The place of a call in C++ is that of the name behind the dot.
+  bool isMemberCall = isa<CallBase>(instruction) && spot.rest.Start != spot.phrase.Start &&
+                      StringRef(".>").contains(spot.rest.Start.getPointer()[-1]);
+  writer.range = isMemberCall ? spot.phrase : spot.rest;
+  writer.statement = None;
+  if (!spot.phrase.isValid())
+    return;
+  auto [entry, isNew] = statements.try_emplace(spot.phrase.Start.getPointer(), program.stmts.size());
+  writer.statement = entry->second;
+  if (!isNew)
+    return;
+  Stmt &made = program.stmts.emplace_back();
+  made.kind = StmtKind::Evaluate;
+  made.range = spot.phrase;
+  program.stmts[program.functions[id].body].items.push_back(entry->second);
+}
+
+//===-- Control -----------------------------------------------------------===//
+
+static bool hasScope(const llvm::Instruction &instruction) {
+  return !isa<DbgInfoIntrinsic>(instruction) && instruction.getDebugLoc() && instruction.getDebugLoc().getLine();
+}
+
+/// `isLast` says that no other jump of this block follows.
+void FunctionTranslator::goTo(BasicBlock *from, BasicBlock *to, bool isLast) {
+  SmallVector<std::pair<Register, Register>> moves;
+  for (PHINode &phi : to->phis())
+    if (Registers targets = registersOf(&phi); !targets.empty())
+      for (auto [target, given] : zip(targets, registersOf(phi.getIncomingValueForBlock(from))))
+        moves.emplace_back(target, given);
+  // One of these may be the target of another.
+  if (moves.size() > 1)
+    for (Register &given : make_second_range(moves))
+      given = writer.produce({.from = {given}});
+  for (auto [target, given] : moves)
+    writer.move(target, given);
+  if (auto first = find_if(*to, hasScope); first != to->end())
+    leaveScopes(scope, first->getDebugLoc()->getScope());
+
+  Label label = labels.lookup(to);
+  if (!writer.isPlaced(label)) {
+    if (!isLast || to != from->getNextNode())
+      writer.emit({.code = Code::Jump, .target = label});
+    return;
+  }
+  // A report names a loop by its head.
+  SaveAndRestore range(writer.range);
+  SaveAndRestore statement(writer.statement);
+  auto head = find_if(*to, [](const llvm::Instruction &first) { return bool(first.getDebugLoc()); });
+  locate(head == to->end() ? to->front() : *head);
+  if (writer.statement == None)
+    writer.statement = program.functions[id].body;
+  writer.emit({.code = Code::Round, .target = label});
+}
+
+/// Whether Clang goes to this block if the condition of an `if` or of a loop holds, as far as its name tells.
+static std::optional<bool> sideOf(const BasicBlock *block) {
+  StringRef name = block->getName().rtrim("0123456789");
+  if (name.ends_with(".body") || name == "if.then")
+    return true;
+  if (is_contained({"if.else", "if.end", "while.end", "while.exit", "for.end", "for.cond.cleanup", "do.end"}, name))
+    return false;
+  return std::nullopt;
+}
+
+void FunctionTranslator::branch(BranchInst &branch) {
+  BasicBlock *first = branch.getSuccessor(0);
+  if (branch.isUnconditional())
+    return goTo(branch.getParent(), first, /*isLast=*/true);
+  BasicBlock *second = branch.getSuccessor(1);
+  Register condition = registerOf(branch.getCondition());
+  // A trace shows the condition if this branch decides it, unless a macro has made the statement.
+  if (auto *test = dyn_cast<llvm::Instruction>(branch.getCondition()); test && test->getDebugLoc())
+    locate(*test);
+  bool decides = writer.statement != None && sideOf(first) && sideOf(second) && sideOf(first) != sideOf(second) &&
+                 whole.sources.isCondition(program.stmt(writer.statement).range);
+  if (decides && sideOf(second) == true) {
+    condition = writer.compute(Op::Not, ScalarType::boolean(), condition);
+    std::swap(first, second);
+  }
+  bool isDirect = second->phis().empty() && !writer.isPlaced(labels.lookup(second)) &&
+                  none_of(make_second_range(locals), [&](const Local &local) { return liesIn(scope, local.block); });
+  Label otherwise = isDirect ? labels.lookup(second) : writer.newLabel();
+  writer.emit(
+      {.code = Code::Branch, .target = otherwise, .from = {condition}, .statement = decides ? writer.statement : None});
+  goTo(branch.getParent(), first, isDirect);
+  if (isDirect)
+    return;
+  writer.place(otherwise);
+  goTo(branch.getParent(), second, /*isLast=*/true);
+}
+
+void FunctionTranslator::switchOn(SwitchInst &choice) {
+  if (partsOf(choice.getCondition()->getType()).size() != 1)
+    return writer.cutOff("the `switch` on 128 bits");
+  Operand value = operandOf(choice.getCondition());
+  for (const auto &option : choice.cases()) {
+    Label next = writer.newLabel();
+    writer.jumpUnless(writer.compute(Op::Equal, value.type, {value.in, registerOf(option.getCaseValue())}), next);
+    goTo(choice.getParent(), option.getCaseSuccessor(), /*isLast=*/false);
+    writer.place(next);
+  }
+  goTo(choice.getParent(), choice.getDefaultDest(), /*isLast=*/true);
+}
+
+/// The variables of `main` live until the program has ended, as they do with the built-in reader, unless handlers run.
+void FunctionTranslator::leave(ReturnInst &exit) {
+  if (endsProgram) {
+    Label end = writer.newLabel();
+    writer.jumpUnless(writer.callLibrary("__has_handlers", {}).in, end);
+    releaseLocals();
+    writer.place(end);
+    writer.callLibrary("__end_program", {});
+    return writer.emit({.code = Code::Unsupported});
+  }
+  Registers results = exit.getReturnValue() ? registersOf(exit.getReturnValue()) : Registers();
+  releaseLocals();
+  if (results.size() > 1)
+    for (auto [i, part, result] : enumerate(partsOf(source.getReturnType()), results))
+      writer.store(resultSlots(), {part.type, 16 * static_cast<int64_t>(i)}, result);
+  if (program.functions[id].isAtomic)
+    writer.primitive(ThreadPrimitive::End);
+  writer.emit(
+      {.code = Code::Return, .from = {results.size() == 1 ? results[0] : writer.produce({.code = Code::Forget})}});
+}
+
+void FunctionTranslator::translate(llvm::Instruction &instruction) {
+  auto isHeld = [&](const llvm::Value *value) {
+    return value->getType()->isLabelTy() || value->getType()->isMetadataTy() ||
+           bitcode::partsOf(value->getType(), whole);
+  };
+  if (!isHeld(&instruction) || !all_of(instruction.operand_values(), isHeld))
+    return writer.cutOff("the type of a value");
+  // Clang gives this value to a division of constants by 0 and the like. It also builds structs and vectors from it.
+  auto isPoison = [](const llvm::Value *value) {
+    return isa<PoisonValue>(value) && value->getType()->isSingleValueType() && !value->getType()->isVectorTy();
+  };
+  if (!isa<PHINode, SelectInst>(instruction) && any_of(instruction.operand_values(), isPoison))
+    writer.callLibrary("__bad_constant", {});
+  switch (instruction.getOpcode()) {
+  case llvm::Instruction::PHI:
+  case llvm::Instruction::Fence:
+    return;
+  case llvm::Instruction::Br:
+    return branch(cast<BranchInst>(instruction));
+  case llvm::Instruction::Switch:
+    return switchOn(cast<SwitchInst>(instruction));
+  case llvm::Instruction::Ret:
+    return leave(cast<ReturnInst>(instruction));
+  case llvm::Instruction::Unreachable:
+    writer.callLibrary("__llvm_unreachable", {});
+    return writer.emit({.code = Code::Unsupported});
+  case llvm::Instruction::Call:
+    return call(cast<CallBase>(instruction));
+  case llvm::Instruction::Invoke:
+    call(cast<CallBase>(instruction));
+    return goTo(instruction.getParent(), cast<InvokeInst>(instruction).getNormalDest(), /*isLast=*/true);
+  case llvm::Instruction::LandingPad:
+    return land(cast<LandingPadInst>(instruction));
+  case llvm::Instruction::Resume:
+    return resume(cast<ResumeInst>(instruction));
+  case llvm::Instruction::Alloca:
+    return allocate(cast<AllocaInst>(instruction));
+  case llvm::Instruction::Load:
+    return load(cast<LoadInst>(instruction));
+  case llvm::Instruction::Store:
+    return store(cast<StoreInst>(instruction));
+  case llvm::Instruction::AtomicCmpXchg:
+    return compareAndExchange(cast<AtomicCmpXchgInst>(instruction));
+  case llvm::Instruction::AtomicRMW:
+    return update(cast<AtomicRMWInst>(instruction));
+  case llvm::Instruction::ExtractValue:
+    return accessElement(instruction, cast<ExtractValueInst>(instruction).getIndices());
+  case llvm::Instruction::InsertValue:
+    return accessElement(instruction, cast<InsertValueInst>(instruction).getIndices());
+  default:
+    break;
+  }
+  auto isVector = [](const llvm::Value *value) { return value->getType()->isVectorTy(); };
+  if (auto *conversion = dyn_cast<BitCastInst>(&instruction))
+    return reinterpret(*conversion);
+  if (isVector(&instruction) || any_of(instruction.operand_values(), isVector))
+    return writer.cutOff("the operation on a vector");
+  if (auto *path = dyn_cast<GetElementPtrInst>(&instruction))
+    return follow(*path);
+  if (auto *choice = dyn_cast<SelectInst>(&instruction)) {
+    Register condition = registerOf(choice->getCondition());
+    Registers results;
+    for (auto [a, b] : zip(registersOf(choice->getTrueValue()), registersOf(choice->getFalseValue())))
+      results.push_back(writer.choose(condition, a, b));
+    return define(choice, results);
+  }
+  auto isWide = [](const llvm::Value *value) { return value->getType()->isIntegerTy(128); };
+  if (isWide(&instruction) || any_of(instruction.operand_values(), isWide))
+    return computeWide(instruction);
+  if (auto *operation = dyn_cast<BinaryOperator>(&instruction))
+    return compute(*operation);
+  if (auto *comparison = dyn_cast<CmpInst>(&instruction))
+    return compare(*comparison);
+  if (auto *conversion = dyn_cast<CastInst>(&instruction))
+    return convert(*conversion);
+  if (instruction.getOpcode() == llvm::Instruction::FNeg)
+    return define(&instruction,
+                  writer.compute(Op::Negate, typeOf(&instruction), registerOf(instruction.getOperand(0))));
+  writer.cutOff(Twine("the instruction `") + instruction.getOpcodeName() + "`");
+}
+
+//===-- The whole ---------------------------------------------------------===//
+
+/// The parameters are in the first registers. A trace shows them when they are copied into their variables.
+void FunctionTranslator::addParameters() {
+  auto add = [&](ScalarType type) {
+    VarId parameter = addTemporary(type.bytes());
+    program.variables[parameter].type = type;
+    program.functions[id].parameters.push_back(parameter);
+  };
+  for (Argument &argument : source.args()) {
+    registersOf(&argument);
+    for (Part part : partsOf(argument.getType()))
+      add(part.type);
+  }
+  if (source.isVarArg()) {
+    variadic = writer.newRegister();
+    add(whole.types.pointer());
+  }
+  if (Parts result = partsOf(source.getReturnType()); result.size() == 1)
+    program.functions[id].result = result.front().type;
+}
+
+/// In the tasks of SV-COMP, these functions stand for an assertion, whatever their bodies do.
+void FunctionTranslator::addClaim() {
+  bool isError = is_contained({"reach_error", "__VERIFIER_error", "__assert_fail"}, source.getName());
+  if (isError || (source.getName() == "__VERIFIER_assert" && source.arg_size() == 1))
+    writer.emit({.code = Code::Assert, .from = {isError ? writer.constant(0) : registerOf(source.getArg(0))}});
+}
+
+void FunctionTranslator::run() {
+  program.functions[id].body = static_cast<StmtId>(program.stmts.size());
+  program.stmts.emplace_back().range = program.functions[id].range;
+  whole.code.statements.resize(program.stmts.size(), None);
+  whole.code.statements.back() = writer.here();
+  addParameters();
+  if (program.functions[id].isAtomic)
+    writer.primitive(ThreadPrimitive::Begin);
+  addClaim();
+  addLocals();
+
+  for (BasicBlock &block : source)
+    labels[&block] = writer.newLabel();
+  for (BasicBlock &block : source) {
+    writer.place(labels.lookup(&block));
+    scope = nullptr;
+    for (llvm::Instruction &instruction : block) {
+      if (isa<DbgInfoIntrinsic>(instruction))
+        continue;
+      if (hasScope(instruction)) {
+        leaveScopes(scope, instruction.getDebugLoc()->getScope());
+        scope = instruction.getDebugLoc()->getScope();
+      }
+      locate(instruction);
+      StmtId statement = writer.statement;
+      bytecode::Address first = writer.here();
+      translate(instruction);
+      // Coverage asks whether the first instruction of a statement has run. A jump may belong to the next one.
+      whole.code.statements.resize(program.stmts.size(), None);
+      if (statement != None && writer.here() > first &&
+          !isa<BranchInst, UnreachableInst, LandingPadInst>(instruction) &&
+          *program.stmt(statement).range.Start.getPointer() != '}')
+        whole.code.statements[statement] = std::min(whole.code.statements[statement], first);
+    }
+  }
+  writer.finish();
+}
+
+} // namespace tenon::seq::bitcode

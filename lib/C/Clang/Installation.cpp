@@ -1,0 +1,73 @@
+//===- Installation.cpp - Which Clang there is, and what it defines -------===//
+
+#include "ClangProcess.h"
+
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Config/llvm-config.h"
+#include "llvm/Support/Process.h"
+#include "llvm/Support/Program.h"
+
+using namespace llvm;
+
+namespace tenon::seq {
+
+/// LLVM reads the bitcode of all earlier versions, but Clang says only since 14 which arguments need a value.
+static constexpr unsigned OldestClang = 14, NewestClang = LLVM_VERSION_MAJOR;
+
+/// Its version is 0 if the program does not answer as Clang does.
+static ClangInstallation installationAt(const std::string &path) {
+  ClangInstallation clang{path};
+  Budget unlimited;
+  std::optional<std::string> macros =
+      expectedToStdOptional(bitcode::ClangProcess(clang, unlimited).ask({"-E", "-dM", "-xc", "-"}));
+  StringRef version = macros ? StringRef(*macros).split("#define __clang_major__ ").second : "";
+  (void)version.consumeInteger(10, clang.version);
+  return clang;
+}
+
+Expected<ClangInstallation> findClang() {
+  std::string versions = std::to_string(OldestClang) + " to " + std::to_string(NewestClang);
+  std::optional<std::string> chosen = sys::Process::GetEnv("TENON_CLANG");
+  if (chosen == "")
+    chosen.reset();
+  std::vector<std::string> names{chosen.value_or("clang")};
+  for (unsigned version = NewestClang; !chosen && version >= OldestClang; --version)
+    names.push_back("clang-" + std::to_string(version));
+  std::optional<ClangInstallation> unfit;
+  for (const std::string &name : names) {
+    ErrorOr<std::string> path = sys::findProgramByName(name);
+    ClangInstallation found = path ? installationAt(*path) : ClangInstallation();
+    if (found.version >= OldestClang && found.version <= NewestClang)
+      return found;
+    if (found.version && !unfit)
+      unfit = found;
+  }
+  if (unfit)
+    return problem("'" + unfit->path + "' is Clang " + Twine(unfit->version) + ", but this Tenon reads the output of " +
+                   "Clang " + versions + "; install one of those, or name it in TENON_CLANG");
+  if (chosen)
+    return problem("TENON_CLANG names '" + *chosen + "', which is no Clang that can be started");
+  return problem("Clang is not installed; install a version from " + versions +
+                 ", as with `apt install clang`, or name it in TENON_CLANG");
+}
+
+std::vector<std::string> definedMacros(const ClangInstallation &clang, const TranslationUnit &unit,
+                                       ArrayRef<std::string> names, const Budget &budget) {
+  std::vector<std::string> arguments{"-E", "-dM"}, defined;
+  append_range(arguments, bitcode::ClangProcess::argumentsFor(unit));
+  std::optional<std::string> all = expectedToStdOptional(bitcode::ClangProcess(clang, budget).ask(arguments));
+  if (!all)
+    return {};
+  StringSet<> listed;
+  for (StringRef line : split(*all, '\n'))
+    if (line.consume_front("#define "))
+      listed.insert(line.take_front(line.find_first_of(" (")));
+  // Clang does not list the macros that test its features.
+  copy_if(names, std::back_inserter(defined),
+          [&](StringRef name) { return listed.contains(name) || name.starts_with("__has_"); });
+  return defined;
+}
+
+} // namespace tenon::seq

@@ -1,0 +1,113 @@
+//===- Intrinsics.cpp - The functions that LLVM itself has ----------------===//
+
+#include "Externals.h"
+#include "FunctionTranslator.h"
+
+#include "tenon/C/Machine/Gap.h"
+
+#include "llvm/TargetParser/Triple.h"
+
+using namespace llvm;
+
+namespace tenon::seq::bitcode {
+
+/// Clang assigns a struct by `memcpy`, so a copy to the very same place is always allowed.
+void FunctionTranslator::fillOrCopy(Code code, ArrayRef<Register> operands, bool mayOverlap) {
+  bytecode::Instruction made{.code = code, .from = SmallVector<Register, 2>(operands), .type = whole.types.pointer()};
+  made.type.isStruct = !mayOverlap;
+  made.from.append({writer.constant(0), writer.constant(0), writer.constant(0)});
+  writer.produce(std::move(made));
+}
+
+/// Clang writes `va_arg` out. The list says that no argument is left in a register, so all are taken from the stack.
+void FunctionTranslator::beginArguments(Register list) {
+  constexpr int64_t EndOfIntegers = 48, EndOfReals = 176;
+  if (Triple(source.getParent()->getTargetTriple()).getArch() != Triple::x86_64)
+    return writer.cutOff("`va_start` for another processor than x86-64");
+  writer.store(list, {ScalarType::integer(), 0}, writer.constant(EndOfIntegers));
+  writer.store(list, {ScalarType::integer(), 4}, writer.constant(EndOfReals));
+  writer.store(list, {whole.types.pointer(), 8}, variadic);
+  writer.store(list, {whole.types.pointer(), 16}, writer.constant(0));
+}
+
+/// What is no function of math.h may be in the library, where it gets the width of its numbers before them.
+void FunctionTranslator::callNumeric(IntrinsicInst &call) {
+  StringRef name = Intrinsic::getBaseName(call.getIntrinsicID());
+  std::string function = "__" + name.str();
+  std::ranges::replace(function, '.', '_');
+  auto isScalar = [&](const llvm::Value *argument) { return partsOf(argument->getType()).size() == 1; };
+  if (!all_of(call.args(), isScalar))
+    return writer.cutOff("`" + name + "`");
+  SmallVector<Operand, 4> arguments = argumentsOf(call, 0, call.arg_size());
+  Registers operands(map_range(arguments, std::mem_fn(&Operand::in)));
+  ScalarType type = arguments.empty() ? ScalarType() : arguments.front().type;
+  StringRef inMath = name == "llvm.maxnum" ? "fmax" : name == "llvm.minnum" ? "fmin" : name.split('.').second;
+  if (std::optional<Register> result = computeMath(inMath, type, operands))
+    return define(&call, *result);
+  if (call.getIntrinsicID() == Intrinsic::fmuladd)
+    return define(&call, writer.compute(Op::Add, type,
+                                        {writer.compute(Op::Multiply, type, {operands[0], operands[1]}), operands[2]}));
+  if (!LibraryLinker::hasFunction(function, libraryExtension()))
+    return writer.cutOff("`" + name + "`");
+
+  arguments.insert(arguments.begin(), {writer.constant(type.width), ScalarType::integer()});
+  auto *checked = dyn_cast<WithOverflowInst>(&call);
+  if (!checked)
+    return takeResult(call, writer.callLibrary(function, arguments));
+  Op op = checked->getBinaryOp() == BinaryOperator::Add   ? Op::Add
+          : checked->getBinaryOp() == BinaryOperator::Sub ? Op::Subtract
+                                                          : Op::Multiply;
+  Register wrapped = writer.compute(op, type, operands);
+  arguments.push_back({wrapped, type});
+  define(&call, {wrapped, writer.callLibrary(function, arguments).in});
+}
+
+void FunctionTranslator::callIntrinsic(IntrinsicInst &call) {
+  auto argument = [&](unsigned position) { return registerOf(call.getArgOperand(position)); };
+  switch (call.getIntrinsicID()) {
+  case Intrinsic::lifetime_start:
+  case Intrinsic::lifetime_end:
+    return markLife(call);
+  case Intrinsic::stackrestore:
+    return restoreStack(call);
+  case Intrinsic::memcpy:
+  case Intrinsic::memcpy_inline:
+  case Intrinsic::memmove:
+    return fillOrCopy(Code::Copy, {argument(0), argument(1), argument(2)}, isa<MemMoveInst>(call));
+  case Intrinsic::memset:
+    return fillOrCopy(Code::Fill,
+                      {argument(0), writer.convert(operandOf(call.getArgOperand(1)), {8, false}), argument(2)});
+  case Intrinsic::vastart:
+    return beginArguments(argument(0));
+  case Intrinsic::vacopy:
+    return fillOrCopy(Code::Copy, {argument(0), argument(1), writer.constant(24)});
+  case Intrinsic::expect:
+  case Intrinsic::expect_with_probability:
+  case Intrinsic::threadlocal_address:
+  case Intrinsic::launder_invariant_group:
+  case Intrinsic::ptr_annotation:
+    return define(&call, argument(0));
+  case Intrinsic::eh_typeid_for:
+    return define(&call, writer.constant(selectorOf(call.getArgOperand(0))));
+  case Intrinsic::ptrmask:
+    return define(&call, writer.compute(Op::BitAnd, ScalarType::wide(), {argument(0), argument(1)}));
+  case Intrinsic::objectsize: // Without optimization, no size is known.
+    return define(&call, writer.constant(cast<ConstantInt>(call.getArgOperand(1))->isZero() ? -1 : 0));
+  case Intrinsic::is_constant:
+  case Intrinsic::stacksave:
+  case Intrinsic::invariant_start:
+    return define(&call, writer.constant(0));
+  case Intrinsic::returnaddress:
+  case Intrinsic::frameaddress:
+    return define(&call, writer.give({static_cast<int64_t>(Gap::Kind::Address), bytecode::Value::Kind::Open}));
+  case Intrinsic::vaend:
+  case Intrinsic::prefetch:
+  case Intrinsic::donothing:
+  case Intrinsic::var_annotation:
+    return;
+  default:
+    return callNumeric(call);
+  }
+}
+
+} // namespace tenon::seq::bitcode

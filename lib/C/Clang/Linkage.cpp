@@ -1,0 +1,110 @@
+//===- Linkage.cpp - Which module defines a name --------------------------===//
+
+#include "Linkage.h"
+
+#include "llvm/ADT/SmallPtrSet.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Demangle/Demangle.h"
+#include "llvm/IR/Constants.h"
+#include "llvm/IR/InstIterator.h"
+
+using namespace llvm;
+
+namespace tenon::seq::bitcode {
+
+/// A definition gives way to one of a higher rank.
+static int rankOf(const GlobalValue &definition) {
+  return definition.hasAvailableExternallyLinkage() ? 0 : definition.isWeakForLinker() ? 1 : 2;
+}
+
+std::optional<Linkage::Clash> Linkage::add(std::unique_ptr<Module> module) {
+  std::optional<Clash> clash;
+  for (GlobalValue &value : all.emplace_back(std::move(module))->global_values()) {
+    if (value.isDeclaration() || value.hasLocalLinkage() || value.hasAppendingLinkage())
+      continue;
+    GlobalValue *&known = definitions[value.getName()];
+    if (known && !clash && known->isStrongDefinitionForLinker() && value.isStrongDefinitionForLinker())
+      clash = {known, &value};
+    if (!known || rankOf(value) > rankOf(*known))
+      known = &value;
+  }
+  return clash;
+}
+
+GlobalValue *Linkage::resolve(GlobalValue *named) const {
+  if (GlobalValue *definition = named->hasLocalLinkage() ? nullptr : definitionOf(named->getName()))
+    named = definition;
+  return isa<GlobalAlias>(named) ? resolve(named->getAliaseeObject()) : named;
+}
+
+std::vector<llvm::Function *> Linkage::listedIn(StringRef table) const {
+  std::multimap<uint64_t, llvm::Function *> byPriority;
+  for (const std::unique_ptr<Module> &module : all)
+    if (GlobalVariable *list = module->getNamedGlobal(table))
+      for (llvm::Value *item : list->getInitializer()->operand_values()) {
+        auto *entry = cast<Constant>(item);
+        byPriority.emplace(entry->getAggregateElement(0U)->getUniqueInteger().getZExtValue(),
+                           cast<llvm::Function>(resolve(cast<GlobalValue>(entry->getAggregateElement(1U)))));
+      }
+  auto functions = make_second_range(byPriority);
+  return {functions.begin(), functions.end()};
+}
+
+SetVector<GlobalValue *> Linkage::reached() const {
+  SetVector<GlobalValue *> found;
+  SmallPtrSet<Constant *, 32> seen;
+  auto visit = [&](llvm::Value *used) {
+    for (SmallVector<llvm::Value *, 8> open{used}; !open.empty();) {
+      auto *constant = dyn_cast<Constant>(open.pop_back_val());
+      if (auto *global = dyn_cast_or_null<GlobalValue>(constant))
+        found.insert(resolve(global));
+      else if (constant && constant->getNumOperands() && seen.insert(constant).second)
+        append_range(open, constant->operand_values());
+    }
+  };
+  visit(definitionOf("main"));
+  for (const std::vector<llvm::Function *> &functions : {constructors(), destructors()})
+    for_each(functions, visit);
+  for (size_t next = 0; next < found.size(); ++next) {
+    if (found[next]->isDeclaration())
+      continue;
+    if (auto *variable = dyn_cast<GlobalVariable>(found[next]))
+      visit(variable->getInitializer());
+    else if (auto *function = dyn_cast<llvm::Function>(found[next]))
+      for (llvm::Instruction &instruction : instructions(function))
+        for_each(instruction.operand_values(), visit);
+  }
+  return found;
+}
+
+/// The demangler allocates its texts with `malloc`.
+static std::string takeText(char *text) {
+  std::unique_ptr<char, decltype(&std::free)> owner(text, std::free);
+  return text ? text : "";
+}
+
+std::string demangledName(StringRef symbol, bool withParameters) {
+  std::string mangled = symbol.str();
+  ItaniumPartialDemangler parts;
+  if (!symbol.starts_with("_Z") || parts.partialDemangle(mangled.c_str()) || !parts.isFunction())
+    return demangle(mangled);
+  std::string name = takeText(parts.getFunctionName(nullptr, nullptr));
+  return withParameters ? name + takeText(parts.getFunctionParameters(nullptr, nullptr)) : name;
+}
+
+std::string identifierOf(StringRef symbol) {
+  std::string name = demangledName(symbol), plain;
+  int depth = 0;
+  for (char letter : name) {
+    depth += letter == '<' || letter == '[';
+    if (depth == 0)
+      plain += letter;
+    depth -= letter == '>' || letter == ']';
+  }
+  // The spelling of an operator may have blanks, and a vtable is named by the last word of its class.
+  StringRef last = StringRef(plain).substr(StringRef(plain).find_last_of(":~") + 1);
+  StringRef word = last.take_while([](char letter) { return isAlnum(letter) || letter == '_'; });
+  return (word == "operator" ? word : last.substr(last.rfind(' ') + 1)).str();
+}
+
+} // namespace tenon::seq::bitcode

@@ -1,0 +1,200 @@
+//===- Locals.cpp - The variables of a call -------------------------------===//
+
+#include "FunctionTranslator.h"
+
+#include "llvm/IR/DebugInfo.h"
+
+using namespace llvm;
+
+namespace tenon::seq::bitcode {
+
+/// LLVM has two ways to say this, and which one it uses depends on its version.
+static const DILocalVariable *declarationOf(llvm::Value *storage) {
+  for (const DbgVariableRecord *record : findDVRDeclares(storage))
+    if (record->getExpression()->getNumElements() == 0)
+      return record->getVariable();
+  for (const DbgDeclareInst *declaration : findDbgDeclares(storage))
+    if (declaration->getExpression()->getNumElements() == 0)
+      return declaration->getVariable();
+  return nullptr;
+}
+
+/// The inner block of the source in which a variable or a compound literal stands, if any.
+static const DIScope *blockOf(AllocaInst &slot) {
+  const DILocalScope *scope = nullptr;
+  if (const DILocalVariable *declared = declarationOf(&slot))
+    scope = declared->isArtificial() || slot.getName() == "retval" ? nullptr : declared->getScope();
+  else if (slot.getName().starts_with(".compoundliteral"))
+    for (const User *user : slot.users())
+      if (const DebugLoc &place = cast<llvm::Instruction>(user)->getDebugLoc())
+        scope = place->getScope();
+  return scope ? dyn_cast<DILexicalBlock>(scope->getNonLexicalBlockFileScope()) : nullptr;
+}
+
+namespace {
+
+/// What a function does with the address of a variable. The casts of older versions of Clang change nothing.
+struct AddressUses {
+  AddressUses(llvm::Value *address, llvm::Type *type) {
+    auto isWord = [](llvm::Type *one) { return one->isPointerTy() || one->isIntegerTy(64); };
+    for (SmallVector<llvm::Value *> open{address}; !open.empty();)
+      for (llvm::Use &use : open.pop_back_val()->uses()) {
+        auto *user = cast<llvm::Instruction>(use.getUser());
+        bool isAccess = (isa<LoadInst>(user) || (isa<StoreInst>(user) && use.getOperandNo() == 1)) && !user->isAtomic();
+        if (isa<BitCastInst>(user))
+          open.push_back(user);
+        else if (user->isLifetimeStartOrEnd())
+          hasMarks |= cast<IntrinsicInst>(user)->getIntrinsicID() == Intrinsic::lifetime_start;
+        else if (!isAccess || (getLoadStoreType(user) != type && !(isWord(type) && isWord(getLoadStoreType(user)))))
+          needsObject = true;
+      }
+  }
+
+  bool hasMarks = false, needsObject = false;
+};
+
+} // namespace
+
+FunctionTranslator::Local *FunctionTranslator::localAt(llvm::Value *pointer) {
+  while (auto *conversion = dyn_cast<BitCastInst>(pointer))
+    pointer = conversion->getOperand(0);
+  auto *found = locals.find(pointer);
+  return found == locals.end() ? nullptr : &found->second;
+}
+
+VarId FunctionTranslator::addTemporary(int64_t bytes) {
+  constexpr int64_t Alignment = 16;
+  VarId variable = whole.addVariable("", nullptr, bytes, Alignment);
+  program.variables[variable].function = id;
+  return variable;
+}
+
+FunctionTranslator::Local &FunctionTranslator::addLocal(llvm::Value *storage, llvm::Type *type, Align alignment) {
+  const DILocalVariable *declared = declarationOf(storage);
+  bool isShown = declared && isOwn && !declared->isArtificial();
+  Local &local = locals[storage];
+  local.type = declared ? declared->getType() : nullptr;
+  local.in = writer.newRegister();
+  local.variable = whole.addVariable(isShown ? declared->getName() : "", local.type,
+                                     static_cast<int64_t>(whole.layout.getTypeAllocSize(type)),
+                                     static_cast<int64_t>(alignment.value()));
+  program.variables[local.variable].function = id;
+  if (isShown)
+    program.variables[local.variable].range = whole.sources.lineAt(declared->getFile(), declared->getLine());
+
+  AddressUses uses(storage, type);
+  local.isInRegister = !uses.needsObject && partsOf(type).size() == 1 && !type->isAggregateType();
+  local.hasMarks = uses.hasMarks && !(endsProgram && declared && isa<DISubprogram>(declared->getScope()));
+  return local;
+}
+
+Register FunctionTranslator::declare(VarId variable, int64_t bytes, ArrayRef<Register> count) {
+  return writer.produce(
+      {.code = Code::Declare, .from = SmallVector<Register, 2>(count), .constant = variable, .size = bytes});
+}
+
+void FunctionTranslator::beginLife(const Local &local, AllocaInst &slot) {
+  if (local.isInRegister)
+    return writer.emit({.code = Code::Forget, .to = local.in});
+  bytecode::Instruction made{.code = Code::Declare,
+                             .to = local.in,
+                             .constant = local.variable,
+                             .size = static_cast<int64_t>(whole.layout.getTypeAllocSize(slot.getAllocatedType()))};
+  if (slot.isArrayAllocation())
+    made.from = {registerOf(slot.getArraySize())};
+  writer.emit(std::move(made));
+}
+
+void FunctionTranslator::addLocals() {
+  // The callee makes the copy of a struct that is passed in memory.
+  for (Argument &argument : source.args()) {
+    if (!argument.hasByValAttr())
+      continue;
+    Local &local = addLocal(&argument, argument.getParamByValType(), argument.getParamAlign().valueOrOne());
+    auto bytes = static_cast<int64_t>(whole.layout.getTypeAllocSize(argument.getParamByValType()));
+    local.isInRegister = false;
+    local.in = declare(local.variable, bytes);
+    fillOrCopy(Code::Copy, {local.in, registerOf(&argument), writer.constant(bytes)});
+    values[&argument] = {local.in};
+  }
+  for (BasicBlock &block : source)
+    for (llvm::Instruction &instruction : block) {
+      auto *slot = dyn_cast<AllocaInst>(&instruction);
+      if (!slot)
+        continue;
+      Local &local = addLocal(slot, slot->getAllocatedType(), slot->getAlign());
+      local.isInRegister &= !slot->isArrayAllocation();
+      values[slot] = {local.in};
+      if (slot->isStaticAlloca() && !local.hasMarks)
+        local.block = blockOf(*slot);
+      if (local.isInRegister || (slot->isStaticAlloca() && !local.hasMarks))
+        beginLife(local, *slot);
+      else
+        writer.emit({.code = Code::Constant, .to = local.in});
+    }
+}
+
+/// An object is named by its variable and its call, so a call cannot have two blocks from one use of `alloca`.
+void FunctionTranslator::allocate(AllocaInst &slot) {
+  const Local &local = *localAt(&slot);
+  if (slot.isStaticAlloca() || local.isInRegister)
+    return;
+  Label isFirst = writer.newLabel();
+  writer.jumpUnless(writer.compute(Op::NotEqual, whole.types.pointer(), {local.in, writer.constant(0)}), isFirst);
+  writer.cutOff("the repeated call of `alloca`");
+  writer.place(isFirst);
+  beginLife(local, slot);
+}
+
+void FunctionTranslator::markLife(IntrinsicInst &mark) {
+  llvm::Value *pointer = mark.getArgOperand(mark.arg_size() - 1);
+  const Local *local = localAt(pointer);
+  if (local && !local->hasMarks)
+    return;
+  if (mark.getIntrinsicID() == Intrinsic::lifetime_start)
+    beginLife(*local, *cast<AllocaInst>(pointer->stripPointerCasts()));
+  else if (!local || !local->isInRegister)
+    writer.emit({.code = Code::Release, .from = {registerOf(pointer)}});
+}
+
+/// The arrays of variable length die that stand in the same block of the source as the place where the stack was saved.
+void FunctionTranslator::restoreStack(IntrinsicInst &restore) {
+  const DIScope *block = nullptr;
+  if (auto *saved = dyn_cast<LoadInst>(restore.getArgOperand(0)))
+    for (llvm::User *user : saved->getPointerOperand()->users())
+      if (auto *saving = dyn_cast<StoreInst>(user); saving && saving->getDebugLoc())
+        block = saving->getDebugLoc()->getScope();
+  for (auto &[storage, local] : locals)
+    if (auto *slot = dyn_cast<AllocaInst>(storage);
+        slot && !slot->isStaticAlloca() && slot->getDebugLoc() && slot->getDebugLoc()->getScope() == block) {
+      writer.emit({.code = Code::Release, .from = {local.in}});
+      writer.emit({.code = Code::Constant, .to = local.in});
+    }
+}
+
+bool FunctionTranslator::liesIn(const DIScope *inner, const DIScope *block) {
+  while (block && inner && inner != block)
+    inner = inner->getScope();
+  return block && inner;
+}
+
+/// No instruction says where such a variable begins its life, so it gets its next one as soon as it dies.
+void FunctionTranslator::leaveScopes(const DIScope *from, const DIScope *to) {
+  if (from == to)
+    return;
+  for (auto &[storage, local] : locals) {
+    if (!liesIn(from, local.block) || liesIn(to, local.block))
+      continue;
+    if (!local.isInRegister)
+      writer.emit({.code = Code::Release, .from = {local.in}});
+    beginLife(local, *cast<AllocaInst>(storage));
+  }
+}
+
+void FunctionTranslator::releaseLocals() {
+  for (const Local &local : reverse(make_second_range(locals)))
+    if (!local.isInRegister && !local.hasMarks)
+      writer.emit({.code = Code::Release, .from = {local.in}});
+}
+
+} // namespace tenon::seq::bitcode

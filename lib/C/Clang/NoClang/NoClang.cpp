@@ -1,0 +1,25 @@
+//===- NoClang.cpp - A host that cannot start a compiler ------------------===//
+
+#include "tenon/C/Clang/ClangReader.h"
+
+#include "tenon/Support/Problem.h"
+
+using namespace llvm;
+
+namespace tenon::seq {
+
+Expected<ClangInstallation> findClang() {
+  return problem("only the installed Tenon can start Clang");
+}
+
+std::unique_ptr<Program> readWithClang(const ClangInstallation &, const ClangRequest &, SourceMgr &, DiagnosticEngine &,
+                                       const Budget &) {
+  llvm_unreachable("findClang() gives no installation");
+}
+
+std::vector<std::string> definedMacros(const ClangInstallation &, const TranslationUnit &, ArrayRef<std::string>,
+                                       const Budget &) {
+  llvm_unreachable("findClang() gives no installation");
+}
+
+} // namespace tenon::seq

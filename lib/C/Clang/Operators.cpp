@@ -1,0 +1,240 @@
+//===- Operators.cpp - Arithmetic, comparisons and conversions ------------===//
+
+#include "FunctionTranslator.h"
+
+#include "tenon/C/Read/FloatingPoint.h"
+
+#include "llvm/IR/Operator.h"
+
+using namespace llvm;
+
+namespace tenon::seq::bitcode {
+
+static ScalarType withoutSign(ScalarType type) {
+  return {type.width, false};
+}
+
+/// A mask or a shift that Clang applies to the bytes around a bit field keeps track of the bits that have no value.
+Register FunctionTranslator::computeBits(BinaryOperator &operation, Op op, bool isUnsigned) {
+  llvm::Value *left = operation.getOperand(0);
+  bool isPartial = partial.contains(left) && operation.getName().starts_with("bf.");
+  ScalarType own = typeOf(&operation), type = isUnsigned ? withoutSign(own) : own;
+  auto apply = [&](Op applied, ArrayRef<Register> operands, ScalarType from, ScalarType to) {
+    if (applied == Op::Convert && (from == to || to.width == 64))
+      return operands.front();
+    return writer.produce({.code = Code::Compute,
+                           .op = applied,
+                           .isCopied = isPartial,
+                           .from = SmallVector<Register, 2>(operands),
+                           .type = to,
+                           .operandType = from});
+  };
+  Register a = apply(Op::Convert, isPartial ? registersOf(left).front() : registerOf(left), own, type);
+  // Clang cuts a count down to the width of what is shifted, and only then tests it.
+  auto *cut = operation.isShift() ? dyn_cast<TruncInst>(operation.getOperand(1)) : nullptr;
+  bool hasWideCount = cut && cut->getName().starts_with("sh_prom") && cut->getSrcTy()->isIntegerTy(64);
+  Register b = hasWideCount ? registerOf(cut->getOperand(0)) : writer.convert(operandOf(operation.getOperand(1)), type);
+  if (isPartial)
+    partial.insert(&operation);
+  return apply(Op::Convert, apply(op, {a, b}, type, type), type, own);
+}
+
+/// The name is that of the function of math.h for `double`.
+std::optional<Register> FunctionTranslator::computeMath(StringRef name, ScalarType type, ArrayRef<Register> operands) {
+  for (auto [i, known] : enumerate(mathFunctions()))
+    if (known.name == name && known.arity == operands.size() && type.isFloat)
+      return writer.produce({.code = Code::Compute,
+                             .op = Op::Math,
+                             .from = SmallVector<Register, 2>(operands),
+                             .constant = static_cast<int64_t>(i),
+                             .type = type,
+                             .operandType = type});
+  return std::nullopt;
+}
+
+void FunctionTranslator::compute(BinaryOperator &operation) {
+  ScalarType type = typeOf(&operation);
+  auto bits = [&](Op op, bool isUnsigned = false) { define(&operation, computeBits(operation, op, isUnsigned)); };
+  auto operands = [&] { return Registers{registerOf(operation.getOperand(0)), registerOf(operation.getOperand(1))}; };
+  auto ring = [&](Op op) {
+    bool isChecked = isa<OverflowingBinaryOperator>(operation) && operation.hasNoSignedWrap();
+    define(&operation, writer.produce({.code = Code::Compute,
+                                       .op = op,
+                                       .wraps = !isChecked,
+                                       .from = operands(),
+                                       .type = type,
+                                       .operandType = type}));
+  };
+  // Clang subtracts pointers as numbers.
+  auto *left = dyn_cast<PtrToIntOperator>(operation.getOperand(0)),
+       *right = dyn_cast<PtrToIntOperator>(operation.getOperand(1));
+  if (isOwn && left && right && operation.getName().starts_with("sub.ptr.sub"))
+    return define(&operation, writer.produce({.code = Code::Distance,
+                                              .from = {registerOf(left->getPointerOperand()),
+                                                       registerOf(right->getPointerOperand())},
+                                              .constant = 1,
+                                              .type = type}));
+  switch (operation.getOpcode()) {
+  case BinaryOperator::Add:
+  case BinaryOperator::FAdd:
+    return ring(Op::Add);
+  case BinaryOperator::Sub:
+  case BinaryOperator::FSub:
+    return ring(Op::Subtract);
+  case BinaryOperator::Mul:
+  case BinaryOperator::FMul:
+    return ring(Op::Multiply);
+  case BinaryOperator::SDiv:
+  case BinaryOperator::FDiv:
+  case BinaryOperator::UDiv:
+    return bits(Op::Divide, operation.getOpcode() == BinaryOperator::UDiv);
+  case BinaryOperator::SRem:
+  case BinaryOperator::URem:
+    return bits(Op::Remainder, operation.getOpcode() == BinaryOperator::URem);
+  case BinaryOperator::FRem:
+    return define(&operation, *computeMath("fmod", type, operands()));
+  case BinaryOperator::Shl:
+    return bits(Op::ShiftLeft, /*isUnsigned=*/true);
+  case BinaryOperator::LShr:
+  case BinaryOperator::AShr:
+    return bits(Op::ShiftRight, operation.getOpcode() == BinaryOperator::LShr);
+  case BinaryOperator::And:
+    return bits(Op::BitAnd);
+  case BinaryOperator::Or:
+    return bits(Op::BitOr);
+  default:
+    return bits(Op::BitXor);
+  }
+}
+
+/// Programs use 128 bits mostly to swap a pointer together with a count, so only what packs and compares is known.
+void FunctionTranslator::computeWide(llvm::Instruction &operation) {
+  constexpr ScalarType Half = ScalarType::wide();
+  Registers a = registersOf(operation.getOperand(0)),
+            b = registersOf(operation.getOperand(operation.getNumOperands() - 1));
+  auto byHalves = [&](Op op) {
+    return Registers{writer.compute(op, Half, {a[0], b[0]}), writer.compute(op, Half, {a[1], b[1]})};
+  };
+  auto *count = dyn_cast<ConstantInt>(operation.getOperand(operation.getNumOperands() - 1));
+  auto *comparison = dyn_cast<ICmpInst>(&operation);
+  unsigned opcode = operation.getOpcode();
+  if (opcode == llvm::Instruction::ZExt) {
+    ScalarType from = typeOf(operation.getOperand(0));
+    define(&operation, {writer.convert({a[0], from}, withoutSign(from)), writer.constant(0)});
+  } else if (opcode == llvm::Instruction::Trunc && !operation.getType()->isIntegerTy(1)) {
+    define(&operation, writer.convert({a[0], Half}, typeOf(&operation)));
+  } else if (opcode == llvm::Instruction::Shl && count && count->getValue() == 64) {
+    define(&operation, {writer.constant(0), a[0]});
+  } else if (opcode == llvm::Instruction::LShr && count && count->getValue() == 64) {
+    define(&operation, {a[1], writer.constant(0)});
+  } else if (operation.isBitwiseLogicOp()) {
+    define(&operation, byHalves(opcode == llvm::Instruction::And  ? Op::BitAnd
+                                : opcode == llvm::Instruction::Or ? Op::BitOr
+                                                                  : Op::BitXor));
+  } else if (comparison && comparison->isEquality()) {
+    bool isEqual = comparison->getPredicate() == CmpInst::ICMP_EQ;
+    define(&operation, writer.compute(isEqual ? Op::BitAnd : Op::BitOr, ScalarType::boolean(),
+                                      byHalves(isEqual ? Op::Equal : Op::NotEqual)));
+  } else {
+    writer.cutOff("the arithmetic on 128 bits");
+  }
+}
+
+/// The operator of a predicate, whatever that says of signs and of NaNs.
+static Op operatorOf(CmpInst::Predicate predicate) {
+  StringRef name = CmpInst::getPredicateName(predicate).take_back(2);
+  return name == "lt"   ? Op::Less
+         : name == "le" ? Op::LessEqual
+         : name == "gt" ? Op::Greater
+         : name == "ge" ? Op::GreaterEqual
+         : name == "eq" ? Op::Equal
+                        : Op::NotEqual;
+}
+
+/// The operators of C are false for a NaN, except `!=`.
+Register FunctionTranslator::compareReals(CmpInst::Predicate predicate, ScalarType type, Register a, Register b) {
+  constexpr ScalarType Truth = ScalarType::boolean();
+  if (predicate == CmpInst::FCMP_FALSE || predicate == CmpInst::FCMP_TRUE)
+    return writer.constant(predicate == CmpInst::FCMP_TRUE);
+  if (CmpInst::isUnordered(predicate))
+    return writer.compute(Op::Not, Truth, compareReals(CmpInst::getInversePredicate(predicate), type, a, b));
+  if (predicate == CmpInst::FCMP_ORD)
+    return writer.compute(Op::BitAnd, Truth,
+                          {writer.compute(Op::Equal, type, {a, a}), writer.compute(Op::Equal, type, {b, b})});
+  if (predicate == CmpInst::FCMP_ONE)
+    return writer.compute(Op::BitOr, Truth,
+                          {writer.compute(Op::Less, type, {a, b}), writer.compute(Op::Greater, type, {a, b})});
+  return writer.compute(operatorOf(predicate), type, {a, b});
+}
+
+/// Numbers without a sign keep their order when they are extended with one, so they need no conversion.
+void FunctionTranslator::compare(CmpInst &comparison) {
+  Operand a = operandOf(comparison.getOperand(0)), b = operandOf(comparison.getOperand(1));
+  if (comparison.isFPPredicate())
+    return define(&comparison, compareReals(comparison.getPredicate(), a.type, a.in, b.in));
+  ScalarType type = comparison.isUnsigned() ? ScalarType{64, false} : a.type;
+  define(&comparison, writer.compute(operatorOf(comparison.getPredicate()), type, {a.in, b.in}));
+}
+
+/// The bits of a number of another type go through memory.
+void FunctionTranslator::reinterpret(CastInst &cast) {
+  Registers given = registersOf(cast.getOperand(0)), results;
+  if (cast.getType()->isPointerTy())
+    return define(&cast, given);
+  auto bytes = static_cast<int64_t>(std::max(whole.layout.getTypeAllocSize(cast.getSrcTy()).getFixedValue(),
+                                             whole.layout.getTypeAllocSize(cast.getDestTy()).getFixedValue()));
+  Register room = declare(addTemporary(bytes), bytes);
+  for (auto [part, value] : zip(partsOf(cast.getSrcTy()), given))
+    writer.store(room, part, value);
+  for (Part part : partsOf(cast.getDestTy()))
+    results.push_back(writer.load(room, part));
+  writer.emit({.code = Code::Release, .from = {room}});
+  define(&cast, results);
+}
+
+void FunctionTranslator::convert(CastInst &cast) {
+  Operand given = operandOf(cast.getOperand(0));
+  ScalarType to = typeOf(&cast);
+  auto asUnsigned = [&] { return Operand{writer.convert(given, withoutSign(given.type)), withoutSign(given.type)}; };
+  switch (cast.getOpcode()) {
+  case CastInst::ZExt:
+  case CastInst::UIToFP:
+  case CastInst::IntToPtr:
+    return define(&cast, writer.convert(asUnsigned(), to));
+  case CastInst::SExt:
+    return define(&cast, given.type.width == 1 ? writer.compute(Op::Negate, to, given.in) : given.in);
+  case CastInst::FPToUI:
+    return define(&cast, writer.convert({writer.convert(given, withoutSign(to)), withoutSign(to)}, to));
+  case CastInst::PtrToInt:
+    // As a number, a pointer to a member can reach its whole object.
+    return define(
+        &cast,
+        writer.produce(
+            {.code = Code::Compute, .op = Op::Convert, .from = {given.in}, .type = to, .operandType = given.type}));
+  case CastInst::Trunc:
+    // The byte of a truth value is 0 or 1, and a test for 0 leaves an input open.
+    if (to.width == 1 && given.type.width != 8)
+      given.in = writer.compute(Op::BitAnd, given.type, {given.in, writer.constant(1)});
+    [[fallthrough]];
+  default:
+    define(&cast, writer.convert(given, to));
+  }
+}
+
+/// Translates `extractvalue` and `insertvalue`.
+void FunctionTranslator::accessElement(llvm::Instruction &access, ArrayRef<unsigned> path) {
+  llvm::Type *type = access.getOperand(0)->getType();
+  size_t first = 0;
+  for (unsigned position : path) {
+    for (unsigned earlier = 0; earlier < position; ++earlier)
+      first += partsOf(GetElementPtrInst::getTypeAtIndex(type, earlier)).size();
+    type = GetElementPtrInst::getTypeAtIndex(type, position);
+  }
+  Registers all = registersOf(access.getOperand(0));
+  if (isa<ExtractValueInst>(access))
+    return define(&access, ArrayRef(all).slice(first, partsOf(type).size()));
+  llvm::copy(registersOf(access.getOperand(1)), all.begin() + first);
+  define(&access, all);
+}
+
+} // namespace tenon::seq::bitcode

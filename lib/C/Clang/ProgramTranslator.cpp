@@ -1,0 +1,298 @@
+//===- ProgramTranslator.cpp - Modules to one program ---------------------===//
+
+#include "ProgramTranslator.h"
+
+#include "Externals.h"
+#include "FunctionTranslator.h"
+
+#include "tenon/C/Machine/Gap.h"
+#include "tenon/C/Read/FloatingPoint.h"
+
+#include "llvm/IR/Constants.h"
+#include "llvm/IR/Instructions.h"
+#include "llvm/IR/Operator.h"
+
+using namespace llvm;
+
+namespace tenon::seq::bitcode {
+
+using ValueKind = bytecode::Value::Kind;
+
+static bytecode::Value openValue(Gap::Kind why) {
+  return {static_cast<int64_t>(why), ValueKind::Open};
+}
+
+ProgramTranslator::ProgramTranslator(const Linkage &linkage, SourceMap &sources, DiagnosticEngine &diagnostics)
+    : linkage(linkage), layout(linkage.modules().front()->getDataLayout()), sources(sources), types(program, sources),
+      library(program, libraryExtension(), diagnostics), reached(linkage.reached()) {}
+
+int64_t ProgramTranslator::lacks(const Twine &description) {
+  code.lacking.push_back(description.str());
+  return std::ssize(code.lacking);
+}
+
+//===-- Functions ---------------------------------------------------------===//
+
+/// The name with its class, but without namespaces and the arguments of templates.
+static std::string shownName(const DISubprogram &function) {
+  auto plain = [](StringRef name) { return name.starts_with("operator") ? name : name.split('<').first; };
+  const auto *owner = dyn_cast_or_null<DICompositeType>(function.getScope());
+  if (owner && owner->getName().empty() && function.getName().starts_with("operator()"))
+    return "a lambda";
+  return (owner ? plain(owner->getName()) + "::" : Twine()).concat(plain(function.getName())).str();
+}
+
+FunctionId ProgramTranslator::functionFor(llvm::Function *function) {
+  auto [entry, isNew] = ids.try_emplace(function, program.functions.size());
+  if (!isNew)
+    return entry->second;
+  pending.push_back(function);
+  Function &made = program.functions.emplace_back();
+  const DISubprogram *debug = function->getSubprogram();
+  made.name = debug ? shownName(*debug) : demangledName(function->getName());
+  // What the compiler has written, such as a constructor that copies, has no statements to show.
+  bool isMadeUp = debug && debug->isArtificial() && debug->getDeclaration();
+  made.isSystem = !debug || !sources.has(debug->getFile()) || isMadeUp;
+  made.isSynchronized =
+      StringRef(demangledName(function->getName())).starts_with("std::") && !StringRef(made.name).contains("atomic");
+  made.isAtomic = function->getName().starts_with("__VERIFIER_atomic_");
+  made.range = debug ? sources.lineAt(debug->getFile(), debug->getLine()) : SMRange();
+  return entry->second;
+}
+
+/// A pointer to a function without a body leads to one that only calls it, so that there is one way to make such calls.
+FunctionId ProgramTranslator::addressedFunction(llvm::Function *function) {
+  if (function->isDeclaration()) {
+    auto isSame = [&](GlobalValue *other) { return other->isDeclaration() && other->getName() == function->getName(); };
+    if (const auto *first = find_if(reached, isSame); first != reached.end() && isa<llvm::Function>(*first))
+      function = cast<llvm::Function>(*first);
+    llvm::Function *&thunk = thunks[function];
+    if (!thunk) {
+      thunk =
+          llvm::Function::Create(function->getFunctionType(), GlobalValue::PrivateLinkage, "", function->getParent());
+      BasicBlock *block = BasicBlock::Create(thunk->getContext(), "", thunk);
+      CallInst *call =
+          CallInst::Create(function, to_vector_of<llvm::Value *>(make_pointer_range(thunk->args())), "", block);
+      ReturnInst::Create(thunk->getContext(), call->getType()->isVoidTy() ? nullptr : call, block);
+      program.functions[functionFor(thunk)].name = demangledName(function->getName());
+    }
+    function = thunk;
+  }
+  addressed.insert(functionFor(function));
+  return functionFor(function);
+}
+
+/// The `pthread_exit` of the library does not unwind the stack. A call has a cleanup if it is an `invoke`.
+bool ProgramTranslator::mayHaveCleanups(llvm::Function *function) const {
+  SetVector<llvm::Function *> callers;
+  callers.insert(function);
+  for (size_t next = 0; next < callers.size(); ++next)
+    for (auto *other : make_filter_range(reached, IsaPred<llvm::Function>))
+      for (BasicBlock &block : *cast<llvm::Function>(other))
+        for (llvm::Instruction &instruction : block) {
+          auto *call = dyn_cast<CallBase>(&instruction);
+          auto *callee = call ? dyn_cast<GlobalValue>(call->getCalledOperand()) : nullptr;
+          if (callee ? linkage.resolve(callee) != callers[next]
+                     : !call || call->isInlineAsm() || call->getFunctionType() != callers[next]->getFunctionType())
+            continue;
+          if (isa<InvokeInst>(call))
+            return true;
+          callers.insert(cast<llvm::Function>(other));
+        }
+  return false;
+}
+
+//===-- Variables and constants -------------------------------------------===//
+
+VarId ProgramTranslator::addVariable(StringRef name, const DIType *type, int64_t bytes, int64_t alignment) {
+  TypeId shape = type ? types.layoutOf(type) : types.bytes(bytes);
+  auto id = static_cast<VarId>(program.variables.size());
+  Variable &variable = program.variables.emplace_back();
+  variable.name = name;
+  variable.isHidden = name.empty();
+  variable.isAddressed = true;
+  variable.type = program.types[shape].scalar;
+  if (program.types[shape].kind != ObjectType::Kind::Scalar) {
+    variable.isAggregate = true;
+    variable.layout = shape;
+    variable.length = static_cast<uint64_t>(program.types[shape].cells);
+  }
+  storage[id] = {bytes, alignment};
+  return id;
+}
+
+VarId ProgramTranslator::variableFor(GlobalVariable *global) {
+  if (auto known = ids.find(global); known != ids.end())
+    return known->second;
+  const DIGlobalVariable *debug = debugInfoOf(*global);
+  VarId id = addVariable(debug ? debug->getName() : "", debug ? debug->getType() : nullptr,
+                         static_cast<int64_t>(layout.getTypeAllocSize(global->getValueType())),
+                         static_cast<int64_t>(global->getAlign().valueOrOne().value()));
+  Variable &variable = program.variables[id];
+  variable.isThreadLocal = global->isThreadLocal();
+  variable.isLiteral = global->isConstant();
+  variable.range = debug ? sources.lineAt(debug->getFile(), debug->getLine()) : SMRange();
+  pending.push_back(global);
+  return ids[global] = id;
+}
+
+bytecode::Value ProgramTranslator::addressOf(GlobalValue *named) {
+  GlobalValue *global = linkage.resolve(named);
+  if (auto *function = dyn_cast<llvm::Function>(global)) {
+    if (!function->hasExternalWeakLinkage() || isModelled(function->getName()))
+      return {addressedFunction(function), ValueKind::Function};
+    // Only a variable of another file could have an initializer for each thread. Other weak names may be in a library.
+    return function->getName().starts_with("_ZTH") ? bytecode::Value() : openValue(Gap::Kind::Foreign);
+  }
+  auto *variable = dyn_cast<GlobalVariable>(global);
+  VarId id = !variable                   ? None
+             : variable->isDeclaration() ? library.variable(variable->getName())
+                                         : variableFor(variable);
+  return id == None ? openValue(Gap::Kind::Foreign) : bytecode::Value::pointer(id + 1);
+}
+
+bytecode::Value ProgramTranslator::valueOf(Constant *constant) {
+  if (isa<UndefValue>(constant))
+    return {0, ValueKind::Unset};
+  if (constant->isNullValue())
+    return {};
+  if (auto *integer = dyn_cast<ConstantInt>(constant))
+    return {integer->getBitWidth() == 1 ? 1 : integer->getSExtValue()};
+  if (auto *real = dyn_cast<ConstantFP>(constant)) {
+    APFloat value = real->getValueAPF();
+    bool isInexact = false;
+    value.convert(APFloat::IEEEdouble(), APFloat::rmNearestTiesToEven, &isInexact);
+    return {bitsOf(value.convertToDouble())};
+  }
+  if (auto *global = dyn_cast<GlobalValue>(constant))
+    return addressOf(global);
+  auto *computed = dyn_cast<ConstantExpr>(constant);
+  if (computed && computed->isCast() && layout.getTypeSizeInBits(computed->getType()) == 64 &&
+      layout.getTypeSizeInBits(computed->getOperand(0)->getType()) == 64)
+    return valueOf(computed->getOperand(0));
+  APInt offset(64, 0);
+  if (auto *path = dyn_cast<GEPOperator>(constant); path && path->accumulateConstantOffset(layout, offset)) {
+    bytecode::Value base = valueOf(computed->getOperand(0));
+    if (base.kind == ValueKind::Number)
+      return {(offset + base.bits).getSExtValue()};
+    if (base.kind != ValueKind::Function)
+      return base.kind == ValueKind::Pointer ? base.movedBy(offset.getSExtValue()) : base;
+  }
+  return openValue(Gap::Kind::Address);
+}
+
+/// The bytes that an initializer leaves undefined are 0, as all padding of a global variable is.
+void ProgramTranslator::addInitialValues(Constant *constant, int64_t offset,
+                                         std::vector<bytecode::Bytecode::InitialValue> &values) {
+  if (constant->isNullValue() || isa<UndefValue>(constant))
+    return;
+  llvm::Type *type = constant->getType();
+  if (type->isAggregateType()) {
+    for (unsigned i = 0; Constant *element = constant->getAggregateElement(i); ++i)
+      addInitialValues(element, offset + offsetOfElement(type, i, layout), values);
+    return;
+  }
+  std::optional<Parts> parts = partsOf(type, *this);
+  if (!parts)
+    return values.push_back({offset, 1, openValue(Gap::Kind::Bytes)});
+  for (auto [part, value] : zip(*parts, scalarsOf(constant)))
+    values.push_back({offset + part.offset, part.size(), inMemory(valueOf(value), part.type, /*isMath=*/false)});
+}
+
+//===-- The whole ---------------------------------------------------------===//
+
+/// Returns `argv`. Its last element is also the environment, which is empty.
+VarId ProgramTranslator::addArguments(ArrayRef<std::string> arguments) {
+  std::vector<std::string> words{"a.out"};
+  append_range(words, arguments);
+  VarId table = addVariable("", nullptr, 8 * (std::ssize(words) + 1), 8);
+  for (auto [i, word] : enumerate(words)) {
+    VarId text = addVariable("argv[" + std::to_string(i) + "]", nullptr, std::ssize(word) + 1, 1);
+    for (auto [position, letter] : enumerate(word))
+      storage[text].initial.push_back({static_cast<int64_t>(position), 1, {static_cast<signed char>(letter)}});
+    storage[table].initial.push_back({8 * static_cast<int64_t>(i), 8, bytecode::Value::pointer(text + 1)});
+  }
+  return table;
+}
+
+void ProgramTranslator::addUnwinder() {
+  unwinding = static_cast<FunctionId>(program.functions.size());
+  program.functions.emplace_back().isSystem = true;
+  CodeWriter writer(*this, unwinding);
+  writer.emit({.code = bytecode::Code::Unwind});
+  writer.finish();
+}
+
+/// A program begins in a function that runs the constructors, `main` and `exit`.
+void ProgramTranslator::addEntry(ArrayRef<std::string> arguments) {
+  auto *main = cast<llvm::Function>(linkage.resolve(linkage.definitionOf("main")));
+  FunctionId own = functionFor(main);
+  program.entry = static_cast<FunctionId>(program.functions.size());
+  program.functions.push_back(Function(program.functions[own]));
+  program.functions.back().isSystem = true;
+  program.takesArguments = any_of(main->args(), [](Argument &word) {
+    auto *slot = word.hasOneUse() ? dyn_cast<StoreInst>(word.user_back()) : nullptr;
+    return !slot || !slot->getPointerOperand()->hasOneUse();
+  });
+
+  CodeWriter writer(*this, program.entry);
+  for (const std::unique_ptr<Module> &module : linkage.modules())
+    for (const GlobalVariable &global : module->globals())
+      for (StringRef section : {".preinit_array", ".init_array", ".fini_array", ".ctors", ".dtors"})
+        if (global.getSection().starts_with(section))
+          writer.cutOff("the section `" + section + "`");
+  for (llvm::Function *destructor : linkage.destructors())
+    writer.callLibrary("atexit", {{writer.give(addressOf(destructor)), types.pointer()}});
+  auto call = [&](llvm::Function *callee) {
+    bytecode::Value table = bytecode::Value::pointer(addArguments(arguments) + 1);
+    int64_t count = std::ssize(arguments) + 1;
+    bytecode::Instruction made{.code = bytecode::Code::Call, .isDiscarded = true, .constant = functionFor(callee)};
+    for (size_t i = 0; i < callee->arg_size() + callee->isVarArg(); ++i)
+      made.from.push_back(writer.give(i == 0 ? bytecode::Value{count} : table.movedBy(i == 1 ? 0 : 8 * count)));
+    writer.produce(std::move(made));
+  };
+  for_each(linkage.constructors(), call);
+  call(main);
+  writer.callLibrary("__end_program", {});
+  writer.emit({.code = bytecode::Code::Unsupported});
+  writer.finish();
+  code.start = code.routines[program.entry].entry;
+}
+
+void ProgramTranslator::translatePending() {
+  for (size_t next = 0; next < pending.size(); ++next) {
+    if (auto *function = dyn_cast<llvm::Function>(pending[next])) {
+      FunctionTranslator(*this, *function).run();
+    } else {
+      auto *variable = cast<GlobalVariable>(pending[next]);
+      addInitialValues(variable->getInitializer(), 0, storage[ids.lookup(variable)].initial);
+    }
+  }
+}
+
+std::unique_ptr<Program> ProgramTranslator::run(ArrayRef<std::string> arguments) {
+  program.startsThreads = program.hasPointerCasts = true;
+  program.readsErrno = any_of(reached, [](GlobalValue *used) { return used->getName() == "__errno_location"; });
+  addUnwinder();
+  addEntry(arguments);
+  translatePending();
+  library.finish();
+  append_range(program.pointedFunctions, addressed);
+  code = compile(program, bytecode::Purpose::Search, std::move(code));
+  for (auto &[variable, own] : storage)
+    code.storage[variable] = std::move(own);
+
+  auto uses = [&](ThreadPrimitive primitive, bool onlyOwn) {
+    return any_of(code.instructions, [&](const bytecode::Instruction &now) {
+      return now.code == bytecode::Code::Thread && now.constant == static_cast<int64_t>(primitive) &&
+             (!onlyOwn || program.functions[now.function].isOwn());
+    });
+  };
+  program.startsThreads = uses(ThreadPrimitive::Start, /*onlyOwn=*/false);
+  program.hasThreads = program.startsThreads || uses(ThreadPrimitive::Await, /*onlyOwn=*/false) ||
+                       uses(ThreadPrimitive::Begin, /*onlyOwn=*/true);
+  program.translated = std::make_shared<const bytecode::Bytecode>(std::move(code));
+  return std::move(result);
+}
+
+} // namespace tenon::seq::bitcode

@@ -1,0 +1,84 @@
+//===- SourceMap.cpp - From lines and columns to the user's text ----------===//
+
+#include "SourceMap.h"
+
+#include "tenon/Support/Input.h"
+
+#include "llvm/IR/DebugInfoMetadata.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Path.h"
+
+using namespace llvm;
+
+namespace tenon::seq::bitcode {
+
+std::string SourceMap::keyOf(StringRef path) {
+  if (std::string real = realPathOf(path); !real.empty())
+    return real;
+  // An editor may have a text that is not saved yet.
+  SmallString<128> absolute(path);
+  (void)sys::fs::make_absolute(absolute);
+  sys::path::remove_dots(absolute, /*remove_dot_dot=*/true);
+  return std::string(absolute);
+}
+
+void SourceMap::add(StringRef path, StringRef text) {
+  auto [entry, isNew] = files.try_emplace(keyOf(path));
+  if (!isNew)
+    return;
+  std::string folder = keyOf(".") + "/";
+  StringRef shown = entry->getKey();
+  if (!shown.consume_front(folder) || sources.getNumBuffers() == 0)
+    shown = path;
+  entry->second.buffer = sources.AddNewSourceBuffer(MemoryBuffer::getMemBufferCopy(text, shown), SMLoc());
+}
+
+SourceMap::File *SourceMap::fileOf(const DIFile *file) {
+  if (!file)
+    return nullptr;
+  auto [entry, isNew] = known.try_emplace(file);
+  if (isNew) {
+    SmallString<128> path(file->getFilename());
+    sys::fs::make_absolute(file->getDirectory(), path);
+    if (auto found = files.find(keyOf(path)); found != files.end())
+      entry->second = &found->second;
+  }
+  return entry->second;
+}
+
+SMLoc SourceMap::at(const File *file, unsigned line, unsigned column) {
+  SMLoc start = file && line ? sources.FindLocForLineAndColumn(file->buffer, line, 1) : SMLoc();
+  if (!start.isValid())
+    return start;
+  const char *end = sources.getMemoryBuffer(file->buffer)->getBufferEnd();
+  StringRef text = StringRef(start.getPointer(), end - start.getPointer()).split('\n').first;
+  return SMLoc::getFromPointer((column ? text.substr(column - 1) : text.ltrim()).data());
+}
+
+SMLoc SourceMap::at(StringRef path, unsigned line, unsigned column) {
+  auto found = files.find(keyOf(path));
+  return found == files.end() ? SMLoc() : at(&found->second, line, column);
+}
+
+SMRange SourceMap::lineAt(const DIFile *file, unsigned line) {
+  SMLoc start = at(fileOf(file), line, 0);
+  return {start, start};
+}
+
+SourceMap::Spot SourceMap::spotOf(const DILocation *location) {
+  File *file = location ? fileOf(location->getFile()) : nullptr;
+  SMLoc place = file ? at(file, location->getLine(), location->getColumn()) : SMLoc();
+  if (!place.isValid())
+    return {};
+  if (!file->phrases)
+    file->phrases.emplace(sources.getMemoryBuffer(file->buffer)->getBuffer());
+  Phrase found = file->phrases->around(place.getPointer());
+  StringRef phrase = found.text;
+  if (found.isInHead)
+    conditions.insert(phrase.begin());
+  SMLoc end = SMLoc::getFromPointer(phrase.end());
+  return {{SMLoc::getFromPointer(phrase.begin()), end},
+          {SMLoc::getFromPointer(std::clamp(place.getPointer(), phrase.begin(), phrase.end())), end}};
+}
+
+} // namespace tenon::seq::bitcode

@@ -1,0 +1,1 @@
+tenon_add_library(CProject OPTIMIZE g DEPENDS Support CRead CClang)

@@ -1,0 +1,150 @@
+//===- CompilationDatabase.cpp - compile_commands.json --------------------===//
+
+#include "tenon/C/Project/CompilationDatabase.h"
+
+#include "DefinedNames.h"
+
+#include "tenon/C/Project/CompilerFlags.h"
+#include "tenon/Support/Input.h"
+#include "tenon/Support/InputFormat.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/Support/CommandLine.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/JSON.h"
+#include "llvm/Support/Path.h"
+#include "llvm/Support/StringSaver.h"
+
+using namespace llvm;
+
+namespace tenon::seq {
+
+static constexpr StringLiteral DatabaseName = "compile_commands.json";
+
+static std::string joinedPath(StringRef folder, StringRef path) {
+  SmallString<128> whole(sys::path::is_absolute(path) ? "" : folder);
+  sys::path::append(whole, path);
+  return std::string(whole);
+}
+
+/// `home` is the folder of the database. The path of the result is empty if the file is not there.
+static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef home) {
+  std::string folder, file;
+  std::optional<std::string> command;
+  std::optional<std::vector<std::string>> arguments;
+  json::Path::Root root("an entry");
+  json::ObjectMapper members(entry, root);
+  if (!members || !members.map("directory", folder) || !members.map("file", file) || !members.map("command", command) ||
+      !members.map("arguments", arguments))
+    return root.getError();
+  if (!command && !arguments)
+    return problem("the entry for '" + file + "' has neither `command` nor `arguments`");
+  folder = joinedPath(home, folder);
+
+  BumpPtrAllocator memory;
+  StringSaver saver(memory);
+  SmallVector<const char *> words;
+  if (arguments)
+    append_range(words, map_range(*arguments, std::mem_fn(&std::string::c_str)));
+  else
+    cl::TokenizeGNUCommandLine(*command, saver, words);
+  if (Error error =
+          cl::ExpansionContext(memory, cl::TokenizeGNUCommandLine).setCurrentDir(folder).expandResponseFiles(words))
+    return error;
+  return TranslationUnit{realPathOf(joinedPath(folder, file)), meaningfulFlags(to_vector_of<StringRef>(words), folder)};
+}
+
+Expected<CompilationDatabase> CompilationDatabase::load(StringRef given) {
+  std::string path = sys::fs::is_directory(given) ? joinedPath(given, DatabaseName) : given.str();
+  auto wrong = [&](const Twine &why) { return problem("cannot read '" + path + "': " + why); };
+  ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = readInput(path);
+  if (!buffer)
+    return wrong(buffer.getError().message() + "; CMake writes a database with -DCMAKE_EXPORT_COMPILE_COMMANDS=ON");
+  StringRef text = (*buffer)->getBuffer();
+  text.consume_front("\xef\xbb\xbf");
+  Expected<json::Value> parsed = json::parse(text);
+  if (!parsed)
+    return wrong(toString(parsed.takeError()));
+  if (!parsed->getAsArray())
+    return wrong("it is no array of commands");
+  CompilationDatabase database;
+  StringSet<> known;
+  for (const json::Value &entry : *parsed->getAsArray()) {
+    Expected<TranslationUnit> unit = unitOfEntry(entry, sys::path::parent_path(path));
+    if (!unit)
+      return wrong(toString(unit.takeError()));
+    if (isCFile(unit->path) && known.insert(unit->path).second)
+      database.units.push_back(std::move(*unit));
+  }
+  if (database.units.empty())
+    return wrong("it lists no file of C or C++ that exists; has the project been moved?");
+  return database;
+}
+
+std::string CompilationDatabase::findFor(StringRef source) {
+  for (StringRef folder = source; !(folder = sys::path::parent_path(folder)).empty();)
+    for (const std::string &place : {folder.str(), joinedPath(folder, "build")})
+      if (auto database = expectedToStdOptional(load(joinedPath(place, DatabaseName)));
+          database && database->lists(source))
+        return place;
+  return "";
+}
+
+TranslationUnit CompilationDatabase::unitFor(StringRef path) const {
+  std::string real = realPathOf(path);
+  auto nearness = [&](const TranslationUnit &unit) {
+    return std::tuple(unit.path == real, isCxxFile(unit.path) == isCxxFile(path),
+                      std::ranges::mismatch(unit.path, real).in1 - unit.path.begin());
+  };
+  const TranslationUnit &nearest = *std::ranges::max_element(units, {}, nearness);
+  if (nearest.path == real)
+    return {path.str(), nearest.flags};
+  TranslationUnit unit{path.str()};
+  copy_if(nearest.flags, std::back_inserter(unit.flags), [&](StringRef flag) {
+    return isCxxFile(nearest.path) == isCxxFile(path) || (!flag.contains("-std=") && !flag.starts_with("-x"));
+  });
+  // A library finds the headers beside its sources without a flag, but its test does not.
+  StringSet<> known;
+  auto addFolder = [&](StringRef folder) {
+    if (known.insert(folder).second)
+      unit.flags.push_back(("-I" + folder).str());
+  };
+  for (const TranslationUnit &other : units)
+    for (StringRef flag : other.flags)
+      if (flag.consume_front("-I"))
+        addFolder(flag);
+  for (const TranslationUnit &other : units)
+    if (StringRef folder = sys::path::parent_path(other.path); known.insert(folder).second)
+      unit.flags.push_back(("-iquote" + folder).str());
+  return unit;
+}
+
+bool CompilationDatabase::lists(StringRef path) const {
+  return is_contained(map_range(units, std::mem_fn(&TranslationUnit::path)), realPathOf(path));
+}
+
+std::vector<TranslationUnit> CompilationDatabase::definersOf(StringRef name) {
+  if (!definers) {
+    definers.emplace();
+    for (auto [position, unit] : enumerate(units))
+      if (auto text = MemoryBuffer::getFile(unit.path))
+        for (StringRef defined : namesDefinedIn((*text)->getBuffer()))
+          (*definers)[defined].push_back(position);
+  }
+  std::vector<TranslationUnit> found;
+  for (size_t position : definers->lookup(name))
+    found.push_back(units[position]);
+  return found;
+}
+
+std::vector<TranslationUnit> CompilationDatabase::companionsOf(ArrayRef<std::string> headers) const {
+  StringSet<> stems;
+  for (StringRef header : headers)
+    stems.insert(sys::path::stem(header));
+  std::vector<TranslationUnit> found;
+  copy_if(units, std::back_inserter(found),
+          [&](const TranslationUnit &unit) { return stems.contains(sys::path::stem(unit.path)); });
+  return found;
+}
+
+} // namespace tenon::seq

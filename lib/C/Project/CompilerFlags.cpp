@@ -1,0 +1,134 @@
+//===- CompilerFlags.cpp - The flags of gcc and clang ---------------------===//
+
+#include "tenon/C/Project/CompilerFlags.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SmallString.h"
+#include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Path.h"
+
+using namespace llvm;
+
+namespace tenon::seq {
+
+namespace {
+
+struct FlagWithValue {
+  enum class Use : uint8_t { Dropped, Text, Path, Header };
+  StringLiteral name;
+  Use use = Use::Dropped;
+};
+
+} // namespace
+
+/// The value follows the name at once, or is the next word. A name stands before those with which it begins.
+static constexpr FlagWithValue FlagsWithValues[] = {
+    {"-D", FlagWithValue::Use::Text},
+    {"-U", FlagWithValue::Use::Text},
+    {"-x", FlagWithValue::Use::Text},
+    {"-I", FlagWithValue::Use::Path},
+    {"-isystem", FlagWithValue::Use::Path},
+    {"-iquote", FlagWithValue::Use::Path},
+    {"-idirafter", FlagWithValue::Use::Path},
+    {"-include-pch"},
+    {"-include", FlagWithValue::Use::Header},
+    {"-imacros", FlagWithValue::Use::Header},
+    {"--sysroot=", FlagWithValue::Use::Path},
+    {"-L"},
+    {"-l"},
+    {"-MF"},
+    {"-MT"},
+    {"-MQ"},
+    {"-Xclang"},
+    {"-Xlinker"},
+    {"-Xassembler"},
+    {"-mllvm"},
+};
+
+/// Each of these may also be turned off by `-fno-`.
+static constexpr StringLiteral MeaningfulFeatures[] = {"builtin",         "char8_t",
+                                                       "common",          "elide-constructors",
+                                                       "exceptions",      "gnu89-inline",
+                                                       "ms-extensions",   "openmp",
+                                                       "pack-struct",     "rtti",
+                                                       "short-enums",     "short-wchar",
+                                                       "signed-char",     "wrapv",
+                                                       "strict-overflow", "threadsafe-statics",
+                                                       "unsigned-char",   "sized-deallocation",
+                                                       "aligned-new"};
+
+static const FlagWithValue *flagWithValue(StringRef word) {
+  const auto *found = find_if(FlagsWithValues, [&](const FlagWithValue &flag) { return word.starts_with(flag.name); });
+  return found == std::end(FlagsWithValues) ? nullptr : found;
+}
+
+static bool isMeaningful(StringRef word) {
+  if (word.consume_front("-fno-") || word.consume_front("-f"))
+    return is_contained(MeaningfulFeatures, word.split('=').first);
+  // The last ones define macros that say which instructions there are.
+  return is_contained({"-pthread", "-ansi", "-trigraphs", "-nostdinc", "-nostdinc++", "-m32", "-mx32", "-mcx16"},
+                      word) ||
+         any_of(std::array{"-std=", "--std=", "-stdlib=", "-march=", "-msse", "-mssse", "-mavx", "-mbmi", "-mfma",
+                           "-maes", "-mpclmul", "-mpopcnt", "-mlzcnt"},
+                [&](StringRef start) { return word.starts_with(start); });
+}
+
+size_t lengthOfCompilerFlag(ArrayRef<StringRef> words) {
+  StringRef word = words.front();
+  if (const FlagWithValue *flag = flagWithValue(word))
+    return word == flag->name && words.size() > 1 ? 2 : 1;
+  bool isOfFamily = word.size() >= 2 && word[0] == '-' && StringRef("OWMfgm").contains(word[1]);
+  return isOfFamily || isMeaningful(word) ||
+         is_contained({"-c", "-w", "-pipe", "-pedantic", "-pedantic-errors", "-static", "-rdynamic", "-no-pie"}, word);
+}
+
+/// Replaces the long names of flags, and takes those apart that are only passed on to the preprocessor.
+static SmallVector<StringRef> inUsualSpelling(ArrayRef<StringRef> words) {
+  constexpr std::pair<StringLiteral, StringLiteral> LongNames[] = {{"--define-macro", "-D"},
+                                                                   {"--undefine-macro", "-U"},
+                                                                   {"--include-directory", "-I"},
+                                                                   {"--include", "-include"},
+                                                                   {"--imacros", "-imacros"}};
+  SmallVector<StringRef> usual;
+  for (StringRef word : words) {
+    auto [name, value] = word.split('=');
+    const auto *known = find_if(LongNames, [name = name](const auto &one) { return one.first == name; });
+    if (word.consume_front("-Wp,"))
+      word.split(usual, ',');
+    else if (known != std::end(LongNames) && !value.empty())
+      usual.append({known->second, value});
+    else if (word != "-Xpreprocessor")
+      usual.push_back(known == std::end(LongNames) ? word : StringRef(known->second));
+  }
+  return usual;
+}
+
+std::vector<std::string> meaningfulFlags(ArrayRef<StringRef> given, StringRef folder) {
+  using Use = FlagWithValue::Use;
+  SmallVector<StringRef> usual = inUsualSpelling(given);
+  ArrayRef<StringRef> words = usual;
+  std::vector<std::string> kept;
+  for (size_t length = 0; !(words = words.drop_front(length)).empty();) {
+    length =
+        words.front() == "-o" ? std::min<size_t>(words.size(), 2) : std::max<size_t>(lengthOfCompilerFlag(words), 1);
+    const FlagWithValue *flag = flagWithValue(words.front());
+    if (!flag && isMeaningful(words.front()))
+      kept.push_back(words.front().str());
+    StringRef value = !flag ? "" : length == 2 ? words[1] : words.front().drop_front(flag->name.size());
+    if (value.empty() || flag->use == Use::Dropped || (flag->name == "-x" && value != "c" && value != "c++"))
+      continue;
+    // With a dot in front, no path makes another flag of this one.
+    SmallString<128> path(sys::path::is_absolute(value) ? "" : folder.empty() ? "." : folder);
+    sys::path::append(path, value);
+    // A header that is not there is looked for in the folders of headers.
+    bool isPath = flag->use == Use::Path || (flag->use == Use::Header && (sys::fs::exists(path) || value[0] == '-'));
+    kept.push_back((flag->name + (isPath ? path.str() : value)).str());
+  }
+  return kept;
+}
+
+bool needsClang(StringRef flag) {
+  return flag != "-pthread" && !flag.ltrim('-').starts_with("std=");
+}
+
+} // namespace tenon::seq

@@ -1,0 +1,214 @@
+//===- ProgramReader.cpp - Which reader reads a program -------------------===//
+
+#include "tenon/C/Project/ProgramReader.h"
+
+#include "tenon/C/Project/CompilationDatabase.h"
+#include "tenon/C/Project/CompilerFlags.h"
+#include "tenon/Support/Advice.h"
+#include "tenon/Support/Input.h"
+#include "tenon/Support/InputFormat.h"
+#include "tenon/Support/Problem.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FileSystem.h"
+
+using namespace llvm;
+
+namespace tenon::seq {
+
+ProgramReader::ProgramReader(ReaderOptions given)
+    : options(std::move(given)), frontend(options.macros, options.folders) {
+  frontend.arguments = options.arguments;
+}
+
+/// What rules the built-in reader out before it has tried, if anything does.
+std::optional<std::string> ProgramReader::reasonForClang(ArrayRef<std::string> files) const {
+  if (any_of(files, isCxxFile))
+    return "C++";
+  if (!options.database.empty())
+    return "a compilation database";
+  if (auto flag = find_if(options.flags, needsClang); flag != options.flags.end())
+    return "the flag " + *flag;
+  return options.reader == Reader::Clang ? std::optional("--reader=clang") : std::nullopt;
+}
+
+/// The user's flags come last, so that they win. Those of one language are left out for the other.
+TranslationUnit ProgramReader::withOwnFlags(TranslationUnit unit) const {
+  for (const std::string &folder : options.folders)
+    append_range(unit.flags, meaningfulFlags({"-I", folder}, ""));
+  copy_if(options.flags, std::back_inserter(unit.flags),
+          [&](StringRef flag) { return !flag.contains("-std=") || flag.contains("++") == isCxxFile(unit.path); });
+  return unit;
+}
+
+const Program *ProgramReader::readBuiltIn(ArrayRef<std::string> files) {
+  if (options.overlay)
+    frontend.onHeaderLookup = [this](StringRef header) {
+      if (std::optional<std::string> text = options.overlay(header); text && !StringRef(*text).contains('\0'))
+        frontend.provideHeader(*text, header);
+    };
+  for (const std::string &file : files)
+    if (std::optional<std::string> text = options.overlay ? options.overlay(file) : std::nullopt)
+      frontend.parseText(*text, file);
+    else
+      frontend.parse(file);
+  return frontend.analyze(options.isMath);
+}
+
+const Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayRef<std::string> files, StringRef reason,
+                                          const Budget &budget) {
+  byClang = std::make_unique<ClangResult>();
+  choice = ("read by Clang " + Twine(clang.version) + (reason.empty() ? "" : ", since ") + reason).str();
+  ClangRequest request{{}, options.macros, options.arguments, options.overlay};
+  std::optional<CompilationDatabase> database;
+  if (!options.database.empty()) {
+    if (Error error = CompilationDatabase::load(options.database).moveInto(database)) {
+      byClang->diagnostics.error(SMRange(), toString(std::move(error)));
+      return nullptr;
+    }
+    auto complete = [this](std::vector<TranslationUnit> units) {
+      for (TranslationUnit &unit : units)
+        unit = withOwnFlags(std::move(unit));
+      return units;
+    };
+    request.definersOf = [&, complete](StringRef name) { return complete(database->definersOf(name)); };
+    request.companionsOf = [&, complete](ArrayRef<std::string> headers) {
+      return complete(database->companionsOf(headers));
+    };
+  }
+  for (const std::string &file : files)
+    request.units.push_back(withOwnFlags(database ? database->unitFor(file) : TranslationUnit{file}));
+  byClang->program = readWithClang(clang, request, byClang->sources, byClang->diagnostics, budget);
+  // A program has the same goals with either reader.
+  if (byClang->program)
+    byClang->program->hasThreads |= any_of(frontend.files(), std::mem_fn(&ast::CFile::hasThreads));
+  return byClang->program.get();
+}
+
+/// Clang can be given other texts for files, but only for those that exist.
+static Expected<ClangInstallation> clangFor(ArrayRef<std::string> files) {
+  for (const std::string &file : files)
+    if (!sys::fs::exists(file))
+      return problem("'" + file + "' has to be saved before Clang can read it");
+  return findClang();
+}
+
+/// C leaves these names to the compiler and its headers.
+static bool isReserved(StringRef name) {
+  return name.size() > 1 && name[0] == '_' && (name[1] == '_' || isUpper(name[1]));
+}
+
+/// The built-in reader has read the program, but perhaps other branches of it than a compiler would.
+const Program *ProgramReader::mindMacros(ArrayRef<std::string> files, const Budget &budget) {
+  const Program &own = frontend.program();
+  std::vector<std::string> names, defaults;
+  for (const CFrontend::MissingMacro &macro : frontend.missingMacros())
+    if (macro.name != "__cplusplus" && macro.name != "NDEBUG" &&
+        (!macro.isDefinedLater || macro.name.starts_with("__")))
+      (macro.isDefinedLater ? defaults : names).push_back(macro.name);
+  if (names.empty() && defaults.empty())
+    return &own;
+  Expected<ClangInstallation> clang = clangFor(files);
+  std::string obstacle = clang ? "" : toString(clang.takeError());
+  std::vector<std::string> defined;
+  if (!obstacle.empty())
+    copy_if(names, std::back_inserter(defined), isReserved);
+  // A name that the program defines in case of need is known in the end anyway, so Clang is asked without the program.
+  if (obstacle.empty() && !defaults.empty())
+    defined = definedMacros(*clang, withOwnFlags({"/dev/null"}), defaults, budget);
+  for (const std::string &file : files.take_front(obstacle.empty() && !names.empty() ? files.size() : 0)) {
+    TranslationUnit unit = withOwnFlags({file});
+    for (const auto &[name, value] : options.macros)
+      unit.flags.push_back("-D" + name + "=" + value);
+    append_range(defined, definedMacros(*clang, unit, names, budget));
+  }
+  if (budget.exceeded() != Budget::Limit::None)
+    return nullptr;
+  const auto *macro =
+      find_if(frontend.missingMacros(), [&](const auto &one) { return is_contained(defined, one.name); });
+  if (macro == frontend.missingMacros().end())
+    return &own;
+
+  bool needsProofs = options.isMath || (!own.startsThreads && own.takesInput());
+  if (obstacle.empty() && options.reader == Reader::Auto && !options.needsTrees && !needsProofs) {
+    const Program *program = readByClang(*clang, files, "the program tests `" + macro->name + "`", budget);
+    if (program || !diagnostics().hasErrors())
+      return program;
+    byClang.reset();
+    choice.clear();
+  }
+  Diagnostic &remark = frontend.diagnosticEngine().remark(
+      Warning::CompilerMacro, macro->test,
+      "`" + macro->name + "` is not defined here, but a real compiler " +
+          (obstacle.empty() ? "defines" : "may define") + " it, and may then compile other code");
+  if (std::string advice = optionAdvice("`tenon check --reader=clang` checks what Clang compiles"); !advice.empty())
+    remark.note(obstacle.empty() ? advice : obstacle);
+  return &own;
+}
+
+static std::optional<std::pair<std::string, unsigned>> lineOf(const Diagnostic &diagnostic, const SourceMgr &sources) {
+  unsigned buffer = diagnostic.range.isValid() ? sources.FindBufferContainingLoc(diagnostic.range.Start) : 0;
+  if (!buffer)
+    return std::nullopt;
+  return std::pair(realPathOf(sources.getMemoryBuffer(buffer)->getBufferIdentifier()),
+                   sources.FindLineNumber(diagnostic.range.Start, buffer));
+}
+
+/// The built-in reader has errors, which may be mistakes of the program or limits of that reader. Its messages stay if
+/// Clang objects to the same line or to no line in particular, or if only Clang needs a `main`.
+const Program *ProgramReader::retry(ArrayRef<std::string> files, const Budget &budget) {
+  DiagnosticEngine &own = frontend.diagnosticEngine();
+  std::vector<Diagnostic> errors = own.reported();
+  erase_if(errors, [](const Diagnostic &one) { return one.severity != Severity::Error; });
+  const Diagnostic &first = errors.front();
+  if (options.reader == Reader::BuiltIn || options.isMath || first.cause == ErrorCause::NoEntry ||
+      !first.range.isValid())
+    return nullptr;
+  Expected<ClangInstallation> clang = clangFor(files);
+  if (!clang) {
+    if (options.overlay) {
+      // An editor would show the remark at each slip of the pen.
+      consumeError(clang.takeError());
+      return nullptr;
+    }
+    own.remark(Warning::MissingClang, errors.back().range,
+               "if a compiler accepts this program, Tenon can read it with Clang")
+        .note(toString(clang.takeError()));
+    return nullptr;
+  }
+  if (const Program *program =
+          readByClang(*clang, files, "the built-in reader refuses the program (" + first.message + ")", budget))
+    return program;
+  auto line = lineOf(first, own.sourceManager());
+  if (any_of(byClang->diagnostics.all(), [&](const Diagnostic &other) {
+        bool agrees = !other.range.isValid() || lineOf(other, byClang->sources) == line;
+        return other.cause == ErrorCause::NoEntry || (first.cause != ErrorCause::OutsideSubset && agrees);
+      })) {
+    byClang.reset();
+    choice.clear();
+  }
+  return nullptr;
+}
+
+const Program *ProgramReader::read(ArrayRef<std::string> files, const Budget &budget) {
+  std::optional<std::string> reason = reasonForClang(files);
+  if (!reason)
+    return readBuiltIn(files) ? mindMacros(files, budget) : retry(files, budget);
+  DiagnosticEngine &own = frontend.diagnosticEngine();
+  for (const std::string &file : files)
+    if (std::error_code error =
+            options.overlay && options.overlay(file) ? std::error_code() : readInput(file).getError())
+      own.error(SMRange(), "cannot read '" + file + "': " + error.message());
+  if (options.reader == Reader::BuiltIn || options.isMath)
+    own.error(SMRange(), *reason + " needs Clang, and " + (options.isMath ? "--int=math" : "--reader=built-in") +
+                             " rules that out");
+  if (own.hasErrors())
+    return nullptr;
+  Expected<ClangInstallation> clang = clangFor(files);
+  if (clang)
+    return readByClang(*clang, files, "", budget);
+  own.error(SMRange(), *reason + " needs Clang, but " + toString(clang.takeError()));
+  return nullptr;
+}
+
+} // namespace tenon::seq

@@ -1,0 +1,164 @@
+//===- TranslatedJudge.cpp - A new version of what Clang has read ---------===//
+
+#include "PatchJudge.h"
+#include "TranslatedStatements.h"
+
+#include "tenon/C/Repair/RepairReport.h"
+#include "tenon/C/Run/BoundedChecker.h"
+#include "tenon/Support/Advice.h"
+#include "tenon/Support/Stopwatch.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon::seq {
+namespace sync {
+namespace {
+
+struct SurveyedVersion {
+  SurveyedVersion(TranslatedVersion version, const ThreadOptions &options, const Budget &budget)
+      : sources(version.sources), survey(surveyThreads(version.program, sources, options, budget)),
+        statements(version.program, survey) {}
+
+  const MemoryBuffer &firstFile() const { return *sources.getMemoryBuffer(sources.getMainFileID()); }
+
+  const SourceMgr &sources;
+  const ThreadSurvey survey;
+  const TranslatedStatements statements;
+};
+
+} // namespace
+
+static void refuse(Judgement &judgement, const std::string &why) {
+  judgement.addCost(why);
+  judgement.isTrivial = true;
+}
+
+static void compareStatements(const SurveyedVersion &old, const SurveyedVersion &now, Judgement &judgement) {
+  using enum TranslatedStatements::Effect;
+  bool hasNewMeans = false;
+  unsigned starts = 0;
+  for (const auto &[key, statement] : now.statements.all) {
+    bool isNew = statement.runningCopies > old.statements.lookup(key).runningCopies;
+    hasNewMeans |= isNew && key.second != "}";
+    starts += statement.effects & StartsThread ? statement.runningCopies : 0;
+    if (isNew && statement.effects & Quits && !old.statements.all.contains(key))
+      refuse(judgement, "it ends runs at `" + textOf(statement.range) + "`");
+  }
+  size_t costs = judgement.costs.size();
+  unsigned oldStarts = 0;
+  for (const auto &[key, statement] : old.statements.all) {
+    oldStarts += statement.effects & StartsThread ? statement.runningCopies : 0;
+    unsigned copies = now.statements.lookup(key).runningCopies;
+    if (copies >= statement.runningCopies || key.second == "}")
+      continue;
+    std::string quoted = "`" + textOf(statement.range) + "`";
+    bool works = statement.effects & (Stores | CallsOwn), isThere = now.statements.all.contains(key);
+    if (statement.effects & Asserts)
+      refuse(judgement, "the assertion " + quoted + (isThere ? " no longer runs" : " is changed or gone"));
+    else if (works && !hasNewMeans && !isThere)
+      refuse(judgement, "it only leaves out " + quoted);
+    else if (works && isThere && copies == 0)
+      refuse(judgement, quoted + " no longer runs");
+    else if (isThere && copies == 0)
+      judgement.addCost(quoted + " no longer runs");
+  }
+  if (starts < oldStarts)
+    refuse(judgement, "it starts threads at fewer places");
+  if (judgement.costs.size() == costs)
+    judgement.grounds.emplace_back("each assertion and each unchanged statement that was seen to run still runs");
+}
+
+static void compareHarms(const SurveyedVersion &old, const SurveyedVersion &now, Judgement &judgement) {
+  auto keyOf = [](const SurveyedVersion &version, ArrayRef<SMRange> calls) {
+    return version.statements.keyAt(calls.empty() ? SMLoc() : calls.front().Start);
+  };
+  size_t costs = judgement.costs.size();
+  for (const Symptom &stuck : now.survey.stuck)
+    if (none_of(old.survey.stuck, [&](const Symptom &was) { return keyOf(old, was.calls) == keyOf(now, stuck.calls); }))
+      refuse(judgement, "a thread can get stuck" + (stuck.calls.empty() ? "" : " at `" + textOf(stuck.calls[0]) + "`"));
+  for (const Exposure &exposure : now.survey.exposures) {
+    std::optional<unsigned> before;
+    for (const Exposure &was : old.survey.exposures)
+      if (keyOf(old, was.calls) == keyOf(now, exposure.calls))
+        before = std::max(before.value_or(0), was.locks);
+    // Where the fault has kept all runs away, nothing says how many locks there were.
+    bool isNew = !old.statements.all.contains(keyOf(now, exposure.calls));
+    if (!exposure.calls.empty() && (before || isNew) && exposure.locks > before.value_or(0))
+      refuse(judgement, (exposure.kind == Exposure::Kind::Callback ? "the callback `" : "the wait `") +
+                            textOf(exposure.calls.front()) + "` comes under a lock");
+  }
+  if (judgement.costs.size() == costs)
+    judgement.grounds.emplace_back("no thread gets stuck, and no callback or wait newly comes under a lock");
+}
+
+static Judgement judgeVersion(const SurveyedVersion &old, const SurveyedVersion &now, const SyncOptions &options) {
+  using enum Judgement::Standing;
+  Judgement judgement;
+  judgement.standing = !now.survey.symptoms.empty() ? Faulty : now.survey.isComplete ? Repaired : Unproved;
+  for (const std::string &symptom : describeSymptoms(now.survey, now.sources))
+    judgement.addCost("in the new text, " + symptom);
+  StringRef name = old.firstFile().getBufferIdentifier(), before = old.firstFile().getBuffer(),
+            after = now.firstFile().getBuffer();
+  if (before != after && is_contained(options.testFiles, name)) {
+    judgement.addCost("the new text changes " + name.str() + ", which is a test");
+    judgement.standing = Faulty;
+  }
+  if (judgement.standing == Unproved)
+    judgement.addCost("no violation was found in the new text, but not all of its runs could be followed");
+  if (judgement.standing != Repaired)
+    return judgement;
+
+  judgement.grounds = {describeProofs(now.survey)};
+  if (old.survey.canEnd && !now.survey.canEnd)
+    refuse(judgement, "the program can no longer end");
+  if (after.count("data-race") > before.count("data-race"))
+    refuse(judgement, "it marks a race as intended");
+  compareStatements(old, now, judgement);
+  compareHarms(old, now, judgement);
+  return judgement;
+}
+
+} // namespace sync
+
+MutationReport judgeTranslated(TranslatedVersion given, std::optional<TranslatedVersion> tried,
+                               const SyncOptions &options, const Budget &budget) {
+  using Standing = sync::Judgement::Standing;
+  Stopwatch watch;
+  sync::SurveyedVersion old(given, options.check, budget);
+  MutationReport report;
+  report.isSynchronization = true;
+  report.files = {{old.firstFile().getBufferIdentifier().str(), old.firstFile().getBuffer()}};
+  report.system = given.program.functions[given.program.entry].name;
+  report.notes = sync::describeSymptoms(old.survey, old.sources);
+  if (tried) {
+    sync::SurveyedVersion now(*tried, options.check, budget);
+    sync::Judgement judgement = sync::judgeVersion(old, now, options);
+    bool isRepaired = judgement.standing == Standing::Repaired;
+    if (isRepaired && (!judgement.isTrivial || options.allowsTrivial)) {
+      judgement.costs.emplace_back(
+          "only the built-in reader tells whether a constant, a loop or the order of starts and "
+          "joins has made the question easier, so look at that yourself");
+      report.repairs = {
+          sync::describePatch({{now.firstFile().getBuffer().str()}, {"take the given text"}}, judgement, report.files)};
+      report.verdict = Verdict::Holds;
+    } else if (judgement.standing == Standing::Unproved) {
+      report.summary = join(judgement.costs, "; ");
+    } else {
+      report.verdict = Verdict::Violated;
+      report.summary =
+          "no repair: " + join(judgement.costs, "; ") + (isRepaired ? optionAdvice(" (--allow-trivial takes it)") : "");
+    }
+  } else if (!old.survey.symptoms.empty()) {
+    report.verdict = Verdict::Violated;
+    report.summary = "no patch was searched, since patches need the built-in reader" +
+                     std::string(optionAdvice("; --try judges your own fix"));
+  } else {
+    sync::describeSoundProgram(old.survey, report);
+  }
+  report.statistics.seconds = watch.seconds();
+  return report;
+}
+
+} // namespace tenon::seq

@@ -1,0 +1,44 @@
+"""The server reads a test with the flags and files of its project, and with the texts that are not saved yet."""
+
+import json
+import pathlib
+import sys
+
+from client import Client, expect
+
+ROOT = pathlib.Path(sys.argv[1])
+for folder in ("build", "include", "test"):
+    (ROOT / folder).mkdir()
+(ROOT / "include/step.h").write_text("int step(int);\n")
+(ROOT / "step.cpp").write_text("#include <step.h>\nint step(int n) { return n + STEP; }\n")
+TEXT = "#include <cassert>\n#include <step.h>\nint main() {\n  assert(step(1) == 3);\n}\n"
+(ROOT / "test/main.cpp").write_text(TEXT)
+(ROOT / "build/compile_commands.json").write_text(json.dumps(
+    [{"directory": str(ROOT), "file": name, "command": "c++ -Iinclude -DSTEP=2 -c " + name}
+     for name in ("step.cpp", "test/main.cpp")]))
+URI, PART = (ROOT / "test/main.cpp").as_uri(), (ROOT / "step.cpp").as_uri()
+client = Client()
+
+
+def run(command):
+    return client.call("workspace/executeCommand", {"command": command, "arguments": [URI]}, timeout=120)
+
+
+client.open(URI, TEXT, "cpp")
+expect(client.diagnostics(URI) == [])
+answer = run("tenon.check")
+expect([result["verdict"] for result in answer["results"]] == ["holds"], answer)
+
+client.replace(URI, TEXT.replace("step(1)", "stop(1)"))
+found = client.diagnostics(URI)
+expect(len(found) == 1 and "'stop'" in found[0]["message"] and found[0]["range"]["start"]["line"] == 3, found)
+
+client.replace(URI, TEXT)
+client.open(PART, "int step(int n) { return n; }\n", "cpp")
+expect(client.diagnostics(PART) == [])
+answer = run("tenon.check")
+expect([result["verdict"] for result in answer["results"]] == ["violated"], answer)
+answer = run("tenon.repair")
+expect("patches need the built-in reader" in json.dumps(answer), answer)
+client.finish()
+print("passed")

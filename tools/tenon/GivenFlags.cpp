@@ -1,0 +1,45 @@
+//===- GivenFlags.cpp - A compiler's flags on the command line ------------===//
+
+#include "GivenFlags.h"
+
+#include "tenon/C/Project/CompilerFlags.h"
+
+using namespace llvm;
+
+namespace tenon::driver {
+
+/// The option of the command that a word gives, or null. `-D` and `-I` have their values attached.
+static const cl::Option *optionOf(StringRef word, cl::SubCommand &command) {
+  StringRef name =
+      word.starts_with("-D") || word.starts_with("-I") ? word.substr(1, 1) : word.ltrim('-').split('=').first;
+  return word.starts_with("-") ? cl::getRegisteredOptions(command).lookup(name) : nullptr;
+}
+
+std::vector<const char *> withoutCompilerFlags(ArrayRef<char *> words, ArrayRef<cl::SubCommand *> commands,
+                                               Options &options) {
+  SmallVector<StringRef> all(words.begin(), words.end());
+  const auto *command =
+      find_if(commands, [&](cl::SubCommand *one) { return all.size() > 1 && one->getName() == all[1]; });
+  if (command == commands.end() || !optionOf("--reader", **command) || (all[1] != "test" && none_of(all, isCFile)))
+    return {words.begin(), words.end()};
+  std::vector<const char *> rest;
+  for (size_t next = 0, length = 0; next < all.size(); next += length) {
+    ArrayRef<StringRef> left = ArrayRef(all).drop_front(next);
+    const cl::Option *own = optionOf(left.front(), **command);
+    length = own ? 0 : seq::lengthOfCompilerFlag(left);
+    if (length > 0) {
+      std::vector<std::string> kept = seq::meaningfulFlags(left.take_front(length), "");
+      // A slip in one of Tenon's options could look like such a flag, so it is not dropped without a word.
+      if (kept.empty() && (left.front().starts_with("-f") || left.front().starts_with("-m")))
+        options.droppedFlags.push_back(left.front().str());
+      append_range(options.compilerFlags, kept);
+      continue;
+    }
+    bool takesNext = own && own->getValueExpectedFlag() == cl::ValueRequired && left.front().ltrim('-') == own->ArgStr;
+    length = left.front() == "--" ? left.size() : std::min<size_t>(1 + takesNext, left.size());
+    append_range(rest, words.slice(next, length));
+  }
+  return rest;
+}
+
+} // namespace tenon::driver
