@@ -4,11 +4,13 @@
 
 #include "TraceRecorder.h"
 
+#include "llvm/ADT/Sequence.h"
+
 using namespace llvm;
 
 namespace tenon::seq::threads {
 
-std::vector<SMLoc> RaceList::declarationsOf(PlaceId id) const {
+std::vector<SMLoc> RaceList::declarationsOf(PlaceId id, unsigned byteOfPlace) const {
   const Program &program = machine.program;
   const Place &place = machine.places[id];
   const Object &object = machine.places.object(place.object);
@@ -18,7 +20,7 @@ std::vector<SMLoc> RaceList::declarationsOf(PlaceId id) const {
       declarations.push_back(declared.Start);
     declarations.push_back(program.variables[object.variable].range.Start);
   }
-  int64_t byte = place.offset;
+  int64_t byte = place.offset + byteOfPlace;
   for (TypeId type = object.layout; type != None && byte >= 0;) {
     const ObjectType &inner = program.types[program.innermost(type)];
     if (inner.members.empty() || inner.isOpaque)
@@ -38,12 +40,15 @@ bool RaceList::isIntended(const Outlook::Race &race) {
     return entry->second;
   if (!comments)
     comments.emplace(sources);
-  std::vector<SMLoc> spots = declarationsOf(race.place);
-  for (Address site : {race.firstSite, race.secondSite})
-    spots.push_back(machine.code.instructions[site].range.Start);
-  entry->second = any_of(spots, [&](SMLoc spot) {
+  auto isMarked = [&](SMLoc spot) {
     return comments->silences({Severity::Remark, {spot, spot}, "", {}, WarningNames[size_t(Warning::DataRace)]});
-  });
+  };
+  const Place &place = machine.places[race.place];
+  bool isDeclaredSo = !machine.places.object(place.object).hasOtherTypes &&
+                      all_of(llvm::seq(std::max<unsigned>(place.size, 1)),
+                             [&](unsigned byte) { return any_of(declarationsOf(race.place, byte), isMarked); });
+  entry->second = isDeclaredSo || isMarked(machine.code.instructions[race.firstSite].range.Start) ||
+                  isMarked(machine.code.instructions[race.secondSite].range.Start);
   if (VarId variable = machine.places.object(machine.places[race.place].object).variable; entry->second)
     intendedObjects.insert(variable == None ? "the heap" : "`" + machine.program.variables[variable].name + "`");
   return entry->second;
