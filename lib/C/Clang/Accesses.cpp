@@ -80,6 +80,16 @@ void FunctionTranslator::beginAtomic(AtomicOrdering order) {
                                                                                            : MemoryOrder::Relaxed);
 }
 
+/// libatomic gets the order as a number. An empty section tells the search of a weak one.
+void FunctionTranslator::noteOrder(Operand order) {
+  Label end = writer.newLabel();
+  Register sequential = writer.constant(static_cast<int64_t>(AtomicOrderingCABI::seq_cst));
+  writer.jumpUnless(writer.compute(Op::NotEqual, order.type, {order.in, sequential}), end);
+  beginAtomic(AtomicOrdering::Monotonic);
+  writer.primitive(ThreadPrimitive::End);
+  writer.place(end);
+}
+
 void FunctionTranslator::load(LoadInst &load) {
   if (isMissing(load.getPointerOperand()))
     return;

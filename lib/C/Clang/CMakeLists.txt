@@ -1,6 +1,6 @@
 # A page cannot start a compiler, and goes without LLVM's reader of bitcode.
 if(EMSCRIPTEN)
-  tenon_add_library(CClang OPTIMIZE g FOLDER NoClang DEPENDS Support CRead)
+  tenon_add_library(CClang OPTIMIZE g FOLDER NoClang DEPENDS Support CRead CMachine)
   return()
 endif()
 tenon_add_library(CClang OPTIMIZE g DEPENDS Support CRead CMachine)

@@ -180,6 +180,9 @@ void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
     return writer.cutOff("the unwinding of the stack by `" + symbol + "`");
 
   SmallVector<Operand, 4> arguments = argumentsOf(call, 0, call.arg_size());
+  if (StringRef(external.function).starts_with("__system___atomic_"))
+    for (Operand order : ArrayRef(arguments).take_back(symbol.ends_with("compare_exchange") ? 2 : 1))
+      noteOrder(order);
   if (external.stream && *external.stream < arguments.size()) {
     writer.callLibrary(external.streamTest, arguments[*external.stream]);
     arguments.erase(arguments.begin() + *external.stream);

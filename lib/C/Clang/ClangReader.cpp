@@ -233,8 +233,7 @@ bool ModuleLoader::loadAll() {
   for (bool hasGrown = isGood && request.definersOf; std::exchange(hasGrown, false);)
     for (GlobalValue *used : linkage.reached()) {
       // A weak or a tentative definition gives way to a proper one.
-      const GlobalValue *known = linkage.resolve(used);
-      if (!(known->isDeclaration() || known->hasWeakAnyLinkage() || known->hasCommonLinkage()) ||
+      if (!(used->isDeclaration() || used->hasWeakAnyLinkage() || used->hasCommonLinkage()) ||
           used->getName().starts_with("llvm.") || !asked.insert(used->getName()).second)
         continue;
       std::optional<bool> isFound = findDefinition(*used);

@@ -48,6 +48,7 @@ int __cxa_guard_acquire(int *guard) {
   return is_first;
 }
 void __cxa_guard_release(int *guard) { __begin(); *(char *)guard = 1; guard[1] = 0; __end(); }
+void __cxa_guard_abort(int *guard) { __begin(); guard[1] = 0; __end(); }
 int __derives_from(void **type, void *base) {
   for (; type != base; type = type[2]) {
     /* With several bases, the answer depends on their offsets and on whether they are public. */
@@ -92,9 +93,9 @@ void __once_proxy(void) { _ZSt11__once_call(); }
 void __make_result(void **result) { result[1] = 0; }
 void __destroy_result(void **result) { __drop_exception(result + 1); }
 int __wait_for_word(void *base, int *word, int expected, int is_timed) {
-  return __futex_wait(word, expected, is_timed) != ETIMEDOUT;
+  return __futex_wait(word, 0, expected, is_timed) != ETIMEDOUT;
 }
-void __wake_all_at(int *word) { __futex_wake(word, 2147483647); }
+void __wake_all_at(int *word) { __futex_wake(word, 0, 2147483647); }
 long __nanoseconds(void) { return __clock(1800000000000000000, 100000000000000, 8589934591000000000); }
 )c"
     // The header of a map or a set is the parent of the root, and leads to the root, to the first node and to the last

@@ -75,8 +75,24 @@ void FunctionTranslator::locate(const llvm::Instruction &instruction) {
 
 //===-- Control -----------------------------------------------------------===//
 
-static bool hasScope(const llvm::Instruction &instruction) {
-  return !isa<DbgInfoIntrinsic>(instruction) && instruction.getDebugLoc() && instruction.getDebugLoc().getLine();
+/// Clang gives this value to a division of constants by 0 and the like. It also builds structs and vectors from it.
+static bool isUndefinedConstant(const llvm::Value *value) {
+  return isa<PoisonValue>(value) && value->getType()->isSingleValueType() && !value->getType()->isVectorTy();
+}
+
+/// A branch may have the scope around its statement, although it leads further into that.
+static const DIScope *scopeOf(const llvm::Instruction &instruction) {
+  const DebugLoc &place = instruction.getDebugLoc();
+  return !isa<DbgInfoIntrinsic, BranchInst>(instruction) && place && place.getLine() ? place->getScope() : nullptr;
+}
+
+/// The scope of the next instruction that has one, unless a choice comes before it.
+static const DIScope *firstScopeFrom(const BasicBlock *block) {
+  for (SmallPtrSet<const BasicBlock *, 4> seen; block && seen.insert(block).second; block = block->getSingleSuccessor())
+    for (const llvm::Instruction &instruction : *block)
+      if (const DIScope *scope = scopeOf(instruction))
+        return scope;
+  return nullptr;
 }
 
 /// `isLast` says that no other jump of this block follows.
@@ -92,8 +108,10 @@ void FunctionTranslator::goTo(BasicBlock *from, BasicBlock *to, bool isLast) {
       given = writer.produce({.from = {given}});
   for (auto [target, given] : moves)
     writer.move(target, given);
-  if (auto first = find_if(*to, hasScope); first != to->end())
-    leaveScopes(scope, first->getDebugLoc()->getScope());
+  if (any_of(to->phis(), [&](PHINode &phi) { return isUndefinedConstant(phi.getIncomingValueForBlock(from)); }))
+    writer.callLibrary("__bad_constant", {});
+  if (const DIScope *next = firstScopeFrom(to))
+    leaveScopes(scope, next);
 
   Label label = labels.lookup(to);
   if (!writer.isPlaced(label)) {
@@ -161,6 +179,22 @@ void FunctionTranslator::switchOn(SwitchInst &choice) {
   goTo(choice.getParent(), choice.getDefaultDest(), /*isLast=*/true);
 }
 
+void FunctionTranslator::select(SelectInst &choice) {
+  Register condition = registerOf(choice.getCondition());
+  for (bool side : {true, false}) {
+    if (!isUndefinedConstant(side ? choice.getTrueValue() : choice.getFalseValue()))
+      continue;
+    Label other = writer.newLabel();
+    writer.jumpUnless(side ? condition : writer.compute(Op::Not, ScalarType::boolean(), condition), other);
+    writer.callLibrary("__bad_constant", {});
+    writer.place(other);
+  }
+  Registers results;
+  for (auto [a, b] : zip(registersOf(choice.getTrueValue()), registersOf(choice.getFalseValue())))
+    results.push_back(writer.choose(condition, a, b));
+  define(&choice, results);
+}
+
 /// The variables of `main` live until the program has ended, as they do with the built-in reader, unless handlers run.
 void FunctionTranslator::leave(ReturnInst &exit) {
   if (endsProgram) {
@@ -189,11 +223,7 @@ void FunctionTranslator::translate(llvm::Instruction &instruction) {
   };
   if (!isHeld(&instruction) || !all_of(instruction.operand_values(), isHeld))
     return writer.cutOff("the type of a value");
-  // Clang gives this value to a division of constants by 0 and the like. It also builds structs and vectors from it.
-  auto isPoison = [](const llvm::Value *value) {
-    return isa<PoisonValue>(value) && value->getType()->isSingleValueType() && !value->getType()->isVectorTy();
-  };
-  if (!isa<PHINode, SelectInst>(instruction) && any_of(instruction.operand_values(), isPoison))
+  if (!isa<PHINode, SelectInst>(instruction) && any_of(instruction.operand_values(), isUndefinedConstant))
     writer.callLibrary("__bad_constant", {});
   switch (instruction.getOpcode()) {
   case llvm::Instruction::PHI:
@@ -241,13 +271,8 @@ void FunctionTranslator::translate(llvm::Instruction &instruction) {
     return writer.cutOff("the operation on a vector");
   if (auto *path = dyn_cast<GetElementPtrInst>(&instruction))
     return follow(*path);
-  if (auto *choice = dyn_cast<SelectInst>(&instruction)) {
-    Register condition = registerOf(choice->getCondition());
-    Registers results;
-    for (auto [a, b] : zip(registersOf(choice->getTrueValue()), registersOf(choice->getFalseValue())))
-      results.push_back(writer.choose(condition, a, b));
-    return define(choice, results);
-  }
+  if (auto *choice = dyn_cast<SelectInst>(&instruction))
+    return select(*choice);
   auto isWide = [](const llvm::Value *value) { return value->getType()->isIntegerTy(128); };
   if (isWide(&instruction) || any_of(instruction.operand_values(), isWide))
     return computeWide(instruction);
@@ -311,10 +336,8 @@ void FunctionTranslator::run() {
     for (llvm::Instruction &instruction : block) {
       if (isa<DbgInfoIntrinsic>(instruction))
         continue;
-      if (hasScope(instruction)) {
-        leaveScopes(scope, instruction.getDebugLoc()->getScope());
-        scope = instruction.getDebugLoc()->getScope();
-      }
+      if (const DIScope *next = scopeOf(instruction))
+        leaveScopes(std::exchange(scope, next), next);
       locate(instruction);
       StmtId statement = writer.statement;
       bytecode::Address first = writer.here();

@@ -54,6 +54,7 @@ private:
   void goTo(llvm::BasicBlock *from, llvm::BasicBlock *to, bool isLast);
   void branch(llvm::BranchInst &branch);
   void switchOn(llvm::SwitchInst &choice);
+  void select(llvm::SelectInst &choice);
   void leave(llvm::ReturnInst &exit);
   void translate(llvm::Instruction &instruction);
   Register resultSlots();
@@ -78,6 +79,7 @@ private:
   bool isOnlyCopied(llvm::LoadInst &load);
   bool isMissing(llvm::Value *pointer);
   void beginAtomic(llvm::AtomicOrdering order);
+  void noteOrder(Operand order);
   void load(llvm::LoadInst &load);
   Register noteType(llvm::StoreInst &store, Register pointer);
   void store(llvm::StoreInst &store);

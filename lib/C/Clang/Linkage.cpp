@@ -56,10 +56,15 @@ SetVector<GlobalValue *> Linkage::reached() const {
   auto visit = [&](llvm::Value *used) {
     for (SmallVector<llvm::Value *, 8> open{used}; !open.empty();) {
       auto *constant = dyn_cast<Constant>(open.pop_back_val());
-      if (auto *global = dyn_cast_or_null<GlobalValue>(constant))
+      if (auto *global = dyn_cast_or_null<GlobalValue>(constant)) {
         found.insert(resolve(global));
-      else if (constant && constant->getNumOperands() && seen.insert(constant).second)
+        // Another file may still replace a weak alias.
+        if (GlobalValue *named = global->hasLocalLinkage() ? nullptr : definitionOf(global->getName());
+            isa_and_nonnull<GlobalAlias>(named))
+          found.insert(named);
+      } else if (constant && constant->getNumOperands() && seen.insert(constant).second) {
         append_range(open, constant->operand_values());
+      }
     }
   };
   visit(definitionOf("main"));

@@ -127,6 +127,12 @@ void FunctionTranslator::addLocals() {
       values[slot] = {local.in};
       if (slot->isStaticAlloca() && !local.hasMarks)
         local.block = blockOf(*slot);
+      // The call for the attribute `cleanup` stands outside of the block.
+      if (any_of(slot->users(), [&](const User *user) {
+            const DebugLoc &place = cast<llvm::Instruction>(user)->getDebugLoc();
+            return place && !liesIn(place->getScope(), local.block);
+          }))
+        local.block = nullptr;
       if (local.isInRegister || (slot->isStaticAlloca() && !local.hasMarks))
         beginLife(local, *slot);
       else

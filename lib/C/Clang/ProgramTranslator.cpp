@@ -42,6 +42,12 @@ static std::string shownName(const DISubprogram &function) {
   return (owner ? plain(owner->getName()) + "::" : Twine()).concat(plain(function.getName())).str();
 }
 
+/// libstdc++ has this word in the name of each function, class or namespace of its atomics.
+static bool isPartOfAtomics(const DIScope *scope) {
+  return scope && !isa<DIFile>(scope) &&
+         (scope->getName().split('<').first.contains("atomic") || isPartOfAtomics(scope->getScope()));
+}
+
 FunctionId ProgramTranslator::functionFor(llvm::Function *function) {
   auto [entry, isNew] = ids.try_emplace(function, program.functions.size());
   if (!isNew)
@@ -53,8 +59,7 @@ FunctionId ProgramTranslator::functionFor(llvm::Function *function) {
   // What the compiler has written, such as a constructor that copies, has no statements to show.
   bool isMadeUp = debug && debug->isArtificial() && debug->getDeclaration();
   made.isSystem = !debug || !sources.has(debug->getFile()) || isMadeUp;
-  made.isSynchronized =
-      StringRef(demangledName(function->getName())).starts_with("std::") && !StringRef(made.name).contains("atomic");
+  made.isSynchronized = StringRef(demangledName(function->getName())).starts_with("std::") && !isPartOfAtomics(debug);
   made.isAtomic = function->getName().starts_with("__VERIFIER_atomic_");
   made.range = debug ? sources.lineAt(debug->getFile(), debug->getLine()) : SMRange();
   return entry->second;

@@ -18,7 +18,7 @@ char *stdout = __streams + 1;
 char *stderr = __streams + 2;
 char __dso_handle, __libc_single_threaded;
 int __processors, __handlers, __has_main_left, __futex_sleepers[FUTEXES];
-int *__futex_word[FUTEXES];
+char *__futex_word[FUTEXES];
 void (*__handler[HANDLERS])(void *), *__handled[HANDLERS];
 _Thread_local int __thread_objects, __is_started;
 _Thread_local void (*__thread_destructor[HANDLERS])(void *), *__thread_object[HANDLERS];
@@ -46,7 +46,7 @@ int __cxa_thread_atexit(void (*destructor)(void *), void *object) {
 void __destroy_thread_objects(void) {
   while (__thread_objects) { int last = --__thread_objects; __thread_destructor[last](__thread_object[last]); }
 }
-int __has_handlers(void) { __begin(); int count = __handlers; __end(); return count; }
+int __has_handlers(void) { __begin(); int count = __handlers; __end(); return count + __thread_objects; }
 void __system_exit(int status) { __end_program(); }
 void __end_program(void) {
   __destroy_thread_objects();
@@ -110,6 +110,7 @@ int __read_lock(int *l, int busy) {
 }
 int __system_pthread_rwlock_rdlock(int *l) { return __read_lock(l, 0); }
 int __system_pthread_rwlock_tryrdlock(int *l) { return __read_lock(l, EBUSY); }
+int __system_pthread_rwlock_timedrdlock(int *l, long *time) { return __thread_timed(__read_lock(l, ETIMEDOUT), time); }
 int __is_deadline_clock(int clock) { return clock == 0 || clock == 1; }
 int pthread_cond_clockwait(int *c, int *m, int clock, long *time) {
   return __is_deadline_clock(clock) ? pthread_cond_timedwait(c, m, time) : EINVAL;
@@ -118,7 +119,7 @@ int pthread_mutex_clocklock(int *m, int clock, long *time) {
   return __is_deadline_clock(clock) ? pthread_mutex_timedlock(m, time) : EINVAL;
 }
 int pthread_rwlock_clockrdlock(int *l, int clock, long *time) {
-  return __is_deadline_clock(clock) ? pthread_rwlock_timedrdlock(l, time) : EINVAL;
+  return __is_deadline_clock(clock) ? __system_pthread_rwlock_timedrdlock(l, time) : EINVAL;
 }
 int pthread_rwlock_clockwrlock(int *l, int clock, long *time) {
   return __is_deadline_clock(clock) ? pthread_rwlock_timedwrlock(l, time) : EINVAL;
@@ -132,8 +133,9 @@ int clock_nanosleep(int clock, int flags, long *time) {
 }
 )c"
     // The word of a futex is the program's, so its sleepers are counted in a table. A place there is free without any.
+    // Private calls do not meet shared ones, so they stand under the next byte.
     R"c(
-int __futex_place(int *word) {
+int __futex_place(char *word) {
   int free_place = FUTEXES;
   for (int i = FUTEXES; i-- > 0;)
     if (!__futex_sleepers[i]) free_place = i;
@@ -141,12 +143,12 @@ int __futex_place(int *word) {
   if (free_place == FUTEXES) __unsupported();
   return free_place;
 }
-int __futex_wait(int *word, int expected, int is_timed) {
+int __futex_wait(int *word, int is_private, int expected, int is_timed) {
   __pause(0);
   __begin();
   if (*word != expected) { __end(); return EAGAIN; }
-  int place = __futex_place(word), result = 0;
-  __futex_word[place] = word;
+  int place = __futex_place((char *)word + is_private), result = 0;
+  __futex_word[place] = (char *)word + is_private;
   __sleep(__futex_sleepers + place, 0);
   __end();
   __begin();
@@ -159,9 +161,9 @@ int __futex_wait(int *word, int expected, int is_timed) {
   if (result) __pause(1);
   return result;
 }
-int __futex_wake(int *word, int most) {
+int __futex_wake(int *word, int is_private, int most) {
   __begin();
-  int place = __futex_place(word), count = __futex_sleepers[place];
+  int place = __futex_place((char *)word + is_private), count = __futex_sleepers[place];
   /* Linux wakes one thread even if it is asked for none. */
   if (most < 1) most = 1;
   if (most >= count) __wake(__futex_sleepers + place, ALL), __futex_word[place] = 0;
@@ -170,12 +172,14 @@ int __futex_wake(int *word, int most) {
   return count;
 }
 long __futex(int *word, int operation, int value, long *time, int bits) {
-  enum { WAIT, WAKE, WAIT_BITSET = 9, WAKE_BITSET, PRIVATE_OR_REAL_TIME = 384 };
-  operation &= ~PRIVATE_OR_REAL_TIME;
+  enum { WAIT, WAKE, WAIT_BITSET = 9, WAKE_BITSET, PRIVATE = 128, REAL_TIME = 256 };
+  int is_private = (operation & PRIVATE) != 0;
+  operation &= ~PRIVATE;
+  if (operation == (WAIT_BITSET | REAL_TIME)) operation = WAIT_BITSET;
   if ((operation == WAIT_BITSET || operation == WAKE_BITSET) && bits == -1) operation -= WAIT_BITSET;
-  if (operation == WAKE) return __futex_wake(word, value);
+  if (operation == WAKE) return __futex_wake(word, is_private, value);
   if (operation != WAIT) __unsupported();
-  int error = time && (*time < 0 || !__thread_is_time(time)) ? EINVAL : __futex_wait(word, value, time != 0);
+  int error = time && (*time < 0 || !__thread_is_time(time)) ? EINVAL : __futex_wait(word, is_private, value, time != 0);
   return error ? (errno = error, -1) : 0;
 }
 long syscall(long number, int *word, long operation, long value, long *time, void *other, long bits) {

@@ -82,7 +82,7 @@ size_t lengthOfCompilerFlag(ArrayRef<StringRef> words) {
          is_contained({"-c", "-w", "-pipe", "-pedantic", "-pedantic-errors", "-static", "-rdynamic", "-no-pie"}, word);
 }
 
-/// Replaces the long names of flags, and takes those apart that are only passed on to the preprocessor.
+/// Replaces the long names of flags, and takes those apart that are only passed on to a part of the compiler.
 static SmallVector<StringRef> inUsualSpelling(ArrayRef<StringRef> words) {
   constexpr std::pair<StringLiteral, StringLiteral> LongNames[] = {{"--define-macro", "-D"},
                                                                    {"--undefine-macro", "-U"},
@@ -97,7 +97,7 @@ static SmallVector<StringRef> inUsualSpelling(ArrayRef<StringRef> words) {
       word.split(usual, ',');
     else if (known != std::end(LongNames) && !value.empty())
       usual.append({known->second, value});
-    else if (word != "-Xpreprocessor")
+    else if (word != "-Xpreprocessor" && word != "-Xclang")
       usual.push_back(known == std::end(LongNames) ? word : StringRef(known->second));
   }
   return usual;
