@@ -72,13 +72,20 @@ SmallVector<Outlook::Race> Outlook::races() const {
   return found;
 }
 
+/// To move or compare a pointer is no access, but it shows whether another thread has ended the life of the object.
+static bool seesEnd(const Place &place, unsigned a, unsigned b) {
+  return place.object && place.offset == Place::Life &&
+         ((a & QuietRead && b & PlainWrite) || (a & PlainWrite && b & QuietRead));
+}
+
 bool Outlook::markRaces() {
   modesSoFar.resize(machine.places.size());
   bool isNew = hasRaces = false;
   for (size_t position = 0; position < threadCount(); ++position) {
     for (const Step &step : stepsOf(position))
       for (const Use &used : step.uses)
-        if (areRacing(modesSoFar[used.place], used.modes)) {
+        if (unsigned others = modesSoFar[used.place];
+            others && (areRacing(others, used.modes) || seesEnd(machine.places[used.place], others, used.modes))) {
           hasRaces = true;
           isNew |= !std::exchange(machine.places[used.place].isRacy, true);
         }

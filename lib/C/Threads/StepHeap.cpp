@@ -56,8 +56,9 @@ Value StepMachine::allocate(TypeId element, int64_t bytes, bool hasZeros, int64_
 
 void StepMachine::releaseBlock(const Object &block) {
   if (comparesFreed) {
+    // Another thread may get the block now, even if this one has to wait next.
     use(places.shared(Shared::Heap), QuietWrite);
-    return;
+    return endUnlessAtomic();
   }
   // Two calls of `free` leave the same least number in either order, so only an allocation depends on them.
   Value &firstFree = use(places.firstFree(places.block(block.thread, block.family, 0)), Commutes);
