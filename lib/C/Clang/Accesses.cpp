@@ -238,6 +238,30 @@ static int64_t boundOfMember(GetElementPtrInst &path, const DataLayout &layout) 
   return isLast ? 0 : static_cast<int64_t>(layout.getTypeAllocSize(array));
 }
 
+/// Whether something reads or writes what the pointer leads to.
+static bool isAccessed(const llvm::Value *pointer) {
+  return any_of(pointer->uses(), [](const llvm::Use &use) {
+    const User *user = use.getUser();
+    if (isa<BitCastInst>(user))
+      return isAccessed(user);
+    return isa<LoadInst, MemTransferInst>(user) || (isa<StoreInst>(user) && use.getOperandNo() == 1) ||
+           (isa<AtomicRMWInst, AtomicCmpXchgInst>(user) && use.getOperandNo() == 0);
+  });
+}
+
+/// Clang's own test lets the index be the length where it only takes an address, as it does for `++`.
+void FunctionTranslator::checkIndex(GetElementPtrInst &path) {
+  auto *array = dyn_cast<ArrayType>(path.getSourceElementType());
+  if (!isOwn || !array || array->getNumElements() <= 1 || path.getNumIndices() != 2 ||
+      !path.getName().starts_with("arrayidx") || !isAccessed(&path))
+    return;
+  Label fits = writer.newLabel();
+  Register length = writer.constant(static_cast<int64_t>(array->getNumElements()));
+  writer.jumpUnless(writer.compute(Op::Equal, ScalarType::wide(), {registerOf(path.getOperand(2)), length}), fits);
+  writer.callLibrary("__ubsan_handle_out_of_bounds_minimal", {});
+  writer.place(fits);
+}
+
 /// Arithmetic has to stay within its object. But programs go back from a member to a struct that need not be there, as
 /// at the head of a list, so neither that nor the way to a member is tested.
 void FunctionTranslator::follow(GetElementPtrInst &path) {
@@ -249,6 +273,10 @@ void FunctionTranslator::follow(GetElementPtrInst &path) {
   const DIType *element = DebugTypes::scalarAt(target.type, target.byte);
   bool isText =
       element && element->getSizeInBits() == 8 && isa<LoadInst>(path.getPointerOperand()) && target.type == element;
+  // With `-fwrapv` and for `void *`, Clang does not say that the result stays within its object.
+  bool isInSource = any_of(std::array{"add.ptr", "incdec.ptr", "arrayidx"},
+                           [&](StringRef name) { return path.getName().starts_with(name); });
+  checkIndex(path);
   if (int64_t bound = boundOfMember(path, whole.layout))
     toMember(0, bound);
   for (auto step = gep_type_begin(path); step != gep_type_end(path); ++step) {
@@ -262,7 +290,7 @@ void FunctionTranslator::follow(GetElementPtrInst &path) {
       toMember(known->getSExtValue(), 0);
     else if (!known || !known->isZero())
       pointer = writer.produce({.code = Code::Offset,
-                                .isChecked = path.isInBounds() || path.getName().starts_with("add.ptr"),
+                                .isChecked = path.isInBounds() || isInSource,
                                 .isWritten = !path.getName().starts_with("arrayidx"),
                                 .from = {pointer, registerOf(step.getOperand())},
                                 .constant = stride,

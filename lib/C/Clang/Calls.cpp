@@ -142,12 +142,16 @@ bool FunctionTranslator::callVerifier(CallBase &call, StringRef name) {
   return true;
 }
 
-/// Whether libstdc++ would call the program's own `operator new`, `operator delete` or manipulator, as the model does
+/// Whether the real library would call the program's own allocator or manipulator, as the model does
 /// not.
 static bool callsProgramBack(CallBase &call, StringRef symbol, const Linkage &linkage) {
   auto definesOne = [&](ArrayRef<StringRef> names) {
     return any_of(names, [&](StringRef name) { return linkage.definitionOf(name); });
   };
+  bool allocates = is_contained({"malloc", "calloc", "realloc", "reallocarray", "free", "strdup", "strndup"}, symbol) ||
+                   StringRef(demangledName(symbol)).starts_with("operator ");
+  if (allocates && definesOne({"malloc", "calloc", "realloc", "free"}))
+    return true;
   if (symbol.starts_with("_Znw") || symbol.starts_with("_Zna"))
     return definesOne({"_Znwm", "_ZnwmSt11align_val_t"}) ||
            (symbol.starts_with("_Zna") && definesOne({"_Znam", "_ZnamSt11align_val_t"}));
@@ -218,8 +222,10 @@ void FunctionTranslator::call(CallBase &call) {
   auto *named = dyn_cast<GlobalValue>(call.getCalledOperand());
   auto *callee = named ? dyn_cast<llvm::Function>(whole.linkage.resolve(named)) : nullptr;
   if (callee && callee->isDeclaration())
-    return callExternal(call, callee->getName());
-  callDefinition(call, callee);
+    callExternal(call, callee->getName());
+  else
+    callDefinition(call, callee);
+  endArgument(call);
 }
 
 } // namespace tenon::seq::bitcode

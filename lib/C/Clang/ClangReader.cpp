@@ -107,7 +107,7 @@ bool ModuleLoader::addSource(const std::string &path, std::map<std::string, std:
 std::optional<ModuleLoader::Candidate> ModuleLoader::compile(const TranslationUnit &given) {
   TranslationUnit unit = given;
   for (const auto &[name, value] : request.macros)
-    unit.flags.push_back("-D" + name + "=" + value);
+    unit.flags.push_back(("-D" + Twine(name) + "=" + value).str());
   std::map<std::string, std::string> texts;
   addSource(unit.path, texts);
   Compilation compilation;

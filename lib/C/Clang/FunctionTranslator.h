@@ -71,6 +71,7 @@ private:
   void restoreStack(llvm::IntrinsicInst &restore);
   static bool liesIn(const llvm::DIScope *inner, const llvm::DIScope *block);
   void leaveScopes(const llvm::DIScope *from, const llvm::DIScope *to);
+  void endArgument(llvm::CallBase &call);
   void releaseLocals();
 
   // Memory (Accesses.cpp).
@@ -86,6 +87,7 @@ private:
   void compareAndExchange(llvm::AtomicCmpXchgInst &exchange);
   std::optional<Register> updated(llvm::AtomicRMWInst &update, Register old, Register given);
   void update(llvm::AtomicRMWInst &update);
+  void checkIndex(llvm::GetElementPtrInst &path);
   void follow(llvm::GetElementPtrInst &path);
 
   // Operators (Operators.cpp).

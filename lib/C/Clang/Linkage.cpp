@@ -34,7 +34,7 @@ std::optional<Linkage::Clash> Linkage::add(std::unique_ptr<Module> module) {
 GlobalValue *Linkage::resolve(GlobalValue *named) const {
   if (GlobalValue *definition = named->hasLocalLinkage() ? nullptr : definitionOf(named->getName()))
     named = definition;
-  return isa<GlobalAlias>(named) ? resolve(named->getAliaseeObject()) : named;
+  return isa<GlobalAlias>(named) ? named->getAliaseeObject() : named;
 }
 
 std::vector<llvm::Function *> Linkage::listedIn(StringRef table) const {
@@ -70,6 +70,7 @@ SetVector<GlobalValue *> Linkage::reached() const {
   visit(definitionOf("main"));
   for (const std::vector<llvm::Function *> &functions : {constructors(), destructors()})
     for_each(functions, visit);
+  // NOLINTNEXTLINE(modernize-loop-convert): the list grows meanwhile.
   for (size_t next = 0; next < found.size(); ++next) {
     if (found[next]->isDeclaration())
       continue;

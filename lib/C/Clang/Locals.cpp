@@ -197,6 +197,20 @@ void FunctionTranslator::leaveScopes(const DIScope *from, const DIScope *to) {
   }
 }
 
+/// Clang does not mark the life of an object that is passed by value, or of a result that is not used. Its memory goes
+/// with its destructor.
+void FunctionTranslator::endArgument(CallBase &call) {
+  StringRef callee = call.getCalledOperand()->getName();
+  auto *slot = call.arg_size() == 1 && (callee.ends_with("D1Ev") || callee.ends_with("D2Ev"))
+                   ? dyn_cast<AllocaInst>(call.getArgOperand(0)->stripPointerCasts())
+                   : nullptr;
+  const Local *local = slot && slot->getName().starts_with("agg.tmp") ? localAt(slot) : nullptr;
+  if (!local || local->hasMarks)
+    return;
+  writer.emit({.code = Code::Release, .from = {local->in}});
+  beginLife(*local, *slot);
+}
+
 void FunctionTranslator::releaseLocals() {
   for (const Local &local : reverse(make_second_range(locals)))
     if (!local.isInRegister && !local.hasMarks)

@@ -241,11 +241,14 @@ void ProgramTranslator::addEntry(ArrayRef<std::string> arguments) {
   });
 
   CodeWriter writer(*this, program.entry);
-  for (const std::unique_ptr<Module> &module : linkage.modules())
+  for (const std::unique_ptr<Module> &module : linkage.modules()) {
+    if (!module->ifunc_empty())
+      writer.cutOff("the attribute `ifunc`");
     for (const GlobalVariable &global : module->globals())
       for (StringRef section : {".preinit_array", ".init_array", ".fini_array", ".ctors", ".dtors"})
         if (global.getSection().starts_with(section))
           writer.cutOff("the section `" + section + "`");
+  }
   for (llvm::Function *destructor : linkage.destructors())
     writer.callLibrary("atexit", {{writer.give(addressOf(destructor)), types.pointer()}});
   auto call = [&](llvm::Function *callee) {
@@ -265,6 +268,7 @@ void ProgramTranslator::addEntry(ArrayRef<std::string> arguments) {
 }
 
 void ProgramTranslator::translatePending() {
+  // NOLINTNEXTLINE(modernize-loop-convert): the list grows meanwhile.
   for (size_t next = 0; next < pending.size(); ++next) {
     if (auto *function = dyn_cast<llvm::Function>(pending[next])) {
       FunctionTranslator(*this, *function).run();

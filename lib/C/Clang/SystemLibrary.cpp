@@ -174,6 +174,7 @@ int __futex_wake(int *word, int is_private, int most) {
 long __futex(int *word, int operation, int value, long *time, int bits) {
   enum { WAIT, WAKE, WAIT_BITSET = 9, WAKE_BITSET, PRIVATE = 128, REAL_TIME = 256 };
   int is_private = (operation & PRIVATE) != 0;
+  if ((long)word & 3) return errno = EINVAL, -1;
   operation &= ~PRIVATE;
   if (operation == (WAIT_BITSET | REAL_TIME)) operation = WAIT_BITSET;
   if ((operation == WAIT_BITSET || operation == WAKE_BITSET) && bits == -1) operation -= WAIT_BITSET;

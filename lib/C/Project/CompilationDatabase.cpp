@@ -9,11 +9,9 @@
 #include "tenon/Support/InputFormat.h"
 #include "tenon/Support/Problem.h"
 
-#include "llvm/Support/CommandLine.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/JSON.h"
 #include "llvm/Support/Path.h"
-#include "llvm/Support/StringSaver.h"
 
 using namespace llvm;
 
@@ -41,15 +39,8 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
     return problem("the entry for '" + file + "' has neither `command` nor `arguments`");
   folder = joinedPath(home, folder);
 
-  BumpPtrAllocator memory;
-  StringSaver saver(memory);
-  SmallVector<const char *> words;
-  if (arguments)
-    append_range(words, map_range(*arguments, std::mem_fn(&std::string::c_str)));
-  else
-    cl::TokenizeGNUCommandLine(*command, saver, words);
-  if (Error error =
-          cl::ExpansionContext(memory, cl::TokenizeGNUCommandLine).setCurrentDir(folder).expandResponseFiles(words))
+  std::vector<std::string> words;
+  if (Error error = wordsOfCommand(arguments, command.value_or(""), folder).moveInto(words))
     return error;
   return TranslationUnit{realPathOf(joinedPath(folder, file)), meaningfulFlags(to_vector_of<StringRef>(words), folder)};
 }

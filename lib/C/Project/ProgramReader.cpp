@@ -119,7 +119,7 @@ const Program *ProgramReader::mindMacros(ArrayRef<std::string> files, const Budg
   for (const std::string &file : files.take_front(obstacle.empty() && !names.empty() ? files.size() : 0)) {
     TranslationUnit unit = withOwnFlags({file});
     for (const auto &[name, value] : options.macros)
-      unit.flags.push_back("-D" + name + "=" + value);
+      unit.flags.push_back(("-D" + Twine(name) + "=" + value).str());
     append_range(defined, definedMacros(*clang, unit, names, budget));
   }
   if (budget.exceeded() != Budget::Limit::None)

@@ -36,26 +36,26 @@ static void refuse(Judgement &judgement, const std::string &why) {
 }
 
 static void compareStatements(const SurveyedVersion &old, const SurveyedVersion &now, Judgement &judgement) {
-  using enum TranslatedStatements::Effect;
+  using Effect = TranslatedStatements::Effect;
   bool hasNewMeans = false;
   unsigned starts = 0;
   for (const auto &[key, statement] : now.statements.all) {
     bool isNew = statement.runningCopies > old.statements.lookup(key).runningCopies;
     hasNewMeans |= isNew && key.second != "}";
-    starts += statement.effects & StartsThread ? statement.runningCopies : 0;
-    if (isNew && statement.effects & Quits && !old.statements.all.contains(key))
+    starts += statement.effects & Effect::StartsThread ? statement.runningCopies : 0;
+    if (isNew && statement.effects & Effect::Quits && !old.statements.all.contains(key))
       refuse(judgement, "it ends runs at `" + textOf(statement.range) + "`");
   }
   size_t costs = judgement.costs.size();
   unsigned oldStarts = 0;
   for (const auto &[key, statement] : old.statements.all) {
-    oldStarts += statement.effects & StartsThread ? statement.runningCopies : 0;
+    oldStarts += statement.effects & Effect::StartsThread ? statement.runningCopies : 0;
     unsigned copies = now.statements.lookup(key).runningCopies;
     if (copies >= statement.runningCopies || key.second == "}")
       continue;
     std::string quoted = "`" + textOf(statement.range) + "`";
-    bool works = statement.effects & (Stores | CallsOwn), isThere = now.statements.all.contains(key);
-    if (statement.effects & Asserts)
+    bool works = statement.effects & (Effect::Stores | Effect::CallsOwn), isThere = now.statements.all.contains(key);
+    if (statement.effects & Effect::Asserts)
       refuse(judgement, "the assertion " + quoted + (isThere ? " no longer runs" : " is changed or gone"));
     else if (works && !hasNewMeans && !isThere)
       refuse(judgement, "it only leaves out " + quoted);
@@ -94,20 +94,22 @@ static void compareHarms(const SurveyedVersion &old, const SurveyedVersion &now,
 }
 
 static Judgement judgeVersion(const SurveyedVersion &old, const SurveyedVersion &now, const SyncOptions &options) {
-  using enum Judgement::Standing;
+  using Standing = Judgement::Standing;
   Judgement judgement;
-  judgement.standing = !now.survey.symptoms.empty() ? Faulty : now.survey.isComplete ? Repaired : Unproved;
+  judgement.standing = !now.survey.symptoms.empty() ? Standing::Faulty
+                       : now.survey.isComplete      ? Standing::Repaired
+                                                    : Standing::Unproved;
   for (const std::string &symptom : describeSymptoms(now.survey, now.sources))
     judgement.addCost("in the new text, " + symptom);
   StringRef name = old.firstFile().getBufferIdentifier(), before = old.firstFile().getBuffer(),
             after = now.firstFile().getBuffer();
   if (before != after && is_contained(options.testFiles, name)) {
     judgement.addCost("the new text changes " + name.str() + ", which is a test");
-    judgement.standing = Faulty;
+    judgement.standing = Standing::Faulty;
   }
-  if (judgement.standing == Unproved)
+  if (judgement.standing == Standing::Unproved)
     judgement.addCost("no violation was found in the new text, but not all of its runs could be followed");
-  if (judgement.standing != Repaired)
+  if (judgement.standing != Standing::Repaired)
     return judgement;
 
   judgement.grounds = {describeProofs(now.survey)};

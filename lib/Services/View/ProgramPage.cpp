@@ -32,6 +32,7 @@ Page programPage(seq::ProgramReader &reader, ArrayRef<std::string> files, const 
   CFrontend *frontend = reader.builtIn();
   std::vector<unsigned> buffers;
   std::vector<seq::SourceFile> texts = frontend ? seq::sourceFilesOf(*frontend) : std::vector<seq::SourceFile>();
+  buffers.reserve(sources.getNumBuffers());
   for (const seq::SourceFile &file : texts)
     buffers.push_back(sources.FindBufferContainingLoc(SMLoc::getFromPointer(file.text.data())));
   for (unsigned buffer = 1; !frontend && buffer <= sources.getNumBuffers(); ++buffer)

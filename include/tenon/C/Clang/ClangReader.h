@@ -29,6 +29,11 @@ struct ClangInstallation {
 /// error says what to install.
 llvm::Expected<ClangInstallation> findClang();
 
+/// The words of a compiler's command as Clang takes them. They are `arguments` if these are given, and else the parts
+/// of `line`. A word `@file` stands for the words in that file, whose path is relative to `folder`.
+llvm::Expected<std::vector<std::string>> wordsOfCommand(const std::optional<std::vector<std::string>> &arguments,
+                                                        llvm::StringRef line, llvm::StringRef folder);
+
 struct TranslationUnit {
   std::string path;
   /// They are passed on as they are, so they have to be among those that C/Project/CompilerFlags.h keeps.

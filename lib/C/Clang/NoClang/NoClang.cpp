@@ -12,6 +12,11 @@ Expected<ClangInstallation> findClang() {
   return problem("only the installed Tenon can start Clang");
 }
 
+Expected<std::vector<std::string>> wordsOfCommand(const std::optional<std::vector<std::string>> &, StringRef,
+                                                  StringRef) {
+  return findClang().takeError();
+}
+
 std::unique_ptr<Program> readWithClang(const ClangInstallation &, const ClangRequest &, SourceMgr &, DiagnosticEngine &,
                                        const Budget &) {
   llvm_unreachable("findClang() gives no installation");

@@ -1,0 +1,27 @@
+//===- CommandWords.cpp - The words of a compiler's command ---------------===//
+
+#include "tenon/C/Clang/ClangReader.h"
+
+#include "llvm/Support/CommandLine.h"
+#include "llvm/Support/StringSaver.h"
+
+using namespace llvm;
+
+namespace tenon::seq {
+
+Expected<std::vector<std::string>> wordsOfCommand(const std::optional<std::vector<std::string>> &arguments,
+                                                  StringRef line, StringRef folder) {
+  BumpPtrAllocator memory;
+  StringSaver saver(memory);
+  SmallVector<const char *> words;
+  if (arguments)
+    append_range(words, map_range(*arguments, std::mem_fn(&std::string::c_str)));
+  else
+    cl::TokenizeGNUCommandLine(line, saver, words);
+  if (Error error =
+          cl::ExpansionContext(memory, cl::TokenizeGNUCommandLine).setCurrentDir(folder).expandResponseFiles(words))
+    return error;
+  return std::vector<std::string>(words.begin(), words.end());
+}
+
+} // namespace tenon::seq
