@@ -30,6 +30,12 @@ void FunctionTranslator::beginArguments(Register list) {
   writer.store(list, {whole.types.pointer(), 16}, writer.constant(0));
 }
 
+/// Whether the processor has an instruction that multiplies and adds, and rounds only once.
+static bool mayFuse(const llvm::Function &function) {
+  return Triple(function.getParent()->getTargetTriple()).getArch() != Triple::x86_64 ||
+         function.getFnAttribute("target-features").getValueAsString().contains("+fma");
+}
+
 /// What is no function of math.h may be in the library, where it gets the width of its numbers before them.
 void FunctionTranslator::callNumeric(IntrinsicInst &call) {
   StringRef name = Intrinsic::getBaseName(call.getIntrinsicID());
@@ -44,6 +50,8 @@ void FunctionTranslator::callNumeric(IntrinsicInst &call) {
   StringRef inMath = name == "llvm.maxnum" ? "fmax" : name == "llvm.minnum" ? "fmin" : name.split('.').second;
   if (std::optional<Register> result = computeMath(inMath, type, operands))
     return define(&call, *result);
+  if (call.getIntrinsicID() == Intrinsic::fmuladd && mayFuse(source))
+    return writer.cutOff("the multiplication and addition that the processor may fuse");
   if (call.getIntrinsicID() == Intrinsic::fmuladd)
     return define(&call, writer.compute(Op::Add, type,
                                         {writer.compute(Op::Multiply, type, {operands[0], operands[1]}), operands[2]}));

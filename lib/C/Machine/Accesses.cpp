@@ -4,6 +4,8 @@
 
 #include "tenon/C/Read/FloatingPoint.h"
 
+#include "llvm/ADT/APFloat.h"
+
 using namespace llvm;
 
 namespace tenon::seq::bytecode {
@@ -144,8 +146,12 @@ Value Machine::typed(Value value, const Instruction &as) {
     return value;
   if (!type.isFloat)
     return program.isMath && type.width > 1 ? value : Value{Program::normalize(type, value.bits)};
-  if (type.width == 32)
-    return {bitsOf(std::bit_cast<float>(static_cast<int32_t>(value.bits)))};
+  if (type.width == 32) {
+    // A register holds a `double`, and the conversion to that changes the bits of a signalling NaN.
+    Value widened{bitsOf(std::bit_cast<float>(static_cast<int32_t>(value.bits)))};
+    bool isExact = !APFloat(APFloat::IEEEsingle(), APInt(32, static_cast<uint32_t>(value.bits))).isSignaling();
+    return isExact ? widened : Value{static_cast<int64_t>(Gap::Kind::Bytes), Kind::Open};
+  }
   return type.width > 64 && value.bits ? Value{static_cast<int64_t>(Gap::Kind::Bytes), Kind::Open} : value;
 }
 

@@ -235,8 +235,14 @@ bool CPreprocessor::run(llvm::StringRef text) {
   }
   includeStandard("");
   readFile(text);
+  // A name that the program then defines as nothing is its own mark, such as the guard of a header.
+  auto isMark = [&](llvm::StringRef name) {
+    auto found = macros.find(name);
+    return found != macros.end() && found->second.body.empty() && found->second.unread.empty() &&
+           !found->second.hasParameters;
+  };
   for (const Word &name : missing)
-    if (surroundings.onMissingMacro)
+    if (surroundings.onMissingMacro && !isMark(name.text))
       surroundings.onMissingMacro(name.text, name.source.range, macros.contains(name.text));
   return failures == 0;
 }

@@ -648,8 +648,11 @@ static std::string atomicOperations() {
   defineThrice("void", "store", "store_n", ", struct T v", "__begin(); *p = v; __end();");
   defineThrice("struct T", "exchange", "exchange_n", ", struct T v",
                "__begin(); struct T old = *p; *p = v; __end(); return old;");
-  defineThrice("int", "flag_test_and_set", "test_and_set", "", "return atomic_exchange(p, 1) != 0;");
-  defineThrice("void", "flag_clear", "clear", "", "atomic_store(p, 0);");
+  // A flag is the first byte of its object.
+  defineThrice("int", "flag_test_and_set", "test_and_set", "",
+               "return (sizeof *p == 1 ? atomic_exchange(p, 1) : atomic_exchange((char *)p, 1)) != 0;");
+  defineThrice("void", "flag_clear", "clear", "",
+               "if (sizeof *p == 1) atomic_store(p, 0); else atomic_store((char *)p, 0);");
   for (StringRef strength : {"strong", "weak"}) {
     std::string body = formatv("return __thread_swap_if(p, e, v, {0});", int(strength == "weak"));
     define("int", "atomic_compare_exchange_" + strength, ", struct T *e, struct T v", body);

@@ -55,19 +55,18 @@ void Outlook::look(Word state, ThreadId first, ArrayRef<uint32_t> twins) {
 
 /// The end of a variable's life is no access, and neither is an atomic section that cannot run.
 SmallVector<Outlook::Race> Outlook::races() const {
-  SmallVector<std::pair<const Step *, Use>> racy;
+  SmallVector<std::pair<const Step *, RacyAccess>> racy;
   SmallVector<Race> found;
   for (const Step *step : hasRaces ? ArrayRef(all) : ArrayRef<const Step *>())
-    for (Use used : step->uses) {
-      const Place &place = machine.places[used.place];
-      if (used.site == None ||
-          (place.offset == Place::Life && machine.places.object(place.object).kind != Object::Kind::Heap))
+    for (const RacyAccess &made : step->racyAccesses) {
+      const Place &place = machine.places[made.place];
+      if ((place.offset == Place::Life && machine.places.object(place.object).kind != Object::Kind::Heap) ||
+          (step->end != Step::End::Moves && made.mode >= AtomicRead))
         continue;
-      used.modes &= step->end == Step::End::Moves ? UINT8_MAX : PlainRead | PlainWrite;
       for (const auto &[earlier, other] : racy)
-        if (other.place == used.place && earlier->thread != step->thread && areRacing(other.modes, used.modes))
-          found.push_back({used.place, earlier, step, other.site, used.site});
-      racy.emplace_back(step, used);
+        if (other.place == made.place && earlier->thread != step->thread && areRacing(other.mode, made.mode))
+          found.push_back({earlier, step, other, made});
+      racy.emplace_back(step, made);
     }
   return found;
 }

@@ -10,9 +10,9 @@ namespace tenon::seq::threads {
 class Outlook {
 public:
   struct Race {
-    PlaceId place;
     const Step *first, *second;
-    Address firstSite, secondSite;
+    RacyAccess firstAccess, secondAccess;
+    PlaceId place() const { return firstAccess.place; }
   };
 
   explicit Outlook(StepMachine &machine) : machine(machine) {}

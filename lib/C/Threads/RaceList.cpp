@@ -35,7 +35,7 @@ std::vector<SMLoc> RaceList::declarationsOf(PlaceId id, unsigned byteOfPlace) co
 }
 
 bool RaceList::isIntended(const Outlook::Race &race) {
-  auto [entry, isNew] = intended.try_emplace({race.place, race.firstSite, race.secondSite});
+  auto [entry, isNew] = intended.try_emplace({race.place(), race.firstAccess.site, race.secondAccess.site});
   if (!isNew)
     return entry->second;
   if (!comments)
@@ -43,26 +43,26 @@ bool RaceList::isIntended(const Outlook::Race &race) {
   auto isMarked = [&](SMLoc spot) {
     return comments->silences({Severity::Remark, {spot, spot}, "", {}, WarningNames[size_t(Warning::DataRace)]});
   };
-  const Place &place = machine.places[race.place];
+  const Place &place = machine.places[race.place()];
   bool isDeclaredSo = !machine.places.object(place.object).hasOtherTypes &&
                       all_of(llvm::seq(std::max<unsigned>(place.size, 1)),
-                             [&](unsigned byte) { return any_of(declarationsOf(race.place, byte), isMarked); });
-  entry->second = isDeclaredSo || isMarked(machine.code.instructions[race.firstSite].range.Start) ||
-                  isMarked(machine.code.instructions[race.secondSite].range.Start);
-  if (VarId variable = machine.places.object(machine.places[race.place].object).variable; entry->second)
+                             [&](unsigned byte) { return any_of(declarationsOf(race.place(), byte), isMarked); });
+  entry->second = isDeclaredSo || isMarked(machine.code.instructions[race.firstAccess.site].range.Start) ||
+                  isMarked(machine.code.instructions[race.secondAccess.site].range.Start);
+  if (VarId variable = machine.places.object(machine.places[race.place()].object).variable; entry->second)
     intendedObjects.insert(variable == None ? "the heap" : "`" + machine.program.variables[variable].name + "`");
   return entry->second;
 }
 
 bool RaceList::add(const Outlook::Race &race) {
   bool isNew = false;
-  for (Address site : {race.firstSite, race.secondSite}) {
-    if (!seen.insert({race.place, site}).second)
+  for (Address site : {race.firstAccess.site, race.secondAccess.site}) {
+    if (!seen.insert({race.place(), site}).second)
       continue;
-    std::vector<SMLoc> declarations = declarationsOf(race.place);
+    std::vector<SMLoc> declarations = declarationsOf(race.place());
     SourcePlace line = sourcePlaceOf(sources, machine.code.instructions[site].range);
     isNew |= listed
-                 .emplace(machine.places.object(machine.places[race.place].object).family,
+                 .emplace(machine.places.object(machine.places[race.place()].object).family,
                           declarations.empty() ? nullptr : declarations.back().getPointer(),
                           line.file + ":" + std::to_string(line.line))
                  .second;

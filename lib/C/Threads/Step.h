@@ -43,8 +43,15 @@ struct Use {
   PlaceId place = 0;
   uint8_t modes = 0;
   bool isThroughArgument = false; ///< The step only reads it, through its Place::argument.
-  Address site = None;            ///< If the place is racy, this instruction of the program has accessed it.
   Value value = {};               ///< What the place holds after the step.
+};
+
+/// An access to a place for which threads race. An atomic section can have several for one place.
+struct RacyAccess {
+  PlaceId place = None;
+  Mode mode = PlainRead;
+  Address site = None; ///< The instruction of the program that makes it.
+  friend bool operator==(const RacyAccess &, const RacyAccess &) = default;
 };
 
 /// A failed assertion, or undefined behavior.
@@ -85,6 +92,7 @@ struct Step {
   uint32_t depthOfRound = 0;
   Word base = 0; ///< The state before, without the pointers and the values of inputs that the step rules out.
   std::vector<Use> uses;
+  llvm::SmallVector<RacyAccess, 1> racyAccesses;
   std::optional<Failure> fault;
   /// The step leaves a point, and leads to the next of its own thread and to the first of each that it starts.
   Point point = 0;

@@ -157,6 +157,7 @@ void StepMachine::runNext(Step &result) {
   result.round = result.awaitedLock = result.semaphore = None;
   result.base = before;
   result.uses.clear();
+  result.racyAccesses.clear();
   result.fault.reset();
   result.nextPoints.clear();
   choicesMade = 0;

@@ -23,7 +23,7 @@ Use &StepMachine::useOf(PlaceId place, Mode mode) {
   Use *used = findUse(place);
   if (!used) {
     useOfPlace[place] = static_cast<uint32_t>(step->uses.size());
-    used = &step->uses.emplace_back(Use{place, 0, true, None, store.decode(store.at(step->base, place))});
+    used = &step->uses.emplace_back(Use{place, 0, true, store.decode(store.at(step->base, place))});
   }
   used->isThroughArgument = used->isThroughArgument && followedArgument && isReachedByArgument(place);
   used->modes |= mode;
@@ -36,7 +36,8 @@ Value &StepMachine::access(PlaceId place, bool isWrite) {
     observer->accessed(place, mode);
   Use &used = useOf(place, mode);
   if (places[place].isRacy) {
-    used.site = site();
+    if (RacyAccess made{place, mode, site()}; !is_contained(step->racyAccesses, made))
+      step->racyAccesses.push_back(made);
     endUnlessAtomic();
   }
   return used.value;

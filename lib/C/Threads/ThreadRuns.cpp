@@ -21,7 +21,8 @@ Finding describeFault(StepMachine &machine, const SourceMgr &sources, ArrayRef<T
 
 Finding describeRace(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const Outlook::Race &race) {
   TraceRecorder recorder(machine, sources, path);
-  std::vector accesses{recorder.runToAccess(*race.first, race.place), recorder.runToAccess(*race.second, race.place)};
+  std::vector accesses{recorder.runToAccess(*race.first, race.firstAccess),
+                       recorder.runToAccess(*race.second, race.secondAccess)};
   Finding finding{recorder.finish(), "data race on `" + accesses.front().place + "`"};
   finding.run.race = std::move(accesses);
   return finding;

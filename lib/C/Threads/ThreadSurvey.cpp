@@ -138,7 +138,7 @@ void Surveyor::examined(Word state, Outlook &outlook, ArrayRef<Outlook::Race> ra
   for (const Outlook::Race &race : races)
     for (const Step *step : {race.first, race.second})
       note(state, *step, CheckKind::Race,
-           *find_if(step->uses, [&](const Use &used) { return used.place == race.place; }));
+           *find_if(step->uses, [&](const Use &used) { return used.place == race.place(); }));
 }
 
 void Surveyor::trapped(Word state, const Outlook &outlook, const Trap &trap) {

@@ -37,8 +37,8 @@ void TraceRecorder::runToFault(const Step &step) {
   replay({step.thread, step.variant});
 }
 
-Run::Access TraceRecorder::runToAccess(const Step &step, PlaceId place) {
-  wanted = *find_if(step.uses, [&](const Use &used) { return used.place == place; });
+Run::Access TraceRecorder::runToAccess(const Step &step, RacyAccess access) {
+  wanted = access;
   replay({step.thread, step.variant});
   return found;
 }
@@ -206,7 +206,7 @@ void TraceRecorder::runs(const Instruction &instruction) {
 
 void TraceRecorder::accessed(PlaceId id, Mode mode) {
   bool isWrite = mode & Writes;
-  if (isMuted || id != wanted.place || isWrite != bool(wanted.modes & (PlainWrite | AtomicWrite)))
+  if (isMuted || id != wanted.place || mode != wanted.mode || machine.site() != wanted.site)
     return;
   isMuted = true;
   const Place &place = machine.places[id];

@@ -29,7 +29,7 @@ public:
 
   // These add the beginning of a step in the state after the path, and stay in that state.
   void runToFault(const Step &step);
-  Run::Access runToAccess(const Step &step, PlaceId place);
+  Run::Access runToAccess(const Step &step, RacyAccess access);
   Wait runToWait(const Step &step);
 
   std::string threadName(ThreadId thread) const { return threadNames.lookup(thread); }
@@ -88,7 +88,7 @@ private:
   std::vector<Hold> held;
   std::vector<InputRange> inputs;
   llvm::DenseMap<uint32_t, int64_t> inputOfIdentity;
-  Use wanted{None};
+  RacyAccess wanted;
   Run::Access found;
   Wait wait;
 };

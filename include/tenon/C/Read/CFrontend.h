@@ -46,7 +46,7 @@ public:
   struct MissingMacro {
     std::string name;
     llvm::SMRange test;
-    bool isDefinedLater = false; ///< The guard of a header is such a macro, and so is one with a default.
+    bool isDefinedLater = false; ///< The program gives it a default.
   };
   llvm::ArrayRef<MissingMacro> missingMacros() const { return missing; }
   const std::map<std::string, std::string> &givenMacros() const { return macros; }
