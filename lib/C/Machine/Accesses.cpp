@@ -200,8 +200,6 @@ bool Machine::fillOrCopy(const Instruction &now) {
 void Machine::takeArbitrary(Value pointer, VarId id, InputId source) {
   const Variable &variable = program.variables[id];
   for (int64_t cell = 0; cell < variable.cells(); ++cell) {
-    if (isOver)
-      return cut(Gap::Kind::Library);
     ScalarType type = program.cellType(variable, cell);
     Value given = input(source, type, static_cast<uint64_t>(cell));
     int64_t byte = variable.isAggregate ? program.byteOfCell(variable.layout, cell) : cell * type.bytes();
@@ -216,12 +214,8 @@ void Machine::takeString(const Instruction &now) {
   if (!reach(pointer, 1, /*isWrite=*/false))
     return;
   int64_t length = factsOf(pointer, /*isAccess=*/false).bytes - pointer.offset() - 1;
-  for (int64_t i = 0; i < length; ++i) {
-    // A race may end a step here, and this instruction cannot go on in the next one.
-    if (isOver)
-      return cut(Gap::Kind::Library);
+  for (int64_t i = 0; i < length; ++i)
     write(pointer.movedBy(i), 1, input(static_cast<InputId>(now.constant), ScalarType::character(), i));
-  }
   write(pointer.movedBy(length), 1, {});
 }
 

@@ -115,7 +115,13 @@ int strncmp(unsigned char *a, unsigned char *b, size_t n) {
 int memcmp(unsigned char *a, unsigned char *b, size_t n) {
   if (!n) __need_valid(a), __need_valid(b);
   unsigned char *endOfA = a + n, *endOfB = b + n; /* Both must be long enough, wherever they differ. */
-  for (int i = 0; i != n; i++) if (a[i] != b[i]) return a[i] - b[i];
+  for (int i = 0; i != n; i++) {
+    if (a[i] == b[i]) continue;
+    int order = a[i] - b[i];
+    /* The bytes behind the difference may be read too, which matters for races. */
+    if (__starts_threads()) for (unsigned char byte; ++i != n;) __copy(&byte, a + i, 1), __copy(&byte, b + i, 1);
+    return order;
+  }
   return 0;
 }
 char *strchr(char *s, char c) { for (; *s != c; s++) if (!*s) return 0; return s; }

@@ -141,6 +141,7 @@ private:
   Use &useOf(PlaceId place, Mode mode);
   Value &use(PlaceId place, Mode mode) { return useOf(place, mode).value; }
   Value &access(PlaceId place, bool isWrite);
+  void refuseSecondRacyValue();
   Value blankOf(PlaceId place);
   std::pair<int64_t, int64_t> nextChunk(Value to, Value from, int64_t first, int64_t end, bool isBackward);
   void replaceEverywhere(StateStore::Traits traits, llvm::function_ref<Value(Value)> replacement);

@@ -65,7 +65,15 @@ Value StepMachine::blankOf(PlaceId id) {
   return byte == Shape::NoByte ? Value{0, Kind::Unset} : Value{lowBytes(byte * 0x0101010101010101, place.size)};
 }
 
+/// Others may run after each value that threads race for. An instruction that cannot pause there is not followed.
+void StepMachine::refuseSecondRacyValue() {
+  if (isOver && !atomicDepth &&
+      any_of(step->racyAccesses, [&](const RacyAccess &made) { return places[made.place].offset != Place::Life; }))
+    cut(Gap::Kind::Library);
+}
+
 Value StepMachine::read(Value pointer, unsigned size) {
+  refuseSecondRacyValue();
   Value result;
   Pieces all;
   for (unsigned done = 0; done < size;) {
@@ -91,6 +99,7 @@ Value StepMachine::read(Value pointer, unsigned size) {
 }
 
 void StepMachine::write(Value pointer, unsigned size, Value value) {
+  refuseSecondRacyValue();
   newest = 0;
   if (isSymmetric)
     noteEscape(value);
