@@ -124,6 +124,15 @@ static seq::SyncOptions syncOptionsOf(const Session &session, ArrayRef<std::stri
           .hasTimeLimit = options.timeout > 0};
 }
 
+/// The new text may be right, and meant for another file than the first.
+static ExitCode failToLoadTried(Session &session, seq::ProgramReader &tried) {
+  const Options &options = session.options();
+  if (session.limitOfLoad(tried))
+    return session.failToLoad(tried);
+  return session.fail(problem("these errors are in the program with the text of '" + *options.tried +
+                              "' in place of the first file, '" + options.arguments.front() + "'"));
+}
+
 /// The versions that Clang reads. The new text stands in the place of the first file, so it gets that file's flags.
 static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, ArrayRef<std::string> testFiles) {
   const Options &options = session.options();
@@ -145,9 +154,7 @@ static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, ArrayR
       return session.fail(problem("cannot read '" + *options.tried + "': " + buffer.getError().message()));
     text = (*buffer)->getBuffer();
     if (!session.load(tried, options.arguments))
-      return session.limitOfLoad(tried)
-                 ? session.failToLoad(tried)
-                 : session.fail(problem("these errors are in the program with the text of '" + *options.tried + "'"));
+      return failToLoadTried(session, tried);
     version.emplace(tried.program(), tried.diagnostics().sourceManager());
   }
   MutationReport report = seq::judgeTranslated({old.program(), old.diagnostics().sourceManager()}, version,
@@ -174,7 +181,7 @@ static ExitCode repairThreads(Session &session, seq::ProgramReader &reader, Arra
   files.front() = options.tried.value_or("");
   seq::ProgramReader tried(reading);
   if (options.tried && !session.load(tried, files))
-    return session.failToLoad(tried);
+    return files.size() > 1 ? failToLoadTried(session, tried) : session.failToLoad(tried);
   if (!tried.builtIn())
     return judgeByClang(session, reader, testFiles);
   seq::SyncOptions search = syncOptionsOf(session, testFiles);

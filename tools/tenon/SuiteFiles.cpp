@@ -87,8 +87,9 @@ private:
     if (error)
       add({folder, TestCase::Status::Error, "cannot read this folder: " + error.message()});
     sort(paths);
+    // CMake keeps the programs with which it probes the compiler in CMakeFiles.
     for (const std::string &path : paths)
-      if (!sys::path::filename(path).starts_with("."))
+      if (StringRef name = sys::path::filename(path); !name.starts_with(".") && name != "CMakeFiles")
         addEntry(path);
   }
 

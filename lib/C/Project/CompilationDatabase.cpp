@@ -25,7 +25,7 @@ static std::string joinedPath(StringRef folder, StringRef path) {
   return std::string(whole);
 }
 
-/// `home` is the folder of the database. The path of the result is empty if the file is not there.
+/// `home` is the folder of the database.
 static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef home) {
   std::string folder, file;
   std::optional<std::string> command;
@@ -42,7 +42,7 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
   std::vector<std::string> words;
   if (Error error = wordsOfCommand(arguments, command.value_or(""), folder).moveInto(words))
     return error;
-  return TranslationUnit{realPathOf(joinedPath(folder, file)), meaningfulFlags(to_vector_of<StringRef>(words), folder)};
+  return TranslationUnit{joinedPath(folder, file), meaningfulFlags(to_vector_of<StringRef>(words), folder)};
 }
 
 Expected<CompilationDatabase> CompilationDatabase::load(StringRef given) {
@@ -64,6 +64,9 @@ Expected<CompilationDatabase> CompilationDatabase::load(StringRef given) {
     Expected<TranslationUnit> unit = unitOfEntry(entry, sys::path::parent_path(path));
     if (!unit)
       return wrong(toString(unit.takeError()));
+    if (isCFile(unit->path) && !sys::fs::exists(unit->path))
+      database.missingFiles.push_back(unit->path);
+    unit->path = realPathOf(unit->path);
     if (isCFile(unit->path) && known.insert(unit->path).second)
       database.units.push_back(std::move(*unit));
   }

@@ -66,6 +66,8 @@ const Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayR
       byClang->diagnostics.error(SMRange(), toString(std::move(error)));
       return nullptr;
     }
+    if (!database->missingFiles.empty())
+      choice += "; the database may be out of date, since '" + database->missingFiles.front() + "' is missing";
     auto complete = [this](std::vector<TranslationUnit> units) {
       for (TranslationUnit &unit : units)
         unit = withOwnFlags(std::move(unit));

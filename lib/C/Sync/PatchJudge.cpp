@@ -7,6 +7,7 @@
 #include "tenon/C/Repair/RepairReport.h"
 #include "tenon/C/Repair/RepairedText.h"
 #include "tenon/C/Run/BoundedChecker.h"
+#include "tenon/Support/Advice.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -68,6 +69,9 @@ void describeSoundProgram(const ThreadSurvey &survey, MutationReport &report) {
   report.verdict = survey.provesAll() ? Verdict::Holds : Verdict::Unknown;
   report.summary = survey.provesAll() ? "all three goals hold: nothing to repair"
                                       : "no violation was found, but not all runs could be followed";
+  if (!survey.stuck.empty())
+    report.notes.push_back("a thread can get stuck, for which no patch is searched" +
+                           std::string(optionAdvice("; `tenon check --stuckfree` shows the run")));
 }
 
 /// Counts the uses of functions and globals that have no declaration before them, which a compiler would refuse.
@@ -119,6 +123,17 @@ static std::vector<const Node *> lostStatements(const SurveyedVersions &versions
   return lost;
 }
 
+/// The assignments and calls that have run, if the new text only deletes statements.
+static std::vector<const Node *> deletedWork(const SurveyedVersions &versions) {
+  auto isUnpaired = [&](const Node &node) { return node.form == Form::Expression && !versions.code.twinOf(node); };
+  std::vector<const Node *> deleted;
+  if (none_of(versions.code.now.nodes, isUnpaired))
+    for (const Node &old : versions.code.old.nodes)
+      if (isUnpaired(old) && !old.roles && old.effects & (WritesMemory | CallsOwn) && runs(old, versions.before))
+        deleted.push_back(&old);
+  return deleted;
+}
+
 void PatchJudge::judgeWork(const SurveyedVersions &versions, Judgement &judgement) const {
   const ThreadSurvey &after = versions.after;
   bool isEndless = before.canEnd && !after.canEnd;
@@ -141,6 +156,8 @@ void PatchJudge::judgeWork(const SurveyedVersions &versions, Judgement &judgemen
   if (judgement.costs.empty())
     judgement.grounds.push_back("each unchanged statement that " + ran + " still runs" +
                                 (lost.empty() ? "" : ", unless it led straight to a failure"));
+  for (const Node *node : deletedWork(versions))
+    judgement.addCost("it only leaves out " + describe(*node));
   if (after.canEnd)
     judgement.grounds.emplace_back("the program can end");
   judgement.surcharge += !judgement.costs.empty();

@@ -154,8 +154,9 @@ MutationReport judgeTranslated(TranslatedVersion given, std::optional<Translated
     }
   } else if (!old.survey.symptoms.empty()) {
     report.verdict = Verdict::Violated;
-    report.summary = "no patch was searched, since patches need the built-in reader" +
-                     std::string(optionAdvice("; --try judges your own fix"));
+    report.summary =
+        "no patch was searched, since patches need the built-in reader" +
+        std::string(optionAdvice(", which takes files of C with -I and -D but no database; --try judges your own fix"));
   } else {
     sync::describeSoundProgram(old.survey, report);
   }

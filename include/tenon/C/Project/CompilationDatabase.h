@@ -28,6 +28,8 @@ public:
   /// The files that are named like one of these headers.
   std::vector<TranslationUnit> companionsOf(llvm::ArrayRef<std::string> headers) const;
 
+  std::vector<std::string> missingFiles; ///< The database lists these, but they are not there.
+
 private:
   bool lists(llvm::StringRef path) const;
 
