@@ -231,19 +231,24 @@ static int64_t boundOfMember(GetElementPtrInst &path, const DataLayout &layout) 
   auto *array = dyn_cast<ArrayType>(path.getSourceElementType());
   auto *member = dyn_cast<GetElementPtrInst>(path.getPointerOperand());
   auto *record = member ? dyn_cast<StructType>(member->getSourceElementType()) : nullptr;
-  if (!array || !record || member->getResultElementType() != array || member->getNumIndices() != 2 ||
-      array->getNumElements() <= 1)
+  if (!array || !record || member->getResultElementType() != array || member->getNumIndices() != 2)
     return 0;
   bool isLast = cast<ConstantInt>(member->getOperand(2))->getZExtValue() + 1 == record->getNumElements();
   return isLast ? 0 : static_cast<int64_t>(layout.getTypeAllocSize(array));
 }
 
-/// Whether something reads or writes what the pointer leads to.
+/// Whether something needs an object where the pointer leads: an access, a member of it, a reference or a copy.
 static bool isAccessed(const llvm::Value *pointer) {
   return any_of(pointer->uses(), [](const llvm::Use &use) {
     const User *user = use.getUser();
     if (isa<BitCastInst>(user))
       return isAccessed(user);
+    if (const auto *path = dyn_cast<GetElementPtrInst>(user))
+      return path->getSourceElementType()->isAggregateType() && path->getNumIndices() > 1 && isAccessed(path);
+    if (const auto *call = dyn_cast<CallBase>(user); call && call->isArgOperand(&use))
+      if (unsigned position = call->getArgOperandNo(&use);
+          call->isByValArgument(position) || call->getParamDereferenceableBytes(position))
+        return true;
     return isa<LoadInst, MemTransferInst>(user) || (isa<StoreInst>(user) && use.getOperandNo() == 1) ||
            (isa<AtomicRMWInst, AtomicCmpXchgInst>(user) && use.getOperandNo() == 0);
   });

@@ -326,7 +326,7 @@ int sigaction(int number, void **action, void *old) {
   if (old) __unsupported();
   return __is_signal(number) && (!action || (*action, number != KILL && number != STOP)) ? 0 : (errno = EINVAL, -1);
 }
-void *signal(int number, void *handler) { if (__is_used()) __unsupported(); return 0; }
+void *signal(int number, void *handler) { if (__is_used()) __unsupported(); return sigaction(number, &handler, 0), (void *)0; }
 )c"
     // Output. Formats that are no literals take their arguments from the object that a variadic call has made.
     R"c(

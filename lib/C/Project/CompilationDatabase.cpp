@@ -42,6 +42,9 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
   std::vector<std::string> words;
   if (Error error = wordsOfCommand(arguments, command.value_or(""), folder).moveInto(words))
     return error;
+  // A compiler for C++ takes a file of C for C++ too, unless a later flag says otherwise.
+  if (!words.empty() && sys::path::filename(words.front()).contains("++") && !isCxxFile(file))
+    words.insert(std::next(words.begin()), "-xc++");
   return TranslationUnit{joinedPath(folder, file), meaningfulFlags(to_vector_of<StringRef>(words), folder)};
 }
 

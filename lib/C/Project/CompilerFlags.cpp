@@ -64,7 +64,7 @@ static const FlagWithValue *flagWithValue(StringRef word) {
 
 static bool isMeaningful(StringRef word) {
   if (word.consume_front("-fno-") || word.consume_front("-f"))
-    return is_contained(MeaningfulFeatures, word.split('=').first);
+    return is_contained(MeaningfulFeatures, word.split('=').first) || word.starts_with("builtin-");
   // The last ones define macros that say which instructions there are.
   return is_contained({"-pthread", "-ansi", "-trigraphs", "-nostdinc", "-nostdinc++", "-m32", "-mx32", "-mcx16"},
                       word) ||

@@ -317,8 +317,11 @@ void InterleavingSearch::learnByWalks() {
 }
 
 void InterleavingSearch::findStuck() {
-  for (const Trap &trap : graph.findTraps(machine.code)) {
-    hasEndlessRuns = true;
+  std::vector<Trap> traps = graph.findTraps(machine.code, machine.program);
+  hasEndlessRuns = !traps.empty();
+  alwaysAborts = !mayEnd && !hasEndlessRuns && !isCutOff;
+  for (const Trap &trap : traps) {
+    busyLoop = busyLoop ? busyLoop : trap.busyLoop;
     if (trap.isDoubtful && machine.precision != Precision::Exact) {
       machine.hasGuessed = true;
       return;

@@ -52,6 +52,9 @@ public:
   /// Only an exact machine gives them runs.
   std::optional<Finding> fault, race, deadlock;
   std::optional<Finding> stuck; ///< It is looked for when the search is complete, unless there is a deadlock.
+  /// These two are found out together with `stuck`. The first is as in a Trap.
+  std::optional<Address> busyLoop;
+  bool alwaysAborts = false;
   RaceList races;
   bool isCutOff = false;       ///< Some run stops at a fault.
   bool mayEnd = false;         ///< Some run ends the program.

@@ -28,10 +28,9 @@ struct Object {
   uint32_t family = 0; ///< Objects of one variable, or blocks of one type, are divided into places alike.
   uint32_t number = 0; ///< The depth of the call, or which of the blocks of that family and thread it is.
   TypeId layout = None;
-  int64_t alignment = 1;      ///< Of a block.
-  bool hasOtherTypes = false; ///< A run has taken this block for something else than its `layout`.
-  bool isOrdered = false;     ///< Its address has been compared with that of another.
-  bool hasEscaped = false;    ///< In a search with symmetry, a pointer to it has left the registers of one thread.
+  int64_t alignment = 1;   ///< Of a block.
+  bool isOrdered = false;  ///< Its address has been compared with that of another.
+  bool hasEscaped = false; ///< In a search with symmetry, a pointer to it has left the registers of one thread.
   std::vector<PlaceId> places = {};
   /// Unless it is global, each access reads this place, and its death writes it. It holds a Shape while an object on
   /// the stack or the heap lives.

@@ -4,23 +4,21 @@
 
 #include "TraceRecorder.h"
 
-#include "tenon/C/Read/RoughTokens.h"
-
 #include "llvm/ADT/Sequence.h"
 
 using namespace llvm;
 
 namespace tenon::seq::threads {
 
-std::vector<RaceList::Declaration> RaceList::declarationsOf(PlaceId id, unsigned byteOfPlace) const {
+std::vector<SMLoc> RaceList::declarationsOf(PlaceId id, unsigned byteOfPlace) const {
   const Program &program = machine.program;
   const Place &place = machine.places[id];
   const Object &object = machine.places.object(place.object);
-  std::vector<Declaration> declarations;
+  std::vector<SMLoc> declarations;
   if (object.variable != None) {
     for (SMRange declared : program.variables[object.variable].declared)
-      declarations.push_back({declared.Start});
-    declarations.push_back({program.variables[object.variable].range.Start});
+      declarations.push_back(declared.Start);
+    declarations.push_back(program.variables[object.variable].range.Start);
   }
   int64_t byte = place.offset + byteOfPlace;
   for (TypeId type = object.layout; type != None && byte >= 0;) {
@@ -29,21 +27,11 @@ std::vector<RaceList::Declaration> RaceList::declarationsOf(PlaceId id, unsigned
       break;
     byte %= inner.bytes;
     const auto &member = *std::prev(partition_point(inner.members, [&](const auto &one) { return one.byte <= byte; }));
-    declarations.push_back({member.range.Start, member.name});
+    declarations.push_back(member.range.Start);
     byte -= member.byte;
     type = member.type;
   }
   return declarations;
-}
-
-bool RaceList::names(const RacyAccess &access, StringRef member) const {
-  SMLoc spot = machine.code.instructions[access.site].range.Start;
-  unsigned buffer = spot.isValid() ? sources.FindBufferContainingLoc(spot) : 0;
-  if (!buffer)
-    return false;
-  StringRef text = sources.getMemoryBuffer(buffer)->getBuffer();
-  size_t position = spot.getPointer() - text.data();
-  return is_contained(roughTokensOf(text.slice(text.rfind('\n', position) + 1, text.find('\n', position))), member);
 }
 
 bool RaceList::isIntended(const Outlook::Race &race) {
@@ -56,18 +44,13 @@ bool RaceList::isIntended(const Outlook::Race &race) {
     return comments->silences({Severity::Remark, {spot, spot}, "", {}, WarningNames[size_t(Warning::DataRace)]});
   };
   const Place &place = machine.places[race.place()];
-  const Object &object = machine.places.object(place.object);
-  // The type of a block is only a guess, so one of the accesses has to confirm that these bytes are the member.
-  auto covers = [&](const Declaration &declared) {
-    return isMarked(declared.spot) && (object.variable != None || names(race.firstAccess, declared.member) ||
-                                       names(race.secondAccess, declared.member));
-  };
-  bool isDeclaredSo = !object.hasOtherTypes && all_of(llvm::seq(std::max<unsigned>(place.size, 1)), [&](unsigned byte) {
-    return any_of(declarationsOf(race.place(), byte), covers);
-  });
+  // The type of a block is only a guess, so its bytes need not be the member that they are named after.
+  bool isDeclaredSo = machine.places.object(place.object).variable != None &&
+                      all_of(llvm::seq(std::max<unsigned>(place.size, 1)),
+                             [&](unsigned byte) { return any_of(declarationsOf(race.place(), byte), isMarked); });
   entry->second = isDeclaredSo || isMarked(machine.code.instructions[race.firstAccess.site].range.Start) ||
                   isMarked(machine.code.instructions[race.secondAccess.site].range.Start);
-  if (VarId variable = object.variable; entry->second)
+  if (VarId variable = machine.places.object(machine.places[race.place()].object).variable; entry->second)
     intendedObjects.insert(variable == None ? "the heap" : "`" + machine.program.variables[variable].name + "`");
   return entry->second;
 }
@@ -77,11 +60,11 @@ bool RaceList::add(const Outlook::Race &race) {
   for (Address site : {race.firstAccess.site, race.secondAccess.site}) {
     if (!seen.insert({race.place(), site}).second)
       continue;
-    std::vector<Declaration> declarations = declarationsOf(race.place());
+    std::vector<SMLoc> declarations = declarationsOf(race.place());
     SourcePlace line = sourcePlaceOf(sources, machine.code.instructions[site].range);
     isNew |= listed
                  .emplace(machine.places.object(machine.places[race.place()].object).family,
-                          declarations.empty() ? nullptr : declarations.back().spot.getPointer(),
+                          declarations.empty() ? nullptr : declarations.back().getPointer(),
                           line.file + ":" + std::to_string(line.line))
                  .second;
   }

@@ -22,14 +22,8 @@ public:
   std::set<std::string> intendedObjects; ///< What the races have been for that were intended, as people call it.
 
 private:
-  struct Declaration {
-    llvm::SMLoc spot;
-    llvm::StringRef member = {}; ///< It is empty for a variable.
-  };
   /// The declarations of a place's variable, and of the members that lead to it.
-  std::vector<Declaration> declarationsOf(PlaceId id, unsigned byteOfPlace = 0) const;
-  /// Whether the line of an access has this name.
-  bool names(const RacyAccess &access, llvm::StringRef member) const;
+  std::vector<llvm::SMLoc> declarationsOf(PlaceId id, unsigned byteOfPlace = 0) const;
 
   const StepMachine &machine;
   const llvm::SourceMgr &sources;

@@ -52,6 +52,8 @@ void CoarseSearch::settle(InterleavingSearch &exact, Proofs &proofs) {
     prove(CheckKind::Stuck, !search.stuck, exact.wantsStuck);
     if (search.stuck && !exact.stuck)
       exact.stuck = search.stuck;
+    exact.busyLoop = search.busyLoop;
+    exact.alwaysAborts = search.alwaysAborts;
     exact.wantsStuck = false;
   }
 }

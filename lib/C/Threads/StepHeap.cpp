@@ -69,13 +69,8 @@ void StepMachine::releaseBlock(const Object &block) {
 /// A block of bytes is named after the first type that it is taken for.
 void StepMachine::noteType(Value pointer, TypeId element) {
   Object &object = places.object(pointer.object());
-  if (object.kind != Object::Kind::Heap)
-    return;
-  int64_t bytes = program.types[object.layout].bytes;
-  if (pointer.offset() == 0 && bytes == 1)
+  if (object.kind == Object::Kind::Heap && pointer.offset() == 0 && program.types[object.layout].bytes == 1)
     object.layout = element;
-  else if (bytes > 1 && pointer.offset() % bytes == 0 && program.types[element].bytes > 1)
-    object.hasOtherTypes |= element != object.layout;
 }
 
 bool StepMachine::isReused(Value a, Value b) {

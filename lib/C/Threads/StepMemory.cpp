@@ -106,7 +106,7 @@ void StepMachine::write(Value pointer, unsigned size, Value value) {
   for (unsigned done = 0; done < size && !hasRefined;) {
     Value at = pointer.movedBy(done);
     PlaceId id = places.covering(at, size - done);
-    const Place &place = places[id];
+    Place &place = places[id];
     if (place.offset != at.offset() || place.size > size - done) {
       places.divide(at.object(), place.offset != at.offset() ? at.offset() : pointer.offset() + size);
       return refine();
@@ -115,6 +115,7 @@ void StepMachine::write(Value pointer, unsigned size, Value value) {
     if (part == blankOf(id))
       part = {0, Kind::Initial};
     Value old = std::exchange(access(id, /*isWrite=*/true), part);
+    place.isVisited |= places.object(place.object).thread != self;
     step->hasEffect |= old != part && !place.isHidden && place.isVisited;
     step->storesIgnored |= part.kind == Kind::Ignored && place.isVisited;
     done += place.size;

@@ -38,6 +38,13 @@ static std::string obstacleOf(const threads::InterleavingSearch &search, const t
          std::string(optionAdvice("; with --timeout it goes on"));
 }
 
+static std::string explainBusyLoop(bytecode::Address round, const threads::StepMachine &machine,
+                                   const SourceMgr &sources) {
+  std::string loop = round == None ? "a loop of the library"
+                                   : "the loop at " + placeOf(sources, threads::sourceOfRound(machine, round));
+  return "a thread never leaves " + loop + ", and it is not known whether it works or only waits there";
+}
+
 /// What a goal that holds has left out.
 static std::string reservationOf(CheckKind kind, const threads::InterleavingSearch &search,
                                  const threads::StepMachine &machine, const SourceMgr &sources) {
@@ -65,8 +72,7 @@ ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, c
   for (const auto &proof : make_second_range(proofs))
     if (!result.weakOrder.isValid())
       result.weakOrder = proof.weakOrder;
-  result.alwaysAborts =
-      search.knowsStuck() && !search.mayEnd && !search.hasEndlessRuns && !search.isCutOff && !search.deadlock;
+  result.alwaysAborts = search.alwaysAborts;
   auto answer = [&](CheckKind kind, const std::optional<threads::Finding> &finding) {
     Answer &made = result.answers.emplace_back();
     made.kind = kind;
@@ -75,6 +81,10 @@ ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, c
     made.searched = !finding;
     made.seconds = kind == CheckKind::Safety ? watch.seconds() : 0;
     auto proof = obstacle.empty() ? proofs.end() : proofs.find(kind);
+    if (!finding && kind == CheckKind::Stuck && search.busyLoop) {
+      made.reason = explainBusyLoop(*search.busyLoop, machine, sources);
+      return;
+    }
     if (finding) {
       made.verdict = Verdict::Violated;
       made.reason = finding->reason;

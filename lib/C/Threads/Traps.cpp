@@ -27,26 +27,71 @@ void TransitionGraph::add(const Step &step, uint32_t target) {
   ++nodes[current].count;
 }
 
-/// `thrd_exit` does so by a call of `pthread_exit`.
-static bool endsThread(const Bytecode &code, FunctionId function, bool followsCalls = true) {
-  for (Address at = code.routines[function].entry;
-       at < code.instructions.size() && code.instructions[at].function == function; ++at) {
-    const Instruction &now = code.instructions[at];
-    if ((now.code == Code::Thread && static_cast<ThreadPrimitive>(now.constant) == ThreadPrimitive::Halt) ||
-        (now.code == Code::Call && followsCalls &&
-         endsThread(code, static_cast<FunctionId>(now.constant), /*followsCalls=*/false)))
-      return true;
+namespace {
+
+/// The ways out of loops. One that has none is meant to go on for ever, as that of a server is.
+class LoopExits {
+public:
+  LoopExits(const Bytecode &code, const Program &program);
+
+  /// Whether the loop itself jumps out, returns, or has the library end its thread.
+  bool hasOwnExit(Address round) const;
+  /// Whether something that the loop calls may end the thread or the program, or throw.
+  bool mayCallExit(Address round) const {
+    return any_of(bodyOf(round), [&](const Instruction &now) { return mayLeave(now); });
   }
-  return false;
+
+private:
+  ArrayRef<Instruction> bodyOf(Address round) const {
+    return ArrayRef(code.instructions).take_front(round).drop_front(code.instructions[round].target);
+  }
+  bool mayLeave(const Instruction &now) const;
+
+  const Bytecode &code;
+  const Program &program;
+  std::vector<bool> leaves; ///< By function: a call of it may not return.
+  bool someCallbackLeaves = false;
+};
+
+} // namespace
+
+LoopExits::LoopExits(const Bytecode &code, const Program &program)
+    : code(code), program(program), leaves(program.functions.size()) {
+  for (bool hasGrown = true; std::exchange(hasGrown, false);)
+    for (const Instruction &now : code.instructions)
+      if (now.function != None && now.function != program.entry && !leaves[now.function] && mayLeave(now)) {
+        hasGrown = leaves[now.function] = true;
+        someCallbackLeaves |= program.functions[now.function].isOwn();
+      }
 }
 
-/// A loop without a way out is meant to go on for ever, as that of a server is.
-static bool hasWayOut(const Bytecode &code, Address round) {
+bool LoopExits::mayLeave(const Instruction &now) const {
+  switch (now.code) {
+  case Code::Thread:
+    return static_cast<ThreadPrimitive>(now.constant) == ThreadPrimitive::Halt;
+  case Code::Exit:
+    return true;
+  case Code::Unwind:
+    return program.functions[now.function].isOwn();
+  case Code::Call:
+    return leaves[now.constant];
+  case Code::CallThrough:
+    return someCallbackLeaves;
+  default:
+    return false;
+  }
+}
+
+bool LoopExits::hasOwnExit(Address round) const {
   Address head = code.instructions[round].target;
-  return any_of(ArrayRef(code.instructions).slice(head, round - head), [&](const Instruction &now) {
+  return any_of(bodyOf(round), [&](const Instruction &now) {
+    if (now.code == Code::Call) {
+      const Function &callee = program.functions[now.constant];
+      return callee.isLibrary &&
+             (StringRef(callee.name).ends_with("pthread_exit") || StringRef(callee.name).ends_with("thrd_exit"));
+    }
     return now.code == Code::Return ||
-           (now.target != None && now.code != Code::Catch && (now.target < head || now.target > round)) ||
-           (now.code == Code::Call && endsThread(code, static_cast<FunctionId>(now.constant)));
+           (now.target != None && now.code != Code::Catch && (now.target < head || now.target > round));
   });
 }
 
@@ -67,7 +112,7 @@ std::optional<bool> TransitionGraph::comesBack(uint32_t node, ThreadId thread, A
   return std::nullopt;
 }
 
-std::vector<Trap> TransitionGraph::findTraps(const Bytecode &code) const {
+std::vector<Trap> TransitionGraph::findTraps(const Bytecode &code, const Program &program) const {
   auto count = static_cast<uint32_t>(nodes.size());
   Components components = findComponents(count, [&](uint32_t node, size_t i) {
     return i < nodes[node].count ? std::optional(edgesOf(node)[i].target) : std::nullopt;
@@ -115,14 +160,23 @@ std::vector<Trap> TransitionGraph::findTraps(const Bytecode &code) const {
         results.insert(*isBack);
     return results == std::set{true};
   };
+  if (traps.empty())
+    return traps;
+  LoopExits exits(code, program);
   for (auto [trap, byThread] : zip(traps, conducts))
-    for (auto [thread, conduct] : enumerate(byThread))
-      if (auto round = static_cast<Address>(conduct.loop.second);
-          round != None && hasWayOut(code, round) &&
-          (!conduct.hasEffect || undoesEffects(conduct, static_cast<ThreadId>(thread)))) {
+    for (auto [thread, conduct] : enumerate(byThread)) {
+      auto round = static_cast<Address>(conduct.loop.second);
+      if (round == None && trap.movers.contains(static_cast<ThreadId>(thread)))
+        trap.busyLoop = None;
+      if (round == None || !(exits.hasOwnExit(round) || exits.mayCallExit(round)))
+        continue;
+      if (exits.hasOwnExit(round) && (!conduct.hasEffect || undoesEffects(conduct, static_cast<ThreadId>(thread)))) {
         trap.spinners[static_cast<ThreadId>(thread)] = round;
         trap.isDoubtful |= conduct.storesIgnored;
+      } else {
+        trap.busyLoop = round;
       }
+    }
   return traps;
 }
 

@@ -19,6 +19,9 @@ struct Trap {
   /// These change nothing for longer than a round, and never leave a loop that has a way out. Each has the address of
   /// its jump back.
   std::map<ThreadId, Address> spinners;
+  /// Another thread never leaves this loop, although it might. It changes data there, or only a call leads out, so it
+  /// may wait as well as serve. The address is None for a loop of the system's headers.
+  std::optional<Address> busyLoop = {};
   bool isDoubtful = false; ///< One of them may change a number that the search does not keep.
 
   /// Waiting for the end of another thread does not count: either that one goes on, or it is stuck itself.
@@ -36,7 +39,7 @@ public:
   void add(const Step &step, uint32_t target);
 
   /// Needs all nodes, and takes linear time.
-  std::vector<Trap> findTraps(const Bytecode &code) const;
+  std::vector<Trap> findTraps(const Bytecode &code, const Program &program) const;
 
 private:
   struct Edge {
