@@ -231,7 +231,8 @@ static int64_t boundOfMember(GetElementPtrInst &path, const DataLayout &layout) 
   auto *array = dyn_cast<ArrayType>(path.getSourceElementType());
   auto *member = dyn_cast<GetElementPtrInst>(path.getPointerOperand());
   auto *record = member ? dyn_cast<StructType>(member->getSourceElementType()) : nullptr;
-  if (!array || !record || member->getResultElementType() != array || member->getNumIndices() != 2)
+  if (!array || !record || member->getResultElementType() != array || member->getNumIndices() != 2 ||
+      array->getNumElements() <= 1)
     return 0;
   bool isLast = cast<ConstantInt>(member->getOperand(2))->getZExtValue() + 1 == record->getNumElements();
   return isLast ? 0 : static_cast<int64_t>(layout.getTypeAllocSize(array));

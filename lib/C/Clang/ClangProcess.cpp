@@ -2,7 +2,6 @@
 
 #include "ClangProcess.h"
 
-#include "tenon/Support/InputFormat.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -51,7 +50,7 @@ static constexpr const char *BitcodeFlags[] = {
 
 std::vector<std::string> ClangProcess::argumentsFor(const TranslationUnit &unit) {
   std::vector<std::string> arguments{"-w", "-D__NO_CTYPE"};
-  if (isCxxFile(unit.path)) {
+  if (unit.isCxx()) {
     // With its assertions, libstdc++ tests indices and has all of std::string in its headers.
     append_range(arguments, std::array{"-xc++", "-std=gnu++17", "-D_GLIBCXX_ASSERTIONS"});
   } else {

@@ -11,7 +11,7 @@
 namespace tenon::seq::bitcode {
 
 const llvm::StringLiteral SystemVariables = R"c(
-enum { FUTEXES = 32, HANDLERS = 256, ENOMEM = 12 };
+enum { FUTEXES = 32, HANDLERS = 256, ENOMEM = 12, END_OF_SIGNALS = 15, ACTION = 152 };
 char __streams[3];
 char *stdin = __streams;
 char *stdout = __streams + 1;
@@ -94,8 +94,11 @@ int __system_thrd_create(unsigned long *thread, void *routine, void *argument) {
 }
 void __fail(char *why) { __misuse(why); assert(0); }
 void __assert_perror_fail(void) { assert(0); }
-int _setjmp(void) { return 0; /* It returns only once, since no run is followed through `longjmp`. */ }
-int __sigsetjmp(void) { return 0; }
+int _setjmp(char *buffer) {
+  enum { JUMP_BUFFER = 200 };
+  return memset(buffer, 0, JUMP_BUFFER), 0; /* It returns only once, since no run is followed through `longjmp`. */
+}
+int __sigsetjmp(char *buffer) { return _setjmp(buffer); }
 )c"
     // Locks. The clock of a deadline makes no difference.
     R"c(
@@ -306,8 +309,8 @@ long sysconf(int name) {
 }
 int prctl(int option, char *name) { enum { SET_NAME = 15 }; if (option != SET_NAME) __unsupported(); return strnlen(name, 15), 0; }
 int pthread_setname_np(unsigned long thread, char *name) { enum { ERANGE = 34 }; return strlen(name) > 15 ? ERANGE : 0; }
-int sigemptyset(long *set) { return *set = 0; }
-int sigfillset(long *set) { return *set = ~(3L << 31), 0; /* The library keeps two signals for itself. */ }
+int sigemptyset(long *set) { return *set = set[END_OF_SIGNALS] = 0; }
+int sigfillset(long *set) { return sigemptyset(set), *set = ~(3L << 31), 0; /* The library keeps two signals for itself. */ }
 int __is_signal(int number) { return number >= 1 && number <= 64 && number != 32 && number != 33; }
 int sigaddset(unsigned long *set, int number) {
   return __is_signal(number) ? (*set |= 1UL << (number - 1), 0) : (errno = EINVAL, -1);
@@ -317,16 +320,17 @@ int sigdelset(unsigned long *set, int number) {
 }
 int pthread_sigmask(int how, long *set, long *old) {
   if (set && (*set, how < 0 || how > 2)) return EINVAL;
-  if (old) *old = __upto(9223372036854775807);
+  if (old) sigemptyset(old), *old = __upto(9223372036854775807);
   return 0;
 }
 int sigprocmask(int how, long *set, long *old) { return pthread_sigmask(how, set, old) ? (errno = EINVAL, -1) : 0; }
 int sigaction(int number, void **action, void *old) {
   enum { KILL = 9, STOP = 19 };
   if (old) __unsupported();
-  return __is_signal(number) && (!action || (*action, number != KILL && number != STOP)) ? 0 : (errno = EINVAL, -1);
+  if (action) __read_all((char *)action, ACTION);
+  return __is_signal(number) && (!action || (number != KILL && number != STOP)) ? 0 : (errno = EINVAL, -1);
 }
-void *signal(int number, void *handler) { if (__is_used()) __unsupported(); return sigaction(number, &handler, 0), (void *)0; }
+void *signal(int number, void *handler) { if (__is_used()) __unsupported(); char action[ACTION]; return sigaction(number, (void *)action, 0), (void *)0; }
 )c"
     // Output. Formats that are no literals take their arguments from the object that a variadic call has made.
     R"c(

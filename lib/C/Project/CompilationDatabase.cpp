@@ -42,9 +42,10 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
   std::vector<std::string> words;
   if (Error error = wordsOfCommand(arguments, command.value_or(""), folder).moveInto(words))
     return error;
-  // A compiler for C++ takes a file of C for C++ too, unless a later flag says otherwise.
-  if (!words.empty() && sys::path::filename(words.front()).contains("++") && !isCxxFile(file))
-    words.insert(std::next(words.begin()), "-xc++");
+  // A compiler for C++ takes a file of C for C++ too, unless a later flag says otherwise. A launcher may come first.
+  auto programs = ArrayRef(words).take_until([](StringRef word) { return word.starts_with("-") || isCFile(word); });
+  if (!isCxxFile(file) && any_of(programs, [](StringRef word) { return sys::path::filename(word).contains("++"); }))
+    words.insert(words.begin(), "-xc++");
   return TranslationUnit{joinedPath(folder, file), meaningfulFlags(to_vector_of<StringRef>(words), folder)};
 }
 
@@ -90,7 +91,7 @@ std::string CompilationDatabase::findFor(StringRef source) {
 TranslationUnit CompilationDatabase::unitFor(StringRef path) const {
   std::string real = realPathOf(path);
   auto nearness = [&](const TranslationUnit &unit) {
-    return std::tuple(unit.path == real, isCxxFile(unit.path) == isCxxFile(path),
+    return std::tuple(unit.path == real, unit.isCxx() == isCxxFile(path),
                       std::ranges::mismatch(unit.path, real).in1 - unit.path.begin());
   };
   const TranslationUnit &nearest = *std::ranges::max_element(units, {}, nearness);
@@ -98,7 +99,7 @@ TranslationUnit CompilationDatabase::unitFor(StringRef path) const {
     return {path.str(), nearest.flags};
   TranslationUnit unit{path.str()};
   copy_if(nearest.flags, std::back_inserter(unit.flags), [&](StringRef flag) {
-    return isCxxFile(nearest.path) == isCxxFile(path) || (!flag.contains("-std=") && !flag.starts_with("-x"));
+    return nearest.isCxx() == isCxxFile(path) || (!flag.contains("-std=") && !flag.starts_with("-x"));
   });
   // A library finds the headers beside its sources without a flag, but its test does not.
   StringSet<> known;

@@ -36,8 +36,10 @@ std::optional<std::string> ProgramReader::reasonForClang(ArrayRef<std::string> f
 TranslationUnit ProgramReader::withOwnFlags(TranslationUnit unit) const {
   for (const std::string &folder : options.folders)
     append_range(unit.flags, meaningfulFlags({"-I", folder}, ""));
-  copy_if(options.flags, std::back_inserter(unit.flags),
-          [&](StringRef flag) { return !flag.contains("-std=") || flag.contains("++") == isCxxFile(unit.path); });
+  append_range(unit.flags, options.flags);
+  bool isCxx = unit.isCxx();
+  erase_if(unit.flags,
+           [&](StringRef flag) { return flag.ltrim('-').starts_with("std=") && flag.contains("++") != isCxx; });
   return unit;
 }
 

@@ -12,6 +12,7 @@
 #include "tenon/C/Read/SequentialProgram.h"
 #include "tenon/Support/Budget.h"
 #include "tenon/Support/Diagnostics.h"
+#include "tenon/Support/InputFormat.h"
 
 #include "llvm/Support/Error.h"
 
@@ -38,6 +39,12 @@ struct TranslationUnit {
   std::string path;
   /// They are passed on as they are, so they have to be among those that C/Project/CompilerFlags.h keeps.
   std::vector<std::string> flags = {};
+
+  /// The last flag `-x` says so, or else the name of the file.
+  bool isCxx() const {
+    auto last = llvm::find_if(llvm::reverse(flags), [](llvm::StringRef flag) { return flag.starts_with("-x"); });
+    return last == flags.rend() ? isCxxFile(path) : *last == "-xc++";
+  }
 };
 
 struct ClangRequest {
