@@ -25,7 +25,7 @@ enum { AWAKE, ASLEEP };
 enum { RELEASED, TAKEN, POSTED, COUNTED_DOWN };
 enum { EPERM = 1, ESRCH = 3, EAGAIN = 11, EBUSY = 16, EINVAL = 22, EDEADLK = 35, EOVERFLOW = 75, ENOTSUP = 95,
        ETIMEDOUT = 110 };
-enum { OWNER, DEPTH, KIND = 4, RECURSIVE = 1 };
+enum { OWNER, DEPTH, KIND = 4, IS_UNTIMED, RECURSIVE = 1 };
 enum { READERS = 1, FIRST_READER, LAST_READER = 13 };
 enum { SLEEPERS, STATE, SIZE, ARRIVED, CURIOUS, VALUE = 0, STACK = 1 };
 /* An initialization also writes the last `int` of its object, so that one which is too small is found. */
@@ -216,7 +216,7 @@ int pthread_mutexattr_settype(int *attributes, int kind) {
 int pthread_mutexattr_gettype(int *attributes, int *kind) { *kind = __thread_attribute(attributes); return 0; }
 int pthread_mutex_init(int *m, int *attributes) {
   if (__is_held(m)) __misuse("the mutex is locked");
-  m[OWNER] = m[DEPTH] = m[END_OF_MUTEX] = 0;
+  m[OWNER] = m[DEPTH] = m[IS_UNTIMED] = m[END_OF_MUTEX] = 0;
   m[KIND] = __thread_attribute(attributes);
   return 0;
 }
@@ -510,11 +510,19 @@ unsigned long thrd_current(void) { return __self(); }
 int thrd_equal(unsigned long a, unsigned long b) { return a == b; }
 int thrd_sleep(long *time, void *rest) { return nanosleep(time, rest) ? -2 : 0; }
 void call_once(int *flag, void *routine) { pthread_once(flag, routine); }
-int mtx_init(int *m, int kind) { kind %= 2; return pthread_mutex_init(m, &kind); }
+int mtx_init(int *m, int kind) {
+  int recursion = kind % 2;
+  pthread_mutex_init(m, &recursion);
+  m[IS_UNTIMED] = kind < 2;
+  return 0;
+}
 void mtx_destroy(int *m) { pthread_mutex_destroy(m); }
 int mtx_lock(int *m) { return pthread_mutex_lock(m); }
 int mtx_trylock(int *m) { return __thread_status(pthread_mutex_trylock(m)); }
-int mtx_timedlock(int *m, long *time) { return __thread_status(pthread_mutex_timedlock(m, time)); }
+int mtx_timedlock(int *m, long *time) {
+  if (m[IS_UNTIMED]) __misuse("the mutex has been initialized without `mtx_timed`");
+  return __thread_status(pthread_mutex_timedlock(m, time));
+}
 int mtx_unlock(int *m) {
   if (pthread_mutex_unlock(m)) __misuse("this thread does not hold the mutex");
   return 0;

@@ -27,6 +27,8 @@ std::vector<Harm> findStuckThreads(const SurveyedVersions &versions) {
   const ProgramVersions &code = versions.code;
   bool knowsStuck = versions.before.isComplete && !versions.before.violates(CheckKind::Deadlock);
   std::vector<Harm> harms;
+  if (versions.after.mayPoll)
+    harms.push_back({MayPollSentence, knowsStuck && versions.before.canSpin && !versions.before.mayPoll});
   for (const Symptom &stuck : versions.after.stuck) {
     Chain chain = code.now.nodesAt(stuck.calls);
     if (chain.empty()) {

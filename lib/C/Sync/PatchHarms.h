@@ -15,6 +15,8 @@ struct SurveyedVersions {
   const ThreadSurvey &before, &after;
 };
 
+constexpr const char *MayPollSentence = "a thread never leaves its loop, and may only wait there";
+
 struct Harm {
   std::string sentence;
   bool isCertain = true; ///< The patch has caused it, and is refused. Otherwise the user is only warned.

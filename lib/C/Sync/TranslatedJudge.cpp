@@ -75,6 +75,10 @@ static void compareHarms(const SurveyedVersion &old, const SurveyedVersion &now,
     return version.statements.keyAt(calls.empty() ? SMLoc() : calls.front().Start);
   };
   size_t costs = judgement.costs.size();
+  if (now.survey.mayPoll) {
+    judgement.addCost(MayPollSentence);
+    judgement.isTrivial |= old.survey.canSpin && !old.survey.mayPoll;
+  }
   for (const Symptom &stuck : now.survey.stuck)
     if (none_of(old.survey.stuck, [&](const Symptom &was) { return keyOf(old, was.calls) == keyOf(now, stuck.calls); }))
       refuse(judgement, "a thread can get stuck" + (stuck.calls.empty() ? "" : " at `" + textOf(stuck.calls[0]) + "`"));

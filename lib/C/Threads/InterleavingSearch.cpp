@@ -236,9 +236,14 @@ void InterleavingSearch::expand(uint32_t node) {
   if (leavesToSleepier(node) ||
       !examine(nodes[node].state, machine.isSymmetric ? 1 : nodes[node].turn.thread, [&] { return pathTo(node); }))
     return;
-  if (hasGraph)
-    graph.beginNode(node, outlook.steps().empty() ||
-                              any_of(outlook.steps(), [](const Step &step) { return step.end == Step::End::Stops; }));
+  if (hasGraph) {
+    graph.beginNode(node, outlook.steps().empty() || any_of(outlook.steps(), [](const Step &step) {
+                            return step.end == Step::End::Stops && !step.isRefuted();
+                          }));
+    for (const Step &step : outlook.steps())
+      if (step.isRefuted())
+        graph.add(step, node);
+  }
   Futures::Stubborn stubborn =
       futures.choose(outlook, machine.precision != Precision::Exact || meter.spent() > ShortSearch / 10);
   size_t passedOver = 0;
@@ -327,6 +332,13 @@ void InterleavingSearch::findStuck() {
       return;
     }
     outlook.look(nodes[trap.node].state, 1);
+    // The search may have put a thread off to the runs that are refuted, and then does not know what that one frees.
+    if (any_of(outlook.steps(), [&](const Step &step) {
+          return step.end == Step::End::Moves && !step.isSpurious && !trap.movers.contains(step.thread);
+        })) {
+      busyLoop = busyLoop.value_or(None);
+      continue;
+    }
     auto waits = [&](const Step &step) { return trap.waitsForEver(step); };
     if (trap.spinners.empty() && none_of(outlook.steps(), waits))
       continue;

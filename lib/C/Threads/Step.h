@@ -54,6 +54,10 @@ struct RacyAccess {
   friend bool operator==(const RacyAccess &, const RacyAccess &) = default;
 };
 
+inline bool isAbort(const Function &function) {
+  return function.isLibrary && function.name == "abort";
+}
+
 /// A failed assertion, or undefined behavior.
 struct Failure {
   const char *what = "";
@@ -97,6 +101,9 @@ struct Step {
   /// The step leaves a point, and leads to the next of its own thread and to the first of each that it starts.
   Point point = 0;
   llvm::SmallVector<Point, 2> nextPoints;
+
+  /// A false assumption says that there is no such run, and not that the program ends.
+  bool isRefuted() const { return end == End::Stops && stop == Stop::Assumption; }
 };
 
 } // namespace tenon::seq::threads

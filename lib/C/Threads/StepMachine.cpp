@@ -217,10 +217,10 @@ void StepMachine::end(Step::End how) {
 }
 
 void StepMachine::stop(Stop why) {
+  bool aborts = isAbort(program.functions[running->function]);
   if (step->end != Step::End::Stops)
-    step->stop = why;
-  const Function &function = program.functions[running->function];
-  if (!firstAbort.isValid() && function.isLibrary && function.name == "abort")
+    step->stop = aborts ? Stop::Abort : why;
+  if (aborts && !firstAbort.isValid())
     firstAbort = where();
   end(Step::End::Stops);
 }

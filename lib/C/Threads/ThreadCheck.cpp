@@ -40,8 +40,8 @@ static std::string obstacleOf(const threads::InterleavingSearch &search, const t
 
 static std::string explainBusyLoop(bytecode::Address round, const threads::StepMachine &machine,
                                    const SourceMgr &sources) {
-  std::string loop = round == None ? "a loop of the library"
-                                   : "the loop at " + placeOf(sources, threads::sourceOfRound(machine, round));
+  std::string loop =
+      round == None ? "its loop" : "the loop at " + placeOf(sources, threads::sourceOfRound(machine, round));
   return "a thread never leaves " + loop + ", and it is not known whether it works or only waits there";
 }
 

@@ -184,6 +184,7 @@ ThreadSurvey surveyThreads(const Program &program, const SourceMgr &sources, Thr
     if (survey.isComplete && !survey.violates(goal))
       survey.proved.insert(goal);
   survey.canSpin = search.hasEndlessRuns;
+  survey.mayPoll = search.busyLoop.has_value();
   for (threads::Address start : machine.code.statements)
     survey.reached.push_back(start != None && machine.visited[start]);
   return survey;

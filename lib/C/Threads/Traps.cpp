@@ -2,7 +2,7 @@
 
 #include "Traps.h"
 
-#include "tenon/Support/StrongComponents.h"
+#include "llvm/ADT/Sequence.h"
 
 using namespace llvm;
 
@@ -22,8 +22,8 @@ void TransitionGraph::beginNode(uint32_t node, bool mayEnd) {
 void TransitionGraph::add(const Step &step, uint32_t target) {
   if (step.isSpurious)
     return;
-  edges.push_back({target, step.round, static_cast<uint16_t>(step.thread), static_cast<uint16_t>(step.depthOfRound),
-                   step.hasEffect, step.storesIgnored});
+  edges.push_back({target, step.round, static_cast<uint16_t>(step.thread), step.isRefuted(),
+                   static_cast<uint16_t>(step.depthOfRound), step.hasEffect, step.storesIgnored});
   ++nodes[current].count;
 }
 
@@ -57,11 +57,19 @@ private:
 
 LoopExits::LoopExits(const Bytecode &code, const Program &program)
     : code(code), program(program), leaves(program.functions.size()) {
+  std::set<int64_t> callbacks;
+  for (const Instruction &now : code.instructions)
+    if (now.code == Code::FunctionAddress)
+      callbacks.insert(now.constant);
+  for (const Bytecode::Storage &variable : code.storage)
+    for (const Bytecode::InitialValue &initial : variable.initial)
+      if (initial.value.kind == Value::Kind::Function)
+        callbacks.insert(initial.value.bits);
   for (bool hasGrown = true; std::exchange(hasGrown, false);)
     for (const Instruction &now : code.instructions)
-      if (now.function != None && now.function != program.entry && !leaves[now.function] && mayLeave(now)) {
+      if (now.function != None && !leaves[now.function] && mayLeave(now)) {
         hasGrown = leaves[now.function] = true;
-        someCallbackLeaves |= program.functions[now.function].isOwn();
+        someCallbackLeaves |= callbacks.contains(now.function);
       }
 }
 
@@ -71,6 +79,8 @@ bool LoopExits::mayLeave(const Instruction &now) const {
     return static_cast<ThreadPrimitive>(now.constant) == ThreadPrimitive::Halt;
   case Code::Exit:
     return true;
+  case Code::Assume:
+    return isAbort(program.functions[now.function]);
   case Code::Unwind:
     return program.functions[now.function].isOwn();
   case Code::Call:
@@ -100,7 +110,8 @@ std::optional<bool> TransitionGraph::comesBack(uint32_t node, ThreadId thread, A
   constexpr unsigned LongestRound = 64;
   uint32_t at = node;
   for (unsigned steps = 0; steps < LongestRound; ++steps) {
-    auto own = make_filter_range(edgesOf(at), [&](const Edge &edge) { return edge.thread == thread; });
+    auto own =
+        make_filter_range(edgesOf(at), [&](const Edge &edge) { return edge.thread == thread && !edge.isRefuted; });
     if (own.empty() || own.begin()->target == at)
       return std::nullopt;
     if (!hasSingleElement(own))
@@ -112,16 +123,41 @@ std::optional<bool> TransitionGraph::comesBack(uint32_t node, ThreadId thread, A
   return std::nullopt;
 }
 
+/// Tells for each component whether its runs stay in it for ever, apart from those that are refuted.
+std::vector<bool> TransitionGraph::findEndless(const Components &components) const {
+  auto sorted = to_vector(llvm::seq(static_cast<uint32_t>(nodes.size())));
+  sort(sorted, [&](uint32_t a, uint32_t b) { return components.of[a] < components.of[b]; });
+  std::vector<bool> hasRuns(components.count()), isEndless(components.count());
+  for (ArrayRef<uint32_t> rest = sorted, members; !rest.empty(); rest = rest.drop_front(members.size())) {
+    uint32_t own = components.of[rest.front()];
+    members = rest.take_while([&](uint32_t node) { return components.of[node] == own; });
+    bool isLeft = any_of(members, [&](uint32_t node) {
+      return nodes[node].mayEnd ||
+             any_of(edgesOf(node), [&](const Edge &edge) { return hasRuns[components.of[edge.target]]; });
+    });
+    if (isLeft) {
+      hasRuns[own] = true;
+      continue;
+    }
+    // A thread that has steps, but none that stays here, will refute the run at some time.
+    std::set<ThreadId> able, staying;
+    for (uint32_t node : members)
+      for (const Edge &edge : edgesOf(node)) {
+        able.insert(edge.thread);
+        if (!edge.isRefuted && components.of[edge.target] == own)
+          staying.insert(edge.thread);
+      }
+    hasRuns[own] = isEndless[own] = able == staying;
+  }
+  return isEndless;
+}
+
 std::vector<Trap> TransitionGraph::findTraps(const Bytecode &code, const Program &program) const {
   auto count = static_cast<uint32_t>(nodes.size());
   Components components = findComponents(count, [&](uint32_t node, size_t i) {
     return i < nodes[node].count ? std::optional(edgesOf(node)[i].target) : std::nullopt;
   });
-  std::vector<bool> isLeft(components.count());
-  for (uint32_t node = 0; node < count; ++node)
-    if (nodes[node].mayEnd ||
-        any_of(edgesOf(node), [&](const Edge &edge) { return components.of[edge.target] != components.of[node]; }))
-      isLeft[components.of[node]] = true;
+  std::vector<bool> isEndless = findEndless(components);
 
   // A thread stays in the outermost loop that it repeats.
   struct Conduct {
@@ -133,7 +169,7 @@ std::vector<Trap> TransitionGraph::findTraps(const Bytecode &code, const Program
   std::vector<SmallVector<Conduct, 4>> conducts;
   DenseMap<uint32_t, size_t> trapOfComponent;
   for (uint32_t node = 0; node < count; ++node) {
-    if (isLeft[components.of[node]])
+    if (!isEndless[components.of[node]])
       continue;
     auto [entry, isNew] = trapOfComponent.try_emplace(components.of[node], traps.size());
     if (isNew) {
@@ -141,6 +177,8 @@ std::vector<Trap> TransitionGraph::findTraps(const Bytecode &code, const Program
       conducts.emplace_back();
     }
     for (const Edge &edge : edgesOf(node)) {
+      if (edge.isRefuted || components.of[edge.target] != components.of[node])
+        continue;
       SmallVector<Conduct, 4> &byThread = conducts[entry->second];
       byThread.resize(std::max<size_t>(byThread.size(), edge.thread + 1));
       traps[entry->second].movers.insert(edge.thread);

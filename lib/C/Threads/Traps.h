@@ -2,6 +2,7 @@
 //
 // A thread can never go on if the runs get into a terminal component of the state graph in which it has no step, or
 // only steps that wait actively. Stubborn sets keep these components, since the search ignores no thread for ever.
+// Steps after which all runs meet a false assumption are no way out of a component.
 //
 //===----------------------------------------------------------------------===//
 
@@ -9,6 +10,8 @@
 #define TENON_LIB_C_THREADS_TRAPS_H
 
 #include "StepMachine.h"
+
+#include "tenon/Support/StrongComponents.h"
 
 namespace tenon::seq::threads {
 
@@ -45,7 +48,8 @@ private:
   struct Edge {
     uint32_t target;
     Address round;
-    uint16_t thread;
+    uint16_t thread : 15;
+    bool isRefuted : 1; ///< It leads back to its own node, but stands for no run.
     uint16_t depthOfRound : 14;
     bool hasEffect : 1, storesIgnored : 1;
   };
@@ -59,6 +63,7 @@ private:
     return llvm::ArrayRef(edges).slice(nodes[node].firstEdge, nodes[node].count);
   }
 
+  std::vector<bool> findEndless(const Components &components) const;
   std::optional<bool> comesBack(uint32_t node, ThreadId thread, Address loop) const;
 
   std::vector<Node> nodes;

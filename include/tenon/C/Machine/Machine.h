@@ -32,8 +32,8 @@ struct ObjectFacts {
   bool lives() const { return bytes >= 0; }
 };
 
-/// Why a run goes no further.
-enum class Stop : uint8_t { Exit, Assumption, Fault, Gap };
+/// Why a run goes no further. The library aborts by a false assumption, and only a search tells the two apart.
+enum class Stop : uint8_t { Exit, Assumption, Abort, Fault, Gap };
 
 class Machine {
 public:

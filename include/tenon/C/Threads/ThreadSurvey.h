@@ -43,6 +43,7 @@ struct ThreadSurvey {
   bool isComplete = false;    ///< All runs have been followed.
   bool canEnd = false;
   bool canSpin = false;    ///< A complete search has a state after which all runs are endless.
+  bool mayPoll = false;    ///< In such runs a thread may only wait, although it is not known to be stuck.
   llvm::BitVector reached; ///< By statement.
   std::set<VarId> varying; ///< These globals hold different numbers at the ends of different runs.
 
