@@ -142,11 +142,11 @@ bool FunctionTranslator::callVerifier(CallBase &call, StringRef name) {
   return true;
 }
 
-/// Whether the real library would call the program's own allocator or manipulator, as the model does
-/// not.
-static bool callsProgramBack(CallBase &call, StringRef symbol, const Linkage &linkage) {
+/// Whether the real library would call the program's own version of a function, or its manipulator, as the model
+/// does not.
+static bool callsProgramBack(CallBase &call, StringRef symbol, const ProgramTranslator &whole) {
   auto definesOne = [&](ArrayRef<StringRef> names) {
-    return any_of(names, [&](StringRef name) { return linkage.definitionOf(name); });
+    return any_of(names, [&](StringRef name) { return whole.linkage.definitionOf(name); });
   };
   bool allocates = is_contained({"malloc", "calloc", "realloc", "reallocarray", "free", "strdup", "strndup"}, symbol) ||
                    StringRef(demangledName(symbol)).starts_with("operator ");
@@ -158,6 +158,9 @@ static bool callsProgramBack(CallBase &call, StringRef symbol, const Linkage &li
   if (symbol.starts_with("_Zdl") || symbol.starts_with("_Zda"))
     return definesOne({"_ZdlPv", "_ZdlPvSt11align_val_t"}) ||
            (symbol.starts_with("_Zda") && definesOne({"_ZdaPv", "_ZdaPvSt11align_val_t"}));
+  // What libstdc++ has compiled may call any function of the system.
+  if (symbol.starts_with("_Z") && whole.replacesSystem && externalFor(symbol).function != "__nothing")
+    return true;
   return symbol.starts_with("_ZNSolsEPFRSt") &&
          !StringRef(demangledName(call.getArgOperand(1)->getName())).starts_with("std::");
 }
@@ -178,8 +181,8 @@ void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
   bool isThroughPointer = !source.hasName() && source.isVarArg();
   if (external.function.empty() || isThroughPointer)
     return writer.cutOff(describeMissing(symbol));
-  if (callsProgramBack(call, symbol, whole.linkage))
-    return writer.cutOff("the way in which `" + demangledName(symbol) + "` calls a function of the program");
+  if (callsProgramBack(call, symbol, whole))
+    return writer.cutOff("the way in which `" + demangledName(symbol) + "` may call a function of the program");
   if (is_contained({"pthread_exit", "thrd_exit"}, symbol) && (isa<InvokeInst>(call) || whole.mayHaveCleanups(&source)))
     return writer.cutOff("the unwinding of the stack by `" + symbol + "`");
 

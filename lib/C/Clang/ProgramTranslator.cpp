@@ -22,9 +22,19 @@ static bytecode::Value openValue(Gap::Kind why) {
   return {static_cast<int64_t>(why), ValueKind::Open};
 }
 
+static bool definesModelled(const Linkage &linkage) {
+  return any_of(linkage.modules(), [](const std::unique_ptr<Module> &module) {
+    return any_of(*module, [](const llvm::Function &function) {
+      return function.isStrongDefinitionForLinker() && !function.hasLocalLinkage() &&
+             !externalFor(function.getName()).function.empty();
+    });
+  });
+}
+
 ProgramTranslator::ProgramTranslator(const Linkage &linkage, SourceMap &sources, DiagnosticEngine &diagnostics)
     : linkage(linkage), layout(linkage.modules().front()->getDataLayout()), sources(sources), types(program, sources),
-      library(program, libraryExtension(), diagnostics), reached(linkage.reached()) {}
+      library(program, libraryExtension(), diagnostics), replacesSystem(definesModelled(linkage)),
+      reached(linkage.reached()) {}
 
 int64_t ProgramTranslator::lacks(const Twine &description) {
   code.lacking.push_back(description.str());

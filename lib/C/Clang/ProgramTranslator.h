@@ -44,6 +44,7 @@ public:
   bytecode::Bytecode code;
   DebugTypes types;
   LibraryLinker library;
+  const bool replacesSystem; ///< The program defines a function that Tenon would otherwise model.
 
 private:
   FunctionId addressedFunction(llvm::Function *function);

@@ -11,7 +11,7 @@
 namespace tenon::seq::bitcode {
 
 const llvm::StringLiteral SystemVariables = R"c(
-enum { FUTEXES = 32, HANDLERS = 256, ENOMEM = 12, END_OF_SIGNALS = 15, ACTION = 152 };
+enum { FUTEXES = 32, HANDLERS = 256, ENOMEM = 12, WORDS_OF_SIGNALS = 16, ACTION = 152 };
 char __streams[3];
 char *stdin = __streams;
 char *stdout = __streams + 1;
@@ -309,17 +309,18 @@ long sysconf(int name) {
 }
 int prctl(int option, char *name) { enum { SET_NAME = 15 }; if (option != SET_NAME) __unsupported(); return strnlen(name, 15), 0; }
 int pthread_setname_np(unsigned long thread, char *name) { enum { ERANGE = 34 }; return strlen(name) > 15 ? ERANGE : 0; }
-int sigemptyset(long *set) { return *set = set[END_OF_SIGNALS] = 0; }
+void __need_signals(long *set) { long *end = set + WORDS_OF_SIGNALS; /* The set must be that long. */ }
+int sigemptyset(long *set) { return __need_signals(set), *set = 0; }
 int sigfillset(long *set) { return sigemptyset(set), *set = ~(3L << 31), 0; /* The library keeps two signals for itself. */ }
 int __is_signal(int number) { return number >= 1 && number <= 64 && number != 32 && number != 33; }
 int sigaddset(unsigned long *set, int number) {
-  return __is_signal(number) ? (*set |= 1UL << (number - 1), 0) : (errno = EINVAL, -1);
+  return __is_signal(number) ? (__need_signals((long *)set), *set |= 1UL << (number - 1), 0) : (errno = EINVAL, -1);
 }
 int sigdelset(unsigned long *set, int number) {
-  return __is_signal(number) ? (*set &= ~(1UL << (number - 1)), 0) : (errno = EINVAL, -1);
+  return __is_signal(number) ? (__need_signals((long *)set), *set &= ~(1UL << (number - 1)), 0) : (errno = EINVAL, -1);
 }
 int pthread_sigmask(int how, long *set, long *old) {
-  if (set && (*set, how < 0 || how > 2)) return EINVAL;
+  if (set && (__need_signals(set), *set, how < 0 || how > 2)) return EINVAL;
   if (old) sigemptyset(old), *old = __upto(9223372036854775807);
   return 0;
 }

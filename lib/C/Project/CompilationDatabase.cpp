@@ -25,6 +25,13 @@ static std::string joinedPath(StringRef folder, StringRef path) {
   return std::string(whole);
 }
 
+/// Whether the compiler takes a file of C for C++ too. It is the last program before the flags, behind any launcher.
+static bool compilesCxx(ArrayRef<std::string> words) {
+  auto programs = words.take_until([](StringRef word) { return word.starts_with("-") || isCFile(word); });
+  return (!programs.empty() && sys::path::filename(programs.back()).contains("++")) ||
+         is_contained(words, "--driver-mode=g++");
+}
+
 /// `home` is the folder of the database.
 static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef home) {
   std::string folder, file;
@@ -42,11 +49,12 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
   std::vector<std::string> words;
   if (Error error = wordsOfCommand(arguments, command.value_or(""), folder).moveInto(words))
     return error;
-  // A compiler for C++ takes a file of C for C++ too, unless a later flag says otherwise. A launcher may come first.
-  auto programs = ArrayRef(words).take_until([](StringRef word) { return word.starts_with("-") || isCFile(word); });
-  if (!isCxxFile(file) && any_of(programs, [](StringRef word) { return sys::path::filename(word).contains("++"); }))
-    words.insert(words.begin(), "-xc++");
-  return TranslationUnit{joinedPath(folder, file), meaningfulFlags(to_vector_of<StringRef>(words), folder)};
+  TranslationUnit unit{joinedPath(folder, file), meaningfulFlags(to_vector_of<StringRef>(words), folder)};
+  if (compilesCxx(words) && !isCxxFile(file)) {
+    std::ranges::replace(unit.flags, std::string("-xnone"), std::string("-xc++"));
+    unit.flags.insert(unit.flags.begin(), "-xc++");
+  }
+  return unit;
 }
 
 Expected<CompilationDatabase> CompilationDatabase::load(StringRef given) {

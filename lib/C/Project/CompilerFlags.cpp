@@ -84,11 +84,9 @@ size_t lengthOfCompilerFlag(ArrayRef<StringRef> words) {
 
 /// Replaces the long names of flags, and takes those apart that are only passed on to a part of the compiler.
 static SmallVector<StringRef> inUsualSpelling(ArrayRef<StringRef> words) {
-  constexpr std::pair<StringLiteral, StringLiteral> LongNames[] = {{"--define-macro", "-D"},
-                                                                   {"--undefine-macro", "-U"},
-                                                                   {"--include-directory", "-I"},
-                                                                   {"--include", "-include"},
-                                                                   {"--imacros", "-imacros"}};
+  constexpr std::pair<StringLiteral, StringLiteral> LongNames[] = {
+      {"--define-macro", "-D"},  {"--undefine-macro", "-U"}, {"--include-directory", "-I"},
+      {"--include", "-include"}, {"--imacros", "-imacros"},  {"--language", "-x"}};
   SmallVector<StringRef> usual;
   for (StringRef word : words) {
     auto [name, value] = word.split('=');
@@ -115,7 +113,8 @@ std::vector<std::string> meaningfulFlags(ArrayRef<StringRef> given, StringRef fo
     if (!flag && isMeaningful(words.front()))
       kept.push_back(words.front().str());
     StringRef value = !flag ? "" : length == 2 ? words[1] : words.front().drop_front(flag->name.size());
-    if (value.empty() || flag->use == Use::Dropped || (flag->name == "-x" && value != "c" && value != "c++"))
+    if (value.empty() || flag->use == Use::Dropped ||
+        (flag->name == "-x" && !is_contained({"c", "c++", "none"}, value)))
       continue;
     // With a dot in front, no path makes another flag of this one.
     SmallString<128> path(sys::path::is_absolute(value) ? "" : folder.empty() ? "." : folder);

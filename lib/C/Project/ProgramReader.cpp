@@ -203,6 +203,8 @@ const Program *ProgramReader::read(ArrayRef<std::string> files, const Budget &bu
     if (std::error_code error =
             options.overlay && options.overlay(file) ? std::error_code() : readInput(file).getError())
       own.error(SMRange(), "cannot read '" + file + "': " + error.message());
+  if (is_contained(options.flags, "-xc") && is_contained(options.flags, "-xc++"))
+    own.error(SMRange(), "-x is for all files, so it can name only one language");
   if (options.reader == Reader::BuiltIn || options.isMath)
     own.error(SMRange(), *reason + " needs Clang, and " + (options.isMath ? "--int=math" : "--reader=built-in") +
                              " rules that out");

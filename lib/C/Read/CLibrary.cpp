@@ -310,13 +310,13 @@ void setbuf(char *buffer) { if (buffer) buffer[8191] = 0; /* It has BUFSIZ bytes
 
 void tenon_input(char *text) { if (__starts_threads()) __unsupported(); __in = text; }
 int __has_text(void) { return __in || (__in = __text()); }
-int __ends(void) { return __ended || (__ended = nondet_bool()); }
+int __ends(void) { return __ended || (nondet_bool() && (__ended = 1)); }
 int getchar(void) {
   if (__has_text()) return *__in ? (unsigned char)*__in++ : -1;
   if (__ended) return -1;
   int c = nondet_short();
   assume(c >= -1 && c <= 255);
-  __ended = c < 0;
+  if (c < 0) __ended = 1;
   return c;
 }
 int getc(void) { return getchar(); }
@@ -392,12 +392,14 @@ char *fgets(char *to, int n) {
 }
 )c";
 
-/// Each thread has its own copy of the variables with which the library formats and reads. `strtok` has only one.
+/// Each thread has its own copy of the variables with which the library formats and reads. `strtok` has only one,
+/// and the input ends for all.
 static constexpr llvm::StringLiteral CLibraryVariables = R"c(
 char *__token;
 _Thread_local char *__in, *__to;
 _Thread_local char __output[65536];
-_Thread_local int __ended, __count, __length, __is_minus, __is_huge;
+_Atomic int __ended;
+_Thread_local int __count, __length, __is_minus, __is_huge;
 _Thread_local long __room = -1;
 _Thread_local size_t __number;
 )c";

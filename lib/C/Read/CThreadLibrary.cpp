@@ -529,8 +529,12 @@ int mtx_unlock(int *m) {
 }
 int cnd_init(int *c) { return pthread_cond_init(c, 0); }
 void cnd_destroy(int *c) { pthread_cond_destroy(c); }
-int cnd_wait(int *c, int *m) { return __thread_status(pthread_cond_wait(c, m)); }
-int cnd_timedwait(int *c, int *m, long *time) { return __thread_status(pthread_cond_timedwait(c, m, time)); }
+int __thread_waited(int error) {
+  if (error == EPERM) __misuse("this thread does not hold the mutex");
+  return __thread_status(error);
+}
+int cnd_wait(int *c, int *m) { return __thread_waited(pthread_cond_wait(c, m)); }
+int cnd_timedwait(int *c, int *m, long *time) { return __thread_waited(pthread_cond_timedwait(c, m, time)); }
 int cnd_signal(int *c) { return pthread_cond_signal(c); }
 int cnd_broadcast(int *c) { return pthread_cond_broadcast(c); }
 )c";

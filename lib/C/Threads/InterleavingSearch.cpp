@@ -333,8 +333,9 @@ void InterleavingSearch::findStuck() {
     }
     outlook.look(nodes[trap.node].state, 1);
     // The search may have put a thread off to the runs that are refuted, and then does not know what that one frees.
+    // Neither is it known whether a thread that stands before a false assumption waits, or rules the run out.
     if (any_of(outlook.steps(), [&](const Step &step) {
-          return step.end == Step::End::Moves && !step.isSpurious && !trap.movers.contains(step.thread);
+          return step.end != Step::End::Blocks && !step.isSpurious && !trap.movers.contains(step.thread);
         })) {
       busyLoop = busyLoop.value_or(None);
       continue;

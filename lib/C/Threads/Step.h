@@ -104,6 +104,11 @@ struct Step {
 
   /// A false assumption says that there is no such run, and not that the program ends.
   bool isRefuted() const { return end == End::Stops && stop == Stop::Assumption; }
+  /// The assumption may be about what other threads write. Programs for verifiers wait in that way.
+  bool mayWaitByAssumption() const {
+    return isRefuted() &&
+           (!racyAccesses.empty() || llvm::any_of(uses, [](const Use &used) { return used.modes & AtomicRead; }));
+  }
 };
 
 } // namespace tenon::seq::threads

@@ -20,7 +20,8 @@ void TransitionGraph::beginNode(uint32_t node, bool mayEnd) {
 }
 
 void TransitionGraph::add(const Step &step, uint32_t target) {
-  if (step.isSpurious)
+  nodes[current].assumes |= step.isRefuted();
+  if (step.isSpurious || step.mayWaitByAssumption())
     return;
   edges.push_back({target, step.round, static_cast<uint16_t>(step.thread), step.isRefuted(),
                    static_cast<uint16_t>(step.depthOfRound), step.hasEffect, step.storesIgnored});
@@ -147,7 +148,7 @@ std::vector<bool> TransitionGraph::findEndless(const Components &components) con
         if (!edge.isRefuted && components.of[edge.target] == own)
           staying.insert(edge.thread);
       }
-    hasRuns[own] = isEndless[own] = able == staying;
+    hasRuns[own] = isEndless[own] = able == staying && !(staying.empty() && nodes[members.front()].assumes);
   }
   return isEndless;
 }

@@ -55,8 +55,8 @@ private:
   };
   struct Node {
     uint32_t firstEdge = 0;
-    uint32_t count : 31 = 0;
-    bool mayEnd : 1 = false;
+    uint32_t count : 30 = 0;
+    bool mayEnd : 1 = false, assumes : 1 = false; ///< The second says that some step is refuted.
   };
 
   llvm::ArrayRef<Edge> edgesOf(uint32_t node) const {

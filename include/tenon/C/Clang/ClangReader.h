@@ -43,7 +43,7 @@ struct TranslationUnit {
   /// The last flag `-x` says so, or else the name of the file.
   bool isCxx() const {
     auto last = llvm::find_if(llvm::reverse(flags), [](llvm::StringRef flag) { return flag.starts_with("-x"); });
-    return last == flags.rend() ? isCxxFile(path) : *last == "-xc++";
+    return last == flags.rend() || *last == "-xnone" ? isCxxFile(path) : *last == "-xc++";
   }
 };
 
