@@ -159,7 +159,8 @@ static bool callsProgramBack(CallBase &call, StringRef symbol, const ProgramTran
     return definesOne({"_ZdlPv", "_ZdlPvSt11align_val_t"}) ||
            (symbol.starts_with("_Zda") && definesOne({"_ZdaPv", "_ZdaPvSt11align_val_t"}));
   // What libstdc++ has compiled may call any function of the system.
-  if (symbol.starts_with("_Z") && whole.replacesSystem && externalFor(symbol).function != "__nothing")
+  if ((symbol.starts_with("_Z") || symbol == "__cxa_allocate_exception") && whole.replacesSystem &&
+      externalFor(symbol).function != "__nothing")
     return true;
   return symbol.starts_with("_ZNSolsEPFRSt") &&
          !StringRef(demangledName(call.getArgOperand(1)->getName())).starts_with("std::");

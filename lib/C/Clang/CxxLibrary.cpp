@@ -30,7 +30,6 @@ const StringLiteral CxxFunctions =
     // The language.
     R"c(
 void __nothing(void) {}
-void *__itself(void *object) { return object; }
 char *__granted(char *block) { if (!block) __unsupported(); return block; }
 char *__new(size_t size) { return __granted(malloc(size)); }
 char *__new_aligned(size_t size, size_t alignment) { return __granted(aligned_alloc(alignment, size)); }
@@ -216,8 +215,9 @@ void __needs_buckets(float *policy, size_t buckets, size_t size, size_t added) {
 )c"
     // The only streams are the standard ones, since no run is followed through the constructor of another.
     R"c(
-void *__print_text(void *stream, char *text) { return strlen(text), stream; }
-void *__print_bytes(void *stream, char *text, size_t n) { return __read_all(text, n), stream; }
+void *__print(char *stream) { char *within = stream + 1; /* NULL and a dead object have no bytes. */ return stream; }
+void *__print_text(void *stream, char *text) { return strlen(text), __print(stream); }
+void *__print_bytes(void *stream, char *text, size_t n) { return __read_all(text, n), __print(stream); }
 void *__print_string(void *stream, char **string) { return __print_bytes(stream, *string, ((size_t *)string)[1]); }
 void *__manipulate(void *stream, void *(*manipulator)(void *)) { return manipulator(stream); }
 )c";
@@ -268,17 +268,17 @@ static constexpr std::pair<StringLiteral, StringLiteral> CxxNames[] = {
     {"std::__detail::_Prime_rehash_policy::_M_need_rehash(", "__needs_buckets"},
     {"std::ios_base::Init::", "__nothing"},
     {"std::ostream::operator<<(std::ostream& (*)(std::ostream&))", "__manipulate"},
-    {"std::ostream::operator<<(", "__itself"},
-    {"std::ostream::put(", "__itself"},
-    {"std::ostream::flush(", "__itself"},
+    {"std::ostream::operator<<(", "__print"},
+    {"std::ostream::put(", "__print"},
+    {"std::ostream::flush(", "__print"},
     {"std::ostream::write(", "__print_bytes"},
-    {"std::endl<char,", "__itself"},
-    {"std::flush<char,", "__itself"},
+    {"std::endl<char,", "__print"},
+    {"std::flush<char,", "__print"},
     {"std::__ostream_insert<char,", "__print_bytes"},
     {"std::operator<<%(std::basic_ostream<char%char const*)", "__print_text"},
     {"std::operator<<%(std::basic_ostream<char%&, std::__cxx11::basic_string<char", "__print_string"},
-    {"std::operator<<%(std::basic_ostream<char%char)", "__itself"},
-    {"std::operator<<%(std::basic_ostream<char%&, std::_Set", "__itself"},
+    {"std::operator<<%(std::basic_ostream<char%char)", "__print"},
+    {"std::operator<<%(std::basic_ostream<char%&, std::_Set", "__print"},
 };
 
 StringRef cxxFunctionFor(StringRef symbol) {

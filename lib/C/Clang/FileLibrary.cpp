@@ -109,6 +109,7 @@ long write(int file, char *from, size_t n) {
   int kind = __kind_of_file(file);
   if (!kind || kind == READ_END) return __end_with_error(EBADF);
   if (kind >= COUNTER && n < sizeof(long)) return __end_with_error(EINVAL);
+  if (kind >= COUNTER && n > sizeof(long)) __unsupported();
   long *channel = __channel[file], amount = kind == WRITE_END ? n : *(long *)given;
   /* A pipe without a reader sends a signal, and how much more a full one takes depends on the system. */
   if (!channel[READ_ENDS] || amount < 0 || amount > (kind == WRITE_END ? PIPE_BUF : 1L << 62) - channel[AMOUNT]) __unsupported();

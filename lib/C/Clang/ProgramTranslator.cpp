@@ -24,9 +24,10 @@ static bytecode::Value openValue(Gap::Kind why) {
 
 static bool definesModelled(const Linkage &linkage) {
   return any_of(linkage.modules(), [](const std::unique_ptr<Module> &module) {
-    return any_of(*module, [](const llvm::Function &function) {
-      return function.isStrongDefinitionForLinker() && !function.hasLocalLinkage() &&
-             !externalFor(function.getName()).function.empty();
+    // An inline function is only a copy of the library's.
+    return any_of(module->global_values(), [](const GlobalValue &value) {
+      return !value.isDeclarationForLinker() && (value.hasExternalLinkage() || value.hasWeakAnyLinkage()) &&
+             value.getValueType()->isFunctionTy() && !externalFor(value.getName()).function.empty();
     });
   });
 }

@@ -255,10 +255,10 @@ char *reallocarray(char *old, size_t n, size_t size) {
 }
 int getpagesize(void) { return 4096; }
 size_t __whole_pages(size_t size) { return (size + getpagesize() - 1) / getpagesize() * getpagesize(); }
-char *mmap(char *hint, size_t size, int protection, int flags) {
+char *mmap(char *hint, size_t size, int protection, int flags, int file, long offset) {
   enum { READ_AND_WRITE = 3, SHARED = 1, PRIVATE, ANONYMOUS = 32 };
   int is_plain = flags == (ANONYMOUS | PRIVATE) || flags == (ANONYMOUS | SHARED);
-  char *p = is_plain && size && protection == READ_AND_WRITE ? __aligned_block(getpagesize(), __whole_pages(size), 1) : 0;
+  char *p = is_plain && size && !offset && protection == READ_AND_WRITE ? __aligned_block(getpagesize(), __whole_pages(size), 1) : 0;
   if (!p) __unsupported();
   return p;
 }
@@ -308,7 +308,13 @@ long sysconf(int name) {
   return name == PAGE_SIZE ? getpagesize() : get_nprocs();
 }
 int prctl(int option, char *name) { enum { SET_NAME = 15 }; if (option != SET_NAME) __unsupported(); return strnlen(name, 15), 0; }
-int pthread_setname_np(unsigned long thread, char *name) { enum { ERANGE = 34 }; return strlen(name) > 15 ? ERANGE : 0; }
+int pthread_setname_np(unsigned long thread, char *name) {
+  enum { ENOENT = 2, ERANGE = 34 };
+  if (strlen(name) > 15) return ERANGE;
+  __begin(); int id = __find(thread, 0), exists = __exists[id], has_ended = __has_ended[id]; __end();
+  if (!exists) __misuse("the thread has not been created, or is gone");
+  return has_ended ? ENOENT : 0;
+}
 void __need_signals(long *set) { long *end = set + WORDS_OF_SIGNALS; /* The set must be that long. */ }
 int sigemptyset(long *set) { return __need_signals(set), *set = 0; }
 int sigfillset(long *set) { return sigemptyset(set), *set = ~(3L << 31), 0; /* The library keeps two signals for itself. */ }

@@ -69,6 +69,8 @@ std::optional<ExprId> CElaborator::threadCall(const ast::CExpr *expr) {
       return None;
     }
     made.element = withAtomic(valueType(first).pointee, false);
+    if (expr->name == "__thread_swap_if" && program.types[made.element].scalar.isFloat)
+      text = threadLibraryText("__thread_swap_real_if");
   }
   uint32_t callable = callableOfLibrary(text, made);
   ast::CExpr withoutStream = *expr;

@@ -631,6 +631,17 @@ int __thread_swap_if(struct T *p, struct T *expected, struct T value, int is_wea
   if (!swaps) *expected = old;
   return swaps;
 }
+int __thread_swap_real_if(struct T *p, struct T *expected, struct T value, int is_weak) {
+  /* The bytes decide, so a NaN is equal to itself, and the two zeros differ. */
+  struct T wanted = *expected;
+  __begin();
+  struct T old = *p;
+  int swaps = !memcmp(&old, &wanted, sizeof old) && !(is_weak && __spurious());
+  if (swaps) *p = value;
+  __end();
+  if (!swaps) *expected = old;
+  return swaps;
+}
 struct T __sync_lock_test_and_set(struct T *p, struct T value) { return atomic_exchange(p, value); }
 void __sync_lock_release(struct T *p) { atomic_store(p, 0); }
 void __atomic_load(struct T *p, struct T *to, int order) { *to = atomic_load(p); }

@@ -18,6 +18,7 @@ private:
   void compareAssertion(const Node &old);
   void compareCopy(const Node &old);
   void compareStores(StringRef ghost);
+  void compareDeclaration(StringRef ghost);
   void comparePredicate(const Node &body);
   bool isJudging(const Node &old) const { return isAssertion(old) || is_contained(predicates, &bodyAround(old)); }
   bool isGhost(StringRef name) const;
@@ -301,6 +302,23 @@ void GhostComparison::compareStores(StringRef ghost) {
   });
 }
 
+/// The same stores record less in a variable that is narrower, or that the assertions do not share with them.
+void GhostComparison::compareDeclaration(StringRef ghost) {
+  auto globalIn = [&](const Program &program) {
+    auto found =
+        find_if(program.variables, [&](const Variable &one) { return one.name == ghost && !one.declared.empty(); });
+    return found == program.variables.end() ? nullptr : &*found;
+  };
+  const Variable *old = globalIn(versions.old.program), *now = globalIn(versions.now.program);
+  if (!old || !now)
+    return;
+  bool isShadowed = any_of(versions.old.nodes, [&](const Node &store) {
+    return storesTo(store, ghost) && versions.twinOf(store) && isLocal(ghost, *versions.twinOf(store));
+  });
+  if (isShadowed || now->isThreadLocal > old->isThreadLocal || now->type.width < old->type.width)
+    changes.push_back({ChangeOfQuestion::Effect::Easier, "it declares " + quote(ghost) + " in another way" + Records});
+}
+
 /// What a function computes, apart from how it synchronizes and from the copies that this needs.
 static std::multiset<std::string> computationOf(const Node &body) {
   std::multiset<std::string> parts;
@@ -324,8 +342,10 @@ void GhostComparison::run() {
     else
       compareCopy(old);
   }
-  for (StringRef ghost : ghosts)
+  for (StringRef ghost : ghosts) {
     compareStores(ghost);
+    compareDeclaration(ghost);
+  }
   for (const Node *body : predicates)
     comparePredicate(*body);
 }
