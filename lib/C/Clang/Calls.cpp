@@ -167,15 +167,17 @@ static bool callsProgramBack(CallBase &call, StringRef symbol, const ProgramTran
 }
 
 void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
-  if (callVerifier(call, identifierOf(symbol)))
+  if (callVerifier(call, demangledName(symbol)))
     return;
   if (Parts result = partsOf(call.getType()); result.size() == 1 && result.front().type.isFloat) {
     ScalarType type = result.front().type;
     Registers operands;
     for (Operand argument : argumentsOf(call, 0, call.arg_size()))
       operands.push_back(argument.in);
-    if (std::optional<Register> computed = computeMath(symbol.drop_back(type.width != 64), type, operands))
-      return define(&call, *computed);
+    StringRef name = symbol;
+    if (name.consume_back(type.width == 64 ? "" : type.width == 32 ? "f" : "l"))
+      if (std::optional<Register> computed = computeMath(name, type, operands))
+        return define(&call, *computed);
   }
   External external = externalFor(symbol);
   // A pointer to a function with any number of arguments leads here with only the named ones.

@@ -160,7 +160,7 @@ bool ModuleLoader::link(Candidate &compiled) {
 std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
   Candidate *definer = nullptr, *broken = nullptr;
   std::vector<TranslationUnit> units = request.definersOf(identifierOf(missing.getName()));
-  size_t likely = isModelled(missing.getName()) ? 0 : units.size();
+  size_t likely = units.size();
   // A macro may have made the name, or the whole definition.
   if (!isModelled(missing.getName()))
     append_range(units, request.companionsOf(linkedFiles));
@@ -173,8 +173,13 @@ std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
         return std::nullopt;
       candidate = std::move(*compiled);
     }
-    if (!broken && !candidate.module && !candidate.messages.empty() && position < likely && missing.isDeclaration())
-      broken = &candidate;
+    if (!candidate.module && !candidate.messages.empty() && position < likely) {
+      // Many files mention a function of the system, and hardly any replaces it.
+      if (isModelled(missing.getName()))
+        request.onUnread(unit.path, demangledName(missing.getName()));
+      else if (!broken)
+        broken = &candidate;
+    }
     auto defines = [&](StringRef name) {
       GlobalValue *value = candidate.module ? candidate.module->getNamedValue(name) : nullptr;
       return value && !value->isDeclarationForLinker() && !value->hasLocalLinkage() &&

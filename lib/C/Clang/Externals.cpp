@@ -81,7 +81,7 @@ bool isModelled(StringRef symbol) {
     StringRef ending = symbol;
     return ending.consume_front(known.name) && is_contained({"", "f", "l"}, ending);
   };
-  std::string name = identifierOf(symbol);
+  std::string name = demangledName(symbol);
   return symbol.starts_with("llvm.") || !externalFor(symbol).function.empty() || any_of(mathFunctions(), isMath) ||
          claimOf(name) || typeOfInputFunction(name);
 }

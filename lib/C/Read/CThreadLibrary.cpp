@@ -636,7 +636,8 @@ int __thread_swap_real_if(struct T *p, struct T *expected, struct T value, int i
   struct T wanted = *expected;
   __begin();
   struct T old = *p;
-  int swaps = !memcmp(&old, &wanted, sizeof old) && !(is_weak && __spurious());
+  int is_same = !memcmp(&old, &wanted, sizeof old), swaps = is_same && !(is_weak && __spurious());
+  if (!is_same && old != old && wanted != wanted) __unsupported(); /* The compiler chooses the sign of a NaN. */
   if (swaps) *p = value;
   __end();
   if (!swaps) *expected = old;
