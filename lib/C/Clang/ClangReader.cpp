@@ -159,8 +159,10 @@ bool ModuleLoader::link(Candidate &compiled) {
 /// errors.
 std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
   Candidate *definer = nullptr, *broken = nullptr;
-  std::vector<TranslationUnit> units = request.definersOf(identifierOf(missing.getName()));
-  size_t likely = units.size();
+  // A definition that is overlooked leaves a name missing, which is reported. But a weak one would stay in silence.
+  bool isWeak = missing.hasWeakAnyLinkage();
+  std::vector<TranslationUnit> units = request.definersOf(identifierOf(missing.getName()), isWeak);
+  size_t likely = isModelled(missing.getName()) && !isWeak ? 0 : units.size();
   // A macro may have made the name, or the whole definition.
   if (!isModelled(missing.getName()))
     append_range(units, request.companionsOf(linkedFiles));
@@ -173,13 +175,9 @@ std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
         return std::nullopt;
       candidate = std::move(*compiled);
     }
-    if (!candidate.module && !candidate.messages.empty() && position < likely) {
-      // Many files mention a function of the system, and hardly any replaces it.
-      if (isModelled(missing.getName()))
-        request.onUnread(unit.path, demangledName(missing.getName()));
-      else if (!broken)
-        broken = &candidate;
-    }
+    if (!broken && !candidate.module && !candidate.messages.empty() && position < likely &&
+        (missing.isDeclaration() || isWeak))
+      broken = &candidate;
     auto defines = [&](StringRef name) {
       GlobalValue *value = candidate.module ? candidate.module->getNamedValue(name) : nullptr;
       return value && !value->isDeclarationForLinker() && !value->hasLocalLinkage() &&

@@ -41,6 +41,9 @@ void Translator::sleep(const Value &object, const Value &mutex) {
     return writer.decline("the barrier");
   if (!place || !lock || findings.mutexes.try_emplace(*place, *lock).first->second != *lock)
     return writer.decline("the wait with a varying condition variable or mutex");
+  // Only the search sees whether one ends its life before a thread that is woken has left it.
+  if (int64_t id = objectOf(*place); id < 1 || id > std::ssize(program.variables))
+    return writer.decline("the wait for a condition variable that is not global");
   writer.beginAccess();
   slots.write(restingPlace(), object.expr);
 }

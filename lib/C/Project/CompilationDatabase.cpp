@@ -143,6 +143,15 @@ std::vector<TranslationUnit> CompilationDatabase::definersOf(StringRef name) {
   return found;
 }
 
+std::vector<TranslationUnit> CompilationDatabase::mentionsOf(StringRef name) const {
+  std::vector<TranslationUnit> found;
+  copy_if(units, std::back_inserter(found), [&](const TranslationUnit &unit) {
+    auto text = readInput(unit.path);
+    return text && (*text)->getBuffer().contains(name);
+  });
+  return found;
+}
+
 std::vector<TranslationUnit> CompilationDatabase::companionsOf(ArrayRef<std::string> headers) const {
   StringSet<> stems;
   for (StringRef header : headers)

@@ -55,7 +55,7 @@ static constexpr StringLiteral MeaningfulFeatures[] = {"builtin",         "char8
                                                        "signed-char",     "wrapv",
                                                        "strict-overflow", "threadsafe-statics",
                                                        "unsigned-char",   "sized-deallocation",
-                                                       "aligned-new"};
+                                                       "aligned-new",     "exec-charset"};
 
 static const FlagWithValue *flagWithValue(StringRef word) {
   const auto *found = find_if(FlagsWithValues, [&](const FlagWithValue &flag) { return word.starts_with(flag.name); });
@@ -66,7 +66,8 @@ static bool isMeaningful(StringRef word) {
   if (word.consume_front("-fno-") || word.consume_front("-f"))
     return is_contained(MeaningfulFeatures, word.split('=').first) || word.starts_with("builtin-");
   // The last ones define macros that say which instructions there are.
-  return is_contained({"-pthread", "-ansi", "-trigraphs", "-nostdinc", "-nostdinc++", "-m32", "-mx32", "-mcx16"},
+  return is_contained({"-pthread", "-ansi", "-trigraphs", "-nostdinc", "-nostdinc++", "-m32", "-mx32", "-mcx16",
+                       "-mms-bitfields"},
                       word) ||
          any_of(std::array{"-std=", "--std=", "-stdlib=", "-march=", "-msse", "-mssse", "-mavx", "-mbmi", "-mfma",
                            "-maes", "-mpclmul", "-mpopcnt", "-mlzcnt"},

@@ -11,13 +11,24 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-/// Adds all names of a declaration outside of functions, since a declarator has too many forms to tell which is its
-/// own.
-static void addNames(ArrayRef<StringRef> declaration, SetVector<StringRef> &names) {
-  if (declaration.front() != "typedef")
-    for (StringRef token : declaration)
-      if (isAlpha(token.front()) || token.front() == '_')
-        names.insert(token);
+/// Adds the names of a declaration outside of functions that stand before its parameters, its length or its value. The
+/// name of a class before `::` counts too, for its table of virtual functions.
+static void addDeclarators(ArrayRef<StringRef> declaration, SetVector<StringRef> &names) {
+  bool hasBody = declaration.back() == "{", isDefaulted = is_contained(declaration, "default");
+  if (declaration.front() == "typedef" ||
+      (declaration.front() == "extern" && !hasBody && !is_contained(declaration, "=")))
+    return;
+  int depth = 0;
+  for (auto [i, token] : enumerate(declaration.drop_back())) {
+    StringRef next = declaration[i + 1];
+    depth += (token == "(") - (token == ")");
+    // A pointer to a function has its name in parentheses. A prototype has no `::`, but a static member has.
+    bool isDeclarator = depth == 0 ? is_contained({"=", ";", ",", "[", "{", ":", "<"}, next) ||
+                                         (next == "(" && (hasBody || isDefaulted || (i && declaration[i - 1] == ":")))
+                                   : next == ")" && i > 1 && declaration[i - 1] == "*" && declaration[i - 2] == "(";
+    if ((isAlpha(token.front()) || token.front() == '_') && (isDeclarator || token == "operator"))
+      names.insert(token);
+  }
 }
 
 std::vector<StringRef> namesDefinedIn(StringRef text) {
@@ -35,7 +46,7 @@ std::vector<StringRef> namesDefinedIn(StringRef text) {
       declaration.push_back(token);
     if (!declaration.empty() && (token == ";" || token == "{")) {
       bool isScope = is_contained(declaration, "namespace") || before.starts_with('"');
-      addNames(declaration, names);
+      addDeclarators(declaration, names);
       depth = token == "{" && !isScope;
       declaration.clear();
     }

@@ -75,11 +75,9 @@ const Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayR
         unit = withOwnFlags(std::move(unit));
       return units;
     };
-    request.onUnread = [this, isFirst = true](StringRef path, StringRef function) mutable {
-      if (std::exchange(isFirst, false))
-        choice += ("; '" + path + "' has errors, and is taken not to replace `" + function + "`").str();
+    request.definersOf = [&, complete](StringRef name, bool allMentions) {
+      return complete(allMentions ? database->mentionsOf(name) : database->definersOf(name));
     };
-    request.definersOf = [&, complete](StringRef name) { return complete(database->definersOf(name)); };
     request.companionsOf = [&, complete](ArrayRef<std::string> headers) {
       return complete(database->companionsOf(headers));
     };

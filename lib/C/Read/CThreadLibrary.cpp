@@ -38,7 +38,7 @@ int __keys, __is_deleted[KEYS];
 void (*__destructor[KEYS])(void *);
 int __process;
 _Thread_local int errno;
-_Thread_local int __keys_set, __cleanups, __unlisted_reads;
+_Thread_local int __keys_set, __cleanups, __unlisted_reads, __once_routines;
 _Thread_local void *__specific[KEYS], (*__cleanup[KEYS])(void *), *__to_clean[KEYS];
 )c";
 }
@@ -98,6 +98,7 @@ void __thread_destroy_values(void) {
   }
 }
 void pthread_exit(void *result) {
+  if (__once_routines) __unsupported(); /* Another thread would run the routine again. */
   while (__cleanups) pthread_cleanup_pop(1);
   for (int round = 0; __keys_set && round < DESTRUCTOR_ROUNDS; round++) __thread_destroy_values();
   __begin();
@@ -164,7 +165,9 @@ int pthread_once(int *control, void (*routine)(void)) {
   if (!state) *control = __self();
   __end();
   if (state) return 0;
+  __once_routines++;
   routine();
+  __once_routines--;
   __begin(); *control = -1; __end();
   return 0;
 }
@@ -327,6 +330,8 @@ int __thread_some_holder(int *l) {
 int __thread_rwlock(int *l, int writes, int busy) {
   __begin();
   int writer = __thread_writer(l), is_free = !writer && !(writes && l[READERS]);
+  /* POSIX lets a thread that holds the lock for writing either wait or fail. */
+  if (writer == __number_of(__self()) && !busy && __spurious()) busy = EDEADLK;
   if (!is_free && !busy) __await(0, LOCK, l, __thread_some_holder(l));
   if (writer == __number_of(__self()) && busy == ETIMEDOUT) busy = EDEADLK;
   if (is_free && writes) l[OWNER] = __self();
@@ -353,7 +358,8 @@ int pthread_rwlock_unlock(int *l) {
 }
 )c";
 
-/// The primitives for sleeping count the sleepers of an object in its first `int`.
+/// The primitives for sleeping count the sleepers of an object in its first `int`. They take it for destroyed if the
+/// second is negative.
 static constexpr StringLiteral WaitingSource = R"c(
 int pthread_condattr_setclock(int *attributes, int clock) {
   return __thread_attribute(attributes), clock == 0 || clock == 1 ? 0 : EINVAL;
@@ -542,7 +548,7 @@ int cnd_broadcast(int *c) { return pthread_cond_broadcast(c); }
 /// Seconds are those before the year 2242, whose nanoseconds fit into a `long`.
 static constexpr StringLiteral SurroundingsSource = R"c(
 int rand(void) { return __random(); }
-int rand_r(unsigned *seed) { unsigned old = *seed; *seed = rand(); return rand(); }
+int rand_r(unsigned *seed) { unsigned old = *seed; *seed = nondet_uint(); return rand(); }
 long random(void) { return rand(); }
 int getpid(void) {
   __begin(); if (!__process) __process = 1 + __upto(4194303); int process = __process; __end();
@@ -613,7 +619,7 @@ long strtoll(char *s, char **end, int base) { return strtoul(s, end, base); }
 
 static constexpr StringLiteral AtomicsSource = R"c(
 void atomic_init(struct T *p, struct T value) { *p = value; }
-int atomic_is_lock_free(void *p) { return 1; }
+int atomic_is_lock_free(struct T *p) { return sizeof *p <= 8; }
 struct T __sync_val_compare_and_swap(struct T *p, struct T expected, struct T value) {
   __begin(); struct T old = *p; if (old == expected) *p = value; __end();
   return old;

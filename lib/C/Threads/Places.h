@@ -51,6 +51,7 @@ enum class Own : uint8_t {
   Frames,    ///< Its calls and registers. It is Unset from its end until it is joined.
   Rest,      ///< A pointer to the object at which it sleeps, or else a seq::Rest.
   RestMutex, ///< The mutex with which it does so.
+  Inside,    ///< Where it has slept, until it has left that wait, if the machine follows waiters.
   Locks,     ///< How many it holds, if somebody asks.
   // Only a search with symmetry has the rest.
   Routine, ///< Its start routine, plus 1.

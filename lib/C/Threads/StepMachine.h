@@ -202,6 +202,7 @@ private:
   void forget(ThreadId thread, bool isJoined);
   llvm::SmallVector<ThreadId> sleepersAt(Value object);
   bool sleep();
+  void mindWaiters(ObjectId id);
   ThreadId chooseAmong(llvm::ArrayRef<ThreadId> sleepers);
   void wake();
   int64_t rest();
@@ -270,7 +271,7 @@ private:
   std::optional<HiddenArgument> followedArgument; ///< The running instruction reads through it.
 
   // The machine learns what the program does, and pays for nothing else.
-  bool comparesFreed = false, detaches = false, needsClock = false, hasHiddenPointers = false;
+  bool comparesFreed = false, detaches = false, followsWaiters = false, needsClock = false, hasHiddenPointers = false;
   struct Routine {
     std::set<ThreadId> threads = {};
     std::optional<Value> result = {};
@@ -280,6 +281,7 @@ private:
     bool isFound[2] = {};         ///< By its own identity, and by a handle.
   };
   std::map<FunctionId, Routine> routines;
+  std::set<std::pair<ObjectId, int64_t>> restingObjects; ///< Some thread has slept at these offsets.
 };
 
 } // namespace tenon::seq::threads

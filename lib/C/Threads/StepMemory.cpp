@@ -224,6 +224,7 @@ void StepMachine::destroy(Value pointer) {
   const Object &object = places.object(id);
   if (object.kind != Object::Kind::ThreadLocal && peek(object.life).kind == Kind::Initial)
     return;
+  mindWaiters(id);
   access(object.life, /*isWrite=*/true) = {0, Kind::Initial};
   for (PlaceId place : object.places)
     if (peek(place).kind != Kind::Initial)

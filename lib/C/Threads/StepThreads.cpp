@@ -103,6 +103,9 @@ bool StepMachine::sleep() {
   Value object = operand(0), mutex = operand(1);
   if (!reach(object, sizeof(int32_t), /*isWrite=*/true))
     return false;
+  restingObjects.emplace(object.object(), object.offset());
+  if (followsWaiters)
+    use(places.own(self, Own::Inside), QuietWrite) = Value::pointer(object.object(), object.offset());
   SmallVector<ThreadId> others = sleepersAt(object);
   bool hasOtherMutex = !others.empty() && use(places.own(others.front(), Own::RestMutex), Peeks).bits != mutex.bits;
   write(object, sizeof(int32_t), {std::ssize(others) + 1});
@@ -110,6 +113,24 @@ bool StepMachine::sleep() {
   if (mutex.isAddress())
     use(places.own(self, Own::RestMutex), Commutes) = mutex;
   return hasOtherMutex;
+}
+
+/// In glibc, a thread that is woken still uses what it has slept at, and to destroy that waits until it has left. The
+/// states say who is inside only once such an object has died without being destroyed, and never with symmetry.
+void StepMachine::mindWaiters(ObjectId id) {
+  for (auto at = restingObjects.lower_bound({id, 0}); at != restingObjects.end() && at->first == id; ++at) {
+    Value object = Value::pointer(id, at->second);
+    Value state = peek(places.covering(object.movedBy(sizeof(int32_t)), sizeof(int32_t)));
+    if (state.kind == Kind::Number && state.bits < 0)
+      continue;
+    if (!isSymmetric && !std::exchange(followsWaiters, true))
+      return refine();
+    use(places.shared(Shared::Threads), QuietWrite);
+    for (ThreadId thread = 1; thread <= places.lastThread(); ++thread)
+      if (thread != self &&
+          (isSymmetric ? detaches || exists(thread) : use(places.own(thread, Own::Inside), QuietRead) == object))
+        noteGap(Gap::Kind::Waiter);
+  }
 }
 
 ThreadId StepMachine::chooseAmong(ArrayRef<ThreadId> sleepers) {
@@ -142,6 +163,8 @@ void StepMachine::wake() {
 }
 
 int64_t StepMachine::rest() {
+  if (followsWaiters)
+    use(places.own(self, Own::Inside), QuietWrite) = keptNumber(0);
   Value rest = use(places.own(self, Own::Rest), QuietRead);
   if (rest.isAddress())
     return static_cast<int64_t>(Rest::Asleep);

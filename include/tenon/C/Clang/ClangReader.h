@@ -55,10 +55,8 @@ struct ClangRequest {
   std::function<std::optional<std::string>(llvm::StringRef path)> overlay = {};
   /// If these are set, they list the files that seem to define an identifier which the program needs, and those that go
   /// with one of its own headers. The file that does define the name is added to the program.
-  std::function<std::vector<TranslationUnit>(llvm::StringRef name)> definersOf = {};
+  std::function<std::vector<TranslationUnit>(llvm::StringRef name, bool allMentions)> definersOf = {};
   std::function<std::vector<TranslationUnit>(llvm::ArrayRef<std::string> headers)> companionsOf = {};
-  /// It is told of each file from `definersOf` that has errors, and so may or may not replace a function of the system.
-  std::function<void(llvm::StringRef path, llvm::StringRef function)> onUnread = {};
 };
 
 /// Returns the program, whose `translated` is set, or null after errors or at the end of the budget. Clang's errors are

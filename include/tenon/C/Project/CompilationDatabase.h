@@ -25,6 +25,8 @@ public:
   TranslationUnit unitFor(llvm::StringRef path) const;
   /// The files whose text seems to define a name. The first call reads all files, in linear time.
   std::vector<TranslationUnit> definersOf(llvm::StringRef name);
+  /// The files whose text has the name anywhere. Each call reads all files.
+  std::vector<TranslationUnit> mentionsOf(llvm::StringRef name) const;
   /// The files that are named like one of these headers.
   std::vector<TranslationUnit> companionsOf(llvm::ArrayRef<std::string> headers) const;
 
