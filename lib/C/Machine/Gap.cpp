@@ -38,9 +38,6 @@ std::string describeGap(const Gap &gap, const std::string &at) {
     return "the block that is allocated" + at + " has more than 2^28 values, so only its failure was checked";
   case Kind::Lacking:
     return gap.lacking + at + " is not modelled";
-  case Kind::Waiter:
-    return "a condition variable or barrier ends its life" + at +
-           " while a thread may still be leaving its wait; destroy it first";
   case Kind::Foreign:
     return "a variable is used" + at + " that no file of the program defines";
   }

@@ -116,7 +116,8 @@ bool StepMachine::sleep() {
 }
 
 /// In glibc, a thread that is woken still uses what it has slept at, and to destroy that waits until it has left. The
-/// states say who is inside only once such an object has died without being destroyed, and never with symmetry.
+/// states say who is inside only once such an object has died without being destroyed, and never with symmetry. There
+/// any other thread counts, which only keeps that search from proving safety.
 void StepMachine::mindWaiters(ObjectId id) {
   for (auto at = restingObjects.lower_bound({id, 0}); at != restingObjects.end() && at->first == id; ++at) {
     Value object = Value::pointer(id, at->second);
@@ -129,7 +130,8 @@ void StepMachine::mindWaiters(ObjectId id) {
     for (ThreadId thread = 1; thread <= places.lastThread(); ++thread)
       if (thread != self &&
           (isSymmetric ? detaches || exists(thread) : use(places.own(thread, Own::Inside), QuietRead) == object))
-        noteGap(Gap::Kind::Waiter);
+        undefined("use of a dangling pointer",
+                  "a thread has not left its wait for a condition variable or barrier, which has not been destroyed");
   }
 }
 

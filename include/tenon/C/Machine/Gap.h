@@ -26,7 +26,6 @@ struct Gap {
     Size,    ///< A block is too large for Tenon, but perhaps not for the platform.
     Lacking, ///< A function or a construct is not modelled.
     Foreign, ///< No file of the program defines a variable.
-    Waiter,  ///< What a thread has waited for ends its life, and has not been destroyed.
   };
   Kind kind = Kind::Threads;
   llvm::SMRange range;
