@@ -8,6 +8,7 @@
 #include "tenon/C/Sync/SyncRepair.h"
 #include "tenon/Repair/Edits/FileDiff.h"
 #include "tenon/Services/Report/MutationOutput.h"
+#include "tenon/Support/Input.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/STLExtras.h"

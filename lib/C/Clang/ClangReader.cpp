@@ -15,6 +15,8 @@
 #include "llvm/IR/LLVMContext.h"
 #include "llvm/TargetParser/Triple.h"
 
+#include <set>
+
 using namespace llvm;
 
 namespace tenon::seq {
@@ -160,7 +162,8 @@ bool ModuleLoader::link(Candidate &compiled) {
 std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
   Candidate *definer = nullptr, *broken = nullptr;
   // A definition that is overlooked leaves a name missing, which is reported. But a weak one would stay in silence.
-  bool isWeak = missing.hasWeakAnyLinkage();
+  auto sharesVariables = [](const TranslationUnit &unit) { return is_contained(unit.flags, "-fcommon"); };
+  bool isWeak = missing.hasWeakAnyLinkage() || (missing.hasCommonLinkage() && any_of(request.units, sharesVariables));
   std::vector<TranslationUnit> units = request.definersOf(identifierOf(missing.getName()), isWeak);
   size_t likely = isModelled(missing.getName()) && !isWeak ? 0 : units.size();
   // A macro may have made the name, or the whole definition.
@@ -180,8 +183,7 @@ std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
       broken = &candidate;
     auto defines = [&](StringRef name) {
       GlobalValue *value = candidate.module ? candidate.module->getNamedValue(name) : nullptr;
-      return value && !value->isDeclarationForLinker() && !value->hasLocalLinkage() &&
-             (missing.isDeclaration() || value->isStrongDefinitionForLinker());
+      return value && !value->hasLocalLinkage() && rankOf(*value) > (name == "main" ? 0 : rankOf(missing));
     };
     // A file with a `main` of its own belongs to another program.
     if (!defines(missing.getName()) || defines("main") || &candidate == definer)
@@ -232,12 +234,12 @@ bool ModuleLoader::loadAll() {
     return false;
   }
   linkage.add(makeStandardTypes(context));
-  StringSet<> asked;
+  std::set<std::pair<StringRef, int>> asked;
   for (bool hasGrown = isGood && request.definersOf; std::exchange(hasGrown, false);)
     for (GlobalValue *used : linkage.reached()) {
       // A weak or a tentative definition gives way to a proper one.
       if (!(used->isDeclaration() || used->hasWeakAnyLinkage() || used->hasCommonLinkage()) ||
-          used->getName().starts_with("llvm.") || !asked.insert(used->getName()).second)
+          used->getName().starts_with("llvm.") || !asked.emplace(used->getName(), rankOf(*used)).second)
         continue;
       std::optional<bool> isFound = findDefinition(*used);
       if (!isFound)

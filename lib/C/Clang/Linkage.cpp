@@ -12,9 +12,10 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-/// A definition gives way to one of a higher rank.
-static int rankOf(const GlobalValue &definition) {
-  return definition.hasAvailableExternallyLinkage() ? 0 : definition.isWeakForLinker() ? 1 : 2;
+int rankOf(const GlobalValue &value) {
+  if (value.isDeclarationForLinker())
+    return 0;
+  return value.hasCommonLinkage() ? 2 : value.isWeakForLinker() ? 1 : 3;
 }
 
 std::optional<Linkage::Clash> Linkage::add(std::unique_ptr<Module> module) {

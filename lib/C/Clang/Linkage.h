@@ -37,6 +37,8 @@ private:
   llvm::StringMap<llvm::GlobalValue *> definitions;
 };
 
+/// A definition gives way to one of a higher rank. From low to high, it is a copy, weak, tentative or proper.
+int rankOf(const llvm::GlobalValue &value);
 /// The name of a symbol as C++ spells it, with its scopes, and perhaps with the types of its parameters.
 std::string demangledName(llvm::StringRef symbol, bool withParameters = false);
 /// The identifier that its definition has in the text.

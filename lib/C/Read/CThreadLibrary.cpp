@@ -20,7 +20,7 @@ namespace tenon {
 std::string threadLibraryVariables() {
   return "enum { THREADS = " + std::to_string(seq::MostThreads + 2) + R"c( };
 enum { LOCK, THREAD, SIGNAL, SEMAPHORE, BARRIER };
-enum { SELF, ONE, ALL, CHOSEN };
+enum { SELF, ONE, ALL, CHOSEN, DESTROYS };
 enum { AWAKE, ASLEEP };
 enum { RELEASED, TAKEN, POSTED, COUNTED_DOWN };
 enum { EPERM = 1, ESRCH = 3, EAGAIN = 11, EBUSY = 16, EINVAL = 22, EDEADLK = 35, EOVERFLOW = 75, ENOTSUP = 95,
@@ -358,8 +358,8 @@ int pthread_rwlock_unlock(int *l) {
 }
 )c";
 
-/// The primitives for sleeping count the sleepers of an object in its first `int`. They take it for destroyed if the
-/// second is negative.
+/// The primitives for sleeping count the sleepers of an object in its first `int`. They know a destroyed one by a 0
+/// there, and DESTROYED in the second.
 static constexpr StringLiteral WaitingSource = R"c(
 int pthread_condattr_setclock(int *attributes, int clock) {
   return __thread_attribute(attributes), clock == 0 || clock == 1 ? 0 : EINVAL;
@@ -375,16 +375,19 @@ int *__thread_condition(int *c) {
 }
 int pthread_cond_destroy(int *c) {
   if (__sleepers(__thread_condition(c))) return __misuse("a thread still holds it, or waits for it");
+  __wake(c, DESTROYS);
   c[STATE] = DESTROYED;
   return c[SLEEPERS] = 0;
 }
-int __thread_wait(int *c, int *m, int is_timed) {
+int __thread_wait(int *c, int *m, long *deadline) {
+  int is_timed = deadline != 0;
   __begin();
   int result = pthread_mutex_unlock(m);
   if (!result && __sleep(__thread_condition(c), m)) __misuse("another thread waits there with another mutex");
   __pause(0);
   __end();
   if (result || (!is_timed && __defer(__thread_acquire(m)))) return result;
+  if (deadline) __thread_is_time(deadline); /* glibc reads it after the mutex has been released. */
   __begin();
   if (__rest() == ASLEEP) {
     if (!__spurious()) __await(is_timed, SIGNAL, c, 0), result = ETIMEDOUT;
@@ -401,7 +404,7 @@ int __thread_wait(int *c, int *m, int is_timed) {
 }
 int pthread_cond_wait(int *c, int *m) { return __thread_wait(c, m, 0); }
 int pthread_cond_timedwait(int *c, int *m, long *time) {
-  return __thread_is_time(time) ? __thread_wait(c, m, 1) : EINVAL;
+  return __thread_is_time(time) ? __thread_wait(c, m, time) : EINVAL;
 }
 int pthread_cond_signal(int *c) { __begin(); __wake(__thread_condition(c), ONE); __end(); return 0; }
 int pthread_cond_broadcast(int *c) { __begin(); __wake(__thread_condition(c), ALL); __end(); return 0; }
@@ -420,6 +423,7 @@ void __thread_check_barrier(int *b) {
 int pthread_barrier_destroy(int *b) {
   __thread_check_barrier(b);
   if (b[ARRIVED]) return __misuse("a thread still holds it, or waits for it");
+  __wake(b, DESTROYS);
   return b[STATE] = DESTROYED, 0;
 }
 int pthread_barrier_wait(int *b) {

@@ -121,8 +121,11 @@ bool StepMachine::sleep() {
 void StepMachine::mindWaiters(ObjectId id) {
   for (auto at = restingObjects.lower_bound({id, 0}); at != restingObjects.end() && at->first == id; ++at) {
     Value object = Value::pointer(id, at->second);
-    Value state = peek(places.covering(object.movedBy(sizeof(int32_t)), sizeof(int32_t)));
-    if (state.kind == Kind::Number && state.bits < 0)
+    auto wordAt = [&](Value pointer) {
+      PlaceId place = places.covering(pointer, sizeof(int32_t));
+      return peek(place).kind == Kind::Initial ? blankOf(place) : peek(place);
+    };
+    if (wordAt(object) == Value{0} && wordAt(object.movedBy(sizeof(int32_t))) == Value{-1})
       continue;
     if (!isSymmetric && !std::exchange(followsWaiters, true))
       return refine();
@@ -146,6 +149,12 @@ ThreadId StepMachine::chooseAmong(ArrayRef<ThreadId> sleepers) {
 
 void StepMachine::wake() {
   auto waking = static_cast<Waking>(number(1));
+  if (waking == Waking::Destroys) {
+    for (ThreadId thread = 1; followsWaiters && thread <= places.lastThread(); ++thread)
+      if (Value &inside = use(places.own(thread, Own::Inside), QuietWrite); inside.bits == operand(0).bits)
+        inside = keptNumber(0);
+    return;
+  }
   Value object = waking == Waking::Self ? peek(places.own(self, Own::Rest)) : operand(0);
   if (!reach(object, sizeof(int32_t), /*isWrite=*/true) || read(object, sizeof(int32_t)) == Value())
     return;

@@ -51,8 +51,9 @@ inline constexpr const char *ThreadPrimitiveNames[] = {
     "__find",  "__forget", "__sleep", "__wake",  "__rest",      "__sleepers", "__is_held", "__spurious",
     "__upto",  "__clock",  "__pause", "__holds", "__misuse",    "__defer"};
 
-/// Who is woken. The chosen sleeper of a barrier gets another result than the rest.
-enum class Waking : uint8_t { Self, One, All, Chosen };
+/// Who is woken. The chosen sleeper of a barrier gets another result than the rest. To destroy an object wakes nobody,
+/// but lets those leave it who have been woken.
+enum class Waking : uint8_t { Self, One, All, Chosen, Destroys };
 enum class Rest : uint8_t { Awake, Asleep, Chosen };
 /// A semaphore may or may not be used as a lock.
 enum class Holding : uint8_t { Released, Taken, Posted, CountedDown };
