@@ -162,8 +162,7 @@ bool ModuleLoader::link(Candidate &compiled) {
 std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
   Candidate *definer = nullptr, *broken = nullptr;
   // A definition that is overlooked leaves a name missing, which is reported. But a weak one would stay in silence.
-  auto sharesVariables = [](const TranslationUnit &unit) { return is_contained(unit.flags, "-fcommon"); };
-  bool isWeak = missing.hasWeakAnyLinkage() || (missing.hasCommonLinkage() && any_of(request.units, sharesVariables));
+  bool isWeak = missing.hasWeakAnyLinkage() || missing.hasCommonLinkage();
   std::vector<TranslationUnit> units = request.definersOf(identifierOf(missing.getName()), isWeak);
   size_t likely = isModelled(missing.getName()) && !isWeak ? 0 : units.size();
   // A macro may have made the name, or the whole definition.
@@ -183,7 +182,8 @@ std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
       broken = &candidate;
     auto defines = [&](StringRef name) {
       GlobalValue *value = candidate.module ? candidate.module->getNamedValue(name) : nullptr;
-      return value && !value->hasLocalLinkage() && rankOf(*value) > (name == "main" ? 0 : rankOf(missing));
+      return value && !value->hasLocalLinkage() &&
+             (name == "main" ? value->isStrongDefinitionForLinker() : rankOf(*value) > rankOf(missing));
     };
     // A file with a `main` of its own belongs to another program.
     if (!defines(missing.getName()) || defines("main") || &candidate == definer)

@@ -18,6 +18,11 @@ int rankOf(const GlobalValue &value) {
   return value.hasCommonLinkage() ? 2 : value.isWeakForLinker() ? 1 : 3;
 }
 
+/// Of several tentative definitions, the largest counts.
+static uint64_t sharedBytesOf(const GlobalValue &value) {
+  return value.hasCommonLinkage() ? value.getDataLayout().getTypeAllocSize(value.getValueType()).getFixedValue() : 0;
+}
+
 std::optional<Linkage::Clash> Linkage::add(std::unique_ptr<Module> module) {
   std::optional<Clash> clash;
   for (GlobalValue &value : all.emplace_back(std::move(module))->global_values()) {
@@ -26,7 +31,7 @@ std::optional<Linkage::Clash> Linkage::add(std::unique_ptr<Module> module) {
     GlobalValue *&known = definitions[value.getName()];
     if (known && !clash && known->isStrongDefinitionForLinker() && value.isStrongDefinitionForLinker())
       clash = {known, &value};
-    if (!known || rankOf(value) > rankOf(*known))
+    if (!known || std::pair(rankOf(value), sharedBytesOf(value)) > std::pair(rankOf(*known), sharedBytesOf(*known)))
       known = &value;
   }
   return clash;

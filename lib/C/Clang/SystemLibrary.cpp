@@ -113,7 +113,9 @@ int __read_lock(int *l, int busy) {
 }
 int __system_pthread_rwlock_rdlock(int *l) { return __read_lock(l, 0); }
 int __system_pthread_rwlock_tryrdlock(int *l) { return __read_lock(l, EBUSY); }
-int __system_pthread_rwlock_timedrdlock(int *l, long *time) { return __thread_timed(__read_lock(l, ETIMEDOUT), time); }
+int __system_pthread_rwlock_timedrdlock(int *l, long *time) {
+  return __thread_refuses(time) ? EINVAL : __thread_timed(__read_lock(l, ETIMEDOUT), time);
+}
 int __is_deadline_clock(int clock) { return clock == 0 || clock == 1; }
 int pthread_cond_clockwait(int *c, int *m, int clock, long *time) {
   return __is_deadline_clock(clock) ? pthread_cond_timedwait(c, m, time) : EINVAL;

@@ -36,6 +36,9 @@ std::optional<std::string> ProgramReader::reasonForClang(ArrayRef<std::string> f
 TranslationUnit ProgramReader::withOwnFlags(TranslationUnit unit) const {
   for (const std::string &folder : options.folders)
     append_range(unit.flags, meaningfulFlags({"-I", folder}, ""));
+  // A database says so if files share tentative definitions. Otherwise all of them would be searched for each global.
+  if (!options.database.empty())
+    unit.flags.insert(unit.flags.begin(), "-fno-common");
   append_range(unit.flags, options.flags);
   bool isCxx = unit.isCxx();
   erase_if(unit.flags,

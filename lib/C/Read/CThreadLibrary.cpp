@@ -226,8 +226,8 @@ int pthread_mutex_init(int *m, int *attributes) {
 int pthread_mutex_destroy(int *m) {
   int owner = __number_of(m[OWNER]);
   if (owner < 0) __misuse("the mutex has been destroyed");
-  if (owner <= 0) return m[OWNER] = DESTROYED, 0;
-  __misuse("the mutex is still locked");
+  if (owner <= 0 && !__sleepers(m)) return m[OWNER] = DESTROYED, 0;
+  __misuse(owner > 0 ? "the mutex is still locked" : "a thread waits for a condition with this mutex");
   return EBUSY;
 }
 int __thread_lock(int *m, int busy) {
@@ -344,8 +344,16 @@ int pthread_rwlock_rdlock(int *l) { return __thread_rwlock(l, 0, 0); }
 int pthread_rwlock_wrlock(int *l) { return __thread_rwlock(l, 1, 0); }
 int pthread_rwlock_tryrdlock(int *l) { return __thread_rwlock(l, 0, EBUSY); }
 int pthread_rwlock_trywrlock(int *l) { return __thread_rwlock(l, 1, EBUSY); }
-int pthread_rwlock_timedrdlock(int *l, long *time) { return __thread_timed(__thread_rwlock(l, 0, ETIMEDOUT), time); }
-int pthread_rwlock_timedwrlock(int *l, long *time) { return __thread_timed(__thread_rwlock(l, 1, ETIMEDOUT), time); }
+int __thread_refuses(long *time) {
+  /* POSIX lets a call look at a deadline that it does not need. */
+  return !__thread_is_time(time) && __upto(1);
+}
+int pthread_rwlock_timedrdlock(int *l, long *time) {
+  return __thread_refuses(time) ? EINVAL : __thread_timed(__thread_rwlock(l, 0, ETIMEDOUT), time);
+}
+int pthread_rwlock_timedwrlock(int *l, long *time) {
+  return __thread_refuses(time) ? EINVAL : __thread_timed(__thread_rwlock(l, 1, ETIMEDOUT), time);
+}
 int pthread_rwlock_unlock(int *l) {
   __begin();
   if (__thread_writer(l) == __number_of(__self())) l[OWNER] = 0;
@@ -473,9 +481,8 @@ int sem_destroy(int *s) { __thread_check_semaphore(s); s[STATE] = DESTROYED; ret
 int sem_wait(int *s) { __pause(0); return __thread_down(s, 0); }
 int sem_trywait(int *s) { return __thread_down(s, EAGAIN); }
 int sem_timedwait(int *s, long *time) {
-  /* POSIX lets the call look at a deadline that it does not need. */
+  if (__thread_refuses(time)) return errno = EINVAL, -1;
   int is_time = __thread_is_time(time);
-  if (!is_time && __upto(1)) return errno = EINVAL, -1;
   __pause(0);
   if (!__thread_down(s, is_time ? ETIMEDOUT : EINVAL)) return 0;
   __pause(1);

@@ -202,7 +202,8 @@ private:
   void forget(ThreadId thread, bool isJoined);
   llvm::SmallVector<ThreadId> sleepersAt(Value object);
   bool sleep();
-  void mindWaiters(ObjectId id);
+  void mindWaiters(Value start, int64_t bytes);
+  bool isSleptAtOrWith(Value object);
   ThreadId chooseAmong(llvm::ArrayRef<ThreadId> sleepers);
   void wake();
   int64_t rest();

@@ -145,6 +145,8 @@ bool StepMachine::fill(Value to, int64_t byte, int64_t count) {
   }
   // The test that the object lives may have ended the step already, but each step has to get further.
   int64_t &done = own[running->from[3]].bits;
+  if (done == 0)
+    mindWaiters(to, count);
   for (int64_t first = done; done < count; countRound()) {
     if (isOver && (done > first || hasRefined))
       return false;
@@ -159,6 +161,8 @@ bool StepMachine::fill(Value to, int64_t byte, int64_t count) {
 bool StepMachine::copy(Value to, Value from, int64_t count) {
   int64_t &done = own[running->from[3]].bits, &size = own[running->from[4]].bits;
   Value &held = own[running->from[5]];
+  if (done == 0 && size == 0)
+    mindWaiters(to, count);
   bool isBackward = to.object() == from.object() && to.bits > from.bits;
   for (bool isFirst = true; done < count; isFirst = false) {
     if (isOver && (!isFirst || hasRefined))
@@ -224,7 +228,7 @@ void StepMachine::destroy(Value pointer) {
   const Object &object = places.object(id);
   if (object.kind != Object::Kind::ThreadLocal && peek(object.life).kind == Kind::Initial)
     return;
-  mindWaiters(id);
+  mindWaiters(Value::pointer(id), Value::MostOffset);
   access(object.life, /*isWrite=*/true) = {0, Kind::Initial};
   for (PlaceId place : object.places)
     if (peek(place).kind != Kind::Initial)

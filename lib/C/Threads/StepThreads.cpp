@@ -99,6 +99,14 @@ SmallVector<ThreadId> StepMachine::sleepersAt(Value object) {
   return sleepers;
 }
 
+bool StepMachine::isSleptAtOrWith(Value object) {
+  for (ThreadId thread = 1; thread <= places.lastThread(); ++thread)
+    if (Value mutex = use(places.own(thread, Own::RestMutex), Peeks);
+        mutex.kind == Kind::Pointer && mutex.bits == object.bits)
+      return true;
+  return !sleepersAt(object).empty();
+}
+
 bool StepMachine::sleep() {
   Value object = operand(0), mutex = operand(1);
   if (!reach(object, sizeof(int32_t), /*isWrite=*/true))
@@ -115,11 +123,13 @@ bool StepMachine::sleep() {
   return hasOtherMutex;
 }
 
-/// In glibc, a thread that is woken still uses what it has slept at, and to destroy that waits until it has left. The
-/// states say who is inside only once such an object has died without being destroyed, and never with symmetry. There
-/// any other thread counts, which only keeps that search from proving safety.
-void StepMachine::mindWaiters(ObjectId id) {
-  for (auto at = restingObjects.lower_bound({id, 0}); at != restingObjects.end() && at->first == id; ++at) {
+/// These bytes die or are overwritten. In glibc, a thread that is woken still uses what it has slept at, and to destroy
+/// that waits until it has left. The states say who is inside only once such an object has gone without being
+/// destroyed, and never with symmetry. There any other thread counts, which only keeps that search from proving safety.
+void StepMachine::mindWaiters(Value start, int64_t bytes) {
+  ObjectId id = start.object();
+  for (auto at = restingObjects.lower_bound({id, start.offset()});
+       at != restingObjects.end() && *at < std::pair(id, start.offset() + bytes); ++at) {
     Value object = Value::pointer(id, at->second);
     auto wordAt = [&](Value pointer) {
       PlaceId place = places.covering(pointer, sizeof(int32_t));
@@ -133,7 +143,7 @@ void StepMachine::mindWaiters(ObjectId id) {
     for (ThreadId thread = 1; thread <= places.lastThread(); ++thread)
       if (thread != self &&
           (isSymmetric ? detaches || exists(thread) : use(places.own(thread, Own::Inside), QuietRead) == object))
-        undefined("use of a dangling pointer",
+        undefined("end of an object that is in use",
                   "a thread has not left its wait for a condition variable or barrier, which has not been destroyed");
   }
 }
@@ -284,7 +294,7 @@ Value StepMachine::performThread(const Instruction &now) {
   case ThreadPrimitive::Rest:
     return {rest()};
   case ThreadPrimitive::Sleepers:
-    return {!sleepersAt(operand(0)).empty()};
+    return {isSleptAtOrWith(operand(0))};
   case ThreadPrimitive::IsHeld:
     return {reach(decide(operand(0)), sizeof(int32_t), /*isWrite=*/false) &&
             read(operand(0), sizeof(int32_t)).kind == Kind::Thread};

@@ -31,7 +31,7 @@ enum class ThreadPrimitive : uint8_t {
   Sleep,    ///< (object, mutex) The thread sleeps there. It gives whether another does so with another mutex.
   Wake,     ///< (object, Waking) A thread that wakes itself need not name the object.
   Rest,     ///< It gives the Rest of the running thread.
-  Sleepers, ///< (object) gives whether a thread sleeps there. The object need not have a value.
+  Sleepers, ///< (object) gives whether a thread sleeps there, or with that mutex. It need not have a value.
   IsHeld,   ///< (pointer) gives whether the `int` there has the identity of a thread. It need not have a value.
   Spurious, ///< It gives 0, or now and then 1. Nobody can rely on a 1 to get out of a deadlock.
   Upto,     ///< (n) gives any number from 0 to n.
