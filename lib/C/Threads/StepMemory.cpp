@@ -100,6 +100,10 @@ Value StepMachine::read(Value pointer, unsigned size) {
 
 void StepMachine::write(Value pointer, unsigned size, Value value) {
   refuseSecondRacyValue();
+  // The stores of the library itself keep the count of sleepers.
+  if (!restingObjects.empty() &&
+      (running->code == Code::Fill || running->code == Code::Copy || !program.functions[running->function].isLibrary))
+    mindWaiters(pointer, size);
   newest = 0;
   if (isSymmetric)
     noteEscape(value);
@@ -145,8 +149,6 @@ bool StepMachine::fill(Value to, int64_t byte, int64_t count) {
   }
   // The test that the object lives may have ended the step already, but each step has to get further.
   int64_t &done = own[running->from[3]].bits;
-  if (done == 0)
-    mindWaiters(to, count);
   for (int64_t first = done; done < count; countRound()) {
     if (isOver && (done > first || hasRefined))
       return false;
@@ -161,8 +163,6 @@ bool StepMachine::fill(Value to, int64_t byte, int64_t count) {
 bool StepMachine::copy(Value to, Value from, int64_t count) {
   int64_t &done = own[running->from[3]].bits, &size = own[running->from[4]].bits;
   Value &held = own[running->from[5]];
-  if (done == 0 && size == 0)
-    mindWaiters(to, count);
   bool isBackward = to.object() == from.object() && to.bits > from.bits;
   for (bool isFirst = true; done < count; isFirst = false) {
     if (isOver && (!isFirst || hasRefined))
