@@ -157,12 +157,19 @@ bool ModuleLoader::link(Candidate &compiled) {
   return !clash;
 }
 
+/// Whether a definition is weak or tentative. Clang 14 marks a weak constant as if all its copies were equal, but
+/// unlike those of templates it has no group. Neither have the types of the standard exceptions.
+static bool isReplaceable(const GlobalValue &value) {
+  return value.hasWeakAnyLinkage() || value.hasCommonLinkage() ||
+         (value.hasWeakODRLinkage() && !value.hasComdat() && !value.getName().starts_with("_ZT"));
+}
+
 /// Links the file of the project that defines a name, and returns whether there is one. There is no result after
 /// errors.
 std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
   Candidate *definer = nullptr, *broken = nullptr;
   // A definition that is overlooked leaves a name missing, which is reported. But a weak one would stay in silence.
-  bool isWeak = missing.hasWeakAnyLinkage() || missing.hasCommonLinkage();
+  bool isWeak = isReplaceable(missing);
   std::vector<TranslationUnit> units = request.definersOf(identifierOf(missing.getName()), isWeak);
   size_t likely = isModelled(missing.getName()) && !isWeak ? 0 : units.size();
   // A macro may have made the name, or the whole definition.
@@ -238,8 +245,8 @@ bool ModuleLoader::loadAll() {
   for (bool hasGrown = isGood && request.definersOf; std::exchange(hasGrown, false);)
     for (GlobalValue *used : linkage.reached()) {
       // A weak or a tentative definition gives way to a proper one.
-      if (!(used->isDeclaration() || used->hasWeakAnyLinkage() || used->hasCommonLinkage()) ||
-          used->getName().starts_with("llvm.") || !asked.emplace(used->getName(), rankOf(*used)).second)
+      if (!(used->isDeclaration() || isReplaceable(*used)) || used->getName().starts_with("llvm.") ||
+          !asked.emplace(used->getName(), rankOf(*used)).second)
         continue;
       std::optional<bool> isFound = findDefinition(*used);
       if (!isFound)

@@ -329,7 +329,7 @@ int sigdelset(unsigned long *set, int number) {
 }
 int pthread_sigmask(int how, long *set, long *old) {
   if (set && (__need_signals(set), *set, how < 0 || how > 2)) return EINVAL;
-  if (old) sigemptyset(old), *old = __upto(9223372036854775807);
+  if (old) sigemptyset(old), *old = nondet_long();
   return 0;
 }
 int sigprocmask(int how, long *set, long *old) { return pthread_sigmask(how, set, old) ? (errno = EINVAL, -1) : 0; }
