@@ -331,7 +331,7 @@ int __get_number(int base, int most) {
   int found = 0, digit;
   __is_huge = 0;
   if ((__is_minus = *__in == '-') || *__in == '+') __in++, most--;
-  if (base % 16 == 0 && most > 1 && *__in == '0' && tolower(__in[1]) == 'x') __in += 2, most -= 2, base = 16, found = 1;
+  if ((base == 0 || base == 16) && most > 1 && *__in == '0' && tolower(__in[1]) == 'x') __in += 2, most -= 2, base = 16, found = 1;
   if (!base) base = *__in == '0' ? 8 : 10;
   for (__number = 0; *__in && most-- > 0 && (digit = __digit(*__in)) < base; __in++) {
     if (++found > 16 && (__number * base + digit) / base != __number) __is_huge = 1;

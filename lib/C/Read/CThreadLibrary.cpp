@@ -617,7 +617,7 @@ unsigned long strtoul(char *s, char **end, int base) {
   char *outer = __in;
   __in = s;
   int found = __get_number(base, 2147483647);
-  if (found == 1 && base % 16 == 0 && tolower(__in[-1]) == 'x') __in--;
+  if (found == 1 && (base == 0 || base == 16) && tolower(__in[-1]) == 'x') __in--;
   if (end) *end = found ? __in : s;
   __in = outer;
   if (__is_huge || __number > 9223372036854775807) __unsupported();
