@@ -255,10 +255,17 @@ void ProgramTranslator::addEntry(ArrayRef<std::string> arguments) {
   for (const std::unique_ptr<Module> &module : linkage.modules()) {
     if (!module->ifunc_empty())
       writer.cutOff("the attribute `ifunc`");
-    for (const GlobalVariable &global : module->globals())
+    // libstdc++ only asks for its own initialization in this way.
+    if (StringRef text = StringRef(module->getModuleInlineAsm()).trim();
+        !text.empty() && text != ".globl _ZSt21ios_base_library_initv")
+      writer.cutOff("the assembler outside of functions");
+    for (const GlobalVariable &global : module->globals()) {
+      if (global.hasImplicitSection())
+        writer.cutOff("`#pragma clang section`");
       for (StringRef section : {".preinit_array", ".init_array", ".fini_array", ".ctors", ".dtors"})
         if (global.getSection().starts_with(section))
           writer.cutOff("the section `" + section + "`");
+    }
   }
   for (llvm::Function *destructor : linkage.destructors())
     writer.callLibrary("atexit", {{writer.give(addressOf(destructor)), types.pointer()}});
