@@ -334,7 +334,7 @@ int __get_number(int base, int most) {
   if ((base == 0 || base == 16) && most > 1 && *__in == '0' && tolower(__in[1]) == 'x') __in += 2, most -= 2, base = 16, found = 1;
   if (!base) base = *__in == '0' ? 8 : 10;
   for (__number = 0; *__in && most-- > 0 && (digit = __digit(*__in)) < base; __in++) {
-    if (++found > 16 && (__number * base + digit) / base != __number) __is_huge = 1;
+    if (++found > (base > 16 ? 12 : 16) && (__number * base + digit) / base != __number) __is_huge = 1;
     __number = __number * base + digit;
   }
   return found;
