@@ -194,9 +194,9 @@ long syscall(long number, int *word, long operation, long value, long *time, voi
   if (number == SCHED_YIELD) return sched_yield();
   if (number == GETPID) return getpid();
   if (number != GETTID) __unsupported();
-  return __self();
+  return __self(1);
 }
-int gettid(void) { return __self(); }
+int gettid(void) { return __self(1); }
 )c"
     // libatomic has the operations on objects that are too large for the processor.
     R"c(

@@ -64,7 +64,7 @@ std::optional<bool> Machine::areEqual(Value a, Value b) {
   };
   auto isThread = [](Value value) { return value.kind == Kind::Thread || value.kind == Kind::Handle; };
   // On Linux, the identity of a thread is an address too.
-  if (isKnown(a) && b.kind == Kind::Number && b.bits < LeastAddress)
+  if (isKnown(a) && b.kind == Kind::Number && b.bits < (a.isIdentityInKernel() ? 1 : LeastAddress))
     return false;
   if (!isKnown(a) || !isKnown(b))
     return std::nullopt;

@@ -49,6 +49,7 @@ int __thread_attribute(int *attributes) {
   if (*attributes == DESTROYED) return __misuse("the attributes have been destroyed");
   return *attributes;
 }
+int __thread_change(int *attributes) { return *attributes = __thread_attribute(attributes), 0; }
 int __thread_prepare(unsigned long *thread, int *attributes, void *routine) {
   int detaches = __thread_attribute(attributes);
   if (!routine) __misuse("the start routine is NULL");
@@ -145,11 +146,11 @@ int pthread_attr_setdetachstate(int *attributes, int state) {
 }
 int pthread_attr_getdetachstate(int *attributes, int *state) { *state = __thread_attribute(attributes); return 0; }
 int pthread_attr_setscope(int *attributes, int scope) {
-  __thread_attribute(attributes);
+  __thread_change(attributes);
   return scope == 0 ? 0 : scope == 1 ? ENOTSUP : EINVAL;
 }
 int pthread_attr_setstacksize(int *attributes, size_t size) {
-  if (__thread_attribute(attributes), size < 16384) return EINVAL;
+  if (__thread_change(attributes), size < 16384) return EINVAL;
   attributes[STACK] = size > 2147483647 ? -1 : size;
   return 0;
 }
@@ -232,7 +233,7 @@ int pthread_mutex_destroy(int *m) {
 }
 int __thread_lock(int *m, int busy) {
   __begin();
-  int owner = __number_of(m[OWNER]), result = 0;
+  int *end = m + END_OF_MUTEX + 1, owner = __number_of(m[OWNER]), result = 0;
   if (owner < 0) __misuse("the mutex has been destroyed");
   if (owner <= 0 && !busy) __await(1, LOCK, m, 0); /* A search learns from this that the call can block. */
   if (owner <= 0) m[OWNER] = __self(), __holds(m, TAKEN);
@@ -305,7 +306,7 @@ int pthread_rwlock_init(int *l, int *attributes) {
   return 0;
 }
 int __thread_writer(int *l) {
-  int owner = __number_of(l[OWNER]);
+  int *end = l + LAST_READER + 1, owner = __number_of(l[OWNER]);
   return owner < 0 ? __misuse("the lock has been destroyed") : owner;
 }
 int pthread_rwlock_destroy(int *l) {
@@ -370,7 +371,7 @@ int pthread_rwlock_unlock(int *l) {
 /// there, and DESTROYED in the second.
 static constexpr StringLiteral WaitingSource = R"c(
 int pthread_condattr_setclock(int *attributes, int clock) {
-  return __thread_attribute(attributes), clock == 0 || clock == 1 ? 0 : EINVAL;
+  return __thread_change(attributes), clock == 0 || clock == 1 ? 0 : EINVAL;
 }
 int pthread_cond_init(int *c, int *attributes) {
   __thread_attribute(attributes);
@@ -378,6 +379,7 @@ int pthread_cond_init(int *c, int *attributes) {
   return c[SLEEPERS] = c[STATE] = c[END_OF_CONDITION] = 0;
 }
 int *__thread_condition(int *c) {
+  int *end = c + END_OF_CONDITION + 1; /* Zeros need no initialization, so each use checks the size. */
   if (c[STATE] == DESTROYED) __misuse("the condition variable has been destroyed");
   return c;
 }
@@ -568,7 +570,11 @@ int getpid(void) {
 void perror(char *text) { if (text) strlen(text); }
 long clock(void) { return __clock(1000, 10000, 1099511627775); }
 long time(long *to) { long now = __clock(1800000000, 100000, 8589934591); if (to) *to = now; return now; }
-int gettimeofday(long *to, void *zone) { if (to) time(to), to[1] = __clock(0, 0, 999999); return 0; }
+int gettimeofday(long *to, int *zone) {
+  if (to) time(to), to[1] = __clock(0, 0, 999999);
+  if (zone) zone[0] = zone[1] = 0;
+  return 0;
+}
 int clock_gettime(int which, long *to) {
   if (which < 0 || which > 7) __unsupported();
   time(to);
@@ -725,7 +731,7 @@ static std::string uniformFunctions() {
       {"(int *p) { __thread_attribute(p); *p = DESTROYED; return 0; }",
        "pthread_attr_destroy pthread_mutexattr_destroy pthread_condattr_destroy pthread_rwlockattr_destroy "
        "pthread_barrierattr_destroy"},
-      {"(int *p, int n) { return __thread_attribute(p), n == 0 || n == 1 ? 0 : EINVAL; }",
+      {"(int *p, int n) { return __thread_change(p), n == 0 || n == 1 ? 0 : EINVAL; }",
        "pthread_mutexattr_setpshared pthread_condattr_setpshared"},
       {"(int *p) { return *p = 0; }",
        "pthread_mutexattr_init pthread_condattr_init pthread_rwlockattr_init pthread_barrierattr_init"},

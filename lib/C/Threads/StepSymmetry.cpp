@@ -128,9 +128,8 @@ void StepMachine::endMember() {
     routine.result = operand(0);
   // A join may take the first thread that has ended only while nothing in the state tells such threads apart.
   routine.hasDistinctEnds = routine.result != operand(0) || mayChangeLater(operand(0));
-  forEachValue(StateStore::ThreadTrait, [&](Value value) {
-    routine.hasDistinctEnds |= value == Value{self, Kind::Thread};
-  });
+  forEachValue(StateStore::ThreadTrait,
+               [&](Value value) { routine.hasDistinctEnds |= value.kind == Kind::Thread && value.bits == self; });
   if (routine.hasDistinctEnds)
     refine();
 }

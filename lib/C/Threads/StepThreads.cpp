@@ -67,7 +67,7 @@ int64_t StepMachine::findThread() {
   if (identity.kind == Kind::Handle)
     return findMember(identity, number(1));
   int64_t thread = numberOfThread(0);
-  if (identity.kind != Kind::Thread)
+  if (identity.kind != Kind::Thread || identity.isIdentityInKernel())
     return 0;
   if (isSymmetric && thread > 1 && exists(thread))
     noteFinding(static_cast<ThreadId>(thread), /*byHandle=*/false);
@@ -86,7 +86,7 @@ void StepMachine::forget(ThreadId thread, bool isJoined) {
   for (Own which : {Own::Routine, Own::HasEnded, Own::IsDetached, Own::Unjoined})
     use(places.own(thread, which), Commutes) = keptNumber(0);
   replaceEverywhere(StateStore::ThreadTrait, [&](Value value) {
-    return value == Value{thread, Kind::Thread} ? GoneThread : value;
+    return value.kind == Kind::Thread && value.bits == thread ? GoneThread : value;
   });
 }
 
@@ -271,7 +271,7 @@ Value StepMachine::performThread(const Instruction &now) {
     await();
     break;
   case ThreadPrimitive::Self:
-    return {self, Kind::Thread};
+    return {self, Kind::Thread, !now.from.empty()};
   case ThreadPrimitive::Number:
     return {numberOfThread(0)};
   case ThreadPrimitive::Admit:

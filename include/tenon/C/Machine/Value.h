@@ -46,6 +46,8 @@ struct Value {
   static Value pointer(ObjectId object, int64_t offset = 0) {
     return {(int64_t(object) << OffsetBits) + offset, Kind::Pointer};
   }
+  /// The kernel knows a thread by another identity than pthreads does. That one has a `begin` of 1.
+  bool isIdentityInKernel() const { return kind == Kind::Thread && begin; }
   bool isAddress() const { return kind == Kind::Pointer || kind == Kind::Dangling; }
   ObjectId object() const { return static_cast<ObjectId>(((bits >> (OffsetBits - 1)) + 1) >> 1); }
   int64_t offset() const { return bits - (int64_t(object()) << OffsetBits); }

@@ -19,7 +19,8 @@ enum class ThreadPrimitive : uint8_t {
   Begin, ///< No other thread runs until the matching End, and the accesses in between are atomic.
   End,
   Await, ///< (condition, Obstacle, object, holder) The section can begin only where the condition will hold here.
-  Self,  ///< It gives the identity of the running thread, which a program can only copy and compare for equality.
+  Self,  ///< ([in the kernel]) gives the identity of the running thread, which can only be copied and compared for
+         ///< equality.
   /// (identity) gives the number of that thread, for use within one section. It is MostThreads + 1 if the thread is
   /// gone. A plain number stays as it is.
   Number,
