@@ -64,7 +64,9 @@ std::optional<bool> Machine::areEqual(Value a, Value b) {
   };
   auto isThread = [](Value value) { return value.kind == Kind::Thread || value.kind == Kind::Handle; };
   // On Linux, the identity of a thread is an address too.
-  if (isKnown(a) && b.kind == Kind::Number && b.bits < (a.isIdentityInKernel() ? 1 : LeastAddress))
+  // One in the kernel may be small, and one that is gone may have been either.
+  if (isKnown(a) && b.kind == Kind::Number &&
+      b.bits < (a.isIdentityInKernel() || a == Value{0, Kind::Thread} ? 1 : LeastAddress))
     return false;
   if (!isKnown(a) || !isKnown(b))
     return std::nullopt;
@@ -102,7 +104,8 @@ std::optional<Value> Machine::computeOnAddress(const Instruction &now, Value a, 
       std::optional<bool> isZero = areEqual(a, {});
       return isZero ? std::optional(Value{!*isZero}) : std::nullopt;
     }
-    a.begin = a.end = 0;
+    if (a.isAddress())
+      a.begin = a.end = 0;
     bool isKept = now.type.width == now.operandType.width || (now.type.width == 64 && a.kind == Kind::Thread);
     return isKept ? std::optional(a) : std::nullopt;
   }
