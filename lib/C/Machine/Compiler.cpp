@@ -8,6 +8,8 @@
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/Support/SaveAndRestore.h"
 
+#include "llvm/ADT/DenseSet.h"
+
 using namespace llvm;
 
 namespace tenon::seq::bytecode {
@@ -190,7 +192,8 @@ private:
   const Expr *copiedByte(const Expr &assignment) const {
     const Expr &source = program.expr(withoutConversions(assignment.operands[0]));
     bool isCopy = program.hasPointerCasts && assignment.type.width == 8 && source.type.width == 8 &&
-                  source.op != Op::Variable && &nodeAt(assignment.operands[0]) == &source && currentStatement != None &&
+                  (source.op != Op::Variable || byteCopies.contains(source.variable)) &&
+                  &nodeAt(assignment.operands[0]) == &source && currentStatement != None &&
                   program.stmt(currentStatement).kind == StmtKind::Evaluate &&
                   program.stmt(currentStatement).expr == current;
     return isCopy ? &source : nullptr;
@@ -200,6 +203,8 @@ private:
   Register assign(const Expr &node) {
     SaveAndRestore outer(evaluated);
     SaveAndRestore copying(copied, copiedByte(node));
+    if (copied && node.variable != None)
+      byteCopies.insert(node.variable);
     auto evaluateOnce = [&](ExprId id) { return evaluated.emplace_back(id, value(id)).second; };
     ArrayRef<ExprId> way = ArrayRef(node.operands).drop_front();
     for (ExprId id : way)
@@ -561,6 +566,7 @@ private:
   DenseMap<VarId, Register> variables;
   SmallVector<std::pair<ExprId, Register>, 4> evaluated; ///< Parts of the assignments at work.
   const Expr *copied = nullptr;
+  DenseSet<VarId> byteCopies; ///< A byte has been copied to these, which may pass it on.
   std::vector<Label> labels;
   DenseMap<StmtId, LabelId> named;
   std::vector<VarId> living; ///< The local objects that have been declared in the open blocks.

@@ -225,7 +225,7 @@ int pthread_mutex_init(int *m, int *attributes) {
   return 0;
 }
 int pthread_mutex_destroy(int *m) {
-  int owner = __number_of(m[OWNER]);
+  int *end = m + END_OF_MUTEX + 1, owner = __number_of(m[OWNER]);
   if (owner < 0) __misuse("the mutex has been destroyed");
   if (owner <= 0 && !__sleepers(m)) return m[OWNER] = DESTROYED, 0;
   __misuse(owner > 0 ? "the mutex is still locked" : "a thread waits for a condition with this mutex");
