@@ -71,7 +71,7 @@ Expected<CompilationDatabase> CompilationDatabase::load(StringRef given) {
   if (!parsed->getAsArray())
     return wrong("it is no array of commands");
   CompilationDatabase database;
-  StringSet<> known;
+  StringMap<size_t> known;
   for (const json::Value &entry : *parsed->getAsArray()) {
     Expected<TranslationUnit> unit = unitOfEntry(entry, sys::path::parent_path(path));
     if (!unit)
@@ -79,8 +79,12 @@ Expected<CompilationDatabase> CompilationDatabase::load(StringRef given) {
     if (isCFile(unit->path) && !sys::fs::exists(unit->path))
       database.missingFiles.push_back(unit->path);
     unit->path = realPathOf(unit->path);
-    if (isCFile(unit->path) && known.insert(unit->path).second)
+    if (!isCFile(unit->path))
+      continue;
+    if (auto [first, isNew] = known.try_emplace(unit->path, database.units.size()); isNew)
       database.units.push_back(std::move(*unit));
+    else if (database.units[first->second].flags != unit->flags)
+      database.ambiguousFiles.insert(unit->path);
   }
   if (database.units.empty())
     return wrong("it lists no file of C or C++ that exists; has the project been moved?");

@@ -88,6 +88,10 @@ const Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayR
   for (const std::string &file : files)
     request.units.push_back(withOwnFlags(database ? database->unitFor(file) : TranslationUnit{file}));
   byClang->program = readWithClang(clang, request, byClang->sources, byClang->diagnostics, budget);
+  for (unsigned id = 1; database && id <= byClang->sources.getNumBuffers(); ++id)
+    if (StringRef path = byClang->sources.getMemoryBuffer(id)->getBufferIdentifier();
+        database->ambiguousFiles.contains(realPathOf(path)))
+      choice += ("; '" + path + "' has the flags of the first of its commands, which differ").str();
   // A program has the same goals with either reader.
   if (byClang->program)
     byClang->program->hasThreads |= any_of(frontend.files(), std::mem_fn(&ast::CFile::hasThreads));

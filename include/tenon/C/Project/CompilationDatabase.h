@@ -9,7 +9,7 @@
 
 #include "tenon/C/Clang/ClangReader.h"
 
-#include "llvm/ADT/StringMap.h"
+#include "llvm/ADT/StringSet.h"
 
 namespace tenon::seq {
 
@@ -31,6 +31,7 @@ public:
   std::vector<TranslationUnit> companionsOf(llvm::ArrayRef<std::string> headers) const;
 
   std::vector<std::string> missingFiles; ///< The database lists these, but they are not there.
+  llvm::StringSet<> ambiguousFiles;      ///< These real paths have several commands with different flags.
 
 private:
   bool lists(llvm::StringRef path) const;
