@@ -109,8 +109,12 @@ std::optional<Value> Machine::computeOnAddress(const Instruction &now, Value a, 
     bool isKept = now.type.width == now.operandType.width || (now.type.width == 64 && a.kind == Kind::Thread);
     return isKept ? std::optional(a) : std::nullopt;
   }
+  // No object lies in the first page, but one may lie right behind it. So an address further below may wrap around.
+  constexpr int64_t Page = 4096;
   bool isOrder = now.op >= Op::Less && now.op <= Op::GreaterEqual;
   if (a.isAddress() && b.isAddress() && (isOrder || now.op == Op::Subtract)) {
+    if (isOrder && std::min(a.offset(), b.offset()) <= -Page)
+      return std::nullopt;
     if (a.object() == b.object() && a.kind == b.kind)
       return Value{isOrder ? compareValues(now.op, a.bits, b.bits) : a.bits - b.bits};
     ObjectFacts x = factsOf(a, /*isAccess=*/false), y = factsOf(b, /*isAccess=*/false);
@@ -123,8 +127,6 @@ std::optional<Value> Machine::computeOnAddress(const Instruction &now, Value a, 
     return std::nullopt;
   }
   if (isOrder && (a.isAddress() ? b : a) == Value() && (a.isAddress() || b.isAddress())) {
-    // No object lies in the first page, but one may lie right behind it.
-    constexpr int64_t Page = 4096;
     if ((a.isAddress() ? a : b).offset() <= -Page)
       return std::nullopt;
     return Value{compareValues(now.op, a.isAddress(), b.isAddress())};
@@ -136,8 +138,10 @@ std::optional<Value> Machine::computeOnAddress(const Instruction &now, Value a, 
     return Value();
   if (!a.isAddress() || b.kind != Kind::Number)
     return std::nullopt;
-  if ((now.op == Op::Add || now.op == Op::Subtract) && isInt<Value::OffsetBits - 3>(b.bits))
-    return a.movedBy(now.op == Op::Add ? b.bits : -b.bits);
+  if ((now.op == Op::Add || now.op == Op::Subtract) && isInt<Value::OffsetBits - 3>(b.bits)) {
+    Value moved = a.movedBy(now.op == Op::Add ? b.bits : -b.bits);
+    return std::abs(moved.offset()) < Value::MostOffset ? std::optional(moved) : std::nullopt;
+  }
   return computeOnLowBits(now.op, a, b.bits);
 }
 

@@ -38,12 +38,13 @@ void CElaborator::remarkOnOrders(const ast::CExpr *expr, const ast::CFunction &d
 std::optional<ExprId> CElaborator::threadCall(const ast::CExpr *expr) {
   if (const auto *found = llvm::find(ThreadPrimitiveNames, expr->name);
       isLibrary && found != std::end(ThreadPrimitiveNames)) {
-    SmallVector<ExprId> operands;
-    for (const ast::CExpr *argument : expr->operands) {
-      discard(argument);
-      operands.push_back(value(argument));
-    }
     auto which = static_cast<ThreadPrimitive>(found - ThreadPrimitiveNames);
+    // These two take a call, which is made later and has no result.
+    if (which == ThreadPrimitive::Start || which == ThreadPrimitive::Defer)
+      discard(expr->operands.back());
+    SmallVector<ExprId> operands;
+    for (const ast::CExpr *argument : expr->operands)
+      operands.push_back(value(argument));
     bool isWide = which == ThreadPrimitive::Start || which == ThreadPrimitive::Clock;
     ExprId id = make(Op::Thread, isWide ? ScalarType::wide() : ScalarType::integer(), {}, {}, operands);
     program.exprs[id].constant = static_cast<int64_t>(which);
