@@ -17,10 +17,10 @@ char *stdin = __streams;
 char *stdout = __streams + 1;
 char *stderr = __streams + 2;
 char __dso_handle, __libc_single_threaded;
-int __processors, __handlers, __has_main_left, __futex_sleepers[FUTEXES];
+int __processors[2], __handlers, __has_main_left, __futex_sleepers[FUTEXES];
 char *__futex_word[FUTEXES];
 void (*__handler[HANDLERS])(void *), *__handled[HANDLERS];
-_Thread_local int __thread_objects, __is_started;
+_Thread_local int __thread_objects, __is_started, __has_left;
 _Thread_local void (*__thread_destructor[HANDLERS])(void *), *__thread_object[HANDLERS];
 _Thread_local long __results[16];
 )c";
@@ -38,7 +38,7 @@ int __cxa_atexit(void (*handler)(void *), void *argument) {
 }
 int atexit(void *handler) { return __cxa_atexit(handler, 0); }
 int __cxa_thread_atexit(void (*destructor)(void *), void *object) {
-  if (__thread_objects == HANDLERS) __unsupported();
+  if (__thread_objects == HANDLERS || __has_left) __unsupported();
   __thread_destructor[__thread_objects] = destructor;
   __thread_object[__thread_objects++] = object;
   return 0;
@@ -61,10 +61,11 @@ void __end_program(void) {
 void __leave_thread(void) {
   while (__cleanups) pthread_cleanup_pop(1);
   if (!__is_started) {
-    /* The last thread would run the handlers of `exit`. */
-    __begin(); if (__handlers) __unsupported(); __has_main_left = 1; __end();
+    /* The last thread would run the handlers of `exit`, and only then would its own objects be destroyed. */
+    __begin(); if (__handlers || __thread_objects) __unsupported(); __has_main_left = 1; __end();
   }
   __destroy_thread_objects();
+  __has_left = 1;
 }
 void __system_pthread_exit(void *result) { __leave_thread(); pthread_exit(result); }
 void __system_thrd_exit(int result) { __leave_thread(); thrd_exit(result); }
@@ -300,14 +301,18 @@ unsigned short ntohs(unsigned short x) { return htons(x); }
 )c"
     // The surroundings. No signal arrives, since no run is followed through a call that sends one.
     R"c(
-int get_nprocs(void) {
-  __begin(); if (!__processors) __processors = 1 + __upto(8191); int count = __processors; __end();
+int __count_processors(int are_configured) {
+  __begin();
+  if (!__processors[are_configured]) __processors[are_configured] = 1 + __upto(8191);
+  int count = __processors[are_configured];
+  __end();
   return count;
 }
+int get_nprocs(void) { return __count_processors(0); }
 long sysconf(int name) {
   enum { PAGE_SIZE = 30, PROCESSORS_CONFIGURED = 83, PROCESSORS_ONLINE };
   if (name != PAGE_SIZE && name != PROCESSORS_CONFIGURED && name != PROCESSORS_ONLINE) __unsupported();
-  return name == PAGE_SIZE ? getpagesize() : get_nprocs();
+  return name == PAGE_SIZE ? getpagesize() : __count_processors(name == PROCESSORS_CONFIGURED);
 }
 int prctl(int option, char *name) { enum { SET_NAME = 15 }; if (option != SET_NAME) __unsupported(); return strnlen(name, 15), 0; }
 int pthread_setname_np(unsigned long thread, char *name) {
