@@ -304,6 +304,7 @@ unsigned short ntohs(unsigned short x) { return htons(x); }
 int __count_processors(int are_configured) {
   __begin();
   if (!__processors[are_configured]) __processors[are_configured] = 1 + __upto(8191);
+  if (__processors[!are_configured]) assume(__processors[0] <= __processors[1]);
   int count = __processors[are_configured];
   __end();
   return count;
