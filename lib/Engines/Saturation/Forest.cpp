@@ -16,20 +16,6 @@ namespace tenon::diagram {
 
 static constexpr size_t FirstSlots = 1024;
 
-void *TableMemory::allocate(size_t bytes) {
-  void *start = bytes < LargePage ? ::operator new(bytes) : allocatePages(alignTo(bytes, SmallPage));
-  if (!start)
-    report_bad_alloc_error("no room for a table of decision diagrams");
-  return start;
-}
-
-void TableMemory::release(void *start, size_t bytes) {
-  if (bytes < LargePage)
-    ::operator delete(start);
-  else
-    releasePages(start, alignTo(bytes, SmallPage));
-}
-
 Forest::Forest(Meter &meter, size_t firstCollection)
     : meter(meter), records(2), sizes{0, 1}, recent(FirstSlots), stored(FirstSlots), nextCollection(firstCollection) {
   fillUnique(FirstSlots);
@@ -219,7 +205,7 @@ Node Forest::remember(CacheEntry key, Node result) {
   recent[key.hash() & (recent.size() - 1)] = key;
   if (++recentCount > 2 * recent.size() && recent.size() < 4 * unique.size() &&
       mayGrow(2 * recent.size() * sizeof(CacheEntry))) {
-    for (const CacheEntry &entry : std::exchange(recent, Table<CacheEntry>(2 * recent.size())))
+    for (const CacheEntry &entry : std::exchange(recent, LargeTable<CacheEntry>(2 * recent.size())))
       if (entry.node != Empty)
         recent[entry.hash() & (recent.size() - 1)] = entry;
     recentCount = 0;
@@ -227,7 +213,7 @@ Node Forest::remember(CacheEntry key, Node result) {
   return result;
 }
 
-static void insertEntry(Table<ImageEntry> &table, const ImageEntry &entry) {
+static void insertEntry(LargeTable<ImageEntry> &table, const ImageEntry &entry) {
   size_t mask = table.size() - 1, at = entry.hash() & mask;
   while (table[at].node != Empty)
     at = (at + 1) & mask;
@@ -244,7 +230,7 @@ bool Forest::lookUp(ImageEntry &key) const {
 
 void Forest::fillStored(size_t slots) {
   if (mayGrow(slots * sizeof(ImageEntry)))
-    for (const ImageEntry &entry : std::exchange(stored, Table<ImageEntry>(slots)))
+    for (const ImageEntry &entry : std::exchange(stored, LargeTable<ImageEntry>(slots)))
       if (entry.node != Empty)
         insertEntry(stored, entry);
 }
@@ -287,14 +273,14 @@ void Forest::collect(ArrayRef<Node> roots) {
     if (isAboutLiving(entry))
       mark(entry.result, isAlive);
   storedCount = 0;
-  for (const ImageEntry &entry : std::exchange(stored, Table<ImageEntry>(stored.size())))
+  for (const ImageEntry &entry : std::exchange(stored, LargeTable<ImageEntry>(stored.size())))
     if (entry.node != Empty && isAboutLiving(entry) && isAlive[entry.result]) {
       insertEntry(stored, entry);
       ++storedCount;
     }
   std::fill(recent.begin(), recent.end(), CacheEntry());
 
-  std::vector<Table<Edge>> old = std::exchange(arena, {});
+  std::vector<LargeTable<Edge>> old = std::exchange(arena, {});
   unused.clear();
   edgeCount = 0;
   for (Node node = static_cast<Node>(records.size()) - 1; node > Unit; --node) {

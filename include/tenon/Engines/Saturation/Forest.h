@@ -10,6 +10,7 @@
 #define TENON_ENGINES_SATURATION_FOREST_H
 
 #include "tenon/Engines/Saturation/Meter.h"
+#include "tenon/Support/LargeTable.h"
 
 #include "llvm/ADT/ArrayRef.h"
 
@@ -55,20 +56,6 @@ struct ImageEntry {
   auto key() const { return std::tuple(node, relation, base, within); }
   uint32_t hash() const { return mix(uint64_t(node) << 32 | relation, uint64_t(within) << 32 | base); }
 };
-
-/// Memory in large pages where it is large enough, because nearly every access to a table goes to another page.
-struct TableMemory {
-  static void *allocate(size_t bytes);
-  static void release(void *start, size_t bytes);
-};
-
-template <typename T> struct TableAllocator {
-  using value_type = T;
-  T *allocate(size_t count) { return static_cast<T *>(TableMemory::allocate(count * sizeof(T))); }
-  void deallocate(T *start, size_t count) { TableMemory::release(start, count * sizeof(T)); }
-  bool operator==(const TableAllocator &) const = default;
-};
-template <typename T> using Table = std::vector<T, TableAllocator<T>>;
 
 /// Owns nodes and the caches of operations on them. All work goes to the meter, which is stopped with Limit::Memory if
 /// a table may not grow, or if there are more nodes than the budget allows states. An operation on two sets takes time
@@ -147,13 +134,13 @@ private:
   void mark(Node root, std::vector<bool> &isAlive) const;
 
   Meter &meter;
-  std::vector<Table<Edge>> arena; ///< No piece grows beyond its first capacity.
-  Table<Record> records;
-  Table<double> sizes;
+  std::vector<LargeTable<Edge>> arena; ///< No piece grows beyond its first capacity.
+  LargeTable<Record> records;
+  LargeTable<double> sizes;
   std::vector<Node> unused;
-  Table<Slot> unique;
-  Table<CacheEntry> recent;
-  Table<ImageEntry> stored;
+  LargeTable<Slot> unique;
+  LargeTable<CacheEntry> recent;
+  LargeTable<ImageEntry> stored;
   std::vector<Edge> pending;
   size_t edgeCount = 0, recentCount = 0, storedCount = 0, nextCollection;
   Work accessCost = 0;
