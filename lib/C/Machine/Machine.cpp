@@ -202,17 +202,33 @@ void Machine::finish(Value result) {
 
 uint64_t Machine::run(uint64_t most) {
   uint64_t count = 0;
-  for (; !isOver && count < most; ++count) {
-    Frame &frame = frames.back();
-    const Instruction &now = code.instructions[frame.at];
+  while (!isOver && count < most)
+    count += runWithinCall(most - count);
+  return count;
+}
+
+/// Runs at least one instruction, and goes on for as long as the last frame stays the same.
+inline uint64_t Machine::runWithinCall(uint64_t most) {
+  Frame &frame = frames.back();
+  own = &registers[frame.base];
+  const Instruction *instructions = code.instructions.data(), *next = instructions + frame.at;
+  for (uint64_t count = 1;; ++count) {
+    const Instruction &now = *next;
     running = &now;
-    own = &registers[frame.base];
     if (isWatched && !watch(now))
-      continue;
+      return count;
     visited[frame.at] = true;
+    auto goOn = [&] {
+      ++frame.at;
+      ++next;
+    };
     auto give = [&](Value result) {
       own[now.to] = result;
-      ++frame.at;
+      goOn();
+    };
+    auto jump = [&] {
+      frame.at = now.target;
+      next = instructions + now.target;
     };
     switch (now.code) {
     case Code::Constant:
@@ -241,11 +257,13 @@ uint64_t Machine::run(uint64_t most) {
       repeat();
       [[fallthrough]];
     case Code::Jump:
-      frame.at = now.target;
+      jump();
       break;
     case Code::Branch:
-      frame.at =
-          (operand(0).kind == Kind::Number && !isWatched ? operand(0).bits : isTrue()) ? frame.at + 1 : now.target;
+      if (operand(0).kind == Kind::Number && !isWatched ? operand(0).bits : isTrue())
+        goOn();
+      else
+        jump();
       break;
     case Code::Locate:
       give(Value::pointer(static_cast<ObjectId>(now.constant) + 1));
@@ -270,7 +288,7 @@ uint64_t Machine::run(uint64_t most) {
       break;
     case Code::Store:
       store(now);
-      ++frame.at;
+      goOn();
       break;
     case Code::Fill:
     case Code::Copy:
@@ -279,11 +297,11 @@ uint64_t Machine::run(uint64_t most) {
       break;
     case Code::Arbitrary:
       takeArbitrary(operand(0), static_cast<VarId>(now.size), static_cast<InputId>(now.constant));
-      ++frame.at;
+      goOn();
       break;
     case Code::AnyString:
       takeString(now);
-      ++frame.at;
+      goOn();
       break;
     case Code::Declare:
       give(declareObject(now));
@@ -291,7 +309,7 @@ uint64_t Machine::run(uint64_t most) {
     case Code::Release:
       if (operand(0).isAddress())
         destroy(operand(0));
-      ++frame.at;
+      goOn();
       break;
     case Code::Allocate:
       give(allocateBlock(now));
@@ -310,33 +328,34 @@ uint64_t Machine::run(uint64_t most) {
     case Code::Call:
     case Code::CallThrough:
       call(now);
-      break;
+      return count;
     case Code::Return:
       leave(operand(0));
-      break;
+      return count;
     case Code::Unwind:
       unwind();
-      break;
+      return count;
     case Code::Catch:
-      ++frame.at;
+      goOn();
       break;
     case Code::Assume:
     case Code::Assert:
       claim(now);
-      ++frame.at;
+      goOn();
       break;
     case Code::LeaveEntry:
     case Code::Exit:
       if (now.code == Code::Exit || frames.size() == 1)
         stop(Stop::Exit);
-      ++frame.at;
+      goOn();
       break;
     case Code::Unsupported:
       cut(now.constant ? Gap::Kind::Lacking : Gap::Kind::Library);
       break;
     }
+    if (isOver || count == most)
+      return count;
   }
-  return count;
 }
 
 } // namespace tenon::seq::bytecode

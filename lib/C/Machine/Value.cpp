@@ -52,9 +52,7 @@ Value PieceTable::join(ArrayRef<Piece> pieces) {
   return {entry->second, Value::Kind::Pieces};
 }
 
-Value PieceTable::slice(Value value, unsigned size, unsigned first, unsigned count) {
-  if (count == size)
-    return value;
+Value PieceTable::takePart(Value value, unsigned size, unsigned first, unsigned count) {
   Pieces pieces;
   split(value, size, pieces);
   return join(ArrayRef(pieces).slice(first, count));

@@ -151,6 +151,7 @@ protected:
 
 private:
   // Control (Machine.cpp).
+  uint64_t runWithinCall(uint64_t most);
   void call(const Instruction &now);
   Value passThrough(size_t position, ScalarType from, ScalarType to);
   void leave(Value result);

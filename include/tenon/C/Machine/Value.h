@@ -92,7 +92,9 @@ public:
   void split(Value value, unsigned size, Pieces &pieces) const;
   /// Equal pieces give equal values.
   Value join(llvm::ArrayRef<Piece> pieces);
-  Value slice(Value value, unsigned size, unsigned first, unsigned count);
+  Value slice(Value value, unsigned size, unsigned first, unsigned count) {
+    return count == size ? value : takePart(value, size, first, count);
+  }
   /// The pieces of a value of Kind::Pieces.
   const Pieces &of(Value value) const { return *all[value.bits]; }
   /// Replaces a value, or each of those that it has pieces of.
@@ -100,6 +102,8 @@ public:
   void clear();
 
 private:
+  Value takePart(Value value, unsigned size, unsigned first, unsigned count);
+
   std::map<Pieces, int64_t> numbers;
   std::vector<const Pieces *> all;
 };
