@@ -9,7 +9,6 @@ namespace tenon::seq::threads {
 void Futures::clear() {
   views = {View()};
   pointIds.clear();
-  wasAlone = false;
 }
 
 size_t Futures::bitOf(PlaceId id, ThreadId user) const {
@@ -71,7 +70,7 @@ bool Futures::learn(View &view, const Step &step, bool isAlone) {
     isNew |= view.spread(point, bit + (used.isThroughArgument ? ReadThroughArgument : AnyUse));
     if (used.modes & Writes)
       isNew |= view.spread(point, bit + Write);
-    if (machine.isSymmetric && used.place != step.semaphore)
+    if (machine.isSymmetric && used.place != step.counter)
       isNew |= view.spread(point, bit + OtherThanCounting);
     if (machine.isSymmetric && used.modes & (PlainRead | PlainWrite) && machine.places[used.place].isHidden)
       isNew |= view.spread(point, bit + PlainUseOfHidden);
@@ -99,11 +98,11 @@ bool Futures::learn(const Outlook &outlook) {
   present.clear();
   presentState = outlook.state();
   // What `main` does when it has joined all threads cannot come before a step of one of them.
-  bool isAlone = outlook.isMainAlone(), knowsRepeated = !std::exchange(wasAlone, isAlone);
+  bool isAlone = outlook.isMainAlone();
   for (const Step &step : outlook.steps()) {
     if (step.variant == 0)
       present.push_back(pointFor(step.point));
-    if (!step.isRepeated || !knowsRepeated)
+    if (!step.isRepeated)
       isNew |= learn(step, isAlone);
   }
   return isNew;
@@ -135,9 +134,13 @@ bool Futures::mayDisturb(const View &view, size_t position, ThreadId thread, Arr
     return true;
   for (const Step &step : steps)
     for (const Use &used : step.uses) {
-      Bit conflict = used.place == step.semaphore && (step.posts || waitsCommute) ? OtherThanCounting
-                     : used.modes & Writes                                        ? AnyUse
-                                                                                  : Write;
+      bool isSignal = step.counter != None && step.counting == Step::Counting::SignalsEarly;
+      // The count of sleepers stands for what a signal changes in those whom it wakes.
+      if (isSignal && machine.places[used.place].isAboutSleep())
+        continue;
+      bool mayComeFirst =
+          used.place == step.counter && (isSignal || step.counting == Step::Counting::Posts || waitsCommute);
+      Bit conflict = mayComeFirst ? OtherThanCounting : used.modes & Writes ? AnyUse : Write;
       size_t bit = bitOf(used.place, thread);
       if (used.modes != Peeks && point.has(bit + conflict))
         return true;

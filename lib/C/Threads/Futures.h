@@ -9,8 +9,8 @@
 // thread uses its own or that of another.
 //
 // A proof with equal threads knows three more rules. While a thread of the set holds a lock, the others get no further
-// than to their next wait for that lock. A post of a semaphore can come before any number of waits and posts. And no
-// thread reads through an argument before `main` has started one with it.
+// than to their next wait for that lock. A post of a semaphore can come before any number of waits and posts, and so
+// can most signals (StepSleepers.cpp). And no thread reads through an argument before `main` has started one with it.
 //
 // A search that learns nothing new has missed nothing. For take a shortest run, from one of its states, that ends with
 // an unknown use. All steps before that one are known, and so they commute with the stubborn steps. The search ignores
@@ -83,7 +83,6 @@ private:
   StepMachine &machine;
   std::vector<View> views = {View()};
   llvm::DenseMap<Point, uint32_t> pointIds;
-  bool wasAlone = false;
   std::vector<uint32_t> present; ///< The points of the last outlook.
   Word presentState = 0;
 };

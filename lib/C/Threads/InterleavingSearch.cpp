@@ -14,7 +14,7 @@ static constexpr Work ShortSearch = 300 * WorkPerMillisecond;
 
 InterleavingSearch::InterleavingSearch(StepMachine &machine, const SourceMgr &sources, const Budget &budget)
     : learnsByWalks(machine.isSymmetric), races(machine, sources), machine(machine), sources(sources), meter(budget),
-      outlook(machine), futures(machine), sorter(machine),
+      outlook(machine), futures(machine), sorter(machine), sleepiest(machine),
       hasGraph(!machine.isSymmetric && machine.precision != Precision::Needed) {
   restart();
 }
@@ -27,6 +27,7 @@ void InterleavingSearch::restart() {
   open = {{0}};
   outlook.forget();
   sorter.forget();
+  sleepiest.clear();
   graph.clear();
   if (machine.hasRefined)
     examinedStates = statesWithTwins = 0;
@@ -77,7 +78,8 @@ void InterleavingSearch::noteRaces(ArrayRef<Outlook::Race> found, function_ref<s
 /// vague.
 bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::vector<Turn>()> path) {
   if (machine.isSymmetric) {
-    twins = sorter.twinsIn(state);
+    kinds = sorter.kindsIn(state);
+    twins = twinsAmong(kinds);
     ++examinedStates;
     statesWithTwins += any_of(llvm::seq<ThreadId>(twins.size()),
                               [&](ThreadId thread) { return twins[thread] && machine.isAlive(state, thread); });
@@ -110,7 +112,7 @@ bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::v
     return false;
   }
   // A sleeper may fail where the thread that it stands for goes on.
-  if (fault && std::exchange(mayLeaveStates, false) && hasLeftStates) {
+  if (fault && machine.stopPreferringSleepers()) {
     isOutdated = true;
     return false;
   }
@@ -155,12 +157,13 @@ ArrayRef<Step> InterleavingSearch::plainSteps(Word state, ThreadId thread, std::
 /// A thread that `mayWait` has counted a semaphore down. If it then only takes a lock, it might as well wait until it
 /// can do both (Lipton, "Reduction: a method of proving properties of parallel programs", 1975). That needs all steps
 /// of the state before.
-void InterleavingSearch::follow(const Step &step, size_t position, bool mayWait, size_t length,
-                                function_ref<void(Word)> visit) {
+void InterleavingSearch::follow(const Step &step, size_t position, bool mayWait, size_t length, bool hasEffect,
+                                function_ref<void(Word, bool)> visit) {
+  hasEffect |= step.hasEffect;
   Word state = machine.successor(step);
   bool startsOrEnds = step.nextPoints.size() != 1 || !machine.isAlive(state, step.thread);
   if (!machine.isSymmetric || step.thread == 1 || startsOrEnds || length == stepsAhead.size())
-    return visit(canonical(state));
+    return visit(canonical(state), hasEffect);
   for (const Use &used : step.uses)
     if (ThreadId owner = machine.places[used.place].owner; owner && used.modes & (Writes | Commutes))
       for (ThreadId changed = owner; changed < std::min<size_t>(owner + 2, twinsAhead.size()); ++changed)
@@ -171,18 +174,20 @@ void InterleavingSearch::follow(const Step &step, size_t position, bool mayWait,
   bool waitsForBoth = mayWait && next.size() == 1 && onlyTakesLock(next.front(), machine.places) &&
                       !futures.mayRaceForLock(next.front());
   if (next.empty() || !(waitsForBoth || futures.needsNoOther(outlook, twins, position, next)))
-    return visit(canonical(state));
+    return visit(canonical(state), hasEffect);
   for (const Step &one : next)
-    follow(one, position, /*mayWait=*/false, length + 1, visit);
+    follow(one, position, /*mayWait=*/false, length + 1, hasEffect, visit);
 }
 
 uint32_t InterleavingSearch::add(uint32_t parent, const Step &step, Word state, size_t delays) {
   ++statistics.transitions;
   meter.count(WorkOfStep);
   auto [entry, isNew] = nodeOfState.try_emplace(state, nodes.size());
+  if (isNew && machine.prefersSleepers())
+    entry->second = sleepiest.add(entry->second, state, sorter.hashIfAwake(state));
   if (hasGraph)
     graph.add(step, entry->second);
-  if (!isNew)
+  if (entry->second < nodes.size())
     return entry->second;
   uint32_t depth = nodes[parent].depth + 1;
   nodes.push_back({entry->first, parent, depth, entry->second, {step.thread, step.variant}});
@@ -214,28 +219,46 @@ std::vector<Turn> InterleavingSearch::pathTo(uint32_t node) const {
   return turns;
 }
 
-/// Whether the search has the same state with one more thread asleep, and so leaves this one to that.
+/// Whether the search has found the same state with more sleepers meanwhile, and so leaves this one to that.
 bool InterleavingSearch::leavesToSleepier(uint32_t node) {
-  Word state = nodes[node].state, tried = 0;
-  for (ThreadId thread = 1; mayLeaveStates && thread <= machine.places.lastThread(); ++thread) {
-    Word frames = machine.store.at(state, machine.places.frames(thread));
-    std::optional<Word> sleepier = frames == tried ? std::nullopt : machine.withSleeper(state, thread);
-    if (!sleepier)
+  if (uint32_t other = sleepiest.replacementOf(node); other != None)
+    nodes[node].escape = escapeOf(other);
+  return nodes[node].escape != node;
+}
+
+/// Adds the successors by these threads. Returns how many threads have moved, together with those before.
+size_t InterleavingSearch::takeSteps(uint32_t node, const Futures::Stubborn &stubborn, size_t passedOver) {
+  for (unsigned position : stubborn.threads.set_bits()) {
+    // A twin leads to the same states as the thread before it.
+    if (ThreadId thread = outlook.stepsOf(position).front().thread;
+        thread < twins.size() && twins[thread] && stubborn.key != position && stubborn.threads[position - 1])
       continue;
-    tried = frames;
-    if (auto found = nodeOfState.find(canonical(*sleepier));
-        found != nodeOfState.end() && escapeOf(found->second) != node) {
-      nodes[node].escape = escapeOf(found->second);
-      return hasLeftStates = true;
+    size_t taken = 0;
+    for (const Step &step : outlook.stepsOf(position)) {
+      if (step.end != Step::End::Moves)
+        continue;
+      bool mayWait = !stubborn.key && step.counter != None && step.counting == Step::Counting::Waits &&
+                     futures.isOnlyCounting(outlook, position);
+      machine.twins = twinsAhead = twins;
+      follow(step, position, mayWait, 0, /*hasEffect=*/false, [&](Word state, bool hasEffect) {
+        size_t delays = passedOver + (taken++ > 0) + step.isSpurious;
+        // If only effects count, a state comes after those that have more sleepers and are otherwise the same.
+        uint32_t next = add(node, step, state, machine.prefersSleepers() && !isFirstRun ? hasEffect : delays);
+        if (stubborn.key == position && !step.isSpurious && nodes[node].escape == node)
+          nodes[node].escape = escapeOf(next);
+      });
     }
+    passedOver += taken > 0;
   }
-  return false;
+  return passedOver;
 }
 
 void InterleavingSearch::expand(uint32_t node) {
   if (leavesToSleepier(node) ||
       !examine(nodes[node].state, machine.isSymmetric ? 1 : nodes[node].turn.thread, [&] { return pathTo(node); }))
     return;
+  if (machine.noteKinds(nodes[node].state, kinds) && !hasLearned)
+    return restart();
   if (hasGraph) {
     graph.beginNode(node, outlook.steps().empty() || any_of(outlook.steps(), [](const Step &step) {
                             return step.end == Step::End::Stops && !step.isRefuted();
@@ -246,34 +269,11 @@ void InterleavingSearch::expand(uint32_t node) {
   }
   Futures::Stubborn stubborn =
       futures.choose(outlook, machine.precision != Precision::Exact || meter.spent() > ShortSearch / 10);
-  size_t passedOver = 0;
-  auto takeSteps = [&] {
-    for (unsigned position : stubborn.threads.set_bits()) {
-      // A twin leads to the same states as the thread before it.
-      if (ThreadId thread = outlook.stepsOf(position).front().thread;
-          thread < twins.size() && twins[thread] && stubborn.key != position && stubborn.threads[position - 1])
-        continue;
-      size_t taken = 0;
-      for (const Step &step : outlook.stepsOf(position)) {
-        if (step.end != Step::End::Moves)
-          continue;
-        bool mayWait =
-            !stubborn.key && step.semaphore != None && !step.posts && futures.isOnlyCounting(outlook, position);
-        machine.twins = twinsAhead = twins;
-        follow(step, position, mayWait, 0, [&](Word state) {
-          uint32_t next = add(node, step, state, passedOver + (taken++ > 0) + step.isSpurious);
-          if (stubborn.key == position && !step.isSpurious && nodes[node].escape == node)
-            nodes[node].escape = escapeOf(next);
-        });
-      }
-      passedOver += taken > 0;
-    }
-  };
-  takeSteps();
+  size_t passedOver = takeSteps(node, stubborn, 0);
   // If the stubborn steps only lead back here, the other threads would be ignored for ever.
   if (stubborn.key && nodes[node].escape == node) {
     stubborn.threads.flip();
-    takeSteps();
+    takeSteps(node, stubborn, passedOver);
   }
   isOutdated = machine.hasRefined;
 }
@@ -362,11 +362,15 @@ void InterleavingSearch::advance(Work work) {
       if (machine.hasRefined && machine.precision != Precision::Exact)
         fault = race = deadlock = stuck = std::nullopt;
       futures.clear();
+      machine.forgetKinds();
+      restartAt = FirstRestart;
       restart();
     } else if (hasLearned && (open.empty() || nodes.size() > restartAt)) {
       restartAt = std::max(restartAt, Growth * nodes.size());
       if (learnsByWalks)
         learnByWalks();
+      // Sleepers may have differed only in runs that the search leaves out from now on.
+      machine.forgetKinds();
       if (!isOutdated)
         restart();
     } else if ((isDone || isLong) && machine.couldBeSpurious && !machine.allowsSpurious &&

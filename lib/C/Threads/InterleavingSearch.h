@@ -2,7 +2,8 @@
 //
 // States are taken in the order of how often the scheduler has departed from running one thread after the other (Emmi,
 // Qadeer and Rakamaric, "Delay-bounded scheduling", 2011). So the search gets to the end of a program at once, and a
-// counterexample has few changes of thread. Random walks take a part of the work of a long search.
+// counterexample has few changes of thread. Random walks take a part of the work of a long search. A proof that prefers
+// sleepers goes breadth first after its first run.
 //
 //===----------------------------------------------------------------------===//
 
@@ -11,6 +12,7 @@
 
 #include "Futures.h"
 #include "RaceList.h"
+#include "SleepiestStates.h"
 #include "ThreadSorter.h"
 #include "Traps.h"
 
@@ -81,10 +83,12 @@ private:
   Word canonical(Word state);
   void findStuck();
   llvm::ArrayRef<Step> plainSteps(Word state, ThreadId thread, std::vector<Step> &pool);
-  void follow(const Step &step, size_t position, bool mayWait, size_t length, llvm::function_ref<void(Word)> visit);
+  void follow(const Step &step, size_t position, bool mayWait, size_t length, bool hasEffect,
+              llvm::function_ref<void(Word, bool)> visit);
   uint32_t add(uint32_t parent, const Step &step, Word state, size_t delays);
   uint32_t escapeOf(uint32_t node);
   bool leavesToSleepier(uint32_t node);
+  size_t takeSteps(uint32_t node, const Futures::Stubborn &stubborn, size_t passedOver);
   void expand(uint32_t node);
   void walk();
   void learnByWalks();
@@ -95,19 +99,21 @@ private:
   Outlook outlook;
   Futures futures;
   ThreadSorter sorter;
-  std::vector<uint32_t> twins;                 ///< Of the state in the outlook.
+  SleepiestStates sleepiest;
+  std::vector<uint64_t> kinds; ///< This and the twins are those of the state in the outlook.
+  std::vector<uint32_t> twins;
   std::vector<uint32_t> twinsAhead;            ///< Those of them that the steps since then have left alone.
   std::array<std::vector<Step>, 8> stepsAhead; ///< A thread takes at most so many further steps at once.
   uint64_t examinedStates = 0, statesWithTwins = 0;
   const bool hasGraph;
   TransitionGraph graph;
   std::deque<Node> nodes;
-  llvm::DenseMap<Word, uint32_t> nodeOfState;
+  llvm::DenseMap<Word, uint32_t, RowKey> nodeOfState;
   std::deque<std::vector<uint32_t>> open;      ///< By their delays, from the least that any has.
   bool hasLearned = false, isOutdated = false; ///< Since the last restart.
   bool isFirstRun = true;
-  bool mayLeaveStates = machine.isSymmetric, hasLeftStates = false; ///< To those with more sleepers.
-  size_t restartAt = 1024, mostStates = 0;
+  static constexpr size_t FirstRestart = 1024; ///< With so many states, if they have taught the search something.
+  size_t restartAt = FirstRestart, mostStates = 0;
   Work walked = 0, pauseAt = 0;
   std::mt19937_64 random;
 };

@@ -8,48 +8,22 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-void Outlook::update(ThreadId thread, Word state) {
-  Known &own = known[thread];
-  auto hasChanged = [&](PlaceId place) { return place < changedAt.size() && changedAt[place] == looks; };
-  own.isValid &= !hasChanged(machine.places.frames(thread));
-  for (Step &step : MutableArrayRef(own.pool).take_front(own.count)) {
-    own.isValid =
-        own.isValid && !step.seesAll && none_of(step.uses, [&](const Use &used) { return hasChanged(used.place); });
-    step.base = state;
-    step.isRepeated = true;
-  }
-  if (std::exchange(own.isValid, true))
-    return;
-  own.count = 0;
-  if (!machine.isAlive(state, thread))
-    return;
-  auto nextStep = [&]() -> Step & {
-    return own.count++ < own.pool.size() ? own.pool[own.count - 1] : own.pool.emplace_back();
-  };
-  machine.runFirst(state, thread, nextStep());
-  while (machine.hasNext())
-    machine.runNext(nextStep());
-  freshCount += own.count;
-}
-
 void Outlook::look(Word state, ThreadId first, ArrayRef<uint32_t> twins) {
-  ++looks;
-  changedAt.resize(machine.places.size());
-  machine.store.compare(std::exchange(lastState, state), state, [&](PlaceId place) { changedAt[place] = looks; });
+  cache.moveTo(state);
   ThreadId last = machine.places.lastThread();
-  known.resize(last + 1);
   byThread.clear();
   all.clear();
   freshCount = 0;
   for (ThreadId i = 0, thread = first; i < last; ++i, thread = thread == last ? 1 : thread + 1) {
-    if (thread < twins.size() && twins[thread] > 1) {
-      known[thread].isValid = false;
+    if (thread < twins.size() && twins[thread] > 1)
       continue;
+    ArrayRef<Step> own = cache.stepsOf(thread);
+    if (!own.empty())
+      byThread.push_back(own);
+    for (const Step &step : own) {
+      all.push_back(&step);
+      freshCount += !step.isRepeated;
     }
-    update(thread, state);
-    if (const Known &own = known[thread]; own.count)
-      for (const Step &step : byThread.emplace_back(own.pool.data(), own.count))
-        all.push_back(&step);
   }
 }
 

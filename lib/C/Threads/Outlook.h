@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_C_THREADS_OUTLOOK_H
 #define TENON_LIB_C_THREADS_OUTLOOK_H
 
-#include "StepMachine.h"
+#include "StepCache.h"
 
 namespace tenon::seq::threads {
 
@@ -15,17 +15,16 @@ public:
     PlaceId place() const { return firstAccess.place; }
   };
 
-  explicit Outlook(StepMachine &machine) : machine(machine) {}
+  explicit Outlook(StepMachine &machine) : machine(machine), cache(machine) {}
 
   /// Runs all steps of all threads, in turn from the thread `first` on.
-  /// A step is not run again if the last state has had the same values in all that it uses.
   /// Of threads that are `twins`, only the first two are looked at, since all others do as the second does.
   void look(Word state, ThreadId first, llvm::ArrayRef<uint32_t> twins = {});
   /// This has to be called when the machine would run some step differently.
-  void forget() { known.clear(); }
+  void forget() { cache.clear(); }
   auto steps() const { return llvm::make_pointee_range(all); }
-  Word state() const { return lastState; }
-  bool isMainAlone() const { return threadCount() == 1 && machine.isMainAlone(lastState); }
+  Word state() const { return cache.state(); }
+  bool isMainAlone() const { return threadCount() == 1 && machine.isMainAlone(cache.state()); }
   size_t stepsRun() const { return freshCount; }
   size_t threadCount() const { return byThread.size(); }
   /// The steps of the thread at a position in that order. There is at least one.
@@ -42,24 +41,12 @@ public:
   bool isDeadlock();
 
 private:
-  /// The steps of a thread. Those beyond the count only keep their memory for later ones.
-  struct Known {
-    std::vector<Step> pool;
-    size_t count = 0;
-    bool isValid = false;
-  };
-
-  void update(ThreadId thread, Word state);
-
   StepMachine &machine;
-  std::vector<Known> known; ///< By thread.
+  StepCache cache;
   std::vector<llvm::ArrayRef<Step>> byThread;
   std::vector<const Step *> all;
-  Word lastState = 0;
   size_t freshCount = 0;
-  uint64_t looks = 0;
   bool hasRaces = false;
-  std::vector<uint64_t> changedAt; ///< By place: the last look at which it had another value than before.
   std::vector<uint8_t> modesSoFar; ///< By place. It is all zeros between calls.
 };
 

@@ -34,14 +34,10 @@ StateStore::Traits StateStore::traitsOf(Value value) const {
 StateStore::Traits StateStore::traitsOf(Word word) const {
   if (word & NumberTag)
     return 0;
-  return word & BoxTag ? traitsOfBoxes[word >> 2] : cells[(word >> 2) + 1];
+  return word & BoxTag ? traitsOfBoxes[word >> 2] : cells[(word >> 2) + RowTraits];
 }
 
-Word StateStore::encode(Value value) {
-  if (value.kind == Value::Kind::Number && isInt<31>(value.bits))
-    return static_cast<Word>(value.bits) << 1 | NumberTag;
-  if (value.kind == Value::Kind::Row || value.kind == Value::Kind::Initial)
-    return static_cast<Word>(value.bits);
+Word StateStore::box(Value value) {
   auto [entry, isNew] = boxed.try_emplace({value.bits, value.tag()}, boxes.size() << 2 | BoxTag);
   if (isNew) {
     boxes.push_back(value);
@@ -51,7 +47,7 @@ Word StateStore::encode(Value value) {
 }
 
 void StateStore::growSlots() {
-  for (Slot slot : std::exchange(slots, std::vector<Slot>(2 * slots.size()))) {
+  for (Slot slot : std::exchange(slots, LargeTable<Slot>(2 * slots.size()))) {
     if (!slot.word)
       continue;
     size_t position = slot.hash & (slots.size() - 1);
@@ -61,30 +57,62 @@ void StateStore::growSlots() {
   }
 }
 
-Word StateStore::row(ArrayRef<Word> items) {
-  while (!items.empty() && items.back() == 0)
-    items = items.drop_back();
-  if (items.empty())
-    return 0;
+bool StateStore::hasItems(Word word, ArrayRef<Word> items) const {
+  ArrayRef<Word> own = itemsOf(word);
+  if (own.size() != items.size())
+    return false;
+  Word differences = 0;
+  for (size_t i = 0; i < items.size(); ++i)
+    differences |= own[i] ^ items[i];
+  return !differences;
+}
+
+Word StateStore::append(ArrayRef<Word> items) {
+  auto word = static_cast<Word>(cells.size() << 2);
+  Traits traits = 0;
+  for (Word item : items)
+    traits |= traitsOf(item);
+  for (Word cell : {static_cast<Word>(items.size()), traits, Word(0)})
+    cells.push_back(cell);
+  for (Word item : items)
+    cells.push_back(item);
+  return word;
+}
+
+Word StateStore::rowByHash(ArrayRef<Word> items) {
   uint64_t mixed = items.size();
   for (Word item : items)
     mixed = (std::rotl(mixed, 29) ^ item) * 0x9e3779b97f4a7c15U;
   auto hash = static_cast<uint32_t>(mixed >> 32);
   size_t position = hash & (slots.size() - 1);
   for (; slots[position].word; position = (position + 1) & (slots.size() - 1))
-    if (slots[position].hash == hash && itemsOf(slots[position].word) == items)
+    if (slots[position].hash == hash && hasItems(slots[position].word, items))
       return slots[position].word;
-  auto word = static_cast<Word>(cells.size() << 2);
-  Traits traits = 0;
-  for (Word item : items)
-    traits |= traitsOf(item);
-  cells.push_back(static_cast<Word>(items.size()));
-  cells.push_back(traits);
-  append_range(cells, items);
+  Word word = append(items);
   slots[position] = {hash, word};
-  if (++rows > slots.size() / 4 * 3)
+  if (++usedSlots > slots.size() / 4 * 3)
     growSlots();
   return word;
+}
+
+/// A look into the table waits for main memory, which is most of what a row costs. But all rows above a new one are
+/// new too. So a row is first sought through its youngest part, which the processor has just had.
+Word StateStore::row(ArrayRef<Word> items) {
+  while (!items.empty() && items.back() == 0)
+    items = items.drop_back();
+  if (items.empty())
+    return 0;
+  Word youngest = 0;
+  for (Word item : items)
+    youngest = std::max(youngest, item & (NumberTag | BoxTag) ? 0 : item);
+  if (!youngest)
+    return rowByHash(items);
+  size_t link = (youngest >> 2) + FirstParent;
+  if (!cells[link]) {
+    Word word = append(items);
+    cells[link] = word;
+  }
+  return hasItems(cells[link], items) ? cells[link] : rowByHash(items);
 }
 
 Word StateStore::at(Word state, PlaceId place) const {
@@ -99,18 +127,23 @@ Word StateStore::at(Word state, PlaceId place) const {
   return word;
 }
 
+std::array<Word, StateStore::Fan> StateStore::branchesOf(Word tree) const {
+  std::array<Word, Fan> branches = {};
+  for (auto [i, item] : enumerate(itemsOf(tree)))
+    branches[i] = item;
+  return branches;
+}
+
 /// Takes the changes of the 2^bits places from `first` on.
 Word StateStore::withBelow(Word tree, unsigned bits, PlaceId first, ArrayRef<Change> &changes) {
   auto isNextBelow = [&] { return !changes.empty() && (changes.front().first - first) >> bits == 0; };
   if (!isNextBelow())
     return tree;
-  if (bits == 0)
-    return std::exchange(changes, changes.drop_front()).front().second;
-  Word items[Fan] = {};
-  copy(itemsOf(tree), items);
+  std::array<Word, Fan> items = branchesOf(tree);
   for (unsigned inner = bits - FanBits; isNextBelow();) {
     PlaceId position = (changes.front().first - first) >> inner;
-    items[position] = withBelow(items[position], inner, first + (position << inner), changes);
+    items[position] = inner ? withBelow(items[position], inner, first + (position << inner), changes)
+                            : std::exchange(changes, changes.drop_front()).front().second;
   }
   return row(items);
 }
@@ -125,15 +158,21 @@ Word StateStore::with(Word state, ArrayRef<Change> changes) {
   return row(trees);
 }
 
-void StateStore::compareBelow(Word a, Word b, unsigned bits, PlaceId first, function_ref<void(PlaceId)> visit) const {
-  if (bits == 0)
-    return visit(first);
-  for (PlaceId i = 0; i < Fan; ++i)
-    if (itemOf(a, i) != itemOf(b, i))
-      compareBelow(itemOf(a, i), itemOf(b, i), bits - FanBits, first + (i << (bits - FanBits)), visit);
+void StateStore::compareBelow(Word a, Word b, unsigned bits, PlaceId first, Difference visit) const {
+  std::array<Word, Fan> left = branchesOf(a), right = branchesOf(b);
+  unsigned inner = bits - FanBits, different = 0;
+  for (unsigned i = 0; i < Fan; ++i)
+    different |= unsigned(left[i] != right[i]) << i;
+  for (; different; different &= different - 1) {
+    unsigned i = std::countr_zero(different);
+    if (inner)
+      compareBelow(left[i], right[i], inner, first + (i << inner), visit);
+    else
+      visit(first + i, left[i], right[i]);
+  }
 }
 
-void StateStore::compare(Word a, Word b, function_ref<void(PlaceId)> visit) const {
+void StateStore::compare(Word a, Word b, Difference visit) const {
   for (unsigned i = 0, first = 0; i < std::max(itemsOf(a).size(), itemsOf(b).size()); first += 1U << ++i * FanBits)
     if (itemOf(a, i) != itemOf(b, i))
       compareBelow(itemOf(a, i), itemOf(b, i), (i + 1) * FanBits, first, visit);
@@ -147,9 +186,13 @@ Word StateStore::rewrite(Word word, Traits traits, function_ref<Value(Value)> re
     return now == decode(word) ? word : encode(now);
   }
   SmallVector<Word, 16> items(itemsOf(word));
+  bool hasChanged = false;
   for (Word &item : items)
-    item = rewrite(item, traits, replacement);
-  return itemsOf(word) == ArrayRef(items) ? word : row(items);
+    if (traitsOf(item) & traits) {
+      Word old = std::exchange(item, rewrite(item, traits, replacement));
+      hasChanged |= item != old;
+    }
+  return hasChanged ? row(items) : word;
 }
 
 } // namespace tenon::seq::threads

@@ -10,6 +10,7 @@
 #define TENON_LIB_C_THREADS_STATESTORE_H
 
 #include "tenon/C/Machine/Value.h"
+#include "tenon/Support/LargeTable.h"
 
 #include "llvm/ADT/STLFunctionalExtras.h"
 
@@ -25,6 +26,12 @@ using PlaceId = uint32_t;  ///< The number of something that a state gives a val
 /// A value in 32 bits. 0 is both Value::Kind::Initial and the empty row.
 using Word = uint32_t;
 
+/// For a DenseMap of rows. Those that are made one after the other lie side by side in it, where the processor expects
+/// them.
+struct RowKey : llvm::DenseMapInfo<Word> {
+  static unsigned getHashValue(Word row) { return row >> 4; }
+};
+
 class StateStore {
 public:
   /// Each row knows roughly which pointers and inputs it has, so that a search for one skips most rows.
@@ -37,7 +44,12 @@ public:
   explicit StateStore(std::function<bool(ObjectId)> belongsToThread) : belongsToThread(std::move(belongsToThread)) {}
   Traits traitsOf(Word word) const;
 
-  Word encode(Value value);
+  Word encode(Value value) {
+    if (value.kind == Value::Kind::Number && llvm::isInt<31>(value.bits))
+      return static_cast<Word>(value.bits) << 1 | NumberTag;
+    bool isWord = value.kind == Value::Kind::Row || value.kind == Value::Kind::Initial;
+    return isWord ? static_cast<Word>(value.bits) : box(value);
+  }
   Value decode(Word word) const {
     if (word & NumberTag)
       return {static_cast<int32_t>(word) >> 1};
@@ -47,15 +59,18 @@ public:
   /// Zeros at the end of a row are left out.
   Word row(llvm::ArrayRef<Word> items);
   /// The result lasts until the next row is made.
-  llvm::ArrayRef<Word> itemsOf(Word word) const { return {cells.data() + (word >> 2) + HeaderSize, cells[word >> 2]}; }
+  llvm::ArrayRef<Word> itemsOf(Word word) const {
+    return {cells.data() + (word >> 2) + HeaderSize, cells[(word >> 2) + Length]};
+  }
 
   /// This and with() take time logarithmic in the number of each place.
   Word at(Word state, PlaceId place) const;
   using Change = std::pair<PlaceId, Word>;
   /// The changes are sorted by their places.
   Word with(Word state, llvm::ArrayRef<Change> changes);
-  /// Visits the places in which two states differ.
-  void compare(Word a, Word b, llvm::function_ref<void(PlaceId)> visit) const;
+  /// Visits the places in which two states differ, with the values that they have there.
+  using Difference = llvm::function_ref<void(PlaceId, Word, Word)>;
+  void compare(Word a, Word b, Difference visit) const;
   /// Replaces each value that has one of the traits, and perhaps others.
   Word rewrite(Word word, Traits traits, llvm::function_ref<Value(Value)> replacement);
 
@@ -66,23 +81,31 @@ public:
 
 private:
   static constexpr Word NumberTag = 1, BoxTag = 2;
-  static constexpr unsigned HeaderSize = 2, FanBits = 3, Fan = 1U << FanBits;
+  static constexpr unsigned FanBits = 3, Fan = 1U << FanBits;
+  /// The cells before the items of a row. FirstParent is the first row that has been made with this one as its
+  /// youngest.
+  enum Header : uint8_t { Length, RowTraits, FirstParent, HeaderSize };
   struct Slot {
     uint32_t hash = 0;
     Word word = 0;
   };
 
   Traits traitsOf(Value value) const;
+  Word box(Value value);
   Word itemOf(Word word, size_t position) const {
     return position < itemsOf(word).size() ? itemsOf(word)[position] : 0;
   }
+  std::array<Word, Fan> branchesOf(Word tree) const;
   Word withBelow(Word tree, unsigned bits, PlaceId first, llvm::ArrayRef<Change> &changes);
-  void compareBelow(Word a, Word b, unsigned bits, PlaceId first, llvm::function_ref<void(PlaceId)> visit) const;
+  void compareBelow(Word a, Word b, unsigned bits, PlaceId first, Difference visit) const;
+  bool hasItems(Word word, llvm::ArrayRef<Word> items) const;
+  Word append(llvm::ArrayRef<Word> items);
+  Word rowByHash(llvm::ArrayRef<Word> items);
   void growSlots();
 
-  std::vector<Word> cells = std::vector<Word>(HeaderSize); ///< Each row has its length, its traits and its items.
-  std::vector<Slot> slots = std::vector<Slot>(1024);
-  size_t rows = 0;
+  LargeTable<Word> cells = LargeTable<Word>(HeaderSize);
+  LargeTable<Slot> slots = LargeTable<Slot>(1024);
+  size_t usedSlots = 0;
   std::vector<Value> boxes;
   std::vector<Traits> traitsOfBoxes;
   llvm::DenseMap<std::pair<int64_t, uint64_t>, Word> boxed;

@@ -77,8 +77,8 @@ struct Step {
   ThreadId thread = 0;
   uint32_t variant = 0; ///< Its position among the steps of that thread.
   bool isSpurious = false;
-  bool seesAll = false;               ///< It has gone through the whole state, and so depends on more than its uses.
-  bool isRepeated = false;            ///< The outlook before has had the same step.
+  bool seesAll = false;               ///< It has gone through the whole state, and so depends on more than its givens.
+  bool isRepeated = false;            ///< An earlier outlook has had the same step.
   ThreadId holder = 0;                ///< If it blocks and only one thread can help, this is that thread.
   Obstacle obstacle = Obstacle::Lock; ///< What it waits for, if it blocks.
   Stop stop = Stop::Exit;             ///< Why it stops, if it does.
@@ -88,14 +88,16 @@ struct Step {
   /// It blocks while another thread holds this lock, after so many of its uses.
   PlaceId awaitedLock = None;
   size_t usesBeforeLock = 0;
-  /// It only waits for this semaphore, or else only posts it.
-  PlaceId semaphore = None;
-  bool posts = false;
+  /// This is the value of a semaphore, or the count of sleepers of a condition variable. The step does only one thing
+  /// with it. A post and an early signal can come before any other such steps.
+  PlaceId counter = None;
+  enum class Counting : uint8_t { Waits, Posts, SleepsOrWakes, SignalsEarly } counting = Counting::Waits;
   /// The outermost loop of the program that it repeats, and the depth of that call.
   Address round = None;
   uint32_t depthOfRound = 0;
   Word base = 0; ///< The state before, without the pointers and the values of inputs that the step rules out.
   std::vector<Use> uses;
+  std::vector<StateStore::Change> givens; ///< All that it has taken from that state, unless it sees all.
   llvm::SmallVector<RacyAccess, 1> racyAccesses;
   std::optional<Failure> fault;
   /// The step leaves a point, and leads to the next of its own thread and to the first of each that it starts.

@@ -5,9 +5,6 @@
 // touches its registers, and then pauses with a call on its stack that takes the mutex. For n equal threads, that
 // leaves n + 1 ways to wait instead of about half the square of that.
 //
-// A thread that sleeps there can do all that one can do which is awake, since a wait may end without a signal. It may
-// also use up a signal, but it could have woken before. So a search that has the state with the sleeper needs no other.
-//
 //===----------------------------------------------------------------------===//
 
 #include "StepMachine.h"
@@ -67,24 +64,6 @@ void StepMachine::pushAcquisition() {
   Frame frame = newFrame(acquisition);
   registers[frame.base] = *std::exchange(deferredLock, std::nullopt);
   frames.push_back(frame);
-}
-
-void StepMachine::noteRestingPlace() {
-  if (Value condition = peek(places.own(self, Own::Rest)); condition.kind == Kind::Pointer && allowsSpurious)
-    restingPlaces.try_emplace(store.at(before, places.frames(self)), condition, peek(places.own(self, Own::RestMutex)));
-}
-
-std::optional<Word> StepMachine::withSleeper(Word state, ThreadId thread) {
-  auto known = restingPlaces.find(store.at(state, places.frames(thread)));
-  if (known == restingPlaces.end() || store.at(state, places.own(thread, Own::Rest)))
-    return std::nullopt;
-  auto [condition, mutex] = known->second;
-  PlaceId sleepers = places.covering(condition, sizeof(int32_t));
-  StateStore::Change changes[] = {{places.own(thread, Own::Rest), store.encode(condition)},
-                                  {places.own(thread, Own::RestMutex), store.encode(mutex)},
-                                  {sleepers, store.encode({store.decode(store.at(state, sleepers)).bits + 1})}};
-  sort(changes, less_first());
-  return store.with(state, changes);
 }
 
 } // namespace tenon::seq::threads

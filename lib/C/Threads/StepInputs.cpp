@@ -63,6 +63,7 @@ Value StepMachine::newInput(int64_t low, int64_t high) {
 Value StepMachine::anyOf(ScalarType type, int64_t low, int64_t high) {
   if (ignored.isKept(here()))
     return newInput(low, high);
+  hasIgnored = true;
   bool isAll = (low < 0 && !type.isSigned) || (program.isMath && high == INT64_MAX);
   ignored.noteValues(here(), type,
                      isAll ? Interval::ofType(type, program.isMath) : Interval{DynamicAPInt(low), DynamicAPInt(high)});

@@ -18,6 +18,7 @@ StepMachine::StepMachine(const Program &program, const ThreadOptions &options, P
   checksUndefined = options.checkUndefined;
   checksBounds = options.checkUndefined || options.checkBounds;
   allowsSpurious = isSymmetric && options.hasSpurious;
+  mayPreferSleepers = allowsSpurious && acquisition != None;
   isLazy = precision != Precision::Exact;
   if (precision == Precision::Exact)
     ignored.keepDoubts();
@@ -35,6 +36,7 @@ void StepMachine::restart() {
   refinements += hasRefined;
   if (hasRefined)
     ignored.forgetDoubts();
+
   hasIgnored = hasRefined = hasGuessed = hasUncheckedInput = mayHideDeadlock = false;
 }
 
@@ -73,7 +75,10 @@ void StepMachine::suspend(ThreadId thread, ArrayRef<Frame> stack) {
     words.push_back(store.encode({frame.at}));
   words = {store.row(words)};
   step->nextPoints.push_back(pointOf(thread, words.front()));
-  forEachLive(stack, [&](Value &value) { words.push_back(store.encode(value)); });
+  forEachLive(stack, [&](Value &value) {
+    hasIgnored |= value.kind == Kind::Ignored;
+    words.push_back(store.encode(value));
+  });
   use(places.frames(thread), Commutes) = store.decode(store.row(words));
 }
 
@@ -154,21 +159,20 @@ void StepMachine::runNext(Step &result) {
   result.isSpurious = result.seesAll = result.isRepeated = result.joinsAny = result.hasEffect = result.storesIgnored =
       false;
   result.holder = newest = atomicDepth = rounds = 0;
-  result.round = result.awaitedLock = result.semaphore = None;
+  result.round = result.awaitedLock = result.counter = None;
   result.base = before;
   result.uses.clear();
+  result.givens.clear();
   result.racyAccesses.clear();
   result.fault.reset();
   result.nextPoints.clear();
   choicesMade = 0;
   isOver = isForgotten = isPausedAtHead = false;
-  resume(store.at(before, places.frames(self)));
+  resume(fetch(places.frames(self)));
   isAtHead = frames.size() == 1 && here() == code.routines[instruction().function].entry;
   isWatched = observer || hasHiddenPointers || (isSymmetric && isAtHead);
   bool hasUnjoined = isSymmetric && peek(places.own(self, Own::Unjoined)).bits;
   bool acquires = instruction().function == acquisition;
-  if (acquires)
-    noteRestingPlace();
   instructionsRun += run(UINT64_MAX);
   if (acquires)
     frames.pop_back();

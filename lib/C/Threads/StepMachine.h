@@ -64,9 +64,18 @@ public:
   /// Runs a step again, for an observer.
   void replay(Word state, ThreadId thread, uint32_t variant, StepObserver &watching, Step &result);
   Word successor(const Step &taken);
-  /// The state in which a thread that is about to take a mutex sleeps instead, if one has slept at that point. All that
-  /// can follow the given state can also follow that one (StepDeferral.cpp).
-  std::optional<Word> withSleeper(Word state, ThreadId thread);
+
+  // States with more sleepers (StepSleepers.cpp).
+  /// Whether a state may stand for those that have fewer sleepers, and are otherwise the same.
+  bool prefersSleepers() const { return mayPreferSleepers; }
+  /// From now on it may not. Returns whether that changes anything.
+  bool stopPreferringSleepers() { return std::exchange(mayPreferSleepers, false); }
+  /// Whether the first state is the second, except that some threads sleep which are about to take a mutex there.
+  bool addsSleepers(Word more, Word fewer);
+  /// A search has to tell the kinds of the threads (ThreadSorter.h) in each state that it expands. Returns whether the
+  /// sleepers of some condition variable have turned out to differ, so that the steps so far are void.
+  bool noteKinds(Word state, llvm::ArrayRef<uint64_t> kinds);
+  void forgetKinds() { kindOfSleepers.clear(); }
 
   /// Whether some thread has been started with this pointer on the way to a state (StepSymmetry.cpp).
   bool hasBeenGiven(HiddenArgument argument, Word state);
@@ -81,13 +90,15 @@ public:
   bool stopSharingRounds();
   /// Forgets what has been found out about the last search, which is void.
   void restart();
+  /// How many places and resting objects are known. A step that goes through all of them may differ when this grows.
+  size_t discoveries() const { return places.size() + restingObjects.size(); }
   /// The largest number of threads with one start routine that have existed at once, as far as their numbers tell.
   size_t mostEqualThreads() const;
 
   const ThreadOptions &options;
   const Precision precision;
   const bool isSymmetric;
-  bool hasIgnored = false;
+  bool hasIgnored = false; ///< Some state lacks a number, or some input has not been tried.
   bool hasRefined = false; ///< The machine runs steps differently from now on, so all states are void.
   size_t refinements = 0;
   bool hasGuessed = false; ///< Some step may be none of the program.
@@ -136,6 +147,7 @@ private:
   void stop(Stop why) override;
 
   // Memory (StepMemory.cpp).
+  Word fetch(PlaceId place);
   Use *findUse(PlaceId place);
   Value peek(PlaceId place);
   Use &useOf(PlaceId place, Mode mode);
@@ -169,7 +181,7 @@ private:
 
   // Operators (StepOperators.cpp).
   void keep(Origin origin);
-  Value ignoring(Origin origin);
+  static Value ignoring(Origin origin) { return {origin, Kind::Ignored}; }
   Value ignoreResult(const Instruction &now);
   Interval intervalOf(Value value, ScalarType type) const;
   Value widenInputs(const Instruction &now);
@@ -210,7 +222,7 @@ private:
   void pause();
   void hold();
   PlaceId placeOfObject(Value object);
-  void noteCounting(Value semaphore, bool posts);
+  void noteCounting(Value object, Step::Counting counting);
   void await();
   void noteWeakOrder();
   Value performThread(const Instruction &now);
@@ -237,7 +249,12 @@ private:
   bool defer(const Instruction &now);
   bool mayPassLock(const Instruction &next) const;
   void pushAcquisition();
-  void noteRestingPlace();
+
+  // States with more sleepers (StepSleepers.cpp).
+  bool standsBeforeLock(Word frames) const;
+  void noteSleep(Value object, Value mutex);
+  void noteWaking(Value object, Waking waking);
+  void noteChangeOfOthers();
 
   // Rounds that equal threads share (StepRounds.cpp).
   void findSharedLoops();
@@ -260,8 +277,12 @@ private:
   bool isPausedAtHead = false;
   const FunctionId acquisition;      ///< The function that takes a deferred lock, or None if none is deferred.
   std::optional<Value> deferredLock; ///< The thread has gone on without it in this step.
-  llvm::DenseMap<Word, std::pair<Value, Value>> restingPlaces; ///< The condition and mutex, by a sleeper's frames.
-  ObjectId newest = 0; ///< This step has just made it, and has not written to it.
+  // These two are by the bits of the address of a condition variable.
+  llvm::DenseMap<int64_t, Value> mutexOfSleepers;   ///< It is that of the first.
+  llvm::DenseMap<int64_t, uint64_t> kindOfSleepers; ///< It is 0 if they have differed.
+  bool mayPreferSleepers = false;
+  bool changesOthers = false; ///< A thread has changed what another one owns, without having its name.
+  ObjectId newest = 0;        ///< This step has just made it, and has not written to it.
   std::vector<InputRange> ranges;
   std::map<InputRange, int64_t> rangeIds;
   std::map<Address, std::set<std::pair<int64_t, int64_t>>> widenedInputs;

@@ -6,24 +6,29 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
+/// A step reads the state only through this, or else notes that it sees all.
+Word StepMachine::fetch(PlaceId place) {
+  return step->givens.emplace_back(place, store.at(step->base, place)).second;
+}
+
 Use *StepMachine::findUse(PlaceId place) {
-  if (place >= useOfPlace.size())
-    useOfPlace.resize(places.size());
-  uint32_t position = useOfPlace[place];
+  uint32_t position = place < useOfPlace.size() ? useOfPlace[place] : None;
   return position < step->uses.size() && step->uses[position].place == place ? &step->uses[position] : nullptr;
 }
 
 Value StepMachine::peek(PlaceId place) {
   const Use *used = findUse(place);
-  return used ? used->value : store.decode(store.at(step->base, place));
+  return used ? used->value : store.decode(fetch(place));
 }
 
 /// The result lasts until the next call.
 Use &StepMachine::useOf(PlaceId place, Mode mode) {
   Use *used = findUse(place);
   if (!used) {
+    if (place >= useOfPlace.size())
+      useOfPlace.resize(places.size());
     useOfPlace[place] = static_cast<uint32_t>(step->uses.size());
-    used = &step->uses.emplace_back(Use{place, 0, true, store.decode(store.at(step->base, place))});
+    used = &step->uses.emplace_back(Use{place, 0, true, store.decode(fetch(place))});
   }
   used->isThroughArgument = used->isThroughArgument && followedArgument && isReachedByArgument(place);
   used->modes |= mode;
@@ -105,6 +110,7 @@ void StepMachine::write(Value pointer, unsigned size, Value value) {
       (running->code == Code::Fill || running->code == Code::Copy || !program.functions[running->function].isLibrary))
     mindWaiters(pointer, size);
   newest = 0;
+  hasIgnored |= value.kind == Kind::Ignored;
   if (isSymmetric)
     noteEscape(value);
   for (unsigned done = 0; done < size && !hasRefined;) {
@@ -193,7 +199,12 @@ Value StepMachine::declare(const Instruction &now, int64_t bytes) {
 void StepMachine::replaceEverywhere(StateStore::Traits traits, function_ref<Value(Value)> replacement) {
   auto replace = [&](Value value) { return pieces.rewrite(value, replacement); };
   step->seesAll = true;
-  step->base = store.rewrite(step->base, traits, replace);
+  Word old = std::exchange(step->base, store.rewrite(step->base, traits, replace));
+  if (mayPreferSleepers)
+    store.compare(old, step->base, [&](PlaceId place, Word, Word) {
+      if (places[place].owner && places[place].owner != self)
+        noteChangeOfOthers();
+    });
   for (Use &used : step->uses)
     used.value = used.value.kind == Kind::Row ? store.decode(store.rewrite(store.encode(used.value), traits, replace))
                                               : replace(used.value);

@@ -12,11 +12,6 @@ void StepMachine::keep(Origin origin) {
   refine();
 }
 
-Value StepMachine::ignoring(Origin origin) {
-  hasIgnored = true;
-  return {origin, Kind::Ignored};
-}
-
 Value StepMachine::decide(Value value) {
   switch (value.kind) {
   case Kind::Arbitrary:
@@ -66,6 +61,7 @@ Interval StepMachine::intervalOf(Value value, ScalarType type) const {
 Value StepMachine::ignoreResult(const Instruction &now) {
   for (size_t position : {0, 1}) {
     Value given = operand(position ? now.from.size() - 1 : 0);
+    hasIgnored |= given.kind == Kind::Arbitrary;
     if (given.kind == Kind::Ignored)
       ignored.noteOperand(here(), position, static_cast<Origin>(given.bits));
     else

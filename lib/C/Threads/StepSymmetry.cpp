@@ -174,6 +174,7 @@ int64_t StepMachine::findMember(Value handle, bool joins) {
   });
   if (!joins) {
     use(places.own(chosen, Own::IsDetached), Commutes) = {1};
+    noteChangeOfOthers();
     return chosen;
   }
   Value &unjoined = use(places.own(self, Own::Unjoined), Commutes);

@@ -118,8 +118,10 @@ bool StepMachine::sleep() {
   bool hasOtherMutex = !others.empty() && use(places.own(others.front(), Own::RestMutex), Peeks).bits != mutex.bits;
   write(object, sizeof(int32_t), {std::ssize(others) + 1});
   use(places.own(self, Own::Rest), QuietWrite) = object;
-  if (mutex.isAddress())
+  if (mutex.isAddress()) {
     use(places.own(self, Own::RestMutex), Commutes) = mutex;
+    noteSleep(object, mutex);
+  }
   return hasOtherMutex;
 }
 
@@ -166,7 +168,11 @@ void StepMachine::wake() {
     return;
   }
   Value object = waking == Waking::Self ? peek(places.own(self, Own::Rest)) : operand(0);
-  if (!reach(object, sizeof(int32_t), /*isWrite=*/true) || read(object, sizeof(int32_t)) == Value())
+  if (!reach(object, sizeof(int32_t), /*isWrite=*/true))
+    return;
+  bool hasSleepers = read(object, sizeof(int32_t)) != Value();
+  noteWaking(object, waking);
+  if (!hasSleepers)
     return;
   SmallVector<ThreadId> woken = sleepersAt(object);
   int64_t count = std::ssize(woken);
@@ -203,7 +209,7 @@ void StepMachine::pause() {
   }
 }
 
-/// The place of the owner of a lock or the value of a semaphore, if this step has used it only within its section.
+/// The place of the first `int` of a lock or the like, if this step has used it only within its section.
 PlaceId StepMachine::placeOfObject(Value object) {
   if (!isSymmetric || object.kind != Kind::Pointer || step->fault)
     return None;
@@ -213,15 +219,15 @@ PlaceId StepMachine::placeOfObject(Value object) {
 }
 
 /// A section of the program around the call could also look at the value.
-void StepMachine::noteCounting(Value semaphore, bool posts) {
-  step->semaphore = atomicDepth == 1 ? placeOfObject(semaphore) : None;
-  step->posts = posts;
+void StepMachine::noteCounting(Value object, Step::Counting counting) {
+  step->counter = atomicDepth == 1 ? placeOfObject(object) : None;
+  step->counting = counting;
 }
 
 void StepMachine::await() {
   auto obstacle = static_cast<Obstacle>(number(1));
   if (obstacle == Obstacle::Semaphore)
-    noteCounting(operand(2), /*posts=*/false);
+    noteCounting(operand(2), Step::Counting::Waits);
   if (obstacle == Obstacle::Lock && step->awaitedLock == None)
     if (PlaceId lock = placeOfObject(operand(2)); lock != None && !(findUse(lock)->modes & Writes)) {
       step->awaitedLock = lock;
@@ -237,7 +243,7 @@ void StepMachine::await() {
 void StepMachine::hold() {
   auto holding = static_cast<Holding>(number(1));
   if (holding == Holding::Posted)
-    noteCounting(operand(0), /*posts=*/true);
+    noteCounting(operand(0), Step::Counting::Posts);
   step->hasEffect |= holding == Holding::Posted;
   if (!onExposure || holding > Holding::Taken)
     return;

@@ -14,6 +14,7 @@ static uint64_t mixed(uint64_t a, uint64_t b) {
 
 void ThreadSorter::forget() {
   lastState = 0;
+  awakeHash = 0;
   signatures.clear();
 }
 
@@ -36,15 +37,17 @@ uint64_t ThreadSorter::blindHash(Word word) {
 /// Takes time only for the places in which the state differs from the last one.
 void ThreadSorter::sign(Word state) {
   signatures.resize(machine.places.lastThread() + 1);
-  machine.store.compare(lastState, state, [&](PlaceId id) {
+  machine.store.compare(lastState, state, [&](PlaceId id, Word old, Word now) {
     const Place &place = machine.places[id];
+    if (!place.isAboutSleep() && !place.countsSleepers)
+      awakeHash += mixed(id + 1, now) - mixed(id + 1, old);
     if (!place.owner)
       return;
     Signature &signature = signatures[place.owner];
-    for (auto [word, sign] :
-         {std::pair(machine.store.at(lastState, id), -1), std::pair(machine.store.at(state, id), 1)})
+    for (auto [word, sign] : {std::pair(old, -1), std::pair(now, 1)})
       if (word) {
-        signature.hash += static_cast<uint64_t>(sign) * mixed(place.role + 1, blindHash(word));
+        (place.isAboutSleep() ? signature.sleep : signature.hash) +=
+            static_cast<uint64_t>(sign) * mixed(place.role + 1, blindHash(word));
         signature.references += machine.store.traitsOf(word) & StateStore::ThreadTrait ? sign : 0;
       }
   });
@@ -93,9 +96,10 @@ Word ThreadSorter::sorted(Word state) {
   sign(state);
   auto count = static_cast<ThreadId>(signatures.size());
   // A number that is free has no routine, and comes last.
-  SmallVector<std::pair<Word, uint64_t>, 32> keys(count);
+  SmallVector<std::tuple<Word, uint64_t, uint64_t>, 32> keys(count);
   for (ThreadId thread = 2; thread < count; ++thread)
-    keys[thread] = {machine.store.at(state, machine.places.own(thread, Own::Routine)) - 1, signatures[thread].hash};
+    keys[thread] = {machine.store.at(state, machine.places.own(thread, Own::Routine)) - 1, signatures[thread].hash,
+                    signatures[thread].sleep};
   auto wanted = keys;
   if (count <= 2 || (sort(drop_begin(wanted, 2)), wanted == keys))
     return state;
@@ -113,7 +117,12 @@ Word ThreadSorter::sorted(Word state) {
   return exchange(state, targets);
 }
 
-std::vector<uint32_t> ThreadSorter::twinsIn(Word state) {
+uint64_t ThreadSorter::hashIfAwake(Word state) {
+  sign(state);
+  return awakeHash;
+}
+
+std::vector<uint64_t> ThreadSorter::kindsIn(Word state) {
   sign(state);
   std::vector<bool> isNamed(signatures.size());
   auto note = [&](Value value) {
@@ -125,11 +134,17 @@ std::vector<uint32_t> ThreadSorter::twinsIn(Word state) {
   };
   machine.store.rewrite(state, StateStore::ThreadTrait,
                         [&](Value value) { return machine.pieceTable().rewrite(value, note); });
-  auto isPlain = [&](ThreadId thread) { return !isNamed[thread] && !signatures[thread].references; };
-  std::vector<uint32_t> twins(signatures.size());
+  std::vector<uint64_t> kinds(signatures.size());
+  for (auto [thread, signature] : enumerate(signatures))
+    if (!isNamed[thread] && !signature.references)
+      kinds[thread] = signature.hash + signature.sleep;
+  return kinds;
+}
+
+std::vector<uint32_t> twinsAmong(ArrayRef<uint64_t> kinds) {
+  std::vector<uint32_t> twins(kinds.size());
   for (ThreadId thread = 3; thread < twins.size(); ++thread)
-    if (signatures[thread].hash && signatures[thread].hash == signatures[thread - 1].hash && isPlain(thread) &&
-        isPlain(thread - 1))
+    if (kinds[thread] && kinds[thread] == kinds[thread - 1])
       twins[thread] = twins[thread - 1] + 1;
   return twins;
 }

@@ -18,16 +18,20 @@ public:
   explicit ThreadSorter(StepMachine &machine) : machine(machine) {}
 
   /// Gives the threads other numbers, so that they stand in the order of their routines and their signatures.
+  /// Whether they sleep decides last, so states that differ only in that have their threads in one order.
   Word sorted(Word state);
-  /// For each thread of a sorted state, how many threads directly before it are just like it.
-  std::vector<uint32_t> twinsIn(Word state);
+  /// For each thread, a hash of all that it owns. It is 0 if the thread cannot be exchanged without changing something
+  /// else, because it is `main`, is named in the state, or names a thread.
+  std::vector<uint64_t> kindsIn(Word state);
+  /// A hash of a state, without who sleeps.
+  uint64_t hashIfAwake(Word state);
   /// This has to be called when the machine's places have changed.
   void forget();
 
 private:
   struct Signature {
-    uint64_t hash = 0;
-    uint32_t references = 0; ///< So many of its places speak of threads, which the hash does not tell apart.
+    uint64_t hash = 0, sleep = 0; ///< The second is for where it sleeps, and the first for all the rest.
+    uint32_t references = 0;      ///< So many of its places speak of threads, which the hash does not tell apart.
   };
 
   uint64_t blindHash(Word word);
@@ -36,9 +40,13 @@ private:
 
   StepMachine &machine;
   Word lastState = 0;
+  uint64_t awakeHash = 0;            ///< Of that state.
   std::vector<Signature> signatures; ///< By thread, in the last state.
   llvm::DenseMap<Word, uint64_t> blindHashes;
 };
+
+/// For each thread of a sorted state with these kinds, how many threads directly before it are just like it.
+std::vector<uint32_t> twinsAmong(llvm::ArrayRef<uint64_t> kinds);
 
 } // namespace tenon::seq::threads
 

@@ -104,10 +104,9 @@ void Surveyor::noteEnd(Word state) {
   if (!std::exchange(survey.canEnd, true) || restartsAtFirstEnd != machine.refinements)
     firstEnd = state;
   restartsAtFirstEnd = machine.refinements;
-  machine.store.compare(firstEnd, state, [&](PlaceId place) {
+  machine.store.compare(firstEnd, state, [&](PlaceId place, Word atFirst, Word here) {
     const Object &object = machine.places.object(machine.places[place].object);
-    Value first = machine.store.decode(machine.store.at(firstEnd, place));
-    Value now = machine.store.decode(machine.store.at(state, place));
+    Value first = machine.store.decode(atFirst), now = machine.store.decode(here);
     if (object.kind == Object::Kind::Global && object.variable != None &&
         std::max<Value::Kind>({first.kind, now.kind}) == Value::Kind::Number)
       survey.varying.insert(object.variable);

@@ -2,7 +2,7 @@
 
 #include "Traps.h"
 
-#include "llvm/ADT/Sequence.h"
+#include <numeric>
 
 using namespace llvm;
 
@@ -126,12 +126,15 @@ std::optional<bool> TransitionGraph::comesBack(uint32_t node, ThreadId thread, A
 
 /// Tells for each component whether its runs stay in it for ever, apart from those that are refuted.
 std::vector<bool> TransitionGraph::findEndless(const Components &components) const {
-  auto sorted = to_vector(llvm::seq(static_cast<uint32_t>(nodes.size())));
-  sort(sorted, [&](uint32_t a, uint32_t b) { return components.of[a] < components.of[b]; });
+  std::vector<uint32_t> starts(components.count() + 1), sorted(nodes.size());
+  for (uint32_t component : components.of)
+    ++starts[component];
+  std::partial_sum(starts.begin(), starts.end(), starts.begin());
+  for (auto [node, component] : enumerate(components.of))
+    sorted[--starts[component]] = static_cast<uint32_t>(node);
   std::vector<bool> hasRuns(components.count()), isEndless(components.count());
-  for (ArrayRef<uint32_t> rest = sorted, members; !rest.empty(); rest = rest.drop_front(members.size())) {
-    uint32_t own = components.of[rest.front()];
-    members = rest.take_while([&](uint32_t node) { return components.of[node] == own; });
+  for (uint32_t own = 0; own < components.count(); ++own) {
+    ArrayRef<uint32_t> members = ArrayRef(sorted).slice(starts[own], starts[own + 1] - starts[own]);
     bool isLeft = any_of(members, [&](uint32_t node) {
       return nodes[node].mayEnd ||
              any_of(edgesOf(node), [&](const Edge &edge) { return hasRuns[components.of[edge.target]]; });

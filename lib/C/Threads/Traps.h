@@ -60,14 +60,14 @@ private:
   };
 
   llvm::ArrayRef<Edge> edgesOf(uint32_t node) const {
-    return llvm::ArrayRef(edges).slice(nodes[node].firstEdge, nodes[node].count);
+    return {edges.data() + nodes[node].firstEdge, nodes[node].count};
   }
 
   std::vector<bool> findEndless(const Components &components) const;
   std::optional<bool> comesBack(uint32_t node, ThreadId thread, Address loop) const;
 
-  std::vector<Node> nodes;
-  std::vector<Edge> edges;
+  LargeTable<Node> nodes;
+  LargeTable<Edge> edges;
   uint32_t current = 0;
 };
 

@@ -121,6 +121,49 @@ TEST(EqualThreadsTest, NoProofHidesAViolation) {
   EXPECT_GT(tally.violations, test::casesToSee(20));
 }
 
+/// Threads sleep at one condition variable until they get a ticket, and others signal outside of the lock. Whether all
+/// get on often depends on whom a signal wakes, and when.
+static std::string randomSleepers(std::mt19937 &random) {
+  auto oneOf = [&](std::initializer_list<std::string> choices) { return choices.begin()[random() % choices.size()]; };
+  auto rarely = [&](std::initializer_list<std::string> choices) { return random() % 4 ? "" : oneOf(choices); };
+  auto wake = [&] { return oneOf({"SIGNAL;", "SIGNAL;", "pthread_cond_broadcast(&c);"}); };
+  auto take = [&](const std::string &tickets) {
+    std::string text = rarely({"sem_wait(&go);"}) + "LOCK;";
+    text += rarely({"sem_post(&go);"}) + "while (!" + tickets + ")";
+    text += random() % 8 ? "pthread_cond_wait(&c, &m);" : "pthread_cond_timedwait(&c, &m, &later);";
+    text += tickets + "--; UNLOCK;";
+    text += rarely({"SIGNAL;", "LOCK; b++; UNLOCK; SIGNAL;", "sem_post(&go);"});
+    return text;
+  };
+  std::string text = "#include <pthread.h>\n#include <semaphore.h>\n#define SIGNAL pthread_cond_signal(&c)\n"
+                     "#define LOCK pthread_mutex_lock(&m)\n#define UNLOCK pthread_mutex_unlock(&m)\n"
+                     "pthread_mutex_t m; pthread_cond_t c; sem_t go; struct timespec later; int a, b;\n";
+  bool areEqual = random() % 2;
+  text += "void *first(void *id) {" + take("a") + "return 0; }\n";
+  text += "void *second(void *id) {" + take("b") + "return 0; }\n";
+  text += "void *give(void *id) {";
+  for (const char *tickets : {"a", areEqual ? "a" : "b"}) {
+    text += std::string("LOCK; ") + tickets + "++;";
+    text += rarely({"sem_post(&go);"}) + "UNLOCK;";
+    text += random() % 8 ? wake() : "";
+    text += rarely({"sem_wait(&go);", "sem_post(&go);"});
+  }
+  text += rarely({"pthread_cond_destroy(&c);", "pthread_cond_broadcast(&c);"}) + "return 0; }\n";
+  text += "int main(void) { pthread_t t[3]; sem_init(&go, 0, " + oneOf({"0", "1"}) + ");\n";
+  text += "pthread_create(&t[0], 0, give, 0); pthread_create(&t[1], 0, first, 0);\n";
+  text += std::string("pthread_create(&t[2], 0, ") + (areEqual ? "first" : "second") + ", 0);\n";
+  return text + "for (int i = 0; i < 3; i++) pthread_join(t[i], 0);\n}\n";
+}
+
+TEST(EqualThreadsTest, NoProofHidesALostSignal) {
+  std::mt19937 random;
+  Tally tally;
+  for (unsigned round = 0; round < test::systemsToTry(100) && !HasFailure(); ++round)
+    compareWithExactSearch(randomSleepers(random), {}, random, tally);
+  EXPECT_GT(tally.proofs, test::casesToSee(20));
+  EXPECT_GT(tally.violations, test::casesToSee(20));
+}
+
 /// Three threads get records as their arguments. In some programs, these are written or freed at a wrong time.
 static std::string randomArguments(std::mt19937 &random) {
   auto oneOf = [&](std::initializer_list<std::string> choices) { return choices.begin()[random() % choices.size()]; };
@@ -253,6 +296,49 @@ TEST(EqualThreadsTest, AJoinIsAPartOfAnAtomicSection) {
       for (int i = 0; i < 3; i++) pthread_create(&t[i], 0, work, 0);
       __VERIFIER_atomic_begin(); pthread_join(t[0], 0); sem_post(&s); __VERIFIER_atomic_end();
       pthread_join(t[1], 0); pthread_join(t[2], 0);
+    })");
+}
+
+TEST(EqualThreadsTest, OnlyALateSignalWakesTheWrongThread) {
+  expectNoProofOfBug(R"(
+    pthread_cond_t c; int ready, over;
+    void *early(void *id) {
+      pthread_mutex_lock(&m); sem_post(&s); while (!ready) pthread_cond_wait(&c, &m);
+      over = 1; pthread_cond_broadcast(&c); pthread_mutex_unlock(&m);
+      return 0;
+    }
+    void *late(void *id) {
+      sem_wait(&go); pthread_mutex_lock(&m); while (!over) pthread_cond_wait(&c, &m); pthread_mutex_unlock(&m);
+      return 0;
+    }
+    void *give(void *id) {
+      sem_wait(&s); pthread_mutex_lock(&m); ready = 1; sem_post(&go); pthread_mutex_unlock(&m); pthread_cond_signal(&c);
+      return 0;
+    }
+    int main(void) {
+      sem_init(&s, 0, 0); sem_init(&go, 0, 0);
+      pthread_create(&t[0], 0, give, 0); pthread_create(&t[1], 0, early, 0); pthread_create(&t[2], 0, late, 0);
+      for (int i = 0; i < 3; i++) pthread_join(t[i], 0);
+    })");
+}
+
+TEST(EqualThreadsTest, ASecondMutexComesBeforeTheBroadcast) {
+  expectNoProofOfBug(R"(
+    pthread_cond_t c; int ready;
+    void *early(void *id) {
+      pthread_mutex_lock(&m); sem_post(&s); while (!ready) pthread_cond_wait(&c, &m); pthread_mutex_unlock(&m);
+      return 0;
+    }
+    void *late(void *id) { sem_wait(&go); pthread_mutex_lock(&copy); for (;;) pthread_cond_wait(&c, &copy); }
+    void *give(void *id) {
+      sem_wait(&s); pthread_mutex_lock(&m); ready = 1; pthread_mutex_unlock(&m);
+      sem_post(&go); pthread_cond_broadcast(&c);
+      return 0;
+    }
+    int main(void) {
+      sem_init(&s, 0, 0); sem_init(&go, 0, 0);
+      pthread_create(&t[0], 0, give, 0); pthread_create(&t[1], 0, early, 0); pthread_create(&t[2], 0, late, 0);
+      pthread_join(t[0], 0);
     })");
 }
 

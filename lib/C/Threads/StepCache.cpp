@@ -1,0 +1,75 @@
+//===- StepCache.cpp - Steps that need not run again ----------------------===//
+
+#include "StepCache.h"
+
+using namespace llvm;
+
+namespace tenon::seq::threads {
+
+void StepCache::moveTo(Word next) {
+  ++moves;
+  values.resize(machine.places.size());
+  machine.store.compare(current, next, [&](PlaceId place, Word, Word now) { values[place] = now; });
+  current = next;
+  threads.resize(machine.places.lastThread() + 1);
+}
+
+/// A discovery ends only the entries that are not in use. Otherwise a first run, which discovers something in nearly
+/// each state, would run all threads again each time.
+bool StepCache::fits(Entry &entry) const {
+  if (entry.discoveries != machine.discoveries() && entry.lastMove + 1 != moves)
+    return false;
+  for (const Step &step : entry.steps())
+    for (auto [place, given] : step.givens)
+      if (valueAt(place) != given)
+        return false;
+  return true;
+}
+
+void StepCache::run(ThreadId thread, Entry &entry) {
+  constexpr size_t FewGivens = 256;
+  Entry *&large = threads[thread].large;
+  if (large && large != &entry)
+    *large = {};
+  entry.count = 0;
+  entry.discoveries = machine.discoveries();
+  entry.frames = valueAt(machine.places.frames(thread));
+  size_t givens = 0;
+  do {
+    Step &step = entry.count < entry.pool.size() ? entry.pool[entry.count] : entry.pool.emplace_back();
+    entry.count++ ? machine.runNext(step) : machine.runFirst(current, thread, step);
+    givens += step.givens.size();
+    if (step.seesAll)
+      entry.frames = 0;
+  } while (machine.hasNext());
+  large = givens > FewGivens ? &entry : nullptr;
+}
+
+ArrayRef<Step> StepCache::stepsOf(ThreadId thread) {
+  Word frames = valueAt(machine.places.frames(thread));
+  if (machine.store.decode(frames).kind != Value::Kind::Row)
+    return {};
+  auto set =
+      MutableArrayRef(threads[thread].entries).slice(size_t(frames * 0x9e3779b1U >> (32 - SetBits)) * Ways, Ways);
+  Entry *oldest = set.begin();
+  for (Entry &entry : set) {
+    if (entry.frames == frames && fits(entry)) {
+      entry.lastMove = moves;
+      for (Step &step : entry.steps()) {
+        step.base = current;
+        step.isRepeated = true;
+      }
+      return entry.steps();
+    }
+    if (entry.lastMove < oldest->lastMove)
+      oldest = &entry;
+  }
+  run(thread, *oldest);
+  // Nobody learns from what `main` does alone, so such a step must not count as repeated in another state.
+  if (thread == 1 && machine.isMainAlone(current))
+    oldest->frames = 0;
+  oldest->lastMove = oldest->frames ? moves : 0;
+  return oldest->steps();
+}
+
+} // namespace tenon::seq::threads

@@ -1,0 +1,91 @@
+//===- StepSleepers.cpp - States with more sleepers -----------------------===//
+//
+// A thread that sleeps before its deferred lock (StepDeferral.cpp) can do all that one can do which is awake there,
+// since a wait may end without a signal. It may also use up a signal, but it could have woken before. So a search that
+// has the state with the sleeper needs no other.
+//
+// For that reason a broadcast may come before the waits and signals of other threads. All whom it wakes then would
+// also be awake after a later one, and those who fall asleep in between are only more sleepers.
+//
+// A signal that comes early may wake another thread than a later one would. That makes no difference if all threads
+// that ever sleep there are equal, because then only their number counts. The search checks this, and starts again if
+// it is not so. Their equality has to last while they wait, so no thread may change another.
+//
+//===----------------------------------------------------------------------===//
+
+#include "StepMachine.h"
+
+using namespace llvm;
+
+namespace tenon::seq::threads {
+
+bool StepMachine::standsBeforeLock(Word frames) const {
+  Word addresses = store.itemsOf(frames).front();
+  return code.instructions[store.decode(store.itemsOf(addresses).back()).bits].function == acquisition;
+}
+
+bool StepMachine::addsSleepers(Word more, Word fewer) {
+  bool fits = true;
+  SmallDenseMap<PlaceId, int64_t, 4> unexplained; // By the count of a condition variable.
+  store.compare(more, fewer, [&](PlaceId id, Word added, Word old) {
+    const Place &place = places[id];
+    Value value = store.decode(added);
+    if (place.countsSleepers) {
+      Value count = store.decode(old);
+      fits = fits && value.kind == Kind::Number && count.kind <= Kind::Number && value.bits > count.bits;
+      unexplained[id] += fits ? value.bits - count.bits : 0;
+      return;
+    }
+    fits = fits && place.isAboutSleep() && !old && value.kind == Kind::Pointer;
+    if (fits && place.offset == static_cast<int64_t>(Own::Rest)) {
+      fits = standsBeforeLock(store.at(more, places.frames(std::max<ThreadId>(place.owner, 1))));
+      --unexplained[places.covering(value, sizeof(int32_t))];
+    }
+  });
+  return fits && all_of(make_second_range(unexplained), [](int64_t count) { return count == 0; });
+}
+
+/// To wait with a second mutex is an error only while the first sleeper is there, so no signal may come before that.
+void StepMachine::noteSleep(Value object, Value mutex) {
+  if (!mayPreferSleepers)
+    return;
+  places[places.covering(object, sizeof(int32_t))].countsSleepers = true;
+  Value first = mutexOfSleepers.try_emplace(object.bits, mutex).first->second;
+  if (first == mutex && !(store.traitsOf(store.encode(mutex)) & StateStore::ThreadTrait))
+    noteCounting(object, Step::Counting::SleepsOrWakes);
+}
+
+/// Only a deferred wait counts, and so a signal comes before no wait with a deadline, and none at a barrier or futex.
+void StepMachine::noteWaking(Value object, Waking waking) {
+  if (!mayPreferSleepers || (waking == Waking::Self && running->function != acquisition))
+    return;
+  auto known = kindOfSleepers.find(object.bits);
+  bool areEqual = !changesOthers && (known == kindOfSleepers.end() || known->second);
+  bool isEarly = waking == Waking::All || (waking == Waking::One && areEqual);
+  noteCounting(object, isEarly ? Step::Counting::SignalsEarly : Step::Counting::SleepsOrWakes);
+}
+
+bool StepMachine::noteKinds(Word state, ArrayRef<uint64_t> kinds) {
+  bool isNew = false;
+  for (ThreadId thread = 1; mayPreferSleepers && thread < kinds.size(); ++thread) {
+    uint64_t kind = kinds[thread];
+    if (kind && kind == kinds[thread - 1])
+      continue;
+    Value object = store.decode(store.at(state, places.own(thread, Own::Rest)));
+    if (!object.isAddress() || !store.at(state, places.own(thread, Own::RestMutex)))
+      continue;
+    auto [entry, isFirst] = kindOfSleepers.try_emplace(object.bits, kind);
+    if ((isFirst || entry->second) && (!kind || kind != entry->second)) {
+      entry->second = 0;
+      isNew = true;
+    }
+  }
+  return isNew;
+}
+
+void StepMachine::noteChangeOfOthers() {
+  if (mayPreferSleepers && !std::exchange(changesOthers, true))
+    hasRefined = true;
+}
+
+} // namespace tenon::seq::threads
