@@ -2,6 +2,8 @@
 
 #include "FunctionTranslator.h"
 
+#include "tenon/C/Read/CLibraryFaults.h"
+
 #include "llvm/IR/GetElementPtrTypeIterator.h"
 #include "llvm/IR/Operator.h"
 
@@ -109,9 +111,14 @@ void FunctionTranslator::load(LoadInst &load) {
   bool isGuard = load.getPointerOperand()->stripPointerCasts()->getName().starts_with("_ZGV");
   if (load.isAtomic())
     beginAtomic(isGuard ? AtomicOrdering::SequentiallyConsistent : load.getOrdering());
+  bool isExchanged = all_of(load.users(), [](const User *user) { return isa<AtomicCmpXchgInst>(user); });
+  using Needs = CodeWriter::Needs;
   Registers loaded;
   for (Part part : parts)
-    loaded.push_back(writer.load(pointer, part, isCopied));
+    loaded.push_back(writer.load(pointer, part,
+                                 isCopied                                        ? Needs::None
+                                 : isExchanged && !load.getType()->isPointerTy() ? Needs::Some
+                                                                                 : Needs::All));
   if (load.isAtomic())
     writer.primitive(ThreadPrimitive::End);
   define(&load, loaded);
@@ -149,6 +156,25 @@ void FunctionTranslator::store(StoreInst &store) {
     writer.primitive(ThreadPrimitive::End);
 }
 
+/// A compare-exchange compares the padding of a struct too, which may have any value.
+void FunctionTranslator::compareBytes(Part part, Register a, Register b, Label ifDifferent) {
+  Label plain = writer.newLabel(), end = writer.newLabel();
+  Register padding = writer.produce(
+      {.code = Code::Primitive, .from = {a, b, writer.constant(part.size())}, .constant = PaddingPrimitive});
+  writer.jumpUnless(padding, plain);
+  Register decides = writer.constant(static_cast<int64_t>(Padding::Decides));
+  writer.jumpUnless(writer.compute(Op::Equal, ScalarType::integer(), {padding, decides}), ifDifferent);
+  writer.jumpUnless(writer.produce({.code = Code::Thread,
+                                    .from = {writer.constant(1)},
+                                    .constant = static_cast<int64_t>(ThreadPrimitive::Upto),
+                                    .type = ScalarType::integer()}),
+                    ifDifferent);
+  writer.emit({.code = Code::Jump, .target = end});
+  writer.place(plain);
+  writer.jumpUnless(writer.compute(Op::Equal, part.type, {a, b}), ifDifferent);
+  writer.place(end);
+}
+
 void FunctionTranslator::compareAndExchange(AtomicCmpXchgInst &exchange) {
   Parts parts = partsOf(exchange.getNewValOperand()->getType());
   Register pointer = registerOf(exchange.getPointerOperand());
@@ -157,11 +183,11 @@ void FunctionTranslator::compareAndExchange(AtomicCmpXchgInst &exchange) {
   beginAtomic(exchange.getSuccessOrdering() == AtomicOrdering::SequentiallyConsistent ? exchange.getFailureOrdering()
                                                                                       : exchange.getSuccessOrdering());
   for (Part part : parts)
-    results.push_back(writer.load(pointer, part));
+    results.push_back(writer.load(pointer, part, CodeWriter::Needs::Some));
   Register swaps = writer.constant(0);
   Label end = writer.newLabel();
   for (auto [part, old, wanted] : zip(parts, results, expected))
-    writer.jumpUnless(writer.compute(Op::Equal, part.type, {old, wanted}), end);
+    compareBytes(part, old, wanted, end);
   if (exchange.isWeak())
     writer.jumpUnless(writer.compute(Op::Not, ScalarType::boolean(), writer.primitive(ThreadPrimitive::Spurious)), end);
   for (auto [part, value] : zip(parts, given))
@@ -204,14 +230,21 @@ std::optional<Register> FunctionTranslator::updated(AtomicRMWInst &update, Regis
   }
 }
 
+/// Libraries from before C11 store in this way, also to memory that has no value yet.
+static bool onlyStores(const AtomicRMWInst &update) {
+  const auto *mask = dyn_cast<ConstantInt>(update.getValOperand());
+  return update.use_empty() && (update.getOperation() == AtomicRMWInst::Xchg ||
+                                (update.getOperation() == AtomicRMWInst::And && mask && mask->isZero()));
+}
+
 void FunctionTranslator::update(AtomicRMWInst &update) {
   Parts parts = partsOf(update.getType());
   Register pointer = registerOf(update.getPointerOperand());
   Registers given = registersOf(update.getValOperand()), old;
   beginAtomic(update.getOrdering());
   for (Part part : parts)
-    old.push_back(writer.load(pointer, part));
-  if (update.getOperation() != AtomicRMWInst::Xchg) {
+    old.push_back(writer.load(pointer, part, onlyStores(update) ? CodeWriter::Needs::None : CodeWriter::Needs::All));
+  if (update.getOperation() != AtomicRMWInst::Xchg && !onlyStores(update)) {
     std::optional<Register> result = parts.size() == 1 ? updated(update, old[0], given[0]) : std::nullopt;
     if (!result)
       return writer.cutOff("the atomic operation");

@@ -52,7 +52,7 @@ void FunctionTranslator::takeResults(CallBase &call) {
   Registers results;
   for (auto [i, part] : enumerate(partsOf(call.getType()))) {
     Part slot{part.type, 16 * static_cast<int64_t>(i)};
-    results.push_back(writer.load(resultSlots(), slot, /*isCopied=*/true));
+    results.push_back(writer.load(resultSlots(), slot, CodeWriter::Needs::None));
     writer.store(resultSlots(), slot, writer.constant(0));
   }
   define(&call, results);

@@ -86,9 +86,10 @@ Register CodeWriter::moved(Register pointer, int64_t bytes) {
   return bytes ? produce({.code = Code::Member, .from = {pointer}, .constant = bytes}) : pointer;
 }
 
-Register CodeWriter::load(Register pointer, Part part, bool isCopied) {
+Register CodeWriter::load(Register pointer, Part part, Needs needs) {
   return produce({.code = Code::Load,
-                  .isCopied = isCopied,
+                  .isCopied = needs == Needs::None,
+                  .mayHavePadding = needs == Needs::Some,
                   .from = {moved(pointer, part.offset)},
                   .size = part.size(),
                   .type = part.type});

@@ -53,7 +53,9 @@ public:
   Register choose(Register condition, Register ifTrue, Register ifFalse);
   /// The result may reach all of its object, and need not lie within it.
   Register moved(Register pointer, int64_t bytes);
-  Register load(Register pointer, Part part, bool isCopied = false);
+  /// Which of the bytes that are loaded need a value.
+  enum class Needs : uint8_t { All, Some, None };
+  Register load(Register pointer, Part part, Needs needs = Needs::All);
   void store(Register pointer, Part part, Register value);
   Register primitive(ThreadPrimitive which, bytecode::MemoryOrder order = bytecode::MemoryOrder::Sequential);
 

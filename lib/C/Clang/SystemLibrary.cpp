@@ -220,7 +220,10 @@ void __system___atomic_exchange(size_t size, char *p, char *from, char *to) {
 int __are_same_words(void *a, void *b, size_t size) {
   /* A pointer has no bytes that could be compared one by one. */
   if (size % sizeof(long)) return !memcmp(a, b, size);
-  for (size_t i = 0; i < size / sizeof(long); i++) if (((long *)a)[i] != ((long *)b)[i]) return 0;
+  for (long *p = a, *q = b; p < (long *)a + size / sizeof(long); p++, q++) {
+    int padding = __padding(*p, *q, sizeof(long));
+    if (padding ? padding != 1 || __upto(1) : *p != *q) return 0;
+  }
   return 1;
 }
 int __system___atomic_compare_exchange(size_t size, char *p, char *expected, char *from) {

@@ -160,7 +160,9 @@ Value Machine::load(Value pointer, const Instruction &as) {
     return {};
   Value value = read(pointer, static_cast<unsigned>(as.size));
   if (value.kind != Kind::Number && !as.isCopied && lacksValue(value))
-    return readUnset(pointer, as.type, nameOf(factsOf(pointer, /*isAccess=*/false), pointer.offset()));
+    return as.mayHavePadding && value.kind == Kind::Pieces
+               ? value
+               : readUnset(pointer, as.type, nameOf(factsOf(pointer, /*isAccess=*/false), pointer.offset()));
   return typed(value, as);
 }
 

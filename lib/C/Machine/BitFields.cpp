@@ -2,6 +2,7 @@
 //
 // A compiler stores a bit field by loading the bytes around it, masking them and storing them again. The neighbors need
 // not have a value then, and must not get one by that. So these operators also keep track of the bits that have none.
+// A compare-exchange of a struct meets such bits in its padding.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,11 +14,9 @@ using namespace llvm;
 
 namespace tenon::seq::bytecode {
 
-/// The first operand lacks a value in some of its bits. The operator is a conversion, or a mask or a shift by a number.
-Value Machine::computeOnBits(const Instruction &now) {
-  int64_t other = now.op == Op::Convert ? 0 : number(1);
+Machine::Bits Machine::bitsAt(size_t position, unsigned size) {
   Pieces bytes;
-  pieces.split(decide(operand(0)), now.operandType.bytes(), bytes);
+  pieces.split(decide(operand(position)), size, bytes);
   uint64_t known = 0, unset = 0;
   for (auto [i, piece] : enumerate(bytes)) {
     auto bits = static_cast<uint64_t>(piece.whole.bits);
@@ -27,15 +26,30 @@ Value Machine::computeOnBits(const Instruction &now) {
       cut(whyNoNumber(piece.whole));
     unset |= (piece.whole.kind == Kind::Unset ? 0xff : piece.whole.kind == Kind::Partial ? bits >> 8 : 0) << 8 * i;
   }
+  return {known, unset};
+}
 
+/// A value that has no byte at all is left to the comparison, which reports it.
+Padding Machine::comparePadded(unsigned size) {
+  if (!(lacksValue(operand(0)) || lacksValue(operand(1))) || operand(0).kind == Kind::Unset ||
+      operand(1).kind == Kind::Unset)
+    return Padding::None;
+  Bits a = bitsAt(0, size), b = bitsAt(1, size);
+  return (a.known ^ b.known) & ~(a.unset | b.unset) ? Padding::DoesNotMatter : Padding::Decides;
+}
+
+/// The first operand lacks a value in some of its bits. The operator is a conversion, or a mask or a shift by a number.
+Value Machine::computeOnBits(const Instruction &now) {
+  int64_t other = now.op == Op::Convert ? 0 : number(1);
+  Bits given = bitsAt(0, now.operandType.bytes());
   auto apply = [&](Op op, uint64_t bits, int64_t with) {
-    int64_t given = Program::normalize(now.operandType, static_cast<int64_t>(bits));
-    return static_cast<uint64_t>(op == Op::Convert ? given : WordArithmetic::binary(op, now.type, given, with));
+    int64_t left = Program::normalize(now.operandType, static_cast<int64_t>(bits));
+    return static_cast<uint64_t>(op == Op::Convert ? left : WordArithmetic::binary(op, now.type, left, with));
   };
-  known = apply(now.op, known, other);
-  unset = now.op == Op::BitOr ? apply(Op::BitAnd, unset, ~other) : apply(now.op, unset, other);
+  uint64_t known = apply(now.op, given.known, other);
+  uint64_t unset = now.op == Op::BitOr ? apply(Op::BitAnd, given.unset, ~other) : apply(now.op, given.unset, other);
 
-  bytes.clear();
+  Pieces bytes;
   for (unsigned i = 0; i < now.type.bytes(); ++i) {
     auto mask = static_cast<int64_t>(unset >> 8 * i & 0xff), bits = static_cast<int64_t>(known >> 8 * i & 0xff);
     bytes.push_back({mask == 0      ? Value{lowBytes(bits, 1)}

@@ -2,6 +2,7 @@
 
 #include "tenon/C/Machine/Bytecode.h"
 
+#include "tenon/C/Read/CLibraryFaults.h"
 #include "tenon/C/Read/Literals.h"
 #include "tenon/C/Read/ThreadPrimitives.h"
 
@@ -285,6 +286,14 @@ private:
   }
 
   Register callPrimitive(const Expr &node) {
+    if (node.constant == PaddingPrimitive) {
+      Instruction made{.code = Code::Primitive, .constant = node.constant};
+      for (ExprId operand : node.operands) {
+        SaveAndRestore copying(copied, &nodeAt(operand));
+        made.from.push_back(value(operand));
+      }
+      return produce(std::move(made));
+    }
     switch (static_cast<Primitive>(node.constant)) {
     case Primitive::Fill:
       return apply({.code = Code::Fill, .type = node.type}, node.operands);

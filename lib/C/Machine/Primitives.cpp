@@ -73,6 +73,8 @@ Value Machine::primitive(const Instruction &now) {
     return {checksUndefined};
   if (now.constant == IsKnownPrimitive)
     return {1};
+  if (now.constant == PaddingPrimitive)
+    return {static_cast<int64_t>(comparePadded(static_cast<unsigned>(number(2))))};
   if (now.constant >= FirstFaultPrimitive) {
     const LibraryFault &fault = LibraryFaults[now.constant - FirstFaultPrimitive];
     std::string detail = fault.detail;

@@ -59,6 +59,7 @@ std::optional<ExprId> CElaborator::intrinsicCall(const ast::CExpr *expr) {
                      .Case("__write", Meaning(Primitive::Put, ScalarType::integer()))
                      .Case("__is_strict", Meaning(Primitive{IsStrictPrimitive}, ScalarType::integer()))
                      .Case("__is_known", Meaning(Primitive{IsKnownPrimitive}, ScalarType::integer()))
+                     .Case("__padding", Meaning(Primitive{PaddingPrimitive}, ScalarType::integer()))
                      .Default(std::nullopt);
   for (auto [i, fault] : llvm::enumerate(LibraryFaults))
     if (expr->name == fault.name)

@@ -666,7 +666,13 @@ int __thread_swap_real_if(struct T *p, struct T *expected, struct T value, int i
   if (!swaps) *expected = old;
   return swaps;
 }
-struct T __sync_lock_test_and_set(struct T *p, struct T value) { return atomic_exchange(p, value); }
+struct T __sync_lock_test_and_set(struct T *p, struct T value) {
+  /* Libraries from before C11 store with this call or the next, also to memory that has no value yet. */
+  return __is_used() ? atomic_exchange(p, value) : (atomic_store(p, value), value);
+}
+struct T __sync_fetch_and_and(struct T *p, long mask) {
+  return __is_used() || mask ? atomic_fetch_and(p, mask) : (atomic_store(p, 0), 0);
+}
 void __sync_lock_release(struct T *p) { atomic_store(p, 0); }
 void __atomic_load(struct T *p, struct T *to, int order) { *to = atomic_load(p); }
 void __atomic_store(struct T *p, struct T *from, int order) { atomic_store(p, *from); }
@@ -712,7 +718,8 @@ static std::string atomicOperations() {
     // Atomic arithmetic wraps around.
     std::string update = formatv("__begin(); size_t n = *p; struct T now = *p = {0}; __end();", formula);
     defineThrice("struct T", "fetch_" + name, "fetch_" + name, ", long v", update + "return n;");
-    define("struct T", "__sync_fetch_and_" + name, ", long v", update + "return n;");
+    if (name != "and")
+      define("struct T", "__sync_fetch_and_" + name, ", long v", update + "return n;");
     define("struct T", "__sync_" + name + "_and_fetch", ", long v", update + "return now;");
     define("struct T", "__atomic_" + name + "_fetch", ", long v, int order", update + "return now;");
   }

@@ -70,12 +70,13 @@ struct Instruction {
 
   Code code = Code::Move;
   Op op = Op::Constant;
-  bool isChecked = false;   ///< Offset, Member: the result has to stay within its object.
-  bool isWritten = false;   ///< Offset: the program says `+` or `-`, and not an index.
-  bool wraps = false;       ///< Compute: an overflow is defined, as it is for atomics.
-  bool isCopied = false;    ///< Read, Load, Compute: the bits are only copied, so they need not have values.
-  bool isDiscarded = false; ///< Of a call: there need not be a result.
-  bool isFaint = false;     ///< Nothing but the output depends on its result. Only a search finds that out.
+  bool isChecked = false;      ///< Offset, Member: the result has to stay within its object.
+  bool isWritten = false;      ///< Offset: the program says `+` or `-`, and not an index.
+  bool wraps = false;          ///< Compute: an overflow is defined, as it is for atomics.
+  bool isCopied = false;       ///< Read, Load, Compute: the bits are only copied, so they need not have values.
+  bool mayHavePadding = false; ///< Load: some of the bytes need not have values.
+  bool isDiscarded = false;    ///< Of a call: there need not be a result.
+  bool isFaint = false;        ///< Nothing but the output depends on its result. Only a search finds that out.
   MemoryOrder order = MemoryOrder::Sequential; ///< Of the access that a ThreadPrimitive::Begin stands before.
   Register to = None;
   Address target = None;

@@ -14,6 +14,7 @@
 
 #include "tenon/C/Machine/Bytecode.h"
 #include "tenon/C/Machine/Gap.h"
+#include "tenon/C/Read/CLibraryFaults.h"
 
 #include "llvm/ADT/DynamicAPInt.h"
 #include "llvm/ADT/Twine.h"
@@ -187,8 +188,13 @@ private:
   Value computeExactly(const Instruction &now, const llvm::DynamicAPInt &a, const llvm::DynamicAPInt &b);
   Value open(const Instruction &now, Gap::Kind why);
 
-  // Bit fields (BitFields.cpp).
+  // Values of which some bits are missing (BitFields.cpp).
+  struct Bits {
+    uint64_t known = 0, unset = 0;
+  };
+  Bits bitsAt(size_t position, unsigned size);
   Value computeOnBits(const Instruction &now);
+  Padding comparePadded(unsigned size);
 
   // Addresses and identities (Addresses.cpp).
   std::optional<bool> areEqual(Value a, Value b);

@@ -16,8 +16,12 @@ namespace tenon::seq {
 constexpr int64_t IsStrictPrimitive = static_cast<int64_t>(Primitive::Put) + 1;
 /// This one gives 1 if its operand has a single value, which is always so in a run, and in a formula for a constant.
 constexpr int64_t IsKnownPrimitive = IsStrictPrimitive + 1;
+/// (a, b, size) gives how the padding in two values decides whether their bytes are equal, as a Padding. Only what
+/// Clang has read uses it.
+constexpr int64_t PaddingPrimitive = IsKnownPrimitive + 1;
+enum class Padding : uint8_t { None, Decides, DoesNotMatter }; ///< The last says that other bytes differ.
 /// From here on there is one primitive for each of the LibraryFaults.
-constexpr int64_t FirstFaultPrimitive = IsKnownPrimitive + 1;
+constexpr int64_t FirstFaultPrimitive = PaddingPrimitive + 1;
 
 /// The library calls `name`, and its arguments take the places of the `#` in `detail`.
 struct LibraryFault {
