@@ -2,11 +2,17 @@
 
 # Optimizing takes most of the time of the first build, so each target says how much of it pays: 2 where searches
 # spend their time, 1 for other code that runs for each state or each version of a model, and g for the rest, which
-# reads, prints or waits for a solver. docs/benchmarks.md says what each group of flags saves.
+# reads, prints or waits for a solver. The machine for C has 3, since each of its instructions calls many small
+# functions. docs/benchmarks.md says what each group of flags saves.
 function(tenon_optimize target level)
   set(savings)
+  if(EMSCRIPTEN AND level GREATER 2)
+    set(level 2) # The page has to stay small.
+  endif()
   if(TENON_OPTIMIZE_ALL)
-    set(level 2)
+    if(NOT level GREATER 2)
+      set(level 2)
+    endif()
   elseif(level GREATER 1)
     # The processor orders instructions by itself, and the other passes only make the code smaller.
     list(APPEND savings -fno-schedule-insns2 -fno-ipa-icf -fno-tree-tail-merge -fno-crossjumping)

@@ -71,7 +71,7 @@ private:
   llvm::SmallVector<Object, 0> objects;
   size_t globals = 0, pageBytes = 0;
   std::vector<ObjectId> usedGlobals;
-  llvm::DenseMap<int64_t, Stored> others; ///< By the bits of a pointer to their first byte, which has OtherTag.
+  llvm::DenseMap<uint64_t, Stored> others; ///< By the bits of a pointer to their first byte, which has OtherTag.
   std::vector<uint8_t> copiedBytes, copiedTags;
 };
 

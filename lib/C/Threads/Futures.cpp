@@ -26,10 +26,7 @@ uint32_t Futures::pointFor(Point point) {
   return entry->second;
 }
 
-/// Adds a use to the future of a point and of all that lead to it. Returns whether it is new.
-bool Futures::View::spread(uint32_t point, size_t bit) {
-  if (points[point].has(bit))
-    return false;
+void Futures::View::spreadNew(uint32_t point, size_t bit) {
   for (SmallVector<uint32_t> pending{point}; !pending.empty();) {
     Future &next = points[pending.pop_back_val()];
     if (next.has(bit))
@@ -39,7 +36,6 @@ bool Futures::View::spread(uint32_t point, size_t bit) {
     next.future.set(bit);
     append_range(pending, next.predecessors);
   }
-  return true;
 }
 
 /// Each view costs as much as the first. A lock that moves with its thread has none.
@@ -55,9 +51,11 @@ bool Futures::addView(PlaceId lock) {
 /// Whether a join only takes over what is kept about a thread. The end of that thread makes the join possible, but the
 /// two never compete.
 bool Futures::isPartOfJoin(const Step &step, const Use &used) const {
+  if (!step.joinsAny)
+    return false;
   const Place &place = machine.places[used.place];
   bool isLocalVariable = place.object && machine.places.object(place.object).kind != Object::Kind::Global;
-  return step.joinsAny && place.owner && !isLocalVariable && !(used.modes & QuietRead);
+  return place.owner && !isLocalVariable && !(used.modes & QuietRead);
 }
 
 bool Futures::learn(View &view, const Step &step, bool isAlone) {

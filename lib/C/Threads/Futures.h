@@ -68,7 +68,14 @@ private:
     PlaceId lock = None;
     std::vector<Future> points = {};
     llvm::DenseSet<std::pair<Point, Point>> edges = {};
-    bool spread(uint32_t point, size_t bit);
+    /// Adds a use to the future of a point and of all that lead to it. Returns whether it is new.
+    bool spread(uint32_t point, size_t bit) {
+      bool isNew = !points[point].has(bit);
+      if (isNew)
+        spreadNew(point, bit);
+      return isNew;
+    }
+    void spreadNew(uint32_t point, size_t bit);
   };
   uint32_t pointFor(Point point);
   size_t bitOf(PlaceId place, ThreadId user) const;

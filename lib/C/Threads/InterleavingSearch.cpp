@@ -77,10 +77,10 @@ void InterleavingSearch::noteRaces(ArrayRef<Outlook::Race> found, function_ref<s
 /// Looks at a state, and describes what is wrong with it. Returns false if the steps so far have been too long or too
 /// vague.
 bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::vector<Turn>()> path) {
+  ++examinedStates;
   if (machine.isSymmetric) {
     kinds = sorter.kindsIn(state);
     twins = twinsAmong(kinds);
-    ++examinedStates;
     statesWithTwins += any_of(llvm::seq<ThreadId>(twins.size()),
                               [&](ThreadId thread) { return twins[thread] && machine.isAlive(state, thread); });
   }

@@ -45,7 +45,9 @@ public:
   void reopen();
   /// Whether the search is complete, and would have found a thread that is stuck.
   bool knowsStuck() const { return isComplete && hasGraph && !machine.hasGuessed && !machine.gap; }
-  /// The share of the states so far that have had equal living threads.
+  /// So many have been examined since the machine has last changed.
+  uint64_t statesSoFar() const { return examinedStates; }
+  /// The share of them that have had equal living threads.
   double shareOfTwins() const { return double(statesWithTwins) / double(std::max<uint64_t>(examinedStates, 1)); }
 
   bool wantsFault = true, wantsRace = true, wantsDeadlock = true, wantsStuck = false;

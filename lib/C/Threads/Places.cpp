@@ -136,7 +136,7 @@ PlaceId Places::existing(Value pointer) const {
   return None;
 }
 
-PlaceId Places::covering(Value pointer, int64_t most) {
+PlaceId Places::findOrAdd(Value pointer, int64_t most) {
   if (PlaceId found = existing(pointer); found != None)
     return found;
   int64_t grain = families[objects[pointer.object()].family].grain;
@@ -166,6 +166,7 @@ std::optional<std::pair<int64_t, int64_t>> Places::extentAround(Value pointer) c
 }
 
 void Places::divide(ObjectId id, int64_t offset) {
+  std::ranges::fill(recents, Recent());
   uint32_t family = objects[id].family;
   families[family].grain = std::gcd(families[family].grain, offset);
   for (auto [member, object] : enumerate(objects)) {

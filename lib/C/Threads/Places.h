@@ -107,7 +107,12 @@ public:
 
   /// The place that has the byte at a pointer. If there is none yet, a new one begins there, with at most so many
   /// bytes.
-  PlaceId covering(Value pointer, int64_t most);
+  PlaceId covering(Value pointer, int64_t most) {
+    Recent &recent = recents[static_cast<uint64_t>(pointer.bits) * 0x9e3779b97f4a7c15U >> (64 - RecentBits)];
+    if (recent.byte != pointer.bits)
+      recent = {pointer.bits, findOrAdd(pointer, most)};
+    return recent.place;
+  }
   /// Where the place of a byte begins and ends, or else the scalar that the object's type has there, if any.
   std::optional<std::pair<int64_t, int64_t>> extentAround(Value pointer) const;
   /// Forgets the places of a family, and sees to it that no new one reaches over this offset. All states are then void.
@@ -146,7 +151,15 @@ private:
     int64_t grain = WidestValue; ///< No place reaches over a multiple of this.
   };
 
+  /// Nearly all accesses of a search go to the same few bytes, whose places are kept at hand.
+  static constexpr unsigned RecentBits = 9;
+  struct Recent {
+    int64_t byte = 0; ///< The bits of a pointer to it.
+    PlaceId place = None;
+  };
+
   ObjectId find(Object wanted);
+  PlaceId findOrAdd(Value pointer, int64_t most);
   PlaceId add(Place place, uint32_t depth, int64_t offsetInRole);
   PlaceId addOwn(ThreadId thread, Own which);
   PlaceId addBytes(Value pointer, unsigned size);
@@ -162,7 +175,9 @@ private:
   std::vector<Family> families; ///< Those of the variables come first.
   llvm::DenseMap<std::tuple<TypeId, int64_t, int64_t, Address>, uint32_t> familyIds;
   llvm::DenseMap<std::tuple<ThreadId, uint32_t, uint32_t>, ObjectId> objectIds;
-  llvm::DenseMap<int64_t, PlaceId> placeIds; ///< By the bits of a pointer to their first byte.
+  /// By the bits of a pointer to their first byte. The hash of a signed key would leave out the object.
+  llvm::DenseMap<uint64_t, PlaceId> placeIds;
+  std::vector<Recent> recents = std::vector<Recent>(1 << RecentBits);
   llvm::DenseMap<std::pair<unsigned, uint32_t>, PlaceId> sharedIds;
   llvm::DenseMap<std::tuple<uint32_t, uint32_t, int64_t>, uint32_t> roles;
   uint32_t roleCount = 0;

@@ -29,6 +29,7 @@ public:
 private:
   static constexpr double FewTwins = 0.1;
   bool saves() const { return machine.isSymmetric ? search.shareOfTwins() >= FewTwins : machine.hasIgnored; }
+  bool isFutile() const;
   void settle(InterleavingSearch &exact, Proofs &proofs);
 
   const StepMachine &exactMachine;
@@ -58,15 +59,22 @@ void CoarseSearch::settle(InterleavingSearch &exact, Proofs &proofs) {
   }
 }
 
+bool CoarseSearch::isFutile() const {
+  constexpr uint64_t SampleOfNumbers = 2'000, SampleOfTwins = 300;
+  return !saves() &&
+         (machine.isSymmetric ? search.statistics.states > SampleOfTwins : search.statesSoFar() > SampleOfNumbers);
+}
+
 bool CoarseSearch::takeTurn(Work work, InterleavingSearch &exact, Proofs &proofs) {
-  constexpr uint64_t ManyStates = 10'000, SampleOfTwins = 300;
+  constexpr Work Parts = 4;
   // What has led to a gap is likely to be tested, so then only the coarsest search is left for safety.
   bool mayKeepDoubts = machine.precision == Precision::Tested || exactMachine.gap;
   search.wantsFault = exact.wantsFault && !exact.fault && (mayKeepDoubts || !machine.mayHideFault());
   search.wantsRace = exact.wantsRace && !exact.race;
   search.wantsDeadlock = exact.wantsDeadlock && !exact.deadlock && !machine.mayHideDeadlock;
   search.wantsStuck = exact.wantsStuck && !exact.deadlock && !machine.hasGuessed;
-  search.advance(work);
+  for (Work part = 0; part < Parts && !search.isOver() && (machine.isSymmetric || !isFutile()); ++part)
+    search.advance(work / Parts);
   hasObjection = (search.fault && !exact.fault) || (search.race && !exact.race) || (search.deadlock && !exact.deadlock);
   if (search.isComplete && !machine.gap) {
     settle(exact, proofs);
@@ -76,7 +84,7 @@ bool CoarseSearch::takeTurn(Work work, InterleavingSearch &exact, Proofs &proofs
     if (machine.hasRefined)
       search.reopen();
   }
-  return search.isOver() || (!saves() && search.statistics.states > (machine.isSymmetric ? SampleOfTwins : ManyStates));
+  return search.isOver() || isFutile();
 }
 
 Proofs searchInTurns(InterleavingSearch &exact, const StepMachine &machine, const SourceMgr &sources,

@@ -115,7 +115,15 @@ Word StateStore::row(ArrayRef<Word> items) {
   return hasItems(cells[link], items) ? cells[link] : rowByHash(items);
 }
 
-Word StateStore::at(Word state, PlaceId place) const {
+void StateStore::focusOn(Word state) {
+  compare(std::exchange(focused, state), state, [&](PlaceId place, Word, Word now) {
+    if (place >= focusedValues.size())
+      focusedValues.resize(place + 1);
+    focusedValues[place] = now;
+  });
+}
+
+Word StateStore::lookUp(Word state, PlaceId place) const {
   unsigned bits = FanBits;
   for (; place >> bits; bits += FanBits)
     place -= 1U << bits;
@@ -140,12 +148,15 @@ Word StateStore::withBelow(Word tree, unsigned bits, PlaceId first, ArrayRef<Cha
   if (!isNextBelow())
     return tree;
   std::array<Word, Fan> items = branchesOf(tree);
+  bool hasChanged = false;
   for (unsigned inner = bits - FanBits; isNextBelow();) {
     PlaceId position = (changes.front().first - first) >> inner;
+    Word old = items[position];
     items[position] = inner ? withBelow(items[position], inner, first + (position << inner), changes)
                             : std::exchange(changes, changes.drop_front()).front().second;
+    hasChanged |= items[position] != old;
   }
-  return row(items);
+  return hasChanged ? row(items) : tree;
 }
 
 Word StateStore::with(Word state, ArrayRef<Change> changes) {

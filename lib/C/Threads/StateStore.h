@@ -63,8 +63,14 @@ public:
     return {cells.data() + (word >> 2) + HeaderSize, cells[(word >> 2) + Length]};
   }
 
-  /// This and with() take time logarithmic in the number of each place.
-  Word at(Word state, PlaceId place) const;
+  /// This and with() take time logarithmic in the number of each place, unless the state has the focus.
+  Word at(Word state, PlaceId place) const {
+    if (state != focused)
+      return lookUp(state, place);
+    return place < focusedValues.size() ? focusedValues[place] : 0;
+  }
+  /// Takes time for the places in which the state differs from the last one that has had the focus.
+  void focusOn(Word state);
   using Change = std::pair<PlaceId, Word>;
   /// The changes are sorted by their places.
   Word with(Word state, llvm::ArrayRef<Change> changes);
@@ -92,6 +98,7 @@ private:
 
   Traits traitsOf(Value value) const;
   Word box(Value value);
+  Word lookUp(Word state, PlaceId place) const;
   Word itemOf(Word word, size_t position) const {
     return position < itemsOf(word).size() ? itemsOf(word)[position] : 0;
   }
@@ -106,9 +113,11 @@ private:
   LargeTable<Word> cells = LargeTable<Word>(HeaderSize);
   LargeTable<Slot> slots = LargeTable<Slot>(1024);
   size_t usedSlots = 0;
+  Word focused = 0;
+  std::vector<Word> focusedValues; ///< By place.
   std::vector<Value> boxes;
   std::vector<Traits> traitsOfBoxes;
-  llvm::DenseMap<std::pair<int64_t, uint64_t>, Word> boxed;
+  llvm::DenseMap<std::pair<uint64_t, uint64_t>, Word> boxed;
   std::function<bool(ObjectId)> belongsToThread;
 };
 

@@ -8,8 +8,7 @@ namespace tenon::seq::threads {
 
 void StepCache::moveTo(Word next) {
   ++moves;
-  values.resize(machine.places.size());
-  machine.store.compare(current, next, [&](PlaceId place, Word, Word now) { values[place] = now; });
+  machine.store.focusOn(next);
   current = next;
   threads.resize(machine.places.lastThread() + 1);
 }

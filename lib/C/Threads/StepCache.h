@@ -41,14 +41,13 @@ private:
     Entry *large = nullptr; ///< Only one may take much memory.
   };
 
-  Word valueAt(PlaceId place) const { return place < values.size() ? values[place] : 0; }
+  Word valueAt(PlaceId place) const { return machine.store.at(current, place); }
   bool fits(Entry &entry) const;
   void run(ThreadId thread, Entry &entry);
 
   StepMachine &machine;
   std::deque<Thread> threads;
   Word current = 0;
-  std::vector<Word> values; ///< Of that state, by place.
   uint64_t moves = 0;
 };
 

@@ -34,10 +34,12 @@ void StepMachine::keepDoubts() {
 
 void StepMachine::restart() {
   refinements += hasRefined;
-  if (hasRefined)
+  if (hasRefined) {
     ignored.forgetDoubts();
+    hasIgnored = false;
+  }
 
-  hasIgnored = hasRefined = hasGuessed = hasUncheckedInput = mayHideDeadlock = false;
+  hasRefined = hasGuessed = hasUncheckedInput = mayHideDeadlock = false;
 }
 
 size_t StepMachine::mostEqualThreads() const {

@@ -147,10 +147,21 @@ private:
   void stop(Stop why) override;
 
   // Memory (StepMemory.cpp).
-  Word fetch(PlaceId place);
-  Use *findUse(PlaceId place);
+  /// A step reads the state only through this, or else notes that it sees all.
+  Word fetch(PlaceId place) { return step->givens.emplace_back(place, store.at(step->base, place)).second; }
+  Use *findUse(PlaceId place) {
+    size_t position = place < useOfPlace.size() ? useOfPlace[place] : None;
+    return position < step->uses.size() && step->uses[position].place == place ? &step->uses[position] : nullptr;
+  }
+  Use &addUse(PlaceId place);
   Value peek(PlaceId place);
-  Use &useOf(PlaceId place, Mode mode);
+  /// The result lasts until the next call.
+  Use &useOf(PlaceId place, Mode mode) {
+    Use *known = findUse(place), &used = known ? *known : addUse(place);
+    used.isThroughArgument = followedArgument && used.isThroughArgument && isReachedByArgument(place);
+    used.modes |= mode;
+    return used;
+  }
   Value &use(PlaceId place, Mode mode) { return useOf(place, mode).value; }
   Value &access(PlaceId place, bool isWrite);
   void refuseSecondRacyValue();
@@ -278,8 +289,8 @@ private:
   const FunctionId acquisition;      ///< The function that takes a deferred lock, or None if none is deferred.
   std::optional<Value> deferredLock; ///< The thread has gone on without it in this step.
   // These two are by the bits of the address of a condition variable.
-  llvm::DenseMap<int64_t, Value> mutexOfSleepers;   ///< It is that of the first.
-  llvm::DenseMap<int64_t, uint64_t> kindOfSleepers; ///< It is 0 if they have differed.
+  llvm::DenseMap<uint64_t, Value> mutexOfSleepers;   ///< It is that of the first.
+  llvm::DenseMap<uint64_t, uint64_t> kindOfSleepers; ///< It is 0 if they have differed.
   bool mayPreferSleepers = false;
   bool changesOthers = false; ///< A thread has changed what another one owns, without having its name.
   ObjectId newest = 0;        ///< This step has just made it, and has not written to it.

@@ -6,33 +6,16 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-/// A step reads the state only through this, or else notes that it sees all.
-Word StepMachine::fetch(PlaceId place) {
-  return step->givens.emplace_back(place, store.at(step->base, place)).second;
-}
-
-Use *StepMachine::findUse(PlaceId place) {
-  uint32_t position = place < useOfPlace.size() ? useOfPlace[place] : None;
-  return position < step->uses.size() && step->uses[position].place == place ? &step->uses[position] : nullptr;
-}
-
 Value StepMachine::peek(PlaceId place) {
   const Use *used = findUse(place);
   return used ? used->value : store.decode(fetch(place));
 }
 
-/// The result lasts until the next call.
-Use &StepMachine::useOf(PlaceId place, Mode mode) {
-  Use *used = findUse(place);
-  if (!used) {
-    if (place >= useOfPlace.size())
-      useOfPlace.resize(places.size());
-    useOfPlace[place] = static_cast<uint32_t>(step->uses.size());
-    used = &step->uses.emplace_back(Use{place, 0, true, store.decode(fetch(place))});
-  }
-  used->isThroughArgument = used->isThroughArgument && followedArgument && isReachedByArgument(place);
-  used->modes |= mode;
-  return *used;
+Use &StepMachine::addUse(PlaceId place) {
+  if (place >= useOfPlace.size())
+    useOfPlace.resize(places.size());
+  useOfPlace[place] = static_cast<uint32_t>(step->uses.size());
+  return step->uses.emplace_back(Use{place, 0, true, store.decode(fetch(place))});
 }
 
 Value &StepMachine::access(PlaceId place, bool isWrite) {
@@ -197,7 +180,7 @@ Value StepMachine::declare(const Instruction &now, int64_t bytes) {
 }
 
 void StepMachine::replaceEverywhere(StateStore::Traits traits, function_ref<Value(Value)> replacement) {
-  auto replace = [&](Value value) { return pieces.rewrite(value, replacement); };
+  auto replace = [&](Value value) { return value.kind <= Kind::Number ? value : pieces.rewrite(value, replacement); };
   step->seesAll = true;
   Word old = std::exchange(step->base, store.rewrite(step->base, traits, replace));
   if (mayPreferSleepers)
