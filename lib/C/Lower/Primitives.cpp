@@ -80,6 +80,7 @@ void Translator::fill(const Expr &node, const Value &to, const ExprRef &byte, co
     return writer.decline("the filling of memory with a byte that is not constant");
   pointers.checkSpan(to, scalarPointee(program, node), count, /*isWrite=*/true);
   pointers.checkRow(to, node.type.pointee, count);
+  checkNoWaiters(to, count);
   Flow whole = pointers.fillWhole(to, *known, count);
   forEachCell(node, count, ir::truth(true), [&](const ExprRef &cell, ScalarType type) {
     pointers.checkSpan(movedBy(to, cell), type, number(1), /*isWrite=*/true);
@@ -96,6 +97,7 @@ void Translator::copy(const Expr &node, const Value &to, const Value &from, cons
   checkBoth(number(0), scalarPointee(program, node), count);
   for (const Value &pointer : {to, from})
     pointers.checkRow(pointer, node.type.pointee, count);
+  checkNoWaiters(to, count);
   bool mayOverlap = llvm::any_of(to.targets, [&](int64_t target) { return from.targets.contains(target); });
   ExprRef goesUp = mayOverlap ? isLess(to.expr, from.expr) : ir::truth(true);
   forEachCell(node, count, goesUp, [&](const ExprRef &cell, ScalarType type) {

@@ -39,6 +39,7 @@ void Translator::sleep(const Value &object, const Value &mutex) {
   std::optional<int64_t> place = knownValueOf(object.expr), lock = knownValueOf(mutex.expr);
   if (lock == 0)
     return writer.decline("the barrier");
+  findings.hasGrown |= place && lock && !findings.mutexes.contains(*place);
   if (!place || !lock || findings.mutexes.try_emplace(*place, *lock).first->second != *lock)
     return writer.decline("the wait with a varying condition variable or mutex");
   // Only the search sees whether one ends its life before a thread that is woken has left it.
@@ -54,6 +55,15 @@ ExprRef Translator::hasSleepers(const Value &object) {
   for (Slot &place : llvm::make_second_range(findings.restingPlaces))
     any = orOf(any, isEqual(slots.read(place), object.expr));
   return any;
+}
+
+/// No condition variable may be overwritten while a thread is within a wait for it.
+void Translator::checkNoWaiters(const Value &to, const ExprRef &count) {
+  for (int64_t place : llvm::make_first_range(findings.mutexes))
+    if (options.checkUndefined && to.targets.contains(objectOf(place))) {
+      ExprRef isCovered = andOf(isAtMost(to.expr, number(place)), isLess(number(place), sumOf(to.expr, count)));
+      writer.check(notOf(andOf(isCovered, hasSleepers({number(place)}))));
+    }
 }
 
 Value Translator::callThrough(const Expr &node, llvm::ArrayRef<Value> operands) {

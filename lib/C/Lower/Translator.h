@@ -110,6 +110,7 @@ private:
   Slot &restingPlace();
   void sleep(const Value &object, const Value &mutex);
   ExprRef hasSleepers(const Value &object);
+  void checkNoWaiters(const Value &to, const ExprRef &count);
   Value threadPrimitive(const Expr &node);
 
   const Program &program;

@@ -28,12 +28,15 @@ std::string describeGap(const Gap &gap, const std::string &at) {
   case Kind::Library:
     return "the call" + at +
            " has arguments outside the subset of C, or exceeds the 65,535 characters of `tenon_output`";
+  case Kind::Races:
+    return "threads race for several parts of what is accessed at once" + at + "; fix these races first";
   case Kind::Section:
     return "the atomic section" + at + " has too many rounds or choices";
   case Kind::Width:
     return "too many numbers" + at + " need more than 64 bits";
   case Kind::Result:
-    return "the result of a thread is needed" + at + ", but its function returns nothing, or another type";
+    return "the result of a thread is needed" + at +
+           ", and its function returns nothing, or another type than `void *`";
   case Kind::Size:
     return "the block that is allocated" + at + " has more than 2^28 values, so only its failure was checked";
   case Kind::Lacking:

@@ -79,7 +79,7 @@ struct Place {
   bool isRacy = false;          ///< Two threads have raced for it, so that each access ends a step.
   bool isHidden = false;        ///< It is a part of a lock or the like, or a variable of the library.
   bool isVisited = false;       ///< A thread has used it that does not own it.
-  bool countsSleepers = false;  ///< It has done so for a condition variable, in a proof that prefers sleepers.
+  bool countsSleepers = false;  ///< A proof that prefers sleepers has seen one at this condition variable.
   ThreadId owner = 0;           ///< It is a part of this thread, and goes with it when threads are exchanged.
   uint32_t role = 0;            ///< The places of different owners have one role if they correspond to each other.
   Value initial = {};           ///< What it holds at the start, in a global or thread-local variable.

@@ -18,7 +18,7 @@ StepMachine::StepMachine(const Program &program, const ThreadOptions &options, P
   checksUndefined = options.checkUndefined;
   checksBounds = options.checkUndefined || options.checkBounds;
   allowsSpurious = isSymmetric && options.hasSpurious;
-  mayPreferSleepers = allowsSpurious && acquisition != None;
+  mayPreferSleepers = allowsSpurious && acquisition != None && checksUndefined;
   isLazy = precision != Precision::Exact;
   if (precision == Precision::Exact)
     ignored.keepDoubts();
@@ -38,7 +38,6 @@ void StepMachine::restart() {
     ignored.forgetDoubts();
     hasIgnored = false;
   }
-
   hasRefined = hasGuessed = hasUncheckedInput = mayHideDeadlock = false;
 }
 

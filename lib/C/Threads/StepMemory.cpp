@@ -57,7 +57,7 @@ Value StepMachine::blankOf(PlaceId id) {
 void StepMachine::refuseSecondRacyValue() {
   if (isOver && !atomicDepth &&
       any_of(step->racyAccesses, [&](const RacyAccess &made) { return places[made.place].offset != Place::Life; }))
-    cut(Gap::Kind::Library);
+    cut(Gap::Kind::Races);
 }
 
 Value StepMachine::read(Value pointer, unsigned size) {

@@ -2,10 +2,12 @@
 //
 // A thread that sleeps before its deferred lock (StepDeferral.cpp) can do all that one can do which is awake there,
 // since a wait may end without a signal. It may also use up a signal, but it could have woken before. So a search that
-// has the state with the sleeper needs no other.
+// has the state with the sleeper needs no other. Only a misuse tells the two apart, such as to destroy what it sleeps
+// at. So all this ends at the first fault, and is not done where misuses are ignored.
 //
 // For that reason a broadcast may come before the waits and signals of other threads. All whom it wakes then would
-// also be awake after a later one, and those who fall asleep in between are only more sleepers.
+// also be awake after a later one, and those who fall asleep in between are only more sleepers, provided that
+// all wait with one mutex.
 //
 // A signal that comes early may wake another thread than a later one would. That makes no difference if all threads
 // that ever sleep there are equal, because then only their number counts. The search checks this, and starts again if
@@ -45,23 +47,30 @@ bool StepMachine::addsSleepers(Word more, Word fewer) {
   return fits && all_of(make_second_range(unexplained), [](int64_t count) { return count == 0; });
 }
 
-/// To wait with a second mutex is an error only while the first sleeper is there, so no signal may come before that.
+/// To wait with another mutex than a sleeper is an error, which an early signal would hide. So the search starts again
+/// without these once it has seen a second mutex there, or one that moves with its thread.
 void StepMachine::noteSleep(Value object, Value mutex) {
   if (!mayPreferSleepers)
     return;
   places[places.covering(object, sizeof(int32_t))].countsSleepers = true;
-  Value first = mutexOfSleepers.try_emplace(object.bits, mutex).first->second;
-  if (first == mutex && !(store.traitsOf(store.encode(mutex)) & StateStore::ThreadTrait))
-    noteCounting(object, Step::Counting::SleepsOrWakes);
+  noteCounting(object, Step::Counting::SleepsOrWakes);
+  std::optional<Value> &known = mutexOfSleepers.try_emplace(object.bits, mutex).first->second;
+  if (known && (known != mutex || store.traitsOf(store.encode(mutex)) & StateStore::ThreadTrait)) {
+    known.reset();
+    refine();
+  }
 }
 
-/// Only a deferred wait counts, and so a signal comes before no wait with a deadline, and none at a barrier or futex.
+/// A sleep at a barrier or futex is no counting step, and neither is the end of a wait that has not been deferred, such
+/// as one with a deadline. So no signal comes early where a thread may take such a step.
 void StepMachine::noteWaking(Value object, Waking waking) {
   if (!mayPreferSleepers || (waking == Waking::Self && running->function != acquisition))
     return;
-  auto known = kindOfSleepers.find(object.bits);
-  bool areEqual = !changesOthers && (known == kindOfSleepers.end() || known->second);
-  bool isEarly = waking == Waking::All || (waking == Waking::One && areEqual);
+  auto mutex = mutexOfSleepers.find(object.bits);
+  auto kind = kindOfSleepers.find(object.bits);
+  bool haveOneMutex = mutex == mutexOfSleepers.end() || mutex->second;
+  bool areEqual = !changesOthers && (kind == kindOfSleepers.end() || kind->second);
+  bool isEarly = haveOneMutex && (waking == Waking::All || (waking == Waking::One && areEqual));
   noteCounting(object, isEarly ? Step::Counting::SignalsEarly : Step::Counting::SleepsOrWakes);
 }
 

@@ -99,12 +99,16 @@ SmallVector<ThreadId> StepMachine::sleepersAt(Value object) {
   return sleepers;
 }
 
+/// A caller that finds a sleeper depends on all that wakes this one. One that finds none writes the object, and so
+/// depends on all who would fall asleep.
 bool StepMachine::isSleptAtOrWith(Value object) {
   for (ThreadId thread = 1; thread <= places.lastThread(); ++thread)
-    if (Value mutex = use(places.own(thread, Own::RestMutex), Peeks);
-        mutex.kind == Kind::Pointer && mutex.bits == object.bits)
-      return true;
-  return !sleepersAt(object).empty();
+    for (Own which : {Own::Rest, Own::RestMutex})
+      if (Value held = use(places.own(thread, which), Peeks); held.kind == Kind::Pointer && held.bits == object.bits) {
+        use(places.own(thread, Own::Rest), QuietRead);
+        return true;
+      }
+  return false;
 }
 
 bool StepMachine::sleep() {

@@ -20,6 +20,7 @@ struct Gap {
     Time,
     Bytes, ///< Of a `long double` or a mathematical integer.
     Library,
+    Races, ///< One instruction has several values that threads race for.
     Section,
     Width,
     Result,  ///< A function has returned nothing, or another type than its caller takes.

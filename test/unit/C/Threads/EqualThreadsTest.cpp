@@ -342,6 +342,27 @@ TEST(EqualThreadsTest, ASecondMutexComesBeforeTheBroadcast) {
     })");
 }
 
+TEST(EqualThreadsTest, TheFirstMutexComesBackBeforeTheBroadcast) {
+  expectNoProofOfBug(R"(
+    pthread_cond_t c;
+    void waitWith(pthread_mutex_t *lock) {
+      pthread_mutex_lock(lock); sem_post(&s); pthread_cond_wait(&c, lock); pthread_mutex_unlock(lock);
+    }
+    void *first(void *id) { waitWith(&m); return 0; }
+    void *second(void *id) { waitWith(&copy); return 0; }
+    void *late(void *id) { sem_wait(&go); waitWith(&m); return 0; }
+    int main(void) {
+      sem_init(&s, 0, 0); sem_init(&go, 0, 0);
+      pthread_create(&t[0], 0, first, 0);
+      sem_wait(&s); pthread_mutex_lock(&m); pthread_cond_broadcast(&c); pthread_mutex_unlock(&m);
+      pthread_join(t[0], 0);
+      pthread_create(&t[1], 0, second, 0); pthread_create(&t[2], 0, late, 0);
+      sem_wait(&s); pthread_mutex_lock(&copy); pthread_mutex_unlock(&copy);
+      sem_post(&go); pthread_cond_broadcast(&c);
+      pthread_join(t[1], 0);
+    })");
+}
+
 TEST(EqualThreadsTest, AJoinFreesAnIdentityThatTheStateNames) {
   CFrontend frontend;
   frontend.parseText(R"(
