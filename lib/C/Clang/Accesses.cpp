@@ -40,12 +40,24 @@ FunctionTranslator::Target FunctionTranslator::targetOf(llvm::Value *pointer) {
   return {target.type, target.byte + constant.getSExtValue()};
 }
 
+/// The scalar type that the source declares where a pointer leads, if it has the size of the access. Otherwise null.
+const DIType *FunctionTranslator::declaredTypeAt(llvm::Value *pointer, Type *accessed) {
+  Target target = targetOf(pointer);
+  const DIType *type = DebugTypes::scalarAt(target.type, target.byte);
+  return type && type->getSizeInBits() == whole.layout.getTypeAllocSizeInBits(accessed) ? type : nullptr;
+}
+
 /// The type that the source gives to what has been loaded, or null.
 const DIType *FunctionTranslator::declaredTypeOf(llvm::Value *value) {
   auto *load = dyn_cast<LoadInst>(value);
-  Target target = load ? targetOf(load->getPointerOperand()) : Target();
-  const DIType *type = DebugTypes::scalarAt(target.type, target.byte);
-  return type && type->getSizeInBits() == whole.layout.getTypeAllocSizeInBits(load->getType()) ? type : nullptr;
+  return load ? declaredTypeAt(load->getPointerOperand(), load->getType()) : nullptr;
+}
+
+/// Whether this is a compare-exchange that may be of a struct, which Clang takes as a number.
+bool FunctionTranslator::mayExchangePadding(User *user) {
+  auto *exchange = dyn_cast<AtomicCmpXchgInst>(user);
+  Type *type = exchange ? exchange->getNewValOperand()->getType() : nullptr;
+  return type && type->isIntegerTy() && !declaredTypeAt(exchange->getPointerOperand(), type);
 }
 
 /// Whether what is loaded need not have a value. Clang passes a small struct as a number, with its padding and with the
@@ -111,14 +123,12 @@ void FunctionTranslator::load(LoadInst &load) {
   bool isGuard = load.getPointerOperand()->stripPointerCasts()->getName().starts_with("_ZGV");
   if (load.isAtomic())
     beginAtomic(isGuard ? AtomicOrdering::SequentiallyConsistent : load.getOrdering());
-  bool isExchanged = all_of(load.users(), [](const User *user) { return isa<AtomicCmpXchgInst>(user); });
+  bool mayHavePadding =
+      !load.getType()->isPointerTy() && all_of(load.users(), [&](User *user) { return mayExchangePadding(user); });
   using Needs = CodeWriter::Needs;
   Registers loaded;
   for (Part part : parts)
-    loaded.push_back(writer.load(pointer, part,
-                                 isCopied                                        ? Needs::None
-                                 : isExchanged && !load.getType()->isPointerTy() ? Needs::Some
-                                                                                 : Needs::All));
+    loaded.push_back(writer.load(pointer, part, isCopied ? Needs::None : mayHavePadding ? Needs::Some : Needs::All));
   if (load.isAtomic())
     writer.primitive(ThreadPrimitive::End);
   define(&load, loaded);
@@ -183,7 +193,8 @@ void FunctionTranslator::compareAndExchange(AtomicCmpXchgInst &exchange) {
   beginAtomic(exchange.getSuccessOrdering() == AtomicOrdering::SequentiallyConsistent ? exchange.getFailureOrdering()
                                                                                       : exchange.getSuccessOrdering());
   for (Part part : parts)
-    results.push_back(writer.load(pointer, part, CodeWriter::Needs::Some));
+    results.push_back(
+        writer.load(pointer, part, mayExchangePadding(&exchange) ? CodeWriter::Needs::Some : CodeWriter::Needs::All));
   Register swaps = writer.constant(0);
   Label end = writer.newLabel();
   for (auto [part, old, wanted] : zip(parts, results, expected))
@@ -233,8 +244,9 @@ std::optional<Register> FunctionTranslator::updated(AtomicRMWInst &update, Regis
 /// Libraries from before C11 store in this way, also to memory that has no value yet.
 static bool onlyStores(const AtomicRMWInst &update) {
   const auto *mask = dyn_cast<ConstantInt>(update.getValOperand());
-  return update.use_empty() && (update.getOperation() == AtomicRMWInst::Xchg ||
-                                (update.getOperation() == AtomicRMWInst::And && mask && mask->isZero()));
+  bool isUnused = all_of(update.users(), [](const User *user) { return isa<IntToPtrInst>(user) && user->use_empty(); });
+  return isUnused && (update.getOperation() == AtomicRMWInst::Xchg ||
+                      (update.getOperation() == AtomicRMWInst::And && mask && mask->isZero()));
 }
 
 void FunctionTranslator::update(AtomicRMWInst &update) {

@@ -76,7 +76,9 @@ private:
 
   // Memory (Accesses.cpp).
   Target targetOf(llvm::Value *pointer);
+  const llvm::DIType *declaredTypeAt(llvm::Value *pointer, llvm::Type *accessed);
   const llvm::DIType *declaredTypeOf(llvm::Value *value);
+  bool mayExchangePadding(llvm::User *user);
   bool isOnlyCopied(llvm::LoadInst &load);
   bool isMissing(llvm::Value *pointer);
   void beginAtomic(llvm::AtomicOrdering order);

@@ -217,12 +217,15 @@ void __system___atomic_exchange(size_t size, char *p, char *from, char *to) {
   __begin(); memmove(held, p, size); memmove(p, given, size); __end();
   memmove(to, held, size);
 }
-int __are_same_words(void *a, void *b, size_t size) {
-  /* A pointer has no bytes that could be compared one by one. */
-  if (size % sizeof(long)) return !memcmp(a, b, size);
-  for (long *p = a, *q = b; p < (long *)a + size / sizeof(long); p++, q++) {
-    int padding = __padding(*p, *q, sizeof(long));
-    if (padding ? padding != 1 || __upto(1) : *p != *q) return 0;
+int __are_same_words(char *a, char *b, size_t size) {
+  /* Any byte but the first may be padding. A pointer has no bytes that could be compared one by one. */
+  for (char *end = a + size, *first = a; a < end;) {
+    int is_word = end - a >= sizeof(long);
+    int padding = is_word ? __padding(*(long *)a, *(long *)b, sizeof(long)) : __padding(*a, *b, 1);
+    if (padding && a == first && *a != *b) return 0;
+    if (padding ? padding != 1 || __upto(1) : is_word ? *(long *)a != *(long *)b : *a != *b) return 0;
+    a += is_word ? sizeof(long) : 1;
+    b += is_word ? sizeof(long) : 1;
   }
   return 1;
 }

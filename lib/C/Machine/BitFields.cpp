@@ -29,10 +29,8 @@ Machine::Bits Machine::bitsAt(size_t position, unsigned size) {
   return {known, unset};
 }
 
-/// A value that has no byte at all is left to the comparison, which reports it.
 Padding Machine::comparePadded(unsigned size) {
-  if (!(lacksValue(operand(0)) || lacksValue(operand(1))) || operand(0).kind == Kind::Unset ||
-      operand(1).kind == Kind::Unset)
+  if (!lacksValue(operand(0)) && !lacksValue(operand(1)))
     return Padding::None;
   Bits a = bitsAt(0, size), b = bitsAt(1, size);
   return (a.known ^ b.known) & ~(a.unset | b.unset) ? Padding::DoesNotMatter : Padding::Decides;

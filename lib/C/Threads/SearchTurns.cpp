@@ -28,7 +28,9 @@ public:
 
 private:
   static constexpr double FewTwins = 0.1;
-  bool saves() const { return machine.isSymmetric ? search.shareOfTwins() >= FewTwins : machine.hasIgnored; }
+  bool saves() const {
+    return machine.isSymmetric ? search.shareOfTwins() >= FewTwins : machine.hasIgnored || exactMachine.gap;
+  }
   bool isFutile() const;
   void settle(InterleavingSearch &exact, Proofs &proofs);
 

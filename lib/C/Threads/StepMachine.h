@@ -264,6 +264,8 @@ private:
   // States with more sleepers (StepSleepers.cpp).
   bool standsBeforeLock(Word frames) const;
   void noteSleep(Value object, Value mutex);
+  void noteLookAtSleepers(Value object);
+  void noteUnusualWaiting();
   void noteWaking(Value object, Waking waking);
   void noteChangeOfOthers();
 
@@ -289,8 +291,8 @@ private:
   const FunctionId acquisition;      ///< The function that takes a deferred lock, or None if none is deferred.
   std::optional<Value> deferredLock; ///< The thread has gone on without it in this step.
   // These two are by the bits of the address of a condition variable.
-  llvm::DenseMap<uint64_t, std::optional<Value>> mutexOfSleepers; ///< There is none if they have differed.
-  llvm::DenseMap<uint64_t, uint64_t> kindOfSleepers;              ///< It is 0 if they have differed.
+  llvm::DenseMap<uint64_t, Value> mutexOfSleepers;
+  llvm::DenseMap<uint64_t, uint64_t> kindOfSleepers; ///< It is 0 if they have differed.
   bool mayPreferSleepers = false;
   bool changesOthers = false; ///< A thread has changed what another one owns, without having its name.
   ObjectId newest = 0;        ///< This step has just made it, and has not written to it.

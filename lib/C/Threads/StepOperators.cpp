@@ -75,7 +75,7 @@ Value StepMachine::widenInputs(const Instruction &now) {
   constexpr size_t MostIntervals = 8;
   Results results = computeOnIntervals(now, intervalOf(operand(0), now.operandType),
                                        intervalOf(operand(now.from.size() - 1), now.operandType), program.isMath);
-  hasGuessed = true;
+  hasGuessed = hasIgnored = true;
   hasUncheckedInput |= results.mayFail && checksUndefined;
   auto bounds = [](const Interval &values) {
     return values.low < INT64_MIN || values.high > INT64_MAX

@@ -2,16 +2,18 @@
 //
 // A thread that sleeps before its deferred lock (StepDeferral.cpp) can do all that one can do which is awake there,
 // since a wait may end without a signal. It may also use up a signal, but it could have woken before. So a search that
-// has the state with the sleeper needs no other. Only a misuse tells the two apart, such as to destroy what it sleeps
-// at. So all this ends at the first fault, and is not done where misuses are ignored.
+// has the state with the sleeper needs no other.
 //
 // For that reason a broadcast may come before the waits and signals of other threads. All whom it wakes then would
-// also be awake after a later one, and those who fall asleep in between are only more sleepers, provided that
-// all wait with one mutex.
+// also be awake after a later one, and those who fall asleep in between are only more sleepers.
 //
 // A signal that comes early may wake another thread than a later one would. That makes no difference if all threads
 // that ever sleep there are equal, because then only their number counts. The search checks this, and starts again if
 // it is not so. Their equality has to last while they wait, so no thread may change another.
+//
+// A misuse can tell a sleeper from a thread that is awake. So all this is only for the usual way to wait: a condition
+// variable has one mutex, neither of the two moves with a thread, and nobody destroys or overwrites them meanwhile. The
+// search starts again without it at the first sign of anything else, and at the first fault.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,6 +24,8 @@ using namespace llvm;
 namespace tenon::seq::threads {
 
 bool StepMachine::standsBeforeLock(Word frames) const {
+  if (store.decode(frames).kind != Kind::Row)
+    return false;
   Word addresses = store.itemsOf(frames).front();
   return code.instructions[store.decode(store.itemsOf(addresses).back()).bits].function == acquisition;
 }
@@ -47,18 +51,32 @@ bool StepMachine::addsSleepers(Word more, Word fewer) {
   return fits && all_of(make_second_range(unexplained), [](int64_t count) { return count == 0; });
 }
 
-/// To wait with another mutex than a sleeper is an error, which an early signal would hide. So the search starts again
-/// without these once it has seen a second mutex there, or one that moves with its thread.
 void StepMachine::noteSleep(Value object, Value mutex) {
   if (!mayPreferSleepers)
     return;
-  places[places.covering(object, sizeof(int32_t))].countsSleepers = true;
+  Place &count = places[places.covering(object, sizeof(int32_t))];
+  count.countsSleepers = true;
+  auto movesWithThread = [&](Value pointer) { return store.traitsOf(store.encode(pointer)) & StateStore::ThreadTrait; };
+  if (count.isRacy || movesWithThread(object) || movesWithThread(mutex) ||
+      mutexOfSleepers.try_emplace(object.bits, mutex).first->second != mutex)
+    return noteUnusualWaiting();
   noteCounting(object, Step::Counting::SleepsOrWakes);
-  std::optional<Value> &known = mutexOfSleepers.try_emplace(object.bits, mutex).first->second;
-  if (known && (known != mutex || store.traitsOf(store.encode(mutex)) & StateStore::ThreadTrait)) {
-    known.reset();
+}
+
+/// A thread asks who sleeps at or with an object. One that stands before a lock may do so in a state that is left out.
+void StepMachine::noteLookAtSleepers(Value object) {
+  if (!mayPreferSleepers || none_of(mutexOfSleepers, [&](const auto &known) {
+        return static_cast<int64_t>(known.first) == object.bits || known.second.bits == object.bits;
+      }))
+    return;
+  for (ThreadId thread = 1; thread <= places.lastThread(); ++thread)
+    if (thread != self && standsBeforeLock(fetch(places.frames(thread))))
+      return noteUnusualWaiting();
+}
+
+void StepMachine::noteUnusualWaiting() {
+  if (stopPreferringSleepers())
     refine();
-  }
 }
 
 /// A sleep at a barrier or futex is no counting step, and neither is the end of a wait that has not been deferred, such
@@ -66,11 +84,9 @@ void StepMachine::noteSleep(Value object, Value mutex) {
 void StepMachine::noteWaking(Value object, Waking waking) {
   if (!mayPreferSleepers || (waking == Waking::Self && running->function != acquisition))
     return;
-  auto mutex = mutexOfSleepers.find(object.bits);
   auto kind = kindOfSleepers.find(object.bits);
-  bool haveOneMutex = mutex == mutexOfSleepers.end() || mutex->second;
   bool areEqual = !changesOthers && (kind == kindOfSleepers.end() || kind->second);
-  bool isEarly = haveOneMutex && (waking == Waking::All || (waking == Waking::One && areEqual));
+  bool isEarly = waking == Waking::All || (waking == Waking::One && areEqual);
   noteCounting(object, isEarly ? Step::Counting::SignalsEarly : Step::Counting::SleepsOrWakes);
 }
 

@@ -99,9 +99,10 @@ SmallVector<ThreadId> StepMachine::sleepersAt(Value object) {
   return sleepers;
 }
 
-/// A caller that finds a sleeper depends on all that wakes this one. One that finds none writes the object, and so
-/// depends on all who would fall asleep.
+/// A caller that finds a sleeper depends on all that wakes this one. One that finds none goes on to write the
+/// object, which depends on all who would fall asleep.
 bool StepMachine::isSleptAtOrWith(Value object) {
+  noteLookAtSleepers(object);
   for (ThreadId thread = 1; thread <= places.lastThread(); ++thread)
     for (Own which : {Own::Rest, Own::RestMutex})
       if (Value held = use(places.own(thread, which), Peeks); held.kind == Kind::Pointer && held.bits == object.bits) {
@@ -176,7 +177,8 @@ void StepMachine::wake() {
     return;
   bool hasSleepers = read(object, sizeof(int32_t)) != Value();
   noteWaking(object, waking);
-  if (!hasSleepers)
+  // A racing initialization may have cleared the count, but a thread that ends its own wait is awake all the same.
+  if (!hasSleepers && waking != Waking::Self)
     return;
   SmallVector<ThreadId> woken = sleepersAt(object);
   int64_t count = std::ssize(woken);

@@ -363,6 +363,58 @@ TEST(EqualThreadsTest, TheFirstMutexComesBackBeforeTheBroadcast) {
     })");
 }
 
+TEST(EqualThreadsTest, AConditionVariableMovesWithItsThread) {
+  expectNoProofOfBug(R"(
+    pthread_cond_t *c;
+    void waitWith(pthread_mutex_t *lock) {
+      pthread_mutex_lock(lock); sem_post(&s); pthread_cond_wait(c, lock); pthread_mutex_unlock(lock);
+    }
+    void *late(void *id) { sem_wait(&go); waitWith(&copy); return 0; }
+    void *first(void *id) { waitWith(&m); return 0; }
+    void *own(void *id) { pthread_cond_t mine; pthread_cond_init(&mine, 0); c = &mine; sem_post(&s); for (;;); }
+    int main(void) {
+      sem_init(&s, 0, 0); sem_init(&go, 0, 0);
+      if (0) pthread_create(&t[0], 0, late, 0); // This routine is sorted first, so its start moves the others.
+      pthread_create(&t[2], 0, own, 0); sem_wait(&s);
+      pthread_create(&t[1], 0, first, 0); sem_wait(&s);
+      pthread_mutex_lock(&m); pthread_mutex_unlock(&m);
+      pthread_create(&t[0], 0, late, 0);
+      sem_post(&go); pthread_cond_broadcast(c);
+      pthread_join(t[1], 0);
+    })");
+}
+
+TEST(EqualThreadsTest, TheMutexOfASleeperIsDestroyedAndMadeAnew) {
+  expectNoProofOfBug(R"(
+    pthread_cond_t c;
+    void *sleeper(void *id) {
+      pthread_mutex_lock(&m); sem_post(&s); pthread_cond_wait(&c, &m); pthread_mutex_unlock(&m);
+      return 0;
+    }
+    void __VERIFIER_atomic_renew(void) {
+      if (!pthread_mutex_trylock(&m)) { pthread_mutex_unlock(&m); pthread_mutex_destroy(&m); pthread_mutex_init(&m, 0); }
+    }
+    void *renew(void *id) { sem_wait(&go); __VERIFIER_atomic_renew(); return 0; }
+    int main(void) {
+      sem_init(&s, 0, 0); sem_init(&go, 0, 0);
+      pthread_create(&t[0], 0, sleeper, 0); pthread_create(&t[1], 0, renew, 0);
+      sem_wait(&s); pthread_mutex_lock(&m); pthread_mutex_unlock(&m);
+      sem_post(&go); pthread_cond_broadcast(&c);
+      pthread_join(t[0], 0); pthread_join(t[1], 0);
+    })");
+}
+
+TEST(EqualThreadsTest, AnInitializationRacesWithTwoWaits) {
+  expectNoProofOfBug(R"(
+    pthread_cond_t c;
+    void *sleeper(void *id) { pthread_mutex_lock(&m); pthread_cond_wait(&c, &m); pthread_mutex_unlock(&m); return 0; }
+    int main(void) {
+      for (int i = 0; i < 2; i++) pthread_create(&t[i], 0, sleeper, 0);
+      pthread_cond_init(&c, 0); pthread_cond_broadcast(&c);
+      for (int i = 0; i < 2; i++) pthread_join(t[i], 0);
+    })");
+}
+
 TEST(EqualThreadsTest, AJoinFreesAnIdentityThatTheStateNames) {
   CFrontend frontend;
   frontend.parseText(R"(
