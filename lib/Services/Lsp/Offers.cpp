@@ -2,6 +2,7 @@
 
 #include "Session.h"
 
+#include "tenon/C/Read/RoughTokens.h"
 #include "tenon/Support/LabelTable.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -21,6 +22,17 @@ Session::Offer Session::offerOf(const OpenDocument &open, JobKind kind, std::opt
   return {kind, goal, range, std::move(subject), state == open.goals.end() ? &Unknown : &state->second, isRunning};
 }
 
+/// The name of `main`, if the program has one. A text that only Clang can parse has no symbols.
+static std::optional<SMRange> entryOf(const ParsedText &text) {
+  if (std::optional<SymbolId> entry = text.symbols.findGlobal("main"))
+    return text.symbols[*entry].definition;
+  std::vector<StringRef> tokens = seq::roughTokensOf(text.text());
+  for (size_t i = 1; i + 1 < tokens.size(); ++i)
+    if (tokens[i] == "main" && tokens[i + 1] == "(" && is_contained({"int", "auto"}, tokens[i - 1]))
+      return SMRange(SMLoc::getFromPointer(tokens[i].begin()), SMLoc::getFromPointer(tokens[i].end()));
+  return std::nullopt;
+}
+
 std::vector<Session::Offer> Session::offersIn(OpenDocument &open) {
   const ParsedText &text = parsed(open);
   std::vector<Offer> offers;
@@ -31,9 +43,9 @@ std::vector<Session::Offer> Session::offersIn(OpenDocument &open) {
     if (question.canRepair)
       offers.push_back(offerOf(open, JobKind::Repair, question.number, question.range, subject.str()));
   }
-  if (std::optional<SymbolId> entry = text.isC() ? text.symbols.findGlobal("main") : std::nullopt)
+  if (std::optional<SMRange> entry = text.isC() ? entryOf(text) : std::nullopt)
     for (JobKind kind : {JobKind::Check, JobKind::Repair})
-      offers.push_back(offerOf(open, kind, std::nullopt, text.symbols[*entry].definition, "the program"));
+      offers.push_back(offerOf(open, kind, std::nullopt, *entry, "the program"));
   return offers;
 }
 

@@ -26,6 +26,10 @@ def run(command):
 
 client.open(URI, TEXT, "cpp")
 expect(client.diagnostics(URI) == [])
+client.replace(URI, "namespace space { template <class T> struct Box; }\n" + TEXT)
+lenses = client.call("textDocument/codeLens", {"textDocument": {"uri": URI}})
+expect([(lens["command"]["command"], lens["range"]["start"]["line"]) for lens in lenses][:1] == [("tenon.check", 3)], lenses)
+client.replace(URI, TEXT)
 answer = run("tenon.check")
 expect([result["verdict"] for result in answer["results"]] == ["holds"], answer)
 
