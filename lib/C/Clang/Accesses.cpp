@@ -313,12 +313,22 @@ void FunctionTranslator::checkIndex(GetElementPtrInst &path) {
   writer.place(fits);
 }
 
+/// Whether the program goes on from this member to the elements of an array in it.
+static bool leadsIntoArray(const GetElementPtrInst &member) {
+  return any_of(member.users(), [](const User *user) {
+    const auto *next = dyn_cast<GetElementPtrInst>(user);
+    return next && (next->getSourceElementType()->isArrayTy() ||
+                    (next->getSourceElementType()->isStructTy() && next->getNumIndices() > 1 && leadsIntoArray(*next)));
+  });
+}
+
 /// Arithmetic has to stay within its object. But programs go back from a member to a struct that need not be there, as
-/// at the head of a list, so neither that nor the way to a member is tested.
+/// at the head of a list, so neither that nor the way to a member is tested, unless it leads into an array.
 void FunctionTranslator::follow(GetElementPtrInst &path) {
   Register pointer = registerOf(path.getPointerOperand());
-  auto toMember = [&](int64_t bytes, int64_t bound) {
-    pointer = writer.produce({.code = Code::Member, .from = {pointer}, .constant = bytes, .size = bound});
+  auto toMember = [&](int64_t bytes, int64_t bound, bool isChecked = false) {
+    pointer = writer.produce(
+        {.code = Code::Member, .isChecked = isChecked, .from = {pointer}, .constant = bytes, .size = bound});
   };
   Target target = targetOf(path.getPointerOperand());
   const DIType *element = DebugTypes::scalarAt(target.type, target.byte);
@@ -333,7 +343,7 @@ void FunctionTranslator::follow(GetElementPtrInst &path) {
   for (auto step = gep_type_begin(path); step != gep_type_end(path); ++step) {
     auto *known = dyn_cast<ConstantInt>(step.getOperand());
     if (StructType *record = step.getStructTypeOrNull()) {
-      toMember(offsetOfElement(record, known->getZExtValue(), whole.layout), 0);
+      toMember(offsetOfElement(record, known->getZExtValue(), whole.layout), 0, isOwn && leadsIntoArray(path));
       continue;
     }
     auto stride = static_cast<int64_t>(step.getSequentialElementStride(whole.layout));

@@ -149,6 +149,14 @@ TypeId DebugTypes::translateRecord(const DICompositeType &record) {
   return recordOf(std::move(members), bytesOf(&record));
 }
 
+/// libstdc++ keeps the object of a `make_shared` or of a node in raw bytes, whose template says what they are for.
+static const DIType *contentOfBuffer(const DIType &type) {
+  const auto *record = dyn_cast<DICompositeType>(&type);
+  bool isBuffer = type.getName().starts_with("__aligned_buffer<") || type.getName().starts_with("__aligned_membuf<");
+  return record && isBuffer && record->getTemplateParams().size() == 1 ? record->getTemplateParams()[0]->getType()
+                                                                       : nullptr;
+}
+
 TypeId DebugTypes::translate(const DIType *type) {
   static constexpr StringLiteral Opaque[] = {"pthread_mutex_t",
                                              "pthread_spinlock_t",
@@ -169,6 +177,8 @@ TypeId DebugTypes::translate(const DIType *type) {
     return layoutOf(synonym->getBaseType());
   if (isPointerType(type))
     return scalar(pointer(), 8);
+  if (const DIType *content = contentOfBuffer(*type); content && bytesOf(content) == size)
+    return layoutOf(content);
   if (const auto *composite = dyn_cast<DICompositeType>(type)) {
     if (type->getTag() == dwarf::DW_TAG_enumeration_type)
       return composite->getBaseType() ? layoutOf(composite->getBaseType()) : bytes(size);
