@@ -40,7 +40,8 @@ FunctionTranslator::Target FunctionTranslator::targetOf(llvm::Value *pointer) {
   return {target.type, target.byte + constant.getSExtValue()};
 }
 
-/// The scalar type that the source declares where a pointer leads, if it has the size of the access. Otherwise null.
+/// The scalar type that the source declares where a pointer leads, if it has the size of the access. It is null
+/// otherwise, and if the type is not known.
 const DIType *FunctionTranslator::declaredTypeAt(llvm::Value *pointer, Type *accessed) {
   Target target = targetOf(pointer);
   const DIType *type = DebugTypes::scalarAt(target.type, target.byte);
@@ -53,7 +54,8 @@ const DIType *FunctionTranslator::declaredTypeOf(llvm::Value *value) {
   return load ? declaredTypeAt(load->getPointerOperand(), load->getType()) : nullptr;
 }
 
-/// Whether this is a compare-exchange that may be of a struct, which Clang takes as a number.
+/// Whether this is a compare-exchange that may be of a struct, which Clang takes as a number. The machine then
+/// looks at the type of the object.
 bool FunctionTranslator::mayExchangePadding(User *user) {
   auto *exchange = dyn_cast<AtomicCmpXchgInst>(user);
   Type *type = exchange ? exchange->getNewValOperand()->getType() : nullptr;
@@ -167,10 +169,15 @@ void FunctionTranslator::store(StoreInst &store) {
 }
 
 /// A compare-exchange compares the padding of a struct too, which may have any value.
-void FunctionTranslator::compareBytes(Part part, Register a, Register b, Label ifDifferent) {
+Register FunctionTranslator::findPadding(Register pointer, Part part, Register a, Register b) {
+  return writer.produce({.code = Code::Primitive,
+                         .from = {a, b, writer.constant(part.size()), writer.moved(pointer, part.offset)},
+                         .constant = PaddingPrimitive});
+}
+
+void FunctionTranslator::compareBytes(Register pointer, Part part, Register a, Register b, Label ifDifferent) {
   Label plain = writer.newLabel(), end = writer.newLabel();
-  Register padding = writer.produce(
-      {.code = Code::Primitive, .from = {a, b, writer.constant(part.size())}, .constant = PaddingPrimitive});
+  Register padding = findPadding(pointer, part, a, b);
   writer.jumpUnless(padding, plain);
   Register decides = writer.constant(static_cast<int64_t>(Padding::Decides));
   writer.jumpUnless(writer.compute(Op::Equal, ScalarType::integer(), {padding, decides}), ifDifferent);
@@ -197,8 +204,11 @@ void FunctionTranslator::compareAndExchange(AtomicCmpXchgInst &exchange) {
         writer.load(pointer, part, mayExchangePadding(&exchange) ? CodeWriter::Needs::Some : CodeWriter::Needs::All));
   Register swaps = writer.constant(0);
   Label end = writer.newLabel();
+  // This reports a new value that lacks more than its padding.
+  for (auto [part, value] : zip(parts, given))
+    findPadding(pointer, part, value, value);
   for (auto [part, old, wanted] : zip(parts, results, expected))
-    compareBytes(part, old, wanted, end);
+    compareBytes(pointer, part, old, wanted, end);
   if (exchange.isWeak())
     writer.jumpUnless(writer.compute(Op::Not, ScalarType::boolean(), writer.primitive(ThreadPrimitive::Spurious)), end);
   for (auto [part, value] : zip(parts, given))

@@ -218,12 +218,12 @@ void __system___atomic_exchange(size_t size, char *p, char *from, char *to) {
   memmove(to, held, size);
 }
 int __are_same_words(char *a, char *b, size_t size) {
-  /* Any byte but the first may be padding. A pointer has no bytes that could be compared one by one. */
-  for (char *end = a + size, *first = a; a < end;) {
+  /* A pointer has no bytes that could be compared one by one. */
+  enum { DECIDES = 1 };
+  for (char *end = a + size; a < end;) {
     int is_word = end - a >= sizeof(long);
-    int padding = is_word ? __padding(*(long *)a, *(long *)b, sizeof(long)) : __padding(*a, *b, 1);
-    if (padding && a == first && *a != *b) return 0;
-    if (padding ? padding != 1 || __upto(1) : is_word ? *(long *)a != *(long *)b : *a != *b) return 0;
+    int padding = is_word ? __padding(*(long *)a, *(long *)b, sizeof(long), a) : __padding(*a, *b, 1, a);
+    if (padding ? padding != DECIDES || __upto(1) : is_word ? *(long *)a != *(long *)b : *a != *b) return 0;
     a += is_word ? sizeof(long) : 1;
     b += is_word ? sizeof(long) : 1;
   }

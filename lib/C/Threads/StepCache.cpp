@@ -13,10 +13,11 @@ void StepCache::moveTo(Word next) {
   threads.resize(machine.places.lastThread() + 1);
 }
 
-/// A discovery ends only the entries that are not in use. Otherwise a first run, which discovers something in nearly
-/// each state, would run all threads again each time.
+/// A first run discovers something in nearly each state, and would run all threads again each time. So an entry may
+/// outlast a discovery for as long as it fits each state. Whoever makes the news matter to it first changes a lock or
+/// a count that it has read. A proof with equal threads may skip the state in which that shows.
 bool StepCache::fits(Entry &entry) const {
-  if (entry.discoveries != machine.discoveries() && entry.lastMove + 1 != moves)
+  if (entry.discoveries != machine.discoveries() && (machine.isSymmetric || entry.lastMove + 1 != moves))
     return false;
   for (const Step &step : entry.steps())
     for (auto [place, given] : step.givens)

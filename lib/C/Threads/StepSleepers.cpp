@@ -13,7 +13,8 @@
 //
 // A misuse can tell a sleeper from a thread that is awake. So all this is only for the usual way to wait: a condition
 // variable has one mutex, neither of the two moves with a thread, and nobody destroys or overwrites them meanwhile. The
-// search starts again without it at the first sign of anything else, and at the first fault.
+// search starts again without it at the first sign of anything else, and at the first fault. To overwrite or free a
+// condition variable beside other threads is such a fault here (mindWaiters).
 //
 //===----------------------------------------------------------------------===//
 
