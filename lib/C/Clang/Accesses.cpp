@@ -54,8 +54,7 @@ const DIType *FunctionTranslator::declaredTypeOf(llvm::Value *value) {
   return load ? declaredTypeAt(load->getPointerOperand(), load->getType()) : nullptr;
 }
 
-/// Whether this is a compare-exchange that may be of a struct, which Clang takes as a number. The machine then
-/// looks at the type of the object.
+/// Whether this is a compare-exchange that may be of a struct, which Clang takes as a number.
 bool FunctionTranslator::mayExchangePadding(User *user) {
   auto *exchange = dyn_cast<AtomicCmpXchgInst>(user);
   Type *type = exchange ? exchange->getNewValOperand()->getType() : nullptr;
@@ -168,16 +167,11 @@ void FunctionTranslator::store(StoreInst &store) {
     writer.primitive(ThreadPrimitive::End);
 }
 
-/// A compare-exchange compares the padding of a struct too, which may have any value.
-Register FunctionTranslator::findPadding(Register pointer, Part part, Register a, Register b) {
-  return writer.produce({.code = Code::Primitive,
-                         .from = {a, b, writer.constant(part.size()), writer.moved(pointer, part.offset)},
-                         .constant = PaddingPrimitive});
-}
-
-void FunctionTranslator::compareBytes(Register pointer, Part part, Register a, Register b, Label ifDifferent) {
+/// A compare-exchange compares as `memcmp` does (C11 7.17.7.4), so bytes without a value may be equal or not.
+void FunctionTranslator::compareBytes(Part part, Register a, Register b, Label ifDifferent) {
   Label plain = writer.newLabel(), end = writer.newLabel();
-  Register padding = findPadding(pointer, part, a, b);
+  Register padding = writer.produce(
+      {.code = Code::Primitive, .from = {a, b, writer.constant(part.size())}, .constant = PaddingPrimitive});
   writer.jumpUnless(padding, plain);
   Register decides = writer.constant(static_cast<int64_t>(Padding::Decides));
   writer.jumpUnless(writer.compute(Op::Equal, ScalarType::integer(), {padding, decides}), ifDifferent);
@@ -204,11 +198,8 @@ void FunctionTranslator::compareAndExchange(AtomicCmpXchgInst &exchange) {
         writer.load(pointer, part, mayExchangePadding(&exchange) ? CodeWriter::Needs::Some : CodeWriter::Needs::All));
   Register swaps = writer.constant(0);
   Label end = writer.newLabel();
-  // This reports a new value that lacks more than its padding.
-  for (auto [part, value] : zip(parts, given))
-    findPadding(pointer, part, value, value);
   for (auto [part, old, wanted] : zip(parts, results, expected))
-    compareBytes(pointer, part, old, wanted, end);
+    compareBytes(part, old, wanted, end);
   if (exchange.isWeak())
     writer.jumpUnless(writer.compute(Op::Not, ScalarType::boolean(), writer.primitive(ThreadPrimitive::Spurious)), end);
   for (auto [part, value] : zip(parts, given))
@@ -333,12 +324,11 @@ static bool leadsIntoArray(const GetElementPtrInst &member) {
 }
 
 /// Arithmetic has to stay within its object. But programs go back from a member to a struct that need not be there, as
-/// at the head of a list, so neither that nor the way to a member is tested, unless it leads into an array.
+/// at the head of a list, so neither that nor the way to a member is tested. But NULL has no array.
 void FunctionTranslator::follow(GetElementPtrInst &path) {
   Register pointer = registerOf(path.getPointerOperand());
-  auto toMember = [&](int64_t bytes, int64_t bound, bool isChecked = false) {
-    pointer = writer.produce(
-        {.code = Code::Member, .isChecked = isChecked, .from = {pointer}, .constant = bytes, .size = bound});
+  auto toMember = [&](int64_t bytes, int64_t bound) {
+    pointer = writer.produce({.code = Code::Member, .from = {pointer}, .constant = bytes, .size = bound});
   };
   Target target = targetOf(path.getPointerOperand());
   const DIType *element = DebugTypes::scalarAt(target.type, target.byte);
@@ -353,7 +343,9 @@ void FunctionTranslator::follow(GetElementPtrInst &path) {
   for (auto step = gep_type_begin(path); step != gep_type_end(path); ++step) {
     auto *known = dyn_cast<ConstantInt>(step.getOperand());
     if (StructType *record = step.getStructTypeOrNull()) {
-      toMember(offsetOfElement(record, known->getZExtValue(), whole.layout), 0, isOwn && leadsIntoArray(path));
+      if (isOwn && leadsIntoArray(path))
+        pointer = writer.produce({.code = Code::Member, .isChecked = true, .from = {pointer}});
+      toMember(offsetOfElement(record, known->getZExtValue(), whole.layout), 0);
       continue;
     }
     auto stride = static_cast<int64_t>(step.getSequentialElementStride(whole.layout));

@@ -86,8 +86,7 @@ private:
   void load(llvm::LoadInst &load);
   Register noteType(llvm::StoreInst &store, Register pointer);
   void store(llvm::StoreInst &store);
-  Register findPadding(Register pointer, Part part, Register a, Register b);
-  void compareBytes(Register pointer, Part part, Register a, Register b, Label ifDifferent);
+  void compareBytes(Part part, Register a, Register b, Label ifDifferent);
   void compareAndExchange(llvm::AtomicCmpXchgInst &exchange);
   std::optional<Register> updated(llvm::AtomicRMWInst &update, Register old, Register given);
   void update(llvm::AtomicRMWInst &update);

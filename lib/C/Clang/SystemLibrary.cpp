@@ -222,7 +222,7 @@ int __are_same_words(char *a, char *b, size_t size) {
   enum { DECIDES = 1 };
   for (char *end = a + size; a < end;) {
     int is_word = end - a >= sizeof(long);
-    int padding = is_word ? __padding(*(long *)a, *(long *)b, sizeof(long), a) : __padding(*a, *b, 1, a);
+    int padding = is_word ? __padding(*(long *)a, *(long *)b, sizeof(long)) : __padding(*a, *b, 1);
     if (padding ? padding != DECIDES || __upto(1) : is_word ? *(long *)a != *(long *)b : *a != *b) return 0;
     a += is_word ? sizeof(long) : 1;
     b += is_word ? sizeof(long) : 1;

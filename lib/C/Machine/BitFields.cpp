@@ -29,25 +29,10 @@ Machine::Bits Machine::bitsAt(size_t position, unsigned size) {
   return {known, unset};
 }
 
-/// A truth value stands for a member whose size the type does not tell, such as a bit field.
-static bool isPadding(const Program &program, TypeId layout, int64_t byte) {
-  if (layout == None)
-    return false;
-  int64_t cell = program.cellAtByte(layout, byte);
-  ScalarType before = program.cellType(layout, cell);
-  return !before.isTruth() && byte >= program.byteOfCell(layout, cell) + before.bytes();
-}
-
 Padding Machine::comparePadded(unsigned size) {
   if (!lacksValue(operand(0)) && !lacksValue(operand(1)))
     return Padding::None;
   Bits a = bitsAt(0, size), b = bitsAt(1, size);
-  Value pointer = pointerAt(3);
-  ObjectFacts facts = pointer.isAddress() ? factsOf(pointer, /*isAccess=*/false) : ObjectFacts();
-  for (unsigned i = 0; i < size; ++i)
-    if (int64_t byte = pointer.offset() + i;
-        (a.unset | b.unset) >> 8 * i & 0xff && !isPadding(program, facts.layout, byte))
-      undefined("uninitialized read", "the compare-exchange of " + nameOf(facts, byte) + " gets bytes without a value");
   return (a.known ^ b.known) & ~(a.unset | b.unset) ? Padding::DoesNotMatter : Padding::Decides;
 }
 

@@ -16,9 +16,8 @@ namespace tenon::seq {
 constexpr int64_t IsStrictPrimitive = static_cast<int64_t>(Primitive::Put) + 1;
 /// This one gives 1 if its operand has a single value, which is always so in a run, and in a formula for a constant.
 constexpr int64_t IsKnownPrimitive = IsStrictPrimitive + 1;
-/// (a, b, size, pointer) gives how the padding in two values decides whether their bytes are equal, as a Padding. The
-/// type of the object at the pointer says which bytes are padding, and all others need a value. Only what Clang has
-/// read uses this.
+/// (a, b, size) gives how the padding in two values decides whether their bytes are equal, as a Padding. Only what
+/// Clang has read uses it.
 constexpr int64_t PaddingPrimitive = IsKnownPrimitive + 1;
 enum class Padding : uint8_t { None, Decides, DoesNotMatter }; ///< The last says that other bytes differ.
 /// From here on there is one primitive for each of the LibraryFaults.
