@@ -164,6 +164,13 @@ static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, ArrayR
   return writeMutations(session, std::move(report));
 }
 
+/// Whether `check` leaves these files to Clang although the built-in reader reads them, as for a macro of compilers.
+static bool isCheckedWithClang(seq::ReaderOptions reading, ArrayRef<std::string> files, const Budget &budget) {
+  reading.needsTrees = false;
+  seq::ProgramReader reader(std::move(reading));
+  return reader.read(files, budget) && !reader.builtIn();
+}
+
 static ExitCode repairThreads(Session &session, seq::ProgramReader &reader, ArrayRef<std::string> testFiles) {
   const Options &options = session.options();
   for (const char *name : {"tests", "method", "level", "mutate", "explain", "localization", "replay"})
@@ -188,7 +195,10 @@ static ExitCode repairThreads(Session &session, seq::ProgramReader &reader, Arra
   seq::SyncOptions search = syncOptionsOf(session, testFiles);
   if (options.tried)
     search.tried = seq::sourceFilesOf(*tried.builtIn()).front().text;
-  return writeMutations(session, seq::repairSynchronization(*reader.builtIn(), search, session.budget()));
+  MutationReport report = seq::repairSynchronization(*reader.builtIn(), search, session.budget());
+  if (options.tried && exitCodeOf(report) == ExitCode::Success && isCheckedWithClang(reading, files, session.budget()))
+    return judgeByClang(session, reader, testFiles);
+  return writeMutations(session, report);
 }
 
 /// The program's own files, in the order in which they were read.

@@ -299,7 +299,7 @@ seq::ReaderOptions Session::readerOptions() const {
           .database = settings.database,
           .arguments = settings.programArguments,
           .isMath = settings.isMath,
-          .needsTrees = (settings.command == Command::Repair && !settings.tried) || settings.isUnwindGiven};
+          .needsTrees = settings.command == Command::Repair || settings.isUnwindGiven};
 }
 
 const seq::Program *Session::load(seq::ProgramReader &reader, ArrayRef<std::string> files) const {
