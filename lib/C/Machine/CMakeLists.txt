@@ -1,1 +1,1 @@
-tenon_add_library(CMachine OPTIMIZE 3 DEPENDS Support CRead COLD Compiler)
+tenon_add_library(CMachine OPTIMIZE 3 DEPENDS Support CRead)

@@ -505,6 +505,28 @@ static constexpr llvm::StringLiteral MathFunctions =
     "cabs cacos cacosh carg casin casinh catan catanh ccos ccosh cexp cimag clog conj cpow cproj creal csin csinh "
     "csqrt ctan ctanh fma frexp ilogb ldexp llrint llround lrint lround modf nan nexttoward remquo scalbln scalbn";
 
+namespace {
+
+/// The reasons by name, since each call of each candidate of a repair is looked up.
+struct RefusedNames {
+  RefusedNames() {
+    for (auto [reason, names] : RefusedFunctions)
+      for (llvm::StringRef name : llvm::split(names, ' '))
+        if (name.consume_back("*"))
+          families.emplace_back(name, reason);
+        else
+          single.try_emplace(name, reason);
+    for (llvm::StringRef name : llvm::split(MathFunctions, ' '))
+      for (const char *ending : {"", "f", "l"})
+        single.try_emplace((name + ending).str(), "this part of floating point is");
+  }
+
+  std::vector<std::pair<llvm::StringRef, llvm::StringRef>> families;
+  llvm::StringMap<llvm::StringRef> single;
+};
+
+} // namespace
+
 llvm::StringRef refusedLibrary(llvm::StringRef name, bool mayOwnName) {
   for (llvm::StringRef family : {"pthread_", "sem_", "sched_", "atomic_", "__atomic_", "__sync_"})
     if (!mayOwnName && name.starts_with(family))
@@ -513,14 +535,11 @@ llvm::StringRef refusedLibrary(llvm::StringRef name, bool mayOwnName) {
                                          "mmap", "syscall", "alarm", "sigaction", "getopt"},
                                         name))
     return "calls of the operating system are";
-  for (auto [reason, names] : RefusedFunctions)
-    for (llvm::StringRef known : llvm::split(names, ' '))
-      if (known.consume_back("*") ? name.starts_with(known) : name == known)
-        return reason;
-  for (llvm::StringRef known : llvm::split(MathFunctions, ' '))
-    if (llvm::StringRef ending = name; ending.consume_front(known) && llvm::is_contained({"", "f", "l"}, ending))
-      return "this part of floating point is";
-  return "";
+  static const RefusedNames Refused;
+  for (auto [beginning, reason] : Refused.families)
+    if (name.starts_with(beginning))
+      return reason;
+  return Refused.single.lookup(name);
 }
 
 } // namespace tenon

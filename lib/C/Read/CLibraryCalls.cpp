@@ -28,6 +28,8 @@ uint32_t CElaborator::callableOfLibrary(llvm::StringRef text, const Instance &wa
 
 /// What only the library can call; CLibrary.cpp describes it.
 std::optional<ExprId> CElaborator::intrinsicCall(const ast::CExpr *expr) {
+  if (!expr->name.starts_with("__"))
+    return std::nullopt;
   if (expr->name == "__compare")
     return functionCall(expr, instance.comparison);
   if (expr->name == "__starts_threads")
