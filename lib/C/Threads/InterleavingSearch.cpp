@@ -280,16 +280,20 @@ void InterleavingSearch::expand(uint32_t node) {
 
 /// Half of the walks run the thread with the highest priority, and lower that now and then (Burckhardt, Kothari,
 /// Musuvathi and Nagarakatte, "A randomized scheduler with probabilistic guarantees of finding bugs", 2010). The others
-/// then draw all priorities anew.
-void InterleavingSearch::walk() {
+/// then draw all priorities anew. A walk that `seeksEnd` may be long, unless most of its states are ones that it has
+/// had.
+void InterleavingSearch::walk(bool seeksEnd) {
   Work began = meter.spent();
   uint64_t length = uint64_t(64) << std::countr_zero(random() | 1U << 12) * 2, stay = uint64_t(1) << random() % 10;
   bool keepsPriorities = random() % 2;
   std::vector<int64_t> priorities;
   std::vector<Turn> path;
-  for (Word state = nodes.front().state; path.size() < length &&
-                                         meter.spent() < began + std::max(began, ShortSearch) / 8 && mayGoOn() &&
+  DenseSet<Word> seen;
+  Work until = began + (seeksEnd ? ShortSearch : std::max(began, ShortSearch) / 8);
+  for (Word state = nodes.front().state; path.size() < length + 2 * seen.size() && meter.spent() < until && mayGoOn() &&
                                          examine(state, 1, [&] { return path; });) {
+    if (seeksEnd)
+      seen.insert(state);
     while (priorities.size() <= machine.places.lastThread())
       priorities.push_back(static_cast<int64_t>(random() >> 1));
     const Step *best = nullptr;
@@ -311,12 +315,13 @@ void InterleavingSearch::walk() {
   walked += meter.spent() - began;
 }
 
-/// A proof has to see all states, so it pays to learn as much as possible before it starts again.
+/// A proof has to see all states, so it pays to learn as much as possible before it starts again. Breadth first,
+/// it would come to the end of the program only when it is nearly done.
 void InterleavingSearch::learnByWalks() {
   constexpr size_t IdleWalks = 8;
   for (size_t idle = 0; idle < IdleWalks && !isOutdated && meter.limit() == Budget::Limit::None;) {
     hasLearned = false;
-    walk();
+    walk(/*seeksEnd=*/idle == 0 && machine.prefersSleepers());
     idle = hasLearned ? 0 : idle + 1;
   }
 }
@@ -383,7 +388,7 @@ void InterleavingSearch::advance(Work work) {
         findStuck();
       break;
     } else if (isLong && walked * ShareOfWalks < meter.spent() - ShortSearch) {
-      walk();
+      walk(/*seeksEnd=*/false);
     } else {
       uint32_t next = open.front().back();
       open.front().pop_back();

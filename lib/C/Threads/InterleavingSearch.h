@@ -92,7 +92,7 @@ private:
   bool leavesToSleepier(uint32_t node);
   size_t takeSteps(uint32_t node, const Futures::Stubborn &stubborn, size_t passedOver);
   void expand(uint32_t node);
-  void walk();
+  void walk(bool seeksEnd);
   void learnByWalks();
 
   StepMachine &machine;

@@ -92,10 +92,12 @@ bool CoarseSearch::takeTurn(Work work, InterleavingSearch &exact, Proofs &proofs
 Proofs searchInTurns(InterleavingSearch &exact, const StepMachine &machine, const SourceMgr &sources,
                      const Budget &budget) {
   constexpr Work Turn = 200 * WorkPerMillisecond, ShareOfCoarse = 4, PatienceAfterProof = 10, PartsOfFirstTurn = 20;
-  constexpr size_t FewestEqual = 3, ManyEqual = 8;
+  constexpr size_t FewestEqual = 3, SeveralEqual = 5, ManyEqual = 8;
+  constexpr Work LongSearch = 3 * Turn;
   Budget silent;
   silent.inherit(budget);
   std::list<CoarseSearch> coarse;
+  bool hasSymmetric = false;
   Proofs proofs;
   exact.wantsStuck = machine.options.wantsStuck;
   for (Work spent = 0, last = WorkMeter::Endless;; spent += Turn) {
@@ -111,12 +113,20 @@ Proofs searchInTurns(InterleavingSearch &exact, const StepMachine &machine, cons
     if ((exact.isComplete && !machine.gap) || spent >= last)
       return proofs;
     size_t equal = machine.mostEqualThreads();
-    for (bool isSymmetric : {false, true})
+    auto begin = [&](bool isSymmetric) {
       for (Precision precision : {Precision::Tested, Precision::Needed})
-        if (spent == 0 && (!isSymmetric || equal >= FewestEqual))
-          coarse.emplace_back(machine, precision, isSymmetric, sources, silent);
+        coarse.emplace_back(machine, precision, isSymmetric, sources, silent);
+    };
+    if (spent == 0)
+      begin(/*isSymmetric=*/false);
+    // Few equal threads save too little for a search that is short anyway.
+    bool isDue =
+        equal >= SeveralEqual || (equal >= FewestEqual && (spent >= LongSearch || hasFinding || exact.isOver()));
+    if (isDue && !std::exchange(hasSymmetric, true))
+      begin(/*isSymmetric=*/true);
     for (auto one = coarse.begin(); one != coarse.end();) {
-      // A symmetric step costs more. So a plain search has one turn first, and then waits for its symmetric partner.
+      // A symmetric step costs more. So a plain search has at least one turn first, and then waits for its symmetric
+      // partner.
       bool waits =
           spent && any_of(coarse, [&](const CoarseSearch &other) {
             return &other != &*one && other.machine.isSymmetric && other.machine.precision == one->machine.precision;

@@ -79,11 +79,14 @@ Word StateStore::append(ArrayRef<Word> items) {
   return word;
 }
 
-Word StateStore::rowByHash(ArrayRef<Word> items) {
+static uint32_t hashOf(ArrayRef<Word> items) {
   uint64_t mixed = items.size();
   for (Word item : items)
     mixed = (std::rotl(mixed, 29) ^ item) * 0x9e3779b97f4a7c15U;
-  auto hash = static_cast<uint32_t>(mixed >> 32);
+  return static_cast<uint32_t>(mixed >> 32);
+}
+
+Word StateStore::rowByHash(ArrayRef<Word> items, uint32_t hash) {
   size_t position = hash & (slots.size() - 1);
   for (; slots[position].word; position = (position + 1) & (slots.size() - 1))
     if (slots[position].hash == hash && hasItems(slots[position].word, items))
@@ -106,13 +109,15 @@ Word StateStore::row(ArrayRef<Word> items) {
   for (Word item : items)
     youngest = std::max(youngest, item & (NumberTag | BoxTag) ? 0 : item);
   if (!youngest)
-    return rowByHash(items);
+    return rowByHash(items, hashOf(items));
   size_t link = (youngest >> 2) + FirstParent;
   if (!cells[link]) {
     Word word = append(items);
-    cells[link] = word;
+    return cells[link] = word;
   }
-  return hasItems(cells[link], items) ? cells[link] : rowByHash(items);
+  uint32_t hash = hashOf(items);
+  __builtin_prefetch(&slots[hash & (slots.size() - 1)]);
+  return hasItems(cells[link], items) ? cells[link] : rowByHash(items, hash);
 }
 
 void StateStore::focusOn(Word state) {
@@ -190,19 +195,37 @@ void StateStore::compare(Word a, Word b, Difference visit) const {
 }
 
 Word StateStore::rewrite(Word word, Traits traits, function_ref<Value(Value)> replacement) {
-  if (!(traitsOf(word) & traits))
-    return word;
+  return traitsOf(word) & traits ? rewriteAround(word, {}, traits, replacement) : word;
+}
+
+Word StateStore::rewriteExcept(Word state, PlaceId kept, Traits traits, function_ref<Value(Value)> replacement) {
+  if (!(traitsOf(state) & traits))
+    return state;
+  unsigned bits = FanBits;
+  for (; kept >> bits; bits += FanBits)
+    kept -= 1U << bits;
+  SmallVector<unsigned, 12> path{bits / FanBits - 1};
+  for (; bits; bits -= FanBits)
+    path.push_back(kept >> (bits - FanBits) & (Fan - 1));
+  return rewriteAround(state, path, traits, replacement);
+}
+
+/// The word has one of the traits. A path that is not empty has the positions that lead to an item which stays.
+Word StateStore::rewriteAround(Word word, ArrayRef<unsigned> path, Traits traits,
+                               function_ref<Value(Value)> replacement) {
   if (word & BoxTag) {
     Value now = replacement(decode(word));
     return now == decode(word) ? word : encode(now);
   }
   SmallVector<Word, 16> items(itemsOf(word));
   bool hasChanged = false;
-  for (Word &item : items)
-    if (traitsOf(item) & traits) {
-      Word old = std::exchange(item, rewrite(item, traits, replacement));
-      hasChanged |= item != old;
-    }
+  for (size_t i = 0; i < items.size(); ++i) {
+    bool isOnPath = !path.empty() && path.front() == i;
+    if (!(traitsOf(items[i]) & traits) || (isOnPath && path.size() == 1))
+      continue;
+    Word now = rewriteAround(items[i], isOnPath ? path.drop_front() : ArrayRef<unsigned>(), traits, replacement);
+    hasChanged |= std::exchange(items[i], now) != now;
+  }
   return hasChanged ? row(items) : word;
 }
 

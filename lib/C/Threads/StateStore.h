@@ -79,6 +79,8 @@ public:
   void compare(Word a, Word b, Difference visit) const;
   /// Replaces each value that has one of the traits, and perhaps others.
   Word rewrite(Word word, Traits traits, llvm::function_ref<Value(Value)> replacement);
+  /// The same for a state, but one place stays as it is.
+  Word rewriteExcept(Word state, PlaceId kept, Traits traits, llvm::function_ref<Value(Value)> replacement);
 
   /// Words can name only so many rows. A search has to end when this says so.
   bool isFull() const { return cells.size() > (size_t(7) << 27); }
@@ -107,7 +109,9 @@ private:
   void compareBelow(Word a, Word b, unsigned bits, PlaceId first, Difference visit) const;
   bool hasItems(Word word, llvm::ArrayRef<Word> items) const;
   Word append(llvm::ArrayRef<Word> items);
-  Word rowByHash(llvm::ArrayRef<Word> items);
+  Word rowByHash(llvm::ArrayRef<Word> items, uint32_t hash);
+  Word rewriteAround(Word word, llvm::ArrayRef<unsigned> path, Traits traits,
+                     llvm::function_ref<Value(Value)> replacement);
   void growSlots();
 
   LargeTable<Word> cells = LargeTable<Word>(HeaderSize);

@@ -14,8 +14,9 @@ void StepCache::moveTo(Word next) {
 }
 
 /// A first run discovers something in nearly each state, and would run all threads again each time. So an entry may
-/// outlast a discovery for as long as it fits each state. Whoever makes the news matter to it first changes a lock or
-/// a count that it has read. A proof with equal threads may skip the state in which that shows.
+/// outlast a discovery for as long as it fits each state. Take a step that has found no sleeper with some mutex. A new
+/// thread has to lock that before it can sleep, and the entry does not fit that state. But a proof with equal threads
+/// may skip such states.
 bool StepCache::fits(Entry &entry) const {
   if (entry.discoveries != machine.discoveries() && (machine.isSymmetric || entry.lastMove + 1 != moves))
     return false;

@@ -182,7 +182,8 @@ Value StepMachine::declare(const Instruction &now, int64_t bytes) {
 void StepMachine::replaceEverywhere(StateStore::Traits traits, function_ref<Value(Value)> replacement) {
   auto replace = [&](Value value) { return value.kind <= Kind::Number ? value : pieces.rewrite(value, replacement); };
   step->seesAll = true;
-  Word old = std::exchange(step->base, store.rewrite(step->base, traits, replace));
+  // The stored frames of this thread are out of date, and its step will replace them.
+  Word old = std::exchange(step->base, store.rewriteExcept(step->base, places.frames(self), traits, replace));
   if (mayPreferSleepers)
     store.compare(old, step->base, [&](PlaceId place, Word, Word) {
       if (places[place].owner && places[place].owner != self)
