@@ -164,9 +164,13 @@ static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, ArrayR
   return writeMutations(session, std::move(report));
 }
 
-/// Whether `check` leaves these files to Clang although the built-in reader reads them, as for a macro of compilers.
-static bool isCheckedWithClang(seq::ReaderOptions reading, ArrayRef<std::string> files, const Budget &budget) {
+/// Whether `check` would take Clang once this text stands in the first file, as it does for a macro of compilers.
+static bool isCheckedWithClang(seq::ReaderOptions reading, ArrayRef<std::string> files, const std::string &text,
+                               const Budget &budget) {
   reading.needsTrees = false;
+  reading.overlay = [&](StringRef path) {
+    return fileIdentity(path) == fileIdentity(files.front()) ? std::optional(text) : std::nullopt;
+  };
   seq::ProgramReader reader(std::move(reading));
   return reader.read(files, budget) && !reader.builtIn();
 }
@@ -196,7 +200,8 @@ static ExitCode repairThreads(Session &session, seq::ProgramReader &reader, Arra
   if (options.tried)
     search.tried = seq::sourceFilesOf(*tried.builtIn()).front().text;
   MutationReport report = seq::repairSynchronization(*reader.builtIn(), search, session.budget());
-  if (options.tried && exitCodeOf(report) == ExitCode::Success && isCheckedWithClang(reading, files, session.budget()))
+  if (options.tried && exitCodeOf(report) == ExitCode::Success &&
+      isCheckedWithClang(reader.options, options.arguments, search.tried->str(), session.budget()))
     return judgeByClang(session, reader, testFiles);
   return writeMutations(session, report);
 }
