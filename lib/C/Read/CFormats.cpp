@@ -5,6 +5,7 @@
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/MathExtras.h"
 
 namespace tenon {
 
@@ -203,6 +204,30 @@ static std::string assumeNoBlank(const std::string &pointer) {
   return llvm::formatv("assume(*{0} != ' ' && (*{0} < 9 || *{0} > 13));", pointer);
 }
 
+/// The largest number that a conversion can read from so many characters, or else the largest of 64 bits.
+static uint64_t largestNumber(const FormatConversion &c, unsigned characters) {
+  auto largest = [](uint64_t base, unsigned digits) {
+    uint64_t number = 0;
+    for (; digits && number != UINT64_MAX; --digits)
+      number = llvm::SaturatingMultiplyAdd(number, base, base - 1);
+    return number;
+  };
+  // `%i` also reads a hexadecimal number behind `0x`.
+  return std::max(largest(c.base(), characters), c.letter == 'i' && characters > 2 ? largest(16, characters - 2) : 0);
+}
+
+/// A minus takes one of the characters. An unsigned conversion accepts it too, and then the number wraps around.
+static std::string assumeWithinWidth(const std::string &pointer, const FormatConversion &c, unsigned width) {
+  uint64_t above = largestNumber(c, width), below = largestNumber(c, width - 1);
+  uint64_t largest = llvm::maxUIntN(c.bits - c.isSigned());
+  if (!c.isSigned())
+    return above < largest
+               ? llvm::formatv("assume(*{0} <= {1}U || *{0} > {2}U);", pointer, above, largest - below).str()
+               : "";
+  std::string text = above < largest ? llvm::formatv("assume(*{0} <= {1});", pointer, above).str() : "";
+  return below <= largest ? text + llvm::formatv("assume(*{0} >= -{1});", pointer, below).str() : text;
+}
+
 FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given) {
   FormatFunction result;
   bool isFromString = name == "sscanf";
@@ -258,8 +283,8 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::
                             "*{0} = __is_minus ? -__number : __number;",
                             to, c.isSigned() ? " - (__is_minus && __number)" : "", c.type(), c.bits);
       any = llvm::formatv("*{0} = nondet_{1}{2}();", to, c.isSigned() ? "" : "u", c.word());
-      if (c.width != "0" && c.letter == 'd')
-        any += llvm::formatv("assume(__has_digits(*{0}, {1}));", to, most);
+      if (unsigned width = 0; !c.width.getAsInteger(10, width) && width)
+        any += assumeWithinWidth(to, c, width);
     } else if (c.isReal()) {
       result.hasFloat = true;
       std::string to = c.has('*') ? "" : addTarget(c.type(), c.bits, true);

@@ -325,7 +325,6 @@ void __skip(void) { while (*__in == ' ' || (*__in <= 13 && *__in >= 9)) __in++; 
 int __digit(int c) {
   return c <= '9' ? (c >= '0' ? c - '0' : 99) : c >= 'a' && c <= 'z' ? c - 87 : c >= 'A' && c <= 'Z' ? c - 55 : 99;
 }
-int __has_digits(long n, int most) { for (int i = 0; i < most && i < 20; i++) if (i || n > 0) n /= 10; return !n; }
 int __get_number(int base, int most) {
   __skip();
   int found = 0, digit;
