@@ -59,6 +59,31 @@ static size_t countDelayedStarts(const Node &body) {
   });
 }
 
+/// Whether a start comes before the statement in its function, with no join between them.
+static bool runsBesideThreads(const Node &node) {
+  Nodes starts = statementsThat(Creates, bodyAround(node)), joins = statementsThat(Joins, bodyAround(node));
+  return any_of(starts, [&](const Node *start) {
+    return start->precedes(node) &&
+           none_of(joins, [&](const Node *join) { return start->precedes(*join) && join->precedes(node); });
+  });
+}
+
+/// A parent that calls the function of its threads is one more such thread, so it has to stay beside them.
+static void findDelayedCalls(const Node &body, const ProgramVersions &versions, ChangesOfQuestion &changes) {
+  Names routines;
+  for (const Node *start : statementsThat(Creates, body))
+    routines.merge(routinesOf(*start, versions.old));
+  auto isOfRoutine = [&](ExprId call) {
+    const Node *callee = versions.old.bodyOf(versions.old.program.expr(call).callee);
+    return callee && routines.contains(callee->function->name.name);
+  };
+  for (const Node *call : body.all()) {
+    const Node *now = versions.twinOf(*call);
+    if (any_of(call->calls, isOfRoutine) && now && runsBesideThreads(*call) && !runsBesideThreads(*now))
+      changes.push_back({ChangeOfQuestion::Effect::Other, describe(*call) + " no longer runs beside the threads"});
+  }
+}
+
 /// The names whose values may come from other threads: what they store to, and the copies of that in this function.
 static Names sharedNamesIn(const Node &body, const CodeOutline &outline) {
   Names shared;
@@ -103,8 +128,10 @@ void findChangedScenario(const ProgramVersions &versions, ChangesOfQuestion &cha
     if (countDelayedStarts(*now) > countDelayedStarts(*old))
       changes.push_back({ChangeOfQuestion::Effect::Other,
                          "in " + quote(old->function->name.name) + ", it starts threads one after the other"});
-    if (now->text != old->text)
+    if (now->text != old->text) {
+      findDelayedCalls(*old, versions, changes);
       findIdleThreads(*now, versions, changes);
+    }
   }
 }
 
