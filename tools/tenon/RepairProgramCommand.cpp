@@ -134,8 +134,17 @@ static ExitCode failToLoadTried(Session &session, seq::ProgramReader &tried) {
                               "' in place of the first file, '" + options.arguments.front() + "'"));
 }
 
-/// The versions that Clang reads. The new text stands in the place of the first file, so it gets that file's flags.
-static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, ArrayRef<std::string> testFiles) {
+/// A reader that finds this text in the place of a file, so that the text gets the flags and headers of that file.
+static seq::ReaderOptions withTextOfFile(seq::ReaderOptions reading, std::string file, std::string text) {
+  reading.overlay = [file = std::move(file), text = std::move(text)](StringRef path) {
+    return fileIdentity(path) == fileIdentity(file) ? std::optional(text) : std::nullopt;
+  };
+  return reading;
+}
+
+/// Judges the versions that Clang reads. `ownRepair` is the new text as the built-in reader has accepted it, if it has.
+static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, ArrayRef<std::string> testFiles,
+                             const MutationReport::Repair *ownRepair = nullptr) {
   const Options &options = session.options();
   seq::ReaderOptions reading = given.options;
   reading.reader = seq::Reader::Clang;
@@ -143,24 +152,28 @@ static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, ArrayR
   seq::ProgramReader &old = given.builtIn() ? again : given;
   if (given.builtIn() && !session.load(again, options.arguments))
     return session.failToLoad(again);
-  std::string text;
-  reading.overlay = [&](StringRef path) {
-    return fileIdentity(path) == fileIdentity(options.arguments.front()) ? std::optional(text) : std::nullopt;
-  };
-  seq::ProgramReader tried(reading);
+  std::optional<seq::ProgramReader> tried;
   std::optional<seq::TranslatedVersion> version;
   if (options.tried) {
     ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = readInput(*options.tried);
     if (!buffer)
       return session.fail(problem("cannot read '" + *options.tried + "': " + buffer.getError().message()));
-    text = (*buffer)->getBuffer();
-    if (!session.load(tried, options.arguments))
-      return failToLoadTried(session, tried);
-    version.emplace(tried.program(), tried.diagnostics().sourceManager());
+    tried.emplace(withTextOfFile(reading, options.arguments.front(), (*buffer)->getBuffer().str()));
+    if (!session.load(*tried, options.arguments))
+      return failToLoadTried(session, *tried);
+    version.emplace(tried->program(), tried->diagnostics().sourceManager());
   }
   MutationReport report = seq::judgeTranslated({old.program(), old.diagnostics().sourceManager()}, version,
                                                syncOptionsOf(session, testFiles), session.budget());
   report.notes.insert(report.notes.begin(), given.builtIn() ? again.note() : given.note());
+  for (MutationReport::Repair &repair : report.repairs) {
+    if (ownRepair)
+      copy_if(ownRepair->costs, std::back_inserter(repair.costs),
+              [&](const std::string &cost) { return !is_contained(repair.costs, cost); });
+    else
+      repair.costs.emplace_back("only the built-in reader tells whether a constant, a loop or the order of starts and "
+                                "joins has made the question easier, so look at that yourself");
+  }
   return writeMutations(session, std::move(report));
 }
 
@@ -168,10 +181,7 @@ static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, ArrayR
 static bool isCheckedWithClang(seq::ReaderOptions reading, ArrayRef<std::string> files, const std::string &text,
                                const Budget &budget) {
   reading.needsTrees = false;
-  reading.overlay = [&](StringRef path) {
-    return fileIdentity(path) == fileIdentity(files.front()) ? std::optional(text) : std::nullopt;
-  };
-  seq::ProgramReader reader(std::move(reading));
+  seq::ProgramReader reader(withTextOfFile(std::move(reading), files.front(), text));
   return reader.read(files, budget) && !reader.builtIn();
 }
 
@@ -202,7 +212,7 @@ static ExitCode repairThreads(Session &session, seq::ProgramReader &reader, Arra
   MutationReport report = seq::repairSynchronization(*reader.builtIn(), search, session.budget());
   if (options.tried && exitCodeOf(report) == ExitCode::Success &&
       isCheckedWithClang(reader.options, options.arguments, search.tried->str(), session.budget()))
-    return judgeByClang(session, reader, testFiles);
+    return judgeByClang(session, reader, testFiles, report.repairs.empty() ? nullptr : &report.repairs.front());
   return writeMutations(session, report);
 }
 

@@ -143,9 +143,6 @@ MutationReport judgeTranslated(TranslatedVersion given, std::optional<Translated
     sync::Judgement judgement = sync::judgeVersion(old, now, options);
     bool isRepaired = judgement.standing == Standing::Repaired;
     if (isRepaired && (!judgement.isTrivial || options.allowsTrivial)) {
-      judgement.costs.emplace_back(
-          "only the built-in reader tells whether a constant, a loop or the order of starts and "
-          "joins has made the question easier, so look at that yourself");
       report.repairs = {
           sync::describePatch({{now.firstFile().getBuffer().str()}, {"take the given text"}}, judgement, report.files)};
       report.verdict = Verdict::Holds;
