@@ -29,7 +29,9 @@ public:
   void addOtherInputs() {
     for (const std::string &path : otherInputs)
       add({path, TestCase::Status::Skipped,
-           ("a " + sys::path::extension(path) + " file is checked only if you name it").str()});
+           ("a " + sys::path::extension(path) + " file is checked only if you name it" +
+            (isCxxFile(path) ? ", or with -p" : ""))
+               .str()});
   }
 
   /// What the command line names is checked whatever its name and kind are.
@@ -96,7 +98,7 @@ private:
   /// Tools write files in the other formats that `check` reads, such as `.i` and `.dot`, beside those that people
   /// write. So they are no tests, but nobody should believe that they have passed.
   void noteOtherInput(const std::string &path) {
-    if (((isCFile(path) && !isCxxFile(path)) || inputFormatOf(path, "") != InputFormat::Source) && !isExcluded(path))
+    if ((isCFile(path) || inputFormatOf(path, "") != InputFormat::Source) && !isExcluded(path))
       otherInputs.push_back(path);
   }
 
