@@ -131,6 +131,18 @@ Expected<std::string> ClangProcess::ask(ArrayRef<std::string> arguments) {
   return ending->output->getBuffer().str();
 }
 
+Expected<std::string> ClangProcess::preprocess(TranslationUnit unit, StringRef text) {
+  constexpr StringLiteral Name = "directives.c";
+  if (Error error = makeFolder())
+    return error;
+  if (Error error = write(Name, text))
+    return error;
+  unit.path = pathOf(Name);
+  std::vector<std::string> arguments{"-E", "-P", "-fno-caret-diagnostics", "-fno-color-diagnostics"};
+  append_range(arguments, argumentsFor(unit));
+  return ask(arguments);
+}
+
 /// Reads the rule that `-MMD` writes for `make`.
 static std::vector<std::string> prerequisitesOf(StringRef rule) {
   std::vector<std::string> paths(1);

@@ -53,21 +53,9 @@ Expected<ClangInstallation> findClang() {
                  ", as with `apt install clang`, or name it in TENON_CLANG");
 }
 
-std::vector<std::string> definedMacros(const ClangInstallation &clang, const TranslationUnit &unit,
-                                       ArrayRef<std::string> names, const Budget &budget) {
-  std::vector<std::string> arguments{"-E", "-dM"}, defined;
-  append_range(arguments, bitcode::ClangProcess::argumentsFor(unit));
-  std::optional<std::string> all = expectedToStdOptional(bitcode::ClangProcess(clang, budget).ask(arguments));
-  if (!all)
-    return {};
-  StringSet<> listed;
-  for (StringRef line : split(*all, '\n'))
-    if (line.consume_front("#define "))
-      listed.insert(line.take_front(line.find_first_of(" (")));
-  // Clang does not list the macros that test its features.
-  copy_if(names, std::back_inserter(defined),
-          [&](StringRef name) { return listed.contains(name) || name.starts_with("__has_"); });
-  return defined;
+Expected<std::string> preprocessWithClang(const ClangInstallation &clang, const TranslationUnit &unit, StringRef text,
+                                          const Budget &budget) {
+  return bitcode::ClangProcess(clang, budget).preprocess(unit, text);
 }
 
 } // namespace tenon::seq

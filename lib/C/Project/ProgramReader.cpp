@@ -2,6 +2,8 @@
 
 #include "tenon/C/Project/ProgramReader.h"
 
+#include "OtherBranches.h"
+
 #include "tenon/C/Project/CompilationDatabase.h"
 #include "tenon/C/Project/CompilerFlags.h"
 #include "tenon/Support/Advice.h"
@@ -106,54 +108,52 @@ static Expected<ClangInstallation> clangFor(ArrayRef<std::string> files) {
   return findClang();
 }
 
-/// C leaves these names to the compiler and its headers.
-static bool isReserved(StringRef name) {
-  return name.size() > 1 && name[0] == '_' && (name[1] == '_' || isUpper(name[1]));
+/// The name on which a compiler takes another branch, or null. It is a guess if `obstacle` says why Clang was not
+/// asked.
+const TestedName *ProgramReader::findDecisiveMacro(const ClangInstallation &clang, ArrayRef<std::string> files,
+                                                   std::string &obstacle, const Budget &budget) const {
+  for (auto [file, directives] : zip(files, frontend.followedDirectives())) {
+    const TestedName *macro = nullptr;
+    if (obstacle.empty() && dependsOnCompiler(directives))
+      if (Error error = findOtherBranch(clang, withOwnFlags({file}), directives, budget).moveInto(macro))
+        obstacle =
+            "Clang cannot follow the directives: " + StringRef(toString(std::move(error))).split('\n').first.str();
+    if (!obstacle.empty())
+      macro = guessOtherBranch(directives);
+    if (macro)
+      return macro;
+  }
+  return nullptr;
 }
 
 /// The built-in reader has read the program, but perhaps other branches of it than a compiler would.
 const Program *ProgramReader::mindMacros(ArrayRef<std::string> files, const Budget &budget) {
   const Program &own = frontend.program();
-  std::vector<std::string> names, defaults;
-  for (const CFrontend::MissingMacro &macro : frontend.missingMacros())
-    if (macro.name != "__cplusplus" && macro.name != "NDEBUG" &&
-        (!macro.isDefinedLater || macro.name.starts_with("__")))
-      (macro.isDefinedLater ? defaults : names).push_back(macro.name);
-  if (names.empty() && defaults.empty())
+  if (none_of(frontend.followedDirectives(), dependsOnCompiler))
     return &own;
-  Expected<ClangInstallation> clang = clangFor(files);
-  std::string obstacle = clang ? "" : toString(clang.takeError());
-  std::vector<std::string> defined;
-  if (!obstacle.empty())
-    copy_if(names, std::back_inserter(defined), isReserved);
-  // A name that the program defines in case of need is known in the end anyway, so Clang is asked without the program.
-  if (obstacle.empty() && !defaults.empty())
-    defined = definedMacros(*clang, withOwnFlags({"/dev/null"}), defaults, budget);
-  for (const std::string &file : files.take_front(obstacle.empty() && !names.empty() ? files.size() : 0)) {
-    TranslationUnit unit = withOwnFlags({file});
-    for (const auto &[name, value] : options.macros)
-      unit.flags.push_back(("-D" + Twine(name) + "=" + value).str());
-    append_range(defined, definedMacros(*clang, unit, names, budget));
-  }
+  ClangInstallation clang;
+  std::string obstacle = toString(clangFor(files).moveInto(clang));
+  const TestedName *macro = findDecisiveMacro(clang, files, obstacle, budget);
   if (budget.exceeded() != Budget::Limit::None)
     return nullptr;
-  const auto *macro =
-      find_if(frontend.missingMacros(), [&](const auto &one) { return is_contained(defined, one.name); });
-  if (macro == frontend.missingMacros().end())
+  if (!macro)
     return &own;
 
   bool needsProofs = options.isMath || (!own.startsThreads && own.takesInput());
   if (obstacle.empty() && options.reader == Reader::Auto && !options.needsTrees && !needsProofs) {
-    const Program *program = readByClang(*clang, files, "the program tests `" + macro->name + "`", budget);
+    const Program *program = readByClang(clang, files, "the program tests `" + macro->name + "`", budget);
     if (program || !diagnostics().hasErrors())
       return program;
     byClang.reset();
     choice.clear();
   }
-  Diagnostic &remark = frontend.diagnosticEngine().remark(
-      Warning::CompilerMacro, macro->test,
-      "`" + macro->name + "` is not defined here, but a real compiler " +
-          (obstacle.empty() ? "defines" : "may define") + " it, and may then compile other code");
+  std::string difference = macro->origin == TestedName::Origin::Missing
+                               ? std::string("is not defined here, but a real compiler ") +
+                                     (obstacle.empty() ? "defines" : "may define") +
+                                     " it, and may then compile other code"
+                               : "is not defined in the same way by a real compiler, which then compiles other code";
+  Diagnostic &remark =
+      frontend.diagnosticEngine().remark(Warning::CompilerMacro, macro->place, "`" + macro->name + "` " + difference);
   if (std::string advice = optionAdvice("`tenon check --reader=clang` checks what Clang compiles"); !advice.empty())
     remark.note(obstacle.empty() ? advice : obstacle);
   return &own;

@@ -63,10 +63,7 @@ bool CFrontend::parseBuffer(std::unique_ptr<MemoryBuffer> buffer) {
   unsigned errors = diagnostics.errorCount();
   unsigned id = sources.AddNewSourceBuffer(std::move(buffer), SMLoc());
   auto header = [this](StringRef name, SMLoc place) { return findHeader(name, place); };
-  auto noteMissing = [this](StringRef name, SMRange test, bool isLater) {
-    missing.push_back({name.str(), test, isLater});
-  };
-  parsed.push_back(parseC(sources, id, {macros, header, noteMissing}, context, diagnostics));
+  parsed.push_back(parseC(sources, id, {macros, header, &followed.emplace_back()}, context, diagnostics));
   return diagnostics.errorCount() == errors;
 }
 

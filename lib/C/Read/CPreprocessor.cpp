@@ -41,6 +41,7 @@ private:
     bool hasParameters = false, isVariadic = false;
     bool isOpen = false;  ///< It is being put in place.
     bool isGiven = false; ///< It comes from outside.
+    bool isStandard = false;
   };
   /// What is still to be read, the next word last.
   struct Pending {
@@ -71,6 +72,8 @@ private:
   void condition(llvm::StringRef name, llvm::ArrayRef<Word> rest, llvm::SMRange where);
   bool isTrue(llvm::StringRef name, llvm::ArrayRef<Word> rest, llvm::SMRange where);
   bool isDefined(const Word &name);
+  void noteTest(const Word &name);
+  void handOverDirectives();
   void define(llvm::ArrayRef<Word> words);
   bool readParameters(llvm::ArrayRef<Word> &words, Macro &macro);
   bool includeStandard(llvm::StringRef header);
@@ -93,7 +96,8 @@ private:
   llvm::StringMap<Macro> macros;
   std::vector<Conditional> conditionals; ///< Those of the file that is being read.
   llvm::DenseSet<const char *> readOnce;
-  std::vector<Word> missing; ///< These names were not defined when a condition tested them.
+  FollowedDirectives followed;
+  std::vector<size_t> firstOfHeaders; ///< The directives with these numbers begin one of the program's headers.
   size_t work = 0;
   unsigned depth = 0, pieces = 0, failures = 0;
   int brackets = 0;
@@ -220,6 +224,23 @@ void CPreprocessor::readFile(llvm::StringRef text) {
     diagnostics.error(open.where, "this `#if` has no `#endif`");
 }
 
+void CPreprocessor::handOverDirectives() {
+  for (auto [number, directive] : llvm::enumerate(followed))
+    for (TestedName &tested : directive.names) {
+      auto found = macros.find(tested.name);
+      if (tested.origin != TestedName::Origin::Missing || found == macros.end())
+        continue;
+      const Macro &macro = found->second;
+      bool isEmpty = macro.body.empty() && !macro.isStandard && !macro.hasParameters;
+      // The guard of a header is tested at its beginning, and is then defined as nothing.
+      if (isEmpty && llvm::binary_search(firstOfHeaders, number))
+        tested.origin = TestedName::Origin::Program;
+      else
+        tested.isDefinedLater = true;
+    }
+  *surroundings.followed = std::move(followed);
+}
+
 bool CPreprocessor::run(llvm::StringRef text) {
   for (const auto &[name, value] : surroundings.macros) {
     Words words = lex(context.copy(llvm::StringRef((llvm::Twine(name) + " " + value).str())), true);
@@ -232,18 +253,12 @@ bool CPreprocessor::run(llvm::StringRef text) {
     macro.body = rest;
     macro.isGiven = true;
     macros[words.front().text] = std::move(macro);
+    followed.push_back({"define " + spell(words)});
   }
   includeStandard("");
   readFile(text);
-  // A name that the program then defines as nothing is its own mark, such as the guard of a header.
-  auto isMark = [&](llvm::StringRef name) {
-    auto found = macros.find(name);
-    return found != macros.end() && found->second.body.empty() && found->second.unread.empty() &&
-           !found->second.hasParameters;
-  };
-  for (const Word &name : missing)
-    if (surroundings.onMissingMacro && !isMark(name.text))
-      surroundings.onMissingMacro(name.text, name.source.range, macros.contains(name.text));
+  if (surroundings.followed)
+    handOverDirectives();
   return failures == 0;
 }
 
@@ -263,6 +278,9 @@ void CPreprocessor::directive(const Word &line, llvm::StringRef file) {
   if (isSkipping() || name == "line" || words.front().type == CTokenType::Integer)
     return;
   llvm::StringRef first = rest.empty() ? "" : rest.front().text;
+  if (auto known = macros.find(first);
+      name == "undef" || (name == "define" && (known == macros.end() || !known->second.isGiven)))
+    followed.push_back({spell(words)});
   if ((name == "define" || name == "undef") && (rest.empty() || !rest.front().isName()))
     diagnostics.error(where, "`#" + name + "` needs a name");
   else if (name == "define")
@@ -301,23 +319,32 @@ void CPreprocessor::condition(llvm::StringRef name, llvm::ArrayRef<Word> rest, l
   open.isDone |= open.isActive;
 }
 
+void CPreprocessor::noteTest(const Word &name) {
+  using Origin = TestedName::Origin;
+  std::vector<TestedName> &names = followed.back().names;
+  if (!name.isName() || llvm::any_of(names, [&](const TestedName &known) { return known.name == name.text; }))
+    return;
+  auto found = macros.find(name.text);
+  names.push_back({name.text.str(), name.source.range,
+                   found == macros.end()      ? Origin::Missing
+                   : found->second.isStandard ? Origin::Standard
+                                              : Origin::Program});
+}
+
 bool CPreprocessor::isDefined(const Word &name) {
-  if (!macros.contains(name.text) && name.isName())
-    missing.push_back(name);
+  noteTest(name);
   return macros.contains(name.text);
 }
 
 bool CPreprocessor::isTrue(llvm::StringRef name, llvm::ArrayRef<Word> rest, llvm::SMRange where) {
+  followed.push_back({(name.substr(name.find("if")) + " " + spell(rest)).str()});
   if (name.ends_with("def") && !rest.empty())
-    return isDefined(rest.front()) != name.ends_with("ndef");
+    return followed.back().outcome.emplace(isDefined(rest.front()) != name.ends_with("ndef"));
   llvm::SaveAndRestore inside(isInCondition, true);
   std::vector<CToken> tokens;
-  for (const Word &word : expand(rest)) {
-    if (word.isName())
-      missing.push_back(word);
+  for (const Word &word : expand(rest))
     tokens.emplace_back(word.type, word.text, word.source);
-  }
-  return isTrueCondition(tokens, where, diagnostics);
+  return followed.back().outcome.emplace(isTrueCondition(tokens, where, diagnostics));
 }
 
 /// Takes `(a, b, ...)` from the front of the words.
@@ -371,8 +398,10 @@ bool CPreprocessor::includeStandard(llvm::StringRef header) {
   for (llvm::StringRef other : others)
     includeStandard(other);
   for (llvm::StringRef text : texts)
-    if (auto [entry, isNew] = macros.try_emplace(text.take_front(text.find_first_of(" ("))); isNew)
+    if (auto [entry, isNew] = macros.try_emplace(text.take_front(text.find_first_of(" ("))); isNew) {
       entry->second.unread = text;
+      entry->second.isStandard = true;
+    }
   return true;
 }
 
@@ -384,9 +413,11 @@ void CPreprocessor::include(llvm::ArrayRef<Word> rest, llvm::SMRange where) {
   if (end == 0 || end == llvm::StringRef::npos)
     return fail(where, "`#include` needs \"FILE\" or <FILE>");
   name = name.take_front(end);
-  if (!isOwn && standardMacros(name) && includeStandard(name))
-    return;
-  std::optional<llvm::StringRef> text = surroundings.header ? surroundings.header(name, where.Start) : std::nullopt;
+  bool isStandard = !isOwn && standardMacros(name);
+  std::optional<llvm::StringRef> text =
+      surroundings.header && !isStandard ? surroundings.header(name, where.Start) : std::nullopt;
+  if (!text)
+    followed.push_back({("include <" + name + ">").str()});
   if (!text && !includeStandard(name))
     diagnostics.error(where, "cannot read the header `" + name + "`")
         .note("it is none of the standard headers that are known; others are looked for beside this file and in the "
@@ -398,6 +429,7 @@ void CPreprocessor::include(llvm::ArrayRef<Word> rest, llvm::SMRange where) {
   llvm::SaveAndRestore nested(depth, depth + 1);
   size_t first = output.size();
   bool wasBetween = isBetweenDeclarations();
+  firstOfHeaders.push_back(followed.size());
   readFile(*text);
   // No range may begin in one file and end in another.
   if (!wasBetween || !isBetweenDeclarations())
@@ -478,8 +510,12 @@ void CPreprocessor::expandNext(Pending &pending, Words &result) {
     Word word = take(pending);
     auto found = macros.find(word.text);
     Macro *macro = found == macros.end() || word.isFinal ? nullptr : &found->second;
-    if (macro && !macro->unread.empty())
+    if (macro && !macro->unread.empty()) {
       define(lex(macro->unread, true));
+      macro->isStandard = true;
+    }
+    if (isInCondition && word.text != "defined")
+      noteTest(word);
     if (isInCondition && word.text == "defined") {
       if (isNext("("))
         result.push_back(take(pending));

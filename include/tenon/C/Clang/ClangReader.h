@@ -65,9 +65,9 @@ struct ClangRequest {
 std::unique_ptr<Program> readWithClang(const ClangInstallation &clang, const ClangRequest &request,
                                        llvm::SourceMgr &sources, DiagnosticEngine &diagnostics, const Budget &budget);
 
-/// Those of the names that are macros at the end of a unit, as Clang reads it. There are none if it has errors.
-std::vector<std::string> definedMacros(const ClangInstallation &clang, const TranslationUnit &unit,
-                                       llvm::ArrayRef<std::string> names, const Budget &budget);
+/// What Clang's preprocessor makes of a text, with the flags of a unit. The error has Clang's messages.
+llvm::Expected<std::string> preprocessWithClang(const ClangInstallation &clang, const TranslationUnit &unit,
+                                                llvm::StringRef text, const Budget &budget);
 
 } // namespace tenon::seq
 

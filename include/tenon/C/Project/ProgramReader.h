@@ -1,8 +1,8 @@
 //===- tenon/C/Project/ProgramReader.h - Which reader reads a program -----===//
 //
 // The built-in reader needs nothing installed, and gives the trees that proofs and patches need. Clang reads the rest:
-// C++, the files of a compilation database, what the built-in reader refuses, and a program that tests a macro which
-// only a real compiler defines (docs/c-projects.md).
+// C++, the files of a compilation database, what the built-in reader refuses, and a program in which a real
+// compiler takes another branch of an `#if` (docs/c-projects.md).
 //
 //===----------------------------------------------------------------------===//
 
@@ -60,6 +60,8 @@ private:
   const Program *readBuiltIn(llvm::ArrayRef<std::string> files);
   const Program *readByClang(const ClangInstallation &clang, llvm::ArrayRef<std::string> files, llvm::StringRef reason,
                              const Budget &budget);
+  const TestedName *findDecisiveMacro(const ClangInstallation &clang, llvm::ArrayRef<std::string> files,
+                                      std::string &obstacle, const Budget &budget) const;
   const Program *mindMacros(llvm::ArrayRef<std::string> files, const Budget &budget);
   const Program *retry(llvm::ArrayRef<std::string> files, const Budget &budget);
 

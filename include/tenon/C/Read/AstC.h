@@ -9,6 +9,7 @@
 #ifndef TENON_C_READ_ASTC_H
 #define TENON_C_READ_ASTC_H
 
+#include "tenon/C/Read/FollowedDirective.h"
 #include "tenon/C/Read/SourceSpan.h"
 #include "tenon/Front/Syntax/Ast.h"
 #include "tenon/Support/Diagnostics.h"
@@ -202,8 +203,7 @@ struct CSurroundings {
   std::map<std::string, std::string> macros;
   /// The text of the header that is included at a place, at the same address each time; nullopt if there is none.
   std::function<std::optional<llvm::StringRef>(llvm::StringRef name, llvm::SMLoc place)> header;
-  /// If this is set, it is told of each name that a condition tests, and that neither the program nor Tenon defines.
-  std::function<void(llvm::StringRef name, llvm::SMRange test, bool isDefinedLater)> onMissingMacro = {};
+  FollowedDirectives *followed = nullptr; ///< If this is set, it gets what the preprocessor has done.
 };
 
 /// Parses one buffer as C. Everything outside the subset and every syntax error is reported, up to MaxSyntaxErrors of

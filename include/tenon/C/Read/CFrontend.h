@@ -42,13 +42,8 @@ public:
   const std::deque<ast::CFile> &files() const { return parsed; }
   /// The texts of the program's own headers, by their paths.
   const std::map<std::string, llvm::StringRef> &headers() const { return included; }
-  /// A name that a condition has tested, and that neither the program nor Tenon defines. A real compiler may.
-  struct MissingMacro {
-    std::string name;
-    llvm::SMRange test;
-    bool isDefinedLater = false; ///< The program gives it a default.
-  };
-  llvm::ArrayRef<MissingMacro> missingMacros() const { return missing; }
+  /// There is one list for each of the files.
+  llvm::ArrayRef<FollowedDirectives> followedDirectives() const { return followed; }
   const std::map<std::string, std::string> &givenMacros() const { return macros; }
   const std::vector<std::string> &headerFolders() const { return folders; }
   const llvm::SourceMgr &sourceManager() const { return sources; }
@@ -66,7 +61,7 @@ private:
   std::map<std::string, std::string> macros;
   std::vector<std::string> folders;
   std::map<std::string, llvm::StringRef> included;
-  std::vector<MissingMacro> missing;
+  std::vector<FollowedDirectives> followed;
   ast::AstContext context;
   std::deque<ast::CFile> parsed;
   std::unique_ptr<seq::Program> analyzed;
