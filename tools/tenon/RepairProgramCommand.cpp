@@ -142,6 +142,13 @@ static seq::ReaderOptions withTextOfFile(seq::ReaderOptions reading, std::string
   return reading;
 }
 
+/// The reader that `check` would take once this text stands in the first file.
+static seq::ReaderOptions readerOfCheck(const Session &session, const std::string &text) {
+  seq::ReaderOptions reading = session.readerOptions();
+  reading.needsTrees = false;
+  return withTextOfFile(std::move(reading), session.options().arguments.front(), text);
+}
+
 /// Judges the versions that Clang reads. `ownRepair` is the new text as the built-in reader has accepted it, if it has.
 static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, ArrayRef<std::string> testFiles,
                              const MutationReport::Repair *ownRepair = nullptr) {
@@ -174,15 +181,15 @@ static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, ArrayR
       repair.costs.emplace_back("only the built-in reader tells whether a constant, a loop or the order of starts and "
                                 "joins has made the question easier, so look at that yourself");
   }
+  // The fix may have removed what the built-in reader refused, and that reader finds some faults that Clang hides.
+  if (!ownRepair && !report.repairs.empty() && given.hasTriedBuiltIn()) {
+    seq::ProgramReader checked(readerOfCheck(session, report.repairs.front().source));
+    if (!checked.read(options.arguments, session.budget()))
+      return session.failToLoad(checked);
+    if (checked.builtIn())
+      seq::confirmRepair(*checked.builtIn(), syncOptionsOf(session, testFiles), session.budget(), report);
+  }
   return writeMutations(session, std::move(report));
-}
-
-/// Whether `check` would take Clang once this text stands in the first file, as it does for a macro of compilers.
-static bool isCheckedWithClang(seq::ReaderOptions reading, ArrayRef<std::string> files, const std::string &text,
-                               const Budget &budget) {
-  reading.needsTrees = false;
-  seq::ProgramReader reader(withTextOfFile(std::move(reading), files.front(), text));
-  return reader.read(files, budget) && !reader.builtIn();
 }
 
 static ExitCode repairThreads(Session &session, seq::ProgramReader &reader, ArrayRef<std::string> testFiles) {
@@ -210,9 +217,14 @@ static ExitCode repairThreads(Session &session, seq::ProgramReader &reader, Arra
   if (options.tried)
     search.tried = seq::sourceFilesOf(*tried.builtIn()).front().text;
   MutationReport report = seq::repairSynchronization(*reader.builtIn(), search, session.budget());
-  if (options.tried && exitCodeOf(report) == ExitCode::Success &&
-      isCheckedWithClang(reader.options, options.arguments, search.tried->str(), session.budget()))
-    return judgeByClang(session, reader, testFiles, report.repairs.empty() ? nullptr : &report.repairs.front());
+  if (options.tried && exitCodeOf(report) == ExitCode::Success) {
+    seq::ProgramReader checked(readerOfCheck(session, search.tried->str()));
+    bool isRead = checked.read(options.arguments, session.budget());
+    if (!isRead && session.limitOfLoad(checked))
+      return session.failToLoad(checked);
+    if (!isRead || !checked.builtIn())
+      return judgeByClang(session, reader, testFiles, report.repairs.empty() ? nullptr : &report.repairs.front());
+  }
   return writeMutations(session, report);
 }
 

@@ -165,4 +165,17 @@ MutationReport judgeTranslated(TranslatedVersion given, std::optional<Translated
   return report;
 }
 
+void confirmRepair(const CFrontend &repaired, const SyncOptions &options, const Budget &budget,
+                   MutationReport &report) {
+  ThreadSurvey survey = surveyThreads(repaired.program(), repaired.sourceManager(), options.check, budget);
+  if (survey.provesAll())
+    return;
+  report.repairs.clear();
+  report.verdict = survey.symptoms.empty() ? Verdict::Unknown : Verdict::Violated;
+  report.summary = survey.symptoms.empty()
+                       ? "no violation was found in the new text, but not all of its runs could be followed"
+                       : "no repair: in the new text, which the built-in reader reads, " +
+                             join(sync::describeSymptoms(survey, repaired.sourceManager()), "; ");
+}
+
 } // namespace tenon::seq

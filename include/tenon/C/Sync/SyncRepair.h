@@ -42,6 +42,9 @@ struct TranslatedVersion {
 MutationReport judgeTranslated(TranslatedVersion old, std::optional<TranslatedVersion> tried,
                                const SyncOptions &options, const Budget &budget);
 
+/// Takes the repair out of such a report again, unless the goals also hold as the built-in reader has read its text.
+void confirmRepair(const CFrontend &repaired, const SyncOptions &options, const Budget &budget, MutationReport &report);
+
 } // namespace tenon::seq
 
 #endif // TENON_C_SYNC_SYNCREPAIR_H
