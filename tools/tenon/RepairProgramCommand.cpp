@@ -168,7 +168,7 @@ static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, ArrayR
     tried.emplace(withTextOfFile(reading, options.arguments.front(), (*buffer)->getBuffer().str()));
     if (!session.load(*tried, options.arguments))
       return failToLoadTried(session, *tried);
-    version.emplace(tried->program(), tried->diagnostics().sourceManager());
+    version.emplace(seq::TranslatedVersion{tried->program(), tried->diagnostics().sourceManager()});
   }
   MutationReport report = seq::judgeTranslated({old.program(), old.diagnostics().sourceManager()}, version,
                                                syncOptionsOf(session, testFiles), session.budget());
@@ -189,7 +189,7 @@ static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, ArrayR
     if (checked.builtIn())
       seq::confirmRepair(*checked.builtIn(), syncOptionsOf(session, testFiles), session.budget(), report);
   }
-  return writeMutations(session, std::move(report));
+  return writeMutations(session, report);
 }
 
 static ExitCode repairThreads(Session &session, seq::ProgramReader &reader, ArrayRef<std::string> testFiles) {

@@ -2,6 +2,8 @@
 
 #include "ProgramQuestion.h"
 
+#include "llvm/ADT/SetVector.h"
+
 using namespace llvm;
 
 namespace tenon::seq::sync {
@@ -60,28 +62,63 @@ static size_t countDelayedStarts(const Node &body) {
 }
 
 /// Whether a start comes before the statement in its function, with no join between them.
-static bool runsBesideThreads(const Node &node) {
-  Nodes starts = statementsThat(Creates, bodyAround(node)), joins = statementsThat(Joins, bodyAround(node));
+static bool runsBesideThreads(const Node *node) {
+  Nodes starts = statementsThat(Creates, bodyAround(*node)), joins = statementsThat(Joins, bodyAround(*node));
   return any_of(starts, [&](const Node *start) {
-    return start->precedes(node) &&
-           none_of(joins, [&](const Node *join) { return start->precedes(*join) && join->precedes(node); });
+    return start->precedes(*node) &&
+           none_of(joins, [&](const Node *join) { return start->precedes(*join) && join->precedes(*node); });
   });
 }
 
-/// A parent that calls the function of its threads is one more such thread, so it has to stay beside them.
-static void findDelayedCalls(const Node &body, const ProgramVersions &versions, ChangesOfQuestion &changes) {
+/// Whether a statement calls one of these functions, itself or through others.
+static bool callsAnyOf(const Node &statement, const Names &functions, const CodeOutline &outline) {
+  SetVector<const Node *> reached;
+  reached.insert(&statement);
+  for (size_t next = 0; next < reached.size(); ++next)
+    for (const Node *part : reached[next]->all())
+      for (ExprId call : part->calls)
+        if (const Node *callee = outline.bodyOf(outline.program.expr(call).callee))
+          reached.insert(callee);
+  return any_of(drop_begin(reached), [&](const Node *body) { return functions.contains(body->function->name.name); });
+}
+
+/// The statements in which a parent does the work of its threads itself.
+static Nodes sharesOfParent(const Node &body, const CodeOutline &outline) {
   Names routines;
   for (const Node *start : statementsThat(Creates, body))
-    routines.merge(routinesOf(*start, versions.old));
-  auto isOfRoutine = [&](ExprId call) {
-    const Node *callee = versions.old.bodyOf(versions.old.program.expr(call).callee);
-    return callee && routines.contains(callee->function->name.name);
+    routines.merge(routinesOf(*start, outline));
+  Nodes shares = body.all();
+  erase_if(shares, [&](const Node *node) {
+    return routines.empty() || !node->children.empty() || !callsAnyOf(*node, routines, outline);
+  });
+  return shares;
+}
+
+/// A parent that calls the function of its threads is one more such thread, so it has to stay beside them.
+static void findLostShare(const Node &old, const Node &now, const ProgramVersions &versions,
+                          ChangesOfQuestion &changes) {
+  auto countWorkers = [](const Node &body, const Nodes &shares) {
+    return statementsThat(Creates, body).size() + static_cast<size_t>(count_if(shares, runsBesideThreads));
   };
-  for (const Node *call : body.all()) {
-    const Node *now = versions.twinOf(*call);
-    if (any_of(call->calls, isOfRoutine) && now && runsBesideThreads(*call) && !runsBesideThreads(*now))
-      changes.push_back({ChangeOfQuestion::Effect::Other, describe(*call) + " no longer runs beside the threads"});
+  Nodes before = sharesOfParent(old, versions.old), after = sharesOfParent(now, versions.now);
+  auto lost = find_if(before, [&](const Node *share) {
+    const Node *twin = versions.twinOf(*share);
+    return runsBesideThreads(share) && !(twin && runsBesideThreads(twin));
+  });
+  if (lost == before.end() || countWorkers(now, after) >= countWorkers(old, before))
+    return;
+  ChangeOfQuestion change{ChangeOfQuestion::Effect::Easier, describe(**lost) + " no longer runs beside all threads"};
+  // To undo it, the call comes right behind the last start before it.
+  Nodes starts = statementsThat(Creates, now);
+  if (const Node *moved = versions.twinOf(**lost)) {
+    erase_if(starts, [&](const Node *start) { return !start->precedes(*moved) || start->parent != moved->parent; });
+    if (!starts.empty())
+      change.undo = [moved, start = starts.back()](Rewriter &rewriter) {
+        rewriter.remove(*moved);
+        rewriter.after(*start, rewriter.codeOf(*moved));
+      };
   }
+  changes.push_back(std::move(change));
 }
 
 /// The names whose values may come from other threads: what they store to, and the copies of that in this function.
@@ -129,7 +166,7 @@ void findChangedScenario(const ProgramVersions &versions, ChangesOfQuestion &cha
       changes.push_back({ChangeOfQuestion::Effect::Other,
                          "in " + quote(old->function->name.name) + ", it starts threads one after the other"});
     if (now->text != old->text) {
-      findDelayedCalls(*old, versions, changes);
+      findLostShare(*old, *now, versions, changes);
       findIdleThreads(*now, versions, changes);
     }
   }

@@ -121,6 +121,12 @@ void ConstantComparison::compare(const Node &old, const Node &now) {
     bool isNamed = !encloses(old.text, textAt(pair.old->source.origin));
     if (!isNamed && !isBound && !givesWork && !isAssertion(old))
       continue;
+    // As an argument, `NULL` says the same as `0`.
+    auto isZero = [](const ast::CExpr *constant) {
+      return constant->kind == ExprForm::Integer && constant->value == 0;
+    };
+    if (givesWork && isZero(pair.old) && isZero(pair.now))
+      continue;
     Changed &changed = note(pair, describe(old));
     changed.sizes |= startsThreads(old) && encloses(old.condition(), textAt(pair.old->source.range));
     changed.isAsserted |= isAssertion(old);
