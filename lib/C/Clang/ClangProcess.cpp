@@ -33,7 +33,12 @@ void pthread_cleanup_pop(int);
 )c";
 
 /// Assertions are checked even if the program itself turns them off.
-static constexpr StringLiteral AssertHeader = "#undef NDEBUG\n#include_next <assert.h>\n";
+static constexpr StringLiteral AssertHeader = R"c(
+#pragma push_macro("NDEBUG")
+#undef NDEBUG
+#include_next <assert.h>
+#pragma pop_macro("NDEBUG")
+)c";
 
 static constexpr const char *BitcodeFlags[] = {
     "-c", "-emit-llvm", "-O0", "-g", "-fstandalone-debug", "-Xclang", "-disable-llvm-passes", "-o", "-",
@@ -60,7 +65,6 @@ std::vector<std::string> ClangProcess::argumentsFor(const TranslationUnit &unit)
                                        "-Wno-error=incompatible-function-pointer-types", "-Wno-error=return-type"});
   }
   append_range(arguments, unit.flags);
-  arguments.emplace_back("-UNDEBUG");
   // Clang would take such a name for a flag, or for a file of flags.
   arguments.push_back((is_contained({'-', '@'}, unit.path.front()) ? "./" : "") + unit.path);
   return arguments;
@@ -131,7 +135,7 @@ Expected<std::string> ClangProcess::ask(ArrayRef<std::string> arguments) {
   return ending->output->getBuffer().str();
 }
 
-Expected<std::string> ClangProcess::preprocess(TranslationUnit unit, StringRef text) {
+Expected<PreprocessedText> ClangProcess::preprocess(TranslationUnit unit, StringRef text) {
   constexpr StringLiteral Name = "directives.c";
   if (Error error = makeFolder())
     return error;
@@ -140,7 +144,12 @@ Expected<std::string> ClangProcess::preprocess(TranslationUnit unit, StringRef t
   unit.path = pathOf(Name);
   std::vector<std::string> arguments{"-E", "-P", "-fno-caret-diagnostics", "-fno-color-diagnostics"};
   append_range(arguments, argumentsFor(unit));
-  return ask(arguments);
+  Expected<Ending> ending = run(arguments);
+  if (!ending)
+    return ending.takeError();
+  if (!ending->succeeded && ending->messages.empty())
+    return problem("'" + clang.path + "' has failed");
+  return PreprocessedText{ending->output->getBuffer().str(), ending->succeeded ? "" : std::move(ending->messages)};
 }
 
 /// Reads the rule that `-MMD` writes for `make`.

@@ -5,6 +5,7 @@
 
 #include "tenon/C/Clang/ClangReader.h"
 
+#include "llvm/ADT/SmallString.h"
 #include "llvm/Support/MemoryBuffer.h"
 
 namespace tenon::seq::bitcode {
@@ -27,7 +28,7 @@ public:
   /// `texts` are read instead of the files with these paths. The error is about the process, and not about the text.
   llvm::Expected<Compilation> compile(const TranslationUnit &unit, const std::map<std::string, std::string> &texts);
   /// The text is read with the flags of the unit, but not in its folder.
-  llvm::Expected<std::string> preprocess(TranslationUnit unit, llvm::StringRef text);
+  llvm::Expected<PreprocessedText> preprocess(TranslationUnit unit, llvm::StringRef text);
   /// Returns the standard output, or an error if the exit code is not 0.
   llvm::Expected<std::string> ask(llvm::ArrayRef<std::string> arguments);
 

@@ -37,7 +37,9 @@ static std::optional<std::string> withoutDefinitions(StringRef text, const std::
     if (none_of(make_first_range(macros), [&](StringRef given) { return given.split('(').first == name; }))
       continue;
     // A comment that begins behind the definition may go on in the next line.
-    if (size_t comment = line.rfind("/*"); comment != StringRef::npos && !line.substr(comment).contains("*/"))
+    if (size_t comment = line.rfind("/*"); comment != StringRef::npos && !line.substr(comment).contains("*/") &&
+                                           line.take_front(comment).count('"') % 2 == 0 &&
+                                           !line.take_front(comment).contains("//"))
       line = line.take_front(comment);
     if (!result)
       result = text.str();

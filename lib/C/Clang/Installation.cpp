@@ -53,8 +53,8 @@ Expected<ClangInstallation> findClang() {
                  ", as with `apt install clang`, or name it in TENON_CLANG");
 }
 
-Expected<std::string> preprocessWithClang(const ClangInstallation &clang, const TranslationUnit &unit, StringRef text,
-                                          const Budget &budget) {
+Expected<PreprocessedText> preprocessWithClang(const ClangInstallation &clang, const TranslationUnit &unit,
+                                               StringRef text, const Budget &budget) {
   return bitcode::ClangProcess(clang, budget).preprocess(unit, text);
 }
 

@@ -8,12 +8,11 @@
 
 namespace tenon::seq {
 
-/// Whether some condition depends on more than the program's own macros. Otherwise no compiler has to be asked.
-bool dependsOnCompiler(const FollowedDirectives &directives);
+/// The first name on which a directive depends and that a compiler may define, or null. Then none has to be asked.
+const TestedName *firstNameOfCompiler(const FollowedDirectives &directives);
 
-/// Has Clang follow the same directives with the flags of the unit. The result is the name that makes it decide a
-/// condition in the other way, at the first such condition, or null if there is none. An error means that Clang has
-/// given no answer.
+/// Has Clang follow the same directives with the flags of the unit. The result is the first name that it
+/// defines in another way where that can change the code, or null. An error means that Clang has given no answer.
 llvm::Expected<const TestedName *> findOtherBranch(const ClangInstallation &clang, const TranslationUnit &unit,
                                                    const FollowedDirectives &directives, const Budget &budget);
 

@@ -41,6 +41,8 @@ TranslationUnit ProgramReader::withOwnFlags(TranslationUnit unit) const {
   // A database says so if files share tentative definitions. Otherwise all of them would be searched for each global.
   if (!options.database.empty())
     unit.flags.insert(unit.flags.begin(), "-fno-common");
+  // The project's own assertions are checked too, even if its database is that of a release build.
+  unit.flags.emplace_back("-UNDEBUG");
   append_range(unit.flags, options.flags);
   bool isCxx = unit.isCxx();
   erase_if(unit.flags,
@@ -108,18 +110,16 @@ static Expected<ClangInstallation> clangFor(ArrayRef<std::string> files) {
   return findClang();
 }
 
-/// The name on which a compiler takes another branch, or null. It is a guess if `obstacle` says why Clang was not
-/// asked.
+/// The name on which a compiler takes another branch, or null. It is a guess if `obstacle` says why Clang has not
+/// answered.
 const TestedName *ProgramReader::findDecisiveMacro(const ClangInstallation &clang, ArrayRef<std::string> files,
                                                    std::string &obstacle, const Budget &budget) const {
   for (auto [file, directives] : zip(files, frontend.followedDirectives())) {
-    const TestedName *macro = nullptr;
-    if (obstacle.empty() && dependsOnCompiler(directives))
-      if (Error error = findOtherBranch(clang, withOwnFlags({file}), directives, budget).moveInto(macro))
-        obstacle =
-            "Clang cannot follow the directives: " + StringRef(toString(std::move(error))).split('\n').first.str();
-    if (!obstacle.empty())
+    const TestedName *macro = firstNameOfCompiler(directives);
+    if (macro && !obstacle.empty())
       macro = guessOtherBranch(directives);
+    else if (macro)
+      obstacle = toString(findOtherBranch(clang, withOwnFlags({file}), directives, budget).moveInto(macro));
     if (macro)
       return macro;
   }
@@ -129,7 +129,7 @@ const TestedName *ProgramReader::findDecisiveMacro(const ClangInstallation &clan
 /// The built-in reader has read the program, but perhaps other branches of it than a compiler would.
 const Program *ProgramReader::mindMacros(ArrayRef<std::string> files, const Budget &budget) {
   const Program &own = frontend.program();
-  if (none_of(frontend.followedDirectives(), dependsOnCompiler))
+  if (none_of(frontend.followedDirectives(), firstNameOfCompiler))
     return &own;
   ClangInstallation clang;
   std::string obstacle = toString(clangFor(files).moveInto(clang));
@@ -147,15 +147,15 @@ const Program *ProgramReader::mindMacros(ArrayRef<std::string> files, const Budg
     byClang.reset();
     choice.clear();
   }
+  std::string verb = obstacle.empty() ? "defines" : "may define";
   std::string difference = macro->origin == TestedName::Origin::Missing
-                               ? std::string("is not defined here, but a real compiler ") +
-                                     (obstacle.empty() ? "defines" : "may define") +
-                                     " it, and may then compile other code"
-                               : "is not defined in the same way by a real compiler, which then compiles other code";
+                               ? "is not defined here, but a real compiler " + verb + " it"
+                               : "is defined here, but a real compiler " + verb + " it in another way or not at all";
   Diagnostic &remark =
-      frontend.diagnosticEngine().remark(Warning::CompilerMacro, macro->place, "`" + macro->name + "` " + difference);
+      frontend.diagnosticEngine().remark(Warning::CompilerMacro, macro->place,
+                                         "`" + macro->name + "` " + difference + ", and may then compile other code");
   if (std::string advice = optionAdvice("`tenon check --reader=clang` checks what Clang compiles"); !advice.empty())
-    remark.note(obstacle.empty() ? advice : obstacle);
+    remark.note(obstacle.empty() ? advice : StringRef(obstacle).split('\n').first.str());
   return &own;
 }
 

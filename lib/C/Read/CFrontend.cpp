@@ -32,10 +32,15 @@ void CFrontend::provideHeader(StringRef text, StringRef path) {
   included[path.str()] = sources.getMemoryBuffer(id)->getBuffer();
 }
 
-std::optional<StringRef> CFrontend::findHeader(StringRef name, SMLoc place) {
+std::optional<StringRef> CFrontend::findHeader(StringRef name, SMLoc place, HeaderSearch search) {
   StringRef includer = sources.getMemoryBuffer(sources.FindBufferContainingLoc(place))->getBufferIdentifier();
-  SmallVector<StringRef> searched{sys::path::parent_path(includer)};
-  append_range(searched, folders);
+  SmallVector<StringRef> searched(folders.begin(), folders.end());
+  // Compilers ignore the `-I` of their own folder, for whose standard headers Tenon's stand.
+  if (search == HeaderSearch::OnlyFolders)
+    erase_if(searched, [](StringRef folder) { return sys::fs::equivalent(folder, "/usr/include"); });
+  else
+    searched.insert(search == HeaderSearch::BesideFirst ? searched.begin() : searched.end(),
+                    sys::path::parent_path(includer));
   for (StringRef folder : searched) {
     SmallString<128> path(sys::path::is_absolute(name) ? "" : folder);
     sys::path::append(path, name);
@@ -62,7 +67,7 @@ std::optional<StringRef> CFrontend::findHeader(StringRef name, SMLoc place) {
 bool CFrontend::parseBuffer(std::unique_ptr<MemoryBuffer> buffer) {
   unsigned errors = diagnostics.errorCount();
   unsigned id = sources.AddNewSourceBuffer(std::move(buffer), SMLoc());
-  auto header = [this](StringRef name, SMLoc place) { return findHeader(name, place); };
+  auto header = [this](StringRef name, SMLoc place, HeaderSearch search) { return findHeader(name, place, search); };
   parsed.push_back(parseC(sources, id, {macros, header, &followed.emplace_back()}, context, diagnostics));
   return diagnostics.errorCount() == errors;
 }

@@ -1,6 +1,8 @@
 //===- CPreprocessor.cpp - Directives and macros of C ---------------------===//
 
 #include "CPreprocessor.h"
+
+#include "CLines.h"
 #include "CThreadHeaders.h"
 
 #include "tenon/Front/Syntax/ByteStream.h"
@@ -8,6 +10,7 @@
 #include "tenon/Front/Syntax/Parser.h"
 
 #include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -42,6 +45,7 @@ private:
     bool isOpen = false;  ///< It is being put in place.
     bool isGiven = false; ///< It comes from outside.
     bool isStandard = false;
+    llvm::SMRange place; ///< The name in its definition.
   };
   /// What is still to be read, the next word last.
   struct Pending {
@@ -73,7 +77,8 @@ private:
   bool isTrue(llvm::StringRef name, llvm::ArrayRef<Word> rest, llvm::SMRange where);
   bool isDefined(const Word &name);
   void noteTest(const Word &name);
-  void handOverDirectives();
+  void noteDefinition(llvm::ArrayRef<Word> words);
+  void noteContested(llvm::StringRef name);
   void define(llvm::ArrayRef<Word> words);
   bool readParameters(llvm::ArrayRef<Word> &words, Macro &macro);
   bool includeStandard(llvm::StringRef header);
@@ -97,7 +102,8 @@ private:
   std::vector<Conditional> conditionals; ///< Those of the file that is being read.
   llvm::DenseSet<const char *> readOnce;
   FollowedDirectives followed;
-  std::vector<size_t> firstOfHeaders; ///< The directives with these numbers begin one of the program's headers.
+  std::optional<size_t> firstOfHeader;     ///< The number of the directive with which this header begins.
+  llvm::SetVector<llvm::StringRef> missed; ///< These names were not defined when a condition tested them.
   size_t work = 0;
   unsigned depth = 0, pieces = 0, failures = 0;
   int brackets = 0;
@@ -122,22 +128,9 @@ private:
 // Reading
 //===----------------------------------------------------------------------===//
 
-/// Hides each backslash that ends a line, with the end of the line (C11 5.1.1.2). GCC and Clang allow blanks between
-/// the two.
-static std::string withLinesJoined(llvm::StringRef text) {
-  std::string joined = text.str();
-  for (size_t i = text.find('\\'); i != llvm::StringRef::npos; i = text.find('\\', i + 1))
-    if (size_t end = text.find_first_not_of(" \t\r", i + 1); text.substr(end).starts_with("\n"))
-      std::fill_n(&joined[i], end + 1 - i, ByteStream::Hidden);
-  return joined;
-}
-
 CPreprocessor::Words CPreprocessor::lex(llvm::StringRef text, bool isInDirective) {
   std::string joined = withLinesJoined(text);
-  // Within a directive, `#` begins no other one: the lexer gets a character that is a token by itself.
-  std::string shown = joined;
-  if (isInDirective)
-    std::replace(shown.begin(), shown.end(), '#', '@');
+  std::string shown = withTrueOpenersOnly(joined, isInDirective);
   ByteStream bytes(shown);
   ByteLexer<grammar::TenonCLexer> lexer(&bytes);
   lexer.removeErrorListeners();
@@ -212,6 +205,8 @@ void CPreprocessor::readFile(llvm::StringRef text) {
   Words words = lex(text.drop_front(text.starts_with("\xef\xbb\xbf") ? 3 : 0), false);
   if (depth > 0 && !words.empty() && !mayGrow(words.size(), words.front().source.range))
     return;
+  bool beginsWithDirective = !words.empty() && words.front().type == CTokenType::Directive;
+  firstOfHeader = depth > 0 && beginsWithDirective ? std::optional(followed.size()) : std::nullopt;
   for (llvm::ArrayRef rest(words); !rest.empty();) {
     auto plain = rest.take_until([](const Word &word) { return word.type == CTokenType::Directive; });
     if (plain.empty())
@@ -220,25 +215,9 @@ void CPreprocessor::readFile(llvm::StringRef text) {
       readText(plain);
     rest = rest.drop_front(std::max<size_t>(plain.size(), 1));
   }
+  firstOfHeader.reset();
   for (const Conditional &open : conditionals)
     diagnostics.error(open.where, "this `#if` has no `#endif`");
-}
-
-void CPreprocessor::handOverDirectives() {
-  for (auto [number, directive] : llvm::enumerate(followed))
-    for (TestedName &tested : directive.names) {
-      auto found = macros.find(tested.name);
-      if (tested.origin != TestedName::Origin::Missing || found == macros.end())
-        continue;
-      const Macro &macro = found->second;
-      bool isEmpty = macro.body.empty() && !macro.isStandard && !macro.hasParameters;
-      // The guard of a header is tested at its beginning, and is then defined as nothing.
-      if (isEmpty && llvm::binary_search(firstOfHeaders, number))
-        tested.origin = TestedName::Origin::Program;
-      else
-        tested.isDefinedLater = true;
-    }
-  *surroundings.followed = std::move(followed);
 }
 
 bool CPreprocessor::run(llvm::StringRef text) {
@@ -257,8 +236,11 @@ bool CPreprocessor::run(llvm::StringRef text) {
   }
   includeStandard("");
   readFile(text);
+  for (FollowedDirective &directive : followed)
+    for (TestedName &tested : directive.names)
+      tested.isDefinedInTheEnd = macros.contains(tested.name);
   if (surroundings.followed)
-    handOverDirectives();
+    *surroundings.followed = std::move(followed);
   return failures == 0;
 }
 
@@ -267,7 +249,7 @@ bool CPreprocessor::run(llvm::StringRef text) {
 //===----------------------------------------------------------------------===//
 
 void CPreprocessor::directive(const Word &line, llvm::StringRef file) {
-  Words words = lex(line.text.drop_front(), true);
+  Words words = lex(line.text.substr(line.text.find_first_of("#:") + 1), true);
   if (words.empty())
     return;
   llvm::StringRef name = words.front().text;
@@ -278,9 +260,10 @@ void CPreprocessor::directive(const Word &line, llvm::StringRef file) {
   if (isSkipping() || name == "line" || words.front().type == CTokenType::Integer)
     return;
   llvm::StringRef first = rest.empty() ? "" : rest.front().text;
-  if (auto known = macros.find(first);
-      name == "undef" || (name == "define" && (known == macros.end() || !known->second.isGiven)))
+  if (name == "undef")
     followed.push_back({spell(words)});
+  else if (name == "define" && !rest.empty())
+    noteDefinition(rest);
   if ((name == "define" || name == "undef") && (rest.empty() || !rest.front().isName()))
     diagnostics.error(where, "`#" + name + "` needs a name");
   else if (name == "define")
@@ -325,10 +308,29 @@ void CPreprocessor::noteTest(const Word &name) {
   if (!name.isName() || llvm::any_of(names, [&](const TestedName &known) { return known.name == name.text; }))
     return;
   auto found = macros.find(name.text);
+  if (found == macros.end())
+    missed.insert(name.text);
   names.push_back({name.text.str(), name.source.range,
                    found == macros.end()      ? Origin::Missing
                    : found->second.isStandard ? Origin::Standard
                                               : Origin::Program});
+}
+
+void CPreprocessor::noteDefinition(llvm::ArrayRef<Word> words) {
+  llvm::StringRef name = words.front().text;
+  if (auto known = macros.find(name); known != macros.end() && known->second.isGiven)
+    return;
+  // The guard of a header is tested at its beginning, and is then defined as nothing.
+  if (words.size() == 1 && firstOfHeader && *firstOfHeader + 1 == followed.size() &&
+      followed.back().names.size() == 1 && missed.remove(name))
+    followed.back().names.front().origin = TestedName::Origin::Program;
+  followed.push_back({"define " + spell(words)});
+}
+
+/// The standard header that is being included may define this name, which the program may have defined already.
+void CPreprocessor::noteContested(llvm::StringRef name) {
+  if (auto own = macros.find(name); own != macros.end() && !own->second.isStandard && !own->second.isGiven)
+    followed.back().names.push_back({name.str(), own->second.place, TestedName::Origin::Contested});
 }
 
 bool CPreprocessor::isDefined(const Word &name) {
@@ -378,6 +380,7 @@ void CPreprocessor::define(llvm::ArrayRef<Word> words) {
   if (!words.empty() && (words.front().text == "##" || words.back().text == "##"))
     return fail(name.source.range, "`##` needs something on both sides in `" + name.text + "`");
   macro.body = words;
+  macro.place = name.source.range;
   if (Macro &known = macros[name.text]; !known.isGiven)
     known = std::move(macro);
 }
@@ -401,6 +404,8 @@ bool CPreprocessor::includeStandard(llvm::StringRef header) {
     if (auto [entry, isNew] = macros.try_emplace(text.take_front(text.find_first_of(" ("))); isNew) {
       entry->second.unread = text;
       entry->second.isStandard = true;
+    } else if (!header.empty()) {
+      noteContested(entry->getKey());
     }
   return true;
 }
@@ -413,11 +418,21 @@ void CPreprocessor::include(llvm::ArrayRef<Word> rest, llvm::SMRange where) {
   if (end == 0 || end == llvm::StringRef::npos)
     return fail(where, "`#include` needs \"FILE\" or <FILE>");
   name = name.take_front(end);
-  bool isStandard = !isOwn && standardMacros(name);
+  // A standard header in angle brackets is not looked for beside the file.
+  bool isStandard = standardMacros(name) || findThreadHeader(name);
+  HeaderSearch search = isOwn        ? HeaderSearch::BesideFirst
+                        : isStandard ? HeaderSearch::OnlyFolders
+                                     : HeaderSearch::FoldersFirst;
   std::optional<llvm::StringRef> text =
-      surroundings.header && !isStandard ? surroundings.header(name, where.Start) : std::nullopt;
-  if (!text)
+      surroundings.header ? surroundings.header(name, where.Start, search) : std::nullopt;
+  if (!text) {
     followed.push_back({("include <" + name + ">").str()});
+    for (llvm::StringRef fallback : missed)
+      noteContested(fallback);
+    // The built-in reader knows these without a header.
+    for (llvm::StringRef word : {"assert", "NULL"})
+      noteContested(word);
+  }
   if (!text && !includeStandard(name))
     diagnostics.error(where, "cannot read the header `" + name + "`")
         .note("it is none of the standard headers that are known; others are looked for beside this file and in the "
@@ -429,7 +444,6 @@ void CPreprocessor::include(llvm::ArrayRef<Word> rest, llvm::SMRange where) {
   llvm::SaveAndRestore nested(depth, depth + 1);
   size_t first = output.size();
   bool wasBetween = isBetweenDeclarations();
-  firstOfHeaders.push_back(followed.size());
   readFile(*text);
   // No range may begin in one file and end in another.
   if (!wasBetween || !isBetweenDeclarations())

@@ -65,9 +65,14 @@ struct ClangRequest {
 std::unique_ptr<Program> readWithClang(const ClangInstallation &clang, const ClangRequest &request,
                                        llvm::SourceMgr &sources, DiagnosticEngine &diagnostics, const Budget &budget);
 
-/// What Clang's preprocessor makes of a text, with the flags of a unit. The error has Clang's messages.
-llvm::Expected<std::string> preprocessWithClang(const ClangInstallation &clang, const TranslationUnit &unit,
-                                                llvm::StringRef text, const Budget &budget);
+struct PreprocessedText {
+  std::string text;   ///< After errors, it reaches as far as Clang has come.
+  std::string errors; ///< It is empty if Clang has accepted the text.
+};
+
+/// What Clang's preprocessor makes of a text, with the flags of a unit. An error is about the process.
+llvm::Expected<PreprocessedText> preprocessWithClang(const ClangInstallation &clang, const TranslationUnit &unit,
+                                                     llvm::StringRef text, const Budget &budget);
 
 } // namespace tenon::seq
 

@@ -197,12 +197,15 @@ struct CFile {
 
 namespace tenon {
 
+/// Where a header is looked for: beside the file that includes it, and in the folders of `-I`.
+enum class HeaderSearch { BesideFirst, FoldersFirst, OnlyFolders };
+
 /// What a file gets from outside.
 struct CSurroundings {
   /// These macros are defined from the start, and a `#define` of one has no effect.
   std::map<std::string, std::string> macros;
   /// The text of the header that is included at a place, at the same address each time; nullopt if there is none.
-  std::function<std::optional<llvm::StringRef>(llvm::StringRef name, llvm::SMLoc place)> header;
+  std::function<std::optional<llvm::StringRef>(llvm::StringRef name, llvm::SMLoc place, HeaderSearch search)> header;
   FollowedDirectives *followed = nullptr; ///< If this is set, it gets what the preprocessor has done.
 };
 

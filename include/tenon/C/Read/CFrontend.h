@@ -54,7 +54,7 @@ public:
 
 private:
   bool parseBuffer(std::unique_ptr<llvm::MemoryBuffer> buffer);
-  std::optional<llvm::StringRef> findHeader(llvm::StringRef name, llvm::SMLoc place);
+  std::optional<llvm::StringRef> findHeader(llvm::StringRef name, llvm::SMLoc place, HeaderSearch search);
 
   llvm::SourceMgr sources;
   DiagnosticEngine diagnostics;

@@ -16,24 +16,25 @@
 
 namespace tenon {
 
-/// A name on which a condition depends, also by way of a macro.
+/// A name on which a directive depends, also by way of a macro.
 struct TestedName {
   enum class Origin {
     Program,  ///< The program or the command line defines it, or it is the guard of a header.
     Standard, ///< Tenon defines it in place of a compiler or a header of the system.
     Missing,
+    Contested, ///< The program has defined it, and the standard header that it includes now may do so again.
   };
   std::string name;
   llvm::SMRange place;
   Origin origin = Origin::Missing;
-  bool isDefinedLater = false; ///< It is missing here, and a macro at the end of the file.
+  bool isDefinedInTheEnd = false;
 };
 
 /// A definition, an `#undef`, the inclusion of a standard header, or a condition that was evaluated.
 struct FollowedDirective {
-  std::string text;                   ///< It is one line without the `#`, in which `elif` has become `if`.
-  std::optional<bool> outcome = {};   ///< Only a condition has one.
-  std::vector<TestedName> names = {}; ///< Those of a condition.
+  std::string text;                 ///< It is one line without the `#`, in which `elif` has become `if`.
+  std::optional<bool> outcome = {}; ///< Only a condition has one.
+  std::vector<TestedName> names = {};
 };
 
 /// Those of one file in their order. The directives of its own headers stand where these are included.

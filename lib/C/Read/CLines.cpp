@@ -1,0 +1,78 @@
+//===- CLines.cpp - A text of C as the lexer has to see it ----------------===//
+
+#include "CLines.h"
+
+#include "tenon/Front/Syntax/ByteStream.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+namespace tenon {
+
+std::string withLinesJoined(llvm::StringRef text) {
+  std::string joined = text.str();
+  for (size_t i = text.find('\\'); i != llvm::StringRef::npos; i = text.find('\\', i + 1))
+    if (size_t end = text.find_first_not_of(" \t\r", i + 1); text.substr(end).starts_with("\n"))
+      std::fill_n(&joined[i], end + 1 - i, ByteStream::Hidden);
+  return joined;
+}
+
+/// The place of the next byte that is not hidden, or the size of the text.
+static size_t placeAfter(const std::string &text, size_t place) {
+  return std::min(text.find_first_not_of(ByteStream::Hidden, place + 1), text.size());
+}
+
+static bool hasPairAt(const std::string &text, size_t place, llvm::StringRef pair) {
+  return text[place] == pair[0] && text[placeAfter(text, place)] == pair[1];
+}
+
+static bool endsLine(char letter) {
+  return letter == '\n' || letter == '\r';
+}
+
+/// Returns the place behind a comment that begins with `/*`.
+static size_t skipBlockComment(const std::string &text, size_t place) {
+  place = placeAfter(text, placeAfter(text, place));
+  while (place < text.size() && !hasPairAt(text, place, "*/"))
+    ++place;
+  return placeAfter(text, placeAfter(text, place));
+}
+
+/// Blanks the openers within a literal, or else within the rest of the line, and returns the place behind that.
+static size_t blankOpeners(std::string &text, size_t place, std::optional<char> quote) {
+  bool isEscaped = false;
+  for (place = placeAfter(text, place); place < text.size() && !endsLine(text[place]);
+       place = placeAfter(text, place)) {
+    char &letter = text[place];
+    if (letter == quote && !isEscaped)
+      return place + 1;
+    isEscaped = letter == '\\' && !isEscaped;
+    if (letter == '*' || letter == '#')
+      letter = ' ';
+  }
+  return place;
+}
+
+std::string withTrueOpenersOnly(std::string text, bool isInDirective) {
+  bool beginsLine = !isInDirective;
+  for (size_t place = 0; place < text.size();) {
+    char &letter = text[place];
+    if (hasPairAt(text, place, "/*")) {
+      place = skipBlockComment(text, place);
+    } else if (hasPairAt(text, place, "//")) {
+      place = blankOpeners(text, place, std::nullopt);
+    } else if (letter == '"' || letter == '\'') {
+      place = blankOpeners(text, place, letter);
+      beginsLine = false;
+    } else {
+      if (beginsLine && hasPairAt(text, place, "%:")) // This is another spelling of `#`.
+        letter = '#';
+      else if (!beginsLine && letter == '#')
+        letter = '@';
+      beginsLine = endsLine(letter) || (beginsLine && (llvm::isSpace(letter) || letter == ByteStream::Hidden));
+      ++place;
+    }
+  }
+  return text;
+}
+
+} // namespace tenon
