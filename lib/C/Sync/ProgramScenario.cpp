@@ -70,12 +70,12 @@ static bool runsBesideThreads(const Node *node) {
   });
 }
 
-/// Whether a statement calls one of these functions, itself or through others.
+/// Whether a statement, apart from its parts, calls one of these functions, itself or through others.
 static bool callsAnyOf(const Node &statement, const Names &functions, const CodeOutline &outline) {
   SetVector<const Node *> reached;
   reached.insert(&statement);
   for (size_t next = 0; next < reached.size(); ++next)
-    for (const Node *part : reached[next]->all())
+    for (const Node *part : next == 0 ? Nodes{&statement} : reached[next]->all())
       for (ExprId call : part->calls)
         if (const Node *callee = outline.bodyOf(outline.program.expr(call).callee))
           reached.insert(callee);
@@ -88,9 +88,7 @@ static Nodes sharesOfParent(const Node &body, const CodeOutline &outline) {
   for (const Node *start : statementsThat(Creates, body))
     routines.merge(routinesOf(*start, outline));
   Nodes shares = body.all();
-  erase_if(shares, [&](const Node *node) {
-    return routines.empty() || !node->children.empty() || !callsAnyOf(*node, routines, outline);
-  });
+  erase_if(shares, [&](const Node *node) { return routines.empty() || !callsAnyOf(*node, routines, outline); });
   return shares;
 }
 
@@ -105,7 +103,8 @@ static void findLostShare(const Node &old, const Node &now, const ProgramVersion
     const Node *twin = versions.twinOf(*share);
     return runsBesideThreads(share) && !(twin && runsBesideThreads(twin));
   });
-  if (lost == before.end() || countWorkers(now, after) >= countWorkers(old, before))
+  // A call that is gone may have been written out, and what a fix leaves out is judged elsewhere.
+  if (lost == before.end() || after.size() < before.size() || countWorkers(now, after) >= countWorkers(old, before))
     return;
   ChangeOfQuestion change{ChangeOfQuestion::Effect::Easier, describe(**lost) + " no longer runs beside all threads"};
   // To undo it, the call comes right behind the last start before it.
