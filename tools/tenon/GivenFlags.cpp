@@ -4,6 +4,8 @@
 
 #include "tenon/C/Project/CompilerFlags.h"
 
+#include "llvm/ADT/StringExtras.h"
+
 using namespace llvm;
 
 namespace tenon::driver {
@@ -13,6 +15,22 @@ static const cl::Option *optionOf(StringRef word, cl::SubCommand &command) {
   StringRef name =
       word.starts_with("-D") || word.starts_with("-I") ? word.substr(1, 1) : word.ltrim('-').split('=').first;
   return word.starts_with("-") ? cl::getRegisteredOptions(command).lookup(name) : nullptr;
+}
+
+/// Drops each `-D` of a name from the words so far, as a later `-U` does for a compiler.
+static void dropDefinitions(StringRef name, std::vector<const char *> &words) {
+  for (size_t next = 0; next < words.size();) {
+    StringRef definition = words[next];
+    bool isDefinition = definition.consume_front("-D");
+    size_t length = isDefinition && definition.empty() && next + 1 < words.size() ? 2 : 1;
+    if (length == 2)
+      definition = words[next + 1];
+    if (auto first = words.begin() + static_cast<ptrdiff_t>(next);
+        isDefinition && definition.take_front(definition.find_first_of("=(")) == name)
+      words.erase(first, first + static_cast<ptrdiff_t>(length));
+    else
+      next += length;
+  }
 }
 
 std::vector<const char *> withoutCompilerFlags(ArrayRef<char *> words, ArrayRef<cl::SubCommand *> commands,
@@ -32,6 +50,8 @@ std::vector<const char *> withoutCompilerFlags(ArrayRef<char *> words, ArrayRef<
       // A slip in one of Tenon's options could look like such a flag, so it is not dropped without a word.
       if (kept.empty() && (left.front().starts_with("-f") || left.front().starts_with("-m")))
         options.droppedFlags.push_back(left.front().str());
+      if (std::string flag = join(kept, ""); flag.starts_with("-U"))
+        dropDefinitions(StringRef(flag).drop_front(2), rest);
       append_range(options.compilerFlags, kept);
       continue;
     }

@@ -22,31 +22,39 @@ using namespace llvm;
 namespace tenon::seq {
 namespace bitcode {
 
-/// The text with blanks in place of each `#define` of one of these macros, or nothing if it has none.
+/// Drops the blanks and the comments within one line from the front.
+static StringRef withoutBlanks(StringRef line) {
+  while ((line = line.ltrim()).starts_with("/*") && line.drop_front(2).contains("*/"))
+    line = line.drop_front(2).split("*/").second;
+  return line;
+}
+
+/// The text in which each `#define` of one of these macros defines another name instead, or nothing if it has none.
+/// All else stays, so it does no harm if the line lies within a comment. An `#undef` ends what was given.
 static std::optional<std::string> withoutDefinitions(StringRef text, const std::map<std::string, std::string> &macros) {
-  std::optional<std::string> result;
-  for (StringRef rest = text; !macros.empty() && !rest.empty();) {
-    size_t end = rest.find('\n');
-    while (end != StringRef::npos && rest.take_front(end).rtrim('\r').ends_with("\\"))
-      end = rest.find('\n', end + 1);
-    StringRef line = rest.substr(0, end), words = line.ltrim();
+  StringSet<> given;
+  for (StringRef name : make_first_range(macros))
+    given.insert(name.split('(').first);
+  std::string result;
+  const char *copied = text.begin();
+  for (StringRef rest = text.drop_front(text.starts_with("\xef\xbb\xbf") ? 3 : 0); !given.empty() && !rest.empty();) {
+    StringRef line = rest.take_front(rest.find_first_of("\r\n"));
     rest = rest.substr(line.size() + 1);
-    if (!words.consume_front("#") || !(words = words.ltrim()).consume_front("define") || words.ltrim() == words)
+    auto takeWord = [&] {
+      line = withoutBlanks(line);
+      StringRef word = line.take_while([](char letter) { return isAlnum(letter) || letter == '_'; });
+      line = line.drop_front(word.size());
+      return word;
+    };
+    if (line = withoutBlanks(line); !line.consume_front("#"))
       continue;
-    StringRef name = words.ltrim().take_while([](char letter) { return isAlnum(letter) || letter == '_'; });
-    if (none_of(make_first_range(macros), [&](StringRef given) { return given.split('(').first == name; }))
-      continue;
-    // A comment that begins behind the definition may go on in the next line.
-    if (size_t comment = line.rfind("/*"); comment != StringRef::npos && !line.substr(comment).contains("*/") &&
-                                           line.take_front(comment).count('"') % 2 == 0 &&
-                                           !line.take_front(comment).contains("//"))
-      line = line.take_front(comment);
-    if (!result)
-      result = text.str();
-    for (char &letter : MutableArrayRef(result->data() + (line.data() - text.data()), line.size()))
-      letter = letter == '\n' ? letter : ' ';
+    StringRef directive = takeWord(), name = takeWord();
+    if (directive == "undef")
+      given.erase(name);
+    if (directive == "define" && given.contains(name))
+      result.append(std::exchange(copied, name.begin()), name.begin()).append("__overridden_");
   }
-  return result;
+  return result.empty() ? std::nullopt : std::optional(result.append(copied, text.end()));
 }
 
 namespace {
