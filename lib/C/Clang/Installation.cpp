@@ -27,16 +27,25 @@ static ClangInstallation installationAt(const std::string &path) {
   return clang;
 }
 
+static std::optional<std::string> chosenClang() {
+  std::optional<std::string> chosen = sys::Process::GetEnv("TENON_CLANG");
+  return chosen == "" ? std::nullopt : chosen;
+}
+
+/// The names of the programs to try, in their order.
+static std::vector<std::string> namesOfClang() {
+  if (std::optional<std::string> chosen = chosenClang())
+    return {*chosen};
+  std::vector<std::string> names{"clang"};
+  for (unsigned version = NewestClang; version >= OldestClang; --version)
+    names.push_back("clang-" + std::to_string(version));
+  return names;
+}
+
 Expected<ClangInstallation> findClang() {
   std::string versions = std::to_string(OldestClang) + " to " + std::to_string(NewestClang);
-  std::optional<std::string> chosen = sys::Process::GetEnv("TENON_CLANG");
-  if (chosen == "")
-    chosen.reset();
-  std::vector<std::string> names{chosen.value_or("clang")};
-  for (unsigned version = NewestClang; !chosen && version >= OldestClang; --version)
-    names.push_back("clang-" + std::to_string(version));
   std::optional<ClangInstallation> unfit;
-  for (const std::string &name : names) {
+  for (const std::string &name : namesOfClang()) {
     ErrorOr<std::string> path = sys::findProgramByName(name);
     ClangInstallation found = path ? installationAt(*path) : ClangInstallation();
     if (found.version >= OldestClang && found.version <= NewestClang)
@@ -47,15 +56,19 @@ Expected<ClangInstallation> findClang() {
   if (unfit)
     return problem("'" + unfit->path + "' is Clang " + Twine(unfit->version) + ", but this Tenon reads the output of " +
                    "Clang " + versions + "; install one of those, or name it in TENON_CLANG");
-  if (chosen)
+  if (std::optional<std::string> chosen = chosenClang())
     return problem("TENON_CLANG names '" + *chosen + "', which is no Clang that can be started");
   return problem("Clang is not installed; install a version from " + versions +
                  ", as with `apt install clang`, or name it in TENON_CLANG");
 }
 
-Expected<PreprocessedText> preprocessWithClang(const ClangInstallation &clang, const TranslationUnit &unit,
-                                               StringRef text, const Budget &budget) {
-  return bitcode::ClangProcess(clang, budget).preprocess(unit, text);
+Expected<PreprocessedText> preprocessWithClang(const TranslationUnit &unit, StringRef text, const Budget &budget) {
+  for (const std::string &name : namesOfClang())
+    if (ErrorOr<std::string> path = sys::findProgramByName(name)) {
+      ClangInstallation clang{*path};
+      return bitcode::ClangProcess(clang, budget).preprocess(unit, text);
+    }
+  return problem("Clang is not installed");
 }
 
 } // namespace tenon::seq

@@ -8,16 +8,18 @@
 
 namespace tenon::seq {
 
-/// The first name on which a directive depends and that a compiler may define, or null. Then none has to be asked.
-const TestedName *firstNameOfCompiler(const FollowedDirectives &directives);
+/// Whether a condition tests a name, or a standard header comes behind a definition. Otherwise the macros of a compiler
+/// cannot change which code there is.
+bool dependsOnCompiler(const FollowedDirectives &directives);
 
 /// Has Clang follow the same directives with the flags of the unit. The result is the first name that it
 /// defines in another way where that can change the code, or null. An error means that Clang has given no answer.
-llvm::Expected<const TestedName *> findOtherBranch(const ClangInstallation &clang, const TranslationUnit &unit,
-                                                   const FollowedDirectives &directives, const Budget &budget);
+llvm::Expected<const MacroName *> findOtherBranch(const TranslationUnit &unit, const FollowedDirectives &directives,
+                                                  const Budget &budget);
 
-/// Where no compiler can be asked, this is the first missing name that C leaves to compilers, or null.
-const TestedName *guessOtherBranch(const FollowedDirectives &directives);
+/// Where no compiler has answered, this is the first name that is tested and never defined, or null. With
+/// `onlyReserved`, it has to be one that C leaves to compilers.
+const MacroName *guessOtherBranch(llvm::ArrayRef<FollowedDirectives> files, bool onlyReserved);
 
 } // namespace tenon::seq
 

@@ -110,17 +110,12 @@ static Expected<ClangInstallation> clangFor(ArrayRef<std::string> files) {
   return findClang();
 }
 
-/// The name on which a compiler takes another branch, or null. It is a guess if `obstacle` says why Clang has not
-/// answered.
-const TestedName *ProgramReader::findDecisiveMacro(const ClangInstallation &clang, ArrayRef<std::string> files,
-                                                   std::string &obstacle, const Budget &budget) const {
+/// The first macro that Clang defines in another way than the built-in reader where that can change the code, or null.
+Expected<const MacroName *> ProgramReader::findDecisiveMacro(ArrayRef<std::string> files, const Budget &budget) const {
   for (auto [file, directives] : zip(files, frontend.followedDirectives())) {
-    const TestedName *macro = firstNameOfCompiler(directives);
-    if (macro && !obstacle.empty())
-      macro = guessOtherBranch(directives);
-    else if (macro)
-      obstacle = toString(findOtherBranch(clang, withOwnFlags({file}), directives, budget).moveInto(macro));
-    if (macro)
+    if (!dependsOnCompiler(directives))
+      continue;
+    if (Expected<const MacroName *> macro = findOtherBranch(withOwnFlags({file}), directives, budget); !macro || *macro)
       return macro;
   }
   return nullptr;
@@ -129,26 +124,36 @@ const TestedName *ProgramReader::findDecisiveMacro(const ClangInstallation &clan
 /// The built-in reader has read the program, but perhaps other branches of it than a compiler would.
 const Program *ProgramReader::mindMacros(ArrayRef<std::string> files, const Budget &budget) {
   const Program &own = frontend.program();
-  if (none_of(frontend.followedDirectives(), firstNameOfCompiler))
+  const MacroName *macro = nullptr;
+  std::string failure = toString(findDecisiveMacro(files, budget).moveInto(macro));
+  if (!macro && failure.empty())
     return &own;
-  ClangInstallation clang;
-  std::string obstacle = toString(clangFor(files).moveInto(clang));
-  const TestedName *macro = findDecisiveMacro(clang, files, obstacle, budget);
   if (budget.exceeded() != Budget::Limit::None)
     return nullptr;
+  ClangInstallation clang;
+  std::string obstacle = toString(clangFor(files).moveInto(clang));
+  // Who has no Clang is not to get a remark for each `#ifdef DEBUG`.
+  if (!failure.empty())
+    macro = guessOtherBranch(frontend.followedDirectives(), /*onlyReserved=*/!obstacle.empty());
   if (!macro)
     return &own;
+  if (obstacle.empty())
+    obstacle = failure;
 
   bool needsProofs = options.isMath || (!own.startsThreads && own.takesInput());
   if (obstacle.empty() && options.reader == Reader::Auto && !options.needsTrees && !needsProofs) {
-    const Program *program = readByClang(clang, files, "the program tests `" + macro->name + "`", budget);
+    const Program *program =
+        readByClang(clang, files,
+                    (macro->origin == MacroName::Origin::Program ? "a header also defines `" : "the program tests `") +
+                        macro->name + "`",
+                    budget);
     if (program || !diagnostics().hasErrors())
       return program;
     byClang.reset();
     choice.clear();
   }
-  std::string verb = obstacle.empty() ? "defines" : "may define";
-  std::string difference = macro->origin == TestedName::Origin::Missing
+  std::string verb = failure.empty() ? "defines" : "may define";
+  std::string difference = macro->origin == MacroName::Origin::Missing
                                ? "is not defined here, but a real compiler " + verb + " it"
                                : "is defined here, but a real compiler " + verb + " it in another way or not at all";
   Diagnostic &remark =

@@ -60,6 +60,7 @@ std::optional<StringRef> CFrontend::findHeader(StringRef name, SMLoc place, Head
       provideHeader((*buffer)->getBuffer(), path);
       return included[std::string(path)];
     }
+    break; // A compiler would not take another header of this name instead.
   }
   return std::nullopt;
 }

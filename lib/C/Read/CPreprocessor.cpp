@@ -10,7 +10,6 @@
 #include "tenon/Front/Syntax/Parser.h"
 
 #include "llvm/ADT/DenseSet.h"
-#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -45,7 +44,6 @@ private:
     bool isOpen = false;  ///< It is being put in place.
     bool isGiven = false; ///< It comes from outside.
     bool isStandard = false;
-    llvm::SMRange place; ///< The name in its definition.
   };
   /// What is still to be read, the next word last.
   struct Pending {
@@ -77,8 +75,6 @@ private:
   bool isTrue(llvm::StringRef name, llvm::ArrayRef<Word> rest, llvm::SMRange where);
   bool isDefined(const Word &name);
   void noteTest(const Word &name);
-  void noteDefinition(llvm::ArrayRef<Word> words);
-  void noteContested(llvm::StringRef name);
   void define(llvm::ArrayRef<Word> words);
   bool readParameters(llvm::ArrayRef<Word> &words, Macro &macro);
   bool includeStandard(llvm::StringRef header);
@@ -102,8 +98,6 @@ private:
   std::vector<Conditional> conditionals; ///< Those of the file that is being read.
   llvm::DenseSet<const char *> readOnce;
   FollowedDirectives followed;
-  std::optional<size_t> firstOfHeader;     ///< The number of the directive with which this header begins.
-  llvm::SetVector<llvm::StringRef> missed; ///< These names were not defined when a condition tested them.
   size_t work = 0;
   unsigned depth = 0, pieces = 0, failures = 0;
   int brackets = 0;
@@ -205,8 +199,6 @@ void CPreprocessor::readFile(llvm::StringRef text) {
   Words words = lex(text.drop_front(text.starts_with("\xef\xbb\xbf") ? 3 : 0), false);
   if (depth > 0 && !words.empty() && !mayGrow(words.size(), words.front().source.range))
     return;
-  bool beginsWithDirective = !words.empty() && words.front().type == CTokenType::Directive;
-  firstOfHeader = depth > 0 && beginsWithDirective ? std::optional(followed.size()) : std::nullopt;
   for (llvm::ArrayRef rest(words); !rest.empty();) {
     auto plain = rest.take_until([](const Word &word) { return word.type == CTokenType::Directive; });
     if (plain.empty())
@@ -215,7 +207,6 @@ void CPreprocessor::readFile(llvm::StringRef text) {
       readText(plain);
     rest = rest.drop_front(std::max<size_t>(plain.size(), 1));
   }
-  firstOfHeader.reset();
   for (const Conditional &open : conditionals)
     diagnostics.error(open.where, "this `#if` has no `#endif`");
 }
@@ -237,7 +228,7 @@ bool CPreprocessor::run(llvm::StringRef text) {
   includeStandard("");
   readFile(text);
   for (FollowedDirective &directive : followed)
-    for (TestedName &tested : directive.names)
+    for (MacroName &tested : directive.names)
       tested.isDefinedInTheEnd = macros.contains(tested.name);
   if (surroundings.followed)
     *surroundings.followed = std::move(followed);
@@ -262,8 +253,9 @@ void CPreprocessor::directive(const Word &line, llvm::StringRef file) {
   llvm::StringRef first = rest.empty() ? "" : rest.front().text;
   if (name == "undef")
     followed.push_back({spell(words)});
-  else if (name == "define" && !rest.empty())
-    noteDefinition(rest);
+  else if (auto known = macros.find(first);
+           name == "define" && !rest.empty() && (known == macros.end() || !known->second.isGiven))
+    followed.push_back({spell(words), {}, {{first.str(), rest.front().source.range, MacroName::Origin::Program}}});
   if ((name == "define" || name == "undef") && (rest.empty() || !rest.front().isName()))
     diagnostics.error(where, "`#" + name + "` needs a name");
   else if (name == "define")
@@ -303,34 +295,15 @@ void CPreprocessor::condition(llvm::StringRef name, llvm::ArrayRef<Word> rest, l
 }
 
 void CPreprocessor::noteTest(const Word &name) {
-  using Origin = TestedName::Origin;
-  std::vector<TestedName> &names = followed.back().names;
-  if (!name.isName() || llvm::any_of(names, [&](const TestedName &known) { return known.name == name.text; }))
+  using Origin = MacroName::Origin;
+  std::vector<MacroName> &names = followed.back().names;
+  if (!name.isName() || llvm::any_of(names, [&](const MacroName &known) { return known.name == name.text; }))
     return;
   auto found = macros.find(name.text);
-  if (found == macros.end())
-    missed.insert(name.text);
   names.push_back({name.text.str(), name.source.range,
                    found == macros.end()      ? Origin::Missing
                    : found->second.isStandard ? Origin::Standard
                                               : Origin::Program});
-}
-
-void CPreprocessor::noteDefinition(llvm::ArrayRef<Word> words) {
-  llvm::StringRef name = words.front().text;
-  if (auto known = macros.find(name); known != macros.end() && known->second.isGiven)
-    return;
-  // The guard of a header is tested at its beginning, and is then defined as nothing.
-  if (words.size() == 1 && firstOfHeader && *firstOfHeader + 1 == followed.size() &&
-      followed.back().names.size() == 1 && missed.remove(name))
-    followed.back().names.front().origin = TestedName::Origin::Program;
-  followed.push_back({"define " + spell(words)});
-}
-
-/// The standard header that is being included may define this name, which the program may have defined already.
-void CPreprocessor::noteContested(llvm::StringRef name) {
-  if (auto own = macros.find(name); own != macros.end() && !own->second.isStandard && !own->second.isGiven)
-    followed.back().names.push_back({name.str(), own->second.place, TestedName::Origin::Contested});
 }
 
 bool CPreprocessor::isDefined(const Word &name) {
@@ -380,7 +353,6 @@ void CPreprocessor::define(llvm::ArrayRef<Word> words) {
   if (!words.empty() && (words.front().text == "##" || words.back().text == "##"))
     return fail(name.source.range, "`##` needs something on both sides in `" + name.text + "`");
   macro.body = words;
-  macro.place = name.source.range;
   if (Macro &known = macros[name.text]; !known.isGiven)
     known = std::move(macro);
 }
@@ -404,8 +376,6 @@ bool CPreprocessor::includeStandard(llvm::StringRef header) {
     if (auto [entry, isNew] = macros.try_emplace(text.take_front(text.find_first_of(" ("))); isNew) {
       entry->second.unread = text;
       entry->second.isStandard = true;
-    } else if (!header.empty()) {
-      noteContested(entry->getKey());
     }
   return true;
 }
@@ -425,14 +395,8 @@ void CPreprocessor::include(llvm::ArrayRef<Word> rest, llvm::SMRange where) {
                                      : HeaderSearch::FoldersFirst;
   std::optional<llvm::StringRef> text =
       surroundings.header ? surroundings.header(name, where.Start, search) : std::nullopt;
-  if (!text) {
+  if (!text)
     followed.push_back({("include <" + name + ">").str()});
-    for (llvm::StringRef fallback : missed)
-      noteContested(fallback);
-    // The built-in reader knows these without a header.
-    for (llvm::StringRef word : {"assert", "NULL"})
-      noteContested(word);
-  }
   if (!text && !includeStandard(name))
     diagnostics.error(where, "cannot read the header `" + name + "`")
         .note("it is none of the standard headers that are known; others are looked for beside this file and in the "

@@ -70,9 +70,10 @@ struct PreprocessedText {
   std::string errors; ///< It is empty if Clang has accepted the text.
 };
 
-/// What Clang's preprocessor makes of a text, with the flags of a unit. An error is about the process.
-llvm::Expected<PreprocessedText> preprocessWithClang(const ClangInstallation &clang, const TranslationUnit &unit,
-                                                     llvm::StringRef text, const Budget &budget);
+/// What Clang's preprocessor makes of a text, with the flags of a unit. Any version will do, which spares the start
+/// that findClang() needs to learn it. An error is about the process.
+llvm::Expected<PreprocessedText> preprocessWithClang(const TranslationUnit &unit, llvm::StringRef text,
+                                                     const Budget &budget);
 
 } // namespace tenon::seq
 

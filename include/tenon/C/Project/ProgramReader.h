@@ -60,8 +60,7 @@ private:
   const Program *readBuiltIn(llvm::ArrayRef<std::string> files);
   const Program *readByClang(const ClangInstallation &clang, llvm::ArrayRef<std::string> files, llvm::StringRef reason,
                              const Budget &budget);
-  const TestedName *findDecisiveMacro(const ClangInstallation &clang, llvm::ArrayRef<std::string> files,
-                                      std::string &obstacle, const Budget &budget) const;
+  llvm::Expected<const MacroName *> findDecisiveMacro(llvm::ArrayRef<std::string> files, const Budget &budget) const;
   const Program *mindMacros(llvm::ArrayRef<std::string> files, const Budget &budget);
   const Program *retry(llvm::ArrayRef<std::string> files, const Budget &budget);
 

@@ -16,13 +16,12 @@
 
 namespace tenon {
 
-/// A name on which a directive depends, also by way of a macro.
-struct TestedName {
+/// A name that a directive defines, or that a condition tests, also by way of a macro.
+struct MacroName {
   enum class Origin {
-    Program,  ///< The program or the command line defines it, or it is the guard of a header.
+    Program,  ///< The program or the command line defines it.
     Standard, ///< Tenon defines it in place of a compiler or a header of the system.
     Missing,
-    Contested, ///< The program has defined it, and the standard header that it includes now may do so again.
   };
   std::string name;
   llvm::SMRange place;
@@ -32,9 +31,11 @@ struct TestedName {
 
 /// A definition, an `#undef`, the inclusion of a standard header, or a condition that was evaluated.
 struct FollowedDirective {
-  std::string text;                 ///< It is one line without the `#`, in which `elif` has become `if`.
-  std::optional<bool> outcome = {}; ///< Only a condition has one.
-  std::vector<TestedName> names = {};
+  std::string text;                  ///< It is one line without the `#`, in which `elif` has become `if`.
+  std::optional<bool> outcome = {};  ///< Only a condition has one.
+  std::vector<MacroName> names = {}; ///< Those that a condition tests, or that which a `#define` of a file defines.
+
+  bool isInclusion() const { return text.starts_with("include "); }
 };
 
 /// Those of one file in their order. The directives of its own headers stand where these are included.

@@ -22,9 +22,8 @@ std::unique_ptr<Program> readWithClang(const ClangInstallation &, const ClangReq
   llvm_unreachable("findClang() gives no installation");
 }
 
-Expected<PreprocessedText> preprocessWithClang(const ClangInstallation &, const TranslationUnit &, StringRef,
-                                               const Budget &) {
-  llvm_unreachable("findClang() gives no installation");
+Expected<PreprocessedText> preprocessWithClang(const TranslationUnit &, StringRef, const Budget &) {
+  return findClang().takeError();
 }
 
 } // namespace tenon::seq
