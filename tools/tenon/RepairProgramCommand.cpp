@@ -206,7 +206,7 @@ static ExitCode repairThreads(Session &session, seq::ProgramReader &reader, Arra
   // The new text is read under its own name first, so that its errors are reported there.
   seq::ReaderOptions reading = reader.options;
   std::vector<std::string> files = options.arguments;
-  reading.folders.push_back(sys::path::parent_path(files.front()).str());
+  reading.homeFolder = sys::path::has_parent_path(files.front()) ? sys::path::parent_path(files.front()).str() : ".";
   files.front() = options.tried.value_or("");
   seq::ProgramReader tried(reading);
   if (options.tried && !session.load(tried, files))

@@ -21,6 +21,7 @@ namespace tenon::seq {
 ProgramReader::ProgramReader(ReaderOptions given)
     : options(std::move(given)), frontend(options.macros, options.folders) {
   frontend.arguments = options.arguments;
+  frontend.homeFolder = options.homeFolder;
 }
 
 /// What rules the built-in reader out before it has tried, if anything does.
@@ -34,10 +35,15 @@ std::optional<std::string> ProgramReader::reasonForClang(ArrayRef<std::string> f
   return options.reader == Reader::Clang ? std::optional("--reader=clang") : std::nullopt;
 }
 
-/// The user's flags come last, so that they win. Those of one language are left out for the other.
+/// The user's folders come first and the other flags last, so that they win. Those of one language are left out for the
+/// other.
 TranslationUnit ProgramReader::withOwnFlags(TranslationUnit unit) const {
+  std::vector<std::string> folders;
   for (const std::string &folder : options.folders)
-    append_range(unit.flags, meaningfulFlags({"-I", folder}, ""));
+    append_range(folders, meaningfulFlags({"-I", folder}, ""));
+  if (options.homeFolder)
+    append_range(folders, meaningfulFlags({"-iquote", *options.homeFolder}, ""));
+  unit.flags.insert(unit.flags.begin(), folders.begin(), folders.end());
   // A database says so if files share tentative definitions. Otherwise all of them would be searched for each global.
   if (!options.database.empty())
     unit.flags.insert(unit.flags.begin(), "-fno-common");

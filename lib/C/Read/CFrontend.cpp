@@ -41,6 +41,8 @@ std::optional<StringRef> CFrontend::findHeader(StringRef name, SMLoc place, Head
   else
     searched.insert(search == HeaderSearch::BesideFirst ? searched.begin() : searched.end(),
                     sys::path::parent_path(includer));
+  if (homeFolder && search != HeaderSearch::OnlyFolders)
+    searched.push_back(*homeFolder);
   for (StringRef folder : searched) {
     SmallString<128> path(sys::path::is_absolute(name) ? "" : folder);
     sys::path::append(path, name);

@@ -25,6 +25,8 @@ struct ReaderOptions {
   std::vector<std::string> arguments = {};        ///< `main` finds them in `argv`.
   bool isMath = false;                            ///< Only the built-in reader has mathematical integers.
   bool needsTrees = false; ///< The built-in reader is kept wherever it reads the files, as for a repair.
+  /// If a file is meant to stand in another folder, the headers beside it are also looked for there.
+  std::optional<std::string> homeFolder = {};
   /// If this is set, it may give a text that is read instead of a file.
   std::function<std::optional<std::string>(llvm::StringRef path)> overlay = {};
 };

@@ -35,6 +35,8 @@ public:
   std::function<void(llvm::StringRef path)> onHeaderLookup;
   /// A program finds these words in `argv`, behind its name.
   std::vector<std::string> arguments;
+  /// Headers that may lie beside a file are looked for here last.
+  std::optional<std::string> homeFolder;
   /// Checks all files parsed so far; null if errors were reported. What the parser has reported does not hide other
   /// mistakes; a syntax error leaves those constructs that are outside the subset.
   const seq::Program *analyze(bool isMath);
