@@ -41,7 +41,7 @@ static constexpr StringLiteral AssertHeader = R"c(
 )c";
 
 static constexpr const char *BitcodeFlags[] = {
-    "-c", "-emit-llvm", "-O0", "-g", "-fstandalone-debug", "-Xclang", "-disable-llvm-passes", "-o", "-",
+    "-c", "-emit-llvm", "-w", "-O0", "-g", "-fstandalone-debug", "-Xclang", "-disable-llvm-passes", "-o", "-",
     // The names of values tell bit fields and the two sides of a condition.
     "-fno-discard-value-names",
     // Without optimization, only this flag has Clang mark where the life of a local variable ends.
@@ -54,7 +54,7 @@ static constexpr const char *BitcodeFlags[] = {
     "-fno-caret-diagnostics", "-fno-color-diagnostics"};
 
 std::vector<std::string> ClangProcess::argumentsFor(const TranslationUnit &unit) {
-  std::vector<std::string> arguments{"-w", "-D__NO_CTYPE"};
+  std::vector<std::string> arguments{"-D__NO_CTYPE"};
   if (unit.isCxx()) {
     // With its assertions, libstdc++ tests indices and has all of std::string in its headers.
     append_range(arguments, std::array{"-xc++", "-std=gnu++17", "-D_GLIBCXX_ASSERTIONS"});
@@ -142,7 +142,7 @@ Expected<PreprocessedText> ClangProcess::preprocess(TranslationUnit unit, String
   if (Error error = write(Name, text))
     return error;
   unit.path = pathOf(Name);
-  std::vector<std::string> arguments{"-E", "-P", "-fno-caret-diagnostics", "-fno-color-diagnostics"};
+  std::vector<std::string> arguments{"-E", "-P", "-w", "-fno-caret-diagnostics", "-fno-color-diagnostics"};
   append_range(arguments, argumentsFor(unit));
   Expected<Ending> ending = run(arguments);
   if (!ending)
@@ -150,6 +150,36 @@ Expected<PreprocessedText> ClangProcess::preprocess(TranslationUnit unit, String
   if (!ending->succeeded && ending->messages.empty())
     return problem("'" + clang.path + "' has failed");
   return PreprocessedText{ending->output->getBuffer().str(), ending->succeeded ? "" : std::move(ending->messages)};
+}
+
+/// Appends the flags that have Clang read these texts instead of the files with these paths.
+Error ClangProcess::addReplacements(const std::map<std::string, std::string> &texts,
+                                    std::vector<std::string> &arguments) {
+  if (Error error = makeFolder())
+    return error;
+  for (const auto &[path, text] : texts) {
+    std::string name = ".text" + std::to_string(arguments.size());
+    if (Error error = write(name, text))
+      return error;
+    std::string pair = (StringRef(path).starts_with("@") ? "./" : "") + path + ";" + pathOf(name);
+    append_range(arguments, std::array<std::string, 4>{"-Xclang", "-remap-file", "-Xclang", pair});
+  }
+  return Error::success();
+}
+
+Expected<std::string> ClangProcess::warnOfRedefinitions(const TranslationUnit &unit,
+                                                        const std::map<std::string, std::string> &texts) {
+  std::vector<std::string> arguments{"-E", "-Wno-everything", "-Wmacro-redefined", "-fno-caret-diagnostics",
+                                     "-fno-color-diagnostics",
+                                     // A `#line` must not move the places.
+                                     "-Xclang", "-fno-diagnostics-use-presumed-location"};
+  if (Error error = addReplacements(texts, arguments))
+    return error;
+  append_range(arguments, argumentsFor(unit));
+  Expected<Ending> ending = run(arguments);
+  if (!ending)
+    return ending.takeError();
+  return std::move(ending->messages);
 }
 
 /// Reads the rule that `-MMD` writes for `make`.
@@ -186,13 +216,8 @@ Expected<Compilation> ClangProcess::compile(const TranslationUnit &unit,
   (void)sys::fs::remove(rule);
   std::vector<std::string> arguments(std::begin(BitcodeFlags), std::end(BitcodeFlags));
   append_range(arguments, std::array<std::string, 4>{"-MMD", "-MTunit", "-MF" + rule, "-isystem" + folder.str().str()});
-  for (const auto &[path, text] : texts) {
-    std::string name = ".text" + std::to_string(arguments.size());
-    if (Error error = write(name, text))
-      return error;
-    std::string pair = (StringRef(path).starts_with("@") ? "./" : "") + path + ";" + pathOf(name);
-    append_range(arguments, std::array<std::string, 4>{"-Xclang", "-remap-file", "-Xclang", pair});
-  }
+  if (Error error = addReplacements(texts, arguments))
+    return error;
   if (!wrapsAround(unit))
     arguments.emplace_back("-fsanitize=signed-integer-overflow"); // OverflowChecks.h says why.
   append_range(arguments, argumentsFor(unit));

@@ -7,8 +7,10 @@
 #include "Externals.h"
 #include "OverflowChecks.h"
 #include "ProgramTranslator.h"
+#include "Redefinitions.h"
 
 #include "tenon/Support/Input.h"
+#include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Bitcode/BitcodeReader.h"
@@ -21,41 +23,6 @@ using namespace llvm;
 
 namespace tenon::seq {
 namespace bitcode {
-
-/// Drops the blanks and the comments within one line from the front.
-static StringRef withoutBlanks(StringRef line) {
-  while ((line = line.ltrim()).starts_with("/*") && line.drop_front(2).contains("*/"))
-    line = line.drop_front(2).split("*/").second;
-  return line;
-}
-
-/// The text in which each `#define` of one of these macros defines another name instead, or nothing if it has none.
-/// All else stays, so it does no harm if the line lies within a comment. An `#undef` ends what was given.
-static std::optional<std::string> withoutDefinitions(StringRef text, const std::map<std::string, std::string> &macros) {
-  StringSet<> given;
-  for (StringRef name : make_first_range(macros))
-    given.insert(name.split('(').first);
-  std::string result;
-  const char *copied = text.begin();
-  for (StringRef rest = text.drop_front(text.starts_with("\xef\xbb\xbf") ? 3 : 0); !given.empty() && !rest.empty();) {
-    StringRef line = rest.take_front(rest.find_first_of("\r\n"));
-    rest = rest.substr(line.size() + 1);
-    auto takeWord = [&] {
-      line = withoutBlanks(line);
-      StringRef word = line.take_while([](char letter) { return isAlnum(letter) || letter == '_'; });
-      line = line.drop_front(word.size());
-      return word;
-    };
-    if (line = withoutBlanks(line); !line.consume_front("#"))
-      continue;
-    StringRef directive = takeWord(), name = takeWord();
-    if (directive == "undef")
-      given.erase(name);
-    if (directive == "define" && given.contains(name))
-      result.append(std::exchange(copied, name.begin()), name.begin()).append("__overridden_");
-  }
-  return result.empty() ? std::nullopt : std::optional(result.append(copied, text.end()));
-}
 
 namespace {
 
@@ -84,6 +51,7 @@ private:
   };
 
   bool addSource(const std::string &path, std::map<std::string, std::string> &texts);
+  Error overrideDefinitions(const TranslationUnit &unit, std::map<std::string, std::string> &texts);
   std::optional<Candidate> compile(const TranslationUnit &unit);
   bool link(Candidate &compiled);
   std::optional<bool> findDefinition(const GlobalValue &missing);
@@ -99,6 +67,12 @@ private:
 
 } // namespace
 
+/// The text that Clang gets for this file under any of its names, or null.
+static std::string *replacementOf(const std::string &path, std::map<std::string, std::string> &texts) {
+  auto found = find_if(texts, [&](const auto &entry) { return realPathOf(entry.first) == realPathOf(path); });
+  return found == texts.end() ? nullptr : &found->second;
+}
+
 /// Adds the text that Clang is to read instead of the file, if it is another, and returns whether that is new.
 bool ModuleLoader::addSource(const std::string &path, std::map<std::string, std::string> &texts) {
   std::optional<std::string> given = request.overlay ? request.overlay(path) : std::nullopt;
@@ -107,12 +81,27 @@ bool ModuleLoader::addSource(const std::string &path, std::map<std::string, std:
     return false;
   StringRef text = given ? *given : (*saved)->getBuffer();
   sources.add(path, text);
-  std::optional<std::string> changed = withoutDefinitions(text, request.macros);
   // Clang reads no UTF-16.
-  if (!changed &&
-      ((given && (!saved || *given != (*saved)->getBuffer())) || savedEncodingOf(path) != FileEncoding::Bytes))
-    changed = text;
-  return changed && texts.try_emplace(path, *changed).second;
+  bool isOther = (given && (!saved || *given != (*saved)->getBuffer())) || savedEncodingOf(path) != FileEncoding::Bytes;
+  return isOther && !replacementOf(path, texts) && texts.try_emplace(path, text).second;
+}
+
+Error ModuleLoader::overrideDefinitions(const TranslationUnit &unit, std::map<std::string, std::string> &texts) {
+  while (!request.macros.empty()) {
+    Expected<std::string> warnings = process.warnOfRedefinitions(unit, texts);
+    if (!warnings)
+      return warnings.takeError();
+    std::optional<Redefinition> definition = firstRedefinition(*warnings, request.macros);
+    if (!definition)
+      break;
+    if (addSource(definition->path, texts))
+      continue; // Clang has not seen the right text of that file yet.
+    if (auto saved = readInput(definition->path); saved && !replacementOf(definition->path, texts))
+      texts.try_emplace(definition->path, (*saved)->getBuffer());
+    if (std::string *text = replacementOf(definition->path, texts); !text || !renameDefinition(*definition, *text))
+      return problem("-D cannot override the definition of `" + definition->name + "` in '" + definition->path + "'");
+  }
+  return Error::success();
 }
 
 /// The module is null if the text has errors, and there is no result if Clang has failed or has been stopped.
@@ -125,7 +114,10 @@ std::optional<ModuleLoader::Candidate> ModuleLoader::compile(const TranslationUn
   Compilation compilation;
   // Only Clang knows which headers there are, so it may have to read the unit again with other texts for them.
   for (bool hasNewTexts = true; std::exchange(hasNewTexts, false);) {
-    if (Error error = process.compile(unit, texts).moveInto(compilation)) {
+    Error error = overrideDefinitions(unit, texts);
+    if (!error)
+      error = process.compile(unit, texts).moveInto(compilation);
+    if (error) {
       std::string message = toString(std::move(error));
       if (budget.exceeded() == Budget::Limit::None)
         diagnostics.error(SMRange(), message);
