@@ -97,6 +97,7 @@ private:
   llvm::StringMap<Macro> macros;
   std::vector<Conditional> conditionals; ///< Those of the file that is being read.
   llvm::DenseSet<const char *> readOnce;
+  llvm::StringSet<> standardOnce; ///< Standard headers have guards, so they do not bring back what an `#undef` took.
   FollowedDirectives followed;
   size_t work = 0;
   unsigned depth = 0, pieces = 0, failures = 0;
@@ -363,6 +364,8 @@ bool CPreprocessor::includeStandard(llvm::StringRef header) {
   if (!definitions && !more)
     return false;
   headers.insert(header);
+  if (!standardOnce.insert(header).second)
+    return true;
   llvm::SmallVector<llvm::StringRef> texts, others;
   if (definitions)
     llvm::append_range(texts, *definitions);
