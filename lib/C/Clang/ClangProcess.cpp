@@ -41,7 +41,7 @@ static constexpr StringLiteral AssertHeader = R"c(
 )c";
 
 static constexpr const char *BitcodeFlags[] = {
-    "-c", "-emit-llvm", "-w", "-O0", "-g", "-fstandalone-debug", "-Xclang", "-disable-llvm-passes", "-o", "-",
+    "-c", "-emit-llvm", "-O0", "-g", "-fstandalone-debug", "-Xclang", "-disable-llvm-passes", "-o", "-",
     // The names of values tell bit fields and the two sides of a condition.
     "-fno-discard-value-names",
     // Without optimization, only this flag has Clang mark where the life of a local variable ends.
@@ -54,10 +54,9 @@ static constexpr const char *BitcodeFlags[] = {
     "-fno-caret-diagnostics", "-fno-color-diagnostics"};
 
 std::vector<std::string> ClangProcess::argumentsFor(const TranslationUnit &unit) {
-  std::vector<std::string> arguments{"-D__NO_CTYPE"};
+  std::vector<std::string> arguments{"-w", "-D__NO_CTYPE"};
   if (unit.isCxx()) {
-    // With its assertions, libstdc++ tests indices and has all of std::string in its headers.
-    append_range(arguments, std::array{"-xc++", "-std=gnu++17", "-D_GLIBCXX_ASSERTIONS"});
+    append_range(arguments, std::array{"-xc++", "-std=gnu++17"});
   } else {
     // GCC 12 and Clang 14 only warn of these.
     append_range(arguments, std::array{"-xc", "-fcommon", "-Wno-error=implicit-function-declaration",
@@ -65,6 +64,9 @@ std::vector<std::string> ClangProcess::argumentsFor(const TranslationUnit &unit)
                                        "-Wno-error=incompatible-function-pointer-types", "-Wno-error=return-type"});
   }
   append_range(arguments, unit.flags);
+  // With its assertions, libstdc++ tests indices and has all of std::string in its headers. No flag may take them away.
+  if (unit.isCxx())
+    arguments.emplace_back("-D_GLIBCXX_ASSERTIONS");
   // Clang would take such a name for a flag, or for a file of flags.
   arguments.push_back((is_contained({'-', '@'}, unit.path.front()) ? "./" : "") + unit.path);
   return arguments;
@@ -142,7 +144,7 @@ Expected<PreprocessedText> ClangProcess::preprocess(TranslationUnit unit, String
   if (Error error = write(Name, text))
     return error;
   unit.path = pathOf(Name);
-  std::vector<std::string> arguments{"-E", "-P", "-w", "-fno-caret-diagnostics", "-fno-color-diagnostics"};
+  std::vector<std::string> arguments{"-E", "-P", "-fno-caret-diagnostics", "-fno-color-diagnostics"};
   append_range(arguments, argumentsFor(unit));
   Expected<Ending> ending = run(arguments);
   if (!ending)
@@ -167,19 +169,16 @@ Error ClangProcess::addReplacements(const std::map<std::string, std::string> &te
   return Error::success();
 }
 
-Expected<std::string> ClangProcess::warnOfRedefinitions(const TranslationUnit &unit,
-                                                        const std::map<std::string, std::string> &texts) {
-  std::vector<std::string> arguments{"-E", "-Wno-everything", "-Wmacro-redefined", "-fno-caret-diagnostics",
-                                     "-fno-color-diagnostics",
-                                     // A `#line` must not move the places.
-                                     "-Xclang", "-fno-diagnostics-use-presumed-location"};
+Expected<std::string> ClangProcess::listDefinitions(const TranslationUnit &unit,
+                                                    const std::map<std::string, std::string> &texts) {
+  std::vector<std::string> arguments{"-E", "-dD"};
   if (Error error = addReplacements(texts, arguments))
     return error;
   append_range(arguments, argumentsFor(unit));
   Expected<Ending> ending = run(arguments);
   if (!ending)
     return ending.takeError();
-  return std::move(ending->messages);
+  return ending->output->getBuffer().str();
 }
 
 /// Reads the rule that `-MMD` writes for `make`.

@@ -27,9 +27,9 @@ public:
 
   /// `texts` are read instead of the files with these paths. The error is about the process, and not about the text.
   llvm::Expected<Compilation> compile(const TranslationUnit &unit, const std::map<std::string, std::string> &texts);
-  /// What the preprocessor says about macros that are defined again outside of the headers of the system.
-  llvm::Expected<std::string> warnOfRedefinitions(const TranslationUnit &unit,
-                                                  const std::map<std::string, std::string> &texts);
+  /// The preprocessed unit with its definitions and line markers, as far as Clang comes. Errors are left to compile().
+  llvm::Expected<std::string> listDefinitions(const TranslationUnit &unit,
+                                              const std::map<std::string, std::string> &texts);
   /// The text is read with the flags of the unit, but not in its folder.
   llvm::Expected<PreprocessedText> preprocess(TranslationUnit unit, llvm::StringRef text);
   /// Returns the standard output, or an error if the exit code is not 0.

@@ -88,13 +88,13 @@ bool ModuleLoader::addSource(const std::string &path, std::map<std::string, std:
 
 Error ModuleLoader::overrideDefinitions(const TranslationUnit &unit, std::map<std::string, std::string> &texts) {
   while (!request.macros.empty()) {
-    Expected<std::string> warnings = process.warnOfRedefinitions(unit, texts);
-    if (!warnings)
-      return warnings.takeError();
-    std::optional<Redefinition> definition = firstRedefinition(*warnings, request.macros);
+    Expected<std::string> listing = process.listDefinitions(unit, texts);
+    if (!listing)
+      return listing.takeError();
+    std::optional<Redefinition> definition = firstRedefinition(*listing, request.macros);
     if (!definition)
       break;
-    if (addSource(definition->path, texts))
+    if (request.overlay && request.overlay(definition->path) && addSource(definition->path, texts))
       continue; // Clang has not seen the right text of that file yet.
     if (auto saved = readInput(definition->path); saved && !replacementOf(definition->path, texts))
       texts.try_emplace(definition->path, (*saved)->getBuffer());

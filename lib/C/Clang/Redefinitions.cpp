@@ -4,6 +4,7 @@
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringSet.h"
 #include "llvm/Support/Path.h"
 #include "llvm/Support/Regex.h"
 
@@ -11,31 +12,79 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-std::optional<Redefinition> firstRedefinition(StringRef warnings, const std::map<std::string, std::string> &macros) {
-  const Regex warning("^(.+):([0-9]+):([0-9]+): (warning|error): '(.+)' macro redefined");
-  for (StringRef line : split(warnings, '\n')) {
-    SmallVector<StringRef, 6> parts;
-    if (!warning.match(line, &parts) || parts[1] == "<command line>")
+static constexpr StringLiteral OverriddenPrefix = "__overridden_";
+
+/// The path of a line marker, which follows its opening quote. Bytes outside of ASCII are written in octal.
+static std::string pathOfMarker(StringRef rest) {
+  std::string path;
+  while (!rest.empty() && rest.front() != '"') {
+    unsigned char byte = 0;
+    bool isOctal = rest.consume_front("\\") && !rest.take_front(3).getAsInteger(8, byte);
+    path += isOctal ? std::string(1, static_cast<char>(byte)) : rest.take_front().str();
+    rest = rest.substr(isOctal ? 3 : 1);
+  }
+  return sys::path::remove_leading_dotslash(path).str();
+}
+
+/// The text that ends the raw string of C++ which is open behind this line, given the one that was open before it.
+static std::string endOfRawString(StringRef line, std::string end) {
+  static const Regex Opening(R"((^|[^A-Za-z0-9_"])(u8|[uUL])?R"([^ ()\"]*)\()");
+  for (SmallVector<StringRef, 4> parts;; end = (")" + parts[3] + "\"").str()) {
+    if (!line.contains(end))
+      return end;
+    line = line.substr(line.find(end) + end.size());
+    if (!line.contains("R\"") || !Opening.match(line, &parts))
+      return "";
+    line = line.substr(static_cast<size_t>(parts[0].end() - line.begin()));
+  }
+}
+
+std::optional<Redefinition> firstRedefinition(StringRef preprocessed,
+                                              const std::map<std::string, std::string> &macros) {
+  StringSet<> given, ended;
+  for (StringRef name : make_first_range(macros))
+    given.insert(name.split('(').first);
+  std::string path, rawEnd;
+  unsigned number = 0;
+  for (StringRef line : split(preprocessed, '\n')) {
+    // Clang does not count the lines within a raw string, and adds as many empty ones behind it.
+    number += rawEnd.empty();
+    if (!rawEnd.empty() || !line.starts_with("#")) {
+      rawEnd = endOfRawString(line, rawEnd);
+    } else if (unsigned next = 0; line.consume_front("# ") && !line.consumeInteger(10, next)) {
+      number = next - 1;
+      path = pathOfMarker(line.split('"').second);
+    } else if (path == "<built-in>" || path == "<command line>") {
       continue;
-    Redefinition found{sys::path::remove_leading_dotslash(parts[1]).str(), parts[5].str()};
-    if (to_integer(parts[2], found.line) && to_integer(parts[3], found.column) &&
-        any_of(make_first_range(macros), [&](StringRef given) { return given.split('(').first == found.name; }))
-      return found;
+    } else if (line.consume_front("#undef ")) {
+      ended.insert(line.trim());
+    } else if (line.consume_front("#define ")) {
+      bool isRenamed = line.consume_front(OverriddenPrefix);
+      StringRef name = line.take_front(line.find_first_of(" ("));
+      if (given.contains(name) && isRenamed == ended.contains(name))
+        return Redefinition{path, name.str(), number, isRenamed};
+    }
   }
   return std::nullopt;
 }
 
 bool renameDefinition(const Redefinition &definition, std::string &text) {
-  StringRef rest = text;
+  StringRef rest = text, previous;
   for (unsigned line = 1; line < definition.line; ++line) {
-    rest = rest.substr(rest.find_first_of("\r\n"));
+    previous = rest.take_front(rest.find_first_of("\r\n"));
+    rest = rest.drop_front(previous.size());
     rest = rest.substr(rest.starts_with("\r\n") ? 2 : 1);
   }
-  rest = rest.substr(definition.column - 1);
-  // A token begins at a backslash that continues the line right before it.
-  if (!rest.ltrim("\\\r\n").starts_with(definition.name))
+  // The name may stand on a line of its own, which continues that of the `define`.
+  std::string start = previous.rtrim().ends_with("\\") ? "(^|define)" : "(define)";
+  Regex pattern(start + R"(([[:space:]\]|/\*[^*]*\*/)*()" + Regex::escape(definition.name) + ")([^A-Za-z0-9_]|$)");
+  SmallVector<StringRef, 5> parts;
+  if (definition.isNeeded || !pattern.match(rest, &parts))
     return false;
-  text.insert(text.size() - rest.size(), "__overridden_");
+  StringRef before(rest.begin(), static_cast<size_t>(parts[0].begin() - rest.begin()));
+  if (before.find_first_of("\r\n") != StringRef::npos)
+    return false;
+  text.insert(static_cast<size_t>(parts[3].begin() - text.data()), OverriddenPrefix);
   return true;
 }
 

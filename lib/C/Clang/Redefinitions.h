@@ -1,7 +1,8 @@
 //===- Redefinitions.h - How -D overrides a #define -----------------------===//
 //
-// For a compiler, a `#define` replaces a macro of the command line, and for Tenon it is the other way round. Clang
-// warns of exactly those definitions that it reaches while the macro is still there. Each gets another name.
+// For a compiler, a `#define` replaces a macro of the command line, and for Tenon it is the other way round. Clang's
+// preprocessor lists the definitions that it reaches. Those that are overridden get another name, one at a time, since
+// each can change which branches are taken behind it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,17 +17,19 @@
 
 namespace tenon::seq::bitcode {
 
-/// The name in a `#define`. The line and the column count from 1, the latter in bytes.
 struct Redefinition {
   std::string path, name;
-  unsigned line = 0, column = 0;
+  unsigned line = 0; ///< That of the name, counted from 1.
+  /// It has got another name, but is reached once more behind an `#undef`, where it would have to count.
+  bool isNeeded = false;
 };
 
-/// The first in a file of which Clang has warned, among those of these macros. Later ones may depend on it.
-std::optional<Redefinition> firstRedefinition(llvm::StringRef warnings,
+/// The first definition in the output of `-E -dD` that is not yet as it has to be: it defines one of these macros, and
+/// no `#undef` of that has come before.
+std::optional<Redefinition> firstRedefinition(llvm::StringRef preprocessed,
                                               const std::map<std::string, std::string> &macros);
 
-/// Makes it define a name that nothing uses. The result is false if the text does not have it at that place.
+/// Makes it define a name that nothing uses. The result is false if that cannot be done, as after a `#line`.
 bool renameDefinition(const Redefinition &definition, std::string &text);
 
 } // namespace tenon::seq::bitcode
