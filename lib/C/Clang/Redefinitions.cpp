@@ -26,17 +26,43 @@ static std::string pathOfMarker(StringRef rest) {
   return sys::path::remove_leading_dotslash(path).str();
 }
 
-/// The text that ends the raw string of C++ which is open behind this line, given the one that was open before it.
+/// Takes a name, or a number with the apostrophes between its digits, from the front.
+static StringRef takeWord(StringRef &rest) {
+  bool isNumber = isDigit(rest.front());
+  StringRef word = rest.take_while([&](char letter) {
+    return isAlnum(letter) || letter == '_' || letter == '$' || !isASCII(letter) || (isNumber && letter == '\'');
+  });
+  rest = rest.drop_front(word.size());
+  return word;
+}
+
+/// Takes a string or a character with its quotes from the front.
+static void skipLiteral(StringRef &rest) {
+  size_t place = 1;
+  while (place < rest.size() && rest[place] != rest.front())
+    place += rest[place] == '\\' ? 2 : 1;
+  rest = rest.substr(place + 1);
+}
+
+/// The text that ends the raw string which is open behind this line, given that for the one that was open before it.
+/// The preprocessor has removed the comments.
 static std::string endOfRawString(StringRef line, std::string end) {
-  static const Regex Opening(R"((^|[^A-Za-z0-9_"])(u8|[uUL])?R"([^ ()\"]*)\()");
-  for (SmallVector<StringRef, 4> parts;; end = (")" + parts[3] + "\"").str()) {
-    if (!line.contains(end))
-      return end;
+  while (line.contains(end)) {
     line = line.substr(line.find(end) + end.size());
-    if (!line.contains("R\"") || !Opening.match(line, &parts))
-      return "";
-    line = line.substr(static_cast<size_t>(parts[0].end() - line.begin()));
+    end.clear();
+    if (line.empty())
+      break;
+    if (StringRef word = takeWord(line);
+        is_contained({"R", "LR", "uR", "UR", "u8R"}, word) && line.consume_front("\"")) {
+      end = (")" + line.split('(').first + "\"").str();
+      line = line.split('(').second;
+    } else if (line.starts_with("\"") || line.starts_with("'")) {
+      skipLiteral(line);
+    } else if (word.empty()) {
+      line = line.drop_front();
+    }
   }
+  return end;
 }
 
 std::optional<Redefinition> firstRedefinition(StringRef preprocessed,
