@@ -60,6 +60,10 @@ std::string withTrueOpenersOnly(std::string text, bool isInDirective) {
       place = skipBlockComment(text, place);
     } else if (hasPairAt(text, place, "//")) {
       place = blankOpeners(text, place, std::nullopt);
+    } else if (hasPairAt(text, place, "''")) {
+      letter = text[placeAfter(text, place)] = '@'; // The lexer would begin a character at the second one.
+      ++place;
+      beginsLine = false;
     } else if (letter == '"' || letter == '\'') {
       place = blankOpeners(text, place, letter);
       beginsLine = false;
