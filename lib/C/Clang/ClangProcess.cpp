@@ -63,7 +63,12 @@ std::vector<std::string> ClangProcess::argumentsFor(const TranslationUnit &unit)
                                        "-Wno-error=implicit-int", "-Wno-error=int-conversion",
                                        "-Wno-error=incompatible-function-pointer-types", "-Wno-error=return-type"});
   }
-  append_range(arguments, unit.flags);
+  for (const std::string &flag : unit.flags) {
+    // The driver would take a precompiled header that lies beside this one, which was built with other macros.
+    if (flag.starts_with("-include"))
+      arguments.emplace_back("-Xclang");
+    arguments.push_back(flag);
+  }
   // With its assertions, libstdc++ tests indices and has all of std::string in its headers. No flag may take them away.
   if (unit.isCxx())
     arguments.emplace_back("-D_GLIBCXX_ASSERTIONS");

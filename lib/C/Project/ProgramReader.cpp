@@ -41,6 +41,10 @@ TranslationUnit ProgramReader::withOwnFlags(TranslationUnit unit) const {
   std::vector<std::string> folders;
   for (const std::string &folder : options.folders)
     append_range(folders, meaningfulFlags({"-I", folder}, ""));
+  auto namesFolder = [](StringRef flag) {
+    return flag.starts_with("-isystem") || flag.starts_with("-iquote") || flag.starts_with("-idirafter");
+  };
+  copy_if(options.flags, std::back_inserter(folders), namesFolder);
   if (options.homeFolder)
     append_range(folders, meaningfulFlags({"-iquote", *options.homeFolder}, ""));
   unit.flags.insert(unit.flags.begin(), folders.begin(), folders.end());
@@ -49,7 +53,7 @@ TranslationUnit ProgramReader::withOwnFlags(TranslationUnit unit) const {
     unit.flags.insert(unit.flags.begin(), "-fno-common");
   // The project's own assertions are checked too, even if its database is that of a release build.
   unit.flags.emplace_back("-UNDEBUG");
-  append_range(unit.flags, options.flags);
+  copy_if(options.flags, std::back_inserter(unit.flags), std::not_fn(namesFolder));
   bool isCxx = unit.isCxx();
   erase_if(unit.flags,
            [&](StringRef flag) { return flag.ltrim('-').starts_with("std=") && flag.contains("++") != isCxx; });
