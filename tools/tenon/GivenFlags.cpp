@@ -4,8 +4,6 @@
 
 #include "tenon/C/Project/CompilerFlags.h"
 
-#include "llvm/ADT/StringExtras.h"
-
 using namespace llvm;
 
 namespace tenon::driver {
@@ -17,7 +15,7 @@ static const cl::Option *optionOf(StringRef word, cl::SubCommand &command) {
   return word.starts_with("-") ? cl::getRegisteredOptions(command).lookup(name) : nullptr;
 }
 
-/// Drops each `-D` of a name from the words so far, as a later `-U` does for a compiler.
+/// Drops each `-D` of a name from the words so far, as a later `-U` or `-Wp,-D` does for a compiler.
 static void dropDefinitions(StringRef name, std::vector<const char *> &words) {
   for (size_t next = 0; next < words.size();) {
     StringRef definition = words[next];
@@ -48,10 +46,12 @@ std::vector<const char *> withoutCompilerFlags(ArrayRef<char *> words, ArrayRef<
     if (length > 0) {
       std::vector<std::string> kept = seq::meaningfulFlags(left.take_front(length), "");
       // A slip in one of Tenon's options could look like such a flag, so it is not dropped without a word.
-      if (kept.empty() && (left.front().starts_with("-f") || left.front().starts_with("-m")))
+      if (kept.empty() &&
+          (left.front().starts_with("-f") || left.front().starts_with("-m") || left.front().starts_with("-i")))
         options.droppedFlags.push_back(left.front().str());
-      if (std::string flag = join(kept, ""); flag.starts_with("-U"))
-        dropDefinitions(StringRef(flag).drop_front(2), rest);
+      for (StringRef flag : kept)
+        if (flag.consume_front("-U") || flag.consume_front("-D"))
+          dropDefinitions(flag.take_front(flag.find_first_of("=(")), rest);
       append_range(options.compilerFlags, kept);
       continue;
     }

@@ -62,7 +62,7 @@ void remarkOnOptionsOfOtherInputs(const Session &session, ArrayRef<std::string> 
   Command command = session.options().command;
   if (!session.options().droppedFlags.empty())
     session.remark(Warning::IgnoredOption, "the compiler's flag " + session.options().droppedFlags.front() +
-                                               " has no effect here: it is none that changes the meaning of a source");
+                                               " has no effect here: it is none that Tenon passes on to Clang");
   if (none_of(files, isCFile)) {
     remarkIfGiven(session,
                   {"unwind", "int", "check-bounds", "undefined", "I", "p", "reader", "localization", "replay",

@@ -9,6 +9,7 @@
 #include "tenon/Support/InputFormat.h"
 #include "tenon/Support/Problem.h"
 
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/JSON.h"
 #include "llvm/Support/Path.h"
@@ -57,6 +58,22 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
   return unit;
 }
 
+/// The real paths of the sources that a file of a unity build includes. There are none if it has anything else.
+static std::vector<std::string> partsOfUnityFile(StringRef path) {
+  std::vector<std::string> parts;
+  ErrorOr<std::unique_ptr<MemoryBuffer>> text = MemoryBuffer::getFile(path);
+  for (StringRef line : split(text ? (*text)->getBuffer() : "", '\n')) {
+    line = line.trim();
+    if (line.empty() || line.starts_with("//") || (line.starts_with("/*") && line.find("*/") + 2 == line.size()))
+      continue;
+    if (!line.consume_front("#include") || !isCFile(line = line.ltrim().trim("\"<>")))
+      return {};
+    if (std::string part = joinedPath(sys::path::parent_path(path), line); sys::fs::exists(part))
+      parts.push_back(realPathOf(part));
+  }
+  return parts;
+}
+
 Expected<CompilationDatabase> CompilationDatabase::load(StringRef given) {
   std::string path = sys::fs::is_directory(given) ? joinedPath(given, DatabaseName) : given.str();
   auto wrong = [&](const Twine &why) { return problem("cannot read '" + path + "': " + why); };
@@ -81,10 +98,16 @@ Expected<CompilationDatabase> CompilationDatabase::load(StringRef given) {
     unit->path = realPathOf(unit->path);
     if (!isCFile(unit->path))
       continue;
-    if (auto [first, isNew] = known.try_emplace(unit->path, database.units.size()); isNew)
-      database.units.push_back(std::move(*unit));
-    else if (database.units[first->second].flags != unit->flags)
-      database.ambiguousFiles.insert(unit->path);
+    std::vector<std::string> sources = partsOfUnityFile(unit->path);
+    // The parts are in the language of the whole.
+    if (!sources.empty() && unit->isCxx())
+      unit->flags.emplace_back("-xc++");
+    sources.push_back(unit->path);
+    for (const std::string &source : sources)
+      if (auto [first, isNew] = known.try_emplace(source, database.units.size()); isNew)
+        database.units.push_back({source, unit->flags});
+      else if (database.units[first->second].flags != unit->flags)
+        database.ambiguousFiles.insert(source);
   }
   if (database.units.empty())
     return wrong("it lists no file of C or C++ that exists; has the project been moved?");
@@ -100,14 +123,18 @@ std::string CompilationDatabase::findFor(StringRef source) {
   return "";
 }
 
-TranslationUnit CompilationDatabase::unitFor(StringRef path) const {
+const TranslationUnit &CompilationDatabase::nearestTo(StringRef path) const {
   std::string real = realPathOf(path);
   auto nearness = [&](const TranslationUnit &unit) {
     return std::tuple(unit.path == real, unit.isCxx() == isCxxFile(path),
                       std::ranges::mismatch(unit.path, real).in1 - unit.path.begin());
   };
-  const TranslationUnit &nearest = *std::ranges::max_element(units, {}, nearness);
-  if (nearest.path == real)
+  return *std::ranges::max_element(units, {}, nearness);
+}
+
+TranslationUnit CompilationDatabase::unitFor(StringRef path) const {
+  const TranslationUnit &nearest = nearestTo(path);
+  if (nearest.path == realPathOf(path))
     return {path.str(), nearest.flags};
   TranslationUnit unit{path.str()};
   copy_if(nearest.flags, std::back_inserter(unit.flags), [&](StringRef flag) {

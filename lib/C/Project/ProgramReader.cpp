@@ -13,6 +13,7 @@
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
+#include "llvm/Support/Path.h"
 
 using namespace llvm;
 
@@ -99,8 +100,13 @@ const Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayR
       return complete(database->companionsOf(headers));
     };
   }
-  for (const std::string &file : files)
+  for (const std::string &file : files) {
     request.units.push_back(withOwnFlags(database ? database->unitFor(file) : TranslationUnit{file}));
+    if (StringRef lender = database ? StringRef(database->nearestTo(file).path) : "";
+        database && lender != realPathOf(file))
+      choice +=
+          ("; '" + file + "' is not in the database, and has the flags of '" + sys::path::filename(lender) + "'").str();
+  }
   byClang->program = readWithClang(clang, request, byClang->sources, byClang->diagnostics, budget);
   for (unsigned id = 1; database && id <= byClang->sources.getNumBuffers(); ++id)
     if (StringRef path = byClang->sources.getMemoryBuffer(id)->getBufferIdentifier();

@@ -15,12 +15,15 @@ namespace tenon::seq {
 
 class CompilationDatabase {
 public:
-  /// The path is that of the file or of its folder. Of several commands for one file, the first counts.
+  /// The path is that of the file or of its folder. Of several commands for one file, the first counts. That of a
+  /// unity build is also the command of each source that it includes.
   static llvm::Expected<CompilationDatabase> load(llvm::StringRef path);
   /// The nearest database that lists a source. It lies in the folder of that source, in one above it, or in a folder
   /// `build` there. The result is empty if there is none.
   static std::string findFor(llvm::StringRef source);
 
+  /// The unit of this file, or else the nearest one in its language. Its path is a real one.
+  const TranslationUnit &nearestTo(llvm::StringRef path) const;
   /// A file without a command gets the flags of the nearest one in its language, and the folders of headers of all.
   TranslationUnit unitFor(llvm::StringRef path) const;
   /// The files whose text seems to define a name. The first call reads all files, in linear time.
