@@ -53,8 +53,10 @@ static constexpr const char *BitcodeFlags[] = {
     // Tenon prints the line below a message itself.
     "-fno-caret-diagnostics", "-fno-color-diagnostics"};
 
-std::vector<std::string> ClangProcess::argumentsFor(const TranslationUnit &unit) {
-  std::vector<std::string> arguments{"-w", "-D__NO_CTYPE"};
+Expected<ClangProcess::Ending> ClangProcess::runOn(const TranslationUnit &unit, std::vector<std::string> arguments) {
+  if (Error error = makeFolder())
+    return error;
+  append_range(arguments, std::array{"-w", "-D__NO_CTYPE"});
   if (unit.isCxx()) {
     append_range(arguments, std::array{"-xc++", "-std=gnu++17"});
   } else {
@@ -67,14 +69,23 @@ std::vector<std::string> ClangProcess::argumentsFor(const TranslationUnit &unit)
     // The driver would take a precompiled header that lies beside this one, which was built with other macros.
     if (flag.starts_with("-include"))
       arguments.emplace_back("-Xclang");
-    arguments.push_back(flag);
+    auto [kind, header] = StringRef(flag).split('"');
+    if (kind != "-include" && kind != "-imacros") {
+      arguments.push_back(flag);
+      continue;
+    }
+    // Clang would look for such a header in Tenon's working folder first, which the project's compiler never saw.
+    std::string name = ".forced" + std::to_string(arguments.size());
+    if (Error error = write(name, ("#include \"" + header + "\n").str()))
+      return error;
+    arguments.push_back(kind.str() + pathOf(name));
   }
   // With its assertions, libstdc++ tests indices and has all of std::string in its headers. No flag may take them away.
   if (unit.isCxx())
     arguments.emplace_back("-D_GLIBCXX_ASSERTIONS");
   // Clang would take such a name for a flag, or for a file of flags.
   arguments.push_back((is_contained({'-', '@'}, unit.path.front()) ? "./" : "") + unit.path);
-  return arguments;
+  return run(arguments);
 }
 
 ClangProcess::~ClangProcess() {
@@ -150,8 +161,7 @@ Expected<PreprocessedText> ClangProcess::preprocess(TranslationUnit unit, String
     return error;
   unit.path = pathOf(Name);
   std::vector<std::string> arguments{"-E", "-P", "-fno-caret-diagnostics", "-fno-color-diagnostics"};
-  append_range(arguments, argumentsFor(unit));
-  Expected<Ending> ending = run(arguments);
+  Expected<Ending> ending = runOn(unit, std::move(arguments));
   if (!ending)
     return ending.takeError();
   if (!ending->succeeded && ending->messages.empty())
@@ -179,8 +189,7 @@ Expected<std::string> ClangProcess::listDefinitions(const TranslationUnit &unit,
   std::vector<std::string> arguments{"-E", "-dD"};
   if (Error error = addReplacements(texts, arguments))
     return error;
-  append_range(arguments, argumentsFor(unit));
-  Expected<Ending> ending = run(arguments);
+  Expected<Ending> ending = runOn(unit, std::move(arguments));
   if (!ending)
     return ending.takeError();
   return ending->output->getBuffer().str();
@@ -224,13 +233,13 @@ Expected<Compilation> ClangProcess::compile(const TranslationUnit &unit,
     return error;
   if (!wrapsAround(unit))
     arguments.emplace_back("-fsanitize=signed-integer-overflow"); // OverflowChecks.h says why.
-  append_range(arguments, argumentsFor(unit));
-  Expected<Ending> ending = run(arguments);
+  Expected<Ending> ending = runOn(unit, std::move(arguments));
   if (!ending)
     return ending.takeError();
   Compilation result{ending->succeeded ? std::move(ending->output) : nullptr, std::move(ending->messages)};
   if (auto written = MemoryBuffer::getFile(rule))
     result.ownFiles = prerequisitesOf((*written)->getBuffer());
+  erase_if(result.ownFiles, [&](StringRef path) { return path.starts_with(pathOf("")); });
   return result;
 }
 

@@ -35,9 +35,6 @@ public:
   /// Returns the standard output, or an error if the exit code is not 0.
   llvm::Expected<std::string> ask(llvm::ArrayRef<std::string> arguments);
 
-  /// The flags that say how a unit is read, and then its path.
-  static std::vector<std::string> argumentsFor(const TranslationUnit &unit);
-
 private:
   struct Ending {
     bool succeeded = false;
@@ -49,6 +46,8 @@ private:
   std::string pathOf(const llvm::Twine &name) const { return (folder + "/" + name).str(); }
   llvm::Error write(const llvm::Twine &name, llvm::StringRef text) const;
   llvm::Error addReplacements(const std::map<std::string, std::string> &texts, std::vector<std::string> &arguments);
+  /// Runs Clang with these arguments, the flags that say how the unit is read, and its path.
+  llvm::Expected<Ending> runOn(const TranslationUnit &unit, std::vector<std::string> arguments);
   llvm::Expected<Ending> run(llvm::ArrayRef<std::string> arguments);
 
   const ClangInstallation &clang;

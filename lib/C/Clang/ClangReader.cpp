@@ -230,6 +230,9 @@ bool ModuleLoader::checkDeclarations() {
 }
 
 bool ModuleLoader::loadAll() {
+  // Reports are about the file that is added first.
+  std::map<std::string, std::string> unused;
+  addSource(request.firstFile, unused);
   bool isGood = true;
   for (const TranslationUnit &unit : request.units) {
     std::optional<Candidate> compiled = compile(unit);

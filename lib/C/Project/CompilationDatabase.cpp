@@ -58,20 +58,40 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
   return unit;
 }
 
-/// The real paths of the sources that a file of a unity build includes. There are none if it has anything else.
-static std::vector<std::string> partsOfUnityFile(StringRef path) {
-  std::vector<std::string> parts;
+/// The paths of the files of C or C++ that a file includes, as a unity build does. Conditions are not evaluated.
+static std::vector<std::string> sourcesIncludedBy(StringRef path, ArrayRef<std::string> flags) {
+  SmallVector<StringRef> folders{sys::path::parent_path(path)};
+  for (StringRef flag : flags)
+    if (flag.consume_front("-I") || flag.consume_front("-iquote"))
+      folders.push_back(flag);
+  auto locate = [&](StringRef name) {
+    const auto *home = find_if(folders, [&](StringRef folder) { return sys::fs::exists(joinedPath(folder, name)); });
+    return joinedPath(home == folders.end() ? folders.front() : *home, name);
+  };
+  std::vector<std::string> sources;
   ErrorOr<std::unique_ptr<MemoryBuffer>> text = MemoryBuffer::getFile(path);
-  for (StringRef line : split(text ? (*text)->getBuffer() : "", '\n')) {
-    line = line.trim();
-    if (line.empty() || line.starts_with("//") || (line.starts_with("/*") && line.find("*/") + 2 == line.size()))
-      continue;
-    if (!line.consume_front("#include") || !isCFile(line = line.ltrim().trim("\"<>")))
-      return {};
-    if (std::string part = joinedPath(sys::path::parent_path(path), line); sys::fs::exists(part))
-      parts.push_back(realPathOf(part));
+  for (StringRef line : split(text ? (*text)->getBuffer() : "", '\n'))
+    if ((line = line.ltrim()).consume_front("#") && (line = line.ltrim()).consume_front("include"))
+      if (StringRef name = line.ltrim().substr(1); isCFile(name = name.take_front(name.find_first_of("\">"))))
+        sources.push_back(locate(name));
+  return sources;
+}
+
+void CompilationDatabase::findParts() {
+  StringSet<> listed;
+  for (const TranslationUnit &unit : units)
+    listed.insert(unit.path);
+  for (const TranslationUnit &unit : units) {
+    std::vector<std::string> &own = sources.emplace_back(std::vector{unit.path});
+    for (size_t next = 0; next < own.size(); ++next)
+      for (const std::string &included : sourcesIncludedBy(own[next], unit.flags)) {
+        // A test may include a source that has its own command. Others get that source from there.
+        if (!sys::fs::exists(included))
+          missingFiles.push_back(included);
+        else if (std::string real = realPathOf(included); !listed.contains(real) && !is_contained(own, real))
+          own.push_back(real);
+      }
   }
-  return parts;
 }
 
 Expected<CompilationDatabase> CompilationDatabase::load(StringRef given) {
@@ -98,17 +118,12 @@ Expected<CompilationDatabase> CompilationDatabase::load(StringRef given) {
     unit->path = realPathOf(unit->path);
     if (!isCFile(unit->path))
       continue;
-    std::vector<std::string> sources = partsOfUnityFile(unit->path);
-    // The parts are in the language of the whole.
-    if (!sources.empty() && unit->isCxx())
-      unit->flags.emplace_back("-xc++");
-    sources.push_back(unit->path);
-    for (const std::string &source : sources)
-      if (auto [first, isNew] = known.try_emplace(source, database.units.size()); isNew)
-        database.units.push_back({source, unit->flags});
-      else if (database.units[first->second].flags != unit->flags)
-        database.ambiguousFiles.insert(source);
+    if (auto [first, isNew] = known.try_emplace(unit->path, database.units.size()); isNew)
+      database.units.push_back(std::move(*unit));
+    else if (database.units[first->second].flags != unit->flags)
+      database.ambiguousFiles.insert(unit->path);
   }
+  database.findParts();
   if (database.units.empty())
     return wrong("it lists no file of C or C++ that exists; has the project been moved?");
   return database;
@@ -125,9 +140,10 @@ std::string CompilationDatabase::findFor(StringRef source) {
 
 const TranslationUnit &CompilationDatabase::nearestTo(StringRef path) const {
   std::string real = realPathOf(path);
+  if (auto whole = find_if(sources, [&](const auto &own) { return is_contained(own, real); }); whole != sources.end())
+    return units[static_cast<size_t>(whole - sources.begin())];
   auto nearness = [&](const TranslationUnit &unit) {
-    return std::tuple(unit.path == real, unit.isCxx() == isCxxFile(path),
-                      std::ranges::mismatch(unit.path, real).in1 - unit.path.begin());
+    return std::tuple(unit.isCxx() == isCxxFile(path), std::ranges::mismatch(unit.path, real).in1 - unit.path.begin());
   };
   return *std::ranges::max_element(units, {}, nearness);
 }
@@ -136,6 +152,8 @@ TranslationUnit CompilationDatabase::unitFor(StringRef path) const {
   const TranslationUnit &nearest = nearestTo(path);
   if (nearest.path == realPathOf(path))
     return {path.str(), nearest.flags};
+  if (lists(path))
+    return nearest;
   TranslationUnit unit{path.str()};
   copy_if(nearest.flags, std::back_inserter(unit.flags), [&](StringRef flag) {
     return nearest.isCxx() == isCxxFile(path) || (!flag.contains("-std=") && !flag.starts_with("-x"));
@@ -157,16 +175,18 @@ TranslationUnit CompilationDatabase::unitFor(StringRef path) const {
 }
 
 bool CompilationDatabase::lists(StringRef path) const {
-  return is_contained(map_range(units, std::mem_fn(&TranslationUnit::path)), realPathOf(path));
+  return any_of(sources, [real = realPathOf(path)](const auto &own) { return is_contained(own, real); });
 }
 
 std::vector<TranslationUnit> CompilationDatabase::definersOf(StringRef name) {
   if (!definers) {
     definers.emplace();
-    for (auto [position, unit] : enumerate(units))
-      if (auto text = MemoryBuffer::getFile(unit.path))
-        for (StringRef defined : namesDefinedIn((*text)->getBuffer()))
-          (*definers)[defined].push_back(position);
+    for (auto [position, own] : enumerate(sources))
+      for (const std::string &source : own)
+        if (auto text = MemoryBuffer::getFile(source))
+          for (StringRef defined : namesDefinedIn((*text)->getBuffer()))
+            if (std::vector<size_t> &known = (*definers)[defined]; !is_contained(known, position))
+              known.push_back(position);
   }
   std::vector<TranslationUnit> found;
   for (size_t position : definers->lookup(name))
@@ -174,23 +194,26 @@ std::vector<TranslationUnit> CompilationDatabase::definersOf(StringRef name) {
   return found;
 }
 
-std::vector<TranslationUnit> CompilationDatabase::mentionsOf(StringRef name) const {
+std::vector<TranslationUnit> CompilationDatabase::unitsWithSource(function_ref<bool(StringRef)> isWanted) const {
   std::vector<TranslationUnit> found;
-  copy_if(units, std::back_inserter(found), [&](const TranslationUnit &unit) {
-    auto text = readInput(unit.path);
+  for (auto [unit, own] : zip(units, sources))
+    if (any_of(own, isWanted))
+      found.push_back(unit);
+  return found;
+}
+
+std::vector<TranslationUnit> CompilationDatabase::mentionsOf(StringRef name) const {
+  return unitsWithSource([&](StringRef source) {
+    auto text = readInput(source);
     return text && (*text)->getBuffer().contains(name);
   });
-  return found;
 }
 
 std::vector<TranslationUnit> CompilationDatabase::companionsOf(ArrayRef<std::string> headers) const {
   StringSet<> stems;
   for (StringRef header : headers)
     stems.insert(sys::path::stem(header));
-  std::vector<TranslationUnit> found;
-  copy_if(units, std::back_inserter(found),
-          [&](const TranslationUnit &unit) { return stems.contains(sys::path::stem(unit.path)); });
-  return found;
+  return unitsWithSource([&](StringRef source) { return stems.contains(sys::path::stem(source)); });
 }
 
 } // namespace tenon::seq

@@ -102,24 +102,6 @@ static SmallVector<StringRef> inUsualSpelling(ArrayRef<StringRef> words) {
   return usual;
 }
 
-/// Clang would look for a header of `-include` in Tenon's working folder first, which the project's compiler never saw.
-static void findForcedHeaders(std::vector<std::string> &flags) {
-  std::vector<std::string> folders;
-  for (StringRef kind : {"-iquote", "-I", "-isystem"})
-    for (StringRef flag : flags)
-      if (flag.consume_front(kind))
-        folders.push_back(flag.str());
-  for (std::string &flag : flags)
-    for (StringRef kind : {"-include", "-imacros"}) {
-      StringRef header = flag;
-      if (!header.consume_front(kind) || sys::path::is_absolute(header) || header.starts_with("."))
-        continue;
-      auto home = find_if(folders, [&](const std::string &folder) { return sys::fs::exists(folder + "/" + header); });
-      if (home != folders.end())
-        flag = (kind + *home + "/" + header).str();
-    }
-}
-
 std::vector<std::string> meaningfulFlags(ArrayRef<StringRef> given, StringRef folder) {
   using Use = FlagWithValue::Use;
   SmallVector<StringRef> usual = inUsualSpelling(given);
@@ -139,10 +121,10 @@ std::vector<std::string> meaningfulFlags(ArrayRef<StringRef> given, StringRef fo
     SmallString<128> path(sys::path::is_absolute(value) ? "" : folder.empty() ? "." : folder);
     sys::path::append(path, value);
     // A header that is not there is looked for in the folders of headers.
-    bool isPath = flag->use == Use::Path || (flag->use == Use::Header && (sys::fs::exists(path) || value[0] == '-'));
-    kept.push_back((flag->name + (isPath ? path.str() : value)).str());
+    bool isPath = flag->use == Use::Path || (flag->use == Use::Header && sys::fs::exists(path));
+    StringRef quote = flag->use == Use::Header && !isPath ? "\"" : "";
+    kept.push_back((flag->name + quote + (isPath ? path.str() : value) + quote).str());
   }
-  findForcedHeaders(kept);
   return kept;
 }
 

@@ -13,6 +13,7 @@
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
+#include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/Path.h"
 
 using namespace llvm;
@@ -101,12 +102,16 @@ const Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayR
     };
   }
   for (const std::string &file : files) {
-    request.units.push_back(withOwnFlags(database ? database->unitFor(file) : TranslationUnit{file}));
-    if (StringRef lender = database ? StringRef(database->nearestTo(file).path) : "";
-        database && lender != realPathOf(file))
-      choice +=
-          ("; '" + file + "' is not in the database, and has the flags of '" + sys::path::filename(lender) + "'").str();
+    TranslationUnit unit = withOwnFlags(database ? database->unitFor(file) : TranslationUnit{file});
+    if (database && (unit.path != file || !database->lists(file)))
+      choice += formatv(database->lists(file) ? "; '{0}' is read as a part of '{1}'"
+                                              : "; '{0}' has no command, and gets the flags of '{1}'",
+                        file, sys::path::filename(database->nearestTo(file).path));
+    if (unit.path == file ||
+        none_of(request.units, [&](const TranslationUnit &other) { return other.path == unit.path; }))
+      request.units.push_back(std::move(unit));
   }
+  request.firstFile = files.front();
   byClang->program = readWithClang(clang, request, byClang->sources, byClang->diagnostics, budget);
   for (unsigned id = 1; database && id <= byClang->sources.getNumBuffers(); ++id)
     if (StringRef path = byClang->sources.getMemoryBuffer(id)->getBufferIdentifier();

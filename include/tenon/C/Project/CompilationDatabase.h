@@ -15,16 +15,19 @@ namespace tenon::seq {
 
 class CompilationDatabase {
 public:
-  /// The path is that of the file or of its folder. Of several commands for one file, the first counts. That of a
-  /// unity build is also the command of each source that it includes.
+  /// The path is that of the file or of its folder. Of several commands for one file, the first counts. Each listed
+  /// file is read, to find the sources that it includes.
   static llvm::Expected<CompilationDatabase> load(llvm::StringRef path);
   /// The nearest database that lists a source. It lies in the folder of that source, in one above it, or in a folder
   /// `build` there. The result is empty if there is none.
   static std::string findFor(llvm::StringRef source);
 
-  /// The unit of this file, or else the nearest one in its language. Its path is a real one.
+  /// Whether the file has a command, or is a source that such a file includes, as in a unity build.
+  bool lists(llvm::StringRef path) const;
+  /// The unit that has this file, or else the nearest one in its language. Its path is a real one.
   const TranslationUnit &nearestTo(llvm::StringRef path) const;
-  /// A file without a command gets the flags of the nearest one in its language, and the folders of headers of all.
+  /// An included source gets the whole unit, whose parts may share macros and static names. Any other file without a
+  /// command gets the flags of the nearest one, and the folders of headers of all.
   TranslationUnit unitFor(llvm::StringRef path) const;
   /// The files whose text seems to define a name. The first call reads all files, in linear time.
   std::vector<TranslationUnit> definersOf(llvm::StringRef name);
@@ -37,9 +40,12 @@ public:
   llvm::StringSet<> ambiguousFiles;      ///< These real paths have several commands with different flags.
 
 private:
-  bool lists(llvm::StringRef path) const;
+  void findParts();
+  std::vector<TranslationUnit> unitsWithSource(llvm::function_ref<bool(llvm::StringRef)> isWanted) const;
 
   std::vector<TranslationUnit> units; ///< With real paths.
+  /// For each unit, these are its file and the sources without a command that it includes.
+  std::vector<std::vector<std::string>> sources;
   std::optional<llvm::StringMap<std::vector<size_t>>> definers;
 };
 

@@ -20,7 +20,8 @@ namespace tenon::seq {
 size_t lengthOfCompilerFlag(llvm::ArrayRef<llvm::StringRef> words);
 
 /// The flags among the words that change the meaning of a source. Each becomes one word with its value, so that Clang
-/// cannot take a value for anything else. Relative paths are joined to `folder`.
+/// cannot take a value for anything else. Relative paths are joined to `folder`. A header of `-include` or `-imacros`
+/// that is not there stands in quotes.
 std::vector<std::string> meaningfulFlags(llvm::ArrayRef<llvm::StringRef> words, llvm::StringRef folder);
 
 /// Whether the built-in reader would miss what such a flag means.
