@@ -9,6 +9,8 @@ using namespace llvm;
 namespace tenon::seq::threads {
 
 static constexpr Work WorkOfInstruction = 15, WorkOfStep = 300, WorkOfThread = 100;
+/// It is for each thread, whenever the threads of a state are compared with each other.
+static constexpr Work WorkOfSorting = 250;
 /// A search that takes longer gets help from walks, and no longer leaves spurious steps to the end.
 static constexpr Work ShortSearch = 300 * WorkPerMillisecond;
 
@@ -79,6 +81,7 @@ void InterleavingSearch::noteRaces(ArrayRef<Outlook::Race> found, function_ref<s
 bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::vector<Turn>()> path) {
   ++examinedStates;
   if (machine.isSymmetric) {
+    meter.count(WorkOfSorting * machine.places.lastThread());
     kinds = sorter.kindsIn(state);
     twins = twinsAmong(kinds);
     statesWithTwins += any_of(llvm::seq<ThreadId>(twins.size()),
@@ -125,7 +128,7 @@ bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::v
 Word InterleavingSearch::canonical(Word state) {
   if (!machine.isSymmetric)
     return state;
-  meter.count(WorkOfThread * machine.places.lastThread() / 4);
+  meter.count(WorkOfSorting * machine.places.lastThread());
   return sorter.sorted(state);
 }
 

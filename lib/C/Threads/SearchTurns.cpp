@@ -92,7 +92,7 @@ bool CoarseSearch::takeTurn(Work work, InterleavingSearch &exact, Proofs &proofs
 Proofs searchInTurns(InterleavingSearch &exact, const StepMachine &machine, const SourceMgr &sources,
                      const Budget &budget) {
   constexpr Work Turn = 200 * WorkPerMillisecond, ShareOfCoarse = 4, PatienceAfterProof = 10, PartsOfFirstTurn = 20;
-  constexpr size_t FewestEqual = 3, SeveralEqual = 5, ManyEqual = 8;
+  constexpr size_t FewestEqual = 3, SeveralEqual = 5, ManyEqual = 9;
   constexpr Work LongSearch = 3 * Turn;
   Budget silent;
   silent.inherit(budget);
@@ -136,8 +136,10 @@ Proofs searchInTurns(InterleavingSearch &exact, const StepMachine &machine, cons
       if (one->isPromising())
         share <<= std::clamp(equal, FewestEqual, ManyEqual) - FewestEqual;
       // After a violation, the patience is for all searches together.
-      if (!waits && last != WorkMeter::Endless && (exact.fault || exact.race || exact.deadlock))
-        last -= std::min(last, share);
+      if (!waits && last != WorkMeter::Endless && (exact.fault || exact.race || exact.deadlock)) {
+        share = std::min(share, last - std::min(last, spent));
+        last -= share;
+      }
       one = !waits && one->takeTurn(share, exact, proofs) ? coarse.erase(one) : std::next(one);
     }
     if (exact.isOver() && coarse.empty())
