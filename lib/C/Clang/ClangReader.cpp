@@ -14,6 +14,7 @@
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Bitcode/BitcodeReader.h"
+#include "llvm/IR/DebugInfoMetadata.h"
 #include "llvm/IR/LLVMContext.h"
 #include "llvm/TargetParser/Triple.h"
 
@@ -55,6 +56,7 @@ private:
   std::optional<Candidate> compile(const TranslationUnit &unit);
   bool link(Candidate &compiled);
   std::optional<bool> findDefinition(const GlobalValue &missing);
+  bool checkNamedFiles();
   bool checkDeclarations();
 
   const ClangRequest &request;
@@ -214,6 +216,27 @@ std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
   return link(definer ? *definer : *broken) ? std::optional(true) : std::nullopt;
 }
 
+/// A unit that stands for a named file may leave that file out, or have another `main`. A verdict would then be about
+/// another program.
+bool ModuleLoader::checkNamedFiles() {
+  auto isAmong = [](StringRef path, ArrayRef<std::string> files) {
+    return any_of(files, [real = realPathOf(path)](StringRef file) { return realPathOf(file) == real; });
+  };
+  for (const std::string &file : request.namedFiles)
+    if (!candidates.contains(realPathOf(file)) && !isAmong(file, linkedFiles))
+      diagnostics
+          .error(SMRange(), "'" + file + "' has no command, and the source that has an #include of it skips that")
+          .note("without -p, Tenon takes the files and flags that you give");
+  const auto *start = cast<llvm::Function>(linkage.definitionOf("main"));
+  StringRef unit = start->getParent()->getModuleIdentifier();
+  const DISubprogram *source = start->getSubprogram();
+  if (!diagnostics.hasErrors() && !isAmong(unit, request.namedFiles) &&
+      !(source && isAmong(pathOf(*source->getFile()), request.namedFiles)))
+    diagnostics.error(SMRange(), "'" + unit + "' is compiled with a `main` that is in none of the named files")
+        .note("name that file to check its program");
+  return !diagnostics.hasErrors();
+}
+
 /// A function that has neither a prototype nor a body is likely a slip of the pen. C takes it to return an `int`.
 bool ModuleLoader::checkDeclarations() {
   for (GlobalValue *used : linkage.reached()) {
@@ -232,7 +255,7 @@ bool ModuleLoader::checkDeclarations() {
 bool ModuleLoader::loadAll() {
   // Reports are about the file that is added first.
   std::map<std::string, std::string> unused;
-  addSource(request.firstFile, unused);
+  addSource(request.namedFiles.front(), unused);
   bool isGood = true;
   for (const TranslationUnit &unit : request.units) {
     std::optional<Candidate> compiled = compile(unit);
@@ -245,6 +268,8 @@ bool ModuleLoader::loadAll() {
     diagnostics.error(ErrorCause::NoEntry, SMRange(), "there is no function to start with: `main` is missing");
     return false;
   }
+  if (isGood && !checkNamedFiles())
+    return false;
   linkage.add(makeStandardTypes(context));
   std::set<std::pair<StringRef, int>> asked;
   for (bool hasGrown = isGood && request.definersOf; std::exchange(hasGrown, false);)

@@ -12,6 +12,12 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
+std::string pathOf(const DIFile &file) {
+  SmallString<128> path(file.getFilename());
+  sys::fs::make_absolute(file.getDirectory(), path);
+  return std::string(path);
+}
+
 std::string SourceMap::keyOf(StringRef path) {
   if (std::string real = realPathOf(path); !real.empty())
     return real;
@@ -37,12 +43,9 @@ SourceMap::File *SourceMap::fileOf(const DIFile *file) {
   if (!file)
     return nullptr;
   auto [entry, isNew] = known.try_emplace(file);
-  if (isNew) {
-    SmallString<128> path(file->getFilename());
-    sys::fs::make_absolute(file->getDirectory(), path);
-    if (auto found = files.find(keyOf(path)); found != files.end())
+  if (isNew)
+    if (auto found = files.find(keyOf(pathOf(*file))); found != files.end())
       entry->second = &found->second;
-  }
   return entry->second;
 }
 

@@ -16,6 +16,9 @@ class DILocation;
 
 namespace tenon::seq::bitcode {
 
+/// The absolute path of a file of the debug information.
+std::string pathOf(const llvm::DIFile &file);
+
 /// Knows the program's own files. All ranges are invalid in other files, such as the headers of the system.
 class SourceMap {
 public:

@@ -106,12 +106,12 @@ const Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayR
     if (database && (unit.path != file || !database->lists(file)))
       choice += formatv(database->lists(file) ? "; '{0}' is read as a part of '{1}'"
                                               : "; '{0}' has no command, and gets the flags of '{1}'",
-                        file, sys::path::filename(database->nearestTo(file).path));
+                        file, database->nearestTo(file).path);
     if (unit.path == file ||
         none_of(request.units, [&](const TranslationUnit &other) { return other.path == unit.path; }))
       request.units.push_back(std::move(unit));
   }
-  request.firstFile = files.front();
+  request.namedFiles = files;
   byClang->program = readWithClang(clang, request, byClang->sources, byClang->diagnostics, budget);
   for (unsigned id = 1; database && id <= byClang->sources.getNumBuffers(); ++id)
     if (StringRef path = byClang->sources.getMemoryBuffer(id)->getBufferIdentifier();

@@ -57,7 +57,8 @@ struct ClangRequest {
   /// with one of its own headers. The file that does define the name is added to the program.
   std::function<std::vector<TranslationUnit>(llvm::StringRef name, bool allMentions)> definersOf = {};
   std::function<std::vector<TranslationUnit>(llvm::ArrayRef<std::string> headers)> companionsOf = {};
-  std::string firstFile = {}; ///< The file that the user has named first, which the first unit may only include.
+  /// The files that the user has named. Each has to be a unit or be included by one, and `main` has to be theirs.
+  std::vector<std::string> namedFiles = {};
 };
 
 /// Returns the program, whose `translated` is set, or null after errors or at the end of the budget. Clang's errors are
