@@ -220,12 +220,12 @@ static uint64_t largestNumber(const FormatConversion &c, unsigned characters) {
 static std::string assumeWithinWidth(const std::string &pointer, const FormatConversion &c, unsigned width) {
   uint64_t above = largestNumber(c, width), below = largestNumber(c, width - 1);
   uint64_t largest = llvm::maxUIntN(c.bits - c.isSigned());
+  // A number that does not fit into the type can become any other.
+  if (above > largest)
+    return "";
   if (!c.isSigned())
-    return above < largest
-               ? llvm::formatv("assume(*{0} <= {1}U || *{0} > {2}U);", pointer, above, largest - below).str()
-               : "";
-  std::string text = above < largest ? llvm::formatv("assume(*{0} <= {1});", pointer, above).str() : "";
-  return below <= largest ? text + llvm::formatv("assume(*{0} >= -{1});", pointer, below).str() : text;
+    return llvm::formatv("assume(*{0} <= {1}U || *{0} > {2}U);", pointer, above, largest - below);
+  return llvm::formatv("assume(*{0} <= {1}); assume(*{0} >= -{2});", pointer, above, below);
 }
 
 FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given) {
