@@ -45,7 +45,8 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
       safety.verdict == Verdict::Holds && !program.translated && alwaysAborts(program, options.bounded, budget);
   if (safety.verdict == Verdict::Holds && program.takesArguments)
     safety.notes.emplace_back("this is only for the given arguments" +
-                              std::string(optionAdvice(", which are the words after `--`")));
+                              std::string(optionAdvice(", which are the words after `--`")) +
+                              ", with the name `a.out` and no environment");
   result.answers.front() = std::move(safety);
   return result;
 }

@@ -207,7 +207,7 @@ void PatchJudge::noteVarying(const Program &program, const ThreadSurvey &after, 
     };
     if (variable.isHidden || none_of(before.symptoms, isRaceForIt))
       continue;
-    judgement.grounds.push_back(quote(variable.name) + " can still end with different values");
+    judgement.addCost(quote(variable.name) + " can still end with different values");
     // The order within an array often depends on who comes first, and rightly so.
     if (!variable.isArray)
       judgement.surcharge += price::Varying;

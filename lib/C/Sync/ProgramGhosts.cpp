@@ -24,6 +24,7 @@ private:
   bool isGhost(StringRef name) const;
   bool isWork(const Node &node) const;
   bool isGuardedBy(const Node &old, Guard guard) const;
+  bool addsIndirectStore(const Node &store, StringRef name) const;
   void findSkips(const Node &old, const Node &now);
   void findMove(const Node &old, const Node &now);
   void findForcedValues(const Node &now);
@@ -181,6 +182,30 @@ void GhostComparison::findMove(const Node &old, const Node &now) {
   });
 }
 
+/// Whether a new statement may store to the variable through a call or through a new pointer. It does not count if it
+/// waits for other threads, or if it may stand for work that is gone.
+bool GhostComparison::addsIndirectStore(const Node &store, StringRef name) const {
+  const Node *oldBody = versions.otherBodyOf(store);
+  if (!(store.effects & WritesMemory) || store.roles & (NeedsOthers | Creates) || !oldBody ||
+      any_of(oldBody->all(), [&](const Node *old) { return isWork(*old) && !versions.counterpartOf(*old); }))
+    return false;
+  if (store.effects & CallsOwn)
+    return !isLocal(name, store) && versions.now.namesWithCallees(store).contains(name);
+  return any_of(bodyAround(store).all(), [&](const Node *node) {
+    return !versions.counterpartOf(*node) && haveCommonName(node->assigned, store.mentioned) &&
+           any_of(node->expressions, [&](const ast::CExpr *expr) {
+             return expr->kind == ExprForm::Address && namesIn(expr).contains(name);
+           });
+  });
+}
+
+/// A new loop may wait for its own store, so it is undone together with that.
+static const Node &withNewLoopsAround(const Node &store, const ProgramVersions &versions) {
+  const Node *loop = store.loop();
+  bool isNew = loop && none_of(loop->all(), [&](const Node *part) { return versions.counterpartOf(*part); });
+  return isNew ? withNewLoopsAround(*loop, versions) : store;
+}
+
 /// A new store may give the assertion the value that it wants to see.
 void GhostComparison::findForcedValues(const Node &now) {
   std::vector<const Node *> all = bodyAround(now).all();
@@ -193,9 +218,14 @@ void GhostComparison::findForcedValues(const Node &now) {
       continue;
     for (StringRef name : versions.now.namesWithCallees(now)) {
       bool setsCopy = store->assigned == Names{name} && !(store->effects & UsesMemory);
-      if (!ghosts.contains(name) && (setsCopy || storesTo(*store, name)))
+      bool isDirect = !ghosts.contains(name) && (setsCopy || storesTo(*store, name));
+      if (isDirect || (!storesTo(*store, name) && addsIndirectStore(*store, name))) {
         add("it stores to " + quote(name) + " right before " + describe(now),
-            [store](Rewriter &rewriter) { rewriter.replaceText(store->text, ";"); });
+            [whole = withNewLoopsAround(*store, versions).text](Rewriter &rewriter) {
+              rewriter.replaceText(whole, ";");
+            });
+        break;
+      }
     }
   }
 }
@@ -294,9 +324,14 @@ void GhostComparison::compareStores(StringRef ghost) {
   if (added.empty())
     return;
   std::string sentence = changed ? "it changes " + describe(*changed) : "it adds " + describe(*added.front());
-  add(sentence + Records, [added, edits](Rewriter &rewriter) {
-    for (const Node *store : added)
-      rewriter.replaceText(store->text, ";");
+  std::vector<StringRef> stores;
+  for (const Node *store : added)
+    if (StringRef whole = (edits.empty() ? withNewLoopsAround(*store, versions) : *store).text;
+        stores.empty() || stores.back().begin() != whole.begin())
+      stores.push_back(whole);
+  add(sentence + Records, [stores, edits](Rewriter &rewriter) {
+    for (StringRef store : stores)
+      rewriter.replaceText(store, ";");
     for (const auto &edit : edits)
       edit(rewriter);
   });
