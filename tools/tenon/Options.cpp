@@ -613,7 +613,7 @@ bool parseDefinitions(Options &options) {
   for (const std::string &text : definitions) {
     auto [name, value] = StringRef(text).split('=');
     bool hasValue = StringRef(text).contains('=');
-    if (name.empty() || (!hasValue && none_of(options.arguments, isCFile)))
+    if (name.empty() || (!hasValue && options.database.empty() && none_of(options.arguments, isCFile)))
       return usageError("-D" + text + ": NAME=VALUE is needed");
     // A macro without a value is 1, as for a C compiler.
     options.definitions[canonicalName(name)] = hasValue ? canonicalName(value) : "1";

@@ -49,6 +49,7 @@ private:
     std::unique_ptr<Module> module;
     std::vector<std::string> ownFiles = {};
     std::string messages = {};
+    std::string replaced = {}; ///< A function of the system that the program calls, and that this module defines.
   };
 
   bool addSource(const std::string &path, std::map<std::string, std::string> &texts);
@@ -64,7 +65,7 @@ private:
   const Budget &budget;
   ClangProcess process;
   std::vector<std::string> linkedFiles;
-  StringMap<Candidate> candidates; ///< By their real paths. Those that are linked have no module any more.
+  std::map<std::string, Candidate> candidates; ///< By their real paths. Those that are linked have no module any more.
 };
 
 } // namespace
@@ -199,6 +200,11 @@ std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
     // A file with a `main` of its own belongs to another program.
     if (!defines(missing.getName()) || defines("main") || &candidate == definer)
       continue;
+    // Such a file is as likely to be the mock of another test, and the user could not take it out again.
+    if (isModelled(missing.getName()) && missing.isDeclaration()) {
+      candidate.replaced = demangledName(missing.getName());
+      continue;
+    }
     if (definer && candidate.module->getNamedValue(missing.getName())->isStrongDefinitionForLinker()) {
       if (definer->module->getNamedValue(missing.getName())->isStrongDefinitionForLinker()) {
         diagnostics
@@ -211,9 +217,21 @@ std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
     }
     definer = definer ? definer : &candidate;
   }
-  if (!definer && !broken)
+  // A file that Clang cannot compile may have the real definition, and the other one only a mock.
+  if (broken) {
+    link(*broken);
+    if (definer)
+      diagnostics
+          .error(SMRange(), "'" + definer->module->getModuleIdentifier() + "' defines `" +
+                                demangledName(missing.getName()) + "`, but so may the file with these errors")
+          .note("name the one that belongs to the program on the command line");
+    return std::nullopt;
+  }
+  if (!definer)
     return false;
-  return link(definer ? *definer : *broken) ? std::optional(true) : std::nullopt;
+  if (request.onAddition)
+    request.onAddition(definer->module->getModuleIdentifier());
+  return link(*definer) ? std::optional(true) : std::nullopt;
 }
 
 /// A unit that stands for a named file may leave that file out, or have another `main`. A verdict would then be about
@@ -227,11 +245,16 @@ bool ModuleLoader::checkNamedFiles() {
       diagnostics
           .error(SMRange(), "'" + file + "' has no command, and the source that has an #include of it skips that")
           .note("without -p, Tenon takes the files and flags that you give");
-  const auto *start = cast<llvm::Function>(linkage.definitionOf("main"));
+  if (diagnostics.hasErrors())
+    return false;
+  const auto *start = dyn_cast_or_null<llvm::Function>(linkage.definitionOf("main"));
+  if (!start) {
+    diagnostics.error(ErrorCause::NoEntry, SMRange(), "there is no function to start with: `main` is missing");
+    return false;
+  }
   StringRef unit = start->getParent()->getModuleIdentifier();
   const DISubprogram *source = start->getSubprogram();
-  if (!diagnostics.hasErrors() && !isAmong(unit, request.namedFiles) &&
-      !(source && isAmong(pathOf(*source->getFile()), request.namedFiles)))
+  if (!isAmong(unit, request.namedFiles) && !(source && isAmong(pathOf(*source->getFile()), request.namedFiles)))
     diagnostics.error(SMRange(), "'" + unit + "' is compiled with a `main` that is in none of the named files")
         .note("name that file to check its program");
   return !diagnostics.hasErrors();
@@ -264,10 +287,6 @@ bool ModuleLoader::loadAll() {
     isGood &= link(*compiled);
     candidates.try_emplace(realPathOf(unit.path));
   }
-  if (isGood && !isa_and_nonnull<llvm::Function>(linkage.definitionOf("main"))) {
-    diagnostics.error(ErrorCause::NoEntry, SMRange(), "there is no function to start with: `main` is missing");
-    return false;
-  }
   if (isGood && !checkNamedFiles())
     return false;
   linkage.add(makeStandardTypes(context));
@@ -283,6 +302,9 @@ bool ModuleLoader::loadAll() {
         return false;
       hasGrown |= *isFound;
     }
+  for (const auto &[path, candidate] : candidates)
+    if (candidate.module && !candidate.replaced.empty() && request.onOmission)
+      request.onOmission(path, candidate.replaced);
   return isGood && checkDeclarations();
 }
 

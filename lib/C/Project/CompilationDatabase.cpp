@@ -62,7 +62,8 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
 static std::vector<std::string> sourcesIncludedBy(StringRef path, ArrayRef<std::string> flags) {
   SmallVector<StringRef> folders{sys::path::parent_path(path)};
   for (StringRef flag : flags)
-    if (flag.consume_front("-I") || flag.consume_front("-iquote"))
+    if (flag.consume_front("-I") || flag.consume_front("-iquote") || flag.consume_front("-isystem") ||
+        flag.consume_front("-idirafter"))
       folders.push_back(flag);
   auto locate = [&](StringRef name) {
     const auto *home = find_if(folders, [&](StringRef folder) { return sys::fs::exists(joinedPath(folder, name)); });
@@ -78,17 +79,23 @@ static std::vector<std::string> sourcesIncludedBy(StringRef path, ArrayRef<std::
 }
 
 void CompilationDatabase::findParts() {
-  StringSet<> listed;
+  StringMap<const TranslationUnit *> owners;
   for (const TranslationUnit &unit : units)
-    listed.insert(unit.path);
+    owners[unit.path] = &unit;
   for (const TranslationUnit &unit : units) {
     std::vector<std::string> &own = sources.emplace_back(std::vector{unit.path});
     for (size_t next = 0; next < own.size(); ++next)
       for (const std::string &included : sourcesIncludedBy(own[next], unit.flags)) {
-        // A test may include a source that has its own command. Others get that source from there.
-        if (!sys::fs::exists(included))
+        std::string real = realPathOf(included);
+        if (real.empty()) {
           missingFiles.push_back(included);
-        else if (std::string real = realPathOf(included); !listed.contains(real) && !is_contained(own, real))
+          continue;
+        }
+        const TranslationUnit &owner = *owners.try_emplace(real, &unit).first->second;
+        if (owner.flags != unit.flags)
+          ambiguousFiles.insert(real);
+        // A test may include a source that has its own command. Others get that source from there.
+        if (owner.path != real && !is_contained(own, real))
           own.push_back(real);
       }
   }

@@ -26,6 +26,7 @@ static constexpr FlagWithValue FlagsWithValues[] = {
     {"-D", FlagWithValue::Use::Text},
     {"-U", FlagWithValue::Use::Text},
     {"-x", FlagWithValue::Use::Text},
+    {"--std=", FlagWithValue::Use::Text},
     {"-I", FlagWithValue::Use::Path},
     {"-isystem", FlagWithValue::Use::Path},
     {"-iquote", FlagWithValue::Use::Path},
@@ -65,12 +66,14 @@ static const FlagWithValue *flagWithValue(StringRef word) {
 static bool isMeaningful(StringRef word) {
   if (word.consume_front("-fno-") || word.consume_front("-f"))
     return is_contained(MeaningfulFeatures, word.split('=').first) || word.starts_with("builtin-");
-  // The last ones define macros that say which instructions there are.
-  return is_contained({"-pthread", "-ansi", "-trigraphs", "-nostdinc", "-nostdinc++", "-m32", "-mx32", "-mcx16",
-                       "-mms-bitfields"},
-                      word) ||
-         any_of(std::array{"-std=", "--std=", "-stdlib=", "-march=", "-msse", "-mssse", "-mavx", "-mbmi", "-mfma",
-                           "-maes", "-mpclmul", "-mpopcnt", "-mlzcnt"},
+  if (is_contained({"-pthread", "-ansi", "-trigraphs", "-nostdinc", "-nostdinc++", "-m32", "-mx32", "-mms-bitfields"},
+                   word) ||
+      word.starts_with("-std=") || word.starts_with("-stdlib="))
+    return true;
+  // These decide which macros say what instructions there are.
+  return (word.consume_front("-mno-") || word.consume_front("-m")) &&
+         any_of(std::array{"arch=", "cx16", "sse", "ssse", "avx", "bmi", "fma", "f16c", "aes", "pclmul", "popcnt",
+                           "lzcnt"},
                 [&](StringRef start) { return word.starts_with(start); });
 }
 
@@ -86,8 +89,10 @@ size_t lengthOfCompilerFlag(ArrayRef<StringRef> words) {
 /// Replaces the long names of flags, and takes those apart that are only passed on to a part of the compiler.
 static SmallVector<StringRef> inUsualSpelling(ArrayRef<StringRef> words) {
   constexpr std::pair<StringLiteral, StringLiteral> LongNames[] = {
-      {"--define-macro", "-D"},  {"--undefine-macro", "-U"}, {"--include-directory", "-I"},
-      {"--include", "-include"}, {"--imacros", "-imacros"},  {"--language", "-x"}};
+      {"--define-macro", "-D"},      {"--undefine-macro", "-U"},
+      {"--include-directory", "-I"}, {"--include", "-include"},
+      {"--imacros", "-imacros"},     {"--language", "-x"},
+      {"--std", "--std="},           {"--include-directory-after", "-idirafter"}};
   SmallVector<StringRef> usual;
   for (StringRef word : words) {
     auto [name, value] = word.split('=');

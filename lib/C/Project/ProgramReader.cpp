@@ -76,6 +76,12 @@ const Program *ProgramReader::readBuiltIn(ArrayRef<std::string> files) {
   return frontend.analyze(options.isMath);
 }
 
+/// The path is relative to the working folder if it lies below that.
+static std::string quotedPath(StringRef path) {
+  path.consume_front(realPathOf(".") + "/");
+  return ("'" + path + "'").str();
+}
+
 const Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayRef<std::string> files, StringRef reason,
                                           const Budget &budget) {
   byClang = std::make_unique<ClangResult>();
@@ -104,19 +110,25 @@ const Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayR
   for (const std::string &file : files) {
     TranslationUnit unit = withOwnFlags(database ? database->unitFor(file) : TranslationUnit{file});
     if (database && (unit.path != file || !database->lists(file)))
-      choice += formatv(database->lists(file) ? "; '{0}' is read as a part of '{1}'"
-                                              : "; '{0}' has no command, and gets the flags of '{1}'",
-                        file, database->nearestTo(file).path);
+      choice += formatv(database->lists(file) ? "; '{0}' is read as a part of {1}"
+                                              : "; '{0}' has no command, and gets the flags of {1}",
+                        file, quotedPath(database->nearestTo(file).path));
     if (unit.path == file ||
         none_of(request.units, [&](const TranslationUnit &other) { return other.path == unit.path; }))
       request.units.push_back(std::move(unit));
   }
   request.namedFiles = files;
+  std::vector<std::string> added;
+  request.onAddition = [&](StringRef path) { added.push_back(path.str()); };
+  request.onOmission = [&](StringRef path, StringRef name) {
+    choice += formatv("; {0} replaces `{1}`, and is left out unless you name it", quotedPath(path), name);
+  };
   byClang->program = readWithClang(clang, request, byClang->sources, byClang->diagnostics, budget);
-  for (unsigned id = 1; database && id <= byClang->sources.getNumBuffers(); ++id)
-    if (StringRef path = byClang->sources.getMemoryBuffer(id)->getBufferIdentifier();
-        database->ambiguousFiles.contains(realPathOf(path)))
-      choice += ("; '" + path + "' has the flags of the first of its commands, which differ").str();
+  if (!added.empty())
+    choice += "; the database adds " + join(map_range(added, quotedPath), ", ");
+  for (const std::string &file : concat<const std::string>(files, added))
+    if (database && database->ambiguousFiles.contains(realPathOf(file)))
+      choice += "; " + quotedPath(file) + " has the flags of the first of its commands, which differ";
   // A program has the same goals with either reader.
   if (byClang->program)
     byClang->program->hasThreads |= any_of(frontend.files(), std::mem_fn(&ast::CFile::hasThreads));

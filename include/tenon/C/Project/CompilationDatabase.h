@@ -37,7 +37,7 @@ public:
   std::vector<TranslationUnit> companionsOf(llvm::ArrayRef<std::string> headers) const;
 
   std::vector<std::string> missingFiles; ///< The database lists these, but they are not there.
-  llvm::StringSet<> ambiguousFiles;      ///< These real paths have several commands with different flags.
+  llvm::StringSet<> ambiguousFiles;      ///< These real paths are compiled or included with different flags.
 
 private:
   void findParts();
