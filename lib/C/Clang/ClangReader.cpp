@@ -189,6 +189,8 @@ std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
         return std::nullopt;
       candidate = std::move(*compiled);
     }
+    if (position < likely && request.onCandidate)
+      request.onCandidate(unit.path);
     if (!broken && !candidate.module && !candidate.messages.empty() && position < likely &&
         (missing.isDeclaration() || isWeak))
       broken = &candidate;

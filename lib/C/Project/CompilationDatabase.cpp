@@ -10,6 +10,7 @@
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringSet.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/JSON.h"
 #include "llvm/Support/Path.h"
@@ -19,6 +20,7 @@ using namespace llvm;
 namespace tenon::seq {
 
 static constexpr StringLiteral DatabaseName = "compile_commands.json";
+static constexpr StringLiteral SeveralCommands = "has the flags of the first of its commands, which differ";
 
 static std::string joinedPath(StringRef folder, StringRef path) {
   SmallString<128> whole(sys::path::is_absolute(path) ? "" : folder);
@@ -33,8 +35,8 @@ static bool compilesCxx(ArrayRef<std::string> words) {
          is_contained(words, "--driver-mode=g++");
 }
 
-/// `home` is the folder of the database.
-static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef home) {
+/// `home` is the folder of the database. `lostFlags` gets the name of a file of flags that is missing.
+static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef home, std::string &lostFlags) {
   std::string folder, file;
   std::optional<std::string> command;
   std::optional<std::vector<std::string>> arguments;
@@ -50,6 +52,8 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
   std::vector<std::string> words;
   if (Error error = wordsOfCommand(arguments, command.value_or(""), folder).moveInto(words))
     return error;
+  if (auto unread = find_if(words, [](StringRef word) { return word.starts_with("@"); }); unread != words.end())
+    lostFlags = unread->substr(1);
   TranslationUnit unit{joinedPath(folder, file), meaningfulFlags(to_vector_of<StringRef>(words), folder)};
   if (compilesCxx(words) && !isCxxFile(file)) {
     std::ranges::replace(unit.flags, std::string("-xnone"), std::string("-xc++"));
@@ -81,11 +85,11 @@ static std::vector<std::string> sourcesIncludedBy(StringRef path, ArrayRef<std::
 void CompilationDatabase::findParts() {
   StringMap<const TranslationUnit *> owners;
   for (const TranslationUnit &unit : units)
-    owners[unit.path] = &unit;
+    owners[realPathOf(unit.path)] = &unit;
   for (const TranslationUnit &unit : units) {
-    std::vector<std::string> &own = sources.emplace_back(std::vector{unit.path});
+    std::vector<std::string> &own = sources.emplace_back(std::vector{realPathOf(unit.path)});
     for (size_t next = 0; next < own.size(); ++next)
-      for (const std::string &included : sourcesIncludedBy(own[next], unit.flags)) {
+      for (const std::string &included : sourcesIncludedBy(next == 0 ? unit.path : own[next], unit.flags)) {
         std::string real = realPathOf(included);
         if (real.empty()) {
           missingFiles.push_back(included);
@@ -93,9 +97,9 @@ void CompilationDatabase::findParts() {
         }
         const TranslationUnit &owner = *owners.try_emplace(real, &unit).first->second;
         if (owner.flags != unit.flags)
-          ambiguousFiles.insert(real);
+          doubts.try_emplace(real, SeveralCommands);
         // A test may include a source that has its own command. Others get that source from there.
-        if (owner.path != real && !is_contained(own, real))
+        if (realPathOf(owner.path) != real && !is_contained(own, real))
           own.push_back(real);
       }
   }
@@ -117,18 +121,26 @@ Expected<CompilationDatabase> CompilationDatabase::load(StringRef given) {
   CompilationDatabase database;
   StringMap<size_t> known;
   for (const json::Value &entry : *parsed->getAsArray()) {
-    Expected<TranslationUnit> unit = unitOfEntry(entry, sys::path::parent_path(path));
+    std::string lostFlags;
+    Expected<TranslationUnit> unit = unitOfEntry(entry, sys::path::parent_path(path), lostFlags);
     if (!unit)
       return wrong(toString(unit.takeError()));
-    if (isCFile(unit->path) && !sys::fs::exists(unit->path))
-      database.missingFiles.push_back(unit->path);
-    unit->path = realPathOf(unit->path);
     if (!isCFile(unit->path))
       continue;
-    if (auto [first, isNew] = known.try_emplace(unit->path, database.units.size()); isNew)
+    std::string real = realPathOf(unit->path);
+    if (real.empty()) {
+      database.missingFiles.push_back(unit->path);
+      continue;
+    }
+    unit->path =
+        joinedPath(realPathOf(joinedPath(sys::path::parent_path(unit->path), ".")), sys::path::filename(unit->path));
+    if (!lostFlags.empty())
+      database.doubts.try_emplace(real, "lacks the flags in '" + lostFlags + "', which is missing");
+    if (auto [first, isNew] = known.try_emplace(real, database.units.size()); isNew)
       database.units.push_back(std::move(*unit));
-    else if (database.units[first->second].flags != unit->flags)
-      database.ambiguousFiles.insert(unit->path);
+    else if (const TranslationUnit &other = database.units[first->second];
+             other.flags != unit->flags || other.path != unit->path)
+      database.doubts.try_emplace(real, SeveralCommands);
   }
   database.findParts();
   if (database.units.empty())
@@ -157,7 +169,7 @@ const TranslationUnit &CompilationDatabase::nearestTo(StringRef path) const {
 
 TranslationUnit CompilationDatabase::unitFor(StringRef path) const {
   const TranslationUnit &nearest = nearestTo(path);
-  if (nearest.path == realPathOf(path))
+  if (realPathOf(nearest.path) == realPathOf(path))
     return {path.str(), nearest.flags};
   if (lists(path))
     return nearest;

@@ -93,17 +93,19 @@ static SmallVector<StringRef> inUsualSpelling(ArrayRef<StringRef> words) {
       {"--include-directory", "-I"}, {"--include", "-include"},
       {"--imacros", "-imacros"},     {"--language", "-x"},
       {"--std", "--std="},           {"--include-directory-after", "-idirafter"}};
-  SmallVector<StringRef> usual;
+  SmallVector<StringRef> usual, passedOn;
   for (StringRef word : words) {
     auto [name, value] = word.split('=');
     const auto *known = find_if(LongNames, [name = name](const auto &one) { return one.first == name; });
     if (word.consume_front("-Wp,"))
-      word.split(usual, ',');
+      word.split(passedOn, ',');
     else if (known != std::end(LongNames) && !value.empty())
       usual.append({known->second, value});
     else if (word != "-Xpreprocessor" && word != "-Xclang")
       usual.push_back(known == std::end(LongNames) ? word : StringRef(known->second));
   }
+  // Compilers give these to the preprocessor behind their own `-D` and `-U`.
+  usual.append(passedOn);
   return usual;
 }
 

@@ -2,9 +2,9 @@
 
 #include "tenon/C/Project/ProgramReader.h"
 
+#include "FileChoice.h"
 #include "OtherBranches.h"
 
-#include "tenon/C/Project/CompilationDatabase.h"
 #include "tenon/C/Project/CompilerFlags.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/Input.h"
@@ -13,8 +13,6 @@
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
-#include "llvm/Support/FormatVariadic.h"
-#include "llvm/Support/Path.h"
 
 using namespace llvm;
 
@@ -76,63 +74,35 @@ const Program *ProgramReader::readBuiltIn(ArrayRef<std::string> files) {
   return frontend.analyze(options.isMath);
 }
 
-/// The path is relative to the working folder if it lies below that.
-static std::string quotedPath(StringRef path) {
-  path.consume_front(realPathOf(".") + "/");
-  return ("'" + path + "'").str();
-}
-
 const Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayRef<std::string> files, StringRef reason,
                                           const Budget &budget) {
   byClang = std::make_unique<ClangResult>();
   choice = ("read by Clang " + Twine(clang.version) + (reason.empty() ? "" : ", since ") + reason).str();
   ClangRequest request{{}, options.macros, options.arguments, options.overlay};
-  std::optional<CompilationDatabase> database;
-  if (!options.database.empty()) {
-    if (Error error = CompilationDatabase::load(options.database).moveInto(database)) {
-      byClang->diagnostics.error(SMRange(), toString(std::move(error)));
-      return nullptr;
-    }
-    if (!database->missingFiles.empty())
-      choice += "; the database may be out of date, since '" + database->missingFiles.front() + "' is missing";
-    auto complete = [this](std::vector<TranslationUnit> units) {
-      for (TranslationUnit &unit : units)
-        unit = withOwnFlags(std::move(unit));
-      return units;
-    };
-    request.definersOf = [&, complete](StringRef name, bool allMentions) {
-      return complete(allMentions ? database->mentionsOf(name) : database->definersOf(name));
-    };
-    request.companionsOf = [&, complete](ArrayRef<std::string> headers) {
-      return complete(database->companionsOf(headers));
-    };
-  }
-  for (const std::string &file : files) {
-    TranslationUnit unit = withOwnFlags(database ? database->unitFor(file) : TranslationUnit{file});
-    if (database && (unit.path != file || !database->lists(file)))
-      choice += formatv(database->lists(file) ? "; '{0}' is read as a part of {1}"
-                                              : "; '{0}' has no command, and gets the flags of {1}",
-                        file, quotedPath(database->nearestTo(file).path));
-    if (unit.path == file ||
-        none_of(request.units, [&](const TranslationUnit &other) { return other.path == unit.path; }))
-      request.units.push_back(std::move(unit));
-  }
   request.namedFiles = files;
-  std::vector<std::string> added;
-  request.onAddition = [&](StringRef path) { added.push_back(path.str()); };
-  request.onOmission = [&](StringRef path, StringRef name) {
-    choice += formatv("; {0} replaces `{1}`, and is left out unless you name it", quotedPath(path), name);
-  };
+  std::optional<FileChoice> project;
+  if (options.database.empty()) {
+    for (const std::string &file : files)
+      request.units.push_back(withOwnFlags({file}));
+  } else if (Expected<CompilationDatabase> database = CompilationDatabase::load(options.database)) {
+    project.emplace(std::move(*database), [this](TranslationUnit unit) { return withOwnFlags(std::move(unit)); });
+    project->serve(request);
+  } else {
+    byClang->diagnostics.error(SMRange(), toString(database.takeError()));
+    return nullptr;
+  }
   byClang->program = readWithClang(clang, request, byClang->sources, byClang->diagnostics, budget);
-  if (!added.empty())
-    choice += "; the database adds " + join(map_range(added, quotedPath), ", ");
-  for (const std::string &file : concat<const std::string>(files, added))
-    if (database && database->ambiguousFiles.contains(realPathOf(file)))
-      choice += "; " + quotedPath(file) + " has the flags of the first of its commands, which differ";
+  Program *program = byClang->program.get();
+  if (!program)
+    return nullptr;
+  if (project) {
+    choice += project->describe();
+    for (const std::string &doubt : project->doubts)
+      byClang->diagnostics.remark(Warning::UncertainFile, program->functions[program->entry].range, doubt);
+  }
   // A program has the same goals with either reader.
-  if (byClang->program)
-    byClang->program->hasThreads |= any_of(frontend.files(), std::mem_fn(&ast::CFile::hasThreads));
-  return byClang->program.get();
+  program->hasThreads |= any_of(frontend.files(), std::mem_fn(&ast::CFile::hasThreads));
+  return program;
 }
 
 /// Clang can be given other texts for files, but only for those that exist.

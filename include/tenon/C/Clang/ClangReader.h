@@ -59,6 +59,8 @@ struct ClangRequest {
   std::function<std::vector<TranslationUnit>(llvm::ArrayRef<std::string> headers)> companionsOf = {};
   /// The files that the user has named. Each has to be a unit or be included by one, and `main` has to be theirs.
   std::vector<std::string> namedFiles = {};
+  /// If this is set, it hears of each file that might define a missing name, be it only with other flags.
+  std::function<void(llvm::StringRef path)> onCandidate = {};
   /// If this is set, it hears of each file that is added.
   std::function<void(llvm::StringRef path)> onAddition = {};
   /// If this is set, it hears of each file that is left out although it defines a name that Tenon models.

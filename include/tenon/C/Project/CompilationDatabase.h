@@ -9,7 +9,7 @@
 
 #include "tenon/C/Clang/ClangReader.h"
 
-#include "llvm/ADT/StringSet.h"
+#include "llvm/ADT/StringMap.h"
 
 namespace tenon::seq {
 
@@ -24,7 +24,7 @@ public:
 
   /// Whether the file has a command, or is a source that such a file includes, as in a unity build.
   bool lists(llvm::StringRef path) const;
-  /// The unit that has this file, or else the nearest one in its language. Its path is a real one.
+  /// The unit that has this file, or else the nearest one in its language.
   const TranslationUnit &nearestTo(llvm::StringRef path) const;
   /// An included source gets the whole unit, whose parts may share macros and static names. Any other file without a
   /// command gets the flags of the nearest one, and the folders of headers of all.
@@ -37,14 +37,16 @@ public:
   std::vector<TranslationUnit> companionsOf(llvm::ArrayRef<std::string> headers) const;
 
   std::vector<std::string> missingFiles; ///< The database lists these, but they are not there.
-  llvm::StringSet<> ambiguousFiles;      ///< These real paths are compiled or included with different flags.
+  /// For real paths, this says why the flags may be wrong, in words that follow the name of the file.
+  llvm::StringMap<std::string> doubts;
 
 private:
   void findParts();
   std::vector<TranslationUnit> unitsWithSource(llvm::function_ref<bool(llvm::StringRef)> isWanted) const;
 
-  std::vector<TranslationUnit> units; ///< With real paths.
-  /// For each unit, these are its file and the sources without a command that it includes.
+  /// Their folders are real paths. A file that is a link stays one, since it finds the headers beside itself.
+  std::vector<TranslationUnit> units;
+  /// For each unit, these are the real paths of its file and of the sources without a command that it includes.
   std::vector<std::vector<std::string>> sources;
   std::optional<llvm::StringMap<std::vector<size_t>>> definers;
 };

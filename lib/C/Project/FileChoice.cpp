@@ -1,0 +1,71 @@
+//===- FileChoice.cpp - The files that a database gives a program ---------===//
+
+#include "FileChoice.h"
+
+#include "tenon/Support/Input.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
+
+using namespace llvm;
+
+namespace tenon::seq {
+
+/// The path is relative to the working folder if it lies below that.
+static std::string quotedPath(StringRef path) {
+  path.consume_front(realPathOf(".") + "/");
+  return ("'" + path + "'").str();
+}
+
+void FileChoice::noteDoubt(StringRef file) {
+  std::string reason = database.doubts.lookup(realPathOf(file)), sentence = quotedPath(file) + " " + reason;
+  if (!reason.empty() && !is_contained(doubts, sentence))
+    doubts.push_back(sentence);
+}
+
+std::vector<TranslationUnit> FileChoice::completed(std::vector<TranslationUnit> units) const {
+  for (TranslationUnit &unit : units)
+    unit = complete(std::move(unit));
+  return units;
+}
+
+void FileChoice::addNamedFile(const std::string &file, std::vector<TranslationUnit> &units) {
+  TranslationUnit unit = complete(database.unitFor(file));
+  bool isPart = unit.path != file;
+  noteDoubt(file);
+  if (isPart) {
+    noteDoubt(unit.path);
+    ofNamedFiles += formatv("; '{0}' is read as a part of {1}", file, quotedPath(unit.path));
+  } else if (!database.lists(file)) {
+    ofNamedFiles +=
+        formatv("; '{0}' has no command, and gets the flags of {1}", file, quotedPath(database.nearestTo(file).path));
+  }
+  if (!isPart || none_of(units, [&](const TranslationUnit &other) { return other.path == unit.path; }))
+    units.push_back(std::move(unit));
+}
+
+void FileChoice::serve(ClangRequest &request) {
+  for (const std::string &file : request.namedFiles)
+    addNamedFile(file, request.units);
+  request.definersOf = [this](StringRef name, bool allMentions) {
+    return completed(allMentions ? database.mentionsOf(name) : database.definersOf(name));
+  };
+  request.companionsOf = [this](ArrayRef<std::string> headers) { return completed(database.companionsOf(headers)); };
+  request.onCandidate = [this](StringRef path) { noteDoubt(path); };
+  request.onAddition = [this](StringRef path) {
+    added.push_back(quotedPath(path));
+    noteDoubt(path);
+  };
+  request.onOmission = [this](StringRef path, StringRef name) {
+    doubts.push_back(formatv("{0} replaces `{1}`, and is left out unless you name it", quotedPath(path), name));
+  };
+}
+
+std::string FileChoice::describe() const {
+  std::string text;
+  if (!database.missingFiles.empty())
+    text = "; the database may be out of date, since '" + database.missingFiles.front() + "' is missing";
+  return text + ofNamedFiles + (added.empty() ? "" : "; the database adds " + join(added, ", "));
+}
+
+} // namespace tenon::seq
