@@ -4,7 +4,7 @@
 
 #include "tenon/C/Repair/RepairedText.h"
 
-#include "llvm/ADT/SmallPtrSet.h"
+#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -216,17 +216,20 @@ const Node *CodeOutline::bodyOf(FunctionId function) const {
   return find(program.stmt(body).range.Start);
 }
 
-Names CodeOutline::namesWithCallees(const Node &node) const {
-  Names names;
-  SmallPtrSet<const Node *, 8> seen;
-  for (SmallVector<const Node *> open{&node}; !open.empty();) {
-    const Node *next = open.pop_back_val();
-    names.insert(next->mentioned.begin(), next->mentioned.end());
-    for (const Node *part : next->all())
+std::vector<const Node *> CodeOutline::calleesOf(const std::vector<const Node *> &statements) const {
+  SetVector<const Node *, std::vector<const Node *>> reached;
+  for (size_t next = 0; next <= reached.size(); ++next)
+    for (const Node *part : next == 0 ? statements : reached[next - 1]->all())
       for (ExprId call : part->calls)
-        if (const Node *body = bodyOf(program.expr(call).callee); body && seen.insert(body).second)
-          open.push_back(body);
-  }
+        if (const Node *callee = bodyOf(program.expr(call).callee))
+          reached.insert(callee);
+  return reached.takeVector();
+}
+
+Names CodeOutline::namesWithCallees(const Node &node) const {
+  Names names = node.mentioned;
+  for (const Node *callee : calleesOf(node.all()))
+    names.insert(callee->mentioned.begin(), callee->mentioned.end());
   return names;
 }
 

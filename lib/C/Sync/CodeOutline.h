@@ -134,6 +134,8 @@ public:
   const Node *nodeAt(llvm::SMLoc place) const { return find(place); }
   /// It is null for a function of the library.
   const Node *bodyOf(FunctionId function) const;
+  /// The bodies of the functions that these statements call without their parts, themselves or through others.
+  std::vector<const Node *> calleesOf(const std::vector<const Node *> &statements) const;
   /// The variables and members that a statement or the functions that it calls mention.
   Names namesWithCallees(const Node &node) const;
   /// The statements at these places, without those of the library.

@@ -98,6 +98,26 @@ std::vector<Harm> findExposures(const SurveyedVersions &versions) {
   return harms;
 }
 
+std::vector<Harm> findLockedPolls(const ProgramVersions &code) {
+  // A loop that counts its tries and jumps out may end by itself. A sleep is among the exposures.
+  auto waits = [](const Node *loop) {
+    return isPolling(*loop) && loop->effects & SeesShared && !(loop->effects & Sleeps) &&
+           (loop->assigned.empty() || none_of(loop->all(), std::mem_fn(&Node::isJump)));
+  };
+  std::vector<Harm> harms;
+  for (const Node &now : code.now.nodes) {
+    if (!(now.effects & Repeats) || !code.otherBodyOf(now) ||
+        countSections({&now}, Takes) <= countSections({code.counterpartOf(now)}, Takes))
+      continue;
+    Chain places{&now};
+    for (const Node *callee : code.now.calleesOf({&now}))
+      append_range(places, callee->all());
+    if (auto loop = find_if(places, waits); loop != places.end())
+      harms.push_back({"the wait " + describe(**loop) + " comes under a lock"});
+  }
+  return harms;
+}
+
 /// Whether the value of one statement decides what a later one of the same function does.
 static bool flowsTo(const Node &source, const Node &target) {
   if (source.form == Form::If && encloses(source.text, target.text))

@@ -123,14 +123,24 @@ static std::vector<const Node *> lostStatements(const SurveyedVersions &versions
   return lost;
 }
 
-/// The assignments and calls that have run, if the new text only deletes statements.
+/// The assignments and calls that have run, and for which no new statement that runs can stand.
 static std::vector<const Node *> deletedWork(const SurveyedVersions &versions) {
-  auto isUnpaired = [&](const Node &node) { return node.form == Form::Expression && !versions.code.twinOf(node); };
+  auto isUnpaired = [&](const Node &node) { return node.children.empty() && !versions.code.twinOf(node); };
+  Names used;
+  for (const Node &now : versions.code.now.nodes)
+    if (isUnpaired(now) && runs(now, versions.after))
+      used.merge(versions.code.now.namesWithCallees(now));
+  // A function that was called may now be passed on, as to `pthread_once`.
+  auto isTakenOver = [&](const Node &old) {
+    return haveCommonName(versions.code.old.namesWithCallees(old), used) ||
+           any_of(versions.code.old.calleesOf({&old}),
+                  [&](const Node *body) { return used.contains(body->function->name.name); });
+  };
   std::vector<const Node *> deleted;
-  if (none_of(versions.code.now.nodes, isUnpaired))
-    for (const Node &old : versions.code.old.nodes)
-      if (isUnpaired(old) && !old.roles && old.effects & (WritesMemory | CallsOwn) && runs(old, versions.before))
-        deleted.push_back(&old);
+  for (const Node &old : versions.code.old.nodes)
+    if (old.form == Form::Expression && isUnpaired(old) && !old.roles && old.effects & (WritesMemory | CallsOwn) &&
+        runs(old, versions.before) && !isTakenOver(old))
+      deleted.push_back(&old);
   return deleted;
 }
 
@@ -157,7 +167,7 @@ void PatchJudge::judgeWork(const SurveyedVersions &versions, Judgement &judgemen
     judgement.grounds.push_back("each unchanged statement that " + ran + " still runs" +
                                 (lost.empty() ? "" : ", unless it led straight to a failure"));
   for (const Node *node : deletedWork(versions))
-    judgement.addCost("it only leaves out " + describe(*node));
+    judgement.addCost("it leaves out " + describe(*node));
   if (after.canEnd)
     judgement.grounds.emplace_back("the program can end");
   judgement.surcharge += !judgement.costs.empty();
@@ -167,12 +177,31 @@ void PatchJudge::judgeWork(const SurveyedVersions &versions, Judgement &judgemen
   }
 }
 
+/// An incomplete search may have missed what still runs. But what the proof has not reached either is certainly lost.
+void PatchJudge::keepCertainLosses(const SurveyedVersions &versions, Judgement &judgement) const {
+  Judgement certain;
+  if (ThreadSurvey widest = versions.after; widest.widest) {
+    widest.reached = widest.widest->reached;
+    widest.canEnd = widest.widest->canEnd;
+    judgeWork({versions.code, before, widest}, certain);
+  }
+  judgement.isTrivial = certain.isTrivial;
+  judgement.costs = certain.isTrivial
+                        ? certain.costs
+                        : std::vector<std::string>{
+                              "it is not known whether all statements still run, and whether the program can end"};
+  judgement.surcharge += price::Varying;
+}
+
 /// Looks for what the three goals do not show. The question comes last, since it may need further searches.
 void PatchJudge::judgeSideEffects(const SurveyedVersions &versions, const Budget &budget, Judgement &judgement) const {
   std::vector<Harm> harms = findStuckThreads(versions);
   append_range(harms, findExposures(versions));
+  append_range(harms, findLockedPolls(versions.code));
   if (harms.empty() && versions.after.isComplete)
     judgement.grounds.emplace_back("no thread gets stuck, and no callback or wait newly comes under a lock");
+  else if (harms.empty() && !judgement.isTrivial && judgement.standing == Judgement::Standing::Repaired)
+    judgement.addCost("not all runs were searched for a thread that gets stuck, or that waits under a lock");
   append_range(harms, findSplitUpdates(versions));
   for (const Harm &harm : harms) {
     judgement.addCost(harm.sentence);
@@ -233,12 +262,8 @@ void PatchJudge::compareVersions(const SurveyedVersions &versions, const Budget 
     judgeWork(versions, judgement);
   }
   if (judgement.standing == Judgement::Standing::Repaired) {
-    // A proof without numbers does not say what really runs.
-    if (!after.isComplete && !judgement.costs.empty()) {
-      judgement.costs = {"it is not known whether all statements still run, and whether the program can end"};
-      judgement.surcharge += price::Varying;
-      judgement.isTrivial = false;
-    }
+    if (!after.isComplete && !judgement.costs.empty())
+      keepCertainLosses(versions, judgement);
     noteVarying(versions.code.now.program, after, judgement);
   }
   judgeSideEffects(versions, budget, judgement);

@@ -60,6 +60,7 @@ private:
   std::unique_ptr<CFrontend> reread(llvm::ArrayRef<SourceFile> files, llvm::ArrayRef<std::string> texts) const;
   void compareVersions(const SurveyedVersions &versions, const Budget &budget, Judgement &judgement) const;
   void judgeWork(const SurveyedVersions &versions, Judgement &judgement) const;
+  void keepCertainLosses(const SurveyedVersions &versions, Judgement &judgement) const;
   void judgeSideEffects(const SurveyedVersions &versions, const Budget &budget, Judgement &judgement) const;
   void noteVarying(const Program &program, const ThreadSurvey &after, Judgement &judgement) const;
 

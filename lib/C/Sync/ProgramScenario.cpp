@@ -2,8 +2,6 @@
 
 #include "ProgramQuestion.h"
 
-#include "llvm/ADT/SetVector.h"
-
 using namespace llvm;
 
 namespace tenon::seq::sync {
@@ -37,23 +35,6 @@ static bool isRestructured(const Node &start, const ProgramVersions &versions) {
   });
 }
 
-/// A thread that gets a constant instead of its data may have nothing left to do.
-static void findLostArgument(const Node &old, const Node &now, ChangesOfQuestion &changes) {
-  auto argumentOf = [](const Node &start) -> const ast::CExpr * {
-    auto call = find_if(start.expressions, [&](const ast::CExpr *expr) {
-      return expr->kind == ExprForm::Call && expr->name == start.operation.primitive && !expr->operands.empty();
-    });
-    return call == start.expressions.end() ? nullptr : (*call)->operands.back();
-  };
-  const ast::CExpr *before = argumentOf(old), *after = argumentOf(now);
-  if (!before || !after || namesIn(before).empty() || !namesIn(after).empty())
-    return;
-  StringRef data = textAt(before->source.origin), constant = textAt(after->source.origin);
-  changes.push_back({ChangeOfQuestion::Effect::Easier,
-                     "it no longer passes " + quote(data) + " to the thread of " + describe(old),
-                     [data, constant](Rewriter &rewriter) { rewriter.replaceText(constant, data.str()); }});
-}
-
 static void findLostThreads(const Node &start, const ProgramVersions &versions, ChangesOfQuestion &changes) {
   using enum ChangeOfQuestion::Effect;
   const Node *now = versions.counterpartOf(start);
@@ -62,8 +43,6 @@ static void findLostThreads(const Node &start, const ProgramVersions &versions, 
     changes.push_back({Other, "it takes " + describe(start) + " out of its loop"});
   if (!isKept && !isRestructured(start, versions))
     changes.push_back({Other, "it no longer starts the thread of " + describe(start)});
-  if (isKept)
-    findLostArgument(start, *now, changes);
   if (isKept && versions.twinOf(start))
     for (Guard guard : newGuardsOf(*now, versions))
       changes.push_back(changeOf(guard, Easier, "it can skip " + describe(start), versions));
@@ -89,52 +68,31 @@ static bool runsBesideThreads(const Node *node) {
   });
 }
 
-/// The bodies of the functions that these statements call, themselves or through others.
-static SetVector<const Node *> calleesOf(const Nodes &statements, const CodeOutline &outline) {
-  SetVector<const Node *> reached;
-  for (size_t next = 0; next <= reached.size(); ++next)
-    for (const Node *part : next == 0 ? statements : reached[next - 1]->all())
-      for (ExprId call : part->calls)
-        if (const Node *callee = outline.bodyOf(outline.program.expr(call).callee))
-          reached.insert(callee);
-  return reached;
-}
-
-/// The bodies of the functions that the threads of a parent run.
-static SetVector<const Node *> codeOfThreads(const Node &parent, const CodeOutline &outline) {
+/// The bodies of the functions in which the threads of a parent start.
+static Nodes routinesOfParent(const Node &parent, const CodeOutline &outline) {
   Nodes starts = statementsThat(Creates, parent);
-  for (const Node *helper : calleesOf(starts, outline))
+  for (const Node *helper : outline.calleesOf(starts))
     append_range(starts, statementsThat(Creates, *helper));
-  Names routines;
+  Names names;
   for (const Node *start : starts)
-    routines.merge(routinesOf(*start, outline));
-  SetVector<const Node *> code;
-  for (const Node *body : outline.bodies)
-    if (routines.contains(body->function->name.name) && !(body->roles & Creates)) {
-      code.insert(body);
-      code.set_union(calleesOf(body->all(), outline));
-    }
-  return code;
+    names.merge(routinesOf(*start, outline));
+  Nodes routines(outline.bodies.begin(), outline.bodies.end());
+  erase_if(routines,
+           [&](const Node *body) { return !names.contains(body->function->name.name) || body->roles & Creates; });
+  return routines;
 }
 
-/// The statements in which a parent does the work of its threads itself, by a call or with the same update.
+/// The statements in which a parent calls the function of its threads.
 static Nodes sharesOfParent(const Node &body, const CodeOutline &outline) {
-  SetVector<const Node *> code = codeOfThreads(body, outline);
-  auto isWorkOfThreads = [&](const Node *callee) { return code.contains(callee) && callee->effects & WritesMemory; };
-  std::set<std::string> updates;
-  for (const Node *function : code)
-    for (const Node *node : function->all())
-      if (node->form == Form::Expression && node->effects & WritesMemory && node->effects & SeesShared && !node->roles)
-        updates.insert(keyOf(*node, Detail::Exact));
-  Nodes shares = body.all();
+  Nodes routines = routinesOfParent(body, outline), shares = body.all();
   erase_if(shares, [&](const Node *node) {
-    return code.empty() ||
-           (none_of(calleesOf({node}, outline), isWorkOfThreads) && !updates.contains(keyOf(*node, Detail::Exact)));
+    return routines.empty() ||
+           none_of(outline.calleesOf({node}), [&](const Node *callee) { return is_contained(routines, callee); });
   });
   return shares;
 }
 
-/// A parent that does the work of its threads is one more such thread, so it has to stay beside them.
+/// A parent that calls the function of its threads is one more such thread, so it has to stay beside them.
 static void findLostShare(const Node &old, const Node &now, const ProgramVersions &versions,
                           ChangesOfQuestion &changes) {
   auto countWorkers = [](const Node &body, const Nodes &shares) {

@@ -138,8 +138,7 @@ static bool hasSideEntrance(Region region) {
          });
 }
 
-/// Whether only another thread can end the loop, since nothing in it changes what it tests.
-static bool isPolling(const Node &loop) {
+bool isPolling(const Node &loop) {
   return loop.isLoop() && !(loop.effects & WritesMemory) && !(loop.roles & ~IsAtomic) && loop.effects & UsesMemory &&
          !haveCommonName(loop.assigned, namesIn(loop.syntax->expr));
 }

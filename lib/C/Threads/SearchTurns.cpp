@@ -41,10 +41,18 @@ private:
 
 } // namespace
 
+BitVector reachedStatements(const StepMachine &machine) {
+  BitVector reached;
+  for (Address start : machine.code.statements)
+    reached.push_back(start != None && machine.visited[start]);
+  return reached;
+}
+
 void CoarseSearch::settle(InterleavingSearch &exact, Proofs &proofs) {
   auto prove = [&](CheckKind kind, bool holds, bool &isWanted) {
     if (holds && std::exchange(isWanted, false))
-      proofs[kind] = {search.statistics, machine.isSymmetric, machine.firstWeakOrder};
+      proofs[kind] = {search.statistics, machine.isSymmetric, machine.firstWeakOrder, reachedStatements(machine),
+                      search.mayEnd};
   };
   prove(CheckKind::Safety, !search.fault && !machine.mayHideFault(), exact.wantsFault);
   prove(CheckKind::Race, !search.race, exact.wantsRace);

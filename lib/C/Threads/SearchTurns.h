@@ -17,7 +17,12 @@ struct Proof {
   SearchStatistics statistics;
   bool isSymmetric = false;
   llvm::SMRange weakOrder = {}; ///< As StepMachine::firstWeakOrder.
+  /// The search has at least the runs of the program, unless it has cut some off at a fault. These are by statement.
+  llvm::BitVector reached = {};
+  bool mayEnd = true;
 };
+/// The statements that a machine has run.
+llvm::BitVector reachedStatements(const StepMachine &machine);
 /// The goals that a search with fewer numbers has proved.
 using Proofs = std::map<CheckKind, Proof>;
 

@@ -168,8 +168,11 @@ ThreadSurvey surveyThreads(const Program &program, const SourceMgr &sources, Thr
     search.advance(*options.workAfterFinding);
   } else {
     options.wantsCoverage = false;
-    for (const auto &proof : searchInTurns(search, machine, sources, budget))
-      survey.proved.insert(proof.first);
+    for (const auto &[goal, proof] : searchInTurns(search, machine, sources, budget)) {
+      survey.proved.insert(goal);
+      if (goal == CheckKind::Safety)
+        survey.widest = {proof.reached, proof.mayEnd};
+    }
   }
   // The search has the last word on the goals.
   for (auto [goal, finding] : {std::pair(CheckKind::Safety, &search.fault), std::pair(CheckKind::Race, &search.race),
@@ -184,8 +187,7 @@ ThreadSurvey surveyThreads(const Program &program, const SourceMgr &sources, Thr
       survey.proved.insert(goal);
   survey.canSpin = search.hasEndlessRuns;
   survey.mayPoll = search.busyLoop.has_value();
-  for (threads::Address start : machine.code.statements)
-    survey.reached.push_back(start != None && machine.visited[start]);
+  survey.reached = reachedStatements(machine);
   return survey;
 }
 

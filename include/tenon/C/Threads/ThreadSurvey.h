@@ -46,6 +46,12 @@ struct ThreadSurvey {
   bool mayPoll = false;    ///< In such runs a thread may only wait, although it is not known to be stuck.
   llvm::BitVector reached; ///< By statement.
   std::set<VarId> varying; ///< These globals hold different numbers at the ends of different runs.
+  struct Reach {
+    llvm::BitVector reached;
+    bool canEnd;
+  };
+  /// If a coarser search has proved `safety`, no run of the program gets further than this.
+  std::optional<Reach> widest;
 
   bool provesAll() const { return proved.size() == 3; }
   bool violates(CheckKind goal) const {
