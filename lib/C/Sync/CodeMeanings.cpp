@@ -41,8 +41,7 @@ static bool isSleep(const Function &function) {
                       function.name);
 }
 
-/// Whether the expression is a constant other than 0, or nothing if it is no constant.
-static std::optional<bool> truthOf(const Program &program, ExprId id) {
+std::optional<bool> truthOf(const Program &program, ExprId id) {
   const Expr &expr = program.expr(id);
   if (expr.op == Op::Constant)
     return expr.constant != 0;

@@ -119,6 +119,8 @@ void flatten(const ast::CExpr *expr, std::vector<const ast::CExpr *> &found);
 void flatten(const ast::CInitializer *initial, std::vector<const ast::CExpr *> &found);
 /// The variables and members in an expression.
 Names namesIn(const ast::CExpr *expr);
+/// Whether the expression is a constant other than 0, or nothing if it is no constant.
+std::optional<bool> truthOf(const Program &program, ExprId id);
 bool haveCommonName(const Names &a, const Names &b);
 /// The quoted statement and its function, as in "`n++` in `main`".
 std::string describe(const Node &node);

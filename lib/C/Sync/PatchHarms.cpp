@@ -98,22 +98,58 @@ std::vector<Harm> findExposures(const SurveyedVersions &versions) {
   return harms;
 }
 
-std::vector<Harm> findLockedPolls(const ProgramVersions &code) {
-  // A loop that counts its tries and jumps out may end by itself. A sleep is among the exposures.
-  auto waits = [](const Node *loop) {
-    return isPolling(*loop) && loop->effects & SeesShared && !(loop->effects & Sleeps) &&
-           (loop->assigned.empty() || none_of(loop->all(), std::mem_fn(&Node::isJump)));
+/// Whether a loop computes something that it tests from its own earlier value, as in `i++` or `p = p->next`.
+static bool advancesItself(const Node &loop) {
+  Names tested = loop.isLoop() ? namesIn(loop.syntax->expr) : Names();
+  return any_of(loop.all(), [&](const Node *part) {
+    return any_of(part->expressions, [&](const ast::CExpr *expr) {
+      if ((expr->kind != ExprForm::Step && expr->kind != ExprForm::Assign) ||
+          !haveCommonName(namesIn(expr->operands.front()), tested))
+        return false;
+      return expr->kind == ExprForm::Step || expr->isCompound ||
+             haveCommonName(namesIn(expr->operands.front()), namesIn(expr->operands.back()));
+    });
+  });
+}
+
+/// Whether a statement repeats something, keeps its locks meanwhile, and may need another thread to come to an end.
+static bool mayWaitWithLocks(const Node &node, const Program &program) {
+  bool repeats = any_of(node.statements, [&](StmtId id) {
+    const Stmt &statement = program.stmt(id);
+    return statement.leadsBack ||
+           (statement.kind == StmtKind::Loop && (statement.expr == None || truthOf(program, statement.expr) != false));
+  });
+  return repeats && !(node.roles & (Waits | Gives)) && !advancesItself(node);
+}
+
+/// Whether a loop does nothing but test what other threads write. A sleep would be among the exposures.
+static bool onlySpins(const Node &loop) {
+  return isPolling(loop) && loop.effects & SeesShared &&
+         none_of(loop.children, [](const Node *part) { return part->effects; });
+}
+
+std::vector<Harm> findLockedLoops(const SurveyedVersions &versions) {
+  const ProgramVersions &code = versions.code;
+  auto isSuspect = [&](const Node *node) {
+    return mayWaitWithLocks(*node, code.now.program) && (onlySpins(*node) || !versions.after.isComplete);
   };
   std::vector<Harm> harms;
   for (const Node &now : code.now.nodes) {
-    if (!(now.effects & Repeats) || !code.otherBodyOf(now) ||
-        countSections({&now}, Takes) <= countSections({code.counterpartOf(now)}, Takes))
+    if (now.calls.empty() && !isSuspect(&now))
+      continue;
+    const Node *old = code.counterpartOf(now);
+    bool letGo = old && old->roles & Gives && !(now.roles & Gives);
+    if (countSections({&now}, Takes) <= (letGo ? 0 : countSections({old}, Takes)))
       continue;
     Chain places{&now};
     for (const Node *callee : code.now.calleesOf({&now}))
       append_range(places, callee->all());
-    if (auto loop = find_if(places, waits); loop != places.end())
-      harms.push_back({"the wait " + describe(**loop) + " comes under a lock"});
+    if (auto loop = find_if(places, isSuspect); loop != places.end())
+      harms.push_back(
+          {onlySpins(**loop)
+               ? "the wait " + describe(**loop) + " comes under a lock"
+               : "the loop " + describe(**loop) +
+                     " comes under a lock, and there are too many runs to tell whether it waits there for ever"});
   }
   return harms;
 }

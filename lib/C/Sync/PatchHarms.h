@@ -27,9 +27,9 @@ std::vector<Harm> findStuckThreads(const SurveyedVersions &versions);
 /// Finds the callbacks and waits during which a thread holds more locks than it did. The program's test seldom shows
 /// what that costs, since its callbacks are short and take no locks.
 std::vector<Harm> findExposures(const SurveyedVersions &versions);
-/// Finds the loops that poll within more sections of the text than before. This needs no run, so it also works for
-/// programs that are too large for a search of stuck threads.
-std::vector<Harm> findLockedPolls(const ProgramVersions &code);
+/// Finds the busy waits that lie within more sections of the text than before. If the search is too large to find stuck
+/// threads, it finds each such loop that may depend on another thread.
+std::vector<Harm> findLockedLoops(const SurveyedVersions &versions);
 /// Finds the reads and writes that raced, of which the write depends on the read and that now lie in different
 /// sections. It leaves out the variables whose final values the survey compares.
 std::vector<Harm> findSplitUpdates(const SurveyedVersions &versions);

@@ -186,10 +186,8 @@ void PatchJudge::keepCertainLosses(const SurveyedVersions &versions, Judgement &
     judgeWork({versions.code, before, widest}, certain);
   }
   judgement.isTrivial = certain.isTrivial;
-  judgement.costs = certain.isTrivial
-                        ? certain.costs
-                        : std::vector<std::string>{
-                              "it is not known whether all statements still run, and whether the program can end"};
+  if (std::exchange(judgement.costs, certain.costs) != certain.costs && !certain.isTrivial)
+    judgement.addCost("it is not known whether all statements still run, and whether the program can end");
   judgement.surcharge += price::Varying;
 }
 
@@ -197,7 +195,7 @@ void PatchJudge::keepCertainLosses(const SurveyedVersions &versions, Judgement &
 void PatchJudge::judgeSideEffects(const SurveyedVersions &versions, const Budget &budget, Judgement &judgement) const {
   std::vector<Harm> harms = findStuckThreads(versions);
   append_range(harms, findExposures(versions));
-  append_range(harms, findLockedPolls(versions.code));
+  append_range(harms, findLockedLoops(versions));
   if (harms.empty() && versions.after.isComplete)
     judgement.grounds.emplace_back("no thread gets stuck, and no callback or wait newly comes under a lock");
   else if (harms.empty() && !judgement.isTrivial && judgement.standing == Judgement::Standing::Repaired)
