@@ -48,8 +48,8 @@ static constexpr const char *BitcodeFlags[] = {
     "-Xclang", "-fsanitize-address-use-after-scope",
     // The bitcode has lost the types that decide whether a shift or an index is defined, so Clang tests these.
     "-fsanitize=shift,array-bounds", "-fsanitize-minimal-runtime",
-    // Clang would replace the calls of these, although the program may define them.
-    "-fno-builtin-memset", "-fno-builtin-memcpy", "-fno-builtin-memmove",
+    // Clang would replace the calls of these, although the program may define them, or they may read too far.
+    "-fno-builtin-memset", "-fno-builtin-memcpy", "-fno-builtin-memmove", "-fno-builtin-memcmp", "-fno-builtin-memchr",
     // Tenon prints the line below a message itself.
     "-fno-caret-diagnostics", "-fno-color-diagnostics"};
 

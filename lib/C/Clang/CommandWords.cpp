@@ -2,6 +2,7 @@
 
 #include "tenon/C/Clang/ClangReader.h"
 
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/CommandLine.h"
 #include "llvm/Support/StringSaver.h"
 
@@ -14,10 +15,12 @@ Expected<std::vector<std::string>> wordsOfCommand(const std::optional<std::vecto
   BumpPtrAllocator memory;
   StringSaver saver(memory);
   SmallVector<const char *> words;
-  if (arguments)
+  if (arguments) {
     append_range(words, map_range(*arguments, std::mem_fn(&std::string::c_str)));
-  else
-    cl::TokenizeGNUCommandLine(line, saver, words);
+  } else {
+    // CMake doubles each escaped dollar sign, as its build tools need it.
+    cl::TokenizeGNUCommandLine(join(split(line, "\\$$"), "\\$"), saver, words);
+  }
   if (Error error =
           cl::ExpansionContext(memory, cl::TokenizeGNUCommandLine).setCurrentDir(folder).expandResponseFiles(words))
     return error;

@@ -43,6 +43,14 @@ static constexpr StreamFunction StreamFunctions[] = {
     {"setvbuf", 0, "__use_stream"},
 };
 
+/// The helpers of Tenon's library begin with two underscores, as only these functions of the system do.
+static bool isPrivate(StringRef symbol) {
+  return symbol.consume_front("__") &&
+         none_of(std::array{"assert_", "atomic_", "sync_", "builtin_", "cxa_", "ubsan_", "VERIFIER_", "ESBMC_",
+                            "CPROVER_", "dynamic_cast", "errno_location", "once_proxy", "sigsetjmp"},
+                 [&](StringRef start) { return symbol.starts_with(start); });
+}
+
 External externalFor(StringRef symbol) {
   if (std::optional<External> thrower = exceptionFunctionFor(symbol))
     return *thrower;
@@ -51,6 +59,8 @@ External externalFor(StringRef symbol) {
   // glibc has versions of some functions for each standard.
   (void)(symbol.consume_front("__isoc99_") || symbol.consume_front("__isoc23_"));
   External external;
+  if (isPrivate(symbol))
+    return external;
   if (const auto *found = find_if(StreamFunctions, [&](const StreamFunction &one) { return one.name == symbol; });
       found != std::end(StreamFunctions)) {
     external = {"", found->stream, found->test};

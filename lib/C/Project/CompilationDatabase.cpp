@@ -55,7 +55,7 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
   if (auto unread = find_if(words, [](StringRef word) { return word.starts_with("@"); }); unread != words.end())
     lostFlags = unread->substr(1);
   TranslationUnit unit{joinedPath(folder, file), meaningfulFlags(to_vector_of<StringRef>(words), folder)};
-  if (compilesCxx(words) && !isCxxFile(file)) {
+  if ((compilesCxx(words) || file.ends_with(".C")) && !isCxxFile(file)) {
     std::ranges::replace(unit.flags, std::string("-xnone"), std::string("-xc++"));
     unit.flags.insert(unit.flags.begin(), "-xc++");
   }

@@ -27,12 +27,16 @@ void remarkOnWeakOrder(SMRange order, DiagnosticEngine &diagnostics) {
 
 void CElaborator::remarkOnOrders(const ast::CExpr *expr, const ast::CFunction &declared) {
   constexpr int64_t SequentiallyConsistent = 5;
+  auto noteWeak = [&](SMRange order) {
+    if (!program.weakOrder.isValid())
+      remarkOnWeakOrder(program.weakOrder = order, diagnostics);
+  };
+  // GCC defines this store as a release, although it takes no order.
+  if (declared.name.name == "__sync_lock_release")
+    noteWeak(expr->source.range);
   for (auto [argument, formal] : zip(expr->operands, declared.parameters))
-    if (formal.name.name.ends_with("order") && constantValue(argument, "") != SequentiallyConsistent &&
-        !program.weakOrder.isValid()) {
-      program.weakOrder = argument->source.range;
-      remarkOnWeakOrder(program.weakOrder, diagnostics);
-    }
+    if (formal.name.name.ends_with("order") && constantValue(argument, "") != SequentiallyConsistent)
+      noteWeak(argument->source.range);
 }
 
 std::optional<ExprId> CElaborator::threadCall(const ast::CExpr *expr) {
