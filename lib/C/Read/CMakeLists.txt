@@ -1,4 +1,4 @@
-tenon_add_grammar(tenonCGrammar TenonC)
+tenon_add_grammar(tenonCGrammar TenonC LAZY)
 # A repair by tests reads thousands of candidates, each with its part of the library. The page has to stay small.
 set(level 2)
 if(EMSCRIPTEN)

@@ -4,16 +4,22 @@ string(REPLACE "#include \"misc/InterpreterDataReader.h\"" "" umbrella "${umbrel
 file(CONFIGURE OUTPUT antlr/antlr4-runtime.h CONTENT "${umbrella}" @ONLY)
 
 # Generates the parser of grammar/${grammar}Parser.g4 as the library `target`. ANTLR's names stay with who links it.
+# With LAZY, its tables are built at their first use, which is slower than at the start, but free for who needs none.
 function(tenon_add_grammar target grammar)
   set(grammar_dir ${PROJECT_SOURCE_DIR}/grammar)
+  set(lazy_script ${PROJECT_SOURCE_DIR}/cmake/LazyGrammar.cmake)
   set(generated_dir ${CMAKE_CURRENT_BINARY_DIR}/generated)
   set(outputs ${generated_dir}/${grammar}Lexer.cpp ${generated_dir}/${grammar}Parser.cpp)
+  if(LAZY IN_LIST ARGN)
+    set(postprocess COMMAND ${CMAKE_COMMAND} -DSTEM=${generated_dir}/${grammar} -P ${lazy_script})
+  endif()
   file(MAKE_DIRECTORY ${generated_dir})
   add_custom_command(
     OUTPUT ${outputs} ${generated_dir}/${grammar}Lexer.h ${generated_dir}/${grammar}Parser.h
     COMMAND ${TENON_ANTLR} -Dlanguage=Cpp -no-listener -no-visitor -package tenon::grammar -Werror -lib ${generated_dir}
             -o ${generated_dir} -Xexact-output-dir ${grammar_dir}/${grammar}Lexer.g4 ${grammar_dir}/${grammar}Parser.g4
-    DEPENDS ${grammar_dir}/${grammar}Lexer.g4 ${grammar_dir}/${grammar}Parser.g4
+    ${postprocess}
+    DEPENDS ${grammar_dir}/${grammar}Lexer.g4 ${grammar_dir}/${grammar}Parser.g4 ${lazy_script}
     COMMENT "Generating the parser of ${grammar}"
     VERBATIM)
   add_library(${target} STATIC ${outputs})

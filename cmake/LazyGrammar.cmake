@@ -1,0 +1,15 @@
+# cmake -DSTEM=PATH -P LazyGrammar.cmake: has PATHLexer.cpp and PATHParser.cpp build their tables at their first use.
+# ANTLR does so itself since 4.10. The code of earlier versions builds them at each start of the program.
+cmake_path(GET STEM FILENAME grammar)
+foreach(part Lexer Parser)
+  set(class ${grammar}${part})
+  set(eager "${class}::Initializer ${class}::_init;")
+  file(READ ${STEM}${part}.cpp text)
+  string(REGEX MATCH "${class}::${class}[(][^{]*{" constructor "${text}")
+  string(FIND "${text}" "${eager}" position)
+  if(constructor AND position GREATER_EQUAL 0)
+    string(REPLACE "${eager}" "" text "${text}")
+    string(REPLACE "${constructor}" "${constructor}\n  static Initializer tables;" text "${text}")
+    file(WRITE ${STEM}${part}.cpp "${text}")
+  endif()
+endforeach()
