@@ -54,14 +54,18 @@ std::vector<Harm> findStuckThreads(const SurveyedVersions &versions) {
   return harms;
 }
 
-/// Counts the sections of the text around a chain that a statement with this role opens.
-static size_t countSections(const Chain &chain, unsigned role) {
+/// The objects of the sections of the text around a chain that a statement with this role opens.
+static std::set<StringRef> sectionsAround(const Chain &chain, unsigned role) {
   std::set<StringRef> objects;
   for (const Node *node : chain)
     for (const Node *taker : node ? bodyAround(*node).all() : Chain())
       if (taker->is(role) && takerOf(*node, taker->operation.object) == taker && giverOf(*taker))
         objects.insert(taker->operation.object);
-  return objects.size();
+  return objects;
+}
+
+static size_t countSections(const Chain &chain, unsigned role) {
+  return sectionsAround(chain, role).size();
 }
 
 /// The most locks that the old version held at the chain, or else at its first statement, if a run was seen there.
@@ -98,28 +102,35 @@ std::vector<Harm> findExposures(const SurveyedVersions &versions) {
   return harms;
 }
 
-/// Whether a loop computes something that it tests from its own earlier value, as in `i++` or `p = p->next`.
-static bool advancesItself(const Node &loop) {
-  Names tested = loop.isLoop() ? namesIn(loop.syntax->expr) : Names();
-  return any_of(loop.all(), [&](const Node *part) {
-    return any_of(part->expressions, [&](const ast::CExpr *expr) {
-      if ((expr->kind != ExprForm::Step && expr->kind != ExprForm::Assign) ||
-          !haveCommonName(namesIn(expr->operands.front()), tested))
-        return false;
-      return expr->kind == ExprForm::Step || expr->isCompound ||
-             haveCommonName(namesIn(expr->operands.front()), namesIn(expr->operands.back()));
-    });
+static bool hasPart(const ast::CExpr *whole, const ast::CExpr &wanted) {
+  std::vector<const ast::CExpr *> parts;
+  flatten(whole, parts);
+  return any_of(parts, [key = keyOf(wanted, Detail::Exact)](const ast::CExpr *part) {
+    return keyOf(*part, Detail::Exact) == key;
   });
 }
 
-/// Whether a statement repeats something, keeps its locks meanwhile, and may need another thread to come to an end.
-static bool mayWaitWithLocks(const Node &node, const Program &program) {
+/// Whether a loop computes a place in its condition from the earlier value of that, as in `i++` or `p = p->next`.
+static bool advancesItself(const Node &loop) {
+  auto advances = [&](const ast::CExpr *expr) {
+    if (expr->kind != ExprForm::Step && expr->kind != ExprForm::Assign)
+      return false;
+    const ast::CExpr &place = *expr->operands.front();
+    return hasPart(loop.syntax->expr, place) &&
+           (expr->kind == ExprForm::Step || expr->isCompound || hasPart(expr->operands.back(), place));
+  };
+  return loop.isLoop() && any_of(loop.all(), [&](const Node *part) { return any_of(part->expressions, advances); });
+}
+
+/// Whether a statement repeats something, and may need another thread to come to an end. A wait for a condition
+/// variable would be among the exposures.
+static bool mayPoll(const Node &node, const Program &program) {
   bool repeats = any_of(node.statements, [&](StmtId id) {
     const Stmt &statement = program.stmt(id);
     return statement.leadsBack ||
            (statement.kind == StmtKind::Loop && (statement.expr == None || truthOf(program, statement.expr) != false));
   });
-  return repeats && !(node.roles & (Waits | Gives)) && !advancesItself(node);
+  return repeats && !(node.roles & Waits) && !advancesItself(node);
 }
 
 /// Whether a loop does nothing but test what other threads write. A sleep would be among the exposures.
@@ -128,23 +139,32 @@ static bool onlySpins(const Node &loop) {
          none_of(loop.children, [](const Node *part) { return part->effects; });
 }
 
+/// Counts the locks around a statement that a loop, which it is or calls, does not give back and take again. Both may
+/// be null.
+static size_t countKeptLocks(const Node *statement, const Node *loop) {
+  Chain parts = loop ? loop->all() : Chain();
+  return count_if(sectionsAround({statement}, Takes), [&](StringRef object) {
+    return none_of(parts, [&](const Node *part) { return part->is(Takes, object); });
+  });
+}
+
 std::vector<Harm> findLockedLoops(const SurveyedVersions &versions) {
   const ProgramVersions &code = versions.code;
   auto isSuspect = [&](const Node *node) {
-    return mayWaitWithLocks(*node, code.now.program) && (onlySpins(*node) || !versions.after.isComplete);
+    return mayPoll(*node, code.now.program) && (onlySpins(*node) || !versions.after.isComplete);
   };
   std::vector<Harm> harms;
   for (const Node &now : code.now.nodes) {
-    if (now.calls.empty() && !isSuspect(&now))
-      continue;
-    const Node *old = code.counterpartOf(now);
-    bool letGo = old && old->roles & Gives && !(now.roles & Gives);
-    if (countSections({&now}, Takes) <= (letGo ? 0 : countSections({old}, Takes)))
+    if ((now.calls.empty() && !isSuspect(&now)) || !countSections({&now}, Takes))
       continue;
     Chain places{&now};
     for (const Node *callee : code.now.calleesOf({&now}))
       append_range(places, callee->all());
-    if (auto loop = find_if(places, isSuspect); loop != places.end())
+    auto isNewlyLocked = [&](const Node *loop) {
+      return isSuspect(loop) &&
+             countKeptLocks(&now, loop) > countKeptLocks(code.counterpartOf(now), code.counterpartOf(*loop));
+    };
+    if (auto loop = find_if(places, isNewlyLocked); loop != places.end())
       harms.push_back(
           {onlySpins(**loop)
                ? "the wait " + describe(**loop) + " comes under a lock"
