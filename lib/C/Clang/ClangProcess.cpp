@@ -50,6 +50,7 @@ static constexpr const char *BitcodeFlags[] = {
     "-fsanitize=shift,array-bounds", "-fsanitize-minimal-runtime",
     // Clang would replace the calls of these, although the program may define them, or they may read too far.
     "-fno-builtin-memset", "-fno-builtin-memcpy", "-fno-builtin-memmove", "-fno-builtin-memcmp", "-fno-builtin-memchr",
+    "-fno-builtin-bcmp",
     // Tenon prints the line below a message itself.
     "-fno-caret-diagnostics", "-fno-color-diagnostics"};
 

@@ -4,23 +4,42 @@
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/CommandLine.h"
-#include "llvm/Support/StringSaver.h"
 
 using namespace llvm;
 
 namespace tenon::seq {
 
+/// Follows the quotes and backslashes of POSIX, and expands nothing. LLVM's tokenizer drops backslashes within quotes.
+static std::vector<std::string> splitAsShell(StringRef line) {
+  std::vector<std::string> words;
+  bool isInWord = false;
+  char quote = 0;
+  for (size_t place = 0; place < line.size(); ++place) {
+    char letter = line[place];
+    if (!quote && isSpace(letter)) {
+      isInWord = false;
+      continue;
+    }
+    if (!std::exchange(isInWord, true))
+      words.emplace_back();
+    bool escapes = letter == '\\' && place + 1 < line.size() &&
+                   (!quote || (quote == '"' && StringRef("$`\"\\").contains(line[place + 1])));
+    if (escapes)
+      words.back() += line[++place];
+    else if (quote ? letter == quote : letter == '"' || letter == '\'')
+      quote = quote ? '\0' : letter;
+    else
+      words.back() += letter;
+  }
+  return words;
+}
+
 Expected<std::vector<std::string>> wordsOfCommand(const std::optional<std::vector<std::string>> &arguments,
                                                   StringRef line, StringRef folder) {
   BumpPtrAllocator memory;
-  StringSaver saver(memory);
-  SmallVector<const char *> words;
-  if (arguments) {
-    append_range(words, map_range(*arguments, std::mem_fn(&std::string::c_str)));
-  } else {
-    // CMake doubles each escaped dollar sign, as its build tools need it.
-    cl::TokenizeGNUCommandLine(join(split(line, "\\$$"), "\\$"), saver, words);
-  }
+  // CMake doubles each escaped dollar sign, as its build tools need it.
+  std::vector<std::string> given = arguments ? *arguments : splitAsShell(join(split(line, "\\$$"), "\\$"));
+  auto words = to_vector(map_range(given, std::mem_fn(&std::string::c_str)));
   if (Error error =
           cl::ExpansionContext(memory, cl::TokenizeGNUCommandLine).setCurrentDir(folder).expandResponseFiles(words))
     return error;

@@ -35,7 +35,8 @@ static bool compilesCxx(ArrayRef<std::string> words) {
          is_contained(words, "--driver-mode=g++");
 }
 
-/// `home` is the folder of the database. `lostFlags` gets the name of a file of flags that is missing.
+/// `home` is the folder of the database. `lostFlags` gets the word for a missing file of flags, or for a command
+/// that prints some.
 static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef home, std::string &lostFlags) {
   std::string folder, file;
   std::optional<std::string> command;
@@ -52,8 +53,11 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
   std::vector<std::string> words;
   if (Error error = wordsOfCommand(arguments, command.value_or(""), folder).moveInto(words))
     return error;
-  if (auto unread = find_if(words, [](StringRef word) { return word.starts_with("@"); }); unread != words.end())
-    lostFlags = unread->substr(1);
+  if (auto unread = find_if(
+          words,
+          [](StringRef word) { return word.starts_with("@") || word.starts_with("`") || word.starts_with("$("); });
+      unread != words.end())
+    lostFlags = *unread;
   TranslationUnit unit{joinedPath(folder, file), meaningfulFlags(to_vector_of<StringRef>(words), folder)};
   if ((compilesCxx(words) || file.ends_with(".C")) && !isCxxFile(file)) {
     std::ranges::replace(unit.flags, std::string("-xnone"), std::string("-xc++"));
@@ -135,7 +139,7 @@ Expected<CompilationDatabase> CompilationDatabase::load(StringRef given) {
     unit->path =
         joinedPath(realPathOf(joinedPath(sys::path::parent_path(unit->path), ".")), sys::path::filename(unit->path));
     if (!lostFlags.empty())
-      database.doubts.try_emplace(real, "lacks the flags in '" + lostFlags + "', which is missing");
+      database.doubts.try_emplace(real, "lacks the flags of '" + lostFlags + "', which Tenon cannot get");
     if (auto [first, isNew] = known.try_emplace(real, database.units.size()); isNew)
       database.units.push_back(std::move(*unit));
     else if (const TranslationUnit &other = database.units[first->second];

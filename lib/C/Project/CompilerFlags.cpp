@@ -89,10 +89,9 @@ size_t lengthOfCompilerFlag(ArrayRef<StringRef> words) {
 /// Replaces the long names of flags, and takes those apart that are only passed on to a part of the compiler.
 static SmallVector<StringRef> inUsualSpelling(ArrayRef<StringRef> words) {
   constexpr std::pair<StringLiteral, StringLiteral> LongNames[] = {
-      {"--define-macro", "-D"},      {"--undefine-macro", "-U"},
-      {"--include-directory", "-I"}, {"--include", "-include"},
-      {"--imacros", "-imacros"},     {"--language", "-x"},
-      {"--std", "--std="},           {"--include-directory-after", "-idirafter"}};
+      {"--define-macro", "-D"},  {"--undefine-macro", "-U"},  {"--include-directory", "-I"},
+      {"--include", "-include"}, {"--imacros", "-imacros"},   {"--language", "-x"},
+      {"--std", "--std="},       {"--sysroot", "--sysroot="}, {"--include-directory-after", "-idirafter"}};
   SmallVector<StringRef> usual, passedOn;
   for (StringRef word : words) {
     auto [name, value] = word.split('=');

@@ -150,8 +150,15 @@ const Program *ProgramReader::mindMacros(ArrayRef<std::string> files, const Budg
                     (macro->origin == MacroName::Origin::Program ? "a header also defines `" : "the program tests `") +
                         macro->name + "`",
                     budget);
-    if (program || !diagnostics().hasErrors())
+    auto lacksMain = [](const Diagnostic &one) { return one.cause == ErrorCause::NoEntry; };
+    if (none_of(diagnostics().all(), lacksMain)) {
+      // The built-in reader's verdict would be about a branch that no compiler takes.
+      if (diagnostics().hasErrors())
+        diagnostics().remark(Warning::CompilerMacro, SMRange(),
+                             "Clang reads this program, since `" + macro->name + "` makes its code differ" +
+                                 optionAdvice("; --reader=built-in checks the other branch"));
       return program;
+    }
     byClang.reset();
     choice.clear();
   }
