@@ -59,7 +59,7 @@ static std::set<StringRef> sectionsAround(const Chain &chain, unsigned role) {
   std::set<StringRef> objects;
   for (const Node *node : chain)
     for (const Node *taker : node ? bodyAround(*node).all() : Chain())
-      if (taker->is(role) && takerOf(*node, taker->operation.object) == taker && giverOf(*taker))
+      if (taker->is(role) && takerOf(*node, taker->operation.object) == taker && (taker->is(Locks) || giverOf(*taker)))
         objects.insert(taker->operation.object);
   return objects;
 }
@@ -110,13 +110,24 @@ static bool hasPart(const ast::CExpr *whole, const ast::CExpr &wanted) {
   });
 }
 
-/// Whether a loop computes a place in its condition from the earlier value of that, as in `i++` or `p = p->next`.
+/// Whether a place can make a condition false by its own value, and not only as an index or an argument.
+static bool decides(const ast::CExpr &place, const ast::CExpr *condition) {
+  if (!condition)
+    return false;
+  bool passesOn = is_contained({ExprForm::Unary, ExprForm::Step, ExprForm::Cast}, condition->kind) ||
+                  (condition->kind == ExprForm::Binary && condition->binaryOp != ast::BinaryOperator::Or);
+  return keyOf(*condition, Detail::Exact) == keyOf(place, Detail::Exact) ||
+         (passesOn && any_of(condition->operands, [&](const ast::CExpr *operand) { return decides(place, operand); }));
+}
+
+/// Whether a loop computes a place that decides its condition from the earlier value of that, as in `i++` or `p =
+/// p->next`.
 static bool advancesItself(const Node &loop) {
   auto advances = [&](const ast::CExpr *expr) {
     if (expr->kind != ExprForm::Step && expr->kind != ExprForm::Assign)
       return false;
     const ast::CExpr &place = *expr->operands.front();
-    return hasPart(loop.syntax->expr, place) &&
+    return decides(place, loop.syntax->expr) &&
            (expr->kind == ExprForm::Step || expr->isCompound || hasPart(expr->operands.back(), place));
   };
   return loop.isLoop() && any_of(loop.all(), [&](const Node *part) { return any_of(part->expressions, advances); });
