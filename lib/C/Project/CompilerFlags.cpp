@@ -135,7 +135,10 @@ std::vector<std::string> meaningfulFlags(ArrayRef<StringRef> given, StringRef fo
 }
 
 bool needsClang(StringRef flag) {
-  return flag != "-pthread" && !flag.ltrim('-').starts_with("std=");
+  // The first standard has no comments that begin with two slashes.
+  if (flag = flag.ltrim('-'); flag.consume_front("std="))
+    return is_contained({"c89", "c90", "iso9899:1990", "iso9899:199409"}, flag);
+  return flag != "pthread";
 }
 
 } // namespace tenon::seq

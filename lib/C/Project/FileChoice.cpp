@@ -30,7 +30,9 @@ std::vector<TranslationUnit> FileChoice::completed(std::vector<TranslationUnit> 
 }
 
 void FileChoice::addNamedFile(const std::string &file, std::vector<TranslationUnit> &units) {
-  TranslationUnit unit = complete(database.unitFor(file));
+  TranslationUnit unit = database.unitFor(file);
+  isRelease |= any_of(unit.flags, [](StringRef flag) { return flag.split('=').first == "-DNDEBUG"; });
+  unit = complete(std::move(unit));
   bool isPart = unit.path != file;
   noteDoubt(file);
   if (isPart) {
@@ -65,6 +67,8 @@ std::string FileChoice::describe() const {
   std::string text;
   if (!database.missingFiles.empty())
     text = "; the database may be out of date, since '" + database.missingFiles.front() + "' is missing";
+  if (isRelease)
+    text += "; the database's NDEBUG is dropped";
   return text + ofNamedFiles + (added.empty() ? "" : "; the database adds " + join(added, ", "));
 }
 

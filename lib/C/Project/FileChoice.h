@@ -31,6 +31,7 @@ private:
 
   CompilationDatabase database;
   std::function<TranslationUnit(TranslationUnit)> complete;
+  bool isRelease = false; ///< The database defines NDEBUG for a named file.
   std::string ofNamedFiles;
   std::vector<std::string> added;
 };
