@@ -268,6 +268,7 @@ static constexpr std::pair<StringLiteral, StringLiteral> CxxNames[] = {
     {"std::__detail::_Prime_rehash_policy::_M_need_rehash(", "__needs_buckets"},
     {"std::ios_base::Init::", "__nothing"},
     {"std::ostream::operator<<(std::ostream& (*)(std::ostream&))", "__manipulate"},
+    {"std::ostream::operator<<(std::basic_streambuf", ""},
     {"std::ostream::operator<<(", "__print"},
     {"std::ostream::put(", "__print"},
     {"std::ostream::flush(", "__print"},

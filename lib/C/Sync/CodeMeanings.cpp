@@ -92,6 +92,8 @@ static unsigned effectsOf(const Program &program, const Expr &expr) {
     return UsesMemory | CallsOwn;
   if (expr.op == Op::Call && isSleep(program.functions[expr.callee]))
     return UsesMemory | Sleeps;
+  if (expr.op == Op::Call && !roleOf(program.functions[expr.callee]))
+    return UsesMemory | CallsLibrary;
   if (isMemory || expr.op == Op::Load || expr.op == Op::Call || expr.op == Op::Primitive)
     return UsesMemory;
   return 0;

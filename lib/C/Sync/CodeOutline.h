@@ -58,8 +58,9 @@ enum Effect : unsigned {
   Asserts = 1 << 3,
   CallsOwn = 1 << 4,
   Repeats = 1 << 5,
-  Sleeps = 1 << 6,     ///< It only lets time pass, or lets other threads run.
-  SeesShared = 1 << 7, ///< It uses a global variable, or what a pointer points to.
+  Sleeps = 1 << 6,       ///< It only lets time pass, or lets other threads run.
+  SeesShared = 1 << 7,   ///< It uses a global variable, or what a pointer points to.
+  CallsLibrary = 1 << 8, ///< It calls a function of the library that neither synchronizes nor sleeps.
 };
 
 using Form = ast::CStmt::Kind;

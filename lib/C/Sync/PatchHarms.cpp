@@ -54,6 +54,22 @@ std::vector<Harm> findStuckThreads(const SurveyedVersions &versions) {
   return harms;
 }
 
+std::vector<Harm> findAbandonedThreads(const SurveyedVersions &versions) {
+  const ProgramVersions &code = versions.code;
+  Chain deadlocked;
+  for (const Symptom &symptom : versions.before.symptoms)
+    if (symptom.goal == CheckKind::Deadlock)
+      append_range(deadlocked, code.old.nodesAt(symptom.calls));
+  auto lost = find_if(deadlocked, [&](const Node *old) { return old->is(NeedsOthers) && !code.twinOf(*old); });
+  std::vector<Harm> harms;
+  for (const Symptom &symptom : versions.after.abandoned)
+    if (Chain chain = code.now.nodesAt(symptom.calls);
+        lost != deadlocked.end() && !chain.empty() && is_contained(deadlocked, code.twinOf(*chain.front())))
+      harms.push_back({"it takes the wait " + describe(**lost) +
+                       " away, and the program then ends while a thread still hangs at " + describe(*chain.front())});
+  return harms;
+}
+
 /// The objects of the sections of the text around a chain that a statement with this role opens.
 static std::set<StringRef> sectionsAround(const Chain &chain, unsigned role) {
   std::set<StringRef> objects;
@@ -144,10 +160,17 @@ static bool mayPoll(const Node &node, const Program &program) {
   return repeats && !(node.roles & Waits) && !advancesItself(node);
 }
 
-/// Whether a loop does nothing but test what other threads write. A sleep would be among the exposures.
+/// Whether a loop only reads what other threads write, so that its rounds are all alike until one of these acts. A
+/// sleep would be among the exposures.
 static bool onlySpins(const Node &loop) {
-  return isPolling(loop) && loop.effects & SeesShared &&
-         none_of(loop.children, [](const Node *part) { return part->effects; });
+  auto carriesValue = [&](const ast::CExpr *expr) {
+    return expr->kind == ExprForm::Step ||
+           (expr->kind == ExprForm::Assign &&
+            (expr->isCompound || haveCommonName(namesIn(expr->operands.back()), loop.assigned)));
+  };
+  return loop.effects & SeesShared && !(loop.effects & (WritesMemory | CallsLibrary | Sleeps)) &&
+         !(loop.roles & ~(IsAtomic | Locks | Unlocks)) &&
+         none_of(loop.all(), [&](const Node *part) { return any_of(part->expressions, carriesValue); });
 }
 
 /// Counts the locks around a statement that a loop, which it is or calls, does not give back and take again. Both may

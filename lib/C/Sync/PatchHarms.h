@@ -24,6 +24,9 @@ struct Harm {
 
 /// Finds the places at which a thread of the new version can wait or spin for ever.
 std::vector<Harm> findStuckThreads(const SurveyedVersions &versions);
+/// Finds the threads of a deadlock that still wait, while the patch has taken away the wait that kept the program
+/// alive.
+std::vector<Harm> findAbandonedThreads(const SurveyedVersions &versions);
 /// Finds the callbacks and waits during which a thread holds more locks than it did. The program's test seldom shows
 /// what that costs, since its callbacks are short and take no locks.
 std::vector<Harm> findExposures(const SurveyedVersions &versions);

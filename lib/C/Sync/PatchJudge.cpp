@@ -123,7 +123,7 @@ static std::vector<const Node *> lostStatements(const SurveyedVersions &versions
   return lost;
 }
 
-/// The assignments and calls that have run, and for which no new statement that runs can stand.
+/// The assignments, calls and waits that have run, and for which no new statement that runs can stand.
 static std::vector<const Node *> deletedWork(const SurveyedVersions &versions) {
   auto isUnpaired = [&](const Node &node) { return node.children.empty() && !versions.code.twinOf(node); };
   Names used;
@@ -136,10 +136,13 @@ static std::vector<const Node *> deletedWork(const SurveyedVersions &versions) {
            any_of(versions.code.old.calleesOf({&old}),
                   [&](const Node *body) { return used.contains(body->function->name.name); });
   };
+  auto matters = [](const Node &old) {
+    return old.roles ? old.is(NeedsOthers) : (old.effects & (WritesMemory | CallsOwn)) != 0;
+  };
   std::vector<const Node *> deleted;
   for (const Node &old : versions.code.old.nodes)
-    if (old.form == Form::Expression && isUnpaired(old) && !old.roles && old.effects & (WritesMemory | CallsOwn) &&
-        runs(old, versions.before) && !isTakenOver(old))
+    if (old.form == Form::Expression && isUnpaired(old) && matters(old) && runs(old, versions.before) &&
+        !isTakenOver(old))
       deleted.push_back(&old);
   return deleted;
 }
@@ -194,6 +197,7 @@ void PatchJudge::keepCertainLosses(const SurveyedVersions &versions, Judgement &
 /// Looks for what the three goals do not show. The question comes last, since it may need further searches.
 void PatchJudge::judgeSideEffects(const SurveyedVersions &versions, const Budget &budget, Judgement &judgement) const {
   std::vector<Harm> harms = findStuckThreads(versions);
+  append_range(harms, findAbandonedThreads(versions));
   append_range(harms, findExposures(versions));
   append_range(harms, findLockedLoops(versions));
   if (harms.empty() && versions.after.isComplete)

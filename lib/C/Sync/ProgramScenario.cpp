@@ -1,7 +1,6 @@
 //===- ProgramScenario.cpp - The threads, and that they overlap -----------===//
 
 #include "ProgramQuestion.h"
-#include "Sections.h"
 
 using namespace llvm;
 
@@ -155,25 +154,7 @@ static void findIdleThreads(const Node &body, const ProgramVersions &versions, C
   }
 }
 
-/// A thread that nobody waits for any more may still hang, but the program ends all the same.
-static void findLostWaits(const ProgramVersions &versions, ChangesOfQuestion &changes) {
-  auto mayWaitInstead = [&](const Node &now) {
-    return !versions.twinOf(now) && now.form != Form::Block &&
-           (now.roles & (NeedsOthers | Locks) || now.effects & Repeats);
-  };
-  if (any_of(versions.now.nodes, mayWaitInstead))
-    return;
-  for (const Node &old : versions.old.nodes) {
-    auto waitsForSame = [&](const Node &now) { return now.is(old.operation.role, old.operation.object); };
-    bool servesAsLock = old.is(CountsDown) && giverOf(old);
-    if (old.is(NeedsOthers) && !servesAsLock && none_of(versions.now.nodes, waitsForSame))
-      changes.push_back({ChangeOfQuestion::Effect::Easier, "it takes the wait " + describe(old) + " away",
-                         restoringOf(old, old.text.str(), versions)});
-  }
-}
-
 void findChangedScenario(const ProgramVersions &versions, ChangesOfQuestion &changes) {
-  findLostWaits(versions, changes);
   for (const Node *old : versions.old.bodies) {
     const Node *now = versions.counterpartOf(*old);
     for (const Node *start : statementsThat(Creates, *old))

@@ -138,7 +138,8 @@ static bool hasSideEntrance(Region region) {
          });
 }
 
-bool isPolling(const Node &loop) {
+/// Whether only another thread can end the loop, since nothing in it changes what it tests.
+static bool isPolling(const Node &loop) {
   return loop.isLoop() && !(loop.effects & WritesMemory) && !(loop.roles & ~IsAtomic) && loop.effects & UsesMemory &&
          !haveCommonName(loop.assigned, namesIn(loop.syntax->expr));
 }

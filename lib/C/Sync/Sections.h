@@ -38,8 +38,6 @@ Region hull(const Node &a, const Node &b);
 const Node *takerOf(const Node &node, llvm::StringRef object);
 /// The later statement of the same block that gives this lock back, or null.
 const Node *giverOf(const Node &taker);
-/// Whether it is a loop that only another thread can end, since nothing in it changes what it tests.
-bool isPolling(const Node &loop);
 
 /// Gives a lock back before a jump, and before a sleep in front of it. A value that is returned is computed before
 /// that.

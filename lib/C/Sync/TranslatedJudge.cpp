@@ -82,6 +82,15 @@ static void compareHarms(const SurveyedVersion &old, const SurveyedVersion &now,
   for (const Symptom &stuck : now.survey.stuck)
     if (none_of(old.survey.stuck, [&](const Symptom &was) { return keyOf(old, was.calls) == keyOf(now, stuck.calls); }))
       refuse(judgement, "a thread can get stuck" + (stuck.calls.empty() ? "" : " at `" + textOf(stuck.calls[0]) + "`"));
+  std::set<TranslatedStatements::Key> deadlocked;
+  for (const Symptom &symptom : old.survey.symptoms)
+    if (symptom.goal == CheckKind::Deadlock && !symptom.calls.empty())
+      deadlocked.insert(keyOf(old, symptom.calls));
+  bool hasLostWait = any_of(deadlocked, [&](const auto &key) { return !now.statements.all.contains(key); });
+  for (const Symptom &left : now.survey.abandoned)
+    if (hasLostWait && !left.calls.empty() && deadlocked.contains(keyOf(now, left.calls)))
+      refuse(judgement, "it takes a wait away, and the program then ends while a thread still hangs at `" +
+                            textOf(left.calls.front()) + "`");
   for (const Exposure &exposure : now.survey.exposures) {
     std::optional<unsigned> before;
     for (const Exposure &was : old.survey.exposures)

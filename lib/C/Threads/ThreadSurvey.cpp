@@ -68,6 +68,7 @@ public:
 private:
   void note(Word state, const Step &step, CheckKind goal, Use used = {None});
   void noteEnd(Word state);
+  void noteAbandoned(Word state, const Outlook &outlook);
   void noteExposure(bool isPause, unsigned locks);
 
   StepMachine &machine;
@@ -75,6 +76,7 @@ private:
   std::set<std::tuple<CheckKind, Point, PlaceId, uint8_t, const char *>> knownSteps;
   std::set<std::tuple<CheckKind, std::vector<Address>, VarId>> knownSymptoms;
   std::map<std::vector<Address>, size_t> knownExposures;
+  std::set<Point> knownAbandoned;
   Word firstEnd = 0;
   size_t restartsAtFirstEnd = 0;
 };
@@ -113,6 +115,19 @@ void Surveyor::noteEnd(Word state) {
   });
 }
 
+void Surveyor::noteAbandoned(Word state, const Outlook &outlook) {
+  auto steps = outlook.steps();
+  auto exits = [](const Step &step) { return step.end == Step::End::Stops && step.stop == Stop::Exit; };
+  auto waits = [](const Step &step) { return step.end == Step::End::Blocks && !step.isSpurious; };
+  if (none_of(steps, exits) ||
+      any_of(steps, [&](const Step &step) { return !exits(step) && !waits(step) && !step.isSpurious; }))
+    return;
+  for (const Step &step : steps)
+    if (waits(step) && knownAbandoned.insert(step.point).second)
+      survey.abandoned.push_back(
+          {CheckKind::Stuck, rangesOf(machine, SymptomLocator(machine, state, step, CheckKind::Stuck, None).calls)});
+}
+
 void Surveyor::noteExposure(bool isPause, unsigned locks) {
   auto [entry, isNew] = knownExposures.try_emplace(ownCalls(machine), survey.exposures.size());
   if (isNew)
@@ -134,6 +149,7 @@ void Surveyor::examined(Word state, Outlook &outlook, ArrayRef<Outlook::Race> ra
     if (isDeadlock && step.end == Step::End::Blocks && !step.isSpurious)
       note(state, step, CheckKind::Deadlock);
   }
+  noteAbandoned(state, outlook);
   for (const Outlook::Race &race : races)
     for (const Step *step : {race.first, race.second})
       note(state, *step, CheckKind::Race,

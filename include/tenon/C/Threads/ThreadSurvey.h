@@ -37,6 +37,8 @@ struct ThreadSurvey {
   std::vector<Symptom> symptoms;
   /// Where a thread waits or spins for ever, if the search is complete and there is no deadlock.
   std::vector<Symptom> stuck;
+  /// Where a thread waits when the program ends, if no other thread could have gone on.
+  std::vector<Symptom> abandoned;
   std::vector<Exposure> exposures;
   std::set<CheckKind> proved; ///< The goals that hold.
   std::string fault;          ///< Why `safety` is violated, if it is.
