@@ -203,11 +203,22 @@ TypeId CElaborator::declaredType(const ast::CDeclarator &item, std::vector<StmtI
   return diagnostics.errorCount() == errors ? arrayOf(program.types[type].element, length) : None;
 }
 
+static bool mayHaveEffect(const ast::CExpr *expr) {
+  using enum ast::CExpr::Kind;
+  return expr && (llvm::is_contained({Call, Assign, Step}, expr->kind) || llvm::any_of(expr->operands, mayHaveEffect));
+}
+
 /// Without `items` it is the type for callers, who need not know the lengths of rows.
 TypeId CElaborator::parameterType(const ast::CType &type, std::vector<StmtId> *items) {
   if (type.alias || type.kind == ast::CType::Kind::Function) {
     TypeId named = resolve(type);
     return is(named, TypeKind::Array) || is(named, TypeKind::Function) ? typeFor(valueType(named)) : named;
+  }
+  // The parameter is a pointer, but compilers still evaluate its length.
+  if (items && type.kind == ast::CType::Kind::Array && mayHaveEffect(type.size)) {
+    UnitScope scope(*this, newUnit(UnitKind::Operand, type.size->source.range, true));
+    if (ExprId length = value(type.size); length != None)
+      items->push_back(evaluation(length, type.size->source.range));
   }
   ast::CType pointer = type;
   if (type.inner)
@@ -221,10 +232,16 @@ TypeId CElaborator::parameterType(const ast::CType &type, std::vector<StmtId> *i
 TypeId CElaborator::typeOf(const ast::CExpr *expr) {
   Trial trial(program);
   Symbol *symbol = expr->kind == Kind::Name ? find(expr->name) : nullptr;
-  if (isPlace(expr) && (!symbol || symbol->kind == Symbol::Kind::Variable))
-    return place(expr).value_or(Place()).type;
-  ExprId id = value(expr);
-  return id == None ? None : typeFor(node(id).type);
+  if (!isPlace(expr) || (symbol && symbol->kind != Symbol::Kind::Variable)) {
+    ExprId id = value(expr);
+    return id == None ? None : typeFor(node(id).type);
+  }
+  TypeId type = place(expr).value_or(Place()).type;
+  // C does evaluate such an operand.
+  if (is(type, TypeKind::Array) && !program.types[type].bytes && mayHaveEffect(expr))
+    refuse(expr, "a call or a change within the array of variable length that `sizeof` or `typeof` gets is outside the "
+                 "subset of C");
+  return type;
 }
 
 ScalarType CElaborator::valueType(TypeId type) const {
