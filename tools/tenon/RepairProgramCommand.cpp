@@ -178,8 +178,9 @@ static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, ArrayR
       copy_if(ownRepair->costs, std::back_inserter(repair.costs),
               [&](const std::string &cost) { return !is_contained(repair.costs, cost); });
     else
-      repair.costs.emplace_back("only the built-in reader tells whether a constant, a loop or the order of starts and "
-                                "joins has made the question easier, so look at that yourself");
+      repair.costs.emplace_back(
+          "only the built-in reader tells whether the question has become easier by a constant, a loop, "
+          "what an assertion tests or the order of starts and joins, so look at that yourself");
   }
   // The fix may have removed what the built-in reader refused, and that reader finds some faults that Clang hides.
   if (!ownRepair && !report.repairs.empty() && given.hasTriedBuiltIn()) {

@@ -54,20 +54,20 @@ std::vector<Harm> findStuckThreads(const SurveyedVersions &versions) {
   return harms;
 }
 
-std::vector<Harm> findAbandonedThreads(const SurveyedVersions &versions) {
-  const ProgramVersions &code = versions.code;
-  Chain deadlocked;
-  for (const Symptom &symptom : versions.before.symptoms)
-    if (symptom.goal == CheckKind::Deadlock)
-      append_range(deadlocked, code.old.nodesAt(symptom.calls));
-  auto lost = find_if(deadlocked, [&](const Node *old) { return old->is(NeedsOthers) && !code.twinOf(*old); });
-  std::vector<Harm> harms;
-  for (const Symptom &symptom : versions.after.abandoned)
-    if (Chain chain = code.now.nodesAt(symptom.calls);
-        lost != deadlocked.end() && !chain.empty() && is_contained(deadlocked, code.twinOf(*chain.front())))
-      harms.push_back({"it takes the wait " + describe(**lost) +
-                       " away, and the program then ends while a thread still hangs at " + describe(*chain.front())});
-  return harms;
+std::optional<Harm> findAbandonedThreads(const ThreadSurvey &before, const ThreadSurvey &after) {
+  bool hadDeadlock = before.violates(CheckKind::Deadlock), knowsEnds = before.isComplete && before.canEnd;
+  if (after.abandoned.size() <= before.abandoned.size() || !(hadDeadlock || knowsEnds))
+    return std::nullopt;
+  auto forLock = std::ranges::find(after.abandoned, Obstacle::Lock, &Symptom::obstacle);
+  bool needsLock = forLock != after.abandoned.end();
+  const Symptom &left = needsLock ? *forLock : after.abandoned.front();
+  // An idle server waits at the end too. If no run has ended before, only a join shows that its thread was meant to
+  // end.
+  bool wasJoined =
+      before.isComplete && is_contained(map_range(before.symptoms, std::mem_fn(&Symptom::obstacle)), Obstacle::Thread);
+  return Harm{"the program can now end while a thread still hangs" +
+                  (left.calls.empty() ? "" : " at " + quote(textAt(left.calls.front()))),
+              needsLock || (hadDeadlock && (knowsEnds || wasJoined))};
 }
 
 /// The objects of the sections of the text around a chain that a statement with this role opens.
@@ -160,19 +160,6 @@ static bool mayPoll(const Node &node, const Program &program) {
   return repeats && !(node.roles & Waits) && !advancesItself(node);
 }
 
-/// Whether a loop only reads what other threads write, so that its rounds are all alike until one of these acts. A
-/// sleep would be among the exposures.
-static bool onlySpins(const Node &loop) {
-  auto carriesValue = [&](const ast::CExpr *expr) {
-    return expr->kind == ExprForm::Step ||
-           (expr->kind == ExprForm::Assign &&
-            (expr->isCompound || haveCommonName(namesIn(expr->operands.back()), loop.assigned)));
-  };
-  return loop.effects & SeesShared && !(loop.effects & (WritesMemory | CallsLibrary | Sleeps)) &&
-         !(loop.roles & ~(IsAtomic | Locks | Unlocks)) &&
-         none_of(loop.all(), [&](const Node *part) { return any_of(part->expressions, carriesValue); });
-}
-
 /// Counts the locks around a statement that a loop, which it is or calls, does not give back and take again. Both may
 /// be null.
 static size_t countKeptLocks(const Node *statement, const Node *loop) {
@@ -184,9 +171,9 @@ static size_t countKeptLocks(const Node *statement, const Node *loop) {
 
 std::vector<Harm> findLockedLoops(const SurveyedVersions &versions) {
   const ProgramVersions &code = versions.code;
-  auto isSuspect = [&](const Node *node) {
-    return mayPoll(*node, code.now.program) && (onlySpins(*node) || !versions.after.isComplete);
-  };
+  if (versions.after.isComplete)
+    return {};
+  auto isSuspect = [&](const Node *node) { return mayPoll(*node, code.now.program); };
   std::vector<Harm> harms;
   for (const Node &now : code.now.nodes) {
     if ((now.calls.empty() && !isSuspect(&now)) || !countSections({&now}, Takes))
@@ -199,11 +186,8 @@ std::vector<Harm> findLockedLoops(const SurveyedVersions &versions) {
              countKeptLocks(&now, loop) > countKeptLocks(code.counterpartOf(now), code.counterpartOf(*loop));
     };
     if (auto loop = find_if(places, isNewlyLocked); loop != places.end())
-      harms.push_back(
-          {onlySpins(**loop)
-               ? "the wait " + describe(**loop) + " comes under a lock"
-               : "the loop " + describe(**loop) +
-                     " comes under a lock, and there are too many runs to tell whether it waits there for ever"});
+      harms.push_back({"the loop " + describe(**loop) +
+                       " comes under a lock, and there are too many runs to tell whether it waits there for ever"});
   }
   return harms;
 }

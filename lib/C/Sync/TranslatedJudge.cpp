@@ -1,5 +1,6 @@
 //===- TranslatedJudge.cpp - A new version of what Clang has read ---------===//
 
+#include "PatchHarms.h"
 #include "PatchJudge.h"
 #include "TranslatedStatements.h"
 
@@ -70,10 +71,25 @@ static void compareStatements(const SurveyedVersion &old, const SurveyedVersion 
     judgement.grounds.emplace_back("each assertion and each unchanged statement that was seen to run still runs");
 }
 
+static TranslatedStatements::Key keyOf(const SurveyedVersion &version, ArrayRef<SMRange> calls) {
+  return version.statements.keyAt(calls.empty() ? SMLoc() : calls.front().Start);
+}
+
+/// The most locks that the old version held at the same statement within the same calls, or else within any.
+static std::optional<unsigned> locksBefore(const Exposure &exposure, const SurveyedVersion &old,
+                                           const SurveyedVersion &now) {
+  auto isSame = [&](SMRange was, SMRange call) { return keyOf(old, was) == keyOf(now, call); };
+  std::optional<unsigned> atChain, atPlace;
+  for (const Exposure &was : old.survey.exposures) {
+    if (keyOf(old, was.calls) == keyOf(now, exposure.calls))
+      atPlace = std::max(atPlace.value_or(0), was.locks);
+    if (std::ranges::equal(was.calls, exposure.calls, isSame))
+      atChain = std::max(atChain.value_or(0), was.locks);
+  }
+  return atChain ? atChain : atPlace;
+}
+
 static void compareHarms(const SurveyedVersion &old, const SurveyedVersion &now, Judgement &judgement) {
-  auto keyOf = [](const SurveyedVersion &version, ArrayRef<SMRange> calls) {
-    return version.statements.keyAt(calls.empty() ? SMLoc() : calls.front().Start);
-  };
   size_t costs = judgement.costs.size();
   if (now.survey.mayPoll) {
     judgement.addCost(MayPollSentence);
@@ -82,20 +98,12 @@ static void compareHarms(const SurveyedVersion &old, const SurveyedVersion &now,
   for (const Symptom &stuck : now.survey.stuck)
     if (none_of(old.survey.stuck, [&](const Symptom &was) { return keyOf(old, was.calls) == keyOf(now, stuck.calls); }))
       refuse(judgement, "a thread can get stuck" + (stuck.calls.empty() ? "" : " at `" + textOf(stuck.calls[0]) + "`"));
-  std::set<TranslatedStatements::Key> deadlocked;
-  for (const Symptom &symptom : old.survey.symptoms)
-    if (symptom.goal == CheckKind::Deadlock && !symptom.calls.empty())
-      deadlocked.insert(keyOf(old, symptom.calls));
-  bool hasLostWait = any_of(deadlocked, [&](const auto &key) { return !now.statements.all.contains(key); });
-  for (const Symptom &left : now.survey.abandoned)
-    if (hasLostWait && !left.calls.empty() && deadlocked.contains(keyOf(now, left.calls)))
-      refuse(judgement, "it takes a wait away, and the program then ends while a thread still hangs at `" +
-                            textOf(left.calls.front()) + "`");
+  if (std::optional<Harm> harm = findAbandonedThreads(old.survey, now.survey)) {
+    judgement.addCost(harm->sentence);
+    judgement.isTrivial |= harm->isCertain;
+  }
   for (const Exposure &exposure : now.survey.exposures) {
-    std::optional<unsigned> before;
-    for (const Exposure &was : old.survey.exposures)
-      if (keyOf(old, was.calls) == keyOf(now, exposure.calls))
-        before = std::max(before.value_or(0), was.locks);
+    std::optional<unsigned> before = locksBefore(exposure, old, now);
     // Where the fault has kept all runs away, nothing says how many locks there were.
     bool isNew = !old.statements.all.contains(keyOf(now, exposure.calls));
     if (!exposure.calls.empty() && (before || isNew) && exposure.locks > before.value_or(0))

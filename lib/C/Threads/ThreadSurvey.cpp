@@ -2,7 +2,9 @@
 
 #include "tenon/C/Threads/ThreadSurvey.h"
 
+#include "PollingLoops.h"
 #include "SearchTurns.h"
+#include "ThreadRuns.h"
 
 using namespace llvm;
 
@@ -56,10 +58,34 @@ private:
   PlaceId wanted;
 };
 
+/// Runs a step again to see from where the function of the loop that it repeats has been called.
+class RoundLocator final : public StepObserver {
+public:
+  RoundLocator(StepMachine &machine, const Poll &poll) : machine(machine), round(poll.step.round), calls{round} {
+    Step again;
+    machine.replay(poll.state, poll.step.thread, poll.step.variant, *this, again);
+  }
+
+  StepMachine &machine;
+  const Address round;
+  std::vector<Address> calls; ///< The jump of the loop is the first.
+
+private:
+  void runs(const Instruction &instruction) override {
+    if (&instruction != &machine.code.instructions[round])
+      return;
+    calls = ownCalls(machine);
+    if (!instruction.range.isValid())
+      calls.insert(calls.begin(), round);
+  }
+};
+
 class Surveyor final : public SearchWatcher {
 public:
   Surveyor(StepMachine &machine, ThreadSurvey &survey) : machine(machine), survey(survey) {
-    machine.onExposure = [this](bool isPause, unsigned locks) { noteExposure(isPause, locks); };
+    machine.onExposure = [this](bool isPause, unsigned locks) {
+      noteExposure(isPause ? Exposure::Kind::Wait : Exposure::Kind::Callback, ownCalls(this->machine), locks);
+    };
   }
 
   void examined(Word state, Outlook &outlook, ArrayRef<Outlook::Race> races) override;
@@ -69,14 +95,14 @@ private:
   void note(Word state, const Step &step, CheckKind goal, Use used = {None});
   void noteEnd(Word state);
   void noteAbandoned(Word state, const Outlook &outlook);
-  void noteExposure(bool isPause, unsigned locks);
+  Exposure &noteExposure(Exposure::Kind kind, std::vector<Address> calls, unsigned locks);
+  void notePoll(const Step &step);
 
   StepMachine &machine;
   ThreadSurvey &survey;
   std::set<std::tuple<CheckKind, Point, PlaceId, uint8_t, const char *>> knownSteps;
   std::set<std::tuple<CheckKind, std::vector<Address>, VarId>> knownSymptoms;
   std::map<std::vector<Address>, size_t> knownExposures;
-  std::set<Point> knownAbandoned;
   Word firstEnd = 0;
   size_t restartsAtFirstEnd = 0;
 };
@@ -90,6 +116,8 @@ void Surveyor::note(Word state, const Step &step, CheckKind goal, Use used) {
   if (!knownSteps.emplace(goal, point, used.place, used.modes, failure).second)
     return;
   Symptom symptom{.goal = goal, .isWrite = (used.modes & (PlainWrite | AtomicWrite)) != 0};
+  if (step.end == Step::End::Blocks)
+    symptom.obstacle = step.obstacle;
   if (used.place != None) {
     const Object &object = machine.places.object(machine.places[used.place].object);
     symptom.variable = object.variable;
@@ -122,19 +150,29 @@ void Surveyor::noteAbandoned(Word state, const Outlook &outlook) {
   if (none_of(steps, exits) ||
       any_of(steps, [&](const Step &step) { return !exits(step) && !waits(step) && !step.isSpurious; }))
     return;
-  for (const Step &step : steps)
-    if (waits(step) && knownAbandoned.insert(step.point).second)
-      survey.abandoned.push_back(
-          {CheckKind::Stuck, rangesOf(machine, SymptomLocator(machine, state, step, CheckKind::Stuck, None).calls)});
+  if (static_cast<size_t>(count_if(steps, waits)) <= survey.abandoned.size())
+    return;
+  survey.abandoned.clear();
+  for (const Step &step : make_filter_range(steps, waits))
+    survey.abandoned.push_back(
+        {.goal = CheckKind::Stuck,
+         .calls = rangesOf(machine, SymptomLocator(machine, state, step, CheckKind::Stuck, None).calls),
+         .obstacle = step.obstacle});
 }
 
-void Surveyor::noteExposure(bool isPause, unsigned locks) {
-  auto [entry, isNew] = knownExposures.try_emplace(ownCalls(machine), survey.exposures.size());
+Exposure &Surveyor::noteExposure(Exposure::Kind kind, std::vector<Address> calls, unsigned locks) {
+  auto [entry, isNew] = knownExposures.try_emplace(std::move(calls), survey.exposures.size());
   if (isNew)
-    survey.exposures.push_back(
-        {isPause ? Exposure::Kind::Wait : Exposure::Kind::Callback, rangesOf(machine, entry->first)});
+    survey.exposures.push_back({kind, rangesOf(machine, entry->first)});
   Exposure &exposure = survey.exposures[entry->second];
   exposure.locks = std::max(exposure.locks, locks);
+  return exposure;
+}
+
+void Surveyor::notePoll(const Step &step) {
+  if (std::optional<Poll> poll = findPoll(machine, step))
+    noteExposure(Exposure::Kind::Wait, RoundLocator(machine, *poll).calls, poll->locks).calls.front() =
+        sourceOfRound(machine, poll->step.round);
 }
 
 void Surveyor::examined(Word state, Outlook &outlook, ArrayRef<Outlook::Race> races) {
@@ -148,6 +186,8 @@ void Surveyor::examined(Word state, Outlook &outlook, ArrayRef<Outlook::Race> ra
       noteEnd(machine.successor(step));
     if (isDeadlock && step.end == Step::End::Blocks && !step.isSpurious)
       note(state, step, CheckKind::Deadlock);
+    if (!step.isRepeated)
+      notePoll(step);
   }
   noteAbandoned(state, outlook);
   for (const Outlook::Race &race : races)

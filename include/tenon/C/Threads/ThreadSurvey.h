@@ -8,6 +8,7 @@
 #ifndef TENON_C_THREADS_THREADSURVEY_H
 #define TENON_C_THREADS_THREADSURVEY_H
 
+#include "tenon/C/Read/ThreadPrimitives.h"
 #include "tenon/C/Threads/ThreadCheck.h"
 
 #include "llvm/ADT/BitVector.h"
@@ -21,11 +22,12 @@ struct Symptom {
   CheckKind goal = CheckKind::Safety;
   std::vector<llvm::SMRange> calls = {}; ///< The place itself, and then the calls around it from the inside out.
   bool isWrite = false;
-  VarId variable = None; ///< A race is for this variable,
-  TypeId block = None;   ///< or for a block of the heap with this type.
+  VarId variable = None;                 ///< A race is for this variable,
+  TypeId block = None;                   ///< or for a block of the heap with this type.
+  std::optional<Obstacle> obstacle = {}; ///< What the thread waits for, if it does.
 };
 
-/// A thread calls through a pointer here, or waits for something other than a lock.
+/// A thread calls through a pointer here, polls in a loop, or waits for something other than a lock.
 struct Exposure {
   enum class Kind { Callback, Wait };
   Kind kind = Kind::Callback;
@@ -37,7 +39,7 @@ struct ThreadSurvey {
   std::vector<Symptom> symptoms;
   /// Where a thread waits or spins for ever, if the search is complete and there is no deadlock.
   std::vector<Symptom> stuck;
-  /// Where a thread waits when the program ends, if no other thread could have gone on.
+  /// The most threads that wait when the program ends, and of which none could have gone on.
   std::vector<Symptom> abandoned;
   std::vector<Exposure> exposures;
   std::set<CheckKind> proved; ///< The goals that hold.
