@@ -54,6 +54,13 @@ static constexpr const char *BitcodeFlags[] = {
     // Tenon prints the line below a message itself.
     "-fno-caret-diagnostics", "-fno-color-diagnostics"};
 
+/// Older versions of Clang know the standards of 2023 only by the names of their drafts, which all versions accept.
+static std::string withDraftName(StringRef flag) {
+  if (!flag.ltrim('-').starts_with("std=") || !flag.ends_with("23"))
+    return flag.str();
+  return flag.drop_back().str() + (flag.contains("++") ? "b" : "x");
+}
+
 Expected<ClangProcess::Ending> ClangProcess::runOn(const TranslationUnit &unit, std::vector<std::string> arguments) {
   if (Error error = makeFolder())
     return error;
@@ -66,7 +73,8 @@ Expected<ClangProcess::Ending> ClangProcess::runOn(const TranslationUnit &unit, 
                                        "-Wno-error=implicit-int", "-Wno-error=int-conversion",
                                        "-Wno-error=incompatible-function-pointer-types", "-Wno-error=return-type"});
   }
-  for (const std::string &flag : unit.flags) {
+  for (const std::string &given : unit.flags) {
+    std::string flag = withDraftName(given);
     // The driver would take a precompiled header that lies beside this one, which was built with other macros.
     if (flag.starts_with("-include"))
       arguments.emplace_back("-Xclang");

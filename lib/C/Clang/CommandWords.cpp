@@ -16,6 +16,10 @@ static std::vector<std::string> splitAsShell(StringRef line) {
   char quote = 0;
   for (size_t place = 0; place < line.size(); ++place) {
     char letter = line[place];
+    if (quote != '\'' && line.substr(place).starts_with("\\\n")) {
+      ++place;
+      continue;
+    }
     if (!quote && isSpace(letter)) {
       isInWord = false;
       continue;

@@ -14,6 +14,8 @@
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/JSON.h"
 #include "llvm/Support/Path.h"
+#include "llvm/TargetParser/Host.h"
+#include "llvm/TargetParser/Triple.h"
 
 using namespace llvm;
 
@@ -28,16 +30,40 @@ static std::string joinedPath(StringRef folder, StringRef path) {
   return std::string(whole);
 }
 
-/// Whether the compiler takes a file of C for C++ too. It is the last program before the flags, behind any launcher.
+/// The compiler is the last of these, behind any launcher.
+static ArrayRef<std::string> programsOf(ArrayRef<std::string> words) {
+  return words.take_until([](StringRef word) { return word.starts_with("-") || isCFile(word); });
+}
+
+/// Whether the compiler takes a file of C for C++ too.
 static bool compilesCxx(ArrayRef<std::string> words) {
-  auto programs = words.take_until([](StringRef word) { return word.starts_with("-") || isCFile(word); });
+  ArrayRef<std::string> programs = programsOf(words);
   return (!programs.empty() && sys::path::filename(programs.back()).contains("++")) ||
          is_contained(words, "--driver-mode=g++");
 }
 
-/// `home` is the folder of the database. `lostFlags` gets the word for a missing file of flags, or for a command
-/// that prints some.
-static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef home, std::string &lostFlags) {
+/// Whether only a shell or a missing file could tell what flags a word stands for, or where the command ends.
+static bool hidesFlags(StringRef word) {
+  return word.starts_with("@") || word.starts_with("$") || word.starts_with("#") || word.contains('`') ||
+         (word.starts_with("-D") && word.contains("=$")) || is_contained({"&&", "||", ";"}, word);
+}
+
+/// The target that a command names, by a flag or by the name of a cross compiler, if it is not this machine.
+static std::optional<std::string> foreignTargetOf(ArrayRef<std::string> words) {
+  for (auto [position, given] : enumerate(words)) {
+    StringRef word = given;
+    bool isValue = position > 0 && words[position - 1] == "-target";
+    if (!word.consume_front("--target=") && !isValue)
+      word = position < programsOf(words).size() ? sys::path::filename(word).rsplit('-').first : "";
+    if (Triple::ArchType machine = Triple(word).getArch();
+        machine != Triple::UnknownArch && machine != Triple(sys::getProcessTriple()).getArch())
+      return word.str();
+  }
+  return std::nullopt;
+}
+
+/// `home` is the folder of the database. `doubt` gets the reason why the unit may not mean what its command does.
+static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef home, std::string &doubt) {
   std::string folder, file;
   std::optional<std::string> command;
   std::optional<std::vector<std::string>> arguments;
@@ -53,11 +79,10 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
   std::vector<std::string> words;
   if (Error error = wordsOfCommand(arguments, command.value_or(""), folder).moveInto(words))
     return error;
-  if (auto unread = find_if(
-          words,
-          [](StringRef word) { return word.starts_with("@") || word.starts_with("`") || word.starts_with("$("); });
-      unread != words.end())
-    lostFlags = *unread;
+  if (auto unread = find_if(words, hidesFlags); unread != words.end())
+    doubt = "lacks the flags of '" + *unread + "', which Tenon cannot get";
+  if (std::optional<std::string> target = foreignTargetOf(words))
+    doubt = "is compiled for " + *target + ", but checked with the types and macros of this machine";
   TranslationUnit unit{joinedPath(folder, file), meaningfulFlags(to_vector_of<StringRef>(words), folder)};
   if ((compilesCxx(words) || file.ends_with(".C")) && !isCxxFile(file)) {
     std::ranges::replace(unit.flags, std::string("-xnone"), std::string("-xc++"));
@@ -66,15 +91,21 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
   return unit;
 }
 
-/// The paths of the files of C or C++ that a file includes, as a unity build does. Conditions are not evaluated.
-static std::vector<std::string> sourcesIncludedBy(StringRef path, ArrayRef<std::string> flags) {
-  SmallVector<StringRef> folders{sys::path::parent_path(path)};
+static std::vector<std::string> headerFoldersOf(ArrayRef<std::string> flags) {
+  std::vector<std::string> folders;
   for (StringRef flag : flags)
     if (flag.consume_front("-I") || flag.consume_front("-iquote") || flag.consume_front("-isystem") ||
         flag.consume_front("-idirafter"))
-      folders.push_back(flag);
+      folders.push_back(flag.str());
+  return folders;
+}
+
+/// The paths of the files of C or C++ that a file includes, as a unity build does. Conditions are not evaluated.
+static std::vector<std::string> sourcesIncludedBy(StringRef path, ArrayRef<std::string> flags) {
+  std::vector<std::string> folders{sys::path::parent_path(path).str()};
+  append_range(folders, headerFoldersOf(flags));
   auto locate = [&](StringRef name) {
-    const auto *home = find_if(folders, [&](StringRef folder) { return sys::fs::exists(joinedPath(folder, name)); });
+    auto home = find_if(folders, [&](StringRef folder) { return sys::fs::exists(joinedPath(folder, name)); });
     return joinedPath(home == folders.end() ? folders.front() : *home, name);
   };
   std::vector<std::string> sources;
@@ -125,8 +156,8 @@ Expected<CompilationDatabase> CompilationDatabase::load(StringRef given) {
   CompilationDatabase database;
   StringMap<size_t> known;
   for (const json::Value &entry : *parsed->getAsArray()) {
-    std::string lostFlags;
-    Expected<TranslationUnit> unit = unitOfEntry(entry, sys::path::parent_path(path), lostFlags);
+    std::string doubt;
+    Expected<TranslationUnit> unit = unitOfEntry(entry, sys::path::parent_path(path), doubt);
     if (!unit)
       return wrong(toString(unit.takeError()));
     if (!isCFile(unit->path))
@@ -138,8 +169,8 @@ Expected<CompilationDatabase> CompilationDatabase::load(StringRef given) {
     }
     unit->path =
         joinedPath(realPathOf(joinedPath(sys::path::parent_path(unit->path), ".")), sys::path::filename(unit->path));
-    if (!lostFlags.empty())
-      database.doubts.try_emplace(real, "lacks the flags of '" + lostFlags + "', which Tenon cannot get");
+    if (!doubt.empty())
+      database.doubts.try_emplace(real, doubt);
     if (auto [first, isNew] = known.try_emplace(real, database.units.size()); isNew)
       database.units.push_back(std::move(*unit));
     else if (const TranslationUnit &other = database.units[first->second];
@@ -181,20 +212,31 @@ TranslationUnit CompilationDatabase::unitFor(StringRef path) const {
   copy_if(nearest.flags, std::back_inserter(unit.flags), [&](StringRef flag) {
     return nearest.isCxx() == isCxxFile(path) || (!flag.contains("-std=") && !flag.starts_with("-x"));
   });
-  // A library finds the headers beside its sources without a flag, but its test does not.
-  StringSet<> known;
-  auto addFolder = [&](StringRef folder) {
-    if (known.insert(folder).second)
-      unit.flags.push_back(("-I" + folder).str());
-  };
-  for (const TranslationUnit &other : units)
-    for (StringRef flag : other.flags)
-      if (flag.consume_front("-I"))
-        addFolder(flag);
-  for (const TranslationUnit &other : units)
-    if (StringRef folder = sys::path::parent_path(other.path); known.insert(folder).second)
-      unit.flags.push_back(("-iquote" + folder).str());
   return unit;
+}
+
+Expected<std::string> CompilationDatabase::folderOfHeader(StringRef name) const {
+  std::vector<std::string> folders;
+  for (const TranslationUnit &unit : units) {
+    append_range(folders, headerFoldersOf(unit.flags));
+    folders.push_back(sys::path::parent_path(unit.path).str());
+  }
+  std::string found;
+  std::unique_ptr<MemoryBuffer> first;
+  StringSet<> known;
+  for (const std::string &folder : folders) {
+    if (!known.insert(folder).second)
+      continue;
+    ErrorOr<std::unique_ptr<MemoryBuffer>> text = MemoryBuffer::getFile(joinedPath(folder, name));
+    if (text && !first) {
+      found = folder;
+      first = std::move(*text);
+    } else if (text && (*text)->getBuffer() != first->getBuffer()) {
+      return problem("both '" + Twine(found) + "' and '" + folder + "' have a header '" + name +
+                     "'; choose one with -I");
+    }
+  }
+  return found;
 }
 
 bool CompilationDatabase::lists(StringRef path) const {

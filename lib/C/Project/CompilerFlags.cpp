@@ -135,9 +135,9 @@ std::vector<std::string> meaningfulFlags(ArrayRef<StringRef> given, StringRef fo
 }
 
 bool needsClang(StringRef flag) {
-  // The first standard has no comments that begin with two slashes.
+  // The first standard has other scopes, and no comments that begin with two slashes.
   if (flag = flag.ltrim('-'); flag.consume_front("std="))
-    return is_contained({"c89", "c90", "iso9899:1990", "iso9899:199409"}, flag);
+    return is_contained({"c89", "c90", "gnu89", "gnu90", "iso9899:1990", "iso9899:199409"}, flag);
   return flag != "pthread";
 }
 

@@ -17,6 +17,28 @@ static std::string quotedPath(StringRef path) {
   return ("'" + path + "'").str();
 }
 
+/// Whether the last word of a unit on NDEBUG defines it.
+static bool definesNdebug(const TranslationUnit &unit) {
+  auto last =
+      find_if(reverse(unit.flags), [](StringRef flag) { return flag.split('=').first.drop_front(2) == "NDEBUG"; });
+  return last != unit.flags.rend() && last->starts_with("-D");
+}
+
+void FileChoice::noteRelease(StringRef file) {
+  TranslationUnit unit = database.unitFor(file);
+  isRelease |= definesNdebug(unit) && !definesNdebug(complete(unit));
+}
+
+/// Only a file without a command borrows folders, and only for headers that its flags do not find.
+Expected<std::string> FileChoice::borrowFolder(StringRef file, StringRef header) {
+  if (database.lists(file))
+    return "";
+  Expected<std::string> folder = database.folderOfHeader(header);
+  if (folder && !folder->empty())
+    ofNamedFiles += formatv("; '{0}' is taken from {1}", header, quotedPath(*folder));
+  return folder;
+}
+
 void FileChoice::noteDoubt(StringRef file) {
   std::string reason = database.doubts.lookup(realPathOf(file)), sentence = quotedPath(file) + " " + reason;
   if (!reason.empty() && !is_contained(doubts, sentence))
@@ -31,9 +53,9 @@ std::vector<TranslationUnit> FileChoice::completed(std::vector<TranslationUnit> 
 
 void FileChoice::addNamedFile(const std::string &file, std::vector<TranslationUnit> &units) {
   TranslationUnit unit = database.unitFor(file);
-  isRelease |= any_of(unit.flags, [](StringRef flag) { return flag.split('=').first == "-DNDEBUG"; });
   unit = complete(std::move(unit));
   bool isPart = unit.path != file;
+  noteRelease(file);
   noteDoubt(file);
   if (isPart) {
     noteDoubt(unit.path);
@@ -53,9 +75,11 @@ void FileChoice::serve(ClangRequest &request) {
     return completed(allMentions ? database.mentionsOf(name) : database.definersOf(name));
   };
   request.companionsOf = [this](ArrayRef<std::string> headers) { return completed(database.companionsOf(headers)); };
+  request.folderOf = [this](StringRef file, StringRef header) { return borrowFolder(file, header); };
   request.onCandidate = [this](StringRef path) { noteDoubt(path); };
   request.onAddition = [this](StringRef path) {
     added.push_back(quotedPath(path));
+    noteRelease(path);
     noteDoubt(path);
   };
   request.onOmission = [this](StringRef path, StringRef name) {

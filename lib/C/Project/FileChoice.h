@@ -27,11 +27,13 @@ public:
 private:
   void addNamedFile(const std::string &file, std::vector<TranslationUnit> &units);
   std::vector<TranslationUnit> completed(std::vector<TranslationUnit> units) const;
+  llvm::Expected<std::string> borrowFolder(llvm::StringRef file, llvm::StringRef header);
+  void noteRelease(llvm::StringRef file);
   void noteDoubt(llvm::StringRef file);
 
   CompilationDatabase database;
   std::function<TranslationUnit(TranslationUnit)> complete;
-  bool isRelease = false; ///< The database defines NDEBUG for a named file.
+  bool isRelease = false; ///< The database defines NDEBUG for a file of the program, and that is dropped.
   std::string ofNamedFiles;
   std::vector<std::string> added;
 };

@@ -132,4 +132,13 @@ const MacroName *guessOtherBranch(ArrayRef<FollowedDirectives> files, bool onlyR
   return nullptr;
 }
 
+const MacroName *firstStandardMacro(ArrayRef<FollowedDirectives> files) {
+  for (const FollowedDirectives &directives : files)
+    for (const FollowedDirective &directive : directives)
+      for (const MacroName &tested : directive.names)
+        if (tested.origin == Origin::Standard)
+          return &tested;
+  return nullptr;
+}
+
 } // namespace tenon::seq

@@ -21,6 +21,9 @@ llvm::Expected<const MacroName *> findOtherBranch(const TranslationUnit &unit, c
 /// `onlyReserved`, it has to be one that C leaves to compilers.
 const MacroName *guessOtherBranch(llvm::ArrayRef<FollowedDirectives> files, bool onlyReserved);
 
+/// The first name that a condition tests, and that Tenon defines in place of a compiler. It is null if there is none.
+const MacroName *firstStandardMacro(llvm::ArrayRef<FollowedDirectives> files);
+
 } // namespace tenon::seq
 
 #endif // TENON_LIB_C_PROJECT_OTHERBRANCHES_H

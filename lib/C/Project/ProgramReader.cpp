@@ -124,12 +124,26 @@ Expected<const MacroName *> ProgramReader::findDecisiveMacro(ArrayRef<std::strin
   return nullptr;
 }
 
+/// Under a strict standard the headers do not declare `strdup`, so that a compiler cuts its result to an `int`. The
+/// built-in library has no other function that C lacks and that returns a pointer.
+static std::optional<MacroName> findHiddenDeclaration(const Program &program, ArrayRef<std::string> flags) {
+  auto standard = find_if(reverse(flags), [](StringRef flag) { return flag.ltrim('-').starts_with("std="); });
+  if (standard == flags.rend() || StringRef(*standard).contains("gnu"))
+    return std::nullopt;
+  for (const Expr &expr : program.exprs)
+    if (expr.op == Op::Call && program.functions[expr.callee].isLibrary &&
+        program.functions[expr.callee].name == "strdup")
+      return MacroName{"__STRICT_ANSI__", expr.source.range};
+  return std::nullopt;
+}
+
 /// The built-in reader has read the program, but perhaps other branches of it than a compiler would.
 const Program *ProgramReader::mindMacros(ArrayRef<std::string> files, const Budget &budget) {
   const Program &own = frontend.program();
   const MacroName *macro = nullptr;
   std::string failure = toString(findDecisiveMacro(files, budget).moveInto(macro));
-  if (!macro && failure.empty())
+  std::optional<MacroName> strictness = findHiddenDeclaration(own, options.flags);
+  if (!macro && failure.empty() && !strictness)
     return &own;
   if (budget.exceeded() != Budget::Limit::None)
     return nullptr;
@@ -138,6 +152,11 @@ const Program *ProgramReader::mindMacros(ArrayRef<std::string> files, const Budg
   // Who has no Clang is not to get a remark for each `#ifdef DEBUG`.
   if (!failure.empty())
     macro = guessOtherBranch(frontend.followedDirectives(), /*onlyReserved=*/!obstacle.empty());
+  if (!macro && strictness)
+    macro = &*strictness;
+  // Clang's objection may be to a flag that changes the macros of the standard.
+  if (!macro && obstacle.empty())
+    macro = firstStandardMacro(frontend.followedDirectives());
   if (!macro)
     return &own;
   if (obstacle.empty())

@@ -27,8 +27,11 @@ public:
   /// The unit that has this file, or else the nearest one in its language.
   const TranslationUnit &nearestTo(llvm::StringRef path) const;
   /// An included source gets the whole unit, whose parts may share macros and static names. Any other file without a
-  /// command gets the flags of the nearest one, and the folders of headers of all.
+  /// command gets the flags of the nearest one.
   TranslationUnit unitFor(llvm::StringRef path) const;
+  /// The folder of a source or of a flag that has a header of this name. It is empty if there is none, and an error if
+  /// several have different ones.
+  llvm::Expected<std::string> folderOfHeader(llvm::StringRef name) const;
   /// The files whose text seems to define a name. The first call reads all files, in linear time.
   std::vector<TranslationUnit> definersOf(llvm::StringRef name);
   /// The files whose text has the name anywhere. Each call reads all files.
