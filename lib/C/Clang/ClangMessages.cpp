@@ -34,9 +34,4 @@ void reportClangMessages(StringRef messages, SourceMap &sources, DiagnosticEngin
     diagnostics.error(SMRange(), "Clang has failed: " + messages.trim());
 }
 
-std::string missingHeaderIn(StringRef messages) {
-  SmallVector<StringRef, 2> parts;
-  return Regex("error: '(.+)' file not found", Regex::Newline).match(messages, &parts) ? parts[1].str() : "";
-}
-
 } // namespace tenon::seq::bitcode

@@ -13,9 +13,6 @@ namespace tenon::seq::bitcode {
 /// at least one error. The files that they name are added to `sources`.
 void reportClangMessages(llvm::StringRef messages, SourceMap &sources, DiagnosticEngine &diagnostics);
 
-/// The name of the first header that Clang has not found, as the program spells it. It is empty if there is none.
-std::string missingHeaderIn(llvm::StringRef messages);
-
 } // namespace tenon::seq::bitcode
 
 #endif // TENON_LIB_C_CLANG_CLANGMESSAGES_H

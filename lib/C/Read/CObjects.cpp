@@ -114,7 +114,8 @@ void CElaborator::checkAssertion(const ast::CAssertion &assertion) {
 /// Types are defined where they stand, because their lengths and constants depend on the names in scope there.
 void CElaborator::defineTypes(const ast::CDeclaration &declaration, std::vector<StmtId> *items) {
   checkAssertion(declaration.assertion);
-  if (declaration.base.isDefinition)
+  // A base such as `typeof(int[n])` has to be constant, since each declarator resolves it again.
+  if (declaration.base.isDefinition || (declaration.base.inner && !declaration.base.alias))
     resolve(declaration.base);
   for (const ast::CType *type : declaration.typedefs) {
     TypeId resolved = resolve(*type, items);
@@ -132,6 +133,26 @@ TypeId CElaborator::resolve(const ast::CType &type, std::vector<StmtId> *items) 
   return None;
 }
 
+static bool mayHaveEffect(const ast::CExpr *expr) {
+  using enum ast::CExpr::Kind;
+  return !expr ||
+         !llvm::is_contained({Integer, Name, Element, Member, Unary, Binary, Address, Dereference}, expr->kind) ||
+         llvm::any_of(expr->operands, mayHaveEffect);
+}
+
+/// Whether a type is or leads to an array whose length is not constant.
+static bool hasVariableLength(const Program &program, TypeId id) {
+  if (id == None)
+    return false;
+  const ObjectType &type = program.types[id];
+  return type.lengthVariable != None ||
+         hasVariableLength(program, type.scalar.isPointer() ? type.scalar.pointee : type.element);
+}
+
+/// C evaluates the operand of `sizeof` and `typeof` if its type has a variable length.
+static constexpr const char *EvaluatedOperand =
+    "an operand of `sizeof` or `typeof` that has a variable length and may have effects is outside the subset of C";
+
 TypeId CElaborator::resolvePlain(const ast::CType &type, std::vector<StmtId> *items) {
   if (auto known = aliases.find(type.alias); type.inner && known != aliases.end())
     return known->second;
@@ -146,8 +167,12 @@ TypeId CElaborator::resolvePlain(const ast::CType &type, std::vector<StmtId> *it
     return intern({});
   case ast::CType::Kind::Struct:
     return isLibrary ? instance.element : structFor(type.record);
-  case ast::CType::Kind::Typeof:
-    return typeOf(type.size);
+  case ast::CType::Kind::Typeof: {
+    TypeId named = typeOf(type.size);
+    if (hasVariableLength(program, named) && mayHaveEffect(type.size))
+      refuse(type.size, EvaluatedOperand);
+    return named;
+  }
   case ast::CType::Kind::Function:
     return functionType(resolve(*type.inner));
   case ast::CType::Kind::Array:
@@ -203,19 +228,19 @@ TypeId CElaborator::declaredType(const ast::CDeclarator &item, std::vector<StmtI
   return diagnostics.errorCount() == errors ? arrayOf(program.types[type].element, length) : None;
 }
 
-static bool mayHaveEffect(const ast::CExpr *expr) {
-  using enum ast::CExpr::Kind;
-  return expr && (llvm::is_contained({Call, Assign, Step}, expr->kind) || llvm::any_of(expr->operands, mayHaveEffect));
-}
-
 /// Without `items` it is the type for callers, who need not know the lengths of rows.
 TypeId CElaborator::parameterType(const ast::CType &type, std::vector<StmtId> *items) {
   if (type.alias || type.kind == ast::CType::Kind::Function) {
     TypeId named = resolve(type);
     return is(named, TypeKind::Array) || is(named, TypeKind::Function) ? typeFor(valueType(named)) : named;
   }
-  // The parameter is a pointer, but compilers still evaluate its length.
-  if (items && type.kind == ast::CType::Kind::Array && mayHaveEffect(type.size)) {
+  // The parameter is a pointer, but compilers still evaluate its length. That of another parameter is only a number.
+  auto isNumber = [&](const ast::CExpr *size) {
+    Symbol *symbol = size->kind == Kind::Name ? find(size->name) : nullptr;
+    bool isGlobal = symbol && symbol->kind == Symbol::Kind::Variable && program.variables[symbol->id].function == None;
+    return size->kind == Kind::Name ? !isGlobal : constantValue(size, "").has_value();
+  };
+  if (items && type.kind == ast::CType::Kind::Array && type.size && !isNumber(type.size)) {
     UnitScope scope(*this, newUnit(UnitKind::Operand, type.size->source.range, true));
     if (ExprId length = value(type.size); length != None)
       items->push_back(evaluation(length, type.size->source.range));
@@ -237,10 +262,8 @@ TypeId CElaborator::typeOf(const ast::CExpr *expr) {
     return id == None ? None : typeFor(node(id).type);
   }
   TypeId type = place(expr).value_or(Place()).type;
-  // C does evaluate such an operand.
-  if (is(type, TypeKind::Array) && !program.types[type].bytes && mayHaveEffect(expr))
-    refuse(expr, "a call or a change within the array of variable length that `sizeof` or `typeof` gets is outside the "
-                 "subset of C");
+  if (is(type, TypeKind::Array) && hasVariableLength(program, type) && mayHaveEffect(expr))
+    refuse(expr, EvaluatedOperand);
   return type;
 }
 

@@ -359,9 +359,9 @@ std::optional<Answer> replayViolation(const Program &program, const SourceMgr &s
 std::string remarkOnProof(const Program &program, const BoundedOptions &options) {
   bool hasClaims =
       options.checkBounds || any_of(program.stmts, [](const Stmt &s) { return s.kind == StmtKind::Assert; });
-  // With Clang, not all undefined behavior is found.
+  // With Clang, not all undefined behavior is found, and an assertion that is constantly true is gone.
   if (!hasClaims && options.checkUndefined && program.translated)
-    return "there is no assertion";
+    return "no assertion can fail";
   return hasClaims                ? ""
          : options.checkUndefined ? "no undefined behavior; there is no assertion"
                                   : "there is nothing to check: no assertion";

@@ -57,8 +57,6 @@ struct ClangRequest {
   /// with one of its own headers. The file that does define the name is added to the program.
   std::function<std::vector<TranslationUnit>(llvm::StringRef name, bool allMentions)> definersOf = {};
   std::function<std::vector<TranslationUnit>(llvm::ArrayRef<std::string> headers)> companionsOf = {};
-  /// If this is set, it may give a further folder to a unit that does not find a header.
-  std::function<llvm::Expected<std::string>(llvm::StringRef unit, llvm::StringRef header)> folderOf = {};
   /// The files that the user has named. Each has to be a unit or be included by one, and `main` has to be theirs.
   std::vector<std::string> namedFiles = {};
   /// If this is set, it hears of each file that might define a missing name, be it only with other flags.
