@@ -56,11 +56,15 @@ static void addTakers(Proposer &proposer, const Node &giver) {
   else if (!giving.argument.empty())
     take = proposer.locks.callOf(giver.is(CountsUp) ? "sem_wait" : giving.primitive.rsplit('_').first.str() + "_lock",
                                  giving.argument);
-  bool isTakenHere = false, isTaken = false;
+  bool isTakenHere = false, isTaken = false, isGivenBack = false;
   for (const Node &node : proposer.outline.nodes) {
     isTaken |= node.is(Takes, giving.object);
     isTakenHere |= node.is(Takes, giving.object) && node.function == giver.function;
+    isGivenBack |= node.is(Takes, giving.object) && giverOf(node);
   }
+  // Such a post is a message for another thread, which a new wait would swallow.
+  if (giver.is(CountsUp) && isTaken && !isGivenBack)
+    return;
   if (take.empty() || isTakenHere || (giver.is(Unlocks) && !proposer.has(proposer.faults, giver)))
     return;
   for (const Node *node : proposer.nodes) {

@@ -1,5 +1,6 @@
 //===- OrderEdits.cpp - Synchronization in another order ------------------===//
 
+#include "PatchHarms.h"
 #include "Proposals.h"
 
 using namespace llvm;
@@ -88,7 +89,9 @@ static void moveStatement(Proposer &proposer, const Node &first, const Node &las
     }
   }
   const Node *outer = first.parent->parent;
-  if (!other && outer && first.is(Takes | Gives | Wakes) && first.parent->children.size() > 1 &&
+  // The loop of a server would spin without the wait for its next job.
+  bool pacesLoop = outer && outer->isLoop() && !advancesItself(*outer) && first.is(CountsDown) && !giverOf(first);
+  if (!other && outer && !pacesLoop && first.is(Takes | Gives | Wakes) && first.parent->children.size() > 1 &&
       first.parent->form == Form::Block)
     offer(*outer);
 }

@@ -54,20 +54,26 @@ std::vector<Harm> findStuckThreads(const SurveyedVersions &versions) {
   return harms;
 }
 
-std::optional<Harm> findAbandonedThreads(const ThreadSurvey &before, const ThreadSurvey &after) {
+std::vector<Harm> findAbandonedThreads(const ThreadSurvey &before, const ThreadSurvey &after) {
   bool hadDeadlock = before.violates(CheckKind::Deadlock), knowsEnds = before.isComplete && before.canEnd;
-  if (after.abandoned.size() <= before.abandoned.size() || !(hadDeadlock || knowsEnds))
-    return std::nullopt;
-  auto forLock = std::ranges::find(after.abandoned, Obstacle::Lock, &Symptom::obstacle);
-  bool needsLock = forLock != after.abandoned.end();
-  const Symptom &left = needsLock ? *forLock : after.abandoned.front();
-  // An idle server waits at the end too. If no run has ended before, only a join shows that its thread was meant to
-  // end.
-  bool wasJoined =
-      before.isComplete && is_contained(map_range(before.symptoms, std::mem_fn(&Symptom::obstacle)), Obstacle::Thread);
-  return Harm{"the program can now end while a thread still hangs" +
-                  (left.calls.empty() ? "" : " at " + quote(textAt(left.calls.front()))),
-              needsLock || (hadDeadlock && (knowsEnds || wasJoined))};
+  std::vector<Harm> harms;
+  for (const AbandonedThread &left : after.abandoned) {
+    auto isAlike = [&](const AbandonedThread &old) {
+      return old.routine == left.routine && old.obstacle == left.obstacle;
+    };
+    // An idle server waits at the end too. If no run has ended before, only a join shows that a thread was meant to
+    // end.
+    bool wasJoined = before.joinedInVain.contains(left.routine);
+    if (any_of(before.abandoned, isAlike) || !(hadDeadlock || knowsEnds || wasJoined))
+      continue;
+    bool isCertain = left.obstacle == Obstacle::Lock || wasJoined || (hadDeadlock && knowsEnds);
+    std::string sentence = "the program can now end while a thread still ";
+    sentence += isCertain ? "hangs" : "waits";
+    if (!left.calls.empty())
+      sentence += " at " + quote(textAt(left.calls.front()));
+    harms.push_back({sentence, isCertain});
+  }
+  return harms;
 }
 
 /// The objects of the sections of the text around a chain that a statement with this role opens.
@@ -136,9 +142,7 @@ static bool decides(const ast::CExpr &place, const ast::CExpr *condition) {
          (passesOn && any_of(condition->operands, [&](const ast::CExpr *operand) { return decides(place, operand); }));
 }
 
-/// Whether a loop computes a place that decides its condition from the earlier value of that, as in `i++` or `p =
-/// p->next`.
-static bool advancesItself(const Node &loop) {
+bool advancesItself(const Node &loop) {
   auto advances = [&](const ast::CExpr *expr) {
     if (expr->kind != ExprForm::Step && expr->kind != ExprForm::Assign)
       return false;

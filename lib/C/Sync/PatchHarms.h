@@ -24,12 +24,14 @@ struct Harm {
 
 /// Finds the places at which a thread of the new version can wait or spin for ever.
 std::vector<Harm> findStuckThreads(const SurveyedVersions &versions);
-/// Finds out whether the program can end with more threads that still wait. That is certain harm if it stands in for a
-/// deadlock, or if one waits for a lock. It needs only the runs, so it serves both readers.
-std::optional<Harm> findAbandonedThreads(const ThreadSurvey &before, const ThreadSurvey &after);
+/// Finds the threads that newly wait when the program ends. That is certain harm if it stands in for a deadlock, or if
+/// one waits for a lock. It needs only the runs, so it serves both readers.
+std::vector<Harm> findAbandonedThreads(const ThreadSurvey &before, const ThreadSurvey &after);
 /// Finds the callbacks and waits during which a thread holds more locks than it did. The program's test seldom shows
 /// what that costs, since its callbacks are short and take no locks.
 std::vector<Harm> findExposures(const SurveyedVersions &versions);
+/// Whether a loop computes a place that decides its condition from the earlier value of that, as in `i++`.
+bool advancesItself(const Node &loop);
 /// If the search is too large to see all waits, this finds the loops that may depend on another thread and that lie
 /// within more sections of the text than before.
 std::vector<Harm> findLockedLoops(const SurveyedVersions &versions);

@@ -197,8 +197,7 @@ void PatchJudge::keepCertainLosses(const SurveyedVersions &versions, Judgement &
 /// Looks for what the three goals do not show. The question comes last, since it may need further searches.
 void PatchJudge::judgeSideEffects(const SurveyedVersions &versions, const Budget &budget, Judgement &judgement) const {
   std::vector<Harm> harms = findStuckThreads(versions);
-  if (std::optional<Harm> harm = findAbandonedThreads(versions.before, versions.after))
-    harms.push_back(std::move(*harm));
+  append_range(harms, findAbandonedThreads(versions.before, versions.after));
   append_range(harms, findExposures(versions));
   append_range(harms, findLockedLoops(versions));
   if (harms.empty() && versions.after.isComplete)

@@ -64,6 +64,8 @@ static void compareStatements(const SurveyedVersion &old, const SurveyedVersion 
       refuse(judgement, quoted + " no longer runs");
     else if (isThere && copies == 0)
       judgement.addCost(quoted + " no longer runs");
+    else if (!isThere && !hasNewMeans)
+      judgement.addCost("it leaves out " + quoted);
   }
   if (starts < oldStarts)
     refuse(judgement, "it starts threads at fewer places");
@@ -75,13 +77,21 @@ static TranslatedStatements::Key keyOf(const SurveyedVersion &version, ArrayRef<
   return version.statements.keyAt(calls.empty() ? SMLoc() : calls.front().Start);
 }
 
-/// The most locks that the old version held at the same statement within the same calls, or else within any.
+/// The most locks that the old version held at the same statement within the same calls, or else within any. A new
+/// statement may stand for one of its function that is gone. There is no result if the fault has kept all runs away.
 static std::optional<unsigned> locksBefore(const Exposure &exposure, const SurveyedVersion &old,
                                            const SurveyedVersion &now) {
   auto isSame = [&](SMRange was, SMRange call) { return keyOf(old, was) == keyOf(now, call); };
+  TranslatedStatements::Key key = keyOf(now, exposure.calls);
+  bool isNew = !old.statements.all.contains(key);
   std::optional<unsigned> atChain, atPlace;
+  if (isNew || (old.survey.isComplete && old.statements.lookup(key).runningCopies))
+    atPlace = 0;
   for (const Exposure &was : old.survey.exposures) {
-    if (keyOf(old, was.calls) == keyOf(now, exposure.calls))
+    TranslatedStatements::Key oldKey = keyOf(old, was.calls);
+    bool isReplaced =
+        isNew && was.kind == exposure.kind && oldKey.first == key.first && !now.statements.all.contains(oldKey);
+    if (oldKey == key || isReplaced)
       atPlace = std::max(atPlace.value_or(0), was.locks);
     if (std::ranges::equal(was.calls, exposure.calls, isSame))
       atChain = std::max(atChain.value_or(0), was.locks);
@@ -98,17 +108,16 @@ static void compareHarms(const SurveyedVersion &old, const SurveyedVersion &now,
   for (const Symptom &stuck : now.survey.stuck)
     if (none_of(old.survey.stuck, [&](const Symptom &was) { return keyOf(old, was.calls) == keyOf(now, stuck.calls); }))
       refuse(judgement, "a thread can get stuck" + (stuck.calls.empty() ? "" : " at `" + textOf(stuck.calls[0]) + "`"));
-  if (std::optional<Harm> harm = findAbandonedThreads(old.survey, now.survey)) {
-    judgement.addCost(harm->sentence);
-    judgement.isTrivial |= harm->isCertain;
+  for (const Harm &harm : findAbandonedThreads(old.survey, now.survey)) {
+    judgement.addCost(harm.sentence);
+    judgement.isTrivial |= harm.isCertain;
   }
   for (const Exposure &exposure : now.survey.exposures) {
     std::optional<unsigned> before = locksBefore(exposure, old, now);
-    // Where the fault has kept all runs away, nothing says how many locks there were.
-    bool isNew = !old.statements.all.contains(keyOf(now, exposure.calls));
-    if (!exposure.calls.empty() && (before || isNew) && exposure.locks > before.value_or(0))
-      refuse(judgement, (exposure.kind == Exposure::Kind::Callback ? "the callback `" : "the wait `") +
-                            textOf(exposure.calls.front()) + "` comes under a lock");
+    if (!exposure.calls.empty() && before && exposure.locks > *before)
+      refuse(judgement, (exposure.kind == Exposure::Kind::Callback ? "the callback `" : "the wait at `") +
+                            textOf(exposure.calls.front()) + "` in `" + keyOf(now, exposure.calls).first +
+                            "` comes under a lock");
   }
   if (judgement.costs.size() == costs)
     judgement.grounds.emplace_back("no thread gets stuck, and no callback or wait newly comes under a lock");

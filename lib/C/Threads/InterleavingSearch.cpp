@@ -359,6 +359,15 @@ void InterleavingSearch::findStuck() {
   }
 }
 
+void InterleavingSearch::findAbandoned() {
+  auto exits = [](const Step &step) { return step.end == Step::End::Stops && step.stop == Stop::Exit; };
+  for (const Trap &trap : graph.findTraps(machine.code, machine.program, /*ignoresEnds=*/true)) {
+    outlook.look(nodes[trap.node].state, 1);
+    if (any_of(outlook.steps(), exits))
+      watcher->abandoned(nodes[trap.node].state, outlook, trap);
+  }
+}
+
 void InterleavingSearch::advance(Work work) {
   constexpr size_t Growth = 4, ShareOfWalks = 6;
   for (pauseAt = meter.spent() + work; mayGoOn();) {
@@ -389,6 +398,8 @@ void InterleavingSearch::advance(Work work) {
       isComplete = true;
       if (knowsStuck() && !deadlock)
         findStuck();
+      if (knowsStuck() && watcher)
+        findAbandoned();
       break;
     } else if (isLong && walked * ShareOfWalks < meter.spent() - ShortSearch) {
       walk(/*seeksEnd=*/false);

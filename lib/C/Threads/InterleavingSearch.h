@@ -30,6 +30,8 @@ public:
   virtual void examined(Word state, Outlook &outlook, llvm::ArrayRef<Outlook::Race> races) = 0;
   /// These threads can never go on. Those that wait have a step in the outlook.
   virtual void trapped(Word state, const Outlook &outlook, const Trap &trap) = 0;
+  /// The program can end here, and it would get into this trap if it did not.
+  virtual void abandoned(Word state, const Outlook &outlook, const Trap &trap) = 0;
 };
 
 class InterleavingSearch {
@@ -84,6 +86,7 @@ private:
   void noteRaces(llvm::ArrayRef<Outlook::Race> found, llvm::function_ref<std::vector<Turn>()> path);
   Word canonical(Word state);
   void findStuck();
+  void findAbandoned();
   llvm::ArrayRef<Step> plainSteps(Word state, ThreadId thread, std::vector<Step> &pool);
   void follow(const Step &step, size_t position, bool mayWait, size_t length, bool hasEffect,
               llvm::function_ref<void(Word, bool)> visit);

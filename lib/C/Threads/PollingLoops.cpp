@@ -2,54 +2,77 @@
 
 #include "PollingLoops.h"
 
+#include "tenon/Support/StrongComponents.h"
+
 using namespace llvm;
 
 namespace tenon::seq::threads {
 
-static bool isIdle(const Step &step) {
-  return step.end == Step::End::Moves && !step.hasEffect && !step.isSpurious && !step.fault;
+/// The jump of an outer loop stands behind those of the loops within it.
+static bool repeatsOuterLoop(const Step &step, const Step &other) {
+  auto rank = [](const Step &one) { return std::tuple(one.round != None, -int64_t(one.depthOfRound), one.round); };
+  return rank(step) > rank(other);
 }
 
-/// The step of a thread, if it has exactly one that is not spurious.
-static std::optional<Step> onlyStep(StepMachine &machine, Word state, ThreadId thread) {
-  std::optional<Step> only;
-  Step step;
-  for (machine.runFirst(state, thread, step);; machine.runNext(step)) {
-    if (!step.isSpurious && only)
+std::vector<PollFinder::Node> PollFinder::runAlone(Word start, ThreadId thread) {
+  constexpr size_t MostStates = 4096;
+  std::vector<Node> nodes;
+  DenseMap<Word, uint32_t> positions;
+  auto reach = [&](Word state) -> std::optional<uint32_t> {
+    if (auto known = positions.find(state); known != positions.end())
+      return known->second;
+    if (nodes.size() == MostStates || !machine.isAlive(state, thread) || !seen.insert({state, thread}).second)
       return std::nullopt;
-    if (!step.isSpurious)
-      only = step;
-    if (!machine.hasNext())
-      return only;
-  }
+    Value locks = machine.store.decode(machine.store.at(state, machine.places.own(thread, Own::Locks)));
+    nodes.push_back({{state, {}, static_cast<unsigned>(locks.bits)}});
+    return positions[state] = static_cast<uint32_t>(nodes.size() - 1);
+  };
+  reach(start);
+  Step step;
+  for (size_t next = 0; next < nodes.size(); ++next) // NOLINT(modernize-loop-convert): the nodes grow meanwhile.
+    for (machine.runFirst(nodes[next].poll.state, thread, step);; machine.runNext(step)) {
+      if (!step.isSpurious) {
+        bool goesOn = step.end == Step::End::Moves && !step.fault && (!step.hasEffect || nodes[next].poll.locks);
+        if (std::optional<uint32_t> target = goesOn ? reach(machine.successor(step)) : std::nullopt)
+          nodes[next].targets.push_back(*target);
+        else
+          nodes[next].leadsOut = true;
+        if (repeatsOuterLoop(step, nodes[next].poll.step))
+          nodes[next].poll.step = step;
+      }
+      if (!machine.hasNext())
+        break;
+    }
+  return nodes;
 }
 
-static std::optional<Poll> pollOfCycle(ArrayRef<Poll> cycle) {
-  // The jump of an outer loop stands behind those of the loops within it.
-  const Poll &outermost = *std::ranges::max_element(cycle, {}, [](const Poll &one) {
-    return std::tuple(one.step.round != None, -int64_t(one.step.depthOfRound), one.step.round);
+std::vector<Poll> PollFinder::findAfter(const Step &first) {
+  if (first.end != Step::End::Moves || first.isSpurious || first.fault || first.round == None)
+    return {};
+  if (std::exchange(refinements, machine.refinements) != machine.refinements)
+    seen.clear();
+  std::vector<Node> nodes = runAlone(machine.successor(first), first.thread);
+  Components components = findComponents(static_cast<uint32_t>(nodes.size()), [&](uint32_t node, size_t i) {
+    return i < nodes[node].targets.size() ? std::optional(nodes[node].targets[i]) : std::nullopt;
   });
-  if (outermost.step.round == None)
-    return std::nullopt;
-  return Poll{outermost.state, outermost.step, std::ranges::min_element(cycle, {}, &Poll::locks)->locks};
-}
-
-std::optional<Poll> findPoll(StepMachine &machine, const Step &first) {
-  constexpr size_t MostSteps = 64;
-  if (!isIdle(first))
-    return std::nullopt;
-  std::vector<Poll> path;
-  for (Word state = machine.successor(first); path.size() < MostSteps && machine.isAlive(state, first.thread);) {
-    if (auto earlier = std::ranges::find(path, state, &Poll::state); earlier != path.end())
-      return pollOfCycle(ArrayRef(path).drop_front(static_cast<size_t>(earlier - path.begin())));
-    std::optional<Step> step = onlyStep(machine, state, first.thread);
-    if (!step || !isIdle(*step))
-      break;
-    Value locks = machine.store.decode(machine.store.at(state, machine.places.own(first.thread, Own::Locks)));
-    path.push_back({state, std::move(*step), static_cast<unsigned>(locks.bits)});
-    state = machine.successor(path.back().step);
+  std::vector<bool> isLeft(components.count());
+  for (auto [node, own] : zip(nodes, components.of))
+    if (node.leadsOut || any_of(node.targets, [&, own = own](uint32_t target) { return components.of[target] != own; }))
+      isLeft[own] = true;
+  std::map<uint32_t, Poll> closed;
+  for (auto [node, own] : zip(nodes, components.of)) {
+    if (isLeft[own])
+      continue;
+    Poll &poll = closed.try_emplace(own, node.poll).first->second;
+    unsigned locks = std::min(poll.locks, node.poll.locks);
+    if (repeatsOuterLoop(node.poll.step, poll.step))
+      poll = node.poll;
+    poll.locks = locks;
   }
-  return std::nullopt;
+  std::vector<Poll> polls;
+  copy_if(make_second_range(closed), std::back_inserter(polls),
+          [](const Poll &poll) { return poll.step.round != None; });
+  return polls;
 }
 
 } // namespace tenon::seq::threads

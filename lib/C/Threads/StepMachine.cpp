@@ -290,12 +290,29 @@ void StepMachine::repeat() {
   }
 }
 
-bool StepMachine::enter(FunctionId, const Frame &) {
+/// A header of the system may do so on behalf of the program, as for a `std::function`. Its smart pointers also reach
+/// destructors in that way, but these are no callbacks.
+bool StepMachine::callsThroughPointer(FunctionId callee) const {
+  if (program.functions[running->function].isOwn())
+    return running->code == Code::CallThrough;
+  if (const Function &function = program.functions[callee]; !function.isOwn() || StringRef(function.name).contains('~'))
+    return false;
+  bool isThroughPointer = false;
+  for (const Frame &frame : reverse(frames)) {
+    const Instruction &call = code.instructions[frame.at];
+    if (program.functions[call.function].isOwn())
+      return isThroughPointer;
+    isThroughPointer |= call.code == Code::CallThrough && !program.functions[call.function].isLibrary;
+  }
+  return false;
+}
+
+bool StepMachine::enter(FunctionId callee, const Frame &) {
   if (frames.size() == MostCalls) {
     cut(Gap::Kind::Calls);
     return false;
   }
-  if (onExposure && running->code == Code::CallThrough && program.functions[running->function].isOwn())
+  if (onExposure && callsThroughPointer(callee))
     onExposure(/*isPause=*/false, static_cast<unsigned>(peek(places.own(self, Own::Locks)).bits));
   countRound();
   return true;

@@ -132,6 +132,7 @@ private:
   bool isCaller(llvm::ArrayRef<Frame> stack, const Frame &frame) const;
   void forEachLive(llvm::ArrayRef<Frame> stack, llvm::function_ref<void(Value &)> visit);
   bool mustPauseBefore(const Instruction &next) const;
+  bool callsThroughPointer(FunctionId callee) const;
   void countRound();
   void end(Step::End how);
   void endUnlessAtomic() { isOver |= atomicDepth == 0; }

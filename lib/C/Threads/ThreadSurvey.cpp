@@ -82,7 +82,7 @@ private:
 
 class Surveyor final : public SearchWatcher {
 public:
-  Surveyor(StepMachine &machine, ThreadSurvey &survey) : machine(machine), survey(survey) {
+  Surveyor(StepMachine &machine, ThreadSurvey &survey) : machine(machine), survey(survey), polls(machine) {
     machine.onExposure = [this](bool isPause, unsigned locks) {
       noteExposure(isPause ? Exposure::Kind::Wait : Exposure::Kind::Callback, ownCalls(this->machine), locks);
     };
@@ -90,19 +90,23 @@ public:
 
   void examined(Word state, Outlook &outlook, ArrayRef<Outlook::Race> races) override;
   void trapped(Word state, const Outlook &outlook, const Trap &trap) override;
+  void abandoned(Word state, const Outlook &outlook, const Trap &trap) override;
 
 private:
   void note(Word state, const Step &step, CheckKind goal, Use used = {None});
   void noteEnd(Word state);
-  void noteAbandoned(Word state, const Outlook &outlook);
+  void noteJoined(Word state, const Outlook &outlook);
   Exposure &noteExposure(Exposure::Kind kind, std::vector<Address> calls, unsigned locks);
-  void notePoll(const Step &step);
+  void notePolls(const Step &step);
 
   StepMachine &machine;
   ThreadSurvey &survey;
+  PollFinder polls;
   std::set<std::tuple<CheckKind, Point, PlaceId, uint8_t, const char *>> knownSteps;
   std::set<std::tuple<CheckKind, std::vector<Address>, VarId>> knownSymptoms;
   std::map<std::vector<Address>, size_t> knownExposures;
+  std::set<Point> knownJoined;
+  std::set<std::pair<Point, Obstacle>> knownAbandoned;
   Word firstEnd = 0;
   size_t restartsAtFirstEnd = 0;
 };
@@ -116,8 +120,6 @@ void Surveyor::note(Word state, const Step &step, CheckKind goal, Use used) {
   if (!knownSteps.emplace(goal, point, used.place, used.modes, failure).second)
     return;
   Symptom symptom{.goal = goal, .isWrite = (used.modes & (PlainWrite | AtomicWrite)) != 0};
-  if (step.end == Step::End::Blocks)
-    symptom.obstacle = step.obstacle;
   if (used.place != None) {
     const Object &object = machine.places.object(machine.places[used.place].object);
     symptom.variable = object.variable;
@@ -143,21 +145,28 @@ void Surveyor::noteEnd(Word state) {
   });
 }
 
-void Surveyor::noteAbandoned(Word state, const Outlook &outlook) {
-  auto steps = outlook.steps();
-  auto exits = [](const Step &step) { return step.end == Step::End::Stops && step.stop == Stop::Exit; };
-  auto waits = [](const Step &step) { return step.end == Step::End::Blocks && !step.isSpurious; };
-  if (none_of(steps, exits) ||
-      any_of(steps, [&](const Step &step) { return !exits(step) && !waits(step) && !step.isSpurious; }))
-    return;
-  if (static_cast<size_t>(count_if(steps, waits)) <= survey.abandoned.size())
-    return;
-  survey.abandoned.clear();
-  for (const Step &step : make_filter_range(steps, waits))
-    survey.abandoned.push_back(
-        {.goal = CheckKind::Stuck,
-         .calls = rangesOf(machine, SymptomLocator(machine, state, step, CheckKind::Stuck, None).calls),
-         .obstacle = step.obstacle});
+/// The name of the outermost function among these calls.
+static std::string routineOf(const StepMachine &machine, ArrayRef<Address> calls) {
+  return calls.empty() ? "" : machine.program.functions[machine.code.instructions[calls.back()].function].name;
+}
+
+/// The threads that block in this state do so for ever.
+void Surveyor::noteJoined(Word state, const Outlook &outlook) {
+  for (const Step &join : outlook.steps())
+    for (const Step &step : outlook.steps())
+      if (join.end == Step::End::Blocks && join.obstacle == Obstacle::Thread && join.holder == step.thread &&
+          step.end == Step::End::Blocks && knownJoined.insert(step.point).second)
+        survey.joinedInVain.insert(
+            routineOf(machine, SymptomLocator(machine, state, step, CheckKind::Stuck, None).calls));
+}
+
+void Surveyor::abandoned(Word state, const Outlook &outlook, const Trap &trap) {
+  for (const Step &step : outlook.steps()) {
+    if (!trap.waitsForEver(step) || step.isSpurious || !knownAbandoned.emplace(step.point, step.obstacle).second)
+      continue;
+    std::vector<Address> calls = SymptomLocator(machine, state, step, CheckKind::Stuck, None).calls;
+    survey.abandoned.push_back({routineOf(machine, calls), rangesOf(machine, calls), step.obstacle});
+  }
 }
 
 Exposure &Surveyor::noteExposure(Exposure::Kind kind, std::vector<Address> calls, unsigned locks) {
@@ -169,10 +178,10 @@ Exposure &Surveyor::noteExposure(Exposure::Kind kind, std::vector<Address> calls
   return exposure;
 }
 
-void Surveyor::notePoll(const Step &step) {
-  if (std::optional<Poll> poll = findPoll(machine, step))
-    noteExposure(Exposure::Kind::Wait, RoundLocator(machine, *poll).calls, poll->locks).calls.front() =
-        sourceOfRound(machine, poll->step.round);
+void Surveyor::notePolls(const Step &step) {
+  for (const Poll &poll : polls.findAfter(step))
+    noteExposure(Exposure::Kind::Wait, RoundLocator(machine, poll).calls, poll.locks).calls.front() =
+        sourceOfRound(machine, poll.step.round);
 }
 
 void Surveyor::examined(Word state, Outlook &outlook, ArrayRef<Outlook::Race> races) {
@@ -187,9 +196,10 @@ void Surveyor::examined(Word state, Outlook &outlook, ArrayRef<Outlook::Race> ra
     if (isDeadlock && step.end == Step::End::Blocks && !step.isSpurious)
       note(state, step, CheckKind::Deadlock);
     if (!step.isRepeated)
-      notePoll(step);
+      notePolls(step);
   }
-  noteAbandoned(state, outlook);
+  if (isDeadlock)
+    noteJoined(state, outlook);
   for (const Outlook::Race &race : races)
     for (const Step *step : {race.first, race.second})
       note(state, *step, CheckKind::Race,
@@ -197,6 +207,7 @@ void Surveyor::examined(Word state, Outlook &outlook, ArrayRef<Outlook::Race> ra
 }
 
 void Surveyor::trapped(Word state, const Outlook &outlook, const Trap &trap) {
+  noteJoined(state, outlook);
   for (const Step &step : outlook.steps())
     if (trap.waitsForEver(step) && !step.isSpurious)
       note(state, step, CheckKind::Stuck);

@@ -125,7 +125,7 @@ std::optional<bool> TransitionGraph::comesBack(uint32_t node, ThreadId thread, A
 }
 
 /// Tells for each component whether its runs stay in it for ever, apart from those that are refuted.
-std::vector<bool> TransitionGraph::findEndless(const Components &components) const {
+std::vector<bool> TransitionGraph::findEndless(const Components &components, bool ignoresEnds) const {
   std::vector<uint32_t> starts(components.count() + 1), sorted(nodes.size());
   for (uint32_t component : components.of)
     ++starts[component];
@@ -136,7 +136,7 @@ std::vector<bool> TransitionGraph::findEndless(const Components &components) con
   for (uint32_t own = 0; own < components.count(); ++own) {
     ArrayRef<uint32_t> members = ArrayRef(sorted).slice(starts[own], starts[own + 1] - starts[own]);
     bool isLeft = any_of(members, [&](uint32_t node) {
-      return nodes[node].mayEnd ||
+      return (nodes[node].mayEnd && !ignoresEnds) ||
              any_of(edgesOf(node), [&](const Edge &edge) { return hasRuns[components.of[edge.target]]; });
     });
     if (isLeft) {
@@ -156,12 +156,12 @@ std::vector<bool> TransitionGraph::findEndless(const Components &components) con
   return isEndless;
 }
 
-std::vector<Trap> TransitionGraph::findTraps(const Bytecode &code, const Program &program) const {
+std::vector<Trap> TransitionGraph::findTraps(const Bytecode &code, const Program &program, bool ignoresEnds) const {
   auto count = static_cast<uint32_t>(nodes.size());
   Components components = findComponents(count, [&](uint32_t node, size_t i) {
     return i < nodes[node].count ? std::optional(edgesOf(node)[i].target) : std::nullopt;
   });
-  std::vector<bool> isEndless = findEndless(components);
+  std::vector<bool> isEndless = findEndless(components, ignoresEnds);
 
   // A thread stays in the outermost loop that it repeats.
   struct Conduct {

@@ -41,8 +41,8 @@ public:
   void beginNode(uint32_t node, bool mayEnd);
   void add(const Step &step, uint32_t target);
 
-  /// Needs all nodes, and takes linear time.
-  std::vector<Trap> findTraps(const Bytecode &code, const Program &program) const;
+  /// Needs all nodes, and takes linear time. With `ignoresEnds`, a thread that would end the program stays where it is.
+  std::vector<Trap> findTraps(const Bytecode &code, const Program &program, bool ignoresEnds = false) const;
 
 private:
   struct Edge {
@@ -63,7 +63,7 @@ private:
     return {edges.data() + nodes[node].firstEdge, nodes[node].count};
   }
 
-  std::vector<bool> findEndless(const Components &components) const;
+  std::vector<bool> findEndless(const Components &components, bool ignoresEnds) const;
   std::optional<bool> comesBack(uint32_t node, ThreadId thread, Address loop) const;
 
   LargeTable<Node> nodes;

@@ -22,9 +22,15 @@ struct Symptom {
   CheckKind goal = CheckKind::Safety;
   std::vector<llvm::SMRange> calls = {}; ///< The place itself, and then the calls around it from the inside out.
   bool isWrite = false;
-  VarId variable = None;                 ///< A race is for this variable,
-  TypeId block = None;                   ///< or for a block of the heap with this type.
-  std::optional<Obstacle> obstacle = {}; ///< What the thread waits for, if it does.
+  VarId variable = None; ///< A race is for this variable,
+  TypeId block = None;   ///< or for a block of the heap with this type.
+};
+
+/// A thread waits when the program ends, and would do so for ever if the others went on.
+struct AbandonedThread {
+  std::string routine;              ///< The function with which it has been started.
+  std::vector<llvm::SMRange> calls; ///< As in a Symptom.
+  Obstacle obstacle;
 };
 
 /// A thread calls through a pointer here, polls in a loop, or waits for something other than a lock.
@@ -39,8 +45,8 @@ struct ThreadSurvey {
   std::vector<Symptom> symptoms;
   /// Where a thread waits or spins for ever, if the search is complete and there is no deadlock.
   std::vector<Symptom> stuck;
-  /// The most threads that wait when the program ends, and of which none could have gone on.
-  std::vector<Symptom> abandoned;
+  std::vector<AbandonedThread> abandoned; ///< Only a complete search finds these.
+  std::set<std::string> joinedInVain;     ///< The routines of threads that hang while another waits for their end.
   std::vector<Exposure> exposures;
   std::set<CheckKind> proved; ///< The goals that hold.
   std::string fault;          ///< Why `safety` is violated, if it is.
