@@ -54,7 +54,6 @@ private:
 
   bool addSource(const std::string &path, std::map<std::string, std::string> &texts);
   Error overrideDefinitions(const TranslationUnit &unit, std::map<std::string, std::string> &texts);
-  Expected<bool> addFolder(TranslationUnit &unit, StringRef messages) const;
   std::optional<Candidate> compile(const TranslationUnit &unit);
   bool link(Candidate &compiled);
   std::optional<bool> findDefinition(const GlobalValue &missing);
@@ -108,19 +107,6 @@ Error ModuleLoader::overrideDefinitions(const TranslationUnit &unit, std::map<st
   return Error::success();
 }
 
-/// Returns whether the unit has got a new folder, for a header that these messages miss.
-Expected<bool> ModuleLoader::addFolder(TranslationUnit &unit, StringRef messages) const {
-  std::string header = missingHeaderIn(messages), folder;
-  if (header.empty() || !request.folderOf)
-    return false;
-  if (Error error = request.folderOf(unit.path, header).moveInto(folder))
-    return error;
-  if (folder.empty() || is_contained(unit.flags, "-I" + folder))
-    return false;
-  unit.flags.push_back("-I" + folder);
-  return true;
-}
-
 /// The module is null if the text has errors, and there is no result if Clang has failed or has been stopped.
 std::optional<ModuleLoader::Candidate> ModuleLoader::compile(const TranslationUnit &given) {
   TranslationUnit unit = given;
@@ -129,13 +115,11 @@ std::optional<ModuleLoader::Candidate> ModuleLoader::compile(const TranslationUn
   std::map<std::string, std::string> texts;
   addSource(unit.path, texts);
   Compilation compilation;
-  // Only Clang knows which headers there are, so it may have to read the unit again with other texts or folders.
-  for (bool hasChanged = true; std::exchange(hasChanged, false);) {
+  // Only Clang knows which headers there are, so it may have to read the unit again with other texts for them.
+  for (bool hasNewTexts = true; std::exchange(hasNewTexts, false);) {
     Error error = overrideDefinitions(unit, texts);
     if (!error)
       error = process.compile(unit, texts).moveInto(compilation);
-    if (!error)
-      error = addFolder(unit, compilation.messages).moveInto(hasChanged);
     if (error) {
       std::string message = toString(std::move(error));
       if (budget.exceeded() == Budget::Limit::None)
@@ -143,7 +127,7 @@ std::optional<ModuleLoader::Candidate> ModuleLoader::compile(const TranslationUn
       return std::nullopt;
     }
     for (const std::string &path : compilation.ownFiles)
-      hasChanged |= addSource(path, texts);
+      hasNewTexts |= addSource(path, texts);
   }
   Candidate result{nullptr, std::move(compilation.ownFiles), std::move(compilation.messages)};
   if (!compilation.bitcode)

@@ -44,26 +44,40 @@ static bool compilesCxx(ArrayRef<std::string> words) {
 
 /// Whether only a shell or a missing file could tell what flags a word stands for, or where the command ends.
 static bool hidesFlags(StringRef word) {
-  return word.starts_with("@") || word.starts_with("$") || word.starts_with("#") || word.contains('`') ||
-         (word.starts_with("-D") && word.contains("=$")) || is_contained({"&&", "||", ";"}, word);
+  bool setsEnvironment = !word.starts_with("-") && word.contains("PATH=");
+  return word.starts_with("@") || word.starts_with("#") || is_contained({"&&", "||", ";"}, word) || setsEnvironment ||
+         (word.find_first_of("$`") != StringRef::npos && !word.starts_with("-Wl,"));
 }
 
-/// The target that a command names, by a flag or by the name of a cross compiler, if it is not this machine.
-static std::optional<std::string> foreignTargetOf(ArrayRef<std::string> words) {
+static bool isThisMachine(StringRef name) {
+  Triple target(Triple::normalize(name)), own(sys::getProcessTriple());
+  return target.getArch() == own.getArch() && target.getOS() == own.getOS() && !target.isX32();
+}
+
+/// Whether a program is GCC or Clang for this machine, as `x86_64-linux-gnu-g++-12` may be.
+static bool isUsualCompiler(StringRef path) {
+  StringRef name = sys::path::filename(path).rtrim("0123456789.-");
+  auto [target, driver] = name.contains('-') ? name.rsplit('-') : std::pair(StringRef(), name);
+  return is_contained({"cc", "c++", "gcc", "g++", "clang", "clang++"}, driver) &&
+         (target.empty() || isThisMachine(target));
+}
+
+/// The compiler or target of a command, unless it is known to have the types and macros of this machine.
+static std::optional<std::string> foreignToolOf(ArrayRef<std::string> words) {
+  if (ArrayRef<std::string> programs = programsOf(words); !programs.empty() && !isUsualCompiler(programs.back()))
+    return sys::path::filename(programs.back()).str();
   for (auto [position, given] : enumerate(words)) {
     StringRef word = given;
-    bool isValue = position > 0 && words[position - 1] == "-target";
-    if (!word.consume_front("--target=") && !isValue)
-      word = position < programsOf(words).size() ? sys::path::filename(word).rsplit('-').first : "";
-    if (Triple::ArchType machine = Triple(word).getArch();
-        machine != Triple::UnknownArch && machine != Triple(sys::getProcessTriple()).getArch())
+    bool isValue = position > 0 && (words[position - 1] == "-target" || words[position - 1] == "-arch");
+    if ((isValue || word.consume_front("--target=")) && !isThisMachine(word))
       return word.str();
   }
   return std::nullopt;
 }
 
-/// `home` is the folder of the database. `doubt` gets the reason why the unit may not mean what its command does.
-static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef home, std::string &doubt) {
+/// `home` is the folder of the database. `doubts` gets the reasons why the unit may not mean what its command does.
+static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef home,
+                                             std::vector<std::string> &doubts) {
   std::string folder, file;
   std::optional<std::string> command;
   std::optional<std::vector<std::string>> arguments;
@@ -80,9 +94,10 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
   if (Error error = wordsOfCommand(arguments, command.value_or(""), folder).moveInto(words))
     return error;
   if (auto unread = find_if(words, hidesFlags); unread != words.end())
-    doubt = "lacks the flags of '" + *unread + "', which Tenon cannot get";
-  if (std::optional<std::string> target = foreignTargetOf(words))
-    doubt = "is compiled for " + *target + ", but checked with the types and macros of this machine";
+    doubts.push_back("lacks the flags of '" + *unread + "', which Tenon cannot get");
+  if (std::optional<std::string> tool = foreignToolOf(words))
+    doubts.push_back("is built with '" + *tool +
+                     "', but checked with the types and macros that Clang has on this machine");
   TranslationUnit unit{joinedPath(folder, file), meaningfulFlags(to_vector_of<StringRef>(words), folder)};
   if ((compilesCxx(words) || file.ends_with(".C")) && !isCxxFile(file)) {
     std::ranges::replace(unit.flags, std::string("-xnone"), std::string("-xc++"));
@@ -91,21 +106,15 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
   return unit;
 }
 
-static std::vector<std::string> headerFoldersOf(ArrayRef<std::string> flags) {
-  std::vector<std::string> folders;
+/// The paths of the files of C or C++ that a file includes, as a unity build does. Conditions are not evaluated.
+static std::vector<std::string> sourcesIncludedBy(StringRef path, ArrayRef<std::string> flags) {
+  SmallVector<StringRef> folders{sys::path::parent_path(path)};
   for (StringRef flag : flags)
     if (flag.consume_front("-I") || flag.consume_front("-iquote") || flag.consume_front("-isystem") ||
         flag.consume_front("-idirafter"))
-      folders.push_back(flag.str());
-  return folders;
-}
-
-/// The paths of the files of C or C++ that a file includes, as a unity build does. Conditions are not evaluated.
-static std::vector<std::string> sourcesIncludedBy(StringRef path, ArrayRef<std::string> flags) {
-  std::vector<std::string> folders{sys::path::parent_path(path).str()};
-  append_range(folders, headerFoldersOf(flags));
+      folders.push_back(flag);
   auto locate = [&](StringRef name) {
-    auto home = find_if(folders, [&](StringRef folder) { return sys::fs::exists(joinedPath(folder, name)); });
+    const auto *home = find_if(folders, [&](StringRef folder) { return sys::fs::exists(joinedPath(folder, name)); });
     return joinedPath(home == folders.end() ? folders.front() : *home, name);
   };
   std::vector<std::string> sources;
@@ -132,7 +141,7 @@ void CompilationDatabase::findParts() {
         }
         const TranslationUnit &owner = *owners.try_emplace(real, &unit).first->second;
         if (owner.flags != unit.flags)
-          doubts.try_emplace(real, SeveralCommands);
+          doubts[real].emplace_back(SeveralCommands);
         // A test may include a source that has its own command. Others get that source from there.
         if (realPathOf(owner.path) != real && !is_contained(own, real))
           own.push_back(real);
@@ -156,8 +165,8 @@ Expected<CompilationDatabase> CompilationDatabase::load(StringRef given) {
   CompilationDatabase database;
   StringMap<size_t> known;
   for (const json::Value &entry : *parsed->getAsArray()) {
-    std::string doubt;
-    Expected<TranslationUnit> unit = unitOfEntry(entry, sys::path::parent_path(path), doubt);
+    std::vector<std::string> doubts;
+    Expected<TranslationUnit> unit = unitOfEntry(entry, sys::path::parent_path(path), doubts);
     if (!unit)
       return wrong(toString(unit.takeError()));
     if (!isCFile(unit->path))
@@ -169,13 +178,12 @@ Expected<CompilationDatabase> CompilationDatabase::load(StringRef given) {
     }
     unit->path =
         joinedPath(realPathOf(joinedPath(sys::path::parent_path(unit->path), ".")), sys::path::filename(unit->path));
-    if (!doubt.empty())
-      database.doubts.try_emplace(real, doubt);
+    append_range(database.doubts[real], doubts);
     if (auto [first, isNew] = known.try_emplace(real, database.units.size()); isNew)
       database.units.push_back(std::move(*unit));
     else if (const TranslationUnit &other = database.units[first->second];
              other.flags != unit->flags || other.path != unit->path)
-      database.doubts.try_emplace(real, SeveralCommands);
+      database.doubts[real].emplace_back(SeveralCommands);
   }
   database.findParts();
   if (database.units.empty())
@@ -212,31 +220,27 @@ TranslationUnit CompilationDatabase::unitFor(StringRef path) const {
   copy_if(nearest.flags, std::back_inserter(unit.flags), [&](StringRef flag) {
     return nearest.isCxx() == isCxxFile(path) || (!flag.contains("-std=") && !flag.starts_with("-x"));
   });
+  // A library finds the headers beside its sources without a flag, but its test does not.
+  StringSet<> known;
+  auto addFolder = [&](StringRef folder) {
+    if (known.insert(folder).second)
+      unit.flags.push_back(("-I" + folder).str());
+  };
+  for (const TranslationUnit &other : units)
+    for (StringRef flag : other.flags)
+      if (flag.consume_front("-I"))
+        addFolder(flag);
+  for (const TranslationUnit &other : units)
+    if (StringRef folder = sys::path::parent_path(other.path); known.insert(folder).second)
+      unit.flags.push_back(("-iquote" + folder).str());
   return unit;
 }
 
-Expected<std::string> CompilationDatabase::folderOfHeader(StringRef name) const {
-  std::vector<std::string> folders;
-  for (const TranslationUnit &unit : units) {
-    append_range(folders, headerFoldersOf(unit.flags));
-    folders.push_back(sys::path::parent_path(unit.path).str());
-  }
-  std::string found;
-  std::unique_ptr<MemoryBuffer> first;
-  StringSet<> known;
-  for (const std::string &folder : folders) {
-    if (!known.insert(folder).second)
-      continue;
-    ErrorOr<std::unique_ptr<MemoryBuffer>> text = MemoryBuffer::getFile(joinedPath(folder, name));
-    if (text && !first) {
-      found = folder;
-      first = std::move(*text);
-    } else if (text && (*text)->getBuffer() != first->getBuffer()) {
-      return problem("both '" + Twine(found) + "' and '" + folder + "' have a header '" + name +
-                     "'; choose one with -I");
-    }
-  }
-  return found;
+bool CompilationDatabase::isUniform() const {
+  return all_of(units, [&](const TranslationUnit &unit) {
+    return unit.flags == units.front().flags &&
+           sys::path::parent_path(unit.path) == sys::path::parent_path(units.front().path);
+  });
 }
 
 bool CompilationDatabase::lists(StringRef path) const {

@@ -29,20 +29,10 @@ void FileChoice::noteRelease(StringRef file) {
   isRelease |= definesNdebug(unit) && !definesNdebug(complete(unit));
 }
 
-/// Only a file without a command borrows folders, and only for headers that its flags do not find.
-Expected<std::string> FileChoice::borrowFolder(StringRef file, StringRef header) {
-  if (database.lists(file))
-    return "";
-  Expected<std::string> folder = database.folderOfHeader(header);
-  if (folder && !folder->empty())
-    ofNamedFiles += formatv("; '{0}' is taken from {1}", header, quotedPath(*folder));
-  return folder;
-}
-
 void FileChoice::noteDoubt(StringRef file) {
-  std::string reason = database.doubts.lookup(realPathOf(file)), sentence = quotedPath(file) + " " + reason;
-  if (!reason.empty() && !is_contained(doubts, sentence))
-    doubts.push_back(sentence);
+  for (const std::string &reason : database.doubts.lookup(realPathOf(file)))
+    if (std::string sentence = quotedPath(file) + " " + reason; !is_contained(doubts, sentence))
+      doubts.push_back(sentence);
 }
 
 std::vector<TranslationUnit> FileChoice::completed(std::vector<TranslationUnit> units) const {
@@ -52,8 +42,7 @@ std::vector<TranslationUnit> FileChoice::completed(std::vector<TranslationUnit> 
 }
 
 void FileChoice::addNamedFile(const std::string &file, std::vector<TranslationUnit> &units) {
-  TranslationUnit unit = database.unitFor(file);
-  unit = complete(std::move(unit));
+  TranslationUnit unit = complete(database.unitFor(file));
   bool isPart = unit.path != file;
   noteRelease(file);
   noteDoubt(file);
@@ -61,8 +50,13 @@ void FileChoice::addNamedFile(const std::string &file, std::vector<TranslationUn
     noteDoubt(unit.path);
     ofNamedFiles += formatv("; '{0}' is read as a part of {1}", file, quotedPath(unit.path));
   } else if (!database.lists(file)) {
-    ofNamedFiles +=
-        formatv("; '{0}' has no command, and gets the flags of {1}", file, quotedPath(database.nearestTo(file).path));
+    StringRef nearest = database.nearestTo(file).path;
+    ofNamedFiles += formatv("; '{0}' has no command, and gets the flags of {1}", file, quotedPath(nearest));
+    noteDoubt(nearest);
+    if (!database.isUniform())
+      doubts.push_back(formatv("the macros and headers of '{0}' are a guess, since it has no command and the other "
+                               "files differ in their flags or folders; add it to the build",
+                               file));
   }
   if (!isPart || none_of(units, [&](const TranslationUnit &other) { return other.path == unit.path; }))
     units.push_back(std::move(unit));
@@ -75,7 +69,6 @@ void FileChoice::serve(ClangRequest &request) {
     return completed(allMentions ? database.mentionsOf(name) : database.definersOf(name));
   };
   request.companionsOf = [this](ArrayRef<std::string> headers) { return completed(database.companionsOf(headers)); };
-  request.folderOf = [this](StringRef file, StringRef header) { return borrowFolder(file, header); };
   request.onCandidate = [this](StringRef path) { noteDoubt(path); };
   request.onAddition = [this](StringRef path) {
     added.push_back(quotedPath(path));

@@ -27,7 +27,6 @@ public:
 private:
   void addNamedFile(const std::string &file, std::vector<TranslationUnit> &units);
   std::vector<TranslationUnit> completed(std::vector<TranslationUnit> units) const;
-  llvm::Expected<std::string> borrowFolder(llvm::StringRef file, llvm::StringRef header);
   void noteRelease(llvm::StringRef file);
   void noteDoubt(llvm::StringRef file);
 

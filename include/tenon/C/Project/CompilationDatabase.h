@@ -27,11 +27,10 @@ public:
   /// The unit that has this file, or else the nearest one in its language.
   const TranslationUnit &nearestTo(llvm::StringRef path) const;
   /// An included source gets the whole unit, whose parts may share macros and static names. Any other file without a
-  /// command gets the flags of the nearest one.
+  /// command gets the flags of the nearest one, and the folders of headers of all.
   TranslationUnit unitFor(llvm::StringRef path) const;
-  /// The folder of a source or of a flag that has a header of this name. It is empty if there is none, and an error if
-  /// several have different ones.
-  llvm::Expected<std::string> folderOfHeader(llvm::StringRef name) const;
+  /// Whether all files lie in one folder and have the same flags, so that there is no choice for a further one.
+  bool isUniform() const;
   /// The files whose text seems to define a name. The first call reads all files, in linear time.
   std::vector<TranslationUnit> definersOf(llvm::StringRef name);
   /// The files whose text has the name anywhere. Each call reads all files.
@@ -41,7 +40,7 @@ public:
 
   std::vector<std::string> missingFiles; ///< The database lists these, but they are not there.
   /// For real paths, this says why the flags may be wrong, in words that follow the name of the file.
-  llvm::StringMap<std::string> doubts;
+  llvm::StringMap<std::vector<std::string>> doubts;
 
 private:
   void findParts();
