@@ -123,8 +123,14 @@ void Machine::call(const Instruction &now) {
     // The library calls start routines and handlers as loosely as programs declare them, and so does `f()`.
     bool hasFewerParameters =
         !program.functions[now.function].isLibrary && !parameters.empty() && parameters.size() < given.size();
-    if (hasOtherResult || hasFewerParameters)
-      undefined("invalid call", "`" + Twine(program.functions[callee].name) + "` has another type than the pointer");
+    // Only Clang has converted the arguments as the caller's declaration says.
+    bool hasOtherParameters = program.translated && !program.functions[now.function].isLibrary &&
+                              any_of(zip(given, parameters), [&](auto pair) {
+                                return !std::get<0>(pair).arrivesAs(program.variables[std::get<1>(pair)].type);
+                              });
+    if (hasOtherResult || hasFewerParameters || hasOtherParameters)
+      undefined("invalid call",
+                "`" + Twine(program.functions[callee].name) + "` has another type than the call expects");
     for (bool passes : {false, true})
       for (auto [i, parameter] : enumerate(parameters)) {
         Value passed =

@@ -444,10 +444,9 @@ void CAstBuilder::external(P::ExternalContext *rule, std::vector<CExternal> &ite
     }
     if (!form.function->names.empty() || !rule->oldStyle.empty()) {
       item.function->parameters = context.copy(oldStyleParameters(rule, form.function));
-      item.function->hasParameters = true;
-    } else {
-      item.function->hasParameters = true;
+      item.function->isOldStyle = true;
     }
+    item.function->hasParameters = true;
     functionName = form.name.name;
     item.function->body = block(rule->content);
     functionName = {};

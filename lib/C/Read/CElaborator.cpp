@@ -226,6 +226,7 @@ void CElaborator::declareFunction(const ast::CFunction &declared) {
   if (known != scope.end() && known->second.kind == Symbol::Kind::Function) {
     Callable &callable = callables[known->second.id];
     callable.declared.push_back(symbol.range);
+    callable.prototypes.push_back({declared, file, prototypeCount++});
     const ast::CFunction &before = callable.declaration;
     if (callable.isDefined && declared.body)
       diagnostics.error(symbol.range, "`" + declared.name.name + "` is defined twice")
@@ -251,6 +252,7 @@ void CElaborator::declareFunction(const ast::CFunction &declared) {
   callable.isDefined = declared.body != nullptr;
   callable.file = file;
   callable.declared.push_back(symbol.range);
+  callable.prototypes.push_back({declared, file, prototypeCount++});
   callables.push_back(callable);
   bind(scope, declared.name, symbol);
 }
@@ -1421,7 +1423,9 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
   }
   if (!isProvided(expr->name)) {
     llvm::SaveAndRestore isFixed(inClaim, inClaim || isClaimName(expr->name));
-    return functionCall(expr, symbol->id);
+    uint32_t callee = symbol->id;
+    ExprId made = functionCall(expr, callee);
+    return made != None && agreesWithDefinition(expr, callables[callee]) ? made : None;
   }
   if (std::optional<ExprId> made = libraryCall(expr))
     return *made;

@@ -58,9 +58,15 @@ private:
     friend auto operator<=>(const Instance &, const Instance &) = default;
   };
   /// A function as it is declared; defined if it has a body.
+  /// A declaration of a function, which only the later code of its file sees.
+  struct Prototype {
+    ast::CFunction declaration;
+    size_t file = 0, position = 0; ///< The position counts the declarations of all functions.
+  };
   struct Callable {
     ast::CFunction declaration;
-    seq::FunctionId id = seq::None; ///< Of the definition.
+    std::vector<Prototype> prototypes; ///< The definition is among them.
+    seq::FunctionId id = seq::None;    ///< Of the definition.
     size_t file = 0;
     bool isDefined = false, isLibrary = false;
     llvm::SmallVector<llvm::SMRange, 1> declared;
@@ -215,6 +221,10 @@ private:
   ExprId inputCall(const ast::CExpr *expr, seq::ScalarType type);
   ExprId functionCall(const ast::CExpr *expr, uint32_t callable);
   bool isProvided(llvm::StringRef name);
+  // What a compiler knows of a callee (CPrototypes.cpp).
+  const ast::CFunction *visiblePrototype(const Callable &callee) const;
+  /// Reports a call that a compiler would make with other types than those of the definition.
+  bool agreesWithDefinition(const ast::CExpr *call, const Callable &callee);
   // Calls of the library (CLibraryCalls.cpp).
   /// `wanted` is the type that the result is to point to. Nullopt: the library has no such function.
   std::optional<ExprId> libraryCall(const ast::CExpr *expr, TypeId wanted = None);
@@ -313,6 +323,7 @@ private:
   std::deque<Callable> callables;
   llvm::StringSet<> undeclared; ///< Reported once in a function.
   size_t file = 0;
+  size_t prototypeCount = 0;
   uint32_t caller = seq::None; ///< The callable at work.
   seq::FunctionId function = seq::None;
   seq::UnitId unit = seq::None;

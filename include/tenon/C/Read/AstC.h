@@ -165,8 +165,9 @@ struct CFunction {
   llvm::ArrayRef<CDeclarator> parameters;
   const CStmt *body = nullptr; ///< Null: a prototype
   bool hasParameters = false;  ///< `()` says nothing about them.
-  bool isStatic = false;       ///< Other files do not know it.
-  bool isBad = false;          ///< It was reported as outside the subset, so its uses are not reported again.
+  bool isOldStyle = false; ///< Its parameters are declared behind the parentheses, and are passed with promoted types.
+  bool isStatic = false;   ///< Other files do not know it.
+  bool isBad = false;      ///< It was reported as outside the subset, so its uses are not reported again.
 };
 
 /// A constant in `enum { NAME = e }`.

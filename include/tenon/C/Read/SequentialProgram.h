@@ -93,6 +93,12 @@ struct ScalarType {
   bool isLike(ScalarType other) const {
     return width == other.width && isFloat == other.isFloat && isPointer() == other.isPointer();
   }
+  /// Whether a compiled call that passes this type gives a parameter of the other the value that a conversion would.
+  bool arrivesAs(ScalarType parameter) const {
+    if (isFloat || parameter.isFloat || parameter.width == 1)
+      return width == parameter.width && isFloat == parameter.isFloat;
+    return parameter.width <= std::max(width, integer().width);
+  }
   bool isTruth() const { return width == 0; }
   unsigned bytes() const { return (width + 7U) / 8; }
   friend bool operator==(const ScalarType &, const ScalarType &) = default;
@@ -288,6 +294,7 @@ struct Function {
   bool isSystem = false;  ///< It comes from a header of the system, or from the compiler.
   /// It is a part of the library of C++ other than the atomics, so its weak memory orders are no concern of the user.
   bool isSynchronized = false;
+  bool managesLifetime = false;                 ///< It is a constructor or a destructor of C++.
   llvm::SMRange range;                          ///< Of the name.
   llvm::SmallVector<llvm::SMRange, 1> declared; ///< The name, in each declaration.
 
