@@ -8,6 +8,8 @@
 #include "llvm/IR/Constants.h"
 #include "llvm/IR/InstIterator.h"
 
+#include <map>
+
 using namespace llvm;
 
 namespace tenon::seq::bitcode {
@@ -102,6 +104,12 @@ std::string demangledName(StringRef symbol, bool withParameters) {
     return demangle(mangled);
   std::string name = takeText(parts.getFunctionName(nullptr, nullptr));
   return withParameters ? name + takeText(parts.getFunctionParameters(nullptr, nullptr)) : name;
+}
+
+bool isConstructorOrDestructor(StringRef symbol) {
+  std::string mangled = symbol.str();
+  ItaniumPartialDemangler parts;
+  return symbol.starts_with("_Z") && !parts.partialDemangle(mangled.c_str()) && parts.isCtorOrDtor();
 }
 
 std::string identifierOf(StringRef symbol) {

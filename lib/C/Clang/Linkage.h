@@ -41,6 +41,7 @@ private:
 int rankOf(const llvm::GlobalValue &value);
 /// The name of a symbol as C++ spells it, with its scopes, and perhaps with the types of its parameters.
 std::string demangledName(llvm::StringRef symbol, bool withParameters = false);
+bool isConstructorOrDestructor(llvm::StringRef symbol);
 /// The identifier that its definition has in the text.
 std::string identifierOf(llvm::StringRef symbol);
 

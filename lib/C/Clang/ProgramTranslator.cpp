@@ -71,6 +71,7 @@ FunctionId ProgramTranslator::functionFor(llvm::Function *function) {
   bool isMadeUp = debug && debug->isArtificial() && debug->getDeclaration();
   made.isSystem = !debug || !sources.has(debug->getFile()) || isMadeUp;
   made.isSynchronized = StringRef(demangledName(function->getName())).starts_with("std::") && !isPartOfAtomics(debug);
+  made.managesLifetime = isConstructorOrDestructor(function->getName());
   made.isAtomic = function->getName().starts_with("__VERIFIER_atomic_");
   made.range = debug ? sources.lineAt(debug->getFile(), debug->getLine()) : SMRange();
   return entry->second;

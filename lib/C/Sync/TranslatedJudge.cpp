@@ -114,6 +114,9 @@ static void compareHarms(const SurveyedVersion &old, const SurveyedVersion &now,
   }
   for (const Exposure &exposure : now.survey.exposures) {
     std::optional<unsigned> before = locksBefore(exposure, old, now);
+    if (!exposure.calls.empty() && !before && exposure.locks)
+      judgement.addCost("`" + textOf(exposure.calls.front()) +
+                        "` runs under a lock, and no run of the old text has got there");
     if (!exposure.calls.empty() && before && exposure.locks > *before)
       refuse(judgement, (exposure.kind == Exposure::Kind::Callback ? "the callback `" : "the wait at `") +
                             textOf(exposure.calls.front()) + "` in `" + keyOf(now, exposure.calls).first +

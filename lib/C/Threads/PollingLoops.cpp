@@ -14,14 +14,14 @@ static bool repeatsOuterLoop(const Step &step, const Step &other) {
   return rank(step) > rank(other);
 }
 
-std::vector<PollFinder::Node> PollFinder::runAlone(Word start, ThreadId thread) {
-  constexpr size_t MostStates = 4096;
+std::vector<PollFinder::Node> PollFinder::runAlone(Word start, ThreadId thread, const Budget &budget) {
+  constexpr size_t StatesPerLook = 1024;
   std::vector<Node> nodes;
   DenseMap<Word, uint32_t> positions;
   auto reach = [&](Word state) -> std::optional<uint32_t> {
     if (auto known = positions.find(state); known != positions.end())
       return known->second;
-    if (nodes.size() == MostStates || !machine.isAlive(state, thread) || !seen.insert({state, thread}).second)
+    if (!machine.isAlive(state, thread) || !seen.insert({state, thread}).second)
       return std::nullopt;
     Value locks = machine.store.decode(machine.store.at(state, machine.places.own(thread, Own::Locks)));
     nodes.push_back({{state, {}, static_cast<unsigned>(locks.bits)}});
@@ -29,10 +29,11 @@ std::vector<PollFinder::Node> PollFinder::runAlone(Word start, ThreadId thread) 
   };
   reach(start);
   Step step;
-  for (size_t next = 0; next < nodes.size(); ++next) // NOLINT(modernize-loop-convert): the nodes grow meanwhile.
+  for (size_t next = 0; next < nodes.size() && (next % StatesPerLook || budget.exceeded() == Budget::Limit::None);
+       ++next)
     for (machine.runFirst(nodes[next].poll.state, thread, step);; machine.runNext(step)) {
       if (!step.isSpurious) {
-        bool goesOn = step.end == Step::End::Moves && !step.fault && (!step.hasEffect || nodes[next].poll.locks);
+        bool goesOn = step.end == Step::End::Moves && !step.fault;
         if (std::optional<uint32_t> target = goesOn ? reach(machine.successor(step)) : std::nullopt)
           nodes[next].targets.push_back(*target);
         else
@@ -46,12 +47,7 @@ std::vector<PollFinder::Node> PollFinder::runAlone(Word start, ThreadId thread) 
   return nodes;
 }
 
-std::vector<Poll> PollFinder::findAfter(const Step &first) {
-  if (first.end != Step::End::Moves || first.isSpurious || first.fault || first.round == None)
-    return {};
-  if (std::exchange(refinements, machine.refinements) != machine.refinements)
-    seen.clear();
-  std::vector<Node> nodes = runAlone(machine.successor(first), first.thread);
+std::vector<Poll> PollFinder::pollsAmong(const std::vector<Node> &nodes) {
   Components components = findComponents(static_cast<uint32_t>(nodes.size()), [&](uint32_t node, size_t i) {
     return i < nodes[node].targets.size() ? std::optional(nodes[node].targets[i]) : std::nullopt;
   });
@@ -72,6 +68,26 @@ std::vector<Poll> PollFinder::findAfter(const Step &first) {
   std::vector<Poll> polls;
   copy_if(make_second_range(closed), std::back_inserter(polls),
           [](const Poll &poll) { return poll.step.round != None; });
+  return polls;
+}
+
+void PollFinder::note(const Step &step) {
+  if (std::exchange(refinements, machine.refinements) != machine.refinements)
+    starts.clear();
+  if (step.end == Step::End::Moves && !step.isSpurious && !step.fault && step.round != None)
+    starts.emplace_back(machine.successor(step), step.thread);
+}
+
+std::optional<std::vector<Poll>> PollFinder::findAll(const Budget &budget) {
+  std::vector<Poll> polls;
+  for (auto [start, thread] : starts) {
+    if (seen.contains({start, thread}))
+      continue;
+    std::vector<Node> nodes = runAlone(start, thread, budget);
+    if (budget.exceeded() != Budget::Limit::None)
+      return std::nullopt;
+    append_range(polls, pollsAmong(nodes));
+  }
   return polls;
 }
 

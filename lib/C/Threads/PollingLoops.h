@@ -24,23 +24,27 @@ class PollFinder {
 public:
   explicit PollFinder(StepMachine &machine) : machine(machine) {}
 
-  /// Runs the thread of a step on alone, through at most 4096 states that no earlier call has seen for it. Without a
-  /// lock it stops at the first effect on others. The result has each set of states that the thread cannot leave.
-  std::vector<Poll> findAfter(const Step &first);
+  /// Remembers where a step of the search leads, if it repeats a loop.
+  void note(const Step &step);
+  /// Runs each thread on alone from there, and finds the sets of states that it cannot leave. That takes a step for
+  /// each state and thread, so the program needs finitely many states. There is no result if the budget runs out.
+  std::optional<std::vector<Poll>> findAll(const Budget &budget);
 
 private:
   /// A state of the thread's own runs.
   struct Node {
     Poll poll;
     llvm::SmallVector<uint32_t, 1> targets = {};
-    bool leadsOut = false; ///< Some step ends, blocks, or has not been followed.
+    bool leadsOut = false; ///< Some step ends, blocks, or leads to the runs from an earlier start.
   };
 
-  std::vector<Node> runAlone(Word start, ThreadId thread);
+  std::vector<Node> runAlone(Word start, ThreadId thread, const Budget &budget);
+  static std::vector<Poll> pollsAmong(const std::vector<Node> &nodes);
 
   StepMachine &machine;
+  std::vector<std::pair<Word, ThreadId>> starts;
   llvm::DenseSet<std::pair<Word, ThreadId>> seen;
-  size_t refinements = 0; ///< Those of the machine, for which `seen` is valid.
+  size_t refinements = 0; ///< Those of the machine, for which `starts` are valid.
 };
 
 } // namespace tenon::seq::threads

@@ -290,12 +290,12 @@ void StepMachine::repeat() {
   }
 }
 
-/// A header of the system may do so on behalf of the program, as for a `std::function`. Its smart pointers also reach
-/// destructors in that way, but these are no callbacks.
+/// A header of the system may do so on behalf of the program, as for a `std::function`. It also copies and destroys
+/// objects in that way, but that is no callback.
 bool StepMachine::callsThroughPointer(FunctionId callee) const {
   if (program.functions[running->function].isOwn())
     return running->code == Code::CallThrough;
-  if (const Function &function = program.functions[callee]; !function.isOwn() || StringRef(function.name).contains('~'))
+  if (const Function &function = program.functions[callee]; !function.isOwn() || function.managesLifetime)
     return false;
   bool isThroughPointer = false;
   for (const Frame &frame : reverse(frames)) {

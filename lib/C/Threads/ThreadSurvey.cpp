@@ -91,13 +91,14 @@ public:
   void examined(Word state, Outlook &outlook, ArrayRef<Outlook::Race> races) override;
   void trapped(Word state, const Outlook &outlook, const Trap &trap) override;
   void abandoned(Word state, const Outlook &outlook, const Trap &trap) override;
+  /// The search has to be complete. Returns false if the budget runs out.
+  bool findPolls(const Budget &budget);
 
 private:
   void note(Word state, const Step &step, CheckKind goal, Use used = {None});
   void noteEnd(Word state);
   void noteJoined(Word state, const Outlook &outlook);
   Exposure &noteExposure(Exposure::Kind kind, std::vector<Address> calls, unsigned locks);
-  void notePolls(const Step &step);
 
   StepMachine &machine;
   ThreadSurvey &survey;
@@ -178,10 +179,14 @@ Exposure &Surveyor::noteExposure(Exposure::Kind kind, std::vector<Address> calls
   return exposure;
 }
 
-void Surveyor::notePolls(const Step &step) {
-  for (const Poll &poll : polls.findAfter(step))
+bool Surveyor::findPolls(const Budget &budget) {
+  std::optional<std::vector<Poll>> found = polls.findAll(budget);
+  if (!found)
+    return false;
+  for (const Poll &poll : *found)
     noteExposure(Exposure::Kind::Wait, RoundLocator(machine, poll).calls, poll.locks).calls.front() =
         sourceOfRound(machine, poll.step.round);
+  return true;
 }
 
 void Surveyor::examined(Word state, Outlook &outlook, ArrayRef<Outlook::Race> races) {
@@ -196,7 +201,7 @@ void Surveyor::examined(Word state, Outlook &outlook, ArrayRef<Outlook::Race> ra
     if (isDeadlock && step.end == Step::End::Blocks && !step.isSpurious)
       note(state, step, CheckKind::Deadlock);
     if (!step.isRepeated)
-      notePolls(step);
+      polls.note(step);
   }
   if (isDeadlock)
     noteJoined(state, outlook);
@@ -248,7 +253,7 @@ ThreadSurvey surveyThreads(const Program &program, const SourceMgr &sources, Thr
       survey.symptoms.push_back({goal});
   if (search.fault)
     survey.fault = search.fault->reason;
-  survey.isComplete = search.isComplete && !machine.gap;
+  survey.isComplete = search.isComplete && !machine.gap && surveyor.findPolls(budget);
   for (CheckKind goal : {CheckKind::Safety, CheckKind::Race, CheckKind::Deadlock})
     if (survey.isComplete && !survey.violates(goal))
       survey.proved.insert(goal);
