@@ -220,27 +220,22 @@ TranslationUnit CompilationDatabase::unitFor(StringRef path) const {
   copy_if(nearest.flags, std::back_inserter(unit.flags), [&](StringRef flag) {
     return nearest.isCxx() == isCxxFile(path) || (!flag.contains("-std=") && !flag.starts_with("-x"));
   });
-  // A library finds the headers beside its sources without a flag, but its test does not.
   StringSet<> known;
-  auto addFolder = [&](StringRef folder) {
-    if (known.insert(folder).second)
-      unit.flags.push_back(("-I" + folder).str());
-  };
   for (const TranslationUnit &other : units)
     for (StringRef flag : other.flags)
-      if (flag.consume_front("-I"))
-        addFolder(flag);
-  for (const TranslationUnit &other : units)
-    if (StringRef folder = sys::path::parent_path(other.path); known.insert(folder).second)
-      unit.flags.push_back(("-iquote" + folder).str());
+      if (flag.starts_with("-I") && known.insert(flag).second)
+        unit.flags.push_back(flag.str());
   return unit;
 }
 
-bool CompilationDatabase::isUniform() const {
-  return all_of(units, [&](const TranslationUnit &unit) {
-    return unit.flags == units.front().flags &&
-           sys::path::parent_path(unit.path) == sys::path::parent_path(units.front().path);
-  });
+std::vector<std::string> CompilationDatabase::sourceFolders() const {
+  std::vector<std::string> folders;
+  StringSet<> known;
+  for (const std::vector<std::string> &own : sources)
+    for (StringRef source : own)
+      if (StringRef folder = sys::path::parent_path(source); known.insert(folder).second)
+        folders.push_back(folder.str());
+  return folders;
 }
 
 bool CompilationDatabase::lists(StringRef path) const {

@@ -93,10 +93,13 @@ static SmallVector<StringRef> inUsualSpelling(ArrayRef<StringRef> words) {
       {"--include", "-include"}, {"--imacros", "-imacros"},   {"--language", "-x"},
       {"--std", "--std="},       {"--sysroot", "--sysroot="}, {"--include-directory-after", "-idirafter"}};
   SmallVector<StringRef> usual, passedOn;
+  bool isForPreprocessor = false;
   for (StringRef word : words) {
     auto [name, value] = word.split('=');
     const auto *known = find_if(LongNames, [name = name](const auto &one) { return one.first == name; });
-    if (word.consume_front("-Wp,"))
+    if (std::exchange(isForPreprocessor, word == "-Xpreprocessor"))
+      passedOn.push_back(word);
+    else if (word.consume_front("-Wp,"))
       word.split(passedOn, ',');
     else if (known != std::end(LongNames) && !value.empty())
       usual.append({known->second, value});

@@ -41,6 +41,18 @@ std::vector<TranslationUnit> FileChoice::completed(std::vector<TranslationUnit> 
   return units;
 }
 
+/// A library finds the headers beside its sources without a flag, but its test does not. These private headers come
+/// behind those of `-I`, and only for names in quotes.
+static void addSourceFolders(TranslationUnit &unit, const CompilationDatabase &database) {
+  std::vector<std::string> folders;
+  for (StringRef flag : unit.flags)
+    if (flag.consume_front("-I"))
+      folders.push_back(flag.str());
+  append_range(folders, database.sourceFolders());
+  for (const std::string &folder : folders)
+    unit.flags.push_back("-iquote" + folder);
+}
+
 void FileChoice::addNamedFile(const std::string &file, std::vector<TranslationUnit> &units) {
   TranslationUnit unit = complete(database.unitFor(file));
   bool isPart = unit.path != file;
@@ -53,10 +65,9 @@ void FileChoice::addNamedFile(const std::string &file, std::vector<TranslationUn
     StringRef nearest = database.nearestTo(file).path;
     ofNamedFiles += formatv("; '{0}' has no command, and gets the flags of {1}", file, quotedPath(nearest));
     noteDoubt(nearest);
-    if (!database.isUniform())
-      doubts.push_back(formatv("the macros and headers of '{0}' are a guess, since it has no command and the other "
-                               "files differ in their flags or folders; add it to the build",
-                               file));
+    doubts.push_back(
+        formatv("the macros and headers of '{0}' are a guess, since it has no command; add it to the build", file));
+    addSourceFolders(unit, database);
   }
   if (!isPart || none_of(units, [&](const TranslationUnit &other) { return other.path == unit.path; }))
     units.push_back(std::move(unit));

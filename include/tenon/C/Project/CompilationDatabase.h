@@ -27,10 +27,10 @@ public:
   /// The unit that has this file, or else the nearest one in its language.
   const TranslationUnit &nearestTo(llvm::StringRef path) const;
   /// An included source gets the whole unit, whose parts may share macros and static names. Any other file without a
-  /// command gets the flags of the nearest one, and the folders of headers of all.
+  /// command gets the flags of the nearest one, and the `-I` of all.
   TranslationUnit unitFor(llvm::StringRef path) const;
-  /// Whether all files lie in one folder and have the same flags, so that there is no choice for a further one.
-  bool isUniform() const;
+  /// The folders of all sources, in the order of the commands.
+  std::vector<std::string> sourceFolders() const;
   /// The files whose text seems to define a name. The first call reads all files, in linear time.
   std::vector<TranslationUnit> definersOf(llvm::StringRef name);
   /// The files whose text has the name anywhere. Each call reads all files.
