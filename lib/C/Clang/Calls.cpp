@@ -65,8 +65,37 @@ void FunctionTranslator::takeResult(CallBase &call, Operand result) {
     define(&call, writer.convert(result, typeOf(&call)));
 }
 
+static std::string describeMismatch(StringRef symbol) {
+  return "a call of `" + demangledName(symbol) + "` with the wrong types";
+}
+
+/// Whether a call and a definition differ at most in numbers and pointers, which the machine compares. It cannot tell
+/// how structs, vectors and variadic arguments would be mixed up.
+static bool differsOnlyInScalars(const CallBase &call, const llvm::Function &callee) {
+  auto areAlike = [](llvm::Type *one, llvm::Type *other) {
+    auto isScalar = [](llvm::Type *type) { return type->isIntOrPtrTy() || type->isFloatingPointTy(); };
+    return one == other || (isScalar(one) && isScalar(other));
+  };
+  const DataLayout &layout = callee.getParent()->getDataLayout();
+  auto passingOf = [&](AttributeSet attributes) {
+    llvm::Type *copied = attributes.getByValType();
+    return std::pair(copied ? layout.getTypeAllocSize(copied).getFixedValue() : 0,
+                     attributes.hasAttribute(Attribute::StructRet));
+  };
+  llvm::FunctionType *type = call.getFunctionType();
+  if ((callee.isVarArg() || type->getNumParams() < call.arg_size()) && type != callee.getFunctionType())
+    return false;
+  for (unsigned i = 0; i < std::min<size_t>(type->getNumParams(), callee.arg_size()); ++i)
+    if (!areAlike(type->getParamType(i), callee.getArg(i)->getType()) ||
+        passingOf(call.getAttributes().getParamAttrs(i)) != passingOf(callee.getAttributes().getParamAttrs(i)))
+      return false;
+  return call.use_empty() || areAlike(call.getType(), callee.getReturnType());
+}
+
 /// The callee is null for a call through a pointer. The machine judges a call whose type is not that of its callee.
 void FunctionTranslator::callDefinition(CallBase &call, llvm::Function *callee) {
+  if (callee && !differsOnlyInScalars(call, *callee))
+    writer.cutOff(describeMismatch(callee->getName()));
   bool isDirect = callee && callee->getFunctionType() == call.getFunctionType();
   Parts result = partsOf(call.getType());
   bytecode::Instruction made{.code = isDirect ? Code::Call : Code::CallThrough,
@@ -166,10 +195,19 @@ static bool callsProgramBack(CallBase &call, StringRef symbol, const ProgramTran
          !StringRef(demangledName(call.getArgOperand(1)->getName())).starts_with("std::");
 }
 
+/// Floating numbers travel in other registers than integers, so a wrong prototype loses them.
+static bool agreesOnFloats(const CallBase &call, ArrayRef<Operand> arguments, const LibraryLinker::Callee &model) {
+  for (auto [argument, parameter] : zip(arguments, model.parameters))
+    if (argument.type.isFloat != parameter.isFloat)
+      return false;
+  return call.use_empty() || !model.result || model.result->isFloat == call.getType()->isFloatingPointTy();
+}
+
 void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
   if (callVerifier(call, demangledName(symbol)))
     return;
-  if (Parts result = partsOf(call.getType()); result.size() == 1 && result.front().type.isFloat) {
+  bool hasOneType = all_of(call.args(), [&](const Use &argument) { return argument->getType() == call.getType(); });
+  if (Parts result = partsOf(call.getType()); result.size() == 1 && result.front().type.isFloat && hasOneType) {
     ScalarType type = result.front().type;
     Registers operands;
     for (Operand argument : argumentsOf(call, 0, call.arg_size()))
@@ -201,7 +239,10 @@ void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
     return callFormatted(call, external.function, external.stream.has_value());
   if (!external.table.empty())
     arguments.insert(arguments.begin(), operandOf(whole.linkage.definitionOf(external.table)));
-  Operand result = writer.callLibrary(external.function, arguments, !call.use_empty());
+  LibraryLinker::Callee model = *whole.library.function(external.function, !call.use_empty());
+  if (!agreesOnFloats(call, arguments, model))
+    return writer.cutOff(describeMismatch(symbol));
+  Operand result = writer.call(model, arguments, !call.use_empty());
   addHandler(call);
   takeResult(call, result);
   if (external.throws)

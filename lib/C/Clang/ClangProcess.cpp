@@ -51,6 +51,10 @@ static constexpr const char *BitcodeFlags[] = {
     // Clang would replace the calls of these, although the program may define them, or they may read too far.
     "-fno-builtin-memset", "-fno-builtin-memcpy", "-fno-builtin-memmove", "-fno-builtin-memcmp", "-fno-builtin-memchr",
     "-fno-builtin-bcmp",
+    // Clang would know the results of these without their header, but GCC cuts them to an `int`.
+    "-fno-builtin-strtok", "-fno-builtin-strerror", "-fno-builtin-strtod", "-fno-builtin-strtof",
+    "-fno-builtin-strtold", "-fno-builtin-strtol", "-fno-builtin-strtoll", "-fno-builtin-strtoul",
+    "-fno-builtin-strtoull",
     // Tenon prints the line below a message itself.
     "-fno-caret-diagnostics", "-fno-color-diagnostics"};
 

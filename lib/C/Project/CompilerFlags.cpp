@@ -93,11 +93,11 @@ static SmallVector<StringRef> inUsualSpelling(ArrayRef<StringRef> words) {
       {"--include", "-include"}, {"--imacros", "-imacros"},   {"--language", "-x"},
       {"--std", "--std="},       {"--sysroot", "--sysroot="}, {"--include-directory-after", "-idirafter"}};
   SmallVector<StringRef> usual, passedOn;
-  bool isForPreprocessor = false;
+  bool isPassedOn = false;
   for (StringRef word : words) {
     auto [name, value] = word.split('=');
     const auto *known = find_if(LongNames, [name = name](const auto &one) { return one.first == name; });
-    if (std::exchange(isForPreprocessor, word == "-Xpreprocessor"))
+    if (std::exchange(isPassedOn, word == "-Xpreprocessor" || word == "-Xclang"))
       passedOn.push_back(word);
     else if (word.consume_front("-Wp,"))
       word.split(passedOn, ',');

@@ -147,6 +147,13 @@ StmtId CElaborator::arbitrary(VarId id, StmtKind kind) {
   return made;
 }
 
+/// Whether two arrays differ in a length that both know, be it that of their rows.
+static bool hasOtherLength(const Program &program, TypeId a, TypeId b) {
+  const ObjectType &x = program.types[a], &y = program.types[b];
+  return x.kind == TypeKind::Array && y.kind == TypeKind::Array &&
+         ((x.length && y.length && x.length != y.length) || hasOtherLength(program, x.element, y.element));
+}
+
 void CElaborator::declareGlobal(const ast::CDeclaration &declaration, const ast::CDeclarator &item) {
   Symbol symbol;
   symbol.range = item.name.source.range;
@@ -164,8 +171,8 @@ void CElaborator::declareGlobal(const ast::CDeclaration &declaration, const ast:
     int64_t cells = program.types[type].cells, cellsBefore = program.types[before].cells;
     bool isSame = isCompatible(before, type) &&
                   program.variables[symbol.id].type.isSigned == valueType(program.innermost(type)).isSigned;
-    llvm::StringRef clash = !isSame                                        ? "is declared with another type"
-                            : cells && cellsBefore && cells != cellsBefore ? "is declared with another size"
+    llvm::StringRef clash = !isSame                                 ? "is declared with another type"
+                            : hasOtherLength(program, before, type) ? "is declared with another size"
                             : item.initial && !program.variables[symbol.id].initial.empty() ? "has two initial values"
                                                                                             : "";
     if (!clash.empty()) {
@@ -394,6 +401,7 @@ void CElaborator::defineFunction(uint32_t number) {
 
 void CElaborator::declareAll(const ast::CFile &source) {
   statics.emplace_back();
+  standardHeaders.push_back(source.headers);
   for (const ast::CExternal &item : source.items) {
     if (item.function)
       declareFunction(*item.function);
@@ -1424,11 +1432,10 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
   if (!isProvided(expr->name)) {
     llvm::SaveAndRestore isFixed(inClaim, inClaim || isClaimName(expr->name));
     uint32_t callee = symbol->id;
-    ExprId made = functionCall(expr, callee);
-    return made != None && agreesWithDefinition(expr, callables[callee]) ? made : None;
+    return asDeclared(expr, functionCall(expr, callee), callee);
   }
   if (std::optional<ExprId> made = libraryCall(expr))
-    return *made;
+    return asDeclaredOfLibrary(expr, *made);
   if (llvm::StringRef what = refusedLibrary(expr->name, /*mayOwnName=*/symbol && !program.hasThreads); !what.empty()) {
     diagnostics.error(ErrorCause::OutsideSubset, expr->mark.range,
                       what + " outside the subset of C: `" + expr->name + "`");

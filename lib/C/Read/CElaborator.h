@@ -223,8 +223,12 @@ private:
   bool isProvided(llvm::StringRef name);
   // What a compiler knows of a callee (CPrototypes.cpp).
   const ast::CFunction *visiblePrototype(const Callable &callee) const;
-  /// Reports a call that a compiler would make with other types than those of the definition.
-  bool agreesWithDefinition(const ast::CExpr *call, const Callable &callee);
+  bool passesArguments(const ast::CExpr *call, const Callable &callee, const ast::CFunction *visible);
+  TypeId declaredResult(const ast::CFunction *visible);
+  /// These take a call that has been made for the definition. They give it the result that a compiler would expect, or
+  /// report that the types do not agree.
+  ExprId asDeclared(const ast::CExpr *call, ExprId made, uint32_t callee);
+  ExprId asDeclaredOfLibrary(const ast::CExpr *call, ExprId made);
   // Calls of the library (CLibraryCalls.cpp).
   /// `wanted` is the type that the result is to point to. Nullopt: the library has no such function.
   std::optional<ExprId> libraryCall(const ast::CExpr *expr, TypeId wanted = None);
@@ -324,7 +328,8 @@ private:
   llvm::StringSet<> undeclared; ///< Reported once in a function.
   size_t file = 0;
   size_t prototypeCount = 0;
-  uint32_t caller = seq::None; ///< The callable at work.
+  std::vector<llvm::StringSet<>> standardHeaders; ///< Those that each file includes.
+  uint32_t caller = seq::None;                    ///< The callable at work.
   seq::FunctionId function = seq::None;
   seq::UnitId unit = seq::None;
   unsigned loopDepth = 0;

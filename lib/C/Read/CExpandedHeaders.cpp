@@ -82,8 +82,9 @@ void dropExpandedHeaders(std::vector<CToken *> &tokens, StringSet<> &headers) {
   if (!unused.contains("pthread_t"))
     return;
   headers.insert("pthread.h");
-  if (unused.contains("sem_t"))
-    headers.insert("semaphore.h");
+  for (auto [name, header] : {std::pair("sem_t", "semaphore.h"), {"atof", "stdlib.h"}, {"strtok", "string.h"}})
+    if (unused.contains(name))
+      headers.insert(header);
   while (!pending.empty()) {
     TopLevelItem *item = pending.back();
     pending.pop_back();

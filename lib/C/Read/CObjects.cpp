@@ -618,7 +618,7 @@ ExprId CElaborator::coerce(ExprId id, ScalarType type, const ast::CExpr *expr, b
 ExprId CElaborator::valueAs(const ast::CExpr *expr, ScalarType type, bool isCast) {
   if (expr->kind == Kind::Call && type.isPointer() && isProvided(expr->name))
     if (std::optional<ExprId> made = libraryCall(expr, type.pointee))
-      return coerce(*made, type, expr, isCast);
+      return coerce(asDeclaredOfLibrary(expr, *made), type, expr, isCast);
   return coerce(value(expr), type, expr, isCast);
 }
 

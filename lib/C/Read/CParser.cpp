@@ -173,6 +173,7 @@ ast::CFile parseC(const llvm::SourceMgr &sources, unsigned bufferId, const CSurr
   }
   CTokenBuffer tokens(text, surroundings, context, diagnostics);
   file.hasThreads = tokens.hasThreads();
+  file.headers = tokens.standardHeaders();
   file.startsThreads = tokens.startsThreads();
   file.hasSyntaxErrors = tokens.hasErrors() || nestsTooDeep(tokens, diagnostics);
   if (!file.hasSyntaxErrors)

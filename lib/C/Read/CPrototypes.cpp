@@ -7,6 +7,8 @@
 
 #include "CElaborator.h"
 
+#include "llvm/ADT/StringSwitch.h"
+#include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
@@ -15,9 +17,24 @@ namespace tenon::seq {
 
 /// The type with which a value is passed if there is no prototype.
 static ScalarType promotionOf(ScalarType type) {
-  return type.isFloat                               ? ScalarType::floating()
-         : type.width < ScalarType::integer().width ? ScalarType::integer()
-                                                    : type;
+  ScalarType least = type.isFloat ? ScalarType::floating() : ScalarType::integer();
+  return type.width < least.width ? least : type;
+}
+
+/// The header of a function of the library whose result is no `int`, unless GCC knows its type by itself.
+static StringRef neededHeaderOf(StringRef name) {
+  return StringSwitch<StringRef>(name)
+      .Cases("atof", "atol", "atoll", "strtod", "strtof", "strtold", "stdlib.h")
+      .Cases("strtol", "strtoll", "strtoul", "strtoull", "stdlib.h")
+      .Cases("strtok", "strerror", "string.h")
+      .Default("");
+}
+
+/// A file without any standard header is written for Tenon, and has the whole library as it has `assert`. The empty
+/// name stands for the macros of the compiler.
+static bool seesHeader(const StringSet<> &included, StringRef header) {
+  return all_of(included.keys(), [](StringRef name) { return name.empty(); }) || included.contains(header) ||
+         (header == "string.h" && included.contains("memory.h"));
 }
 
 /// The result has parameters if any visible declaration has. It is null if there is none.
@@ -26,51 +43,105 @@ const ast::CFunction *CElaborator::visiblePrototype(const Callable &callee) cons
   auto definition = find_if(own, [](const Prototype &one) { return one.declaration.body; });
   const ast::CFunction *visible = nullptr;
   for (const Prototype &one : callee.prototypes)
-    if (one.file == file && one.position <= definition->position && !(visible && visible->hasParameters))
+    if (one.file == file && one.position <= definition->position &&
+        !(visible && visible->hasParameters && !visible->isOldStyle))
       visible = &one.declaration;
   return visible;
 }
 
-bool CElaborator::agreesWithDefinition(const ast::CExpr *call, const Callable &callee) {
-  if (isLibrary || caller == None || callee.prototypes.empty())
-    return true;
-  const ast::CFunction *visible = visiblePrototype(callee);
-  if (visible && (visible->body || visible->isBad))
-    return true;
-  auto report = [&](const Twine &what) {
-    diagnostics.error(call->mark.range, "`" + call->name + "` " + what)
+bool CElaborator::passesArguments(const ast::CExpr *call, const Callable &callee, const ast::CFunction *visible) {
+  bool hasPrototype = visible && visible->hasParameters && !visible->isOldStyle;
+  for (auto [position, wanted] : enumerate(callee.parameters)) {
+    TypeId given = None;
+    if (!hasPrototype) {
+      given = typeOf(call->operands[position]);
+    } else if (position < visible->parameters.size()) {
+      SaveAndRestore ownScope(scopes, std::vector<Scope>(1));
+      given = parameterType(visible->parameters[position].type, nullptr);
+    }
+    if (given == None)
+      return false;
+    // GCC lets a prototype before a definition of the old style keep the narrow types.
+    bool isPromoted = callee.declaration.isOldStyle && !(hasPrototype && callee.file == file && given == wanted);
+    ScalarType taken = isPromoted ? promotionOf(valueType(wanted)) : valueType(wanted);
+    bool agrees = valueType(given).isStruct || taken.isStruct ? isCompatible(given, wanted)
+                  : hasPrototype                              ? valueType(given).isLike(taken)
+                                                              : promotionOf(valueType(given)).arrivesAs(taken);
+    if (agrees)
+      continue;
+    std::string problem =
+        hasPrototype ? formatv("is declared with a parameter of type `{0}`, but defined with `{1}`", spell(given),
+                               spell(typeFor(taken)))
+                     : formatv("has no prototype before this call, so a compiler does not convert `{0}` to `{1}`",
+                               spell(given), spell(wanted));
+    diagnostics.error(call->mark.range, "`" + call->name + "` " + problem)
         .note(callee.declaration.name.source.range, "it is defined here");
     return false;
-  };
-  auto passedAs = [&](TypeId parameter) {
-    return callee.declaration.isOldStyle ? promotionOf(valueType(parameter)) : valueType(parameter);
-  };
-  if (visible && visible->hasParameters) {
-    SaveAndRestore ownScope(scopes, std::vector<Scope>(1));
-    for (auto [formal, wanted] : zip(visible->parameters, callee.parameters)) {
-      TypeId given = parameterType(formal.type, nullptr);
-      if (given == None)
-        return false;
-      bool isStruct = is(given, ObjectType::Kind::Struct) || is(wanted, ObjectType::Kind::Struct);
-      if (isStruct ? !isCompatible(given, wanted) : !passedAs(given).isLike(passedAs(wanted)))
-        return report("is declared with a parameter of type `" + spell(given) + "`, but defined with `" +
-                      spell(wanted) + "`");
-    }
-    return true;
-  }
-  bool givesStruct = is(callee.result, ObjectType::Kind::Struct);
-  if (!visible &&
-      (givesStruct || (!discarded.contains(call) && !valueType(callee.result).isLike(ScalarType::integer()))))
-    return report("is not declared before this call, so a compiler takes its result for an `int`");
-  for (auto [argument, wanted] : zip(call->operands, callee.parameters)) {
-    TypeId type = typeOf(argument);
-    if (type == None)
-      return false;
-    if (!promotionOf(valueType(type)).arrivesAs(passedAs(wanted)))
-      return report("has no prototype before this call, so a compiler does not convert `" + spell(type) + "` to `" +
-                    spell(wanted) + "`");
   }
   return true;
+}
+
+TypeId CElaborator::declaredResult(const ast::CFunction *visible) {
+  SaveAndRestore ownScope(scopes, std::vector<Scope>(1));
+  return visible ? resolve(visible->result) : typeFor(ScalarType::integer());
+}
+
+static std::string describeOtherResult(const ast::CExpr *call, bool isDeclared, StringRef expected, StringRef real) {
+  return formatv("`{0}` gives `{1}`, but {2} `{3}`", call->name, real,
+                 isDeclared ? "is declared with" : "is not declared before this call, so a compiler takes that for",
+                 expected);
+}
+
+ExprId CElaborator::asDeclared(const ast::CExpr *call, ExprId made, uint32_t number) {
+  if (made == None || isLibrary || caller == None || callables[number].prototypes.empty())
+    return made;
+  const Callable &callee = callables[number];
+  const ast::CFunction *visible = visiblePrototype(callee);
+  if (visible && ((visible->body && !visible->isOldStyle) || visible->isBad))
+    return made;
+  if (!passesArguments(call, callee, visible))
+    return None;
+  TypeId declared = visible && visible->body ? callee.result : declaredResult(visible);
+  if (declared == None || declared == callee.result)
+    return declared == None ? None : made;
+  ScalarType real = node(made).type, expected = valueType(declared);
+  if (real.isStruct || expected.isStruct ? isCompatible(declared, callee.result) : discarded.contains(call))
+    return made;
+  if (!real.isStruct && !expected.isStruct && real.isPointer() == expected.isPointer() && real.arrivesAs(expected))
+    return coerce(made, expected, call, /*isCast=*/true);
+  diagnostics.error(call->mark.range, describeOtherResult(call, visible, spell(declared), spell(callee.result)))
+      .note(callee.declaration.name.source.range, "it is defined here");
+  return None;
+}
+
+/// The library's own text has simpler types than the headers, so only the kinds of number are compared.
+ExprId CElaborator::asDeclaredOfLibrary(const ast::CExpr *call, ExprId made) {
+  if (made == None || isLibrary || caller == None)
+    return made;
+  Symbol *symbol = find(call->name);
+  const ast::CFunction *visible = symbol ? visiblePrototype(callables[symbol->id]) : nullptr;
+  StringRef header = neededHeaderOf(call->name);
+  bool lacksHeader = !header.empty() && !seesHeader(standardHeaders[file], header);
+  if (visible ? visible->isBad : !lacksHeader)
+    return made;
+  if (visible && visible->hasParameters && visible->parameters.size() == node(made).operands.size())
+    for (auto [formal, argument] : zip(visible->parameters, node(made).operands))
+      if ((formal.type.kind == ast::CType::Kind::Floating) != node(argument).type.isFloat) {
+        error(call, "`" + call->name + "` is declared with other parameters than it has in the library");
+        return None;
+      }
+  TypeId declared = discarded.contains(call) ? None : declaredResult(visible);
+  if (!is(declared, ObjectType::Kind::Scalar))
+    return made;
+  ScalarType real = node(made).type, expected = valueType(declared);
+  bool isCut = expected.width < real.width;
+  if (real.isFloat == expected.isFloat && !(isCut && (real.isFloat || real.isPointer())))
+    return isCut ? convert(made, expected) : made;
+  Diagnostic &message =
+      diagnostics.error(call->mark.range, describeOtherResult(call, visible, spell(declared), spell(typeFor(real))));
+  if (!visible)
+    message.note("include <" + header + ">");
+  return None;
 }
 
 } // namespace tenon::seq

@@ -11,7 +11,6 @@ namespace tenon {
 
 CTokenBuffer::CTokenBuffer(llvm::StringRef text, const CSurroundings &surroundings, ast::AstContext &context,
                            DiagnosticEngine &diagnostics) {
-  llvm::StringSet<> headers;
   isIncomplete = !preprocess(text, surroundings, context, diagnostics, storage, headers);
   for (CToken &token : storage)
     tokens.push_back(&token);

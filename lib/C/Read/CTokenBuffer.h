@@ -50,10 +50,12 @@ public:
   bool hasErrors() const { return isIncomplete; } ///< Tokens were left out.
 
   bool hasThreads() const { return usesThreads; }
+  const llvm::StringSet<> &standardHeaders() const { return headers; }
   bool startsThreads() const;
 
 private:
   bool isIncomplete = false, usesThreads = false;
+  llvm::StringSet<> headers;
 };
 
 } // namespace tenon

@@ -14,6 +14,8 @@
 #include "tenon/Front/Syntax/Ast.h"
 #include "tenon/Support/Diagnostics.h"
 
+#include "llvm/ADT/StringSet.h"
+
 #include <functional>
 #include <map>
 #include <string>
@@ -191,6 +193,7 @@ struct CFile {
   bool hasSyntaxErrors = false; ///< Parts of it are missing here.
   bool hasThreads = false;      ///< It includes a header of threads or atomics, or uses their words.
   bool startsThreads = false;   ///< It names a function that starts one.
+  llvm::StringSet<> headers;    ///< The standard ones that it includes.
   std::vector<CExternal> items;
 };
 

@@ -97,7 +97,7 @@ struct ScalarType {
   bool arrivesAs(ScalarType parameter) const {
     if (isFloat || parameter.isFloat || parameter.width == 1)
       return width == parameter.width && isFloat == parameter.isFloat;
-    return parameter.width <= std::max(width, integer().width);
+    return parameter.width <= width;
   }
   bool isTruth() const { return width == 0; }
   unsigned bytes() const { return (width + 7U) / 8; }
