@@ -8,6 +8,8 @@
 #include "llvm/Config/llvm-config.h"
 #include "llvm/Support/Process.h"
 #include "llvm/Support/Program.h"
+#include "llvm/TargetParser/Host.h"
+#include "llvm/TargetParser/Triple.h"
 
 using namespace llvm;
 
@@ -69,6 +71,11 @@ Expected<PreprocessedText> preprocessWithClang(const TranslationUnit &unit, Stri
       return bitcode::ClangProcess(clang, budget).preprocess(unit, text);
     }
   return problem("Clang is not installed");
+}
+
+bool isThisMachine(StringRef triple) {
+  Triple target(Triple::normalize(triple)), own(sys::getProcessTriple());
+  return target.getArch() == own.getArch() && target.getOS() == own.getOS() && !target.isX32();
 }
 
 } // namespace tenon::seq

@@ -14,8 +14,6 @@
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/JSON.h"
 #include "llvm/Support/Path.h"
-#include "llvm/TargetParser/Host.h"
-#include "llvm/TargetParser/Triple.h"
 
 using namespace llvm;
 
@@ -47,11 +45,6 @@ static bool hidesFlags(StringRef word) {
   bool setsEnvironment = !word.starts_with("-") && word.contains("PATH=");
   return word.starts_with("@") || word.starts_with("#") || is_contained({"&&", "||", ";"}, word) || setsEnvironment ||
          (word.find_first_of("$`") != StringRef::npos && !word.starts_with("-Wl,"));
-}
-
-static bool isThisMachine(StringRef name) {
-  Triple target(Triple::normalize(name)), own(sys::getProcessTriple());
-  return target.getArch() == own.getArch() && target.getOS() == own.getOS() && !target.isX32();
 }
 
 /// Whether a program is GCC or Clang for this machine, as `x86_64-linux-gnu-g++-12` may be.

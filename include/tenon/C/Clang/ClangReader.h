@@ -30,6 +30,9 @@ struct ClangInstallation {
 /// error says what to install.
 llvm::Expected<ClangInstallation> findClang();
 
+/// Whether a target such as `x86_64-linux-gnu` has the processor, the system and the sizes of types that Tenon runs on.
+bool isThisMachine(llvm::StringRef triple);
+
 /// The words of a compiler's command as Clang takes them. They are `arguments` if these are given, and else the parts
 /// of `line`. A word `@file` stands for the words in that file, whose path is relative to `folder`.
 llvm::Expected<std::vector<std::string>> wordsOfCommand(const std::optional<std::vector<std::string>> &arguments,

@@ -12,6 +12,10 @@ Expected<ClangInstallation> findClang() {
   return problem("only the installed Tenon can start Clang");
 }
 
+bool isThisMachine(StringRef) {
+  return false;
+}
+
 Expected<std::vector<std::string>> wordsOfCommand(const std::optional<std::vector<std::string>> &, StringRef,
                                                   StringRef) {
   return findClang().takeError();
