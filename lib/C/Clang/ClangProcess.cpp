@@ -54,7 +54,7 @@ static constexpr const char *BitcodeFlags[] = {
     // Clang would know the results of these without their header, but GCC cuts them to an `int`.
     "-fno-builtin-strtok", "-fno-builtin-strerror", "-fno-builtin-strtod", "-fno-builtin-strtof",
     "-fno-builtin-strtold", "-fno-builtin-strtol", "-fno-builtin-strtoll", "-fno-builtin-strtoul",
-    "-fno-builtin-strtoull",
+    "-fno-builtin-strtoull", "-fno-builtin-memalign", "-fno-builtin-aligned_alloc",
     // Tenon prints the line below a message itself.
     "-fno-caret-diagnostics", "-fno-color-diagnostics"};
 
@@ -227,11 +227,10 @@ static std::vector<std::string> prerequisitesOf(StringRef rule) {
 
 /// Whether the flags define what a signed overflow gives.
 static bool wrapsAround(const TranslationUnit &unit) {
-  auto isOn = [&](StringRef on, StringRef off) {
-    auto last = find_if(reverse(unit.flags), [&](StringRef flag) { return flag == on || flag == off; });
-    return last != unit.flags.rend() && *last == on;
-  };
-  return isOn("-fwrapv", "-fno-wrapv") || isOn("-fno-strict-overflow", "-fstrict-overflow");
+  auto last = find_if(reverse(unit.flags), [](StringRef flag) {
+    return is_contained({"-fwrapv", "-fno-wrapv", "-fno-strict-overflow", "-fstrict-overflow"}, flag);
+  });
+  return last != unit.flags.rend() && (*last == "-fwrapv" || *last == "-fno-strict-overflow");
 }
 
 Expected<Compilation> ClangProcess::compile(const TranslationUnit &unit,

@@ -413,6 +413,7 @@ CFunction CAstBuilder::function(const Specifiers &specs, const Shape &shape, llv
   result.name = shape.name;
   result.result = shape.type;
   result.isStatic = specs.isStatic;
+  result.isInBlock = !functionName.empty();
   result.isBad = shape.type.kind == CType::Kind::Bad;
   std::vector<CDeclarator> formals = parameters(shape.function);
   result.hasParameters = !shape.function->params.empty();

@@ -169,10 +169,10 @@ void CElaborator::declareGlobal(const ast::CDeclaration &declaration, const ast:
     symbol.id = known->second.id;
     TypeId before = whole(symbol.id).type;
     int64_t cells = program.types[type].cells, cellsBefore = program.types[before].cells;
-    bool isSame = isCompatible(before, type) &&
-                  program.variables[symbol.id].type.isSigned == valueType(program.innermost(type)).isSigned;
-    llvm::StringRef clash = !isSame                                 ? "is declared with another type"
-                            : hasOtherLength(program, before, type) ? "is declared with another size"
+    bool isSame =
+        isSameInAllFiles(before, type) && program.variables[symbol.id].isThreadLocal == declaration.isThreadLocal;
+    llvm::StringRef clash = hasOtherLength(program, before, type) ? "is declared with another size"
+                            : !isSame                             ? "is declared with another type"
                             : item.initial && !program.variables[symbol.id].initial.empty() ? "has two initial values"
                                                                                             : "";
     if (!clash.empty()) {
@@ -185,9 +185,9 @@ void CElaborator::declareGlobal(const ast::CDeclaration &declaration, const ast:
   } else {
     symbol.kind = Symbol::Kind::Variable;
     symbol.id = addVariable(type, item.name);
+    program.variables[symbol.id].isThreadLocal = declaration.isThreadLocal;
     bind(scope, item.name, symbol);
   }
-  program.variables[symbol.id].isThreadLocal |= declaration.isThreadLocal;
   isDefinedGlobal[symbol.id] |= !declaration.isExtern || item.initial;
   initializeStatic(symbol.id, item.initial);
   if (outer.get() == None && !isLibrary)
@@ -890,7 +890,7 @@ void CElaborator::declareLocal(const ast::CDeclaration &declaration, const ast::
   if (declaration.isExtern) {
     // Another name for what is outside.
     Scope &outside = linkedScope(item.name.name);
-    if (!outside.contains(item.name.name))
+    if (!isLibrary || !outside.contains(item.name.name))
       declareGlobal(declaration, item);
     if (symbol = outside[item.name.name]; scopes.back().lookup(item.name.name).range.Start != symbol.range.Start)
       bind(scopes.back(), item.name, symbol);

@@ -221,8 +221,10 @@ private:
   ExprId inputCall(const ast::CExpr *expr, seq::ScalarType type);
   ExprId functionCall(const ast::CExpr *expr, uint32_t callable);
   bool isProvided(llvm::StringRef name);
-  // What a compiler knows of a callee (CPrototypes.cpp).
-  const ast::CFunction *visiblePrototype(const Callable &callee) const;
+  // What a compiler knows of other files and of later code (CPrototypes.cpp).
+  /// Whether one type may stand for the other in all code. It is stricter than isCompatible().
+  bool isSameInAllFiles(TypeId a, TypeId b) const;
+  const ast::CFunction *visiblePrototype(const Callable &callee, const ast::CExpr *call) const;
   bool passesArguments(const ast::CExpr *call, const Callable &callee, const ast::CFunction *visible);
   TypeId declaredResult(const ast::CFunction *visible);
   /// These take a call that has been made for the definition. They give it the result that a compiler would expect, or

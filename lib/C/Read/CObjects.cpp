@@ -114,8 +114,9 @@ void CElaborator::checkAssertion(const ast::CAssertion &assertion) {
 /// Types are defined where they stand, because their lengths and constants depend on the names in scope there.
 void CElaborator::defineTypes(const ast::CDeclaration &declaration, std::vector<StmtId> *items) {
   checkAssertion(declaration.assertion);
-  // A base such as `typeof(int[n])` has to be constant, since each declarator resolves it again.
-  if (declaration.base.isDefinition || (declaration.base.inner && !declaration.base.alias))
+  // A base such as `typeof(int[n])` has to be constant if several declarators would evaluate it.
+  bool isShared = declaration.items.size() + declaration.typedefs.size() > 1;
+  if (declaration.base.isDefinition || (isShared && declaration.base.inner && !declaration.base.alias))
     resolve(declaration.base);
   for (const ast::CType *type : declaration.typedefs) {
     TypeId resolved = resolve(*type, items);
@@ -136,7 +137,8 @@ TypeId CElaborator::resolve(const ast::CType &type, std::vector<StmtId> *items) 
 static bool mayHaveEffect(const ast::CExpr *expr) {
   using enum ast::CExpr::Kind;
   return !expr ||
-         !llvm::is_contained({Integer, Name, Element, Member, Unary, Binary, Address, Dereference}, expr->kind) ||
+         !llvm::is_contained({Integer, Name, Element, Member, Unary, Binary, Conditional, Cast, Address, Dereference},
+                             expr->kind) ||
          llvm::any_of(expr->operands, mayHaveEffect);
 }
 

@@ -11,6 +11,8 @@
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/SaveAndRestore.h"
 
+#include <set>
+
 using namespace llvm;
 
 namespace tenon::seq {
@@ -27,6 +29,7 @@ static StringRef neededHeaderOf(StringRef name) {
       .Cases("atof", "atol", "atoll", "strtod", "strtof", "strtold", "stdlib.h")
       .Cases("strtol", "strtoll", "strtoul", "strtoull", "stdlib.h")
       .Cases("strtok", "strerror", "string.h")
+      .Case("difftime", "time.h")
       .Default("");
 }
 
@@ -34,17 +37,43 @@ static StringRef neededHeaderOf(StringRef name) {
 /// name stands for the macros of the compiler.
 static bool seesHeader(const StringSet<> &included, StringRef header) {
   return all_of(included.keys(), [](StringRef name) { return name.empty(); }) || included.contains(header) ||
-         (header == "string.h" && included.contains("memory.h"));
+         (header == "string.h" && included.contains("memory.h")) ||
+         (header == "time.h" && (included.contains("pthread.h") || included.contains("threads.h")));
+}
+
+bool CElaborator::isSameInAllFiles(TypeId a, TypeId b) const {
+  // Structs may point to each other.
+  std::set<std::pair<TypeId, TypeId>> compared;
+  for (SmallVector<std::pair<TypeId, TypeId>> pairs{{a, b}}; !pairs.empty();) {
+    auto [one, other] = pairs.pop_back_val();
+    if (one == other || !compared.emplace(one, other).second)
+      continue;
+    const ObjectType &x = program.types[one], &y = program.types[other];
+    if (x.kind != y.kind || x.isAtomic != y.isAtomic || (x.length && y.length && x.length != y.length) ||
+        !x.scalar.isLike(y.scalar) || x.scalar.isSigned != y.scalar.isSigned ||
+        (x.kind == ObjectType::Kind::Struct && !isCompatible(one, other)))
+      return false;
+    pairs.emplace_back(x.element, y.element);
+    pairs.emplace_back(x.scalar.pointee, y.scalar.pointee);
+    for (auto [left, right] : zip(x.members, y.members))
+      pairs.emplace_back(left.type, right.type);
+  }
+  return true;
 }
 
 /// The result has parameters if any visible declaration has. It is null if there is none.
-const ast::CFunction *CElaborator::visiblePrototype(const Callable &callee) const {
+const ast::CFunction *CElaborator::visiblePrototype(const Callable &callee, const ast::CExpr *call) const {
   const std::vector<Prototype> &own = callables[caller].prototypes;
   auto definition = find_if(own, [](const Prototype &one) { return one.declaration.body; });
+  auto isVisible = [&](const Prototype &one) {
+    const char *place = one.declaration.range.Start.getPointer();
+    bool isInScope = !one.declaration.isInBlock || (definition->declaration.range.Start.getPointer() <= place &&
+                                                    place <= call->source.range.Start.getPointer());
+    return one.file == file && one.position <= definition->position && isInScope;
+  };
   const ast::CFunction *visible = nullptr;
-  for (const Prototype &one : callee.prototypes)
-    if (one.file == file && one.position <= definition->position &&
-        !(visible && visible->hasParameters && !visible->isOldStyle))
+  for (const Prototype &one : make_filter_range(callee.prototypes, isVisible))
+    if (!visible || !visible->hasParameters || visible->isOldStyle)
       visible = &one.declaration;
   return visible;
 }
@@ -64,7 +93,7 @@ bool CElaborator::passesArguments(const ast::CExpr *call, const Callable &callee
     // GCC lets a prototype before a definition of the old style keep the narrow types.
     bool isPromoted = callee.declaration.isOldStyle && !(hasPrototype && callee.file == file && given == wanted);
     ScalarType taken = isPromoted ? promotionOf(valueType(wanted)) : valueType(wanted);
-    bool agrees = valueType(given).isStruct || taken.isStruct ? isCompatible(given, wanted)
+    bool agrees = valueType(given).isStruct || taken.isStruct ? isSameInAllFiles(given, wanted)
                   : hasPrototype                              ? valueType(given).isLike(taken)
                                                               : promotionOf(valueType(given)).arrivesAs(taken);
     if (agrees)
@@ -96,7 +125,7 @@ ExprId CElaborator::asDeclared(const ast::CExpr *call, ExprId made, uint32_t num
   if (made == None || isLibrary || caller == None || callables[number].prototypes.empty())
     return made;
   const Callable &callee = callables[number];
-  const ast::CFunction *visible = visiblePrototype(callee);
+  const ast::CFunction *visible = visiblePrototype(callee, call);
   if (visible && ((visible->body && !visible->isOldStyle) || visible->isBad))
     return made;
   if (!passesArguments(call, callee, visible))
@@ -105,7 +134,7 @@ ExprId CElaborator::asDeclared(const ast::CExpr *call, ExprId made, uint32_t num
   if (declared == None || declared == callee.result)
     return declared == None ? None : made;
   ScalarType real = node(made).type, expected = valueType(declared);
-  if (real.isStruct || expected.isStruct ? isCompatible(declared, callee.result) : discarded.contains(call))
+  if (real.isStruct || expected.isStruct ? isSameInAllFiles(declared, callee.result) : discarded.contains(call))
     return made;
   if (!real.isStruct && !expected.isStruct && real.isPointer() == expected.isPointer() && real.arrivesAs(expected))
     return coerce(made, expected, call, /*isCast=*/true);
@@ -119,17 +148,23 @@ ExprId CElaborator::asDeclaredOfLibrary(const ast::CExpr *call, ExprId made) {
   if (made == None || isLibrary || caller == None)
     return made;
   Symbol *symbol = find(call->name);
-  const ast::CFunction *visible = symbol ? visiblePrototype(callables[symbol->id]) : nullptr;
+  const ast::CFunction *visible = symbol ? visiblePrototype(callables[symbol->id], call) : nullptr;
   StringRef header = neededHeaderOf(call->name);
   bool lacksHeader = !header.empty() && !seesHeader(standardHeaders[file], header);
   if (visible ? visible->isBad : !lacksHeader)
     return made;
-  if (visible && visible->hasParameters && visible->parameters.size() == node(made).operands.size())
-    for (auto [formal, argument] : zip(visible->parameters, node(made).operands))
-      if ((formal.type.kind == ast::CType::Kind::Floating) != node(argument).type.isFloat) {
-        error(call, "`" + call->name + "` is declared with other parameters than it has in the library");
-        return None;
-      }
+  SmallVector<bool> passesFloat;
+  if (visible && visible->hasParameters)
+    for (const ast::CDeclarator &formal : visible->parameters)
+      passesFloat.push_back(formal.type.kind == ast::CType::Kind::Floating);
+  else if (visible)
+    for (const ast::CExpr *argument : call->operands)
+      passesFloat.push_back(valueType(typeOf(argument)).isFloat);
+  auto takesFloat = map_range(node(made).operands, [&](ExprId argument) { return node(argument).type.isFloat; });
+  if (passesFloat.size() == node(made).operands.size() && !equal(passesFloat, takesFloat)) {
+    error(call, "`" + call->name + "` is declared with other parameters than it has in the library");
+    return None;
+  }
   TypeId declared = discarded.contains(call) ? None : declaredResult(visible);
   if (!is(declared, ObjectType::Kind::Scalar))
     return made;

@@ -167,6 +167,7 @@ struct CFunction {
   llvm::ArrayRef<CDeclarator> parameters;
   const CStmt *body = nullptr; ///< Null: a prototype
   bool hasParameters = false;  ///< `()` says nothing about them.
+  bool isInBlock = false;      ///< It is declared within a function.
   bool isOldStyle = false; ///< Its parameters are declared behind the parentheses, and are passed with promoted types.
   bool isStatic = false;   ///< Other files do not know it.
   bool isBad = false;      ///< It was reported as outside the subset, so its uses are not reported again.
