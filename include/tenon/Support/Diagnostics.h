@@ -31,6 +31,7 @@ enum class Severity { Error, Warning, Remark, Note };
 enum class ErrorCause {
   Other,
   OutsideSubset, ///< The analysis of a C program has met a construct that Tenon does not support.
+  WrongCall,     ///< A call in a C program has other types than its callee, so that compilers differ on what it does.
   NoEntry,       ///< A C program has neither `main` nor a single other function to start with.
 };
 

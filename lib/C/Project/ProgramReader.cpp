@@ -208,7 +208,9 @@ const Program *ProgramReader::retry(ArrayRef<std::string> files, const Budget &b
   std::vector<Diagnostic> errors = own.reported();
   erase_if(errors, [](const Diagnostic &one) { return one.severity != Severity::Error; });
   const Diagnostic &first = errors.front();
-  if (options.reader == Reader::BuiltIn || options.isMath || first.cause == ErrorCause::NoEntry ||
+  // Clang mends some of the calls that GCC gets wrong, and would hide the fault.
+  bool hasOnlyWrongCalls = all_of(errors, [](const Diagnostic &one) { return one.cause == ErrorCause::WrongCall; });
+  if (options.reader == Reader::BuiltIn || options.isMath || first.cause == ErrorCause::NoEntry || hasOnlyWrongCalls ||
       !first.range.isValid())
     return nullptr;
   Expected<ClangInstallation> clang = clangFor(files);

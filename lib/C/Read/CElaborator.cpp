@@ -1330,7 +1330,7 @@ ExprId CElaborator::conditional(const ast::CExpr *expr) {
 }
 
 ExprId CElaborator::sizeOf(const ast::CExpr *expr) {
-  TypeId type = expr->operands.empty() ? resolve(expr->type) : typeOf(expr->operands[0]);
+  TypeId type = expr->operands.empty() ? resolve(expr->type) : typeOfOperand(expr->operands[0]);
   if (!hasSize(type, expr->source.range))
     return None;
   ScalarType sizeType{64, false};

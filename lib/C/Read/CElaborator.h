@@ -97,6 +97,7 @@ private:
   void defineTypes(const ast::CDeclaration &declaration, std::vector<StmtId> *items);
   void checkAssertion(const ast::CAssertion &assertion);
   TypeId typeOf(const ast::CExpr *expr);
+  TypeId typeOfOperand(const ast::CExpr *expr);
   ScalarType valueType(TypeId type) const;
   bool is(TypeId type, ObjectType::Kind kind) const { return type != None && program.types[type].kind == kind; }
   bool isCompatible(TypeId a, TypeId b) const;

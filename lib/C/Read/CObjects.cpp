@@ -152,8 +152,13 @@ static bool hasVariableLength(const Program &program, TypeId id) {
 }
 
 /// C evaluates the operand of `sizeof` and `typeof` if its type has a variable length.
-static constexpr const char *EvaluatedOperand =
-    "an operand of `sizeof` or `typeof` that has a variable length and may have effects is outside the subset of C";
+TypeId CElaborator::typeOfOperand(const ast::CExpr *expr) {
+  TypeId type = typeOf(expr);
+  if (hasVariableLength(program, type) && mayHaveEffect(expr))
+    refuse(expr, "an operand of `sizeof` or `typeof` that has a variable length and may have effects is outside the "
+                 "subset of C");
+  return type;
+}
 
 TypeId CElaborator::resolvePlain(const ast::CType &type, std::vector<StmtId> *items) {
   if (auto known = aliases.find(type.alias); type.inner && known != aliases.end())
@@ -169,12 +174,8 @@ TypeId CElaborator::resolvePlain(const ast::CType &type, std::vector<StmtId> *it
     return intern({});
   case ast::CType::Kind::Struct:
     return isLibrary ? instance.element : structFor(type.record);
-  case ast::CType::Kind::Typeof: {
-    TypeId named = typeOf(type.size);
-    if (hasVariableLength(program, named) && mayHaveEffect(type.size))
-      refuse(type.size, EvaluatedOperand);
-    return named;
-  }
+  case ast::CType::Kind::Typeof:
+    return typeOfOperand(type.size);
   case ast::CType::Kind::Function:
     return functionType(resolve(*type.inner));
   case ast::CType::Kind::Array:
@@ -259,14 +260,10 @@ TypeId CElaborator::parameterType(const ast::CType &type, std::vector<StmtId> *i
 TypeId CElaborator::typeOf(const ast::CExpr *expr) {
   Trial trial(program);
   Symbol *symbol = expr->kind == Kind::Name ? find(expr->name) : nullptr;
-  if (!isPlace(expr) || (symbol && symbol->kind != Symbol::Kind::Variable)) {
-    ExprId id = value(expr);
-    return id == None ? None : typeFor(node(id).type);
-  }
-  TypeId type = place(expr).value_or(Place()).type;
-  if (is(type, TypeKind::Array) && hasVariableLength(program, type) && mayHaveEffect(expr))
-    refuse(expr, EvaluatedOperand);
-  return type;
+  if (isPlace(expr) && (!symbol || symbol->kind == Symbol::Kind::Variable))
+    return place(expr).value_or(Place()).type;
+  ExprId id = value(expr);
+  return id == None ? None : typeFor(node(id).type);
 }
 
 ScalarType CElaborator::valueType(TypeId type) const {

@@ -96,14 +96,17 @@ bool CElaborator::passesArguments(const ast::CExpr *call, const Callable &callee
     bool agrees = valueType(given).isStruct || taken.isStruct ? isSameInAllFiles(given, wanted)
                   : hasPrototype                              ? valueType(given).isLike(taken)
                                                               : promotionOf(valueType(given)).arrivesAs(taken);
-    if (agrees)
+    // A compiler fills the whole register with a small constant, as with 0 for a pointer.
+    bool isSmall = !hasPrototype && call->operands[position]->kind == Kind::Integer && !taken.isFloat &&
+                   !taken.isStruct && call->operands[position]->value <= (taken.width == 1 ? 1 : INT32_MAX);
+    if (agrees || isSmall)
       continue;
     std::string problem =
         hasPrototype ? formatv("is declared with a parameter of type `{0}`, but defined with `{1}`", spell(given),
                                spell(typeFor(taken)))
                      : formatv("has no prototype before this call, so a compiler does not convert `{0}` to `{1}`",
                                spell(given), spell(wanted));
-    diagnostics.error(call->mark.range, "`" + call->name + "` " + problem)
+    diagnostics.error(ErrorCause::WrongCall, call->mark.range, "`" + call->name + "` " + problem)
         .note(callee.declaration.name.source.range, "it is defined here");
     return false;
   }
@@ -138,12 +141,14 @@ ExprId CElaborator::asDeclared(const ast::CExpr *call, ExprId made, uint32_t num
     return made;
   if (!real.isStruct && !expected.isStruct && real.isPointer() == expected.isPointer() && real.arrivesAs(expected))
     return coerce(made, expected, call, /*isCast=*/true);
-  diagnostics.error(call->mark.range, describeOtherResult(call, visible, spell(declared), spell(callee.result)))
+  diagnostics
+      .error(ErrorCause::WrongCall, call->mark.range,
+             describeOtherResult(call, visible, spell(declared), spell(callee.result)))
       .note(callee.declaration.name.source.range, "it is defined here");
   return None;
 }
 
-/// The library's own text has simpler types than the headers, so only the kinds of number are compared.
+/// The library's own text has simpler types than the headers, so only floating numbers and cut results are compared.
 ExprId CElaborator::asDeclaredOfLibrary(const ast::CExpr *call, ExprId made) {
   if (made == None || isLibrary || caller == None)
     return made;
@@ -153,16 +158,19 @@ ExprId CElaborator::asDeclaredOfLibrary(const ast::CExpr *call, ExprId made) {
   bool lacksHeader = !header.empty() && !seesHeader(standardHeaders[file], header);
   if (visible ? visible->isBad : !lacksHeader)
     return made;
-  SmallVector<bool> passesFloat;
+  // The width of a floating number, or else 0.
+  SmallVector<unsigned> passed;
+  auto floatWidthOf = [](ScalarType type) { return type.isFloat ? type.width : 0U; };
   if (visible && visible->hasParameters)
     for (const ast::CDeclarator &formal : visible->parameters)
-      passesFloat.push_back(formal.type.kind == ast::CType::Kind::Floating);
-  else if (visible)
+      passed.push_back(formal.type.kind == ast::CType::Kind::Floating ? formal.type.width : 0);
+  else
     for (const ast::CExpr *argument : call->operands)
-      passesFloat.push_back(valueType(typeOf(argument)).isFloat);
-  auto takesFloat = map_range(node(made).operands, [&](ExprId argument) { return node(argument).type.isFloat; });
-  if (passesFloat.size() == node(made).operands.size() && !equal(passesFloat, takesFloat)) {
-    error(call, "`" + call->name + "` is declared with other parameters than it has in the library");
+      passed.push_back(floatWidthOf(promotionOf(valueType(typeOf(argument)))));
+  auto taken = map_range(node(made).operands, [&](ExprId argument) { return floatWidthOf(node(argument).type); });
+  if (passed.size() == node(made).operands.size() && !equal(passed, taken)) {
+    diagnostics.error(ErrorCause::WrongCall, call->mark.range,
+                      "`" + call->name + "` gets other types here than it takes in the library; include its header");
     return None;
   }
   TypeId declared = discarded.contains(call) ? None : declaredResult(visible);
@@ -170,10 +178,10 @@ ExprId CElaborator::asDeclaredOfLibrary(const ast::CExpr *call, ExprId made) {
     return made;
   ScalarType real = node(made).type, expected = valueType(declared);
   bool isCut = expected.width < real.width;
-  if (real.isFloat == expected.isFloat && !(isCut && (real.isFloat || real.isPointer())))
+  if (floatWidthOf(real) == floatWidthOf(expected) && !(isCut && real.isPointer()))
     return isCut ? convert(made, expected) : made;
-  Diagnostic &message =
-      diagnostics.error(call->mark.range, describeOtherResult(call, visible, spell(declared), spell(typeFor(real))));
+  Diagnostic &message = diagnostics.error(ErrorCause::WrongCall, call->mark.range,
+                                          describeOtherResult(call, visible, spell(declared), spell(typeFor(real))));
   if (!visible)
     message.note("include <" + header + ">");
   return None;
