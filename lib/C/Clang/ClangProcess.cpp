@@ -65,12 +65,21 @@ static std::string withDraftName(StringRef flag) {
   return flag.drop_back().str() + (flag.contains("++") ? "b" : "x");
 }
 
+/// From C++14 on, `delete` also passes the size of the object.
+static bool hasSizedDelete(const TranslationUnit &unit) {
+  auto standard = find_if(reverse(unit.flags), [](StringRef flag) { return flag.ltrim('-').starts_with("std="); });
+  return standard == unit.flags.rend() || !is_contained({"98", "03", "0x", "11"}, StringRef(*standard).take_back(2));
+}
+
 Expected<ClangProcess::Ending> ClangProcess::runOn(const TranslationUnit &unit, std::vector<std::string> arguments) {
   if (Error error = makeFolder())
     return error;
   append_range(arguments, std::array{"-w", "-D__NO_CTYPE"});
   if (unit.isCxx()) {
     append_range(arguments, std::array{"-xc++", "-std=gnu++17"});
+    // GCC does this by default, but Clang only from version 19 on.
+    if (hasSizedDelete(unit))
+      arguments.emplace_back("-fsized-deallocation");
   } else {
     // GCC 12 and Clang 14 only warn of these.
     append_range(arguments, std::array{"-xc", "-fcommon", "-Wno-error=implicit-function-declaration",

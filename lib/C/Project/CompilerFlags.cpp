@@ -101,6 +101,8 @@ static SmallVector<StringRef> inUsualSpelling(ArrayRef<StringRef> words) {
       passedOn.push_back(word);
     else if (word.consume_front("-Wp,"))
       word.split(passedOn, ',');
+    else if (word == "-ftrapv") // Tenon reports an overflow anyway, unless an earlier flag has defined it.
+      usual.push_back("-fno-wrapv");
     else if (known != std::end(LongNames) && !value.empty())
       usual.append({known->second, value});
     else if (word != "-Xpreprocessor" && word != "-Xclang")
@@ -141,7 +143,7 @@ bool needsClang(StringRef flag) {
   // The first standard has other scopes, and no comments that begin with two slashes.
   if (flag = flag.ltrim('-'); flag.consume_front("std="))
     return is_contained({"c89", "c90", "gnu89", "gnu90", "iso9899:1990", "iso9899:199409"}, flag);
-  return flag != "pthread";
+  return flag != "pthread" && flag != "fno-wrapv";
 }
 
 } // namespace tenon::seq
