@@ -203,9 +203,24 @@ static bool agreesOnFloats(const CallBase &call, ArrayRef<Operand> arguments, co
   return call.use_empty() || !model.result || model.result->isFloat == call.getType()->isFloatingPointTy();
 }
 
+/// The library's sized `delete` only calls the plain one. The result is null unless the program has replaced that.
+static llvm::Function *replacedPlainDelete(StringRef symbol, ProgramTranslator &whole) {
+  if (symbol != "_ZdlPvm" && symbol != "_ZdaPvm")
+    return nullptr;
+  auto *plain = dyn_cast_or_null<llvm::Function>(whole.linkage.definitionOf(symbol.drop_back()));
+  return plain && !plain->isDeclaration() && plain->arg_size() == 1 ? plain : nullptr;
+}
+
 void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
   if (callVerifier(call, demangledName(symbol)))
     return;
+  if (llvm::Function *plain = call.arg_empty() ? nullptr : replacedPlainDelete(symbol, whole)) {
+    writer.produce({.code = Code::Call,
+                    .isDiscarded = true,
+                    .from = {registerOf(call.getArgOperand(0))},
+                    .constant = whole.functionFor(plain)});
+    return addHandler(call);
+  }
   bool hasOneType = all_of(call.args(), [&](const Use &argument) { return argument->getType() == call.getType(); });
   if (Parts result = partsOf(call.getType()); result.size() == 1 && result.front().type.isFloat && hasOneType) {
     ScalarType type = result.front().type;

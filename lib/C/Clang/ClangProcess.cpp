@@ -67,14 +67,17 @@ static std::string withDraftName(StringRef flag) {
 
 /// From C++14 on, `delete` also passes the size of the object.
 static bool hasSizedDelete(const TranslationUnit &unit) {
-  auto standard = find_if(reverse(unit.flags), [](StringRef flag) { return flag.ltrim('-').starts_with("std="); });
-  return standard == unit.flags.rend() || !is_contained({"98", "03", "0x", "11"}, StringRef(*standard).take_back(2));
+  auto standard = find_if(reverse(unit.flags),
+                          [](StringRef flag) { return flag.ltrim('-').starts_with("std=") || flag == "-ansi"; });
+  return standard == unit.flags.rend() ||
+         (*standard != "-ansi" && !is_contained({"98", "03", "0x", "11"}, StringRef(*standard).take_back(2)));
 }
 
 Expected<ClangProcess::Ending> ClangProcess::runOn(const TranslationUnit &unit, std::vector<std::string> arguments) {
   if (Error error = makeFolder())
     return error;
-  append_range(arguments, std::array{"-w", "-D__NO_CTYPE"});
+  // Clang leaves out an atomic access with an invalid order, which GCC performs.
+  append_range(arguments, std::array{"-Wno-everything", "-Werror=atomic-memory-ordering", "-D__NO_CTYPE"});
   if (unit.isCxx()) {
     append_range(arguments, std::array{"-xc++", "-std=gnu++17"});
     // GCC does this by default, but Clang only from version 19 on.
