@@ -97,7 +97,7 @@ bool CElaborator::passesArguments(const ast::CExpr *call, const Callable &callee
                   : hasPrototype                              ? valueType(given).isLike(taken)
                                                               : promotionOf(valueType(given)).arrivesAs(taken);
     // A compiler fills the whole register with a small constant, as with 0 for a pointer.
-    bool isSmall = !hasPrototype && call->operands[position]->kind == Kind::Integer && !taken.isFloat &&
+    bool isSmall = !hasPrototype && call->operands[position]->kind == ast::CExpr::Kind::Integer && !taken.isFloat &&
                    !taken.isStruct && call->operands[position]->value <= (taken.width == 1 ? 1 : INT32_MAX);
     if (agrees || isSmall)
       continue;
@@ -164,9 +164,10 @@ ExprId CElaborator::asDeclaredOfLibrary(const ast::CExpr *call, ExprId made) {
   if (visible && visible->hasParameters)
     for (const ast::CDeclarator &formal : visible->parameters)
       passed.push_back(formal.type.kind == ast::CType::Kind::Floating ? formal.type.width : 0);
-  else
+  else if (call->operands.size() == node(made).operands.size()) // A stream is dropped, and has no type here.
     for (const ast::CExpr *argument : call->operands)
-      passed.push_back(floatWidthOf(promotionOf(valueType(typeOf(argument)))));
+      if (TypeId type = typeOf(argument); type != None)
+        passed.push_back(floatWidthOf(promotionOf(valueType(type))));
   auto taken = map_range(node(made).operands, [&](ExprId argument) { return floatWidthOf(node(argument).type); });
   if (passed.size() == node(made).operands.size() && !equal(passed, taken)) {
     diagnostics.error(ErrorCause::WrongCall, call->mark.range,
