@@ -2,6 +2,7 @@
 
 #include "ClangProcess.h"
 
+#include "tenon/C/Read/NeededHeaders.h"
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -51,26 +52,19 @@ static constexpr const char *BitcodeFlags[] = {
     // Clang would replace the calls of these, although the program may define them, or they may read too far.
     "-fno-builtin-memset", "-fno-builtin-memcpy", "-fno-builtin-memmove", "-fno-builtin-memcmp", "-fno-builtin-memchr",
     "-fno-builtin-bcmp",
-    // Clang would know the results of these without their header, but GCC cuts them to an `int`.
-    "-fno-builtin-strtok", "-fno-builtin-strerror", "-fno-builtin-strtod", "-fno-builtin-strtof",
-    "-fno-builtin-strtold", "-fno-builtin-strtol", "-fno-builtin-strtoll", "-fno-builtin-strtoul",
-    "-fno-builtin-strtoull", "-fno-builtin-memalign", "-fno-builtin-aligned_alloc",
     // Tenon prints the line below a message itself.
     "-fno-caret-diagnostics", "-fno-color-diagnostics"};
 
 /// Older versions of Clang know the standards of 2023 only by the names of their drafts, which all versions accept.
 static std::string withDraftName(StringRef flag) {
-  if (!flag.ltrim('-').starts_with("std=") || !flag.ends_with("23"))
+  if (!standardNamedBy(flag).ends_with("23"))
     return flag.str();
   return flag.drop_back().str() + (flag.contains("++") ? "b" : "x");
 }
 
 /// From C++14 on, `delete` also passes the size of the object.
 static bool hasSizedDelete(const TranslationUnit &unit) {
-  auto standard = find_if(reverse(unit.flags),
-                          [](StringRef flag) { return flag.ltrim('-').starts_with("std=") || flag == "-ansi"; });
-  return standard == unit.flags.rend() ||
-         (*standard != "-ansi" && !is_contained({"98", "03", "0x", "11"}, StringRef(*standard).take_back(2)));
+  return !is_contained({"98", "03", "0x", "11"}, unit.standard().take_back(2));
 }
 
 Expected<ClangProcess::Ending> ClangProcess::runOn(const TranslationUnit &unit, std::vector<std::string> arguments) {
@@ -252,6 +246,9 @@ Expected<Compilation> ClangProcess::compile(const TranslationUnit &unit,
   std::string rule = pathOf(".rule");
   (void)sys::fs::remove(rule);
   std::vector<std::string> arguments(std::begin(BitcodeFlags), std::end(BitcodeFlags));
+  // Clang would know the results of these without their header.
+  for (const NeededHeader &needed : NeededHeaders)
+    arguments.push_back(("-fno-builtin-" + needed.function).str());
   append_range(arguments, std::array<std::string, 4>{"-MMD", "-MTunit", "-MF" + rule, "-isystem" + folder.str().str()});
   if (Error error = addReplacements(texts, arguments))
     return error;

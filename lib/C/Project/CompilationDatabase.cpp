@@ -211,7 +211,7 @@ TranslationUnit CompilationDatabase::unitFor(StringRef path) const {
     return nearest;
   TranslationUnit unit{path.str()};
   copy_if(nearest.flags, std::back_inserter(unit.flags), [&](StringRef flag) {
-    return nearest.isCxx() == isCxxFile(path) || (!flag.contains("-std=") && !flag.starts_with("-x"));
+    return nearest.isCxx() == isCxxFile(path) || (standardNamedBy(flag).empty() && !flag.starts_with("-x"));
   });
   StringSet<> known;
   for (const TranslationUnit &other : units)
@@ -266,11 +266,23 @@ std::vector<TranslationUnit> CompilationDatabase::mentionsOf(StringRef name) con
   });
 }
 
-std::vector<TranslationUnit> CompilationDatabase::companionsOf(ArrayRef<std::string> headers) const {
-  StringSet<> stems;
+static bool seemsToDefine(StringRef path, StringRef name) {
+  auto text = readInput(path);
+  return text && (*text)->getBuffer().contains(name) && is_contained(namesDefinedIn((*text)->getBuffer()), name);
+}
+
+std::vector<TranslationUnit> CompilationDatabase::companionsOf(ArrayRef<std::string> headers, StringRef name) {
+  StringSet<> stems, known;
   for (StringRef header : headers)
     stems.insert(sys::path::stem(header));
-  return unitsWithSource([&](StringRef source) { return stems.contains(sys::path::stem(source)); });
+  std::vector<TranslationUnit> found =
+      unitsWithSource([&](StringRef source) { return stems.contains(sys::path::stem(source)); });
+  // A library of one header has its definitions there, and some source turns them on.
+  if (definersOf(name).empty())
+    for (StringRef header : headers)
+      if (known.insert(header).second && seemsToDefine(header, name))
+        append_range(found, mentionsOf(sys::path::filename(header)));
+  return found;
 }
 
 } // namespace tenon::seq

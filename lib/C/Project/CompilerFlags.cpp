@@ -2,6 +2,8 @@
 
 #include "tenon/C/Project/CompilerFlags.h"
 
+#include "tenon/C/Clang/TranslationUnit.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
 #include "llvm/Support/FileSystem.h"
@@ -141,9 +143,9 @@ std::vector<std::string> meaningfulFlags(ArrayRef<StringRef> given, StringRef fo
 
 bool needsClang(StringRef flag) {
   // The first standard has other scopes, and no comments that begin with two slashes.
-  if (flag = flag.ltrim('-'); flag.consume_front("std="))
-    return is_contained({"c89", "c90", "gnu89", "gnu90", "iso9899:1990", "iso9899:199409"}, flag);
-  return flag != "pthread" && flag != "fno-wrapv";
+  if (StringRef standard = standardNamedBy(flag); !standard.empty())
+    return is_contained({"c89", "c90", "gnu89", "gnu90", "iso9899:1990", "iso9899:199409"}, standard);
+  return flag != "-pthread" && flag != "-fno-wrapv";
 }
 
 } // namespace tenon::seq

@@ -79,7 +79,9 @@ void FileChoice::serve(ClangRequest &request) {
   request.definersOf = [this](StringRef name, bool allMentions) {
     return completed(allMentions ? database.mentionsOf(name) : database.definersOf(name));
   };
-  request.companionsOf = [this](ArrayRef<std::string> headers) { return completed(database.companionsOf(headers)); };
+  request.companionsOf = [this](ArrayRef<std::string> headers, StringRef name) {
+    return completed(database.companionsOf(headers, name));
+  };
   request.onCandidate = [this](StringRef path) { noteDoubt(path); };
   request.onAddition = [this](StringRef path) {
     added.push_back(quotedPath(path));

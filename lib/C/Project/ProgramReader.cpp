@@ -55,8 +55,7 @@ TranslationUnit ProgramReader::withOwnFlags(TranslationUnit unit) const {
   unit.flags.emplace_back("-UNDEBUG");
   copy_if(options.flags, std::back_inserter(unit.flags), std::not_fn(namesFolder));
   bool isCxx = unit.isCxx();
-  erase_if(unit.flags,
-           [&](StringRef flag) { return flag.ltrim('-').starts_with("std=") && flag.contains("++") != isCxx; });
+  erase_if(unit.flags, [&](StringRef flag) { return !standardNamedBy(flag).empty() && flag.contains("++") != isCxx; });
   return unit;
 }
 
@@ -126,9 +125,8 @@ Expected<const MacroName *> ProgramReader::findDecisiveMacro(ArrayRef<std::strin
 
 /// Under a strict standard the headers do not declare `strdup`, so that a compiler cuts its result to an `int`. The
 /// built-in library has no other function that C lacks and that returns a pointer.
-static std::optional<MacroName> findHiddenDeclaration(const Program &program, ArrayRef<std::string> flags) {
-  auto standard = find_if(reverse(flags), [](StringRef flag) { return flag.ltrim('-').starts_with("std="); });
-  if (standard == flags.rend() || StringRef(*standard).contains("gnu"))
+static std::optional<MacroName> findHiddenDeclaration(const Program &program, const TranslationUnit &unit) {
+  if (unit.standard().empty() || unit.standard().starts_with("gnu"))
     return std::nullopt;
   for (const Expr &expr : program.exprs)
     if (expr.op == Op::Call && program.functions[expr.callee].isLibrary &&
@@ -142,7 +140,7 @@ const Program *ProgramReader::mindMacros(ArrayRef<std::string> files, const Budg
   const Program &own = frontend.program();
   const MacroName *macro = nullptr;
   std::string failure = toString(findDecisiveMacro(files, budget).moveInto(macro));
-  std::optional<MacroName> strictness = findHiddenDeclaration(own, options.flags);
+  std::optional<MacroName> strictness = findHiddenDeclaration(own, withOwnFlags({files.front()}));
   if (!macro && failure.empty() && !strictness)
     return &own;
   if (budget.exceeded() != Budget::Limit::None)

@@ -7,7 +7,8 @@
 
 #include "CElaborator.h"
 
-#include "llvm/ADT/StringSwitch.h"
+#include "tenon/C/Read/NeededHeaders.h"
+
 #include "llvm/Support/FormatVariadic.h"
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -21,16 +22,6 @@ namespace tenon::seq {
 static ScalarType promotionOf(ScalarType type) {
   ScalarType least = type.isFloat ? ScalarType::floating() : ScalarType::integer();
   return type.width < least.width ? least : type;
-}
-
-/// The header of a function of the library whose result is no `int`, unless GCC knows its type by itself.
-static StringRef neededHeaderOf(StringRef name) {
-  return StringSwitch<StringRef>(name)
-      .Cases("atof", "atol", "atoll", "strtod", "strtof", "strtold", "stdlib.h")
-      .Cases("strtol", "strtoll", "strtoul", "strtoull", "stdlib.h")
-      .Cases("strtok", "strerror", "string.h")
-      .Case("difftime", "time.h")
-      .Default("");
 }
 
 /// A file without any standard header is written for Tenon, and has the whole library as it has `assert`. The empty
@@ -154,8 +145,8 @@ ExprId CElaborator::asDeclaredOfLibrary(const ast::CExpr *call, ExprId made) {
     return made;
   Symbol *symbol = find(call->name);
   const ast::CFunction *visible = symbol ? visiblePrototype(callables[symbol->id], call) : nullptr;
-  StringRef header = neededHeaderOf(call->name);
-  bool lacksHeader = !header.empty() && !seesHeader(standardHeaders[file], header);
+  const NeededHeader *needed = std::ranges::find(NeededHeaders, StringRef(call->name), &NeededHeader::function);
+  bool lacksHeader = needed != std::end(NeededHeaders) && !seesHeader(standardHeaders[file], needed->header);
   if (visible ? visible->isBad : !lacksHeader)
     return made;
   // The width of a floating number, or else 0.
@@ -184,7 +175,7 @@ ExprId CElaborator::asDeclaredOfLibrary(const ast::CExpr *call, ExprId made) {
   Diagnostic &message = diagnostics.error(ErrorCause::WrongCall, call->mark.range,
                                           describeOtherResult(call, visible, spell(declared), spell(typeFor(real))));
   if (!visible)
-    message.note("include <" + header + ">");
+    message.note("include <" + needed->header + ">");
   return None;
 }
 

@@ -9,10 +9,10 @@
 #ifndef TENON_C_CLANG_CLANGREADER_H
 #define TENON_C_CLANG_CLANGREADER_H
 
+#include "tenon/C/Clang/TranslationUnit.h"
 #include "tenon/C/Read/SequentialProgram.h"
 #include "tenon/Support/Budget.h"
 #include "tenon/Support/Diagnostics.h"
-#include "tenon/Support/InputFormat.h"
 
 #include "llvm/Support/Error.h"
 
@@ -38,18 +38,6 @@ bool isThisMachine(llvm::StringRef triple);
 llvm::Expected<std::vector<std::string>> wordsOfCommand(const std::optional<std::vector<std::string>> &arguments,
                                                         llvm::StringRef line, llvm::StringRef folder);
 
-struct TranslationUnit {
-  std::string path;
-  /// They are passed on as they are, so they have to be among those that C/Project/CompilerFlags.h keeps.
-  std::vector<std::string> flags = {};
-
-  /// The last flag `-x` says so, or else the name of the file.
-  bool isCxx() const {
-    auto last = llvm::find_if(llvm::reverse(flags), [](llvm::StringRef flag) { return flag.starts_with("-x"); });
-    return last == flags.rend() || *last == "-xnone" ? isCxxFile(path) : *last == "-xc++";
-  }
-};
-
 struct ClangRequest {
   std::vector<TranslationUnit> units;
   std::map<std::string, std::string> macros = {}; ///< A `#define` of one of these in the program has no effect.
@@ -59,7 +47,8 @@ struct ClangRequest {
   /// If these are set, they list the files that seem to define an identifier which the program needs, and those that go
   /// with one of its own headers. The file that does define the name is added to the program.
   std::function<std::vector<TranslationUnit>(llvm::StringRef name, bool allMentions)> definersOf = {};
-  std::function<std::vector<TranslationUnit>(llvm::ArrayRef<std::string> headers)> companionsOf = {};
+  std::function<std::vector<TranslationUnit>(llvm::ArrayRef<std::string> headers, llvm::StringRef name)> companionsOf =
+      {};
   /// The files that the user has named. Each has to be a unit or be included by one, and `main` has to be theirs.
   std::vector<std::string> namedFiles = {};
   /// If this is set, it hears of each file that might define a missing name, be it only with other flags.
