@@ -81,8 +81,6 @@ static bool checkProgramRepair(const Options &options) {
     return usageError(Twine(options.reference ? "--reference" : "--exact-output") + " needs --tests with a folder");
   if (options.reference && !isCFile(*options.reference))
     return usageError("--reference takes a C program, a file that ends in .c");
-  if (options.tried && !isCFile(*options.tried))
-    return usageError("--try with such a file is for models; the new version of a C program ends in .c");
   if (options.tried && (options.alternatives || !options.forMutations.empty()))
     return usageError((options.alternatives ? "--alternatives" : options.forMutations) +
                       " is for a search, and --try searches nothing");

@@ -114,6 +114,33 @@ static Error checkNames(const seq::Program &program, StringRef option, ArrayRef<
   return Error::success();
 }
 
+/// The program's own files, in the order in which they were read.
+static std::vector<seq::SourceFile> filesOf(seq::ProgramReader &reader) {
+  if (reader.builtIn())
+    return seq::sourceFilesOf(*reader.builtIn());
+  std::vector<seq::SourceFile> files;
+  const SourceMgr &sources = reader.diagnostics().sourceManager();
+  for (unsigned id = 1; id <= sources.getNumBuffers(); ++id)
+    files.push_back(
+        {sources.getMemoryBuffer(id)->getBufferIdentifier().str(), sources.getMemoryBuffer(id)->getBuffer()});
+  return files;
+}
+
+/// A new source stands for the first file, and a new header for the one of its name.
+static Expected<std::string> findChangedFile(ArrayRef<seq::SourceFile> files, const std::optional<std::string> &tried) {
+  if (!tried || isCFile(*tried))
+    return files.front().name;
+  SetVector<StringRef> names;
+  for (const seq::SourceFile &file : files)
+    if (sys::path::filename(file.name) == sys::path::filename(*tried))
+      names.insert(file.name);
+  if (names.empty())
+    return problem("--try: '" + *tried + "' is neither a source of C or C++ nor named like a header of the program");
+  if (names.size() > 1)
+    return problem("--try: '" + *tried + "' could stand for '" + names[0] + "' or for '" + names[1] + "'");
+  return names.front().str();
+}
+
 static seq::SyncOptions syncOptionsOf(const Session &session, ArrayRef<std::string> testFiles) {
   const Options &options = session.options();
   return {.check = session.programOptions().threads,
@@ -126,12 +153,12 @@ static seq::SyncOptions syncOptionsOf(const Session &session, ArrayRef<std::stri
 }
 
 /// The new text may be right, and meant for another file than the first.
-static ExitCode failToLoadTried(Session &session, seq::ProgramReader &tried) {
+static ExitCode failToLoadTried(Session &session, seq::ProgramReader &tried, StringRef changedFile) {
   const Options &options = session.options();
   if (session.limitOfLoad(tried))
     return session.failToLoad(tried);
-  return session.fail(problem("these errors are in the program with the text of '" + *options.tried +
-                              "' in place of the first file, '" + options.arguments.front() + "'"));
+  return session.fail(problem("these errors are in the program with the text of '" + *options.tried + "' in place of " +
+                              (isCFile(*options.tried) ? "the first file, '" : "'") + changedFile + "'"));
 }
 
 /// A reader that finds this text in the place of a file, so that the text gets the flags and headers of that file.
@@ -142,15 +169,15 @@ static seq::ReaderOptions withTextOfFile(seq::ReaderOptions reading, std::string
   return reading;
 }
 
-/// The reader that `check` would take once this text stands in the first file.
-static seq::ReaderOptions readerOfCheck(const Session &session, const std::string &text) {
+/// The reader that `check` would take once the new text stands in its file.
+static seq::ReaderOptions readerOfCheck(const Session &session, const seq::SyncOptions &judging) {
   seq::ReaderOptions reading = session.readerOptions();
   reading.needsTrees = false;
-  return withTextOfFile(std::move(reading), session.options().arguments.front(), text);
+  return withTextOfFile(std::move(reading), judging.changedFile, judging.tried->str());
 }
 
 /// Judges the versions that Clang reads. `ownRepair` is the new text as the built-in reader has accepted it, if it has.
-static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, ArrayRef<std::string> testFiles,
+static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, const seq::SyncOptions &judging,
                              const MutationReport::Repair *ownRepair = nullptr) {
   const Options &options = session.options();
   seq::ReaderOptions reading = given.options;
@@ -162,16 +189,13 @@ static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, ArrayR
   std::optional<seq::ProgramReader> tried;
   std::optional<seq::TranslatedVersion> version;
   if (options.tried) {
-    ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = readInput(*options.tried);
-    if (!buffer)
-      return session.fail(problem("cannot read '" + *options.tried + "': " + buffer.getError().message()));
-    tried.emplace(withTextOfFile(reading, options.arguments.front(), (*buffer)->getBuffer().str()));
+    tried.emplace(withTextOfFile(reading, judging.changedFile, judging.tried->str()));
     if (!session.load(*tried, options.arguments))
-      return failToLoadTried(session, *tried);
+      return failToLoadTried(session, *tried, judging.changedFile);
     version.emplace(seq::TranslatedVersion{tried->program(), tried->diagnostics().sourceManager()});
   }
-  MutationReport report = seq::judgeTranslated({old.program(), old.diagnostics().sourceManager()}, version,
-                                               syncOptionsOf(session, testFiles), session.budget());
+  MutationReport report =
+      seq::judgeTranslated({old.program(), old.diagnostics().sourceManager()}, version, judging, session.budget());
   report.notes.insert(report.notes.begin(), given.builtIn() ? again.note() : given.note());
   for (MutationReport::Repair &repair : report.repairs) {
     if (ownRepair)
@@ -184,11 +208,11 @@ static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, ArrayR
   }
   // The fix may have removed what the built-in reader refused, and that reader finds some faults that Clang hides.
   if (!ownRepair && !report.repairs.empty() && given.hasTriedBuiltIn()) {
-    seq::ProgramReader checked(readerOfCheck(session, report.repairs.front().source));
+    seq::ProgramReader checked(readerOfCheck(session, judging));
     if (!checked.read(options.arguments, session.budget()))
       return session.failToLoad(checked);
     if (checked.builtIn())
-      seq::confirmRepair(*checked.builtIn(), syncOptionsOf(session, testFiles), session.budget(), report);
+      seq::confirmRepair(*checked.builtIn(), judging, session.budget(), report);
   }
   return writeMutations(session, report);
 }
@@ -202,43 +226,45 @@ static ExitCode repairThreads(Session &session, seq::ProgramReader &reader, Arra
                   " is for repair by mutation; in a program with threads, the synchronization is repaired"));
   const seq::Program &program = reader.program();
   session.outcome().ask(CheckKind::Repair, program.functions[program.entry].name, "", "synchronization");
+  seq::SyncOptions search = syncOptionsOf(session, testFiles);
+  if (Error error = findChangedFile(filesOf(reader), options.tried).moveInto(search.changedFile))
+    return session.fail(std::move(error));
+  std::unique_ptr<MemoryBuffer> text;
+  if (options.tried) {
+    ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = readInput(*options.tried);
+    if (!buffer)
+      return session.fail(problem("cannot read '" + *options.tried + "': " + buffer.getError().message()));
+    text = std::move(*buffer);
+    search.tried = text->getBuffer();
+  }
   if (!reader.builtIn())
-    return judgeByClang(session, reader, testFiles);
-  // The new text is read under its own name first, so that its errors are reported there.
+    return judgeByClang(session, reader, search);
+  // A new source is read under its own name first, so that its errors are reported there.
   seq::ReaderOptions reading = reader.options;
   std::vector<std::string> files = options.arguments;
-  reading.homeFolder = sys::path::has_parent_path(files.front()) ? sys::path::parent_path(files.front()).str() : ".";
-  files.front() = options.tried.value_or("");
+  bool isHeader = options.tried && !isCFile(*options.tried);
+  if (isHeader) {
+    reading = withTextOfFile(reading, search.changedFile, search.tried->str());
+  } else {
+    reading.homeFolder = sys::path::has_parent_path(files.front()) ? sys::path::parent_path(files.front()).str() : ".";
+    files.front() = options.tried.value_or("");
+  }
   seq::ProgramReader tried(reading);
   if (options.tried && !session.load(tried, files))
-    return files.size() > 1 ? failToLoadTried(session, tried) : session.failToLoad(tried);
+    return isHeader || files.size() > 1 ? failToLoadTried(session, tried, search.changedFile)
+                                        : session.failToLoad(tried);
   if (!tried.builtIn())
-    return judgeByClang(session, reader, testFiles);
-  seq::SyncOptions search = syncOptionsOf(session, testFiles);
-  if (options.tried)
-    search.tried = seq::sourceFilesOf(*tried.builtIn()).front().text;
+    return judgeByClang(session, reader, search);
   MutationReport report = seq::repairSynchronization(*reader.builtIn(), search, session.budget());
   if (options.tried && exitCodeOf(report) == ExitCode::Success) {
-    seq::ProgramReader checked(readerOfCheck(session, search.tried->str()));
+    seq::ProgramReader checked(readerOfCheck(session, search));
     bool isRead = checked.read(options.arguments, session.budget());
     if (!isRead && session.limitOfLoad(checked))
       return session.failToLoad(checked);
     if (!isRead || !checked.builtIn())
-      return judgeByClang(session, reader, testFiles, report.repairs.empty() ? nullptr : &report.repairs.front());
+      return judgeByClang(session, reader, search, report.repairs.empty() ? nullptr : &report.repairs.front());
   }
   return writeMutations(session, report);
-}
-
-/// The program's own files, in the order in which they were read.
-static std::vector<seq::SourceFile> filesOf(seq::ProgramReader &reader) {
-  if (reader.builtIn())
-    return seq::sourceFilesOf(*reader.builtIn());
-  std::vector<seq::SourceFile> files;
-  const SourceMgr &sources = reader.diagnostics().sourceManager();
-  for (unsigned id = 1; id <= sources.getNumBuffers(); ++id)
-    files.push_back(
-        {sources.getMemoryBuffer(id)->getBufferIdentifier().str(), sources.getMemoryBuffer(id)->getBuffer()});
-  return files;
 }
 
 /// Mutations need trees. The user is shown what the built-in reader objects to, if it could have read the files at all.

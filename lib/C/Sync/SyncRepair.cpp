@@ -45,15 +45,17 @@ static void searchPatches(const sync::CodeOutline &outline, const ThreadSurvey &
 static void judgeGivenText(StringRef text, const sync::CodeOutline &outline, const ThreadSurvey &survey,
                            const SyncOptions &options, const Budget &budget, MutationReport &report) {
   using Standing = sync::Judgement::Standing;
-  sync::Draft draft{{text.str()}, {"take the given text"}};
-  for (const SourceFile &file : drop_begin(outline.files))
-    draft.texts.push_back(file.text.str());
+  sync::Draft draft{{}, {"take the given text"}};
+  bool isChanged = false;
+  for (const SourceFile &file : outline.files) {
+    draft.texts.emplace_back(file.name == options.changedFile ? text : file.text);
+    isChanged |= draft.texts.back() != file.text;
+  }
   sync::PatchJudge judge(outline, survey, options);
   std::unique_ptr<CFrontend> read = judge.reread(draft);
   sync::Judgement judgement;
-  if (const SourceFile &first = outline.files.front();
-      text != first.text && is_contained(options.testFiles, first.name))
-    judgement.costs = {"the new text changes " + first.name + ", which is a test"};
+  if (isChanged && is_contained(options.testFiles, options.changedFile))
+    judgement.costs = {"the new text changes " + options.changedFile + ", which is a test"};
   else if (!read || !read->program().hasThreads)
     judgement.costs = {"in the place of the old text, the new one is no program with threads"};
   else

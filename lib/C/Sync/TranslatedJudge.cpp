@@ -7,6 +7,7 @@
 #include "tenon/C/Repair/RepairReport.h"
 #include "tenon/C/Run/BoundedChecker.h"
 #include "tenon/Support/Advice.h"
+#include "tenon/Support/Input.h"
 #include "tenon/Support/Stopwatch.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -22,7 +23,14 @@ struct SurveyedVersion {
       : sources(version.sources), survey(surveyThreads(version.program, sources, options, budget)),
         statements(version.program, survey) {}
 
-  const MemoryBuffer &firstFile() const { return *sources.getMemoryBuffer(sources.getMainFileID()); }
+  /// The readers may know one file by different paths. The text is empty if this version does not read that file.
+  StringRef textOfFile(StringRef path) const {
+    for (unsigned id = 1; id <= sources.getNumBuffers(); ++id)
+      if (const MemoryBuffer *file = sources.getMemoryBuffer(id);
+          fileIdentity(file->getBufferIdentifier()) == fileIdentity(path))
+        return file->getBuffer();
+    return "";
+  }
 
   const SourceMgr &sources;
   const ThreadSurvey survey;
@@ -134,10 +142,9 @@ static Judgement judgeVersion(const SurveyedVersion &old, const SurveyedVersion 
                                                     : Standing::Unproved;
   for (const std::string &symptom : describeSymptoms(now.survey, now.sources))
     judgement.addCost("in the new text, " + symptom);
-  StringRef name = old.firstFile().getBufferIdentifier(), before = old.firstFile().getBuffer(),
-            after = now.firstFile().getBuffer();
-  if (before != after && is_contained(options.testFiles, name)) {
-    judgement.addCost("the new text changes " + name.str() + ", which is a test");
+  StringRef before = old.textOfFile(options.changedFile), after = now.textOfFile(options.changedFile);
+  if (before != after && is_contained(options.testFiles, options.changedFile)) {
+    judgement.addCost("the new text changes " + options.changedFile + ", which is a test");
     judgement.standing = Standing::Faulty;
   }
   if (judgement.standing == Standing::Unproved)
@@ -164,7 +171,7 @@ MutationReport judgeTranslated(TranslatedVersion given, std::optional<Translated
   sync::SurveyedVersion old(given, options.check, budget);
   MutationReport report;
   report.isSynchronization = true;
-  report.files = {{old.firstFile().getBufferIdentifier().str(), old.firstFile().getBuffer()}};
+  report.files = {{options.changedFile, old.textOfFile(options.changedFile)}};
   report.system = given.program.functions[given.program.entry].name;
   report.notes = sync::describeSymptoms(old.survey, old.sources);
   if (tried) {
@@ -172,8 +179,8 @@ MutationReport judgeTranslated(TranslatedVersion given, std::optional<Translated
     sync::Judgement judgement = sync::judgeVersion(old, now, options);
     bool isRepaired = judgement.standing == Standing::Repaired;
     if (isRepaired && (!judgement.isTrivial || options.allowsTrivial)) {
-      report.repairs = {
-          sync::describePatch({{now.firstFile().getBuffer().str()}, {"take the given text"}}, judgement, report.files)};
+      report.repairs = {sync::describePatch({{now.textOfFile(options.changedFile).str()}, {"take the given text"}},
+                                            judgement, report.files)};
       report.verdict = Verdict::Holds;
     } else if (judgement.standing == Standing::Unproved) {
       report.summary = join(judgement.costs, "; ");

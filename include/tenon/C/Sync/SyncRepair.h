@@ -23,14 +23,15 @@ struct SyncOptions {
   bool editsHeaders = true;
   bool allowsTrivial = false; ///< If all patches do less, do harm or change the question, the best is taken.
   bool hasTimeLimit = false;  ///< The user has set one, so a search without a result does not give up before it.
-  std::optional<llvm::StringRef> tried = {}; ///< This new text of the first file is judged, and nothing is searched.
+  std::optional<llvm::StringRef> tried = {}; ///< This new text of a file is judged, and nothing is searched.
+  std::string changedFile = {};              ///< The name of that file.
 };
 
 /// The front end must have analyzed a program with threads. The report refers to its texts, and depends on the clock
 /// only through the budget.
 MutationReport repairSynchronization(const CFrontend &frontend, const SyncOptions &options, const Budget &budget);
 
-/// A program that Clang has read, with its own files. The first of these is the one that may change.
+/// A program that Clang has read, with its own files.
 struct TranslatedVersion {
   const Program &program;
   const llvm::SourceMgr &sources;
@@ -38,7 +39,7 @@ struct TranslatedVersion {
 
 /// Says what is wrong with such a program, and judges a new version of it if there is one. No patch is searched, since
 /// that needs the trees of the built-in reader. For the same reason, the versions are compared only by their runs and
-/// by the texts of their statements. `options.tried` is not used.
+/// by the texts of their statements. The versions differ in `options.changedFile`, and `options.tried` is not used.
 MutationReport judgeTranslated(TranslatedVersion old, std::optional<TranslatedVersion> tried,
                                const SyncOptions &options, const Budget &budget);
 
