@@ -28,7 +28,7 @@ public:
 
   /// After a cast, an access that finds no cell here may still be valid.
   bool checksBounds() const {
-    return program.hasPointerCasts || writer.options.checkBounds || writer.options.checkUndefined;
+    return program.hasBytesBesideCells() || writer.options.checkBounds || writer.options.checkUndefined;
   }
 
   Held load(const Value &pointer, ScalarType type);

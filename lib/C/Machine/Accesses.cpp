@@ -96,9 +96,15 @@ Value Machine::member(const Instruction &now) {
   Value pointer = move(now, now.constant);
   if (!pointer.isAddress())
     return pointer;
-  bool isBounded = now.size && pointer.offset() >= 0 && isUInt<Value::BoundBits>(pointer.offset() + now.size);
+  int64_t end = pointer.offset() + now.size;
+  // A block that begins with such a struct, and has another size, has been made for another length of that array.
+  if (now.isOpenEnd && pointer.offset() == now.constant)
+    if (ObjectFacts facts = factsOf(pointer, /*isAccess=*/false);
+        facts.variable == None && facts.bytes != program.types[now.operandType.pointee].bytes)
+      end = std::max(end, facts.bytes);
+  bool isBounded = checksBounds && now.size && pointer.offset() >= 0 && isUInt<Value::BoundBits>(end);
   pointer.begin = isBounded ? pointer.offset() : 0;
-  pointer.end = isBounded ? pointer.offset() + now.size : 0;
+  pointer.end = isBounded ? end : 0;
   return pointer;
 }
 

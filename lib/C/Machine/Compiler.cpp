@@ -145,9 +145,11 @@ private:
       int64_t byte = program.byteOfCell(nodeAt(node.operands[0]).type.pointee, nodeAt(node.operands[1]).constant);
       return produce({.code = Code::Member,
                       .isChecked = true,
+                      .isOpenEnd = program.isOpenEnd(node),
                       .from = {pointer},
                       .constant = byte,
-                      .size = pointee.kind == ObjectType::Kind::Array ? pointee.bytes : 0});
+                      .size = pointee.kind == ObjectType::Kind::Array ? pointee.bytes : 0,
+                      .operandType = nodeAt(node.operands[0]).type});
     }
     // The index of a row whose length is not constant has been multiplied by the cells of that row.
     const ObjectType &step = pointee.cells ? pointee : program.types[program.innermost(node.type.pointee)];

@@ -428,7 +428,8 @@ std::optional<CElaborator::Place> CElaborator::element(const ast::CExpr *expr, b
     result->index = index;
     return result;
   }
-  if (isArray && !mayBeEnd) {
+  // Only a run can tell how long an open end is.
+  if (isArray && !mayBeEnd && (array.address == None || !program.isOpenEnd(node(array.address)))) {
     VarId length = program.types[array.type].lengthVariable;
     ExprId limit = length != None ? implicit(read(whole(length), &nowhere))
                                   : number(program.types[array.type].length, ScalarType::wide(), &nowhere, true);
@@ -461,6 +462,7 @@ CElaborator::Place CElaborator::part(const Place &outer, int64_t cell, TypeId ty
   ExprId id = implicit(make(Op::Offset, ScalarType::pointer(type), expr->source, expr->mark, {base, index}));
   program.exprs[id].constant = 1;
   program.exprs[id].isMember = true;
+  program.hasMemberArrays |= !isLibrary && is(type, TypeKind::Array);
   return {type, None, None, id};
 }
 

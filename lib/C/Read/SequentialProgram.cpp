@@ -51,6 +51,14 @@ int64_t Program::byteOfCell(TypeId type, int64_t cell) const {
   return cell / inner.cells * inner.bytes + member.byte + byteOfCell(member.type, cell % inner.cells - member.cell);
 }
 
+bool Program::isOpenEnd(const Expr &node) const {
+  if (!node.isMember)
+    return false;
+  const ObjectType &record = types[expr(node.operands[0]).type.pointee], &array = types[node.type.pointee];
+  return array.kind == ObjectType::Kind::Array && array.length == 1 && !record.members.empty() &&
+         record.members.back().cell == expr(node.operands[1]).constant;
+}
+
 int64_t Program::cellAtByte(TypeId type, int64_t byte) const {
   const ObjectType &inner = types[innermost(type)];
   int64_t first = byte / inner.bytes * inner.cells, rest = byte % inner.bytes;

@@ -143,7 +143,7 @@ private:
 UnwoundFormula::Builder::Builder(const Program &sequential, TermContext &context, const UnwindOptions &unwindOptions,
                                  const Budget &runBudget)
     : program(sequential), scalars(context, sequential.isMath), terms(context), options(unwindOptions),
-      budget(runBudget), checksBounds(options.checkBounds || options.checkUndefined || program.hasPointerCasts),
+      budget(runBudget), checksBounds(options.checkBounds || options.checkUndefined || program.hasBytesBesideCells()),
       hasFaults(checksBounds), memory(program, scalars, slots, [this] { return outOfBudget(); }),
       reached(terms.boolean(true)), depths(program.functions.size()) {
   for (VarId id = 0; id < program.variables.size(); ++id) {

@@ -335,6 +335,7 @@ struct Program {
   bool takesArguments = false; ///< `main` gets the words that were given for it.
   bool readsErrno = false;
   bool hasPointerCasts = false; ///< Some pointer may have a type that its object does not have.
+  bool hasMemberArrays = false; ///< It uses an array in a struct.
   /// So many conversions of pointers have no cast although C asks for one. Compilers only warn of them.
   unsigned missingCasts = 0;
   /// The constant `pointerTo(-1 - i)` points to the function at the position i.
@@ -377,6 +378,12 @@ struct Program {
   /// negative.
   int64_t byteOfCell(TypeId type, int64_t cell) const;
   int64_t cellAtByte(TypeId type, int64_t byte) const;
+  /// Whether an access that finds no cell can still reach bytes of its object. Only the machine can follow that, so the
+  /// proofs have to notice such an access even if it is no error.
+  bool hasBytesBesideCells() const { return hasPointerCasts || hasMemberArrays; }
+  /// Whether a node leads to an array of one element at the end of a struct. That is the old way to write a flexible
+  /// array member, and compilers support it.
+  bool isOpenEnd(const Expr &node) const;
   /// Whether the innermost elements of two types have like cells at the same bytes.
   bool isLaidOutAlike(TypeId a, TypeId b) const;
   /// Whether that cell is within a mutex or the like. The type may be None.
