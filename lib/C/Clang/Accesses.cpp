@@ -105,6 +105,19 @@ void FunctionTranslator::noteOrder(Operand order) {
   writer.place(end);
 }
 
+/// Adjacent bit fields are one memory location (C11 3.14), but each version of Clang divides them in its own way. So
+/// an access to a later part is also one to their first byte, and races with all others.
+void FunctionTranslator::touchBitFields(llvm::Value *pointer, bool isWrite) {
+  Target target = targetOf(pointer);
+  int64_t distance = DebugTypes::bytesIntoBitFields(target.type, target.byte);
+  if (distance == 0)
+    return;
+  Part first{ScalarType::character(), -distance};
+  Register kept = writer.load(registerOf(pointer), first, CodeWriter::Needs::None);
+  if (isWrite)
+    writer.store(registerOf(pointer), first, kept);
+}
+
 void FunctionTranslator::load(LoadInst &load) {
   if (isMissing(load.getPointerOperand()))
     return;
@@ -120,6 +133,8 @@ void FunctionTranslator::load(LoadInst &load) {
                                          .constant = local->variable,
                                          .type = parts.front().type}));
   Register pointer = registerOf(load.getPointerOperand());
+  if (hasBitFields)
+    touchBitFields(load.getPointerOperand(), /*isWrite=*/false);
   // The compiler answers for the order with which it tests the guard of a static variable.
   bool isGuard = load.getPointerOperand()->stripPointerCasts()->getName().starts_with("_ZGV");
   if (load.isAtomic())
@@ -145,9 +160,18 @@ Register FunctionTranslator::noteType(StoreInst &store, Register pointer) {
       {.code = Code::Cast, .from = {pointer}, .type = ScalarType::pointer(whole.types.layoutOf(pointee))});
 }
 
+static bool isOnlyWritten(const llvm::Value *pointer) {
+  return all_of(pointer->users(), [&](const User *user) {
+    return isa<BitCastInst>(user) ? isOnlyWritten(user) : isa<StoreInst>(user) && user->getOperand(1) == pointer;
+  });
+}
+
 void FunctionTranslator::store(StoreInst &store) {
   if (isMissing(store.getPointerOperand()))
     return;
+  // Clang leaves out an atomic store with an invalid order, which GCC performs. Only its operand is left.
+  if (llvm::Value *to = store.getPointerOperand(); to->getName().starts_with(".atomictmp") && isOnlyWritten(to))
+    return writer.cutOff("an atomic store with an invalid memory order");
   Parts parts = partsOf(store.getValueOperand()->getType());
   Registers stored = registersOf(store.getValueOperand());
   if (store.getValueOperand()->getType()->isPointerTy())
@@ -159,6 +183,8 @@ void FunctionTranslator::store(StoreInst &store) {
                         .constant = local->variable,
                         .type = parts.front().type});
   Register pointer = registerOf(store.getPointerOperand());
+  if (!store.isAtomic())
+    touchBitFields(store.getPointerOperand(), /*isWrite=*/true);
   if (store.isAtomic())
     beginAtomic(store.getOrdering());
   for (auto [part, value] : zip(parts, stored))

@@ -70,8 +70,7 @@ static bool hasSizedDelete(const TranslationUnit &unit) {
 Expected<ClangProcess::Ending> ClangProcess::runOn(const TranslationUnit &unit, std::vector<std::string> arguments) {
   if (Error error = makeFolder())
     return error;
-  // Clang leaves out an atomic access with an invalid order, which GCC performs.
-  append_range(arguments, std::array{"-Wno-everything", "-Werror=atomic-memory-ordering", "-D__NO_CTYPE"});
+  append_range(arguments, std::array{"-w", "-D__NO_CTYPE"});
   if (unit.isCxx()) {
     append_range(arguments, std::array{"-xc++", "-std=gnu++17"});
     // GCC does this by default, but Clang only from version 19 on.

@@ -179,7 +179,8 @@ std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
   size_t likely = isModelled(missing.getName()) && !isWeak ? 0 : units.size();
   // A macro may have made the name, or the whole definition.
   if (!isModelled(missing.getName()))
-    append_range(units, request.companionsOf(linkedFiles, identifierOf(missing.getName())));
+    append_range(units,
+                 request.companionsOf(linkedFiles, likely == 0 || isWeak ? identifierOf(missing.getName()) : ""));
   // A variable with the arguments of a constructor looks like a prototype.
   if (!isModelled(missing.getName()) && likely == 0 && isa<GlobalVariable>(missing))
     append_range(units, request.definersOf(identifierOf(missing.getName()), /*allMentions=*/true));

@@ -69,6 +69,35 @@ const DIType *DebugTypes::scalarAt(const DIType *type, int64_t byte) {
   return nullptr;
 }
 
+int64_t DebugTypes::bytesIntoBitFields(const DIType *type, int64_t byte) {
+  const auto *record = dyn_cast_or_null<DICompositeType>(withoutSynonyms(type));
+  if (record && record->getTag() == dwarf::DW_TAG_array_type)
+    return bytesIntoBitFields(record->getBaseType(), byte);
+  if (!record || byte < 0 || bytesOf(record) == 0 || record->getTag() == dwarf::DW_TAG_union_type)
+    return 0;
+  byte %= bytesOf(record);
+  std::optional<int64_t> start; // In bits, of the bit fields just before.
+  int64_t end = 0;
+  for (const DIDerivedType *part : partsOf(*record)) {
+    auto first = static_cast<int64_t>(part->getOffsetInBits()), width = static_cast<int64_t>(part->getSizeInBits());
+    int64_t bytes = bytesOf(part->getBaseType());
+    if (!part->isBitField()) {
+      start.reset();
+      if (int64_t within = byte - first / 8; within >= 0 && within < bytes)
+        if (int64_t distance = bytesIntoBitFields(part->getBaseType(), within))
+          return distance;
+      continue;
+    }
+    // A field without a name is not listed. Unless this one did not fit, a gap may be one of width 0, which divides.
+    if (!start || (first != end && first - end >= width))
+      start = first;
+    end = first + width;
+    if (byte >= first / 8 && 8 * byte < end)
+      return byte - *start / 8;
+  }
+  return 0;
+}
+
 const DIType *DebugTypes::pointeeOf(const DIType *type) {
   type = withoutSynonyms(type);
   const DIType *pointee = type && isPointerType(type) ? cast<DIDerivedType>(type)->getBaseType() : nullptr;

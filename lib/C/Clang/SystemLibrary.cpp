@@ -407,9 +407,13 @@ int __any_snprintf(char *to, long room, char *format, long *next) {
   return __to = 0, __room = -1, __count;
 }
 int __any_sprintf(char *to, char *format, long *next) { return __any_snprintf(to, -1, format, next); }
-int vprintf(char *format, long **list) { return __format(format, list[1], __is_used()), __count; }
-int vsprintf(char *to, char *format, long **list) { return __any_sprintf(to, format, list[1]); }
-int vsnprintf(char *to, long room, char *format, long **list) { return __any_snprintf(to, room, format, list[1]); }
+long *__use_up(long **list) {
+  long *next = list[1], *none;
+  return memmove(list + 1, &none, sizeof none), next; /* The list has no value afterwards (C11 7.21.6.8). */
+}
+int vprintf(char *format, long **list) { return __format(format, __use_up(list), __is_used()), __count; }
+int vsprintf(char *to, char *format, long **list) { return __any_sprintf(to, format, __use_up(list)); }
+int vsnprintf(char *to, long room, char *format, long **list) { return __any_snprintf(to, room, format, __use_up(list)); }
 )c"
     // What Clang makes of operators and built-in functions.
     R"c(

@@ -271,14 +271,14 @@ static bool seemsToDefine(StringRef path, StringRef name) {
   return text && (*text)->getBuffer().contains(name) && is_contained(namesDefinedIn((*text)->getBuffer()), name);
 }
 
-std::vector<TranslationUnit> CompilationDatabase::companionsOf(ArrayRef<std::string> headers, StringRef name) {
+std::vector<TranslationUnit> CompilationDatabase::companionsOf(ArrayRef<std::string> headers, StringRef name) const {
   StringSet<> stems, known;
   for (StringRef header : headers)
     stems.insert(sys::path::stem(header));
   std::vector<TranslationUnit> found =
       unitsWithSource([&](StringRef source) { return stems.contains(sys::path::stem(source)); });
   // A library of one header has its definitions there, and some source turns them on.
-  if (definersOf(name).empty())
+  if (!name.empty())
     for (StringRef header : headers)
       if (known.insert(header).second && seemsToDefine(header, name))
         append_range(found, mentionsOf(sys::path::filename(header)));

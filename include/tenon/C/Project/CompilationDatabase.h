@@ -35,9 +35,9 @@ public:
   std::vector<TranslationUnit> definersOf(llvm::StringRef name);
   /// The files whose text has the name anywhere. Each call reads all files.
   std::vector<TranslationUnit> mentionsOf(llvm::StringRef name) const;
-  /// The files that are named like one of these headers. If only a header seems to define the name, the files that
-  /// mention that header are added.
-  std::vector<TranslationUnit> companionsOf(llvm::ArrayRef<std::string> headers, llvm::StringRef name);
+  /// The files that are named like one of these headers. If a header seems to define the name, which may be empty, the
+  /// files that mention that header are added.
+  std::vector<TranslationUnit> companionsOf(llvm::ArrayRef<std::string> headers, llvm::StringRef name) const;
 
   std::vector<std::string> missingFiles; ///< The database lists these, but they are not there.
   /// For real paths, this says why the flags may be wrong, in words that follow the name of the file.
