@@ -20,6 +20,11 @@ using TypeKind = ObjectType::Kind;
 //===----------------------------------------------------------------------===//
 
 CElaborator::Symbol *CElaborator::find(llvm::StringRef name) {
+  // With its header `errno` is a macro, so that no declaration makes it another variable.
+  if (name == "errno" && !isLibrary && file < standardHeaders.size() && standardHeaders[file].contains("errno.h")) {
+    program.readsErrno = true;
+    return findInLibrary(name);
+  }
   for (Scope &scope : llvm::reverse(scopes))
     if (auto found = scope.find(name); found != scope.end())
       return &found->second;
@@ -29,6 +34,7 @@ CElaborator::Symbol *CElaborator::find(llvm::StringRef name) {
     if (auto found = statics[file].find(name); found != statics[file].end())
       return &found->second;
   auto found = globals.find(name);
+  program.readsErrno |= name == "__errno_location";
   if (found == globals.end() && name == "errno") {
     program.readsErrno = true;
     return findInLibrary(name);
@@ -1314,7 +1320,12 @@ ExprId CElaborator::conditional(const ast::CExpr *expr) {
     return None;
   ScalarType type = ScalarType::truth();
   if (node(first).type.isPointer() || node(second).type.isPointer()) {
-    type = node(node(first).type.isPointer() && fold(first) != 0 ? first : second).type;
+    // A null pointer constant takes the other type, and any other `void *` wins.
+    auto rank = [&](ExprId id) {
+      ScalarType own = node(id).type;
+      return !own.isPointer() ? 0 : fold(id) == 0 ? 1 : is(own.pointee, TypeKind::Void) ? 3 : 2;
+    };
+    type = node(rank(first) >= rank(second) ? first : second).type;
     first = coerce(first, type, expr->operands[1]);
     second = coerce(second, type, expr->operands[2]);
     if (first == None || second == None)

@@ -134,8 +134,11 @@ private:
     int64_t cell;
     TypeId type;
     ast::CExpr value;
+    int64_t end = 0; ///< Neither this part nor an earlier one has a cell from here on.
   };
   using Initializers = llvm::ArrayRef<const ast::CInitializer *>;
+  void addPart(InitialPart part, std::vector<InitialPart> &parts) const;
+  void forgetParts(TypeId type, int64_t cell, llvm::SMRange where, std::vector<InitialPart> &parts);
   int64_t flatten(TypeId type, int64_t cell, Initializers &rest, std::vector<InitialPart> &parts);
   int64_t flattenItems(TypeId type, int64_t cell, Initializers &rest, bool isBraced, std::vector<InitialPart> &parts,
                        llvm::ArrayRef<ast::CDesignator> path = {});

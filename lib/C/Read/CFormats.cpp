@@ -290,7 +290,7 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::
       std::string to = c.has('*') ? "" : addTarget(c.type(), c.bits, true);
       fromText += llvm::formatv("__skip(); if (!*__in) goto end; if (!(size = __get_real({0}))) goto done;", most);
       store = llvm::formatv("*{0} = __real(__in - size, size, {1});", to, int(c.bits == 32));
-      any = "*" + to + " = nondet_int();"; // Such a run is refused as soon as it takes an input.
+      any = "*" + to + " = __some_real();";
     } else if (c.is('c') && (c.width == "0" || c.width == "1")) {
       std::string to = c.has('*') ? "" : addTarget("char", 8);
       fromText += "if (!*__in) goto end; __in++;";

@@ -444,7 +444,7 @@ llvm::StringMap<std::string> functionsOf(llvm::StringRef source) {
   llvm::StringMap<std::string> result;
   llvm::StringRef current;
   for (llvm::StringRef line : llvm::split(source, '\n')) {
-    if (!line.empty() && llvm::isAlpha(line.front()))
+    if (!line.empty() && (llvm::isAlpha(line.front()) || line.front() == '_'))
       current = line.split('(').first.rsplit(' ').second.ltrim('*');
     result[current] += line;
   }

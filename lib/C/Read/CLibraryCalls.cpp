@@ -42,6 +42,11 @@ std::optional<ExprId> CElaborator::intrinsicCall(const ast::CExpr *expr) {
     program.inputs.push_back({"rand", ScalarType::integer(), None, {}, INT32_MAX});
     return id;
   }
+  if (expr->name == "__some_real") {
+    ExprId id = inputCall(expr, ScalarType::integer());
+    program.inputs.back().isSample = true;
+    return id;
+  }
   if (expr->name == "__is_used" || expr->name == "__is_seen")
     return number(expr->name == "__is_used" ? instance.isUsed : isOutputSeen, ScalarType::integer(), expr, true);
   using Meaning = std::pair<Primitive, ScalarType>;
@@ -285,6 +290,10 @@ std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wa
     discard(&call);
   ExprId result = functionCall(&call, callableOfLibrary(text, made));
   discarded.erase(&call);
+  // Only the library knows the type of the elements. The program gets a `void *`, unless it converts that at once.
+  if (result != None && wanted == None && !isLibrary && !discarded.contains(expr) &&
+      llvm::StringRef(text).ltrim().starts_with("struct T *"))
+    return convert(result, ScalarType::pointer(intern({})));
   return result;
 }
 

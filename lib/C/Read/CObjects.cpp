@@ -627,6 +627,23 @@ ExprId CElaborator::valueAs(const ast::CExpr *expr, ScalarType type, bool isCast
 // Initial values
 //===----------------------------------------------------------------------===//
 
+void CElaborator::addPart(InitialPart part, std::vector<InitialPart> &parts) const {
+  part.end = std::max(part.cell + program.types[part.type].cells, parts.empty() ? 0 : parts.back().end);
+  parts.push_back(std::move(part));
+}
+
+/// Braces or a string replace all that their object has got before.
+void CElaborator::forgetParts(TypeId type, int64_t cell, llvm::SMRange where, std::vector<InitialPart> &parts) {
+  if (parts.empty() || parts.back().end <= cell)
+    return;
+  int64_t end = cell + program.types[type].cells;
+  auto endOf = [&](const InitialPart &old) { return old.cell + program.types[old.type].cells; };
+  llvm::erase_if(parts, [&](const InitialPart &old) { return old.cell >= cell && endOf(old) <= end; });
+  if (llvm::any_of(parts, [&](const InitialPart &old) { return old.cell < end && endOf(old) > cell; }))
+    diagnostics.error(ErrorCause::OutsideSubset, where,
+                      "to override a part of a struct value with braces or a string is outside the subset of C");
+}
+
 /// Takes what belongs to one object from `rest`, and gives the number of its elements.
 int64_t CElaborator::flatten(TypeId type, int64_t cell, Initializers &rest, std::vector<InitialPart> &parts) {
   const ObjectType info = program.types[type];
@@ -634,16 +651,18 @@ int64_t CElaborator::flatten(TypeId type, int64_t cell, Initializers &rest, std:
   const ast::CExpr *text = first->items.size() == 1 ? first->items[0]->value : first->value;
   if (text && text->kind == Kind::String && is(info.element, TypeKind::Scalar) && valueType(info.element).width == 8) {
     rest = rest.drop_front();
+    forgetParts(type, cell, first->range, parts);
     ast::CExpr letter = *text;
     letter.kind = Kind::Integer;
     for (char c : info.length ? text->text.take_front(static_cast<size_t>(info.length)) : text->text) {
       letter.value = static_cast<uint64_t>(Program::normalize(ScalarType::character(), c));
-      parts.push_back({cell++, info.element, letter});
+      addPart({cell++, info.element, letter}, parts);
     }
     return static_cast<int64_t>(text->text.size()) + 1;
   }
   if (!first->value) {
     rest = rest.drop_front();
+    forgetParts(type, cell, first->range, parts);
     // A preprocessed file has the initializer for the members of its own system.
     if (info.isOpaque && isAllZero(first))
       return 1;
@@ -660,7 +679,7 @@ int64_t CElaborator::flatten(TypeId type, int64_t cell, Initializers &rest, std:
   }
   if (!isWhole)
     return flattenItems(type, cell, rest, false, parts);
-  parts.push_back({cell, type, *first->value});
+  addPart({cell, type, *first->value}, parts);
   rest = rest.drop_front();
   return 1;
 }
@@ -691,16 +710,10 @@ int64_t CElaborator::flattenItems(TypeId type, int64_t cell, Initializers &rest,
       break;
     TypeId inner = isArray ? info.element : info.members[static_cast<size_t>(i)].type;
     int64_t first = cell + (isArray ? i * step : info.members[static_cast<size_t>(i)].cell);
-    if (path.size() > 1) {
+    if (path.size() > 1)
       flattenItems(inner, first, rest, false, parts, path.drop_front());
-    } else {
-      // Braces replace all that the part has got before.
-      if (!item->value && (i < count || !isBraced) && !path.empty())
-        llvm::erase_if(parts, [&](const InitialPart &old) {
-          return old.cell >= first && old.cell < first + program.types[inner].cells;
-        });
+    else
       flatten(inner, first, rest, parts);
-    }
     if (!rest.empty() && rest.front() == item)
       break;
   }

@@ -34,6 +34,8 @@ PTHREAD_SCOPE_SYSTEM 0
 PTHREAD_SCOPE_PROCESS 1
 PTHREAD_STACK_MIN 16384
 PTHREAD_BARRIER_SERIAL_THREAD (-1)
+pthread_cleanup_push(routine, argument) { pthread_cleanup_push(routine, argument)
+pthread_cleanup_pop(runs) ; pthread_cleanup_pop(runs); }
 )c";
 
 static constexpr StringLiteral PthreadTypes = R"c(

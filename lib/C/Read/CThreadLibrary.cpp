@@ -25,7 +25,7 @@ enum { AWAKE, ASLEEP };
 enum { RELEASED, TAKEN, POSTED, COUNTED_DOWN };
 enum { EPERM = 1, ESRCH = 3, EAGAIN = 11, EBUSY = 16, EINVAL = 22, EDEADLK = 35, EOVERFLOW = 75, ENOTSUP = 95,
        ETIMEDOUT = 110 };
-enum { OWNER, DEPTH, KIND = 4, IS_UNTIMED, RECURSIVE = 1 };
+enum { OWNER, DEPTH, KIND = 4, IS_UNTIMED, RECURSIVE = 1, ERRORCHECK };
 enum { READERS = 1, FIRST_READER, LAST_READER = 13 };
 enum { SLEEPERS, STATE, SIZE, ARRIVED, CURIOUS, VALUE = 0, STACK = 1 };
 /* An initialization also writes the last `int` of its object, so that one which is too small is found. */
@@ -213,7 +213,6 @@ int __thread_timed(int result, long *deadline) {
 }
 int pthread_mutexattr_settype(int *attributes, int kind) {
   if (__thread_attribute(attributes), kind < 0 || kind > 3) return EINVAL;
-  if (kind == 3) __unsupported();
   *attributes = kind;
   return 0;
 }
@@ -238,7 +237,7 @@ int __thread_lock(int *m, int busy) {
   if (owner <= 0 && !busy) __await(1, LOCK, m, 0); /* A search learns from this that the call can block. */
   if (owner <= 0) m[OWNER] = __self(), __holds(m, TAKEN);
   else if (owner == __number_of(__self()) && m[KIND] == RECURSIVE) m[DEPTH]++;
-  else if (owner == __number_of(__self()) && m[KIND] && busy != EBUSY) result = EDEADLK;
+  else if (owner == __number_of(__self()) && m[KIND] == ERRORCHECK && busy != EBUSY) result = EDEADLK;
   else if (busy) result = busy;
   else __await(0, LOCK, m, owner);
   __end();
@@ -258,7 +257,7 @@ int pthread_mutex_unlock(int *m) {
   __begin();
   int owner = __number_of(m[OWNER]);
   if (owner != __number_of(__self())) {
-    if (m[KIND] && owner >= 0) { __end(); return EPERM; }
+    if (owner >= 0 && (m[KIND] == RECURSIVE || m[KIND] == ERRORCHECK)) { __end(); return EPERM; }
     __misuse(owner < 0 ? "the mutex has been destroyed" : "this thread does not hold the mutex");
   }
   if (m[DEPTH]) m[DEPTH]--;
@@ -636,12 +635,12 @@ long strtoll(char *s, char **end, int base) { return strtoul(s, end, base); }
 
 static constexpr StringLiteral AtomicsSource = R"c(
 void atomic_init(struct T *p, struct T value) { *p = value; }
-int atomic_is_lock_free(struct T *p) { return sizeof *p <= 8; }
+_Bool atomic_is_lock_free(struct T *p) { return sizeof *p <= 8; }
 struct T __sync_val_compare_and_swap(struct T *p, struct T expected, struct T value) {
   __begin(); struct T old = *p; if (old == expected) *p = value; __end();
   return old;
 }
-int __sync_bool_compare_and_swap(struct T *p, struct T expected, struct T value) {
+_Bool __sync_bool_compare_and_swap(struct T *p, struct T expected, struct T value) {
   return __sync_val_compare_and_swap(p, expected, value) == expected;
 }
 int __thread_swap_if(struct T *p, struct T *expected, struct T value, int is_weak) {
@@ -677,10 +676,10 @@ void __sync_lock_release(struct T *p) { atomic_store(p, 0); }
 void __atomic_load(struct T *p, struct T *to, int order) { *to = atomic_load(p); }
 void __atomic_store(struct T *p, struct T *from, int order) { atomic_store(p, *from); }
 void __atomic_exchange(struct T *p, struct T *from, struct T *to, int order) { *to = atomic_exchange(p, *from); }
-int __atomic_compare_exchange_n(struct T *p, struct T *expected, struct T value, int weak, int order, int else_order) {
+_Bool __atomic_compare_exchange_n(struct T *p, struct T *expected, struct T value, int weak, int order, int else_order) {
   return __thread_swap_if(p, expected, value, weak);
 }
-int __atomic_compare_exchange(struct T *p, struct T *expected, struct T *value, int weak, int order, int else_order) {
+_Bool __atomic_compare_exchange(struct T *p, struct T *expected, struct T *value, int weak, int order, int else_order) {
   return __thread_swap_if(p, expected, *value, weak);
 }
 )c";
@@ -702,14 +701,14 @@ static std::string atomicOperations() {
   defineThrice("struct T", "exchange", "exchange_n", ", struct T v",
                "__begin(); struct T old = *p; *p = v; __end(); return old;");
   // A flag is the first byte of its object.
-  defineThrice("int", "flag_test_and_set", "test_and_set", "",
+  defineThrice("_Bool", "flag_test_and_set", "test_and_set", "",
                "return (sizeof *p == 1 ? atomic_exchange(p, 1) : atomic_exchange((char *)p, 1)) != 0;");
   defineThrice("void", "flag_clear", "clear", "",
                "if (sizeof *p == 1) atomic_store(p, 0); else atomic_store((char *)p, 0);");
   for (StringRef strength : {"strong", "weak"}) {
     std::string body = formatv("return __thread_swap_if(p, e, v, {0});", int(strength == "weak"));
-    define("int", "atomic_compare_exchange_" + strength, ", struct T *e, struct T v", body);
-    define("int", "atomic_compare_exchange_" + strength + "_explicit",
+    define("_Bool", "atomic_compare_exchange_" + strength, ", struct T *e, struct T v", body);
+    define("_Bool", "atomic_compare_exchange_" + strength + "_explicit",
            ", struct T *e, struct T v, int order, int else_order", body);
   }
   using Operation = std::pair<StringRef, StringRef>;

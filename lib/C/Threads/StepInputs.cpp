@@ -77,6 +77,8 @@ Value StepMachine::input(InputId id, ScalarType type, uint64_t) {
     noteGap(Gap::Kind::Inputs);
     return {};
   }
+  if (id != None && program.inputs[id].isSample)
+    noteGap(Gap::Kind::Inputs);
   InputRange range = valuesOf(type);
   if (program.isMath && type.width >= 32)
     range = {0, type.isSigned ? INT64_MIN : 0, INT64_MAX};

@@ -78,6 +78,9 @@ Value StepMachine::read(Value pointer, unsigned size) {
       break;
     }
     pieces.split(pieces.slice(held, place.size, skipped, count), count, all);
+    // Two ignored numbers from one origin look alike, so their halves must not pass for one of them.
+    if (const Piece &first = all[done]; done && first.position && first.whole.kind == Kind::Ignored)
+      keep(static_cast<Origin>(first.whole.bits));
     if ((done += count) == size)
       result = pieces.join(all);
   }

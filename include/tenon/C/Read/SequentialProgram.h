@@ -319,6 +319,7 @@ struct Input {
   VarId array = None;
   llvm::SMRange range;              ///< The call, or the variable's name.
   std::optional<int64_t> most = {}; ///< If this is set, its values are those from 0 to here.
+  bool isSample = false;            ///< This integer stands for a floating point number, so runs with it prove nothing.
 };
 
 /// Mutants: for each mutated site the node that stands there instead. It is looked up once for a node: the replacement
