@@ -163,6 +163,7 @@ static ExitCode failToLoadTried(Session &session, seq::ProgramReader &tried, Str
 
 /// A reader that finds this text in the place of a file, so that the text gets the flags and headers of that file.
 static seq::ReaderOptions withTextOfFile(seq::ReaderOptions reading, std::string file, std::string text) {
+  reading.overlaidFiles = {file};
   reading.overlay = [file = std::move(file), text = std::move(text)](StringRef path) {
     return fileIdentity(path) == fileIdentity(file) ? std::optional(text) : std::nullopt;
   };
@@ -196,7 +197,10 @@ static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, const 
   }
   MutationReport report =
       seq::judgeTranslated({old.program(), old.diagnostics().sourceManager()}, version, judging, session.budget());
-  report.notes.insert(report.notes.begin(), given.builtIn() ? again.note() : given.note());
+  report.notes.insert(report.notes.begin(), old.note());
+  // A database may add other files for the new text.
+  if (tried && !reading.database.empty() && tried->note() != old.note())
+    report.notes.push_back("the new text is " + tried->note());
   for (MutationReport::Repair &repair : report.repairs) {
     if (ownRepair)
       copy_if(ownRepair->costs, std::back_inserter(repair.costs),

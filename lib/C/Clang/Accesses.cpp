@@ -105,19 +105,6 @@ void FunctionTranslator::noteOrder(Operand order) {
   writer.place(end);
 }
 
-/// Adjacent bit fields are one memory location (C11 3.14), but each version of Clang divides them in its own way. So
-/// an access to a later part is also one to their first byte, and races with all others.
-void FunctionTranslator::touchBitFields(llvm::Value *pointer, bool isWrite) {
-  Target target = targetOf(pointer);
-  int64_t distance = DebugTypes::bytesIntoBitFields(target.type, target.byte);
-  if (distance == 0)
-    return;
-  Part first{ScalarType::character(), -distance};
-  Register kept = writer.load(registerOf(pointer), first, CodeWriter::Needs::None);
-  if (isWrite)
-    writer.store(registerOf(pointer), first, kept);
-}
-
 void FunctionTranslator::load(LoadInst &load) {
   if (isMissing(load.getPointerOperand()))
     return;
@@ -133,8 +120,6 @@ void FunctionTranslator::load(LoadInst &load) {
                                          .constant = local->variable,
                                          .type = parts.front().type}));
   Register pointer = registerOf(load.getPointerOperand());
-  if (hasBitFields)
-    touchBitFields(load.getPointerOperand(), /*isWrite=*/false);
   // The compiler answers for the order with which it tests the guard of a static variable.
   bool isGuard = load.getPointerOperand()->stripPointerCasts()->getName().starts_with("_ZGV");
   if (load.isAtomic())
@@ -183,8 +168,6 @@ void FunctionTranslator::store(StoreInst &store) {
                         .constant = local->variable,
                         .type = parts.front().type});
   Register pointer = registerOf(store.getPointerOperand());
-  if (!store.isAtomic())
-    touchBitFields(store.getPointerOperand(), /*isWrite=*/true);
   if (store.isAtomic())
     beginAtomic(store.getOrdering());
   for (auto [part, value] : zip(parts, stored))

@@ -114,6 +114,8 @@ std::optional<ModuleLoader::Candidate> ModuleLoader::compile(const TranslationUn
     unit.flags.push_back(("-D" + Twine(name) + "=" + value).str());
   std::map<std::string, std::string> texts;
   addSource(unit.path, texts);
+  for (const std::string &path : request.overlaidFiles)
+    addSource(path, texts);
   Compilation compilation;
   // Only Clang knows which headers there are, so it may have to read the unit again with other texts for them.
   for (bool hasNewTexts = true; std::exchange(hasNewTexts, false);) {

@@ -2,6 +2,8 @@
 
 #include "CodeWriter.h"
 
+#include "tenon/C/Machine/Gap.h"
+
 using namespace llvm;
 
 namespace tenon::seq::bitcode {
@@ -105,8 +107,11 @@ Register CodeWriter::primitive(ThreadPrimitive which, bytecode::MemoryOrder orde
 
 Operand CodeWriter::call(const LibraryLinker::Callee &callee, ArrayRef<Operand> arguments, bool isUsed) {
   bytecode::Instruction made{.code = Code::Call, .isDiscarded = !isUsed || !callee.result, .constant = callee.id};
+  // An argument that a variadic call leaves out is whatever its register holds.
   for (auto [i, type] : enumerate(callee.parameters))
-    made.from.push_back(i < arguments.size() ? convert(arguments[i], type) : constant(0));
+    made.from.push_back(i < arguments.size()
+                            ? convert(arguments[i], type)
+                            : produce({.code = Code::Open, .constant = static_cast<int64_t>(Gap::Kind::Library)}));
   return {produce(std::move(made)), callee.result.value_or(ScalarType::integer())};
 }
 

@@ -69,35 +69,6 @@ const DIType *DebugTypes::scalarAt(const DIType *type, int64_t byte) {
   return nullptr;
 }
 
-int64_t DebugTypes::bytesIntoBitFields(const DIType *type, int64_t byte) {
-  const auto *record = dyn_cast_or_null<DICompositeType>(withoutSynonyms(type));
-  if (record && record->getTag() == dwarf::DW_TAG_array_type)
-    return bytesIntoBitFields(record->getBaseType(), byte);
-  if (!record || byte < 0 || bytesOf(record) == 0 || record->getTag() == dwarf::DW_TAG_union_type)
-    return 0;
-  byte %= bytesOf(record);
-  std::optional<int64_t> start; // In bits, of the bit fields just before.
-  int64_t end = 0;
-  for (const DIDerivedType *part : partsOf(*record)) {
-    auto first = static_cast<int64_t>(part->getOffsetInBits()), width = static_cast<int64_t>(part->getSizeInBits());
-    int64_t bytes = bytesOf(part->getBaseType());
-    if (!part->isBitField()) {
-      start.reset();
-      if (int64_t within = byte - first / 8; within >= 0 && within < bytes)
-        if (int64_t distance = bytesIntoBitFields(part->getBaseType(), within))
-          return distance;
-      continue;
-    }
-    // A field without a name is not listed. Unless this one did not fit, a gap may be one of width 0, which divides.
-    if (!start || (first != end && first - end >= width))
-      start = first;
-    end = first + width;
-    if (byte >= first / 8 && 8 * byte < end)
-      return byte - *start / 8;
-  }
-  return 0;
-}
-
 const DIType *DebugTypes::pointeeOf(const DIType *type) {
   type = withoutSynonyms(type);
   const DIType *pointee = type && isPointerType(type) ? cast<DIDerivedType>(type)->getBaseType() : nullptr;
@@ -172,8 +143,10 @@ TypeId DebugTypes::translateRecord(const DICompositeType &record) {
     bool isInner = !isShown && parts.size() > 1 && program.types[type].kind == ObjectType::Kind::Scalar;
     if (part->isBitField() || isInner || (own && isPointerType(own) && own->getTag() != dwarf::DW_TAG_pointer_type))
       type = scalar(ScalarType::truth(), part->isBitField() ? 1 : program.types[type].bytes);
+    // A mark on a declaration covers bytes, so it would also hide the races of the members that share them.
+    bool sharesBytes = part->isBitField() || record.getTag() == dwarf::DW_TAG_union_type;
     members.push_back({isShown ? part->getName().str() : "", type, 0, static_cast<int64_t>(part->getOffsetInBits() / 8),
-                       sources.lineAt(part->getFile(), part->getLine())});
+                       sharesBytes ? SMRange() : sources.lineAt(part->getFile(), part->getLine())});
   }
   return recordOf(std::move(members), bytesOf(&record));
 }

@@ -29,8 +29,6 @@ public:
 
   /// The number or pointer that begins at a byte of a row of this type. It is null if that is not certain.
   static const llvm::DIType *scalarAt(const llvm::DIType *type, int64_t byte);
-  /// How far a byte of a row of this type lies behind the start of the adjacent bit fields that have it, or else 0.
-  static int64_t bytesIntoBitFields(const llvm::DIType *type, int64_t byte);
   /// It is null unless the type is a pointer or a reference to something with a size.
   static const llvm::DIType *pointeeOf(const llvm::DIType *type);
 

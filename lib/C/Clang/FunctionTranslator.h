@@ -83,7 +83,6 @@ private:
   bool isMissing(llvm::Value *pointer);
   void beginAtomic(llvm::AtomicOrdering order);
   void noteOrder(Operand order);
-  void touchBitFields(llvm::Value *pointer, bool isWrite);
   void load(llvm::LoadInst &load);
   Register noteType(llvm::StoreInst &store, Register pointer);
   void store(llvm::StoreInst &store);

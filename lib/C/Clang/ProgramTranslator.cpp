@@ -59,6 +59,12 @@ static bool isPartOfAtomics(const DIScope *scope) {
          (scope->getName().split('<').first.contains("atomic") || isPartOfAtomics(scope->getScope()));
 }
 
+/// These read the count of a shared pointer with a relaxed order, and promise no synchronization.
+static bool readsUseCount(const DISubprogram *function) {
+  return function &&
+         is_contained({"use_count", "unique", "expired", "_M_get_use_count", "_M_unique"}, function->getName());
+}
+
 FunctionId ProgramTranslator::functionFor(llvm::Function *function) {
   auto [entry, isNew] = ids.try_emplace(function, program.functions.size());
   if (!isNew)
@@ -70,7 +76,8 @@ FunctionId ProgramTranslator::functionFor(llvm::Function *function) {
   // What the compiler has written, such as a constructor that copies, has no statements to show.
   bool isMadeUp = debug && debug->isArtificial() && debug->getDeclaration();
   made.isSystem = !debug || !sources.has(debug->getFile()) || isMadeUp;
-  made.isSynchronized = StringRef(demangledName(function->getName())).starts_with("std::") && !isPartOfAtomics(debug);
+  made.isSynchronized = StringRef(demangledName(function->getName())).starts_with("std::") && !isPartOfAtomics(debug) &&
+                        !readsUseCount(debug);
   made.managesLifetime = isConstructorOrDestructor(function->getName());
   made.isAtomic = function->getName().starts_with("__VERIFIER_atomic_");
   made.range = debug ? sources.lineAt(debug->getFile(), debug->getLine()) : SMRange();

@@ -184,6 +184,7 @@ long __futex(int *word, int operation, int value, long *time, int bits) {
   operation &= ~PRIVATE;
   if (operation == (WAIT_BITSET | REAL_TIME)) operation = WAIT_BITSET;
   if ((operation == WAIT_BITSET || operation == WAKE_BITSET) && bits == -1) operation -= WAIT_BITSET;
+  if (!word) __unsupported();
   if (operation == WAKE) return __futex_wake(word, is_private, value);
   if (operation != WAIT) __unsupported();
   int error = time && (*time < 0 || !__thread_is_time(time)) ? EINVAL : __futex_wait(word, is_private, value, time != 0);

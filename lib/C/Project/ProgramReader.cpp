@@ -77,7 +77,7 @@ const Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayR
                                           const Budget &budget) {
   byClang = std::make_unique<ClangResult>();
   choice = ("read by Clang " + Twine(clang.version) + (reason.empty() ? "" : ", since ") + reason).str();
-  ClangRequest request{{}, options.macros, options.arguments, options.overlay};
+  ClangRequest request{{}, options.macros, options.arguments, options.overlay, options.overlaidFiles};
   request.namedFiles = files;
   std::optional<FileChoice> project;
   if (options.database.empty()) {

@@ -12,6 +12,8 @@
 
 #include "llvm/ADT/StringExtras.h"
 
+#include <set>
+
 using namespace llvm;
 
 namespace tenon::seq {
@@ -30,6 +32,16 @@ struct SurveyedVersion {
           fileIdentity(file->getBufferIdentifier()) == fileIdentity(path))
         return file->getBuffer();
     return "";
+  }
+
+  /// The lines of all files that may mark a race as intended.
+  std::multiset<StringRef> markedLines() const {
+    std::multiset<StringRef> lines;
+    for (unsigned id = 1; id <= sources.getNumBuffers(); ++id)
+      for (StringRef line : split(sources.getMemoryBuffer(id)->getBuffer(), '\n'))
+        if (line.contains(warningName(Warning::DataRace)))
+          lines.insert(line.trim());
+    return lines;
   }
 
   const SourceMgr &sources;
@@ -59,7 +71,9 @@ static void compareStatements(const SurveyedVersion &old, const SurveyedVersion 
   unsigned oldStarts = 0;
   for (const auto &[key, statement] : old.statements.all) {
     oldStarts += statement.effects & Effect::StartsThread ? statement.runningCopies : 0;
-    unsigned copies = now.statements.lookup(key).runningCopies;
+    // A macro can turn an assertion into something else with the same text.
+    bool isDisarmed = statement.effects & ~now.statements.lookup(key).effects & Effect::Asserts;
+    unsigned copies = isDisarmed ? 0 : now.statements.lookup(key).runningCopies;
     if (copies >= statement.runningCopies || key.second == "}")
       continue;
     std::string quoted = "`" + textOf(statement.range) + "`";
@@ -155,7 +169,7 @@ static Judgement judgeVersion(const SurveyedVersion &old, const SurveyedVersion 
   judgement.grounds = {describeProofs(now.survey)};
   if (old.survey.canEnd && !now.survey.canEnd)
     refuse(judgement, "the program can no longer end");
-  if (after.count("data-race") > before.count("data-race"))
+  if (!std::ranges::includes(old.markedLines(), now.markedLines()))
     refuse(judgement, "it marks a race as intended");
   compareStatements(old, now, judgement);
   compareHarms(old, now, judgement);

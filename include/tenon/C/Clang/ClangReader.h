@@ -44,6 +44,7 @@ struct ClangRequest {
   std::vector<std::string> arguments = {};        ///< `main` finds them in `argv`.
   /// If this is set, it may give a text that is read instead of a file of the program.
   std::function<std::optional<std::string>(llvm::StringRef path)> overlay = {};
+  std::vector<std::string> overlaidFiles = {}; ///< The overlay is also asked for these, even if they are of the system.
   /// If these are set, they list the files that seem to define an identifier which the program needs, and those that go
   /// with one of its own headers. The file that does define the name is added to the program.
   std::function<std::vector<TranslationUnit>(llvm::StringRef name, bool allMentions)> definersOf = {};

@@ -29,6 +29,8 @@ struct ReaderOptions {
   std::optional<std::string> homeFolder = {};
   /// If this is set, it may give a text that is read instead of a file.
   std::function<std::optional<std::string>(llvm::StringRef path)> overlay = {};
+  /// Clang takes the texts of these from the overlay even where it finds them among the headers of the system.
+  std::vector<std::string> overlaidFiles = {};
 };
 
 /// Owns a program, its texts and its diagnostics.
