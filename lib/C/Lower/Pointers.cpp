@@ -123,7 +123,7 @@ ExprRef Pointers::isRowOf(TypeId layout, const ExprRef &cell, TypeId element, co
 /// A pointer that has been cast to a type which its object does not have, or that steps out of a member, moves by
 /// bytes. Cells cannot express that.
 void Pointers::checkRow(const Value &pointer, TypeId element, const ExprRef &cells, bool isStep) {
-  if (!program.hasPointerCasts && !isStep)
+  if (!program.mayMissStructs() && !isStep)
     return;
   const ObjectType &wanted = program.types[program.innermost(element)];
   ExprRef isBack = isLess(cells, number(0)), count = choiceOf(isBack, differenceOf(number(0), cells), cells);

@@ -94,7 +94,10 @@ Value Machine::offset(const Instruction &now) {
 
 Value Machine::member(const Instruction &now) {
   Value pointer = move(now, now.constant);
-  if (!pointer.isAddress())
+  // An element that lies outside of its member array has no members either.
+  bool isOutside =
+      now.isChecked && pointer.end && (pointer.offset() < pointer.begin || pointer.offset() >= pointer.end);
+  if (!pointer.isAddress() || isOutside)
     return pointer;
   int64_t end = pointer.offset() + now.size;
   // A block that begins with such a struct, and has another size, has been made for another length of that array.
@@ -115,8 +118,9 @@ Value Machine::cast(const Instruction &now) {
     return pointer;
   TypeId element = program.innermost(now.type.pointee);
   noteType(pointer, element);
+  int64_t begin = pointer.begin, end = pointer.end;
   if (program.types[element].kind == ObjectType::Kind::Struct &&
-      program.types[element].bytes > static_cast<int64_t>(pointer.end) - pointer.offset())
+      (pointer.offset() < begin || (pointer.offset() == begin && program.types[element].bytes > end - begin)))
     pointer.begin = pointer.end = 0;
   return pointer;
 }

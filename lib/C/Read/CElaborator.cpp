@@ -1076,7 +1076,7 @@ ExprId CElaborator::value(const ast::CExpr *expr) {
     return where ? read(*where, expr) : None;
   }
   case Kind::Address: {
-    std::optional<Place> where = place(expr->operands[0], true);
+    std::optional<Place> where = place(expr->operands[0], /*mayBeEnd=*/!scanned.contains(expr));
     return where ? address(*where, ScalarType::pointer(where->type), expr) : None;
   }
   case Kind::Call:
@@ -1308,6 +1308,20 @@ ExprId CElaborator::logical(const ast::CExpr *expr) {
   return make(operatorOf(expr->binaryOp), ScalarType::truth(), expr->source, expr->mark, {left, right});
 }
 
+/// The type of a conditional with a pointer (C11 6.5.15). Compilers take `void *` for pointers that do not fit.
+ScalarType CElaborator::commonPointer(ExprId first, const ast::CExpr *firstText, ExprId second,
+                                      const ast::CExpr *secondText) {
+  auto yields = [&](ExprId id, const ast::CExpr *text) {
+    bool isQualified = text->kind == Kind::Cast && text->type.inner && text->type.inner->isConst;
+    return !node(id).type.isPointer() || (is(node(id).type.pointee, TypeKind::Void) && !isQualified && fold(id) == 0);
+  };
+  ScalarType a = node(first).type, b = node(second).type;
+  if (b.isPointer() && yields(first, firstText))
+    return b;
+  bool fits = yields(second, secondText) || a.isStruct || b.isStruct || isCompatible(a.pointee, b.pointee);
+  return fits ? a : ScalarType::pointer(intern({}));
+}
+
 ExprId CElaborator::conditional(const ast::CExpr *expr) {
   bool areUnits = hasCall(expr->operands[1]) || hasCall(expr->operands[2]);
   auto branch = [&](const ast::CExpr *part) {
@@ -1320,12 +1334,7 @@ ExprId CElaborator::conditional(const ast::CExpr *expr) {
     return None;
   ScalarType type = ScalarType::truth();
   if (node(first).type.isPointer() || node(second).type.isPointer()) {
-    // A null pointer constant takes the other type, and any other `void *` wins.
-    auto rank = [&](ExprId id) {
-      ScalarType own = node(id).type;
-      return !own.isPointer() ? 0 : fold(id) == 0 ? 1 : is(own.pointee, TypeKind::Void) ? 3 : 2;
-    };
-    type = node(rank(first) >= rank(second) ? first : second).type;
+    type = commonPointer(first, expr->operands[1], second, expr->operands[2]);
     first = coerce(first, type, expr->operands[1]);
     second = coerce(second, type, expr->operands[2]);
     if (first == None || second == None)

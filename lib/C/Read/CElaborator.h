@@ -212,6 +212,7 @@ private:
   ExprId unary(const ast::CExpr *expr);
   ExprId binary(const ast::CExpr *expr);
   ExprId logical(const ast::CExpr *expr);
+  ScalarType commonPointer(ExprId first, const ast::CExpr *firstText, ExprId second, const ast::CExpr *secondText);
   ExprId conditional(const ast::CExpr *expr);
   ExprId assignment(const ast::CExpr *expr);
   ExprId integerLiteral(const ast::CExpr *expr);
@@ -342,6 +343,7 @@ private:
   bool isLibrary = false, inClaim = false;
   const ast::CExpr nowhere;                     ///< The text of nodes that have none.
   llvm::DenseSet<const ast::CExpr *> discarded; ///< Nothing uses their values.
+  llvm::DenseSet<const ast::CExpr *> scanned;   ///< `scanf` stores at these addresses, so none is the end of its row.
   llvm::DenseMap<const ast::CStruct *, TypeId> structs;
   llvm::DenseSet<const ast::CStruct *> definedStructs;
   llvm::DenseSet<TypeId> refusedStructs; ///< Their uses are not reported again.

@@ -137,6 +137,8 @@ std::string CElaborator::formatText(const ast::CExpr *call, Instance &wanted) {
   const ast::CExpr *format = call->operands[position];
   llvm::ArrayRef<const ast::CExpr *> arguments = call->operands.drop_front(position + 1);
   bool isScan = call->name.ends_with("scanf");
+  if (isScan)
+    scanned.insert(arguments.begin(), arguments.end());
   std::vector<FormatArgument> given;
   for (const ast::CExpr *argument : arguments) {
     TypeId type = typeOf(argument);

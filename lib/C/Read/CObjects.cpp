@@ -462,7 +462,10 @@ CElaborator::Place CElaborator::part(const Place &outer, int64_t cell, TypeId ty
   ExprId id = implicit(make(Op::Offset, ScalarType::pointer(type), expr->source, expr->mark, {base, index}));
   program.exprs[id].constant = 1;
   program.exprs[id].isMember = true;
-  program.hasMemberArrays |= !isLibrary && is(type, TypeKind::Array);
+  if (!isLibrary && is(type, TypeKind::Array)) {
+    program.hasMemberArrays = true;
+    program.hasStructsInMemberArrays |= is(program.innermost(type), TypeKind::Struct);
+  }
   return {type, None, None, id};
 }
 
@@ -758,14 +761,14 @@ std::vector<ExprId> CElaborator::initialize(VarId variable, const ast::CDeclarat
   std::vector<InitialPart> parts = initialParts(variable, item.initial);
   std::vector<ExprId> steps;
   bool isWhole = parts.size() == 1 && parts[0].type == all.type;
-  // The padding stays without a value if the list names all members.
+  // If the list names all members, each has no value before its turn, and the padding stays without one.
   int64_t data = bytesWithoutPadding(program, all.type), named = 0, next = 0;
   for (const InitialPart &one : parts)
     if (one.cell >= next) {
       named += bytesWithoutPadding(program, one.type);
       next = one.cell + program.types[one.type].cells;
     }
-  if (!isWhole && (named < data || data == program.types[all.type].bytes)) {
+  if (!isWhole && named < data) {
     ScalarType pointer = ScalarType::pointer(all.type);
     steps.push_back(primitive(Primitive::Fill, pointer,
                               {implicit(address(all, pointer, &nowhere)),

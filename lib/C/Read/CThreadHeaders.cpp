@@ -48,8 +48,8 @@ typedef struct pthread_cond_t { int __opaque[12]; } pthread_cond_t;
 typedef struct pthread_rwlock_t { int __opaque[14]; } pthread_rwlock_t;
 typedef struct pthread_barrier_t { int __opaque[8]; } pthread_barrier_t;
 typedef struct pthread_attr_t { int __opaque[14]; } pthread_attr_t;
-typedef struct pthread_mutexattr_t { int __opaque[1]; } pthread_mutexattr_t, pthread_condattr_t, pthread_rwlockattr_t,
-  pthread_barrierattr_t;
+typedef struct pthread_mutexattr_t { int __opaque[1]; } pthread_mutexattr_t, pthread_condattr_t, pthread_barrierattr_t;
+typedef struct pthread_rwlockattr_t { int __opaque[2]; } pthread_rwlockattr_t;
 )c";
 
 static constexpr StringLiteral OrderMacros = R"c(

@@ -739,8 +739,8 @@ static std::string uniformFunctions() {
        "pthread_barrierattr_destroy"},
       {"(int *p, int n) { return __thread_change(p), n == 0 || n == 1 ? 0 : EINVAL; }",
        "pthread_mutexattr_setpshared pthread_condattr_setpshared"},
-      {"(int *p) { return *p = 0; }",
-       "pthread_mutexattr_init pthread_condattr_init pthread_rwlockattr_init pthread_barrierattr_init"},
+      {"(int *p) { return *p = 0; }", "pthread_mutexattr_init pthread_condattr_init pthread_barrierattr_init"},
+      {"(int *p) { return p[0] = p[1] = 0; }", "pthread_rwlockattr_init"},
       {"(void) { return __begin(); }", "__VERIFIER_atomic_begin __CPROVER_atomic_begin __ESBMC_atomic_begin"},
       {"(void) { return __end(); }", "__VERIFIER_atomic_end __CPROVER_atomic_end __ESBMC_atomic_end"},
   };

@@ -647,7 +647,8 @@ private:
   /// Declines unless the cells between a pointer and that so many cells further on have the type that it claims.
   void expectRow(const Expr &node, UnwoundMemory::Pointer pointer, Term cells) {
     bool isChecked = builder.checksBounds && builder.program.exprs[resolve(node.operands[1])].op == Op::Index,
-         mayLeave = !node.isMember && !isChecked, isCast = builder.program.hasPointerCasts;
+         mayLeave = !node.isMember && !isChecked,
+         isCast = node.isMember ? builder.program.mayMissStructs() : builder.program.hasPointerCasts;
     failIf(mayLeave || isCast, [&] {
       TypeId element = typeOf(node, 0).pointee;
       Term isBack = scalars.compare(Op::Less, ScalarType::integer(), cells, memory.number(0));
@@ -1063,7 +1064,7 @@ void UnwoundFormula::Builder::fillOrCopy(ExprId id, llvm::ArrayRef<Term> given, 
   std::optional<ScalarType> type = scalarPointee(program, node);
   Term isValid = terms.andOf({memory.isValid(to, type, count, options.checkUndefined, slots.time),
                               memory.isValid(from, type, count, false, slots.time)});
-  if (program.hasPointerCasts && !type)
+  if (program.mayMissStructs() && !type)
     isValid = terms.andOf(
         {isValid, memory.isRowOf(to, element, count, slots.time), memory.isRowOf(from, element, count, slots.time)});
   if (checksBounds)

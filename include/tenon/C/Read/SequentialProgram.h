@@ -337,6 +337,7 @@ struct Program {
   bool readsErrno = false;
   bool hasPointerCasts = false; ///< Some pointer may have a type that its object does not have.
   bool hasMemberArrays = false; ///< It uses an array in a struct.
+  bool hasStructsInMemberArrays = false;
   /// So many conversions of pointers have no cast although C asks for one. Compilers only warn of them.
   unsigned missingCasts = 0;
   /// The constant `pointerTo(-1 - i)` points to the function at the position i.
@@ -382,6 +383,8 @@ struct Program {
   /// Whether an access that finds no cell can still reach bytes of its object. Only the machine can follow that, so the
   /// proofs have to notice such an access even if it is no error.
   bool hasBytesBesideCells() const { return hasPointerCasts || hasMemberArrays; }
+  /// Whether a pointer to a struct may lead to cells that are no such struct, as one to the end of a member array does.
+  bool mayMissStructs() const { return hasPointerCasts || hasStructsInMemberArrays; }
   /// Whether a node leads to an array of one element at the end of a struct. That is the old way to write a flexible
   /// array member, and compilers support it.
   bool isOpenEnd(const Expr &node) const;
