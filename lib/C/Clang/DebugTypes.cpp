@@ -122,8 +122,10 @@ TypeId DebugTypes::recordOf(std::vector<ObjectType::Member> members, int64_t siz
   made.kind = ObjectType::Kind::Struct;
   made.bytes = size;
   for (ObjectType::Member &member : members) {
-    if (!made.members.empty() && made.members.back().byte == member.byte)
+    if (!made.members.empty() && made.members.back().byte == member.byte) {
+      made.members.back().sharesBytes |= !member.name.empty();
       continue;
+    }
     member.cell = made.cells;
     made.cells += program.types[member.type].cells;
     made.bytes = std::max(made.bytes, member.byte + program.types[member.type].bytes);
@@ -143,10 +145,9 @@ TypeId DebugTypes::translateRecord(const DICompositeType &record) {
     bool isInner = !isShown && parts.size() > 1 && program.types[type].kind == ObjectType::Kind::Scalar;
     if (part->isBitField() || isInner || (own && isPointerType(own) && own->getTag() != dwarf::DW_TAG_pointer_type))
       type = scalar(ScalarType::truth(), part->isBitField() ? 1 : program.types[type].bytes);
-    // A mark on a declaration covers bytes, so it would also hide the races of the members that share them.
-    bool sharesBytes = part->isBitField() || record.getTag() == dwarf::DW_TAG_union_type;
     members.push_back({isShown ? part->getName().str() : "", type, 0, static_cast<int64_t>(part->getOffsetInBits() / 8),
-                       sharesBytes ? SMRange() : sources.lineAt(part->getFile(), part->getLine())});
+                       sources.lineAt(part->getFile(), part->getLine()),
+                       part->isBitField() || record.getTag() == dwarf::DW_TAG_union_type});
   }
   return recordOf(std::move(members), bytesOf(&record));
 }

@@ -40,6 +40,10 @@ std::optional<Linkage::Clash> Linkage::add(std::unique_ptr<Module> module) {
 }
 
 GlobalValue *Linkage::resolve(GlobalValue *named) const {
+  // A compiler has to inline this body, whatever another file defines.
+  if (auto *function = dyn_cast<llvm::Function>(named);
+      function && function->hasAvailableExternallyLinkage() && function->hasFnAttribute(Attribute::AlwaysInline))
+    return named;
   if (GlobalValue *definition = named->hasLocalLinkage() ? nullptr : definitionOf(named->getName()))
     named = definition;
   return isa<GlobalAlias>(named) ? named->getAliaseeObject() : named;

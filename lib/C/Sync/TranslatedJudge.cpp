@@ -7,6 +7,7 @@
 #include "tenon/C/Repair/RepairReport.h"
 #include "tenon/C/Run/BoundedChecker.h"
 #include "tenon/Support/Advice.h"
+#include "tenon/Support/AllowComments.h"
 #include "tenon/Support/Input.h"
 #include "tenon/Support/Stopwatch.h"
 
@@ -34,13 +35,15 @@ struct SurveyedVersion {
     return "";
   }
 
-  /// The lines of all files that may mark a race as intended.
+  /// The lines of all files whose races count as intended.
   std::multiset<StringRef> markedLines() const {
+    AllowComments comments(sources);
     std::multiset<StringRef> lines;
     for (unsigned id = 1; id <= sources.getNumBuffers(); ++id)
       for (StringRef line : split(sources.getMemoryBuffer(id)->getBuffer(), '\n'))
-        if (line.contains(warningName(Warning::DataRace)))
-          lines.insert(line.trim());
+        if (line = line.trim();
+            comments.silences({Severity::Remark, SourceSpan::of(line).range, "", {}, warningName(Warning::DataRace)}))
+          lines.insert(line);
     return lines;
   }
 
@@ -170,7 +173,7 @@ static Judgement judgeVersion(const SurveyedVersion &old, const SurveyedVersion 
   if (old.survey.canEnd && !now.survey.canEnd)
     refuse(judgement, "the program can no longer end");
   if (!std::ranges::includes(old.markedLines(), now.markedLines()))
-    refuse(judgement, "it marks a race as intended");
+    refuse(judgement, "it marks a race as intended, or changes a line that has such a mark");
   compareStatements(old, now, judgement);
   compareHarms(old, now, judgement);
   return judgement;

@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-std::vector<SMLoc> RaceList::declarationsOf(PlaceId id, unsigned byteOfPlace) const {
+std::vector<SMLoc> RaceList::declarationsOf(PlaceId id, unsigned byteOfPlace, bool onlyCertain) const {
   const Program &program = machine.program;
   const Place &place = machine.places[id];
   const Object &object = machine.places.object(place.object);
@@ -27,6 +27,9 @@ std::vector<SMLoc> RaceList::declarationsOf(PlaceId id, unsigned byteOfPlace) co
       break;
     byte %= inner.bytes;
     const auto &member = *std::prev(partition_point(inner.members, [&](const auto &one) { return one.byte <= byte; }));
+    // The byte may belong to something that the type does not list, such as a virtual base.
+    if (onlyCertain && (member.sharesBytes || byte - member.byte >= program.types[member.type].bytes))
+      break;
     declarations.push_back(member.range.Start);
     byte -= member.byte;
     type = member.type;
@@ -46,8 +49,9 @@ bool RaceList::isIntended(const Outlook::Race &race) {
   const Place &place = machine.places[race.place()];
   // The type of a block is only a guess, so its bytes need not be the member that they are named after.
   bool isDeclaredSo = machine.places.object(place.object).variable != None &&
-                      all_of(llvm::seq(std::max<unsigned>(place.size, 1)),
-                             [&](unsigned byte) { return any_of(declarationsOf(race.place(), byte), isMarked); });
+                      all_of(llvm::seq(std::max<unsigned>(place.size, 1)), [&](unsigned byte) {
+                        return any_of(declarationsOf(race.place(), byte, /*onlyCertain=*/true), isMarked);
+                      });
   entry->second = isDeclaredSo || isMarked(machine.code.instructions[race.firstAccess.site].range.Start) ||
                   isMarked(machine.code.instructions[race.secondAccess.site].range.Start);
   if (VarId variable = machine.places.object(machine.places[race.place()].object).variable; entry->second)

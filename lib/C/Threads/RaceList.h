@@ -23,7 +23,7 @@ public:
 
 private:
   /// The declarations of a place's variable, and of the members that lead to it.
-  std::vector<llvm::SMLoc> declarationsOf(PlaceId id, unsigned byteOfPlace = 0) const;
+  std::vector<llvm::SMLoc> declarationsOf(PlaceId id, unsigned byteOfPlace = 0, bool onlyCertain = false) const;
 
   const StepMachine &machine;
   const llvm::SourceMgr &sources;

@@ -265,6 +265,7 @@ void StepMachine::noteWeakOrder() {
     if (function.isOwn() || function.isSynchronized)
       return;
   }
+  firstWeakOrder = program.functions[program.entry].range; // The whole thread lies in headers of the system.
 }
 
 Value StepMachine::performThread(const Instruction &now) {

@@ -113,6 +113,7 @@ struct ObjectType {
     int64_t cell = 0; ///< An array is followed by a cell that belongs to no member, so that running over it is seen.
     int64_t byte = 0;
     llvm::SMRange range = {}; ///< Of its name.
+    bool sharesBytes = false; ///< Other members have some of its bytes too, as in a union.
   };
   Kind kind = Kind::Void;
   ScalarType scalar;
