@@ -59,6 +59,13 @@ static bool isPartOfAtomics(const DIScope *scope) {
          (scope->getName().split('<').first.contains("atomic") || isPartOfAtomics(scope->getScope()));
 }
 
+static bool isOfCxxLibrary(const DIScope &scope) {
+  const DIScope *outer = scope.getScope();
+  if (outer && !isa<DIFile, DICompileUnit>(outer))
+    return isOfCxxLibrary(*outer);
+  return isa<DINamespace>(scope) && is_contained({"std", "__gnu_cxx"}, scope.getName());
+}
+
 /// These read the count of a shared pointer with a relaxed order, and promise no synchronization.
 static bool readsUseCount(const DISubprogram *function) {
   return function &&
@@ -76,8 +83,8 @@ FunctionId ProgramTranslator::functionFor(llvm::Function *function) {
   // What the compiler has written, such as a constructor that copies, has no statements to show.
   bool isMadeUp = debug && debug->isArtificial() && debug->getDeclaration();
   made.isSystem = !debug || !sources.has(debug->getFile()) || isMadeUp;
-  made.isSynchronized = StringRef(demangledName(function->getName())).starts_with("std::") && !isPartOfAtomics(debug) &&
-                        !readsUseCount(debug);
+  made.isStandard = made.isSystem && debug && isOfCxxLibrary(*debug);
+  made.isSynchronized = made.isStandard && !isPartOfAtomics(debug) && !readsUseCount(debug);
   made.managesLifetime = isConstructorOrDestructor(function->getName());
   made.isAtomic = function->getName().starts_with("__VERIFIER_atomic_");
   made.range = debug ? sources.lineAt(debug->getFile(), debug->getLine()) : SMRange();

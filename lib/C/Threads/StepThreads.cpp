@@ -260,12 +260,13 @@ void StepMachine::hold() {
 void StepMachine::noteWeakOrder() {
   for (Frame frame : reverse(frames)) {
     const Function &function = program.functions[code.instructions[frame.at].function];
-    if (function.isOwn())
-      firstWeakOrder = where();
-    if (function.isOwn() || function.isSynchronized)
+    if (function.isSynchronized)
       return;
+    if (!function.isLibrary && !function.isStandard)
+      break;
   }
-  firstWeakOrder = program.functions[program.entry].range; // The whole thread lies in headers of the system.
+  // The whole thread may lie in headers of the system.
+  firstWeakOrder = where().isValid() ? where() : program.functions[program.entry].range;
 }
 
 Value StepMachine::performThread(const Instruction &now) {
