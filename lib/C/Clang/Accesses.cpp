@@ -54,11 +54,14 @@ const DIType *FunctionTranslator::declaredTypeOf(llvm::Value *value) {
   return load ? declaredTypeAt(load->getPointerOperand(), load->getType()) : nullptr;
 }
 
-/// Whether this is a compare-exchange that may be of a struct, which Clang takes as a number.
+/// Whether this is an exchange or a compare-exchange that may be of a struct, which Clang takes as a number.
 bool FunctionTranslator::mayExchangePadding(User *user) {
-  auto *exchange = dyn_cast<AtomicCmpXchgInst>(user);
-  Type *type = exchange ? exchange->getNewValOperand()->getType() : nullptr;
-  return type && type->isIntegerTy() && !declaredTypeAt(exchange->getPointerOperand(), type);
+  auto *update = dyn_cast<AtomicRMWInst>(user);
+  if (update ? update->getOperation() != AtomicRMWInst::Xchg : !isa<AtomicCmpXchgInst>(user))
+    return false;
+  // Both instructions have the pointer first, and then a value.
+  Type *type = user->getOperand(1)->getType();
+  return type->isIntegerTy() && !declaredTypeAt(user->getOperand(0), type);
 }
 
 /// Whether what is loaded need not have a value. Clang passes a small struct as a number, with its padding and with the
@@ -264,8 +267,10 @@ void FunctionTranslator::update(AtomicRMWInst &update) {
   Register pointer = registerOf(update.getPointerOperand());
   Registers given = registersOf(update.getValOperand()), old;
   beginAtomic(update.getOrdering());
+  using Needs = CodeWriter::Needs;
+  Needs needs = onlyStores(update) ? Needs::None : mayExchangePadding(&update) ? Needs::Some : Needs::All;
   for (Part part : parts)
-    old.push_back(writer.load(pointer, part, onlyStores(update) ? CodeWriter::Needs::None : CodeWriter::Needs::All));
+    old.push_back(writer.load(pointer, part, needs));
   if (update.getOperation() != AtomicRMWInst::Xchg && !onlyStores(update)) {
     std::optional<Register> result = parts.size() == 1 ? updated(update, old[0], given[0]) : std::nullopt;
     if (!result)

@@ -281,8 +281,7 @@ void FunctionTranslator::call(CallBase &call) {
     return callIntrinsic(*intrinsic);
   if (call.isInlineAsm())
     return callAssembler(call);
-  auto *named = dyn_cast<GlobalValue>(call.getCalledOperand());
-  auto *callee = named ? dyn_cast<llvm::Function>(whole.linkage.resolve(named)) : nullptr;
+  llvm::Function *callee = whole.linkage.calleeOf(call);
   if (callee && callee->isDeclaration())
     callExternal(call, callee->getName());
   else

@@ -167,6 +167,9 @@ bool ModuleLoader::link(Candidate &compiled) {
 /// Whether a definition is weak or tentative. Clang 14 marks a weak constant as if all its copies were equal, but
 /// unlike those of templates it has no group. Neither have the types of the standard exceptions.
 static bool isReplaceable(const GlobalValue &value) {
+  // A body that is only for inlining does not serve a pointer.
+  if (const auto *function = dyn_cast<llvm::Function>(&value); function && function->hasAvailableExternallyLinkage())
+    return function->hasAddressTaken();
   return value.hasWeakAnyLinkage() || value.hasCommonLinkage() ||
          (value.hasWeakODRLinkage() && !value.hasComdat() && !value.getName().starts_with("_ZT"));
 }

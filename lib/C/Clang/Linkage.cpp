@@ -40,13 +40,18 @@ std::optional<Linkage::Clash> Linkage::add(std::unique_ptr<Module> module) {
 }
 
 GlobalValue *Linkage::resolve(GlobalValue *named) const {
-  // A compiler has to inline this body, whatever another file defines.
-  if (auto *function = dyn_cast<llvm::Function>(named);
-      function && function->hasAvailableExternallyLinkage() && function->hasFnAttribute(Attribute::AlwaysInline))
-    return named;
   if (GlobalValue *definition = named->hasLocalLinkage() ? nullptr : definitionOf(named->getName()))
     named = definition;
   return isa<GlobalAlias>(named) ? named->getAliaseeObject() : named;
+}
+
+llvm::Function *Linkage::calleeOf(const CallBase &call) const {
+  auto *named = dyn_cast<GlobalValue>(call.getCalledOperand());
+  // A compiler has to inline this body, whatever another file defines.
+  if (auto *function = dyn_cast_or_null<llvm::Function>(named);
+      function && function->hasAvailableExternallyLinkage() && function->hasFnAttribute(Attribute::AlwaysInline))
+    return function;
+  return named ? dyn_cast<llvm::Function>(resolve(named)) : nullptr;
 }
 
 std::vector<llvm::Function *> Linkage::listedIn(StringRef table) const {
@@ -89,8 +94,11 @@ SetVector<GlobalValue *> Linkage::reached() const {
     if (auto *variable = dyn_cast<GlobalVariable>(found[next]))
       visit(variable->getInitializer());
     else if (auto *function = dyn_cast<llvm::Function>(found[next]))
-      for (llvm::Instruction &instruction : instructions(function))
+      for (llvm::Instruction &instruction : instructions(function)) {
         for_each(instruction.operand_values(), visit);
+        if (auto *call = dyn_cast<CallBase>(&instruction); call && calleeOf(*call))
+          found.insert(calleeOf(*call));
+      }
   }
   return found;
 }

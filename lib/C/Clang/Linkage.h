@@ -5,6 +5,7 @@
 
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringMap.h"
+#include "llvm/IR/InstrTypes.h"
 #include "llvm/IR/Module.h"
 
 namespace tenon::seq::bitcode {
@@ -21,6 +22,8 @@ public:
   llvm::GlobalValue *definitionOf(llvm::StringRef name) const { return definitions.lookup(name); }
   /// What a name of some module stands for. That is no alias, and it is a declaration only if there is no definition.
   llvm::GlobalValue *resolve(llvm::GlobalValue *named) const;
+  /// The function that a call names, or null if it goes through a pointer.
+  llvm::Function *calleeOf(const llvm::CallBase &call) const;
 
   /// The functions that run before `main`, or else after it, in the order in which they do.
   std::vector<llvm::Function *> constructors() const { return listedIn("llvm.global_ctors"); }

@@ -122,8 +122,8 @@ bool ProgramTranslator::mayHaveCleanups(llvm::Function *function) const {
       for (BasicBlock &block : *cast<llvm::Function>(other))
         for (llvm::Instruction &instruction : block) {
           auto *call = dyn_cast<CallBase>(&instruction);
-          auto *callee = call ? dyn_cast<GlobalValue>(call->getCalledOperand()) : nullptr;
-          if (callee ? linkage.resolve(callee) != callers[next]
+          llvm::Function *callee = call ? linkage.calleeOf(*call) : nullptr;
+          if (callee ? callee != callers[next]
                      : !call || call->isInlineAsm() || call->getFunctionType() != callers[next]->getFunctionType())
             continue;
           if (isa<InvokeInst>(call))
