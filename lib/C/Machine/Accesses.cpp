@@ -89,7 +89,11 @@ Value Machine::offset(const Instruction &now) {
     index = INT64_MAX;
   if (MulOverflow(index, now.constant, bytes))
     bytes = (index < 0) == (now.constant < 0) ? INT64_MAX : INT64_MIN;
-  return move(now, bytes);
+  Value moved = move(now, bytes);
+  // An index may give the end of a member array, but nothing behind that.
+  if (now.isChecked && !now.isWritten && moved.end && moved.offset() > moved.end && !isOver)
+    miss(moved, 0, "access outside of the array");
+  return moved;
 }
 
 Value Machine::member(const Instruction &now) {
@@ -100,10 +104,8 @@ Value Machine::member(const Instruction &now) {
   if (!pointer.isAddress() || isOutside)
     return pointer;
   int64_t end = pointer.offset() + now.size;
-  // A block that begins with such a struct, and has another size, has been made for another length of that array.
   if (now.isOpenEnd && pointer.offset() == now.constant)
-    if (ObjectFacts facts = factsOf(pointer, /*isAccess=*/false);
-        facts.variable == None && facts.bytes != program.types[now.operandType.pointee].bytes)
+    if (ObjectFacts facts = factsOf(pointer, /*isAccess=*/false); facts.variable == None)
       end = std::max(end, facts.bytes);
   bool isBounded = checksBounds && now.size && pointer.offset() >= 0 && isUInt<Value::BoundBits>(end);
   pointer.begin = isBounded ? pointer.offset() : 0;

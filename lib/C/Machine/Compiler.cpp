@@ -148,8 +148,7 @@ private:
                       .isOpenEnd = program.isOpenEnd(node),
                       .from = {pointer},
                       .constant = byte,
-                      .size = pointee.kind == ObjectType::Kind::Array ? pointee.bytes : 0,
-                      .operandType = nodeAt(node.operands[0]).type});
+                      .size = pointee.kind == ObjectType::Kind::Array ? pointee.bytes : 0});
     }
     // The index of a row whose length is not constant has been multiplied by the cells of that row.
     const ObjectType &step = pointee.cells ? pointee : program.types[program.innermost(node.type.pointee)];

@@ -354,11 +354,16 @@ int pthread_rwlock_timedrdlock(int *l, long *time) {
 int pthread_rwlock_timedwrlock(int *l, long *time) {
   return __thread_refuses(time) ? EINVAL : __thread_timed(__thread_rwlock(l, 1, ETIMEDOUT), time);
 }
+int __thread_has_unlisted(int *l) {
+  int listed = 0;
+  for (int i = FIRST_READER; i <= LAST_READER; i++) listed += __number_of(l[i]) != 0;
+  return l[READERS] > listed;
+}
 int pthread_rwlock_unlock(int *l) {
   __begin();
   if (__thread_writer(l) == __number_of(__self())) l[OWNER] = 0;
   else if (__thread_list_reader(l, __self(), 0)) l[READERS]--;
-  else if (__unlisted_reads && l[READERS]) __unlisted_reads--, l[READERS]--;
+  else if (__unlisted_reads && __thread_has_unlisted(l)) __unlisted_reads--, l[READERS]--;
   else __misuse("this thread does not hold the lock");
   __holds(l, RELEASED);
   __end();

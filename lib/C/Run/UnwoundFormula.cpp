@@ -96,7 +96,7 @@ private:
   Effect enter(const Expr &node, llvm::ArrayRef<Term> arguments);
   Term assign(ExprId id, Term guard);
   Term primitive(ExprId id, Term guard);
-  Term allocate(const Expr &node, Term bytes, Term hasZeros);
+  Term allocate(const Expr &node, Term bytes, Term hasZeros, Term guard);
   void fillOrCopy(ExprId id, llvm::ArrayRef<Term> given, Term guard);
   Term cellsIn(Term bytes, TypeId element) const;
   Term bytesIn(Term cells, TypeId element) const;
@@ -426,7 +426,7 @@ void UnwoundFormula::Builder::declare(const Stmt &statement) {
           std::max(longestArray, static_cast<uint64_t>(tenon::isConstant(count) ? ScalarTerms::numberOf(count) : 0));
     }
     hasFaults |= statement.expr != None || variable.cells() > MostArbitraryCells;
-    setVariable(statement.variable, memory.create(statement.variable, variable.layout, count, isArbitrary));
+    setVariable(statement.variable, memory.create(statement.variable, variable.layout, count, isArbitrary, reached));
   }
   if (isArbitrary)
     takeArbitrary(statement);
@@ -1040,12 +1040,12 @@ Term UnwoundFormula::Builder::bytesIn(Term cells, TypeId element) const {
                         scalars.constant(ScalarType::wide(), type.bytes));
 }
 
-Term UnwoundFormula::Builder::allocate(const Expr &node, Term bytes, Term hasZeros) {
+Term UnwoundFormula::Builder::allocate(const Expr &node, Term bytes, Term hasZeros, Term guard) {
   Term count = cellsIn(bytes, node.type.pointee);
   hasFaults = true;
   longestArray =
       std::max(longestArray, static_cast<uint64_t>(tenon::isConstant(count) ? ScalarTerms::numberOf(count) : 0));
-  Term pointer = memory.create(None, node.type.pointee, count, false);
+  Term pointer = memory.create(None, node.type.pointee, count, false, terms.andOf({reached, guard}));
   if (ScalarTerms::numberOf(hasZeros))
     memory.fill(memory.split(pointer), memory.number(0), count, terms.boolean(true));
   return terms.ifThenElse(scalars.isBelow(count, memory.number(MostCells + 1)), pointer,
@@ -1097,7 +1097,7 @@ Term UnwoundFormula::Builder::primitive(ExprId id, Term guard) {
     // The machine says that the code behind a test of the pointer is not checked.
     if (tenon::isConstant(given[0]) && program.isOversized(node.type.pointee, ScalarTerms::numberOf(given[0])))
       fail(id, {reached, guard});
-    return allocate(node, given[0], given[1]);
+    return allocate(node, given[0], given[1], guard);
   case Primitive::Free:
     fail(id, {terms.boolean(options.checkUndefined), reached, guard,
               terms.notOf(memory.free(memory.split(given[0]), guard))});

@@ -40,7 +40,7 @@ UnwoundMemory::UnwoundMemory(const Program &program, const ScalarTerms &scalars,
                          slots.add(add({.kind = Write::Kind::Initial, .variable = id}))};
 }
 
-Term UnwoundMemory::create(VarId variable, TypeId type, Term count, bool isSet) {
+Term UnwoundMemory::create(VarId variable, TypeId type, Term count, bool isSet, Term isReached) {
   Term version = add({.kind = isSet ? Write::Kind::Initial : Write::Kind::Unset, .variable = variable});
   Object object{variable, type, count, 0, ++slots.time};
   if (variable == None || spareSlots.empty()) {
@@ -55,6 +55,7 @@ Term UnwoundMemory::create(VarId variable, TypeId type, Term count, bool isSet) 
   else
     locals.push_back(objects.size());
   object.isResized = variable == None && std::exchange(isNextResized, false);
+  object.isReached = isReached;
   objects.push_back(object);
   return scalars.constant(ScalarType::wide(), pointerTo(std::ssize(objects) - 1));
 }
@@ -249,20 +250,20 @@ Term UnwoundMemory::mayCoincide(Pointer a, Pointer b, Time when) {
   // Objects that have lived at the same time have different addresses.
   llvm::SmallVector<size_t, 4> all = candidates(a);
   llvm::append_range(all, candidates(b));
-  std::vector<Time> times{when};
+  auto liveAt = [&](Time time) {
+    return terms.andOf({isValid(a, std::nullopt, number(1), /*isWrite=*/false, time),
+                        isValid(b, std::nullopt, number(1), /*isWrite=*/false, time)});
+  };
+  std::vector<Term> together{liveAt(when)};
   auto mayBeDead = [&](size_t id) {
     const Object &object = objects[id];
     return object.begin <= when &&
            (object.end <= when || (object.variable == None && slots.at(object.slot + 1, when) != terms.boolean(true)));
   };
   for (size_t id : llvm::any_of(all, mayBeDead) ? llvm::ArrayRef(all) : llvm::ArrayRef<size_t>())
-    if (!objects[id].isResized)
-      times.push_back(std::min(objects[id].begin, when));
-  std::vector<Term> together;
-  together.reserve(times.size());
-  for (Time time : times)
-    together.push_back(terms.andOf({isValid(a, std::nullopt, number(1), /*isWrite=*/false, time),
-                                    isValid(b, std::nullopt, number(1), /*isWrite=*/false, time)}));
+    // In a branch that the run has not taken, the memory is not that of the run.
+    if (const Object &object = objects[id]; !object.isResized && object.isReached && object.begin < when)
+      together.push_back(terms.andOf({object.isReached, liveAt(object.begin)}));
   std::vector<Term> ways{terms.notOf(terms.orOf(together))};
   for (auto [first, isFirst] : targets(a, when))
     for (auto [second, isSecond] : targets(b, when))

@@ -46,7 +46,7 @@ public:
   UnwoundMemory(const Program &program, const ScalarTerms &scalars, TimedSlots &slots, std::function<bool()> isOver);
 
   /// A new object of a local variable, or else one of the heap with elements of a type. Counts are of the type `int`.
-  Term create(VarId variable, TypeId type, Term count, bool isSet);
+  Term create(VarId variable, TypeId type, Term count, bool isSet, Term isReached);
   /// The next block is that of `realloc`, which may have the address of one that still lives.
   void expectResized() { isNextResized = true; }
   size_t mark() const { return locals.size(); }
@@ -86,6 +86,7 @@ private:
     size_t slot = 0; ///< Of its version. On the heap, the next one says whether it lives.
     Time begin = 0, end = ~Time(0);
     bool isResized = false;
+    Term isReached = nullptr; ///< Whether a run comes to its begin. It is null for a global.
   };
   struct Write {
     enum class Kind : uint8_t { Initial, Unset, Store, Fill, Copy } kind;
