@@ -39,6 +39,13 @@ std::vector<const char *> withoutCompilerFlags(ArrayRef<char *> words, ArrayRef<
   if (command == commands.end() || !optionOf("--reader", **command) || (all[1] != "test" && none_of(all, isCFile)))
     return {words.begin(), words.end()};
   std::vector<const char *> rest;
+  auto passOn = [&](ArrayRef<std::string> flags) {
+    for (StringRef flag : flags)
+      if (flag.consume_front("-U") || flag.consume_front("-D"))
+        dropDefinitions(flag.take_front(flag.find_first_of("=(")), rest);
+    append_range(options.compilerFlags, flags);
+  };
+  std::vector<std::string> forPreprocessor; // Compilers put these behind their own `-D` and `-U`.
   for (size_t next = 0, length = 0; next < all.size(); next += length) {
     ArrayRef<StringRef> left = ArrayRef(all).drop_front(next);
     const cl::Option *own = optionOf(left.front(), **command);
@@ -49,16 +56,17 @@ std::vector<const char *> withoutCompilerFlags(ArrayRef<char *> words, ArrayRef<
       if (kept.empty() &&
           (left.front().starts_with("-f") || left.front().starts_with("-m") || left.front().starts_with("-i")))
         options.droppedFlags.push_back(left.front().str());
-      for (StringRef flag : kept)
-        if (flag.consume_front("-U") || flag.consume_front("-D"))
-          dropDefinitions(flag.take_front(flag.find_first_of("=(")), rest);
-      append_range(options.compilerFlags, kept);
+      if (left.front().starts_with("-Wp,"))
+        append_range(forPreprocessor, kept);
+      else
+        passOn(kept);
       continue;
     }
     bool takesNext = own && own->getValueExpectedFlag() == cl::ValueRequired && left.front().ltrim('-') == own->ArgStr;
     length = left.front() == "--" ? left.size() : std::min<size_t>(1 + takesNext, left.size());
     append_range(rest, words.slice(next, length));
   }
+  passOn(forPreprocessor);
   return rest;
 }
 

@@ -28,7 +28,8 @@ static uint64_t sharedBytesOf(const GlobalValue &value) {
 std::optional<Linkage::Clash> Linkage::add(std::unique_ptr<Module> module) {
   std::optional<Clash> clash;
   for (GlobalValue &value : all.emplace_back(std::move(module))->global_values()) {
-    if (value.isDeclaration() || value.hasLocalLinkage() || value.hasAppendingLinkage())
+    // A body that is only for inlining serves no other module.
+    if (value.isDeclarationForLinker() || value.hasLocalLinkage() || value.hasAppendingLinkage())
       continue;
     GlobalValue *&known = definitions[value.getName()];
     if (known && !clash && known->isStrongDefinitionForLinker() && value.isStrongDefinitionForLinker())

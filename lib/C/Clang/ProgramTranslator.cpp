@@ -83,7 +83,8 @@ FunctionId ProgramTranslator::functionFor(llvm::Function *function) {
   // What the compiler has written, such as a constructor that copies, has no statements to show.
   bool isMadeUp = debug && debug->isArtificial() && debug->getDeclaration();
   made.isSystem = !debug || !sources.has(debug->getFile()) || isMadeUp;
-  made.isStandard = made.isSystem && debug && isOfCxxLibrary(*debug);
+  // What `std::bind` or `std::thread` invokes is the choice of the program.
+  made.isStandard = made.isSystem && debug && isOfCxxLibrary(*debug) && !debug->getName().starts_with("__invoke");
   made.isSynchronized = made.isStandard && !isPartOfAtomics(debug) && !readsUseCount(debug);
   made.managesLifetime = isConstructorOrDestructor(function->getName());
   made.isAtomic = function->getName().starts_with("__VERIFIER_atomic_");
