@@ -89,11 +89,7 @@ Value Machine::offset(const Instruction &now) {
     index = INT64_MAX;
   if (MulOverflow(index, now.constant, bytes))
     bytes = (index < 0) == (now.constant < 0) ? INT64_MAX : INT64_MIN;
-  Value moved = move(now, bytes);
-  // An index may give the end of a member array, but nothing behind that.
-  if (now.isChecked && !now.isWritten && moved.end && moved.offset() > moved.end && !isOver)
-    miss(moved, 0, "access outside of the array");
-  return moved;
+  return move(now, bytes);
 }
 
 Value Machine::member(const Instruction &now) {
@@ -113,16 +109,28 @@ Value Machine::member(const Instruction &now) {
   return pointer;
 }
 
-/// A pointer to a member can be turned into one to its struct.
+/// Whether an array of such elements begins at this byte of a row of a type.
+static bool hasArrayAt(const Program &program, TypeId type, int64_t byte, TypeId element) {
+  const ObjectType &inner = program.types[program.innermost(type)];
+  byte %= inner.bytes;
+  return (byte == 0 && program.types[type].kind == ObjectType::Kind::Array && program.isLaidOutAlike(type, element)) ||
+         any_of(inner.members, [&](const ObjectType::Member &member) {
+           return member.byte <= byte && byte - member.byte < program.types[member.type].bytes &&
+                  hasArrayAt(program, member.type, byte - member.byte, element);
+         });
+}
+
+/// A pointer into a member array can be turned into one to a struct around or beside it, and then loses its bounds.
 Value Machine::cast(const Instruction &now) {
   Value pointer = operand(0);
   if (pointer.kind != Kind::Pointer)
     return pointer;
   TypeId element = program.innermost(now.type.pointee);
   noteType(pointer, element);
-  int64_t begin = pointer.begin, end = pointer.end;
-  if (program.types[element].kind == ObjectType::Kind::Struct &&
-      (pointer.offset() < begin || (pointer.offset() == begin && program.types[element].bytes > end - begin)))
+  if (!pointer.end || program.types[element].kind != ObjectType::Kind::Struct)
+    return pointer;
+  TypeId layout = factsOf(pointer, /*isAccess=*/false).layout;
+  if (layout == None || !hasArrayAt(program, layout, pointer.begin, element))
     pointer.begin = pointer.end = 0;
   return pointer;
 }

@@ -73,7 +73,7 @@ Value Machine::computeNumbers(const Instruction &now, int64_t a, int64_t b) {
   case Op::Index:
     if (int64_t index = WordArithmetic::toIndex(now.type, a); checksBounds && (index < 0 || index >= b)) {
       report(Fault::OutOfBounds, "access outside of the array",
-             "index " + Twine(index) + ", but the length is " + Twine(b));
+             "index " + Twine(index) + ", but the length is " + Twine(b - now.constant));
       stop(Stop::Fault);
     }
     return {a};

@@ -429,11 +429,15 @@ std::optional<CElaborator::Place> CElaborator::element(const ast::CExpr *expr, b
     return result;
   }
   // Only a run can tell how long an open end is.
-  if (isArray && !mayBeEnd && (array.address == None || !program.isOpenEnd(node(array.address)))) {
+  if (isArray && (array.address == None || !program.isOpenEnd(node(array.address)))) {
     VarId length = program.types[array.type].lengthVariable;
     ExprId limit = length != None ? implicit(read(whole(length), &nowhere))
                                   : number(program.types[array.type].length, ScalarType::wide(), &nowhere, true);
+    if (mayBeEnd)
+      limit =
+          implicit(make(Op::Add, ScalarType::wide(), {}, {}, {limit, number(1, ScalarType::wide(), &nowhere, true)}));
     index = implicit(make(Op::Index, node(index).type, expr->operands[1]->source, expr->mark, {index, limit}));
+    program.exprs[index].constant = mayBeEnd;
   }
   result->address = implicit(offset(result->address, index, 1, expr));
   return result;

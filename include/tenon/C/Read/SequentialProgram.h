@@ -181,11 +181,12 @@ enum class Op : uint8_t {
   Address,     ///< Points to the first cell of `variable`.
   Offset,      ///< The pointer operand 0, moved by operand 1 times `constant` cells.
   Distance,    ///< Of two pointers, in steps of `constant` cells.
-  Index,       ///< The value of operand 0, which has to be at least 0 and less than operand 1.
-  Load,        ///< The cell that operand 0 points to.
-  Store,       ///< As Assign, to the cell that operand 1 points to.
-  Primitive,   ///< `constant` says which.
-  Math,        ///< A function of math.h; `constant` says which.
+  /// The value of operand 0, which has to be at least 0 and less than operand 1. That is the length plus `constant`.
+  Index,
+  Load,      ///< The cell that operand 0 points to.
+  Store,     ///< As Assign, to the cell that operand 1 points to.
+  Primitive, ///< `constant` says which.
+  Math,      ///< A function of math.h; `constant` says which.
   // A formula cannot express the rest.
   CallThrough, ///< Operand 0 points to a function, and the others are converted to the types of its parameters.
   Statements,  ///< It runs the statement `constant`, and gives 0.

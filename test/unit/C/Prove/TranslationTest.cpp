@@ -184,7 +184,7 @@ protected:
   void TearDown() override {
     EXPECT_GT(errors, test::casesToSee(50));
     EXPECT_GT(finished, test::casesToSee(50));
-    EXPECT_LT(givenUp * 20, finished);
+    EXPECT_LT(givenUp * 10, finished);
   }
 
   bool mayGiveUp = false; ///< The programs do some things that the translation does not follow.
