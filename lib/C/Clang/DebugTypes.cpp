@@ -134,9 +134,20 @@ TypeId DebugTypes::recordOf(std::vector<ObjectType::Member> members, int64_t siz
   return add(std::move(made));
 }
 
+static bool hasVirtualBase(const DIType *type) {
+  const auto *record = dyn_cast_or_null<DICompositeType>(withoutSynonyms(type));
+  return record && any_of(record->getElements(), [](const DINode *element) {
+           const auto *part = dyn_cast<DIDerivedType>(element);
+           return part && part->getTag() == dwarf::DW_TAG_inheritance &&
+                  (part->isVirtual() || hasVirtualBase(part->getBaseType()));
+         });
+}
+
 TypeId DebugTypes::translateRecord(const DICompositeType &record) {
   std::vector<ObjectType::Member> members;
   SmallVector<const DIDerivedType *> parts = partsOf(record);
+  // A virtual base can lie in the padding of any member that is a class.
+  bool mayFillPadding = hasVirtualBase(&record);
   for (const DIDerivedType *part : parts) {
     bool isShown = !part->isArtificial() && (sources.has(part->getFile()) || !part->getName().starts_with("_"));
     TypeId type = layoutOf(part->getBaseType());
@@ -145,9 +156,10 @@ TypeId DebugTypes::translateRecord(const DICompositeType &record) {
     bool isInner = !isShown && parts.size() > 1 && program.types[type].kind == ObjectType::Kind::Scalar;
     if (part->isBitField() || isInner || (own && isPointerType(own) && own->getTag() != dwarf::DW_TAG_pointer_type))
       type = scalar(ScalarType::truth(), part->isBitField() ? 1 : program.types[type].bytes);
+    bool sharesBytes = part->isBitField() || record.getTag() == dwarf::DW_TAG_union_type ||
+                       (mayFillPadding && program.types[type].kind == ObjectType::Kind::Struct);
     members.push_back({isShown ? part->getName().str() : "", type, 0, static_cast<int64_t>(part->getOffsetInBits() / 8),
-                       sources.lineAt(part->getFile(), part->getLine()),
-                       part->isBitField() || record.getTag() == dwarf::DW_TAG_union_type});
+                       sources.lineAt(part->getFile(), part->getLine()), sharesBytes});
   }
   return recordOf(std::move(members), bytesOf(&record));
 }

@@ -241,7 +241,9 @@ int __system___atomic_compare_exchange(size_t size, char *p, char *expected, cha
   if (!swaps) memmove(expected, wanted, size);
   return swaps;
 }
-int __atomic_is_lock_free(size_t size) { return size <= 8 && __is_alignment(size) ? 1 : size <= 16 && __upto(1); }
+int __atomic_is_lock_free(size_t size, char *p) {
+  return size <= 8 && __is_alignment(size) && !((long)p & (size - 1)) ? 1 : size <= 16 && __upto(1);
+}
 )c"
     // Memory and strings.
     R"c(
