@@ -92,6 +92,14 @@ Value Machine::offset(const Instruction &now) {
   return move(now, bytes);
 }
 
+/// Whether a type declares a member behind the one that has this byte.
+static bool hasMemberBehind(const Program &program, TypeId type, int64_t byte) {
+  if (type == None || program.types[program.innermost(type)].members.empty())
+    return false;
+  const ObjectType::Member &last = program.types[program.innermost(type)].members.back();
+  return byte < last.byte || hasMemberBehind(program, last.type, byte - last.byte);
+}
+
 Value Machine::member(const Instruction &now) {
   Value pointer = move(now, now.constant);
   // An element that lies outside of its member array has no members either.
@@ -100,8 +108,9 @@ Value Machine::member(const Instruction &now) {
   if (!pointer.isAddress() || isOutside)
     return pointer;
   int64_t end = pointer.offset() + now.size;
-  if (now.isOpenEnd && pointer.offset() == now.constant)
-    if (ObjectFacts facts = factsOf(pointer, /*isAccess=*/false); facts.variable == None)
+  if (now.isOpenEnd)
+    if (ObjectFacts facts = factsOf(pointer, /*isAccess=*/false);
+        facts.variable == None && !hasMemberBehind(program, facts.layout, pointer.offset()))
       end = std::max(end, facts.bytes);
   bool isBounded = checksBounds && now.size && pointer.offset() >= 0 && isUInt<Value::BoundBits>(end);
   pointer.begin = isBounded ? pointer.offset() : 0;

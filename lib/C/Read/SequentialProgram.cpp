@@ -54,6 +54,11 @@ int64_t Program::byteOfCell(TypeId type, int64_t cell) const {
 bool Program::isOpenEnd(const Expr &node) const {
   if (!node.isMember)
     return false;
+  const Expr *root = &node;
+  while (root->op == Op::Offset || root->op == Op::Convert)
+    root = &expr(root->operands[0]);
+  if (root->op == Op::Address)
+    return false;
   const ObjectType &record = types[expr(node.operands[0]).type.pointee], &array = types[node.type.pointee];
   return array.kind == ObjectType::Kind::Array && array.length == 1 && !record.members.empty() &&
          record.members.back().cell == expr(node.operands[1]).constant;

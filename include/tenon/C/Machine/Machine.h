@@ -26,9 +26,9 @@ constexpr int64_t AlignmentOfBlocks = 16;
 
 /// What is known of the object of a pointer.
 struct ObjectFacts {
-  int64_t bytes = -1;    ///< It is negative if the object has died.
-  VarId variable = None; ///< It is None on the heap.
-  TypeId layout = None;  ///< The type that it has been given, if it is an aggregate or a block. Only names use it.
+  int64_t bytes = -1;                    ///< It is negative if the object has died.
+  VarId variable = None;                 ///< It is None on the heap.
+  TypeId layout = None;                  ///< The type that it has been given, if it is an aggregate or a block.
   int64_t alignment = AlignmentOfBlocks; ///< Of a block.
   bool lives() const { return bytes >= 0; }
 };
