@@ -45,28 +45,30 @@ std::vector<const char *> withoutCompilerFlags(ArrayRef<char *> words, ArrayRef<
         dropDefinitions(flag.take_front(flag.find_first_of("=(")), rest);
     append_range(options.compilerFlags, flags);
   };
-  std::vector<std::string> forPreprocessor; // Compilers put these behind their own `-D` and `-U`.
+  // Compilers put these words behind their own `-D` and `-U`, and one flag may take several of them.
+  SmallVector<StringRef> passedOn;
   for (size_t next = 0, length = 0; next < all.size(); next += length) {
     ArrayRef<StringRef> left = ArrayRef(all).drop_front(next);
     const cl::Option *own = optionOf(left.front(), **command);
     length = own ? 0 : seq::lengthOfCompilerFlag(left);
+    if (length > 0 && (left.front().starts_with("-Wp,") || left.front() == "-Xclang")) {
+      append_range(passedOn, left.take_front(length));
+      continue;
+    }
     if (length > 0) {
       std::vector<std::string> kept = seq::meaningfulFlags(left.take_front(length), "");
       // A slip in one of Tenon's options could look like such a flag, so it is not dropped without a word.
       if (kept.empty() &&
           (left.front().starts_with("-f") || left.front().starts_with("-m") || left.front().starts_with("-i")))
         options.droppedFlags.push_back(left.front().str());
-      if (left.front().starts_with("-Wp,"))
-        append_range(forPreprocessor, kept);
-      else
-        passOn(kept);
+      passOn(kept);
       continue;
     }
     bool takesNext = own && own->getValueExpectedFlag() == cl::ValueRequired && left.front().ltrim('-') == own->ArgStr;
     length = left.front() == "--" ? left.size() : std::min<size_t>(1 + takesNext, left.size());
     append_range(rest, words.slice(next, length));
   }
-  passOn(forPreprocessor);
+  passOn(seq::meaningfulFlags(passedOn, ""));
   return rest;
 }
 

@@ -72,7 +72,8 @@ Expected<ClangProcess::Ending> ClangProcess::runOn(const TranslationUnit &unit, 
     return error;
   append_range(arguments, std::array{"-w", "-D__NO_CTYPE"});
   if (unit.isCxx()) {
-    append_range(arguments, std::array{"-xc++", "-std=gnu++17"});
+    // GCC only warns if braces narrow a variable.
+    append_range(arguments, std::array{"-xc++", "-std=gnu++17", "-Wno-c++11-narrowing"});
     // GCC does this by default, but Clang only from version 19 on.
     if (hasSizedDelete(unit))
       arguments.emplace_back("-fsized-deallocation");

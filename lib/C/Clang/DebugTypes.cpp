@@ -158,8 +158,10 @@ TypeId DebugTypes::translateRecord(const DICompositeType &record) {
       type = scalar(ScalarType::truth(), part->isBitField() ? 1 : program.types[type].bytes);
     bool sharesBytes = part->isBitField() || record.getTag() == dwarf::DW_TAG_union_type ||
                        (mayFillPadding && program.types[type].kind == ObjectType::Kind::Struct);
+    // A member without a name has only the line of its first word, which may declare one of its own members.
+    SMRange name = part->getName().empty() ? SMRange() : sources.lineAt(part->getFile(), part->getLine());
     members.push_back({isShown ? part->getName().str() : "", type, 0, static_cast<int64_t>(part->getOffsetInBits() / 8),
-                       sources.lineAt(part->getFile(), part->getLine()), sharesBytes});
+                       name, sharesBytes});
   }
   return recordOf(std::move(members), bytesOf(&record));
 }
