@@ -92,14 +92,6 @@ Value Machine::offset(const Instruction &now) {
   return move(now, bytes);
 }
 
-/// Whether a type declares a member behind the one that has this byte.
-static bool hasMemberBehind(const Program &program, TypeId type, int64_t byte) {
-  if (type == None || program.types[program.innermost(type)].members.empty())
-    return false;
-  const ObjectType::Member &last = program.types[program.innermost(type)].members.back();
-  return byte < last.byte || hasMemberBehind(program, last.type, byte - last.byte);
-}
-
 Value Machine::member(const Instruction &now) {
   Value pointer = move(now, now.constant);
   // An element that lies outside of its member array has no members either.
@@ -109,8 +101,7 @@ Value Machine::member(const Instruction &now) {
     return pointer;
   int64_t end = pointer.offset() + now.size;
   if (now.isOpenEnd)
-    if (ObjectFacts facts = factsOf(pointer, /*isAccess=*/false);
-        facts.variable == None && !hasMemberBehind(program, facts.layout, pointer.offset()))
+    if (ObjectFacts facts = factsOf(pointer, /*isAccess=*/false); facts.variable == None)
       end = std::max(end, facts.bytes);
   bool isBounded = checksBounds && now.size && pointer.offset() >= 0 && isUInt<Value::BoundBits>(end);
   pointer.begin = isBounded ? pointer.offset() : 0;

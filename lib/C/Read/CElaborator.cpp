@@ -1076,7 +1076,7 @@ ExprId CElaborator::value(const ast::CExpr *expr) {
     return where ? read(*where, expr) : None;
   }
   case Kind::Address: {
-    std::optional<Place> where = place(expr->operands[0], /*mayBeEnd=*/!scanned.contains(expr));
+    std::optional<Place> where = place(expr->operands[0], /*mayBeEnd=*/!accessed.contains(expr));
     return where ? address(*where, ScalarType::pointer(where->type), expr) : None;
   }
   case Kind::Call:

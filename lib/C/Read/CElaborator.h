@@ -138,7 +138,7 @@ private:
   };
   using Initializers = llvm::ArrayRef<const ast::CInitializer *>;
   void addPart(InitialPart part, std::vector<InitialPart> &parts) const;
-  void forgetParts(TypeId type, int64_t cell, llvm::SMRange where, std::vector<InitialPart> &parts);
+  bool forgetParts(TypeId type, int64_t cell, std::vector<InitialPart> &parts) const;
   int64_t flatten(TypeId type, int64_t cell, Initializers &rest, std::vector<InitialPart> &parts);
   int64_t flattenItems(TypeId type, int64_t cell, Initializers &rest, bool isBraced, std::vector<InitialPart> &parts,
                        llvm::ArrayRef<ast::CDesignator> path = {});
@@ -343,7 +343,7 @@ private:
   bool isLibrary = false, inClaim = false;
   const ast::CExpr nowhere;                     ///< The text of nodes that have none.
   llvm::DenseSet<const ast::CExpr *> discarded; ///< Nothing uses their values.
-  llvm::DenseSet<const ast::CExpr *> scanned;   ///< `scanf` stores at these addresses, so none is the end of its row.
+  llvm::DenseSet<const ast::CExpr *> accessed;  ///< None of these addresses may be the end of its row.
   llvm::DenseMap<const ast::CStruct *, TypeId> structs;
   llvm::DenseSet<const ast::CStruct *> definedStructs;
   llvm::DenseSet<TypeId> refusedStructs; ///< Their uses are not reported again.

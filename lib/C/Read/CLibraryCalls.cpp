@@ -138,7 +138,7 @@ std::string CElaborator::formatText(const ast::CExpr *call, Instance &wanted) {
   llvm::ArrayRef<const ast::CExpr *> arguments = call->operands.drop_front(position + 1);
   bool isScan = call->name.ends_with("scanf");
   if (isScan)
-    scanned.insert(arguments.begin(), arguments.end());
+    accessed.insert(arguments.begin(), arguments.end());
   std::vector<FormatArgument> given;
   for (const ast::CExpr *argument : arguments) {
     TypeId type = typeOf(argument);

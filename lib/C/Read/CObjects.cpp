@@ -364,6 +364,8 @@ std::optional<CElaborator::Place> CElaborator::place(const ast::CExpr *expr, boo
   case Kind::Element:
     return element(expr, mayBeEnd);
   case Kind::Dereference:
+    if (!mayBeEnd)
+      accessed.insert(expr->operands[0]);
     return pointedTo(value(expr->operands[0]), expr->operands[0]);
   case Kind::Member:
     return member(expr);
@@ -634,31 +636,36 @@ ExprId CElaborator::valueAs(const ast::CExpr *expr, ScalarType type, bool isCast
 // Initial values
 //===----------------------------------------------------------------------===//
 
-void CElaborator::addPart(InitialPart part, std::vector<InitialPart> &parts) const {
-  part.end = std::max(part.cell + program.types[part.type].cells, parts.empty() ? 0 : parts.back().end);
-  parts.push_back(std::move(part));
-}
-
-/// Braces or a string replace all that their object has got before.
-void CElaborator::forgetParts(TypeId type, int64_t cell, llvm::SMRange where, std::vector<InitialPart> &parts) {
+/// An initial value replaces all that its object has got before, which is then not evaluated. The result says whether
+/// an earlier value for a struct around the object stays.
+bool CElaborator::forgetParts(TypeId type, int64_t cell, std::vector<InitialPart> &parts) const {
   if (parts.empty() || parts.back().end <= cell)
-    return;
+    return false;
   int64_t end = cell + program.types[type].cells;
   auto endOf = [&](const InitialPart &old) { return old.cell + program.types[old.type].cells; };
   llvm::erase_if(parts, [&](const InitialPart &old) { return old.cell >= cell && endOf(old) <= end; });
-  if (llvm::any_of(parts, [&](const InitialPart &old) { return old.cell < end && endOf(old) > cell; }))
-    diagnostics.error(ErrorCause::OutsideSubset, where,
-                      "to override a part of a struct value with braces or a string is outside the subset of C");
+  return llvm::any_of(parts, [&](const InitialPart &old) { return old.cell < end && endOf(old) > cell; });
+}
+
+void CElaborator::addPart(InitialPart part, std::vector<InitialPart> &parts) const {
+  forgetParts(part.type, part.cell, parts);
+  part.end = std::max(part.cell + program.types[part.type].cells, parts.empty() ? 0 : parts.back().end);
+  parts.push_back(std::move(part));
 }
 
 /// Takes what belongs to one object from `rest`, and gives the number of its elements.
 int64_t CElaborator::flatten(TypeId type, int64_t cell, Initializers &rest, std::vector<InitialPart> &parts) {
   const ObjectType info = program.types[type];
   const ast::CInitializer *first = rest.front();
+  auto beginAnew = [&] {
+    if (forgetParts(type, cell, parts))
+      diagnostics.error(ErrorCause::OutsideSubset, first->range,
+                        "to override a part of a struct value with braces or a string is outside the subset of C");
+  };
   const ast::CExpr *text = first->items.size() == 1 ? first->items[0]->value : first->value;
   if (text && text->kind == Kind::String && is(info.element, TypeKind::Scalar) && valueType(info.element).width == 8) {
     rest = rest.drop_front();
-    forgetParts(type, cell, first->range, parts);
+    beginAnew();
     ast::CExpr letter = *text;
     letter.kind = Kind::Integer;
     for (char c : info.length ? text->text.take_front(static_cast<size_t>(info.length)) : text->text) {
@@ -669,7 +676,7 @@ int64_t CElaborator::flatten(TypeId type, int64_t cell, Initializers &rest, std:
   }
   if (!first->value) {
     rest = rest.drop_front();
-    forgetParts(type, cell, first->range, parts);
+    beginAnew();
     // A preprocessed file has the initializer for the members of its own system.
     if (info.isOpaque && isAllZero(first))
       return 1;

@@ -52,16 +52,17 @@ int64_t Program::byteOfCell(TypeId type, int64_t cell) const {
 }
 
 bool Program::isOpenEnd(const Expr &node) const {
-  if (!node.isMember)
+  if (!node.isMember || types[node.type.pointee].length != 1)
     return false;
-  const Expr *root = &node;
-  while (root->op == Op::Offset || root->op == Op::Convert)
-    root = &expr(root->operands[0]);
-  if (root->op == Op::Address)
-    return false;
-  const ObjectType &record = types[expr(node.operands[0]).type.pointee], &array = types[node.type.pointee];
-  return array.kind == ObjectType::Kind::Array && array.length == 1 && !record.members.empty() &&
-         record.members.back().cell == expr(node.operands[1]).constant;
+  const Expr *step = &node;
+  for (; step->op == Op::Offset || step->op == Op::Convert; step = &expr(step->operands[0])) {
+    if (!step->isMember)
+      continue;
+    const ObjectType &record = types[expr(step->operands[0]).type.pointee];
+    if (record.members.empty() || record.members.back().cell != expr(step->operands[1]).constant)
+      return false;
+  }
+  return step->op != Op::Address;
 }
 
 int64_t Program::cellAtByte(TypeId type, int64_t byte) const {

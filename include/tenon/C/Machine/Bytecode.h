@@ -72,7 +72,7 @@ struct Instruction {
   Op op = Op::Constant;
   bool isChecked = false;      ///< Offset, Member: the result has to stay within its object.
   bool isWritten = false;      ///< Offset: the program says `+` or `-`, and not an index.
-  bool isOpenEnd = false;      ///< Member: on the heap it takes the rest of its block, if no member follows.
+  bool isOpenEnd = false;      ///< Member: on the heap it takes the rest of its block.
   bool wraps = false;          ///< Compute: an overflow is defined, as it is for atomics.
   bool isCopied = false;       ///< Read, Load, Compute: the bits are only copied, so they need not have values.
   bool mayHavePadding = false; ///< Load: some of the bytes need not have values.

@@ -388,8 +388,8 @@ struct Program {
   bool hasBytesBesideCells() const { return hasPointerCasts || hasMemberArrays; }
   /// Whether a pointer to a struct may lead to cells that are no such struct, as one to the end of a member array does.
   bool mayMissStructs() const { return hasPointerCasts || hasStructsInMemberArrays; }
-  /// Whether a node leads to an array of one element at the end of a struct that may be on the heap. That is the old
-  /// way to write a flexible array member, and compilers support it.
+  /// Whether a node leads from a pointer through last members to an array of one element. That is the old way to write
+  /// a flexible array member, and compilers support it.
   bool isOpenEnd(const Expr &node) const;
   /// Whether the innermost elements of two types have like cells at the same bytes.
   bool isLaidOutAlike(TypeId a, TypeId b) const;
