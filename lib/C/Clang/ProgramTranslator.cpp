@@ -59,17 +59,28 @@ static bool isPartOfAtomics(const DIScope *scope) {
          (scope->getName().split('<').first.contains("atomic") || isPartOfAtomics(scope->getScope()));
 }
 
-static bool isOfCxxLibrary(const DIScope &scope) {
-  const DIScope *outer = scope.getScope();
-  if (outer && !isa<DIFile, DICompileUnit>(outer))
-    return isOfCxxLibrary(*outer);
-  return isa<DINamespace>(scope) && is_contained({"std", "__gnu_cxx"}, scope.getName());
+/// These classes of libstdc++ use weak memory orders inside, and promise their users what a lock would give.
+static bool isPartOfSynchronizedClass(const DIScope *scope) {
+  static constexpr StringLiteral Classes[] = {"_Sp_counted_base", "__shared_ptr", "__weak_ptr",
+                                              "__future_base",    "promise",      "packaged_task",
+                                              "stop_token",       "basic_string", "counting_semaphore"};
+  if (!scope || isa<DIFile>(scope))
+    return false;
+  const auto *outer = scope->getScope();
+  bool isInStd = isa_and_nonnull<DINamespace>(outer) && outer->getName() == "std";
+  return isInStd ? is_contained(Classes, scope->getName().split('<').first) : isPartOfSynchronizedClass(outer);
 }
 
-/// These read the count of a shared pointer with a relaxed order, and promise no synchronization.
-static bool readsUseCount(const DISubprogram *function) {
-  return function &&
-         is_contained({"use_count", "unique", "expired", "_M_get_use_count", "_M_unique"}, function->getName());
+/// These are the atomic operations of libstdc++ on a count of references, which promise no synchronization.
+static bool accessesUseCount(const DISubprogram *function) {
+  static constexpr StringLiteral Names[] = {"use_count",
+                                            "unique",
+                                            "expired",
+                                            "_M_get_use_count",
+                                            "_M_unique",
+                                            "__exchange_and_add",
+                                            "__exchange_and_add_dispatch"};
+  return function && is_contained(Names, function->getName());
 }
 
 FunctionId ProgramTranslator::functionFor(llvm::Function *function) {
@@ -83,9 +94,8 @@ FunctionId ProgramTranslator::functionFor(llvm::Function *function) {
   // What the compiler has written, such as a constructor that copies, has no statements to show.
   bool isMadeUp = debug && debug->isArtificial() && debug->getDeclaration();
   made.isSystem = !debug || !sources.has(debug->getFile()) || isMadeUp;
-  // What `std::bind` or `std::thread` invokes is the choice of the program.
-  made.isStandard = made.isSystem && debug && isOfCxxLibrary(*debug) && !debug->getName().starts_with("__invoke");
-  made.isSynchronized = made.isStandard && !isPartOfAtomics(debug) && !readsUseCount(debug);
+  made.passesOrderOn = made.isSystem && (isPartOfAtomics(debug) || accessesUseCount(debug));
+  made.isSynchronized = made.isSystem && isPartOfSynchronizedClass(debug);
   made.managesLifetime = isConstructorOrDestructor(function->getName());
   made.isAtomic = function->getName().starts_with("__VERIFIER_atomic_");
   made.range = debug ? sources.lineAt(debug->getFile(), debug->getLine()) : SMRange();

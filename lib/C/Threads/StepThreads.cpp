@@ -260,10 +260,11 @@ void StepMachine::hold() {
 void StepMachine::noteWeakOrder() {
   for (Frame frame : reverse(frames)) {
     const Function &function = program.functions[code.instructions[frame.at].function];
+    if (function.isLibrary || function.passesOrderOn)
+      continue;
     if (function.isSynchronized)
       return;
-    if (!function.isLibrary && !function.isStandard)
-      break;
+    break;
   }
   // The whole thread may lie in headers of the system.
   firstWeakOrder = where().isValid() ? where() : program.functions[program.entry].range;

@@ -291,11 +291,12 @@ struct Function {
   std::optional<ScalarType> result; ///< None: void.
   VarId resultVariable = None;      ///< Holds what is returned.
   StmtId body = None;
-  bool isAtomic = false;   ///< No other thread runs during a call of it.
-  bool isLibrary = false;  ///< Provided by Tenon: no sites, loops without a bound of unwinding.
-  bool isSystem = false;   ///< It comes from a header of the system, or from the compiler.
-  bool isStandard = false; ///< It is a part of the library of C++.
-  /// It is such a part other than the atomics, so its weak memory orders are no concern of the user.
+  bool isAtomic = false;  ///< No other thread runs during a call of it.
+  bool isLibrary = false; ///< Provided by Tenon: no sites, loops without a bound of unwinding.
+  bool isSystem = false;  ///< It comes from a header of the system, or from the compiler.
+  /// It is an atomic operation of the library of C++, so its caller answers for the memory order.
+  bool passesOrderOn = false;
+  /// It belongs to a class of that library whose weak memory orders are no concern of the user.
   bool isSynchronized = false;
   bool managesLifetime = false;                 ///< It is a constructor or a destructor of C++.
   llvm::SMRange range;                          ///< Of the name.
