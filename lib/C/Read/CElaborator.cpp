@@ -20,11 +20,19 @@ using TypeKind = ObjectType::Kind;
 //===----------------------------------------------------------------------===//
 
 CElaborator::Symbol *CElaborator::find(llvm::StringRef name) {
+  Symbol *declared = findDeclared(name);
+  if (isLibrary)
+    return declared;
+  program.readsErrno |= name == "__errno_location";
   // With its header `errno` is a macro, so that no declaration makes it another variable.
-  if (name == "errno" && !isLibrary && file < standardHeaders.size() && standardHeaders[file].contains("errno.h")) {
+  if (name == "errno" && (!declared || (file < standardHeaders.size() && standardHeaders[file].contains("errno.h")))) {
     program.readsErrno = true;
     return findInLibrary(name);
   }
+  return declared;
+}
+
+CElaborator::Symbol *CElaborator::findDeclared(llvm::StringRef name) {
   for (Scope &scope : llvm::reverse(scopes))
     if (auto found = scope.find(name); found != scope.end())
       return &found->second;
@@ -34,11 +42,6 @@ CElaborator::Symbol *CElaborator::find(llvm::StringRef name) {
     if (auto found = statics[file].find(name); found != statics[file].end())
       return &found->second;
   auto found = globals.find(name);
-  program.readsErrno |= name == "__errno_location";
-  if (found == globals.end() && name == "errno") {
-    program.readsErrno = true;
-    return findInLibrary(name);
-  }
   return found == globals.end() ? nullptr : &found->second;
 }
 

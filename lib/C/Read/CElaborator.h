@@ -164,6 +164,7 @@ private:
   VarId temporary(TypeId type);
   void setType(VarId variable, TypeId type);
   Symbol *find(llvm::StringRef name);
+  Symbol *findDeclared(llvm::StringRef name);
   Symbol *findInLibrary(llvm::StringRef name);
   void remarkOnMissingBodies();
   Scope &innermostScope() { return scopes.empty() ? statics[file] : scopes.back(); }
