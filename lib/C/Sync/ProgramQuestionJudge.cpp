@@ -58,7 +58,7 @@ QuestionVerdict judgeQuestion(const ProgramVersions &versions, const ThreadSurve
   UndoneChecks checks(versions, after, survey);
   QuestionVerdict verdict;
   ChangesOfQuestion changes = changesOfQuestion(versions);
-  std::vector<const ChangeOfQuestion *> easier, all;
+  std::vector<const ChangeOfQuestion *> easier, conditions, all;
   for (const ChangeOfQuestion &change : changes) {
     if (change.effect == KindOfChange::Other) {
       verdict.isEasier = true;
@@ -69,6 +69,8 @@ QuestionVerdict judgeQuestion(const ProgramVersions &versions, const ThreadSurve
       all.push_back(&change);
       if (change.effect == KindOfChange::Easier)
         easier.push_back(&change);
+      if (change.test)
+        conditions.push_back(&change);
     }
   }
   if (verdict.isEasier)
@@ -77,6 +79,9 @@ QuestionVerdict judgeQuestion(const ProgramVersions &versions, const ThreadSurve
   Verdict together = checks.without(easier);
   if (together == Verdict::Holds && all.size() > easier.size())
     together = checks.without(all);
+  // A store that comes back can mend the bug that a new condition hides.
+  if (together == Verdict::Holds && all.size() > conditions.size())
+    together = checks.without(conditions);
   verdict.isEasier = together == Verdict::Violated;
   verdict.isUndecided = together == Verdict::Unknown;
   for (const ChangeOfQuestion *change : all) {
