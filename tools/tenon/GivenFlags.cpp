@@ -50,7 +50,7 @@ std::vector<const char *> withoutCompilerFlags(ArrayRef<char *> words, ArrayRef<
   for (size_t next = 0, length = 0; next < all.size(); next += length) {
     ArrayRef<StringRef> left = ArrayRef(all).drop_front(next);
     const cl::Option *own = optionOf(left.front(), **command);
-    length = own ? 0 : seq::lengthOfCompilerFlag(left);
+    length = own || seq::namesFileOfFlags(left.front()) ? 0 : seq::lengthOfCompilerFlag(left);
     if (length > 0 && (left.front().starts_with("-Wp,") || left.front() == "-Xclang")) {
       append_range(passedOn, left.take_front(length));
       continue;

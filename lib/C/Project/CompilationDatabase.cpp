@@ -40,10 +40,10 @@ static bool compilesCxx(ArrayRef<std::string> words) {
          is_contained(words, "--driver-mode=g++");
 }
 
-/// Whether only a shell or a missing file could tell what flags a word stands for, or where the command ends.
+/// Whether only a shell or a file that is not read could tell what flags a word stands for, or where the command ends.
 static bool hidesFlags(StringRef word) {
   bool setsEnvironment = !word.starts_with("-") && word.contains("PATH=");
-  return word.starts_with("@") || word.starts_with("#") || is_contained({"&&", "||", ";"}, word) || setsEnvironment ||
+  return namesFileOfFlags(word) || word.starts_with("#") || is_contained({"&&", "||", ";"}, word) || setsEnvironment ||
          (word.find_first_of("$`") != StringRef::npos && !word.starts_with("-Wl,"));
 }
 

@@ -111,7 +111,8 @@ static SmallVector<StringRef> inUsualSpelling(ArrayRef<StringRef> words) {
       usual.push_back(known == std::end(LongNames) ? word : StringRef(known->second));
   }
   // Compilers give these to the preprocessor behind their own `-D` and `-U`.
-  usual.append(passedOn);
+  if (!passedOn.empty())
+    usual.append(inUsualSpelling(passedOn));
   return usual;
 }
 
@@ -139,6 +140,11 @@ std::vector<std::string> meaningfulFlags(ArrayRef<StringRef> given, StringRef fo
     kept.push_back((flag->name + quote + (isPath ? path.str() : value) + quote).str());
   }
   return kept;
+}
+
+bool namesFileOfFlags(StringRef word) {
+  return word.starts_with("@") || (word.starts_with("-Wp,") && word.contains(",@")) ||
+         is_contained({"--config", "-specs", "--specs"}, word.split('=').first);
 }
 
 bool needsClang(StringRef flag) {

@@ -24,6 +24,9 @@ size_t lengthOfCompilerFlag(llvm::ArrayRef<llvm::StringRef> words);
 /// that is not there stands in quotes.
 std::vector<std::string> meaningfulFlags(llvm::ArrayRef<llvm::StringRef> words, llvm::StringRef folder);
 
+/// Whether a word tells the compiler to take more flags from a file.
+bool namesFileOfFlags(llvm::StringRef word);
+
 /// Whether the built-in reader would miss what such a flag means.
 bool needsClang(llvm::StringRef flag);
 
