@@ -141,6 +141,8 @@ Value Translator::primitive(const Expr &node, llvm::ArrayRef<Value> operands) {
     return {};
   case Primitive::Extent:
     return {bytesIn(pointers.extent(given[0]), program.expr(node.operands[0]).type.pointee)};
+  case Primitive::Whole:
+    return given[0];
   case Primitive::Gap: {
     ExprRef cells = differenceOf(given[0].expr, given[1].expr);
     return {choiceOf(isBetween(cells, -4 * MostCells, 4 * MostCells),

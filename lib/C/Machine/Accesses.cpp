@@ -109,15 +109,18 @@ Value Machine::member(const Instruction &now) {
   return pointer;
 }
 
-/// Whether an array of such elements begins at this byte of a row of a type.
-static bool hasArrayAt(const Program &program, TypeId type, int64_t byte, TypeId element) {
-  const ObjectType &inner = program.types[program.innermost(type)];
-  byte %= inner.bytes;
-  return (byte == 0 && program.types[type].kind == ObjectType::Kind::Array && program.isLaidOutAlike(type, element)) ||
-         any_of(inner.members, [&](const ObjectType::Member &member) {
-           return member.byte <= byte && byte - member.byte < program.types[member.type].bytes &&
-                  hasArrayAt(program, member.type, byte - member.byte, element);
-         });
+/// Whether a member array of such elements can have given a pointer its bounds. The type of a block cannot tell, since
+/// it is only that of the first pointer to it.
+static bool mayBeInArrayOf(const Program &program, TypeId element, Value pointer, ObjectFacts facts) {
+  int64_t bytes = pointer.end - pointer.begin;
+  bool mayBeOpen = facts.variable == None && pointer.end == facts.bytes;
+  auto isSuchArray = [&](const ObjectType::Member &member) {
+    const ObjectType &type = program.types[member.type];
+    return type.kind == ObjectType::Kind::Array &&
+           (type.bytes == bytes || (mayBeOpen && type.bytes == program.types[element].bytes)) &&
+           program.isLaidOutAlike(member.type, element);
+  };
+  return any_of(program.types, [&](const ObjectType &type) { return any_of(type.members, isSuchArray); });
 }
 
 /// A pointer into a member array can be turned into one to a struct around or beside it, and then loses its bounds.
@@ -127,10 +130,8 @@ Value Machine::cast(const Instruction &now) {
     return pointer;
   TypeId element = program.innermost(now.type.pointee);
   noteType(pointer, element);
-  if (!pointer.end || program.types[element].kind != ObjectType::Kind::Struct)
-    return pointer;
-  TypeId layout = factsOf(pointer, /*isAccess=*/false).layout;
-  if (layout == None || !hasArrayAt(program, layout, pointer.begin, element))
+  if (pointer.end && program.types[element].kind == ObjectType::Kind::Struct &&
+      !mayBeInArrayOf(program, element, pointer, factsOf(pointer, /*isAccess=*/false)))
     pointer.begin = pointer.end = 0;
   return pointer;
 }

@@ -89,6 +89,8 @@ Value Machine::primitive(const Instruction &now) {
     return {};
   case Primitive::Extent:
     return {pointerAt(0).isAddress() ? factsOf(operand(0), /*isAccess=*/false).bytes : -1};
+  case Primitive::Whole:
+    return pointerAt(0).isAddress() ? Value{operand(0).bits, operand(0).kind} : operand(0);
   case Primitive::Gap: {
     Value a = pointerAt(0), b = pointerAt(1);
     return {a.isAddress() && b.isAddress() && a.object() == b.object() ? a.bits - b.bits : FarApart};

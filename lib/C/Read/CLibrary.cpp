@@ -5,8 +5,8 @@
 //   - `struct T` is the type that the caller's first argument points to, or that the result of `malloc` is to point to.
 //     It is `char` if that type is not known. `__compare` is the function that was given to `qsort`.
 //   - `__is_used()` says whether the caller looks at the result, `__is_seen()` whether anything calls `tenon_output`.
-//   - `__allocate`, `__free`, `__extent`, `__fill`, `__copy`, `__gap`, `__may_reuse`, `__text`, `__digits`, `__span`,
-//     `__real` and `__write` are the seq::Primitives, and `__exit` and `__unsupported` are statements.
+//   - `__allocate`, `__free`, `__extent`, `__whole`, `__fill`, `__copy`, `__gap`, `__may_reuse`, `__text`, `__digits`,
+//     `__span`, `__real` and `__write` are the seq::Primitives, and `__exit` and `__unsupported` are statements.
 //   - `__is_strict`, `__is_known`, `__padding` and the faults are in CLibraryFaults.h. `__starts_threads()` and
 //     `__reads_errno()` are as in the Program.
 //   - `__unsupported_if(c)` is a statement for formulas, which may stand only where `__is_known` has given 0.
@@ -176,12 +176,12 @@ struct T *realloc(struct T *old, size_t n) {
   if (old && !n) { __free(old); return 0; }
   if (__may_reuse() && old && n < 268435456) {
     /* The block makes room first, so that the new one can have its address. */
-    struct T *aside = __copy(malloc(__extent(old)), old, __extent(old));
+    struct T *aside = __copy(malloc(__extent(old)), __whole(old), __extent(old));
     __free(old);
     old = aside;
   }
   struct T *p = malloc(n);
-  if (p && old) { __copy(p, old, __extent(p) < __extent(old) ? __extent(p) : __extent(old)); __free(old); }
+  if (p && old) { __copy(p, __whole(old), __extent(p) < __extent(old) ? __extent(p) : __extent(old)); __free(old); }
   return p;
 }
 void free(struct T *p) { if (p) __free(p); }

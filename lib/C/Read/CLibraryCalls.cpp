@@ -55,6 +55,7 @@ std::optional<ExprId> CElaborator::intrinsicCall(const ast::CExpr *expr) {
                      .Case("__allocate", Meaning(Primitive::Allocate, pointer))
                      .Case("__free", Meaning(Primitive::Free, ScalarType::integer()))
                      .Case("__extent", Meaning(Primitive::Extent, ScalarType::wide()))
+                     .Case("__whole", Meaning(Primitive::Whole, pointer))
                      .Case("__fill", Meaning(Primitive::Fill, pointer))
                      .Case("__copy", Meaning(Primitive::Copy, pointer))
                      .Case("__gap", Meaning(Primitive::Gap, ScalarType::wide()))

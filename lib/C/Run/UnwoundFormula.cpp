@@ -1104,6 +1104,8 @@ Term UnwoundFormula::Builder::primitive(ExprId id, Term guard) {
     return nothing;
   case Primitive::Extent:
     return bytesIn(memory.extent(memory.split(given[0]), slots.time), program.exprs[node.operands[0]].type.pointee);
+  case Primitive::Whole:
+    return given[0];
   case Primitive::Gap: {
     UnwoundMemory::Pointer a = memory.split(given[0]), b = memory.split(given[1]);
     return terms.ifThenElse(terms.equal(a.object, b.object),

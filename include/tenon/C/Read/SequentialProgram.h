@@ -135,6 +135,7 @@ enum class Primitive : uint8_t {
   Allocate,
   Free,     ///< (pointer)
   Extent,   ///< (pointer) gives the count of its object.
+  Whole,    ///< (pointer) gives the same pointer without the bounds of a member.
   Fill,     ///< (pointer, byte, count) gives the pointer.
   Copy,     ///< (to, from, count) gives `to`. Bytes without a value may be copied; the two may overlap.
   Gap,      ///< (a, b) gives how far a lies behind b, or FarApart if they point into different objects.
