@@ -27,6 +27,14 @@ static bool passesOver(const Node &jump, const Node &node) {
   return left && encloses(left->text, node.text);
 }
 
+/// Whether an `if` within the outer statement has a say in whether the inner one runs.
+static bool isUnderIf(const Node &inner, const Node &outer) {
+  const Node *around = inner.parent;
+  while (around != &outer && around->form != Form::If)
+    around = around->parent;
+  return around != &outer;
+}
+
 std::vector<Guard> guardsOf(const Node &node) {
   std::vector<Guard> guards;
   for (const Node *test : bodyAround(node).all()) {
@@ -35,10 +43,10 @@ std::vector<Guard> guardsOf(const Node &node) {
       continue;
     for (auto [position, branch] : enumerate(test->children)) {
       bool value = !isIf || position == 0;
-      auto skips = [&](const Node *jump) { return passesOver(*jump, node); };
+      auto skips = [&](const Node *jump) { return passesOver(*jump, node) && (isIf || !isUnderIf(*jump, *test)); };
       if (encloses(branch->text, node.text) && test->form != Form::DoWhile)
         guards.push_back({test, value});
-      else if (isIf && !encloses(test->text, node.text) && any_of(branch->all(), skips))
+      else if (!encloses(test->text, node.text) && any_of(branch->all(), skips))
         guards.push_back({test, !value});
     }
   }
@@ -75,7 +83,7 @@ static std::function<void(Rewriter &)> undoingOf(Guard guard, const ProgramVersi
   std::string text;
   if (old && old->syntax->expr && old->condition() != condition)
     text = old->condition();
-  else if (guard.test->form == Form::If)
+  else if (guard.test->form == Form::If || (guard.test->isLoop() && !guard.value))
     text = "(" + condition.str() + (guard.value ? ") || 1" : ") && 0");
   else
     return {};
