@@ -78,6 +78,7 @@ static bool accessesUseCount(const DISubprogram *function) {
                                             "expired",
                                             "_M_get_use_count",
                                             "_M_unique",
+                                            "_M_add_ref_lock_nothrow",
                                             "__exchange_and_add",
                                             "__exchange_and_add_dispatch"};
   return function && is_contained(Names, function->getName());
