@@ -46,6 +46,10 @@ static constexpr FlagWithValue FlagsWithValues[] = {
     {"-Xlinker"},
     {"-Xassembler"},
     {"-mllvm"},
+    {"-dumpbase-ext"},
+    {"-dumpbase"},
+    {"-dumpdir"},
+    {"-aux-info"},
 };
 
 /// Each of these may also be turned off by `-fno-`.
@@ -90,15 +94,17 @@ size_t lengthOfCompilerFlag(ArrayRef<StringRef> words) {
 
 /// Replaces the long names of flags, and takes those apart that are only passed on to a part of the compiler.
 static SmallVector<StringRef> inUsualSpelling(ArrayRef<StringRef> words) {
+  // GCC also takes the beginning of such a name, so a name stands before those that begin with it.
   constexpr std::pair<StringLiteral, StringLiteral> LongNames[] = {
-      {"--define-macro", "-D"},  {"--undefine-macro", "-U"},  {"--include-directory", "-I"},
-      {"--include", "-include"}, {"--imacros", "-imacros"},   {"--language", "-x"},
-      {"--std", "--std="},       {"--sysroot", "--sysroot="}, {"--include-directory-after", "-idirafter"}};
+      {"--define-macro", "-D"},      {"--undefine-macro", "-U"},  {"--include", "-include"},
+      {"--include-directory", "-I"}, {"--imacros", "-imacros"},   {"--language", "-x"},
+      {"--std", "--std="},           {"--sysroot", "--sysroot="}, {"--include-directory-after", "-idirafter"}};
   SmallVector<StringRef> usual, passedOn;
   bool isPassedOn = false;
   for (StringRef word : words) {
     auto [name, value] = word.split('=');
-    const auto *known = find_if(LongNames, [name = name](const auto &one) { return one.first == name; });
+    const auto *known =
+        find_if(LongNames, [name = name](const auto &one) { return name.size() > 2 && one.first.starts_with(name); });
     if (std::exchange(isPassedOn, word == "-Xpreprocessor" || word == "-Xclang"))
       passedOn.push_back(word);
     else if (word.consume_front("-Wp,"))
