@@ -73,11 +73,11 @@ static bool alwaysFails(const Program &program, StmtId id, unsigned depth) {
   return alwaysFails(program, callee.body, depth + 1);
 }
 
-/// Whether the statement calls a function of the library that ends the program at once.
-static bool callsExit(const Program &program, const Stmt &statement) {
-  if (statement.kind != StmtKind::Evaluate || program.expr(statement.expr).op != Op::Call)
+/// Whether the expression is a call of a function of the library that ends the program at once.
+static bool callsExit(const Program &program, const Expr &expr) {
+  if (expr.op != Op::Call)
     return false;
-  const Function &callee = program.functions[program.expr(statement.expr).callee];
+  const Function &callee = program.functions[expr.callee];
   return callee.isLibrary && is_contained({"exit", "_exit", "_Exit", "quick_exit"}, callee.name);
 }
 
@@ -107,6 +107,7 @@ void CodeOutline::attachProgram() {
     node->effects |= effectsOf(program, expr);
     if (expr.op == Op::Load || (expr.variable != None && program.variables[expr.variable].function == None))
       node->effects |= SeesShared;
+    node->mayExit |= callsExit(program, expr);
     if (expr.isAtomic)
       node->roles |= IsAtomic;
     if (expr.op == Op::Call) {
@@ -120,7 +121,9 @@ void CodeOutline::attachProgram() {
       continue;
     node->statements.push_back(id);
     node->fails = node->statements.size() == 1 && node->children.empty() && alwaysFails(program, id, 0);
-    node->exits = node->fails || (node->statements.size() == 1 && callsExit(program, statement));
+    node->exits = node->fails || (node->statements.size() == 1 && statement.kind == StmtKind::Evaluate &&
+                                  callsExit(program, program.expr(statement.expr)));
+    node->mayExit |= node->exits;
     node->asserts |= statement.kind == StmtKind::Assert;
     node->assumes |= statement.kind == StmtKind::Assume;
     if (statement.kind == StmtKind::Assert)

@@ -79,6 +79,7 @@ struct Node {
   Operation operation;
   bool fails = false;                    ///< It always ends the program with an error.
   bool exits = false;                    ///< It always ends the program, with or without an error.
+  bool mayExit = false;                  ///< It does so in some runs, and not through a function or a child.
   bool asserts = false, assumes = false; ///< It does so itself, and not through a function or a child.
   Names mentioned, assigned;             ///< Variables and members, with those of its parts.
   // These leave out what belongs to its children.

@@ -17,22 +17,13 @@ bool isAssertion(const Node &node) {
          !(node.roles & (Creates | NeedsOthers));
 }
 
-/// Whether a jump that comes before the statement can pass over it.
-static bool passesOver(const Node &jump, const Node &node) {
+bool passesOver(const Node &jump, const Node &node) {
   if (jump.form != Form::Break && jump.form != Form::Continue)
     return jump.isJump() || jump.exits;
   const Node *left = jump.parent;
   while (left && !left->isLoop() && (left->form != Form::Switch || jump.form == Form::Continue))
     left = left->parent;
   return left && encloses(left->text, node.text);
-}
-
-/// Whether an `if` within the outer statement has a say in whether the inner one runs.
-static bool isUnderIf(const Node &inner, const Node &outer) {
-  const Node *around = inner.parent;
-  while (around != &outer && around->form != Form::If)
-    around = around->parent;
-  return around != &outer;
 }
 
 std::vector<Guard> guardsOf(const Node &node) {
@@ -43,10 +34,10 @@ std::vector<Guard> guardsOf(const Node &node) {
       continue;
     for (auto [position, branch] : enumerate(test->children)) {
       bool value = !isIf || position == 0;
-      auto skips = [&](const Node *jump) { return passesOver(*jump, node) && (isIf || !isUnderIf(*jump, *test)); };
+      auto skips = [&](const Node *jump) { return passesOver(*jump, node); };
       if (encloses(branch->text, node.text) && test->form != Form::DoWhile)
         guards.push_back({test, value});
-      else if (!encloses(test->text, node.text) && any_of(branch->all(), skips))
+      else if (isIf && !encloses(test->text, node.text) && any_of(branch->all(), skips))
         guards.push_back({test, !value});
     }
   }
@@ -83,7 +74,7 @@ static std::function<void(Rewriter &)> undoingOf(Guard guard, const ProgramVersi
   std::string text;
   if (old && old->syntax->expr && old->condition() != condition)
     text = old->condition();
-  else if (guard.test->form == Form::If || (guard.test->isLoop() && !guard.value))
+  else if (guard.test->form == Form::If)
     text = "(" + condition.str() + (guard.value ? ") || 1" : ") && 0");
   else
     return {};

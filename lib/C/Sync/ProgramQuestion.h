@@ -41,6 +41,9 @@ using ChangesOfQuestion = std::vector<ChangeOfQuestion>;
 /// Whether the statement is there to judge the program: it asserts, fails, or calls a function that only asserts.
 bool isAssertion(const Node &node);
 
+/// Whether a jump that comes before the statement can pass over it.
+bool passesOver(const Node &jump, const Node &node);
+
 /// An `if` or a loop whose condition has to have a certain value for some statement to run.
 struct Guard {
   const Node *test;

@@ -202,13 +202,26 @@ static void findChangedBounds(const ProgramVersions &versions, ChangesOfQuestion
   }
 }
 
-/// An assumption, and a failure that is no violation, take runs away.
+/// Whether the statement jumps over an assertion of both versions, without an `if` that is a guard of that.
+static bool evadesAssertion(const Node &jump, const ProgramVersions &versions) {
+  const Node *branch = &jump;
+  while (branch->parent && branch->parent->form != Form::If)
+    branch = branch->parent;
+  return jump.isJump() && any_of(bodyAround(jump).all(), [&](const Node *node) {
+           return isAssertion(*node) && versions.twinOf(*node) && jump.precedes(*node) && passesOver(jump, *node) &&
+                  encloses(branch->text, node->text);
+         });
+}
+
+/// An assumption, a failure that is no violation, and a way around an assertion take runs away.
 static void findNewAssumptions(const ProgramVersions &versions, ChangesOfQuestion &changes) {
   for (const Node &now : versions.now.nodes) {
-    if (!now.assumes && !(now.exits && !now.asserts && (isAssertion(now) || !now.fails)))
+    bool evades = evadesAssertion(now, versions);
+    if (!now.assumes && !(now.mayExit && !now.asserts && (isAssertion(now) || !now.fails)) && !evades)
       continue;
     const Node *old = versions.counterpartOf(now);
-    if (versions.twinOf(now) && differentConstants(old->expressions, now.expressions).empty())
+    if (versions.twinOf(now) && differentConstants(old->expressions, now.expressions).empty() &&
+        (!evades || evadesAssertion(*old, versions)))
       continue;
     std::string code = old && old->assumes ? old->text.str() : ";";
     changes.push_back({ChangeOfQuestion::Effect::Easier, "it leaves runs out with " + describe(now),
