@@ -236,7 +236,7 @@ static constexpr std::pair<StringLiteral, StringLiteral> CxxNames[] = {
     {"std::current_exception(", "__current_exception"},
     {"std::uncaught_exceptions(", "__count_uncaught"},
     {"std::uncaught_exception(", "__count_uncaught"},
-    {"std::__exception_ptr::exception_ptr::exception_ptr(void*)", "__point_to_exception"},
+    {"std::__exception_ptr::exception_ptr::exception_ptr(void*)", "__point_to_new_exception"},
     {"std::__exception_ptr::exception_ptr::_M_addref(", "__share_exception"},
     {"std::__exception_ptr::exception_ptr::_M_release(", "__drop_exception"},
     {"std::thread::_M_start_thread(std::unique_ptr", "__start_object"},

@@ -1,7 +1,9 @@
 //===- ExceptionLibrary.cpp - Exceptions, and the standard classes of them ===//
 //
-// The texts are written as those of SystemLibrary.cpp are. An exception has a header in front of it, with its type, its
-// destructor and the number of its owners. These are the flight, each handler at work and each `std::exception_ptr`.
+// The texts are written as those of SystemLibrary.cpp are. An exception has a header with its type, its destructor and
+// the number of its owners. These are the flight, each handler at work and each `std::exception_ptr`, and they point to
+// the header. That is a block of its own, so that no index of the program reaches it. Clang looks for a thrown pointer
+// 32 bytes behind what a landing pad gets, so the header keeps it there.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,61 +17,78 @@ using namespace llvm;
 namespace tenon::seq::bitcode {
 
 const StringLiteral ExceptionVariables = R"c(
-enum { HEADER = 4, TYPE = -4, DESTRUCTOR, OWNERS, NESTED_HANDLERS = 32 };
-_Thread_local void **__in_flight, **__caught[NESTED_HANDLERS];
+enum { TYPE, DESTRUCTOR, OWNERS, OBJECT, THROWN_POINTER, EARLIER, HEADER, NESTED_HANDLERS = 32 };
+_Thread_local void **__unowned, **__in_flight, **__caught[NESTED_HANDLERS];
 _Thread_local int __uncaught, __catching;
 )c";
 
 const StringLiteral ExceptionFunctions = R"c(
-void **__cxa_allocate_exception(size_t size) { return (void **)__new(HEADER * sizeof(void *) + size) + HEADER; }
-void __cxa_free_exception(void **object) { free(object - HEADER); }
+int __is_pointer_type(void **type) { return *type == _ZTVN10__cxxabiv119__pointer_type_infoE + 2; }
+void **__cxa_allocate_exception(size_t size) { return (void **)__new(size); }
+/* The constructor of the object may run after this, and make other exceptions. So the new headers form a stack. */
 void **__cxa_init_primary_exception(void **object, void *type, void *destructor) {
-  object[TYPE] = type;
-  object[DESTRUCTOR] = destructor;
-  *(long *)(object + OWNERS) = 0;
-  return object;
+  void **header = (void **)__new(HEADER * sizeof(void *));
+  header[TYPE] = type;
+  header[DESTRUCTOR] = destructor;
+  *(long *)(header + OWNERS) = 0;
+  header[OBJECT] = object;
+  header[EARLIER] = __unowned;
+  return __unowned = header;
 }
-long __count_owners(void **object, int more) { __begin(); long now = *(long *)(object + OWNERS) += more; __end(); return now; }
+void **__take_header(void) {
+  void **header = __unowned;
+  __unowned = header[EARLIER];
+  header[EARLIER] = 0;
+  if (__is_pointer_type(header[TYPE])) header[THROWN_POINTER] = *(void **)header[OBJECT];
+  return header;
+}
+void __cxa_free_exception(void **object) {
+  if (__unowned && __unowned[OBJECT] == object) free(__take_header());
+  free(object);
+}
+long __count_owners(void **header, int more) { __begin(); long now = *(long *)(header + OWNERS) += more; __end(); return now; }
 void __share_exception(void ***pointer) { if (*pointer) __count_owners(*pointer, 1); }
-void __point_to_exception(void ***pointer, void **object) { *pointer = object; __share_exception(pointer); }
+void __point_to_exception(void ***pointer, void **header) { *pointer = header; __share_exception(pointer); }
+void __point_to_new_exception(void ***pointer, void **object) { __point_to_exception(pointer, __take_header()); }
 void __drop_exception(void ***pointer) {
-  void **object = *pointer;
-  if (!object || __count_owners(object, -1)) return;
-  void (*destructor)(void *) = object[DESTRUCTOR];
-  if (destructor) destructor(object);
-  __cxa_free_exception(object);
+  void **header = *pointer;
+  if (!header || __count_owners(header, -1)) return;
+  void (*destructor)(void *) = header[DESTRUCTOR];
+  if (destructor) destructor(header[OBJECT]);
+  free(header[OBJECT]);
+  free(header);
   *pointer = 0;
 }
-void __launch(void **object) {
+void __launch(void **header) {
   if (__cleanups) __unsupported(); /* An exception would run the handlers of `pthread_cleanup_push` that it passes. */
-  __point_to_exception(&__in_flight, object);
+  __point_to_exception(&__in_flight, header);
   __uncaught++;
 }
 void __cxa_throw(void **object, void *type, void *destructor) {
-  __launch(__cxa_init_primary_exception(object, type, destructor));
+  __cxa_init_primary_exception(object, type, destructor);
+  __launch(__take_header());
 }
 void __cxa_rethrow(void) { if (!__catching) __terminate(); __launch(__caught[__catching - 1]); }
 void __rethrow(void ***pointer) { __launch(*pointer); }
 void __current_exception(void ***pointer) { __point_to_exception(pointer, __catching ? __caught[__catching - 1] : 0); }
 int __count_uncaught(void) { return __uncaught; }
-int __is_pointer_type(void **type) { return *type == _ZTVN10__cxxabiv119__pointer_type_infoE + 2; }
 int __is_caught_as(void **type) {
   if (!type || type == __in_flight[TYPE]) return 1;
   if (__is_pointer_type(type) && __is_pointer_type(__in_flight[TYPE])) __unsupported();
   return __derives_from(__in_flight[TYPE], type);
 }
-void **__land(void) { void **object = __in_flight; __in_flight = 0; return object; }
-void __resume(void **object) { __in_flight = object; }
-void *__cxa_get_exception_ptr(void **object) { return __is_pointer_type(object[TYPE]) ? *object : object; }
-void *__cxa_begin_catch(void **object) {
+void **__land(void) { void **header = __in_flight; __in_flight = 0; return header; }
+void __resume(void **header) { __in_flight = header; }
+void *__cxa_get_exception_ptr(void **header) { return header[__is_pointer_type(header[TYPE]) ? THROWN_POINTER : OBJECT]; }
+void *__cxa_begin_catch(void **header) {
   if (__catching == NESTED_HANDLERS) __unsupported();
   __uncaught--;
-  return __cxa_get_exception_ptr(__caught[__catching++] = object);
+  return __cxa_get_exception_ptr(__caught[__catching++] = header);
 }
 void __cxa_end_catch(void) {
-  void **object = __caught[--__catching];
+  void **header = __caught[--__catching];
   __caught[__catching] = 0;
-  __drop_exception(&object);
+  __drop_exception(&header);
 }
 
 void __make_error(void **table, void **error, char *text) { error[0] = table + 2; error[1] = strdup(text); }
