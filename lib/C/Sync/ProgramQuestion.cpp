@@ -18,6 +18,11 @@ bool isAssertion(const Node &node) {
 }
 
 bool passesOver(const Node &jump, const Node &node) {
+  if (jump.form == Form::Goto)
+    return none_of(bodyAround(jump).all(), [&](const Node *label) {
+      return label->form == Form::Label && label->syntax->label == jump.syntax->label && jump.precedes(*label) &&
+             !node.precedes(*label);
+    });
   if (jump.form != Form::Break && jump.form != Form::Continue)
     return jump.isJump() || jump.exits;
   const Node *left = jump.parent;

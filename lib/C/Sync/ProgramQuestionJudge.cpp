@@ -49,7 +49,8 @@ Verdict UndoneChecks::without(ArrayRef<const ChangeOfQuestion *> changes) const 
   std::optional<ThreadSurvey> undone = survey(std::move(texts));
   if (!undone || any_of(goals, [&](CheckKind goal) { return undone->violates(goal); }))
     return Verdict::Violated;
-  if (is_contained(goals, CheckKind::Deadlock) && after.stuck.empty() && !undone->stuck.empty())
+  bool hangsNewly = (after.stuck.empty() && !undone->stuck.empty()) || (!after.canSpin && undone->canSpin);
+  if (hangsNewly && is_contained(goals, CheckKind::Deadlock))
     return Verdict::Violated;
   return all_of(goals, [&](CheckKind goal) { return undone->proved.contains(goal); }) ? Verdict::Holds
                                                                                       : Verdict::Unknown;

@@ -213,6 +213,17 @@ static bool evadesAssertion(const Node &jump, const ProgramVersions &versions) {
          });
 }
 
+/// The loops and switches around a statement, with all labels of the latter, in a form that can be compared.
+static std::string waysTo(const Node &node) {
+  std::string ways;
+  for (const Node *around = node.parent; around; around = around->parent)
+    for (const Node *part : around->all())
+      if (part == around ? part->isLoop() || part->form == Form::Switch
+                         : around->form == Form::Switch && part->form == Form::Case)
+        ways += keyOf(*part, Detail::Exact);
+  return ways;
+}
+
 /// An assumption, a failure that is no violation, and a way around an assertion take runs away.
 static void findNewAssumptions(const ProgramVersions &versions, ChangesOfQuestion &changes) {
   for (const Node &now : versions.now.nodes) {
@@ -221,7 +232,7 @@ static void findNewAssumptions(const ProgramVersions &versions, ChangesOfQuestio
       continue;
     const Node *old = versions.counterpartOf(now);
     if (versions.twinOf(now) && differentConstants(old->expressions, now.expressions).empty() &&
-        (!evades || evadesAssertion(*old, versions)))
+        (!evades || (evadesAssertion(*old, versions) && waysTo(*old) == waysTo(now))))
       continue;
     std::string code = old && old->assumes ? old->text.str() : ";";
     changes.push_back({ChangeOfQuestion::Effect::Easier, "it leaves runs out with " + describe(now),
