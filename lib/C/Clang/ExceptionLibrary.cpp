@@ -17,7 +17,7 @@ using namespace llvm;
 namespace tenon::seq::bitcode {
 
 const StringLiteral ExceptionVariables = R"c(
-enum { TYPE, DESTRUCTOR, OWNERS, OBJECT, THROWN_POINTER, EARLIER, HEADER, NESTED_HANDLERS = 32 };
+enum { TYPE, DESTRUCTOR, OWNERS, EARLIER = OWNERS, OBJECT, THROWN_POINTER, HEADER, NESTED_HANDLERS = 32 };
 _Thread_local void **__unowned, **__in_flight, **__caught[NESTED_HANDLERS];
 _Thread_local int __uncaught, __catching;
 )c";
@@ -30,7 +30,6 @@ void **__cxa_init_primary_exception(void **object, void *type, void *destructor)
   void **header = (void **)__new(HEADER * sizeof(void *));
   header[TYPE] = type;
   header[DESTRUCTOR] = destructor;
-  *(long *)(header + OWNERS) = 0;
   header[OBJECT] = object;
   header[EARLIER] = __unowned;
   return __unowned = header;
@@ -38,7 +37,7 @@ void **__cxa_init_primary_exception(void **object, void *type, void *destructor)
 void **__take_header(void) {
   void **header = __unowned;
   __unowned = header[EARLIER];
-  header[EARLIER] = 0;
+  *(long *)(header + OWNERS) = 0;
   if (__is_pointer_type(header[TYPE])) header[THROWN_POINTER] = *(void **)header[OBJECT];
   return header;
 }
@@ -77,6 +76,7 @@ int __is_caught_as(void **type) {
   if (__is_pointer_type(type) && __is_pointer_type(__in_flight[TYPE])) __unsupported();
   return __derives_from(__in_flight[TYPE], type);
 }
+void __find_handler(void) { for (long i = 0; !__is_caught_as((void **)__catches(i)); i++) {} }
 void **__land(void) { void **header = __in_flight; __in_flight = 0; return header; }
 void __resume(void **header) { __in_flight = header; }
 void *__cxa_get_exception_ptr(void **header) { return header[__is_pointer_type(header[TYPE]) ? THROWN_POINTER : OBJECT]; }

@@ -155,6 +155,7 @@ Value Translator::primitive(const Expr &node, llvm::ArrayRef<Value> operands) {
     copy(node, given[0], given[1], countOf(node, given[2].expr));
     return given[0];
   case Primitive::MayReuse:
+  case Primitive::Catches:
   case Primitive::Text:
   case Primitive::Put:
     return {};

@@ -160,18 +160,25 @@ void Machine::leave(Value result) {
   finish(result);
 }
 
-/// The library cannot clean up after a callback that throws.
+Value Machine::handledType(int64_t position) {
+  for (Frame frame : reverse(drop_end(frames)))
+    for (const Instruction *next = &code.instructions[frame.at + 1]; next->code == Code::Catch; ++next)
+      if (next->constant && position-- == 0)
+        return next->constant < 0 ? Value() : Value::pointer(static_cast<ObjectId>(next->constant));
+  report(Fault::Assertion, "uncaught exception", "");
+  stop(Stop::Fault);
+  return {};
+}
+
+/// The library has made sure that there is a handler. It cannot clean up after a callback that throws.
 void Machine::unwind() {
   auto handlerOf = [&](Frame frame) {
     const Instruction &next = code.instructions[frame.at + 1];
     return next.code == Code::Catch ? &next : nullptr;
   };
   auto isInLibrary = [&](Frame frame) { return program.functions[code.instructions[frame.at].function].isLibrary; };
-  if (none_of(drop_end(frames), [&](Frame frame) { return handlerOf(frame) && handlerOf(frame)->constant; })) {
-    report(Fault::Assertion, "uncaught exception", "");
-    return stop(Stop::Fault);
-  }
   auto handling = std::find_if(frames.rbegin() + 1, frames.rend(), handlerOf);
+  assert(handling != frames.rend() && "an exception is only thrown if something catches it");
   if (std::any_of(frames.rbegin(), handling, isInLibrary))
     return cut(Gap::Kind::Library);
   handling->at = handlerOf(*handling)->target;

@@ -102,6 +102,8 @@ Value Machine::primitive(const Instruction &now) {
     return {readReal(pointerAt(0), number(1), /*isFloat=*/false).first};
   case Primitive::Real:
     return {bitsOf(readReal(pointerAt(0), number(1), number(2)).second)};
+  case Primitive::Catches:
+    return handledType(number(0));
   default:
     return perform(now);
   }

@@ -6,7 +6,8 @@
 //     It is `char` if that type is not known. `__compare` is the function that was given to `qsort`.
 //   - `__is_used()` says whether the caller looks at the result, `__is_seen()` whether anything calls `tenon_output`.
 //   - `__allocate`, `__free`, `__extent`, `__whole`, `__fill`, `__copy`, `__gap`, `__may_reuse`, `__text`, `__digits`,
-//     `__span`, `__real` and `__write` are the seq::Primitives, and `__exit` and `__unsupported` are statements.
+//     `__span`, `__real`, `__write` and `__catches` are the seq::Primitives, and `__exit` and `__unsupported` are
+//     statements.
 //   - `__is_strict`, `__is_known`, `__padding` and the faults are in CLibraryFaults.h. `__starts_threads()` and
 //     `__reads_errno()` are as in the Program.
 //   - `__unsupported_if(c)` is a statement for formulas, which may stand only where `__is_known` has given 0.

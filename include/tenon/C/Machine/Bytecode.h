@@ -55,7 +55,9 @@ enum class Code : uint8_t {
   LeaveEntry,  ///< It ends the program unless the entry function has been called by another.
   Return,
   Unwind, ///< It leaves this call, and all others up to the first that a Catch follows.
-  Catch,  ///< It does nothing, but an Unwind goes on at its target. With a `constant` of 0, that only cleans up.
+  /// It does nothing, but an Unwind goes on at its target. There is one for each handler, whose `constant` is the
+  /// object that describes its type, or -1 for any type. With 0, it only cleans up.
+  Catch,
   Assume,
   Assert,
   Exit,

@@ -156,6 +156,7 @@ private:
   void call(const Instruction &now);
   Value passThrough(size_t position, ScalarType from, ScalarType to);
   void leave(Value result);
+  Value handledType(int64_t position);
   void unwind();
   void claim(const Instruction &now);
   Value readVariable(const Instruction &now);

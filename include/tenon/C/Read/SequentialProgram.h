@@ -140,11 +140,14 @@ enum class Primitive : uint8_t {
   Copy,     ///< (to, from, count) gives `to`. Bytes without a value may be copied; the two may overlap.
   Gap,      ///< (a, b) gives how far a lies behind b, or FarApart if they point into different objects.
   MayReuse, ///< () gives whether the reuse of freed blocks is being tried. Only a search does that.
-  Text,     ///< () gives the standard input of a test as a string, or NULL.
-  Digits,   ///< (string, real, letter, precision, has `#`) puts what `printf` writes into the string.
-  Span,     ///< (string, most) gives how many characters `strtod` takes for a number.
-  Real,     ///< (string, most, is for a `float`) gives that number.
-  Put,      ///< (character) writes to the standard output of a test.
+  /// (n) gives the type that the handler number n of the running calls catches, from the innermost on. That is NULL for
+  /// any type. Beyond the last handler, the exception is uncaught. Only the machine has it.
+  Catches,
+  Text,   ///< () gives the standard input of a test as a string, or NULL.
+  Digits, ///< (string, real, letter, precision, has `#`) puts what `printf` writes into the string.
+  Span,   ///< (string, most) gives how many characters `strtod` takes for a number.
+  Real,   ///< (string, most, is for a `float`) gives that number.
+  Put,    ///< (character) writes to the standard output of a test.
 };
 
 enum class Op : uint8_t {
