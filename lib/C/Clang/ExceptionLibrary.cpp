@@ -94,6 +94,7 @@ void __cxa_end_catch(void) {
 void __make_error(void **table, void **error, char *text) { error[0] = table + 2; error[1] = strdup(text); }
 void __make_error_of_string(void **table, void **error, char **string) { __make_error(table, error, *string); }
 void __copy_error(void **table, void **error, char **other) { __make_error(table, error, other[1]); }
+void __move_error(void **table, void **error, char **other) { error[0] = table + 2; error[1] = other[1]; other[1] = strdup(""); }
 char *__error_text(char **error) { return error[1]; }
 void __destroy_error(void **error) { free(error[1]); }
 void __delete_error(void **error) { __destroy_error(error); free(error); }
@@ -174,6 +175,7 @@ std::optional<External> exceptionFunctionFor(StringRef symbol) {
     return std::nullopt;
   return External{.function = parameters.starts_with("char const*") ? "__make_error"
                               : parameters.contains("basic_string") ? "__make_error_of_string"
+                              : parameters.contains("&&")           ? "__move_error"
                                                                     : "__copy_error",
                   .table = table};
 }
