@@ -208,7 +208,7 @@ static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, const 
     else
       repair.costs.emplace_back(
           "only the built-in reader tells whether the question has become easier by a constant, a loop, "
-          "what an assertion tests or the order of starts and joins, so look at that yourself");
+          "when an assertion runs, what it tests, or the order of starts and joins, so look at that yourself");
   }
   // The fix may have removed what the built-in reader refused, and that reader finds some faults that Clang hides.
   if (!ownRepair && !report.repairs.empty() && given.hasTriedBuiltIn()) {

@@ -213,14 +213,15 @@ static bool evadesAssertion(const Node &jump, const ProgramVersions &versions) {
          });
 }
 
-/// The loops and switches around a statement, with all labels of the latter, in a form that can be compared.
-static std::string waysTo(const Node &node) {
+/// What decides, apart from an `if`, whether a run takes the jump or comes to an assertion, in a form that can be
+/// compared: the loops around the jump, and the switches, labels, jumps and assertions of its function in their order.
+static std::string waysTo(const Node &jump) {
   std::string ways;
-  for (const Node *around = node.parent; around; around = around->parent)
-    for (const Node *part : around->all())
-      if (part == around ? part->isLoop() || part->form == Form::Switch
-                         : around->form == Form::Switch && part->form == Form::Case)
-        ways += keyOf(*part, Detail::Exact);
+  for (const Node *part : bodyAround(jump).all())
+    if (part->isLoop()
+            ? encloses(part->text, jump.text)
+            : part->isJump() || isAssertion(*part) || is_contained({Form::Switch, Form::Case, Form::Label}, part->form))
+      ways += keyOf(*part, Detail::Exact);
   return ways;
 }
 
