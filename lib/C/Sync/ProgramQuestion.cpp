@@ -18,11 +18,6 @@ bool isAssertion(const Node &node) {
 }
 
 bool passesOver(const Node &jump, const Node &node) {
-  // A jump back only repeats what leads to the statement, while any label ahead can lie on a way around it.
-  if (jump.form == Form::Goto)
-    return none_of(bodyAround(jump).all(), [&](const Node *label) {
-      return label->form == Form::Label && label->syntax->label == jump.syntax->label && label->precedes(jump);
-    });
   if (jump.form != Form::Break && jump.form != Form::Continue)
     return jump.isJump() || jump.exits;
   const Node *left = jump.parent;
