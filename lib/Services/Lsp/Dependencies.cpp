@@ -14,6 +14,12 @@ void Dependencies::add(StringRef path, bool isInEditor) {
   identities.insert(identityOfFile(path));
 }
 
+void Dependencies::watchOnDisk(const std::string &identity) {
+  for (auto &[path, stamp] : stamps)
+    if (!stamp && identityOfFile(path) == identity)
+      stamp = fileStamp(path);
+}
+
 bool Dependencies::haveChanged() const {
   return any_of(stamps, [](const auto &file) { return file.second && *file.second != fileStamp(file.first); });
 }

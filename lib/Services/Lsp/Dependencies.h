@@ -19,6 +19,8 @@ class Dependencies {
 public:
   /// Call this before the file is read. The disk does not matter for a file whose text comes from the editor.
   void add(llvm::StringRef path, bool isInEditor);
+  /// From now on the disk matters for the file with this identityOfFile().
+  void watchOnDisk(const std::string &identity);
   bool empty() const { return stamps.empty(); }
   /// The file is given by its identityOfFile().
   bool contains(const std::string &identity) const { return identities.contains(identity); }

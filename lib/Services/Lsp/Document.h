@@ -114,6 +114,11 @@ public:
   bool isParsed() const { return parse != nullptr; }
   /// Returns the files that the last parse has asked for. A text that is not parsed has none.
   const Dependencies &dependencies() const;
+  /// Says that the editor has closed a file, so that its text on disk counts again.
+  void watchOnDisk(const std::string &file) {
+    if (parse)
+      parse->dependencies.watchOnDisk(file);
+  }
   /// What includes a file that has changed is to be parsed again.
   void forgetParse() { parse.reset(); }
 

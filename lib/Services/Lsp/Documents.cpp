@@ -95,11 +95,14 @@ void Session::didOpen(const Params &params) {
       is_contained({"c", "cpp"}, item->getString("languageId").value_or("")) || isCFile(path) || path.ends_with(".h");
   auto document = std::make_unique<Document>(uri->str(), text->str(), isC, options.workspace.sema.overrides,
                                              item->getInteger("version").value_or(0), encoding);
+  // Who follows a mark into an included file has changed nothing, and keeps the verdicts.
+  bool isAsSaved = !documentAt(path) && savedText(path) == *text;
   documents.erase(uri->str());
   OpenDocument &open = documents.try_emplace(uri->str(), std::move(document)).first->second;
   open.lastChange = ++lastRevision;
   touch(open);
-  touchIncluders(open.document->identity);
+  if (!isAsSaved)
+    touchIncluders(open.document->identity);
 }
 
 void Session::didChange(const Params &params) {
@@ -123,9 +126,16 @@ void Session::didClose(const Params &params) {
     return;
   std::string uri = open->document->uri, identity = open->document->identity;
   abandonAll([&](const Job &job) { return job.uri == uri; }, ErrorCode::RequestCancelled, "the document was closed");
+  bool wasAsSaved = savedText(open->document->path) == open->document->text();
   documents.erase(uri);
-  notify("textDocument/publishDiagnostics", json::Object{{"uri", utf8(uri)}, {"diagnostics", json::Array()}});
-  touchIncluders(identity);
+  if (wasAsSaved && !documentAt(identity)) {
+    for (OpenDocument &other : make_second_range(documents))
+      other.document->watchOnDisk(identity);
+  } else {
+    touchIncluders(identity);
+  }
+  publish(uri);
+  publishMarks();
 }
 
 void Session::changeFolders(const json::Array *added, const json::Array *removed) {
@@ -148,6 +158,8 @@ void Session::touch(OpenDocument &open) {
   open.edited = Clock::now();
   open.revision = ++lastRevision;
   open.goals.clear();
+  open.diagnostics.clear();
+  publishMarks();
   const std::string &uri = open.document->uri;
   abandonAll([&](const Job &job) { return job.uri == uri; }, ErrorCode::ContentModified, "the text has changed");
 }
@@ -157,7 +169,8 @@ void Session::touchIncluders(const std::string &identity) {
   abandonAll([](const Job &job) { return job.kind == JobKind::Rename; }, ErrorCode::ContentModified,
              "a text has changed");
   for (auto &[uri, open] : documents)
-    if (open.document->identity != identity && open.document->dependencies().contains(identity))
+    if (open.document->identity != identity &&
+        (open.document->dependencies().contains(identity) || hasMarksIn(open, identity)))
       reread(open);
 }
 
@@ -213,15 +226,10 @@ void Session::analyze(OpenDocument &open, bool lower) {
       return diagnostic.getAsObject()->getInteger("severity") == 1;
     });
     document->needsLowering = !lower && !hasErrors && !document->document->isC;
-    publish(*document, std::move(diagnostics));
+    document->diagnostics = std::move(*diagnostics.getAsArray());
+    publish(document->document->uri);
   };
   start(std::move(job));
-}
-
-void Session::publish(OpenDocument &open, json::Value diagnostics) {
-  notify("textDocument/publishDiagnostics", json::Object{{"uri", utf8(open.document->uri)},
-                                                         {"version", open.document->version},
-                                                         {"diagnostics", std::move(diagnostics)}});
 }
 
 } // namespace tenon::lsp

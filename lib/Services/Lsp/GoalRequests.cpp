@@ -152,10 +152,10 @@ void Session::takeCheck(OpenDocument &open, json::Object answer, const Request &
     state.checkTitle = worst->getString("title")->str();
     if (results.size() > 1 && !isWanted)
       state.checkTitle.insert(0, worst->getString("kind")->str() + " ");
-    state.verdicts.clear();
+    state.marks.clear();
     for (const json::Object *result : results)
-      if (const json::Value *diagnostic = result->get("diagnostic"))
-        state.verdicts.push_back(*diagnostic);
+      if (const json::Array *marks = result->getArray("marks"))
+        append_range(state.marks, map_range(*marks, markFrom));
     state.isViolated = worst->getString("verdict") == StringRef("violated") && !isWanted;
     if (state.isViolated && !parsed(open).isC())
       open.faultyText = parsed(open).text();
@@ -166,11 +166,9 @@ void Session::takeCheck(OpenDocument &open, json::Object answer, const Request &
   }
   if (byGoal.empty()) // Without a title, an analysis that ends later would take these errors back.
     open.goals[std::nullopt].checkTitle = "nothing was checked";
-  json::Array diagnostics = *answer.getArray("diagnostics");
-  for (const auto &[goal, state] : open.goals)
-    for (const json::Value &verdict : state.verdicts)
-      diagnostics.push_back(verdict);
-  publish(open, std::move(diagnostics));
+  open.diagnostics = *answer.getArray("diagnostics");
+  publish(open.document->uri);
+  publishMarks();
   if (!answer.get("page")) // A page says it all.
     byGoal.empty() ? show(1, "nothing was checked: the text has errors") : show(isGood ? 3 : 2, summary);
   reply(request, std::move(answer));

@@ -1,7 +1,7 @@
 //===- Goals.cpp - Checks and repairs -------------------------------------===//
 
+#include "FaultMarks.h"
 #include "FileNames.h"
-#include "Tasks.h"
 
 #include "tenon/C/Check/ProgramCheck.h"
 #include "tenon/C/Repair/RepairReport.h"
@@ -73,16 +73,6 @@ static std::string titleOf(const Answer &result) {
   return title;
 }
 
-namespace {
-
-/// Where a result is shown.
-struct GoalPlace {
-  std::optional<GoalNumber> goal;
-  SMRange range;
-};
-
-} // namespace
-
 static std::optional<GoalNumber> definitionAt(const ParsedText &parsed, SMRange range) {
   ArrayRef<const ast::Definition *> definitions = parsed.definitions();
   const auto *found = partition_point(definitions, [&](const ast::Definition *definition) {
@@ -113,9 +103,8 @@ static GoalPlace placeOf(const ParsedText &parsed, const Answer &result) {
 
 static json::Object resultJson(const Snapshot &snapshot, const Answer &result, const GoalPlace &place) {
   std::string text = reportOf(snapshot, result), title = titleOf(result);
-  json::Object where = snapshot.locator.range(place.range);
   json::Object entry{{"goal", place.goal ? json::Value(static_cast<int64_t>(*place.goal)) : json::Value(nullptr)},
-                     {"range", json::Object(where)},
+                     {"range", snapshot.locator.range(place.range)},
                      {"kind", checkKindName(result.kind)},
                      {"system", utf8(result.system)},
                      {"property", utf8(result.property)},
@@ -133,20 +122,10 @@ static json::Object resultJson(const Snapshot &snapshot, const Answer &result, c
     entry["namesCulprit"] = true;
   if (result.vacuous)
     entry["vacuous"] = true;
-  bool isUnknown = result.verdict == Verdict::Unknown;
-  // The run to a target is what its goal asks for, so it is shown although nothing is wrong.
-  if (result.asWanted() && !(result.kind == CheckKind::Reachability && result.counterexample))
-    return entry;
-  json::Object diagnostic{{"range", std::move(where)},
-                          {"severity", isUnknown || result.asWanted() ? 3 : 1},
-                          {"source", "tenon check"},
-                          {"code", isUnknown           ? "unknown"
-                                   : result.asWanted() ? "run"
-                                                       : "verdict"},
-                          {"message", utf8(text)}};
-  if (place.goal)
-    diagnostic["data"] = json::Object{{"goal", static_cast<int64_t>(*place.goal)}};
-  entry["diagnostic"] = std::move(diagnostic);
+  if (std::vector<Mark> marks = marksOf(snapshot, result, place, text); !marks.empty()) {
+    entry["diagnostic"] = json::Object(marks.front().diagnostic);
+    entry["marks"] = json::Array(marks);
+  }
   return entry;
 }
 

@@ -78,7 +78,7 @@ void Session::codeLens(OpenDocument &open, const Params &, const Request &reques
 // Code actions
 //===----------------------------------------------------------------------===//
 
-/// Only what mends a known violation is a quick fix, so that editors do not mark every goal as faulty.
+/// Only what fixes a known violation is a quick fix, so that editors do not mark every goal as faulty.
 std::vector<json::Object> Session::actionsOf(const OpenDocument &open, const Offer &offer) {
   const GoalState &state = *offer.state;
   auto actionOf = [&](StringRef kind, const Twine &title) {
@@ -140,6 +140,14 @@ static json::Array diagnosticsAbout(const json::Object *context, std::optional<G
   return found;
 }
 
+static bool hasMarkInLines(ArrayRef<Mark> marks, StringRef uri, int64_t firstLine, int64_t lastLine) {
+  return any_of(marks, [&](const Mark &mark) {
+    const json::Object &range = *mark.diagnostic.getObject("range");
+    return mark.uri == uri && positionFrom(range.getObject("start"))->line <= lastLine &&
+           firstLine <= positionFrom(range.getObject("end"))->line;
+  });
+}
+
 /// Kinds form a hierarchy: `source` asks for `source.check` too, and the empty kind asks for all.
 static bool isAskedFor(const json::Object *context, StringRef kind) {
   const json::Array *only = context ? context->getArray("only") : nullptr;
@@ -168,6 +176,7 @@ void Session::codeAction(OpenDocument &open, const Params &params, const Request
   size_t checks = count_if(offers, [](const Offer &offer) { return offer.kind == JobKind::Check; });
   erase_if(offers, [&](const Offer &offer) {
     bool isHere = text.offsetOf(offer.range.Start) <= to && from <= text.offsetOf(offer.range.End);
+    isHere |= hasMarkInLines(offer.state->marks, open.document->uri, start->line, lastLine);
     return !isHere && !(text.isC() && (isInvoked || offer.state->isViolated));
   });
   if (isInvoked && !text.definitions().empty() && (offers.empty() || checks > 1))

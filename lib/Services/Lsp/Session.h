@@ -1,14 +1,15 @@
 //===- Session.h - The state of a server ----------------------------------===//
 //
-// One class, five files: the loop, messages and workers (Server.cpp), the life of documents (Documents.cpp), requests
-// about names and texts (Requests.cpp), checks and repairs (GoalRequests.cpp), and their lenses and actions
-// (Offers.cpp).
+// One class, six files: the loop, messages and workers (Server.cpp), the life of documents (Documents.cpp), their
+// diagnostics (Publishing.cpp), requests about names and texts (Requests.cpp), checks and repairs (GoalRequests.cpp),
+// and their lenses and actions (Offers.cpp).
 //
 //===----------------------------------------------------------------------===//
 
 #ifndef TENON_LIB_SERVICES_LSP_SESSION_H
 #define TENON_LIB_SERVICES_LSP_SESSION_H
 
+#include "FaultMarks.h"
 #include "Features.h"
 
 #include "tenon/Services/Lsp/Transport.h"
@@ -100,7 +101,7 @@ private:
     std::string checkTitle, repairTitle;
     bool isViolated = false;
     llvm::json::Array fixes;
-    llvm::json::Array verdicts; ///< Diagnostics.
+    std::vector<Mark> marks;
   };
   struct OpenDocument {
     explicit OpenDocument(std::unique_ptr<Document> text) : document(std::move(text)) {}
@@ -111,6 +112,7 @@ private:
     int64_t lastChange = 0; ///< It orders the documents by the editor's last word about their texts.
     int64_t revision = 0;   ///< It changes with the text and with what that includes, and is never used again.
     std::map<std::optional<GoalNumber>, GoalState> goals;
+    llvm::json::Array diagnostics;         ///< Those of the text itself, without the marks of checks.
     std::optional<std::string> faultyText; ///< It is the last text in which a check has found a violation.
   };
   void didOpen(const Params &params);
@@ -142,7 +144,16 @@ private:
   /// Starts what is due; how long until more is, in milliseconds, or -1.
   int schedule();
   void analyze(OpenDocument &open, bool lower);
-  void publish(OpenDocument &open, llvm::json::Value diagnostics);
+
+  //===--- Diagnostics (Publishing.cpp) -----------------------------------===//
+
+  /// The diagnostics of all checks of all documents, by the URI of the file that they are in.
+  std::map<std::string, llvm::json::Array> marksByFile() const;
+  static bool hasMarksIn(const OpenDocument &open, const std::string &identity);
+  /// Sends the diagnostics of a file's text, if it is open, and the marks in it.
+  void publish(const std::string &uri);
+  /// Publishes each file whose marks have changed.
+  void publishMarks();
 
   //===--- Requests (Requests.cpp) ----------------------------------------===//
 
@@ -216,7 +227,8 @@ private:
   bool canAskUser = false, canCheckVersions = false, takesActionLiterals = false;
   bool showsMessages = true;
   std::vector<std::string> folders;
-  std::map<std::string, OpenDocument> documents; ///< By URI.
+  std::map<std::string, OpenDocument> documents;           ///< By URI.
+  std::map<std::string, llvm::json::Array> publishedMarks; ///< By URI.
   int64_t lastRevision = 0;
   std::list<Job> jobs;
 };

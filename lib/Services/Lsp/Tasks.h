@@ -52,9 +52,9 @@ using GoalNumber = size_t;
 
 /// `{"results": [{"goal", "range", "kind", "system", "property", "verdict", "wanted", "title", "text"}, …],
 /// "diagnostics": [diagnostic, …]}`: of one goal, or as `tenon check` answers for the file. A result that is not as
-/// wanted has a `diagnostic` of its own; violated by a run, its `trace`. The diagnostics are those of the text.
-/// `withPage` adds `page`, the data of `tenon view` as a string or else null, and reports each result when it is known.
-/// The diagnostics then end with hints at what never runs.
+/// wanted has `marks` (FaultMarks.h), and the `diagnostic` of the first; violated by a run, its `trace`. The
+/// diagnostics are those of the text. `withPage` adds `page`, the data of `tenon view` as a string or else null, and
+/// reports each result when it is known. The diagnostics then end with hints at what never runs.
 llvm::json::Value checkTask(const Snapshot &snapshot, std::optional<GoalNumber> goal, bool withPage);
 
 /// `{"title", "verdict", "text", "fixes": [{"title", "edits": [TextEdit, …], "diff", "changes", "costs"}, …]}` for a

@@ -21,7 +21,8 @@ void carryMembers(Parcel &parcel, Alert::Step &step) {
 }
 
 void carryMembers(Parcel &parcel, Alert &alert) {
-  parcel.carry(alert.rule, alert.level, alert.message, alert.place, alert.related, alert.steps, alert.endsCheck);
+  parcel.carry(alert.rule, alert.level, alert.message, alert.place, alert.related, alert.steps, alert.endsCheck,
+               alert.fault);
 }
 
 /// The built-in library and standard input have names such as `<mutex>`.
@@ -32,7 +33,7 @@ static bool canBeOpened(StringRef file) {
 static Alert::Place alertPlaceOf(const SourcePlace &source, std::string message = "") {
   if (source.line == 0 || !canBeOpened(source.file))
     return {.file = "", .message = std::move(message)};
-  return {.file = source.file, .line = source.line, .message = std::move(message)};
+  return {.file = source.file, .line = source.line, .message = std::move(message), .range = source.range};
 }
 
 /// The first place that is in a file becomes that of the alert, and the later ones are related to it.
@@ -90,44 +91,95 @@ static std::vector<Alert::Step> alertStepsOf(const Run &run) {
   return steps;
 }
 
+static std::string keyOf(StringRef what, const Alert::Place &place) {
+  return (what + " " + place.file + ":" + Twine(place.line)).str();
+}
+
+/// Adds a place that is a part of the fault itself. `what` tells it from other faults in the same line.
+static void blame(Alert &alert, StringRef what, Alert::Place place) {
+  if (place.file.empty())
+    return;
+  std::string key = keyOf(what, place);
+  if (!is_contained(alert.fault, key))
+    alert.fault.insert(upper_bound(alert.fault, key), key);
+  addPlace(alert, std::move(place));
+}
+
 static void addRace(Alert &alert, ArrayRef<Run::Access> accesses, const Run &run) {
+  std::vector<std::string> keys;
   for (const Run::Access &access : accesses) {
     std::string text = join(describeAccess(access, run), "; ");
     alert.message += "\n" + text;
-    addPlace(alert, alertPlaceOf(access.source, text));
+    Alert::Place place = alertPlaceOf(access.source, text);
+    keys.push_back(keyOf("races on " + access.place, place));
+    addPlace(alert, std::move(place));
   }
+  // Two races can share one access, so both accesses make one key.
+  llvm::sort(keys);
+  if (!alert.place.file.empty())
+    alert.fault = {join(keys, ", ")};
+}
+
+/// The threads of a cycle of waits come first. One that only joins the others is least to blame, and comes last.
+static int rankOfBlame(const Run::Leaf &leaf, const Run &run) {
+  if (any_of(run.waitCycle, [&](size_t wait) { return run.waits[wait].thread == leaf.name; }))
+    return 0;
+  return StringRef(leaf.statement).contains("join") ? 2 : 1;
 }
 
 static void addStuckLeaves(Alert &alert, const Run &run) {
   using enum Run::Leaf::Standing;
-  for (const Run::Leaf &leaf : run.leaves) {
-    if (leaf.standing == Ended || leaf.standing == Idle)
-      continue;
-    StringRef verb = leaf.standing == Waits   ? " waits here"
-                     : leaf.standing == Spins ? " spins here"
-                                              : " has stopped here";
-    std::string obstacle = leaf.obstacle.empty() ? "" : " for " + leaf.obstacle;
-    addPlace(alert, alertPlaceOf(leaf.source, run.shown(leaf.name) + verb.str() + obstacle));
+  std::vector<const Run::Leaf *> stuck;
+  for (const Run::Leaf &leaf : run.leaves)
+    if (leaf.standing != Ended && leaf.standing != Idle)
+      stuck.push_back(&leaf);
+  stable_sort(stuck,
+              [&](const Run::Leaf *a, const Run::Leaf *b) { return rankOfBlame(*a, run) < rankOfBlame(*b, run); });
+  for (const Run::Leaf *leaf : stuck) {
+    StringRef verb = leaf->standing == Waits   ? " waits here"
+                     : leaf->standing == Spins ? " spins here"
+                                               : " has stopped here";
+    std::string obstacle = leaf->obstacle.empty() ? "" : " for " + leaf->obstacle;
+    blame(alert, "stuck", alertPlaceOf(leaf->source, run.shown(leaf->name) + verb.str() + obstacle));
   }
 }
 
+/// Where the last step of the trace is written. It has no file if there is no step, or if only FSP processes take it.
+static Alert::Place placeOfLastStep(const Run &run, StringRef consequence) {
+  if (run.trace.empty() || run.trace.back().isInitialChoice)
+    return {};
+  Alert::Place place = alertStepOf(run.trace.back(), run, /*isRepeated=*/false).place;
+  place.message = ("this step " + consequence + ": " + place.message).str();
+  return place;
+}
+
 /// Says how the run ends, and adds the places that are to blame for that.
-static void addEnding(Alert &alert, const Run &run, CheckKind kind) {
+static void addEnding(Alert &alert, const Run &run, const Answer &result) {
   if (!run.race.empty())
     return addRace(alert, run.race, run);
   // A run that breaks a formula may happen to be stuck as well, which is then not the point.
   bool isAboutEnd =
-      kind == CheckKind::Deadlock || kind == CheckKind::Stuck || kind == CheckKind::Progress || run.rests();
+      is_contained({CheckKind::Deadlock, CheckKind::Stuck, CheckKind::Progress}, result.kind) || run.rests();
+  std::vector<std::string> ending;
   if (isAboutEnd || run.failure || run.condition)
-    for (const std::string &line : run.describeEnding(/*complete=*/false))
-      alert.message += "\n" + line;
-  addPlace(alert, alertPlaceOf(run.fault));
-  if (run.failure)
-    addPlace(alert, alertPlaceOf(run.failure->source));
-  else if (run.condition)
-    addPlace(alert, alertPlaceOf(run.condition->source));
-  else if (isAboutEnd)
+    ending = run.describeEnding(/*complete=*/false);
+  for (const std::string &line : ending)
+    alert.message += "\n" + line;
+  blame(alert, "fails", alertPlaceOf(run.fault, result.reason));
+  if (run.failure) {
+    blame(alert, "fails", alertPlaceOf(run.failure->source, ending.empty() ? "" : ending.front()));
+  } else if (run.condition) {
+    blame(alert, "is false: " + run.condition->text, alertPlaceOf(run.condition->source, run.condition->describe()));
+    addPlace(alert, placeOfLastStep(run, "breaks `" + run.condition->text + "`"));
+  } else if (isAboutEnd) {
     addStuckLeaves(alert, run);
+  } else if (run.ending == Run::Ending::Error && alert.place.file.empty()) {
+    blame(alert, "violates " + run.culprit, placeOfLastStep(run, "violates " + run.shown(run.culprit)));
+  }
+}
+
+bool isSameFault(ArrayRef<std::string> one, ArrayRef<std::string> other) {
+  return !one.empty() && !other.empty() && (std::ranges::includes(one, other) || std::ranges::includes(other, one));
 }
 
 //===----------------------------------------------------------------------===//
@@ -149,7 +201,7 @@ static std::string headlineOf(const Answer &result) {
   return result.reason.empty() ? text : text + ": " + result.reason;
 }
 
-static Alert alertOfGoal(const Answer &result, const Alert::Place &goal) {
+static Alert alertOfGoal(const Answer &result) {
   bool isOnlyOpen = result.verdict == Verdict::Unknown && result.certified != false && !result.vacuous;
   Alert alert{checkKindName(result.kind).str(),
               isOnlyOpen ? Alert::Level::Warning : Alert::Level::Error,
@@ -159,31 +211,39 @@ static Alert alertOfGoal(const Answer &result, const Alert::Place &goal) {
     if (std::string inputs = join(describeValues(run->initialValues, /*withInner=*/false), ", ");
         run->areInputs && !inputs.empty())
       alert.message += "\ninputs: " + inputs;
-    addEnding(alert, *run, result.kind);
+    addEnding(alert, *run, result);
     alert.steps = alertStepsOf(*run);
   }
   for (const std::string &note : result.notes)
     alert.message += "\n" + note;
+  return alert;
+}
 
+/// Only the first race has a trace.
+static Alert alertOfOtherRace(const Answer &result, ArrayRef<Run::Access> accesses) {
+  Alert alert{checkKindName(CheckKind::Race).str(),
+              Alert::Level::Error,
+              result.system + ": there is also a data race on `" + accesses.front().place + "`",
+              {}};
+  addRace(alert, accesses, *result.counterexample);
+  return alert;
+}
+
+std::vector<Alert> faultsOf(const Answer &result) {
+  std::vector<Alert> alerts = {alertOfGoal(result)};
+  if (result.counterexample)
+    for (const std::vector<Run::Access> &race : result.counterexample->otherRaces)
+      alerts.push_back(alertOfOtherRace(result, race));
+  return alerts;
+}
+
+static void addGoal(Alert &alert, const Answer &result, const Alert::Place &goal) {
   // The goals of a C program are not written anywhere, so its entry is only the last resort.
   bool isProgram = result.counterexample && result.counterexample->areInputs;
   if (alert.place.file.empty())
     alert.place = goal;
   else if (!isProgram && goal.line != 0 && (goal.line != alert.place.line || goal.file != alert.place.file))
     alert.related.push_back({.file = goal.file, .line = goal.line, .message = "the goal is checked here"});
-  return alert;
-}
-
-/// Only the first race has a trace.
-static Alert alertOfOtherRace(const Answer &result, ArrayRef<Run::Access> accesses, const Alert::Place &goal) {
-  Alert alert{checkKindName(CheckKind::Race).str(),
-              Alert::Level::Error,
-              result.system + ": there is also a data race on `" + accesses.front().place + "`",
-              {}};
-  addRace(alert, accesses, *result.counterexample);
-  if (alert.place.file.empty())
-    alert.place = goal;
-  return alert;
 }
 
 static Alert::Place alertPlaceOf(const PlacedDiagnostic &diagnostic, std::string message = "") {
@@ -229,10 +289,10 @@ std::vector<Alert> alertsOf(ArrayRef<FileReport> reports, ArrayRef<PlacedDiagnos
       if (result.asWanted() && result.certified != false)
         continue;
       Alert::Place goal = orInput(alertPlaceOf(result.source), report.file);
-      alerts.push_back(alertOfGoal(result, goal));
-      if (result.counterexample)
-        for (const std::vector<Run::Access> &race : result.counterexample->otherRaces)
-          alerts.push_back(alertOfOtherRace(result, race, goal));
+      for (Alert &alert : faultsOf(result)) {
+        addGoal(alert, result, goal);
+        alerts.push_back(std::move(alert));
+      }
     }
   for (const PlacedDiagnostic &diagnostic : diagnostics) {
     Alert &alert = alerts.emplace_back(alertOfDiagnostic(diagnostic));

@@ -63,7 +63,7 @@ for literals, resolves, applies in itertools.product((True, False), repeat=3):
     expect(all(isinstance(action["command"], str) != literals for action in offered), offered)
     choose(client, offered[0])
     expect("✗ violated" in message(client) and [d["range"]["start"]["line"] for d in client.diagnostics(URI)
-                                                if d["severity"] == 1] == [3])
+                                                if d["severity"] == 1] == [0])
     choose(client, actions(client, 4)[0])
     expect("✓ holds" in message(client) and titles(client, 4)[0] == "Check again: deadlockfree A (✓ holds)")
     edit = choose(client, actions(client, 3, only=["quickfix"])[0])

@@ -25,6 +25,7 @@ struct Alert {
     size_t line = 0, column = 0;
     size_t endLine = 0, endColumn = 0; ///< The end is behind the last character.
     std::string message = {};
+    llvm::SMRange range = {}; ///< A place of a run may have it. It is of use only while the source exists.
   };
 
   /// A step of the run that leads to the fault.
@@ -41,14 +42,26 @@ struct Alert {
   std::vector<Place> related = {};
   std::vector<Step> steps = {}; ///< Of a run with more than a thousand, these are the first and the last.
   bool endsCheck = false;       ///< An error or a limit has kept Tenon from checking all that was asked.
+  /// These keys say which fault a run ends in, whichever goal has found it. They are sorted, and there are none if the
+  /// run blames no line. They mean nothing to people.
+  std::vector<std::string> fault = {};
 };
+
+/// Whether two values of Alert::fault are about one fault. A deadlock and the threads that are stuck in it are one.
+bool isSameFault(llvm::ArrayRef<std::string> one, llvm::ArrayRef<std::string> other);
+
+/// Returns the alert of a goal that is unknown or not as wanted, and then one for each further race.
+///
+/// An alert is at the line at fault: the statement that fails, the condition that is false, the step that a property
+/// forbids, the first access of a race, or a statement at which a thread is stuck. The other access, the other stuck
+/// threads and the step that has made the condition false are related places. The goal is none of them, so the place
+/// has no file if the run blames no line.
+std::vector<Alert> faultsOf(const Answer &result);
 
 /// Returns an alert for each diagnostic, for each goal that is unknown or not as wanted, and for each further race.
 ///
-/// The alert of a goal is at the line at fault: the statement that fails, the first access of a race, or the first
-/// statement at which a thread is stuck. The other access and the other statements are related places. If the run
-/// blames no line, the alert is at the goal. What has no place at all is put into the file that `fileOf` returns for
-/// the name of its input, which may be empty.
+/// The alerts of a goal are those of faultsOf(), with the goal as a further place. What has no place at all is put into
+/// the file that `fileOf` returns for the name of its input, which may be empty.
 std::vector<Alert> alertsOf(llvm::ArrayRef<FileReport> reports, llvm::ArrayRef<PlacedDiagnostic> diagnostics,
                             llvm::function_ref<std::string(llvm::StringRef input)> fileOf);
 

@@ -1,0 +1,71 @@
+//===- Publishing.cpp - The diagnostics that an editor is sent ------------===//
+//
+// Each message replaces all diagnostics of a file. So those of its text go together with the marks that the checks of
+// any document have put there.
+//
+//===----------------------------------------------------------------------===//
+
+#include "FileNames.h"
+#include "Session.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon::lsp {
+
+std::map<std::string, json::Array> Session::marksByFile() const {
+  std::vector<Mark> marks;
+  for (const auto &[uri, open] : documents)
+    for (const GoalState &state : make_second_range(open.goals))
+      for (Mark mark : state.marks) {
+        if (mark.uri != uri) // The editor may have opened the file since, under another spelling.
+          mark.uri = uriOf(pathOfUri(mark.uri));
+        marks.push_back(std::move(mark));
+      }
+  std::map<std::string, json::Array> files;
+  for (Mark &mark : onePerFault(std::move(marks)))
+    files[mark.uri].push_back(std::move(mark.diagnostic));
+  return files;
+}
+
+bool Session::hasMarksIn(const OpenDocument &open, const std::string &identity) {
+  return any_of(make_second_range(open.goals), [&](const GoalState &state) {
+    return any_of(state.marks, [&](const Mark &mark) { return identityOfFile(pathOfUri(mark.uri)) == identity; });
+  });
+}
+
+void Session::publish(const std::string &uri) {
+  json::Object params{{"uri", utf8(uri)}};
+  json::Array diagnostics, marks = marksByFile()[uri];
+  if (auto open = documents.find(uri); open != documents.end()) {
+    params["version"] = open->second.document->version;
+    diagnostics = open->second.diagnostics;
+  }
+  append_range(diagnostics, marks);
+  params["diagnostics"] = std::move(diagnostics);
+  notify("textDocument/publishDiagnostics", std::move(params));
+  if (marks.empty())
+    publishedMarks.erase(uri);
+  else
+    publishedMarks[uri] = std::move(marks);
+}
+
+void Session::publishMarks() {
+  std::map<std::string, json::Array> files = marksByFile();
+  std::set<std::string> changed;
+  for (const auto &[uri, marks] : files)
+    if (auto old = publishedMarks.find(uri); old == publishedMarks.end() || !(old->second == marks))
+      changed.insert(uri);
+  for (const std::string &uri : make_first_range(publishedMarks))
+    if (!files.contains(uri))
+      changed.insert(uri);
+  // A text that has just changed is published with its analysis, so that its errors do not flicker.
+  for (const std::string &uri : changed)
+    if (auto open = documents.find(uri); open == documents.end() || !open->second.needsAnalysis)
+      publish(uri);
+}
+
+} // namespace tenon::lsp

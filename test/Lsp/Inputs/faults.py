@@ -1,0 +1,159 @@
+"""Where a check puts its diagnostics. With the argument `c++`, it tries a program that Clang reads."""
+
+import pathlib
+import sys
+
+from client import Client, expect, slice_of
+
+client = Client()
+texts = {}
+
+
+def save(name, text):
+    path = pathlib.Path(name).resolve()
+    path.write_text(text)
+    texts[path.as_uri()] = text
+    return path.as_uri()
+
+
+def published(uri):
+    """The verdicts that were sent last for a file."""
+    sent = [n["diagnostics"] for n in client.messages_of("textDocument/publishDiagnostics") if n["uri"] == uri]
+    return [d for d in (sent[-1] if sent else []) if d["source"] == "tenon check"]
+
+
+def marks(uri):
+    """The text of each mark, and then those of its related places."""
+    return [[slice_of(texts[uri], d["range"]).rstrip(";"),
+             *(slice_of(texts[r["location"]["uri"]], r["location"]["range"]).rstrip(";")
+               for r in d.get("relatedInformation", []))] for d in published(uri)]
+
+
+def check(name, text, language="fsp"):
+    uri = save(name, text)
+    client.open(uri, text, language)
+    client.diagnostics(uri)
+    client.call("workspace/executeCommand", {"command": "tenon.check", "arguments": [uri]}, timeout=120)
+    return uri
+
+
+def expect_marks(uri, *wanted):
+    expect(marks(uri) == list(wanted), marks(uri), published(uri))
+
+
+if sys.argv[1:] == ["c++"]:
+    uri = check("race.cpp", """#include <thread>
+int n;
+int main() {
+  std::thread t([] {
+    n = 1;
+  });
+  n = 2;
+  t.join();
+}
+""", "cpp")
+    expect([sorted(mark) for mark in marks(uri)] == [["n = 1", "n = 2"]], marks(uri))
+    print("passed")
+    sys.exit()
+
+# Two goals that meet the same failure give one diagnostic, and the repair is offered at its line.
+uri = check("assertion.fsp", """shared int n = 0;
+component Main {
+  n = 1;
+  assert(n == 2);
+}
+check Main;
+check errorfree Main;
+""")
+expect_marks(uri, ["assert(n == 2)", "check Main", "check errorfree Main"])
+expect("n == 2" in published(uri)[0]["message"].split("\n")[0], published(uri))
+offered = client.call("textDocument/codeAction", {"textDocument": {"uri": uri}, "range": published(uri)[0]["range"],
+                                                  "context": {"diagnostics": published(uri), "only": ["quickfix"]}})
+expect(offered and offered[0]["diagnostics"] == published(uri), offered)
+
+uri = check("range.fsp", "component Main {\n  0..1 n = 1;\n  n++;\n}\ncheck Main;\n")
+expect_marks(uri, ["n++", "check Main"])
+
+# A deadlock is also a stuck thread. The thread that only joins the others comes last.
+uri = check("deadlock.fsp", """shared mutex a, b;
+component Main { spawn Left; spawn Right; joinAll(); }
+component Left { a.lock(); b.lock(); b.unlock(); a.unlock(); }
+component Right { b.lock(); a.lock(); a.unlock(); b.unlock(); }
+check Main;
+""")
+expect_marks(uri, ["b.lock()", "a.lock()", "joinAll()", "check Main"])
+
+uri = check("stuck.fsp", """shared bool go = false;
+component Waiter { assume(go); }
+component Main { spawn Waiter; while (true) tick; }
+check Main;
+""")
+expect_marks(uri, ["assume(go)", "check Main"])
+
+uri = check("invariant.fsp", """shared int x = 0;
+component Main { x = 1; x = 2; x = 0; }
+invariant Small = x < 2;
+check Main;
+""")
+expect_marks(uri, ["x < 2", "x = 2", "check Main"])
+
+uri = check("property.fsp", """component Main { open; open; }
+property Once = (open -> STOP).
+check Main satisfies Once;
+""")
+expect_marks(uri, ["open", "check Main satisfies Once"])
+expect(published(uri)[0]["range"]["start"] == {"line": 0, "character": 23}, published(uri))
+
+uri = check("race.fsp", """shared int n = 0;
+component Writer { n = 1; }
+component Main { spawn Writer; n = 2; }
+check racefree Main;
+""")
+expect([sorted(mark) for mark in marks(uri)] == [["check racefree Main", "n = 1", "n = 2"]], marks(uri))
+
+# A process that has stopped waits nowhere, so its goal stands for it.
+uri = check("process.fsp", "P = (a -> STOP).\ncheck deadlockfree P;\n")
+expect_marks(uri, ["check deadlockfree P"])
+
+# Each race of a C program has its own diagnostic.
+header = save("count.h", "int m;\nstatic void count(void) {\n  m = 3;\n}\n")
+uri = check("races.c", """#include <pthread.h>
+#include "count.h"
+int n;
+void *work(void *unused) {
+  n = 1;
+  count();
+  return 0;
+}
+int main(void) {
+  pthread_t t;
+  pthread_create(&t, 0, work, 0);
+  n = 2;
+  m = 4;
+  pthread_join(t, 0);
+}
+""", "c")
+expect(sorted(sorted(mark) for mark in marks(uri)) == [["m = 3", "m = 4"], ["n = 1", "n = 2"]], marks(uri))
+
+uri = check("assertion.c", "#include <assert.h>\nint main(void) {\n  int n = 1;\n  assert(n == 2);\n}\n", "c")
+expect(len(marks(uri)) == 1 and "n == 2" in marks(uri)[0][0], marks(uri))
+
+# A line of an included file is marked there. Opening and closing that file keeps the mark, and an edit removes it.
+WORKER = "component Worker {\n  assert(false);\n}\n"
+MAIN = 'include "worker.fsp"\ncomponent Main { spawn Worker; }\ncheck Main;\n'
+worker = save("worker.fsp", WORKER)
+uri = check("main.fsp", MAIN)
+expect_marks(uri)
+expect_marks(worker, ["assert(false)", "check Main"])
+client.open(worker, WORKER)
+client.diagnostics(worker)
+expect_marks(worker, ["assert(false)", "check Main"])
+client.notify("textDocument/didClose", {"textDocument": {"uri": worker}})
+client.call("textDocument/codeLens", {"textDocument": {"uri": uri}})
+expect_marks(worker, ["assert(false)", "check Main"])
+client.replace(uri, MAIN + "\n")
+client.diagnostics(uri)
+expect_marks(worker)
+
+client.finish()
+print("passed")
