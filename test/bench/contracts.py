@@ -2,7 +2,8 @@
 
 For six systems of Inputs/contracts, it prints the processor time of the proof and of the repair of one slip. For five
 classic algorithms, it prints that of the proof with few threads. With SECONDS, it also tries more threads, and says
-what the default method answers within that time.
+what the default method answers within that time. Symmetry leaves the ticket lock few states, so the default is faster
+there.
 """
 
 import json

@@ -2,6 +2,9 @@
 
 The figures are CPU seconds with one job. A method gets two seconds, or twice the time of the default if that is more. A
 dash says that it has not decided by then, or has left the goal to another. The script fails if verdicts differ.
+
+A walk can decide only `bank` and `parking`, whose goals are violated. `parts` falls back on the other engines, which
+explains its times on `gears` and `puzzle`.
 """
 
 import pathlib

@@ -5,7 +5,20 @@
   mutation   TCAS in section 2.7 of "Automated Program Repair Using Formal Verification Techniques", likewise
 
 A dash means that there is no figure, as after a run that has reached its limit. A result that differs from the paper's
-is no failure. docs/benchmarks.md lists the differences.
+is no failure. Without the two checkouts, only the first table is printed. "Context Synthesis" has no table, and we lack
+the models of OpenSSL on which the rule for simulation was measured.
+
+circular: The models in Inputs/circular were written to come near the published sizes, so equal figures do not mean
+equal models. `asym-learn` has the published size only for client_server.
+
+removal: The paper names no files, so they are matched to its examples by their sizes. The same examples need a repair.
+#15 and #16 have infinitely many error traces under the paper's definitions, so `exact` cannot end. Tenon aims at the
+weakest assumption where there are no constraints, and counts the state that rejects everything. The components of #11
+and #14 can never communicate, so one state is enough.
+
+mutation: A repair has at most two changes. What AllRepair repairs is taken from the results in its repository. Of the
+five versions that only Tenon repairs, one has `||` for `&&`, and four have a sum such as `640+50`, whose second
+constant becomes 0.
 """
 
 import argparse

@@ -7,6 +7,15 @@ The list has tabs between its columns, and its first line names them:
   question          assertions, race or deadlock
   answer            holds or violated
   flags, arguments  the options for Tenon and the arguments of the program, or - for none
+
+The 60 programs of docs/benchmarks.md come unchanged from mc-imperial/sctbench, remzi-arpacidusseau/ostep-code,
+goblint/analyzer and nidhugg/nidhugg. Each answer is that of the authors, from a file's name, a comment or their notes.
+Where they name no question, a language model chose it.
+
+That page's figure on libraries is a first try, which no script can repeat. A language model chose six small public
+libraries in C and four in C++ that were not used in development, and gave each to `tenon check --timeout 10` unchanged,
+with a short test program. It also judged the verdicts, and confirmed the two violations with ThreadSanitizer. Of the
+three without a verdict, one called `localtime`, which was not modelled, and two in C++ needed more time.
 """
 
 import argparse

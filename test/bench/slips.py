@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""Puts one slip into each example that is right, and counts how often `tenon repair` mends it back.
+"""Seeds bugs into each example that is right, one at a time, and counts how often `tenon repair` undoes them.
+
+A slip is such a bug here, like a wrong operator or a missing step. It need not get a repair of the kind `slip`.
+Behavior is compared by the visible actions, so nearly any repair counts in a protocol that has none.
 
 An example keeps its `check` goals that hold. A slip counts if one of them is violated with it. The outcomes are:
 
