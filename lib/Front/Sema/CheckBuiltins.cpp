@@ -3,6 +3,7 @@
 #include "ExprChecker.h"
 #include "OpenAnalysis.h"
 
+#include "tenon/Front/Sema/BuiltinWords.h"
 #include "tenon/IR/Passes/Builtins.h"
 #include "tenon/Support/NameSuggestion.h"
 
@@ -113,7 +114,8 @@ private:
 
   /// A function or an operation of the model hides these.
   std::optional<ExprRef> function() const {
-    if (values.unit.functionOf(call.callee) || analyzer.operations.contains(word))
+    if (!findBuiltin(BuiltinWord::Kind::Effect, word) || values.unit.functionOf(call.callee) ||
+        analyzer.operations.contains(word))
       return std::nullopt;
     if (word == "any")
       return any();
@@ -126,8 +128,7 @@ private:
       ExprRef expected = valueFor(place, 1), value = valueFor(place, 2);
       return expected && value ? compareAndSet(place, expected, value, call.range) : nullptr;
     }
-    if (word != "exchange" && word != "fetchAdd")
-      return std::nullopt;
+    assert((word == "exchange" || word == "fetchAdd") && "each built-in function needs its check");
     bool adds = word == "fetchAdd";
     ExprRef place = takes(2, "it is called as in `" + word + "(x, 1)`") ? changedPlace(adds) : nullptr,
             value = valueFor(adds ? unwrapped(place) : place, 1);
@@ -186,14 +187,15 @@ private:
       return reject("exactly one element of '" + root.name + "' is needed here");
     if (!isThread)
       return variable->isMutex ? useMonitor(object) : useCond(object);
-    if (word != "join")
+    if (!findBuiltin(BuiltinWord::Kind::OfThread, word))
       return reject("a thread has only the call `join()`", "`spawn` has started it already");
     return takes(0, "a thread has no result; it can leave one in a shared variable") ? joinOf(object, call.range)
                                                                                      : nullptr;
   }
 
   ExprRef useMonitor(const ExprRef &mutex) const {
-    if (!is_contained({"wait", "notify", "notifyAll"}, word)) {
+    // Locking and unlocking are statements of their own, and no calls.
+    if (!findBuiltin(BuiltinWord::Kind::OfMutex, word) || word == "lock" || word == "unlock") {
       values.refuseMutex(call.callee.parts.front().name, call.range,
                          "only `lock()`, `unlock()`, `wait()`, `notify()` and `notifyAll()` can be called");
       return nullptr;
@@ -208,10 +210,10 @@ private:
   ExprRef useCond(const ExprRef &cond) const {
     if (analyzer.open && word != "wait")
       return openWake(cond, call.range);
-    if (word == "signal" || word == "broadcast")
-      return takes(0, "") ? wake(cond, word == "broadcast", call.range) : nullptr;
-    if (word != "wait")
+    if (!findBuiltin(BuiltinWord::Kind::OfCond, word))
       return reject("a condition variable has only the calls `wait(m)`, `signal()` and `broadcast()`");
+    if (word != "wait")
+      return takes(0, "") ? wake(cond, word == "broadcast", call.range) : nullptr;
     ExprRef mutex = takes(1, "it needs the mutex that the thread holds, as in `c.wait(m)`")
                         ? values.lend(*call.arguments[0], false)
                         : nullptr;

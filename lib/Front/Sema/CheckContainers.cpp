@@ -3,6 +3,7 @@
 #include "ExprChecker.h"
 #include "OpenAnalysis.h"
 
+#include "tenon/Front/Sema/BuiltinWords.h"
 #include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Code/Walk.h"
 #include "tenon/Support/NameSuggestion.h"
@@ -169,7 +170,7 @@ ExprRef ExprChecker::container(const ast::ContainerExpr &e, Expected expected) {
 }
 
 ExprRef ExprChecker::partOfList(const ExprRef &list, const ast::PathStep &step) {
-  if (step.name.name == "last")
+  if (findBuiltin(BuiltinWord::Kind::OfList, step.name.name))
     return lastOf(list);
   if (!step.index)
     return operators().reject(step.range, "a list has no member '" + step.name.name + "'",
@@ -216,6 +217,7 @@ ExprRef ExprChecker::memberOfUnion(const ExprRef &whole, const ast::PathStep &st
 }
 
 bool ExprChecker::isBuiltinCall(const ast::Expr &e, StringRef name) const {
+  assert(findBuiltin(BuiltinWord::Kind::Function, name) && "the editor has to know each built-in function");
   const auto *call = dyn_cast<ast::CallExpr>(&e);
   return call && call->label && call->label->parts.size() == 1 && call->callee.name == name &&
          !unit.functionOf(*call->label) && !analyzer.operations.contains(name) && !analyzer.macroNames.contains(name);

@@ -4,6 +4,7 @@
 #include "ComponentChecker.h"
 
 #include "tenon/Front/Sema/BufferViews.h"
+#include "tenon/Front/Sema/BuiltinWords.h"
 #include "tenon/IR/Code/Walk.h"
 
 #include "llvm/Support/SaveAndRestore.h"
@@ -40,7 +41,8 @@ ir::ExprRef ComponentChecker::lookIntoBuffer(const ast::PathExpr &path, ExprChec
   if (!view)
     return nullptr;
   const ast::PathStep *member = find_if(path.steps, [](const ast::PathStep &step) { return !step.index; });
-  if (member == path.steps.end() || !is_contained({"length", "item"}, member->name.name))
+  if (member == path.steps.end() || !findBuiltin(BuiltinWord::Kind::OfBuffer, member->name.name) ||
+      member->name.name == "clear")
     return checker.operators().reject(path.range, "a component can read only the `length` and `item` of a buffer");
   if (checker.situation.prefix)
     return checker.operators().reject(path.range, "a function that is called with a prefix cannot look into a buffer",

@@ -6,6 +6,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "Features.h"
+#include "Vocabulary.h"
 
 #include "tenon/Front/Syntax/Tokens.h"
 
@@ -64,13 +65,26 @@ private:
                                  {"detail", utf8(detail)},
                                  {"sortText", utf8((Twine(rank) + label).str())}});
   }
+  void add(const Term &term, char rank);
+  void add(ArrayRef<Term> terms, char rank) {
+    for (const Term &term : terms)
+      add(term, rank);
+  }
+  void addBuiltins(std::initializer_list<BuiltinWord::Kind> kinds) {
+    for (const BuiltinWord &builtin : builtinWords())
+      if (is_contained(kinds, builtin.kind))
+        add(termOf(builtin), '7');
+  }
+  void addDeclared(std::initializer_list<Declared::Kind> kinds, char rank) {
+    add(vocabulary->visibleAt(position, kinds), rank);
+  }
   void addWords(std::initializer_list<StringRef> words) {
     for (StringRef word : words)
       add(word, 14, "keyword", '8');
   }
   template <typename Predicate> void addNames(Predicate wanted, char rank) {
     auto offer = [&](const KnownName &name) {
-      bool isVisible = name.parent.empty() || name.parent == definitionName || name.kind == SymbolKind::Member;
+      bool isVisible = name.parent.empty() || name.parent == definitionName;
       if (isVisible && wanted(name.kind))
         add(name.name, protocolKindsOf(name.kind).completion, (symbolKindName(name.kind) + "  " + name.detail).str(),
             rank);
@@ -88,12 +102,14 @@ private:
 
   void completeC();
   void completeModel(bool isUnasked);
-  bool locate();
+  bool locate(ArrayRef<TextToken> tokens);
+  bool offerWhatMustFollow(Place place);
   void readDefinition();
   Place placeFromTokens() const;
   bool mustNameFollow(Place place) const;
   void offer(Place place);
   void offerGoal();
+  void offerCode();
   void offerCondition();
   void offerDefinitions();
 
@@ -107,11 +123,31 @@ private:
   std::vector<TextToken> before;     ///< Of the definition at the cursor, up to the word that is being written.
   std::vector<TextToken> definition; ///< All of its tokens.
   std::string definitionName;
+  std::optional<Vocabulary> vocabulary; ///< Only a model has it.
+  size_t position = 0;                  ///< Among its words, that of the one that is being written.
   json::Array items;
   StringSet<> seen;
 };
 
 } // namespace
+
+void Completer::add(const Term &term, char rank) {
+  size_t count = items.size();
+  add(term.name, term.completionKind, term.usage, rank);
+  if (items.size() == count)
+    return;
+  json::Object &item = *items.back().getAsObject();
+  if (!term.meaning.empty())
+    item["documentation"] = json::Object{{"kind", "markdown"}, {"value", utf8(term.meaning)}};
+  if (term.rewritten.empty())
+    return;
+  const Words &words = vocabulary->words();
+  const char *text = document.text().data(), *path = words.text(vocabulary->beginOfPath(position - 2)).begin();
+  item["filterText"] = utf8(std::string(path, words.text(position - 1).end()) + term.filter);
+  item["textEdit"] = json::Object{{"range", json::Object{{"start", toJson(document.lines().positionOf(path - text))},
+                                                         {"end", toJson(document.lines().positionOf(cursor))}}},
+                                  {"newText", utf8(term.rewritten)}};
+}
 
 void Completer::completeC() {
   current = namesOf(parsed);
@@ -257,8 +293,7 @@ static std::optional<size_t> tokensBefore(ArrayRef<TextToken> tokens, const char
 }
 
 /// False where nothing can be completed.
-bool Completer::locate() {
-  std::vector<TextToken> tokens = tokenize(document.text());
+bool Completer::locate(ArrayRef<TextToken> tokens) {
   std::optional<size_t> behind = tokensBefore(tokens, document.text().data() + cursor);
   if (!behind)
     return false;
@@ -268,7 +303,7 @@ bool Completer::locate() {
     auto own = upper_bound(starts, *behind - 1);
     StringRef first = tokens[*std::prev(own)].text, last = tokens[*behind - 1].text;
     // These definitions do not end with a full stop, so there it is the dot of a name.
-    bool isInName = last == "." && is_contained({"invariant", "fluent", "check"}, first);
+    bool isInName = last == "." && is_contained({"invariant", "fluent", "check", "bound", "initially"}, first);
     // A goal goes on until its semicolon, even if the next definition stands ready behind the cursor.
     bool isInGoal = last != ";" && is_contained({"check", "repair", "interface", "contract"}, first) &&
                     *behind < tokens.size() && tokens[*behind].text.begin() > document.text().data() + cursor;
@@ -335,6 +370,8 @@ Place Completer::placeFromTokens() const {
       ArrayRef(before).drop_until([](const TextToken &t) { return t.text == "=" || t.text == "reaches"; });
   if (first == "invariant")
     return value.empty() ? Place::Nowhere : Place::Condition;
+  if (first == "bound" || first == "initially")
+    return Place::Condition;
   if (first == "shared")
     return value.empty() ? Place::Type : Place::Values;
   auto count = [&](StringRef text) { return std::ranges::count(value, text, &TextToken::text); };
@@ -479,18 +516,46 @@ void Completer::offerGoal() {
   addWords({"using", "expect"});
 }
 
-/// A variable of a component comes behind the name of the component, or behind its prefix, which is an action.
+void Completer::offerCode() {
+  using enum BuiltinWord::Kind;
+  if (word(0) == "spawn") {
+    addDeclared({Declared::Kind::Component}, '2');
+    return addKinds({SymbolKind::Component});
+  }
+  // The dot of a label leads to an action, an operation or a function.
+  if (word(0) != ".") {
+    addDeclared({Declared::Kind::Variable, Declared::Kind::Index}, '1');
+    addKinds({SymbolKind::SharedVariable, SymbolKind::Parameter}, '1');
+    addDeclared({Declared::Kind::Tag, Declared::Kind::Enumerator}, '3');
+    addDeclared({Declared::Kind::Record, Declared::Kind::Enumeration, Declared::Kind::Alias}, '4');
+    addKinds({SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set}, '4');
+  }
+  addDeclared({Declared::Kind::Function}, '2');
+  addKinds({SymbolKind::Function}, '2');
+  addDeclared({Declared::Kind::Channel}, '2');
+  if (word(0) != ".") {
+    addBuiltins({Effect, Function, Quantifier, Value, Statement, Type});
+    addWords(
+        {"void", "const", "if", "else", "while", "do", "case", "default", "break", "continue", "return", "accept"});
+  }
+  addKinds({SymbolKind::Action}, '4');
+}
+
 void Completer::offerCondition() {
+  using enum BuiltinWord::Kind;
+  // The path is not known here, so it may be the prefix of any component.
   if (word(0) == ".") {
     for (const KnownName &name : concat<const KnownName>(current, known))
       if (name.kind == SymbolKind::DataVariable)
         add(name.name, protocolKindsOf(name.kind).completion, name.parent + "  " + name.detail, '1');
     return;
   }
+  addDeclared({Declared::Kind::Variable, Declared::Kind::Index, Declared::Kind::Component}, '1');
   addKinds({SymbolKind::SharedVariable, SymbolKind::Variable, SymbolKind::Component}, '1');
   addKinds({SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set}, '2');
+  addDeclared({Declared::Kind::Function, Declared::Kind::Tag, Declared::Kind::Enumerator}, '3');
+  addBuiltins({Function, Quantifier, Value});
   addKinds({SymbolKind::Action, SymbolKind::Channel}, '4');
-  addWords({"forall", "exists"});
 }
 
 void Completer::offer(Place place) {
@@ -519,20 +584,7 @@ void Completer::offer(Place place) {
              '5');
     return addWords({"when", "if", "then", "else", "idle", "atomic"});
   case Place::Component:
-    if (word(0) == "spawn")
-      return addKinds({SymbolKind::Component});
-    if (word(0) == ".")
-      addWords({"lock", "unlock", "wait", "signal", "broadcast", "notify", "notifyAll", "join"});
-    addWords(
-        {"spawn", "thread", "joinAll", "cas", "exchange", "fetchAdd", "any", "switch", "case", "default", "const"});
-    addWords({"step", "weak", "strong", "list", "none", "first", "subsets", "permutations"});
-    addKinds({SymbolKind::DataVariable, SymbolKind::SharedVariable, SymbolKind::Function, SymbolKind::Parameter}, '1');
-    addKinds({SymbolKind::Channel, SymbolKind::Operation}, '2');
-    addKinds({SymbolKind::Action, SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set, SymbolKind::Record}, '4');
-    return addWords({"int",          "real",   "bool",   "bits",    "void",  "if",        "else",   "while",
-                     "for",          "do",     "select", "or",      "break", "continue",  "return", "accept",
-                     "assume",       "assert", "when",   "atomic",  "idle",  "operation", "forall", "exists",
-                     "synchronized", "choose", "unfair", "durable", "count", "sum",       "min",    "max"});
+    return offerCode();
   case Place::Formula:
     addKinds({SymbolKind::Fluent, SymbolKind::Assertion}, '1');
     addKinds({SymbolKind::Action, SymbolKind::Channel, SymbolKind::Operation}, '2');
@@ -542,11 +594,15 @@ void Completer::offer(Place place) {
   case Place::Condition:
     return offerCondition();
   case Place::Type:
+    addDeclared({Declared::Kind::Record, Declared::Kind::Enumeration, Declared::Kind::Alias}, '2');
     addKinds({SymbolKind::Range, SymbolKind::Set, SymbolKind::Record, SymbolKind::Constant});
-    return addWords({"int", "real", "bool", "bits", "list", "mutex", "cond"});
+    return addBuiltins({BuiltinWord::Kind::Type});
   case Place::Values:
     addKinds({SymbolKind::Variable, SymbolKind::Parameter, SymbolKind::DataVariable, SymbolKind::SharedVariable}, '1');
     addKinds({SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set}, '2');
+    addDeclared({Declared::Kind::Enumerator}, '3');
+    if (before.front().text == "shared")
+      addDeclared({Declared::Kind::Tag, Declared::Kind::Function}, '3');
     return addKinds({SymbolKind::Component}, '4');
   case Place::Labels:
     if (before.front().text == "channel") {
@@ -560,16 +616,41 @@ void Completer::offer(Place place) {
   }
 }
 
+/// Offers the members behind a dot and the tags behind `is` or `case`. It is false if the type is not known there.
+bool Completer::offerWhatMustFollow(Place place) {
+  const Words &words = vocabulary->words();
+  StringRef last = words.text(position - 1);
+  // Elsewhere a dot ends a definition, or leads to the next part of a label.
+  bool isOverData = is_contained({Place::Component, Place::Condition, Place::Values}, place) ||
+                    (word(0) == "." && is_contained({"component", "given", "observer"}, before.front().text));
+  if (std::optional<std::vector<Term>> members = isOverData ? vocabulary->membersAt(position) : std::nullopt) {
+    for (const Term &member : *members)
+      add(member, member.rewritten.empty() ? '0' : '1');
+    return true;
+  }
+  if (last != "is" && last != "case")
+    return false;
+  add(vocabulary->expectedTagsAt(position), '0');
+  return !items.empty();
+}
+
 void Completer::completeModel(bool isUnasked) {
-  if (!locate())
+  std::vector<TextToken> tokens = tokenize(document.text());
+  if (!locate(tokens))
     return;
-  Place place = placeFromTokens();
-  if (isUnasked && !mustNameFollow(place))
+  const Words &words = vocabulary.emplace(document, parsed, tokens).words();
+  const char *at = document.text().data() + cursor;
+  position = words.positionOf(at);
+  if (words.text(position).end() == at && !words.isName(position))
+    ++position;
+  // The braces tell that better than the first words, behind a definition that is not closed.
+  Place place =
+      vocabulary->isInCode(position - 1) && words.text(position - 1) != "}" ? Place::Component : placeFromTokens();
+  if (offerWhatMustFollow(place) || (isUnasked && !mustNameFollow(place)))
     return;
   current = namesOf(parsed);
   readDefinition();
-  if (word(0) == ".")
-    addKinds({SymbolKind::Member}, '0');
+  add(vocabulary->expectedTagsAt(position), '0');
   offer(place);
 }
 

@@ -1,6 +1,7 @@
 //===- Hover.cpp - What a name stands for, in words -----------------------===//
 
 #include "Features.h"
+#include "Vocabulary.h"
 
 #include "tenon/Lower/Lower.h"
 #include "tenon/Support/LabelSets.h"
@@ -139,12 +140,16 @@ static std::string valueOf(const Symbol &symbol, const NamedValues &values) {
   return "";
 }
 
-json::Value hoverTask(const Snapshot &snapshot, const Occurrence &occurrence) {
+static std::string headOf(StringRef kind, StringRef name, StringRef code, StringRef language) {
+  std::string text = ("**" + kind + "** `" + name + "`").str();
+  return code.empty() ? text : (text + "\n\n```" + language + "\n" + code + "\n```").str();
+}
+
+static std::string describeSymbol(const Snapshot &snapshot, const Occurrence &occurrence) {
   const SymbolTable &table = snapshot.parsed.symbols;
   const Symbol &symbol = table[occurrence.symbol];
-  std::string text = "**" + symbolKindName(symbol.kind).str() + "** `" + symbol.name.str() + "`";
-  if (std::string summary = summaryOf(symbol); !summary.empty())
-    text += "\n\n```" + std::string(snapshot.parsed.isC() ? "c" : "fsp") + "\n" + summary + "\n```";
+  std::string text =
+      headOf(symbolKindName(symbol.kind), symbol.name, summaryOf(symbol), snapshot.parsed.isC() ? "c" : "fsp");
   std::string more;
   NamedValues values;
   const Model *model = snapshot.model(&values);
@@ -176,10 +181,44 @@ json::Value hoverTask(const Snapshot &snapshot, const Occurrence &occurrence) {
   default:
     break;
   }
-  if (!more.empty())
-    text += "\n\n" + more;
+  return more.empty() ? text : text + "\n\n" + more;
+}
+
+static json::Value hoverOf(std::initializer_list<std::string> paragraphs, json::Object range) {
+  std::string text = join(make_filter_range(paragraphs, [](StringRef part) { return !part.empty(); }), "\n\n");
   return json::Object{{"contents", json::Object{{"kind", "markdown"}, {"value", utf8(text)}}},
-                      {"range", snapshot.locator.range(occurrence.range)}};
+                      {"range", std::move(range)}};
+}
+
+/// The symbols take a tag, a built-in call or a value of an enumeration for an action, and their text of a
+/// function or a member says less.
+static bool isBetterAsTerm(const Symbol &symbol, const ParsedText &parsed) {
+  if (symbol.kind == SymbolKind::Record)
+    return parsed.isInLibrary(symbol.definition.Start);
+  return is_contained({SymbolKind::Function, SymbolKind::Member, SymbolKind::Action}, symbol.kind);
+}
+
+json::Value hoverTask(const Snapshot &snapshot, size_t offset) {
+  const ParsedText &parsed = snapshot.parsed;
+  const Occurrence *occurrence = parsed.symbols.find(parsed.locationOf(offset));
+  if (!parsed.model)
+    return occurrence ? hoverOf({describeSymbol(snapshot, *occurrence)}, snapshot.locator.range(occurrence->range))
+                      : nullptr;
+  StringRef text = snapshot.document.text();
+  Vocabulary vocabulary(snapshot.document, parsed, tokenize(text));
+  size_t at = vocabulary.words().positionOf(text.data() + offset);
+  if (!vocabulary.words().isName(at) && vocabulary.words().text(at).end() == text.data() + offset)
+    ++at;
+  StringRef word = vocabulary.words().text(at);
+  std::optional<Term> term = word.begin() <= text.data() + offset ? vocabulary.explain(at) : std::nullopt;
+  std::string members = term ? vocabulary.describeMembers(at) : "";
+  if (occurrence && !(term && isBetterAsTerm(parsed.symbols[occurrence->symbol], parsed)))
+    return hoverOf({describeSymbol(snapshot, *occurrence), term ? term->meaning : "", members},
+                   snapshot.locator.range(occurrence->range));
+  if (!term)
+    return nullptr;
+  return hoverOf({headOf(term->kind, term->name, term->usage, "fsp"), term->meaning, members},
+                 snapshot.locator.range(word.begin() - text.data(), word.end() - text.data()));
 }
 
 } // namespace tenon::lsp

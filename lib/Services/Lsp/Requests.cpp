@@ -55,11 +55,10 @@ void Session::completion(OpenDocument &open, const Params &params, const Request
 }
 
 void Session::hover(OpenDocument &open, const Params &params, const Request &request) {
-  const Occurrence *name = nameAt(open, params);
-  if (!name)
+  if (!parsed(open).model && !nameAt(open, params))
     return reply(request, nullptr);
-  Job job =
-      jobAbout(open, JobKind::Look, [name = *name](const Snapshot &snapshot) { return hoverTask(snapshot, name); });
+  size_t offset = offsetIn(open, params).value_or(0);
+  Job job = jobAbout(open, JobKind::Look, [offset](const Snapshot &snapshot) { return hoverTask(snapshot, offset); });
   job.request = request;
   job.done = [this, request](json::Value answer) { reply(request, std::move(answer)); };
   start(std::move(job));

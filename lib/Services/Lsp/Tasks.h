@@ -38,8 +38,8 @@ llvm::json::Array diagnosticsOf(const Snapshot &snapshot);
 /// `[diagnostic, …]`: those of the analysis; with `lower`, of the definitions lowered too.
 llvm::json::Value analyzeTask(const Snapshot &snapshot, bool lower);
 
-/// A hover, or null.
-llvm::json::Value hoverTask(const Snapshot &snapshot, const Occurrence &occurrence);
+/// A hover for the word at a byte of the text, or null.
+llvm::json::Value hoverTask(const Snapshot &snapshot, size_t offset);
 
 /// `[location, …]`: the places that renameTask() would change.
 llvm::json::Value referencesTask(NameSearch &search, bool withDefinitions);

@@ -1,0 +1,44 @@
+//===- tenon/Front/Sema/BuiltinWords.h - What is built into components ----===//
+//
+// The calls, members and words that a model can use without defining them. The checkers accept no built-in call or
+// member that is missing here, and the editor offers and explains these.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_FRONT_SEMA_BUILTINWORDS_H
+#define TENON_FRONT_SEMA_BUILTINWORDS_H
+
+#include "llvm/ADT/ArrayRef.h"
+#include "llvm/ADT/StringRef.h"
+
+namespace tenon {
+
+struct BuiltinWord {
+  enum class Kind {
+    Effect,     ///< A function that only a component can call: `cas(x, 0, 1)`.
+    Function,   ///< One that a condition can call too: `min(a, b)`.
+    Quantifier, ///< `count [i:R] (e)`
+    Value,      ///< A constant or an operator: `none`, `is`.
+    Statement,
+    Type,
+    // These follow a dot.
+    OfMutex,
+    OfCond,
+    OfThread,
+    OfList,
+    OfBuffer,
+  };
+  Kind kind;
+  llvm::StringRef name;
+  llvm::StringRef usage;   ///< How it is written: `bool cas(T &x, T old, T new)`.
+  llvm::StringRef meaning; ///< Whole sentences, with code in backquotes.
+};
+
+llvm::ArrayRef<BuiltinWord> builtinWords();
+
+/// Returns null if no word of this kind has the name.
+const BuiltinWord *findBuiltin(BuiltinWord::Kind kind, llvm::StringRef name);
+
+} // namespace tenon
+
+#endif // TENON_FRONT_SEMA_BUILTINWORDS_H

@@ -1,0 +1,328 @@
+//===- Declarations.cpp - What a text declares while it is typed ----------===//
+
+#include "Declarations.h"
+
+#include "tenon/Front/Syntax/AstComponent.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringSet.h"
+
+#include <map>
+
+using namespace llvm;
+
+namespace tenon::lsp {
+
+namespace {
+
+class DeclarationReader {
+public:
+  explicit DeclarationReader(const Words &words) : words(words) {}
+
+  std::vector<Declared> run() {
+    for (size_t at = 0; at < words.size(); ++at)
+      readDefinitionHead(at);
+    for (size_t at = 0; at < words.size(); ++at) {
+      if (text(at) == "channel" && !words[at].block)
+        readChannels(at);
+      else if (text(at) == "[")
+        readIndex(at);
+      else if (text(at) == ":" && components.contains(text(at + 1)))
+        readPrefixes(at);
+      else if (mayBeginDeclaration(at))
+        readDeclaration(at);
+    }
+    return std::move(found);
+  }
+
+private:
+  using Kind = Declared::Kind;
+  using TypeKind = RoughType::Kind;
+
+  /// Nothing that a person writes comes near these. They keep the time linear and the stack small for any text.
+  static constexpr size_t MostWordsOfPart = 200, MostNestedTypes = 16;
+
+  /// What a pair of braces is the body of.
+  struct Body {
+    Kind kind;
+    StringRef owner, tag = {};
+  };
+
+  StringRef text(size_t at) const { return words.text(at); }
+  /// The position behind a word, or behind all that it opens.
+  size_t behind(size_t at) const { return std::max(at, words[at].partner.value_or(at)) + 1; }
+  /// The first of these words that is not within further brackets.
+  size_t findOutside(size_t at, std::initializer_list<StringRef> wanted) const {
+    for (size_t steps = 0; steps < MostWordsOfPart && at < words.size() && !is_contained(wanted, text(at)); ++steps)
+      at = behind(at);
+    return at;
+  }
+  Declared &add(Kind kind, size_t name, std::string written) {
+    return found.emplace_back(Declared{kind, text(name), name, std::move(written)});
+  }
+
+  //===--- Types and components -------------------------------------------===//
+
+  void readDefinitionHead(size_t at) {
+    StringRef word = text(at);
+    if (words[at].block)
+      return;
+    if (word == "component" && words.isName(at + 1)) {
+      size_t open = text(at + 2) == "(" ? behind(at + 2) : at + 2;
+      add(Kind::Component, at + 1, words.spelling(at, open)).type = {TypeKind::Component, text(at + 1)};
+      components.insert(text(at + 1));
+      bodies[open] = {Kind::Component, text(at + 1)};
+    } else if (word == "struct" || word == "union" || word == "enum") {
+      readTypeWithBody(at, words.isName(at + 1) ? at + 2 : at + 1);
+    } else if (word == "set" && text(at + 2) == "=") {
+      readTypeWithBody(at, at + 3);
+    } else if (word == "range" && text(at + 2) == "=") {
+      types.insert(text(at + 1));
+    } else if (word == "typedef") {
+      readAlias(at);
+    }
+  }
+
+  void readTypeWithBody(size_t at, size_t open) {
+    if (text(open) != "{")
+      return;
+    bool isRecord = text(at) == "struct" || text(at) == "union";
+    // The name of `typedef struct { … } Name;` follows its body.
+    size_t name = open == at + 1 && text(at - 1) == "typedef" ? behind(open) : at + 1;
+    StringRef owner = words.isName(name) ? text(name) : "";
+    if (!owner.empty()) {
+      add(isRecord ? Kind::Record : Kind::Enumeration, name, words.spelling(at, behind(open)));
+      types.insert(owner);
+    }
+    if (isRecord)
+      bodies[open] = {Kind::Record, owner};
+    if (text(at) == "struct")
+      return;
+    for (size_t item = open + 1; item < *words[open].partner; item = behind(item)) {
+      if (!words.isName(item) || !is_contained({"{", "}", ",", ";"}, text(item - 1)))
+        continue;
+      if (isRecord && text(item + 1) == "{")
+        bodies[item + 1] = {Kind::Record, owner, text(item)};
+      if (text(at) == "set" && !is_contained({",", "}"}, text(item + 1)))
+        continue;
+      size_t end = isRecord && text(item + 1) == "{" ? behind(item + 1) : findOutside(item, {",", ";", "}"});
+      Declared &tag = add(isRecord ? Kind::Tag : Kind::Enumerator, item, words.spelling(item, end));
+      tag.owner = owner;
+      tag.type = {TypeKind::Named, owner, {}, isRecord ? text(item) : ""};
+    }
+  }
+
+  void readAlias(size_t start) {
+    size_t at = start + 1;
+    std::optional<RoughType> type;
+    if (text(at + 2) == "{" && words.isName(at + 1)) {
+      type = {TypeKind::Named, text(at + 1)};
+      at = behind(at + 2);
+    } else {
+      type = readType(at);
+    }
+    if (!type || !words.isName(at) || text(at) == type->name)
+      return;
+    size_t name = at++;
+    RoughType whole = withSizes(*type, at);
+    add(Kind::Alias, name, words.spelling(start, at)).type = whole;
+    types.insert(text(name));
+  }
+
+  //===--- The spelling of a type -----------------------------------------===//
+
+  RoughType withSizes(RoughType type, size_t &at) const {
+    for (size_t sizes = 0; text(at) == "[" && words[at].partner && sizes < MostNestedTypes; ++sizes, at = behind(at))
+      type = type.within(TypeKind::Array);
+    return type;
+  }
+
+  /// Moves behind a range such as `-1..N-1`, if one begins here.
+  bool skipRange(size_t &at) const {
+    bool hasDots = false, needsOperand = true;
+    size_t next = at;
+    for (; next < at + MostWordsOfPart; next = behind(next)) {
+      bool isOperand = words.isName(next) || words[next].kind == TextToken::Kind::Number || text(next) == "(";
+      if (isOperand ? !needsOperand : !is_contained({"..", "+", "-", "*", "**", "/", "%", "<<", "#"}, text(next)))
+        break;
+      hasDots |= text(next) == "..";
+      needsOperand = !isOperand;
+    }
+    if (hasDots)
+      at = next;
+    return hasDots;
+  }
+
+  std::optional<RoughType> readPlainType(size_t &at, size_t depth) const {
+    at += is_contained({"struct", "union", "enum"}, text(at));
+    if (skipRange(at))
+      return RoughType();
+    StringRef word = text(at++);
+    if (types.contains(word))
+      return RoughType{TypeKind::Named, word};
+    if ((word == "list" || word == "set") && text(at) == "<" && depth < MostNestedTypes) {
+      std::optional<RoughType> member = readType(++at, depth + 1);
+      at = findOutside(at, {">", ";"}) + 1;
+      return member.value_or(RoughType()).within(word == "list" ? TypeKind::List : TypeKind::Set);
+    }
+    if (word == "bits" && text(at) == "[")
+      at = behind(at);
+    if (word == ast::MutexWord || word == ast::CondWord || word == ast::ThreadWord)
+      return RoughType{word == ast::MutexWord  ? TypeKind::Mutex
+                       : word == ast::CondWord ? TypeKind::Cond
+                                               : TypeKind::Thread};
+    return is_contained({"int", "real", "bool", "bits", "void"}, word) ? std::optional(RoughType()) : std::nullopt;
+  }
+
+  std::optional<RoughType> readType(size_t &at, size_t depth = 0) const {
+    std::optional<RoughType> type = readPlainType(at, depth);
+    if (type && text(at) == "?") {
+      type = type->within(TypeKind::Option);
+      ++at;
+    }
+    return type ? std::optional(withSizes(*type, at)) : std::nullopt;
+  }
+
+  //===--- Variables, members and functions -------------------------------===//
+
+  bool mayBeginDeclaration(size_t at) const {
+    return words[at].beginsLine ||
+           is_contained({";", "{", "}", "(", ",", ":", "or", "shared", "const", "durable", "operation", "idle"},
+                        text(at - 1));
+  }
+
+  /// The end of the statement or definition that goes on here, with all of its `else` branches.
+  size_t endOfStatement(size_t at) const {
+    size_t end = findOutside(at, {";", "{", "}"});
+    for (size_t parts = 0; parts < MostWordsOfPart && end < words.endOfBlock(at); ++parts) {
+      bool endsHere = text(end) == ";" || !is_contained({"=", "==", "!=", "in"}, text(end - 1));
+      if (endsHere && text(behind(end)) != "else")
+        return behind(end) - 1;
+      end = findOutside(behind(end), {";", "{", "}"});
+    }
+    return std::min(end, words.endOfBlock(at));
+  }
+
+  /// The states of an automaton follow the braces of its component, and use its variables.
+  size_t endOfComponent(size_t open) const {
+    size_t end = *words[open].partner;
+    if (text(end + 1) == "=")
+      while (end < words.size() && !words.beginsDefinition(end))
+        ++end;
+    return end;
+  }
+
+  void placeVariable(Declared &variable, size_t start, bool isParameter) {
+    variable.scopeBegin = variable.position;
+    variable.scopeEnd = words.endOfBlock(start);
+    std::optional<size_t> home = words[start].block;
+    if (isParameter) {
+      home = findOutside(variable.position, {"{", ";"});
+      variable.scopeEnd = behind(*home) - 1;
+    } else if (text(start - 1) == "(") { // It belongs to a `for`.
+      variable.scopeEnd = words[start - 1].partner ? endOfStatement(behind(start - 1)) : variable.scopeEnd;
+      return;
+    } else if (!home) {
+      variable.scopeBegin = 0;
+    }
+    if (auto body = home ? bodies.find(*home) : bodies.end(); body != bodies.end()) {
+      variable.owner = body->second.owner;
+      variable.tag = body->second.tag;
+      if (body->second.kind == Kind::Record)
+        variable.kind = Kind::Member;
+      else if (text(*home) == "{")
+        variable.scopeEnd = endOfComponent(*home);
+    }
+  }
+
+  void readFunction(size_t start, size_t name, const RoughType &result) {
+    bool isOperation = text(start - 1) == "operation";
+    Declared &function = add(Kind::Function, name, words.spelling(start - isOperation, behind(name + 1)));
+    function.type = result;
+    if (text(behind(name + 1) - 1) == ")" && text(name + 2) != ")") {
+      size_t first = name + 2 + (text(name + 2) == "const");
+      function.owner = words[name].isInLibrary && text(first + 1) == "&" ? text(first) : "";
+    }
+    if (std::optional<size_t> block = words[name].block; block && !isOperation) {
+      function.scopeBegin = *block;
+      function.scopeEnd = words.endOfBlock(name);
+    }
+  }
+
+  void readDeclaration(size_t start) {
+    size_t at = start;
+    std::optional<RoughType> type = readType(at);
+    if (!type || text(start - 1) == "typedef")
+      return;
+    at += text(at) == "&";
+    size_t before = text(start - 1) == "const" ? start - 2 : start - 1;
+    bool isParameter = text(before) == "," || (text(before) == "(" && text(before - 1) != "for");
+    std::string written = (text(before) == "shared" ? "shared " : "") + words.spelling(start, at);
+    // A name in the next line belongs to another statement, behind a type that has just been typed.
+    while (words.isName(at) && (!words[at].beginsLine || text(at - 1) == ",")) {
+      size_t name = at++;
+      if (text(at) == "(")
+        return readFunction(start, name, *type);
+      RoughType whole = withSizes(*type, at);
+      Declared &variable =
+          add(Kind::Variable, name, written + (written.back() == '&' ? "" : " ") + words.spelling(name, at));
+      variable.type = whole;
+      placeVariable(variable, start, isParameter);
+      at = findOutside(at, {",", ";", ")", "}"});
+      if (isParameter || text(at++) != ",")
+        return;
+    }
+  }
+
+  //===--- Channels, indices and prefixes ---------------------------------===//
+
+  void readChannels(size_t start) {
+    size_t colon = findOutside(start, {":", ";"}), at = colon + 1;
+    if (text(colon) != ":")
+      return;
+    RoughType message = readType(at).value_or(RoughType());
+    RoughType channel = message.within(text(at) == "buffer" ? TypeKind::Buffer : TypeKind::Channel);
+    for (size_t name = start + 1; name < colon; name = behind(name))
+      if (words.isName(name)) {
+        size_t end = name + 1;
+        add(Kind::Channel, name, words.spelling(start, findOutside(at, {";"}))).type = withSizes(channel, end);
+      }
+  }
+
+  /// `[m:net]` or `[get m:net if c]`
+  void readIndex(size_t open) {
+    size_t name = text(open + 2) == ":" ? open + 1 : open + 2;
+    if (text(name + 1) != ":" || !words.isName(open + 1) || !words.isName(name))
+      return;
+    size_t end = findOutside(name + 2, {"]", "if", ";"});
+    Declared &index = add(Kind::Index, name, words.spelling(open, end) + "]");
+    index.tag = name == open + 1 ? "" : text(open + 1);
+    index.domain = end - 1;
+    index.scopeBegin = end;
+    index.scopeEnd = endOfStatement(end);
+  }
+
+  /// `n[i:Id]:Node` or `{left, right}:Node`
+  void readPrefixes(size_t colon) {
+    size_t last = colon - 1;
+    while (text(last) == "]" && words[last].partner)
+      last = *words[last].partner - 1;
+    size_t first = text(last) == "}" ? words[last].partner.value_or(last) : last;
+    for (size_t name = first; name <= last && name < colon; ++name)
+      if (words[name].kind == TextToken::Kind::LowerName && text(name - 1) != "[")
+        add(Kind::Prefix, name, words.spelling(first, colon + 2)).type = {TypeKind::Component, text(colon + 1)};
+  }
+
+  const Words &words;
+  std::vector<Declared> found;
+  StringSet<> types, components;
+  std::map<size_t, Body> bodies; ///< By the opening brace.
+};
+
+} // namespace
+
+std::vector<Declared> declarationsIn(const Words &words) {
+  return DeclarationReader(words).run();
+}
+
+} // namespace tenon::lsp

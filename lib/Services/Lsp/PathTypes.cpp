@@ -1,0 +1,131 @@
+//===- PathTypes.cpp - The type of a path in a text with errors -----------===//
+
+#include "Vocabulary.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/Sequence.h"
+
+using namespace llvm;
+
+namespace tenon::lsp {
+
+/// No path or chain of aliases that a person writes is longer, and a `typedef` in a text with errors can name itself.
+static constexpr size_t DeepestPath = 64;
+
+const Declared *Vocabulary::find(StringRef name, size_t at, ArrayRef<Declared::Kind> kinds) const {
+  const Declared *innermost = nullptr;
+  for (const Declared &one : declarations)
+    if (one.name == name && is_contained(kinds, one.kind) && one.isVisibleAt(at) &&
+        (!innermost || one.scopeBegin >= innermost->scopeBegin))
+      innermost = &one;
+  return innermost;
+}
+
+RoughType Vocabulary::withoutAliases(RoughType type) const {
+  for (size_t steps = 0; steps < DeepestPath && type.kind == RoughType::Kind::Named; ++steps) {
+    const Declared *alias = find(type.name, 0, Declared::Kind::Alias);
+    if (!alias)
+      break;
+    StringRef tag = type.tag;
+    type = alias->type;
+    type.tag = tag;
+  }
+  return type;
+}
+
+/// Only the library uses the members of its records.
+bool Vocabulary::isMemberOf(const Declared &member, const RoughType &whole) const {
+  if (whole.name.empty() || member.owner != whole.name)
+    return false;
+  if (whole.kind == RoughType::Kind::Component)
+    return member.kind == Declared::Kind::Variable;
+  return member.kind == Declared::Kind::Member && !all[member.position].isInLibrary &&
+         (whole.tag.empty() || member.tag == whole.tag);
+}
+
+const Declared *Vocabulary::findMember(const RoughType &whole, StringRef name) const {
+  auto member = find_if(declarations, [&](const Declared &one) { return one.name == name && isMemberOf(one, whole); });
+  return member == declarations.end() ? nullptr : &*member;
+}
+
+size_t Vocabulary::beginOfPath(size_t last) const {
+  while (true) {
+    if (is_contained({"]", ")"}, all.text(last)) && all[last].partner) {
+      size_t open = *all[last].partner;
+      bool continues = all.text(open) == "[" || all[open - 1].kind == TextToken::Kind::LowerName;
+      if (!continues || open == 0)
+        return open;
+      last = open - 1;
+    } else if (last >= 2 && all.text(last - 1) == "." && !all[last].beginsLine) {
+      last -= 2;
+    } else {
+      return last;
+    }
+  }
+}
+
+RoughType Vocabulary::typeOfName(size_t at, size_t depth) const {
+  using enum Declared::Kind;
+  StringRef name = all.text(at);
+  if (all.text(at - 1) == "." && !all[at].beginsLine) {
+    RoughType whole = typeAt(at - 2, depth + 1);
+    if (whole.kind == RoughType::Kind::Option)
+      whole = withoutAliases(whole.element());
+    if (whole.kind == RoughType::Kind::List && name == "last")
+      return whole.element();
+    if (whole.kind == RoughType::Kind::Buffer && name == "item")
+      return whole.element().within(RoughType::Kind::Array);
+    if (const Declared *member = findMember(whole, name))
+      return member->type;
+    // A composition can put several names before a component or a channel.
+    const Declared *named = find(name, at, {Prefix, Component, Channel});
+    return named ? named->type : RoughType();
+  }
+  const Declared *named = find(name, at, {Variable, Index, Channel, Component});
+  if (!named)
+    named = find(name, at, {Prefix, Record, Enumeration, Alias});
+  if (!named)
+    return {};
+  if (named->isType()) // As a value, a type is the set of its values.
+    return RoughType{RoughType::Kind::Named, name}.within(RoughType::Kind::Set);
+  if (named->kind != Index)
+    return named->type;
+  RoughType member = typeAt(named->domain, depth + 1).element();
+  member.tag = named->tag;
+  return member;
+}
+
+/// This also takes parentheses that belong to no call.
+RoughType Vocabulary::typeOfCall(size_t close, size_t depth) const {
+  size_t callee = *all[close].partner - 1;
+  if (const Declared *function = find(all.text(callee), callee, Declared::Kind::Function))
+    return function->type;
+  RoughType last = typeAt(close - 1, depth + 1);
+  if (all.text(callee) == "any")
+    return last.element();
+  if (all.text(callee) == "subsets")
+    return last.within(RoughType::Kind::Set);
+  if (all.text(callee) == "permutations")
+    return last.element().within(RoughType::Kind::List).within(RoughType::Kind::Set);
+  return last; // As for `old(x)`, `min(a, b)` and `max [b:ballots] (b)`.
+}
+
+RoughType Vocabulary::typeAt(size_t last, size_t depth) const {
+  if (depth > DeepestPath)
+    return {};
+  if (all.isName(last))
+    return withoutAliases(typeOfName(last, depth));
+  std::optional<size_t> open = all[last].partner;
+  if (open && all.text(last) == ")")
+    return withoutAliases(typeOfCall(last, depth));
+  if (!open || all.text(last) != "]")
+    return {};
+  RoughType whole = typeAt(*open - 1, depth + 1);
+  if (whole.kind == RoughType::Kind::Option)
+    whole = withoutAliases(whole.element());
+  bool isSlice = any_of(llvm::seq(*open, last),
+                        [&](size_t at) { return all.text(at) == ".." && whole.kind == RoughType::Kind::List; });
+  return isSlice || whole.kind == RoughType::Kind::Component ? whole : withoutAliases(whole.element());
+}
+
+} // namespace tenon::lsp

@@ -1,0 +1,320 @@
+//===- Vocabulary.cpp - The members, tags and built-in words at a place ---===//
+
+#include "Vocabulary.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon::lsp {
+
+/// The protocol's CompletionItemKind.
+enum ItemKind : int64_t {
+  MethodItem = 2,
+  FunctionItem = 3,
+  FieldItem = 5,
+  VariableItem = 6,
+  ClassItem = 7,
+  KeywordItem = 14,
+  EnumMemberItem = 20,
+  StructItem = 22,
+  EventItem = 23,
+  OperatorItem = 24,
+};
+
+Vocabulary::Vocabulary(const Document &document, const ParsedText &parsed, ArrayRef<TextToken> tokens) {
+  for (const ast::SourceFile &file : drop_end(parsed.model->files())) {
+    StringRef text = parsed.sources().getMemoryBuffer(file.bufferId)->getBuffer();
+    all.append(text, tokenize(text), file.isLibrary);
+  }
+  all.append(document.text(), tokens, /*isLibrary=*/false);
+  declarations = declarationsIn(all);
+}
+
+//===----------------------------------------------------------------------===//
+// Terms
+//===----------------------------------------------------------------------===//
+
+static std::pair<StringRef, ItemKind> kindsOf(const BuiltinWord &word) {
+  switch (word.kind) {
+  case BuiltinWord::Kind::Effect:
+  case BuiltinWord::Kind::Function:
+    return {"built-in function", FunctionItem};
+  case BuiltinWord::Kind::Quantifier:
+    return {"quantifier", KeywordItem};
+  case BuiltinWord::Kind::Value:
+  case BuiltinWord::Kind::Statement:
+    return {"keyword", KeywordItem};
+  case BuiltinWord::Kind::Type:
+    return {"built-in type", KeywordItem};
+  case BuiltinWord::Kind::OfMutex:
+    return {"call of a mutex", MethodItem};
+  case BuiltinWord::Kind::OfCond:
+    return {"call of a condition variable", MethodItem};
+  case BuiltinWord::Kind::OfThread:
+    return {"call of a thread", MethodItem};
+  case BuiltinWord::Kind::OfList:
+    return {"member of a list", FieldItem};
+  case BuiltinWord::Kind::OfBuffer:
+    return {"member of a buffered channel", FieldItem};
+  }
+  llvm_unreachable("all kinds are covered");
+}
+
+Term termOf(const BuiltinWord &word) {
+  auto [kind, item] = kindsOf(word);
+  Term term{word.name.str(), kind.str(), item, word.usage.str(), word.meaning.str()};
+  term.isEffect = item == MethodItem || word.name == "clear";
+  return term;
+}
+
+static std::pair<StringRef, ItemKind> kindsOf(const Declared &declared) {
+  switch (declared.kind) {
+  case Declared::Kind::Variable:
+    return {"variable", VariableItem};
+  case Declared::Kind::Index:
+    return {"index", VariableItem};
+  case Declared::Kind::Function:
+    return {"function", FunctionItem};
+  case Declared::Kind::Channel:
+    return {"channel", EventItem};
+  case Declared::Kind::Component:
+  case Declared::Kind::Prefix:
+    return {"component", ClassItem};
+  case Declared::Kind::Record:
+  case Declared::Kind::Enumeration:
+  case Declared::Kind::Alias:
+    return {"type", StructItem};
+  case Declared::Kind::Member:
+    return {"member", FieldItem};
+  case Declared::Kind::Tag:
+    return {"tag", EnumMemberItem};
+  case Declared::Kind::Enumerator:
+    return {"value", EnumMemberItem};
+  }
+  llvm_unreachable("all kinds are covered");
+}
+
+Term Vocabulary::termOf(const Declared &declared) const {
+  auto [kind, item] = kindsOf(declared);
+  Term term{declared.name.str(), kind.str(), item, declared.text, all.commentAt(declared.position).str()};
+  if (!declared.owner.empty())
+    term.kind += " of " + declared.owner.str();
+  if (declared.kind == Declared::Kind::Record && all[declared.position].isInLibrary)
+    term.usage = "shared " + term.name + " x;";
+  if (declared.kind != Declared::Kind::Member || declared.tag.empty())
+    return term;
+  std::vector<std::string> tags;
+  for (const Declared &other : declarations)
+    if (other.kind == declared.kind && other.owner == declared.owner && other.name == declared.name)
+      tags.push_back("`" + other.tag.str() + "`");
+  term.meaning += (term.meaning.empty() ? "" : "\n\n") + ("It exists with the tag " + join(tags, " or ") + ".");
+  return term;
+}
+
+//===----------------------------------------------------------------------===//
+// Members
+//===----------------------------------------------------------------------===//
+
+namespace {
+
+/// What other languages write as a call, and a model with an operator. `@` stands for the value.
+struct Operator {
+  RoughType::Kind type;
+  StringRef callName, written, operand, meaning;
+};
+
+} // namespace
+
+static std::vector<Term> operatorsOf(RoughType::Kind type, const std::string &path) {
+  using enum RoughType::Kind;
+  static constexpr Operator Operators[] = {
+      {List, "length", "#@", "", "The number of elements."},
+      {List, "first", "@[0]", "", "The first element. It is an error if the list is empty."},
+      {List, "append", "@ += ", "x", "Appends `x`. It is an error if the list is full."},
+      {List, "remove", "@ -= ", "x", "Removes the first `x`."},
+      {List, "contains", "x in @", "", "Whether `x` is an element."},
+      {Set, "size", "#@", "", "The number of members."},
+      {Set, "add", "@ += ", "x", "Adds the member `x`."},
+      {Set, "remove", "@ -= ", "x", "Removes the member `x`."},
+      {Set, "contains", "x in @", "", "Whether `x` is a member."},
+      {Option, "hasValue", "@ != none", "", "Whether it holds a value, which is then used like any other."},
+      {Option, "isNone", "@ == none", "", "Whether it holds nothing."},
+      {Channel, "send", "@!", "e", "Sends the value `e`, and waits for a receiver or for room in the buffer."},
+      {Channel, "receive", "@?", "x", "Waits for a message, and stores it in the variable `x`."},
+  };
+  std::vector<Term> terms;
+  for (const Operator &one : Operators)
+    if (one.type == (type == Buffer ? Channel : type)) {
+      auto [before, behind] = one.written.split('@');
+      std::string written = (before + path + behind).str(), usage = written + one.operand.str();
+      terms.push_back({usage, "operator", OperatorItem, usage, one.meaning.str(), written, one.callName.str()});
+      terms.back().isEffect = !one.operand.empty();
+    }
+  return terms;
+}
+
+static std::optional<BuiltinWord::Kind> builtinMembersOf(RoughType::Kind type) {
+  switch (type) {
+  case RoughType::Kind::Mutex:
+    return BuiltinWord::Kind::OfMutex;
+  case RoughType::Kind::Cond:
+    return BuiltinWord::Kind::OfCond;
+  case RoughType::Kind::Thread:
+    return BuiltinWord::Kind::OfThread;
+  case RoughType::Kind::List:
+    return BuiltinWord::Kind::OfList;
+  case RoughType::Kind::Buffer:
+    return BuiltinWord::Kind::OfBuffer;
+  default:
+    return std::nullopt;
+  }
+}
+
+std::vector<Term> Vocabulary::membersOf(size_t last) const {
+  RoughType whole = typeAt(last);
+  std::string path = all.spelling(beginOfPath(last), last + 1);
+  std::vector<Term> operators = operatorsOf(whole.kind, path), terms;
+  if (whole.kind == RoughType::Kind::Option)
+    whole = withoutAliases(whole.element());
+  for (const BuiltinWord &word : builtinWords())
+    if (word.kind == builtinMembersOf(whole.kind))
+      terms.push_back(lsp::termOf(word));
+  for (const Declared &one : declarations) {
+    if (one.name.empty() || whole.name.empty() || one.owner != whole.name)
+      continue;
+    if (isMemberOf(one, whole) && findMember(whole, one.name) == &one) {
+      terms.push_back(termOf(one));
+    } else if (one.kind == Declared::Kind::Function && find(one.name, last, one.kind) == &one) {
+      // A primitive of the library is the first argument of its functions.
+      Term &call = terms.emplace_back(termOf(one));
+      call.rewritten = call.name + "(" + path + (StringRef(one.text).contains(',') ? ", " : ")");
+      call.filter = call.name;
+      call.isEffect = true;
+    }
+  }
+  append_range(terms, operators);
+  return terms;
+}
+
+std::optional<std::vector<Term>> Vocabulary::membersAt(size_t at) const {
+  if (all.text(at - 1) != ".")
+    return std::nullopt;
+  std::vector<Term> members = membersOf(at - 2);
+  // Code cannot read the variables of another component. Its name comes before an operation there.
+  if (isInCode(at - 1) && typeAt(at - 2).kind == RoughType::Kind::Component)
+    return std::nullopt;
+  if (!isInCode(at - 1))
+    llvm::erase_if(members, std::mem_fn(&Term::isEffect));
+  size_t first = beginOfPath(at - 2);
+  bool isData = find(all.text(first), first, Declared::Kind::Variable) != nullptr;
+  return members.empty() && !isData ? std::nullopt : std::optional(std::move(members));
+}
+
+std::string Vocabulary::describeMembers(size_t at) const {
+  std::vector<std::string> usages;
+  for (const Term &member : membersOf(at))
+    usages.push_back("`" + member.usage + "`");
+  return usages.empty() ? "" : "It has " + join(usages, ", ") + ".";
+}
+
+//===----------------------------------------------------------------------===//
+// Tags and names
+//===----------------------------------------------------------------------===//
+
+/// The closing parenthesis of the `switch` in whose braces a place is.
+std::optional<size_t> Vocabulary::subjectOfSwitch(size_t at) const {
+  std::optional<size_t> brace = all[at].block;
+  return brace && all.text(*brace - 1) == ")" ? std::optional(*brace - 1) : std::nullopt;
+}
+
+std::vector<Term> Vocabulary::expectedTagsAt(size_t at) const {
+  StringRef last = all.text(at - 1);
+  std::optional<size_t> subject;
+  if (last == "case")
+    subject = subjectOfSwitch(at - 1);
+  else if (last == "=" && is_contained({"+", "-"}, all.text(at - 2))) // `+=` is two words.
+    subject = at - 3;
+  else if (is_contained({"is", "==", "!=", "=", ":=", "!"}, last))
+    subject = at - 2;
+  RoughType type = subject ? typeAt(*subject) : RoughType();
+  if (type.inner)
+    type = withoutAliases(type.element());
+  std::vector<Term> tags;
+  for (const Declared &one : declarations)
+    if (is_contained({Declared::Kind::Tag, Declared::Kind::Enumerator}, one.kind) && !type.name.empty() &&
+        one.owner == type.name)
+      tags.push_back(termOf(one));
+  return tags;
+}
+
+std::vector<Term> Vocabulary::visibleAt(size_t at, ArrayRef<Declared::Kind> kinds) const {
+  std::vector<Term> terms;
+  for (const Declared &one : reverse(declarations))
+    if (is_contained(kinds, one.kind) && one.isVisibleAt(at) && one.position != at)
+      terms.push_back(termOf(one));
+  return terms;
+}
+
+bool Vocabulary::isInCode(size_t at) const {
+  std::optional<size_t> brace = all[at].block;
+  while (brace && all[*brace].block)
+    brace = all[*brace].block;
+  return brace && (all.text(*brace - 1) == ")" || all.text(*brace - 2) == "component");
+}
+
+/// Most of these words are free for actions and variables, so what follows tells whether the built-in one is meant.
+const BuiltinWord *Vocabulary::builtinAt(size_t at) const {
+  using enum BuiltinWord::Kind;
+  StringRef word = all.text(at), next = all.text(at + 1);
+  bool isKeyword = all[at].kind == TextToken::Kind::Keyword;
+  std::pair<BuiltinWord::Kind, bool> readings[] = {
+      {Effect, next == "("},
+      {Function, next == "("},
+      {Quantifier, next == "[" && isKeyword},
+      {Statement, isInCode(at) && (isKeyword || next != ";")},
+      {Type, next == "<" || (word != "set" && (isKeyword || (all.isName(at + 1) && !all[at + 1].beginsLine)))},
+      {Value, (isKeyword || isInCode(at) || is_contained({"=", "==", "!="}, all.text(at - 1))) &&
+                  all.text(at - 2) != "repair"},
+  };
+  for (auto [kind, fits] : readings)
+    if (const BuiltinWord *builtin = fits ? findBuiltin(kind, word) : nullptr)
+      return builtin;
+  return nullptr;
+}
+
+std::optional<Term> Vocabulary::explain(size_t at) const {
+  using enum Declared::Kind;
+  if (!all.isName(at) || all.text(at + 1) == "->")
+    return std::nullopt;
+  StringRef name = all.text(at);
+  auto here = find_if(declarations, [&](const Declared &one) { return one.position == at && one.kind != Prefix; });
+  if (here != declarations.end())
+    return termOf(*here);
+  bool isCall = all.text(at + 1) == "(";
+  if (all.text(at - 1) == "." && all.text(at - 1).end() == name.begin()) {
+    for (Term &member : membersOf(at - 2))
+      if (member.name == name)
+        return std::move(member);
+    const Declared *called = isCall ? find(name, at, Function) : nullptr;
+    return called ? std::optional(termOf(*called)) : std::nullopt;
+  }
+  for (Term &tag : expectedTagsAt(at))
+    if (tag.name == name && !find(name, at, {Variable, Index}))
+      return std::move(tag);
+  const BuiltinWord *builtin = builtinAt(at);
+  if (builtin && all[at].kind == TextToken::Kind::Keyword)
+    return lsp::termOf(*builtin);
+  bool isTag = all.text(at + 1) == "{" || all.text(at - 1) == "is" || all.text(at + 2) == ":";
+  const Declared *declared = isTag ? find(name, at, Tag) : nullptr;
+  if (!declared)
+    declared = isCall ? find(name, at, {Function, Component}) : find(name, at, {Variable, Index});
+  if (!declared && !isCall)
+    declared = find(name, at, {Channel, Component, Record, Enumeration, Alias, Tag, Enumerator});
+  if (declared)
+    return termOf(*declared);
+  return builtin ? std::optional(lsp::termOf(*builtin)) : std::nullopt;
+}
+
+} // namespace tenon::lsp

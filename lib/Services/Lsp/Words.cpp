@@ -1,0 +1,123 @@
+//===- Words.cpp - The tokens of a text that is being typed ---------------===//
+
+#include "Words.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon::lsp {
+
+static void appendComment(std::string &comment, StringRef token) {
+  if (token.consume_front("/*"))
+    token.consume_back("*/");
+  comment += (comment.empty() ? "" : " ") + token.ltrim("/*").trim().str();
+}
+
+void Words::append(StringRef text, ArrayRef<TextToken> tokens, bool isLibrary) {
+  lastFile = words.size();
+  size_t firstOfLine = lastFile;
+  const char *previous = text.begin();
+  std::string above;
+  for (const TextToken &token : tokens) {
+    if (token.text.empty() || token.text.begin() < previous)
+      continue;
+    size_t breaks = std::count(previous, token.text.begin(), '\n');
+    bool beginsLine = breaks > 0 || previous == text.begin();
+    previous = token.text.end();
+    if (breaks > 1)
+      above.clear();
+    if (token.kind == TextToken::Kind::Comment) {
+      appendComment(beginsLine || firstOfLine == words.size() ? above : words[firstOfLine].comment, token.text);
+      continue;
+    }
+    if (beginsLine)
+      firstOfLine = words.size();
+    bool isAtMargin = token.text.begin() == text.begin() || token.text.begin()[-1] == '\n';
+    words.push_back({token, beginsLine, isAtMargin, isLibrary});
+    words.back().comment = std::exchange(above, "");
+    // In `list<set<Key>>`, this is the end of two types.
+    if (token.text == ">>") {
+      words.back().text = token.text.take_front();
+      words.push_back({{token.kind, token.text.take_back()}});
+    }
+  }
+  pairBrackets();
+}
+
+void Words::pairBrackets() {
+  std::vector<size_t> braces, others;
+  auto closeAll = [&](size_t at) {
+    for (size_t brace : braces)
+      words[brace].partner = at;
+    braces.clear();
+    others.clear();
+  };
+  auto pair = [&](std::vector<size_t> &open, size_t at) {
+    words[at].partner = open.back();
+    words[open.back()].partner = at;
+    open.pop_back();
+  };
+  for (size_t at = lastFile; at < words.size(); ++at) {
+    StringRef word = text(at);
+    if (beginsDefinition(at))
+      closeAll(at);
+    if (!braces.empty())
+      words[at].block = braces.back();
+    if (word == "{")
+      braces.push_back(at);
+    else if (word == "(" || word == "[")
+      others.push_back(at);
+    else if (word == "}" && !braces.empty())
+      pair(braces, at);
+    else if ((word == ")" || word == "]") && !others.empty() && text(others.back()) == (word == ")" ? "(" : "["))
+      pair(others, at);
+  }
+  closeAll(words.size());
+}
+
+const Words::Word &Words::operator[](size_t at) const {
+  static const Word None;
+  return at < words.size() ? words[at] : None;
+}
+
+bool Words::isName(size_t at) const {
+  using enum TextToken::Kind;
+  return is_contained({Keyword, UpperName, LowerName}, (*this)[at].kind);
+}
+
+size_t Words::positionOf(const char *place) const {
+  return std::partition_point(words.begin() + static_cast<ptrdiff_t>(lastFile), words.end(),
+                              [&](const Word &word) { return word.text.end() < place; }) -
+         words.begin();
+}
+
+std::string Words::spelling(size_t begin, size_t end) const {
+  constexpr size_t MostWords = 80;
+  std::string line;
+  for (size_t at = begin; at < std::min({end, begin + MostWords, size()}); ++at)
+    line += (at > begin && text(at - 1).end() != text(at).begin() ? " " : "") + text(at).str();
+  return line;
+}
+
+StringRef Words::commentAt(size_t at) const {
+  // The comment of a long line is not about each of its parts.
+  constexpr size_t MostWords = 24;
+  for (size_t back = 0; back < MostWords && back <= at && text(at - back) != "{"; ++back)
+    if ((*this)[at - back].beginsLine)
+      return (*this)[at - back].comment;
+  return "";
+}
+
+size_t Words::endOfBlock(size_t at) const {
+  std::optional<size_t> brace = (*this)[at].block;
+  return brace ? *words[*brace].partner : size();
+}
+
+bool Words::beginsDefinition(size_t at) const {
+  return (*this)[at].isAtMargin && isName(at + 1) &&
+         is_contained({"component", "given", "shared", "channel", "struct", "union", "invariant", "check"}, text(at));
+}
+
+} // namespace tenon::lsp
