@@ -46,9 +46,9 @@ static void writeOptionGroup(const OptionGroup &group, ArrayRef<OptionEntry> opt
 }
 
 static void writeGroupedOptions(const ProgramEntry &program, const CommandEntry &command, raw_ostream &os) {
-  std::vector<OptionEntry> own, common;
+  std::vector<OptionEntry> own;
   std::vector<std::vector<OptionEntry>> grouped(program.groups.size());
-  for (const OptionEntry &option : optionEntries(program, *command.command)) {
+  for (const OptionEntry &option : optionEntries(program, command)) {
     auto group = find_if(program.groups, [&](const OptionGroup &candidate) {
       return is_contained(split(candidate.names, ' '), option.name) ||
              (!candidate.mark.empty() && option.text.starts_with(candidate.mark));
@@ -56,12 +56,11 @@ static void writeGroupedOptions(const ProgramEntry &program, const CommandEntry 
     if (group != program.groups.end())
       grouped[group - program.groups.begin()].push_back(option);
     else
-      (option.isCommon ? common : own).push_back(option);
+      own.push_back(option);
   }
   writeOptionGroup({"Options", "", ""}, own, os);
   for (size_t i = 0; i < grouped.size(); ++i)
     writeOptionGroup(program.groups[i], grouped[i], os);
-  writeOptionGroup({"Options of all commands", "", ""}, common, os);
 }
 
 static void writeCommandList(const ProgramEntry &program, raw_ostream &os) {

@@ -28,16 +28,28 @@ std::string OptionEntry::usage() const {
   return spelling() + (isPrefix ? "" : isShort() ? " " : "=") + (all_of(value, isAlpha) ? value.upper() : value.str());
 }
 
-std::vector<OptionEntry> optionEntries(const ProgramEntry &program, const cl::SubCommand &command) {
+static void applyUse(const OptionUse &use, OptionEntry &entry) {
+  if (!use.text.empty())
+    entry.text = use.text;
+  if (use.choices.empty())
+    return;
+  std::vector<OptionUse::Choice> declared = std::exchange(entry.choices, {});
+  for (auto [value, meaning] : declared)
+    for (const OptionUse::Choice &own : use.choices)
+      if (own.first == value)
+        entry.choices.emplace_back(value, own.second.empty() ? meaning : own.second);
+  assert(entry.choices.size() == use.choices.size() && "a command can have only the values that are declared");
+}
+
+std::vector<OptionEntry> optionEntries(const ProgramEntry &program, const CommandEntry &command) {
   std::vector<OptionEntry> entries;
-  for (auto &registered : cl::getRegisteredOptions(const_cast<cl::SubCommand &>(command))) {
+  for (auto &registered : cl::getRegisteredOptions(*command.command)) {
     const cl::Option &option = *registered.second;
     if (!option.hasArgStr() || !is_contained(option.Categories, program.category))
       continue;
     OptionEntry entry;
     entry.name = option.ArgStr;
     entry.text = option.HelpStr;
-    entry.isCommon = option.Subs.contains(&cl::SubCommand::getAll());
     entry.isPrefix = option.getFormattingFlag() == cl::Prefix;
     entry.isFlag = option.getValueExpectedFlag() == cl::ValueOptional;
     entry.value = option.ValueStr.empty() ? "value" : option.ValueStr;
@@ -45,7 +57,11 @@ std::vector<OptionEntry> optionEntries(const ProgramEntry &program, const cl::Su
       if (choices.option == &option)
         for (unsigned k = 0; k < choices.values->getNumOptions(); ++k)
           entry.choices.push_back({choices.values->getOption(k), choices.values->getDescription(k)});
-    entries.push_back(std::move(entry));
+    auto use = find_if(command.uses, [&](const OptionUse &one) { return one.name == entry.name; });
+    if (use != command.uses.end())
+      applyUse(*use, entry);
+    if (use == command.uses.end() || !use->isHidden)
+      entries.push_back(std::move(entry));
   }
   sort(entries, [](const OptionEntry &a, const OptionEntry &b) { return a.name < b.name; });
   return entries;
@@ -89,13 +105,10 @@ public:
     os << (command ? "[\\fIoptions\\fR] " + roff(command->arguments)
                    : "\\fIcommand\\fR [\\fIoptions\\fR] \\fIarguments\\fR")
        << '\n';
-    if (!command)
+    if (command)
+      writeOptions(optionEntries(program, *command));
+    else
       writeCommands();
-    std::vector<OptionEntry> options =
-        optionEntries(program, command ? *command->command : *program.commands.front().command);
-    if (command && any_of(options, [](const OptionEntry &option) { return !option.isCommon; }))
-      writeOptions("OPTIONS", options, false);
-    writeOptions("OPTIONS OF ALL COMMANDS", options, true);
     writeExitStatus(command);
     os << ".SH EXAMPLE\n" << roff(program.exampleOf(command)) << '\n';
     writeSeeAlso(command);
@@ -109,11 +122,9 @@ private:
          << roff(entry.command->getDescription()) << ".\n";
   }
 
-  void writeOptions(StringRef title, ArrayRef<OptionEntry> options, bool isCommon) {
-    os << ".SH " << title << '\n';
+  void writeOptions(ArrayRef<OptionEntry> options) {
+    os << ".SH OPTIONS\n";
     for (const OptionEntry &option : options) {
-      if (option.isCommon != isCommon)
-        continue;
       os << ".TP\n\\fB" << roff(option.spelling()) << "\\fR";
       if (!option.isFlag)
         os << (option.isPrefix ? "" : option.isShort() ? " " : "=") << "\\fI" << roff(option.value) << "\\fR";

@@ -52,7 +52,7 @@ void writeBash(const ProgramEntry &program, raw_ostream &os) {
     os << entry.command->getName() << ' ';
   os << "--help --version' -- \"$word\"))\n    return\n  fi\n  case $command,$option in\n";
   for (const CommandEntry &entry : program.commands)
-    for (const OptionEntry &option : optionEntries(program, *entry.command)) {
+    for (const OptionEntry &option : optionEntries(program, entry)) {
       if (option.isFlag || option.isPrefix)
         continue;
       os << "  " << entry.command->getName() << ',' << option.spelling() << ") ";
@@ -64,7 +64,7 @@ void writeBash(const ProgramEntry &program, raw_ostream &os) {
   os << "  esac\n  case $command in\n";
   for (const CommandEntry &entry : program.commands) {
     os << "  " << entry.command->getName() << ") words='";
-    for (const OptionEntry &option : optionEntries(program, *entry.command))
+    for (const OptionEntry &option : optionEntries(program, entry))
       os << option.spelling() << (option.isFlag || option.isShort() ? "" : "=") << ' ';
     os << "--help' values='" << entry.words << "' ;;\n";
   }
@@ -132,7 +132,7 @@ void writeZsh(const ProgramEntry &program, raw_ostream &os) {
      << "  arguments)\n    case $words[1] in\n";
   for (const CommandEntry &entry : program.commands) {
     os << "    " << entry.command->getName() << ")\n      _arguments '--help[show the options]' \\\n";
-    for (const OptionEntry &option : optionEntries(program, *entry.command))
+    for (const OptionEntry &option : optionEntries(program, entry))
       writeZshOption(option, os);
     if (entry.words.empty())
       os << "      " << shellQuoted(("*:file:_files -g \"*.(" + program.extensions + ")\"").str()) << " ;;\n";
@@ -154,7 +154,7 @@ void writeFish(const ProgramEntry &program, raw_ostream &os) {
                             .str();
     if (!entry.words.empty())
       os << start << " -f -a " << shellQuoted(entry.words, true) << '\n';
-    for (const OptionEntry &option : optionEntries(program, *entry.command)) {
+    for (const OptionEntry &option : optionEntries(program, entry)) {
       os << start << (option.isShort() ? " -s " : " -l ") << option.name << " -d " << shellQuoted(option.text, true);
       if (!option.choices.empty()) {
         std::string words;

@@ -15,7 +15,6 @@ namespace tenon {
 struct OptionEntry {
   llvm::StringRef name, text;
   llvm::StringRef value;                                            ///< What its value stands for.
-  bool isCommon = false;                                            ///< Every command has it.
   bool isFlag = false;                                              ///< Has no value.
   bool isPrefix = false;                                            ///< The value follows without a space.
   std::vector<std::pair<llvm::StringRef, llvm::StringRef>> choices; ///< Values with what they mean; empty: any.
@@ -26,8 +25,8 @@ struct OptionEntry {
   std::string usage() const;
 };
 
-/// Sorted by name, without those about help.
-std::vector<OptionEntry> optionEntries(const ProgramEntry &program, const llvm::cl::SubCommand &command);
+/// The options that have an effect in the command, with their meaning there, sorted by name.
+std::vector<OptionEntry> optionEntries(const ProgramEntry &program, const CommandEntry &command);
 
 } // namespace tenon
 

@@ -31,29 +31,24 @@ static std::string markdownText(StringRef text) {
   return join(words, " ");
 }
 
-static void writeOptionTable(ArrayRef<OptionEntry> options, raw_ostream &os) {
+static void writeOptionList(ArrayRef<OptionEntry> options, raw_ostream &os) {
   if (options.empty())
     return;
-  os << "\n| option | meaning |\n|---|---|\n";
+  os << '\n';
   for (const OptionEntry &option : options) {
-    os << "| `" << join(split(option.usage(), '|'), "\\|");
-    os << "` | " << markdownText(option.text) << (option.choices.empty() ? '.' : ':');
+    os << "- `" << option.usage() << "`: " << markdownText(option.text) << (option.choices.empty() ? '.' : ':');
     for (const auto &[value, text] : option.choices)
       os << "<br>`" << value << "`: " << markdownText(text);
-    os << " |\n";
+    os << '\n';
   }
 }
 
 void writeOptionReference(const ProgramEntry &program, raw_ostream &os) {
   os << "# Options\n\nThis page explains every option of `" << program.name << "`, in the words of `" << program.name
      << " COMMAND --help`.\n`" << program.name << " man --format=markdown` writes it, so do not edit it by hand.\n\n"
-     << "The value of a long option follows `=` or a space: `--timeout=60` and `--timeout 60` are the same.\n\n"
-     << "## Options of all commands\n";
-  std::vector<OptionEntry> common = optionEntries(program, *program.commands.front().command);
-  erase_if(common, [](const OptionEntry &option) { return !option.isCommon; });
-  writeOptionTable(common, os);
-  // One name can be different options in different commands, so the text is part of the key.
-  std::map<std::pair<StringRef, StringRef>, StringRef> explainedUnder;
+     << "The value of a long option follows `=` or a space: `--timeout=60` and `--timeout 60` are the same.\n";
+  // One name can mean different things in different commands, so the text and the values are part of the key.
+  std::map<std::tuple<StringRef, StringRef, std::vector<OptionUse::Choice>>, StringRef> explainedUnder;
   for (const CommandEntry &entry : program.commands) {
     StringRef name = entry.command->getName();
     os << "\n## " << program.name << ' ' << name << "\n\n`" << program.name << ' ' << name << " [OPTION...]"
@@ -61,18 +56,16 @@ void writeOptionReference(const ProgramEntry &program, raw_ostream &os) {
        << markdownText(entry.command->getDescription()) << ".\n";
     std::vector<OptionEntry> own;
     MapVector<StringRef, std::vector<std::string>> shared;
-    for (const OptionEntry &option : optionEntries(program, *entry.command)) {
-      if (option.isCommon)
-        continue;
-      if (StringRef first = explainedUnder.try_emplace({option.name, option.text}, name).first->second; first == name)
+    for (const OptionEntry &option : optionEntries(program, entry)) {
+      StringRef first = explainedUnder.try_emplace({option.name, option.text, option.choices}, name).first->second;
+      if (first == name)
         own.push_back(option);
       else
         shared[first].push_back("`" + option.spelling() + "`");
     }
-    writeOptionTable(own, os);
+    writeOptionList(own, os);
     for (const auto &[first, names] : shared)
-      os << "\nIt shares with [" << first << "](#" << program.name << '-' << first << "): " << join(names, ", ")
-         << ".\n";
+      os << "\nAs in [" << first << "](#" << program.name << '-' << first << "): " << join(names, ", ") << ".\n";
   }
 }
 

@@ -3,6 +3,7 @@
 #include "Help.h"
 
 #include "OptionChecks.h"
+#include "OptionUses.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -26,7 +27,8 @@ struct Guidance {
 static ArrayRef<Guidance> guidanceTable() {
   static const Guidance rows[] = {
       {"check", "spin_locks.fsp", "Every goal came out as expected.", "A goal failed, or checked nothing"},
-      {"test", "lock.fsp mqtt.fsp --junit results.xml", "Every file passed or was skipped.", "A file failed"},
+      {"test", "lock.fsp mqtt.fsp --junit results.xml", "Every file passed or was skipped.",
+       "A file failed, or has a warning"},
       {"verify", "channel.fsp --system Channel --property Order", "The property holds.",
        "It is violated, or checked nothing"},
       {"interface", "channel.fsp --component Output --property Order", "There is an interface, or yours is right.",
@@ -37,18 +39,18 @@ static ArrayRef<Guidance> guidanceTable() {
       {"lts", "lock.fsp CAREFUL --emit svg -o lock.svg", "The output is written.", ""},
       {"compare", "vending.fsp Open Moody", "The relation holds.", "It does not hold"},
       {"animate", "lock.fsp CAREFUL", "The session has ended.", ""},
-      {"view", "mqtt.fsp -o mqtt.html", "The page is written, whatever the verdicts are.", ""},
-      {"follow", "pool/pool.fsp server.jsonl", "Every log is a run of the model.", "A log is no run, or breaks a goal"},
+      {"view", "mqtt.fsp -o mqtt.html", "The report is written, whatever the verdicts are.", ""},
+      {"follow", "pool/pool.fsp server.jsonl", "Every log is accepted.", "A log is rejected, or violates a goal"},
       {"drive", "pool/pool.fsp --system Pool -- ./adapter", "The program passed all tests.", "A test failed"},
       {"grade", "exercise.fsp submissions --hints 2", "Every submission passed.", "A submission failed or has errors",
-       "A submission is undecided, or may have been passed over."},
+       "A submission is undecided, or may have been skipped."},
       {"fmt", "-i lock.fsp", "The files are formatted.", "With --check, a file needs formatting",
        "A limit was reached."},
       {"lsp", "--timeout 300", "The editor has shut the server down.", "The session has ended in another way", ""},
       {"guide", "-o SKILL.md", "The guide is written.", "", ""},
       {"help", "repair", "The help is written.", "", ""},
       {"completion", "bash -o tenon.bash", "The script is written.", "", ""},
-      {"man", "check -o tenon-check.1", "The page is written.", "", ""},
+      {"man", "check -o tenon-check.1", "The man page is written.", "", ""},
   };
   return rows;
 }
@@ -63,21 +65,30 @@ static std::string exitStatusText(const Guidance &row, bool hasStrict) {
   return row.undecided.empty() ? text : text + "\n3 " + row.undecided.str();
 }
 
+static bool hasEffect(const CommandEntry &entry, StringRef option) {
+  return entry.command->OptionsMap.contains(option) &&
+         none_of(entry.uses, [&](const OptionUse &use) { return use.name == option && use.isHidden; });
+}
+
 void addGuidance(ProgramEntry &program) {
   program.groups = {
       {"How to search", "method without seed learner abstraction max-predicates place", ""},
       {"How to read logs", "pattern field number null by merge skew ignore-others from-anywhere", ""},
       {"What goals mean", "fair constraints", ""},
-      {"Proofs by parts", "split assume assumption emit-assumption emit-contracts alphabet-refinement encoding", ""},
+      {"Proofs by parts (assume-guarantee, rely-guarantee)",
+       "split assume assumption emit-assumption emit-contracts alphabet-refinement encoding", ""},
       {"Repair by mutation", "", "Repair by mutation: "},
       {"For C programs", "", "C: "},
+      {"How to read the source", "D compat", ""},
       {"Limits", "timeout max-memory max-states jobs", ""},
+      {"Output", "format o quiet verbose", ""},
   };
   for (CommandEntry &entry : program.commands)
     for (const Guidance &row : guidanceTable())
       if (row.command == entry.command->getName()) {
         entry.example = row.example;
-        entry.exitStatus = exitStatusText(row, entry.command->OptionsMap.contains("strict"));
+        entry.uses = optionUsesOf(row.command);
+        entry.exitStatus = exitStatusText(row, hasEffect(entry, "strict"));
       }
 }
 

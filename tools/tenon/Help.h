@@ -10,7 +10,8 @@
 
 namespace tenon::driver {
 
-/// Gives the program its groups of options, and each of its commands an example and its exit codes.
+/// Gives the program its groups of options, and each of its commands an example, its exit codes, and the
+/// meanings that options have there.
 void addGuidance(ProgramEntry &program);
 
 /// Answers `--help`, or refuses an option that only other commands have, and returns the exit code. LLVM's parser would

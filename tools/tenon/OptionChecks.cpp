@@ -236,9 +236,9 @@ static bool checkView(const Options &options) {
   if (count == 0)
     return usageError("a file is needed ('-' is standard input)");
   if (count > 1 && !all_of(options.arguments, isCFile))
-    return usageError("a page is about one model, or about one program, which may be several files in C");
+    return usageError("an HTML report is about one model, or about one program, which may be several files in C");
   if (options.output == "-" && !options.json && sys::Process::StandardOutIsDisplayed())
-    return usageError("a page is nothing to read in a terminal: -o report.html writes it to a file");
+    return usageError("an HTML report is nothing to read in a terminal: -o report.html writes it to a file");
   return true;
 }
 
@@ -327,7 +327,7 @@ static bool checkUsage(const Options &options) {
       return usageError("the name of a shell is needed: bash, zsh or fish");
     return true;
   case Command::Guide:
-    return count == 0 ? true : usageError("guide takes no arguments; -o FILE saves the page");
+    return count == 0 ? true : usageError("guide takes no arguments; -o FILE saves it");
   case Command::Help:
   case Command::Man:
     return checkMan(options);

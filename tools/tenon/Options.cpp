@@ -43,27 +43,27 @@ constexpr unsigned MaxJobs = 64;
 /// The default limits of each file of a suite. They are no share of the machine, so that the jobs change no verdict.
 constexpr double SecondsOfTest = 60, MemoryOfTest = 2;
 
-cl::SubCommand checkCommand("check", "Check the goals of a model, or the assertions of a C program");
-cl::SubCommand testCommand("test", "Check each model and C program under folders by itself, as a test suite");
+cl::SubCommand checkCommand("check", "Check the goals of a model (deadlock, invariants, LTL), or a C or C++ program "
+                                     "for failed assertions, races and deadlocks");
+cl::SubCommand testCommand("test", "Check each model and C program in some folders, as a test suite");
 cl::SubCommand interfaceCommand("interface", "Find what a component needs from its environment");
-cl::SubCommand verifyCommand("verify",
-                             "Prove the goals of a model, or one property, directly or by assume-guarantee rules");
-cl::SubCommand repairCommand("repair", "Edit a model or a C program until its checks pass");
+cl::SubCommand verifyCommand(
+    "verify", "Prove the goals of a model, or one property, directly or by assume-guarantee and rely-guarantee rules");
+cl::SubCommand repairCommand("repair", "Find a fix for a model or a C program, or judge your own");
 cl::SubCommand synthesizeCommand("synthesize", "Build a controller for a plant, or show why none exists");
 cl::SubCommand ltsCommand("lts", "Print the labelled transition system of a definition");
 cl::SubCommand compareCommand("compare", "Check whether two definitions are equivalent, and show a difference");
 cl::SubCommand fmtCommand("fmt", "Format a model in the standard layout");
 cl::SubCommand animateCommand("animate", "Step through a system by hand; commands are read from standard input");
-cl::SubCommand viewCommand("view", "Write a web page with graphs, verdicts, runs and repairs");
-cl::SubCommand followCommand("follow", "Check whether the logs of a program are runs of a model");
-cl::SubCommand driveCommand("drive", "Test a running program against a model, through an adapter");
+cl::SubCommand viewCommand("view", "Write an HTML report with verdicts, traces, graphs and repairs");
+cl::SubCommand followCommand("follow", "Check logs against a model (trace validation, linearizability)");
+cl::SubCommand driveCommand("drive", "Test a running program against a model (model-based testing)");
 cl::SubCommand gradeCommand("grade", "Grade the submissions to an exercise, and give hints");
-cl::SubCommand lspCommand("lsp", "Run a language server on standard input and output");
-cl::SubCommand guideCommand("guide", "Print a guide of one page; to make it a skill of a coding agent, save it as "
-                                     "tenon/SKILL.md in the agent's folder of skills");
+cl::SubCommand lspCommand("lsp", "Run the language server (LSP) for an editor");
+cl::SubCommand guideCommand("guide", "Print a short guide, which a coding agent can use as its skill tenon/SKILL.md");
 cl::SubCommand helpCommand("help", "List the commands, or explain one of them");
 cl::SubCommand completionCommand("completion", "Print a completion script for bash, zsh or fish");
-cl::SubCommand manCommand("man", "Print the manual page of a command or of tenon, or a reference of all options");
+cl::SubCommand manCommand("man", "Print a man page, or a reference of all options");
 
 cl::OptionCategory category("Options");
 
@@ -101,6 +101,8 @@ ArrayRef<CommandRow> commandTable() {
 
 //===----------------------------------------------------------------------===//
 // Options of all commands
+//
+// A description is about the commands that have the option in common. OptionUses.cpp says where one differs.
 //===----------------------------------------------------------------------===//
 
 cl::list<std::string> arguments(cl::Positional, cl::desc("FILE..."), cl::sub(cl::SubCommand::getAll()),
@@ -109,50 +111,34 @@ enum class OutputFormat { Text, Json, Sarif, Csv, Markdown };
 ChoiceOption<OutputFormat>
     format("format", cl::desc("How results are printed"), cl::init(OutputFormat::Text),
            cl::values(clEnumValN(OutputFormat::Text, "text", "for people (default)"),
-                      clEnumValN(OutputFormat::Json, "json", "for programs; see the manual's schema.json"),
-                      clEnumValN(OutputFormat::Sarif, "sarif", "for code scanning; check, verify and test only"),
-                      clEnumValN(OutputFormat::Csv, "csv", "for spreadsheets; grade only"),
-                      clEnumValN(OutputFormat::Markdown, "markdown", "a reference of all options; man only")),
+                      clEnumValN(OutputFormat::Json, "json", "for programs; see schema.json"),
+                      clEnumValN(OutputFormat::Sarif, "sarif", "for code scanning"),
+                      clEnumValN(OutputFormat::Csv, "csv", "for spreadsheets"),
+                      clEnumValN(OutputFormat::Markdown, "markdown", "a reference of all options")),
            cl::sub(cl::SubCommand::getAll()), cl::cat(category));
-cl::opt<bool> quiet("quiet", cl::desc("Leave the verdicts that are as expected out of a report in text"),
-                    cl::sub(cl::SubCommand::getAll()), cl::cat(category));
-cl::opt<bool> verbose("verbose",
-                      cl::desc("Add details to verdicts, such as times, peak memory and search statistics, and log the "
-                               "progress of a long search"),
+cl::opt<bool> quiet("quiet", cl::desc("Leave out the verdicts that are as expected"), cl::sub(cl::SubCommand::getAll()),
+                    cl::cat(category));
+cl::opt<bool> verbose("verbose", cl::desc("Show every step, times, memory and search statistics, and log the progress"),
                       cl::sub(cl::SubCommand::getAll()), cl::cat(category));
-cl::opt<std::string> output("o",
-                            cl::desc("Write the output to a file, except in animate and lsp; '-' is standard output"),
-                            cl::value_desc("file"), cl::init("-"), cl::sub(cl::SubCommand::getAll()),
-                            cl::cat(category));
-cl::opt<double> timeout("timeout",
-                        cl::desc("Stop after this time (default: no limit; 60 for each file in test, 10 for each "
-                                 "submission in grade, 60 for each check in lsp)"),
-                        cl::value_desc("seconds"), cl::init(0), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
-cl::opt<double> maxMemory("max-memory",
-                          cl::desc("Stop at this much memory (default: 85% of RAM; 2 for each file in test, 1 for each "
-                                   "submission in grade, 4 for each check in lsp)"),
+cl::opt<std::string> output("o", cl::desc("Write to this file instead of standard output"), cl::value_desc("file"),
+                            cl::init("-"), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
+cl::opt<double> timeout("timeout", cl::desc("Stop after this time (default: no limit)"), cl::value_desc("seconds"),
+                        cl::init(0), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
+cl::opt<double> maxMemory("max-memory", cl::desc("Stop at this much memory (default: 85% of RAM)"),
                           cl::value_desc("GiB"), cl::init(0), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
-cl::opt<uint64_t> maxStates(
-    "max-states",
-    cl::desc("Stop a search once it has passed N states (default: no limit, but 1000000 for the transition system "
-             "of one component with data). The method walk stores no states, and does not stop. "
-             "In view, it limits the graphs instead (default: 100000)"),
-    cl::value_desc("N"), cl::init(DefaultMaxStates), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
-cl::opt<unsigned> jobs(
-    "jobs",
-    cl::desc("Use up to N threads, or work on N files at a time in test and grade (default: 1; in check, verify, test, "
-             "grade and repair, as many as processors and memory allow, but at most 8 in repair and 64 in check "
-             "and verify)"),
-    cl::value_desc("N"), cl::init(1), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
+cl::opt<uint64_t> maxStates("max-states",
+                            cl::desc("Stop a search that has stored N states (default: no limit, but 1000000 for the "
+                                     "transition system of one component with data)"),
+                            cl::value_desc("N"), cl::init(DefaultMaxStates), cl::sub(cl::SubCommand::getAll()),
+                            cl::cat(category));
+cl::opt<unsigned> jobs("jobs", cl::desc("Use up to N threads (default: 1)"), cl::value_desc("N"), cl::init(1),
+                       cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 enum class Compatibility { None, Ltsa };
-ChoiceOption<Compatibility>
-    compatibility("compat", cl::desc("Read and check models as another tool does"), cl::init(Compatibility::None),
-                  cl::values(clEnumValN(Compatibility::Ltsa, "ltsa", "LTSA; see the manual's ltsa.md")),
-                  cl::sub(cl::SubCommand::getAll()), cl::cat(category));
-cl::list<std::string>
-    definitions("D", cl::Prefix,
-                cl::desc("Override a constant of a model, the default of its parameters called NAME, or a C macro"),
-                cl::value_desc("NAME=VALUE"), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
+ChoiceOption<Compatibility> compatibility("compat", cl::desc("Behave like another tool"), cl::init(Compatibility::None),
+                                          cl::values(clEnumValN(Compatibility::Ltsa, "ltsa", "LTSA; see ltsa.md")),
+                                          cl::sub(cl::SubCommand::getAll()), cl::cat(category));
+cl::list<std::string> definitions("D", cl::Prefix, cl::desc("Override a constant, or the default of a parameter"),
+                                  cl::value_desc("NAME=VALUE"), cl::sub(cl::SubCommand::getAll()), cl::cat(category));
 
 //===----------------------------------------------------------------------===//
 // Options of one command
@@ -162,33 +148,28 @@ cl::list<std::string>
 cl::SubCommandGroup checkingCommands{&checkCommand, &testCommand};
 cl::SubCommandGroup logCommands{&followCommand, &driveCommand};
 
-cl::opt<std::string> systemName("system",
-                                cl::desc("The process or composite to work on; check, test and view then ignore the "
-                                         "goals and run the default checks on it"),
-                                cl::value_desc("name"), cl::sub(checkingCommands), cl::sub(verifyCommand),
-                                cl::sub(repairCommand), cl::sub(viewCommand), cl::sub(compareCommand),
-                                cl::sub(interfaceCommand), cl::sub(logCommands), cl::cat(category));
+cl::opt<std::string> systemName("system", cl::desc("The process or composite to work on"), cl::value_desc("name"),
+                                cl::sub(checkingCommands), cl::sub(verifyCommand), cl::sub(repairCommand),
+                                cl::sub(viewCommand), cl::sub(compareCommand), cl::sub(interfaceCommand),
+                                cl::sub(logCommands), cl::cat(category));
 cl::opt<bool> each("each",
-                   cl::desc("Ignore the goals, and run the default checks (deadlock, safety, progress, assertions and "
-                            "invariants) on every process, component and composition"),
+                   cl::desc("Ignore the goals, and run the default checks (deadlock, safety, progress, assertions, "
+                            "invariants) on every definition"),
                    cl::sub(checkingCommands), cl::cat(category));
 cl::opt<std::string> every(
     "every",
-    cl::desc("Ask about all values of a constant, such as the number of threads: N from 1 on, or N=2.. from 2 on"),
+    cl::desc("Check for all values of a constant, such as the number of threads: N from 1 on, or N=2.. from 2 on"),
     cl::value_desc("constant"), cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand),
     cl::cat(category));
-cl::opt<bool> strict("strict", cl::desc("Exit with 1 if there is a warning; tenon test always does"),
-                     cl::sub(checkingCommands), cl::sub(verifyCommand), cl::sub(interfaceCommand),
-                     cl::sub(repairCommand), cl::sub(synthesizeCommand), cl::sub(ltsCommand), cl::sub(compareCommand),
-                     cl::sub(animateCommand), cl::sub(viewCommand), cl::sub(gradeCommand), cl::sub(logCommands),
-                     cl::cat(category));
+cl::opt<bool> strict("strict", cl::desc("Exit with 1 if there is a warning"), cl::sub(checkingCommands),
+                     cl::sub(verifyCommand), cl::sub(interfaceCommand), cl::sub(repairCommand),
+                     cl::sub(synthesizeCommand), cl::sub(ltsCommand), cl::sub(compareCommand), cl::sub(animateCommand),
+                     cl::sub(viewCommand), cl::sub(gradeCommand), cl::sub(logCommands), cl::cat(category));
 cl::opt<bool> certify("certify",
-                      cl::desc("Check verdicts again with an independent checker, where they have a certificate"),
+                      cl::desc("Confirm verdicts with an independent checker, where they have a certificate"),
                       cl::sub(checkingCommands), cl::sub(verifyCommand), cl::sub(interfaceCommand),
                       cl::sub(repairCommand), cl::sub(followCommand), cl::cat(category));
-cl::opt<bool> coverage("coverage",
-                       cl::desc("List the statements, alternatives and actions of a model's checked systems that no "
-                                "run reaches, or no log or test in follow and drive"),
+cl::opt<bool> coverage("coverage", cl::desc("List the statements, alternatives and actions that no run reaches"),
                        cl::sub(checkCommand), cl::sub(logCommands), cl::cat(category));
 
 /// The commands that answer goals, and so take the options that say how.
@@ -207,47 +188,38 @@ struct TableMethods {
         option.getParser().addLiteralOption(engine.name, &engine, engine.summary);
   }
 } const tableMethods;
-ChoiceOption<const Engine *> method("method",
-                                    cl::desc("How to decide the goals that do not name a method with 'using'"),
-                                    cl::init(nullptr), tableMethods, cl::sub(checkingCommands), cl::sub(verifyCommand),
+ChoiceOption<const Engine *> method("method", cl::desc("How to decide the goals without 'using'"), cl::init(nullptr),
+                                    tableMethods, cl::sub(checkingCommands), cl::sub(verifyCommand),
                                     cl::sub(animateCommand), cl::sub(viewCommand), cl::sub(gradeCommand),
                                     cl::sub(lspCommand), cl::cat(category));
 enum class EnginePart { PartialOrder, Symmetry, Compression };
 ChoiceListOption<EnginePart>
-    without("without", cl::desc("Turn off these optimizations of the search, separated by commas"), cl::CommaSeparated,
-            cl::values(clEnumValN(EnginePart::PartialOrder, "por",
-                                  "partial-order reduction, which tries only one order of independent steps"),
-                       clEnumValN(EnginePart::Symmetry, "symmetry",
-                                  "symmetry reduction, which treats identical processes as interchangeable"),
+    without("without", cl::desc("Turn off these optimizations, separated by commas"), cl::CommaSeparated,
+            cl::values(clEnumValN(EnginePart::PartialOrder, "por", "partial-order reduction"),
+                       clEnumValN(EnginePart::Symmetry, "symmetry", "symmetry reduction"),
                        clEnumValN(EnginePart::Compression, "compression", "compression of stored states")),
             cl::sub(askingCommands), cl::cat(category));
-cl::opt<uint64_t>
-    seed("seed",
-         cl::desc("The seed of the random runs of drive and the method walk, and of the inputs for --reference; "
-                  "the same seed gives the same runs (default: 1)"),
-         cl::value_desc("N"), cl::init(DefaultSeed), cl::sub(askingCommands), cl::sub(driveCommand), cl::cat(category));
+cl::opt<uint64_t> seed("seed", cl::desc("The seed of the method walk (default: 1)"), cl::value_desc("N"),
+                       cl::init(DefaultSeed), cl::sub(askingCommands), cl::sub(driveCommand), cl::cat(category));
 
 cl::opt<unsigned>
     unwind("unwind",
-           cl::desc("C: follow a recursion, or a loop without a constant start, step and limit, for at most N rounds; "
-                    "check and test run a program without input beyond that (default: 5, and then they try a proof "
-                    "without a bound)"),
+           cl::desc("C: the bound of bounded model checking, on recursion and loops without a constant count (default: "
+                    "5, and then an unbounded proof is tried). A program without input runs beyond it"),
            cl::value_desc("N"), cl::init(5), cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand),
            cl::cat(category));
-cl::opt<unsigned> maxThreads("max-threads", cl::desc("C: follow runs with up to N threads at once (default: 128)"),
+cl::opt<unsigned> maxThreads("max-threads", cl::desc("C: allow up to N threads at once (default: 128)"),
                              cl::value_desc("N"), cl::init(seq::ThreadOptions().maxThreads), cl::sub(checkingCommands),
                              cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
-cl::opt<unsigned>
-    maxBlocks("max-blocks",
-              cl::desc("C: let each thread have up to N allocated blocks of each type at once (default: 65536)"),
-              cl::value_desc("N"), cl::init(seq::ThreadOptions().maxBlocks), cl::sub(checkingCommands),
-              cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
-cl::opt<bool>
-    noSpurious("no-spurious",
-               cl::desc("C: assume that no wait ends without a signal, and that a weak compare-exchange is strong"),
-               cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
+cl::opt<unsigned> maxBlocks("max-blocks",
+                            cl::desc("C: allow each thread N allocated blocks of each type at once (default: 65536)"),
+                            cl::value_desc("N"), cl::init(seq::ThreadOptions().maxBlocks), cl::sub(checkingCommands),
+                            cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
+cl::opt<bool> noSpurious("no-spurious",
+                         cl::desc("C: assume no spurious wakeups, and no spurious failures of compare-exchange"),
+                         cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
 cl::opt<bool> stuckfree("stuckfree",
-                        cl::desc("C: also require that no thread waits or spins for ever, and that not all runs abort"),
+                        cl::desc("C: also report livelock, threads that wait for ever, and programs that always abort"),
                         cl::sub(checkingCommands), cl::sub(viewCommand), cl::cat(category));
 enum class Integers { Words, Math };
 ChoiceOption<Integers>
@@ -273,41 +245,35 @@ ChoiceOption<seq::Reader> reader(
                clEnumValN(seq::Reader::BuiltIn, "built-in", "Tenon's own reader, which proofs and patches need"),
                clEnumValN(seq::Reader::Clang, "clang", "the installed Clang, or that of TENON_CLANG")),
     cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
-cl::opt<std::string> database("p",
-                              cl::desc("C: take flags, and the files that define what the program calls, from the "
-                                       "compilation database in this folder (docs/c-projects.md)"),
-                              cl::value_desc("folder"), cl::sub(checkingCommands), cl::sub(repairCommand),
-                              cl::sub(viewCommand), cl::cat(category));
+cl::opt<std::string>
+    database("p", cl::desc("C: take flags and further source files from the compile_commands.json in this folder"),
+             cl::value_desc("folder"), cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand),
+             cl::cat(category));
 cl::opt<std::string> testFolder("tests", cl::desc("C: judge repairs by the inputs and expected outputs in this folder"),
                                 cl::value_desc("folder"), cl::sub(repairCommand), cl::cat(category));
 cl::list<std::string> testFiles("test-file",
-                                cl::desc("C: this file or header of the program is its test, and is never edited; "
-                                         "the option can be repeated"),
+                                cl::desc("C: never edit this file, which is the program's test; repeatable"),
                                 cl::value_desc("file"), cl::sub(repairCommand), cl::cat(category));
-cl::opt<std::string> reference(
-    "reference",
-    cl::desc("C: a correct program, with which repairs must also agree on inputs varied from those of --tests"),
-    cl::value_desc("file"), cl::sub(repairCommand), cl::cat(category));
-cl::opt<bool> exactOutput("exact-output",
-                          cl::desc("C: with --tests, blanks at the ends of lines and final line breaks count, too"),
+cl::opt<std::string>
+    reference("reference",
+              cl::desc("C: a correct program, with which repairs must agree on variations of the inputs of --tests"),
+              cl::value_desc("file"), cl::sub(repairCommand), cl::cat(category));
+cl::opt<bool> exactOutput("exact-output", cl::desc("C: with --tests, trailing whitespace counts too"),
                           cl::sub(repairCommand), cl::cat(category));
 cl::list<std::string> freeFunctions(
     "mutate",
-    cl::desc(
-        "C: allow edits in these functions, although a name such as sort_correct marks them as a reference solution"),
+    cl::desc("C: edit these functions, although a name such as sort_correct marks them as a reference solution"),
     cl::value_desc("F,..."), cl::CommaSeparated, cl::sub(repairCommand), cl::cat(category));
 
-cl::opt<unsigned> level(
-    "level",
-    cl::desc(
-        "Repair by mutation: higher levels try more kinds of edits, and take longer (default: 2, or 3 with --tests)"),
-    cl::value_desc("1|2|3"), cl::init(2), cl::sub(repairCommand), cl::cat(category));
+cl::opt<unsigned>
+    level("level",
+          cl::desc("Repair by mutation: higher levels try more kinds of edits (default: 2, or 3 with --tests)"),
+          cl::value_desc("1|2|3"), cl::init(2), cl::sub(repairCommand), cl::cat(category));
 cl::opt<bool> firstRepair("first", cl::desc("Repair by mutation: stop at the first repair"), cl::sub(repairCommand),
                           cl::cat(category));
 cl::opt<bool> allRepairs("all", cl::desc("Repair by mutation: lift the limit of --max-size"), cl::sub(repairCommand),
                          cl::cat(category));
-cl::opt<unsigned> maxSize("max-size",
-                          cl::desc("Repair by mutation: make at most N edits in one repair (default: 2, or 1 in view)"),
+cl::opt<unsigned> maxSize("max-size", cl::desc("Repair by mutation: make at most N edits in one repair (default: 2)"),
                           cl::value_desc("N"), cl::init(2), cl::sub(repairCommand), cl::sub(viewCommand),
                           cl::cat(category));
 cl::list<std::string>
@@ -315,33 +281,28 @@ cl::list<std::string>
                    cl::desc("Repair by mutation: never edit these functions, operations or components; name a "
                             "component's functions and operations separately"),
                    cl::value_desc("F,..."), cl::CommaSeparated, cl::sub(repairCommand), cl::cat(category));
-cl::opt<bool> explain(
-    "explain",
-    cl::desc("Repair by mutation, without --tests: also show the lines at which an edit could avoid a counterexample; "
-             "for a model, only after a complete search. Follow: show the run that explains an accepted log"),
-    cl::sub(repairCommand), cl::sub(followCommand), cl::cat(category));
+cl::opt<bool> explain("explain",
+                      cl::desc("Repair by mutation: show the lines at which an edit could avoid a counterexample; not "
+                               "with --tests, and for a model only after a complete search"),
+                      cl::sub(repairCommand), cl::sub(followCommand), cl::cat(category));
 
-cl::opt<std::string> componentName("component", cl::desc("The component to find an interface for, or to repair"),
-                                   cl::value_desc("name"), cl::sub(interfaceCommand), cl::sub(repairCommand),
-                                   cl::cat(category));
-cl::opt<std::string> propertyName(
-    "property",
-    cl::desc(
-        "The property that must hold; verify and repair also take deadlockfree, errorfree, stuckfree and racefree"),
-    cl::value_desc("name"), cl::sub(verifyCommand), cl::sub(interfaceCommand), cl::sub(repairCommand),
-    cl::cat(category));
-ChoiceOption<InterfaceOptions::Method> interfaceMethod(
-    "method", cl::desc("How the interface is found"), cl::init(InterfaceOptions::Method::Construct),
-    cl::values(clEnumValN(InterfaceOptions::Method::Construct, "construct",
-                          "compute it from all states of the component (default)"),
-               clEnumValN(InterfaceOptions::Method::Learn, "learn",
-                          "learn it by asking which traces are safe; the result may forbid too much"),
-               clEnumValN(InterfaceOptions::Method::MayMust, "maymust",
-                          "track only conditions on the variables (predicates), so the data may be unbounded")),
-    cl::sub(interfaceCommand), cl::cat(category));
+cl::opt<std::string> componentName("component", cl::desc("The component to repair"), cl::value_desc("name"),
+                                   cl::sub(interfaceCommand), cl::sub(repairCommand), cl::cat(category));
+cl::opt<std::string>
+    propertyName("property", cl::desc("The property that must hold, or deadlockfree, errorfree, stuckfree or racefree"),
+                 cl::value_desc("name"), cl::sub(verifyCommand), cl::sub(interfaceCommand), cl::sub(repairCommand),
+                 cl::cat(category));
+ChoiceOption<InterfaceOptions::Method>
+    interfaceMethod("method", cl::desc("How the interface is found"), cl::init(InterfaceOptions::Method::Construct),
+                    cl::values(clEnumValN(InterfaceOptions::Method::Construct, "construct",
+                                          "compute it from all states of the component (default)"),
+                               clEnumValN(InterfaceOptions::Method::Learn, "learn",
+                                          "learn it by asking which traces are safe; the result may forbid too much"),
+                               clEnumValN(InterfaceOptions::Method::MayMust, "maymust",
+                                          "use predicate abstraction, so the data may be unbounded")),
+                    cl::sub(interfaceCommand), cl::cat(category));
 ChoiceOption<LearnerKind>
-    learner("learner", cl::desc("The data structure for learning an assumption or interface"),
-            cl::init(LearnerKind::ObservationTable),
+    learner("learner", cl::desc("The data structure for automata learning"), cl::init(LearnerKind::ObservationTable),
             cl::values(clEnumValN(LearnerKind::ObservationTable, "table", "an observation table (default)"),
                        clEnumValN(LearnerKind::DiscriminationTree, "tree", "a discrimination tree")),
             cl::sub(verifyCommand), cl::sub(interfaceCommand), cl::sub(repairCommand), cl::cat(category));
@@ -364,13 +325,13 @@ cl::list<std::string> interfaceAlphabet("alphabet",
                                         cl::value_desc("a,b[1..3],…"), cl::sub(interfaceCommand), cl::cat(category));
 cl::opt<std::string> given(
     "given",
-    cl::desc("Check that the interface in this file allows no error (safe) and forbids nothing else (permissive)"),
+    cl::desc("Check that the interface in this file is safe (allows no error) and permissive (forbids nothing else)"),
     cl::value_desc("file"), cl::sub(interfaceCommand), cl::cat(category));
 
 enum class OnOff { Off, On };
 ChoiceOption<OnOff> alphabetRefinement(
-    "alphabet-refinement",
-    cl::desc("With the methods asym-learn, symmetric and nway: which actions an assumption uses"), cl::init(OnOff::On),
+    "alphabet-refinement", cl::desc("For asym-learn, symmetric and nway: which actions an assumption uses"),
+    cl::init(OnOff::On),
     cl::values(clEnumValN(OnOff::On, "on", "add actions as the proof needs them (default)"),
                clEnumValN(OnOff::Off, "off", "use all actions that the sides share, from the start")),
     cl::sub(verifyCommand), cl::cat(category));
@@ -385,26 +346,23 @@ ChoiceOption<OnOff>
                                  "run it on the inputs that failed before, and only then ask the solver (default)"),
                       clEnumValN(OnOff::Off, "off", "always ask the solver")),
            cl::sub(repairCommand), cl::cat(category));
-ChoiceOption<ConstraintReading> constraints("constraints",
-                                            cl::desc("When a property tests a condition on data that it has reached"),
+ChoiceOption<ConstraintReading> constraints("constraints", cl::desc("When a property tests its conditions on data"),
                                             cl::init(ConstraintReading::Urgent),
                                             cl::values(clEnumValN(ConstraintReading::Urgent, "urgent",
                                                                   "at once, except in its initial state (default)"),
                                                        clEnumValN(ConstraintReading::Interleaved, "interleaved",
                                                                   "at any later time; components may move first")),
                                             cl::sub(askingCommands), cl::sub(interfaceCommand), cl::cat(category));
-ChoiceOption<Choice> fair(
-    "fair",
-    cl::desc("Which runs count for temporal formulas whose goals do not say 'fair'; weak also affects progress tests"),
-    cl::init(Choice::Fair),
-    cl::values(clEnumValN(Choice::Fair, "on",
-                          "runs in which a choice that comes up for ever is made in every possible way (default)"),
-               clEnumValN(Choice::Weak, "weak", "runs in which a thread that stays able to move does move in the end"),
-               clEnumValN(Choice::Arbitrary, "off", "all infinite runs")),
-    cl::sub(askingCommands), cl::cat(category));
+ChoiceOption<Choice>
+    fair("fair", cl::desc("Fairness for LTL goals without 'fair'; weak also affects progress"), cl::init(Choice::Fair),
+         cl::values(clEnumValN(Choice::Fair, "on",
+                               "a choice that comes up for ever is made in every possible way (default)"),
+                    clEnumValN(Choice::Weak, "weak", "a thread that stays able to move does so in the end"),
+                    clEnumValN(Choice::Arbitrary, "off", "all infinite runs count")),
+         cl::sub(askingCommands), cl::cat(category));
 
 ChoiceOption<SatEncoding> encoding(
-    "encoding", cl::desc("With the methods circular and nway: how assumptions are encoded for the SAT solver"),
+    "encoding", cl::desc("For circular and nway: how the SAT solver encodes assumptions"),
     cl::init(SatEncoding::OneHot),
     cl::values(clEnumValN(SatEncoding::OneHot, "onehot", "one variable for each pair of a trace and a state (default)"),
                clEnumValN(SatEncoding::Binary, "binary", "the bits of a state's number for each trace")),
@@ -414,19 +372,20 @@ cl::list<std::string> splitNames(
     cl::desc("Divide the system into sides for an assume-guarantee rule: A,B+C sets A against B and C (default: the "
              "operands of the composition, or its components for nway)"),
     cl::value_desc("A,B"), cl::sub(verifyCommand), cl::cat(category));
-cl::opt<std::string> assume("assume",
-                            cl::desc("With the methods asym-learn, asym-sat and simulation: the side that the "
-                                     "assumption is about (default: the second, if there are two)"),
-                            cl::value_desc("side"), cl::sub(verifyCommand), cl::cat(category));
-cl::opt<std::string> assumptionFile(
-    "assumption",
-    cl::desc("Check the premises of a rule with the assumptions in this file, instead of searching for some"),
-    cl::value_desc("file"), cl::sub(verifyCommand), cl::cat(category));
+cl::opt<std::string> assume(
+    "assume",
+    cl::desc(
+        "For asym-learn, asym-sat and simulation: the side that the assumption is about (default: the second of two)"),
+    cl::value_desc("side"), cl::sub(verifyCommand), cl::cat(category));
+cl::opt<std::string>
+    assumptionFile("assumption",
+                   cl::desc("Check a rule with the assumptions in this file, instead of searching for some"),
+                   cl::value_desc("file"), cl::sub(verifyCommand), cl::cat(category));
 cl::opt<std::string> emitSource("emit-source",
                                 cl::desc("Also write the repaired source to this file, which may be the input itself"),
                                 cl::value_desc("file"), cl::sub(repairCommand), cl::cat(category));
 cl::opt<std::string> emitContracts("emit-contracts",
-                                   cl::desc("Write contracts that prove a safety property to this file"),
+                                   cl::desc("Write rely-guarantee contracts that prove a safety property to this file"),
                                    cl::value_desc("file"), cl::sub(verifyCommand), cl::cat(category));
 cl::opt<std::string> emitAssumption("emit-assumption", cl::desc("Write the assumptions of the proof to this file"),
                                     cl::value_desc("file"), cl::sub(verifyCommand), cl::sub(repairCommand),
@@ -434,24 +393,21 @@ cl::opt<std::string> emitAssumption("emit-assumption", cl::desc("Write the assum
 
 ChoiceOption<RepairMethod> repairMethod(
     "method", cl::desc("How repairs are found"), cl::init(RepairMethod::Best),
-    cl::values(
-        clEnumValN(RepairMethod::Exact, "exact",
-                   "learn an assumption, and remove each error trace that turns up, and no other trace"),
-        clEnumValN(RepairMethod::Approximate, "approximate",
-                   "like exact, but remove all traces that end with the same step"),
-        clEnumValN(RepairMethod::Aggressive, "aggressive",
-                   "like exact, but remove all traces that end in the same state"),
-        clEnumValN(RepairMethod::Restriction, "restriction",
-                   "search only edits that take behavior away; for FSP processes"),
-        clEnumValN(RepairMethod::Best, "best",
-                   "search all kinds of edits, and take the best repair (default for models)"),
-        clEnumValN(RepairMethod::Mutation, "mutation",
-                   "list small sets of edits that work; --level says which edits are tried (always used for C)")),
+    cl::values(clEnumValN(RepairMethod::Exact, "exact",
+                          "learn an assumption, and remove each error trace that turns up, and no other trace"),
+               clEnumValN(RepairMethod::Approximate, "approximate",
+                          "like exact, but remove all traces that end with the same step"),
+               clEnumValN(RepairMethod::Aggressive, "aggressive",
+                          "like exact, but remove all traces that end in the same state"),
+               clEnumValN(RepairMethod::Restriction, "restriction",
+                          "search only edits that take behavior away; for FSP processes"),
+               clEnumValN(RepairMethod::Best, "best",
+                          "search all kinds of edits, and take the best repair (default for models)"),
+               clEnumValN(RepairMethod::Mutation, "mutation",
+                          "list small sets of edits that work (always used for C)")),
     cl::sub(repairCommand), cl::cat(category));
 ChoiceOption<Placement> place(
-    "place",
-    cl::desc("With the methods exact, approximate and aggressive: where to put a condition on data that blocks an "
-             "error trace"),
+    "place", cl::desc("For exact, approximate and aggressive: where to put a condition that blocks an error trace"),
     cl::init(Placement::Early),
     cl::values(
         clEnumValN(Placement::Early, "early", "as soon as its variables have their values (default)"),
@@ -461,26 +417,23 @@ ChoiceOption<Placement> place(
     cl::sub(repairCommand), cl::cat(category));
 cl::opt<bool> allowTrivial(
     "allow-trivial",
-    cl::desc("If every repair makes an action impossible, breaks another goal or does other harm, take the best of "
-             "them anyway"),
+    cl::desc("Take the best repair even if it makes an action impossible, breaks another goal or does other harm"),
     cl::sub(repairCommand), cl::cat(category));
-cl::opt<bool>
-    noGuess("no-guess",
-            cl::desc("Take only repairs that Tenon can vouch for, and leave out guesses; not for repair by mutation"),
-            cl::sub(repairCommand), cl::cat(category));
-cl::opt<unsigned>
-    alternatives("alternatives",
-                 cl::desc("Show up to N repairs, best first; in C, a larger N can find better ones (default: 1; 3 for "
-                          "guesses and in view, no limit for repair by mutation, 5 with --tests)"),
-                 cl::value_desc("N"), cl::init(1), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
-cl::opt<std::string> tried(
-    "try",
-    cl::desc("Search nothing, and judge this new version of the model, or of a C program with threads, as a repair"),
-    cl::value_desc("file"), cl::sub(repairCommand), cl::cat(category));
-cl::opt<bool> editIncludes("edit-includes", cl::desc("Let a repair change your included files, too; it implies --diff"),
+cl::opt<bool> noGuess("no-guess",
+                      cl::desc("Leave out guesses, which Tenon cannot vouch for; not for repair by mutation"),
+                      cl::sub(repairCommand), cl::cat(category));
+cl::opt<unsigned> alternatives("alternatives",
+                               cl::desc("Show up to N repairs, best first; in C, more can find better ones (default: "
+                                        "1; 3 guesses, all by mutation, 5 with --tests)"),
+                               cl::value_desc("N"), cl::init(1), cl::sub(repairCommand), cl::sub(viewCommand),
+                               cl::cat(category));
+cl::opt<std::string>
+    tried("try", cl::desc("Judge your own fix: this new version of the model, or of a C program with threads"),
+          cl::value_desc("file"), cl::sub(repairCommand), cl::cat(category));
+cl::opt<bool> editIncludes("edit-includes", cl::desc("Also edit included files; implies --diff"),
                            cl::sub(repairCommand), cl::cat(category));
-cl::opt<bool> diff("diff", cl::desc("Print the chosen repair as a unified diff, which patch applies with -p0"),
-                   cl::sub(repairCommand), cl::cat(category));
+cl::opt<bool> diff("diff", cl::desc("Print the repair as a unified diff, for patch -p0"), cl::sub(repairCommand),
+                   cl::cat(category));
 
 ChoiceOption<EmitFormat>
     emit("emit", cl::desc("The output format"), cl::init(EmitFormat::Fsp),
@@ -489,7 +442,7 @@ ChoiceOption<EmitFormat>
                     clEnumValN(EmitFormat::Dot, "dot", "a graph for Graphviz"),
                     clEnumValN(EmitFormat::Hoa, "hoa", "the Hanoi format for omega-automata"),
                     clEnumValN(EmitFormat::Svg, "svg", "a drawing"),
-                    clEnumValN(EmitFormat::Json, "json", "the LTS object of the manual's schema.json"),
+                    clEnumValN(EmitFormat::Json, "json", "the LTS object of schema.json"),
                     clEnumValN(EmitFormat::Promela, "promela", "a model for Spin, which keeps the components apart")),
          cl::sub(ltsCommand), cl::cat(category));
 ChoiceOption<LabelStyle>
@@ -499,8 +452,7 @@ ChoiceOption<LabelStyle>
                           clEnumValN(LabelStyle::Mcrl2, "mcrl2", "as mCRL2 does: snd(1,true)"),
                           clEnumValN(LabelStyle::Cadp, "cadp", "as CADP does: snd !1 !true, and i for tau in aut")),
                cl::sub(ltsCommand), cl::cat(category));
-ChoiceOption<Equivalence> minimize("minimize",
-                                   cl::desc("Minimize by this equivalence first (default: do not minimize)"),
+ChoiceOption<Equivalence> minimize("minimize", cl::desc("Minimize by this equivalence first"),
                                    cl::init(Equivalence::Strong),
                                    cl::values(clEnumValN(Equivalence::Strong, "strong", "strong bisimilarity"),
                                               clEnumValN(Equivalence::Weak, "weak", "weak bisimilarity"),
@@ -508,9 +460,8 @@ ChoiceOption<Equivalence> minimize("minimize",
                                               clEnumValN(Equivalence::Trace, "trace", "equality of traces"),
                                               clEnumValN(Equivalence::Simulation, "simulation", "mutual simulation")),
                                    cl::sub(ltsCommand), cl::cat(category));
-cl::opt<bool> stats("stats",
-                    cl::desc("Print only sizes, such as the number of states, of every system or of the named one"),
-                    cl::sub(ltsCommand), cl::cat(category));
+cl::opt<bool> stats("stats", cl::desc("Print only the sizes of every system, or of the named one"), cl::sub(ltsCommand),
+                    cl::cat(category));
 
 enum class Relation { Trace, Failures, Strong, Weak, Branching, Simulation, WeakSimulation };
 ChoiceOption<Relation>
@@ -525,12 +476,11 @@ ChoiceOption<Relation>
                                    "the second simulates the first if silent steps are ignored")),
              cl::sub(compareCommand), cl::cat(category));
 
-cl::opt<std::string> junit("junit",
-                           cl::desc("Also write the results to this file as JUnit XML, which CI services show"),
+cl::opt<std::string> junit("junit", cl::desc("Also write the results to this file as JUnit XML"),
                            cl::value_desc("file"), cl::sub(testCommand), cl::sub(logCommands), cl::cat(category));
-cl::list<std::string>
-    excluded("exclude", cl::desc("Leave out the files and folders whose name or path matches; * stands for any text"),
-             cl::value_desc("pattern"), cl::sub(testCommand), cl::cat(category));
+cl::list<std::string> excluded("exclude",
+                               cl::desc("Skip the files and folders whose name or path matches; * stands for any text"),
+                               cl::value_desc("pattern"), cl::sub(testCommand), cl::cat(category));
 
 cl::list<std::string> unlogged("unlogged", cl::desc("These actions may happen without an event"), cl::value_desc("a,b"),
                                cl::CommaSeparated, cl::sub(logCommands), cl::cat(category));
@@ -576,30 +526,26 @@ cl::opt<unsigned> hints("hints",
                         cl::desc("How much a report gives away: 0 only verdicts, 1 also a failing run (default), 2 "
                                  "also the lines to change, 3 also the edits"),
                         cl::value_desc("0|1|2|3"), cl::init(1), cl::sub(gradeCommand), cl::cat(category));
-cl::opt<std::string> pages(
-    "pages",
-    cl::desc("Write index.html and a web page for each group of similar submissions, or for each student, into this "
-             "folder, replacing earlier pages"),
-    cl::value_desc("folder"), cl::sub(gradeCommand), cl::cat(category));
+cl::opt<std::string> pages("pages",
+                           cl::desc("Write index.html, and an HTML report for each student or group of similar "
+                                    "submissions, into this folder, replacing earlier ones"),
+                           cl::value_desc("folder"), cl::sub(gradeCommand), cl::cat(category));
 cl::opt<bool> lenient(
     "lenient",
     cl::desc(
         "Accept other names for the system and its actions, and errors in definitions that the system does not use"),
     cl::sub(gradeCommand), cl::cat(category));
 cl::opt<bool> partialCredit("partial-credit",
-                            cl::desc("Give a submission that fails points for how near it is to a solution"),
+                            cl::desc("Give a failing submission points for how near it is to a solution"),
                             cl::sub(gradeCommand), cl::cat(category));
 cl::opt<bool>
     byStudent("by-student",
               cl::desc("Read an export of Moodle or Canvas, or a folder for each student, and grade each student once"),
               cl::sub(gradeCommand), cl::cat(category));
 
-cl::opt<bool> stdio("stdio", cl::desc("This option changes nothing, and is accepted because many editors pass it"),
-                    cl::sub(lspCommand), cl::cat(category));
-cl::opt<std::string> clientProcessId(
-    "clientProcessId",
-    cl::desc("This option is accepted because some editors pass it; the server ends when the editor closes its input"),
-    cl::value_desc("N"), cl::sub(lspCommand), cl::cat(category));
+cl::opt<bool> stdio("stdio", cl::desc("Many editors pass this"), cl::sub(lspCommand), cl::cat(category));
+cl::opt<std::string> clientProcessId("clientProcessId", cl::desc("Some editors pass this"), cl::value_desc("N"),
+                                     cl::sub(lspCommand), cl::cat(category));
 cl::opt<bool> inPlace("i", cl::desc("Rewrite the files in place"), cl::sub(fmtCommand), cl::cat(category));
 cl::opt<bool> checkFormat("check",
                           cl::desc("Only list the files that need formatting, and exit with 1 if there are any"),

@@ -20,6 +20,17 @@ class raw_ostream;
 
 namespace tenon {
 
+/// What an option that several commands accept means in one of them.
+struct OptionUse {
+  /// A value and its meaning, which is empty where it is the declared one.
+  using Choice = std::pair<llvm::StringRef, llvm::StringRef>;
+
+  llvm::StringRef name;
+  llvm::StringRef text = "";        ///< It replaces the declared description, unless it is empty.
+  std::vector<Choice> choices = {}; ///< If there are any, the command has only these.
+  bool isHidden = false;            ///< It has no effect in the command, so no help shows it there.
+};
+
 /// A command of a program.
 struct CommandEntry {
   llvm::cl::SubCommand *command;
@@ -27,6 +38,7 @@ struct CommandEntry {
   std::string words;            ///< What its first argument can be, separated by spaces, where it is no file.
   llvm::StringRef example = ""; ///< What follows its name in a typical call.
   std::string exitStatus = {};  ///< As that of the program.
+  std::vector<OptionUse> uses = {};
 };
 
 /// Options that the help shows under one heading.
@@ -64,7 +76,8 @@ void writeManPage(const ProgramEntry &program, const CommandEntry *command, llvm
 /// The name of the file in which man looks for that page: `tenon-check.1`.
 std::string manPageName(const ProgramEntry &program, const CommandEntry *command);
 
-/// One page in Markdown with the options of all commands. An option is explained under the first command that has it.
+/// One page in Markdown with the options of all commands. An option is explained under the first command in which it
+/// has that meaning.
 void writeOptionReference(const ProgramEntry &program, llvm::raw_ostream &os);
 
 enum class Shell { Bash, Zsh, Fish };

@@ -15,7 +15,7 @@ static constexpr std::pair<const char *, const char *> RuleWords[] = {
     {"symmetric", "learn an assumption for each side"},
     {"circular", "find the smallest two assumptions that rely on each other"},
     {"nway", "like circular, for any number of sides; not always smallest"},
-    {"simulation", "check that the property, which in verify may be any process, simulates the system"},
+    {"simulation", "check that the property simulates the system"},
 };
 
 StringRef ruleName(Rule rule) {

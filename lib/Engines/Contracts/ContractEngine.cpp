@@ -251,7 +251,7 @@ private:
 
 class ContractEngine : public Engine {
 public:
-  ContractEngine() : Engine(ContractsMethod, "prove it from the contracts of the parts", Input::Source) {}
+  ContractEngine() : Engine(ContractsMethod, "prove it from rely-guarantee contracts", Input::Source) {}
 
   std::string obstacleInSchedule(const Task &) const override { return "nobody has asked for contracts"; }
 

@@ -62,9 +62,10 @@ for call, ignored, used in CALLS:
         remarks, (code, _) = run(f"{call} {option}")
         assert remarks == [] and code == outcome[0], (call, option, remarks, code)
 
-# The commands that read no model have a row for each of their options, so a new option of all commands is noticed.
+# The help of a command that reads no model has only the options that are used, so a new option of all commands is
+# noticed.
 for call, ignored, used in CALLS[:2]:
     text = subprocess.run(["tenon", call.split()[0], "--help"], capture_output=True, text=True).stdout
     offered = set(re.findall(r"^  (--[a-z-]+|-[A-Za-z])", text, re.M))
-    assert offered == set(map(name_of, f"{ignored} {used}".split())), (call, offered)
+    assert offered == set(map(name_of, used.split())), (call, offered)
 print("passed")
