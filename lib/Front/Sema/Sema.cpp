@@ -311,7 +311,7 @@ void Analyzer::define(const ast::Definition &definition) {
     diagnostics
         .warning(Warning::IgnoredConstruct, definition.name.range,
                  "animation '" + definition.name.name + "' is ignored: Tenon plays no scenes")
-        .note("'tenon animate' and the page of 'tenon view' step through a system");
+        .note("'tenon animate' and the HTML report of 'tenon view' step through a system");
     return;
   case ast::Definition::Kind::Macro:
     return defineMacro(cast<ast::MacroDefinition>(definition));

@@ -102,7 +102,7 @@ static std::vector<std::string> remarksOn(const Submission &submission, const Gr
                           : formatv("line {0}: {1}", hint.line, hint.edit).str());
   if (book.hints >= HintLevel::Place && book.stopped.empty() && submission.status == Submission::Status::Failed &&
       submission.hints.empty())
-    add("no small edit was found that mends it");
+    add("no small edit was found that fixes it");
   return remarks;
 }
 

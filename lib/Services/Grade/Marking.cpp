@@ -400,8 +400,8 @@ private:
     unsigned edits = slips + (result.status == Submission::Status::Passed ? 0 : !mended ? 3 : mended->isSmall ? 1 : 2);
     if (edits <= 2) {
       result.points = most * (edits == 1 ? OneEdit : TwoEdits);
-      result.remarks.emplace_back(edits == 1 ? "partial credit: one small edit mends it"
-                                             : "partial credit: two small edits or a larger one mend it");
+      result.remarks.emplace_back(edits == 1 ? "partial credit: one small edit fixes it"
+                                             : "partial credit: two small edits or a larger one fix it");
     } else {
       double share = closeness();
       result.points = TwoEdits * share * (result.points + most) / 2;

@@ -46,7 +46,7 @@ std::string Session::problemWith(OpenDocument &open, StringRef command, const js
     return "the third argument is true, if a repair is to be applied, or false";
   bool isRepair = command == "tenon.repair", isView = command == "tenon.view";
   if (isView && hasGoal)
-    return "a page is about the whole file, so it takes no goal";
+    return "an HTML report is about the whole file, so it takes no goal";
   return with(open, [&](const Snapshot &snapshot) -> std::string {
     if (snapshot.parsed.isForeign() && (command == "tenon.check" || isRepair || isView))
       return "the file is no model: 'tenon check' reads it, an editor only shows whether it can";

@@ -89,7 +89,7 @@ void Session::readInput(int input) {
     while (std::optional<std::string> content = reader.next())
       receive(*content);
     if (reader.tookOffence())
-      log("something that is no message was passed over");
+      log("something that is no message was skipped");
   }
 }
 

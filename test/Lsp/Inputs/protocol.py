@@ -43,7 +43,7 @@ client.write(b"Content-Type: text/plain\r\n\r\n")
 message = json.dumps({"jsonrpc": "2.0", "id": 900, "method": "$/unknown"}).encode()
 client.write(b"rubbish" + b"content-length: %d\r\nContent-Type: x\r\n\r\n" % len(message) + message)
 expect(client.reply(900)["error"]["code"] == -32601)
-expect(len([m for m in client.messages_of("window/logMessage") if "passed over" in m["message"]]) >= 1)
+expect(len([m for m in client.messages_of("window/logMessage") if "skipped" in m["message"]]) >= 1)
 
 # Byte by byte.
 message = json.dumps({"jsonrpc": "2.0", "id": 901, "method": "$/unknown"}).encode()
