@@ -246,7 +246,7 @@ ChoiceOption<seq::Reader> reader(
                clEnumValN(seq::Reader::Clang, "clang", "the installed Clang, or that of TENON_CLANG")),
     cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
 cl::opt<std::string>
-    database("p", cl::desc("C: take flags and further source files from the compile_commands.json in this folder"),
+    database("p", cl::desc("C: take flags and further source files from the compilation database in this folder"),
              cl::value_desc("folder"), cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand),
              cl::cat(category));
 cl::opt<std::string> testFolder("tests", cl::desc("C: judge repairs by the inputs and expected outputs in this folder"),
