@@ -46,7 +46,7 @@ static Error writeLogsAsPage(Workspace &workspace, const logs::LogReport &report
   how.maxPartTransitions = how.maxStates = SmallGraph;
   std::optional<Page> page = modelPage(workspace, report.model, answers, how);
   if (!page)
-    return problem("there is no page, because the model has errors that `tenon view` shows");
+    return problem("there is no HTML report, because the model has errors that `tenon view` shows");
   writePage(*page, os);
   return Error::success();
 }

@@ -484,20 +484,20 @@ cl::list<std::string> excluded("exclude",
 
 cl::list<std::string> unlogged("unlogged", cl::desc("These actions may happen without an event"), cl::value_desc("a,b"),
                                cl::CommaSeparated, cl::sub(logCommands), cl::cat(category));
-cl::list<std::string> ignored("ignore", cl::desc("Pass over the events with these actions"), cl::value_desc("a,b"),
+cl::list<std::string> ignored("ignore", cl::desc("Skip the events with these actions"), cl::value_desc("a,b"),
                               cl::sub(logCommands), cl::cat(category));
 cl::list<std::string> fields("field",
                              cl::desc("Read who, action, values, result, state, clock, time or a parameter from other "
-                                      "members, such as event.name or k,v"),
+                                      "fields, such as event.name or k,v"),
                              cl::value_desc("NAME=PATH"), cl::sub(followCommand), cl::cat(category));
 cl::list<std::string> linePatterns("pattern",
-                                   cl::desc("Read lines of text; the named groups are the members of an event"),
+                                   cl::desc("Read lines of text; the named groups are the fields of an event"),
                                    cl::value_desc("regex"), cl::sub(followCommand), cl::cat(category));
 cl::list<std::string>
-    numberedMembers("number", cl::desc("Give the strings and large numbers in this member free values of their range"),
-                    cl::value_desc("member"), cl::CommaSeparated, cl::sub(followCommand), cl::cat(category));
-cl::opt<std::string> sessionMember("by", cl::desc("Follow one run for each value of this member"),
-                                   cl::value_desc("member"), cl::sub(followCommand), cl::cat(category));
+    numberedFields("number", cl::desc("Give the strings and large numbers in this field free values of their range"),
+                    cl::value_desc("field"), cl::CommaSeparated, cl::sub(followCommand), cl::cat(category));
+cl::opt<std::string> sessionMember("by", cl::desc("Follow one run for each value of this field"),
+                                   cl::value_desc("field"), cl::sub(followCommand), cl::cat(category));
 cl::opt<std::string> nullValue("null",
                                cl::desc("Read null as this value, such as none (default: it matches any value)"),
                                cl::value_desc("value"), cl::sub(followCommand), cl::cat(category));
@@ -505,13 +505,13 @@ cl::opt<std::string> skew("skew",
                           cl::desc("Times order merged logs only where they differ by more than this (default: 0)"),
                           cl::value_desc("time"), cl::sub(followCommand), cl::cat(category));
 cl::opt<bool> ignoreOthers("ignore-others",
-                           cl::desc("Pass over the lines that are no events of the model, and count them"),
+                           cl::desc("Skip the records that are no events of the model, and count them"),
                            cl::sub(followCommand), cl::cat(category));
 cl::opt<bool> fromAnywhere("from-anywhere", cl::desc("A log may begin in any reachable state"), cl::sub(followCommand),
                            cl::cat(category));
 cl::opt<bool> mergeLogs("merge", cl::desc("The logs are parts of one run, and each keeps only its own order"),
                         cl::sub(followCommand), cl::cat(category));
-cl::opt<std::string> page("page", cl::desc("Also write a web page that draws the run up to a failure"),
+cl::opt<std::string> page("page", cl::desc("Also write an HTML report that draws the run up to a failure"),
                           cl::value_desc("file"), cl::sub(logCommands), cl::cat(category));
 cl::opt<uint64_t> calls("calls", cl::desc("Send about N inputs in all (default: 100000)"), cl::value_desc("N"),
                         cl::init(logs::DriveOptions().calls), cl::sub(driveCommand), cl::cat(category));
@@ -811,7 +811,7 @@ static void readLogOptions(Options &options) {
   options.follow.ignoresOthers = ignoreOthers;
   options.follow.fromAnywhere = fromAnywhere;
   options.follow.patterns = linePatterns;
-  options.follow.numbered = numberedMembers;
+  options.follow.numbered = numberedFields;
   options.follow.by = sessionMember;
   options.follow.null = nullValue;
   options.follow.skew = skew;

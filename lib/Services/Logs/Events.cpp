@@ -111,9 +111,9 @@ Expected<std::string> EventParser::readAction(const json::Value &record) {
       return "";
     FewNames members;
     fields.visitUnread([&](StringRef path, const json::Value &) { members.add(path); });
-    return problem("an event is an object with a string as its member '" + fields.pathsOf(Fields::Action) + "'" +
+    return problem("an event is an object with a string as its field '" + fields.pathsOf(Fields::Action) + "'" +
                    (members.names.empty() ? "" : ", but this one has " + members.text()) +
-                   "; --field action=PATH names another, and --ignore-others passes over such lines");
+                   "; --field action=PATH names another, and --ignore-others skips such lines");
   }
   // Only clients have numbers. Another process, such as the nemesis, says which faults it has caused.
   if (fields.isHistory() && !integerIn(*record.getAsObject()->get("process")))
@@ -129,7 +129,7 @@ Expected<std::string> EventParser::readAction(const json::Value &record) {
   if (spelling)
     return spelling->str();
   if (!ignoresOthers)
-    return kinds.unknownAction(*name, "; --ignore passes over such events, and --ignore-others over all unknown ones");
+    return kinds.unknownAction(*name, "; --ignore skips such events, and --ignore-others all unknown ones");
   tally.otherActions.add(*name);
   return "";
 }
@@ -348,7 +348,7 @@ Error EventParser::readTimeOf(Event &event) {
     return Error::success();
   LoggedValue member = fields.one(Fields::Time);
   if (!member.isKnown())
-    return problem("this event has no time in its member '" + fields.pathsOf(Fields::Time) + "'");
+    return problem("this event has no time in its field '" + fields.pathsOf(Fields::Time) + "'");
   std::optional<WrittenTime> written = readTime(*member.value);
   if (!written)
     return problem(shortened(jsonText(*member.value)) +
@@ -396,7 +396,7 @@ Error EventParser::parse(const json::Value &record, Event &event) {
     std::vector<std::string> names;
     for (LoggedValue member : fields.all(Fields::Session)) {
       if (!member.isKnown())
-        return problem("this event has no member '" + fields.pathsOf(Fields::Session) + "', which --by names");
+        return problem("this event has no field '" + fields.pathsOf(Fields::Session) + "', which --by names");
       names.push_back(plainText(*member.value));
     }
     event.session = names.size() == 1 ? names.front() : jsonText(names);

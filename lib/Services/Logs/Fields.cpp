@@ -1,4 +1,4 @@
-//===- Fields.cpp - Which member of a record says what --------------------===//
+//===- Fields.cpp - Which field of a record says what ---------------------===//
 
 #include "Fields.h"
 
@@ -62,7 +62,7 @@ Error Fields::configure(const FollowOptions &options, const std::set<std::string
       field.isGiven = true;
       field.isOfModel = list == &options.fieldsOfModel;
       if (field.paths.size() > 1 && part > Values)
-        return problem("--field takes several members only for who, action and values");
+        return problem("--field takes several fields only for who, action and values");
       if (!is_contained(given, &field))
         given.push_back(&field);
     }

@@ -1,4 +1,4 @@
-//===- Fields.h - Which member of a record says what ----------------------===//
+//===- Fields.h - Which field of a record says what -----------------------===//
 
 #ifndef TENON_LIB_SERVICES_LOGS_FIELDS_H
 #define TENON_LIB_SERVICES_LOGS_FIELDS_H

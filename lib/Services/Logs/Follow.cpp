@@ -82,7 +82,7 @@ static void noteUnread(const LogTally &tally, LogResult &result) {
   if (tally.nulls != 0)
     result.notes.push_back(countOf(tally.nulls, "null") + " matched any value; --null=VALUE says what null means");
   if (!tally.unread.names.empty())
-    result.notes.push_back("members that were not read: " + tally.unread.text());
+    result.notes.push_back("fields that were not read: " + tally.unread.text());
 }
 
 static void withdrawAcceptance(LogResult &result, std::string reason) {
@@ -94,9 +94,9 @@ static void withdrawAcceptance(LogResult &result, std::string reason) {
   result.runs.clear();
 }
 
-static void refuseMissedMembers(ArrayRef<std::string> paths, LogResult &result) {
+static void refuseMissedFields(ArrayRef<std::string> paths, LogResult &result) {
   if (!paths.empty())
-    withdrawAcceptance(result, "no line has the member '" + join(paths, "' or '") +
+    withdrawAcceptance(result, "no line has the field '" + join(paths, "' or '") +
                                    "', which --field names, so nothing was checked against it");
 }
 
@@ -104,7 +104,7 @@ static void refuseEmptyCheck(const EventParser &parser, LogResult &result) {
   const LogTally &tally = parser.tally;
   if (result.events == 0)
     withdrawAcceptance(result, "the log has no events, so nothing was checked");
-  refuseMissedMembers(parser.fields.missedInLog(), result);
+  refuseMissedFields(parser.fields.missedInLog(), result);
   if (tally.compared != 0)
     return;
   if (!tally.likeValues.names.empty())
@@ -113,7 +113,7 @@ static void refuseEmptyCheck(const EventParser &parser, LogResult &result) {
                                    " reads them, and --field values= checks only the order");
   if (FewNames single = tally.strays.fitting(); !single.names.empty())
     withdrawAcceptance(result, "no values were compared, but " + single.text() +
-                                   " would fit; --field values=A,B and --field result=C read such members, and "
+                                   " would fit; --field values=A,B and --field result=C read such fields, and "
                                    "--field values= checks only the order");
 }
 
@@ -188,7 +188,7 @@ std::vector<LogResult> Follower::followAll(ArrayRef<LogSource> sources,
       onResult(number, result);
   }
   for (LogResult &result : results)
-    refuseMissedMembers(parts->parser.fields.missedInAllLogs(), result);
+    refuseMissedFields(parts->parser.fields.missedInAllLogs(), result);
   return results;
 }
 

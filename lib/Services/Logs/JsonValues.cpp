@@ -105,7 +105,7 @@ static std::optional<uint32_t> findLoosely(DataType enumeration, StringRef name)
 }
 
 static Error noMember(DataType type, StringRef name) {
-  return problem("'" + shortened(name) + "' is no member of " + type.name() +
+  return problem("'" + shortened(name) + (type.isEnum() ? "' is no member of " : "' is no field of ") + type.name() +
                  suggestion(name, SmallVector<StringRef>(type.members().begin(), type.members().end())));
 }
 
@@ -132,7 +132,7 @@ Error ValueReader::readScalar(DataType type, const json::Value &value, Numbers &
                    std::to_string(Open + 1));
   if (!number)
     return problem(shortened(jsonText(value)) + " is not an integer of 64 bits" +
-                   (value.getAsString() && !isWithinNull ? "; --number MEMBER gives numbers to strings" : ""));
+                   (value.getAsString() && !isWithinNull ? "; --number FIELD gives numbers to strings" : ""));
   numbers.push_back(*number);
   return Error::success();
 }

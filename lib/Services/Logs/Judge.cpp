@@ -54,7 +54,7 @@ static void conclude(Subject &subject, LogSearch &search, const Stretch &stretch
   const char *doubt = search.isBlurred ? NamedLate : subject.stepper.omission;
   result.answer = doubt ? Unknown : search.violatingEnd ? Violating : NoRun;
   if (search.hasLeftPipe)
-    result.notes.emplace_back("the pipe was not read to its end, since no later event can mend this");
+    result.notes.emplace_back("the pipe was not read to its end, since no later event can fix this");
   if (!stretch.needsExplanation)
     return;
   if (search.violatingEnd)

@@ -45,7 +45,7 @@ std::optional<Event> LogReader::eventOf(const Record &record) {
   } else if (!record.mistake.empty() && parser.ignoresOthers) {
     ++result.ignored;
     if (record.isBroken && !std::exchange(hasIgnoredBroken, true))
-      note("the first broken object that was ignored; " + record.mistake);
+      note("the first broken record that was skipped; " + record.mistake);
   } else if (!record.mistake.empty()) {
     fail(record.mistake);
   } else if (Error error = parser.parse(record.value, event)) {

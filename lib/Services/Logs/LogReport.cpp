@@ -13,8 +13,9 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-/// These are in the order of the two enumerations.
-static constexpr StringRef LogAnswers[] = {"run", "no run", "violating", "unknown", "unreadable"};
+/// These are in the order of the two enumerations. JSON keeps the words that programs already test for.
+static constexpr StringRef LogAnswers[] = {"accepted", "rejected", "violating", "unknown", "unreadable"};
+static constexpr StringRef LogAnswersInJson[] = {"run", "no run", "violating", "unknown", "unreadable"};
 static constexpr StringRef TestAnswers[] = {"passed", "differs", "hangs", "dies", "nonsense", "unknown"};
 
 ExitCode LogReport::exitCode() const {
@@ -101,7 +102,7 @@ void writeResult(const LogResult &result, const ReportOptions &options, raw_ostr
   if (const std::optional<LogResult::Sessions> &sessions = result.sessions) {
     os << " in " << countOf(sessions->all, "session");
     if (sessions->refused != 0)
-      os << ", " << sessions->refused << " refused";
+      os << ", " << sessions->refused << " rejected";
     if (sessions->undecided != 0)
       os << ", " << sessions->undecided << " not decided";
   }
@@ -169,7 +170,7 @@ static void writeMembers(const LoggedRun &shown, ArrayRef<std::string> files, js
 static void writeMembers(const LogResult &result, json::OStream &json) {
   json.attribute("log", utf8(result.name));
   json.attribute("system", utf8(result.system));
-  json.attribute("answer", LogAnswers[static_cast<size_t>(result.answer)]);
+  json.attribute("answer", LogAnswersInJson[static_cast<size_t>(result.answer)]);
   json.attribute("events", result.events);
   json.attribute("ignored", result.ignored);
   json.attribute("states", result.states);

@@ -142,10 +142,10 @@ std::optional<Record> RecordReader::next() {
     if (at(0) == '\0')
       record.mistake = "this line begins with a zero byte, so it is no text in UTF-8 or UTF-16";
     else if (!patterns.empty())
-      record.mistake = "--pattern does not match this line; --ignore-others passes over such lines";
+      record.mistake = "--pattern does not match this line; --ignore-others skips such lines";
     else
       record.mistake = "this line is not JSON: an event is an object; --pattern reads lines of text, and "
-                       "--ignore-others passes over them";
+                       "--ignore-others skips them";
     input.drop(input.endOfLine(0));
     return record;
   }
