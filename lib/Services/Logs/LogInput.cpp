@@ -21,9 +21,17 @@ struct LogInput::Gzip {
   ~Gzip() { inflateEnd(&stream); }
 
   z_stream stream{};
-  bool isComplete = false; ///< A member has just ended. Another may follow, as after `cat a.gz b.gz`.
+  bool isBetweenMembers = true; ///< Several may follow each other, as after `cat a.gz b.gz`.
   bool mayHaveMore = false;
+  bool isPadded = false; ///< Zeros have followed a member, as tapes and `dd` leave them. Only zeros may follow now.
 };
+
+/// The first versions of gzip wrote another second byte.
+static constexpr StringRef GzipMark = "\x1f\x8b", OldGzipMark = "\x1f\x9e";
+
+static bool beginsLikeGzip(StringRef bytes) {
+  return bytes.starts_with(GzipMark) || bytes.starts_with(OldGzipMark);
+}
 
 LogInput::LogInput(const LogSource &log, const Budget *limits)
     : isPipe(!log.text && (log.name == "-" || !sys::fs::is_regular_file(log.name))), source(log), budget(limits) {}
@@ -87,12 +95,15 @@ bool LogInput::recognizePacking() {
                                        {"\xfd\x37zX", "xz", "xz -dc"},
                                        {"BZh", "bzip2", "bzip2 -dc"},
                                        {"\x04\x22\x4d\x18", "lz4", "lz4 -dc"},
+                                       {"\x1f\x9d", "compress", "gzip -dc"},
+                                       {"\x1f\x1e", "pack", "gzip -dc"},
+                                       {"\x1f\xa0", "LZH", "gzip -dc"},
                                        {"PK\x03\x04", "ZIP", "unzip -p"}};
   constexpr size_t LongestMark = 4;
   while (saved.size() < LongestMark && !saved.ends_with('\n'))
     if (!readSaved())
       break;
-  if (saved.starts_with("\x1f\x8b"))
+  if (beginsLikeGzip(saved))
     gzip = std::make_unique<Gzip>();
   for (const Packing &other : Others)
     if (StringRef(saved).starts_with(other.mark))
@@ -100,11 +111,29 @@ bool LogInput::recognizePacking() {
   return !failure;
 }
 
+/// Takes what stands between two members of a gzip file, and says whether another member begins.
+bool LogInput::beginMember() {
+  gzip->isPadded |= saved.front() == '\0';
+  if (gzip->isPadded && saved.find_first_not_of('\0') == std::string::npos) {
+    saved.clear();
+    return false;
+  }
+  if (saved.size() < GzipMark.size())
+    readSaved();
+  if (gzip->isPadded || !beginsLikeGzip(saved)) {
+    fail("it is packed with gzip, but other bytes follow its end");
+    return false;
+  }
+  saved.replace(0, GzipMark.size(), GzipMark);
+  inflateReset(&gzip->stream);
+  return true;
+}
+
 bool LogInput::readUnpacked() {
   if (bytesRead == 0 && !recognizePacking())
     return false;
   if (saved.empty() && !(gzip && gzip->mayHaveMore) && !readSaved()) {
-    if (gzip && !gzip->isComplete)
+    if (gzip && !gzip->isBetweenMembers)
       fail("it is packed with gzip, and its end is missing");
     return false;
   }
@@ -113,9 +142,9 @@ bool LogInput::readUnpacked() {
     saved.clear();
     return true;
   }
+  if (gzip->isBetweenMembers && !beginMember())
+    return !failure;
   z_stream &stream = gzip->stream;
-  if (gzip->isComplete)
-    inflateReset(&stream);
   size_t kept = unpacked.size();
   unpacked.resize(kept + InputBlock);
   stream.next_in = reinterpret_cast<Bytef *>(saved.data());
@@ -125,8 +154,8 @@ bool LogInput::readUnpacked() {
   int status = inflate(&stream, Z_NO_FLUSH);
   saved.erase(0, saved.size() - stream.avail_in);
   unpacked.resize(unpacked.size() - stream.avail_out);
-  gzip->isComplete = status == Z_STREAM_END;
-  gzip->mayHaveMore = stream.avail_out == 0 && !gzip->isComplete;
+  gzip->isBetweenMembers = status == Z_STREAM_END;
+  gzip->mayHaveMore = stream.avail_out == 0 && !gzip->isBetweenMembers;
   if (status != Z_OK && status != Z_STREAM_END && status != Z_BUF_ERROR)
     fail("it is packed with gzip, and is damaged");
   return !failure;
@@ -211,7 +240,7 @@ void LogInput::drop(size_t count) {
 
 bool LogInput::isReady() {
   while (isPipe && file != sys::fs::kInvalidFile && !text().ltrim(" \t\r\n,").contains('\n')) {
-    if (saved.empty() && !waitForInput(file, 0))
+    if (saved.empty() && !(gzip && gzip->mayHaveMore) && !waitForInput(file, 0))
       return false;
     if (!readMore())
       break;

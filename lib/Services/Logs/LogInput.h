@@ -51,6 +51,7 @@ private:
   void close();
   bool readSaved();
   bool recognizePacking();
+  bool beginMember();
   bool readUnpacked();
   void recognizeEncoding();
   bool decode();
