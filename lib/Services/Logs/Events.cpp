@@ -229,6 +229,12 @@ EventParser::LoggedValues EventParser::valuesOf(const EventKind &kind, LoggedVal
     return valuesByName(kind, all);
   if (fields.isHistory() && places == 1)
     return {all};
+  bool isOneCompound = places == 1 && first.indices.empty() && !first.type->parameters.front().isScalar();
+  if (auto elements = isOneCompound ? std::nullopt : elementsByKey(*all.value); elements && !elements->empty()) {
+    for (const json::Value *element : *elements)
+      values.push_back({element, all.isNumbered});
+    return values;
+  }
   for (const json::Value &value : elementsOf(*all.value))
     values.push_back({&value, all.isNumbered});
   return values;

@@ -78,6 +78,16 @@ ArrayRef<json::Value> elementsOf(const json::Value &value) {
   return array ? ArrayRef(array->data(), array->size()) : ArrayRef(value);
 }
 
+std::optional<std::vector<const json::Value *>> elementsByKey(const json::Value &value) {
+  const json::Object *map = value.getAsObject();
+  if (!map)
+    return std::nullopt;
+  std::vector<const json::Value *> elements;
+  while (const json::Value *element = map->get(std::to_string(elements.size())))
+    elements.push_back(element);
+  return elements.size() == map->size() ? std::optional(std::move(elements)) : std::nullopt;
+}
+
 std::string shortened(StringRef text) {
   constexpr size_t Room = 100, LongestCharacter = 4;
   if (text.size() <= Room)
@@ -194,6 +204,25 @@ Error ValueReader::readVariant(const DataType &type, const json::Value &value, N
   return Error::success();
 }
 
+/// The keys are the indices as the model writes them. An element whose key is missing matches anything.
+Error ValueReader::readIndexMap(const DataType &array, const json::Object &map, Numbers &numbers) {
+  std::vector<const json::Value *> elements(array.size());
+  for (const auto *entry : json::sortedElements(map)) {
+    Numbers index;
+    std::optional<DynamicAPInt> position;
+    if (!errorToBool(readScalar(array.index(), entry->first.str(), index)))
+      position = array.index().positionOf(Rational(DynamicAPInt(index.front())));
+    if (!position)
+      return problem("the key '" + shortened(entry->first) + "' is no index of the type " + toString(array));
+    if (std::exchange(elements[static_cast<int64_t>(*position)], &entry->second))
+      return problem("the key '" + shortened(entry->first) + "' names the same element as another key");
+  }
+  for (const json::Value *element : elements)
+    if (Error error = read(array.element(), {element, isNumbered}, numbers))
+      return error;
+  return Error::success();
+}
+
 Error ValueReader::readValue(const DataType &type, const json::Value &value, Numbers &numbers) {
   if (value.getAsNull() && (null.getAsNull() || isWithinNull))
     return read(type, {nullptr, isNumbered}, numbers);
@@ -207,6 +236,10 @@ Error ValueReader::readValue(const DataType &type, const json::Value &value, Num
     Expected<json::Array> pieces = numbering->split(*value.getAsString(), NumberRange::of(type.element()));
     return pieces ? readVariant(type, json::Value(std::move(*pieces)), numbers) : pieces.takeError();
   }
+  if (auto elements = type.isList() ? elementsByKey(value) : std::nullopt)
+    return readVariant(type, json::Array(make_pointee_range(*elements)), numbers);
+  if (type.isArray() && value.getAsObject())
+    return readIndexMap(type, *value.getAsObject(), numbers);
   if (type.isScalar())
     return readScalar(type, value, numbers);
   if (type.isSet())
@@ -217,7 +250,7 @@ Error ValueReader::readValue(const DataType &type, const json::Value &value, Num
   std::vector<const json::Value *> parts(types.size());
   if (const json::Array *array = value.getAsArray(); array && array->size() == types.size()) {
     copy(make_pointer_range(*array), parts.begin());
-  } else if (value.getAsObject() && !type.isArray()) {
+  } else if (value.getAsObject()) {
     for (const auto *member : json::sortedElements(*value.getAsObject())) {
       std::optional<uint32_t> position = type.find(member->first);
       if (!position)
@@ -373,6 +406,43 @@ ArrayRef<VariableId> StateReader::find(const std::string &name) {
   return known->second = !own.empty() ? own : !exact.empty() ? exact : others;
 }
 
+/// A variable with records in it has no column of its own name, so it is found by its first column.
+const DeclaredVariable *StateReader::findDeclared(const std::string &name) {
+  for (const DeclaredVariable &variable : declared.all()) {
+    if (variable.type.isScalar() || variable.columns.empty())
+      continue;
+    std::string column = name;
+    for (const PartStep &step : variable.type.columns().front().steps)
+      if (!step.member.empty())
+        column += "." + step.member;
+    if (find(column) == ArrayRef(variable.columns.front()))
+      return &variable;
+  }
+  return nullptr;
+}
+
+static bool hasObject(const json::Value &value) {
+  return value.getAsObject() || (value.getAsArray() && any_of(*value.getAsArray(), hasObject));
+}
+
+/// Whether a map stands somewhere for an array. One with the fields of the array's records does not count, since it
+/// gives an array for each field.
+static bool hasIndexMap(const DataType &type, const json::Value &value) {
+  const json::Object *object = value.getAsObject();
+  if (type.isArray() && object) {
+    DataType item = type.innermost();
+    return any_of(*object, [&](const auto &entry) {
+      return !item.hasFields() || !item.find(StringRef(entry.first).split('.').first);
+    });
+  }
+  if (type.isArray() && value.getAsArray())
+    return any_of(*value.getAsArray(), [&](const json::Value &one) { return hasIndexMap(type.element(), one); });
+  return type.is(DataType::Kind::Record) && object && any_of(*object, [&](const auto &entry) {
+           std::optional<uint32_t> field = type.find(entry.first);
+           return field && hasIndexMap(type.part(*field), entry.second);
+         });
+}
+
 Error StateReader::read(LoggedValue state, StringRef variable, StringRef component, StringRef eventPrefix,
                         ValueReader &scalars, SlotValues &values) {
   owner = component;
@@ -409,6 +479,9 @@ Error StateReader::readPart(const json::Value &value, const std::string &name, u
   if (ArrayRef<VariableId> whole = find(name);
       whole.size() == 1 && declared.find(whole.front()) && isReadWhole(rules.system.variables[whole.front()]))
     return readWhole(value, name, whole.front(), values);
+  if (const DeclaredVariable *variable = !name.empty() && count == 1 && hasObject(value) ? findDeclared(name) : nullptr;
+      variable && hasIndexMap(variable->type, value))
+    return readWhole(value, name, variable->columns.front(), values);
   if (const json::Object *object = value.getAsObject())
     for (const auto *member : json::sortedElements(*object))
       if (Error error =

@@ -27,6 +27,8 @@ std::string plainText(const llvm::json::Value &value);
 std::optional<int64_t> integerIn(const llvm::json::Value &value);
 /// The elements of an array, or else the value itself.
 llvm::ArrayRef<llvm::json::Value> elementsOf(const llvm::json::Value &value);
+/// The values of a map whose keys are 0, 1, 2 and so on, in that order. Anything else has none.
+std::optional<std::vector<const llvm::json::Value *>> elementsByKey(const llvm::json::Value &value);
 /// As much of a text from a log as a message has room for.
 std::string shortened(llvm::StringRef text);
 /// A name in lower case and without separators, so that `LOCK_HELD`, `lock held` and `lockHeld` are equal.
@@ -57,6 +59,7 @@ private:
   llvm::Error readScalar(DataType type, const llvm::json::Value &value, Numbers &numbers);
   llvm::Error readSet(DataType set, const llvm::json::Value &value, Numbers &numbers);
   llvm::Error readVariant(const DataType &type, const llvm::json::Value &value, Numbers &numbers);
+  llvm::Error readIndexMap(const DataType &array, const llvm::json::Object &map, Numbers &numbers);
   llvm::Error readValue(const DataType &type, const llvm::json::Value &value, Numbers &numbers);
   llvm::Error readSpread(const DataType &type, bool isSpread, llvm::ArrayRef<LoggedValue> &values, Numbers &numbers);
 
@@ -83,6 +86,7 @@ private:
                        SlotValues &values);
   llvm::Error readWhole(const llvm::json::Value &value, const std::string &name, VariableId first, SlotValues &values);
   llvm::ArrayRef<VariableId> find(const std::string &name);
+  const DeclaredVariable *findDeclared(const std::string &name);
 
   const Rules &rules;
   DeclaredVariables declared;
