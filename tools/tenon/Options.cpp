@@ -496,8 +496,8 @@ cl::list<std::string> linePatterns("pattern",
 cl::list<std::string>
     numberedFields("number", cl::desc("Give the strings and large numbers in this field free values of their range"),
                     cl::value_desc("field"), cl::CommaSeparated, cl::sub(followCommand), cl::cat(category));
-cl::opt<std::string> sessionMember("by", cl::desc("Follow one run for each value of this field"),
-                                   cl::value_desc("field"), cl::sub(followCommand), cl::cat(category));
+cl::list<std::string> sessionFields("by", cl::desc("Follow one session for each value of these fields"),
+                                   cl::value_desc("a,b"), cl::sub(followCommand), cl::cat(category));
 cl::opt<std::string> nullValue("null",
                                cl::desc("Read null as this value, such as none (default: it matches any value)"),
                                cl::value_desc("value"), cl::sub(followCommand), cl::cat(category));
@@ -812,7 +812,8 @@ static void readLogOptions(Options &options) {
   options.follow.fromAnywhere = fromAnywhere;
   options.follow.patterns = linePatterns;
   options.follow.numbered = numberedFields;
-  options.follow.by = sessionMember;
+  for (const std::string &names : sessionFields)
+    options.follow.addSessionFields(names);
   options.follow.null = nullValue;
   options.follow.skew = skew;
   options.drive = {calls, seed, repeatedLog};
@@ -821,6 +822,9 @@ static void readLogOptions(Options &options) {
   options.page = page;
   options.save = save;
   options.replySeconds = replyTimeout;
+  for (const cl::opt<std::string> *single : {&systemName, &nullValue, &skew, &repeatedLog, &save, &page, &junit})
+    if (single->getNumOccurrences() > 1)
+      options.repeatedNames.push_back(single->ArgStr.str());
 }
 
 /// For the commands that work on each file in a process of its own.

@@ -136,6 +136,7 @@ struct Options {
 
   logs::FollowOptions follow;
   logs::DriveOptions drive;
+  std::vector<std::string> repeatedNames; ///< Of the options for logs that take one value, but were given several.
   std::string page, save; ///< Follow and drive: the files for the page and for a failing test, or empty.
   double replySeconds = 0;
 

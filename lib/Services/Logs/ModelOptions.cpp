@@ -32,7 +32,23 @@ static Expected<std::vector<std::string>> wordsOfComment(StringRef text) {
   return words;
 }
 
-static Error readComment(StringRef text, FollowOptions &options) {
+void FollowOptions::addSessionFields(StringRef names) {
+  for (StringRef name : split(names, ','))
+    if (!name.empty() && !is_contained(split(by, ','), name))
+      by += (by.empty() ? "" : ",") + name.str();
+}
+
+std::vector<std::string> replacedFields(ArrayRef<std::string> fields) {
+  std::vector<std::string> replaced;
+  for (StringRef field : fields) {
+    auto hasSameName = [&](StringRef other) { return other.split('=').first == field.split('=').first; };
+    if (*find_if(reverse(fields), hasSameName) != field)
+      replaced.push_back(field.str());
+  }
+  return replaced;
+}
+
+static Error readComment(StringRef text, FollowOptions &options, std::vector<std::string> &replaced) {
   const std::map<StringRef, std::variant<bool *, std::string *, std::vector<std::string> *>> targets{
       {"--by", &options.by},
       {"--field", &options.fields},
@@ -68,16 +84,21 @@ static Error readComment(StringRef text, FollowOptions &options) {
     if (!hasValue && ++word == words->end())
       return problem(name + " needs a value");
     value = hasValue ? value : StringRef(*word);
-    if (std::string *const *single = std::get_if<std::string *>(&target->second))
-      **single = value;
-    else
+    if (name == "--by") {
+      options.addSessionFields(value);
+    } else if (std::string *const *single = std::get_if<std::string *>(&target->second)) {
+      if (std::string earlier = std::exchange(**single, value.str()); !earlier.empty() && earlier != value)
+        replaced.push_back((name + "=" + earlier).str());
+    } else {
       std::get<std::vector<std::string> *>(target->second)->push_back(value.str());
+    }
   }
   return Error::success();
 }
 
-Error addOptionsOfModel(Frontend &frontend, FollowOptions &options) {
+Error addOptionsOfModel(Frontend &frontend, FollowOptions &options, function_ref<void(const std::string &)> onReplaced) {
   FollowOptions own;
+  std::vector<std::string> replaced;
   const SourceMgr &sources = frontend.sourceManager();
   for (const ast::SourceFile &file : frontend.files())
     for (const ast::Comment &comment : file.comments) {
@@ -86,10 +107,14 @@ Error addOptionsOfModel(Frontend &frontend, FollowOptions &options) {
       text = text.drop_back(comment.block ? 2 : 0).ltrim("/* \t\r\n");
       if (!text.consume_front_insensitive("follow:") || !text.ltrim().starts_with("--"))
         continue;
-      if (Error error = readComment(text, own))
+      if (Error error = readComment(text, own, replaced))
         return problem(sources.getMemoryBuffer(file.bufferId)->getBufferIdentifier() + ":" +
                        Twine(sources.FindLineNumber(comment.range.Start)) + ": " + toString(std::move(error)));
     }
+  for (const std::string &field : replacedFields(own.fields))
+    replaced.push_back("--field " + field);
+  if (onReplaced)
+    for_each(replaced, onReplaced);
   for (auto text : {&FollowOptions::system, &FollowOptions::by, &FollowOptions::null, &FollowOptions::skew})
     if ((options.*text).empty())
       options.*text = own.*text;

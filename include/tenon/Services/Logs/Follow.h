@@ -28,12 +28,19 @@ struct FollowOptions {
   std::string by = {}, null = {}, skew = {};
   std::vector<std::string> fieldsOfModel = {}; ///< A log need not have these, unless an event lacks something then.
 
+  /// Adds the fields of one more `--by`.
+  void addSessionFields(llvm::StringRef names);
   bool needsWholeRun() const { return certify || coverage || explain; }
 };
 
 /// Adds what the comments `// follow: --option ...` of a model say, unless `options` says something else. It fails for
-/// a malformed comment, and for an option that does not describe logs.
-llvm::Error addOptionsOfModel(Frontend &frontend, FollowOptions &options);
+/// a malformed comment, and for an option that does not describe logs. `onReplaced` gets each option of a comment that
+/// a later one replaces, as in `--null=0`.
+llvm::Error addOptionsOfModel(Frontend &frontend, FollowOptions &options,
+                              llvm::function_ref<void(const std::string &)> onReplaced = nullptr);
+
+/// Those of the texts of `--field` that a later one for the same name replaces with something else.
+std::vector<std::string> replacedFields(llvm::ArrayRef<std::string> fields);
 
 /// A file, or standard input for `-`. If there is a text, the name only stands in messages.
 struct LogSource {
@@ -59,7 +66,7 @@ struct LogResult {
   Answer answer = Answer::Unknown;
   std::string reason; ///< It is empty for a run.
   uint64_t events = 0, ignored = 0,
-           states = 0; ///< The events that are explained, those passed over, the states searched.
+           states = 0; ///< The events that are explained, those skipped, the states searched.
   std::string file;    ///< This and `line` say where the event is that the reason is about, if there is one.
   uint64_t line = 0;
   std::vector<std::string> allowed; ///< What the model could do instead.
@@ -78,7 +85,7 @@ struct LogResult {
     uint64_t incompleteEvents = 0;    ///< They lack a value or a result that the model has.
   };
   std::optional<Values> values;    ///< They are counted if a run explains the log.
-  std::vector<std::string> unread; ///< A few of the members of its events that were not looked at.
+  std::vector<std::string> unread; ///< A few of the fields of its events that were not looked at.
 
   struct Sessions {
     uint64_t all = 0, refused = 0, undecided = 0;
