@@ -134,6 +134,34 @@ Expected<std::string> EventParser::readAction(const json::Value &record) {
   return "";
 }
 
+bool EventParser::hasEvent(StringRef text) {
+  return any_of(patterns, [&](const LinePattern &pattern) {
+    std::optional<LinePattern::Match> match = pattern.match(text);
+    const json::Value *action = match ? match->record.getAsObject()->get(fields.pathsOf(Fields::Action)) : nullptr;
+    return action && kinds.spellingOf(join(map_range(elementsOf(*action), plainText), "."));
+  });
+}
+
+/// The result is false if the record has no key, and is to be skipped.
+Expected<bool> EventParser::readSession(Event &event) {
+  if (fields.isOff(Fields::Session))
+    return true;
+  std::vector<std::string> keys;
+  for (LoggedValue key : fields.all(Fields::Session)) {
+    if (key.isKnown()) {
+      keys.push_back(plainText(*key.value));
+    } else if (ignoresOthers) {
+      ++tally.keyless;
+      return false;
+    } else {
+      return problem("this event has no field '" + fields.pathOf(Fields::Session, keys.size()) +
+                     "', which --by names; --ignore-others skips such events");
+    }
+  }
+  event.session = keys.size() == 1 ? keys.front() : jsonText(keys);
+  return true;
+}
+
 Error EventParser::assignSlot(const json::Object &operation, SessionMemory &memory) {
   std::optional<int64_t> process = integerIn(*operation.get("process"));
   std::optional<StringRef> type = operation.getString("type");
@@ -398,15 +426,8 @@ Error EventParser::parse(const json::Value &record, Event &event) {
   Expected<std::string> action = readAction(record);
   if (!action || action->empty())
     return action.takeError();
-  if (!fields.isOff(Fields::Session)) {
-    std::vector<std::string> names;
-    for (LoggedValue member : fields.all(Fields::Session)) {
-      if (!member.isKnown())
-        return problem("this event has no field '" + fields.pathsOf(Fields::Session) + "', which --by names");
-      names.push_back(plainText(*member.value));
-    }
-    event.session = names.size() == 1 ? names.front() : jsonText(names);
-  }
+  if (Expected<bool> hasKey = readSession(event); !hasKey || !*hasKey)
+    return hasKey.takeError();
   if (fields.isHistory() && fields.pathsOf(Fields::Who) == "slot")
     if (Error error = assignSlot(*record.getAsObject(), memoryOf(event.session)))
       return error;

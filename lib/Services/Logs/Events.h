@@ -36,6 +36,9 @@ struct Event {
 struct LogTally {
   uint64_t compared = 0, nulls = 0; ///< These count the single values of the log.
   uint64_t incomplete = 0;          ///< So many events lack a value or a result that the model has.
+  uint64_t keyless = 0;             ///< So many were skipped because they lack a field of `--by`.
+  uint64_t uncovered = 0;           ///< So many have text in their lines that their pattern has not matched.
+  std::string firstUncovered;
   FewNames unread, otherActions;
   FewNames likeValues; ///< These unread members would do as the values that an event lacks.
   StrayValues strays;
@@ -54,6 +57,8 @@ public:
   void beginLog(bool isAgain = false);
   /// Fills in the members up to the clock. Of an event that is ignored, it reads only the kind.
   llvm::Error parse(const llvm::json::Value &record, Event &event);
+  /// Whether a pattern finds an action of the model in this text.
+  bool hasEvent(llvm::StringRef text);
   /// A log without sessions has one with an empty name.
   Numbering &numberingOf(llvm::StringRef session) { return memoryOf(session).numbering; }
   /// Forgets the numbers of a session, and returns false instead if a call of its history is open.
@@ -76,6 +81,7 @@ private:
   SessionMemory &memoryOf(llvm::StringRef session);
   bool isIgnored(llvm::StringRef who, llvm::StringRef action) const;
   llvm::Expected<std::string> readAction(const llvm::json::Value &record);
+  llvm::Expected<bool> readSession(Event &event);
   llvm::Error assignSlot(const llvm::json::Object &operation, SessionMemory &memory);
   llvm::Error readKind(llvm::StringRef action, Event &event);
   LoggedValues valuesByName(const EventKind &kind, LoggedValue object);

@@ -57,6 +57,7 @@ public:
   /// Whether the path to the action begins with an index.
   bool readsArrays() const;
   std::string pathsOf(Name name) const;
+  const std::string &pathOf(Name name, size_t position) const { return parts[name].paths[position].text; }
   /// Notes that an event has lacked this part, although the model has it.
   void noteLack(Name name) { parts[name].wasLacking = true; }
   /// The members of `--field` that an event of this log has lacked, and that none of its lines has.

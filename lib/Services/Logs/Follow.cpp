@@ -83,6 +83,19 @@ static void noteUnread(const LogTally &tally, LogResult &result) {
     result.notes.push_back(countOf(tally.nulls, "null") + " matched any value; --null=VALUE says what null means");
   if (!tally.unread.names.empty())
     result.notes.push_back("fields that were not read: " + tally.unread.text());
+  if (tally.uncovered != 0)
+    result.notes.push_back("--pattern left text unread in " + countOf(tally.uncovered, "record") + ", such as '" +
+                           tally.firstUncovered + "'");
+}
+
+/// What was skipped can also be the reason for a rejection, so these notes go with each answer.
+static void noteSkipped(const EventParser &parser, LogResult &result) {
+  const LogTally &tally = parser.tally;
+  if (!tally.otherActions.names.empty())
+    result.notes.push_back("ignored actions that the model lacks: " + tally.otherActions.text());
+  if (tally.keyless != 0)
+    result.notes.push_back("skipped " + countOf(tally.keyless, "event") + " without a key for --by " +
+                           parser.fields.pathsOf(Fields::Session));
 }
 
 static void withdrawAcceptance(LogResult &result, std::string reason) {
@@ -159,8 +172,7 @@ LogResult Follower::follow(ArrayRef<LogSource> sources) {
       result.notes.emplace_back("times order only the logs that --merge joins");
     refuseEmptyCheck(parts->parser, result);
   }
-  if (!tally.otherActions.names.empty())
-    result.notes.push_back("ignored actions that the model lacks: " + tally.otherActions.text());
+  noteSkipped(parts->parser, result);
   result.seconds = watch.seconds();
   return result;
 }

@@ -92,7 +92,11 @@ static json::Value valuesOfGroup(StringRef text) {
   return parts;
 }
 
-std::optional<json::Value> LinePattern::match(StringRef text) const {
+static bool hasWord(StringRef text) {
+  return any_of(text, [](char c) { return isAlnum(c) || !isASCII(c); });
+}
+
+std::optional<LinePattern::Match> LinePattern::match(StringRef text) const {
   if (!json::isUTF8(text))
     return match(json::fixUTF8(text));
   SmallVector<re2::StringPiece, 8> groups(names.size() + 1);
@@ -115,7 +119,15 @@ std::optional<json::Value> LinePattern::match(StringRef text) const {
     if (json::Array *all = value.getAsArray(); all && all->size() == 1 && count(names, name.str()) > 1)
       if (json::Value only = all->front(); !only.getAsArray() || name != "values")
         value = std::move(only);
-  return json::Value(std::move(record));
+  // A `\s*` may have run into the next line, which does not make that a part of the record.
+  StringRef covered = StringRef(groups.front().data(), groups.front().size()).rtrim();
+  Match result{std::move(record), static_cast<unsigned>(covered.count('\n') + 1)};
+  StringRef before = text.take_front(covered.begin() - text.begin());
+  StringRef after = text.substr(covered.end() - text.begin()).split('\n').first;
+  for (StringRef rest : {before, after})
+    if (hasWord(rest))
+      result.around.push_back(rest.trim().str());
+  return result;
 }
 
 } // namespace tenon::logs

@@ -13,16 +13,21 @@ class RE2;
 
 namespace tenon::logs {
 
-/// A regular expression whose named groups are the members of a record. Matching takes linear time.
+/// A regular expression whose named groups are the fields of a record. Matching takes linear time.
 class LinePattern {
 public:
   /// It fails if the text is no regular expression of RE2, or has no named group.
   static llvm::Expected<LinePattern> create(llvm::StringRef text);
 
+  struct Match {
+    llvm::json::Value record;
+    unsigned lines;                                ///< It covers text in so many lines.
+    llvm::SmallVector<std::string, 0> around = {}; ///< What it leaves of their start and end, if that has a word.
+  };
   /// The match has to begin in the first line. Groups with the same name give an array.
-  std::optional<llvm::json::Value> match(llvm::StringRef text) const;
+  std::optional<Match> match(llvm::StringRef text) const;
 
-  unsigned lines = 1; ///< A record has one line more for each `\n` in the expression.
+  unsigned lines = 1; ///< The most that a record can have: one more for each `\n` in the expression.
 
 private:
   std::string withoutNames(llvm::StringRef text);

@@ -26,17 +26,30 @@ bool LogReader::rewind() {
     input.rewind();
   current = 0;
   records.reset();
-  hasTimeGoneBack = hasIgnoredBroken = false;
+  hasTimeGoneBack = hasIgnoredBroken = hasMissedEvent = false;
   parser.beginLog(/*isAgain=*/true);
   result = {};
   return true;
 }
 
+void LogReader::note(const Twine &text) {
+  result.notes.push_back((sources[current].name + ":" + Twine(position.line) + ": " + text).str());
+}
+
+/// Most such text is a time or a level. But threads that write at once can also leave two events in one line.
+void LogReader::noteUncovered(const Record &record) {
+  if (!record.uncovered.empty() && parser.tally.uncovered++ == 0)
+    parser.tally.firstUncovered = shortened(record.uncovered.back());
+  for (StringRef text : record.uncovered)
+    if (!hasMissedEvent && parser.hasEvent(text)) {
+      hasMissedEvent = true;
+      note("a second event in this line was not read: '" + shortened(text) + "'");
+    }
+}
+
 std::optional<Event> LogReader::eventOf(const Record &record) {
-  auto note = [&](StringRef text) {
-    result.notes.push_back((sources[current].name + ":" + Twine(record.line) + ": " + text).str());
-  };
   position = {record.line, record.column};
+  noteUncovered(record);
   Event event;
   event.line = record.line;
   event.source = current;

@@ -30,6 +30,8 @@ public:
   const llvm::ArrayRef<LogSource> sources;
 
 private:
+  void note(const llvm::Twine &text);
+  void noteUncovered(const Record &record);
   std::optional<Event> eventOf(const Record &record);
 
   EventParser &parser;
@@ -40,7 +42,7 @@ private:
   PlacedDiagnostic::Position position;
   std::optional<bool> hasClocks;
   std::optional<LogTime> lastTime;
-  bool hasTimeGoneBack = false, hasIgnoredBroken = false;
+  bool hasTimeGoneBack = false, hasIgnoredBroken = false, hasMissedEvent = false;
 };
 
 } // namespace tenon::logs

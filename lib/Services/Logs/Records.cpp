@@ -36,11 +36,14 @@ bool RecordReader::matchPattern(Record &record) {
       text += line == 0 ? "" : "\n";
       text += input.text().slice(begin, end).rtrim("\r\n");
     }
-    if (std::optional<json::Value> value = StringRef(text).trim().empty() ? std::nullopt : pattern.match(text)) {
-      record.value = std::move(*value);
-      input.drop(end);
-      return true;
-    }
+    std::optional<LinePattern::Match> match = StringRef(text).trim().empty() ? std::nullopt : pattern.match(text);
+    if (!match)
+      continue;
+    record.value = std::move(match->record);
+    record.uncovered = std::move(match->around);
+    for (unsigned line = 0; line < match->lines; ++line)
+      input.drop(input.endOfLine(0));
+    return true;
   }
   return false;
 }

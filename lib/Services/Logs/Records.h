@@ -15,6 +15,7 @@ struct Record {
   uint64_t line = 0, column = 0; ///< Where the object begins, or where the mistake is.
   bool isBroken = false;         ///< It has a mistake, but begins like an object.
   bool isCutOff = false;         ///< Its only mistake is that the log ends within it.
+  llvm::SmallVector<std::string, 0> uncovered = {}; ///< The text of its lines that its pattern has not matched.
 };
 
 /// Finds the lines that a pattern matches, and the objects of JSON or EDN. These may take any number of lines, and may
