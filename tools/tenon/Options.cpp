@@ -488,7 +488,7 @@ cl::list<std::string> ignored("ignore", cl::desc("Skip the events with these act
                               cl::sub(logCommands), cl::cat(category));
 cl::list<std::string> fields("field",
                              cl::desc("Read who, action, values, result, state, clock, time or a parameter from other "
-                                      "fields, such as event.name or k,v"),
+                                      "fields, such as event.name or k,v; spans.*.name makes each element an event"),
                              cl::value_desc("NAME=PATH"), cl::sub(followCommand), cl::cat(category));
 cl::list<std::string> linePatterns("pattern",
                                    cl::desc("Read lines of text; the named groups are the fields of an event"),

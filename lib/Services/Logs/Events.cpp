@@ -43,8 +43,10 @@ Error EventParser::configure(const FollowOptions &options) {
     if (!kinds.isAction(name))
       return kinds.unknownAction(name, ", which --unlogged names");
   for (const std::string &text : options.patterns)
-    if (Error error = LinePattern::create(text).moveInto(patterns.emplace_back()))
+    if (Error error = LinePattern::create(text).moveInto(forms.patterns.emplace_back()))
       return error;
+  forms.areArrays = fields.readsArrays();
+  forms.needOutlines = !fields.pathToElements().empty();
   if (!options.skew.empty()) {
     std::optional<WrittenTime> duration = readDuration(options.skew);
     if (!duration)
@@ -110,7 +112,7 @@ Expected<std::string> EventParser::readAction(const json::Value &record) {
     if (ignoresOthers)
       return "";
     FewNames members;
-    fields.visitUnread([&](StringRef path, const json::Value &) { members.add(path); });
+    fields.visitUnread([&](const UnreadField &field) { members.add(field.path); });
     return problem("an event is an object with a string as its field '" + fields.pathsOf(Fields::Action) + "'" +
                    (members.names.empty() ? "" : ", but this one has " + members.text()) +
                    "; --field action=PATH names another, and --ignore-others skips such lines");
@@ -135,7 +137,7 @@ Expected<std::string> EventParser::readAction(const json::Value &record) {
 }
 
 bool EventParser::hasEvent(StringRef text) {
-  return any_of(patterns, [&](const LinePattern &pattern) {
+  return any_of(forms.patterns, [&](const LinePattern &pattern) {
     std::optional<LinePattern::Match> match = pattern.match(text);
     const json::Value *action = match ? match->record.getAsObject()->get(fields.pathsOf(Fields::Action)) : nullptr;
     return action && kinds.spellingOf(join(map_range(elementsOf(*action), plainText), "."));
@@ -353,9 +355,10 @@ Error EventParser::readState(Event &event) {
 }
 
 void EventParser::noteUnread(const EventKind &kind) {
-  fields.visitUnread([&](StringRef path, const json::Value &member) {
+  fields.visitUnread([&](const UnreadField &field) {
+    const auto &[path, member, isBehindIndex] = field;
     tally.unread.add(path);
-    if (tally.compared != 0 || fields.isOff(Fields::Values))
+    if (tally.compared != 0 || isBehindIndex || fields.isOff(Fields::Values))
       return;
     tally.strays.note(path, member, kind, /*withResult=*/!fields.isOff(Fields::Result));
     if (!kind.hasValues)
@@ -420,8 +423,8 @@ Error EventParser::readClock(Event &event) {
              : problem("a clock is an object or an array with a count for each node; --field clock= leaves it unread");
 }
 
-Error EventParser::parse(const json::Value &record, Event &event) {
-  fields.begin(record);
+Error EventParser::parse(const json::Value &record, const Element &element, Event &event) {
+  fields.begin(record, element);
   event.kind = &ignoredKind;
   Expected<std::string> action = readAction(record);
   if (!action || action->empty())

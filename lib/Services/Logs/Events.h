@@ -5,8 +5,8 @@
 
 #include "EventKinds.h"
 #include "Fields.h"
-#include "LinePattern.h"
 #include "LogTime.h"
+#include "Records.h"
 #include "StrayValues.h"
 
 namespace tenon::logs {
@@ -25,6 +25,7 @@ struct Event {
   std::optional<LogTime> time;
   std::optional<std::vector<uint64_t>> clock;
   uint32_t source = 0;
+  uint32_t column = 0; ///< It is 0 unless the event is an element of its record.
   uint64_t line = 0;
   uint64_t rank = 0;           ///< Its position in one sequence of all events that keeps their order.
   std::vector<uint32_t> needs; ///< With clocks or times, so many events of each chain come before it.
@@ -40,7 +41,7 @@ struct LogTally {
   uint64_t uncovered = 0;           ///< So many have text in their lines that their pattern has not matched.
   std::string firstUncovered;
   FewNames unread, otherActions;
-  FewNames likeValues; ///< These unread members would do as the values that an event lacks.
+  FewNames likeValues; ///< These unread fields would do as the values that an event lacks.
   StrayValues strays;
 };
 
@@ -56,7 +57,7 @@ public:
   /// Starts the tally and the sessions anew. The numbers of a log without sessions stay if it `isAgain` the same.
   void beginLog(bool isAgain = false);
   /// Fills in the members up to the clock. Of an event that is ignored, it reads only the kind.
-  llvm::Error parse(const llvm::json::Value &record, Event &event);
+  llvm::Error parse(const llvm::json::Value &record, const Element &element, Event &event);
   /// Whether a pattern finds an action of the model in this text.
   bool hasEvent(llvm::StringRef text);
   /// A log without sessions has one with an empty name.
@@ -66,7 +67,7 @@ public:
 
   Fields fields;
   LogTally tally;
-  std::vector<LinePattern> patterns;
+  RecordForms forms;
   WrittenTime skew;
   bool ignoresOthers = false;
 

@@ -29,19 +29,74 @@ std::string FewNames::text() const {
 static constexpr StringRef FieldNames[] = {"who", "action", "values", "result", "state", "clock", "time"};
 static constexpr StringRef VariablePrefix = "state.";
 
+Fields::Path Fields::pathAlong(StringRef text, NameParts steps) {
+  Path path{text.str(), std::move(steps)};
+  path.stars = count(path.steps, EachElement);
+  path.behindStars = path.steps.rend() - find(reverse(path.steps), EachElement);
+  path.firstUnnamed.assign(path.steps.size(), SIZE_MAX);
+  return path;
+}
+
 Fields::Field Fields::fieldOf(StringRef name, StringRef paths) const {
   Field field;
   for (StringRef path : split(paths, ','))
     if (path = path.trim(); !partsOf(path).empty())
-      field.paths.push_back({path.str(), partsOf(path), isNumbered(name) || isNumbered(path)});
+      field.paths.emplace_back(pathAlong(path, partsOf(path))).isNumbered = isNumbered(name) || isNumbered(path);
   return field;
+}
+
+std::vector<Fields::Path *> Fields::allPaths() {
+  std::vector<Path *> paths;
+  for (Field &field : concat<Field>(parts, make_second_range(others)))
+    append_range(paths, make_pointer_range(field.paths));
+  return paths;
+}
+
+Error Fields::findElements() {
+  const Path *deepest = nullptr;
+  for (const Path *path : allPaths()) {
+    ArrayRef<std::string> own = ArrayRef(path->steps).take_front(path->behindStars);
+    if (own.take_front(toElements.size()) != ArrayRef(toElements).take_front(own.size()))
+      return problem("'" + deepest->text + "' and '" + path->text +
+                     "' have * in different arrays, but an event is an element of only one");
+    if (own.size() > toElements.size()) {
+      toElements = own;
+      deepest = path;
+    }
+  }
+  for (size_t step = 0; step < toElements.size(); ++step)
+    if (ArrayRef<std::string> steps = ArrayRef(toElements).take_front(step); toElements[step] == EachElement)
+      toArrays.push_back(pathAlong(join(steps, "."), steps));
+  return Error::success();
+}
+
+void Fields::findUnnamedIndices() {
+  std::vector<Path *> paths = allPaths();
+  // A path reads all that lies behind its end.
+  auto isRead = [&](ArrayRef<std::string> element) {
+    return any_of(paths, [&](const Path *other) {
+      return element.take_front(other->steps.size()) == ArrayRef(other->steps).take_front(element.size());
+    });
+  };
+  append_range(paths, make_pointer_range(toArrays));
+  for (Path *path : paths)
+    for (size_t step = 0; step < path->steps.size(); ++step) {
+      NameParts element = ArrayRef(path->steps).take_front(step + 1);
+      for (size_t index = 0; index <= paths.size() && path->firstUnnamed[step] == SIZE_MAX; ++index) {
+        element.back() = std::to_string(index);
+        if (!isRead(element))
+          path->firstUnnamed[step] = index;
+      }
+    }
 }
 
 Error Fields::configure(const FollowOptions &options, const std::set<std::string> &parameters) {
   numbered = options.numbered;
-  for (Name name : {Who, Action, Values, Result, State, Clock})
+  for (Name name : {Who, Action, Values, Result, State, Clock}) {
     usual[name] = fieldOf(FieldNames[name], FieldNames[name]);
-  // Many logs have a member `time` in some form, so it is read only on request. A pattern's group is one.
+    usual[name].paths.front().isUsual = true;
+  }
+  // Many logs have a field `time` in some form, so it is read only on request. A pattern's group is one.
   if (any_of(options.patterns, [](StringRef pattern) { return pattern.contains("<time>"); }) && options.merge)
     usual[Time] = fieldOf("time", "time");
   usual[Session] = fieldOf("", options.by);
@@ -66,10 +121,18 @@ Error Fields::configure(const FollowOptions &options, const std::set<std::string
       if (!is_contained(given, &field))
         given.push_back(&field);
     }
+  if (Error error = findElements())
+    return error;
+  findUnnamedIndices();
   return Error::success();
 }
 
+bool Fields::dropsAction(const Element &empty) const {
+  return all_of(parts[Action].paths, [&](const Path &path) { return path.stars <= empty.values.size(); });
+}
+
 void Fields::beginLog() {
+  partlyRead.clear();
   for (Field *field : given) {
     field->wasLacking = false;
     for (Path &path : field->paths)
@@ -77,43 +140,67 @@ void Fields::beginLog() {
   }
 }
 
-void Fields::begin(const json::Value &next) {
+void Fields::begin(const json::Value &next, const Element &element) {
   record = &next;
+  elements = element.values;
   slot = nullptr;
   const json::Object *object = next.getAsObject();
   hasHistoryForm = object && !isGiven(Action) && !object->get("action") && object->get("process") && object->get("f") &&
                    is_contained({"invoke", "ok", "fail", "info"}, object->getString("type").value_or(""));
-  // A member that only ignored events have is no sign of a misspelt name.
+  // A field that only ignored events have is no sign of a misspelt name.
   for (Field *field : given)
     for (Path &path : field->paths)
       if (!path.isInLog)
         read(path);
   taken.clear();
   entered.clear();
+  passed.clear();
   if (hasHistoryForm)
     taken.insert(object->get("process"));
+  for (const Path &array : ArrayRef(toArrays).take_front(elements.size()))
+    passed.push_back(lookUpFrom(array.stars == 0 ? next : *elements[array.stars - 1], array, array.behindStars));
+}
+
+void Fields::notePartlyRead(const Path &path, size_t step) {
+  std::string array = join(ArrayRef(path.steps).take_front(step), ".");
+  if (any_of(partlyRead, [&](const PartlyReadArray &known) { return known.path == array; }))
+    return;
+  NameParts whole = path.steps;
+  whole[step] = EachElement;
+  bool hasAction = !isOff(Action) && &path == &parts[Action].paths.front() && step != 0;
+  partlyRead.push_back({array, array + (step == 0 ? "" : ".") + std::to_string(path.firstUnnamed[step]),
+                        hasAction ? join(whole, ".") : ""});
+}
+
+const json::Value *Fields::lookUpFrom(const json::Value &start, const Path &path, size_t firstStep) {
+  const json::Value *value = &start;
+  for (size_t step = firstStep; value && step < path.steps.size(); ++step) {
+    if (value != &start)
+      entered.push_back(value);
+    const json::Array *array = value->getAsArray();
+    if (array && array->size() > path.firstUnnamed[step] && isDigit(path.steps[step].front()))
+      notePartlyRead(path, step);
+    value = partOf(*value, path.steps[step]);
+  }
+  return value;
 }
 
 const json::Value *Fields::lookUp(const Path &path) {
   if (!slot.getAsNull() && path.text == "slot")
     return &slot;
   // Some loggers write a path as one name with dots.
-  if (const json::Object *object = path.steps.size() > 1 ? record->getAsObject() : nullptr)
+  if (const json::Object *object = path.text != path.steps.front() ? record->getAsObject() : nullptr)
     if (const json::Value *flat = object->get(path.text))
       return flat;
-  const json::Value *value = record;
-  for (const std::string &step : path.steps) {
-    if (value != record)
-      entered.push_back(value);
-    size_t index = 0;
-    if (const json::Array *array = value->getAsArray(); array && to_integer(step, index, 10) && index < array->size())
-      value = &(*array)[index];
-    else
-      value = value->getAsObject() ? value->getAsObject()->get(step) : nullptr;
-    if (!value)
-      return nullptr;
-  }
-  return value;
+  if (path.stars != 0)
+    return path.stars <= elements.size() ? lookUpFrom(*elements[path.stars - 1], path, path.behindStars) : nullptr;
+  const json::Value *inRecord = lookUpFrom(*record, path, 0);
+  if (inRecord && !path.isUsual)
+    return inRecord;
+  for (const json::Value *element : reverse(elements))
+    if (const json::Value *inElement = lookUpFrom(*element, path, 0))
+      return inElement;
+  return inRecord;
 }
 
 LoggedValue Fields::read(Path &path) {
@@ -161,8 +248,15 @@ LoggedValue Fields::parameter(StringRef name) {
     field->second.wasLacking = true;
     return field->second.paths.empty() ? LoggedValue() : read(field->second.paths.front());
   }
-  const json::Value *value = record->getAsObject() ? record->getAsObject()->get(name) : nullptr;
-  auto isRead = [&](Name part) { return any_of(parts[part].paths, [&](const Path &own) { return own.text == name; }); };
+  const json::Value *value = partOf(*record, name);
+  for (const json::Value *element : elements)
+    if (const json::Value *nearer = partOf(*element, name))
+      value = nearer;
+  auto isRead = [&](Name part) {
+    return any_of(parts[part].paths, [&](const Path &own) {
+      return own.text == name || (own.stars != 0 && lookUp(own) == value);
+    });
+  };
   if (!value || isRead(Action) || (isRead(Result) && !isGiven(Result)) || isRead(State) || isRead(Clock) ||
       (isRead(Who) && !isGiven(Who)))
     return {};
@@ -181,26 +275,33 @@ std::vector<std::pair<StringRef, LoggedValue>> Fields::variables() {
   return found;
 }
 
-void Fields::visitUnreadIn(const json::Value &outer, StringRef prefix,
-                           function_ref<void(StringRef, const json::Value &)> visit) const {
+void Fields::visitUnreadIn(const json::Value &outer, const std::string &prefix, bool isBehindIndex,
+                           function_ref<void(const UnreadField &)> visit) const {
+  if (const json::Array *array = outer.getAsArray())
+    for (auto [index, element] : enumerate(*array))
+      if (!taken.contains(&element) && is_contained(entered, &element))
+        visitUnreadIn(element, prefix + std::to_string(index) + ".", /*isBehindIndex=*/true, visit);
   const json::Object *object = outer.getAsObject();
   if (!object)
     return;
   // Going through an object takes long, since its table has at least 64 buckets.
-  if (entered.empty() && taken.size() == object->size() && slot.getAsNull())
+  if (entered.empty() && elements.empty() && taken.size() == object->size() && slot.getAsNull())
     return;
   for (const auto &[name, value] : *object) {
-    if (taken.contains(&value))
+    if (taken.contains(&value) || is_contained(passed, &value))
       continue;
     if (is_contained(entered, &value))
-      visitUnreadIn(value, prefix.str() + name.str() + ".", visit);
+      visitUnreadIn(value, prefix + name.str() + ".", isBehindIndex, visit);
     else
-      visit(prefix.str() + name.str(), value);
+      visit({prefix + name.str(), value, isBehindIndex});
   }
 }
 
-void Fields::visitUnread(function_ref<void(StringRef, const json::Value &)> visit) const {
-  visitUnreadIn(*record, "", visit);
+void Fields::visitUnread(function_ref<void(const UnreadField &)> visit) const {
+  visitUnreadIn(*record, "", /*isBehindIndex=*/false, visit);
+  for (auto [array, element] : zip(toArrays, elements))
+    if (element != record && !taken.contains(element))
+      visitUnreadIn(*element, array.text + (array.text.empty() ? "*." : ".*."), /*isBehindIndex=*/false, visit);
 }
 
 bool Fields::readsArrays() const {

@@ -25,6 +25,12 @@ ExitCode LogResult::exitCode() const {
   return answer == Answer::Run && certified != false ? ExitCode::Success : ExitCode::Failure;
 }
 
+std::string LogResult::place() const {
+  if (line == 0)
+    return "";
+  return file + ":" + std::to_string(line) + (column == 0 ? "" : ":" + std::to_string(column));
+}
+
 static std::string defaultSystemOf(const Model &model) {
   for (const CompositeModel &composite : reverse(model.composites))
     if (!composite.modifiers.property)
@@ -96,6 +102,13 @@ static void noteSkipped(const EventParser &parser, LogResult &result) {
   if (tally.keyless != 0)
     result.notes.push_back("skipped " + countOf(tally.keyless, "event") + " without a key for --by " +
                            parser.fields.pathsOf(Fields::Session));
+  for (const PartlyReadArray &array : parser.fields.partlyReadArrays()) {
+    result.unread.push_back(array.firstUnread);
+    result.notes.push_back((array.path.empty() ? "a record" : "'" + array.path + "'") +
+                           " has elements that were not read, such as '" + array.firstUnread + "'");
+    if (!array.wholePath.empty())
+      result.notes.push_back("--field action=" + array.wholePath + " makes each element an event");
+  }
 }
 
 static void withdrawAcceptance(LogResult &result, std::string reason) {

@@ -16,6 +16,7 @@ static void explainBreach(const Node &breach, Subject &subject, ArrayRef<LogSour
       "only a run that violates a goal explains the log; this one violates " + subject.watch.broken(row)->name;
   for (const Node *node = &breach; node && result.line == 0; node = node->parent.get()) {
     result.line = node->line;
+    result.column = node->column;
     result.file = sources[node->source].name;
   }
   if (breach.line == 0 && result.line != 0)

@@ -52,8 +52,8 @@ struct Node : llvm::RefCountedBase<Node> {
   NodeRef breach; ///< The earlier state in which its run has violated a watcher, with a past of its own.
   const FlatStep *step = nullptr; ///< It is null where a value was chosen or compared.
   Numbers message;
-  uint64_t line = 0; ///< The line and the source of the event that the step explains, if there is one.
-  uint32_t source = 0, width;
+  uint64_t line = 0; ///< The place of the event that the step explains, if there is one.
+  uint32_t column = 0, source = 0, width;
   uint64_t deadline = Never; ///< No run from here explains the event with this rank.
   uint32_t delay = 0;        ///< Its place in the queue of its Layer.
   bool isForeseen = false;   ///< All components have been asked for their deadlines.

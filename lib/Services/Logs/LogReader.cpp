@@ -26,6 +26,7 @@ bool LogReader::rewind() {
     input.rewind();
   current = 0;
   records.reset();
+  nextElement = elements.size();
   hasTimeGoneBack = hasIgnoredBroken = hasMissedEvent = false;
   parser.beginLog(/*isAgain=*/true);
   result = {};
@@ -37,7 +38,7 @@ void LogReader::note(const Twine &text) {
 }
 
 /// Most such text is a time or a level. But threads that write at once can also leave two events in one line.
-void LogReader::noteUncovered(const Record &record) {
+void LogReader::noteUncovered() {
   if (!record.uncovered.empty() && parser.tally.uncovered++ == 0)
     parser.tally.firstUncovered = shortened(record.uncovered.back());
   for (StringRef text : record.uncovered)
@@ -47,11 +48,13 @@ void LogReader::noteUncovered(const Record &record) {
     }
 }
 
-std::optional<Event> LogReader::eventOf(const Record &record) {
+std::optional<Event> LogReader::eventOf(const Element &element) {
   position = {record.line, record.column};
-  noteUncovered(record);
+  if (element.line != 0)
+    position = {element.line, element.column};
   Event event;
-  event.line = record.line;
+  event.line = position.line;
+  event.column = element.column;
   event.source = current;
   if (record.isCutOff) {
     note("the last line is cut off, and is left out");
@@ -61,7 +64,9 @@ std::optional<Event> LogReader::eventOf(const Record &record) {
       note("the first broken record that was skipped; " + record.mistake);
   } else if (!record.mistake.empty()) {
     fail(record.mistake);
-  } else if (Error error = parser.parse(record.value, event)) {
+  } else if (element.isEmptyArray) {
+    result.ignored += parser.fields.dropsAction(element);
+  } else if (Error error = parser.parse(record.value, element, event)) {
     fail(toString(std::move(error)));
   } else if (event.kind->isIgnored) {
     ++result.ignored;
@@ -77,22 +82,43 @@ std::optional<Event> LogReader::eventOf(const Record &record) {
   return std::nullopt;
 }
 
+/// It returns false at the end of a source, and after a failure.
+bool LogReader::readRecord() {
+  LogInput &input = inputs[current];
+  if (!records) {
+    records.emplace(input, parser.forms);
+    lastTime.reset();
+  }
+  std::optional<Record> read = records->next();
+  if (input.failure) {
+    result.error = input.failure;
+    return false;
+  }
+  if (!read) {
+    ++current;
+    records.reset();
+    return false;
+  }
+  record = std::move(*read);
+  if (const NameParts &path = parser.fields.pathToElements(); path.empty())
+    elements.resize(1);
+  else
+    elements = elementsAlong(path, record.value, record.outline);
+  nextElement = 0;
+  position = {record.line, record.column};
+  noteUncovered();
+  return true;
+}
+
 std::optional<Event> LogReader::next(bool mayWait) {
-  while (!isAtEnd() && (mayWait || inputs[current].isReady())) {
-    LogInput &input = inputs[current];
-    if (!records) {
-      records.emplace(input, parser.patterns, parser.fields.readsArrays());
-      lastTime.reset();
-    }
-    std::optional<Record> record = records->next();
-    if (input.failure) {
-      result.error = input.failure;
-    } else if (!record) {
-      ++current;
-      records.reset();
-    } else if (std::optional<Event> event = eventOf(*record)) {
+  while (!isAtEnd()) {
+    bool needsRecord = nextElement == elements.size();
+    if (needsRecord && !mayWait && !inputs[current].isReady())
+      break;
+    if (needsRecord && !readRecord())
+      continue;
+    if (std::optional<Event> event = eventOf(elements[nextElement++]))
       return event;
-    }
   }
   return std::nullopt;
 }

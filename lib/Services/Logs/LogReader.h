@@ -21,7 +21,7 @@ public:
   std::optional<Event> next(bool mayWait = true);
   bool isAtEnd() const { return current == inputs.size() || result.error; }
   bool hasFailed() const { return result.error.has_value(); }
-  /// Reports an error in the record that was read last.
+  /// Reports an error in the event that was read last.
   void fail(const std::string &message);
   bool hasPipe() const { return llvm::any_of(inputs, std::mem_fn(&LogInput::isPipe)); }
   /// Goes back to the first event and clears the outcome, unless a pipe has come too far for that.
@@ -31,14 +31,18 @@ public:
 
 private:
   void note(const llvm::Twine &text);
-  void noteUncovered(const Record &record);
-  std::optional<Event> eventOf(const Record &record);
+  void noteUncovered();
+  bool readRecord();
+  std::optional<Event> eventOf(const Element &element);
 
   EventParser &parser;
   LogResult &result;
   std::deque<LogInput> inputs;
   size_t current = 0;
   std::optional<RecordReader> records;
+  Record record;
+  std::vector<Element> elements; ///< Those of the record. Without a star in a path, the record is its only one.
+  size_t nextElement = 0;
   PlacedDiagnostic::Position position;
   std::optional<bool> hasClocks;
   std::optional<LogTime> lastTime;

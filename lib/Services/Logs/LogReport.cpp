@@ -29,7 +29,7 @@ ExitCode LogReport::exitCode() const {
 }
 
 static std::string placedReason(const LogResult &result) {
-  return (result.line == 0 ? "" : result.file + ":" + std::to_string(result.line) + ": ") + result.reason;
+  return (result.line == 0 ? "" : result.place() + ": ") + result.reason;
 }
 
 std::string errorText(const PlacedDiagnostic &error) {
@@ -177,7 +177,12 @@ static void writeMembers(const LogResult &result, json::OStream &json) {
   if (!result.reason.empty())
     json.attribute("reason", utf8(result.reason));
   if (result.line != 0)
-    json.attribute("event", json::Object{{"file", utf8(result.file)}, {"line", result.line}});
+    json.attributeObject("event", [&] {
+      json.attribute("file", utf8(result.file));
+      json.attribute("line", result.line);
+      if (result.column != 0)
+        json.attribute("column", result.column);
+    });
   if (!result.refusal.empty())
     json.attribute("refusal", utf8(result.refusal));
   if (result.statement.line != 0)

@@ -94,6 +94,7 @@ void LogSearch::addStart(Row state, const Node *origin) {
     node->step = origin->step;
     node->message = origin->message;
     node->line = origin->line;
+    node->column = origin->column;
     node->source = origin->source;
     node->isBeforeLog = origin->isBeforeLog;
   }
@@ -154,6 +155,7 @@ void LogSearch::add(const NeededSteps::Successor &successor, Node &parent) {
   node->isForeseen = parent.isForeseen;
   if (successor.event) {
     node->line = successor.event->line;
+    node->column = successor.event->column;
     node->source = successor.event->source;
   }
   insert(std::move(node), successor.row, rank);

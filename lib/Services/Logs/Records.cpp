@@ -28,7 +28,7 @@ size_t RecordReader::behindTag(size_t position) {
 }
 
 bool RecordReader::matchPattern(Record &record) {
-  for (const LinePattern &pattern : patterns) {
+  for (const LinePattern &pattern : forms.patterns) {
     std::string text;
     size_t end = 0;
     for (unsigned line = 0; line < pattern.lines; ++line) {
@@ -56,7 +56,7 @@ bool RecordReader::skipSeparator() {
     input.drop(input.endOfLine(0));
     return true;
   }
-  if (!isInArray && !areArrays && (first == '[' || first == '(') &&
+  if (!isInArray && !forms.areArrays && (first == '[' || first == '(') &&
       StringRef("{]);\0", 5).contains(at(behindTag(behindBlanks(1)))))
     isInArray = true;
   else if (isInArray && (first == ']' || first == ')'))
@@ -108,8 +108,11 @@ void RecordReader::readObject(Record &record) {
   size_t end = endOfObject(isEdn, isOpen), column = 1;
   StringRef text = input.text().take_front(end);
   Error error = (isEdn ? parseEdn : parseLine)(text.rtrim(), column).moveInto(record.value);
-  if (!error)
+  if (!error) {
+    if (forms.needOutlines)
+      record.outline = outlineOf(text, isEdn, record.line, record.column);
     return input.drop(end);
+  }
   record.mistake = toString(std::move(error));
   record.isBroken = true;
   record.isCutOff = isOpen && !text.ends_with("\n") && text.substr(column).find_first_of(",:]}") == StringRef::npos;
@@ -138,13 +141,13 @@ std::optional<Record> RecordReader::next() {
       return record;
     if (skipSeparator())
       continue;
-    if (at(behindTag(0)) == '{' || (areArrays && at(0) == '[')) {
+    if (at(behindTag(0)) == '{' || (forms.areArrays && at(0) == '[')) {
       readObject(record);
       return record;
     }
     if (at(0) == '\0')
       record.mistake = "this line begins with a zero byte, so it is no text in UTF-8 or UTF-16";
-    else if (!patterns.empty())
+    else if (!forms.patterns.empty())
       record.mistake = "--pattern does not match this line; --ignore-others skips such lines";
     else
       record.mistake = "this line is not JSON: an event is an object; --pattern reads lines of text, and "

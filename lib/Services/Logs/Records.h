@@ -5,6 +5,7 @@
 
 #include "LinePattern.h"
 #include "LogInput.h"
+#include "Outline.h"
 
 namespace tenon::logs {
 
@@ -16,15 +17,21 @@ struct Record {
   bool isBroken = false;         ///< It has a mistake, but begins like an object.
   bool isCutOff = false;         ///< Its only mistake is that the log ends within it.
   llvm::SmallVector<std::string, 0> uncovered = {}; ///< The text of its lines that its pattern has not matched.
+  Outline outline = {};                             ///< It is empty unless it was asked for.
+};
+
+/// What the options say of the records of a log.
+struct RecordForms {
+  std::vector<LinePattern> patterns;
+  bool areArrays = false; ///< Each array is a record by itself.
+  bool needOutlines = false;
 };
 
 /// Finds the lines that a pattern matches, and the objects of JSON or EDN. These may take any number of lines, and may
 /// stand in an array. Only one of them is in memory at a time.
 class RecordReader {
 public:
-  /// With `ofArrays`, each array is a record by itself.
-  RecordReader(LogInput &text, llvm::ArrayRef<LinePattern> forms, bool ofArrays)
-      : input(text), patterns(forms), areArrays(ofArrays) {}
+  RecordReader(LogInput &text, const RecordForms &expected) : input(text), forms(expected) {}
 
   std::optional<Record> next();
 
@@ -38,8 +45,8 @@ private:
   void readObject(Record &record);
 
   LogInput &input;
-  llvm::ArrayRef<LinePattern> patterns;
-  bool areArrays, isInArray = false;
+  const RecordForms &forms;
+  bool isInArray = false;
 };
 
 } // namespace tenon::logs

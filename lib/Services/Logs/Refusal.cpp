@@ -266,6 +266,7 @@ void explainRefusal(Subject &subject, LogSearch &search, ArrayRef<LogSource> sou
   const Event &event = *steps.nextOf(best, chain);
   result.file = sources[event.source].name;
   result.line = event.line;
+  result.column = event.column;
   result.reason = "no run explains " + event.text();
   std::vector<NodeRef> starts;
   for (const NodeRef &node : search.furthest()) {

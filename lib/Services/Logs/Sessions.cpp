@@ -170,6 +170,7 @@ void SessionFollower::take(Event event) {
     own.answer = LogResult::Answer::NoRun;
     own.file = reader.sources[event.source].name;
     own.line = event.line;
+    own.column = event.column;
     own.reason = "no run explains " + event.text();
     own.refusal = "the session has ended before";
     return settle(*entry, std::move(own));
@@ -271,7 +272,7 @@ void SessionFollower::conclude() {
   result.sessions->first = first.session;
   append_range(result.notes, whole.notes);
   for (const Failure &other : ArrayRef(refused).drop_front(refused.empty() ? 0 : 1))
-    result.notes.push_back("also " + other.result.file + ":" + std::to_string(other.result.line) + ": " +
+    result.notes.push_back("also " + other.result.place() + ": " +
                            nameOf(other) + other.result.reason);
   if (whole.error)
     result.notes.push_back("the log was not read to its end: " + whole.error->message);

@@ -130,7 +130,7 @@ Error Trial::readReply(StringRef reply, json::Object line, const NamedAction *ac
     lines.insert(lines.begin(), json::Value(std::move(line)));
   std::string text;
   for (const json::Value &one : lines) {
-    if (Error error = subject->parser.parse(one, events.emplace_back()))
+    if (Error error = subject->parser.parse(one, Element(), events.emplace_back()))
       return error;
     if (events.back().kind->isIgnored)
       events.pop_back();

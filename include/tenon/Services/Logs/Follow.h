@@ -69,6 +69,7 @@ struct LogResult {
            states = 0; ///< The events that are explained, those skipped, the states searched.
   std::string file;    ///< This and `line` say where the event is that the reason is about, if there is one.
   uint64_t line = 0;
+  uint64_t column = 0; ///< It is 0 unless the event is an element of a nested array.
   std::vector<std::string> allowed; ///< What the model could do instead.
   std::string refusal;              ///< What keeps the event from happening,
   SourcePlace statement;            ///< and where that is written.
@@ -94,6 +95,8 @@ struct LogResult {
   std::optional<Sessions> sessions; ///< They are counted with FollowOptions::by.
 
   ExitCode exitCode() const;
+  /// Where the event is, as in `server.log:12`. It is empty if the reason is about none.
+  std::string place() const;
 };
 
 /// The results of Follower::followAll() before it has begun. They are Unknown, and have no reason.

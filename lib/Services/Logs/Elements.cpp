@@ -1,0 +1,65 @@
+//===- Elements.cpp - The events in the nested arrays of a record ---------===//
+
+#include "Elements.h"
+
+#include "JsonValues.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+const json::Value *partOf(const json::Value &value, StringRef step) {
+  size_t index = 0;
+  if (const json::Array *array = value.getAsArray(); array && to_integer(step, index, 10) && index < array->size())
+    return &(*array)[index];
+  return value.getAsObject() ? value.getAsObject()->get(step) : nullptr;
+}
+
+static const Outline *outlineOfPart(const json::Value &whole, const Outline *outline, const json::Value &part,
+                                    StringRef step) {
+  if (!outline || &part == &whole)
+    return outline;
+  if (!whole.getAsArray())
+    return outline->field(step);
+  size_t index = &part - whole.getAsArray()->data();
+  return index < outline->parts.size() ? &outline->parts[index] : nullptr;
+}
+
+static void collectElements(ArrayRef<std::string> path, const json::Value &value, const Outline *outline, Element outer,
+                            std::vector<Element> &found) {
+  if (path.empty() || value.getAsNull())
+    return found.push_back(std::move(outer));
+  StringRef step = path.front();
+  const json::Value *named = partOf(value, step);
+  if (step != EachElement) {
+    if (!named)
+      return found.push_back(std::move(outer));
+    return collectElements(path.drop_front(), *named, outlineOfPart(value, outline, *named, step), outer, found);
+  }
+  // A field that is itself called `*` is still read by that name.
+  ArrayRef<json::Value> elements = named ? ArrayRef(*named) : elementsOf(value);
+  if (elements.empty()) {
+    outer.isEmptyArray = true;
+    return found.push_back(std::move(outer));
+  }
+  for (const json::Value &element : elements) {
+    const Outline *place = outlineOfPart(value, outline, element, step);
+    Element inner = outer;
+    inner.values.push_back(&element);
+    if (place) {
+      inner.line = place->line;
+      inner.column = place->column;
+    }
+    collectElements(path.drop_front(), element, place, std::move(inner), found);
+  }
+}
+
+std::vector<Element> elementsAlong(ArrayRef<std::string> path, const json::Value &record, const Outline &outline) {
+  std::vector<Element> found;
+  collectElements(path, record, &outline, {}, found);
+  return found;
+}
+
+} // namespace tenon::logs

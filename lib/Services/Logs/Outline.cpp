@@ -1,0 +1,103 @@
+//===- Outline.cpp - Where the parts of a record stand --------------------===//
+
+#include "Outline.h"
+
+#include "JsonValues.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+const Outline *Outline::field(StringRef name) const {
+  auto found = find_if(reverse(parts), [&](const Outline &part) { return part.key == name; });
+  return found == parts.rend() ? nullptr : &*found;
+}
+
+namespace {
+
+/// The text is known to be well-formed, so this only has to find the bounds of its values.
+struct OutlineScanner {
+  StringRef take(size_t count);
+  StringRef takeToken();
+  void skipBlanks();
+  std::string key();
+  Outline value();
+
+  StringRef rest;
+  bool isEdn;
+  uint64_t line, column;
+};
+
+} // namespace
+
+StringRef OutlineScanner::take(size_t count) {
+  StringRef taken = rest.take_front(count);
+  rest = rest.substr(count);
+  size_t breaks = taken.count('\n');
+  line += breaks;
+  column = breaks == 0 ? column + taken.size() : taken.size() - taken.rfind('\n');
+  return taken;
+}
+
+/// Takes a string or a word.
+StringRef OutlineScanner::takeToken() {
+  if (!rest.starts_with("\""))
+    return take(rest.find_first_of(" \t\r\n,;\"()[]{}", rest.starts_with("\\") ? 2 : 1));
+  size_t end = 1;
+  while (end < rest.size() && rest[end] != '"')
+    end += rest[end] == '\\' ? 2 : 1;
+  return take(end + 1);
+}
+
+/// The comments, tags and discarded values of EDN count as blanks.
+void OutlineScanner::skipBlanks() {
+  while (true) {
+    take(rest.find_first_not_of(isEdn ? " \t\r\n," : " \t\r\n,:"));
+    if (rest.starts_with(";")) {
+      take(rest.find('\n'));
+    } else if (rest.starts_with("#_")) {
+      take(2);
+      value();
+    } else if (rest.starts_with("#") && !rest.starts_with("#{") && !rest.starts_with("##")) {
+      takeToken();
+    } else {
+      return;
+    }
+  }
+}
+
+std::string OutlineScanner::key() {
+  StringRef text = rest;
+  value();
+  text = text.drop_back(rest.size());
+  size_t unused = 0;
+  if (std::optional<json::Value> name = text.contains('\\') ? expectedToOptional(parseLine(text, unused)) : std::nullopt)
+    return plainText(*name);
+  return (text.starts_with(":") ? text.drop_front() : text.trim('"')).str();
+}
+
+Outline OutlineScanner::value() {
+  skipBlanks();
+  Outline outline{line, column};
+  bool isObject = rest.starts_with("{"), isSet = rest.starts_with("#{");
+  if (!isObject && !isSet && !rest.starts_with("[") && !rest.starts_with("(")) {
+    takeToken();
+    return outline;
+  }
+  take(isSet ? 2 : 1);
+  for (skipBlanks(); !rest.empty() && !StringRef("}])").contains(rest.front()); skipBlanks()) {
+    std::string name = isObject ? key() : "";
+    outline.parts.push_back(value());
+    outline.parts.back().key = std::move(name);
+  }
+  take(1);
+  return outline;
+}
+
+Outline outlineOf(StringRef text, bool isEdn, uint64_t line, uint64_t column) {
+  return OutlineScanner{text, isEdn, line, column}.value();
+}
+
+} // namespace tenon::logs
