@@ -45,6 +45,9 @@ Error EventParser::configure(const FollowOptions &options) {
   for (const std::string &text : options.patterns)
     if (Error error = LinePattern::create(text).moveInto(forms.patterns.emplace_back()))
       return error;
+  forms.columns = fields.columns();
+  forms.columns.read.merge(kinds.allParameters());
+  forms.skipsOthers = options.ignoresOthers;
   forms.areArrays = fields.readsArrays();
   forms.needOutlines = !fields.pathToElements().empty();
   if (!options.skew.empty()) {
@@ -57,7 +60,6 @@ Error EventParser::configure(const FollowOptions &options) {
   }
   if (!options.null.empty())
     reader.null = valueNamed(options.null, model);
-  ignoresOthers = options.ignoresOthers;
   isNumbering = !options.numbered.empty();
   if (isNumbering)
     special = specialValuesOf(rules.system);
@@ -109,7 +111,7 @@ bool EventParser::isIgnored(StringRef who, StringRef action) const {
 Expected<std::string> EventParser::readAction(const json::Value &record) {
   std::optional<std::string> name = fields.text(Fields::Action);
   if (!name || integerIn(StringRef(*name))) {
-    if (ignoresOthers)
+    if (forms.skipsOthers)
       return "";
     FewNames members;
     fields.visitUnread([&](const UnreadField &field) { members.add(field.path); });
@@ -130,7 +132,7 @@ Expected<std::string> EventParser::readAction(const json::Value &record) {
     return "";
   if (spelling)
     return spelling->str();
-  if (!ignoresOthers)
+  if (!forms.skipsOthers)
     return kinds.unknownAction(*name, "; --ignore skips such events, and --ignore-others all unknown ones");
   tally.otherActions.add(*name);
   return "";
@@ -152,7 +154,7 @@ Expected<bool> EventParser::readSession(Event &event) {
   for (LoggedValue key : fields.all(Fields::Session)) {
     if (key.isKnown()) {
       keys.push_back(plainText(*key.value));
-    } else if (ignoresOthers) {
+    } else if (forms.skipsOthers) {
       ++tally.keyless;
       return false;
     } else {

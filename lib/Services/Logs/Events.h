@@ -69,7 +69,6 @@ public:
   LogTally tally;
   RecordForms forms;
   WrittenTime skew;
-  bool ignoresOthers = false;
 
 private:
   struct SessionMemory {

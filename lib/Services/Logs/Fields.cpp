@@ -304,6 +304,20 @@ void Fields::visitUnread(function_ref<void(const UnreadField &)> visit) const {
       visitUnreadIn(*element, array.text + (array.text.empty() ? "*." : ".*."), /*isBehindIndex=*/false, visit);
 }
 
+CsvColumns Fields::columns() {
+  CsvColumns wanted;
+  for (const Path *path : allPaths())
+    wanted.read.insert({path->text, path->steps.front()});
+  // A cell may hold JSON, so the column is named like the whole path or like its first step.
+  for (const Path &path : parts[Action].paths)
+    wanted.actions.insert(wanted.actions.end(), {{path.text}, {path.steps.front()}});
+  if (parts[Action].isOfModel)
+    wanted.actions.push_back({"action"});
+  if (!isGiven(Action))
+    wanted.actions.push_back({"process", "type", "f"});
+  return wanted;
+}
+
 bool Fields::readsArrays() const {
   return !isOff(Action) && all_of(parts[Action].paths.front().steps.front(), isDigit);
 }

@@ -3,6 +3,7 @@
 #ifndef TENON_LIB_SERVICES_LOGS_FIELDS_H
 #define TENON_LIB_SERVICES_LOGS_FIELDS_H
 
+#include "Csv.h"
 #include "Elements.h"
 #include "JsonValues.h"
 
@@ -79,6 +80,8 @@ public:
   bool isGiven(Name name) const { return parts[name].isGiven; }
   bool isOff(Name name) const { return parts[name].paths.empty(); }
   bool isNumbered(llvm::StringRef name) const { return llvm::is_contained(numbered, name); }
+  /// The names that these paths ask of the header of a table.
+  CsvColumns columns();
   /// Whether the path to the action begins with an index.
   bool readsArrays() const;
   std::string pathsOf(Name name) const;

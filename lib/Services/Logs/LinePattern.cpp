@@ -78,8 +78,7 @@ static json::Value valueOfGroup(StringRef text) {
   return text.str();
 }
 
-/// A group `values` may have all arguments of a call, as in `put(0, 3)`.
-static json::Value valuesOfGroup(StringRef text) {
+json::Value valuesOfList(StringRef text) {
   size_t column = 0;
   if (std::optional<json::Value> all = expectedToOptional(parseLine(("[" + text + "]").str(), column)))
     if (all->getAsArray()->size() > 1)
@@ -112,7 +111,7 @@ std::optional<LinePattern::Match> LinePattern::match(StringRef text) const {
     if (count(names, name) > 1)
       record.try_emplace(name, json::Array()).first->second.getAsArray()->push_back(valueOfGroup(found));
     else
-      record[name] = name == "values" && found.contains(',') ? valuesOfGroup(found) : valueOfGroup(found);
+      record[name] = name == "values" && found.contains(',') ? valuesOfList(found) : valueOfGroup(found);
   }
   // Groups of one name may also stand in alternatives.
   for (auto &[name, value] : record)

@@ -36,6 +36,9 @@ private:
   std::vector<std::string> names; ///< There is one for each group that captures.
 };
 
+/// Reads a group or a cell `values` that has all arguments of a call, as in `put(0, 3)`.
+llvm::json::Value valuesOfList(llvm::StringRef text);
+
 } // namespace tenon::logs
 
 #endif // TENON_LIB_SERVICES_LOGS_LINEPATTERN_H

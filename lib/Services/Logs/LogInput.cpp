@@ -238,6 +238,14 @@ void LogInput::drop(size_t count) {
   start += count;
 }
 
+bool LogInput::dropByteOrderMark() {
+  constexpr StringRef Mark = "\xef\xbb\xbf";
+  if (column != 1 || !text().starts_with(Mark.take_front()) || !has(Mark.size() - 1) || !text().starts_with(Mark))
+    return false;
+  start += Mark.size();
+  return true;
+}
+
 bool LogInput::isReady() {
   while (isPipe && file != sys::fs::kInvalidFile && !text().ltrim(" \t\r\n,").contains('\n')) {
     if (saved.empty() && !(gzip && gzip->mayHaveMore) && !waitForInput(file, 0))

@@ -32,6 +32,8 @@ public:
   /// The position behind the line that this one lies in, including its end.
   size_t endOfLine(size_t position);
   void drop(size_t count);
+  /// Says whether there was one. Where files have been joined, any line may begin with it.
+  bool dropByteOrderMark();
   /// Whether a whole line that is not blank, or the end, can be read without waiting.
   bool isReady();
   /// A pipe can go back to its start only during its first megabytes.

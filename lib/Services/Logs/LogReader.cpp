@@ -27,7 +27,7 @@ bool LogReader::rewind() {
   current = 0;
   records.reset();
   nextElement = elements.size();
-  hasTimeGoneBack = hasIgnoredBroken = hasMissedEvent = false;
+  noted = {};
   parser.beginLog(/*isAgain=*/true);
   result = {};
   return true;
@@ -42,8 +42,8 @@ void LogReader::noteUncovered() {
   if (!record.uncovered.empty() && parser.tally.uncovered++ == 0)
     parser.tally.firstUncovered = shortened(record.uncovered.back());
   for (StringRef text : record.uncovered)
-    if (!hasMissedEvent && parser.hasEvent(text)) {
-      hasMissedEvent = true;
+    if (!noted.secondEvent && parser.hasEvent(text)) {
+      noted.secondEvent = true;
       note("a second event in this line was not read: '" + shortened(text) + "'");
     }
 }
@@ -58,9 +58,13 @@ std::optional<Event> LogReader::eventOf(const Element &element) {
   event.source = current;
   if (record.isCutOff) {
     note("the last line is cut off, and is left out");
-  } else if (!record.mistake.empty() && parser.ignoresOthers) {
+  } else if (record.isTitle) {
     ++result.ignored;
-    if (record.isBroken && !std::exchange(hasIgnoredBroken, true))
+    if (!std::exchange(noted.title, true))
+      note("the text above the header was skipped");
+  } else if (!record.mistake.empty() && parser.forms.skipsOthers && !record.isFatal) {
+    ++result.ignored;
+    if (record.isBroken && !std::exchange(noted.brokenRecord, true))
       note("the first broken record that was skipped; " + record.mistake);
   } else if (!record.mistake.empty()) {
     fail(record.mistake);
@@ -74,7 +78,7 @@ std::optional<Event> LogReader::eventOf(const Element &element) {
     fail("either all events have a clock, or none");
   } else {
     hasClocks = event.clock.has_value();
-    if (lastTime && !event.clock && *event.time + parser.skew.time < *lastTime && !std::exchange(hasTimeGoneBack, true))
+    if (lastTime && !event.clock && *event.time + parser.skew.time < *lastTime && !std::exchange(noted.timeGoesBack, true))
       note("the time goes back here; within a file, the order of the lines counts");
     lastTime = event.time;
     return event;
@@ -107,6 +111,8 @@ bool LogReader::readRecord() {
   nextElement = 0;
   position = {record.line, record.column};
   noteUncovered();
+  if (record.isShort && !std::exchange(noted.shortRow, true))
+    note("this row has fewer cells than the header; the rest count as empty");
   return true;
 }
 

@@ -46,7 +46,10 @@ private:
   PlacedDiagnostic::Position position;
   std::optional<bool> hasClocks;
   std::optional<LogTime> lastTime;
-  bool hasTimeGoneBack = false, hasIgnoredBroken = false, hasMissedEvent = false;
+  /// Each kind of note is made only for the first record that it fits.
+  struct {
+    bool timeGoesBack = false, brokenRecord = false, secondEvent = false, title = false, shortRow = false;
+  } noted;
 };
 
 } // namespace tenon::logs

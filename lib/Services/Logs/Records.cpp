@@ -127,31 +127,48 @@ void RecordReader::readObject(Record &record) {
   input.drop(isInArray && first.size() == end ? end : input.endOfLine(0));
 }
 
+/// Where patterns are given, a header must be what would otherwise be an error, since they may be meant for the rows.
+bool RecordReader::beginsTable() {
+  bool hasPatterns = !forms.patterns.empty();
+  if (forms.areArrays || (hasPatterns && forms.skipsOthers) || StringRef("{[(").contains(at(behindBlanks(0))))
+    return false;
+  if (std::optional<CsvReader> found = CsvReader::recognize(input, forms.columns, /*mayHaveTitle=*/!hasPatterns))
+    table.emplace(std::move(*found));
+  return table.has_value();
+}
+
+std::string RecordReader::whyNoRecord(bool isFirst) {
+  if (at(0) == '\0')
+    return "this line begins with a zero byte, so it is no text in UTF-8 or UTF-16";
+  if (!forms.patterns.empty())
+    return "--pattern does not match this line; --ignore-others skips such lines";
+  std::string advice = "--pattern reads lines of text, and --ignore-others skips them";
+  if (!isFirst || forms.areArrays || forms.columns.actions.empty())
+    return "this line is not JSON: an event is an object; " + advice;
+  return "this line is not JSON, and no header of CSV with a column '" + forms.columns.actions.front().front() +
+         "'; --field action=NAME names another column, " + advice;
+}
+
 std::optional<Record> RecordReader::next() {
-  constexpr StringRef ByteOrderMark = "\xef\xbb\xbf";
   while (input.has(0)) {
-    if (input.column == 1 && at(0) == ByteOrderMark.front() && input.has(2) &&
-        input.text().starts_with(ByteOrderMark)) {
-      input.drop(ByteOrderMark.size());
-      input.column = 1;
+    if (input.dropByteOrderMark())
+      continue;
+    if (table) {
+      if (std::optional<Record> row = table->next())
+        return row;
       continue;
     }
     Record record{nullptr, "", input.line, input.column};
+    bool isFirst = at(0) != '\n' && at(0) != '\r' && !std::exchange(hasBegun, true);
     if (input.column == 1 && matchPattern(record))
       return record;
-    if (skipSeparator())
+    if ((isFirst && beginsTable()) || skipSeparator())
       continue;
     if (at(behindTag(0)) == '{' || (forms.areArrays && at(0) == '[')) {
       readObject(record);
       return record;
     }
-    if (at(0) == '\0')
-      record.mistake = "this line begins with a zero byte, so it is no text in UTF-8 or UTF-16";
-    else if (!forms.patterns.empty())
-      record.mistake = "--pattern does not match this line; --ignore-others skips such lines";
-    else
-      record.mistake = "this line is not JSON: an event is an object; --pattern reads lines of text, and "
-                       "--ignore-others skips them";
+    record.mistake = whyNoRecord(isFirst);
     input.drop(input.endOfLine(0));
     return record;
   }

@@ -1,0 +1,68 @@
+//===- CsvRows.cpp - The cells in a row of CSV ----------------------------===//
+
+#include "CsvRows.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/Support/ConvertUTF.h"
+#include "llvm/Support/JSON.h"
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+bool CsvRow::isEmpty() const {
+  return mistake == Mistake::None && all_of(cells, std::mem_fn(&std::string::empty));
+}
+
+/// Excel saves in the code page of the system. Reading that as Latin-1 may show wrong letters, but keeps different keys
+/// apart, which replacement characters would not.
+static std::string cellInUtf8(StringRef cell) {
+  if (json::isUTF8(cell))
+    return cell.str();
+  std::string text;
+  convertUTF32ToUTF8String(std::vector<UTF32>(cell.bytes_begin(), cell.bytes_end()), text);
+  return text;
+}
+
+/// Takes a quoted cell off the text. There is none if its quote is not closed.
+static std::optional<std::string> takeQuotedCell(StringRef &text) {
+  std::string cell;
+  for (text = text.drop_front(); text.contains('"'); cell += '"') {
+    auto [inside, behind] = text.split('"');
+    cell += inside;
+    text = behind;
+    if (!text.consume_front("\""))
+      return cell;
+  }
+  return std::nullopt;
+}
+
+static size_t lengthOfLine(StringRef text) {
+  size_t end = std::min(text.find_first_of("\r\n"), text.size());
+  return std::min(end + (text.substr(end).starts_with("\r\n") ? 2 : 1), text.size());
+}
+
+CsvRow splitRow(StringRef text, char delimiter) {
+  auto endsCell = [&](char c) { return c == delimiter || c == '\r' || c == '\n'; };
+  auto isBlank = [&](char c) { return (c == ' ' || c == '\t') && c != delimiter; };
+  CsvRow row;
+  StringRef rest = text;
+  do {
+    rest = rest.drop_while(isBlank);
+    row.offsets.push_back(text.size() - rest.size());
+    bool isQuoted = rest.starts_with("\"");
+    std::optional<std::string> quoted = isQuoted ? takeQuotedCell(rest) : std::nullopt;
+    StringRef plain = rest.take_until(endsCell);
+    rest = rest.substr(plain.size());
+    if (isQuoted && !quoted)
+      row.mistake = CsvRow::Mistake::OpenQuote;
+    else if (isQuoted && !all_of(plain, isBlank))
+      row.mistake = CsvRow::Mistake::TextBehindQuote;
+    row.cells.push_back(cellInUtf8((quoted ? StringRef(*quoted) : plain).trim()));
+  } while (row.mistake == CsvRow::Mistake::None && rest.consume_front(StringRef(&delimiter, 1)));
+  size_t end = row.mistake == CsvRow::Mistake::None ? text.size() - rest.size() : row.offsets.back();
+  row.length = end + lengthOfLine(text.substr(end));
+  return row;
+}
+
+} // namespace tenon::logs

@@ -1,0 +1,28 @@
+//===- Record.h - One entry of a log, in any format -----------------------===//
+
+#ifndef TENON_LIB_SERVICES_LOGS_RECORD_H
+#define TENON_LIB_SERVICES_LOGS_RECORD_H
+
+#include "Outline.h"
+
+#include "llvm/Support/JSON.h"
+
+namespace tenon::logs {
+
+/// An object of a log, or a line that has none.
+struct Record {
+  llvm::json::Value value = nullptr;
+  std::string mistake;           ///< It is empty for an object.
+  uint64_t line = 0, column = 0; ///< Where the object begins, or where the mistake is.
+  bool isBroken = false;         ///< It has a mistake, but begins like an object.
+  bool isCutOff = false;         ///< Its only mistake is that the log ends within it.
+  bool isFatal = false;          ///< Its mistake keeps the records behind it from being read.
+  bool isTitle = false;          ///< It stands above the header of a table.
+  bool isShort = false;          ///< It is a row with fewer cells than the header.
+  llvm::SmallVector<std::string, 0> uncovered = {}; ///< The text of its lines that its pattern has not matched.
+  Outline outline = {};                             ///< It is empty unless it was asked for.
+};
+
+} // namespace tenon::logs
+
+#endif // TENON_LIB_SERVICES_LOGS_RECORD_H
