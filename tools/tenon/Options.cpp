@@ -498,6 +498,8 @@ cl::list<std::string>
                     cl::value_desc("field"), cl::CommaSeparated, cl::sub(followCommand), cl::cat(category));
 cl::list<std::string> sessionFields("by", cl::desc("Follow one session for each value of these fields"),
                                    cl::value_desc("a,b"), cl::sub(followCommand), cl::cat(category));
+cl::opt<bool> requireEnd("require-end", cl::desc("Reject a log that ends before one of its sessions does"),
+                         cl::sub(followCommand), cl::cat(category));
 cl::opt<std::string> nullValue("null",
                                cl::desc("Read null as this value, such as none (default: it matches any value)"),
                                cl::value_desc("value"), cl::sub(followCommand), cl::cat(category));
@@ -809,6 +811,7 @@ static void readLogOptions(Options &options) {
   options.follow.explain = explain;
   options.follow.merge = mergeLogs;
   options.follow.ignoresOthers = ignoreOthers;
+  options.follow.requiresEnd = requireEnd;
   options.follow.fromAnywhere = fromAnywhere;
   options.follow.patterns = linePatterns;
   options.follow.numbered = numberedFields;

@@ -67,9 +67,17 @@ Expected<std::unique_ptr<Follower>> Follower::create(Lowering &lowering, FollowO
   return std::unique_ptr<Follower>(new Follower(std::move(subject)));
 }
 
+/// A component that only offers operations is such a one.
+static bool alwaysRests(const Program &program) {
+  return !program.isBuffer &&
+         all_of(program.locations, [](const ProgramLocation &location) { return location.end || location.idle; });
+}
+
 /// A log may be accepted only because something was not looked at.
 static void noteUnwatched(const Subject &subject, LogResult &result) {
   append_range(result.notes, subject.strayInvariants);
+  if (subject.options.requiresEnd && all_of(subject.programs.components, alwaysRests))
+    result.notes.push_back("--require-end checked nothing, since " + subject.options.system + " is always idle");
   auto watched = map_range(subject.watchers, std::mem_fn(&Watcher::name));
   for (const Goal *goal : subject.lowering.theModel().goalsAbout(subject.options.system))
     if (goal->kind == Goal::Kind::Satisfies && !is_contained(watched, goal->property.text))
@@ -172,8 +180,9 @@ LogResult Follower::follow(ArrayRef<LogSource> sources) {
   LogReader reader(sources, parts->parser, result, parts->isOpen ? nullptr : &parts->lowering.theBudget());
   if (!options().numbered.empty() && options().by.empty() && !reader.hasPipe())
     surveyLiterals(*parts, reader);
+  bool hasSessions = !options().by.empty() || options().requiresEnd;
   for (bool isDone = false; !isDone;)
-    isDone = (options().by.empty() ? followAsOneRun : followSessions)(*parts, reader, result);
+    isDone = (hasSessions ? followSessions : followAsOneRun)(*parts, reader, result);
   result.name = nameOfLog(sources);
   append_range(result.files, map_range(sources, std::mem_fn(&LogSource::name)));
   result.system = options().system;

@@ -95,6 +95,7 @@ Judgement judge(Subject &subject, EventOrder &order, const Stretch &stretch, Arr
     judgement.isBlurred = !search.end && search.isBlurred && search.limit == Budget::Limit::None;
     return judgement;
   }
+  judgement.end = search.end;
   if (stretch.goesOn)
     judgement.states = search.survivors();
   if (stretch.isTentative)

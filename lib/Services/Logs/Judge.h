@@ -21,6 +21,7 @@ struct Stretch {
 
 struct Judgement {
   std::vector<NodeRef> states; ///< The states behind the events, if the log goes on.
+  NodeRef end;                 ///< The last state of one run that explains them.
   bool isTooLarge = false;     ///< There is no answer within Stretch::mostStates.
   bool isBlurred = false;      ///< There is no answer, but a second search will have one.
   const char *doubt = nullptr;

@@ -103,6 +103,8 @@ void writeResult(const LogResult &result, const ReportOptions &options, raw_ostr
     os << " in " << countOf(sessions->all, "session");
     if (sessions->refused != 0)
       os << ", " << sessions->refused << " rejected";
+    if (sessions->unfinished != 0)
+      os << ", " << sessions->unfinished << " unfinished";
     if (sessions->undecided != 0)
       os << ", " << sessions->undecided << " not decided";
   }
@@ -196,7 +198,7 @@ static void writeMembers(const LogResult &result, json::OStream &json) {
   if (const std::optional<LogResult::Sessions> &sessions = result.sessions) {
     json.attribute(
         "sessions",
-        json::Object{{"all", sessions->all}, {"refused", sessions->refused}, {"undecided", sessions->undecided}});
+        json::Object{{"all", sessions->all}, {"refused", sessions->refused}, {"undecided", sessions->undecided}, {"unfinished", sessions->unfinished}});
     if (sessions->first)
       json.attribute("session", utf8(*sessions->first));
   }

@@ -59,6 +59,7 @@ static Error readComment(StringRef text, FollowOptions &options, std::vector<std
       {"--null", &options.null},
       {"--number", &options.numbered},
       {"--pattern", &options.patterns},
+      {"--require-end", &options.requiresEnd},
       {"--skew", &options.skew},
       {"--system", &options.system},
       {"--unlogged", &options.unlogged}};
@@ -118,7 +119,7 @@ Error addOptionsOfModel(Frontend &frontend, FollowOptions &options, function_ref
   for (auto text : {&FollowOptions::system, &FollowOptions::by, &FollowOptions::null, &FollowOptions::skew})
     if ((options.*text).empty())
       options.*text = own.*text;
-  for (auto flag : {&FollowOptions::merge, &FollowOptions::ignoresOthers, &FollowOptions::fromAnywhere})
+  for (auto flag : {&FollowOptions::merge, &FollowOptions::ignoresOthers, &FollowOptions::fromAnywhere, &FollowOptions::requiresEnd})
     options.*flag |= own.*flag;
   for (auto names : {&FollowOptions::unlogged, &FollowOptions::numbered})
     for (const std::string &list : own.*names)

@@ -86,4 +86,14 @@ Prospects::Kind Prospects::of(ArrayRef<NodeRef> states) {
   return entry->second;
 }
 
+std::vector<std::string> Prospects::nextActions(ArrayRef<NodeRef> states) {
+  std::set<std::string> names;
+  visitSurroundings(subject, states, FewProspects, [&](const NodeRef &, const Row &row, bool) {
+    for (const StepRule *rule : rulesAt(subject.rules, row))
+      if (rule->action && mayHappen(*rule, row))
+        names.insert(writtenName(rule->action->parts));
+  });
+  return {names.begin(), names.end()};
+}
+
 } // namespace tenon::logs

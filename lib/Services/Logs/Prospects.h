@@ -21,6 +21,8 @@ public:
 
   /// It looks only at a few dozen states.
   Kind of(llvm::ArrayRef<NodeRef> states);
+  /// The names of the actions that can be the next event, as far as a few dozen states show them.
+  std::vector<std::string> nextActions(llvm::ArrayRef<NodeRef> states);
 
 private:
   using Keys = std::set<std::string>;

@@ -1,9 +1,11 @@
-//===- Sessions.cpp - One run for each value of a member ------------------===//
+//===- Sessions.cpp - One run for each value of a field -------------------===//
 
 #include "Sessions.h"
 
+#include "Endings.h"
 #include "Judge.h"
 #include "Prospects.h"
+#include "Witness.h"
 
 #include "tenon/Support/Plural.h"
 
@@ -55,14 +57,17 @@ private:
     std::vector<NodeRef> states;
     std::vector<Event> waiting; ///< These events come behind the states, and have not been searched.
     const char *doubt = nullptr;
+    uint64_t line = 0; ///< These three say where its last event is.
+    uint32_t column = 0, source = 0;
     bool isOver = false; ///< It has an answer that no later event changes.
     bool isQueued = false;
   };
   using Entry = StringMapEntry<Session>;
   struct Failure {
-    std::string session;
+    std::optional<std::string> session; ///< A rejection has one.
     LogResult result;
   };
+
 
   static constexpr size_t FewFailures = 10, ShownRuns = 100;
   static constexpr uint64_t StatesForEvent = 1000, StatesInFirstRound = 25'000;
@@ -75,7 +80,14 @@ private:
   std::optional<Event> nextEvent();
   Judgement search(Session &session, Stretch stretch, LogResult &own);
   void settle(Entry &entry, LogResult own);
+  Endings &endings();
+  void noteEnding(const Entry &entry, ArrayRef<NodeRef> states, const char *doubt);
+  void noteEndingOfRun(Entry &entry, const NodeRef &end, uint64_t searched);
   void searchWaiting();
+  void noteOpenEndings();
+  LogResult resultAtLastEvent(const Session &session) const;
+  std::string nameOf(StringRef session) const;
+  void concludeUnfinished();
   void conclude();
 
   Subject &subject;
@@ -88,6 +100,9 @@ private:
   LogResult::Sessions counts;
   std::vector<Failure> refused;
   std::optional<Failure> undecided;
+  std::optional<Endings> knownEndings;
+  std::map<std::pair<uint64_t, std::string>, Session> unfinished; ///< The first few, by their numbers and names.
+  uint64_t unknownEndings = 0;
 };
 
 } // namespace
@@ -127,7 +142,8 @@ void SessionFollower::settle(Entry &entry, LogResult own) {
     result.certified = result.certified.value_or(true) && *own.certified;
   result.isAfterTranslation |= own.isAfterTranslation;
   for (LoggedRun &shown : own.runs) {
-    shown.session = entry.first().str();
+    if (!subject.options.by.empty())
+      shown.session = entry.first().str();
     append_range(shown.legend, subject.parser.numberingOf(entry.first()).legend());
     result.runs.push_back(std::move(shown));
   }
@@ -155,7 +171,7 @@ void SessionFollower::advance(Entry &entry) {
   session.waiting = std::vector<Event>();
   session.states = std::move(judgement.states);
   session.doubt = judgement.doubt;
-  Prospects::Kind prospect = session.doubt ? Prospects::Unknown : prospects->of(session.states);
+  Prospects::Kind prospect = session.doubt || subject.options.by.empty() ? Prospects::Unknown : prospects->of(session.states);
   if (prospect != Prospects::Unknown && subject.parser.forget(entry.first())) {
     closed.add(entry.first(), prospect == Prospects::Ended);
     open.erase(entry.first());
@@ -181,6 +197,9 @@ void SessionFollower::take(Event event) {
   }
   if (session.isOver)
     return;
+  session.line = event.line;
+  session.column = event.column;
+  session.source = event.source;
   bool isInOrder = reader.sources.size() == 1 && !event.clock;
   session.waiting.push_back(std::move(event));
   if (!isInOrder)
@@ -221,6 +240,54 @@ std::optional<Event> SessionFollower::nextEvent() {
   return reader.next();
 }
 
+/// Most logs leave no session open, and need none.
+Endings &SessionFollower::endings() {
+  return knownEndings ? *knownEndings : knownEndings.emplace(subject);
+}
+
+/// The states are all that fit the events of the session, unless there is a doubt. There are none if they were too many.
+void SessionFollower::noteEnding(const Entry &entry, ArrayRef<NodeRef> states, const char *doubt) {
+  Ending ending = Ending::Unknown;
+  if (!states.empty())
+    ending = prospects->of(states) != Prospects::Unknown ? Ending::Finished : endings().of(states);
+  if (ending == Ending::Finished)
+    return;
+  if (ending == Ending::Unknown || doubt) {
+    ++unknownEndings;
+    return;
+  }
+  ++counts.unfinished;
+  const Session &session = entry.second;
+  unfinished[{session.number, entry.first().str()}] = {
+      .states = states, .line = session.line, .column = session.column, .source = session.source};
+  if (unfinished.size() > FewFailures)
+    unfinished.erase(std::prev(unfinished.end()));
+}
+
+/// The run that was found may stop short where another one ends. Seeking that takes about as long as the first search,
+/// unless the verdict depends on it.
+void SessionFollower::noteEndingOfRun(Entry &entry, const NodeRef &end, uint64_t searched) {
+  if (reader.hasFailed() || !reader.isAtEnd() || endings().of(end) == Ending::Finished)
+    return;
+  LogResult own;
+  uint64_t most = subject.options.requiresEnd ? UINT64_MAX : 2 * searched + StatesForEvent;
+  Judgement all = search(entry.second, {.goesOn = true, .mostStates = most, .isTentative = true}, own);
+  noteEnding(entry, all.states, all.doubt);
+}
+
+/// These sessions have no waiting events.
+void SessionFollower::noteOpenEndings() {
+  const Budget &budget = subject.lowering.theBudget();
+  constexpr size_t SessionsBetweenPolls = 64;
+  bool hasTime = true;
+  for (auto [number, entry] : enumerate(open)) {
+    if (number % SessionsBetweenPolls == 0)
+      hasTime = budget.exceeded() == Budget::Limit::None;
+    if (const Session &session = entry.second; !session.isOver && session.waiting.empty())
+      noteEnding(entry, hasTime ? ArrayRef(session.states) : ArrayRef<NodeRef>(), session.doubt);
+  }
+}
+
 /// One refusal decides the log. So the sessions get more and more states in rounds, and a hard one holds up no other.
 void SessionFollower::searchWaiting() {
   constexpr uint64_t Growth = 8;
@@ -235,10 +302,15 @@ void SessionFollower::searchWaiting() {
   for (uint64_t most = StatesInFirstRound; !left.empty() && refused.empty(); most *= Growth) {
     for (Entry *entry : left) {
       LogResult own;
+      Judgement judgement;
       if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
         own.reason = budget.describe(limit);
-      else if (search(entry->second, {.mostStates = left.size() == 1 ? UINT64_MAX : most}, own).isTooLarge)
+      else
+        judgement = search(entry->second, {.mostStates = left.size() == 1 ? UINT64_MAX : most}, own);
+      if (judgement.isTooLarge)
         continue;
+      if (judgement.end)
+        noteEndingOfRun(*entry, judgement.end, own.states);
       settle(*entry, std::move(own));
     }
     llvm::erase_if(left, [](const Entry *entry) { return entry->second.isOver; });
@@ -246,8 +318,55 @@ void SessionFollower::searchWaiting() {
   counts.undecided += left.size();
 }
 
+LogResult SessionFollower::resultAtLastEvent(const Session &session) const {
+  LogResult own;
+  own.answer = LogResult::Answer::NoRun;
+  own.file = reader.sources[session.source].name;
+  own.line = session.line;
+  own.column = session.column;
+  own.reason = subject.options.by.empty() ? "the run is unfinished after this event"
+                                          : "the session is unfinished after this event";
+  return own;
+}
+
+std::string SessionFollower::nameOf(StringRef session) const {
+  return subject.options.by.empty() ? "" : "for " + subject.options.by + " '" + shortened(session) + "', ";
+}
+
+void SessionFollower::concludeUnfinished() {
+  bool isRequired = subject.options.requiresEnd;
+  if (unknownEndings != 0) {
+    std::string doubt = "it is not known whether " + countOf(unknownEndings, "session") + " ended: ";
+    Budget::Limit limit = subject.lowering.theBudget().exceeded();
+    doubt += limit == Budget::Limit::None ? "too many states fit" : subject.lowering.theBudget().describe(limit);
+    if (isRequired && !undecided)
+      undecided.emplace().result.reason = doubt;
+    else
+      result.notes.push_back(doubt);
+    counts.undecided += isRequired ? unknownEndings : 0;
+  }
+  for (const auto &[key, session] : unfinished) {
+    const std::string &name = key.second;
+    LogResult own = resultAtLastEvent(session);
+    if (!isRequired) {
+      result.notes.push_back(own.place() + ": " + nameOf(name) + own.reason);
+      result.notes.emplace_back("--require-end rejects a log with an unfinished session");
+      return;
+    }
+    if (refused.empty()) {
+      own.allowed = prospects->nextActions(session.states);
+      own.lastSteps = shownRunTo(**find_if(session.states, [](const NodeRef &node) { return !node->breach; }), subject);
+      append_range(own.notes, subject.parser.numberingOf(name).legend());
+    }
+    if (refused.size() < FewFailures)
+      refused.push_back({name, std::move(own)});
+  }
+}
+
 void SessionFollower::conclude() {
-  result.sessions = counts;
+  concludeUnfinished();
+  if (!subject.options.by.empty())
+    result.sessions = counts;
   if (refused.empty() && result.error) {
     result.runs.clear();
     return concludeFromError(result);
@@ -261,19 +380,20 @@ void SessionFollower::conclude() {
                              std::to_string(ClosedSessions::Generation) + " other sessions or more");
     return;
   }
-  auto nameOf = [&](const Failure &one) { return "for " + subject.options.by + " '" + shortened(one.session) + "', "; };
   Failure &first = refused.empty() ? *undecided : refused.front();
   LogResult whole = std::exchange(result, std::move(first.result));
-  result.reason.insert(0, nameOf(first));
+  if (first.session)
+    result.reason.insert(0, nameOf(*first.session));
   result.events = whole.events;
   result.ignored = whole.ignored;
   result.states = whole.states;
-  result.sessions = counts;
-  result.sessions->first = first.session;
+  result.sessions = whole.sessions;
+  if (result.sessions)
+    result.sessions->first = first.session;
   append_range(result.notes, whole.notes);
   for (const Failure &other : ArrayRef(refused).drop_front(refused.empty() ? 0 : 1))
     result.notes.push_back("also " + other.result.place() + ": " +
-                           nameOf(other) + other.result.reason);
+                           nameOf(*other.session) + other.result.reason);
   if (whole.error)
     result.notes.push_back("the log was not read to its end: " + whole.error->message);
 }
@@ -288,6 +408,8 @@ bool SessionFollower::run() {
     if (!refused.empty() && reader.hasPipe())
       break;
   }
+  if (reader.isAtEnd() && !reader.hasFailed())
+    noteOpenEndings();
   if (!result.error || isInOrder) // Otherwise an event that was not read may come before those that were.
     searchWaiting();
   conclude();

@@ -26,6 +26,7 @@ struct FollowOptions {
   bool merge = false, ignoresOthers = false, fromAnywhere = false, explain = false;
   std::vector<std::string> patterns = {}, numbered = {};
   std::string by = {}, null = {}, skew = {};
+  bool requiresEnd = false; ///< A log with an unfinished session is rejected. Without `by`, it is one session.
   std::vector<std::string> fieldsOfModel = {}; ///< A log need not have these, unless an event lacks something then.
 
   /// Adds the fields of one more `--by`.
@@ -90,6 +91,7 @@ struct LogResult {
 
   struct Sessions {
     uint64_t all = 0, refused = 0, undecided = 0;
+    uint64_t unfinished = 0;          ///< The log ends before these do. They are counted if it was read to its end.
     std::optional<std::string> first; ///< The one that the reason is about.
   };
   std::optional<Sessions> sessions; ///< They are counted with FollowOptions::by.
