@@ -6,8 +6,11 @@
 
 #include "tenon/Services/Logs/LogReport.h"
 #include "tenon/Services/View/ModelPage.h"
+#include "tenon/Support/Activity.h"
 #include "tenon/Support/Output.h"
 #include "tenon/Support/Problem.h"
+
+#include "llvm/Support/Process.h"
 
 #include <mutex>
 
@@ -67,6 +70,7 @@ static ExitCode writeLogReport(const Session &session, Workspace *workspace, con
       os << report.tests->test;
       return Error::success();
     });
+  session.clearProgressLine();
   Error written = session.outcome().print([&](raw_ostream &os) {
     if (options.json)
       logs::writeLogJson(report, session.outcome().diagnostics(), session.seconds(), os);
@@ -148,10 +152,15 @@ ExitCode runFollow(Session &session) {
       sources.push_back({file});
     setLogsSoFar(logs::unfollowedLogs(sources, follower.options()));
     session.onGiveUp = writeLogsSoFar;
+    // The line of progress would erase the events that somebody is typing.
+    std::optional<Activity> activity;
+    if (!is_contained(session.options().arguments, "-") || !sys::Process::StandardInIsUserInput())
+      activity.emplace("following a log");
     report.logs = follower.followAll(sources, [&](size_t position, const logs::LogResult &result) {
       std::scoped_lock lock(followedSoFar.mutex);
       followedSoFar.results[position] = result;
       if (result.error) {
+        session.clearProgressLine();
         errs() << logs::errorText(*result.error);
         session.outcome().keep(*result.error);
       }

@@ -152,7 +152,7 @@ static void findIncluders(const Session &session, MutableArrayRef<TestCase> test
     if (mayInclude(tests[number]))
       numbers.push_back(number);
   std::map<std::string, std::set<size_t>> includers; // By the real path of the included file.
-  runWorkers(session, tests, numbers, readIncludes, [&](size_t number, const TestResult &result) {
+  runWorkers(session, tests, numbers, readIncludes, "reading", [&](size_t number, const TestResult &result) {
     std::string own = realPathOf(tests[number].path);
     for (const std::string &input : result.inputs) {
       protectFromOutputs(session.options(), input);
@@ -182,7 +182,7 @@ static size_t checkTests(Session &session, MutableArrayRef<TestCase> tests) {
     if (tests[number].status == TestCase::Status::Unchecked)
       numbers.push_back(number);
   size_t shown = 0;
-  runWorkers(session, tests, numbers, checkTest, [&](size_t number, TestResult result) {
+  runWorkers(session, tests, numbers, checkTest, "checking", [&](size_t number, TestResult result) {
     tests[number] = std::move(result.test);
     for (const std::string &input : result.inputs)
       protectFromOutputs(options, input);
@@ -190,6 +190,8 @@ static size_t checkTests(Session &session, MutableArrayRef<TestCase> tests) {
       return;
     ArrayRef<TestCase> done = tests.drop_front(shown).take_while(
         [](const TestCase &test) { return test.status != TestCase::Status::Unchecked; });
+    if (!done.empty())
+      session.clearProgressLine();
     // If this fails, so does the writing of the rest, which reports it.
     if (!errorToBool(session.outcome().print([&](raw_ostream &os) { writeTestLines(options, done, os); })))
       shown += done.size();

@@ -6,7 +6,12 @@
 #include "tenon/Support/Host/Threads.h"
 #include "tenon/Support/Input.h"
 #include "tenon/Support/Parcel.h"
+#include "tenon/Support/Plural.h"
+#include "tenon/Support/Printable.h"
 #include "tenon/Support/WorkerPool.h"
+
+#include "llvm/ADT/BitVector.h"
+#include "llvm/Support/FormatVariadic.h"
 
 #include <future>
 
@@ -77,14 +82,23 @@ static std::string whyUnanswered(EndedJob::Status status, const Budget &budget) 
 }
 
 void runWorkers(const Session &session, ArrayRef<TestCase> tests, ArrayRef<size_t> numbers, TestWork work,
-                function_ref<void(size_t, TestResult)> onResult) {
+                StringRef doing, function_ref<void(size_t, TestResult)> onResult) {
   auto check = [&](size_t job) {
     TestResult result{workWithinLimits(session.options(), tests[numbers[job]], work)};
     result.inputs = inputPaths();
     return packParcel(std::move(result));
   };
-  auto isCancelled = [&] { return session.isCancelled(); };
+  BitVector left(numbers.size(), true);
+  // The pool asks this many times in a second. Jobs start in their order, so the first that is left has run longest.
+  auto isCancelled = [&] {
+    if (int oldest = left.find_first(); oldest >= 0 && session.budget().onProgress)
+      session.budget().progress({.text = formatv("{0} of {1} done, {2} {3}", left.size() - left.count(),
+                                                 countOf(left.size(), "file"), doing,
+                                                 printable(tests[numbers[oldest]].path))});
+    return session.isCancelled();
+  };
   runJobs(numbers.size(), session.options().jobs, check, isCancelled, [&](const EndedJob &ended) {
+    left.reset(ended.job);
     size_t number = numbers[ended.job];
     std::optional<TestResult> result = unpackParcel<TestResult>(ended.answer);
     if (!result)
@@ -92,6 +106,7 @@ void runWorkers(const Session &session, ArrayRef<TestCase> tests, ArrayRef<size_
     result->test.seconds = ended.seconds;
     onResult(number, std::move(*result));
   });
+  session.clearProgressLine();
 }
 
 } // namespace tenon::driver

@@ -19,9 +19,10 @@ using TestWork = void (*)(Session &session, TestCase &test);
 
 /// Does the work for the tests with these numbers, as many at a time as the options allow, and passes on each result as
 /// it arrives. A worker that crashes, overruns its limits or is interrupted leaves its test undecided, and no test
-/// starts after an interrupt. No worker is left on return.
+/// starts after an interrupt. No worker is left on return. Meanwhile it shows its progress, in which `doing` is a word
+/// such as "checking".
 void runWorkers(const Session &session, llvm::ArrayRef<TestCase> tests, llvm::ArrayRef<size_t> numbers, TestWork work,
-                llvm::function_ref<void(size_t, TestResult)> onResult);
+ llvm::StringRef doing,                 llvm::function_ref<void(size_t, TestResult)> onResult);
 
 } // namespace tenon::driver
 

@@ -177,7 +177,9 @@ static std::string nameOfLog(ArrayRef<LogSource> sources) {
 LogResult Follower::follow(ArrayRef<LogSource> sources) {
   Stopwatch watch;
   LogResult result;
-  LogReader reader(sources, parts->parser, result, parts->isOpen ? nullptr : &parts->lowering.theBudget());
+  parts->progress.beginLog();
+  LogReader reader(sources, parts->parser, result, parts->isOpen ? nullptr : &parts->lowering.theBudget(),
+                   parts->isOpen ? nullptr : &parts->progress);
   if (!options().numbered.empty() && options().by.empty() && !reader.hasPipe())
     surveyLiterals(*parts, reader);
   bool hasSessions = !options().by.empty() || options().requiresEnd;

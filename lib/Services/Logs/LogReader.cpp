@@ -6,8 +6,8 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-LogReader::LogReader(ArrayRef<LogSource> logs, EventParser &events, LogResult &outcome, const Budget *budget)
-    : sources(logs), parser(events), result(outcome) {
+LogReader::LogReader(ArrayRef<LogSource> logs, EventParser &events, LogResult &outcome, const Budget *budget, LogProgress *listener)
+    : sources(logs), parser(events), result(outcome), progress(listener) {
   for (const LogSource &source : sources)
     inputs.emplace_back(source, budget);
   parser.beginLog();
@@ -52,6 +52,8 @@ std::optional<Event> LogReader::eventOf(const Element &element) {
   position = {record.line, record.column};
   if (element.line != 0)
     position = {element.line, element.column};
+  if (progress)
+    progress->reach(sources[current].name, position.line);
   Event event;
   event.line = position.line;
   event.column = element.column;

@@ -4,6 +4,7 @@
 #define TENON_LIB_SERVICES_LOGS_LOGREADER_H
 
 #include "Events.h"
+#include "LogProgress.h"
 #include "Records.h"
 
 #include <deque>
@@ -15,7 +16,8 @@ class LogReader {
 public:
   /// Errors, notes and the count of ignored events go to `outcome`. The end of the budget counts as an error with the
   /// severity Undecided.
-  LogReader(llvm::ArrayRef<LogSource> logs, EventParser &events, LogResult &outcome, const Budget *budget = nullptr);
+  LogReader(llvm::ArrayRef<LogSource> logs, EventParser &events, LogResult &outcome, const Budget *budget = nullptr,
+ LogProgress *listener = nullptr);
 
   /// There is none at the end, after an error, and where it would have to wait for a pipe although it may not.
   std::optional<Event> next(bool mayWait = true);
@@ -37,6 +39,7 @@ private:
 
   EventParser &parser;
   LogResult &result;
+  LogProgress *progress;
   std::deque<LogInput> inputs;
   size_t current = 0;
   std::optional<RecordReader> records;

@@ -263,6 +263,7 @@ void LogSearch::search() {
   constexpr uint64_t SlotsBetweenPolls = 1 << 20, SlotsOfOverhead = 256;
   const uint64_t stride = SlotsBetweenPolls / (subject.rules.width + SlotsOfOverhead);
   const Budget &budget = subject.lowering.theBudget();
+  uint64_t told = 0;
   for (uint64_t turns = 0, nextPoll = stride; limit == Budget::Limit::None && (!end || aim == Aim::AllStates);) {
     if (!busy.empty() || reachable)
       takeTurn();
@@ -271,6 +272,8 @@ void LogSearch::search() {
     else
       break;
     uint64_t stored = states + (reachable ? reachable->size() : 0);
+    if (stored > told)
+      subject.progress.addStates(stored - std::exchange(told, stored));
     if (stored > mostStates) {
       limit = Budget::Limit::States;
     } else if (++turns + states >= nextPoll || stored > budget.stateLimit()) {

@@ -5,6 +5,7 @@
 
 #include "Events.h"
 #include "Layer.h"
+#include "LogProgress.h"
 #include "Watch.h"
 
 #include "tenon/Check/Goals/SourceRuns.h"
@@ -41,6 +42,7 @@ struct Follower::Subject : Translation {
   EventParser parser{rules, lowering.theModel()};
   llvm::BitVector kept = rules.watched;
   KeyMaker keys{rules, kept};
+  LogProgress progress{lowering.theBudget()};
   std::vector<BareRun> accepted; ///< They are kept for the coverage.
 };
 using Subject = Follower::Subject;

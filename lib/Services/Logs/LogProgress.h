@@ -1,0 +1,33 @@
+//===- LogProgress.h - How far a log has been followed --------------------===//
+
+#ifndef TENON_LIB_SERVICES_LOGS_LOGPROGRESS_H
+#define TENON_LIB_SERVICES_LOGS_LOGPROGRESS_H
+
+#include "tenon/Support/Budget.h"
+
+#include "llvm/ADT/StringRef.h"
+
+namespace tenon::logs {
+
+/// Joins what the reader and the searches know, and passes it to Budget::progress() now and then. A log with sessions
+/// has a short search for each event, so no single search could tell.
+class LogProgress {
+public:
+  explicit LogProgress(const Budget &listener) : budget(listener) {}
+
+  void beginLog();
+  /// The name must live until the next log begins.
+  void reach(llvm::StringRef name, uint64_t lineNumber);
+  void addStates(uint64_t count);
+
+private:
+  void tell(uint64_t work);
+
+  const Budget &budget;
+  llvm::StringRef file;
+  uint64_t line = 0, states = 0, untold = 0;
+};
+
+} // namespace tenon::logs
+
+#endif // TENON_LIB_SERVICES_LOGS_LOGPROGRESS_H
