@@ -115,7 +115,7 @@ Expected<std::string> EventParser::readAction(const json::Value &record) {
       return "";
     FewNames members;
     fields.visitUnread([&](const UnreadField &field) { members.add(field.path); });
-    return problem("an event is an object with a string as its field '" + fields.pathsOf(Fields::Action) + "'" +
+    return problem("an event needs a string in its field '" + fields.pathsOf(Fields::Action) + "'" +
                    (members.names.empty() ? "" : ", but this one has " + members.text()) +
                    "; --field action=PATH names another, and --ignore-others skips such lines");
   }

@@ -110,6 +110,9 @@ static void noteSkipped(const EventParser &parser, LogResult &result) {
   if (tally.keyless != 0)
     result.notes.push_back("skipped " + countOf(tally.keyless, "event") + " without a key for --by " +
                            parser.fields.pathsOf(Fields::Session));
+  for (const LinePattern &pattern : parser.forms.patterns)
+    if (!pattern.repeated.empty())
+      result.notes.push_back("--pattern repeats the group '" + pattern.repeated + "', and reads only its last match");
   for (const PartlyReadArray &array : parser.fields.partlyReadArrays()) {
     result.unread.push_back(array.firstUnread);
     result.notes.push_back((array.path.empty() ? "a record" : "'" + array.path + "'") +

@@ -34,13 +34,20 @@ static size_t lengthOfAtom(StringRef text) {
 /// groups that had one capture.
 std::string LinePattern::withoutNames(StringRef text) {
   std::string plain;
+  std::vector<size_t> namesBefore; // For each group that is open, how many names stand before it.
   while (!text.empty()) {
     StringRef atom = text.take_front(lengthOfAtom(text));
     text = text.substr(atom.size());
     plain += atom;
     lines += atom == "\\n" || atom == "\n";
+    if (atom == ")" && !namesBefore.empty()) {
+      if (namesBefore.back() < names.size() && text.take_front().find_first_of("*+{") == 0)
+        repeated = names[namesBefore.back()];
+      namesBefore.pop_back();
+    }
     if (atom != "(")
       continue;
+    namesBefore.push_back(names.size());
     StringRef rest = text;
     if (!text.starts_with("?")) {
       plain += "?:";

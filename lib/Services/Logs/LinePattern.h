@@ -28,6 +28,7 @@ public:
   std::optional<Match> match(llvm::StringRef text) const;
 
   unsigned lines = 1; ///< The most that a record can have: one more for each `\n` in the expression.
+  std::string repeated; ///< The name of a group that `*`, `+` or a count repeats. Only its last match is kept.
 
 private:
   std::string withoutNames(llvm::StringRef text);

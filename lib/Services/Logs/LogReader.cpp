@@ -60,6 +60,9 @@ std::optional<Event> LogReader::eventOf(const Element &element) {
   event.source = current;
   if (record.isCutOff) {
     note("the last line is cut off, and is left out");
+  } else if (record.isComment) {
+    if (!std::exchange(noted.comment, true))
+      note("lines that begin with ; were skipped as comments");
   } else if (record.isTitle) {
     ++result.ignored;
     if (!std::exchange(noted.title, true))

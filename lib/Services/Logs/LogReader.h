@@ -51,7 +51,7 @@ private:
   std::optional<LogTime> lastTime;
   /// Each kind of note is made only for the first record that it fits.
   struct {
-    bool timeGoesBack = false, brokenRecord = false, secondEvent = false, title = false, shortRow = false;
+    bool timeGoesBack = false, brokenRecord = false, secondEvent = false, comment = false, title = false, shortRow = false;
   } noted;
 };
 

@@ -162,8 +162,14 @@ std::optional<Record> RecordReader::next() {
     bool isFirst = at(0) != '\n' && at(0) != '\r' && !std::exchange(hasBegun, true);
     if (input.column == 1 && matchPattern(record))
       return record;
-    if ((isFirst && beginsTable()) || skipSeparator())
+    if (isFirst && beginsTable())
       continue;
+    record.isComment = input.column == 1 && at(0) == ';' && !forms.patterns.empty();
+    if (skipSeparator()) {
+      if (record.isComment)
+        return record;
+      continue;
+    }
     if (at(behindTag(0)) == '{' || (forms.areArrays && at(0) == '[')) {
       readObject(record);
       return record;
