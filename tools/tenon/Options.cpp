@@ -495,9 +495,9 @@ cl::list<std::string> linePatterns("pattern",
                                    cl::value_desc("regex"), cl::sub(followCommand), cl::cat(category));
 cl::list<std::string>
     numberedFields("number", cl::desc("Give the strings and large numbers in this field free values of their range"),
-                    cl::value_desc("field"), cl::CommaSeparated, cl::sub(followCommand), cl::cat(category));
+                   cl::value_desc("field"), cl::CommaSeparated, cl::sub(followCommand), cl::cat(category));
 cl::list<std::string> sessionFields("by", cl::desc("Follow one session for each value of these fields"),
-                                   cl::value_desc("a,b"), cl::sub(followCommand), cl::cat(category));
+                                    cl::value_desc("a,b"), cl::sub(followCommand), cl::cat(category));
 cl::opt<bool> requireEnd("require-end", cl::desc("Reject a log that ends before one of its sessions does"),
                          cl::sub(followCommand), cl::cat(category));
 cl::opt<std::string> nullValue("null",

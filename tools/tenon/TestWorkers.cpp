@@ -92,9 +92,9 @@ void runWorkers(const Session &session, ArrayRef<TestCase> tests, ArrayRef<size_
   // The pool asks this many times in a second. Jobs start in their order, so the first that is left has run longest.
   auto isCancelled = [&] {
     if (int oldest = left.find_first(); oldest >= 0 && session.budget().onProgress)
-      session.budget().progress({.text = formatv("{0} of {1} done, {2} {3}", left.size() - left.count(),
-                                                 countOf(left.size(), "file"), doing,
-                                                 printable(tests[numbers[oldest]].path))});
+      session.budget().progress(
+          {.text = formatv("{0} of {1} done, {2} {3}", left.size() - left.count(), countOf(left.size(), "file"), doing,
+                           printable(tests[numbers[oldest]].path))});
     return session.isCancelled();
   };
   runJobs(numbers.size(), session.options().jobs, check, isCancelled, [&](const EndedJob &ended) {

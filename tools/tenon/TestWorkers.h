@@ -22,7 +22,7 @@ using TestWork = void (*)(Session &session, TestCase &test);
 /// starts after an interrupt. No worker is left on return. Meanwhile it shows its progress, in which `doing` is a word
 /// such as "checking".
 void runWorkers(const Session &session, llvm::ArrayRef<TestCase> tests, llvm::ArrayRef<size_t> numbers, TestWork work,
- llvm::StringRef doing,                 llvm::function_ref<void(size_t, TestResult)> onResult);
+                llvm::StringRef doing, llvm::function_ref<void(size_t, TestResult)> onResult);
 
 } // namespace tenon::driver
 

@@ -124,7 +124,9 @@ static json::Value valueOfCell(StringRef cell) {
 static void addCell(const std::string &name, json::Value value, ArrayRef<std::string> names, json::Object &fields) {
   auto [outer, inner] = StringRef(name).split('.');
   if (!inner.empty() && is_contained({"state", "values", "result", "clock"}, outer) && !is_contained(names, outer))
-    fields.try_emplace(outer.str(), json::Object()).first->second.getAsObject()->insert({inner.str(), std::move(value)});
+    fields.try_emplace(outer.str(), json::Object())
+        .first->second.getAsObject()
+        ->insert({inner.str(), std::move(value)});
   else
     fields[name] = std::move(value);
 }

@@ -253,9 +253,8 @@ LoggedValue Fields::parameter(StringRef name) {
     if (const json::Value *nearer = partOf(*element, name))
       value = nearer;
   auto isRead = [&](Name part) {
-    return any_of(parts[part].paths, [&](const Path &own) {
-      return own.text == name || (own.stars != 0 && lookUp(own) == value);
-    });
+    return any_of(parts[part].paths,
+                  [&](const Path &own) { return own.text == name || (own.stars != 0 && lookUp(own) == value); });
   };
   if (!value || isRead(Action) || (isRead(Result) && !isGiven(Result)) || isRead(State) || isRead(Clock) ||
       (isRead(Who) && !isGiven(Who)))

@@ -27,7 +27,7 @@ public:
   /// The match has to begin in the first line. Groups with the same name give an array.
   std::optional<Match> match(llvm::StringRef text) const;
 
-  unsigned lines = 1; ///< The most that a record can have: one more for each `\n` in the expression.
+  unsigned lines = 1;   ///< The most that a record can have: one more for each `\n` in the expression.
   std::string repeated; ///< The name of a group that `*`, `+` or a count repeats. Only its last match is kept.
 
 private:

@@ -91,14 +91,10 @@ bool LogInput::recognizePacking() {
   struct Packing {
     StringRef mark, name, command;
   };
-  static constexpr Packing Others[] = {{"\x28\xb5\x2f\xfd", "zstd", "zstd -dc"},
-                                       {"\xfd\x37zX", "xz", "xz -dc"},
-                                       {"BZh", "bzip2", "bzip2 -dc"},
-                                       {"\x04\x22\x4d\x18", "lz4", "lz4 -dc"},
-                                       {"\x1f\x9d", "compress", "gzip -dc"},
-                                       {"\x1f\x1e", "pack", "gzip -dc"},
-                                       {"\x1f\xa0", "LZH", "gzip -dc"},
-                                       {"PK\x03\x04", "ZIP", "unzip -p"}};
+  static constexpr Packing Others[] = {
+      {"\x28\xb5\x2f\xfd", "zstd", "zstd -dc"}, {"\xfd\x37zX", "xz", "xz -dc"},       {"BZh", "bzip2", "bzip2 -dc"},
+      {"\x04\x22\x4d\x18", "lz4", "lz4 -dc"},   {"\x1f\x9d", "compress", "gzip -dc"}, {"\x1f\x1e", "pack", "gzip -dc"},
+      {"\x1f\xa0", "LZH", "gzip -dc"},          {"PK\x03\x04", "ZIP", "unzip -p"}};
   constexpr size_t LongestMark = 4;
   while (saved.size() < LongestMark && !saved.ends_with('\n'))
     if (!readSaved())

@@ -6,7 +6,8 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-LogReader::LogReader(ArrayRef<LogSource> logs, EventParser &events, LogResult &outcome, const Budget *budget, LogProgress *listener)
+LogReader::LogReader(ArrayRef<LogSource> logs, EventParser &events, LogResult &outcome, const Budget *budget,
+                     LogProgress *listener)
     : sources(logs), parser(events), result(outcome), progress(listener) {
   for (const LogSource &source : sources)
     inputs.emplace_back(source, budget);
@@ -83,7 +84,8 @@ std::optional<Event> LogReader::eventOf(const Element &element) {
     fail("either all events have a clock, or none");
   } else {
     hasClocks = event.clock.has_value();
-    if (lastTime && !event.clock && *event.time + parser.skew.time < *lastTime && !std::exchange(noted.timeGoesBack, true))
+    if (lastTime && !event.clock && *event.time + parser.skew.time < *lastTime &&
+        !std::exchange(noted.timeGoesBack, true))
       note("the time goes back here; within a file, the order of the lines counts");
     lastTime = event.time;
     return event;

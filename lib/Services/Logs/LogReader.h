@@ -17,7 +17,7 @@ public:
   /// Errors, notes and the count of ignored events go to `outcome`. The end of the budget counts as an error with the
   /// severity Undecided.
   LogReader(llvm::ArrayRef<LogSource> logs, EventParser &events, LogResult &outcome, const Budget *budget = nullptr,
- LogProgress *listener = nullptr);
+            LogProgress *listener = nullptr);
 
   /// There is none at the end, after an error, and where it would have to wait for a pipe although it may not.
   std::optional<Event> next(bool mayWait = true);
@@ -51,7 +51,8 @@ private:
   std::optional<LogTime> lastTime;
   /// Each kind of note is made only for the first record that it fits.
   struct {
-    bool timeGoesBack = false, brokenRecord = false, secondEvent = false, comment = false, title = false, shortRow = false;
+    bool timeGoesBack = false, brokenRecord = false, secondEvent = false, comment = false, title = false,
+         shortRow = false;
   } noted;
 };
 

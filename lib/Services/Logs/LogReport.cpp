@@ -196,9 +196,10 @@ static void writeMembers(const LogResult &result, json::OStream &json) {
     writeTexts(json, "unread", result.unread);
   }
   if (const std::optional<LogResult::Sessions> &sessions = result.sessions) {
-    json.attribute(
-        "sessions",
-        json::Object{{"all", sessions->all}, {"refused", sessions->refused}, {"undecided", sessions->undecided}, {"unfinished", sessions->unfinished}});
+    json.attribute("sessions", json::Object{{"all", sessions->all},
+                                            {"refused", sessions->refused},
+                                            {"undecided", sessions->undecided},
+                                            {"unfinished", sessions->unfinished}});
     if (sessions->first)
       json.attribute("session", utf8(*sessions->first));
   }

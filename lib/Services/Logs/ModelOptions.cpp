@@ -97,7 +97,8 @@ static Error readComment(StringRef text, FollowOptions &options, std::vector<std
   return Error::success();
 }
 
-Error addOptionsOfModel(Frontend &frontend, FollowOptions &options, function_ref<void(const std::string &)> onReplaced) {
+Error addOptionsOfModel(Frontend &frontend, FollowOptions &options,
+                        function_ref<void(const std::string &)> onReplaced) {
   FollowOptions own;
   std::vector<std::string> replaced;
   const SourceMgr &sources = frontend.sourceManager();
@@ -119,7 +120,8 @@ Error addOptionsOfModel(Frontend &frontend, FollowOptions &options, function_ref
   for (auto text : {&FollowOptions::system, &FollowOptions::by, &FollowOptions::null, &FollowOptions::skew})
     if ((options.*text).empty())
       options.*text = own.*text;
-  for (auto flag : {&FollowOptions::merge, &FollowOptions::ignoresOthers, &FollowOptions::fromAnywhere, &FollowOptions::requiresEnd})
+  for (auto flag : {&FollowOptions::merge, &FollowOptions::ignoresOthers, &FollowOptions::fromAnywhere,
+                    &FollowOptions::requiresEnd})
     options.*flag |= own.*flag;
   for (auto names : {&FollowOptions::unlogged, &FollowOptions::numbered})
     for (const std::string &list : own.*names)

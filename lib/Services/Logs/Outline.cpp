@@ -73,7 +73,8 @@ std::string OutlineScanner::key() {
   value();
   text = text.drop_back(rest.size());
   size_t unused = 0;
-  if (std::optional<json::Value> name = text.contains('\\') ? expectedToOptional(parseLine(text, unused)) : std::nullopt)
+  if (std::optional<json::Value> name =
+          text.contains('\\') ? expectedToOptional(parseLine(text, unused)) : std::nullopt)
     return plainText(*name);
   return (text.starts_with(":") ? text.drop_front() : text.trim('"')).str();
 }

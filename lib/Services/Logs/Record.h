@@ -17,7 +17,7 @@ struct Record {
   bool isBroken = false;         ///< It has a mistake, but begins like an object.
   bool isCutOff = false;         ///< Its only mistake is that the log ends within it.
   bool isFatal = false;          ///< Its mistake keeps the records behind it from being read.
-  bool isComment = false; ///< It is a comment of EDN in a log for patterns, so it may not be meant as one.
+  bool isComment = false;        ///< It is a comment of EDN in a log for patterns, so it may not be meant as one.
   bool isTitle = false;          ///< It stands above the header of a table.
   bool isShort = false;          ///< It is a row with fewer cells than the header.
   llvm::SmallVector<std::string, 0> uncovered = {}; ///< The text of its lines that its pattern has not matched.

@@ -68,7 +68,6 @@ private:
     LogResult result;
   };
 
-
   static constexpr size_t FewFailures = 10, ShownRuns = 100;
   static constexpr uint64_t StatesForEvent = 1000, StatesInFirstRound = 25'000;
 
@@ -171,7 +170,8 @@ void SessionFollower::advance(Entry &entry) {
   session.waiting = std::vector<Event>();
   session.states = std::move(judgement.states);
   session.doubt = judgement.doubt;
-  Prospects::Kind prospect = session.doubt || subject.options.by.empty() ? Prospects::Unknown : prospects->of(session.states);
+  Prospects::Kind prospect =
+      session.doubt || subject.options.by.empty() ? Prospects::Unknown : prospects->of(session.states);
   if (prospect != Prospects::Unknown && subject.parser.forget(entry.first())) {
     closed.add(entry.first(), prospect == Prospects::Ended);
     open.erase(entry.first());
@@ -245,7 +245,8 @@ Endings &SessionFollower::endings() {
   return knownEndings ? *knownEndings : knownEndings.emplace(subject);
 }
 
-/// The states are all that fit the events of the session, unless there is a doubt. There are none if they were too many.
+/// The states are all that fit the events of the session, unless there is a doubt. There are none if they were too
+/// many.
 void SessionFollower::noteEnding(const Entry &entry, ArrayRef<NodeRef> states, const char *doubt) {
   Ending ending = Ending::Unknown;
   if (!states.empty())
@@ -392,8 +393,7 @@ void SessionFollower::conclude() {
     result.sessions->first = first.session;
   append_range(result.notes, whole.notes);
   for (const Failure &other : ArrayRef(refused).drop_front(refused.empty() ? 0 : 1))
-    result.notes.push_back("also " + other.result.place() + ": " +
-                           nameOf(*other.session) + other.result.reason);
+    result.notes.push_back("also " + other.result.place() + ": " + nameOf(*other.session) + other.result.reason);
   if (whole.error)
     result.notes.push_back("the log was not read to its end: " + whole.error->message);
 }

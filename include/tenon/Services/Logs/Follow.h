@@ -70,7 +70,7 @@ struct LogResult {
            states = 0; ///< The events that are explained, those skipped, the states searched.
   std::string file;    ///< This and `line` say where the event is that the reason is about, if there is one.
   uint64_t line = 0;
-  uint64_t column = 0; ///< It is 0 unless the event is an element of a nested array.
+  uint64_t column = 0;              ///< It is 0 unless the event is an element of a nested array.
   std::vector<std::string> allowed; ///< What the model could do instead.
   std::string refusal;              ///< What keeps the event from happening,
   SourcePlace statement;            ///< and where that is written.
