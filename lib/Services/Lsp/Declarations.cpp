@@ -186,8 +186,10 @@ private:
   //===--- Variables, members and functions -------------------------------===//
 
   bool mayBeginDeclaration(size_t at) const {
+    if (text(at - 1) == ":") // That of a `case` counts, and that of a channel does not.
+      return words[at].block.has_value();
     return words[at].beginsLine ||
-           is_contained({";", "{", "}", "(", ",", ":", "or", "shared", "const", "durable", "operation", "idle"},
+           is_contained({";", "{", "}", "(", ",", "or", "shared", "const", "durable", "operation", "idle"},
                         text(at - 1));
   }
 

@@ -23,6 +23,9 @@ enum ItemKind : int64_t {
   OperatorItem = 24,
 };
 
+static constexpr Declared::Kind TypeKinds[] = {Declared::Kind::Record, Declared::Kind::Enumeration,
+                                               Declared::Kind::Alias};
+
 Vocabulary::Vocabulary(const Document &document, const ParsedText &parsed, ArrayRef<TextToken> tokens) {
   for (const ast::SourceFile &file : drop_end(parsed.model->files())) {
     StringRef text = parsed.sources().getMemoryBuffer(file.bufferId)->getBuffer();
@@ -174,6 +177,9 @@ static std::optional<BuiltinWord::Kind> builtinMembersOf(RoughType::Kind type) {
 
 std::vector<Term> Vocabulary::membersOf(size_t last) const {
   RoughType whole = typeAt(last);
+  // The name of a type is also the set of its values, but who asks for its members means those of a value.
+  if (whole.kind == RoughType::Kind::Set && find(all.text(last), last, TypeKinds))
+    whole = withoutAliases(whole.element());
   std::string path = all.spelling(beginOfPath(last), last + 1);
   std::vector<Term> operators = operatorsOf(whole.kind, path), terms;
   if (whole.kind == RoughType::Kind::Option)

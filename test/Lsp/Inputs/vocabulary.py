@@ -90,6 +90,7 @@ for code in ("component Main {\n  %s", "component Main {\n  %s\n  n = 1;\n}\nche
     expect(labels(code % "Size s = @@")[:2] == ["LARGE", "SMALL"] and labels(code % "net += @@")[:2] == ["get", "put"], code)
     found = labels(code % "int fresh = 0; n = @@")
     expect({"fresh", "fetchAdd", "cas", "min", "none", "RED", "put", "recvOk"} <= set(found) and "hidden" not in found, found)
+    expect("buffer" not in found, found)
 
 for condition, wanted in (("Worker.@@", ["at", "me"]), ("w[0].@@", ["at", "me"]), ("w[0].at.@@", POINT),
                           ("forall [put k:net] (k.@@", ["key", "value"]), ("old(maybe).@@", POINT)):
@@ -137,6 +138,7 @@ for code in "component Main { %s }\n", "component Main { n = ; %s\n":
             ("Point p = {}; n = @@p.x;", "Point p", "`int y`"), ("done(gro@@up);", "`void done(WaitGroup &group)`"),
             ("maybe = no@@ne;", "option"), ("int count = 0; cou@@nt++;", "int count")):
         expect(all(part in hover(code % statement) for part in wanted), code, statement, hover(code % statement))
+expect("`void done(WaitGroup &group)`" in hover("shared Wait@@Group other;") and "#" not in hover("shared Po@@int p;"))
 # A definition of the model hides a built-in word, and an action may have the name of one.
 expect("built-in" not in hover("int cas(int a) { return a; }\ncomponent Main { n = c@@as(1); }"))
 expect(hover("P = (co@@unt[1] -> P).").startswith("**action**"))
