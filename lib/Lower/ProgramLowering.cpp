@@ -390,7 +390,15 @@ static std::string shownName(const VariableModel &variable, const SystemLeaf &le
   if (stepsToPrimitive(variable.written))
     return variable.written.root;
   bool isShared = llvm::is_contained(llvm::make_pointer_range(leaf.component->shared), &variable);
-  return variable.isScratch ? sourceText(variable.range) : isShared ? variable.name : leaf.name + "." + variable.name;
+  if (variable.isScratch)
+    return sourceText(variable.range);
+  if (leaf.component->isBuffer)
+    return leaf.name;
+  // Lowering has named the columns of containers, and has made the names of local variables unique.
+  DataType type = variable.written.type;
+  bool isRenamed = variable.isLocal || type.isPadded() || type.innermost().is(DataType::Kind::Queue);
+  const std::string &name = isRenamed && !variable.written.root.empty() ? variable.written.root : variable.name;
+  return isShared ? name : leaf.name + "." + name;
 }
 
 std::string tenon::whyInfinite(const SystemModel &system) {

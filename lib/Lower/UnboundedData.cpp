@@ -7,6 +7,7 @@
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/ShownNames.h"
 
 using namespace llvm;
 
@@ -19,7 +20,9 @@ struct UnboundedSystems {
 } // namespace
 
 static std::string hasTooManyValues(const ProgramVariable &variable) {
-  return "'" + (variable.isScratch ? sourceText(variable.range) : variable.name) + "' has too many values (" +
+  // The qualified name is fine if the source has its last part.
+  std::string shown = shownColumn(variable);
+  return "'" + (variable.name.ends_with("." + shown) ? variable.name : shown) + "' has too many values (" +
          toString(variable.item) + ")";
 }
 

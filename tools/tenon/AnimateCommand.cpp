@@ -5,6 +5,7 @@
 
 #include "tenon/Check/Runs/ValueNamer.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/ShownNames.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Services/Report/AnimationReport.h"
 #include "tenon/Services/Report/Report.h"
@@ -275,7 +276,7 @@ void Console::showBreach(Animation::Breach breach, StringRef before, StringRef a
   os << '\n';
 }
 
-/// Says where each component that is written as statements stands after a run. The source has no names for its states.
+/// Says where each component stands after a run. The source has names only for the states of local processes.
 static StringMap<std::string> statementsAfter(const Run &run, StringRef system, Lowering &lowering) {
   StringMap<std::string> statements;
   const SystemModel *source = lowering.theModel().findSystem(system);
@@ -288,12 +289,15 @@ static StringMap<std::string> statementsAfter(const Run &run, StringRef system, 
   for (auto [number, program, leaf] :
        zip(llvm::seq<size_t>(0, source->leaves.size()), run.programs->components, source->leaves)) {
     Location location = arrivals.contains(number) ? arrivals[number] : program.initial;
-    if (!leaf.component || leaf.component->isAutomaton || location == ErrorLocation || program.locations[location].end)
+    if (!leaf.component || location == ErrorLocation || program.locations[location].end)
       continue;
-    SourcePlace place{program.locations[location].range};
+    const ProgramLocation &own = program.locations[location];
+    ArrayRef<ProgramTransition> next = program.from(location);
+    SourcePlace place{own.range.isValid() || own.idle || next.empty() ? own.range : next.front().range};
     locate(place, lowering);
-    if (place.line != 0)
-      statements[program.name] = "at `" + quoteOf(place.range) + "`, " + place.text();
+    bool isAtStatement = !leaf.component->isAutomaton && !(program.isSpawned && location == program.initial);
+    statements[program.name] = isAtStatement && place.line != 0 ? "at `" + quoteOf(place.range) + "`, " + place.text()
+                                                                : shownLocation(program, location);
   }
   return statements;
 }

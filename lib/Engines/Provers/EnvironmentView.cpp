@@ -5,6 +5,7 @@
 #include "IntervalAnalysis.h"
 
 #include "tenon/Core/Program/TraceFormula.h"
+#include "tenon/Lower/ShownNames.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -229,6 +230,8 @@ void EnvironmentView::Builder::addSteps(uint32_t number) {
 }
 
 std::string EnvironmentView::Builder::nameOf(const Place &place) const {
+  if (proofsAreForPeople)
+    return shownPlace(system, place);
   std::vector<std::string> names;
   for (auto [i, location] : enumerate(place)) {
     const Program &part = i == system.components.size() ? system.monitor->program : system.components[i];
@@ -290,6 +293,8 @@ std::string EnvironmentView::Builder::text(Term term) const {
       return value->second;
     if (id >= system.variables.size())
       return "?" + std::to_string(id);
+    if (proofsAreForPeople)
+      return prefix.empty() ? shownColumn(system, id) : shownColumn(system.variables[id]);
     StringRef name = system.variables[id].name;
     name.consume_front(prefix);
     return name.str();

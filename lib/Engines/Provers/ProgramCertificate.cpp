@@ -6,9 +6,11 @@
 
 #include "tenon/Core/Program/Expansion.h"
 #include "tenon/Engines/Provers/Enabling.h"
+#include "tenon/Lower/ShownNames.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringMap.h"
+#include "llvm/ADT/StringSet.h"
 
 using namespace llvm;
 
@@ -200,31 +202,52 @@ static size_t printedSize(Term term, size_t limit) {
   return size;
 }
 
-std::vector<std::string> describeInvariant(const ProgramSystem &system, const ProgramInvariant &invariant) {
-  constexpr size_t MaxSize = 400;
-  std::vector<std::string> lines;
+/// A lemma that prints long is cut.
+constexpr size_t MaxLemmaSize = 400;
+
+static std::string describeLemma(const Lemma &lemma, const ProgramSystem &system,
+                                 function_ref<std::string(VariableId)> nameOfVariable) {
+  if (printedSize(lemma.condition, MaxLemmaSize) >= MaxLemmaSize)
+    return "...";
   auto nameOf = [&](VariableId id) {
-    return id < system.variables.size() ? system.variables[id].name : "i" + std::to_string(id);
+    return id < system.variables.size() ? nameOfVariable(id) : "i" + std::to_string(id);
   };
-  auto describe = [&](const Lemma &lemma) -> std::string {
-    if (printedSize(lemma.condition, MaxSize) >= MaxSize)
-      return "...";
-    std::vector<std::string> bound;
-    for (Term variable : lemma.forAll)
-      bound.push_back(nameOf(variable->variable()));
-    std::string condition = printTerm(lemma.condition, nameOf);
-    return bound.empty() ? condition : "forall " + join(bound, ", ") + ": " + condition;
-  };
+  std::vector<std::string> bound;
+  for (Term variable : lemma.forAll)
+    bound.push_back(nameOf(variable->variable()));
+  std::string condition = printTerm(lemma.condition, nameOf);
+  return bound.empty() ? condition : "forall " + join(bound, ", ") + ": " + condition;
+}
+
+std::vector<std::string> describeInvariant(const ProgramSystem &system, const ProgramInvariant &invariant) {
+  std::vector<std::string> lines;
   for (const ProgramInvariant::Entry &entry : invariant.entries) {
     std::vector<std::string> locations, conditions;
-    for (auto [number, location] : enumerate(entry.place)) {
-      const Program &program = number < system.components.size() ? system.components[number] : system.monitor->program;
-      locations.push_back(location == ErrorLocation ? "ERROR" : program.locations[location].name);
-    }
+    for (auto [number, location] : enumerate(entry.place))
+      locations.push_back(location == ErrorLocation ? "ERROR" : programAt(system, number).locations[location].name);
     for (const Lemma &lemma : entry.lemmas)
-      conditions.push_back(describe(lemma));
+      conditions.push_back(describeLemma(lemma, system, [&](VariableId id) { return system.variables[id].name; }));
     if (!conditions.empty())
       lines.push_back("(" + join(locations, ", ") + "): " + join(conditions, ", "));
+  }
+  return lines;
+}
+
+std::vector<std::string> showInvariant(const ProgramSystem &system, const ProgramInvariant &invariant) {
+  std::vector<std::string> lines;
+  StringSet<> known;
+  for (const ProgramInvariant::Entry &entry : invariant.entries) {
+    std::vector<std::string> conditions;
+    for (Lemma lemma : entry.lemmas) {
+      if (printedSize(lemma.condition, MaxLemmaSize) < MaxLemmaSize)
+        lemma.condition = withoutBookkeeping(lemma.condition, system);
+      if (lemma.condition != system.terms->boolean(true))
+        conditions.push_back(describeLemma(lemma, system, [&](VariableId id) { return shownColumn(system, id); }));
+    }
+    if (conditions.empty())
+      continue;
+    if (std::string line = shownPlace(system, entry.place) + ": " + join(conditions, ", "); known.insert(line).second)
+      lines.push_back(std::move(line));
   }
   return lines;
 }

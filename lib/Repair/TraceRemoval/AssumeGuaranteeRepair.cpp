@@ -1,6 +1,7 @@
 //===- AssumeGuaranteeRepair.cpp - Verify or repair -----------------------===//
 
 #include "tenon/Repair/TraceRemoval/AssumeGuaranteeRepair.h"
+#include "tenon/Lower/ShownNames.h"
 
 #include "ErrorSearch.h"
 #include "TraceBlocking.h"
@@ -303,6 +304,7 @@ bool AgrLoop::remove(ArrayRef<SystemStep> run, ArrayRef<Letter> word, RepairStep
   Place end = run.empty() ? initialPlace(system) : run.back().target;
   Location location = locationAfter(run, run.size());
   step.location = location == ErrorLocation ? "ERROR" : repair.program().locations[location].name;
+  step.shownLocation = shownLocation(repair.program(), location);
   // The run ends in a violation. Its locations are those of the repaired component, which `system` does not have.
   repair.removeTrace(word, options.method, is_contained(end, ErrorLocation), *alphabet);
   return true;
@@ -317,7 +319,7 @@ bool AgrLoop::isRecurring(const RepairStep &step) {
       constraints.push_back(done.constraint);
   if (step.constraint.empty() || constraints.size() < MaxAtOnePlace)
     return false;
-  stop(AgrResult::Outcome::Unknown, "the constraints at " + step.location +
+  stop(AgrResult::Outcome::Unknown, "the constraints at " + step.shownLocation +
                                         " do not converge: " + join(ArrayRef(constraints).take_front(3), "; ") +
                                         "; and so on; no condition was found that takes their place");
   return true;

@@ -7,6 +7,7 @@
 #include "tenon/Core/Formats/Formats.h"
 #include "tenon/Core/Lts/Minimize.h"
 #include "tenon/Core/Program/Printer.h"
+#include "tenon/Lower/ShownNames.h"
 #include "tenon/Repair/TraceRemoval/SourceRepair.h"
 #include "tenon/Support/Problem.h"
 
@@ -103,7 +104,7 @@ Error writeRepair(LoadedModel &loaded, const RepairTarget &target, size_t copy, 
   };
   for (const ComponentRepair::Gate &gate : repair.gates())
     say("`" + printWithin(original, gate.condition, target.system.variables) + "` is assumed at " +
-        original.locations[gate.origin].name);
+        shownLocation(original, gate.origin));
   if (!repair.onlyConstraints())
     say("the traces that lead to the violation are removed");
   for (auto [location, origin] : zip(repair.program().locations, repair.origins()))

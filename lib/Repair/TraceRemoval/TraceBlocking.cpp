@@ -6,6 +6,7 @@
 #include "RegionShape.h"
 
 #include "tenon/Core/Solver/ReadableTerm.h"
+#include "tenon/Lower/ShownNames.h"
 
 using namespace llvm;
 
@@ -108,7 +109,9 @@ bool TraceBlocker::block(ArrayRef<SystemStep> run, RepairStep &step) {
   considered.clear();
   transform(sites, std::back_inserter(considered), std::mem_fn(&Site::condition));
   Site chosen = sufficient(sites).value_or(*find_if_not(sites, std::mem_fn(&Site::hasToSuffice)));
-  step.location = system.components[component].locations[repair.origins()[chosen.location]].name;
+  Location origin = repair.origins()[chosen.location];
+  step.location = system.components[component].locations[origin].name;
+  step.shownLocation = shownLocation(system.components[component], origin);
   step.constraint = printWithin(repair.program(), chosen.condition, system.variables);
   repair = with(chosen);
   return true;

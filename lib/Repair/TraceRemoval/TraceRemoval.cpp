@@ -77,7 +77,7 @@ static void takeSteps(RemovalResult &removal, const AgrResult &result) {
     const char *trigger = step.inEquivalenceQuery ? "equivalence query" : "membership query";
     removal.steps.push_back({trigger, step.trace, step.constraint, step.location});
     removal.details.push_back((step.constraint.empty() ? "a trace removed" : "[" + step.constraint + "]") + " at " +
-                              step.location + ", because of " + step.trace + " (" + trigger + ")");
+                              step.shownLocation + ", because of " + step.trace + " (" + trigger + ")");
   }
 }
 

@@ -43,6 +43,8 @@ std::optional<bool> certifyStates(const ProgramSystem &system, ReachabilityGoal 
 /// A line for each place where the invariant says something: `(Loop, Start): Client.pw > 999`. Conditions that print
 /// long are cut.
 std::vector<std::string> describeInvariant(const ProgramSystem &system, const ProgramInvariant &invariant);
+/// The same for people, in the words of the source. It leaves out what the invariant says about bookkeeping.
+std::vector<std::string> showInvariant(const ProgramSystem &system, const ProgramInvariant &invariant);
 
 } // namespace tenon
 

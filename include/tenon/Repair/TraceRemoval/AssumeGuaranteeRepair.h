@@ -57,6 +57,7 @@ struct RepairStep {
   std::string trace;               ///< The component's part of the error trace, as source.
   std::string constraint;          ///< The constraint found by abduction; empty for a syntactic repair.
   std::string location;            ///< Where the constraint stands, or where the trace ended: an original location.
+  std::string shownLocation = {};  ///< The same in the words of the source.
 };
 
 struct AgrResult {
