@@ -1,6 +1,7 @@
 //===- LogCommands.cpp - tenon follow and tenon drive ---------------------===//
 
 #include "ChildProgram.h"
+#include "RejectedEvents.h"
 #include "Session.h"
 #include "Suite.h"
 
@@ -46,6 +47,7 @@ static Error writeLogsAsPage(Workspace &workspace, const logs::LogReport &report
     answers.push_back(logs::answerOf(*report.tests->explanation));
   ModelPageOptions how;
   how.withRepairs = false;
+  how.rejections = rejectedEventsOf(report.logs);
   how.maxPartTransitions = how.maxStates = SmallGraph;
   std::optional<Page> page = modelPage(workspace, report.model, answers, how);
   if (!page)

@@ -6,6 +6,8 @@
 #include "SourceLines.h"
 
 #include "tenon/Core/Lts/Minimize.h"
+#include "tenon/Lower/FiniteProgram.h"
+#include "tenon/Lower/ShownNames.h"
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Services/Report/Drawing.h"
 #include "tenon/Services/Report/Report.h"
@@ -195,6 +197,20 @@ std::optional<size_t> Automata::addNamed(const Lts &lts) {
   return add(lts, writtenStates(lts.name(), lts.stateCount(), *lowering));
 }
 
+/// It is null for a part whose states say nothing about the model.
+static json::Value titleOfPart(const Component &part) {
+  if (!part.origin || !part.origin->leaf)
+    return utf8(part.name);
+  const ProgramSystem &system = *part.origin->system;
+  uint32_t number = *part.origin->leaf;
+  if (!programAt(system, number).isShared)
+    return utf8(part.name);
+  bool hasData = any_of(system.variables, [&](const ProgramVariable &variable) {
+    return variable.component == number && !variable.isScratch;
+  });
+  return hasData ? json::Value(utf8(titleOfProgram(system, number))) : json::Value(nullptr);
+}
+
 std::optional<size_t> Automata::add(const ComposedStates &composed, const Network &network) {
   constexpr StateId MaxNamedStates = 10'000;
   size_t width = network.components.size();
@@ -204,6 +220,7 @@ std::optional<size_t> Automata::add(const ComposedStates &composed, const Networ
       for (const Component &component : network.components)
         json.value(utf8(component.name));
     });
+    json.attribute("part_titles", json::Array(map_range(network.components, titleOfPart)));
     json.attributeArray("part_locals", [&] {
       for (const Component &component : network.components)
         json.value(component.lts->stateCount() <= MaxNamedStates ? namesOfStates(*component.lts, *lowering)
@@ -247,6 +264,32 @@ static void writeLocations(const Program &program, json::OStream &json) {
   writeNumbers(json, "idle", idle);
 }
 
+/// `guard` stands in front of the text if the step communicates, unless it is null.
+static std::string labelOfTransition(const ProgramTransition &transition, Term guard, const LabelTable &labels,
+                                     function_ref<std::string(VariableId)> nameOf) {
+  ProgramAction action = transition.action;
+  action.label = labels.plain(action.label);
+  bool picksValue = action.kind == ActionKind::Event && action.guardAfter;
+  std::string text = picksValue ? transition.text
+                                : asWritten(transition, describeAction(action, transition.shownText(), labels, nameOf));
+  return guard && action.label != LabelTable::Tau ? "when (" + printTerm(guard, nameOf) + ") " + text : text;
+}
+
+/// The label in the words of the source. A guard that mentions bookkeeping is left out.
+static std::string shownLabelOf(const ProgramTransition &transition, const ProgramSystem &system, StringRef prefix) {
+  auto nameOf = [&](VariableId id) {
+    const ProgramVariable &variable = system.variables[id];
+    return !prefix.empty() && variable.name.starts_with(prefix) ? shownColumn(variable) : shownColumn(system, id);
+  };
+  Term guard = transition.action.guard;
+  auto isHidden = [&](VariableId id) {
+    return id < system.variables.size() && isBookkeeping(system.variables[id], system);
+  };
+  if (guard && any_of(variablesOf(guard), isHidden))
+    guard = nullptr;
+  return labelOfTransition(transition, guard, *system.labels, nameOf);
+}
+
 std::optional<size_t> Automata::add(const Program &program, const ProgramSystem &system, StringRef prefix,
                                     ArrayRef<WrittenState> written, const ComponentModel *component) {
   auto nameOf = [&](VariableId id) {
@@ -255,7 +298,7 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
     return name.str();
   };
   Rows rows;
-  std::vector<std::string> labels{"tau"};
+  std::vector<std::string> labels{"tau"}, shownLabels{"tau"};
   StringMap<uint32_t> actionOf;
   for (Location location = 0; location < program.locations.size(); ++location) {
     ArrayRef<ProgramTransition> transitions = program.from(location);
@@ -264,19 +307,14 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
       if (transition.isBystander)
         continue;
       ++rows.counts.back();
-      ProgramAction action = transition.action;
-      action.label = system.labels->plain(action.label);
-      bool picksValue = action.kind == ActionKind::Event && action.guardAfter;
-      std::string text =
-          picksValue ? transition.text
-                     : asWritten(transition, describeAction(action, transition.shownText(), *system.labels, nameOf));
-      if (action.guard && action.label != LabelTable::Tau)
-        text = "when (" + printTerm(action.guard, nameOf) + ") " + text;
+      std::string text = labelOfTransition(transition, transition.action.guard, *system.labels, nameOf);
       auto [known, isNew] = actionOf.try_emplace(text, static_cast<uint32_t>(labels.size()));
-      if (text == "tau")
+      if (text == "tau") {
         known->second = 0;
-      else if (isNew)
+      } else if (isNew) {
         labels.push_back(text);
+        shownLabels.push_back(shownLabelOf(transition, system, prefix));
+      }
       rows.actions.push_back(known->second);
       rows.targets.push_back(transition.to == ErrorLocation ? static_cast<uint32_t>(program.locations.size())
                                                             : transition.to);
@@ -287,6 +325,8 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
     if (program.initial != 0 && program.initial != ErrorLocation)
       json.attribute("initial", program.initial);
     writeTexts(json, "labels", labels);
+    if (shownLabels != labels)
+      writeTexts(json, "shown_labels", shownLabels);
     json.attributeArray("names", [&] {
       for (const ProgramLocation &location : program.locations)
         json.value(utf8(location.name));

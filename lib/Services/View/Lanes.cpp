@@ -12,12 +12,63 @@
 
 #include <set>
 
+#include "tenon/Core/Program/Printer.h"
 #include "tenon/IR/Code/Walk.h"
 #include "tenon/IR/Types/Primitives.h"
+#include "tenon/Lower/ShownNames.h"
 
 using namespace llvm;
 
 namespace tenon {
+
+/// Whether a shared variable links threads, or is the view of a buffer that has a lane of its own.
+static bool isInternal(const ProgramVariable &variable) {
+  return variable.linksThreads ||
+         (variable.isScratch && variable.written && variable.written->type.innermost().is(DataType::Kind::Queue));
+}
+
+std::string titleOfProgram(const ProgramSystem &system, size_t number) {
+  const Program &program = programAt(system, number);
+  if (!program.isShared)
+    return program.shownName.empty() ? program.name : program.shownName;
+  // A memory is named after its first variable, which lowering may have added.
+  bool isFirst = true;
+  for (const ProgramVariable &variable : system.variables) {
+    if (variable.component != number)
+      continue;
+    if (!isInternal(variable))
+      return isFirst && !variable.isScratch ? program.name : declaredName(variable);
+    isFirst = false;
+  }
+  return "bookkeeping";
+}
+
+/// Adds the variables as the source declares them, and for each column the name of its variable.
+static void addDeclarations(const ProgramSystem &system, size_t number, json::Object &lane) {
+  if (programAt(system, number).isBuffer)
+    return;
+  std::vector<std::string> declarations;
+  json::Object roots;
+  for (const ProgramVariable &variable : system.variables) {
+    if (variable.component != number || isInternal(variable))
+      continue;
+    std::string name = utf8(declaredName(variable));
+    roots[utf8(variable.name)] = name;
+    const WrittenVariable *written = variable.written.get();
+    // The waiters of a mutex are declared with it.
+    if (variable.isScratch && !(written && written->isCond && written->root == name))
+      continue;
+    std::string type = !written           ? printType(variable)
+                       : written->isMutex ? "mutex"
+                       : written->isCond  ? "cond"
+                                          : utf8(written->type.name());
+    if (std::string text = name + ": " + type; !is_contained(declarations, text))
+      declarations.push_back(std::move(text));
+  }
+  lane["declarations"] = declarations;
+  if (programAt(system, number).isShared)
+    lane["roots"] = std::move(roots);
+}
 
 static void addTitles(const ProgramSystem &system, size_t number, json::Object &lane) {
   constexpr size_t MaxElements = 1024;
@@ -27,13 +78,15 @@ static void addTitles(const ProgramSystem &system, size_t number, json::Object &
     const ProgramVariable &variable = system.variables[id];
     if (variable.component != number || variable.isScratch || !variable.written)
       continue;
-    if (variable.written->isChosen || variable.written->type.isPadded() || holdsPrimitive(variable.written->type))
+    DataType type = variable.written->type;
+    if (variable.written->isChosen || type.isPadded() || holdsPrimitive(type))
       pieces.push_back(utf8(variable.name));
-    Valuation valuation = valuationOf(system, id, leastValue(variable));
-    if (std::string title = valuation.shownName(); title != variable.name)
+    if (std::string title = shownColumn(system, id); title != variable.name)
       titles[utf8(variable.name)] = utf8(title);
+    Valuation valuation = valuationOf(system, id, leastValue(variable));
     size_t count = valuation.value.elements.size();
-    if (count > MaxElements || variable.written->isMutex)
+    if (count > MaxElements || variable.written->isMutex || type.isPadded() ||
+        type.innermost().is(DataType::Kind::Queue))
       continue;
     // All flags of a set have its name.
     std::vector<std::string> names;
@@ -43,7 +96,7 @@ static void addTitles(const ProgramSystem &system, size_t number, json::Object &
     if (names.size() > 1)
       elements[utf8(variable.name)] = names;
   }
-  if (const std::string &title = programAt(system, number).shownName; !title.empty())
+  if (std::string title = titleOfProgram(system, number); title != programAt(system, number).name)
     lane["title"] = utf8(title);
   if (!pieces.empty())
     lane["pieces"] = std::move(pieces);
@@ -51,12 +104,6 @@ static void addTitles(const ProgramSystem &system, size_t number, json::Object &
     lane["titles"] = std::move(titles);
   if (!elements.empty())
     lane["elements"] = std::move(elements);
-}
-
-/// Whether a shared variable links threads, or is the view of a buffer that has a lane of its own.
-static bool isInternal(const ProgramVariable &variable) {
-  return variable.linksThreads ||
-         (variable.isScratch && variable.written && variable.written->type.innermost().is(DataType::Kind::Queue));
 }
 
 static bool isInsidePrimitive(const ProgramVariable &variable) {
@@ -92,6 +139,7 @@ json::Value laneOf(const ProgramSystem &system, size_t number) {
     }
   json::Object lane{{"variables", std::move(variables)}, {"prefix", program.isShared ? "" : utf8(program.name + ".")}};
   addTitles(system, number, lane);
+  addDeclarations(system, number, lane);
   if (!lengths.empty())
     lane["lengths"] = std::move(lengths);
   if (program.isSpawned)

@@ -11,10 +11,14 @@
 
 namespace tenon {
 
+/// What people call a program of a system.
+std::string titleOfProgram(const ProgramSystem &system, size_t number);
+
 /// The `lane` of programAt(): its `role` if it is a buffer or provides shared variables, the `partners` that such a one
 /// serves, whether it is of the `library`, and its `variables`, whose names begin with `prefix`. For each
 /// partner, `uses` has the shared variables that it only `reads`, and those that it `writes`. Where people see other
 /// names, it has a `title`, and the `titles` of variables. `elements` names those of each array that is not very long.
+/// `declarations` has the variables as the source has them, and `roots` the name of that for each shared column.
 llvm::json::Value laneOf(const ProgramSystem &system, size_t number);
 
 /// Where the program of a C-like component stands in the source, or null for a component of another kind:

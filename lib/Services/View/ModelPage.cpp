@@ -2,6 +2,7 @@
 
 #include "tenon/Services/View/ModelPage.h"
 
+#include "Faults.h"
 #include "NeverRun.h"
 #include "PageData.h"
 #include "Runs.h"
@@ -185,6 +186,8 @@ std::string ModelPageWriter::data(ArrayRef<Answer> results, ArrayRef<SMRange> ne
       for (auto [number, result] : enumerate(results))
         writeRuns(result, number, json);
     });
+    writeFaults(results, json);
+    writeRejections(options.rejections, json);
     writeAssumptions(results, json);
     writeInterfaces(results, json);
     writeRepairs(json);

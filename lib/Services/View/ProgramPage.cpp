@@ -1,5 +1,6 @@
 //===- ProgramPage.cpp - What a page says about a C program ---------------===//
 
+#include "Faults.h"
 #include "PageData.h"
 #include "Runs.h"
 
@@ -51,6 +52,7 @@ Page programPage(seq::ProgramReader &reader, ArrayRef<std::string> files, const 
                 if (const std::optional<Run> &run = results[i].counterexample)
                   Runs::writePlain(*run, i, json);
             });
+            writeFaults(results, json);
             json.attributeArray("repairs", [&] {
               if (frontend && any_of(results, [](const Answer &result) { return result.verdict == Verdict::Violated; }))
                 writeJson(repairsForPage(*frontend, texts, options, budget), json);

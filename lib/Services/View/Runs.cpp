@@ -81,6 +81,8 @@ static void writeSteps(const Run &run, json::OStream &json) {
     writeObjects(json, "race", run.race, [&](const Run::Access &access) {
       json.attribute("thread", utf8(access.thread));
       json.attribute("text", utf8(join(describeAccess(access, run), "; ")));
+      json.attribute("access", utf8((access.isWrite ? "writes " : "reads ") + access.place));
+      json.attribute("line", access.source.line);
     });
   writeNames(json, "starving", run.starving);
   if (!run.shortNames.empty())

@@ -10,6 +10,7 @@
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/StateNames.h"
+#include "tenon/Lower/UnboundedData.h"
 #include "tenon/Support/Advice.h"
 
 #include "llvm/ADT/STLExtras.h"
@@ -48,7 +49,7 @@ bool Systems::hasLargeParts(const SystemModel &data) {
 
 Lowered<Network> Systems::network(StringRef name) {
   const SystemModel *data = model().findSystem(name);
-  if (data && (!whyInfinite(*data).empty() || hasLargeParts(*data)))
+  if (data && (!whyUnbounded(*data, lowering).empty() || hasLargeParts(*data)))
     return std::nullopt;
   return lowering.networkNamed(name);
 }
@@ -322,11 +323,17 @@ void Systems::writeSystem(StringRef name, json::OStream &json) {
       return;
     }
     writeMonitors(name, data ? nullptr : &*parts, json);
-    if (parts && !parts->components.empty())
-      writePlace(composition(name, *parts), json);
-    else if (const SystemModel *system = model().findSystem(name))
-      json.attribute("reason",
-                     whyInfinite(*system).empty() ? "its components have too many states" : whyInfinite(*system));
+    if (parts && !parts->components.empty()) {
+      Place whole = composition(name, *parts);
+      writePlace(whole, json);
+      // Earlier releases had no graph of a system with an `int`, so its readers count on this member.
+      if (const SystemModel *system = model().findSystem(name);
+          whole.automaton && system && !whyInfinite(*system).empty())
+        json.attribute("reason", "");
+    } else if (const SystemModel *system = model().findSystem(name)) {
+      std::string unbounded = whyUnbounded(*system, lowering);
+      json.attribute("reason", unbounded.empty() ? "its components have too many states" : utf8(unbounded));
+    }
   });
 }
 

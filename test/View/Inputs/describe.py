@@ -24,7 +24,7 @@ def transitions(automaton):
 def show(kind, thing, automata):
     extra = "".join(f", {key} {' '.join(thing[key])}" for key in ("alphabet", "reads", "writes", "variables", "hidden") if key in thing)
     print(f"{kind} {thing['name']}{', ' + thing['kind'] if 'kind' in thing else ''}{extra}")
-    if "reason" in thing:
+    if thing.get("reason"):
         print(f"  left out: {thing['reason']}")
     if "automaton" in thing:
         automaton = automata[thing["automaton"]]

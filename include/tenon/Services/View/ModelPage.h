@@ -12,6 +12,20 @@
 
 namespace tenon {
 
+/// The event at which a log fails.
+struct RejectedEvent {
+  size_t result = 0; ///< The position of the log's answer.
+  std::string file;
+  uint64_t line = 0;
+  std::string reason;
+  std::vector<std::string> allowed; ///< What the model could do instead.
+  std::string refusal;              ///< What keeps the event from happening,
+  SourcePlace statement;            ///< and where that is written.
+  /// The lines of the log around the event, which begin at `firstLine`. There may be none.
+  std::vector<std::string> lines = {};
+  uint64_t firstLine = 0;
+};
+
 struct ModelPageOptions {
   /// A transition system with more states is left out of the page, which says so.
   uint64_t maxStates = DefaultStates;
@@ -25,7 +39,8 @@ struct ModelPageOptions {
   std::string system;      ///< If set, the results are the default checks of this definition.
   bool withRepairs = true; ///< Whether the repair goals are carried out.
   RepairSettings repair;
-  seq::MutationRepairOptions mutation; ///< These apply to C programs, and to repair goals that ask for mutation.
+  std::vector<RejectedEvent> rejections; ///< Only the answers about logs have them.
+  seq::MutationRepairOptions mutation;   ///< These apply to C programs, and to repair goals that ask for mutation.
 
   static constexpr uint64_t DefaultStates = 100'000;
 };

@@ -25,7 +25,7 @@ class Automaton {
     this.error = json.states;
     this.transitions = json.transitions;
     this.rules = json.labels;
-    this.labels = json.labels.map((label) => (typeof label === "string" ? nameOfRule(label) : label));
+    this.labels = (json.shown_labels ?? json.labels).map((label) => (typeof label === "string" ? nameOfRule(label) : label));
     /** @type {SourceData | undefined} */
     this.source = json.source;
     this.hasLocals = Boolean(json.locals);
@@ -39,7 +39,8 @@ class Automaton {
     this.ends = new Set(json.ends || []);
     this.idle = new Set(json.idle || []);
     this.rejecting = new Set(json.rejecting || []);
-    this.components = json.components || null;
+    /** The names of the parts of a composition. Those that are only bookkeeping are null. */
+    this.components = json.part_titles || null;
     this.vectors = json.vectors ? json.vectors.map(unpack) : null;
     this.actions = unpack(json.actions);
     this.targets = unpack(json.targets);
@@ -123,7 +124,7 @@ class Automaton {
   /** The states of the components of a composition in one of its states. */
   parts(state) {
     if (!this.vectors || state === this.error) return [];
-    return this.components.map((name, i) => ({ name, state: this.partNames[i][this.vectors[i][state]] ?? String(this.vectors[i][state]) }));
+    return this.components.map((name, i) => ({ name, state: this.partNames[i][this.vectors[i][state]] ?? String(this.vectors[i][state]) })).filter(({ name }) => name);
   }
 
   /** A shortest way from the initial state, as transitions; null if there is none. */

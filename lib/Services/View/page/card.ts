@@ -27,9 +27,9 @@ class ComponentCard {
   private shown = "";
   private at = 0;
 
-  constructor(readonly lane: Lane, private readonly story: Story) {
-    const { name, title, role, automaton, component } = lane, isPassive = role === "buffer" || role === "shared";
-    this.code = automaton?.source ? new CodeView(automaton.source, name, story.page) : null;
+  constructor(readonly lane: Lane, private readonly story: Story, marks: Mark[]) {
+    const { title, role, automaton, component } = lane, name = fullNameOf(lane), isPassive = role === "buffer" || role === "shared";
+    this.code = automaton?.source ? new CodeView(automaton.source, name, story.page, marks) : null;
     this.view = automaton && !this.code && !isPassive ? Object.assign(new GraphView(`Automaton of ${name}`), { heights: [80, 250], margin: 10 }) : null;
     this.element = make("article", { class: `part ${role} ${role === "property" ? "monitor" : ""} ${this.code ? "written" : ""}`, "aria-label": name },
       make("header", {}, make("h3", { title: name }, breakable(shorten(title, 40))), role === "process" ? null : make("span", { class: "quiet" }, role), this.badge),

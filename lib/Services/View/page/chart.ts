@@ -1,6 +1,6 @@
 // A run as a sequence chart. Only the rows in sight are drawn, so its length does not matter.
 
-const chartSize = { font: 12, headFont: 11, line: 14, gutter: 38, leastLane: 64, widestHead: 128, widestLane: 200, track: 7, fewLanes: 6 };
+const chartSize = { font: 12, headFont: 11, line: 14, gutter: 38, leastLane: 64, roomyHead: 96, widestHead: 128, widestLane: 200, leastLabel: 108, widestLabel: 300, track: 7, fewLanes: 6 };
 
 /** A strip of the chart: a step, or something that is said between steps. */
 interface ChartRow {
@@ -10,7 +10,15 @@ interface ChartRow {
   after: number;
   /** The position that a click leads to. */
   position?: number;
+  /** If this is set, only these lanes go on through the row. */
+  lanes?: number[];
   marks(): SVGElement[];
+}
+
+/** A part of the width of the chart. */
+interface Stretch {
+  left: number;
+  right: number;
 }
 
 function textWidth(text: string, font = chartSize.font): number {
@@ -23,12 +31,6 @@ function fitted(text: string, width: number, font = chartSize.font): string {
   return whole <= width ? text : shorten(text, Math.max(2, Math.floor((text.length * width) / whole)));
 }
 
-/** The same with its last words, which say what a step has chosen. */
-function fittedWithEnd(text: string, width: number): string {
-  const end = text.slice(-13);
-  return textWidth(text) <= width ? text : fitted(text, width - textWidth(end)) + end;
-}
-
 /** Breaks a text into lines where `breaks` allows it. */
 function wrapped(text: string, width: number, breaks: RegExp, font = chartSize.font): string[] {
   const lines = [""];
@@ -36,6 +38,32 @@ function wrapped(text: string, width: number, breaks: RegExp, font = chartSize.f
     if (lines[lines.length - 1] && textWidth(lines[lines.length - 1] + part.trimEnd(), font) > width) lines.push(part);
     else lines[lines.length - 1] += part;
   return lines.map((line) => fitted(line.trimEnd(), width, font));
+}
+
+/** Breaks a label into lines: between words, or else behind signs, or else anywhere. Of too many lines, the last words stay. */
+function labelLinesOf(text: string, width: number, most: number): string[] {
+  const fits = (part: string) => textWidth(part.trimEnd()) <= width;
+  if (fits(text)) return [text];
+  const letters = Math.max(1, Math.floor(width / textWidth("0"))), lines = [""];
+  const partsOf = (parts: string[], breaks: (part: string) => string[]) => parts.flatMap((part) => (fits(part) ? [part] : breaks(part)));
+  const words = partsOf(text.split(/(?<= )/), (word) => word.split(/(?<=[(.,:!?_[{])(?![ )])/));
+  for (const part of partsOf(words, (word) => word.match(new RegExp(`.{1,${letters}} ?`, "gu")) ?? []))
+    if (lines[lines.length - 1] && !fits(lines[lines.length - 1] + part)) lines.push(part);
+    else lines[lines.length - 1] += part;
+  if (lines.length <= most) return lines;
+  const end = most > 1 && lines[lines.length - 2].endsWith(" ") ? lines.slice(-1) : [], kept = lines.slice(0, most - end.length);
+  return [...kept.slice(0, -1), `${kept[kept.length - 1].trimEnd().slice(0, letters - 1)}…`, ...end];
+}
+
+/** Gives each width as much of what it wants as there is to spare, the modest ones first. */
+function grownWidths(widths: number[], wanted: number[], spare: number): number[] {
+  const grown = [...widths], order = [...widths.keys()].sort((a, b) => wanted[a] - widths[a] - (wanted[b] - widths[b]));
+  order.forEach((i, done) => {
+    const more = Math.max(0, Math.min(wanted[i] - widths[i], spare / (order.length - done)));
+    grown[i] += more;
+    spare -= more;
+  });
+  return grown;
 }
 
 class SequenceChart {
@@ -100,12 +128,15 @@ class SequenceChart {
       Math.min(widestHead, Math.max(leastLane, ...partsOf(title).map((part) => textWidth(part, headFont) + 16))));
     const spareWith = (widths: number[]) => this.sight - gutter - widths.reduce((a, b) => a + b, 0);
     const choices = [/$/, /(?<=:)(?!:)/, /(?<=[:,])(?!:)/].map((breaks) => widthsOf((title) => title.split(breaks)));
-    const widths = choices.find((choice) => spareWith(choice) >= 0) ?? choices[choices.length - 1];
+    const heads = choices.find((choice) => spareWith(choice) >= 0) ?? choices[choices.length - 1], wanted = this.labelWidths();
+    // Labels keep to their lanes, so a lane with long ones needs some width even if others then go out of sight.
+    const least = heads.map((width, i) => Math.max(width, Math.min(wanted[i], chartSize.leastLabel)));
+    const widths = grownWidths(least, wanted.map((width) => Math.max(width, chartSize.roomyHead)), spareWith(least));
     const spare = Math.max(0, spareWith(widths)) / widths.length;
     this.columns.clear();
     let left = gutter;
     this.shown.forEach(({ index }, i) => {
-      const width = Math.floor(Math.min(widestLane, widths[i] + spare));
+      const width = Math.floor(Math.max(widths[i], Math.min(widestLane, widths[i] + spare)));
       this.columns.set(index, { x: left + Math.floor(width / 2) + 0.5, width });
       left += width;
     });
@@ -114,11 +145,36 @@ class SequenceChart {
     this.goTo(this.at);
   }
 
+  /** For each lane that is shown, the width that its labels would like. An arrow to a neighbor has room in both lanes. */
+  private labelWidths(): number[] {
+    const { story, shown } = this, positions = new Map(shown.map(({ index }, i) => [index, i])), wanted = shown.map(() => 0), margins = 20;
+    for (let position = 1; position <= story.last; ++position) {
+      const { text, lanes } = withNames(story.moments[position].exchange!), own = positions.get(story.moverAt(position)?.index ?? -1);
+      if (own === undefined) continue;
+      const hasNeighbor = lanes.some((lane) => Math.abs((positions.get(lane) ?? own) - own) === 1);
+      wanted[own] = Math.max(wanted[own], Math.min(chartSize.widestLabel, (textWidth(text) + margins) / (hasNeighbor ? 2 : 1)));
+    }
+    return wanted;
+  }
+
+  /** The stretch in which a label of a lane may stand. It reaches towards its `partners`, but never over a process that is none. */
+  roomOf(lane: number, partners: number[]): Stretch {
+    const { shown, columns } = this, at = shown.findIndex(({ index }) => index === lane);
+    if (at < 0) return { left: chartSize.gutter, right: this.width };
+    let first = at, last = at;
+    const places = shown.flatMap(({ index }, i) => (partners.includes(index) ? [i] : []));
+    const isOpen = (i: number) => places.includes(i) || shown[i].role !== "process";
+    while (first > places[0] && isOpen(first - 1)) --first;
+    while (last < places[places.length - 1] && isOpen(last + 1)) ++last;
+    const [from, to] = [first, last].map((i) => columns.get(shown[i].index)!), gap = 3;
+    return { left: from.x - from.width / 2 + gap, right: to.x + to.width / 2 - gap };
+  }
+
   private addRows(): void {
     const { last, run } = this.story, pen = new ChartPen(this);
     this.rows = [];
     this.steps = [];
-    const add = (after: number, shape: Pick<ChartRow, "height" | "marks">, position?: number) => {
+    const add = (after: number, shape: ChartShape, position?: number) => {
       const row = { ...shape, top: this.height, after, position };
       this.rows.push(row);
       if (position !== undefined) this.steps.push(row);
@@ -128,7 +184,7 @@ class SequenceChart {
       if (position - 1 === run.cycle) add(position - 1, pen.caption("↻ from here on, repeated for ever", "cycle"));
       add(position - 1, pen.step(position), position);
     }
-    for (const remark of this.remarks) add(last, pen.remark(remark));
+    for (const remark of this.remarks) add(last, remark.isNextStep && remark.lane !== undefined ? pen.nextStep(remark, remark.lane) : pen.remark(remark));
     setAttributes(this.svg, { width: this.width, height: this.height + 6 });
   }
 
@@ -151,17 +207,17 @@ class SequenceChart {
       const { x, width } = this.columns.get(lane.index)!, standing = this.story.standing(lane, this.at);
       const kind = { process: "", property: "property ", buffer: "buffer ", shared: "shared variables " }[lane.role];
       const marks = `${this.story.moves(lane, this.at) ? "moved" : ""} ${standing === "ERROR" ? "failed" : ""}`;
-      return draw("g", { class: `head ${lane.role} ${marks}`, "data-lane": lane.index }, draw("title", {}, `${kind}${lane.name}\n${standing}`),
+      return draw("g", { class: `head ${lane.role} ${marks}`, "data-lane": lane.index }, draw("title", {}, `${kind}${fullNameOf(lane)}\n${standing}`),
         draw("rect", { x: x - width / 2 + 3, y: 4.5, width: width - 6, height: this.headHeight - 7, rx: lane.component.lane?.role ? 12 : 4 }),
         names[i].map((text, row) => draw("text", { x, y: 18 + row * line, class: "name" }, text)),
         draw("text", { x, y: 18 + (lines - 1) * line, class: "standing" }, fitted(standing, width - 10, headFont)));
     });
   }
 
-  private drawRow({ top, height, after, position, marks }: ChartRow): SVGElement {
+  private drawRow({ top, height, after, position, lanes, marks }: ChartRow): SVGElement {
     const { story } = this, { cycle = Infinity } = story.run, { left } = this.span;
     const lifelines = new Map<string, string>();
-    for (const lane of this.shown) {
+    for (const lane of lanes ? this.shown.filter(({ index }) => lanes.includes(index)) : this.shown) {
       const kind = story.isOver(lane, after) || story.isUnstarted(lane, position ?? after) ? "over" : lane.role;
       lifelines.set(kind, `${lifelines.get(kind) ?? ""}M${this.columns.get(lane.index)!.x} 0v${height}`);
     }
@@ -196,7 +252,7 @@ class SequenceChart {
   }
 
   /** The part of the width in which texts can be read now. */
-  get span(): { left: number; right: number } {
+  get span(): Stretch {
     return this.isWhole ? { left: 0, right: this.width } : { left: this.left, right: this.left + this.sight };
   }
 

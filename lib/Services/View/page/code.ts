@@ -35,7 +35,7 @@ function markedLine([id, line]: SourceLine, text: string, marks: [Span, string][
 class CodeView {
   readonly element: HTMLElement;
 
-  constructor(private readonly source: SourceData, name: string, private readonly page: Page) {
+  constructor(private readonly source: SourceData, name: string, private readonly page: Page, private readonly faults: Mark[] = []) {
     this.element = make("div", { class: "code", tabindex: 0, role: "group", "aria-label": `Source of ${name}` });
     new ResizeObserver(() => this.reveal()).observe(this.element);
   }
@@ -60,7 +60,10 @@ class CodeView {
 
   private line(place: SourceLine, text: string, marks: [Span, string][]): HTMLElement {
     const isHere = marks.some(([, kind]) => kind !== "done");
-    return make("div", { class: isHere ? "here" : null }, make("span", { class: "number" }, String(place[1])), make("span", {}, markedLine(place, text, marks, this.page)));
+    const faults = this.faults.filter(({ listing, line }) => listing.id === place[0] && line === place[1]);
+    const look = !faults.length ? "" : faults.every(({ related }) => related) ? "related" : "at-fault";
+    return make("div", { class: `${isHere ? "here" : ""} ${look}`, title: faults.map((mark) => mark.text).join("\n") || null },
+      make("span", { class: "number" }, String(place[1])), make("span", {}, markedLine(place, text, marks, this.page)));
   }
 
   private reveal(): void {

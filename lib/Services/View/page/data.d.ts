@@ -94,6 +94,8 @@ interface ComponentData {
     variables: string[]; prefix: string;
     /** These are the source's names of the component, its variables and their elements. */
     title?: string; titles?: Record<string, string>; elements?: Record<string, string[]>;
+    /** These are the variables as the source declares them, and for each shared column the name of its variable. */
+    declarations?: string[]; roots?: Record<string, string>;
     /** For each shared channel, this is the variable that counts its messages. */
     lengths?: string[] };
 }
@@ -127,7 +129,9 @@ interface RunData {
   culprit?: string;
   ending?: string[];
   /** Each of the two accesses of a data race has a text with its calls and locks. */
-  race?: { thread: string; text: string }[];
+  race?: { thread: string; text: string; access: string; line: number }[];
+  /** The values of `initial` are the inputs of a C program. */
+  inputs?: boolean;
   /** There is one for each entry of the result's `stuck`. */
   leaves?: { lane: number; standing: "waits" | "stopped" | "ended" | "idle" | "spins"; statement: string; for: string[] }[];
   waits?: WaitData[];
@@ -148,6 +152,35 @@ interface ResultData {
   verdict?: string;
   reason?: string;
   method?: string;
+  as_wanted?: boolean;
+  /** The page sets this if `property` only says who has reached ERROR. */
+  namesCulprit?: boolean;
+}
+
+interface MarkData {
+  file: string;
+  line: number;
+  text: string;
+  related?: boolean;
+}
+
+/** The lines that the counterexample of a result blames (View/Faults.h). `race` names what two threads race on. */
+interface FaultData {
+  result: number;
+  race?: string;
+  marks: MarkData[];
+}
+
+/** The event at which a log fails. `lines` are those around it, and may be missing. */
+interface RejectionData {
+  result: number;
+  file: string;
+  line: number;
+  reason: string;
+  first_line: number;
+  lines: string[];
+  allowed: string[];
+  refusal?: MarkData;
 }
 
 /** The id of a source, a line, and the bytes of that line from where and up to where. */

@@ -98,7 +98,7 @@ class HandView implements Steering {
   /** Why nothing is possible at a position; empty if something is. */
   private outcomeAt(position: number, moves: Move[] = this.machine.moves(this.reached[position])): string {
     const culprit = this.story.lanes[this.story.moments[position].states.indexOf("ERROR")];
-    return moves.length ? "" : culprit ? `${culprit.name} is in ERROR.` : this.machine.whyStuck(this.reached[position]);
+    return moves.length ? "" : culprit ? `${fullNameOf(culprit)} is in ERROR.` : this.machine.whyStuck(this.reached[position]);
   }
 
   ending(): Remark[] {

@@ -51,7 +51,7 @@ class Page {
     noteRuleNames(data);
     this.shortTitles = null;
     this.unpacked = new Map();
-    for (const list of ["systems", "definitions", "results", "runs", "assumptions", "interfaces", "repairs", "automata", "sources", "never_run", "diagnostics"])
+    for (const list of ["systems", "definitions", "results", "runs", "assumptions", "interfaces", "repairs", "automata", "sources", "never_run", "diagnostics", "faults", "rejections"])
       data[list] = data[list] || [];
     for (const result of data.results) result.system = result.qualified_system ?? result.system;
     for (const number of data.naming_culprits || []) data.results[number].namesCulprit = true;
@@ -72,6 +72,12 @@ class Page {
   /** Whether the source with this id is the model itself, and none that it includes. */
   isMain(id) {
     return this.data.sources.every((source) => source.id >= id);
+  }
+
+  /** The id of the source with this path, or 0. The steps of a C program name their files without folders. */
+  sourceNamed(path) {
+    const { sources } = this.data;
+    return (sources.find(({ name }) => name === path) ?? sources.find(({ name }) => name.split("/").pop() === path.split("/").pop()))?.id ?? 0;
   }
 
   /** Hears where the step that is shown is written, for an editor beside the page. */
@@ -158,12 +164,17 @@ class Page {
   overview() {
     const { data } = this;
     const system = data.systems[data.systems.length - 1];
-    const element = make("section", {}, this.resultTable(), this.sampleOffer(), this.warnings());
+    const element = make("section", {}, this.leadingFaults(), this.resultTable(), this.sampleOffer(), this.warnings());
     if (data.repairs.length)
       element.append(make("h2", {}, "Repairs"), this.repairTable());
     if (system) element.append(new StructureView(this.mainSystem(), this).build());
-    if (this.isProgram) element.append(make("section", {}, make("h2", {}, "Source"), new SourceView(this).build()));
+    if (this.isProgram) element.append(this.sourceView());
     return element;
+  }
+
+  /** @returns {HTMLElement[]} what went wrong, which comes before all else. */
+  leadingFaults() {
+    return faultsOf(this).map((fault) => fault.build());
   }
 
   /** Goals that hold have no run to show, so a sample lets the reader see that the model does what it should. */
@@ -181,7 +192,8 @@ class Page {
   }
 
   sourceView() {
-    return make("section", {}, make("h2", {}, "Source"), this.data.never_run.length ? make("p", { class: "legend" }, "What never runs is dimmed.") : null, new SourceView(this).build());
+    return make("section", {}, make("h2", {}, "Source"), this.data.never_run.length ? make("p", { class: "legend" }, "What never runs is dimmed.") : null,
+      new SourceView(this, 0, faultsOf(this).flatMap(({ marks }) => marks)).build());
   }
 
   /** Shows a line in a dialog, so that the run below it stays as it is. */
@@ -245,6 +257,7 @@ class Page {
     const result = this.data.results[number], runs = this.runsOf(number);
     const element = make("section", {},
       make("h2", {}, this.titleOf(result), verdictBadge(wordOf(result))), this.remarksOf(result),
+      result.verdict === "violated" && !result.terminal_sets ? this.faultLines(number) : null,
       runs.map(({ run, i }, position) => make("p", {}, make("a", { class: "button", href: `#run/${i}` },
         `Step through the ${this.isWitness(run) ? "run" : "counterexample"}${runs.length > 1 ? ` ${position + 1}` : ""}: ${count(run.steps.length, "step")}`))),
       (result.terminal_sets || []).map((set) => !set.states ? make("p", {}, "In the end this is missing: ", nameList(set.missing), ".") : make("p", {}, `In the end only `, set.actions.length ? nameList(set.actions) : "nothing", ` happens, in ${count(set.states, "state")}; missing: `, nameList(set.missing), ".")),
@@ -255,6 +268,10 @@ class Page {
       result.interface ? interfaceBlock(result, this.interfaceAutomaton(number), this) : null);
     for (const statement of element.querySelectorAll(".statement")) statement.open = true; // Here it is what one came for.
     return element;
+  }
+
+  faultLines(number) {
+    return make("div", { class: "fault" }, excerptsOf(new Fault(number, this).marks, this));
   }
 
   repairTitle(repair) {

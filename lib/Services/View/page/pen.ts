@@ -1,7 +1,7 @@
 // The rows of a sequence chart: how high they are, and their arrows, signs and labels.
 
 /** `y` is where the sign of a step stands. */
-type ChartShape = Pick<ChartRow, "height" | "marks"> & { y?: number };
+type ChartShape = Pick<ChartRow, "height" | "lanes" | "marks"> & { y?: number };
 
 /** An exchange among the lanes that are shown. Without the lane of its shared variables, an access is an own step. */
 function exchangeAmong(shown: { has(lane: number): boolean }, exchange: Exchange): Exchange {
@@ -12,6 +12,26 @@ function exchangeAmong(shown: { has(lane: number): boolean }, exchange: Exchange
 
 /** What a lane needs beside it for an arrow that leads out of the system. */
 const outsideLength = 26;
+
+const boxPadding = 4;
+
+/** Lines of text, and the class that gives them their look. */
+type Paragraph = [string[], string];
+
+/** The texts of a step. Its sign stands at `y`, and they reach down to `below`. */
+interface StepTexts {
+  y: number;
+  below: number;
+  marks(): SVGElement[];
+}
+
+function widestOf(lines: string[]): number {
+  return Math.max(0, ...lines.map((line) => textWidth(line.trimEnd())));
+}
+
+function heightOf(paragraphs: Paragraph[]): number {
+  return paragraphs.reduce((sum, [lines]) => sum + lines.length * chartSize.line, 0);
+}
 
 class ChartPen {
   private readonly story: Story;
@@ -52,6 +72,22 @@ class ChartPen {
     return draw("g", { class: kind }, draw("rect", { class: "back", x: x - 2, y: y - 11, width: width + 4, height: 14, rx: 3 }), draw("text", { x, y }, text));
   }
 
+  /** Lines of text in front of the lifelines, as near to `middle` as their room allows. `y` is the base of the first. */
+  private block(lines: string[], middle: number, y: number, room: Stretch, kind: string): SVGElement {
+    const { line } = chartSize, width = widestOf(lines);
+    const x = Math.max(room.left + 2, Math.min(this.startOf(middle, width), room.right - width - 2));
+    return draw("g", { class: kind }, draw("rect", { class: "back", x: x - 2, y: y - 11, width: width + 4, height: lines.length * line, rx: 3 }),
+      lines.map((text, i) => draw("text", { x, y: y + i * line }, text)));
+  }
+
+  /** What a lane does alone stands in a box on its lifeline. Each paragraph has its lines and its look. */
+  private box(lane: number, top: number, paragraphs: Paragraph[], kind: string): SVGElement {
+    const { line } = chartSize, all = paragraphs.flatMap(([lines]) => lines), width = widestOf(all), x = this.xOf(lane) - width / 2;
+    let y = top;
+    return draw("g", { class: kind }, draw("rect", { class: "frame", x: x - boxPadding, y: top, width: width + 2 * boxPadding, height: all.length * line + 5, rx: 3 }),
+      paragraphs.map(([lines, look]) => draw("g", { class: look }, lines.map((text) => draw("text", { x, y: (y += line) - 1 }, text)))));
+  }
+
   private arrow(from: number, to: number, y: number, kind: string): SVGElement {
     const back = from < to ? -8 : 8;
     return draw("g", { class: `arrow ${kind}` }, draw("path", { class: "line", d: `M${from} ${y}H${to + back}` }),
@@ -82,10 +118,16 @@ class ChartPen {
     return { height, marks: () => [...passing(), ...this.bars(after, after, 0, height), this.label(text, 0, 14, kind)] };
   }
 
+  nextStep({ text, tone }: Remark, lane: number): ChartShape {
+    const { left, right } = this.chart.roomOf(lane, []), paragraphs: Paragraph[] = [[labelLinesOf(text, right - left - 2 * boxPadding, 4), ""]];
+    return { height: heightOf(paragraphs) + 11, marks: () => [this.box(lane, 3.5, paragraphs, `remark ${tone}`)] };
+  }
+
+  /** A remark may be wide, so the other lanes end above it. */
   remark({ text, tone, lane }: Remark): ChartShape {
     const { gutter, line } = chartSize, { last } = this.story;
     const lines = wrapped(text, this.chart.sight - gutter - 24, /(?<= )/), height = lines.length * line + 16;
-    return { height, marks: () => {
+    return { height, lanes: lane === undefined ? [] : [lane], marks: () => {
       const width = Math.max(...lines.map((one) => textWidth(one))) + 14, middle = lane === undefined ? 0 : this.xOf(lane);
       const x = this.startOf(middle, width);
       return [...this.bars(last, last, 0, lane !== undefined && this.story.lanes[lane].role === "buffer" ? 8 : 0),
@@ -109,7 +151,7 @@ class ChartPen {
   }
 
   /** The lines below the arrow. */
-  private notesOf(position: number, exchange: Exchange, width: number): [string, string][] {
+  private notesOf(position: number, exchange: Exchange, width: number): Paragraph[] {
     const { story } = this, { step, breaks } = story.moments[position], before = story.moments[position - 1], { kind, result, fate } = exchange;
     const emptied = kind === "action" || kind === "crash" ? exchange.lanes.flatMap((lane) => before.parcels.get(lane) ?? []) : [];
     const fluents = step?.fluents ?? [], earlier = before.step?.fluents ?? [];
@@ -119,11 +161,7 @@ class ChartPen {
       [emptied.length ? `lost: ${fewOf(emptied.map(({ text }) => text))}` : "", "fate"], [step?.alone ? "alone: it has no partner" : "", "fate"],
       [kind === "message" ? "" : story.changesAt(position).filter((change) => change !== exchange.text.replace(":=", "=")).join(", "), "changes"],
       [flipped.join(", "), "fluents"], [breaks.length ? `breaks ${breaks.join(", ")}` : "", "fate"]];
-    const mostLines = 3;
-    return notes.filter(([text]) => text).flatMap(([text, look]) => {
-      const lines = look === "changes" ? wrapped(text, width, /(?<=, )(?=[^ ]+ [-+]?= )/) : [text];
-      return [...lines.slice(0, mostLines - 1), lines.slice(mostLines - 1).join(" ")].filter(Boolean).map((line): [string, string] => [line, look]);
-    });
+    return notes.filter(([text]) => text).map(([text, look]) => [labelLinesOf(text, width, 3), look]);
   }
 
   /** The lanes that a step takes to ERROR, or to a local process other than the process itself. */
@@ -152,7 +190,7 @@ class ChartPen {
       const x = this.xOf(lane), lost = story.moments[position - 1].parcels.get(lane) ?? [];
       if (lost.length) signs.push(...lost.map((parcel) => this.cross(this.trackOf(lane, parcel), y)));
       else if (kind === "crash" && story.isOver(story.lanes[lane], position)) signs.push(this.cross(x, y));
-      else signs.push(kind === "local" ? draw("rect", { class: "spot", x: x - 3, y: y - 3, width: 6, height: 6 }) : draw("circle", { class: "spot", cx: x, cy: y, r: 4 }));
+      else signs.push(draw("circle", { class: "spot", cx: x, cy: y, r: kind === "local" ? 3 : 4 }));
     }
     return [...signs, ...watching.map((lane) => draw("path", { class: "eye", d: `M${this.xOf(lane) - 5} ${y}l5 -5l5 5l-5 5z` }))];
   }
@@ -172,53 +210,69 @@ class ChartPen {
   /** Puts an arrow above a step for each message that it uses, and draws those that it sends or that pass by. */
   private withPost(position: number, step: ChartShape): ChartShape {
     if (!this.story.run.receipts) return step;
-    const { post } = this, receipts = post.receivedAt(position), pitch = 19, top = receipts.length * pitch, height = top + step.height;
-    const yOf = (i: number) => (i + 1) * pitch - 1.5;
+    const { post } = this, receipts = post.receivedAt(position), rooms = receipts.map(({ from, to }) => this.chart.roomOf(to, [from]));
+    const labels = receipts.map((receipt, i) => labelLinesOf(textOfReceipt(receipt), rooms[i].right - rooms[i].left - 4, 3));
+    const heightOfFirst = (number: number) => labels.slice(0, number).reduce((sum, lines) => sum + lines.length * chartSize.line + 5, 0);
+    const top = heightOfFirst(receipts.length), height = top + step.height, yOf = (i: number) => heightOfFirst(i + 1) - 1.5;
     const track = (posting: Posting) => {
       const x = this.xOfPosting(posting), end = posting.last === position ? yOf(receipts.findLastIndex(({ sent }) => sent === posting.sent)) : height;
       return draw("path", { class: "posting", d: `${posting.sent === position ? `M${this.xOf(posting.from)} ${top + (step.y ?? 0)}H${x}` : `M${x} 0`}V${end}` });
     };
     const arrival = (receipt: ReceiptData, i: number) => {
       const start = this.xOfPosting(post.sentAt(receipt.sent)), end = this.xOf(receipt.to);
-      return draw("g", { class: "receipt" }, this.label(textOfReceipt(receipt), (start + end) / 2, yOf(i) - 5, "result"),
+      return draw("g", { class: "receipt" }, this.block(labels[i], (start + end) / 2, heightOfFirst(i) + 12.5, rooms[i], "result"),
         draw("circle", { class: "spot", cx: start, cy: yOf(i), r: 2.5 }), this.arrow(start, end, yOf(i), "message"));
     };
     return { height, marks: () => [draw("path", { class: "rule", d: `M0 0.5H${this.chart.width}` }), ...post.underWayAt(position).map(track), ...this.bars(position - 1, position - 1, 0, top),
       draw("g", { transform: `translate(0 ${top})` }, step.marks()), ...receipts.map(arrival)] };
   }
 
+  /** The names of the local processes that a step leads to, each below its lane. */
+  private arrivalLabels(arrivals: [Lane, string][], y: number): SVGElement[] {
+    return arrivals.filter(([{ index }]) => this.isInSight(this.xOf(index))).map(([{ index }, name]) => {
+      const room = this.chart.roomOf(index, []);
+      return this.block([fitted(name, room.right - room.left - 4)], this.xOf(index), y, room, name === "ERROR" ? "failure" : "arrival");
+    });
+  }
+
+  /** All texts of a step keep to the lane of its mover, and to those of its partners that are next to it. */
   private exchange(position: number, exchange: Exchange): ChartShape {
-    const { line, gutter } = chartSize, { kind, result, hidden } = exchange, { sight } = this.chart, widestStatement = 320;
-    const ends = this.endsOf(position, exchange), [start, end] = ends;
-    // Among messages, an own step keeps to one side of its lane and a long statement is cut, so that the arrows stand out.
-    const isBrief = start === end && this.story.run.receipts?.some(({ container }) => container);
-    const room = isBrief ? Math.min(Math.max(this.chart.width - start, start - gutter), sight - 2 * gutter) - 17 : sight - gutter - 8;
-    const text = isBrief ? (this.post.receivedAt(position).length ? fitted : fittedWithEnd)(exchange.text, Math.min(room, widestStatement)) : exchange.text;
-    const notes = this.notesOf(position, exchange, isBrief ? Math.max(room, ...this.story.changesAt(position).map((one) => textWidth(`${one},`))) : room);
-    const arrivals = this.arrivalsOf(position, exchange);
-    // What one lane does alone is written beside it, if there is room.
-    const width = Math.max(...[text, ...notes.map(([note]) => note)].map((one) => textWidth(one)));
-    const side = start !== end ? 0 : width + 16 < Math.min(this.chart.width - start, this.chart.sight - 2 * gutter) ? 1 : width + 16 < Math.min(start, this.chart.sight) - gutter ? -1 : 0;
+    const { story, chart } = this, { line, gutter } = chartSize, ends = this.endsOf(position, exchange), [start, end] = ends;
+    const mover = story.moverAt(position)?.index ?? -1, lane = chart.columns.has(mover) ? mover : exchange.lanes[0];
+    const isBoxed = exchange.kind === "local" && start === end && lane !== undefined;
+    const room = chart.roomOf(lane, isBoxed ? [] : exchange.lanes), arrivals = this.arrivalsOf(position, exchange);
+    const { y, below, marks } = isBoxed ? this.boxedStep(position, exchange, lane, room) : this.signedStep(position, exchange, ends, room);
+    const height = Math.round(below + (arrivals.length ? line : 0) + 5.5);
+    // Where the mover is out of sight, the row says in which direction it is.
+    const away = () => (lane === undefined ? "" : room.right < chart.span.left + gutter ? `◀ ${story.lanes[lane].title}` : room.left > chart.span.right ? `${story.lanes[lane].title} ▶` : "");
+    return { height, y, marks: () => [...this.bars(position - 1, position, y, height),
+      draw("g", { class: `exchange is-${exchange.kind} ${exchange.hidden ? "hidden" : ""}` }, this.signsOf(position, exchange, ends, y), marks()),
+      ...this.arrivalLabels(arrivals, below + line + 1), ...(away() ? [this.label(away(), this.xOf(lane), 14, "away")] : [])] };
+  }
+
+  private boxedStep(position: number, exchange: Exchange, lane: number, room: Stretch): StepTexts {
+    const width = room.right - room.left - 2 * boxPadding, top = 2.5;
+    const paragraphs: Paragraph[] = [[labelLinesOf(exchange.text, width, 4), "what"], ...this.notesOf(position, exchange, width)];
+    return { y: top + 9, below: top + heightOf(paragraphs) + 2, marks: () => [this.box(lane, top, paragraphs, "own")] };
+  }
+
+  /** The label stands above the arrow or the dots, and the answer and the notes below. */
+  private signedStep(position: number, exchange: Exchange, [start, end]: [number, number], room: Stretch): StepTexts {
+    const { line } = chartSize, { kind, result } = exchange, width = Math.min(room.right - room.left, this.chart.sight - chartSize.gutter - 4) - 4;
+    const label = labelLinesOf(exchange.text, width, 3), notes = this.notesOf(position, exchange, width);
+    const hasReply = result && kind !== "read" && kind !== "local";
+    const answer = hasReply ? labelLinesOf(kind === "call" ? result : `reads ${result}`, width, 2) : [];
+    // A short label of a single lane stands beside its dot, which saves a line.
+    const widest = widestOf([...label, ...notes.flatMap(([lines]) => lines)]), isBeside = start === end && start + widest + 13 <= room.right;
     // A label keeps clear of the bar by which a message leaves its buffer, and of the one between a call and its result.
+    const clearOf = (from: number, to: number, lines: string[]) => from + Math.sign(to - from) * Math.max(Math.abs(to - from) / 2, widestOf(lines) / 2 + 7);
     const isTaken = exchange.from !== undefined && this.story.lanes[exchange.from].role === "buffer";
-    const clearOf = (from: number, to: number, one: string) => from + Math.sign(to - from) * Math.max(Math.abs(to - from) / 2, textWidth(one) / 2 + 7);
-    const middleOf = (one: string) => (isTaken ? clearOf(start, end, one) : (start + end) / 2 + side * (textWidth(one) / 2 + 11));
-    const answer = kind === "call" ? result : `reads ${result}`;
-    // Of a step that reads more than a line can tell, the changes matter. Its tooltip has the rest.
-    const hasReply = result && kind !== "read" && kind !== "local" && (kind === "call" || textWidth(`reads ${result}`) < this.chart.sight - gutter);
-    const y = side ? 10.5 : 21.5, reply = hasReply ? 22 : 0;
-    const below = y + reply + (side ? 4 : 2), height = Math.round(below + (notes.length + (arrivals.length ? 1 : 0)) * line + 5.5);
-    // The label of a step whose lanes are all out of sight stands at the edge, and would seem to be another lane's.
-    const isAway = () => Math.max(start, end) < this.chart.span.left + gutter || Math.min(start, end) > this.chart.span.right;
-    return { height, y, marks: () => [...this.bars(position - 1, position, y, height), ...(start > gutter && isAway()
-      ? [this.label(start < this.chart.span.right ? `◀ ${text}` : `${text} ▶`, start, y, "away")] : [
-      draw("g", { class: `exchange is-${kind} ${hidden ? "hidden" : ""}` }, this.signsOf(position, exchange, ends, y),
-        this.label(text, middleOf(text), side ? y + 4 : y - 8, "what"),
-        answer && reply ? [this.label(answer, clearOf(end, start, answer), y + reply - 6, "result"),
-          draw("rect", { class: "busy", x: end - 2, y, width: 4, height: reply }), this.arrow(end, start, y + reply, "reply")] : null),
-      ...notes.map(([note, look], i) => this.label(note, middleOf(note), below + (i + 1) * line, look)),
-      ...arrivals.filter(([{ index }]) => this.isInSight(this.xOf(index))).map(([{ index }, name]) => this.label(fitted(name, this.chart.columns.get(index)?.width ?? 0), this.xOf(index),
-        below + (notes.length + 1) * line + 1, name === "ERROR" ? "failure" : "arrival"))])] };
+    const middleOf = (lines: string[]) => (isBeside ? start + widestOf(lines) / 2 + 11 : isTaken ? clearOf(start, end, lines) : (start + end) / 2);
+    const y = isBeside ? 10.5 : label.length * line + 7.5, reply = answer.length ? answer.length * line + 8 : 0, first = y + reply + (isBeside ? 4 : 2);
+    return { y, below: first + heightOf(notes), marks: () => [this.block(label, middleOf(label), isBeside ? y + 4 : 13.5, room, "what"),
+      ...(reply ? [this.block(answer, clearOf(end, start, answer), y + line + 2, room, "result"),
+        draw("rect", { class: "busy", x: end - 2, y, width: 4, height: reply }), this.arrow(end, start, y + reply, "reply")] : []),
+      ...notes.map(([lines, look], i) => this.block(lines, middleOf(lines), first + heightOf(notes.slice(0, i)) + line, room, look))] };
   }
 }
 
@@ -228,7 +282,7 @@ function chartLegend({ lanes, moments, run }: Story, shown: Set<number>): string
   const isOwn = (lane: number) => lanes[lane].role !== "property";
   return ["Time runs downwards", run.receipts && "↳ uses what an earlier step has sent",
     has(({ kind, lanes }) => kind === "action" && lanes.filter(isOwn).length > 1) && "●─● done together",
-    has(({ kind }) => kind === "local") && "▪ own step", has(({ from, to }) => (from === undefined) !== (to === undefined)) && "○ outside the system",
+    has(({ kind }) => kind === "local") && "▭ own step", has(({ from, to }) => (from === undefined) !== (to === undefined)) && "○ outside the system",
     has(({ kind, result }) => kind === "read" || (result && kind !== "local")) && "⇠ result or read", lanes.some(({ role }) => role === "buffer") && "┃ message in a buffer",
     has(({ hidden }) => hidden) && "gray: hidden", has(({ lanes }) => !lanes.every(isOwn)) && "◇ a property watches"]
     .flatMap((sign) => (sign ? [sign.replaceAll(" ", "\u00a0")] : [])).join("    ");

@@ -39,6 +39,7 @@ function fillRoom(element: HTMLElement): void {
 class RunView {
   readonly story: Story;
   at = 0;
+  private readonly fault: Fault | null;
   private readonly chart: SequenceChart;
   private readonly cards: ComponentCard[];
   private readonly tables: StateTables | null;
@@ -59,9 +60,11 @@ class RunView {
 
   constructor(readonly run: RunData, private readonly result: ResultData, private readonly page: Page, private readonly steering?: Steering) {
     this.story = new Story(run, result, page);
-    this.cards = run.components ? this.story.lanes.map((lane) => new ComponentCard(lane, this.story)) : [];
+    this.fault = steering || result.verdict !== "violated" ? null : new Fault(page.data.results.indexOf(result), page, this.story);
+    const marks = this.fault?.marks ?? [];
+    this.cards = run.components ? this.story.lanes.map((lane) => new ComponentCard(lane, this.story, marks)) : [];
     this.tables = run.cells?.length ? new StateTables(run.cells, this.story) : null;
-    this.source = page.isProgram ? new SourceView(page) : null;
+    this.source = page.isProgram ? new SourceView(page, 0, marks) : null;
     this.chart = new SequenceChart(this.story, `Run of ${result.system}`, (position) => this.goTo(position), (lane) => this.showCard(lane));
     const lanes = !steering && this.cards.length > 12 ? this.involved() : this.story.lanes;
     this.filter = new RunFilter(this.story, lanes.filter((lane) => !this.story.isGoBetween(lane)), () => this.retell(this.at));
@@ -80,14 +83,15 @@ class RunView {
     this.split.append(make("div", { class: "chart-area" }, this.chart.element,
       make("div", { class: "chart-foot" }, this.legend, this.lines, this.filter.element, save), steering?.choices),
       make("div", { class: "side-area" }, this.standstill, this.tables?.element, this.stage));
-    const element = make("section", { class: `run ${steering ? "by-hand" : ""}` },
+    const element = make("section", { class: `run ${steering ? "by-hand" : ""} ${page.isProgram ? "of-program" : ""}` },
       steering?.heading() ?? [make("h2", {}, page.titleOf(result), verdictBadge(result.verdict)),
-        make("div", { class: "summary" }, outcome && !page.isProgram && make("p", { class: `outcome ${outcome.tone}` }, outcome.text),
-          cause && (!page.isProgram || this.run.race) && make("p", { class: "cause" }, withCode(sentence(cause))), page.remarksOf(result))],
+        make("div", { class: "summary" }, outcome && make("p", { class: `outcome ${outcome.tone}` }, withCode(page.isProgram && this.fault ? sentence(this.fault.headline()) : outcome.text)),
+          cause && !page.isProgram && make("p", { class: "cause" }, withCode(sentence(cause))), !page.isProgram && page.remarksOf(result))],
       this.controls(), this.split);
     this.showPanes(cards.length || this.source ? 0 : 2);
     this.retell(this.at);
     fillRoom(this.split);
+    queueMicrotask(() => this.at === 0 && this.source?.showFault()); // By then it is in the page.
     return element;
   }
 
@@ -170,15 +174,15 @@ class RunView {
   }
 
   goTo(position: number): void {
-    const { story } = this, at = (this.at = Math.max(0, Math.min(story.last, position))), { step, exchange, values } = story.moments[at];
+    const { story } = this, at = (this.at = Math.max(0, Math.min(story.last, position))), { values } = story.moments[at];
     this.steering?.arrive(at);
     this.chart.goTo(at);
     this.tables?.update(at);
     const drawings = this.cards.filter(({ element }) => !element.hidden).map((card) => card.update(at));
     this.free.replaceChildren(...valueList(story, at, this.cards.length ? [] : [...values.keys()]));
-    this.source?.showStep(step);
-    this.showLines(story.linesOf(at));
-    const mover = [exchange?.from, exchange?.to, ...(exchange?.lanes ?? [])].find((lane) => lane !== undefined && story.lanes[lane].role === "process");
+    this.source?.showLine(story.linesOf(at)[0]);
+    this.showLines(this.source ? [] : story.linesOf(at));
+    const mover = story.moverAt(at)?.index;
     // The cards have their heights when they are drawn.
     if (mover !== undefined && this.cards[mover]) Promise.all(drawings).then(() => this.at === at && scrollWithin(this.stage, this.cards[mover].element));
     const text = story.describe(at);

@@ -35,12 +35,19 @@ interface Remark {
   text: string;
   tone: "bad" | "good" | "open";
   lane?: number;
+  /** It says what its lane would do next, and so keeps to that lane like a step. */
+  isNextStep?: boolean;
 }
 
 /** Shared variables that are used together have one component, which has the name of the first. */
 function titleOfComponent({ name, lane }: ComponentData): string {
-  const others = lane?.role === "shared" && lane.variables.some((variable) => variable.split(/[.[]/)[0] !== lane.variables[0].split(/[.[]/)[0]);
+  const others = lane?.role === "shared" && (lane.declarations ?? []).length > 1;
   return `${lane?.title ?? name}${others ? ", …" : ""}`;
+}
+
+/** The name of a lane with all that tells it from others. Lowering may have made up that of shared variables. */
+function fullNameOf({ name, title, role }: Lane): string {
+  return role === "shared" ? title : name;
 }
 
 /** An exchange as people see it. */
@@ -175,9 +182,21 @@ class Story {
 
   // Steps
 
+  /** What people call the lane with this name. */
+  titleOfName(name: string): string {
+    return this.lanes.find((lane) => lane.name === name)?.title ?? this.run.short_names?.[name] ?? name;
+  }
+
+  /** The process whose step this is: the one that sends or calls, or else the first that takes part. */
+  moverAt(position: number): Lane | undefined {
+    const { from, to, lanes = [] } = this.moments[position].exchange ?? {};
+    return [from, to, ...lanes].map((lane) => this.lanes[lane ?? -1]).find((lane) => lane?.role === "process");
+  }
+
   /** Where a step is written, for each process that takes part and is not of the library. Whoever begins it comes first. */
   linesOf(position: number): SourceLine[] {
-    const { exchange } = this.moments[position];
+    const { step, exchange } = this.moments[position];
+    if (step?.code) return [[this.page.sourceNamed(step.code.file), step.code.line]].filter(([id]) => id) as SourceLine[];
     if (!exchange) return [];
     const lanes = [...exchange.lanes].sort((a, b) => Number(b === exchange.from) - Number(a === exchange.from)).map((lane) => this.lanes[lane]);
     const lines = lanes.filter(({ role, component }) => (role === "process" && !component.lane?.library) || lanes.length === 1).map((lane) => {
@@ -238,13 +257,13 @@ class Story {
   /** What the run shows, in a sentence. */
   outcome(): Remark | null {
     const { run, result, last } = this, bad = (text: string): Remark => ({ text, tone: "bad" }), after = `after ${count(last, "step")}`;
-    if (result.kind === "reachability") return { text: `${result.property} is reached ${after}${run.culprit ? `, and ${run.culprit} is in ERROR` : ""}.`, tone: "good" };
+    if (result.kind === "reachability") return { text: `${result.property} is reached ${after}${run.culprit ? `, and ${this.titleOfName(run.culprit)} is in ERROR` : ""}.`, tone: "good" };
     if (run.race) return bad(`Two threads are in a data race ${after}.`);
     if (this.page.isProgram || result.method === "follow") return result.reason ? bad(sentence(result.reason)) : null;
     if (result.kind === "stuck") return bad(`A thread is stuck for ever after ${count(run.cycle ?? last, "step")}.`);
     const missing = run.missing ? `, without ${fewOf(run.missing)}` : "";
     if (run.cycle !== undefined) return bad(`${run.cycle + 1 === last ? `Step ${last} repeats` : `Steps ${run.cycle + 1} to ${last} repeat`} for ever${missing}.`);
-    if (run.culprit) return bad(`${run.short_names?.[run.culprit] ?? run.culprit} is in ERROR ${after}.`);
+    if (run.culprit) return bad(`${this.titleOfName(run.culprit)} is in ERROR ${after}.`);
     if (result.kind === "invariant") return bad(`${result.property} is violated ${after}.`);
     if (result.kind === "deadlock") return bad(`Nothing is possible ${after}: a deadlock.`);
     return result.kind === "progress" ? bad(`The run ends ${after}${missing}.`) : null;
@@ -288,8 +307,10 @@ class Story {
   ending(): Remark[] {
     const { run } = this, outcome = this.outcome();
     if (run.race) {
-      return [...this.underWay(), ...run.race.map(({ thread, text }): Remark =>
-        ({ lane: this.lanes.find(({ name }) => name === thread)?.index, tone: "bad", text: text.replaceAll("`", "") }))];
+      return [...this.underWay(), ...run.race.map(({ thread, text, access, line }): Remark => {
+        const lane = this.lanes.find(({ name }) => name === thread)?.index;
+        return lane === undefined ? { tone: "bad", text: text.replaceAll("`", "") } : { lane, tone: "bad", text: `${line ? `line ${line}: ` : ""}${access}`, isNextStep: true };
+      })];
     }
     const lane = this.lanes.find(({ name }) => name === run.culprit)?.index;
     const details = !run.leaves?.length && run.cycle !== undefined ? this.starving(run.cycle) : [], cause = causeOf(run).replaceAll("`", "");

@@ -43,9 +43,9 @@ function groupsOf(system, isCollapsed) {
 
 function groupNode(group, index, page) {
   const first = group.members[0], automaton = page.data.automata[first.automaton];
-  const isShared = first.lane?.role === "shared", size = isShared ? "shared" : automaton ? count(automaton.states, "state") : "";
+  const size = first.lane?.role ? first.lane.role : automaton ? count(automaton.states, "state") : "";
   const facts = group.members.length > 1 ? `${group.members.length} copies` : size;
-  const variables = (first.variables || []).map((variable) => shorten(variable.slice(first.lane.prefix.length), 30));
+  const variables = (first.lane?.declarations || []).map((variable) => shorten(variable, 30));
   const watched = group.isProperty ? labelLines(group.alphabet, 5).map((label, i, all) => `${i ? "" : "watches "}${label}${i + 1 < all.length ? "," : ""}`) : [];
   const lines = [shorten(group.name, 30), facts, ...(group.members.length > 1 ? [] : labelLines(variables, 5)), ...watched];
   const kept = lines.filter(Boolean);
@@ -58,8 +58,8 @@ function groupNode(group, index, page) {
 function usesOfVariables(system, groups) {
   return groups.flatMap(({ members: [{ lane }] }, provider) => (lane?.uses ? groups : []).flatMap(({ members }, user) => {
     const uses = lane.uses.filter((_, i) => members.includes(system.components[lane.partners[i]]));
-    const all = (kind) => [...new Set(uses.flatMap((use) => use[kind]))];
-    return uses.length ? [{ user, provider, reads: all("reads"), writes: all("writes") }] : [];
+    const all = (kind) => [...new Set(uses.flatMap((use) => use[kind]).map((column) => lane.roots[column]))], writes = all("writes");
+    return uses.length ? [{ user, provider, reads: all("reads").filter((name) => !writes.includes(name)), writes }] : [];
   }));
 }
 
@@ -200,13 +200,13 @@ class StructureView {
     return make("details", { class: `card ${group.isProperty ? "property" : ""}`, "data-card": `c${index}`, open: groups.length <= 6 },
       make("summary", {}, make("b", {}, shorten(group.name, 60)), " ", group.isProperty ? "property" : "",
         group.members.length > 1 ? ` ${group.members.length} copies` : ""),
-      first.automaton !== undefined
-        ? make("p", {}, make("a", { href: page.automatonLink(first.automaton, first.name) },
+      first.lane?.role ? null // A buffer or a shared variable has no control flow to draw.
+        : first.automaton !== undefined ? make("p", {}, make("a", { href: page.automatonLink(first.automaton, first.name) },
           `Automaton of ${count(page.data.automata[first.automaton].states, "state")}`))
         : make("p", { class: "quiet" }, `Not shown: ${first.reason}.`),
       first.automaton !== undefined && page.data.automata[first.automaton].components
-        ? make("p", {}, "Composed of ", nameList(page.data.automata[first.automaton].components), ", which nobody else sees one by one: what it hides between them is tau.") : null,
-      first.variables && first.variables.length ? make("p", {}, "Variables: ", nameList(first.variables)) : null,
+        ? make("p", {}, "Composed of ", nameList(page.data.automata[first.automaton].part_titles.filter(Boolean)), ", which nobody else sees one by one: what it hides between them is tau.") : null,
+      first.lane?.declarations?.length ? make("p", {}, "Variables: ", nameList(first.lane.declarations)) : null,
       partners.map(({ other, labels }) => make("p", {}, `With ${shorten(other.name, 40)}: `, nameList(namesOfRules(labels), 8))),
       own.length ? make("p", {}, "Alone: ", nameList(namesOfRules(own), 8)) : null,
       about);

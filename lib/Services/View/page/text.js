@@ -96,7 +96,7 @@ function repairSection(repair, number) {
     repair.reason ? make("p", {}, sentence(repair.reason)) : null,
     (repaired?.diagnosis || []).map((line) => make("p", {}, withCode(sentence(line)))),
     repaired && repaired.steps.length ? make("details", {}, make("summary", {}, `How it was found: ${count(repaired.steps.length, "step")}`),
-      make("ol", {}, repaired.steps.map((step) => make("li", {}, make("code", {}, step.trace), step.constraint ? [": inserted ", make("code", {}, step.constraint)] : ": this run was removed", ` ${step.location}`)))) : null,
+      make("ol", {}, repaired.steps.map((step) => make("li", {}, make("code", {}, step.trace), step.constraint ? [": inserted ", make("code", {}, step.constraint)] : ": this run was removed")))) : null,
     make("div", { class: isChoice ? "alternatives" : "" }, diffs.map((one) => alternativeBlock(one, one.title))));
 }
 
@@ -161,33 +161,38 @@ function interfaceBlock(result, automaton, page) {
     found.source ? make("pre", {}, found.source) : null);
 }
 
-/** The files, with line numbers. A run of a C program shows where it is: its steps begin with `file:line`. */
+/** The files, with line numbers and the marks of faults. A run of a C program shows where it is. */
 class SourceView {
-  /** With an id, it shows only that source. */
-  constructor(page, id = 0) {
+  /**
+   * With an id, it shows only that source.
+   * @param {Mark[]} marks
+   */
+  constructor(page, id = 0, marks = []) {
     this.sources = page.data.sources.filter((source) => !id || source.id === id);
     this.page = page;
+    this.marks = marks;
   }
 
   build() {
     this.lines = new Map();
-    return make("div", { class: "sources" }, this.sources.map((source) => {
-      const name = source.name.split("/").pop();
-      const rows = source.text.replace(/\n$/, "").split("\n").map((text, i) => {
-        const row = make("tr", {}, make("td", { class: "number" }, String(i + 1)), make("td", { class: "line" }, markedLine([source.id, i + 1], text, [], this.page)));
-        this.lines.set(`${name}:${i + 1}`, row).set(String([source.id, i + 1]), row);
-        return row;
-      });
-      this.box = make("div", { class: "source", tabindex: 0, role: "group", "aria-label": `Source ${name}` }, make("table", {}, rows));
-      return [make("h3", {}, source.name), this.box];
+    // The file at fault comes first, because the others may be long.
+    const hasMarks = ({ id }) => Number(this.marks.some(({ listing }) => listing.id === id));
+    return make("div", { class: "sources" }, [...this.sources].sort((a, b) => hasMarks(b) - hasMarks(a)).map(({ id, name, text }) => {
+      const listing = { id, name, first: 1, lines: text.replace(/\n$/, "").split("\n") }, marks = this.marks.filter((mark) => mark.listing.id === id);
+      const rows = listing.lines.map((_, i) => listingRows(listing, i + 1, marks, this.page));
+      rows.forEach(([row], i) => this.lines.set(String([id, i + 1]), row));
+      return [make("h3", {}, name), make("div", { class: "source", tabindex: 0, role: "group", "aria-label": `Source ${name.split("/").pop()}` }, make("table", {}, rows))];
     }));
   }
 
-  showStep(step) {
-    this.showLine(step?.code ? `${step.code.file}:${step.code.line}` : null);
+  /** Scrolls to the first line at fault. */
+  showFault() {
+    const rows = this.marks.filter(({ related }) => !related).map(({ listing, line }) => this.lines.get(String([listing.id, line]))).filter(Boolean);
+    const [first] = rows.sort((a, b) => a.offsetTop - b.offsetTop), margin = 70;
+    if (first) first.closest(".source").scrollTop = first.offsetTop - margin;
   }
 
-  /** `place` is `file:line`, or the id of a source with a line. */
+  /** `place` is the id of a source with a line. */
   showLine(place) {
     this.row?.classList.remove("here");
     this.row = this.lines.get(String(place));

@@ -98,6 +98,11 @@ class EmbeddedPage extends Page {
     this.hiddenVariables.clear();
   }
 
+  /** The editor marks the lines at fault, and the verdicts have to stay in sight beside it. */
+  override leadingFaults(): HTMLElement[] {
+    return [];
+  }
+
   /** The editor shows the warnings, at their places. */
   override warnings(): null {
     return null;

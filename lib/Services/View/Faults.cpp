@@ -1,0 +1,85 @@
+//===- Faults.cpp - The lines that a page marks ---------------------------===//
+
+#include "Faults.h"
+
+#include "tenon/Check/Runs/AccessText.h"
+#include "tenon/Check/Runs/Stepping.h"
+#include "tenon/Services/Report/Alerts.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static json::Value markOf(StringRef file, size_t line, StringRef text, bool isRelated) {
+  json::Object mark{{"file", utf8(file)}, {"line", line}, {"text", utf8(text)}};
+  if (isRelated)
+    mark["related"] = true;
+  return json::Value(std::move(mark));
+}
+
+/// The text stands below its line, so it names neither the line nor the statement.
+static json::Array marksOfRace(ArrayRef<Run::Access> accesses, const Run &run) {
+  json::Array marks;
+  for (Run::Access access : accesses) {
+    SourcePlace source = std::exchange(access.source, {});
+    access.statement.clear();
+    marks.push_back(markOf(source.file, source.line, join(describeAccess(access, run), "; "), /*isRelated=*/false));
+  }
+  return marks;
+}
+
+/// Each thread that is stuck is as much at fault as the first.
+static json::Array marksOfAlert(const Alert &alert, const Run &run) {
+  json::Array marks;
+  if (!alert.place.file.empty())
+    marks.push_back(markOf(alert.place.file, alert.place.line, alert.place.message, /*isRelated=*/false));
+  for (const Alert::Place &place : alert.related) {
+    auto isStuckHere = [&](const Run::Leaf &leaf) {
+      return leaf.source.line == place.line && leaf.source.file == place.file;
+    };
+    marks.push_back(markOf(place.file, place.line, place.message, none_of(run.leaves, isStuckHere)));
+  }
+  return marks;
+}
+
+void writeFaults(ArrayRef<Answer> results, json::OStream &json) {
+  json::Array faults;
+  for (size_t number = 0; number < results.size(); ++number) {
+    const Answer &result = results[number];
+    if (result.verdict != Verdict::Violated || !result.counterexample)
+      continue;
+    const Run &run = *result.counterexample;
+    if (run.race.empty()) {
+      faults.push_back(json::Object{{"result", number}, {"marks", marksOfAlert(faultsOf(result).front(), run)}});
+      continue;
+    }
+    auto addRace = [&](ArrayRef<Run::Access> accesses) {
+      faults.push_back(json::Object{
+          {"result", number}, {"race", utf8(accesses.front().place)}, {"marks", marksOfRace(accesses, run)}});
+    };
+    addRace(run.race);
+    for (const std::vector<Run::Access> &other : run.otherRaces)
+      addRace(other);
+  }
+  json.attribute("faults", std::move(faults));
+}
+
+void writeRejections(ArrayRef<RejectedEvent> rejections, json::OStream &json) {
+  if (rejections.empty())
+    return;
+  writeObjects(json, "rejections", rejections, [&](const RejectedEvent &event) {
+    json.attribute("result", event.result);
+    json.attribute("file", utf8(event.file));
+    json.attribute("line", event.line);
+    json.attribute("reason", utf8(event.reason));
+    json.attribute("first_line", event.firstLine);
+    writeTexts(json, "lines", event.lines);
+    writeTexts(json, "allowed", event.allowed);
+    if (!event.refusal.empty())
+      json.attribute("refusal", markOf(event.statement.file, event.statement.line, event.refusal, /*isRelated=*/true));
+  });
+}
+
+} // namespace tenon
