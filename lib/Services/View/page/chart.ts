@@ -1,6 +1,6 @@
 // A run as a sequence chart. Only the rows in sight are drawn, so its length does not matter.
 
-const chartSize = { font: 12, headFont: 11, line: 14, gutter: 38, leastLane: 64, roomyHead: 96, widestHead: 128, widestLane: 200, leastLabel: 108, widestLabel: 300, track: 7, fewLanes: 6 };
+const chartSize = { font: 12, headFont: 11, line: 14, gutter: 38, leastLane: 64, widestHead: 128, widestLane: 200, leastLabel: 108, widestLabel: 300, track: 7, fewLanes: 6 };
 
 /** A strip of the chart: a step, or something that is said between steps. */
 interface ChartRow {
@@ -131,7 +131,7 @@ class SequenceChart {
     const heads = choices.find((choice) => spareWith(choice) >= 0) ?? choices[choices.length - 1], wanted = this.labelWidths();
     // Labels keep to their lanes, so a lane with long ones needs some width even if others then go out of sight.
     const least = heads.map((width, i) => Math.max(width, Math.min(wanted[i], chartSize.leastLabel)));
-    const widths = grownWidths(least, wanted.map((width) => Math.max(width, chartSize.roomyHead)), spareWith(least));
+    const widths = grownWidths(least, wanted, spareWith(least));
     const spare = Math.max(0, spareWith(widths)) / widths.length;
     this.columns.clear();
     let left = gutter;
@@ -147,7 +147,9 @@ class SequenceChart {
 
   /** For each lane that is shown, the width that its labels would like. An arrow to a neighbor has room in both lanes. */
   private labelWidths(): number[] {
-    const { story, shown } = this, positions = new Map(shown.map(({ index }, i) => [index, i])), wanted = shown.map(() => 0), margins = 20;
+    const { story, shown } = this, positions = new Map(shown.map(({ index }, i) => [index, i])), margins = 20;
+    // The head of a lock says in the end who holds it.
+    const wanted = shown.map((lane) => (story.holderTitles(lane, story.last).length ? textWidth(story.standing(lane, story.last), chartSize.headFont) + 12 : 0));
     for (let position = 1; position <= story.last; ++position) {
       const { text, lanes } = withNames(story.moments[position].exchange!), own = positions.get(story.moverAt(position)?.index ?? -1);
       if (own === undefined) continue;
