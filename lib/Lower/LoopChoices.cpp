@@ -5,6 +5,11 @@
 // each `select` or `choose` in it takes a smaller digit of that. What is not used has to be 0, so each way has one
 // number. A copy of the step for one number has constants for its decisions, but still tests where the loop ends.
 //
+// One large choice makes saturation and the solver slower. So only a loop over a list, a buffer or a `set<T, N>` gets
+// this form by preference. The outcomes of any other loop are written out if they fit into a step, and so are those of
+// a loop over a short list, unless a step has many of these. If each round asks for a fairness of its own, the step has
+// one transition for each such round, and all of them lead to the same state.
+//
 //===----------------------------------------------------------------------===//
 
 #include "AtomicRunner.h"

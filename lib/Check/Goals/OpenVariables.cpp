@@ -1,4 +1,17 @@
 //===- OpenVariables.cpp - Comparing parts that share variables -----------===//
+//
+// A variable is open if a composition of the model shares it between a side and another component. If each side is one
+// thread, it is also open if both use it, or any other component does. A specification that is a process usually leaves
+// the values uncompared.
+//
+// In a system that does not use a shared variable, a condition reads its initial value. So a comparison or an interface
+// is unknown if its bound or invariant reads a variable that only others change. A comparison is also unknown if:
+// - an `initially` or `bound` over open variables applies to only one side, unless that cannot affect the verdict;
+// - both sides use a buffer that counts as shared without being declared so, unless that buffer is open;
+// - it would hold, but an open variable or the values behind one name differ in type, or these are `real`. The
+//   arguments of named steps may differ in the ranges of their numbers.
+//
+//===----------------------------------------------------------------------===//
 
 #include "tenon/Check/Goals/OpenVariables.h"
 

@@ -2,6 +2,14 @@
 //
 // Quotation marks enclose rules of the language, in more detail than docs/semantics.md.
 //
+// The first step of an `assume` is not taken if it would find the condition false. For a later step, the first of these
+// rules that fits applies:
+// 1. A condition that only reads waits, and can also be tested as a whole in one step.
+// 2. If each operand of `&&` has at most one access, as in `x > 0 && tryLock()`, that access waits.
+// 3. If a second try would go the same way, as in `x < get()`, the thread starts over once a value changes. That
+//    repeats all calls, with their effects.
+// 4. Otherwise it spins like `while (!e) ;`, and a remark says so.
+//
 //===----------------------------------------------------------------------===//
 
 #include "Machine.h"

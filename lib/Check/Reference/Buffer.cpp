@@ -1,4 +1,15 @@
 //===- Buffer.cpp - The buffer of a channel -------------------------------===//
+//
+// A component "looks" into a buffer if it reads `c.length` or `c.item[i]`. The buffer keeps its actions and its
+// environment. A channel that no part of the system uses is empty, and a place behind the last message is no wrong
+// index.
+//
+// Components do not wait for each other to clear a buffer. That includes those whose action is renamed to `c.clear`, if
+// the system has that buffer or a component that clears it. But a relabelling that parts `c.clear` from the name of
+// `c`, or gives that name to a channel, makes it a plain action, which all who have it do together, even within a named
+// composition. `c.all.clear`, with a fixed word or a value of another type for an index, is a plain action too.
+//
+//===----------------------------------------------------------------------===//
 
 #include "Leaves.h"
 

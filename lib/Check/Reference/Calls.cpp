@@ -1,4 +1,10 @@
 //===- Calls.cpp - Functions and operations -------------------------------===//
+//
+// A function "only computes" if it has nothing but initialized declarations, assignments to its own variables, `if`,
+// `return` and calls of such functions. Within an expression, it takes steps only to read shared variables. `operation
+// bool swap(int, int);` declares an operation without a provider.
+//
+//===----------------------------------------------------------------------===//
 
 #include "Machine.h"
 #include "llvm/Support/SaveAndRestore.h"

@@ -1,4 +1,9 @@
 //===- Conditions.cpp - Targets, fluents and formulas as written ----------===//
+//
+// The fluent `<c, c[1]>` ends at the message 1, and starts at any other. One silent step chooses all initial values,
+// and formulas do not count it. Under weak fairness, an action that only properties have is fair too.
+//
+//===----------------------------------------------------------------------===//
 
 #include "Conditions.h"
 

@@ -1,4 +1,9 @@
 //===- Domain.cpp - The values that an index ranges over ------------------===//
+//
+// Values ascend like their labels. Permutations go by the positions in their operand, and subsets come in the order of
+// a `set<T>`.
+//
+//===----------------------------------------------------------------------===//
 
 #include "Domain.h"
 

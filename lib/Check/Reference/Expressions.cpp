@@ -1,4 +1,15 @@
 //===- Expressions.cpp - Expressions, from left to right ------------------===//
+//
+// Integers are divided as integers, so a half is `1.0/2`. `const real Dose = 3;` means the same at the top of the file
+// as within a component, also with a value from `-D`. FSP computes without types in `const N = e`, ranges, sets,
+// processes, compositions, the defaults of parameters, and labels without variables: its integers wrap around at 32
+// bits, `/` rounds, and a member of an `enum` equals no number. Where Tenon sees that this changes a component's label
+// or argument, it reports an error.
+//
+// A record, union or array in braces can be compared even if its numbers do not fit. `{}` is a value of the type that
+// is expected, or else of its neighbor's.
+//
+//===----------------------------------------------------------------------===//
 
 #include "Machine.h"
 

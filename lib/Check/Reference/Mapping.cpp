@@ -1,4 +1,8 @@
 //===- Mapping.cpp - Refinement by a mapping of variables -----------------===//
+//
+// The specification cannot be in a state where a left side of the mapping is undefined.
+//
+//===----------------------------------------------------------------------===//
 
 #include "tenon/Check/Reference/Search.h"
 

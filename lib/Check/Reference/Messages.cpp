@@ -1,4 +1,8 @@
 //===- Messages.cpp - Channels, and the labels of what they pass ----------===//
+//
+// A message that fails has the label `c.undefined`, and a call that fails has one like `take[2].failed`.
+//
+//===----------------------------------------------------------------------===//
 
 #include "Messages.h"
 

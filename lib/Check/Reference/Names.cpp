@@ -1,4 +1,15 @@
 //===- Names.cpp - Variables and types ------------------------------------===//
+//
+// A `typedef` makes no new type, and FSP can use one that names a range or an enumeration. `int a[2][3] = {1, 2, 3};`
+// sets each row. An array over an `enum` with gaps has elements for the gaps too. `set Kind = {data, ack}` is an
+// enumeration whose members compare by position, but as an index, `{data, ack}` is a set of labels. A variable of an
+// inner block that has no initializer has the value nearest to zero after a restart.
+//
+// The names in a function mean what they do where it is defined. One within a component sees the variables of the
+// outermost block that are declared before the call. If only goals call a function, it can read the variables of
+// components.
+//
+//===----------------------------------------------------------------------===//
 
 #include "Machine.h"
 

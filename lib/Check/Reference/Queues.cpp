@@ -1,4 +1,9 @@
 //===- Queues.cpp - Shared channels with buffers --------------------------===//
+//
+// If an `atomic` block anywhere in the file begins by using several unshared buffers, all channels of their
+// declarations count as shared. Their users then cannot have prefixes.
+//
+//===----------------------------------------------------------------------===//
 
 #include "Machine.h"
 

@@ -2,6 +2,9 @@
 //
 // Quotation marks enclose rules of the language, in more detail than docs/semantics.md.
 //
+// Without a reference, `l.last` is found by the access itself, so `l.last = f();` sets the element that is last after
+// the call.
+//
 //===----------------------------------------------------------------------===//
 
 #include "Machine.h"

@@ -2,6 +2,10 @@
 //
 // Quotation marks enclose rules of the language, in more detail than docs/semantics.md, Idle states.
 //
+// Formulas and progress tests treat a state in which all may rest like END. Of the comparisons, only bisimilarity tells
+// an idle state from another. A thread that can crash or restart has a step left, unless it is at STOP or sleeps in a
+// `wait`.
+//
 //===----------------------------------------------------------------------===//
 
 #include "Rest.h"

@@ -1,4 +1,9 @@
 //===- Sets.cpp - Sets of values ------------------------------------------===//
+//
+// Where numbers in braces may lie outside of the range, as in `s - {k}` with k = -1, constants still have to fit, and
+// so do members that are options, records or containers.
+//
+//===----------------------------------------------------------------------===//
 
 #include "Machine.h"
 

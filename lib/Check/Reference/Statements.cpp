@@ -2,6 +2,10 @@
 //
 // Quotation marks enclose rules of the language, in more detail than docs/semantics.md and docs/components.md.
 //
+// `x = y = e;` stores into y, and then the same value into x, which makes two writes. Within code, `const` declares a
+// variable that cannot be assigned. A later `assume` does not undo a failure. A step that fails reaches no target of a
+// goal, while `a -> ERROR` reaches `a`. `idle { f(); }` covers only the first statement of f.
+//
 //===----------------------------------------------------------------------===//
 
 #include "Machine.h"

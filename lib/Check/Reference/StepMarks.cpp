@@ -2,6 +2,11 @@
 //
 // The comments follow docs/steps.md.
 //
+// Under a bound, a step runs to its end even if a value leaves its range. If it is not cut, it is an ERROR as usual. A
+// failure that comes after a value has left its range is cut with the step, since it may come from a value that the
+// model does not have. A full set or list counts further members but loses some, so only an upper limit of its size is
+// known. A bound whose condition is undefined cuts nothing, and one that cuts no step changes no verdict.
+//
 //===----------------------------------------------------------------------===//
 
 #include "Machine.h"

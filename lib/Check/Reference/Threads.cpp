@@ -2,6 +2,9 @@
 //
 // Quotation marks enclose rules of the language, in more detail than docs/semantics.md and docs/components.md.
 //
+// To count the threads, Tenon follows the component's own variables, and lets shared ones and messages have any value.
+// A thread stands within the prefixes, relabellings and hidings of its parent.
+//
 //===----------------------------------------------------------------------===//
 
 #include "Machine.h"

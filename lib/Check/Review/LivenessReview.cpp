@@ -1,4 +1,9 @@
 //===- LivenessReview.cpp - Formulas and progress tests that see nothing --===//
+//
+// A formula or progress test is not called vacuous under `--system`, or if the default checks cover several systems,
+// since it may be meant for another one.
+//
+//===----------------------------------------------------------------------===//
 
 #include "BlindFormulas.h"
 #include "SystemActions.h"

@@ -1,4 +1,10 @@
 //===- LooseEnds.cpp - Compositions that connect too little ---------------===//
+//
+// An open channel is reported in a system with `spawn`, under `check Main;`, and where a single component is searched
+// for deadlocks or stuck threads. Other compositions may be open on purpose, so they get a warning only for a buffer,
+// or if no input drives them.
+//
+//===----------------------------------------------------------------------===//
 
 #include "LooseEnds.h"
 

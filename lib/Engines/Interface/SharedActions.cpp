@@ -1,4 +1,10 @@
 //===- SharedActions.cpp - What a component shares with others ------------===//
+//
+// The partners of a component are the other parts of its compositions, or else the file's other components and
+// processes, each by itself. Properties are no partners. With maymust, a composition also shows each action that any
+// process or component of the file has, even one of its own parts.
+//
+//===----------------------------------------------------------------------===//
 
 #include "SharedActions.h"
 

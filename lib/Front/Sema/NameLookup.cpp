@@ -1,7 +1,14 @@
 //===- NameLookup.cpp - The declaration that a name has by its place ------===//
 //
-// The orders of lookup are those of docs/semantics.md, Names. A name also gets its declaration where it cannot be used,
-// as in front of its definition, so that the editor can follow it in a text with errors.
+// A name also gets its declaration where it cannot be used, as in front of its definition, so that the editor can
+// follow it in a text with errors.
+//
+// Most kinds of definition have their own name space, and the place decides which is tried first:
+// - an index, `a[N]`: variable, set, range, parameter, constant
+// - a type, a `choose`, or a quantifier over data: range, set
+// - an expression, `N+1`: parameter, constant
+// - a composition or a goal: process, composition
+// - a formula: fluent, assertion
 //
 //===----------------------------------------------------------------------===//
 

@@ -3,6 +3,8 @@
 // Each operator on lists, sorted sets, options and unions is replaced by its expansion. What can fail is tested once in
 // front of it, and not in each of its places.
 //
+// Unused places get a fixed value, so that equal values have equal bits.
+//
 //===----------------------------------------------------------------------===//
 
 #include "PassList.h"

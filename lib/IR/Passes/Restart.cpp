@@ -3,6 +3,8 @@
 // A variable that is not durable gets its initial value again. Without one, it gets any value if it is the component's
 // own, and otherwise the value nearest to zero. Its parts with variants are `{}` in either case, as at the start.
 //
+// This pass comes late because earlier passes add variables.
+//
 //===----------------------------------------------------------------------===//
 
 #include "PassList.h"

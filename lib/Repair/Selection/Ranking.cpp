@@ -28,7 +28,7 @@ bool Ranking::hasNeedlessEdit(const Revision &revision) const {
          });
 }
 
-/// Whether a guess would add nothing to the best repair. docs/repair-reference.md has these rules.
+/// Whether a guess would add nothing to the best repair.
 bool Ranking::isOutclassed(const Revision &revision, ArrayRef<Revision *> chosen) const {
   if (listsAll || !revision.isGuess() || chosen.empty())
     return false;

@@ -1,4 +1,10 @@
 //===- RunSample.cpp - Some good runs, and how far a version is from them -===//
+//
+// A guess comes last if some thread can no longer do its own actions of a sampled run. Otherwise its departure is the
+// number of events that must be put in or left out. If fewer than a quarter of random runs are good, they say little
+// about what was meant, and the ranking does without them.
+//
+//===----------------------------------------------------------------------===//
 
 #include "RunSample.h"
 

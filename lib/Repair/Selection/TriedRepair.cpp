@@ -1,4 +1,11 @@
 //===- TriedRepair.cpp - Judging a fix that a person has made -------------===//
+//
+// A person may mean what the search would not offer, so some losses are only costs. Among them are a failure branch
+// that the fix leaves as it was but no longer reaches, and an endless repetition that only violations have or that no
+// thread needs. A text gets no claim if it leaves dead code, adds a data race, or makes the question easier without
+// resting on that. What only the runs show, such as the threads, cannot be undone to see whether the fix rests on it.
+//
+//===----------------------------------------------------------------------===//
 
 #include "tenon/Repair/Selection/TriedRepair.h"
 

@@ -1,4 +1,30 @@
 //===- GoalRequests.cpp - Checks and repairs on request -------------------===//
+//
+// docs/formats.md has the commands and their arguments. Clients rely on these fields of the answers:
+// - `tenon.check` has `results` and `diagnostics`, and `"holes": true` for a model with holes. Each result has `goal`,
+//   `range`, `kind`, `system`, `property`, `verdict`, `wanted`, `title` and `text`, and may have `trace` and
+//   `diagnostic`. With `namesCulprit`, its `property` only says who has reached ERROR.
+// - `tenon.view` checks the whole file, and adds the text `page`. The notification `tenon/result` has `result`, `uri`
+//   and `version`. Hints at what never runs have the source `tenon coverage`.
+// - `tenon.repair` has `title`, `text`, `verdict` and `fixes`. Each fix has `title`, `edits`, `diff` and `costs`, and
+//   unless it is a mutation also `changes`, `kind` and `grounds`. A model with goals and no holes needs a goal.
+// - `tenon.try` has `title`, `text`, `verdict`, `diff` and `results`. Each result has `system`, `property`, `verdict`,
+//   `reason` and `notes`, and a `kind` if the fix is taken.
+//
+// Code actions have the kinds `source.check`, `source.repair`, `source.try`, `source.cancel` and `quickfix`. Listing
+// them starts no work, and automatic requests get none for the whole file. Their fourth argument stands for the state
+// of the text. The server uses these capabilities of a client:
+// - With `codeActionLiteralSupport`, repairs that were found carry their edits.
+// - With `resolveSupport` for `edit`, the quick fix searches in `codeAction/resolve`.
+// - With `workspace.applyEdit`, commands can apply a repair. With `window.showMessage`, the lens `repair` asks first.
+// - With `window.workDoneProgress`, checks and repairs report their progress.
+// - With `workspaceEdit.documentChanges`, edits name their version. Other clients must drop their actions after a
+//   change.
+//
+// Positions count in UTF-8 if the client offers that, and otherwise in UTF-16. Documents with another scheme than
+// `file:` see their neighbors only if those are open.
+//
+//===----------------------------------------------------------------------===//
 
 #include "FileNames.h"
 #include "Session.h"

@@ -1,4 +1,12 @@
 //===- Engines.cpp - The table of engines ---------------------------------===//
+//
+// Refinement, simulation, stuck threads and controllers have algorithms of their own, which are not engines.
+//
+// A proof by contracts goes to RelyGuarantee if it is about variables. That library searches one thread at a time, on
+// binary decision diagrams, and infers contracts from the candidates that Views gives. Contracts about actions go to
+// Contracts, where each premise is a network for decide().
+//
+//===----------------------------------------------------------------------===//
 
 #include "tenon/Services/Workspace/Engines.h"
 

@@ -1,4 +1,10 @@
 //===- EverySize.cpp - Goals about every N --------------------------------===//
+//
+// The model is analyzed again at growing sizes, and a checker answers at each. The prover gets the system with N as a
+// symbol, and makes rules for any thread (FamilySystem.h). FieldClasses.h guesses which integers are identities or
+// counters, and so what a view keeps. ViewSearch.h takes the steps on symbols, so a wrong guess can only cost a proof.
+//
+//===----------------------------------------------------------------------===//
 
 #include "tenon/Services/Workspace/EverySize.h"
 

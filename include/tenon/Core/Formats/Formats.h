@@ -27,8 +27,8 @@ constexpr llvm::StringLiteral IdleStateMark = "tenon_idle";
 
 /// Writes the Aldebaran format: `des(0,T,S)`, then `(from,label,to)` sorted by (from, label, to). ERROR is -1, silent
 /// steps are `tau`. A label is quoted unless it is made of letters, digits, `_`, `.` and `-` only; `i` is quoted too,
-/// so that it is not read as silent. END, idle marks and the alphabet's other labels have no place in the format. In
-/// the style of CADP, silent steps are `i`, and the label `i` is `_i`.
+/// so that it is not read as silent. END and the alphabet's other labels have no place in the format. An idle state
+/// gets a loop IdleStateMark. In the style of CADP, silent steps are `i`, and the label `i` is `_i`.
 void writeAut(const Lts &lts, llvm::raw_ostream &os, LabelStyle style = LabelStyle::Plain);
 
 /// How writeFsp() spells a system.

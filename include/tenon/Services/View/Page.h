@@ -20,7 +20,7 @@ namespace tenon {
 
 struct Page {
   std::string title;
-  std::string data;                         ///< A JSON object; docs/formats.md describes it.
+  std::string data;                         ///< A JSON object; page/data.d.ts describes it.
   std::vector<llvm::SMRange> neverRun = {}; ///< What the page dims, for an editor that does the same.
 };
 

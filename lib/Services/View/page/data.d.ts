@@ -1,5 +1,24 @@
-// What the page reads of a run and of a system; docs/formats.md describes the data around it. A lane is an index into
-// the components of a run, and the numbers of steps in waits and receipts count from 1.
+// The data of the HTML report, which `tenon view --format=json` writes. Beside `results` and `diagnostics`
+// (docs/schema.json), it has these fields, where they apply:
+//
+//   sources                  each file's `id`, `name` and `text`
+//   repairs                  the results of repair goals
+//   systems, definitions     their `automaton` or else a `reason`, and a system's `components` and `properties`
+//   runs                     the `steps` of each `result`, and what its chart needs
+//   never_run                the spans of source that never run
+//   naming_culprits          the results whose `property` only says who has reached ERROR
+//   foreign_counts           the results whose counts come from another goal's search
+//   assumptions, interfaces  the automata that were found
+//   automata                 `states`, `labels`, `ends`, `names`, their source names `locals`, and the index of the
+//                            `minimal` form
+//
+// Each field `automaton` is an index into `automata`. There, `rows` has the number of transitions of each state, and
+// `actions` and `targets` have one entry for each transition. A target that equals the number of states is ERROR. Each
+// list is a string such as `1:AAEC`: the bytes per number, a colon, and the little-endian numbers in base64. `files`
+// and `lines` give the source of each transition in the same way.
+//
+// The types below describe runs and systems. A lane is an index into the components of a run, and the numbers of steps
+// in waits and receipts count from 1.
 
 type Value = string | number | boolean | Value[];
 
