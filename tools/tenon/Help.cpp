@@ -73,7 +73,7 @@ static bool hasEffect(const CommandEntry &entry, StringRef option) {
 void addGuidance(ProgramEntry &program) {
   program.groups = {
       {"How to search", "method without seed learner abstraction max-predicates place", ""},
-      {"How to read logs", "pattern field number null by merge skew ignore-others from-anywhere", ""},
+      {"How to read logs", "pattern field number null by merge skew ignore-others from-anywhere require-end", ""},
       {"What goals mean", "fair constraints", ""},
       {"Proofs by parts (assume-guarantee, rely-guarantee)",
        "split assume assumption emit-assumption emit-contracts alphabet-refinement encoding", ""},

@@ -56,7 +56,7 @@ static Error writeLogsAsPage(Workspace &workspace, const logs::LogReport &report
   return Error::success();
 }
 
-/// Without a workspace, there is no page.
+/// Without a workspace, there is no HTML report.
 static ExitCode writeLogReport(const Session &session, Workspace *workspace, const logs::LogReport &report) {
   const Options &options = session.options();
   ExitCode code = report.exitCode();
