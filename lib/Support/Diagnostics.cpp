@@ -6,6 +6,7 @@
 
 #include "tenon/Support/NameSuggestion.h"
 #include "tenon/Support/PlacedDiagnostic.h"
+#include "tenon/Support/WrappedLines.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -14,6 +15,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <unistd.h>
 
 namespace tenon {
 
@@ -101,10 +103,9 @@ Diagnostic &DiagnosticEngine::remark(Warning kind, llvm::SMRange where, const ll
 
 namespace {
 
-/// Lines up to this many bytes are shown whole; of longer ones a window around the caret.
+/// Lines up to this many bytes are shown whole, unless the terminal is narrower; of longer ones a window around the
+/// caret.
 constexpr size_t MaxLineBytes = 160;
-constexpr size_t BytesBeforeCaret = 60;
-constexpr size_t BytesAfterCaret = 90;
 constexpr unsigned TabStop = 8;
 constexpr llvm::StringLiteral Ellipsis = "...";
 /// What editors of some systems put before the first line; not part of it.
@@ -118,13 +119,14 @@ bool isContinuationByte(char c) {
 class ShownLine {
 public:
   /// Shows `line` (without its end), or the part of it around byte `caret`.
-  ShownLine(llvm::StringRef line, size_t caret) {
+  ShownLine(llvm::StringRef line, size_t caret, size_t room) {
     begin = 0;
     end = line.size();
-    bool cut = line.size() > MaxLineBytes;
+    bool cut = line.size() > room;
     if (cut) {
-      begin = caret > BytesBeforeCaret ? caret - BytesBeforeCaret : 0;
-      end = std::min(line.size(), caret + BytesAfterCaret);
+      size_t before = room * 3 / 8, after = room - before - 10; // The rest is for the ellipses.
+      begin = caret > before ? caret - before : 0;
+      end = std::min(line.size(), caret + after);
       while (begin > 0 && isContinuationByte(line[begin]))
         --begin;
       while (end < line.size() && isContinuationByte(line[end]))
@@ -195,18 +197,21 @@ PlacedDiagnostic::Position positionOf(const llvm::SourceMgr &sources, unsigned b
 
 class Renderer {
 public:
-  Renderer(const llvm::SourceMgr &sources, llvm::raw_ostream &os) : sources(sources), os(os) {}
+  Renderer(const llvm::SourceMgr &sources, llvm::raw_ostream &os)
+      : sources(sources), os(os), width(&os == &llvm::errs() ? terminalWidth(STDERR_FILENO) : 0) {}
 
   void render(const Diagnostic &diagnostic) {
     const char *at = diagnostic.range.Start.getPointer();
     unsigned buffer = at ? sources.FindBufferContainingLoc(diagnostic.range.Start) : 0;
     if (!buffer) {
-      renderMessage(diagnostic);
+      renderMessage("", diagnostic);
     } else {
       const llvm::MemoryBuffer *text = sources.getMemoryBuffer(buffer);
       PlacedDiagnostic::Position position = positionOf(sources, buffer, diagnostic.range.Start);
-      os << text->getBufferIdentifier() << ':' << position.line << ':' << position.column << ": ";
-      renderMessage(diagnostic);
+      renderMessage(
+          (text->getBufferIdentifier() + ":" + llvm::Twine(position.line) + ":" + llvm::Twine(position.column) + ": ")
+              .str(),
+          diagnostic);
       size_t caret = position.column - 1;
       renderLine(text->getBuffer().drop_front(static_cast<size_t>(at - text->getBufferStart()) - caret), caret,
                  diagnostic.range);
@@ -216,7 +221,8 @@ public:
   }
 
 private:
-  void renderMessage(const Diagnostic &diagnostic) {
+  void renderMessage(llvm::StringRef place, const Diagnostic &diagnostic) {
+    os << place;
     switch (diagnostic.severity) {
     case Severity::Error:
       llvm::WithColor(os, llvm::HighlightColor::Error).get() << "error: ";
@@ -231,10 +237,13 @@ private:
       llvm::WithColor(os, llvm::HighlightColor::Note).get() << "note: ";
       break;
     }
-    os << diagnostic.message;
+    std::string message = diagnostic.message;
     if (!diagnostic.name.empty())
-      os << " [" << diagnostic.name << ']';
-    os << '\n';
+      message += " [" + std::string(diagnostic.name) + "]";
+    size_t used = columnsOf(place) + severityName(static_cast<PlacedDiagnostic::Level>(diagnostic.severity)).size() + 2;
+    if (width != 0 && used + columnsOf(llvm::StringRef(message).split(' ').first) > width)
+      (os << '\n').indent(used = 4);
+    writeWrapped(message, used, /*indentation=*/4, width, os);
   }
 
   /// `rest` begins with the line; `caret` is the byte of it where the range begins.
@@ -247,7 +256,7 @@ private:
     caret = std::min(caret, line.size());
     rangeEnd = std::clamp(rangeEnd, caret, line.size());
 
-    ShownLine shown(line, caret);
+    ShownLine shown(line, caret, width == 0 ? MaxLineBytes : std::min(width, MaxLineBytes));
     os << shown.text() << '\n';
     size_t from = shown.column(caret), to = shown.column(rangeEnd);
     os.indent(static_cast<unsigned>(from));
@@ -260,6 +269,7 @@ private:
 
   const llvm::SourceMgr &sources;
   llvm::raw_ostream &os;
+  const size_t width;
 };
 
 } // namespace

@@ -4,7 +4,7 @@
 // RUN: %expect_exit 1 tenon check %s --undefined=ignore --check-bounds | FileCheck %s
 // CHECK: main safety violated access outside of the array at bounds.c:[[@LINE+11]]:5
 // CHECK: inputs i = 3
-// CHECK: bounds.c:{{[0-9]+}} a[i] = 7
+// CHECK: line [[@LINE+9]] a[i] = 7
 int nondet_int();
 int a[3];
 

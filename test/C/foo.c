@@ -15,9 +15,9 @@ void foo(int x, int w) {
 //      CHECK:foo  safety  violated  assertion fails at foo.c:12:3; certified after translation
 // CHECK-NEXT:  trace to violation:
 // CHECK-NEXT:    inputs     x = 0, w = 0
-// CHECK-NEXT:       1  foo.c:4  t = 0            foo  t = 0
-// CHECK-NEXT:       2  foo.c:5  y = x - 3        foo  y = -3
-// CHECK-NEXT:       3  foo.c:6  z = x + 3        foo  z = 3
-// CHECK-NEXT:       4  foo.c:7  [!(w > 3)]       foo
-// CHECK-NEXT:       5  foo.c:12  assert(y > z);  foo
+// CHECK-NEXT:     1  foo  line 4   t = 0
+// CHECK-NEXT:     2       line 5   y = x - 3  // y = -3
+// CHECK-NEXT:     3       line 6   z = x + 3  // z = 3
+// CHECK-NEXT:     4       line 7   [!(w > 3)]
+// CHECK-NEXT:     5       line 12  assert(y > z);
 // CHECK-NEXT:1 goal: 1 violated

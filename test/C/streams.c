@@ -2,7 +2,7 @@
 // RUN: tenon check %s
 // RUN: %expect_exit 1 tenon check %s -D MOST=100 | FileCheck %s
 // CHECK: inputs n = 100
-// CHECK: scanf("%d", &n) main n = 100
+// CHECK: main line 14 scanf("%d", &n) // n = 100
 #include <stdio.h>
 #include <string.h>
 #define MOST 99

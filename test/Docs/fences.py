@@ -285,7 +285,7 @@ def main():
             for block in documents.blocks(page):
                 print(f"{block.place(root)}: {block.language} {' '.join(block.attributes)}")
         return 0
-    os.environ["COLUMNS"] = "120"
+    os.environ.pop("COLUMNS", None)  # The pages show what a pipe gets.
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         summaries = list(pool.map(lambda page: check_page(root, page), pages))
     total = {kind: [place for summary in summaries for place in summary[kind]] for kind in summaries[0] if kind != "place"}

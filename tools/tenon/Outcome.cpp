@@ -5,11 +5,14 @@
 #include "tenon/Services/Workspace/ExitCodes.h"
 #include "tenon/Support/Input.h"
 #include "tenon/Support/Output.h"
+#include "tenon/Support/WrappedLines.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/MemoryBuffer.h"
+
+#include <unistd.h>
 
 using namespace llvm;
 
@@ -153,6 +156,14 @@ std::vector<Alert> Outcome::alerts(ArrayRef<FileReport> all) {
     return options.arguments.empty() ? "." : options.arguments.front();
   };
   return alertsOf(all, diagnostics(), fileOf);
+}
+
+ReportOptions Outcome::style(bool asSource) {
+  return {.quiet = options.quiet,
+          .verbose = options.verbose,
+          .asSource = asSource,
+          .warnings = warningCount(),
+          .width = options.output == "-" && !asSource ? terminalWidth(STDOUT_FILENO) : 0};
 }
 
 void Outcome::protectOutput() {

@@ -53,7 +53,7 @@ public:
   /// Whether a diagnostic has been kept by itself, and not with the engine of an input.
   bool hasFailures();
   /// How a report in text is to be written now.
-  ReportOptions style(bool asSource = false) { return {options.quiet, options.verbose, asSource, warningCount()}; }
+  ReportOptions style(bool asSource = false);
 
   /// The file of -o has turned out to be an input, so standard output takes its place.
   void protectOutput();

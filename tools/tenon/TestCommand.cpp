@@ -49,7 +49,10 @@ static bool standsAlone(const Session &session, const std::string &path) {
 static std::string reportText(const Session &session, ArrayRef<FileReport> reports, bool quiet, bool verbose) {
   std::string text;
   raw_string_ostream os(text);
-  writeText(reports, {quiet, verbose, /*asSource=*/false, session.outcome().warningCount()}, session.seconds(), os);
+  ReportOptions style = session.outcome().style();
+  style.quiet = quiet;
+  style.verbose = verbose;
+  writeText(reports, style, session.seconds(), os);
   return text;
 }
 

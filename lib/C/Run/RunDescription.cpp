@@ -47,7 +47,8 @@ Run::Step stepAt(const SourceMgr &sources, SMRange range, std::string text, cons
   SourcePlace place = locatedPlace(sources, range);
   if (place.line == 0)
     return step;
-  Run::Code code{sys::path::filename(place.file).str(), static_cast<unsigned>(place.line), std::move(text), place.file};
+  Run::Code code{sys::path::filename(place.file).str(), static_cast<unsigned>(place.line), std::move(text), place.file,
+                 place.showsPath};
   // JSON has the action as it was released, so only the text for people gets the folders.
   if (place.showsPath && code.path != code.file)
     step.text = place.text() + step.action;

@@ -15,6 +15,11 @@ SourcePlace sourcePlaceOf(const SourceMgr &sources, SMRange range) {
   return locatedPlace(sources, range);
 }
 
+/// All steps of a thread depend on each other and on its start, as if they changed a place behind all others.
+static Run::Use useOfThread(ThreadId thread) {
+  return {.object = Run::Use::All - 1, .element = thread, .isChange = true};
+}
+
 TraceRecorder::TraceRecorder(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path)
     : machine(machine), program(machine.program), sources(sources), state(machine.initialState()) {
   threadNames[1] = program.functions[program.entry].name;
@@ -30,6 +35,29 @@ void TraceRecorder::replay(Turn turn) {
   machine.replay(state, turn.thread, turn.variant, *this, last);
   if (Line *line = last.isSpurious ? currentLine() : nullptr)
     line->asides.emplace_back("spurious");
+  noteUses();
+}
+
+/// Gives the lines of the last step its uses. Those of a step without lines go to the next line, whoever has it.
+void TraceRecorder::noteUses() {
+  std::vector<Run::Use> &uses = unplacedUses;
+  for (const Use &use : last.uses)
+    uses.push_back({.object = use.place, .isChange = (use.modes & (Writes | Commutes)) != 0});
+  uses.push_back(useOfThread(last.thread));
+  if (last.end == Step::End::Stops)
+    uses.push_back({.isChange = true});
+  llvm::sort(uses);
+  uses.erase(llvm::unique(uses), uses.end());
+  size_t first = std::exchange(firstLineOfStep, SIZE_MAX);
+  if (first == SIZE_MAX)
+    return;
+  // The first may have been dropped as a repetition of the one before.
+  for (Line &line : drop_begin(lines, std::min(first, lines.size() - 1))) {
+    std::vector<Run::Use> both;
+    std::ranges::set_union(line.uses, uses, std::back_inserter(both));
+    line.uses = std::move(both);
+  }
+  uses.clear();
 }
 
 void TraceRecorder::runToFault(const Step &step) {
@@ -39,14 +67,23 @@ void TraceRecorder::runToFault(const Step &step) {
 
 Run::Access TraceRecorder::runToAccess(const Step &step, RacyAccess access) {
   wanted = access;
+  size_t known = lines.size();
   replay({step.thread, step.variant});
+  // The two accesses stay at the end of the trace.
+  for (Line &line : drop_begin(lines, std::min(known, lines.size() - !lines.empty())))
+    line.uses = {{.isChange = true}};
   return found;
 }
 
 TraceRecorder::Wait TraceRecorder::runToWait(const Step &step) {
   replay({step.thread, step.variant});
-  if (Line *line = currentLine())
+  if (Line *line = currentLine()) {
+    line->onlyWaits = line->asides.empty() && line->items.empty() &&
+                      none_of(held, [&](const Hold &hold) { return hold.line == lines.size() - 1; });
     line->asides.emplace_back("waits");
+    line->uses = {{.isChange = true}};
+  }
+  firstLineOfStep = SIZE_MAX;
   return wait;
 }
 
@@ -96,6 +133,7 @@ TraceRecorder::Line *TraceRecorder::lineAt(SMRange range) {
     dropRepetition();
     lines.push_back({thread, range, statementText(range)});
   }
+  firstLineOfStep = std::min(firstLineOfStep, lines.size() - 1);
   return &lines.back();
 }
 
@@ -165,6 +203,8 @@ void TraceRecorder::runsPrimitive(ThreadPrimitive primitive) {
     name += "[" + std::to_string(started[name]++) + "]";
     threadNames[machine.operand(0).bits] = name;
     line->items.clear();
+    line->startsThread = true;
+    unplacedUses.push_back(useOfThread(static_cast<ThreadId>(machine.operand(0).bits)));
     line->asides.push_back("starts " + name);
   }
   if (primitive != ThreadPrimitive::Holds || !line)
@@ -250,9 +290,11 @@ void TraceRecorder::passed(Value pointer, unsigned size, Value value, bool isWri
              : program.isMath                 ? value.bits
                                               : Program::normalize(type, value.bits)};
   bool isOwn = object.variable != None && object.thread == last.thread && !place.isRacy;
-  if (isWrite && (instruction.code == Code::Fill || !isCell))
-    currentLine();
-  else if (isCell && (isWrite || (!isOwn && isAccess && (type.width != 8 || !isInLibrary))))
+  bool isItem =
+      isCell && (isWrite ? instruction.code != Code::Fill : !isOwn && isAccess && (type.width != 8 || !isInLibrary));
+  if (Line *line = isWrite || isItem ? currentLine() : nullptr)
+    line->isShared |= !isOwn;
+  if (isItem)
     add(nameAt(pointer), value, type, isWrite);
 }
 
@@ -262,6 +304,7 @@ void TraceRecorder::decided(bool isTrue) {
     return;
   if (Line *line = currentLine(); line && instruction.code == Code::Branch) {
     line->text = isTrue ? "[" + textOf(line->range) + "]" : "[!(" + textOf(line->range) + ")]";
+    line->isFalseTest = !isTrue;
     isLineOpen = false;
   }
 }
@@ -279,8 +322,35 @@ void TraceRecorder::failed() {
   isMuted |= endsAtFault;
 }
 
+/// Whether the innermost parentheses around a place are those of a `for`. A program that Clang has read has no tree, so
+/// this looks at the text.
+static bool isInHeadOfLoop(SMLoc place, const SourceMgr &sources) {
+  constexpr size_t LongestHead = 400;
+  unsigned buffer = place.isValid() ? sources.FindBufferContainingLoc(place) : 0;
+  if (!buffer)
+    return false;
+  const char *start = sources.getMemoryBuffer(buffer)->getBufferStart();
+  StringRef before = StringRef(start, place.getPointer() - start).take_back(LongestHead);
+  for (int depth = 0; !before.empty() && !StringRef("{}").contains(before.back()); before = before.drop_back()) {
+    depth += (before.back() == ')') - (before.back() == '(');
+    if (depth < 0) {
+      StringRef word = before.drop_back().rtrim();
+      return word.consume_back("for") && (word.empty() || !(isAlnum(word.back()) || word.back() == '_'));
+    }
+  }
+  return false;
+}
+
+Run::Bookkeeping TraceRecorder::bookkeepingOf(const Line &line) const {
+  if (line.onlyWaits || (line.startsThread && line.items.empty()))
+    return Run::Bookkeeping::Thread;
+  if (line.isShared || !line.asides.empty() || !isInHeadOfLoop(line.range.Start, sources))
+    return Run::Bookkeeping::None;
+  return line.isFalseTest ? Run::Bookkeeping::LoopExit : Run::Bookkeeping::Counter;
+}
+
 Run::Step TraceRecorder::stepOf(const Line &line) const {
-  Run::Step step = stepAt(sources, line.range, line.text, line.thread);
+  std::vector<Valuation> values;
   std::vector<std::string> reads, asides = line.asides;
   for (const Item &item : line.items) {
     int64_t bits = item.value.bits;
@@ -289,19 +359,24 @@ Run::Step TraceRecorder::stepOf(const Line &line) const {
     Number number = WordArithmetic::toNumber(item.type, bits);
     std::string text = item.name + " = " + (item.target.empty() ? printInteger(number) : item.target);
     if (item.isWrite && item.target.empty()) {
-      erase_if(step.values, [&](const Valuation &earlier) { return earlier.variable == item.name; });
-      step.values.push_back({item.name, DataValue{Sort::integer(), {Rational(number)}}});
+      erase_if(values, [&](const Valuation &earlier) { return earlier.variable == item.name; });
+      values.push_back({item.name, DataValue{Sort::integer(), {Rational(number)}}});
     } else if (auto &texts = item.isWrite ? asides : reads; !is_contained(texts, text) && text != line.text) {
       texts.push_back(text);
     }
   }
+  auto withAsides = [&] { return line.text + (asides.empty() ? "" : " (" + join(asides, "; ") + ")"); };
+  std::string withoutReads = withAsides();
   if (!reads.empty())
     asides.push_back("reads " + join(reads, ", "));
-  if (asides.empty())
-    return step;
-  Run::Step longer = stepAt(sources, line.range, line.text + " (" + join(asides, "; ") + ")", line.thread);
-  longer.values = std::move(step.values);
-  return longer;
+  Run::Step step = stepAt(sources, line.range, withAsides(), line.thread);
+  step.namedText = std::move(withoutReads);
+  step.namedAsides = reads.empty() ? "" : " (" + asides.back() + ")";
+  step.values = std::move(values);
+  step.uses = line.uses;
+  // A counter that is a pointer has its value among the asides, which a folded step would lose.
+  step.bookkeeping = asides.size() == line.asides.size() ? bookkeepingOf(line) : Run::Bookkeeping::None;
+  return step;
 }
 
 Run TraceRecorder::finish() {

@@ -53,6 +53,9 @@ private:
     std::string text;
     std::vector<Item> items = {};
     std::vector<std::string> asides = {};
+    std::vector<Run::Use> uses = {}; ///< Those of all steps of the machine that have a part in it.
+    bool isShared = false;           ///< It uses memory that is not the thread's own.
+    bool startsThread = false, isFalseTest = false, onlyWaits = false;
   };
 
   void runs(const Instruction &instruction) override;
@@ -63,6 +66,7 @@ private:
   void failed() override;
 
   void replay(Turn turn);
+  void noteUses();
   void runsPrimitive(ThreadPrimitive primitive);
   llvm::SMRange statementRange() const;
   Line *lineAt(llvm::SMRange range);
@@ -70,6 +74,7 @@ private:
   void dropRepetition();
   void shorten();
   void add(std::string name, Value value, ScalarType type, bool isWrite);
+  Run::Bookkeeping bookkeepingOf(const Line &line) const;
   Run::Step stepOf(const Line &line) const;
 
   StepMachine &machine;
@@ -80,6 +85,8 @@ private:
   std::vector<Line> lines;
   bool isLineOpen = false; ///< What happens next at the same text belongs to the last line.
   size_t linesLeftOut = 0;
+  size_t firstLineOfStep = SIZE_MAX;   ///< It is SIZE_MAX while the step of the machine has no line.
+  std::vector<Run::Use> unplacedUses;  ///< Those of the steps without a line since the last line.
   llvm::DenseSet<ThreadId> shownCalls; ///< These threads are in a call of the library that has its line.
   bool isMuted = false, endsAtFault = false;
   llvm::DenseMap<ThreadId, std::string> threadNames;

@@ -89,7 +89,7 @@ Exchange exchangeOf(const ProgramSystem &system, const SystemStep &step, const C
   } else if (action.signature && !exchange.isHidden) {
     exchange.kind = Exchange::Kind::Action;
     exchange.text = system.labels->plainText(action.label).str();
-    exchange.namedText = describeMessage(system, step, message, namedTextOf);
+    exchange.namedText = withWrittenIndices(describeMessage(system, step, message, namedTextOf), system, step.movers);
     return exchange;
   } else if (first.isAccess()) {
     exchange.kind = storesShared(action, system.variables) ? Exchange::Kind::Write : Exchange::Kind::Read;
@@ -108,6 +108,8 @@ Exchange exchangeOf(const ProgramSystem &system, const SystemStep &step, const C
   }
   if (std::string asides = namedAsidesOf(system, step); !asides.empty())
     exchange.namedText = first.text + asides;
+  exchange.namedText =
+      withWrittenIndices(exchange.namedText.empty() ? exchange.text : exchange.namedText, system, step.movers);
   return exchange;
 }
 
@@ -144,6 +146,10 @@ std::vector<std::optional<Exchange>> exchangesOf(const Run &run) {
   forEachStepOf(run, [&](size_t position, const SystemStep &step, auto, const ConcreteState &before, const auto &) {
     exchanges[position] =
         exchangeOf(*run.programs, step, before, messageOf(before, step, moveAt(run, position).inputs));
+    // Only the run knows whether a shared channel has lost the message.
+    if (exchanges[position]->kind == Exchange::Kind::Read || exchanges[position]->kind == Exchange::Kind::Write)
+      exchanges[position]->namedText =
+          (position < run.trace.size() ? run.trace[position] : run.cycle[position - run.trace.size()]).written();
   });
   return exchanges;
 }

@@ -1,7 +1,8 @@
-//===- QueueTexts.cpp - Shared channels as people see them ----------------===//
+//===- QueueTexts.cpp - Channels as people see them -----------------------===//
 
 #include "tenon/Check/Runs/QueueTexts.h"
 
+#include "tenon/IR/Types/ValueText.h"
 #include "tenon/Support/Numbers.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -44,6 +45,26 @@ std::vector<std::vector<std::string>> queuedMessages(DataType type, ArrayRef<Dat
     }
   }
   return queues;
+}
+
+std::vector<std::string> bufferedMessages(const ProgramSystem &system, uint32_t buffer, ArrayRef<DataValue> values) {
+  // A buffer has its length, then the columns of its messages, and last the flags of the doubled ones if it duplicates.
+  std::vector<VariableId> ids;
+  for (auto [id, variable] : enumerate(system.variables))
+    if (variable.component == buffer && !variable.isScratch)
+      ids.push_back(id);
+  DataType items = system.variables[ids[1]].written->type;
+  std::vector<Rational> scalars(items.scalarCount());
+  for (auto [positions, id] : zip(scalarsByColumn(items), drop_begin(ids)))
+    for (auto [position, element] : zip_equal(positions, values[id].elements))
+      scalars[position] = element;
+  bool duplicates = ids.size() > 1 + items.columns().size();
+  size_t width = items.element().scalarCount();
+  std::vector<std::string> texts;
+  for (uint32_t i = 0; values[ids.front()].scalar().numerator > int64_t(i); ++i)
+    texts.insert(texts.end(), duplicates && isTrue(values[ids.back()].elements[i]) ? 2 : 1,
+                 namedTextOf(items.element(), ArrayRef(scalars).slice(i * width, width)));
+  return texts;
 }
 
 void describeQueues(MutableArrayRef<Valuation> shown, ArrayRef<ProgramVariable> variables, ArrayRef<DataValue> values,

@@ -23,6 +23,10 @@ ConcreteState leastInitialState(const ProgramSystem &system);
 std::vector<std::string> moversOf(const ProgramSystem &system, const SystemStep &step, const Place &from);
 /// As describeStep(), but for people: an assignment, an `assert` and an `assume` read as they do in the source.
 std::string writtenStep(const ProgramSystem &system, const SystemStep &step);
+/// The text of a step with the indices of its label in brackets, as the source has them: `t[1].ask`. Steps that only
+/// processes take keep the spelling of LTSA.
+std::string withWrittenIndices(std::string text, const ProgramSystem &system,
+                               llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers);
 /// The action or channel of a step that the system hides. It is empty for any other step.
 std::string hiddenNameOf(const ProgramSystem &system, const SystemStep &step);
 /// What a step reads of the shared variables, such as `turn = 1`. It is empty if it reads none. All that it reads of

@@ -2,6 +2,7 @@
 
 #include "tenon/Check/Runs/Run.h"
 
+#include "StepMarks.h"
 #include "Waits.h"
 
 #include "tenon/Check/Runs/AccessText.h"
@@ -36,8 +37,16 @@ std::string SourcePlace::text() const {
   return (isIncluded ? sys::path::filename(file).str() + ":" : "line ") + std::to_string(line);
 }
 
+std::string Run::Step::written() const {
+  if (!namedText.empty())
+    return namedText + namedAsides;
+  if (!text.empty())
+    return text;
+  return hiddenAction.empty() ? action : action + " (" + hiddenAction + ")";
+}
+
 std::string Run::Step::named() const {
-  return namedText.empty() ? shown() : namedText + namedAsides + (reads.empty() ? "" : " " + shownReads());
+  return reads.empty() ? written() : written() + " " + shownReads();
 }
 
 std::string Run::Step::lines() const {
@@ -167,17 +176,23 @@ std::vector<std::string> describeAccess(const Run::Access &access, const Run &ru
   return lines;
 }
 
-static std::vector<std::string> describeRace(const Run &run) {
-  std::vector<std::string> lines{"in the race:"};
-  auto describe = [&](ArrayRef<Run::Access> accesses) {
-    for (const Run::Access &access : accesses)
-      for (auto [number, line] : enumerate(describeAccess(access, run)))
-        lines.push_back((number == 0 ? "  " : "    ") + line);
-  };
-  describe(run.race);
-  for (const std::vector<Run::Access> &other : run.otherRaces) {
-    lines.push_back("there is also a race on `" + other.front().place + "`:");
-    describe(other);
+static std::vector<std::string> describeRace(std::string title, ArrayRef<Run::Access> accesses, const Run &run) {
+  std::vector<std::string> lines{std::move(title)};
+  for (const Run::Access &access : accesses)
+    for (auto [number, line] : enumerate(describeAccess(access, run)))
+      lines.push_back((number == 0 ? "  " : "    ") + line);
+  return lines;
+}
+
+std::vector<std::string> Run::describeOtherRaces(bool complete) const {
+  constexpr size_t FewRaces = 2;
+  std::vector<std::string> lines;
+  for (auto [number, other] : enumerate(otherRaces)) {
+    std::string title = "there is also a race on `" + other.front().place + "`";
+    if (complete || number < FewRaces)
+      append_range(lines, describeRace(title + ":", other, *this));
+    else
+      lines.push_back(title + ", between " + other.front().source.text() + " and " + other.back().source.text());
   }
   return lines;
 }
@@ -185,7 +200,7 @@ static std::vector<std::string> describeRace(const Run &run) {
 std::vector<std::string> Run::describeEnding(bool complete) const {
   constexpr size_t FewLeaves = 12, MaxNameWidth = 32;
   if (!race.empty())
-    return describeRace(*this);
+    return describeRace("in the race:", race, *this);
   if (failure)
     return {describeFailure(*failure)};
   if (condition)
@@ -283,6 +298,9 @@ void locate(ArrayRef<Run *> runs, Lowering &lowering) {
     if (run->programs) {
       markInnerVariables(*run, lowering);
       nameValues(*run);
+      writeAsInSource(*run);
+      markFaultsOfChannels(*run);
+      markBookkeeping(*run, lowering.theModel());
     }
     if (run->failure) {
       locate(run->failure->source, lowering);

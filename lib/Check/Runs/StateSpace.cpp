@@ -10,6 +10,7 @@
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/IR/Types/Primitives.h"
 #include "tenon/Lower/ProgramLowering.h"
+#include "tenon/Lower/ShownNames.h"
 
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/SetVector.h"
@@ -427,7 +428,7 @@ private:
       if (belongsToQueue(id, system.variables))
         queues.push_back(valuationOf(system, id, layout.valueOf(id, after)));
       else if (!system.variables[id].linksThreads)
-        stores.push_back(system.variables[id].name + " = " +
+        stores.push_back(shownColumn(system, id) + " = " +
                          printValue(layout.valueOf(id, after), system.variables[id].item));
     if (!queues.empty()) {
       describeQueues(queues, system.variables, valuesIn(after), valuesIn(before));

@@ -190,8 +190,10 @@ static std::vector<std::string> textsOfValues(ArrayRef<Valuation> values, bool w
   std::vector<std::string> parts;
   StringSet<> names;
   for (Valuation value : values) {
-    if (value.named && (withNames || (value.written && value.written->type.isPadded())))
+    if (value.named && (withNames || (value.written && value.written->type.isPadded()))) {
       (value.queues ? value.queues : value.changed) = value.named;
+      value.filled.reset();
+    }
     if (value.queues)
       append_range(parts, *value.queues);
     if (value.queues || value.filled == 0U || value.isScratch || (value.isInner && !withInner))

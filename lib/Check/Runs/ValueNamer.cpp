@@ -4,6 +4,7 @@
 
 #include "Recorder.h"
 
+#include "tenon/Check/Runs/QueueTexts.h"
 #include "tenon/IR/Types/Primitives.h"
 #include "tenon/IR/Types/ValueText.h"
 
@@ -117,8 +118,26 @@ ValueNamer::ValueNamer(const Run &run) : programs(run.programs), declared(*progr
   }
 }
 
+/// The first value of each buffer stands for all its messages, as in `jobs = [1, 2]`.
+void ValueNamer::nameBuffers(MutableArrayRef<Valuation> values, ArrayRef<DataValue> state, bool withEmpty) const {
+  DenseSet<uint32_t> named;
+  for (Valuation &value : values) {
+    uint32_t owner = programs->variables[ids.at(value.variable)].component;
+    const Program &buffer = programAt(*programs, owner);
+    if (!buffer.isBuffer || value.isScratch)
+      continue;
+    value.named.emplace();
+    if (value.isInner || !named.insert(owner).second)
+      continue;
+    std::string name = buffer.shownName.empty() ? sourceName(readPath(buffer.name)) : buffer.shownName;
+    if (std::vector<std::string> messages = bufferedMessages(*programs, owner, state); withEmpty || !messages.empty())
+      value.named = {{name + " = [" + join(messages, ", ") + "]"}};
+  }
+}
+
 void ValueNamer::nameState(MutableArrayRef<Valuation> values) const {
   auto state = to_vector<0>(map_range(values, std::mem_fn(&Valuation::value)));
+  nameBuffers(values, state, /*withEmpty=*/false);
   for (const DeclaredVariable &variable : declared.all()) {
     bool isChosen = programs->variables[variable.columns.front()].written->isChosen;
     if (needsNoNames(variable.type.innermost()) && !isChosen)
@@ -185,6 +204,7 @@ void ValueNamer::nameStep(Run::Step &step) {
     }
     now[id] = value.value;
   }
+  nameBuffers(step.values, now, /*withEmpty=*/true);
   for (auto &[variable, change] : changes) {
     change.after = variable->valueIn(now);
     // The name of a step and its arguments say what it has chosen.

@@ -13,6 +13,7 @@
 #include "tenon/Lower/Participants.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/LabelMaps.h"
+#include "tenon/Support/Plural.h"
 
 #include "llvm/ADT/Sequence.h"
 #include "llvm/ADT/StringExtras.h"
@@ -71,9 +72,9 @@ static std::optional<std::string> describeRace(const Run &run) {
       for (const Run::Step &other : trace.slice(first, second - first))
         if (isCall(other) && !isSameMover(other, trace[first]) &&
             any_of(read, [&](VariableId id) { return sets(other, id); }))
-          return formatv("between `{0}` and `{1}` of {2}, {3} comes with `{4}`", trace[first].shown(),
-                         trace[second].shown(), run.shown(trace[first].movers.front()), run.shown(other.movers.front()),
-                         other.shown());
+          return formatv("between `{0}` and `{1}` of {2}, {3} comes with `{4}`", trace[first].named(),
+                         trace[second].named(), run.shown(trace[first].movers.front()), run.shown(other.movers.front()),
+                         other.named());
     }
   }
   return std::nullopt;
@@ -179,7 +180,7 @@ private:
   //===--------------------------------------------------------------------===//
 
   static std::string wordsOf(const Run::Step &step) {
-    return !step.text.empty() || step.hiddenAction.empty() ? step.shown() : step.hiddenAction;
+    return !step.text.empty() || step.hiddenAction.empty() ? step.named() : step.hiddenAction;
   }
 
   /// The processes of FSP that take the last step of a run, each at the state that it leaves.
@@ -249,7 +250,8 @@ private:
   std::string describeCertainty(const TurningPoint &point, const RunSpace::Path &path) {
     if (!point.certainAfter)
       return "no step makes the failure certain, since the counterexample can always leave its cycle";
-    // As in a printed trace, the choice of the initial values is not counted.
+    // A printed trace may have its steps in another order, so this names no number of one. It does not count the choice
+    // of the initial values either.
     Run run = graph->runAlong(ArrayRef(path).take_front(*point.certainAfter));
     size_t number = count_if(run.trace, [](const Run::Step &step) { return !step.isInitialChoice; });
     std::string text = "the failure is certain ";
@@ -257,7 +259,7 @@ private:
       text += "from the start" + describeOpenValues();
     } else {
       fatalStep = describeLastStep(path, *point.certainAfter);
-      text += formatv("{0}after step {1} of the counterexample: {2}", point.isFirst ? "" : "at the latest ", number,
+      text += formatv("{0}after {1}, ending with {2}", point.isFirst ? "" : "at the latest ", countOf(number, "step"),
                       fatalStep);
     }
     std::vector<std::string> escapes;

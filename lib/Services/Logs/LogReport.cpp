@@ -5,6 +5,7 @@
 #include "tenon/Services/Report/ReportParts.h"
 #include "tenon/Services/Workspace/ExitCodes.h"
 #include "tenon/Support/Printable.h"
+#include "tenon/Support/WrappedLines.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
@@ -74,15 +75,15 @@ static void writeBesideEvents(const LoggedRun &shown, size_t most, ArrayRef<std:
 static void writeExplanation(const LogResult &result, const ReportOptions &options, raw_ostream &os) {
   constexpr size_t Few = 12;
   size_t most = options.verbose ? SIZE_MAX : Few;
+  auto say = [&](const std::string &sentence) { writeWrapped("  " + printable(sentence), options.width, os); };
   if (!result.reason.empty() && !result.error)
-    os << "  " << printable(placedReason(result)) << '\n';
+    say(placedReason(result));
   if (!result.refusal.empty())
-    os << "  " << printable(result.refusal) << '\n';
+    say(result.refusal);
   if (!result.allowed.empty())
-    os << "  the model allows: " << join(ArrayRef(result.allowed).take_front(most), ", ")
-       << (result.allowed.size() > most ? ", ...\n" : "\n");
-  for (const std::string &note : result.notes)
-    os << "  " << printable(note) << '\n';
+    say("the model allows: " + join(ArrayRef(result.allowed).take_front(most), ", ") +
+        (result.allowed.size() > most ? ", ..." : ""));
+  for_each(result.notes, say);
   for (const LoggedRun &shown : result.runs) {
     os << "  a run that explains " << (shown.session ? "the session '" + printable(*shown.session) + "'" : "the log")
        << ":\n";
@@ -96,7 +97,9 @@ static void writeExplanation(const LogResult &result, const ReportOptions &optio
   writeBesideEvents(*result.lastSteps, most, result.files, options, os);
 }
 
-void writeResult(const LogResult &result, const ReportOptions &options, raw_ostream &os) {
+static std::string verdictLine(const LogResult &result, const ReportOptions &options) {
+  std::string line;
+  raw_string_ostream os(line);
   os << printable(result.name) << "  " << LogAnswers[static_cast<size_t>(result.answer)] << "  " << result.system
      << " explains " << countOf(result.events, "event");
   if (const std::optional<LogResult::Sessions> &sessions = result.sessions) {
@@ -118,7 +121,11 @@ void writeResult(const LogResult &result, const ReportOptions &options, raw_ostr
     os << "; " << countOf(result.values->compared, "value") << " compared";
   if (options.verbose)
     os << formatv("; {0}; {1:F3} s", countOf(result.states, "state"), result.seconds);
-  os << '\n';
+  return line;
+}
+
+void writeResult(const LogResult &result, const ReportOptions &options, raw_ostream &os) {
+  writeWrapped(verdictLine(result, options), options.width, os);
   writeExplanation(result, options, os);
 }
 

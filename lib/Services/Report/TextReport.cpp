@@ -4,11 +4,12 @@
 
 #include "tenon/Services/Report/ReportParts.h"
 
-#include "WrappedLines.h"
+#include "RunText.h"
 
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/Budget.h"
 #include "tenon/Support/LabelSets.h"
+#include "tenon/Support/WrappedLines.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -71,7 +72,8 @@ static std::string summary(ArrayRef<AssumptionReport> assumptions) {
          std::to_string(all) + " in all";
 }
 
-static std::string remark(const Answer &result, const ReportOptions &options) {
+/// What stands behind a verdict. If it `isBrief`, it does not count the transitions.
+static std::string remark(const Answer &result, const ReportOptions &options, bool isBrief) {
   std::string certified = result.isAfterTranslation ? "certified after translation" : "certified";
   if (result.repair() && !options.verbose && result.certified != false)
     return result.reason + (result.certified ? "; " + certified : "");
@@ -82,8 +84,8 @@ static std::string remark(const Answer &result, const ReportOptions &options) {
     parts.push_back(result.asWanted() ? "as expected" : "expected: vacuous");
   // An engine may have needed no search, for example because no component has ERROR.
   bool isCounted = (result.statistics.states != 0 || result.method.empty()) && !result.hasForeignCounts;
-  bool hasOnlyStates =
-      result.kind == CheckKind::Contract && result.statistics.states > 1 && result.statistics.transitions == 0;
+  bool hasOnlyStates = isBrief || (result.kind == CheckKind::Contract && result.statistics.states > 1 &&
+                                   result.statistics.transitions == 0);
   if (result.searched && result.verdict != Verdict::Unknown && !result.vacuous && isCounted)
     parts.push_back(exactCountOf(result.statistics.states, result.statistics.manyStates, "state") +
                     (hasOnlyStates ? ""
@@ -156,7 +158,7 @@ static void writeGrounds(const Answer &result, raw_ostream &os) {
   os << "  the proof has " << countOf(result.every->views, "view") << " of " << countOf(result.every->members, "thread")
      << '\n';
   for (const std::string &sentence : result.every->grounds)
-    writeWrapped("  " + sentence, /*indentation=*/6, os);
+    os << "  " << sentence << '\n';
 }
 
 /// The components that a proof rests on.
@@ -191,156 +193,6 @@ static void writeEffort(const Answer &result, raw_ostream &os) {
   add(result.satClauses, "clause", "clauses");
   if (!parts.empty())
     os << "  " << join(parts, ", ") << '\n';
-}
-
-/// Traces up to this length are printed whole.
-static constexpr size_t LongTrace = 200;
-/// So many terminal sets, too.
-static constexpr size_t ListedSets = 3;
-
-/// The cells are those of writeSteps(). If they do not fit into one line, what the step chooses, reads and sets stands
-/// below it.
-static void writeStepRow(StringRef margin, const Run::Step &step, MutableArrayRef<std::string> cells,
-                         ArrayRef<size_t> widths, raw_ostream &os) {
-  constexpr size_t ValuesColumn = 2;
-  const std::string start = formatv("    {0,4}  ", margin);
-  const size_t indentation = start.size() + 2;
-  auto joined = [&] {
-    std::string line = start;
-    for (size_t i = 0; i + 1 < cells.size(); ++i)
-      if (widths[i] != 0)
-        raw_string_ostream(line) << left_justify(cells[i], widths[i]) << "  ";
-    return line + cells.back();
-  };
-  std::vector<std::string> below;
-  if (joined().size() > MaxTraceLine && (!step.reads.empty() || !step.namedAsides.empty())) {
-    below.push_back(StringRef(step.namedAsides + (step.reads.empty() ? "" : " " + step.shownReads())).ltrim().str());
-    cells.front() = step.namedText.empty() ? step.text : step.namedText;
-  }
-  if (joined().size() > MaxTraceLine && cells.size() > ValuesColumn && !cells[ValuesColumn].empty())
-    below.push_back(std::exchange(cells[ValuesColumn], {}));
-  writeWrapped(joined(), indentation, os);
-  for (const std::string &text : below)
-    writeWrapped(std::string(indentation, ' ') + text, indentation, os);
-}
-
-static std::string valuationText(ArrayRef<Valuation> values, bool withInner) {
-  return join(describeValues(values, withInner), ", ");
-}
-
-void writeSteps(const Run &run, ArrayRef<Run::Step> steps, const ReportOptions &options, raw_ostream &os,
-                ArrayRef<std::string> margins) {
-  // The columns are the action, the movers, fluents and values, and the lines. A longer cell pushes the rest aside.
-  constexpr std::array<size_t, 4> MaxWidths{60, 40, 40, 0};
-  std::vector<SmallVector<std::string, MaxWidths.size()>> rows;
-  std::array<size_t, MaxWidths.size()> widths{};
-  for (const Run::Step &step : steps) {
-    std::string movers = join(map_range(step.movers, [&](const std::string &name) { return run.shown(name); }), ", ");
-    std::string fluents = join(step.fluents, " && "), values = valuationText(step.values, options.verbose);
-    auto &row = rows.emplace_back();
-    row = {step.hiddenAction.empty() || !step.text.empty() ? step.named()
-                                                           : step.action + " (" + step.hiddenAction + ")",
-           step.isAlone ? movers + " (alone)" : movers,
-           join_items(fluents.empty() || values.empty() ? "" : "  ", fluents, values), step.lines()};
-    while (row.size() > 1 && row.back().empty())
-      row.pop_back();
-    // The folders in front of a line of C take no room from its statement.
-    size_t folders = step.code && !step.text.empty() ? step.code->path.size() - step.code->file.size() : 0;
-    for (size_t i = 0; i < std::max<size_t>(row.size() - 1, 1); ++i)
-      widths[i] = std::max(widths[i], std::min(row[i].size(), MaxWidths[i] + (i == 0 ? folders : 0)));
-  }
-  for (auto [number, row] : enumerate(rows)) {
-    // Both ends of a very long trace say more than its middle; JSON has all of it.
-    bool shortened = !options.verbose && steps.size() > LongTrace;
-    if (shortened && number == LongTrace / 2)
-      os << "     ...  " << countOf(steps.size() - LongTrace, "step") << " left out"
-         << optionAdvice(" (--verbose shows all)") << "\n";
-    if (shortened && number >= LongTrace / 2 && number < steps.size() - LongTrace / 2)
-      continue;
-    writeStepRow(margins.empty() ? std::to_string(number + 1) : margins[number], steps[number], row, widths, os);
-  }
-}
-
-namespace {
-
-/// The runs of a report that have been printed, so that one cause is shown once.
-class PrintedRuns {
-public:
-  /// The earlier result with a run that reads the same, or null, after which the run counts as printed. Systems that
-  /// are made of each other share their deadlocks; other runs are compared within one system.
-  const Answer *find(const Run &run, const Answer &result) {
-    bool rests = run.rests();
-    bool ends = result.kind == CheckKind::Deadlock || rests || (!result.terminalSets().empty() && run.cycle.empty());
-    if (ends ? run.trace.empty() : result.terminalSets().empty())
-      return nullptr;
-    std::string key = ends && run.trace.size() > 1 ? "" : result.system;
-    for (ArrayRef<Run::Step> steps : {ArrayRef(run.trace), ArrayRef(run.cycle).drop_front(rests)}) {
-      key += '\n';
-      for (const Run::Step &step : steps)
-        key += join_items(' ', step.shown(), step.hiddenAction, join(step.movers, ","),
-                          valuationText(step.values, /*withInner=*/true), step.lines(), ";");
-    }
-    key += valuationText(run.initialValues, /*withInner=*/true) + join(run.describeEnding(/*complete=*/true), "\n");
-    const Answer *owner = owners.try_emplace(key, &result).first->second;
-    return owner == &result ? nullptr : owner;
-  }
-
-private:
-  StringMap<const Answer *> owners;
-};
-
-} // namespace
-
-/// A run that breaks a formula may happen to be stuck as well. That is told only if the question `isAboutEnd`.
-static void writeRun(const Run &run, const Twine &title, const Answer *earlier, bool isAboutEnd,
-                     const ReportOptions &options, raw_ostream &os) {
-  if (earlier && !options.verbose) {
-    os << "  " << title << ": see `" << earlier->system << ' ' << describeQuestion(*earlier) << "` above\n";
-  } else {
-    std::vector<Run::Step> trace = run.trace;
-    erase_if(trace, [](const Run::Step &step) { return step.isInitialChoice; });
-    os << "  " << title << (trace.empty() ? ": the initial state\n" : ":\n");
-    if (std::string values = valuationText(run.initialValues, options.verbose); !values.empty())
-      writeWrapped((run.areInputs ? "    inputs     " : "    initially  ") + values, /*indentation=*/15, os);
-    writeSteps(run, trace, options, os);
-    if (run.rests()) {
-      os << "  then nothing happens for ever" << (run.cycle.front().fluents.empty() ? "" : ", with ")
-         << join(run.cycle.front().fluents, " && ") << '\n';
-    } else if (!run.cycle.empty()) {
-      os << "  then for ever:\n";
-      writeSteps(run, run.cycle, options, os);
-    }
-    if (isAboutEnd || run.failure || run.condition || !run.race.empty())
-      for (const std::string &line : run.describeEnding(options.verbose))
-        writeWrapped("  " + line, /*indentation=*/6, os);
-  }
-  if (!run.starving.empty())
-    os << "  starving: " << compactSet(run.starving) << '\n';
-}
-
-static void writeTerminalSets(const Answer &result, PrintedRuns &printed, const ReportOptions &options,
-                              raw_ostream &os) {
-  uint64_t count = std::get<TerminalSets>(result.evidence).count;
-  for (auto [number, set] : enumerate(result.terminalSets())) {
-    std::string title = "trace to terminal set";
-    if (count > 1)
-      title += formatv(" {0} of {1}", number + 1, count).str();
-    if (set.states == 0)
-      title = "trace to a part that is never left";
-    else if (set.actions.empty())
-      title += ", where nothing happens any more";
-    else
-      title += ", " + countOf(set.states, "state") + " with actions " + compactSet(set.actions);
-    if (!set.missing.empty())
-      title += ", without " + compactSet(set.missing);
-    writeRun(set.run, title, printed.find(set.run, result), /*isAboutEnd=*/true, options, os);
-    // The first is the easiest to read; the others are most often like it.
-    if (!options.verbose && number + 1 == ListedSets && count > ListedSets) {
-      os << "  " << countOf(count - ListedSets, "more terminal set")
-         << optionAdvice(" (--verbose and --format=json show more)") << "\n";
-      break;
-    }
-  }
 }
 
 /// A word of a contract with its clauses. Conditions are long, so only --verbose spells them out.
@@ -380,14 +232,12 @@ static void writeGap(const ContractReport::Gap &gap, raw_ostream &os) {
   writeState("after:  ", gap.after);
 }
 
-/// The premises of a proof, or else the run that breaks one.
+/// The premises of a proof, or else the step that breaks one.
 static void writeContracts(const Answer &result, const ReportOptions &options, raw_ostream &os) {
   constexpr size_t ListedPremises = 3; // Of each contract.
   const ContractReport &report = *result.contracts();
   if (report.gap)
     writeGap(*report.gap, os);
-  if (report.run && (!result.counterexample || options.verbose))
-    writeRun(*report.run, "the run that breaks the premise", nullptr, /*isAboutEnd=*/false, options, os);
   if (result.verdict != Verdict::Holds || result.vacuous)
     return;
   std::map<uint32_t, size_t> listed;
@@ -434,31 +284,6 @@ static void writeInterface(const InterfaceReport &report, raw_ostream &os) {
   writeWord("allowed by the permissive one only", report.difference);
 }
 
-static void writeCounterexample(const Answer &result, PrintedRuns &printed, const ReportOptions &options,
-                                raw_ostream &os) {
-  if (!result.terminalSets().empty())
-    return writeTerminalSets(result, printed, options, os);
-  const Run &counterexample = *result.counterexample;
-  std::string title = result.kind == CheckKind::Deadlock       ? "trace to deadlock"
-                      : result.kind == CheckKind::Stuck        ? "trace to a stuck thread"
-                      : result.kind == CheckKind::Race         ? "trace to a data race"
-                      : result.kind == CheckKind::Reachability ? "a run that gets there"
-                      : result.kind == CheckKind::Safety || result.kind == CheckKind::Invariant ||
-                              result.kind == CheckKind::Repair || result.kind == CheckKind::Interface ||
-                              result.kind == CheckKind::Contract ||
-                              (result.kind == CheckKind::Ltl && counterexample.cycle.empty())
-                          ? "trace to violation"
-                          : "trace";
-  if (!counterexample.culprit.empty())
-    title += (result.kind == CheckKind::Reachability ? ", and to ERROR in " : " in ") +
-             counterexample.shown(counterexample.culprit);
-  for (const std::string &other : counterexample.otherCulprits)
-    title += " and " + counterexample.shown(other);
-  writeRun(counterexample, title, printed.find(counterexample, result),
-           result.kind == CheckKind::Deadlock || result.kind == CheckKind::Stuck || counterexample.rests(), options,
-           os);
-}
-
 /// A chain of actions on one line, what branches below it.
 static void writeBranches(ArrayRef<ActionTree> branches, const std::string &indent, bool isRoot, raw_ostream &os) {
   for (auto [number, branch] : enumerate(branches)) {
@@ -475,8 +300,10 @@ static void writeBranches(ArrayRef<ActionTree> branches, const std::string &inde
   }
 }
 
-/// The diffs stand behind a bar, so that `patch` applies none of them with the repair that is taken. A
-/// guess has to be read, so it comes with the lines around it.
+/// The diffs of alternatives stand behind this, so that `patch` applies none of them with the repair that is taken.
+static constexpr StringLiteral DiffBar = "    | ";
+
+/// A guess has to be read, so it comes with the lines around it.
 static void writeAlternatives(ArrayRef<RepairReport::Alternative> alternatives, raw_ostream &os) {
   for (auto [number, alternative] : enumerate(alternatives)) {
     os << "  alternative " << number + 1 << (number == 0 ? " (taken): " : ": ") << join(alternative.changes, "; ")
@@ -497,8 +324,73 @@ static void writeAlternatives(ArrayRef<RepairReport::Alternative> alternatives, 
           lines[i + 2].starts_with("@@"))
         ++i; // These two lines name a file.
       else if (lines[i].starts_with("-") || lines[i].starts_with("+") || (isGuess && !lines[i].trim().empty()))
-        os << "    | " << lines[i] << '\n';
+        os << DiffBar << lines[i] << '\n';
   }
+}
+
+/// Writes what `content` writes, with its lines wrapped. Those behind the bar of a diff stay as they are.
+static void writeFitted(size_t width, raw_ostream &os, function_ref<void(raw_ostream &)> content) {
+  std::string text;
+  raw_string_ostream unwrapped(text);
+  content(unwrapped);
+  for (StringRef rest = text; !rest.empty(); rest = rest.split('\n').second)
+    if (StringRef line = rest.split('\n').first; width == 0 || line.starts_with(DiffBar))
+      os << line << '\n';
+    else
+      writeWrapped(line, width, os);
+}
+
+/// Writes the system, the question and the verdict in columns of these widths, and then the sizes and reasons.
+static void writeVerdict(const Answer &result, size_t systemWidth, size_t questionWidth, const ReportOptions &options,
+                         raw_ostream &os) {
+  constexpr size_t LeastRoom = 32, Indentation = 6;
+  std::string start;
+  raw_string_ostream(start) << left_justify(result.system, systemWidth) << "  "
+                            << left_justify(describeQuestion(result), questionWidth) << "  "
+                            << left_justify(result.word(), 8) << "  ";
+  std::string rest = remark(result, options, /*isBrief=*/false);
+  const size_t used = columnsOf(start);
+  auto fits = [&] { return options.width == 0 || used + columnsOf(rest) <= options.width; };
+  if (!fits() && !options.verbose)
+    rest = remark(result, options, /*isBrief=*/true);
+  if (rest.empty() || (!fits() && used + LeastRoom > options.width))
+    writeWrapped(StringRef(start + rest).rtrim(), 0, Indentation, options.width, os);
+  else
+    writeWrapped(rest, used, used, options.width, os << start);
+}
+
+/// What a result has beside its verdict and its runs.
+static void writeFindings(const Answer &result, const ReportOptions &options, raw_ostream &os) {
+  if (result.interface())
+    writeInterface(*result.interface(), os);
+  for (const std::string &note : result.notes)
+    os << "  " << note << '\n';
+  for (const std::string &sentence : result.repair() ? ArrayRef(result.repair()->diagnosis) : ArrayRef<std::string>())
+    os << "  " << sentence << '\n';
+  if (result.repair() && result.repair()->alternatives.size() > 1)
+    writeAlternatives(result.repair()->alternatives, os);
+  if (result.repair() && options.verbose)
+    for (const std::string &detail : result.repair()->details)
+      os << "  " << detail << '\n';
+  writeNeeded(result, options, os);
+  if (result.contracts())
+    writeContracts(result, options, os);
+  if (!options.verbose)
+    return;
+  for (const std::string &note : result.verboseNotes)
+    os << "  " << note << '\n';
+  writeSearch(result, os);
+  writeEffort(result, os);
+  writeInvariant(result, os);
+  writeGrounds(result, os);
+}
+
+static void writeTree(const Answer &result, raw_ostream &os) {
+  if (result.control())
+    os << "  how the environment wins (`!` marks what cannot be forbidden):\n";
+  else
+    os << (result.tree->empty() ? "  tree: no action at all\n" : "  tree:\n");
+  writeBranches(*result.tree, "    ", true, os);
 }
 
 static void writeFile(const FileReport &report, const ReportOptions &options, raw_ostream &os) {
@@ -507,49 +399,20 @@ static void writeFile(const FileReport &report, const ReportOptions &options, ra
     systemWidth = std::max(systemWidth, result.system.size());
     questionWidth = std::max(questionWidth, describeQuestion(result).size());
   }
-  systemWidth = std::min<size_t>(systemWidth, 32);
-  questionWidth = std::min<size_t>(questionWidth, 40);
-  PrintedRuns printed;
+  systemWidth = std::min<size_t>(systemWidth, options.width == 0 ? 32 : options.width / 4);
+  questionWidth = std::min<size_t>(questionWidth, options.width == 0 ? 40 : options.width / 3);
+  RunWriter runs(options, os);
   for (const Answer &result : report.results) {
     if (options.quiet && result.asWanted())
       continue;
-    os << left_justify(result.system, systemWidth) << "  " << left_justify(describeQuestion(result), questionWidth)
-       << "  ";
-    if (std::string rest = remark(result, options); rest.empty())
-      os << result.word() << '\n';
-    else
-      os << left_justify(result.word(), 8) << "  " << rest << '\n';
-    if (result.interface())
-      writeInterface(*result.interface(), os);
-    for (const std::string &note : result.notes)
-      os << "  " << note << '\n';
-    for (const std::string &sentence : result.repair() ? ArrayRef(result.repair()->diagnosis) : ArrayRef<std::string>())
-      os << "  " << sentence << '\n';
-    if (result.repair() && result.repair()->alternatives.size() > 1)
-      writeAlternatives(result.repair()->alternatives, os);
-    if (result.repair() && options.verbose)
-      for (const std::string &detail : result.repair()->details)
-        os << "  " << detail << '\n';
-    writeNeeded(result, options, os);
-    if (result.contracts())
-      writeContracts(result, options, os);
-    if (options.verbose) {
-      for (const std::string &note : result.verboseNotes)
-        os << "  " << note << '\n';
-      writeSearch(result, os);
-      writeEffort(result, os);
-      writeInvariant(result, os);
-      writeGrounds(result, os);
-    }
+    writeVerdict(result, systemWidth, questionWidth, options, os);
+    writeFitted(options.width, os, [&](raw_ostream &lines) { writeFindings(result, options, lines); });
+    if (result.contracts() && result.contracts()->run && (!result.counterexample || options.verbose))
+      runs.writeOtherRun(*result.contracts()->run, "the run that breaks the premise");
     if (result.counterexample)
-      writeCounterexample(result, printed, options, os);
-    if (!result.tree)
-      continue;
-    if (result.control())
-      os << "  how the environment wins (`!` marks what cannot be forbidden):\n";
-    else
-      os << (result.tree->empty() ? "  tree: no action at all\n" : "  tree:\n");
-    writeBranches(*result.tree, "    ", true, os);
+      runs.writeCounterexample(result);
+    if (result.tree)
+      writeFitted(options.width, os, [&](raw_ostream &lines) { writeTree(result, lines); });
   }
 }
 
@@ -630,11 +493,11 @@ void writeText(ArrayRef<FileReport> reports, const ReportOptions &options, doubl
       os << report.file << ":\n";
     writeFile(report, options, os);
     if (report.coverage)
-      writeCoverage(*report.coverage, os);
+      writeFitted(options.width, os, [&](raw_ostream &lines) { writeCoverage(*report.coverage, lines); });
   }
   if (options.quiet || !options.hasSummary)
     return;
-  os << summaryLine(reports, options) << '\n';
+  writeWrapped(summaryLine(reports, options), options.width, os);
   if (options.verbose)
     writeRunLine(seconds, os);
 }

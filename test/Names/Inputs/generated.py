@@ -41,17 +41,10 @@ def internal_names(data):
     return locations, variables
 
 
-def variables_of_buffers(data):
-    return {variable for owner in data.get("systems", []) + data["runs"] for component in owner.get("components", [])
-            if component.get("lane", {}).get("role") == "buffer" for variable in component["lane"]["variables"]}
-
-
 class Detector:
-    def __init__(self, model, data, with_buffers):
+    def __init__(self, model, data):
         self.written = set(WORD.findall(str(model) + "".join(source["text"] for source in data["sources"])))
         locations, variables = internal_names(data)
-        if not with_buffers:
-            variables -= variables_of_buffers(data)
         self.words = {name for name in locations if WORD.fullmatch(name)} - self.written - PLAIN_WORDS
         # A column such as `jobs.length` ends in an English word, so it is only known together with its variable.
         self.columns = set()
@@ -99,8 +92,7 @@ def main():
     found, texts, pages = 0, 0, {}
     for number, model in enumerate(options.models):
         data = json.loads(run(options.tenon, "view", model, LIMIT, "--format=json").stdout)
-        # The steps of a trace in a terminal still show the columns of buffers.
-        detector = Detector(model, data, with_buffers=bool(options.pages))
+        detector = Detector(model, data)
         if options.pages:
             page = options.pages / f"{number}-{model.stem}.html"
             run(options.tenon, "view", model, LIMIT, "-o", page)

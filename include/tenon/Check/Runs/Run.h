@@ -81,12 +81,30 @@ struct Run {
     bool isInner = false; ///< The component is a buffer, a monitor or one of the library.
   };
 
+  /// Something that a step reads or changes. Two steps can change places unless one changes what the other uses.
+  struct Use {
+    static constexpr uint32_t All = ~uint32_t(0);
+    uint32_t object = All;  ///< A variable of a model, or a place in the memory of a C program.
+    uint32_t element = All; ///< The element of an array.
+    bool isChange = false;
+    friend auto operator<=>(const Use &, const Use &) = default;
+  };
+
+  /// A short trace leaves out the steps that have one of these roles.
+  enum class Bookkeeping : uint8_t {
+    None,
+    Thread,  ///< It only starts or ends a thread, or only says where one waits at the end of the run.
+    Counter, ///< It belongs to the head of a `for` loop, and uses nothing that is shared.
+    LoopExit ///< The same for the test that ends the loop.
+  };
+
   /// What a step of a C program does, and where.
   struct Code {
     std::string file; ///< Without its folders.
     unsigned line = 0;
     std::string text;
-    std::string path = {}; ///< The file as the user or an `#include` has named it.
+    std::string path = {};  ///< The file as the user or an `#include` has named it.
+    bool showsPath = false; ///< As in SourcePlace.
   };
 
   struct Step {
@@ -108,13 +126,18 @@ struct Run {
     bool isInitialChoice = false;
     std::string reads = {}; ///< The shared variables that it reads, as in `x = 1, y = 0`. It then has a `text`.
     std::shared_ptr<const Code> code = {}; ///< Only a step of a C program has it.
-    /// If the step passes or chooses a record, these two parts make up `text` with the names of its members.
+    /// Where people are shown another text than JSON and saved runs have, these two parts make it up. It names the
+    /// members of records, and has receives and indices as the source writes them.
     std::string namedText = {}, namedAsides = {};
     std::vector<std::pair<VariableId, size_t>> readElements = {}; ///< What `reads` is about.
+    Bookkeeping bookkeeping = Bookkeeping::None;
+    std::vector<Use> uses = {}; ///< Only a C program with threads has them here; see usesOfSteps().
 
     std::string shownReads() const { return "(reads " + reads + ")"; }
     std::string shown() const { return text.empty() ? action : reads.empty() ? text : text + " " + shownReads(); }
-    /// As shown(), with the names of the members of records.
+    /// What people are shown for the step, without what it reads.
+    std::string written() const;
+    /// The same with what it reads.
     std::string named() const;
     /// `line 4` or `lines 4, 9`. The lines of inner components count only if nobody else moves.
     std::string lines() const;
@@ -240,6 +263,8 @@ struct Run {
   /// Says in whole lines how the run ends: what has failed, who waits for what, or that all is over. Unless it is
   /// `complete`, it lists only the first few of many leaves. It is empty if there is nothing to add to the steps.
   std::vector<std::string> describeEnding(bool complete) const;
+  /// The same for `otherRaces`. Unless it is `complete`, only the first few have more than one line.
+  std::vector<std::string> describeOtherRaces(bool complete) const;
 };
 
 /// The run of a network along steps that a search has found. Movers that the network lacks are left out. Where the

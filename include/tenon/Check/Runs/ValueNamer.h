@@ -22,6 +22,7 @@ public:
   void nameCondition(Run::Condition &condition) const;
 
 private:
+  void nameBuffers(llvm::MutableArrayRef<Valuation> values, llvm::ArrayRef<DataValue> state, bool withEmpty) const;
   std::vector<std::string> describeCells(llvm::ArrayRef<VariableElement> elements) const;
 
   std::shared_ptr<const ProgramSystem> programs;

@@ -46,14 +46,15 @@ struct ReportOptions {
   size_t warnings = 0;     ///< The closing line says how many warnings there were.
   bool hasSummary = true;  ///< Without this, there is no closing line.
   bool namesFiles = false; ///< Even a single report begins with the name of its file.
+  /// The columns of the terminal. With 0, sentences are not wrapped, and the steps of a trace are laid out for 80.
+  size_t width = 0;
 };
 
 /// Returns the end of a closing line, such as `; 2 warnings`, or nothing if there were none.
 std::string warningTally(const ReportOptions &options);
 
-/// Writes one line for each goal, with its system, kind, verdict and sizes. A trace follows with one line for each step
-/// and the components that moved, and a summary line comes last. The output is the same on every run, unless it is
-/// verbose.
+/// Writes one line for each goal, with its system, kind, verdict and sizes. What went wrong follows, and then the trace
+/// that leads there. A summary line comes last. The output is the same on every run, unless it is verbose.
 void writeText(llvm::ArrayRef<FileReport> reports, const ReportOptions &options, double seconds, llvm::raw_ostream &os);
 
 /// Returns the summary of writeText(), such as `3 goals: 2 hold, 1 violated`, without the end of the line.

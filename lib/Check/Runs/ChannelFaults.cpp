@@ -1,0 +1,165 @@
+//===- ChannelFaults.cpp - Messages that shared channels lose or duplicate -===//
+//
+// Nothing in a transition says that it loses its message, since the ways through a statement are simplified together.
+// So a step has lost one if another way through its statement ends in the same state, but with a longer queue.
+//
+//===----------------------------------------------------------------------===//
+
+#include "StepMarks.h"
+
+#include "tenon/Check/Runs/QueueTexts.h"
+#include "tenon/Core/Program/ChosenMoves.h"
+
+#include "llvm/ADT/StringExtras.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// The first variable of a channel, and the position of a queue among those of that channel.
+using Queue = std::pair<VariableId, size_t>;
+
+/// What one step does to the queues of channels with faults.
+class SendingStep {
+public:
+  SendingStep(const ProgramSystem &system, ArrayRef<VariableId> channels, const ConcreteState &before,
+              const ConcreteState &after)
+      : system(system), channels(channels), before(before), after(after) {
+    findDuplicates();
+  }
+
+  /// Compares the step with the other ways through its statement.
+  void findLosses(const ConcreteMove &move);
+  /// As in ` (lost)`. The queues are named if the step sends to several.
+  std::string asides() const;
+
+private:
+  void findDuplicates();
+  void compareWith(const ConcreteMove &other);
+
+  const ProgramSystem &system;
+  ArrayRef<VariableId> channels;
+  const ConcreteState &before, &after;
+  std::set<Queue> longer, losing, duplicating;
+};
+
+} // namespace
+
+static int64_t lengthOf(Queue queue, const ConcreteState &state) {
+  return static_cast<int64_t>(state.values[queue.first].elements[queue.second].numerator);
+}
+
+void SendingStep::findDuplicates() {
+  for (VariableId id : channels) {
+    DataType type = *system.variables[id].queues;
+    auto old = queuedMessages(type, ArrayRef(before.values).drop_front(id)),
+         now = queuedMessages(type, ArrayRef(after.values).drop_front(id));
+    for (size_t position = 0; position < now.size(); ++position) {
+      Queue queue{id, position};
+      int64_t growth = lengthOf(queue, after) - lengthOf(queue, before);
+      if (growth <= 0)
+        continue;
+      longer.insert(queue);
+      if (std::ssize(now[position]) - std::ssize(old[position]) > growth)
+        duplicating.insert(queue);
+    }
+  }
+}
+
+void SendingStep::compareWith(const ConcreteMove &other) {
+  std::optional<ConcreteState> reached = expectedToOptional(replayMove(system, before, other));
+  if (!reached || reached->place != after.place)
+    return;
+  for (VariableId id = 0; id < system.variables.size(); ++id)
+    if (reached->values[id] != after.values[id] && !belongsToQueue(id, system.variables))
+      return;
+  std::vector<Queue> fuller;
+  for (VariableId id : channels)
+    for (size_t position = 0; position < after.values[id].elements.size(); ++position) {
+      Queue queue{id, position};
+      if (lengthOf(queue, *reached) < lengthOf(queue, after)) // The other way sends elsewhere, or loses more.
+        return;
+      if (system.variables[id].queues->innermost().traits().loses &&
+          lengthOf(queue, *reached) > std::max(lengthOf(queue, before), lengthOf(queue, after)))
+        fuller.push_back(queue);
+    }
+  losing.insert(fuller.begin(), fuller.end());
+}
+
+void SendingStep::findLosses(const ConcreteMove &move) {
+  for (auto [i, mover] : enumerate(move.movers)) {
+    const Program &program = programAt(system, mover.first);
+    const ProgramTransition &taken = transitionAt(system, mover);
+    for (const ProgramTransition &way : program.from(taken.from))
+      if (&way != &taken && way.to == taken.to && way.range.Start == taken.range.Start && way.text == taken.text &&
+          way.chosen == taken.chosen && way.asides == taken.asides) {
+        ConcreteMove other = move;
+        other.movers[i].second = static_cast<uint32_t>(&way - program.transitions.data());
+        compareWith(other);
+      }
+    // A long loop has no way for each outcome. It makes choices without names, of which 0 keeps the message.
+    ArrayRef<StepChoice> choices = taken.action.choices;
+    for (auto [number, choice] : enumerate(choices))
+      if (choice.name.empty() && move.movers.size() == 1) {
+        ConcreteMove other = move;
+        DataValue &chosen = other.inputs[other.inputs.size() - choices.size() + number];
+        chosen = {chosen.sort, {Rational()}};
+        compareWith(other);
+      }
+  }
+}
+
+std::string SendingStep::asides() const {
+  std::set<Queue> used = longer;
+  used.insert(losing.begin(), losing.end());
+  auto describe = [&](StringRef fault, const std::set<Queue> &queues) -> std::string {
+    if (queues.empty())
+      return "";
+    auto names = map_range(queues, [&](Queue queue) { return queueName(system.variables[queue.first], queue.second); });
+    return " (" + fault.str() + (used.size() == 1 ? "" : " in " + join(names, ", ")) + ")";
+  };
+  return describe("lost", losing) + describe("duplicated", duplicating);
+}
+
+/// The first variables of the shared channels that can lose or duplicate messages.
+static std::vector<VariableId> channelsWithFaults(const ProgramSystem &system) {
+  std::vector<VariableId> channels;
+  for (auto [id, variable] : enumerate(system.variables))
+    if (variable.queues &&
+        (variable.queues->innermost().traits().loses || variable.queues->innermost().traits().duplicates))
+      channels.push_back(id);
+  return channels;
+}
+
+void markFaultsOfChannels(Run &run) {
+  // An excerpt lacks the ways that the run does not take.
+  const ProgramSystem &system = run.excerpted ? *run.excerpted : *run.programs;
+  const std::vector<VariableId> channels = channelsWithFaults(system);
+  if (channels.empty() || run.initialValues.empty())
+    return;
+  ConcreteState now{initialPlace(system), {}};
+  for (const Valuation &valuation : run.initialValues)
+    now.values.push_back(valuation.value);
+  for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle)) {
+    if (step.inPrograms.movers.empty())
+      continue;
+    std::optional<ConcreteMove> move =
+        run.excerpted ? sameMoveIn(system, *run.programs, step.inPrograms) : step.inPrograms;
+    std::optional<ConcreteState> after = move ? expectedToOptional(replayMove(system, now, *move)) : std::nullopt;
+    if (!after)
+      return;
+    SendingStep sending(system, channels, now, *after);
+    sending.findLosses(*move);
+    if (std::string asides = sending.asides(); !asides.empty()) {
+      step.namedText = step.written();
+      step.namedAsides = std::move(asides);
+    }
+    now = std::move(*after);
+  }
+}
+
+} // namespace tenon

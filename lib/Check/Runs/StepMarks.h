@@ -1,0 +1,26 @@
+//===- StepMarks.h - What people are told about the steps of a model ------===//
+
+#ifndef TENON_LIB_CHECK_RUNS_STEPMARKS_H
+#define TENON_LIB_CHECK_RUNS_STEPMARKS_H
+
+#include "tenon/Check/Runs/Run.h"
+#include "tenon/Front/Sema/Model.h"
+
+namespace tenon {
+
+// locate() calls these for a run with programs, while the source is still there.
+
+/// Gives steps the text of the source where their labels differ from it: `jobs?j` for `jobs.out!1`, and
+/// `Guest[0].arrive` for `Guest.0.arrive`.
+void writeAsInSource(Run &run);
+
+/// Adds `(lost)` or `(duplicated)` to the steps in which a shared channel does that to a message. The buffer of any
+/// other channel has its own transitions for this. If the system has such channels, each send is tried in all its ways.
+void markFaultsOfChannels(Run &run);
+
+/// Sets Run::Step::bookkeeping, in time linear in the run and the source.
+void markBookkeeping(Run &run, const Model &model);
+
+} // namespace tenon
+
+#endif // TENON_LIB_CHECK_RUNS_STEPMARKS_H

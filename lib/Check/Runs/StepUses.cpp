@@ -1,0 +1,147 @@
+//===- StepUses.cpp - What the steps of a run read and change -------------===//
+
+#include "tenon/Check/Runs/Regrouping.h"
+
+#include "Recorder.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// Collects what one step of a model uses. A store to an element that changes nothing counts as a read.
+class UseFinder {
+public:
+  UseFinder(const ProgramSystem &system, const ConcreteState &state) : system(system), state(state) {}
+
+  void addAction(const ProgramAction &action);
+  void addChanges(const ConcreteState &after);
+  std::vector<Run::Use> result() const { return {uses.begin(), uses.end()}; }
+
+private:
+  uint32_t elementAt(Term index) const;
+  void addTerm(Term term, uint32_t element = Run::Use::All);
+  void addStored(VariableId array, Term value);
+
+  const ProgramSystem &system;
+  const ConcreteState &state;
+  std::set<Run::Use> uses;
+  DenseSet<std::pair<Term, uint32_t>> seenTerms;
+  DenseSet<std::pair<VariableId, Term>> seenStores;
+};
+
+} // namespace
+
+/// An index that the state before the step does not determine stands for all elements.
+uint32_t UseFinder::elementAt(Term index) const {
+  if (!index->freeIndices().empty() ||
+      any_of(variablesOf(index), [&](VariableId id) { return id >= system.variables.size(); }))
+    return Run::Use::All;
+  Rational value = valueIn(state, {}, index).scalar();
+  bool fits = value.numerator >= 0 && value.numerator < int64_t(Run::Use::All);
+  return fits ? static_cast<uint32_t>(static_cast<int64_t>(value.numerator)) : Run::Use::All;
+}
+
+/// If the term is an array, only this element of it is needed.
+void UseFinder::addTerm(Term term, uint32_t element) {
+  if (!seenTerms.insert({term, element}).second)
+    return;
+  if (term->op() == TermOp::Variable && term->variable() < FirstInput)
+    uses.insert({declaredVariable(term->variable()), element});
+  for (auto [position, operand] : enumerate(term->operands())) {
+    bool isSameArray = term->op() == TermOp::Store ? position == 0 : term->op() == TermOp::IfThenElse && position != 0;
+    bool isIndexed = term->op() == TermOp::Select && position == 0;
+    addTerm(operand, isIndexed ? elementAt(term->operand(1)) : isSameArray ? element : Run::Use::All);
+  }
+}
+
+/// The new value of an array names the old one also for the elements that stay.
+void UseFinder::addStored(VariableId array, Term value) {
+  if (!seenStores.insert({array, value}).second || (value->op() == TermOp::Variable && value->variable() == array))
+    return;
+  if (value->op() == TermOp::Store) {
+    uses.insert({array, elementAt(value->operand(1))});
+    addStored(array, value->operand(0));
+    addTerm(value->operand(1));
+    addTerm(value->operand(2));
+  } else if (value->op() == TermOp::IfThenElse) {
+    addTerm(value->operand(0));
+    addStored(array, value->operand(1));
+    addStored(array, value->operand(2));
+  } else {
+    uses.insert({array, Run::Use::All, /*isChange=*/true});
+    addTerm(value);
+  }
+}
+
+void UseFinder::addAction(const ProgramAction &action) {
+  ProgramAction withoutStores = action;
+  withoutStores.stores.clear();
+  withoutStores.halves.clear();
+  for (Term term : withoutStores.terms())
+    addTerm(term);
+  for (Term argument : action.arguments)
+    addTerm(argument);
+  for (const ProgramAction::Store &store : action.stores) {
+    if (!store.index) {
+      addStored(store.variable, store.value);
+      continue;
+    }
+    uses.insert({store.variable, elementAt(store.index)});
+    addTerm(store.index);
+    addTerm(store.value);
+  }
+  for (const ProgramAction &half : action.halves)
+    addAction(half);
+}
+
+void UseFinder::addChanges(const ConcreteState &after) {
+  const std::vector<VariableId> bounded = system.bound ? variablesOf(system.bound) : std::vector<VariableId>();
+  for (VariableId id = 0; id < system.variables.size(); ++id) {
+    if (state.values[id] == after.values[id])
+      continue;
+    std::vector<uint32_t> changed;
+    for (uint32_t element = 0; element < after.values[id].elements.size(); ++element)
+      if (state.values[id].elements[element] != after.values[id].elements[element])
+        changed.push_back(element);
+    // A step that changes several elements may be shown with the whole array.
+    uses.insert({id, changed.size() == 1 ? changed.front() : Run::Use::All, /*isChange=*/true});
+    // In another order, the steps could pass the bound.
+    if (is_contained(bounded, id))
+      addTerm(system.bound);
+  }
+}
+
+std::vector<std::vector<Run::Use>> usesOfSteps(const Run &run) {
+  std::vector<std::vector<Run::Use>> all;
+  if (!run.programs) {
+    if (any_of(run.trace, [](const Run::Step &step) { return !step.uses.empty(); }))
+      for (const Run::Step &step : run.trace)
+        all.push_back(step.uses.empty() ? std::vector{Run::Use{.isChange = true}} : step.uses);
+    return all;
+  }
+  const ProgramSystem &system = *run.programs;
+  ConcreteState now{initialPlace(system), {}};
+  for (const Valuation &valuation : run.initialValues)
+    now.values.push_back(valuation.value);
+  if (now.values.size() != system.variables.size())
+    return {};
+  for (const Run::Step &step : run.trace) {
+    UseFinder finder(system, now);
+    std::optional<ConcreteState> after =
+        step.inPrograms.movers.empty() ? now : expectedToOptional(replayMove(system, now, step.inPrograms));
+    if (!after)
+      return {};
+    for (auto mover : step.inPrograms.movers)
+      finder.addAction(transitionAt(system, mover).action);
+    finder.addChanges(*after);
+    all.push_back(finder.result());
+    now = std::move(*after);
+  }
+  return all;
+}
+
+} // namespace tenon

@@ -1,0 +1,54 @@
+//===- WrittenSteps.cpp - Steps in the words of the source ----------------===//
+
+#include "Recorder.h"
+#include "StepMarks.h"
+
+#include "tenon/Lower/StateNames.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The statement that takes a message out of a buffer. The range is invalid for any other step.
+static SMRange receiveFromBuffer(const ProgramSystem &system, const ConcreteMove &move) {
+  if (!programAt(system, move.movers.front().first).isBuffer)
+    return {};
+  for (auto mover : move.movers)
+    if (const ProgramTransition &transition = transitionAt(system, mover);
+        transition.action.kind == ActionKind::Read && programAt(system, mover.first).process.empty())
+      return transition.range;
+  return {};
+}
+
+static bool areAllProcesses(const ProgramSystem &system, ArrayRef<std::pair<uint32_t, uint32_t>> movers) {
+  return all_of(movers, [&](auto mover) {
+    return mover.first == system.components.size() || !programAt(system, mover.first).process.empty();
+  });
+}
+
+std::string withWrittenIndices(std::string text, const ProgramSystem &system,
+                               ArrayRef<std::pair<uint32_t, uint32_t>> movers) {
+  if (areAllProcesses(system, movers))
+    return text;
+  LabelPath label = system.labels->path(transitionAt(system, movers.front()).action.label);
+  const std::string dotted = dottedText(label);
+  size_t at = text.find(dotted);
+  return at == std::string::npos ? text : text.replace(at, dotted.size(), sourceName(label));
+}
+
+void writeAsInSource(Run &run) {
+  const ProgramSystem &system = *run.programs;
+  for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle)) {
+    if (step.inPrograms.movers.empty())
+      continue;
+    SMRange receive = receiveFromBuffer(system, step.inPrograms);
+    std::string text =
+        receive.isValid() ? quoteOf(receive) : withWrittenIndices(step.written(), system, step.inPrograms.movers);
+    if (text != step.written()) {
+      step.namedText = std::move(text);
+      step.namedAsides.clear();
+    }
+  }
+}
+
+} // namespace tenon

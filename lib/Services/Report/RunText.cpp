@@ -1,0 +1,207 @@
+//===- RunText.cpp - Counterexamples for people ---------------------------===//
+
+#include "RunText.h"
+
+#include "TraceTable.h"
+
+#include "tenon/Check/Runs/Regrouping.h"
+#include "tenon/Services/Report/ReportParts.h"
+#include "tenon/Support/Advice.h"
+#include "tenon/Support/LabelSets.h"
+#include "tenon/Support/WrappedLines.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// What tells the fault of a run from others in its system. Equal threads may have each other's numbers in another run,
+/// so a thread counts by its place. It is empty if only the whole run shows the fault.
+static std::set<std::string> partsOfFault(const Run &run, bool isAboutEnd) {
+  auto nameOf = [](const SourcePlace &place) {
+    return formatv("{0}:{1}:{2}", place.file, place.line, static_cast<const void *>(place.range.Start.getPointer()))
+        .str();
+  };
+  if (run.failure)
+    return {"fails at " + nameOf(run.failure->source)};
+  std::set<std::string> parts;
+  for (const Run::Leaf &leaf : isAboutEnd ? ArrayRef(run.leaves) : ArrayRef<Run::Leaf>())
+    if (leaf.standing != Run::Leaf::Standing::Ended && leaf.standing != Run::Leaf::Standing::Idle)
+      parts.insert(leaf.statement.empty() ? leaf.name + " in " + leaf.state : nameOf(leaf.source));
+  return parts;
+}
+
+/// The same text for runs that read the same. Systems that are made of each other share their deadlocks, and other runs
+/// are compared within one system. It is empty for a run that is always shown.
+static std::string keyOfRun(const Run &run, const Answer &result) {
+  bool rests = run.rests();
+  bool ends = result.kind == CheckKind::Deadlock || rests || (!result.terminalSets().empty() && run.cycle.empty());
+  if (ends ? run.trace.empty() : result.terminalSets().empty())
+    return {};
+  auto textOf = [](ArrayRef<Valuation> values) { return join(describeValues(values, /*withInner=*/true), ", "); };
+  std::string key = ends && run.trace.size() > 1 ? "" : result.system;
+  for (ArrayRef<Run::Step> steps : {ArrayRef(run.trace), ArrayRef(run.cycle).drop_front(rests)}) {
+    key += '\n';
+    for (const Run::Step &step : steps)
+      key += join_items(' ', step.shown(), step.hiddenAction, join(step.movers, ","), textOf(step.values), step.lines(),
+                        ";");
+  }
+  return key + textOf(run.initialValues) + join(run.describeEnding(/*complete=*/true), "\n");
+}
+
+/// The result that has shown the same fault, or null, after which the fault counts as shown.
+const Answer *RunWriter::findEarlier(const Run &run, const Answer &result, bool isAboutEnd) {
+  if (std::string key = keyOfRun(run, result); !key.empty())
+    if (const Answer *owner = runs.try_emplace(key, &result).first->second; owner != &result)
+      return owner;
+  std::set<std::string> parts = partsOfFault(run, isAboutEnd);
+  if (parts.empty() || run.trace.empty())
+    return nullptr;
+  // A formula fails by the steps of its run, wherever that ends.
+  bool isSameKind = run.failure || result.kind != CheckKind::Ltl;
+  for (const ShownFault &fault : faults)
+    if (isSameKind && fault.result != &result && fault.result->system == result.system &&
+        std::ranges::includes(fault.parts, parts))
+      return fault.result;
+  faults.push_back({&result, std::move(parts)});
+  return nullptr;
+}
+
+void RunWriter::writeSentences(ArrayRef<std::string> lines) {
+  for (const std::string &line : lines)
+    writeWrapped("  " + line, options.width, os);
+}
+
+static std::string namesOfCulprits(const Run &run) {
+  std::string names = run.shown(run.culprit);
+  for (const std::string &other : run.otherCulprits)
+    names += " and " + run.shown(other);
+  return names;
+}
+
+/// A run that breaks a formula may happen to be stuck as well. That is told only if the question `isAboutEnd`.
+void RunWriter::writeFault(const Run &run, bool isAboutEnd) {
+  if (isAboutEnd || run.failure || run.condition || !run.race.empty())
+    writeSentences(run.describeEnding(options.verbose));
+  else if (!run.culprit.empty() && !run.trace.empty() && run.trace.back().name != LabelTable::Tau)
+    writeSentences(namesOfCulprits(run) + (run.otherCulprits.empty() ? " fails" : " fail") + " at the last step, `" +
+                   run.trace.back().written() + "`");
+}
+
+void RunWriter::writeTrace(const Run &run, StringRef title) {
+  std::vector<Run::Step> trace = run.trace;
+  erase_if(trace, [](const Run::Step &step) { return step.isInitialChoice; });
+  auto rowsOf = [&](ArrayRef<Run::Step> steps, bool keepsLast) {
+    return options.verbose ? rowsOfSteps(run, steps, /*verbose=*/true) : foldedRows(run, steps, keepsLast);
+  };
+  const std::vector<TraceRow> rows = rowsOf(trace, run.leaves.empty() && run.cycle.empty() && run.race.empty()),
+                              cycle = rowsOf(run.cycle, /*keepsLast=*/false);
+  auto writeTitle = [&](StringRef words, ArrayRef<TraceRow> shown, size_t all) {
+    bool isWhole = shown.size() == all && none_of(shown, std::mem_fn(&TraceRow::continuesLine));
+    std::string length = isWhole ? "" : " " + countOf(all, "step") + optionAdvice(" (--verbose shows all)");
+    writeSentences(words.str() + ":" + (all == 0 ? " the initial state" : length));
+  };
+  writeTitle(title, rows, trace.size());
+  std::vector<std::string> initial =
+      options.verbose ? describeValues(run.initialValues, /*withInner=*/true) : neededInitialValues(run);
+  if (!initial.empty()) {
+    StringRef start = run.areInputs ? "    inputs     " : "    initially  ";
+    writeWrapped(join(initial, ", "), start.size(), start.size(), widthOfTrace(options), os << start);
+  }
+  writeRows(run, rows, options, os);
+  if (run.rests()) {
+    ArrayRef<std::string> fluents = run.cycle.front().fluents;
+    writeSentences("then nothing happens for ever" + (fluents.empty() ? "" : ", with " + join(fluents, " && ")));
+  } else if (!run.cycle.empty()) {
+    writeTitle("then for ever", cycle, run.cycle.size());
+    writeRows(run, cycle, options, os);
+  }
+  writeSentences(run.describeOtherRaces(options.verbose));
+}
+
+void RunWriter::writeRun(const Run &run, StringRef title, bool isAboutEnd) {
+  writeFault(run, isAboutEnd);
+  writeTrace(run, title);
+}
+
+/// Whether only the last state of a trace matters, and perhaps the order of its actions.
+static bool allowsOtherOrder(CheckKind kind) {
+  return is_contained({CheckKind::Safety, CheckKind::Invariant, CheckKind::Deadlock, CheckKind::Stuck, CheckKind::Race,
+                       CheckKind::Reachability},
+                      kind);
+}
+
+void RunWriter::writeOnce(const Run &run, const Answer &result, StringRef title, bool isAboutEnd) {
+  if (!run.starving.empty())
+    writeSentences("starving: " + compactSet(run.starving));
+  if (const Answer *earlier = findEarlier(run, result, isAboutEnd); earlier && !options.verbose) {
+    writeSentences(title.str() + ": see `" + earlier->system + " " + describeQuestion(*earlier) + "` above");
+  } else if (result.terminalSets().empty()) {
+    writeRun(allowsOtherOrder(result.kind) ? regrouped(run) : run, title, isAboutEnd);
+  } else { // The title of a terminal set says what is wrong, and tells it from the others.
+    writeTrace(run, title);
+    writeFault(run, isAboutEnd);
+  }
+}
+
+void RunWriter::writeTerminalSets(const Answer &result) {
+  constexpr size_t ListedSets = 3;
+  uint64_t count = std::get<TerminalSets>(result.evidence).count;
+  for (auto [number, set] : enumerate(result.terminalSets())) {
+    std::string title = "trace to terminal set";
+    if (count > 1)
+      title += formatv(" {0} of {1}", number + 1, count).str();
+    if (set.states == 0)
+      title = "trace to a part that is never left";
+    else if (set.actions.empty())
+      title += ", where nothing happens any more";
+    else
+      title += ", " + countOf(set.states, "state") + " with actions " + compactSet(set.actions);
+    if (!set.missing.empty())
+      title += ", without " + compactSet(set.missing);
+    writeOnce(set.run, result, title, /*isAboutEnd=*/true);
+    // The first is the easiest to read; the others are most often like it.
+    if (!options.verbose && number + 1 == ListedSets && count > ListedSets) {
+      writeSentences(countOf(count - ListedSets, "more terminal set") +
+                     optionAdvice(" (--verbose and --format=json show more)"));
+      break;
+    }
+  }
+}
+
+static std::string titleOfTrace(CheckKind kind, const Run &run) {
+  switch (kind) {
+  case CheckKind::Deadlock:
+    return "trace to deadlock";
+  case CheckKind::Stuck:
+    return "trace to a stuck thread";
+  case CheckKind::Race:
+    return "trace to a data race";
+  case CheckKind::Reachability:
+    return "a run that gets there";
+  case CheckKind::Ltl:
+    return run.cycle.empty() ? "trace to violation" : "trace";
+  case CheckKind::Safety:
+  case CheckKind::Invariant:
+  case CheckKind::Repair:
+  case CheckKind::Interface:
+  case CheckKind::Contract:
+    return "trace to violation";
+  default:
+    return "trace";
+  }
+}
+
+void RunWriter::writeCounterexample(const Answer &result) {
+  if (!result.terminalSets().empty())
+    return writeTerminalSets(result);
+  const Run &run = *result.counterexample;
+  std::string title = titleOfTrace(result.kind, run);
+  if (!run.culprit.empty())
+    title += (result.kind == CheckKind::Reachability ? ", and to ERROR in " : " in ") + namesOfCulprits(run);
+  writeOnce(run, result, title, result.kind == CheckKind::Deadlock || result.kind == CheckKind::Stuck || run.rests());
+}
+
+} // namespace tenon

@@ -1,0 +1,46 @@
+//===- RunText.h - Counterexamples for people -----------------------------===//
+
+#ifndef TENON_LIB_SERVICES_REPORT_RUNTEXT_H
+#define TENON_LIB_SERVICES_REPORT_RUNTEXT_H
+
+#include "tenon/Services/Report/Report.h"
+
+#include <set>
+
+namespace tenon {
+
+/// Writes the counterexamples of one file. Each says what went wrong, and then how the run got there. A fault that an
+/// earlier one has shown is only referred to, unless the report is verbose.
+class RunWriter {
+public:
+  RunWriter(const ReportOptions &options, llvm::raw_ostream &os) : options(options), os(os) {}
+
+  /// The result must have a counterexample, and has to outlive this writer.
+  void writeCounterexample(const Answer &result);
+  /// Writes a run that is no counterexample of the result itself, such as one that breaks a premise.
+  void writeOtherRun(const Run &run, llvm::StringRef title) { writeRun(run, title, /*isAboutEnd=*/false); }
+
+private:
+  /// A fault is a failed statement, or the places at which threads are stuck.
+  struct ShownFault {
+    const Answer *result;
+    std::set<std::string> parts;
+  };
+
+  void writeTerminalSets(const Answer &result);
+  void writeOnce(const Run &run, const Answer &result, llvm::StringRef title, bool isAboutEnd);
+  const Answer *findEarlier(const Run &run, const Answer &result, bool isAboutEnd);
+  void writeRun(const Run &run, llvm::StringRef title, bool isAboutEnd);
+  void writeTrace(const Run &run, llvm::StringRef title);
+  void writeFault(const Run &run, bool isAboutEnd);
+  void writeSentences(llvm::ArrayRef<std::string> lines);
+
+  const ReportOptions &options;
+  llvm::raw_ostream &os;
+  std::vector<ShownFault> faults;
+  llvm::StringMap<const Answer *> runs;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_SERVICES_REPORT_RUNTEXT_H

@@ -1,0 +1,299 @@
+//===- TraceRows.cpp - What a trace says about each step ------------------===//
+
+#include "TraceRows.h"
+
+#include "tenon/Check/Runs/Regrouping.h"
+
+#include "llvm/ADT/MapVector.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringSet.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+bool hasStatements(const Run &run) {
+  return any_of(concat<const Run::Step>(run.trace, run.cycle), [](const Run::Step &step) {
+    return step.code || !all_of(step.statements, std::mem_fn(&Run::Statement::isInner));
+  });
+}
+
+static const Run::Statement *statementOf(const std::string &mover, const Run::Step &step) {
+  auto own = find_if(step.statements, [&](const Run::Statement &one) { return one.component == mover; });
+  return own == step.statements.end() ? nullptr : &*own;
+}
+
+/// The thread in whose line a step stands. Buffers and the library only serve it.
+static std::string leaderOf(const Run::Step &step) {
+  for (const Run::Statement &statement : step.statements)
+    if (!statement.isInner)
+      return statement.component;
+  return step.movers.empty() ? "" : step.movers.front();
+}
+
+static bool isBufferIn(const Run &run, const Run::Step &step, StringRef mover) {
+  return run.programs && any_of(step.inPrograms.movers, [&](auto one) {
+           const Program &program = programAt(*run.programs, one.first);
+           return program.isBuffer && program.name == mover;
+         });
+}
+
+/// Takes the values of a thread's own variables out of the list, and returns them without its name.
+static std::vector<std::string> takeValuesOf(const std::string &thread, std::vector<std::string> &values) {
+  std::vector<std::string> own;
+  erase_if(values, [&](StringRef value) {
+    bool isOwn = value.consume_front(thread + ".");
+    if (isOwn)
+      own.push_back(value.str());
+    return isOwn;
+  });
+  return own;
+}
+
+/// A step that takes or releases a lock says so itself. The value only has to tell which element or argument it is.
+static bool isSaidByStatement(const Valuation &value, StringRef statement) {
+  return value.isMutex() && value.value.elements.size() == 1 &&
+         (statement.contains("(" + value.written->root + ")") || statement.starts_with(value.written->root + "."));
+}
+
+/// As in `x = 1; with Store (line 14): from = 0`.
+static std::string effectsOfStatement(const Run &run, const Run::Step &step, StringRef written, bool verbose) {
+  std::vector<Valuation> changed = step.values;
+  if (!verbose)
+    erase_if(changed, [&](const Valuation &value) { return isSaidByStatement(value, written); });
+  std::vector<std::string> others = describeValues(changed, verbose), partners;
+  const std::string leader = leaderOf(step);
+  std::vector<std::string> values = takeValuesOf(run.shown(leader), others);
+  for (const std::string &mover : step.movers) {
+    if (mover == leader || isBufferIn(run, step, mover))
+      continue;
+    std::string &partner = partners.emplace_back("with " + run.shown(mover));
+    if (const Run::Statement *own = statementOf(mover, step); own && !own->isInner && own->source.line != 0)
+      partner += " (" + own->source.text() + ")";
+    if (std::vector<std::string> got = takeValuesOf(run.shown(mover), others); !got.empty())
+      partner += ": " + join(got, ", ");
+  }
+  append_range(values, others);
+  if (!verbose)
+    erase_if(values, [&](const std::string &value) { return written == value || written.ends_with(") " + value); });
+  std::vector<std::string> parts{join(step.fluents, " && "), join(values, ", "), step.isAlone ? "alone" : ""};
+  append_range(parts, partners);
+  erase(parts, "");
+  return join(parts, "; ");
+}
+
+static std::string placeOfCode(const Run::Code &code, bool withFolders) {
+  return (!code.showsPath ? "line " : (withFolders ? code.path : code.file) + ":") + std::to_string(code.line);
+}
+
+/// Whether the statement tells what the step has read, as `[!done]` and `assume(count == 0)` do.
+static bool testsWhatItReads(const Run &run, const Run::Step &step) {
+  if (!run.programs || step.inPrograms.movers.size() != 1 || step.readElements.size() != 1 ||
+      is_contained(make_second_range(step.arrivals), ErrorLocation))
+    return false;
+  Term tested = transitionAt(*run.programs, step.inPrograms.movers.front()).action.guard;
+  if (tested && tested->op() == TermOp::Not)
+    tested = tested->operand(0);
+  else if (tested && tested->op() == TermOp::Equal && isConstant(tested->operand(1)))
+    tested = tested->operand(0);
+  VariableId read = step.readElements.front().first;
+  return tested && tested->op() == TermOp::Variable && tested->variable() == read &&
+         StringRef(step.written()).contains(run.programs->variables[read].name);
+}
+
+static TraceRow rowOfStatement(const Run &run, const Run::Step &step, bool verbose) {
+  const std::string leader = leaderOf(step),
+                    written = step.code && step.namedText.empty() ? step.code->text : step.written();
+  TraceRow row{.thread = run.shown(leader), .place = {}, .deed = written, .effects = {}};
+  if (step.code)
+    row.place = placeOfCode(*step.code, /*withFolders=*/true);
+  else if (const Run::Statement *own = statementOf(leader, step))
+    row.place = own->source.text();
+  if (!step.reads.empty() && (verbose || !testsWhatItReads(run, step)))
+    row.deed += " " + step.shownReads();
+  row.deed = StringRef(row.deed).ltrim();
+  row.effects = effectsOfStatement(run, step, written, verbose);
+  return row;
+}
+
+static TraceRow rowOfAction(const Run &run, const Run::Step &step, bool verbose) {
+  std::string movers = join(map_range(step.movers, [&](const std::string &name) { return run.shown(name); }), ", ");
+  std::string fluents = join(step.fluents, " && "), values = join(describeValues(step.values, verbose), ", ");
+  return {.thread = step.isAlone ? movers + " (alone)" : movers,
+          .place = step.lines(),
+          .deed = step.named(),
+          .effects = join_items(fluents.empty() || values.empty() ? "" : "  ", fluents, values)};
+}
+
+std::vector<TraceRow> rowsOfSteps(const Run &run, ArrayRef<Run::Step> steps, bool verbose) {
+  auto rowOf = hasStatements(run) ? rowOfStatement : rowOfAction;
+  std::vector<TraceRow> rows;
+  for (auto [position, step] : enumerate(steps))
+    rows.emplace_back(rowOf(run, step, verbose)).step = position;
+  return rows;
+}
+
+/// Whether a step only reads or computes for the next one, which goes on with the same statement.
+static bool leadsInto(const Run::Step &step, const Run::Step &next) {
+  if (step.name != LabelTable::Tau || step.fluents != next.fluents || !step.namedAsides.empty() ||
+      step.movers != std::vector{leaderOf(next)} || !describeValues(step.values, /*withInner=*/false).empty())
+    return false;
+  if (step.code) // The same text once more could be a second statement.
+    return next.code && step.code->line == next.code->line &&
+           StringRef(next.code->text).starts_with(step.code->text + " (");
+  if (step.statements.size() != 1)
+    return false;
+  const Run::Statement *same = statementOf(step.movers.front(), next);
+  SMRange part = step.statements.front().source.range;
+  return same && same->source.range.Start.getPointer() <= part.Start.getPointer() &&
+         part.End.getPointer() <= same->source.range.End.getPointer() &&
+         (step.reads.empty() || next.reads.empty() || step.reads == next.reads) &&
+         (step.reads != next.reads || !step.reads.empty() || step.written() == next.written());
+}
+
+namespace {
+
+/// The values that the folded steps of each thread have given to its counters since its last row.
+class FoldedCounters {
+public:
+  void pass(const Run &run, const Run::Step &step) {
+    auto &own = values[step.movers.front()];
+    if (step.bookkeeping == Run::Bookkeeping::LoopExit)
+      own.clear();
+    for (const Valuation &value : step.values) {
+      std::vector<std::string> texts = describeValues(value, /*withInner=*/false);
+      std::vector<std::string> plain = takeValuesOf(run.shown(step.movers.front()), texts);
+      append_range(plain, texts);
+      if (!plain.empty())
+        own[value.variable] = join(plain, ", ");
+    }
+  }
+
+  /// As in ` (with i = 1)`. It is empty if there are none.
+  std::string take(const std::string &thread) {
+    auto own = std::exchange(values[thread], {});
+    return own.empty() ? "" : " (with " + join(make_second_range(own), ", ") + ")";
+  }
+
+private:
+  StringMap<std::map<std::string, std::string>> values;
+};
+
+} // namespace
+
+/// Whether the statement of a step does not come before that of an earlier one, as it does when a loop goes round.
+static bool standsBehind(const Run::Step &step, const Run::Step &earlier) {
+  const Run::Statement *own = statementOf(leaderOf(step), step), *other = statementOf(leaderOf(earlier), earlier);
+  return !own || !other || own->source.range.Start.getPointer() >= other->source.range.Start.getPointer();
+}
+
+/// Whether the report names this step as the one that has taken what a thread waits for.
+static bool takesAwaited(const Run &run, size_t position) {
+  return any_of(run.waits, [&](const Run::Wait &wait) {
+    return any_of(wait.holders, [&](const Run::Wait::Holder &holder) { return holder.step == position; });
+  });
+}
+
+static TraceRow foldedRowOf(const Run &run, Run::Step step, size_t position, const std::string &counters) {
+  TraceRow row = rowOfStatement(run, step, /*verbose=*/false);
+  row.step = position;
+  row.deed += counters;
+  if (row.effects.empty())
+    return row;
+  step.reads.clear();
+  if (step.code) // These are its reads.
+    step.namedAsides.clear();
+  erase_if(step.values, [](const Valuation &value) { return value.filled.has_value(); });
+  TraceRow brief = rowOfStatement(run, step, /*verbose=*/false);
+  row.brief = {brief.deed + counters, brief.effects};
+  return row;
+}
+
+std::vector<TraceRow> foldedRows(const Run &run, ArrayRef<Run::Step> steps, bool keepsLast) {
+  if (!hasStatements(run))
+    return rowsOfSteps(run, steps, /*verbose=*/false);
+  std::vector<size_t> kept;
+  std::vector<std::string> counters;
+  FoldedCounters folded;
+  for (auto [position, step] : enumerate(steps)) {
+    bool isNeeded =
+        (keepsLast && position + 1 == steps.size()) || (position != 0 && step.fluents != steps[position - 1].fluents);
+    if (step.bookkeeping != Run::Bookkeeping::None && !isNeeded) {
+      folded.pass(run, step);
+      continue;
+    }
+    kept.push_back(position);
+    counters.push_back(folded.take(leaderOf(step)));
+  }
+  if (kept.empty())
+    return rowsOfSteps(run, steps, /*verbose=*/false);
+
+  std::vector<TraceRow> rows;
+  StringMap<std::string> pathOfFile;
+  for (size_t i = 0; i < kept.size(); ++i) {
+    Run::Step step = steps[kept[i]];
+    std::string counter = counters[i];
+    while (i + 1 < kept.size() && counters[i + 1].empty() && leadsInto(step, steps[kept[i + 1]])) {
+      Run::Step earlier = std::exchange(step, steps[kept[++i]]);
+      if (step.reads.empty())
+        step.reads = std::move(earlier.reads);
+    }
+    TraceRow row = foldedRowOf(run, step, kept[i], counter);
+    // Folders would take the room of the statements, so only the first row of a file has them.
+    if (step.code && std::exchange(pathOfFile[step.code->file], step.code->path) == step.code->path)
+      row.place = placeOfCode(*step.code, /*withFolders=*/false);
+    row.continuesLine = counter.empty() && !rows.empty() && rows.back().effects.empty() && !row.place.empty() &&
+                        rows.back().thread == row.thread && rows.back().place == row.place &&
+                        standsBehind(step, steps[rows.back().step]) && !step.isAlone && !takesAwaited(run, kept[i]);
+    rows.push_back(std::move(row));
+  }
+  return rows;
+}
+
+/// The variables in the conditions at which the threads wait at the end of a run.
+static std::vector<VariableId> awaitedVariables(const Run &run) {
+  std::vector<VariableId> awaited;
+  for (auto [program, location] : zip(run.programs->components, run.stateOfLeaves.place))
+    for (const ProgramTransition &transition : program.from(location))
+      if (transition.action.guard)
+        append_range(awaited, variablesOf(transition.action.guard));
+  erase_if(awaited, [&](VariableId id) { return id >= run.initialValues.size(); });
+  return awaited;
+}
+
+std::vector<std::string> neededInitialValues(const Run &run) {
+  std::vector<std::vector<Run::Use>> uses = run.programs ? usesOfSteps(run) : std::vector<std::vector<Run::Use>>();
+  if (uses.empty() || !run.cycle.empty())
+    return describeValues(run.initialValues, /*withInner=*/false);
+  // The columns of a record or list are shown together, so the first use of any decides for their variable.
+  auto nameOf = [](const Valuation &value) {
+    return value.written ? value.owner + value.written->root : value.variable;
+  };
+  StringSet<> arbitrary;
+  for (auto [variable, value] : zip(run.programs->variables, run.initialValues))
+    if (!variable.initial)
+      arbitrary.insert(nameOf(value));
+  StringMap<bool> isNeeded;
+  for (auto [step, used] : zip(run.trace, uses)) {
+    auto isShown = [&](VariableId id) {
+      return is_contained(make_first_range(step.readElements), id) || any_of(step.values, [&](const Valuation &value) {
+               return nameOf(value) == nameOf(run.initialValues[id]);
+             });
+    };
+    for (const Run::Use &use : used)
+      if (std::string name = nameOf(run.initialValues[use.object]);
+          !use.isChange && step.bookkeeping == Run::Bookkeeping::None)
+        isNeeded.try_emplace(name, arbitrary.contains(name) || !isShown(use.object));
+    for (const Valuation &value : step.values)
+      isNeeded.try_emplace(nameOf(value), false);
+  }
+  for (VariableId id : awaitedVariables(run))
+    isNeeded.try_emplace(nameOf(run.initialValues[id]), true);
+  std::vector<Valuation> values;
+  for (const Valuation &value : run.initialValues)
+    if (isNeeded.lookup(nameOf(value)))
+      values.push_back(value);
+  return describeValues(values, /*withInner=*/false);
+}
+
+} // namespace tenon

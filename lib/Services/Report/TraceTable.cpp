@@ -1,0 +1,184 @@
+//===- TraceTable.cpp - The layout of a trace -----------------------------===//
+
+#include "TraceTable.h"
+
+#include "tenon/Services/Report/ReportParts.h"
+#include "tenon/Support/Advice.h"
+#include "tenon/Support/WrappedLines.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+namespace {
+
+/// Writes the rows of one trace. A cell that is longer than its column pushes the rest of its row aside.
+class TraceTable {
+public:
+  TraceTable(std::vector<TraceRow> all, size_t marginWidth, size_t width, raw_ostream &os)
+      : rows(std::move(all)), marginWidth(marginWidth), width(width), os(os),
+        threadWidth(widthOf(&TraceRow::thread, width / 4)), placeWidth(widthOf(&TraceRow::place, width / 4)),
+        deedWidth(widthOf(&TraceRow::deed, width / 2)), moversWidth(widthOf(&TraceRow::thread, width / 2)),
+        effectsWidth(widthOf(&TraceRow::effects, width / 2)) {
+    fitRows();
+    effectsColumn = columnOfEffects();
+  }
+
+  ArrayRef<TraceRow> fittedRows() const { return rows; }
+
+  /// The thread comes first, so that its changes stand out, and what has any length comes last.
+  void writeStatement(StringRef margin, const TraceRow &row, bool namesThread) const;
+  /// The action comes first, as in the traces of LTSA.
+  void writeAction(StringRef margin, const TraceRow &row) const;
+
+private:
+  size_t widthOf(std::string TraceRow::*cell, size_t most) const;
+  std::string startOfRow(StringRef margin) const;
+  std::string startOfStatement(StringRef margin, StringRef thread, StringRef place) const;
+  bool fitsOneLine(const TraceRow &row) const;
+  void fitRows();
+  size_t columnOfEffects() const;
+
+  static constexpr StringLiteral EffectsMark = "// ";
+  static constexpr size_t Gap = 2;
+
+  std::vector<TraceRow> rows;
+  const size_t marginWidth, width;
+  raw_ostream &os;
+  const size_t threadWidth, placeWidth, deedWidth, moversWidth, effectsWidth;
+  size_t effectsColumn = 0;
+};
+
+} // namespace
+
+/// A cell with the gap behind it. A column without any text takes no room.
+static std::string padded(StringRef cell, size_t width) {
+  return cell.str() +
+         std::string(width == 0 && cell.empty() ? 0 : std::max(width, columnsOf(cell)) - columnsOf(cell) + 2, ' ');
+}
+
+size_t TraceTable::widthOf(std::string TraceRow::*cell, size_t most) const {
+  size_t widest = 0;
+  for (const TraceRow &row : rows)
+    widest = std::max(widest, std::min(columnsOf(row.*cell), most));
+  return widest;
+}
+
+std::string TraceTable::startOfRow(StringRef margin) const {
+  return std::string(4 + marginWidth - columnsOf(margin), ' ') + margin.str() + "  ";
+}
+
+std::string TraceTable::startOfStatement(StringRef margin, StringRef thread, StringRef place) const {
+  return startOfRow(margin) + padded(thread, threadWidth) + padded(place, placeWidth);
+}
+
+bool TraceTable::fitsOneLine(const TraceRow &row) const {
+  size_t effects = row.effects.empty() ? 0 : Gap + EffectsMark.size() + columnsOf(row.effects);
+  return columnsOf(startOfStatement("", row.thread, row.place)) + columnsOf(row.deed) + effects <= width;
+}
+
+/// Shortens the rows that are too long, and joins those of one source line as far as they fit.
+void TraceTable::fitRows() {
+  std::vector<TraceRow> all = std::exchange(rows, {});
+  for (TraceRow &row : all) {
+    if (row.brief && !fitsOneLine(row)) {
+      row.deed = row.brief->deed;
+      row.effects = row.brief->effects;
+    }
+    if (row.continuesLine) {
+      TraceRow joined = row;
+      joined.step = rows.back().step;
+      joined.deed = rows.back().deed + "; " + row.deed;
+      if (fitsOneLine(joined)) {
+        rows.back() = std::move(joined);
+        continue;
+      }
+    }
+    rows.push_back(std::move(row));
+  }
+}
+
+/// Effects stand behind the longest statement that leaves the longest of them room.
+size_t TraceTable::columnOfEffects() const {
+  const size_t start = startOfStatement("", "", "").size();
+  size_t last = width, column = 0;
+  auto fits = [&](const TraceRow &row) { return !row.effects.empty() && fitsOneLine(row); };
+  for (const TraceRow &row : make_filter_range(rows, fits))
+    last = std::min(last, width - EffectsMark.size() - columnsOf(row.effects));
+  for (const TraceRow &row : make_filter_range(rows, fits))
+    if (size_t end = start + columnsOf(row.deed) + Gap; end <= last)
+      column = std::max(column, end);
+  return column;
+}
+
+void TraceTable::writeStatement(StringRef margin, const TraceRow &row, bool namesThread) const {
+  constexpr size_t LeastRoom = 24;
+  std::string start = startOfStatement(margin, namesThread ? row.thread : "", row.place);
+  size_t indentation = startOfStatement("", "", "").size() + Gap;
+  if (indentation + LeastRoom > width)
+    indentation = startOfRow("").size() + Gap;
+  if (columnsOf(start) + std::min(columnsOf(row.deed), LeastRoom) > width) {
+    writeWrapped(start, width, os);
+    start.assign(indentation, ' ');
+  }
+  const size_t used = columnsOf(start), end = used + columnsOf(row.deed) + Gap;
+  os << start;
+  if (row.effects.empty())
+    return writeWrapped(row.deed, used, indentation, width, os);
+  const std::string effects = EffectsMark.str() + row.effects;
+  if (end + columnsOf(effects) <= width) {
+    size_t column = std::clamp(effectsColumn, end, width - columnsOf(effects));
+    (os << row.deed).indent(column - end + Gap) << effects << '\n';
+  } else {
+    writeWrapped(row.deed, used, indentation, width, os);
+    os.indent(indentation);
+    writeWrapped(effects, indentation, indentation + EffectsMark.size(), width, os);
+  }
+}
+
+void TraceTable::writeAction(StringRef margin, const TraceRow &row) const {
+  const std::string start = startOfRow(margin);
+  std::string aligned =
+      padded(row.deed, deedWidth) + padded(row.thread, moversWidth) + padded(row.effects, effectsWidth) + row.place;
+  if (columnsOf(start) + columnsOf(StringRef(aligned).rtrim()) > width)
+    aligned = padded(row.deed, deedWidth) + padded(row.thread, 0) + padded(row.effects, 0) + row.place;
+  writeWrapped(StringRef(aligned).rtrim(), columnsOf(start), columnsOf(start) + Gap, width, os << start);
+}
+
+void writeRows(const Run &run, std::vector<TraceRow> rows, const ReportOptions &options, raw_ostream &os,
+               ArrayRef<std::string> margins) {
+  auto marginOf = [&](const TraceRow &row) {
+    return margins.empty() ? std::to_string(row.step + 1) : margins[row.step];
+  };
+  const bool areStatements = hasStatements(run);
+  size_t marginWidth = areStatements ? 2 : 4;
+  for (const TraceRow &row : rows)
+    marginWidth = std::max(marginWidth, columnsOf(marginOf(row)));
+  const TraceTable table(std::move(rows), marginWidth, widthOfTrace(options), os);
+  auto write = [&](ArrayRef<TraceRow> part) {
+    for (auto [i, row] : enumerate(part))
+      if (areStatements)
+        table.writeStatement(marginOf(row), row, options.verbose || i == 0 || row.thread != part[i - 1].thread);
+      else
+        table.writeAction(marginOf(row), row);
+  };
+
+  // Both ends of a very long trace say more than its middle.
+  constexpr size_t LongTrace = 200;
+  ArrayRef<TraceRow> all = table.fittedRows();
+  if (options.verbose || all.size() <= LongTrace)
+    return write(all);
+  ArrayRef<TraceRow> front = all.take_front(LongTrace / 2), back = all.take_back(LongTrace / 2);
+  write(front);
+  writeWrapped("     ...  " + countOf(back.front().step - front.back().step - 1, "step") + " left out" +
+                   optionAdvice(" (--verbose shows all)"),
+               options.width, os);
+  write(back);
+}
+
+void writeSteps(const Run &run, ArrayRef<Run::Step> steps, const ReportOptions &options, raw_ostream &os,
+                ArrayRef<std::string> margins) {
+  writeRows(run, rowsOfSteps(run, steps, options.verbose), options, os, margins);
+}
+
+} // namespace tenon

@@ -1,0 +1,70 @@
+//===- WrappedLines.cpp - Lines that fit the terminal ---------------------===//
+
+#include "tenon/Support/WrappedLines.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+
+#include <cstdlib>
+#include <sys/ioctl.h>
+
+using namespace llvm;
+
+namespace tenon {
+
+size_t terminalWidth(int descriptor) {
+  constexpr size_t Narrowest = 40;
+  size_t width = 0;
+  if (const char *given = std::getenv("COLUMNS"); !given || !to_integer(given, width, 10))
+    if (winsize size{}; ioctl(descriptor, TIOCGWINSZ, &size) == 0)
+      width = size.ws_col;
+  return width == 0 ? 0 : std::max(width, Narrowest);
+}
+
+static bool beginsCharacter(char byte) {
+  return (static_cast<unsigned char>(byte) & 0xc0) != 0x80;
+}
+
+size_t columnsOf(StringRef text) {
+  return count_if(text, beginsCharacter);
+}
+
+/// The end of the text if it fits. Otherwise this is the best blank in the room, or else the first behind it.
+static size_t placeToBreak(StringRef text, size_t room) {
+  std::optional<size_t> best;
+  std::tuple<bool, bool, int, bool> leastCost;
+  int depth = 0;
+  size_t column = 0;
+  for (size_t i = 0; i < text.size(); ++i) {
+    depth += StringRef("([{").contains(text[i]) - StringRef(")]}").contains(text[i]);
+    if (column > room)
+      return best.value_or(text.find(' ', i));
+    if (text[i] == ' ' && i > 0) {
+      // A line that is cut early would cost another one, and a name belongs with its value.
+      bool isAtEquals = text[i - 1] == '=' || text.substr(i + 1).starts_with("=");
+      std::tuple cost(column < room / 2, isAtEquals, depth, !StringRef(",;:").contains(text[i - 1]));
+      if (!best || cost <= leastCost || std::get<0>(leastCost))
+        std::tie(best, leastCost) = std::pair(i, cost);
+    }
+    column += beginsCharacter(text[i]);
+  }
+  return column <= room ? text.size() : best.value_or(text.size());
+}
+
+void writeWrapped(StringRef text, size_t used, size_t indentation, size_t width, raw_ostream &os) {
+  while (true) {
+    size_t end = width == 0 ? text.size() : placeToBreak(text, width - std::min(used, width));
+    os << text.take_front(end).rtrim(' ') << '\n';
+    text = text.substr(end).ltrim(' ');
+    if (text.empty())
+      return;
+    os.indent(used = indentation);
+  }
+}
+
+void writeWrapped(StringRef line, size_t width, raw_ostream &os) {
+  size_t blanks = line.size() - line.ltrim(' ').size();
+  writeWrapped(line.drop_front(blanks), blanks, blanks + 4, width, os.indent(blanks));
+}
+
+} // namespace tenon
