@@ -44,10 +44,12 @@ void TraceRecorder::noteUses() {
   for (const Use &use : last.uses)
     uses.push_back({.object = use.place, .isChange = (use.modes & (Writes | Commutes)) != 0});
   uses.push_back(useOfThread(last.thread));
-  if (last.end == Step::End::Stops)
-    uses.push_back({.isChange = true});
   llvm::sort(uses);
   uses.erase(llvm::unique(uses), uses.end());
+  // Each line gets a copy, so a step that uses very much counts as using everything.
+  constexpr size_t ManyUses = 256;
+  if (last.end == Step::End::Stops || uses.size() > ManyUses)
+    uses = {{.isChange = true}};
   size_t first = std::exchange(firstLineOfStep, SIZE_MAX);
   if (first == SIZE_MAX)
     return;
@@ -194,6 +196,8 @@ void TraceRecorder::runsPrimitive(ThreadPrimitive primitive) {
   bool needsLine = (primitive == ThreadPrimitive::End && shownCalls.insert(last.thread).second) ||
                    primitive == ThreadPrimitive::Start || primitive == ThreadPrimitive::Holds;
   Line *line = needsLine ? currentLine() : nullptr;
+  if (line)
+    line->isShared = true;
   if (primitive == ThreadPrimitive::Await)
     wait = {static_cast<Obstacle>(machine.operand(1).bits), machine.operand(2), machine.where()};
   if (primitive == ThreadPrimitive::Start && line) {
@@ -226,7 +230,8 @@ void TraceRecorder::runs(const Instruction &instruction) {
   if (instruction.code == Code::Thread)
     return runsPrimitive(static_cast<ThreadPrimitive>(instruction.constant));
   if (instruction.code == Code::Primitive && static_cast<Primitive>(instruction.constant) == Primitive::Free)
-    currentLine();
+    if (Line *line = currentLine())
+      line->isShared = true;
   if (!program.functions[instruction.function].isOwn())
     return;
   shownCalls.erase(last.thread);
@@ -365,13 +370,10 @@ Run::Step TraceRecorder::stepOf(const Line &line) const {
       texts.push_back(text);
     }
   }
-  auto withAsides = [&] { return line.text + (asides.empty() ? "" : " (" + join(asides, "; ") + ")"); };
-  std::string withoutReads = withAsides();
   if (!reads.empty())
     asides.push_back("reads " + join(reads, ", "));
-  Run::Step step = stepAt(sources, line.range, withAsides(), line.thread);
-  step.namedText = std::move(withoutReads);
-  step.namedAsides = reads.empty() ? "" : " (" + asides.back() + ")";
+  Run::Step step =
+      stepAt(sources, line.range, line.text + (asides.empty() ? "" : " (" + join(asides, "; ") + ")"), line.thread);
   step.values = std::move(values);
   step.uses = line.uses;
   // A counter that is a pointer has its value among the asides, which a folded step would lose.

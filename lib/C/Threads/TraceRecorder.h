@@ -54,7 +54,7 @@ private:
     std::vector<Item> items = {};
     std::vector<std::string> asides = {};
     std::vector<Run::Use> uses = {}; ///< Those of all steps of the machine that have a part in it.
-    bool isShared = false;           ///< It uses memory that is not the thread's own.
+    bool isShared = false;           ///< It uses a lock or the like, or memory that is not the thread's own.
     bool startsThread = false, isFalseTest = false, onlyWaits = false;
   };
 

@@ -54,7 +54,8 @@ void markBookkeeping(Run &run, const Model &model) {
     if (step.inPrograms.movers.size() != 1)
       continue;
     const ProgramTransition &transition = transitionAt(system, step.inPrograms.movers.front());
-    if (transition.action.label != LabelTable::Tau)
+    bool chooses = !transition.chosen.empty() || !step.inPrograms.inputs.empty();
+    if (transition.action.label != LabelTable::Tau || chooses)
       continue;
     if (startsOrEndsThread(system, programAt(system, step.inPrograms.movers.front().first), transition)) {
       if (step.reads.empty() && describeValues(step.values, /*withInner=*/false).empty())

@@ -38,6 +38,7 @@ public:
   std::string asides() const;
 
 private:
+  std::vector<std::string> messagesOf(Queue queue, const ConcreteState &state) const;
   void findDuplicates();
   void compareWith(const ConcreteMove &other);
 
@@ -53,6 +54,12 @@ static int64_t lengthOf(Queue queue, const ConcreteState &state) {
   return static_cast<int64_t>(state.values[queue.first].elements[queue.second].numerator);
 }
 
+/// A doubled message is listed twice.
+std::vector<std::string> SendingStep::messagesOf(Queue queue, const ConcreteState &state) const {
+  return queuedMessages(*system.variables[queue.first].queues,
+                        ArrayRef(state.values).drop_front(queue.first))[queue.second];
+}
+
 void SendingStep::findDuplicates() {
   for (VariableId id : channels) {
     DataType type = *system.variables[id].queues;
@@ -60,11 +67,9 @@ void SendingStep::findDuplicates() {
          now = queuedMessages(type, ArrayRef(after.values).drop_front(id));
     for (size_t position = 0; position < now.size(); ++position) {
       Queue queue{id, position};
-      int64_t growth = lengthOf(queue, after) - lengthOf(queue, before);
-      if (growth <= 0)
-        continue;
-      longer.insert(queue);
-      if (std::ssize(now[position]) - std::ssize(old[position]) > growth)
+      if (lengthOf(queue, after) > lengthOf(queue, before))
+        longer.insert(queue);
+      if (std::ssize(now[position]) - lengthOf(queue, after) > std::ssize(old[position]) - lengthOf(queue, before))
         duplicating.insert(queue);
     }
   }
@@ -83,8 +88,10 @@ void SendingStep::compareWith(const ConcreteMove &other) {
       Queue queue{id, position};
       if (lengthOf(queue, *reached) < lengthOf(queue, after)) // The other way sends elsewhere, or loses more.
         return;
+      // A way that leaves the queue as it was may only have done without a receive.
       if (system.variables[id].queues->innermost().traits().loses &&
-          lengthOf(queue, *reached) > std::max(lengthOf(queue, before), lengthOf(queue, after)))
+          lengthOf(queue, *reached) > lengthOf(queue, after) &&
+          messagesOf(queue, *reached) != messagesOf(queue, before))
         fuller.push_back(queue);
     }
   losing.insert(fuller.begin(), fuller.end());
@@ -116,6 +123,7 @@ void SendingStep::findLosses(const ConcreteMove &move) {
 std::string SendingStep::asides() const {
   std::set<Queue> used = longer;
   used.insert(losing.begin(), losing.end());
+  used.insert(duplicating.begin(), duplicating.end());
   auto describe = [&](StringRef fault, const std::set<Queue> &queues) -> std::string {
     if (queues.empty())
       return "";

@@ -9,7 +9,10 @@
 #include "tenon/Lower/StateNames.h"
 #include "tenon/Support/LabelMaps.h"
 
+#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
+
+#include <set>
 
 using namespace llvm;
 
@@ -215,6 +218,25 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
       leaves.push_back(std::move(leaf));
   }
   return leaves;
+}
+
+std::string awaitedValuesOf(const Run &run, const Run::Leaf &leaf) {
+  if (!run.programs || !leaf.waitsForCondition)
+    return {};
+  const ProgramSystem &system = *run.programs;
+  const ConcreteState &state = run.stateOfLeaves;
+  SetVector<std::string, std::vector<std::string>, std::set<std::string>> values;
+  for (auto [program, location] : zip(system.components, state.place))
+    for (const ProgramTransition &t :
+         program.name == leaf.name ? program.from(location) : ArrayRef<ProgramTransition>())
+      if (t.range.Start == leaf.source.range.Start)
+        for (auto [part, wanted] : unmetPartsOf(t.action.guard, state))
+          for (auto [id, element] : decisiveReadsOf(part, state.values))
+            if (const ProgramVariable &variable = system.variables[id];
+                !variable.isScratch && variable.written && variable.written->type.innermost().isScalar())
+              for (std::string &text : valuationOf(system, id, state.values[id]).describeElements(element))
+                values.insert(std::move(text));
+  return fewReadsOf(values.getArrayRef());
 }
 
 void describeSpin(Run::Leaf &leaf, ArrayRef<Run::Step> cycle) {

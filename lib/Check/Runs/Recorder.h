@@ -113,6 +113,9 @@ std::vector<Run::Leaf> leavesAt(const Network &network, const Configuration &sta
 std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState &state,
                                 llvm::function_ref<std::string(uint32_t)> nameOf);
 
+/// The plain values that keep the condition of a waiting leaf false, as in `done[2] = false`. It may be empty.
+std::string awaitedValuesOf(const Run &run, const Run::Leaf &leaf);
+
 /// Says of a leaf that it only computes and reads on this cycle, at the statement that comes first in the source.
 void describeSpin(Run::Leaf &leaf, llvm::ArrayRef<Run::Step> cycle);
 

@@ -2,6 +2,7 @@
 
 #include "tenon/Check/Runs/Run.h"
 
+#include "Recorder.h"
 #include "StepMarks.h"
 #include "Waits.h"
 
@@ -228,7 +229,10 @@ std::vector<std::string> Run::describeEnding(bool complete) const {
   for (const Leaf *leaf : stuck) {
     std::string name = shown(leaf->name);
     name.resize(std::max(width, name.size()), ' ');
-    lines.push_back("  " + name + "  " + describeLeaf(*leaf) + describeHolders(*this, *leaf));
+    std::string cause = describeHolders(*this, *leaf);
+    if (std::string values = cause.empty() ? awaitedValuesOf(*this, *leaf) : ""; !values.empty())
+      cause = ", with " + values;
+    lines.push_back("  " + name + "  " + describeLeaf(*leaf) + cause);
   }
   if (!more.empty())
     lines.push_back("  " + more + optionAdvice(" (--verbose shows all)"));

@@ -17,19 +17,30 @@ using namespace llvm;
 
 namespace tenon {
 
-/// What tells the fault of a run from others in its system. Equal threads may have each other's numbers in another run,
-/// so a thread counts by its place. It is empty if only the whole run shows the fault.
+/// A name without its indices. Equal threads and their locks may have each other's numbers in another run.
+static std::string withoutIndices(StringRef name) {
+  return name.take_until([](char c) { return c == '[' || c == '('; }).str();
+}
+
+/// What tells the fault of a run from others in its system: who fails or waits, where, and for what. It is empty if
+/// only the whole run shows the fault.
 static std::set<std::string> partsOfFault(const Run &run, bool isAboutEnd) {
-  auto nameOf = [](const SourcePlace &place) {
-    return formatv("{0}:{1}:{2}", place.file, place.line, static_cast<const void *>(place.range.Start.getPointer()))
-        .str();
+  auto partOf = [&](const std::string &thread, const SourcePlace &place) {
+    const void *start = place.range.Start.getPointer();
+    return formatv("{0} at {1}:{2}:{3}", withoutIndices(run.shown(thread)), place.file, place.line, start).str();
   };
   if (run.failure)
-    return {"fails at " + nameOf(run.failure->source)};
+    return {partOf(run.culprit, run.failure->source) + " fails"};
   std::set<std::string> parts;
-  for (const Run::Leaf &leaf : isAboutEnd ? ArrayRef(run.leaves) : ArrayRef<Run::Leaf>())
-    if (leaf.standing != Run::Leaf::Standing::Ended && leaf.standing != Run::Leaf::Standing::Idle)
-      parts.insert(leaf.statement.empty() ? leaf.name + " in " + leaf.state : nameOf(leaf.source));
+  for (const Run::Leaf &leaf : isAboutEnd ? ArrayRef(run.leaves) : ArrayRef<Run::Leaf>()) {
+    if (leaf.standing == Run::Leaf::Standing::Ended || leaf.standing == Run::Leaf::Standing::Idle)
+      continue;
+    std::string part = leaf.statement.empty() ? leaf.name + " in " + leaf.state : partOf(leaf.name, leaf.source);
+    for (const Run::Wait &wait : run.waits)
+      if (wait.thread == leaf.name)
+        part += " for " + withoutIndices(run.shown(wait.resource));
+    parts.insert(std::move(part));
+  }
   return parts;
 }
 
@@ -57,7 +68,7 @@ const Answer *RunWriter::findEarlier(const Run &run, const Answer &result, bool 
     if (const Answer *owner = runs.try_emplace(key, &result).first->second; owner != &result)
       return owner;
   std::set<std::string> parts = partsOfFault(run, isAboutEnd);
-  if (parts.empty() || run.trace.empty())
+  if (parts.empty() || run.trace.empty() || !result.terminalSets().empty())
     return nullptr;
   // A formula fails by the steps of its run, wherever that ends.
   bool isSameKind = run.failure || result.kind != CheckKind::Ltl;
@@ -100,7 +111,10 @@ void RunWriter::writeTrace(const Run &run, StringRef title) {
                               cycle = rowsOf(run.cycle, /*keepsLast=*/false);
   auto writeTitle = [&](StringRef words, ArrayRef<TraceRow> shown, size_t all) {
     bool isWhole = shown.size() == all && none_of(shown, std::mem_fn(&TraceRow::continuesLine));
-    std::string length = isWhole ? "" : " " + countOf(all, "step") + optionAdvice(" (--verbose shows all)");
+    // A very long run of a C program has a step without code in place of its middle.
+    bool isCounted = !run.areInputs || all_of(run.trace, [](const Run::Step &step) { return step.code != nullptr; });
+    std::string length =
+        isWhole || !isCounted ? "" : " " + countOf(all, "step") + optionAdvice(" (--verbose shows all)");
     writeSentences(words.str() + ":" + (all == 0 ? " the initial state" : length));
   };
   writeTitle(title, rows, trace.size());

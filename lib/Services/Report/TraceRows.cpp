@@ -102,8 +102,7 @@ static bool testsWhatItReads(const Run &run, const Run::Step &step) {
 }
 
 static TraceRow rowOfStatement(const Run &run, const Run::Step &step, bool verbose) {
-  const std::string leader = leaderOf(step),
-                    written = step.code && step.namedText.empty() ? step.code->text : step.written();
+  const std::string leader = leaderOf(step), written = step.code ? step.code->text : step.written();
   TraceRow row{.thread = run.shown(leader), .place = {}, .deed = written, .effects = {}};
   if (step.code)
     row.place = placeOfCode(*step.code, /*withFolders=*/true);
@@ -151,35 +150,70 @@ static bool leadsInto(const Run::Step &step, const Run::Step &next) {
          (step.reads != next.reads || !step.reads.empty() || step.written() == next.written());
 }
 
+static bool hasWord(StringRef text, StringRef word) {
+  auto isLetter = [](char c) { return isAlnum(c) || c == '_'; };
+  while (!text.empty()) {
+    text = text.drop_until(isLetter);
+    if (text.take_while(isLetter) == word)
+      return true;
+    text = text.drop_while(isLetter);
+  }
+  return false;
+}
+
 namespace {
 
-/// The values that the folded steps of each thread have given to its counters since its last row.
+/// The values that folded steps have given to the counters of each thread, and that no row has told yet.
 class FoldedCounters {
 public:
-  void pass(const Run &run, const Run::Step &step) {
-    auto &own = values[step.movers.front()];
-    if (step.bookkeeping == Run::Bookkeeping::LoopExit)
-      own.clear();
-    for (const Valuation &value : step.values) {
-      std::vector<std::string> texts = describeValues(value, /*withInner=*/false);
-      std::vector<std::string> plain = takeValuesOf(run.shown(step.movers.front()), texts);
-      append_range(plain, texts);
-      if (!plain.empty())
-        own[value.variable] = join(plain, ", ");
-    }
-  }
+  explicit FoldedCounters(const Run &run) : run(run) {}
 
-  /// As in ` (with i = 1)`. It is empty if there are none.
-  std::string take(const std::string &thread) {
-    auto own = std::exchange(values[thread], {});
-    return own.empty() ? "" : " (with " + join(make_second_range(own), ", ") + ")";
-  }
+  void pass(const Run::Step &step);
+  /// What the row of a step tells, as in ` (with i = 1)`: the counters of a round that it begins, and those that its
+  /// statement names. It is empty if there are none.
+  std::string takeFor(const Run::Step &step);
 
 private:
-  StringMap<std::map<std::string, std::string>> values;
+  struct Counter {
+    std::string text;
+    bool isInRound = true;
+  };
+
+  static std::string nameOf(const Valuation &value) { return value.written ? value.written->root : value.variable; }
+
+  const Run &run;
+  StringMap<std::map<std::string, Counter>> counters;
 };
 
 } // namespace
+
+void FoldedCounters::pass(const Run::Step &step) {
+  std::map<std::string, Counter> &own = counters[leaderOf(step)];
+  for (const Valuation &value : step.values) {
+    std::vector<std::string> texts = describeValues(value, /*withInner=*/false);
+    std::vector<std::string> plain = takeValuesOf(run.shown(leaderOf(step)), texts);
+    append_range(plain, texts);
+    if (!plain.empty())
+      own[nameOf(value)] = {join(plain, ", ")};
+  }
+  for (Counter &counter : make_second_range(own))
+    counter.isInRound &= step.bookkeeping != Run::Bookkeeping::LoopExit;
+}
+
+std::string FoldedCounters::takeFor(const Run::Step &step) {
+  std::map<std::string, Counter> &own = counters[leaderOf(step)];
+  for (const Valuation &value : step.values)
+    own.erase(nameOf(value));
+  const std::string statement = step.code ? step.code->text : step.written();
+  std::vector<std::string> told;
+  std::erase_if(own, [&](const auto &entry) {
+    bool isTold = entry.second.isInRound || hasWord(statement, entry.first);
+    if (isTold)
+      told.push_back(entry.second.text);
+    return isTold;
+  });
+  return told.empty() ? "" : " (with " + join(told, ", ") + ")";
+}
 
 /// Whether the statement of a step does not come before that of an earlier one, as it does when a loop goes round.
 static bool standsBehind(const Run::Step &step, const Run::Step &earlier) {
@@ -198,11 +232,9 @@ static TraceRow foldedRowOf(const Run &run, Run::Step step, size_t position, con
   TraceRow row = rowOfStatement(run, step, /*verbose=*/false);
   row.step = position;
   row.deed += counters;
-  if (row.effects.empty())
+  if (row.effects.empty() || step.code)
     return row;
   step.reads.clear();
-  if (step.code) // These are its reads.
-    step.namedAsides.clear();
   erase_if(step.values, [](const Valuation &value) { return value.filled.has_value(); });
   TraceRow brief = rowOfStatement(run, step, /*verbose=*/false);
   row.brief = {brief.deed + counters, brief.effects};
@@ -214,16 +246,16 @@ std::vector<TraceRow> foldedRows(const Run &run, ArrayRef<Run::Step> steps, bool
     return rowsOfSteps(run, steps, /*verbose=*/false);
   std::vector<size_t> kept;
   std::vector<std::string> counters;
-  FoldedCounters folded;
+  FoldedCounters folded(run);
   for (auto [position, step] : enumerate(steps)) {
-    bool isNeeded =
-        (keepsLast && position + 1 == steps.size()) || (position != 0 && step.fluents != steps[position - 1].fluents);
+    bool isNeeded = (keepsLast && position + 1 == steps.size()) || takesAwaited(run, position) ||
+                    (position != 0 && step.fluents != steps[position - 1].fluents);
     if (step.bookkeeping != Run::Bookkeeping::None && !isNeeded) {
-      folded.pass(run, step);
+      folded.pass(step);
       continue;
     }
     kept.push_back(position);
-    counters.push_back(folded.take(leaderOf(step)));
+    counters.push_back(folded.takeFor(step));
   }
   if (kept.empty())
     return rowsOfSteps(run, steps, /*verbose=*/false);
@@ -276,6 +308,9 @@ std::vector<std::string> neededInitialValues(const Run &run) {
   StringMap<bool> isNeeded;
   for (auto [step, used] : zip(run.trace, uses)) {
     auto isShown = [&](VariableId id) {
+      // A row that is too long drops what it reads, and a reader would then take the value for 0.
+      if (run.initialValues[id].value != leastValue(run.programs->variables[id]))
+        return false;
       return is_contained(make_first_range(step.readElements), id) || any_of(step.values, [&](const Valuation &value) {
                return nameOf(value) == nameOf(run.initialValues[id]);
              });
