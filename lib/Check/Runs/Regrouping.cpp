@@ -96,10 +96,11 @@ static bool areInConflict(ArrayRef<Run::Use> first, ArrayRef<Run::Use> second) {
   return any_of(second, [](const Run::Use &use) { return use.object == Run::Use::All; });
 }
 
-/// A buffer only serves the thread that uses it.
-static const std::string &threadOf(const Run::Step &step) {
-  auto own = find_if_not(step.statements, std::mem_fn(&Run::Statement::isInner));
-  return own == step.statements.end() ? step.movers.front() : own->component;
+std::string threadOf(const Run::Step &step) {
+  for (const Run::Statement &statement : step.statements)
+    if (!statement.isInner)
+      return statement.component;
+  return step.movers.empty() ? "" : step.movers.front();
 }
 
 static bool haveCommonMover(const Run::Step &first, const Run::Step &second) {
@@ -145,11 +146,10 @@ static bool hasWatchedStates(const Run &run) {
   });
 }
 
-/// Replays a run in its new order. Each step has to be possible, and to read and change what it did before.
-static void assertSameUses(const Run &run, const StepOrder &order, ArrayRef<std::vector<Run::Use>> before) {
-  const std::vector<std::vector<Run::Use>> after = usesOfSteps(run);
-  assert(std::ranges::equal(after, order, {}, {}, [&](size_t step) { return before[step]; }) &&
-         "only independent steps change places");
+/// Replays a run in its new order, and says whether each step is possible and uses what it did before.
+[[maybe_unused]] static bool hasSameUses(const Run &run, const StepOrder &order,
+                                         ArrayRef<std::vector<Run::Use>> before) {
+  return std::ranges::equal(usesOfSteps(run), order, {}, {}, [&](size_t step) { return before[step]; });
 }
 
 Run regrouped(Run run) {
@@ -179,8 +179,7 @@ Run regrouped(Run run) {
     for (Run::Wait::Holder &holder : wait.holders)
       holder.step = find(best, holder.step) - best.begin();
   run.network = nullptr;
-  if (hasExpensiveChecks())
-    assertSameUses(run, best, uses);
+  assert((!hasExpensiveChecks() || hasSameUses(run, best, uses)) && "only independent steps change places");
   return run;
 }
 

@@ -23,14 +23,6 @@ static const Run::Statement *statementOf(const std::string &mover, const Run::St
   return own == step.statements.end() ? nullptr : &*own;
 }
 
-/// The thread in whose line a step stands. Buffers and the library only serve it.
-static std::string leaderOf(const Run::Step &step) {
-  for (const Run::Statement &statement : step.statements)
-    if (!statement.isInner)
-      return statement.component;
-  return step.movers.empty() ? "" : step.movers.front();
-}
-
 static bool isBufferIn(const Run &run, const Run::Step &step, StringRef mover) {
   return run.programs && any_of(step.inPrograms.movers, [&](auto one) {
            const Program &program = programAt(*run.programs, one.first);
@@ -62,7 +54,7 @@ static std::string effectsOfStatement(const Run &run, const Run::Step &step, Str
   if (!verbose)
     erase_if(changed, [&](const Valuation &value) { return isSaidByStatement(value, written); });
   std::vector<std::string> others = describeValues(changed, verbose), partners;
-  const std::string leader = leaderOf(step);
+  const std::string leader = threadOf(step);
   std::vector<std::string> values = takeValuesOf(run.shown(leader), others);
   for (const std::string &mover : step.movers) {
     if (mover == leader || isBufferIn(run, step, mover))
@@ -102,7 +94,7 @@ static bool testsWhatItReads(const Run &run, const Run::Step &step) {
 }
 
 static TraceRow rowOfStatement(const Run &run, const Run::Step &step, bool verbose) {
-  const std::string leader = leaderOf(step), written = step.code ? step.code->text : step.written();
+  const std::string leader = threadOf(step), written = step.code ? step.code->text : step.written();
   TraceRow row{.thread = run.shown(leader), .place = {}, .deed = written, .effects = {}};
   if (step.code)
     row.place = placeOfCode(*step.code, /*withFolders=*/true);
@@ -135,7 +127,7 @@ std::vector<TraceRow> rowsOfSteps(const Run &run, ArrayRef<Run::Step> steps, boo
 /// Whether a step only reads or computes for the next one, which goes on with the same statement.
 static bool leadsInto(const Run::Step &step, const Run::Step &next) {
   if (step.name != LabelTable::Tau || step.fluents != next.fluents || !step.namedAsides.empty() ||
-      step.movers != std::vector{leaderOf(next)} || !describeValues(step.values, /*withInner=*/false).empty())
+      step.movers != std::vector{threadOf(next)} || !describeValues(step.values, /*withInner=*/false).empty())
     return false;
   if (step.code) // The same text once more could be a second statement.
     return next.code && step.code->line == next.code->line &&
@@ -188,10 +180,10 @@ private:
 } // namespace
 
 void FoldedCounters::pass(const Run::Step &step) {
-  std::map<std::string, Counter> &own = counters[leaderOf(step)];
+  std::map<std::string, Counter> &own = counters[threadOf(step)];
   for (const Valuation &value : step.values) {
     std::vector<std::string> texts = describeValues(value, /*withInner=*/false);
-    std::vector<std::string> plain = takeValuesOf(run.shown(leaderOf(step)), texts);
+    std::vector<std::string> plain = takeValuesOf(run.shown(threadOf(step)), texts);
     append_range(plain, texts);
     if (!plain.empty())
       own[nameOf(value)] = {join(plain, ", ")};
@@ -201,7 +193,7 @@ void FoldedCounters::pass(const Run::Step &step) {
 }
 
 std::string FoldedCounters::takeFor(const Run::Step &step) {
-  std::map<std::string, Counter> &own = counters[leaderOf(step)];
+  std::map<std::string, Counter> &own = counters[threadOf(step)];
   for (const Valuation &value : step.values)
     own.erase(nameOf(value));
   const std::string statement = step.code ? step.code->text : step.written();
@@ -217,7 +209,7 @@ std::string FoldedCounters::takeFor(const Run::Step &step) {
 
 /// Whether the statement of a step does not come before that of an earlier one, as it does when a loop goes round.
 static bool standsBehind(const Run::Step &step, const Run::Step &earlier) {
-  const Run::Statement *own = statementOf(leaderOf(step), step), *other = statementOf(leaderOf(earlier), earlier);
+  const Run::Statement *own = statementOf(threadOf(step), step), *other = statementOf(threadOf(earlier), earlier);
   return !own || !other || own->source.range.Start.getPointer() >= other->source.range.Start.getPointer();
 }
 

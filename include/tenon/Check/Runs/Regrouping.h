@@ -7,6 +7,9 @@
 
 namespace tenon {
 
+/// The one of its movers that a step is shown for, or nothing if it has none. Buffers and the library only serve it.
+std::string threadOf(const Run::Step &step);
+
 /// What each step of the trace reads and changes, in a model with data or a C program with threads. It is empty for any
 /// other run. The run of a model is replayed for this.
 std::vector<std::vector<Run::Use>> usesOfSteps(const Run &run);
