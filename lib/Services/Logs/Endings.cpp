@@ -4,6 +4,8 @@
 
 #include "Surroundings.h"
 
+#include "tenon/Core/Program/SharedMemory.h"
+
 #include "llvm/ADT/Sequence.h"
 
 using namespace llvm;
@@ -12,8 +14,20 @@ namespace tenon::logs {
 
 static constexpr size_t MostStatesAroundEnd = 20'000;
 
+/// The flags that start and join threads say no more than the locations of these do.
+static std::vector<BitVector> liveDataOf(const ProgramSystem &system, uint32_t component) {
+  std::vector<BitVector> live = liveVariables(system, component);
+  for (auto [id, variable] : enumerate(system.variables))
+    if (variable.component != component && (variable.linksThreads || !system.components[variable.component].isShared))
+      for (BitVector &at : live)
+        at.reset(id);
+  return live;
+}
+
 Endings::Endings(Subject &system)
     : subject(system), components(system.rules.components.size()), arbitrary(system.rules.width) {
+  for (auto [number, own] : enumerate(components))
+    own.live = liveDataOf(subject.programs, number);
   findStarts();
   for (auto [number, own] : enumerate(components)) {
     BitVector resting;
@@ -26,11 +40,10 @@ Endings::Endings(Subject &system)
 }
 
 Numbers Endings::localState(uint32_t component, const Row &row) const {
-  const Rules::OfComponent &own = subject.rules.components[component];
   Numbers state{row[component]};
-  for (VariableId id = own.first; id < own.end; ++id)
+  for (VariableId id : components[component].live[row[component]].set_bits())
     for (unsigned slot = subject.rules.slots.slotOf(id); slot < subject.rules.slots.slotOf(id + 1); ++slot)
-      if (own.at[row[component]].live[id - own.first] && !arbitrary[slot])
+      if (!arbitrary[slot])
         state.push_back(row[slot]);
   return state;
 }
@@ -56,16 +69,26 @@ void Endings::findStarts() {
   knowsAllStarts = visitSurroundings(subject, initial, MostStatesAroundEnd, addStart) && !subject.stepper.omission;
 }
 
-/// A component that will take part in no more events may still have silent steps that make another one do so. So it
-/// rests only in a stable state.
-bool Endings::rests(const Row &row, bool isStable) const {
+Endings::Motion Endings::motionAt(const Row &row, bool isStable) {
+  for (const StepRule *rule : rulesAt(subject.rules, row))
+    if (isStable && !rule->action)
+      subject.stepper.take(*rule, row, {}, [&](const Move &) { isStable = false; });
+  if (!isStable)
+    return Motion::Busy;
+  return mayEventHappen(subject, row) ? Motion::Waiting : Motion::Halted;
+}
+
+/// A component that will take part in no more events also rests while the system waits for one. Before that, its silent
+/// steps may fail or call for an event, and in a system that has halted it is deadlocked. Messages may be left over
+/// there, since nobody can take them.
+bool Endings::rests(const Row &row, Motion motion) const {
   return all_of(llvm::seq<uint32_t>(components.size()), [&](uint32_t number) {
     const Program &program = subject.programs.components[number];
     const Rules::OfComponent &own = subject.rules.components[number];
     if (program.isBuffer)
-      return row[subject.rules.slots.slotOf(own.first)] == 0;
+      return row[subject.rules.slots.slotOf(own.first)] == 0 || motion == Motion::Halted;
     const ProgramLocation &location = program.locations[row[number]];
-    return location.end || location.idle || (isStable && own.at[row[number]].isRetired) ||
+    return location.end || location.idle || (motion == Motion::Waiting && own.at[row[number]].isRetired) ||
            components[number].starts.contains(localState(number, row));
   });
 }
@@ -82,15 +105,16 @@ Ending Endings::of(ArrayRef<NodeRef> states) {
     node->unpack(row);
     if (node->breach || needsEvent(row))
       continue;
-    if (rests(row, /*isStable=*/false))
+    if (rests(row, Motion::Busy))
       return Ending::Finished;
     hopeful.push_back(node);
   }
   subject.stepper.omission = nullptr;
   bool isFinished = false;
-  bool isComplete =
-      visitSurroundings(subject, hopeful, MostStatesAroundEnd,
-                        [&](const NodeRef &, const Row &next, bool isStable) { isFinished |= rests(next, isStable); });
+  auto visit = [&](const NodeRef &, const Row &next, bool isStable) {
+    isFinished = isFinished || (!subject.watch.broken(next) && rests(next, motionAt(next, isStable)));
+  };
+  bool isComplete = visitSurroundings(subject, hopeful, MostStatesAroundEnd, visit, nullptr, /*followsWatchers=*/true);
   if (isFinished)
     return Ending::Finished;
   return isComplete && knowsAllStarts && !subject.stepper.omission ? Ending::Unfinished : Ending::Unknown;

@@ -4,8 +4,6 @@
 
 #include "Surroundings.h"
 
-#include "tenon/Core/Program/StepParts.h"
-
 using namespace llvm;
 
 namespace tenon::logs {
@@ -23,18 +21,6 @@ std::string Prospects::keyOf(const Row &row) {
   return std::string(key.bytes);
 }
 
-bool Prospects::mayHappen(const StepRule &rule, const Row &row) {
-  const ProgramAction &action = rule.transition->action;
-  if (Stepper::firstOpen(rule.access.reads, row))
-    return true;
-  if (!action.inputs.empty() && !rule.reader) // The environment has too many values to try them for this.
-    return !action.guard || !action.choices.empty() || mentionsInputs(action.guard) ||
-           subject.stepper.evaluator.holds(action.guard, subject.stepper.valuesIn(row));
-  bool isPossible = false;
-  subject.stepper.take(rule, row, {}, [&](const Move &move) { isPossible |= !move.step.fails; });
-  return isPossible;
-}
-
 std::optional<Prospects::Keys> Prospects::readyStatesFrom(std::vector<Row> rows) {
   Keys seen, ready;
   subject.stepper.omission = nullptr;
@@ -50,7 +36,7 @@ std::optional<Prospects::Keys> Prospects::readyStatesFrom(std::vector<Row> rows)
     if (!isNew)
       continue;
     for (const StepRule *rule : rulesAt(subject.rules, row)) {
-      if (rule->action && !ready.contains(*key) && mayHappen(*rule, row))
+      if (rule->action && !ready.contains(*key) && mayHappen(subject, *rule, row))
         ready.insert(*key);
       if (!rule->isUnseen)
         continue;
@@ -90,7 +76,7 @@ std::vector<std::string> Prospects::nextActions(ArrayRef<NodeRef> states) {
   std::set<std::string> names;
   visitSurroundings(subject, states, FewProspects, [&](const NodeRef &, const Row &row, bool) {
     for (const StepRule *rule : rulesAt(subject.rules, row))
-      if (rule->action && mayHappen(*rule, row))
+      if (rule->action && mayHappen(subject, *rule, row))
         names.insert(writtenName(rule->action->parts));
   });
   return {names.begin(), names.end()};

@@ -10,12 +10,13 @@
 namespace tenon::logs {
 
 /// Tells which sets of states need not be stored, because the events that can follow them are known without them.
+/// Whether a session is finished is for Endings to say.
 class Prospects {
 public:
   enum Kind {
     Unknown,
     AsAtStart, ///< The same logs can follow as in the initial states.
-    Ended      ///< No event can follow.
+    Ended      ///< No event can follow, be it at a proper end or at a dead one.
   };
   explicit Prospects(Subject &system);
 
@@ -28,7 +29,6 @@ private:
   using Keys = std::set<std::string>;
 
   std::string keyOf(const Row &row);
-  bool mayHappen(const StepRule &rule, const Row &row);
   /// The states that unseen steps lead to and in which an event may happen, unless they are hard to find.
   std::optional<Keys> readyStatesFrom(std::vector<Row> rows);
 

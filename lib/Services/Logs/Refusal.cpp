@@ -16,41 +16,53 @@ namespace tenon::logs {
 
 namespace {
 
-/// Looks for the state in which the model comes nearest to an event.
-class RefusalFinder {
+/// Keeps the most telling of the statements that are in the way, and writes it into a result.
+class ObstacleFinder {
 public:
-  RefusalFinder(Subject &system, const Event &refused, LogResult &outcome)
-      : subject(system), programs(system.programs), event(refused), result(outcome) {}
+  ObstacleFinder(Subject &system, LogResult &outcome) : subject(system), programs(system.programs), result(outcome) {}
 
-  void visit(const NodeRef &state, const Row &values);
-  std::vector<std::string> allowed() const;
+  /// Notes the steps that fail in this state.
+  void visitFailures(const NodeRef &state, const Row &values);
 
   NodeRef nearest;
 
-private:
+protected:
   enum class Nearness { None, Elsewhere, Waits, FailsBefore, Guard, OtherValue, Fails, OtherState };
 
   void note(Nearness how, uint32_t component, SMRange statement, function_ref<std::string()> clause);
   void noteFailure(Nearness how, const FlatStep &step);
-  void compareState();
-  void tryRule(const StepRule &rule, const Event::Way &way);
-  void blameGuard(const StepRule &rule);
-  std::string valueText(unsigned slot, int64_t value) const;
   std::string valuesRead(const StepRule &rule) const;
 
   Subject &subject;
   const ProgramSystem &programs;
-  const Event &event;
   LogResult &result;
   NodeRef node;
   const Row *row = nullptr;
   Nearness nearness = Nearness::None;
+};
+
+/// Looks for the state in which the model comes nearest to an event.
+class RefusalFinder : public ObstacleFinder {
+public:
+  RefusalFinder(Subject &system, const Event &refused, LogResult &outcome)
+      : ObstacleFinder(system, outcome), event(refused) {}
+
+  void visit(const NodeRef &state, const Row &values);
+  std::vector<std::string> allowed() const;
+
+private:
+  void compareState();
+  void tryRule(const StepRule &rule, const Event::Way &way);
+  void blameGuard(const StepRule &rule);
+  std::string valueText(unsigned slot, int64_t value) const;
+
+  const Event &event;
   std::vector<std::pair<const NamedAction *, std::set<Numbers>>> offers;
 };
 
 } // namespace
 
-void RefusalFinder::note(Nearness how, uint32_t component, SMRange statement, function_ref<std::string()> clause) {
+void ObstacleFinder::note(Nearness how, uint32_t component, SMRange statement, function_ref<std::string()> clause) {
   constexpr size_t LongStatement = 80;
   if (how <= nearness)
     return;
@@ -81,7 +93,12 @@ std::string RefusalFinder::valueText(unsigned slot, int64_t value) const {
     return textOf(named.element(), member) + (value != 0 ? " in " : " not in ") + variable.name;
   }
   bool isArray = variable.sort.kind == SortKind::Array;
-  return variable.name + (isArray ? "[" + std::to_string(element) + "] = " : " = ") +
+  std::string name = variable.name + (isArray ? "[" + std::to_string(element) + "]" : "");
+  DeclaredVariables declared(programs);
+  if (const DeclaredVariable *whole = isArray ? declared.find(id) : nullptr)
+    if (VariableCell cell = declared.cellOf({id, element}); cell.type.isScalar())
+      name = whole->owner + whole->root + cell.path;
+  return name + " = " +
          printValue({isArray ? variable.sort.elementSort() : variable.sort, {DynamicAPInt(value)}}, named);
 }
 
@@ -96,7 +113,7 @@ static void dropUnusedSlots(const Rules &rules, ConcreteState &state) {
     }
 }
 
-std::string RefusalFinder::valuesRead(const StepRule &rule) const {
+std::string ObstacleFinder::valuesRead(const StepRule &rule) const {
   constexpr size_t Few = 6;
   ConcreteState state = subject.stepper.concrete(*row);
   dropUnusedSlots(subject.rules, state);
@@ -117,11 +134,21 @@ std::string RefusalFinder::valuesRead(const StepRule &rule) const {
   return texts.empty() ? "" : ", with " + join(texts, ", ");
 }
 
-void RefusalFinder::noteFailure(Nearness how, const FlatStep &step) {
+void ObstacleFinder::noteFailure(Nearness how, const FlatStep &step) {
   for (auto mover : step.original.movers)
     if (step.original.target[mover.first] == ErrorLocation)
       note(how, mover.first, transitionAt(programs, mover).range,
            [&] { return "goes to ERROR" + valuesRead(subject.rules.of(step)); });
+}
+
+void ObstacleFinder::visitFailures(const NodeRef &state, const Row &values) {
+  node = state;
+  row = &values;
+  for (const StepRule *rule : rulesAt(subject.rules, values))
+    subject.stepper.take(*rule, values, {}, [&](const Move &move) {
+      if (move.step.fails)
+        noteFailure(Nearness::FailsBefore, move.step);
+    });
 }
 
 /// The last step before a state that may have stored into the slot, or else its last step of all.
@@ -289,6 +316,29 @@ void explainRefusal(Subject &subject, LogSearch &search, ArrayRef<LogSource> sou
       result.notes.push_back("the order leaves open whether " + sources[next->source].name + ":" +
                              std::to_string(next->line) + " comes first, with " + next->text());
   result.lastSteps = shownRunTo(finder.nearest ? *finder.nearest : *search.best, subject);
+}
+
+void explainDeadEnd(Subject &subject, ArrayRef<NodeRef> states, LogResult &result) {
+  constexpr size_t MaxStates = 20'000;
+  LogResult failure;
+  ObstacleFinder finder(subject, failure);
+  const Watcher *broken = nullptr;
+  bool goesOn = false;
+  auto visit = [&](const NodeRef &node, const Row &row, bool) {
+    if (const Watcher *watcher = subject.watch.broken(row))
+      broken = watcher;
+    else if (goesOn = goesOn || mayEventHappen(subject, row); !goesOn)
+      finder.visitFailures(node, row);
+  };
+  if (!visitSurroundings(subject, states, MaxStates, visit, nullptr, /*followsWatchers=*/true) || goesOn)
+    return;
+  result.statement = failure.statement;
+  if (finder.nearest)
+    result.refusal = "no event can follow, and " + failure.refusal;
+  else if (broken)
+    result.refusal = "no event can follow in a run that does not violate " + broken->name;
+  else
+    result.refusal = "it is stuck: no event can follow, but not every component has ended or is idle";
 }
 
 } // namespace tenon::logs

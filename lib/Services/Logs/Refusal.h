@@ -10,6 +10,9 @@ namespace tenon::logs {
 /// Says which event a failed search is stuck at, what refuses it, what the model allows instead, and how it gets there.
 void explainRefusal(Subject &subject, LogSearch &search, llvm::ArrayRef<LogSource> sources, LogResult &result);
 
+/// If no event can follow these states, says what fails instead, or that they are stuck.
+void explainDeadEnd(Subject &subject, llvm::ArrayRef<NodeRef> states, LogResult &result);
+
 } // namespace tenon::logs
 
 #endif // TENON_LIB_SERVICES_LOGS_REFUSAL_H

@@ -5,6 +5,7 @@
 #include "Endings.h"
 #include "Judge.h"
 #include "Prospects.h"
+#include "Refusal.h"
 #include "Witness.h"
 
 #include "tenon/Support/Plural.h"
@@ -68,12 +69,13 @@ private:
     LogResult result;
   };
 
-  static constexpr size_t FewFailures = 10, ShownRuns = 100;
+  static constexpr size_t FewFailures = 10, ShownRuns = 100, KeptDeadEnds = 10'000;
   static constexpr uint64_t StatesForEvent = 1000, StatesInFirstRound = 25'000;
 
   bool keepVariablesOf(const Event &event);
   void take(Event event);
   void advance(Entry &entry);
+  void dropIfKnown(Entry &entry);
   void postpone(Entry &entry);
   void seekFailure(Entry &entry, uint64_t mostStates);
   std::optional<Event> nextEvent();
@@ -100,7 +102,9 @@ private:
   std::vector<Failure> refused;
   std::optional<Failure> undecided;
   std::optional<Endings> knownEndings;
-  std::map<std::pair<uint64_t, std::string>, Session> unfinished; ///< The first few, by their numbers and names.
+  /// The first few, by whether an event may follow, and then by their numbers and names.
+  std::map<std::tuple<bool, uint64_t, std::string>, Session> unfinished;
+  uint64_t deadEnds = 0; ///< So many sessions were found unfinished while the log was read, and could not go on.
   uint64_t unknownEndings = 0;
 };
 
@@ -170,12 +174,26 @@ void SessionFollower::advance(Entry &entry) {
   session.waiting = std::vector<Event>();
   session.states = std::move(judgement.states);
   session.doubt = judgement.doubt;
-  Prospects::Kind prospect =
-      session.doubt || subject.options.by.empty() ? Prospects::Unknown : prospects->of(session.states);
-  if (prospect != Prospects::Unknown && subject.parser.forget(entry.first())) {
-    closed.add(entry.first(), prospect == Prospects::Ended);
-    open.erase(entry.first());
+  if (!session.doubt && !subject.options.by.empty())
+    dropIfKnown(entry);
+}
+
+/// A session at a dead end stays, so that the report can say what is in its way. Of very many, the later ones are only
+/// counted.
+void SessionFollower::dropIfKnown(Entry &entry) {
+  Prospects::Kind prospect = prospects->of(entry.second.states);
+  if (prospect == Prospects::Unknown)
+    return;
+  Ending ending = prospect == Prospects::Ended ? endings().of(entry.second.states) : Ending::Finished;
+  if (ending == Ending::Unknown || (ending == Ending::Unfinished && deadEnds < KeptDeadEnds)) {
+    deadEnds += ending == Ending::Unfinished;
+    return;
   }
+  if (!subject.parser.forget(entry.first()))
+    return;
+  deadEnds += ending == Ending::Unfinished;
+  closed.add(entry.first(), prospect == Prospects::Ended);
+  open.erase(entry.first());
 }
 
 void SessionFollower::take(Event event) {
@@ -188,7 +206,8 @@ void SessionFollower::take(Event event) {
     own.line = event.line;
     own.column = event.column;
     own.reason = "no run explains " + event.text();
-    own.refusal = "the session has ended before";
+    own.refusal =
+        deadEnds > KeptDeadEnds ? "the session has ended or got stuck before" : "the session has ended before";
     return settle(*entry, std::move(own));
   }
   if (isNew) {
@@ -240,7 +259,7 @@ std::optional<Event> SessionFollower::nextEvent() {
   return reader.next();
 }
 
-/// Most logs leave no session open, and need none.
+/// A log whose sessions all return to their start needs none.
 Endings &SessionFollower::endings() {
   return knownEndings ? *knownEndings : knownEndings.emplace(subject);
 }
@@ -248,9 +267,7 @@ Endings &SessionFollower::endings() {
 /// The states are all that fit the events of the session, unless there is a doubt. There are none if they were too
 /// many.
 void SessionFollower::noteEnding(const Entry &entry, ArrayRef<NodeRef> states, const char *doubt) {
-  Ending ending = Ending::Unknown;
-  if (!states.empty())
-    ending = prospects->of(states) != Prospects::Unknown ? Ending::Finished : endings().of(states);
+  Ending ending = states.empty() ? Ending::Unknown : endings().of(states);
   if (ending == Ending::Finished)
     return;
   if (ending == Ending::Unknown || doubt) {
@@ -259,7 +276,7 @@ void SessionFollower::noteEnding(const Entry &entry, ArrayRef<NodeRef> states, c
   }
   ++counts.unfinished;
   const Session &session = entry.second;
-  unfinished[{session.number, entry.first().str()}] = {
+  unfinished[{prospects->of(states) != Prospects::Ended, session.number, entry.first().str()}] = {
       .states = states, .line = session.line, .column = session.column, .source = session.source};
   if (unfinished.size() > FewFailures)
     unfinished.erase(std::prev(unfinished.end()));
@@ -280,6 +297,7 @@ void SessionFollower::noteEndingOfRun(Entry &entry, const NodeRef &end, uint64_t
 void SessionFollower::noteOpenEndings() {
   const Budget &budget = subject.lowering.theBudget();
   constexpr size_t SessionsBetweenPolls = 64;
+  counts.unfinished += deadEnds - std::min<uint64_t>(deadEnds, KeptDeadEnds);
   bool hasTime = true;
   for (auto [number, entry] : enumerate(open)) {
     if (number % SessionsBetweenPolls == 0)
@@ -347,11 +365,14 @@ void SessionFollower::concludeUnfinished() {
     counts.undecided += isRequired ? unknownEndings : 0;
   }
   for (const auto &[key, session] : unfinished) {
-    const std::string &name = key.second;
+    const std::string &name = std::get<std::string>(key);
     LogResult own = resultAtLastEvent(session);
+    explainDeadEnd(subject, session.states, own);
     if (!isRequired) {
-      result.notes.push_back(own.place() + ": " + nameOf(name) + own.reason);
-      result.notes.emplace_back("--require-end rejects a log with an unfinished session");
+      result.notes.push_back(own.place() + ": " + nameOf(name) + own.reason +
+                             (own.refusal.empty() ? "" : "; " + own.refusal));
+      if (refused.empty())
+        result.notes.emplace_back("--require-end rejects a log with an unfinished session");
       return;
     }
     if (refused.empty()) {

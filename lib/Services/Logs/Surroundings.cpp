@@ -2,6 +2,7 @@
 
 #include "Surroundings.h"
 
+#include "tenon/Core/Program/StepParts.h"
 #include "tenon/Support/StrongComponents.h"
 
 #include "llvm/ADT/StringMap.h"
@@ -18,8 +19,26 @@ std::vector<const StepRule *> rulesAt(const Rules &rules, const Row &row) {
   return found;
 }
 
+bool mayHappen(Subject &subject, const StepRule &rule, const Row &row) {
+  const ProgramAction &action = rule.transition->action;
+  if (Stepper::firstOpen(rule.access.reads, row))
+    return true;
+  if (!action.inputs.empty() && !rule.reader) // The environment has too many values to try them for this.
+    return !action.guard || !action.choices.empty() || mentionsInputs(action.guard) ||
+           subject.stepper.evaluator.holds(action.guard, subject.stepper.valuesIn(row));
+  bool isPossible = false;
+  subject.stepper.take(rule, row, {}, [&](const Move &move) { isPossible |= !move.step.fails; });
+  return isPossible;
+}
+
+bool mayEventHappen(Subject &subject, const Row &row) {
+  return any_of(rulesAt(subject.rules, row),
+                [&](const StepRule *rule) { return rule->action && mayHappen(subject, *rule, row); });
+}
+
 bool visitSurroundings(Subject &subject, ArrayRef<NodeRef> starts, size_t most,
-                       function_ref<void(const NodeRef &, const Row &, bool)> visit, SilentSteps *silent) {
+                       function_ref<void(const NodeRef &, const Row &, bool)> visit, SilentSteps *silent,
+                       bool followsWatchers) {
   std::vector<NodeRef> nodes = starts.take_front(most);
   bool isComplete = starts.size() <= most;
   StringMap<uint32_t> numbers;
@@ -45,6 +64,8 @@ bool visitSurroundings(Subject &subject, ArrayRef<NodeRef> starts, size_t most,
     };
     node->unpack(row);
     std::vector<const StepRule *> rules = rulesAt(subject.rules, row);
+    if (followsWatchers && subject.watch.broken(row))
+      rules.clear();
     for (const StepRule *rule : rules)
       while (std::optional<unsigned> slot = Stepper::firstOpen(rule->access.reads, row)) {
         Numbers values = subject.stepper.choicesAt(*slot);
@@ -63,6 +84,8 @@ bool visitSurroundings(Subject &subject, ArrayRef<NodeRef> starts, size_t most,
         subject.stepper.take(*rule, row, {}, [&](const Move &move) {
           if (move.step.fails)
             return;
+          if (followsWatchers && subject.watch.hasBegun(row))
+            subject.watch.follow(row, move);
           if (add(move.next)) {
             nodes.back()->step = &move.step;
             nodes.back()->message = move.message;

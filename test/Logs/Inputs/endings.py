@@ -8,7 +8,16 @@ tenon = sys.argv[1]
 # Each model has logs that are finished, and logs that are not.
 CASES = [
     ("P = (open -> close -> P).", ["open close"], ["open", "open close open"]),
-    ("P = (go -> STOP | go -> on -> END | go -> off -> END).", ["go", "go on"], []),
+    ("P = (go -> STOP | go -> on -> END | go -> off -> END).", ["go on"], ["go"]),
+    ("A = (go -> x -> y -> A). B = (go -> y -> x -> B). ||S = (A || B).", [], ["go"]),
+    ("J = (go -> STOP). T = (tick -> T). ||S = (J || T).", ["go"], []),
+    ("component J { 0..1 n = 0; go; assert(n == 1); } T = (tick -> T). ||S = (J || T).", ["tick"], ["go"]),
+    ("shared 0..3 n = 0; component P { while (true) select { when (n < 3) up; n++; or when (n > 0) down; n--; } }",
+     ["up down"], ["up", "up up down"]),
+    ("shared 0..3 n = 0; component P { while (true) { open; n = 2; close; } }", ["open close"], ["open"]),
+    ("shared 0..3 n = 0; component P { up; n++; }", ["up"], []),
+    ("shared bool bad = false; component C { up; select { down; or bad = true; } } invariant Ok = !bad;",
+     ["up down"], ["up"]),
     ("P = (go -> on -> END | go -> END).", ["go"], []),
     ("P = (go -> END | go -> on -> END).", ["go"], []),
     ("J = (lock -> unlock -> END). T = (tick -> T). ||S = (J || T).", ["lock tick unlock"], ["lock tick"]),
