@@ -2,7 +2,6 @@
 
 #include "Csv.h"
 
-#include "Edn.h"
 #include "JsonValues.h"
 #include "LinePattern.h"
 
@@ -11,6 +10,29 @@
 using namespace llvm;
 
 namespace tenon::logs {
+
+static constexpr StringRef Delimiters = ",;\t|";
+/// So many bytes are searched for a header, and for objects below it.
+static constexpr size_t LookAhead = 256 << 10;
+
+/// It waits for further lines only while a quote is open, and only up to the `limit`. So a pipe is judged row by row.
+static CsvRow peekRow(LogInput &input, size_t position, char delimiter, size_t limit = SIZE_MAX) {
+  size_t end = input.endOfLine(position);
+  CsvRow row = splitRow(input.text().slice(position, end), delimiter);
+  while (row.mistake == CsvRow::Mistake::OpenQuote && end < limit && input.has(end)) {
+    size_t begin = end;
+    end = input.endOfLine(begin);
+    // Quotes within a cell come in pairs, so other lines need not be split again.
+    if (input.text().slice(begin, end).count('"') % 2 != 0 || !input.has(end))
+      row = splitRow(input.text().slice(position, end), delimiter);
+  }
+  return row;
+}
+
+static StringRef peekLine(LogInput &input, size_t position) {
+  size_t end = input.endOfLine(position);
+  return input.text().slice(position, end);
+}
 
 //===----------------------------------------------------------------------===//
 // The header
@@ -24,11 +46,19 @@ static std::optional<char> declaredDelimiter(StringRef text) {
   return text.front();
 }
 
-static bool beginsLikeObject(StringRef row) {
-  row = row.ltrim(" \t,[(\x1e");
-  if (row.consume_front("#"))
-    row = row.drop_while([](char c) { return isAlnum(c) || StringRef("./-_").contains(c); }).ltrim(' ');
-  return row.consume_front("{") && row.ltrim().find_first_of("\":;}") == 0;
+bool beginsLikeObject(StringRef line) {
+  line = line.ltrim(" \t,[(\x1e");
+  if (line.consume_front("#"))
+    line = line.drop_while([](char c) { return isAlnum(c) || StringRef("./-_").contains(c); }).ltrim(' ');
+  return line.consume_front("{") && (line.ltrim().empty() || line.ltrim().find_first_of("\":;}") == 0);
+}
+
+std::vector<std::string> likelyCells(StringRef line) {
+  std::vector<std::string> most;
+  for (char delimiter : Delimiters)
+    if (CsvRow row = splitRow(line, delimiter); row.cells.size() > most.size())
+      most = std::move(row.cells);
+  return most;
 }
 
 static bool isHeader(const CsvRow &row, const CsvColumns &columns) {
@@ -39,64 +69,122 @@ static bool isHeader(const CsvRow &row, const CsvColumns &columns) {
          any_of(columns.actions, [&](ArrayRef<std::string> needed) { return all_of(needed, hasColumn); });
 }
 
-namespace {
-struct HeaderPlace {
-  size_t rowsAbove = 0, width = 0;
-};
-} // namespace
+CsvReader::CsvReader(LogInput &text, const CsvColumns &asked, char between, size_t rowsAbove, const CsvRow &top)
+    : input(text), wanted(asked), delimiter(between), rowsAboveHeader(rowsAbove), header(top.cells) {
+  StringSet<> names;
+  for (ArrayRef<std::string> needed : wanted.actions)
+    for (StringRef name : needed)
+      names.insert(looseName(name));
+  for (auto [number, cell] : enumerate(header))
+    if (names.contains(looseName(cell)))
+      actionCells.push_back(number);
+}
 
-static std::optional<HeaderPlace> findHeader(StringRef text, char delimiter, const CsvColumns &columns,
-                                             size_t mostRowsAbove) {
-  std::optional<HeaderPlace> header;
-  for (size_t rows = 0; !text.empty() && (header || rows <= mostRowsAbove); ++rows) {
-    if (beginsLikeObject(text))
-      return std::nullopt;
-    CsvRow row = splitRow(text, delimiter);
-    if (!header && isHeader(row, columns))
-      header = {rows, row.cells.size()};
-    // The text may end within a quoted cell, whose lines are no rows.
-    text = header && row.mistake == CsvRow::Mistake::OpenQuote ? "" : text.substr(row.length);
+bool CsvReader::hasAction(const CsvRow &row) const {
+  return any_of(actionCells, [&](size_t cell) { return cell < row.cells.size() && wanted.isAction(row.cells[cell]); });
+}
+
+/// A row settles that there are none if a log of objects could not have it. Those that it would skip, such as the
+/// comments of EDN, do so only when several of them have been events.
+bool CsvReader::hasObjectsBelow(bool skipsOthers) const {
+  constexpr size_t EnoughEvents = 10;
+  for (size_t events = 0, position = firstRow; events < EnoughEvents && position < LookAhead && input.has(position);) {
+    if (beginsLikeObject(peekLine(input, position)))
+      return true;
+    CsvRow row = peekRow(input, position, delimiter, LookAhead);
+    if (!row.isEmpty() && !skipsOthers && input.text()[position] != ';')
+      return false;
+    events += hasAction(row);
+    position += row.length;
   }
-  return header;
+  return false;
 }
 
-std::optional<CsvReader> CsvReader::recognize(LogInput &input, const CsvColumns &columns, bool mayHaveTitle) {
+/// All delimiters are tried on one row before the next, so that a wrong one does not wait for rows behind the header.
+std::optional<CsvReader> CsvReader::recognize(LogInput &input, const CsvColumns &columns, bool skipsOthers) {
   constexpr size_t LongestTitle = 20;
-  size_t firstLine = input.endOfLine(0);
-  std::optional<char> declared = declaredDelimiter(input.text());
-  if (declared)
-    input.endOfLine(firstLine);
-  size_t mostRowsAbove = mayHaveTitle ? LongestTitle : declared.has_value();
-  std::optional<HeaderPlace> best;
-  char chosen = 0;
-  for (char delimiter : declared ? std::string(1, *declared) : ",;\t|")
-    if (std::optional<HeaderPlace> header = findHeader(input.text(), delimiter, columns, mostRowsAbove))
-      if (!best || header->width > best->width) {
-        best = header;
-        chosen = delimiter;
+  std::optional<char> declared = declaredDelimiter(peekLine(input, 0));
+  std::string delimiters = declared ? std::string(1, *declared) : Delimiters.str();
+  std::vector<size_t> positions(delimiters.size());
+  for (size_t rowsAbove = 0; rowsAbove <= LongestTitle; ++rowsAbove) {
+    std::optional<CsvReader> best;
+    for (auto [delimiter, position] : zip(delimiters, positions)) {
+      if (beginsLikeObject(peekLine(input, position)))
+        return std::nullopt;
+      CsvRow row = peekRow(input, position, delimiter, LookAhead);
+      position += row.length;
+      if (isHeader(row, columns) && (!best || row.cells.size() > best->header.size())) {
+        best.emplace(CsvReader(input, columns, delimiter, rowsAbove, row));
+        best->firstRow = position;
       }
-  return best ? std::optional(CsvReader(input, columns, chosen, best->rowsAbove)) : std::nullopt;
+    }
+    if (best)
+      return best->hasObjectsBelow(skipsOthers) ? std::nullopt : best;
+  }
+  return std::nullopt;
 }
 
-/// People write `Action` or `Job ID` above a column. An exact name goes first.
-static std::string fieldOfColumn(const std::string &cell, ArrayRef<std::string> header, const CsvColumns &columns) {
-  if (!columns.read.contains(cell))
-    for (const std::string &name : columns.read)
-      if (looseName(name) == looseName(cell) && !is_contained(header, name))
-        return name;
-  return cell;
+void CsvReader::readTitle(const CsvRow &row, Record &record) const {
+  record.isFatal = row.cells.size() == header.size() && hasAction(row);
+  record.isTitle = !record.isFatal;
+  if (record.isFatal)
+    blame(record, row, 0, "this row has an event, but stands above the header; move the header to the top");
+}
+
+static bool mayHaveInnerFields(StringRef name) {
+  return is_contained({"state", "values", "result", "clock"}, name);
+}
+
+/// People write `Action`, `Job ID` or `State.Count` above a column. An exact name goes first.
+static std::string fieldOfColumn(const std::string &cell, const StringSet<> &header, const CsvColumns &columns) {
+  if (cell.empty() || columns.read.contains(cell))
+    return cell;
+  std::string loose = looseName(cell);
+  for (const std::string &name : columns.read)
+    if (looseName(name) == loose && !header.contains(name))
+      return name;
+  auto [first, inner] = StringRef(cell).split('.');
+  std::string outer = first.lower();
+  if (inner.empty() || !mayHaveInnerFields(outer) || !columns.read.contains(outer))
+    return cell;
+  auto alike = columns.variables.find(inner.lower());
+  bool isVariable = outer == "state" && alike != columns.variables.end() && alike->second.size() == 1;
+  return outer + "." + (isVariable ? *alike->second.begin() : inner.str());
 }
 
 void CsvReader::readHeader(const CsvRow &row, Record &record) {
-  header = row.cells;
+  StringSet<> cells, names;
+  for (StringRef cell : header)
+    cells.insert(cell);
   for (auto [number, cell] : enumerate(header)) {
-    std::string name = cell.empty() ? "" : fieldOfColumn(cell, header, columns);
-    bool isTaken = name != "values" && is_contained(names, name);
-    if (isTaken && columns.read.contains(name)) {
+    std::string name = fieldOfColumn(cell, cells, wanted);
+    StringRef outer = StringRef(name).split('.').first;
+    bool isTaken = !names.insert(name).second && name != "values";
+    if (isTaken && (wanted.read.contains(name) || (mayHaveInnerFields(outer) && wanted.read.contains(outer.str())))) {
       record.isFatal = true;
       return blame(record, row, number, "two columns are named '" + name + "'; rename the one that is not meant");
     }
-    names.push_back(name.empty() || isTaken ? "column " + std::to_string(number + 1) : name);
+    if (name.empty() || isTaken)
+      name = "column " + std::to_string(number + 1);
+    columns.push_back({.name = name, .isList = wanted.lists.contains(name), .isKey = wanted.keys.contains(name)});
+  }
+  findInnerFields(row, record, names);
+}
+
+void CsvReader::findInnerFields(const CsvRow &row, Record &record, const StringSet<> &names) {
+  for (auto [number, column] : enumerate(columns)) {
+    auto [outer, inner] = StringRef(column.name).split('.');
+    if (inner.empty() || !mayHaveInnerFields(outer))
+      continue;
+    if (!names.contains(outer)) {
+      column.outer = outer;
+      column.inner = inner;
+    } else if (wanted.read.contains(outer.str()) && !wanted.read.contains(column.name)) {
+      record.isFatal = true;
+      return blame(record, row, number,
+                   "the column '" + column.name + "' is a part of the column '" + outer.str() +
+                       "'; rename the one that is not meant");
+    }
   }
 }
 
@@ -104,56 +192,69 @@ void CsvReader::readHeader(const CsvRow &row, Record &record) {
 // The rows
 //===----------------------------------------------------------------------===//
 
-/// Numbers stay strings, which count as numbers wherever the model has one.
-static json::Value valueOfCell(StringRef cell) {
-  if (cell.empty() || cell == "null" || cell == "NULL" || cell == "nil")
-    return nullptr;
-  if (cell.starts_with("[") || cell.starts_with("{"))
-    for (auto *parse : {parseLine, parseEdn}) {
-      size_t column = 0;
-      if (std::optional<json::Value> value = expectedToOptional(parse(cell, column)))
-        return std::move(*value);
-    }
-  // A column of integers with gaps is often saved with decimals. Three zeros may be thousands, so they stay.
+/// The number of zeros behind the point of an integer. A column of integers with gaps is often saved with one or two.
+/// Three may be thousands, so such a cell is no integer.
+static std::optional<size_t> decimalsOfInteger(StringRef cell) {
   auto [whole, decimals] = cell.split('.');
   int64_t number = 0;
-  return ((decimals == "0" || decimals == "00") && to_integer(whole, number, 10) ? whole : cell).str();
+  bool isInteger = (whole == cell || decimals == "0" || decimals == "00") && to_integer(whole, number, 10);
+  return isInteger ? std::optional(decimals.size()) : std::nullopt;
 }
 
-/// A column such as `state.count` is a field of the object `state`.
-static void addCell(const std::string &name, json::Value value, ArrayRef<std::string> names, json::Object &fields) {
-  auto [outer, inner] = StringRef(name).split('.');
-  if (!inner.empty() && is_contained({"state", "values", "result", "clock"}, outer) && !is_contained(names, outer))
-    fields.try_emplace(outer.str(), json::Object())
-        .first->second.getAsObject()
-        ->insert({inner.str(), std::move(value)});
-  else
-    fields[name] = std::move(value);
+static json::Value valueOfCell(StringRef cell) {
+  if (cell == "NULL")
+    return nullptr;
+  return valueOfText(cell.contains('.') && decimalsOfInteger(cell) ? cell.split('.').first : cell, "[{");
+}
+
+void CsvReader::compareDecimals(const CsvRow &row, Record &record) {
+  for (auto [column, cell] : zip(columns, row.cells))
+    if (std::optional<size_t> decimals = column.isKey ? decimalsOfInteger(cell) : std::nullopt)
+      record.hasOtherDecimals |= std::exchange(column.decimals, decimals).value_or(*decimals) != *decimals;
+}
+
+/// Among the columns `values.0`, `values.1` and so on, an empty cell before a full one keeps its place.
+static void fillGaps(json::Object &values, size_t width) {
+  size_t last = 0;
+  for (const auto &member : values)
+    if (size_t index = 0; to_integer(member.first, index, 10) && index < width)
+      last = std::max(last, index);
+  for (size_t index = 0; index < last; ++index)
+    values.try_emplace(std::to_string(index), nullptr);
 }
 
 void CsvReader::readCells(const CsvRow &row, Record &record) const {
-  for (size_t extra = names.size(); extra < row.cells.size(); ++extra)
+  for (size_t extra = columns.size(); extra < row.cells.size(); ++extra)
     if (!row.cells[extra].empty())
       return blame(record, row, extra,
-                   "this cell has no column, since the header has " + std::to_string(names.size()) +
+                   "this cell has no column, since the header has " + std::to_string(columns.size()) +
                        "; a cell with the delimiter in it needs quotes");
   record.isShort = any_of(ArrayRef(header).drop_front(std::min(row.cells.size(), header.size())),
                           [](StringRef cell) { return !cell.empty(); });
   json::Object fields;
   json::Array values; // Several columns `values` are one list, in which an empty cell keeps its place.
   size_t filled = 0;
-  bool hasSeveralValues = count(names, "values") > 1;
-  for (auto [name, cell] : zip(names, row.cells)) {
-    if (name == "values" && hasSeveralValues) {
+  auto countColumns = [&](StringRef name) {
+    return count_if(columns, [&](const Column &column) { return column.name == name; });
+  };
+  bool hasSeveralValues = countColumns("values") > 1;
+  for (auto [column, cell] : zip(columns, row.cells)) {
+    if (column.name == "values" && hasSeveralValues) {
       values.push_back(valueOfCell(cell));
       filled = cell.empty() ? filled : values.size();
     } else if (!cell.empty()) {
-      bool isList = name == "values" && StringRef(cell).contains(',');
-      addCell(name, isList ? valuesOfList(cell) : valueOfCell(cell), names, fields);
+      json::Value value = column.isList && StringRef(cell).contains(',') ? valuesOfList(cell) : valueOfCell(cell);
+      if (column.outer.empty())
+        fields[column.name] = std::move(value);
+      else
+        (*fields.try_emplace(column.outer, json::Object()).first->second.getAsObject())[column.inner] =
+            std::move(value);
     }
   }
   if (filled != 0)
     fields["values"] = json::Array(make_range(values.begin(), values.begin() + filled));
+  else if (json::Object *numbered = fields.getObject("values"); numbered && countColumns("values.0") != 0)
+    fillGaps(*numbered, columns.size());
   record.value = std::move(fields);
 }
 
@@ -165,29 +266,15 @@ void CsvReader::blame(Record &record, const CsvRow &row, size_t cell, std::strin
   record.isBroken = true;
 }
 
-/// It waits for further lines only while a quote is open, so a pipe is judged row by row.
-CsvRow CsvReader::peekRow() {
-  size_t end = input.endOfLine(0);
-  CsvRow row = splitRow(input.text().take_front(end), delimiter);
-  while (row.mistake == CsvRow::Mistake::OpenQuote && input.has(end)) {
-    size_t begin = end;
-    end = input.endOfLine(begin);
-    // Quotes within a cell come in pairs, so other lines need not be split again.
-    if (input.text().slice(begin, end).count('"') % 2 != 0 || !input.has(end))
-      row = splitRow(input.text().take_front(end), delimiter);
-  }
-  return row;
-}
-
 std::optional<Record> CsvReader::next() {
-  CsvRow row = peekRow();
+  CsvRow row = peekRow(input, 0, delimiter);
   Record record{nullptr, "", input.line, input.column};
   StringRef text = input.text().take_front(row.length).rtrim("\r\n").trim('"');
   bool hasRecord = !row.isEmpty() && !text.equals_insensitive(std::string("sep=") + delimiter);
   if (rowsAboveHeader != 0) {
     --rowsAboveHeader;
-    record.isTitle = true;
-  } else if (header.empty()) {
+    readTitle(row, record);
+  } else if (columns.empty()) {
     readHeader(row, record);
     hasRecord = record.isFatal;
   } else if (row.mistake != CsvRow::Mistake::None) {
@@ -198,6 +285,7 @@ std::optional<Record> CsvReader::next() {
   } else if (row.cells == header && header.size() > 1) {
     hasRecord = false; // Several files have been joined.
   } else if (hasRecord) {
+    compareDecimals(row, record);
     readCells(row, record);
   }
   input.drop(row.length);

@@ -47,6 +47,13 @@ Error EventParser::configure(const FollowOptions &options) {
       return error;
   forms.columns = fields.columns();
   forms.columns.read.merge(kinds.allParameters());
+  for (const ProgramVariable &variable : rules.system.variables)
+    for (StringRef name = variable.name; !name.empty(); name = name.split('.').second)
+      forms.columns.variables[name.lower()].insert(name.str());
+  forms.columns.isAction = [this](StringRef cell) {
+    return !cell.empty() && !integerIn(cell) && kinds.spellingOf(cell);
+  };
+  forms.mayBeTable = options.patterns.empty() || (options.arePatternsOfModel && !options.ignoresOthers);
   forms.skipsOthers = options.ignoresOthers;
   forms.areArrays = fields.readsArrays();
   forms.needOutlines = !fields.pathToElements().empty();
@@ -114,7 +121,7 @@ Expected<std::string> EventParser::readAction(const json::Value &record) {
     if (forms.skipsOthers)
       return "";
     FewNames members;
-    fields.visitUnread([&](const UnreadField &field) { members.add(field.path); });
+    fields.visitUnread(nullptr, [&](const UnreadField &field) { members.add(field.path); });
     return problem("an event needs a string in its field '" + fields.pathsOf(Fields::Action) + "'" +
                    (members.names.empty() ? "" : ", but this one has " + members.text()) +
                    "; --field action=PATH names another, and --ignore-others skips such lines");
@@ -357,7 +364,7 @@ Error EventParser::readState(Event &event) {
 }
 
 void EventParser::noteUnread(const EventKind &kind) {
-  fields.visitUnread([&](const UnreadField &field) {
+  fields.visitUnread(&kind, [&](const UnreadField &field) {
     const auto &[path, member, isBehindIndex] = field;
     tally.unread.add(path);
     if (tally.compared != 0 || isBehindIndex || fields.isOff(Fields::Values))
@@ -427,6 +434,11 @@ Error EventParser::readClock(Event &event) {
 
 Error EventParser::parse(const json::Value &record, const Element &element, Event &event) {
   fields.begin(record, element);
+  if (fields.lacksEvent()) {
+    fields.readAll();
+    fields.visitUnread(&ignoredKind, [&](const UnreadField &field) { tally.unread.add(field.path); });
+    return Error::success();
+  }
   event.kind = &ignoredKind;
   Expected<std::string> action = readAction(record);
   if (!action || action->empty())

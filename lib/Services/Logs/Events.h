@@ -56,7 +56,8 @@ public:
   llvm::Error configure(const FollowOptions &options);
   /// Starts the tally and the sessions anew. The numbers of a log without sessions stay if it `isAgain` the same.
   void beginLog(bool isAgain = false);
-  /// Fills in the members up to the clock. Of an event that is ignored, it reads only the kind.
+  /// Fills in the members up to the clock. Of an event that is ignored, it reads only the kind. An empty array that
+  /// would hold the action gives no event, and leaves the kind null.
   llvm::Error parse(const llvm::json::Value &record, const Element &element, Event &event);
   /// Whether a pattern finds an action of the model in this text.
   bool hasEvent(llvm::StringRef text);

@@ -127,10 +127,6 @@ Error Fields::configure(const FollowOptions &options, const std::set<std::string
   return Error::success();
 }
 
-bool Fields::dropsAction(const Element &empty) const {
-  return all_of(parts[Action].paths, [&](const Path &path) { return path.stars <= empty.values.size(); });
-}
-
 void Fields::beginLog() {
   partlyRead.clear();
   for (Field *field : given) {
@@ -143,6 +139,7 @@ void Fields::beginLog() {
 void Fields::begin(const json::Value &next, const Element &element) {
   record = &next;
   elements = element.values;
+  isEmptyArray = element.isEmptyArray;
   slot = nullptr;
   const json::Object *object = next.getAsObject();
   hasHistoryForm = object && !isGiven(Action) && !object->get("action") && object->get("process") && object->get("f") &&
@@ -157,8 +154,19 @@ void Fields::begin(const json::Value &next, const Element &element) {
   passed.clear();
   if (hasHistoryForm)
     taken.insert(object->get("process"));
-  for (const Path &array : ArrayRef(toArrays).take_front(elements.size()))
+  for (const Path &array : ArrayRef(toArrays).take_front(elements.size() + isEmptyArray))
     passed.push_back(lookUpFrom(array.stars == 0 ? next : *elements[array.stars - 1], array, array.behindStars));
+}
+
+bool Fields::lacksEvent() {
+  const Field &action = parts[Action];
+  return isEmptyArray && any_of(action.paths, [&](const Path &path) { return path.stars > elements.size(); }) &&
+         !(action.isOfModel && lookUp(usual[Action].paths.front()));
+}
+
+void Fields::readAll() {
+  for (Path *path : allPaths())
+    read(*path);
 }
 
 void Fields::notePartlyRead(const Path &path, size_t step) {
@@ -296,10 +304,14 @@ void Fields::visitUnreadIn(const json::Value &outer, const std::string &prefix, 
   }
 }
 
-void Fields::visitUnread(function_ref<void(const UnreadField &)> visit) const {
-  visitUnreadIn(*record, "", /*isBehindIndex=*/false, visit);
+void Fields::visitUnread(const EventKind *kind, function_ref<void(const UnreadField &)> visit) {
+  auto isDue = [&](const json::Value *outer) {
+    return !kind || elements.empty() || outer == elements.back() || walked.insert({outer, kind}).second;
+  };
+  if (isDue(record))
+    visitUnreadIn(*record, "", /*isBehindIndex=*/false, visit);
   for (auto [array, element] : zip(toArrays, elements))
-    if (element != record && !taken.contains(element))
+    if (element != record && !taken.contains(element) && isDue(element))
       visitUnreadIn(*element, array.text + (array.text.empty() ? "*." : ".*."), /*isBehindIndex=*/false, visit);
 }
 
@@ -314,6 +326,10 @@ CsvColumns Fields::columns() {
     wanted.actions.push_back({"action"});
   if (!isGiven(Action))
     wanted.actions.push_back({"process", "type", "f"});
+  for (const Path &path : parts[Session].paths)
+    wanted.keys.insert(path.text);
+  if (ArrayRef<Path> paths = parts[Values].paths; paths.size() == 1 && !paths.front().isNumbered)
+    wanted.lists.insert(paths.front().text);
   return wanted;
 }
 

@@ -9,9 +9,12 @@
 
 #include "tenon/Services/Logs/Follow.h"
 
+#include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/SmallPtrSet.h"
 
 namespace tenon::logs {
+
+struct EventKind;
 
 /// Keeps the first few of any number of names.
 class FewNames {
@@ -54,11 +57,15 @@ public:
   void beginLog();
   /// The steps up to the last star of any path. There are none without stars.
   const NameParts &pathToElements() const { return toElements; }
-  /// Whether an empty array has left out an action that stands outside of it.
-  bool dropsAction(const Element &empty) const;
+  /// Has to be called before the elements of each record.
+  void beginRecord() { walked.clear(); }
   /// The calls below are about this record, and about this element of it.
   void begin(const llvm::json::Value &next, const Element &element);
 
+  /// Whether the action would lie in an element of an array that is empty, so that there is no event.
+  bool lacksEvent();
+  /// Counts all fields that a path names as read.
+  void readAll();
   /// Whether the record is an operation in a history of Jepsen. Its parts have other names there.
   bool isHistory() const { return hasHistoryForm; }
   /// Gives such a record the field `slot`.
@@ -72,8 +79,9 @@ public:
   LoggedValue parameter(llvm::StringRef name);
   /// The variables of `--field state.NAME=PATH` that the record has.
   std::vector<std::pair<llvm::StringRef, LoggedValue>> variables();
-  /// Visits the fields that no call has returned.
-  void visitUnread(llvm::function_ref<void(const UnreadField &)> visit) const;
+  /// Visits the fields that no call has returned. Those around the element are visited only for the first event of each
+  /// kind within them, unless the kind is null.
+  void visitUnread(const EventKind *kind, llvm::function_ref<void(const UnreadField &)> visit);
   /// Those that this log has had so far.
   llvm::ArrayRef<PartlyReadArray> partlyReadArrays() const { return partlyRead; }
 
@@ -128,8 +136,9 @@ private:
   std::vector<PartlyReadArray> partlyRead;
 
   const llvm::json::Value *record = nullptr;
-  llvm::ArrayRef<const llvm::json::Value *> elements; ///< As Element::values.
-  bool hasHistoryForm = false;
+  llvm::ArrayRef<const llvm::json::Value *> elements;                             ///< As Element::values.
+  llvm::DenseSet<std::pair<const llvm::json::Value *, const EventKind *>> walked; ///< By visitUnread(), in this record.
+  bool hasHistoryForm = false, isEmptyArray = false;
   llvm::json::Value slot = nullptr;
   llvm::SmallPtrSet<const llvm::json::Value *, 16> taken;
   llvm::SmallVector<const llvm::json::Value *, 8> entered; ///< A path has led through these.

@@ -72,17 +72,20 @@ Expected<LinePattern> LinePattern::create(StringRef text) {
   return pattern;
 }
 
-/// Numbers stay strings, which count as numbers wherever the model has one.
-static json::Value valueOfGroup(StringRef text) {
-  if (text == "null" || text == "nil")
+json::Value valueOfText(StringRef text, StringRef openers) {
+  if (text.empty() || text == "null" || text == "nil")
     return nullptr;
-  if (StringRef("[{(\"#").contains(text.front()))
+  if (openers.contains(text.front()))
     for (auto *parse : {parseLine, parseEdn}) {
       size_t column = 0;
       if (std::optional<json::Value> value = expectedToOptional(parse(text, column)))
         return std::move(*value);
     }
   return text.str();
+}
+
+static json::Value valueOfGroup(StringRef text) {
+  return valueOfText(text, "[{(\"#");
 }
 
 json::Value valuesOfList(StringRef text) {
@@ -94,11 +97,11 @@ json::Value valuesOfList(StringRef text) {
     return one;
   json::Array parts;
   for (StringRef part : split(text, ','))
-    parts.push_back(part.trim().empty() ? json::Value(nullptr) : valueOfGroup(part.trim()));
+    parts.push_back(valueOfGroup(part.trim()));
   return parts;
 }
 
-static bool hasWord(StringRef text) {
+bool hasWord(StringRef text) {
   return any_of(text, [](char c) { return isAlnum(c) || !isASCII(c); });
 }
 
@@ -125,9 +128,9 @@ std::optional<LinePattern::Match> LinePattern::match(StringRef text) const {
     if (json::Array *all = value.getAsArray(); all && all->size() == 1 && count(names, name.str()) > 1)
       if (json::Value only = all->front(); !only.getAsArray() || name != "values")
         value = std::move(only);
-  // A `\s*` may have run into the next line, which does not make that a part of the record.
-  StringRef covered = StringRef(groups.front().data(), groups.front().size()).rtrim();
-  Match result{std::move(record), static_cast<unsigned>(covered.count('\n') + 1)};
+  StringRef whole(groups.front().data(), groups.front().size()), covered = whole.rtrim();
+  Match result{std::move(record), static_cast<unsigned>(covered.count('\n') + 1),
+               static_cast<unsigned>(whole.count('\n') + 1)};
   StringRef before = text.take_front(covered.begin() - text.begin());
   StringRef after = text.substr(covered.end() - text.begin()).split('\n').first;
   for (StringRef rest : {before, after})

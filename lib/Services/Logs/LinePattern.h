@@ -22,7 +22,8 @@ public:
   struct Match {
     llvm::json::Value record;
     unsigned lines;                                ///< It covers text in so many lines.
-    llvm::SmallVector<std::string, 0> around = {}; ///< What it leaves of their start and end, if that has a word.
+    unsigned reachedLines;                         ///< These include the lines that it has run into only with blanks.
+    llvm::SmallVector<std::string, 0> around = {}; ///< The words that it leaves before and behind its text.
   };
   /// The match has to begin in the first line. Groups with the same name give an array.
   std::optional<Match> match(llvm::StringRef text) const;
@@ -37,6 +38,11 @@ private:
   std::vector<std::string> names; ///< There is one for each group that captures.
 };
 
+/// Whether a text has more than blanks and punctuation.
+bool hasWord(llvm::StringRef text);
+/// Reads a group or a cell, which may be JSON or EDN if it begins with one of the `openers`. Numbers stay strings,
+/// which count as numbers wherever the model has one.
+llvm::json::Value valueOfText(llvm::StringRef text, llvm::StringRef openers);
 /// Reads a group or a cell `values` that has all arguments of a call, as in `put(0, 3)`.
 llvm::json::Value valuesOfList(llvm::StringRef text);
 

@@ -47,6 +47,11 @@ void LogReader::noteUncovered() {
       noted.secondEvent = true;
       note("a second event in this line was not read: '" + shortened(text) + "'");
     }
+  for (StringRef line : record.laterLines)
+    if (!noted.swallowedEvent && parser.hasEvent(line)) {
+      noted.swallowedEvent = true;
+      note("--pattern took a later line into this record, though it looks like an event: '" + shortened(line) + "'");
+    }
 }
 
 std::optional<Event> LogReader::eventOf(const Element &element) {
@@ -59,6 +64,8 @@ std::optional<Event> LogReader::eventOf(const Element &element) {
   event.line = position.line;
   event.column = element.column;
   event.source = current;
+  if (record.isRest)
+    return std::nullopt;
   if (record.isCutOff) {
     note("the last line is cut off, and is left out");
   } else if (record.isComment) {
@@ -74,10 +81,10 @@ std::optional<Event> LogReader::eventOf(const Element &element) {
       note("the first broken record that was skipped; " + record.mistake);
   } else if (!record.mistake.empty()) {
     fail(record.mistake);
-  } else if (element.isEmptyArray) {
-    result.ignored += parser.fields.dropsAction(element);
   } else if (Error error = parser.parse(record.value, element, event)) {
     fail(toString(std::move(error)));
+  } else if (!event.kind) {
+    return std::nullopt;
   } else if (event.kind->isIgnored) {
     ++result.ignored;
   } else if (hasClocks && hasClocks != event.clock.has_value()) {
@@ -88,6 +95,7 @@ std::optional<Event> LogReader::eventOf(const Element &element) {
         !std::exchange(noted.timeGoesBack, true))
       note("the time goes back here; within a file, the order of the lines counts");
     lastTime = event.time;
+    sourceHasEvent = true;
     return event;
   }
   return std::nullopt;
@@ -99,6 +107,7 @@ bool LogReader::readRecord() {
   if (!records) {
     records.emplace(input, parser.forms);
     lastTime.reset();
+    sourceHasEvent = false;
   }
   std::optional<Record> read = records->next();
   if (input.failure) {
@@ -106,11 +115,14 @@ bool LogReader::readRecord() {
     return false;
   }
   if (!read) {
+    if (sources.size() > 1 && !sourceHasEvent)
+      result.notes.push_back(sources[current].name + ": no event was read from this log");
     ++current;
     records.reset();
     return false;
   }
   record = std::move(*read);
+  parser.fields.beginRecord();
   if (const NameParts &path = parser.fields.pathToElements(); path.empty())
     elements.resize(1);
   else
@@ -120,6 +132,8 @@ bool LogReader::readRecord() {
   noteUncovered();
   if (record.isShort && !std::exchange(noted.shortRow, true))
     note("this row has fewer cells than the header; the rest count as empty");
+  if (record.hasOtherDecimals && !std::exchange(noted.otherDecimals, true))
+    note("this key has other decimals than an earlier one; 1, 1.0 and 1.00 name the same session");
   return true;
 }
 

@@ -49,10 +49,11 @@ private:
   PlacedDiagnostic::Position position;
   std::optional<bool> hasClocks;
   std::optional<LogTime> lastTime;
+  bool sourceHasEvent = false;
   /// Each kind of note is made only for the first record that it fits.
   struct {
     bool timeGoesBack = false, brokenRecord = false, secondEvent = false, comment = false, title = false,
-         shortRow = false;
+         shortRow = false, swallowedEvent = false, otherDecimals = false;
   } noted;
 };
 

@@ -128,8 +128,10 @@ Error addOptionsOfModel(Frontend &frontend, FollowOptions &options,
       for (StringRef name : split(list, ','))
         (options.*names).push_back(name.str());
   append_range(options.ignored, own.ignored);
-  if (options.patterns.empty())
+  if (options.patterns.empty()) {
     options.patterns = own.patterns;
+    options.arePatternsOfModel = true;
+  }
   options.fieldsOfModel = own.fields;
   return Error::success();
 }

@@ -20,8 +20,11 @@ struct Record {
   bool isComment = false;        ///< It is a comment of EDN in a log for patterns, so it may not be meant as one.
   bool isTitle = false;          ///< It stands above the header of a table.
   bool isShort = false;          ///< It is a row with fewer cells than the header.
-  llvm::SmallVector<std::string, 0> uncovered = {}; ///< The text of its lines that its pattern has not matched.
-  Outline outline = {};                             ///< It is empty unless it was asked for.
+  bool hasOtherDecimals = false; ///< It is a row whose key is an integer with other decimals than in an earlier row.
+  bool isRest = false; ///< It is a line that the match of the last record has ended in, before any of its text.
+  llvm::SmallVector<std::string, 0> laterLines = {}; ///< Those that its pattern has matched behind the first.
+  llvm::SmallVector<std::string, 0> uncovered = {};  ///< The text of its lines that its pattern has not matched.
+  Outline outline = {};                              ///< It is empty unless it was asked for.
 };
 
 } // namespace tenon::logs

@@ -27,25 +27,50 @@ size_t RecordReader::behindTag(size_t position) {
   return end + (at(end) == ' ');
 }
 
-bool RecordReader::matchPattern(Record &record) {
+std::optional<LinePattern::Match> RecordReader::matchAt(size_t position) {
   for (const LinePattern &pattern : forms.patterns) {
     std::string text;
-    size_t end = 0;
+    size_t end = position;
     for (unsigned line = 0; line < pattern.lines; ++line) {
       size_t begin = std::exchange(end, input.endOfLine(end));
       text += line == 0 ? "" : "\n";
       text += input.text().slice(begin, end).rtrim("\r\n");
     }
-    std::optional<LinePattern::Match> match = StringRef(text).trim().empty() ? std::nullopt : pattern.match(text);
-    if (!match)
-      continue;
-    record.value = std::move(match->record);
-    record.uncovered = std::move(match->around);
-    for (unsigned line = 0; line < match->lines; ++line)
-      input.drop(input.endOfLine(0));
-    return true;
+    if (std::optional<LinePattern::Match> match = StringRef(text).trim().empty() ? std::nullopt : pattern.match(text))
+      return match;
   }
-  return false;
+  return std::nullopt;
+}
+
+bool RecordReader::matchPattern(Record &record) {
+  std::optional<LinePattern::Match> match = matchAt(0);
+  if (!match)
+    return false;
+  record.value = std::move(match->record);
+  record.uncovered = std::move(match->around);
+  lastReachedLine = input.line + match->reachedLines - 1;
+  for (unsigned line = 0; line < match->lines; ++line) {
+    size_t length = input.endOfLine(0);
+    if (line != 0)
+      record.laterLines.push_back(input.text().take_front(length).rtrim("\r\n").str());
+    input.drop(length);
+  }
+  return true;
+}
+
+/// A match that ends in blanks may reach into another line. That line belongs to it, unless it is a record by itself.
+bool RecordReader::skipRestOfMatch(Record &record) {
+  if (input.line > lastReachedLine)
+    return false;
+  size_t length = input.endOfLine(0);
+  StringRef line = input.text().take_front(length).trim();
+  if (beginsLikeObject(line))
+    return false;
+  record.isRest = true;
+  if (hasWord(line))
+    record.uncovered.push_back(line.str());
+  input.drop(length);
+  return true;
 }
 
 /// Drops something that may stand between objects, and says whether there was any.
@@ -127,12 +152,11 @@ void RecordReader::readObject(Record &record) {
   input.drop(isInArray && first.size() == end ? end : input.endOfLine(0));
 }
 
-/// Where patterns are given, a header must be what would otherwise be an error, since they may be meant for the rows.
 bool RecordReader::beginsTable() {
-  bool hasPatterns = !forms.patterns.empty();
-  if (forms.areArrays || (hasPatterns && forms.skipsOthers) || StringRef("{[(").contains(at(behindBlanks(0))))
+  if (forms.areArrays || !forms.mayBeTable || StringRef("{[(").contains(at(behindBlanks(0))))
     return false;
-  if (std::optional<CsvReader> found = CsvReader::recognize(input, forms.columns, /*mayHaveTitle=*/!hasPatterns))
+  if (std::optional<CsvReader> found = CsvReader::recognize(input, forms.columns, forms.skipsOthers);
+      found && !matchAt(found->firstRow))
     table.emplace(std::move(*found));
   return table.has_value();
 }
@@ -145,8 +169,11 @@ std::string RecordReader::whyNoRecord(bool isFirst) {
   std::string advice = "--pattern reads lines of text, and --ignore-others skips them";
   if (!isFirst || forms.areArrays || forms.columns.actions.empty())
     return "this line is not JSON: an event is an object; " + advice;
-  return "this line is not JSON, and no header of CSV with a column '" + forms.columns.actions.front().front() +
-         "'; --field action=NAME names another column, " + advice;
+  size_t length = input.endOfLine(0);
+  std::vector<std::string> cells = likelyCells(input.text().take_front(length));
+  return "this line is not JSON, nor is it a CSV header with the column '" + forms.columns.actions.front().front() +
+         "' (it has " + (cells.size() == 1 ? "only '" : "'") + shortened(join(cells, "', '")) +
+         "'); --field action=NAME names another column, " + advice;
 }
 
 std::optional<Record> RecordReader::next() {
@@ -160,7 +187,7 @@ std::optional<Record> RecordReader::next() {
     }
     Record record{nullptr, "", input.line, input.column};
     bool isFirst = at(0) != '\n' && at(0) != '\r' && !std::exchange(hasBegun, true);
-    if (input.column == 1 && matchPattern(record))
+    if (input.column == 1 && (matchPattern(record) || skipRestOfMatch(record)))
       return record;
     if (isFirst && beginsTable())
       continue;

@@ -28,6 +28,7 @@ struct FollowOptions {
   std::string by = {}, null = {}, skew = {};
   bool requiresEnd = false; ///< A log with an unfinished session is rejected. Without `by`, it is one session.
   std::vector<std::string> fieldsOfModel = {}; ///< A log need not have these, unless an event lacks something then.
+  bool arePatternsOfModel = false;             ///< A log that they do not match may still be CSV.
 
   /// Adds the fields of one more `--by`.
   void addSessionFields(llvm::StringRef names);
