@@ -56,7 +56,8 @@ cl::SubCommand compareCommand("compare", "Check whether two definitions are equi
 cl::SubCommand fmtCommand("fmt", "Format a model in the standard layout");
 cl::SubCommand animateCommand("animate", "Step through a system by hand; commands are read from standard input");
 cl::SubCommand viewCommand("view", "Write an HTML report with verdicts, traces, graphs and repairs");
-cl::SubCommand followCommand("follow", "Check logs against a model (trace validation, linearizability)");
+cl::SubCommand followCommand("follow",
+                             "Check JSON, EDN, CSV or text logs against a model (trace validation, linearizability)");
 cl::SubCommand driveCommand("drive", "Test a running program against a model (model-based testing)");
 cl::SubCommand gradeCommand("grade", "Grade the submissions to an exercise, and give hints");
 cl::SubCommand lspCommand("lsp", "Run the language server (LSP) for an editor");
@@ -494,7 +495,8 @@ cl::list<std::string> linePatterns("pattern",
                                    cl::desc("Read lines of text; the named groups are the fields of an event"),
                                    cl::value_desc("regex"), cl::sub(followCommand), cl::cat(category));
 cl::list<std::string>
-    numberedFields("number", cl::desc("Give the strings and large numbers in this field free values of their range"),
+    numberedFields("number",
+                   cl::desc("Replace the IDs in this field, such as Task-17, with numbers that fit the model"),
                    cl::value_desc("field"), cl::CommaSeparated, cl::sub(followCommand), cl::cat(category));
 cl::list<std::string> sessionFields("by", cl::desc("Follow one session for each value of these fields"),
                                     cl::value_desc("a,b"), cl::sub(followCommand), cl::cat(category));
