@@ -234,8 +234,8 @@ std::string awaitedValuesOf(const Run &run, const Run::Leaf &leaf) {
           for (auto [id, element] : decisiveReadsOf(part, state.values))
             if (const ProgramVariable &variable = system.variables[id];
                 !variable.isScratch && variable.written && variable.written->type.innermost().isScalar())
-              for (std::string &text : valuationOf(system, id, state.values[id]).describeElements(element))
-                values.insert(std::move(text));
+              for (const std::string &text : valuationOf(system, id, state.values[id]).describeElements(element))
+                values.insert(text);
   return fewReadsOf(values.getArrayRef());
 }
 

@@ -7,7 +7,6 @@
 #include "llvm/ADT/StringMap.h"
 
 #include <numeric>
-#include <ranges>
 
 using namespace llvm;
 
@@ -73,7 +72,10 @@ StepOrder GreedyOrder::take() && {
       size_t stretch = stretchOf(thread);
       return std::pair(stretch != 0 && stretch == left[thread].size(), stretch);
     };
-    size_t thread = *std::ranges::max_element(std::views::iota(size_t(0), left.size()), {}, worth);
+    size_t thread = 0;
+    for (size_t other = 1; other < left.size(); ++other)
+      if (worth(other) > worth(thread))
+        thread = other;
     for (size_t count = stretchOf(thread); count > 0; --count) {
       order.push_back(left[thread].back());
       left[thread].pop_back();

@@ -232,7 +232,7 @@ std::vector<std::string> Run::describeEnding(bool complete) const {
     std::string cause = describeHolders(*this, *leaf);
     if (std::string values = cause.empty() ? awaitedValuesOf(*this, *leaf) : ""; !values.empty())
       cause = ", with " + values;
-    lines.push_back("  " + name + "  " + describeLeaf(*leaf) + cause);
+    lines.push_back(join_items("", "  ", name, "  ", describeLeaf(*leaf), cause));
   }
   if (!more.empty())
     lines.push_back("  " + more + optionAdvice(" (--verbose shows all)"));

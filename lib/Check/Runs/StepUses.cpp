@@ -40,9 +40,10 @@ uint32_t UseFinder::elementAt(Term index) const {
   if (!index->freeIndices().empty() ||
       any_of(variablesOf(index), [&](VariableId id) { return id >= system.variables.size(); }))
     return Run::Use::All;
-  Rational value = valueIn(state, {}, index).scalar();
-  bool fits = value.numerator >= 0 && value.numerator < int64_t(Run::Use::All);
-  return fits ? static_cast<uint32_t>(static_cast<int64_t>(value.numerator)) : Run::Use::All;
+  const DynamicAPInt value = valueIn(state, {}, index).scalar().numerator;
+  if (value < 0)
+    return Run::Use::All;
+  return static_cast<uint32_t>(static_cast<int64_t>(std::min(value, DynamicAPInt(Run::Use::All))));
 }
 
 /// If the term is an array, only this element of it is needed.

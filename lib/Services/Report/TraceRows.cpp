@@ -298,19 +298,18 @@ std::vector<std::string> neededInitialValues(const Run &run) {
     if (!variable.initial)
       arbitrary.insert(nameOf(value));
   StringMap<bool> isNeeded;
+  auto isShown = [&](VariableId id, const Run::Step &step) {
+    // A row that is too long drops what it reads, and a reader would then take the value for 0.
+    if (run.initialValues[id].value != leastValue(run.programs->variables[id]))
+      return false;
+    auto isSame = [&](const Valuation &value) { return nameOf(value) == nameOf(run.initialValues[id]); };
+    return is_contained(make_first_range(step.readElements), id) || any_of(step.values, isSame);
+  };
   for (auto [step, used] : zip(run.trace, uses)) {
-    auto isShown = [&](VariableId id) {
-      // A row that is too long drops what it reads, and a reader would then take the value for 0.
-      if (run.initialValues[id].value != leastValue(run.programs->variables[id]))
-        return false;
-      return is_contained(make_first_range(step.readElements), id) || any_of(step.values, [&](const Valuation &value) {
-               return nameOf(value) == nameOf(run.initialValues[id]);
-             });
-    };
     for (const Run::Use &use : used)
       if (std::string name = nameOf(run.initialValues[use.object]);
           !use.isChange && step.bookkeeping == Run::Bookkeeping::None)
-        isNeeded.try_emplace(name, arbitrary.contains(name) || !isShown(use.object));
+        isNeeded.try_emplace(name, arbitrary.contains(name) || !isShown(use.object, step));
     for (const Valuation &value : step.values)
       isNeeded.try_emplace(nameOf(value), false);
   }

@@ -3,19 +3,19 @@
 #include "Lanes.h"
 
 #include "tenon/Check/Runs/Stepping.h"
+#include "tenon/Core/Program/Printer.h"
 #include "tenon/Front/Sema/SystemModel.h"
+#include "tenon/IR/Code/Walk.h"
+#include "tenon/IR/Types/Primitives.h"
 #include "tenon/Lower/Lower.h"
+#include "tenon/Lower/ShownNames.h"
 #include "tenon/Support/LabelMaps.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringSet.h"
 
 #include <set>
-
-#include "tenon/Core/Program/Printer.h"
-#include "tenon/IR/Code/Walk.h"
-#include "tenon/IR/Types/Primitives.h"
-#include "tenon/Lower/ShownNames.h"
 
 using namespace llvm;
 
@@ -62,7 +62,7 @@ static void addDeclarations(const ProgramSystem &system, size_t number, json::Ob
                        : written->isMutex ? "mutex"
                        : written->isCond  ? "cond"
                                           : utf8(written->type.name());
-    if (std::string text = name + ": " + type; !is_contained(declarations, text))
+    if (std::string text = join_items("", name, ": ", type); !is_contained(declarations, text))
       declarations.push_back(std::move(text));
   }
   lane["declarations"] = declarations;
