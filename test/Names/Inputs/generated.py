@@ -56,6 +56,8 @@ class Detector:
     def find(self, text):
         words = {word for word in WORD.findall(text)
                  if word in self.words or ("_" in word.strip("_") or re.match(r"_\w", word)) and word not in self.written}
+        # A controller is a new model, whose text defines the names of its local processes.
+        words -= set(re.findall(r"\b([A-Z]\w*_\w*) = \(", text)) - self.words
         return words | {column for column in self.columns if re.search(re.escape(column) + r"\b", text)}
 
 
