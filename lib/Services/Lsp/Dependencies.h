@@ -6,6 +6,7 @@
 #include "tenon/Support/Host/Files.h"
 
 #include "llvm/ADT/StringRef.h"
+#include "llvm/Support/JSON.h"
 
 #include <map>
 #include <optional>
@@ -26,6 +27,11 @@ public:
   bool contains(const std::string &identity) const { return identities.contains(identity); }
   /// Says whether a file was written, replaced, created or removed since it was added. It reads no contents.
   bool haveChanged() const;
+
+  /// A worker may read more files than the parse has, and sends them back in this form.
+  llvm::json::Array toJson() const;
+  /// Adds the files of toJson() that are not known yet, with the stamps that they had when they were read.
+  void addAll(const llvm::json::Array &files);
 
 private:
   std::map<std::string, std::optional<FileStamp>> stamps;

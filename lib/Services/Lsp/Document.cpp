@@ -76,6 +76,8 @@ const seq::Program *ParsedText::readProgram(const Budget &budget) {
   else if (std::string database = seq::CompilationDatabase::findFor(path);
            !database.empty() && !errorToBool(seq::findClang().takeError()))
     options.database = database;
+  if (!options.database.empty())
+    dependencies.add(options.database + "/compile_commands.json", /*isInEditor=*/false);
   reader = std::make_unique<seq::ProgramReader>(std::move(options));
   return reader->read(path, budget);
 }

@@ -112,7 +112,7 @@ public:
   /// Parsed when it is first asked for after a change.
   ParsedText &parsed(const Overlay &overlay);
   bool isParsed() const { return parse != nullptr; }
-  /// Returns the files that the last parse has asked for. A text that is not parsed has none.
+  /// Returns the files that the last parse and its workers have asked for. A text that is not parsed has none.
   const Dependencies &dependencies() const;
   /// Says that the editor has closed a file, so that its text on disk counts again.
   void watchOnDisk(const std::string &file) {

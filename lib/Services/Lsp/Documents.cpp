@@ -131,6 +131,9 @@ void Session::didClose(const Params &params) {
   if (wasAsSaved && !documentAt(identity)) {
     for (OpenDocument &other : make_second_range(documents))
       other.document->watchOnDisk(identity);
+    for (Job &job : jobs)
+      if (job.worker)
+        job.closedFiles.insert(identity);
   } else {
     touchIncluders(identity);
   }
@@ -169,9 +172,28 @@ void Session::touchIncluders(const std::string &identity) {
   abandonAll([](const Job &job) { return job.kind == JobKind::Rename; }, ErrorCode::ContentModified,
              "a text has changed");
   for (auto &[uri, open] : documents)
-    if (open.document->identity != identity &&
-        (open.document->dependencies().contains(identity) || hasMarksIn(open, identity)))
+    if (open.document->identity != identity && open.document->dependencies().contains(identity))
       reread(open);
+  // Which other files a worker reads is known only when it answers.
+  for (Job &job : jobs)
+    if (job.worker)
+      job.changedFiles.insert(identity);
+}
+
+bool Session::adoptFiles(const Job &job, const json::Array &files) {
+  OpenDocument *open = findUri(job.uri);
+  if (!open)
+    return true;
+  Dependencies &dependencies = parsed(*open).dependencies;
+  dependencies.addAll(files);
+  for (const std::string &identity : job.closedFiles)
+    dependencies.watchOnDisk(identity);
+  bool isOutdated = dependencies.haveChanged() || any_of(job.changedFiles, [&](const std::string &identity) {
+                      return identity != open->document->identity && dependencies.contains(identity);
+                    });
+  if (isOutdated)
+    reread(*open);
+  return !isOutdated;
 }
 
 void Session::noticeChangesOnDisk() {

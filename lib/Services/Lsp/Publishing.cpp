@@ -31,12 +31,6 @@ std::map<std::string, json::Array> Session::marksByFile() const {
   return files;
 }
 
-bool Session::hasMarksIn(const OpenDocument &open, const std::string &identity) {
-  return any_of(make_second_range(open.goals), [&](const GoalState &state) {
-    return any_of(state.marks, [&](const Mark &mark) { return identityOfFile(pathOfUri(mark.uri)) == identity; });
-  });
-}
-
 void Session::publish(const std::string &uri) {
   json::Object params{{"uri", utf8(uri)}};
   json::Array diagnostics, marks = marksByFile()[uri];

@@ -306,7 +306,12 @@ Session::Job Session::jobAbout(const OpenDocument &open, JobKind kind, Task task
   Job job;
   job.kind = kind;
   job.uri = open.document->uri;
-  job.work = [this, uri = job.uri, task = std::move(task)] { return with(*findUri(uri), task); };
+  job.work = [this, uri = job.uri, task = std::move(task)] {
+    return with(*findUri(uri), [&](const Snapshot &snapshot) {
+      json::Value answer = task(snapshot);
+      return json::Value(json::Object{{"answer", std::move(answer)}, {"files", snapshot.parsed.dependencies.toJson()}});
+    });
+  };
   return job;
 }
 
@@ -387,7 +392,13 @@ void Session::finish(std::list<Job>::iterator job) {
       fail(*ended.request, ErrorCode::InternalError, message);
     return;
   }
-  ended.done(std::move(*value));
+  json::Object &sent = *value->getAsObject();
+  if (adoptFiles(ended, *sent.getArray("files")))
+    return ended.done(std::move(sent["answer"]));
+  if (ended.request)
+    fail(*ended.request, ErrorCode::ContentModified, "a file of the text has changed");
+  if (ended.isHeavy())
+    refreshLenses();
 }
 
 void Session::hear(Job &job, StringRef report) {

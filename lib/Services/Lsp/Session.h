@@ -19,6 +19,7 @@
 #include <deque>
 #include <list>
 #include <map>
+#include <set>
 
 namespace tenon::lsp {
 
@@ -71,6 +72,8 @@ private:
     std::string progressToken;
     std::string lastWords; ///< Why it is breaking down, if its host can tell.
     std::optional<GoalNumber> goal;
+    /// The identities of the files that the editor has changed or closed while the worker ran.
+    std::set<std::string> changedFiles, closedFiles;
 
     bool readsFolders() const { return kind == JobKind::Search || kind == JobKind::Rename; }
     bool isHeavy() const { return kind == JobKind::Check || kind == JobKind::Repair; }
@@ -122,6 +125,8 @@ private:
   void changeFolders(const llvm::json::Array *added, const llvm::json::Array *removed);
   void touchIncluders(const std::string &identity);
   void noticeChangesOnDisk();
+  /// Lets a job's document depend on the files that its worker has read. It is false if one has changed since.
+  bool adoptFiles(const Job &job, const llvm::json::Array &files);
   void reread(OpenDocument &open);
   OpenDocument *find(const Params &params);
   /// Finds the document with this URI, or else one that is the same file.
@@ -149,7 +154,6 @@ private:
 
   /// The diagnostics of all checks of all documents, by the URI of the file that they are in.
   std::map<std::string, llvm::json::Array> marksByFile() const;
-  static bool hasMarksIn(const OpenDocument &open, const std::string &identity);
   /// Sends the diagnostics of a file's text, if it is open, and the marks in it.
   void publish(const std::string &uri);
   /// Publishes each file whose marks have changed.

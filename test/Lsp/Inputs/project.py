@@ -44,5 +44,46 @@ answer = run("tenon.check")
 expect([result["verdict"] for result in answer["results"]] == ["violated"], answer)
 answer = run("tenon.repair")
 expect("patches need the built-in reader" in json.dumps(answer), answer)
+client.notify("textDocument/didClose", {"textDocument": {"uri": PART}})
+
+
+def lens():
+    return client.call("textDocument/codeLens", {"textDocument": {"uri": URI}})[0]["command"]["title"]
+
+
+def check(verdict):
+    expect(run("tenon.check")["results"][0]["verdict"] == verdict and verdict in lens(), verdict, lens())
+
+
+# A verdict ends with a change of any file that Clang has read for it, on disk or in the editor.
+for name in ("step.cpp", "include/step.h", "build/compile_commands.json"):
+    path = ROOT / name
+    check("holds")
+    path.write_text(path.read_text() + "\n")
+    expect(lens() == "check", name)
+check("holds")
+HEADER = (ROOT / "include/step.h").as_uri()
+client.open(HEADER, "int step(int);\n// changed\n", "cpp")
+expect(lens() == "check")
+
+# So does its mark in such a file.
+(ROOT / "step.cpp").write_text("#include <cassert>\nint step(int n) { assert(n == 0); return 3; }\n")
+
+
+def marks_of_part():
+    return [n["diagnostics"] for n in client.messages_of("textDocument/publishDiagnostics") if n["uri"] == PART][-1]
+
+
+check("violated")
+expect(marks_of_part())
+(ROOT / "step.cpp").write_text("int step(int n) { return 3; }\n")
+client.until(lambda: not marks_of_part())
+
+# The editor changes a file before the first worker has said that the program needs it.
+client.replace(URI, TEXT + "\n")
+started = client.request("workspace/executeCommand", {"command": "tenon.check", "arguments": [URI]})
+client.open(PART, "int step(int n) { return n; }\n", "cpp")
+client.reply(started, timeout=120)
+expect("holds" not in lens(), lens())
 client.finish()
 print("passed")
