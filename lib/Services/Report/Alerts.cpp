@@ -5,7 +5,9 @@
 #include "tenon/Check/Runs/AccessText.h"
 #include "tenon/Services/Report/ReportParts.h"
 
+#include "llvm/ADT/DenseMap.h"
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/SmallPtrSet.h"
 #include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
@@ -120,11 +122,40 @@ static void addRace(Alert &alert, ArrayRef<Run::Access> accesses, const Run &run
     alert.fault = {join(keys, ", ")};
 }
 
-/// The threads of a cycle of waits come first. One that only joins the others is least to blame, and comes last.
-static int rankOfBlame(const Run::Leaf &leaf, const Run &run) {
-  if (any_of(run.waitCycle, [&](size_t wait) { return run.waits[wait].thread == leaf.name; }))
-    return 0;
-  return StringRef(leaf.statement).contains("join") ? 2 : 1;
+/// Where the statements of a model begin that wait for the end of a thread.
+static SmallPtrSet<const char *, 8> joinsOf(const ProgramSystem &system) {
+  auto isLink = [&](VariableId id) {
+    return id < system.variables.size() && system.variables[id].isShared && system.variables[id].linksThreads;
+  };
+  SmallPtrSet<const char *, 8> joins;
+  for (const Program &program : system.components)
+    for (const ProgramTransition &step : program.transitions) {
+      bool waitsForSpawn = program.isSpawned && step.from == program.initial;
+      if (!waitsForSpawn && step.action.guard && any_of(variablesOf(step.action.guard), isLink))
+        joins.insert(step.range.Start.getPointer());
+    }
+  return joins;
+}
+
+/// The threads of a cycle of waits come first. Within and outside it, one that only joins another comes last.
+static void sortByBlame(std::vector<const Run::Leaf *> &stuck, const Run &run) {
+  SmallPtrSet<const char *, 8> joins;
+  if (run.programs)
+    joins = joinsOf(*run.programs);
+  auto onlyJoins = [&](const Run::Leaf &leaf) {
+    if (run.programs)
+      return joins.contains(leaf.source.range.Start.getPointer());
+    // In C, the partner is what a thread waits for, and only that of a join is a thread.
+    return any_of(run.leaves, [&](const Run::Leaf &other) { return is_contained(leaf.partners, other.name); });
+  };
+  auto rankOf = [&](const Run::Leaf *leaf) {
+    return std::pair(none_of(run.waitCycle, [&](size_t wait) { return run.waits[wait].thread == leaf->name; }),
+                     onlyJoins(*leaf));
+  };
+  DenseMap<const Run::Leaf *, std::pair<bool, bool>> ranks;
+  for (const Run::Leaf *leaf : stuck)
+    ranks[leaf] = rankOf(leaf);
+  stable_sort(stuck, [&](const Run::Leaf *a, const Run::Leaf *b) { return ranks.lookup(a) < ranks.lookup(b); });
 }
 
 static void addStuckLeaves(Alert &alert, const Run &run) {
@@ -133,8 +164,7 @@ static void addStuckLeaves(Alert &alert, const Run &run) {
   for (const Run::Leaf &leaf : run.leaves)
     if (leaf.standing != Ended && leaf.standing != Idle)
       stuck.push_back(&leaf);
-  stable_sort(stuck,
-              [&](const Run::Leaf *a, const Run::Leaf *b) { return rankOfBlame(*a, run) < rankOfBlame(*b, run); });
+  sortByBlame(stuck, run);
   for (const Run::Leaf *leaf : stuck) {
     StringRef verb = leaf->standing == Waits   ? " waits here"
                      : leaf->standing == Spins ? " spins here"

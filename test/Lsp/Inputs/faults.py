@@ -83,6 +83,30 @@ check Main;
 """)
 expect_marks(uri, ["b.lock()", "a.lock()", "joinAll()", "check Main"])
 
+# A join is told by what it waits for, not by its words.
+uri = check("joined.fsp", """shared bool joined = false;
+component Waiter { assume(joined); }
+component Main { thread t = spawn Waiter; t.join(); }
+check deadlockfree Main;
+""")
+expect_marks(uri, ["assume(joined)", "t.join()", "check deadlockfree Main"])
+
+# It also comes last within a cycle.
+uri = check("joined.c", """#include <pthread.h>
+pthread_mutex_t m = PTHREAD_MUTEX_INITIALIZER;
+void *work(void *unused) {
+  pthread_mutex_lock(&m);
+  return 0;
+}
+int main(void) {
+  pthread_t t;
+  pthread_mutex_lock(&m);
+  pthread_create(&t, 0, work, 0);
+  pthread_join(t, 0);
+}
+""", "c")
+expect_marks(uri, ["pthread_mutex_lock(&m)", "pthread_join(t, 0)"])
+
 uri = check("stuck.fsp", """shared bool go = false;
 component Waiter { assume(go); }
 component Main { spawn Waiter; while (true) tick; }
