@@ -6,6 +6,11 @@
 #include "tenon/Services/Report/Alerts.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/Support/FormatVariadic.h"
+#include "llvm/Support/Path.h"
+
+#include <set>
 
 using namespace llvm;
 
@@ -14,12 +19,13 @@ namespace tenon::lsp {
 json::Value toJSON(const Mark &mark) {
   return json::Object{{"uri", utf8(mark.uri)},
                       {"fault", json::Array(map_range(mark.fault, [](StringRef key) { return utf8(key); }))},
-                      {"diagnostic", json::Object(mark.diagnostic)}};
+                      {"diagnostic", json::Object(mark.diagnostic)},
+                      {"report", utf8(mark.report)}};
 }
 
 Mark markFrom(const json::Value &value) {
   const json::Object &object = *value.getAsObject();
-  Mark mark{object.getString("uri")->str(), {}, *object.getObject("diagnostic")};
+  Mark mark{object.getString("uri")->str(), {}, *object.getObject("diagnostic"), object.getString("report")->str()};
   for (const json::Value &key : *object.getArray("fault"))
     mark.fault.push_back(key.getAsString()->str());
   return mark;
@@ -70,6 +76,37 @@ static Mark markAtGoal(const Snapshot &snapshot, const Answer &result, const Goa
   return {snapshot.document.uri, {}, diagnosticAt(snapshot.locator.range(goal.range), result, goal, message)};
 }
 
+static json::Object noteAt(json::Object location, StringRef message) {
+  return json::Object{{"location", std::move(location)}, {"message", utf8(message)}};
+}
+
+/// The file in which the system of an answer is defined. Two files can have different systems of one name.
+static std::string homeOfSystem(const Snapshot &snapshot, const Answer &result) {
+  const ParsedText &parsed = snapshot.parsed;
+  std::optional<SymbolId> system = parsed.isC() ? std::nullopt : parsed.symbols.findGlobal(result.system);
+  return system ? identityOfFile(pathOfUri(snapshot.locator.uri(parsed.symbols[*system].definition.Start)))
+                : snapshot.document.identity;
+}
+
+static std::vector<std::string> keysOf(const Snapshot &snapshot, const Answer &result, const Alert &alert) {
+  std::string home = homeOfSystem(snapshot, result);
+  std::set<std::string> keys;
+  auto add = [&](const Alert::Place &place) {
+    if (place.blame.empty())
+      return;
+    json::Object location = locationOf(snapshot, place);
+    keys.insert(formatv("{0} of {1} {2} at {3} {4}", result.system, home, place.blame, identityOfFile(place.file),
+                        location["range"])
+                    .str());
+  };
+  add(alert.place);
+  for_each(alert.related, add);
+  // Two races can share one access, so both accesses make one key.
+  if (!result.counterexample->race.empty())
+    return {join(keys, ", ")};
+  return {keys.begin(), keys.end()};
+}
+
 /// Editors show the first line of a message beside the code, so that line says what happens there.
 static Mark markAtFault(const Snapshot &snapshot, const Answer &result, const GoalPlace &goal, const Alert &alert,
                         const std::string &report) {
@@ -78,16 +115,28 @@ static Mark markAtFault(const Snapshot &snapshot, const Answer &result, const Go
     headline = "data race: " + headline;
   json::Object location = locationOf(snapshot, alert.place);
   std::string message = headline.empty() ? report : report.empty() ? headline : headline + "\n" + report;
-  Mark mark{location.getString("uri")->str(), alert.fault, diagnosticAt(location["range"], result, goal, message)};
+  Mark mark{location.getString("uri")->str(), keysOf(snapshot, result, alert),
+            diagnosticAt(location["range"], result, goal, message), report};
   json::Array related;
   for (const Alert::Place &place : alert.related)
-    related.push_back(json::Object{{"location", locationOf(snapshot, place)}, {"message", utf8(place.message)}});
+    related.push_back(noteAt(locationOf(snapshot, place), place.message));
   // The goals of a C program are not written anywhere.
   if (!snapshot.parsed.isC())
-    related.push_back(
-        json::Object{{"location", snapshot.locator.location(goal.range)}, {"message", "the goal is checked here"}});
+    related.push_back(noteAt(snapshot.locator.location(goal.range), GoalNote));
   if (!related.empty())
     mark.diagnostic["relatedInformation"] = std::move(related);
+  return mark;
+}
+
+/// Without this mark, the file that was checked would look as if nothing were wrong.
+static Mark markLeadingTo(const Snapshot &snapshot, const Answer &result, const GoalPlace &goal, const Alert &alert) {
+  std::string message = formatv("{0} (see {1}:{2})", StringRef(alert.message).split('\n').first,
+                                sys::path::filename(alert.place.file), alert.place.line);
+  Mark mark = markAtGoal(snapshot, result, goal, message);
+  mark.diagnostic["relatedInformation"] = json::Array{noteAt(locationOf(snapshot, alert.place), alert.place.message)};
+  // One goal can find a fault twice, as a deadlock and as a stuck thread.
+  for (const std::string &key : keysOf(snapshot, result, alert))
+    mark.fault.push_back(formatv("{0} {1} leads to {2}", mark.uri, mark.diagnostic["range"], key));
   return mark;
 }
 
@@ -114,6 +163,8 @@ std::vector<Mark> marksOf(const Snapshot &snapshot, const Answer &result, const 
       marks.push_back(markAtGoal(snapshot, result, goal, hasTrace ? report : alert.message));
     else
       marks.push_back(markAtFault(snapshot, result, goal, alert, hasTrace ? report : ""));
+    if (!snapshot.parsed.isC() && marks.back().uri != snapshot.document.uri)
+      marks.push_back(markLeadingTo(snapshot, result, goal, alert));
   }
   return marks;
 }
@@ -122,29 +173,64 @@ std::vector<Mark> marksOf(const Snapshot &snapshot, const Answer &result, const 
 // Merging marks
 //===----------------------------------------------------------------------===//
 
-static void addRelatedPlaces(json::Object &diagnostic, const json::Object &other) {
-  const json::Array *more = other.getArray("relatedInformation");
-  json::Array *related = diagnostic.getArray("relatedInformation");
-  if (!more || !related)
-    return;
+void setGoal(Mark &mark, std::optional<GoalNumber> goal) {
+  mark.diagnostic["data"] = json::Object{{"goals", json::Array{goalJson(goal)}}};
+}
+
+static ArrayRef<json::Value> itemsOf(const json::Object *object, StringRef member) {
+  const json::Array *items = object ? object->getArray(member) : nullptr;
+  return items ? ArrayRef(items->data(), items->size()) : ArrayRef<json::Value>();
+}
+
+bool isMarkOfGoal(const json::Value &diagnostic, std::optional<GoalNumber> goal) {
+  const json::Object *object = diagnostic.getAsObject();
+  if (!object || object->getString("source") != StringRef("tenon check"))
+    return false;
+  // Not every editor keeps the data.
+  const json::Object *data = object->getObject("data");
+  return data ? is_contained(itemsOf(data, "goals"), goalJson(goal)) : !goal;
+}
+
+/// A deadlock and the threads that are stuck in it are one fault.
+static bool isSameFault(const Mark &one, const Mark &other) {
+  return !one.fault.empty() && !other.fault.empty() &&
+         (std::ranges::includes(one.fault, other.fault) || std::ranges::includes(other.fault, one.fault));
+}
+
+static void addRelatedPlaces(Mark &mark, const Mark &other) {
+  json::Array related(itemsOf(&mark.diagnostic, "relatedInformation"));
+  const json::Object own{{"uri", utf8(mark.uri)}, {"range", mark.diagnostic["range"]}};
   auto locationIn = [](const json::Value &note) { return note.getAsObject()->getObject("location"); };
-  for (const json::Value &note : *more)
-    if (*locationIn(note)->get("range") != *diagnostic.get("range") &&
-        none_of(*related, [&](const json::Value &known) { return *locationIn(known) == *locationIn(note); }))
-      related->push_back(note);
+  for (const json::Value &note : itemsOf(&other.diagnostic, "relatedInformation"))
+    if (*locationIn(note) != own &&
+        none_of(related, [&](const json::Value &known) { return *locationIn(known) == *locationIn(note); }))
+      related.push_back(note);
+  if (!related.empty())
+    mark.diagnostic["relatedInformation"] = std::move(related);
+}
+
+static void absorb(Mark &mark, const Mark &other) {
+  if (StringRef message = *mark.diagnostic.getString("message"); !message.contains(other.report))
+    mark.diagnostic["message"] = (message + "\n\n" + other.report).str();
+  addRelatedPlaces(mark, other);
+  json::Array goals(itemsOf(mark.diagnostic.getObject("data"), "goals"));
+  append_range(goals, itemsOf(other.diagnostic.getObject("data"), "goals"));
+  mark.diagnostic["data"] = json::Object{{"goals", std::move(goals)}};
 }
 
 std::vector<Mark> onePerFault(std::vector<Mark> marks) {
-  std::vector<Mark> merged;
+  std::vector<std::vector<Mark>> groups; // The first of each has the most parts of the fault.
   for (Mark &mark : marks) {
-    auto same = find_if(merged, [&](const Mark &known) { return isSameFault(known.fault, mark.fault); });
-    if (same == merged.end()) {
-      merged.push_back(std::move(mark));
-      continue;
-    }
-    if (mark.fault.size() > same->fault.size())
-      std::swap(mark, *same);
-    addRelatedPlaces(same->diagnostic, mark.diagnostic);
+    auto same = find_if(groups, [&](const std::vector<Mark> &group) { return isSameFault(group.front(), mark); });
+    std::vector<Mark> &group = same == groups.end() ? groups.emplace_back() : *same;
+    bool leads = !group.empty() && mark.fault.size() > group.front().fault.size();
+    group.insert(leads ? group.begin() : group.end(), std::move(mark));
+  }
+  std::vector<Mark> merged;
+  for (std::vector<Mark> &group : groups) {
+    for (const Mark &other : drop_begin(group))
+      absorb(group.front(), other);
+    merged.push_back(std::move(group.front()));
   }
   return merged;
 }

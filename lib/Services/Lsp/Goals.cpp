@@ -103,7 +103,7 @@ static GoalPlace placeOf(const ParsedText &parsed, const Answer &result) {
 
 static json::Object resultJson(const Snapshot &snapshot, const Answer &result, const GoalPlace &place) {
   std::string text = reportOf(snapshot, result), title = titleOf(result);
-  json::Object entry{{"goal", place.goal ? json::Value(static_cast<int64_t>(*place.goal)) : json::Value(nullptr)},
+  json::Object entry{{"goal", goalJson(place.goal)},
                      {"range", snapshot.locator.range(place.range)},
                      {"kind", checkKindName(result.kind)},
                      {"system", utf8(result.system)},

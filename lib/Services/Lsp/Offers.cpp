@@ -49,10 +49,6 @@ std::vector<Session::Offer> Session::offersIn(OpenDocument &open) {
   return offers;
 }
 
-static json::Value goalJson(std::optional<GoalNumber> goal) {
-  return goal ? json::Value(static_cast<int64_t>(*goal)) : json::Value(nullptr);
-}
-
 json::Object Session::commandOf(const OpenDocument &open, const Offer &offer, const Twine &title) {
   StringRef command = offer.isRunning ? "tenon.cancel" : offer.kind == JobKind::Check ? "tenon.check" : "tenon.repair";
   return json::Object{{"title", utf8(title.str())},
@@ -129,14 +125,9 @@ static json::Array diagnosticsAbout(const json::Object *context, std::optional<G
   const json::Array *all = context ? context->getArray("diagnostics") : nullptr;
   if (!all)
     return found;
-  for (const json::Value &diagnostic : *all) {
-    const json::Object *object = diagnostic.getAsObject();
-    const json::Object *data = object ? object->getObject("data") : nullptr;
-    const json::Value *number = data ? data->get("goal") : nullptr;
-    if (object && object->getString("source") == StringRef("tenon check") &&
-        (number ? *number == goalJson(goal) : !goal))
+  for (const json::Value &diagnostic : *all)
+    if (isMarkOfGoal(diagnostic, goal))
       found.push_back(diagnostic);
-  }
   return found;
 }
 

@@ -19,10 +19,15 @@ namespace tenon::lsp {
 std::map<std::string, json::Array> Session::marksByFile() const {
   std::vector<Mark> marks;
   for (const auto &[uri, open] : documents)
-    for (const GoalState &state : make_second_range(open.goals))
+    for (const auto &[goal, state] : open.goals)
       for (Mark mark : state.marks) {
-        if (mark.uri != uri) // The editor may have opened the file since, under another spelling.
+        if (mark.uri == uri) {
+          setGoal(mark, goal);
+        } else {
+          // The editor may have opened the file since, under another spelling. Its goals have other numbers.
           mark.uri = uriOf(pathOfUri(mark.uri));
+          mark.diagnostic["data"] = json::Object();
+        }
         marks.push_back(std::move(mark));
       }
   std::map<std::string, json::Array> files;

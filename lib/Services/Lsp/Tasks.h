@@ -49,6 +49,9 @@ llvm::json::Value renameTask(NameSearch &search, llvm::StringRef newName, const 
 
 /// What a goal is called in the commands of code lenses: the number of its definition among the text's.
 using GoalNumber = size_t;
+inline llvm::json::Value goalJson(std::optional<GoalNumber> goal) {
+  return goal ? llvm::json::Value(static_cast<int64_t>(*goal)) : llvm::json::Value(nullptr);
+}
 
 /// `{"results": [{"goal", "range", "kind", "system", "property", "verdict", "wanted", "title", "text"}, …],
 /// "diagnostics": [diagnostic, …]}`: of one goal, or as `tenon check` answers for the file. A result that is not as

@@ -15,7 +15,7 @@ using namespace llvm;
 namespace tenon {
 
 void carryMembers(Parcel &parcel, Alert::Place &place) {
-  parcel.carry(place.file, place.line, place.column, place.endLine, place.endColumn, place.message);
+  parcel.carry(place.file, place.line, place.column, place.endLine, place.endColumn, place.message, place.blame);
 }
 
 void carryMembers(Parcel &parcel, Alert::Step &step) {
@@ -23,8 +23,7 @@ void carryMembers(Parcel &parcel, Alert::Step &step) {
 }
 
 void carryMembers(Parcel &parcel, Alert &alert) {
-  parcel.carry(alert.rule, alert.level, alert.message, alert.place, alert.related, alert.steps, alert.endsCheck,
-               alert.fault);
+  parcel.carry(alert.rule, alert.level, alert.message, alert.place, alert.related, alert.steps, alert.endsCheck);
 }
 
 /// The built-in library and standard input have names such as `<mutex>`.
@@ -93,33 +92,18 @@ static std::vector<Alert::Step> alertStepsOf(const Run &run) {
   return steps;
 }
 
-static std::string keyOf(StringRef what, const Alert::Place &place) {
-  return (what + " " + place.file + ":" + Twine(place.line)).str();
-}
-
-/// Adds a place that is a part of the fault itself. `what` tells it from other faults in the same line.
-static void blame(Alert &alert, StringRef what, Alert::Place place) {
-  if (place.file.empty())
-    return;
-  std::string key = keyOf(what, place);
-  if (!is_contained(alert.fault, key))
-    alert.fault.insert(upper_bound(alert.fault, key), key);
+/// Adds a place that is a part of the fault itself.
+static void blame(Alert &alert, std::string what, Alert::Place place) {
+  place.blame = std::move(what);
   addPlace(alert, std::move(place));
 }
 
 static void addRace(Alert &alert, ArrayRef<Run::Access> accesses, const Run &run) {
-  std::vector<std::string> keys;
   for (const Run::Access &access : accesses) {
     std::string text = join(describeAccess(access, run), "; ");
     alert.message += "\n" + text;
-    Alert::Place place = alertPlaceOf(access.source, text);
-    keys.push_back(keyOf("races on " + access.place, place));
-    addPlace(alert, std::move(place));
+    blame(alert, "races on " + access.place, alertPlaceOf(access.source, text));
   }
-  // Two races can share one access, so both accesses make one key.
-  llvm::sort(keys);
-  if (!alert.place.file.empty())
-    alert.fault = {join(keys, ", ")};
 }
 
 /// Where the statements of a model begin that wait for the end of a thread.
@@ -197,7 +181,8 @@ static void addEnding(Alert &alert, const Run &run, const Answer &result) {
     alert.message += "\n" + line;
   blame(alert, "fails", alertPlaceOf(run.fault, result.reason));
   if (run.failure) {
-    blame(alert, "fails", alertPlaceOf(run.failure->source, ending.empty() ? "" : ending.front()));
+    std::string kind = run.failure->kind ? std::to_string(static_cast<int>(*run.failure->kind)) : "ERROR";
+    blame(alert, "fails by " + kind, alertPlaceOf(run.failure->source, ending.empty() ? "" : ending.front()));
   } else if (run.condition) {
     blame(alert, "is false: " + run.condition->text, alertPlaceOf(run.condition->source, run.condition->describe()));
     addPlace(alert, placeOfLastStep(run, "breaks `" + run.condition->text + "`"));
@@ -206,10 +191,6 @@ static void addEnding(Alert &alert, const Run &run, const Answer &result) {
   } else if (run.ending == Run::Ending::Error && alert.place.file.empty()) {
     blame(alert, "violates " + run.culprit, placeOfLastStep(run, "violates " + run.shown(run.culprit)));
   }
-}
-
-bool isSameFault(ArrayRef<std::string> one, ArrayRef<std::string> other) {
-  return !one.empty() && !other.empty() && (std::ranges::includes(one, other) || std::ranges::includes(other, one));
 }
 
 //===----------------------------------------------------------------------===//
@@ -273,7 +254,7 @@ static void addGoal(Alert &alert, const Answer &result, const Alert::Place &goal
   if (alert.place.file.empty())
     alert.place = goal;
   else if (!isProgram && goal.line != 0 && (goal.line != alert.place.line || goal.file != alert.place.file))
-    alert.related.push_back({.file = goal.file, .line = goal.line, .message = "the goal is checked here"});
+    alert.related.push_back({.file = goal.file, .line = goal.line, .message = GoalNote.str()});
 }
 
 static Alert::Place alertPlaceOf(const PlacedDiagnostic &diagnostic, std::string message = "") {

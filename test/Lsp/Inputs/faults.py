@@ -29,6 +29,11 @@ def marks(uri):
                for r in d.get("relatedInformation", []))] for d in published(uri)]
 
 
+def quick_fixes(uri):
+    return client.call("textDocument/codeAction", {"textDocument": {"uri": uri}, "range": published(uri)[0]["range"],
+                                                   "context": {"diagnostics": published(uri), "only": ["quickfix"]}})
+
+
 def check(name, text, language="fsp"):
     uri = save(name, text)
     client.open(uri, text, language)
@@ -67,9 +72,32 @@ check errorfree Main;
 """)
 expect_marks(uri, ["assert(n == 2)", "check Main", "check errorfree Main"])
 expect("n == 2" in published(uri)[0]["message"].split("\n")[0], published(uri))
-offered = client.call("textDocument/codeAction", {"textDocument": {"uri": uri}, "range": published(uri)[0]["range"],
-                                                  "context": {"diagnostics": published(uri), "only": ["quickfix"]}})
-expect(offered and offered[0]["diagnostics"] == published(uri), offered)
+expect([fix["diagnostics"] for fix in quick_fixes(uri)] == [published(uri)] * 2, quick_fixes(uri))
+
+# Other statements of a line and other systems have other faults.
+uri = check("line.fsp", """component A { assert(1 == 2); } component B { 0..1 n = 1; n++; }
+check errorfree A;
+check errorfree B;
+""")
+expect_marks(uri, ["assert(1 == 2)", "check errorfree A"], ["n++", "check errorfree B"])
+uri = check("systems.fsp", """shared 0..3 x = 0;
+void put(int v) { x = v; }
+component A { put(7); }
+component B { put(-1); }
+check errorfree A;
+check errorfree B;
+""")
+expect_marks(uri, ["x = v", "check errorfree A"], ["x = v", "check errorfree B"])
+
+# One fault has the reports of all its goals.
+uri = check("reports.fsp", """shared bool go = false;
+component Main { assume(go); }
+assert Goes = <>[go]
+check Main satisfies Goes;
+check deadlockfree Main;
+""")
+expect_marks(uri, ["assume(go)", "check Main satisfies Goes", "check deadlockfree Main"])
+expect(all(part in published(uri)[0]["message"] for part in ("ltl Goes", "no deadlock")), published(uri))
 
 uri = check("range.fsp", "component Main {\n  0..1 n = 1;\n  n++;\n}\ncheck Main;\n")
 expect_marks(uri, ["n++", "check Main"])
@@ -167,7 +195,9 @@ WORKER = "component Worker {\n  assert(false);\n}\n"
 MAIN = 'include "worker.fsp"\ncomponent Main { spawn Worker; }\ncheck Main;\n'
 worker = save("worker.fsp", WORKER)
 uri = check("main.fsp", MAIN)
-expect_marks(uri)
+expect_marks(uri, ["check Main", "assert(false)"])
+expect("worker.fsp:2" in published(uri)[0]["message"] and "\n" not in published(uri)[0]["message"], published(uri))
+expect(quick_fixes(uri)[0]["diagnostics"] == published(uri), quick_fixes(uri))
 expect_marks(worker, ["assert(false)", "check Main"])
 client.open(worker, WORKER)
 client.diagnostics(worker)
@@ -178,6 +208,18 @@ expect_marks(worker, ["assert(false)", "check Main"])
 client.replace(uri, MAIN + "\n")
 client.diagnostics(uri)
 expect_marks(worker)
+
+# Two files have two systems, even of one name.
+check("first.fsp", MAIN)
+check("second.fsp", MAIN)
+expect_marks(worker, ["assert(false)", "check Main"], ["assert(false)", "check Main"])
+
+# A goal keeps its quick fix where a file that includes it was checked too.
+PART = "component Part {\n  assert(false);\n}\ncheck errorfree Part;\n"
+save("part.fsp", PART)
+check("includer.fsp", 'include "part.fsp"\n')
+uri = check("part.fsp", PART)
+expect(len(published(uri)) == 1 and quick_fixes(uri)[0]["diagnostics"] == published(uri), published(uri))
 
 client.finish()
 print("passed")

@@ -16,6 +16,9 @@ namespace tenon {
 /// The rules of alerts that are neither about a goal nor a named warning or remark.
 constexpr llvm::StringRef InputErrorRule = "input-error", UndecidedRule = "undecided";
 
+/// The message of the related place at the goal that has found a fault.
+constexpr llvm::StringRef GoalNote = "the goal is checked here";
+
 struct Alert {
   enum class Level { Error, Warning, Note };
 
@@ -26,6 +29,9 @@ struct Alert {
     size_t endLine = 0, endColumn = 0; ///< The end is behind the last character.
     std::string message = {};
     llvm::SMRange range = {}; ///< A place of a run may have it. It is of use only while the source exists.
+    /// If the place is a part of the fault itself, this tells the kind of fault from others at the same place. It does
+    /// not depend on the goal, and means nothing to people.
+    std::string blame = {};
   };
 
   /// A step of the run that leads to the fault.
@@ -42,13 +48,7 @@ struct Alert {
   std::vector<Place> related = {};
   std::vector<Step> steps = {}; ///< Of a run with more than a thousand, these are the first and the last.
   bool endsCheck = false;       ///< An error or a limit has kept Tenon from checking all that was asked.
-  /// These keys say which fault a run ends in, whichever goal has found it. They are sorted, and there are none if the
-  /// run blames no line. They mean nothing to people.
-  std::vector<std::string> fault = {};
 };
-
-/// Whether two values of Alert::fault are about one fault. A deadlock and the threads that are stuck in it are one.
-bool isSameFault(llvm::ArrayRef<std::string> one, llvm::ArrayRef<std::string> other);
 
 /// Returns the alert of a goal that is unknown or not as wanted, and then one for each further race.
 ///
