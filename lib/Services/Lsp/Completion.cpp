@@ -132,6 +132,13 @@ private:
 } // namespace
 
 void Completer::add(const Term &term, char rank) {
+  const Words &words = vocabulary->words();
+  const char *text = document.text().data(), *path = text + cursor;
+  if (!term.rewritten.empty())
+    path = words.text(vocabulary->beginOfPath(position - 2)).begin();
+  Position start = document.lines().positionOf(path - text), end = document.lines().positionOf(cursor);
+  if (start.line != end.line) // The protocol lets an item replace only a part of one line.
+    return;
   size_t count = items.size();
   add(term.name, term.completionKind, term.usage, rank);
   if (items.size() == count)
@@ -141,11 +148,8 @@ void Completer::add(const Term &term, char rank) {
     item["documentation"] = json::Object{{"kind", "markdown"}, {"value", utf8(term.meaning)}};
   if (term.rewritten.empty())
     return;
-  const Words &words = vocabulary->words();
-  const char *text = document.text().data(), *path = words.text(vocabulary->beginOfPath(position - 2)).begin();
   item["filterText"] = utf8(std::string(path, words.text(position - 1).end()) + term.filter);
-  item["textEdit"] = json::Object{{"range", json::Object{{"start", toJson(document.lines().positionOf(path - text))},
-                                                         {"end", toJson(document.lines().positionOf(cursor))}}},
+  item["textEdit"] = json::Object{{"range", json::Object{{"start", toJson(start)}, {"end", toJson(end)}}},
                                   {"newText", utf8(term.rewritten)}};
 }
 
@@ -164,112 +168,6 @@ void Completer::completeC() {
 //===----------------------------------------------------------------------===//
 // Where it is
 //===----------------------------------------------------------------------===//
-
-/// Words that a definition begins with, wherever they stand.
-static bool startsDefinition(const TextToken &token, const TextToken *previous) {
-  static const StringSet<> Always = {"const",   "range",      "set",     "progress",    "menu",     "animation",
-                                     "fluent",  "assert",     "import",  "include",     "property", "deterministic",
-                                     "minimal", "constraint", "compose", "ltl_property"};
-  static const StringSet<> Contextual = {"component", "observer",  "channel", "struct", "operation", "given",
-                                         "shared",    "invariant", "enum",    "union",  "typedef"};
-  if (token.kind == TextToken::Kind::Keyword)
-    return Always.contains(token.text) || Contextual.contains(token.text);
-  bool isGoalWord =
-      token.text == "check" || token.text == "repair" || token.text == "interface" || token.text == "contract";
-  return (isGoalWord || token.text == "shared" || token.text == "invariant") &&
-         (!previous || previous->text == "." || previous->text == ";" || previous->text == "}");
-}
-
-/// The name of the function that the tokens begin with, or nothing. Only a type stands in front of it, on its line.
-static StringRef functionNameAt(ArrayRef<TextToken> tokens) {
-  for (size_t i = 1; i + 1 < tokens.size() && !StringRef("={;.").contains(tokens[i - 1].text); ++i) {
-    if (std::count(tokens[i - 1].text.end(), tokens[i].text.begin(), '\n'))
-      break;
-    if (tokens[i].kind == TextToken::Kind::LowerName && tokens[i + 1].text == "(")
-      return tokens[i].text;
-  }
-  return {};
-}
-
-namespace {
-
-/// Finds where definitions begin: behind a full stop that ends one, behind a goal's semicolon, at their keywords, and
-/// at a name with `=` or `(` behind it on a new line.
-class DefinitionStarts {
-public:
-  DefinitionStarts(StringRef source, ArrayRef<TextToken> all) : text(source), tokens(all) {}
-
-  std::vector<size_t> find() {
-    for (size_t i = 0; i < tokens.size(); ++i)
-      if (tokens[i].kind != TextToken::Kind::Comment) {
-        if (!inComponent && depth == 0) {
-          inComponent = !functionNameAt(tokens.drop_front(i)).empty();
-          if (inComponent || beginsAt(i))
-            starts.push_back(i);
-        }
-        enter(tokens[i]);
-        if (endsAt(i)) {
-          depth = 0;
-          inComponent = false;
-          starts.push_back(i + 1);
-        }
-        previous = &tokens[i];
-      }
-    return std::move(starts);
-  }
-
-private:
-  bool isNewLine(const TextToken &first, const TextToken &second) const {
-    return text
-        .slice(static_cast<size_t>(first.text.end() - text.data()),
-               static_cast<size_t>(second.text.begin() - text.data()))
-        .contains('\n');
-  }
-  bool beginsAt(size_t i) const {
-    static const StringSet<> Modifiers = {"property", "deterministic", "minimal", "compose"};
-    const TextToken &token = tokens[i];
-    if (previous && Modifiers.contains(previous->text))
-      return false;
-    if (token.text == "||" || startsDefinition(token, previous))
-      return true;
-    bool isNamed = token.kind == TextToken::Kind::UpperName && i + 1 < tokens.size() &&
-                   (tokens[i + 1].text == "=" || tokens[i + 1].text == "(");
-    bool endsBefore = previous && (previous->kind != TextToken::Kind::Operator || previous->text == ")" ||
-                                   previous->text == "]" || previous->text == "}" || previous->text == ">");
-    return isNamed && endsBefore && previous->kind != TextToken::Kind::Keyword && isNewLine(*previous, token);
-  }
-  void enter(const TextToken &token) {
-    if (is_contained({"component", "struct", "union", "enum"}, token.text) && token.kind == TextToken::Kind::Keyword)
-      inComponent = true;
-    if (token.text == "{" || token.text == "(" || token.text == "[")
-      ++depth;
-    if ((token.text == "}" || token.text == ")" || token.text == "]") && depth > 0)
-      --depth;
-  }
-  bool endsAt(size_t i) const {
-    const TextToken &token = tokens[i];
-    bool isLast = i + 1 == tokens.size();
-    if (token.text == "given" && token.kind == TextToken::Kind::Keyword)
-      return true;
-    if (token.text == ";")
-      return depth == 0;
-    if (token.text == "}")
-      return inComponent && depth == 0 && (isLast || tokens[i + 1].text != "=");
-    if (token.text != "." || (!isLast && tokens[i + 1].text.begin() == token.text.end()))
-      return false;
-    // A definition that was never closed does not swallow the rest of the file.
-    return depth == 0 || (!isLast && isNewLine(token, tokens[i + 1]));
-  }
-
-  StringRef text;
-  ArrayRef<TextToken> tokens;
-  std::vector<size_t> starts = {0};
-  size_t depth = 0;
-  bool inComponent = false;
-  const TextToken *previous = nullptr;
-};
-
-} // namespace
 
 /// How many tokens are before the cursor, without the word that is being written; nullopt in a comment, a string or a
 /// number.
@@ -297,7 +195,7 @@ bool Completer::locate(ArrayRef<TextToken> tokens) {
   std::optional<size_t> behind = tokensBefore(tokens, document.text().data() + cursor);
   if (!behind)
     return false;
-  std::vector<size_t> starts = DefinitionStarts(document.text(), tokens).find();
+  std::vector<size_t> starts = definitionStartsIn(document.text(), tokens);
   auto next = upper_bound(starts, *behind);
   if (*behind > 0) {
     auto own = upper_bound(starts, *behind - 1);
@@ -639,15 +537,14 @@ void Completer::completeModel(bool isUnasked) {
   if (!locate(tokens))
     return;
   const Words &words = vocabulary.emplace(document, parsed, tokens).words();
-  const char *at = document.text().data() + cursor;
-  position = words.positionOf(at);
-  if (words.text(position).end() == at && !words.isName(position))
-    ++position;
+  position = words.positionOf(document.text().data() + cursor);
   // The braces tell that better than the first words, behind a definition that is not closed.
   Place place =
       vocabulary->isInCode(position - 1) && words.text(position - 1) != "}" ? Place::Component : placeFromTokens();
   if (offerWhatMustFollow(place) || (isUnasked && !mustNameFollow(place)))
     return;
+  for (StringRef name : vocabulary->internalNames())
+    seen.insert(name);
   current = namesOf(parsed);
   readDefinition();
   add(vocabulary->expectedTagsAt(position), '0');

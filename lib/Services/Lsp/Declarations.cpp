@@ -49,8 +49,7 @@ private:
   };
 
   StringRef text(size_t at) const { return words.text(at); }
-  /// The position behind a word, or behind all that it opens.
-  size_t behind(size_t at) const { return std::max(at, words[at].partner.value_or(at)) + 1; }
+  size_t behind(size_t at) const { return words.behind(at); }
   /// The first of these words that is not within further brackets.
   size_t findOutside(size_t at, std::initializer_list<StringRef> wanted) const {
     for (size_t steps = 0; steps < MostWordsOfPart && at < words.size() && !is_contained(wanted, text(at)); ++steps)
@@ -193,14 +192,20 @@ private:
                         text(at - 1));
   }
 
-  /// The end of the statement or definition that goes on here, with all of its `else` branches.
+  /// The end of the statement that goes on here, with all of its `else` branches and the `while` of each `do`.
   size_t endOfStatement(size_t at) const {
-    size_t end = findOutside(at, {";", "{", "}"});
+    auto nextEnd = [&](size_t from) { return findOutside(from, {";", "{", "}", "do"}); };
+    size_t end = nextEnd(at), openLoops = 0;
     for (size_t parts = 0; parts < MostWordsOfPart && end < words.endOfBlock(at); ++parts) {
-      bool endsHere = text(end) == ";" || !is_contained({"=", "==", "!=", "in"}, text(end - 1));
-      if (endsHere && text(behind(end)) != "else")
-        return behind(end) - 1;
-      end = findOutside(behind(end), {";", "{", "}"});
+      if (text(end) == "do") {
+        ++openLoops;
+      } else if (text(end) == ";" || !is_contained({"=", "==", "!=", "in"}, text(end - 1))) {
+        if (StringRef next = text(behind(end)); next == "while" && openLoops > 0)
+          --openLoops;
+        else if (next != "else")
+          return behind(end) - 1;
+      }
+      end = nextEnd(behind(end));
     }
     return std::min(end, words.endOfBlock(at));
   }
@@ -209,7 +214,7 @@ private:
   size_t endOfComponent(size_t open) const {
     size_t end = *words[open].partner;
     if (text(end + 1) == "=")
-      while (end < words.size() && !words.beginsDefinition(end))
+      while (end < words.size() && !words.beginsDefinition(end) && !words.isBetweenFiles(end))
         ++end;
     return end;
   }
@@ -226,6 +231,9 @@ private:
       return;
     } else if (!home) {
       variable.scopeBegin = 0;
+    } else if (text(*home - 1) == "select") {
+      if (size_t next = findOutside(start, {"or", "}"}); text(next) == "or")
+        variable.scopeEnd = next;
     }
     if (auto body = home ? bodies.find(*home) : bodies.end(); body != bodies.end()) {
       variable.owner = body->second.owner;
@@ -291,6 +299,51 @@ private:
       }
   }
 
+  static bool isQuantifier(StringRef word) {
+    return is_contained({"forall", "exists", "count", "sum", "min", "max", "set", "first"}, word);
+  }
+
+  /// The quantifier that has the index with this bracket, or an empty word.
+  StringRef quantifierOf(size_t open) const {
+    for (size_t steps = 0; steps < MostWordsOfPart && text(open - 1) == "]" && words[open - 1].partner; ++steps)
+      open = *words[open - 1].partner;
+    return isQuantifier(text(open - 1)) && words[open - 1].kind == TextToken::Kind::Keyword ? text(open - 1) : "";
+  }
+
+  /// The last word of a quantifier whose operand is a path or in parentheses. `at` is behind one of its indices.
+  std::optional<size_t> endOfQuantifier(StringRef quantifier, size_t at) const {
+    size_t limit = at + MostWordsOfPart;
+    auto skipWhile = [&](auto isSkipped) {
+      while (at < limit && isSkipped(text(at)))
+        at = behind(at);
+    };
+    skipWhile([](StringRef word) { return word == "["; });
+    if (quantifier == "first")
+      return words[at - 1].partner ? std::optional(at - 1) : std::nullopt;
+    skipWhile([](StringRef word) { return is_contained({"[", "!", "-", "#"}, word) || isQuantifier(word); });
+    if (text(at) == "(")
+      return words[at].partner;
+    if (words[at].kind != TextToken::Kind::LowerName)
+      return std::nullopt;
+    ++at;
+    skipWhile([&](StringRef word) { return is_contained({".", "[", "("}, word) || text(at - 1) == "."; });
+    // In a composition, the path is only the prefix of the operand.
+    bool goesOn = text(at).starts_with(':') || is_contained({"[", "("}, text(at - 1));
+    return goesOn ? std::nullopt : std::optional(at - 1);
+  }
+
+  /// An index ends with its quantifier, the brackets around it, and its statement or definition. `last` is the word
+  /// behind its domain.
+  size_t endOfIndex(size_t open, size_t last) const {
+    size_t end = words[open].block ? endOfStatement(last) : words[open].nextDefinition;
+    if (!words[open].partner)
+      return end;
+    if (size_t closer = findOutside(behind(open), {")", "]", ";"}); text(closer) == ")" || text(closer) == "]")
+      end = std::min(end, closer);
+    StringRef quantifier = quantifierOf(open);
+    return quantifier.empty() ? end : std::min(end, endOfQuantifier(quantifier, behind(open)).value_or(end));
+  }
+
   /// `[m:net]` or `[get m:net if c]`
   void readIndex(size_t open) {
     size_t name = text(open + 2) == ":" ? open + 1 : open + 2;
@@ -301,7 +354,7 @@ private:
     index.tag = name == open + 1 ? "" : text(open + 1);
     index.domain = end - 1;
     index.scopeBegin = end;
-    index.scopeEnd = endOfStatement(end);
+    index.scopeEnd = endOfIndex(open, end);
   }
 
   /// `n[i:Id]:Node` or `{left, right}:Node`

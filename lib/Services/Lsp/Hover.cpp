@@ -207,8 +207,6 @@ json::Value hoverTask(const Snapshot &snapshot, size_t offset) {
   StringRef text = snapshot.document.text();
   Vocabulary vocabulary(snapshot.document, parsed, tokenize(text));
   size_t at = vocabulary.words().positionOf(text.data() + offset);
-  if (!vocabulary.words().isName(at) && vocabulary.words().text(at).end() == text.data() + offset)
-    ++at;
   StringRef word = vocabulary.words().text(at);
   std::optional<Term> term = word.begin() <= text.data() + offset ? vocabulary.explain(at) : std::nullopt;
   std::string members = term ? vocabulary.describeMembers(at) : "";

@@ -3,7 +3,6 @@
 #include "Vocabulary.h"
 
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/Sequence.h"
 
 using namespace llvm;
 
@@ -52,11 +51,10 @@ size_t Vocabulary::beginOfPath(size_t last) const {
   while (true) {
     if (is_contained({"]", ")"}, all.text(last)) && all[last].partner) {
       size_t open = *all[last].partner;
-      bool continues = all.text(open) == "[" || all[open - 1].kind == TextToken::Kind::LowerName;
-      if (!continues || open == 0)
+      if (all.text(open) == "[" ? !all.endsPath(open - 1) : all[open - 1].kind != TextToken::Kind::LowerName)
         return open;
       last = open - 1;
-    } else if (last >= 2 && all.text(last - 1) == "." && !all[last].beginsLine) {
+    } else if (all.text(last - 1) == "." && all.endsPath(last - 2) && !all[last].beginsLine) {
       last -= 2;
     } else {
       return last;
@@ -123,8 +121,9 @@ RoughType Vocabulary::typeAt(size_t last, size_t depth) const {
   RoughType whole = typeAt(*open - 1, depth + 1);
   if (whole.kind == RoughType::Kind::Option)
     whole = withoutAliases(whole.element());
-  bool isSlice = any_of(llvm::seq(*open, last),
-                        [&](size_t at) { return all.text(at) == ".." && whole.kind == RoughType::Kind::List; });
+  bool isSlice = false;
+  for (size_t at = *open + 1; at < last; at = all.behind(at))
+    isSlice |= all.text(at) == ".." && whole.kind == RoughType::Kind::List;
   return isSlice || whole.kind == RoughType::Kind::Component ? whole : withoutAliases(whole.element());
 }
 

@@ -187,12 +187,16 @@ std::vector<Term> Vocabulary::membersOf(size_t last) const {
   for (const BuiltinWord &word : builtinWords())
     if (word.kind == builtinMembersOf(whole.kind))
       terms.push_back(lsp::termOf(word));
+  // The model may have a type or a component of its own with the name of a primitive.
+  const Declared *type =
+      find(whole.name, last, {Declared::Kind::Record, Declared::Kind::Enumeration, Declared::Kind::Component});
+  bool isPrimitive = type && all[type->position].isInLibrary;
   for (const Declared &one : declarations) {
     if (one.name.empty() || whole.name.empty() || one.owner != whole.name)
       continue;
     if (isMemberOf(one, whole) && findMember(whole, one.name) == &one) {
       terms.push_back(termOf(one));
-    } else if (one.kind == Declared::Kind::Function && find(one.name, last, one.kind) == &one) {
+    } else if (isPrimitive && one.kind == Declared::Kind::Function && find(one.name, last, one.kind) == &one) {
       // A primitive of the library is the first argument of its functions.
       Term &call = terms.emplace_back(termOf(one));
       call.rewritten = call.name + "(" + path + (StringRef(one.text).contains(',') ? ", " : ")");
@@ -261,6 +265,18 @@ std::vector<Term> Vocabulary::visibleAt(size_t at, ArrayRef<Declared::Kind> kind
     if (is_contained(kinds, one.kind) && one.isVisibleAt(at) && one.position != at)
       terms.push_back(termOf(one));
   return terms;
+}
+
+std::vector<StringRef> Vocabulary::internalNames() const {
+  std::vector<StringRef> names;
+  for (const Declared &one : declarations)
+    if ((one.kind == Declared::Kind::Record || one.kind == Declared::Kind::Channel) && all[one.position].isInLibrary &&
+        all.commentAt(one.position).empty())
+      names.push_back(one.name);
+  for (const Declared &one : declarations)
+    if (!all[one.position].isInLibrary)
+      llvm::erase(names, one.name);
+  return names;
 }
 
 bool Vocabulary::isInCode(size_t at) const {

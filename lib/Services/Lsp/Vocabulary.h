@@ -46,6 +46,8 @@ public:
   std::vector<Term> expectedTagsAt(size_t at) const;
   /// The declarations of these kinds that are in scope, the innermost first.
   std::vector<Term> visibleAt(size_t at, llvm::ArrayRef<Declared::Kind> kinds) const;
+  /// The types and channels that the library has only for itself. Those for its users have a comment.
+  std::vector<llvm::StringRef> internalNames() const;
   /// Says what the word at a place is, if it is a name of data or built in.
   std::optional<Term> explain(size_t at) const;
   /// Lists in Markdown the members and operations of the value that this word names. It is empty if there are none.

@@ -9,6 +9,8 @@ using namespace llvm;
 
 namespace tenon::lsp {
 
+static constexpr char Separator[] = ";";
+
 static void appendComment(std::string &comment, StringRef token) {
   if (token.consume_front("/*"))
     token.consume_back("*/");
@@ -16,6 +18,8 @@ static void appendComment(std::string &comment, StringRef token) {
 }
 
 void Words::append(StringRef text, ArrayRef<TextToken> tokens, bool isLibrary) {
+  if (!words.empty())
+    words.push_back({{TextToken::Kind::Operator, Separator}, /*beginsLine=*/true});
   lastFile = words.size();
   size_t firstOfLine = lastFile;
   const char *previous = text.begin();
@@ -44,6 +48,23 @@ void Words::append(StringRef text, ArrayRef<TextToken> tokens, bool isLibrary) {
     }
   }
   pairBrackets();
+  findDefinitions(text, tokens);
+}
+
+void Words::findDefinitions(StringRef text, ArrayRef<TextToken> tokens) {
+  std::vector<size_t> starts = definitionStartsIn(text, tokens);
+  size_t next = words.size();
+  for (size_t at = words.size(); at > lastFile; --at) {
+    Word &word = words[at - 1];
+    // A start may be at a comment, and then counts for the word behind that.
+    for (;
+         !starts.empty() && (starts.back() >= tokens.size() || tokens[starts.back()].text.begin() > word.text.begin());
+         starts.pop_back())
+      next = at;
+    if (beginsDefinition(at))
+      next = at;
+    word.nextDefinition = next;
+  }
 }
 
 void Words::pairBrackets() {
@@ -88,9 +109,10 @@ bool Words::isName(size_t at) const {
 }
 
 size_t Words::positionOf(const char *place) const {
-  return std::partition_point(words.begin() + static_cast<ptrdiff_t>(lastFile), words.end(),
-                              [&](const Word &word) { return word.text.end() < place; }) -
-         words.begin();
+  size_t at = std::partition_point(words.begin() + static_cast<ptrdiff_t>(lastFile), words.end(),
+                                   [&](const Word &word) { return word.text.end() < place; }) -
+              words.begin();
+  return text(at).end() == place && !isName(at) ? at + 1 : at;
 }
 
 std::string Words::spelling(size_t begin, size_t end) const {
@@ -113,6 +135,10 @@ StringRef Words::commentAt(size_t at) const {
 size_t Words::endOfBlock(size_t at) const {
   std::optional<size_t> brace = (*this)[at].block;
   return brace ? *words[*brace].partner : size();
+}
+
+bool Words::isBetweenFiles(size_t at) const {
+  return text(at).data() == Separator;
 }
 
 bool Words::beginsDefinition(size_t at) const {

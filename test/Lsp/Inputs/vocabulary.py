@@ -101,6 +101,39 @@ expect("work" in labels("property P = (w[0].@@") and "at" not in labels("compone
 found = labels("invariant I = @@")
 expect({"old", "min", "count", "RED"} <= set(found) and "fetchAdd" not in found, found)
 
+# An index or a variable hides the shared `maybe` only within its scope.
+MESSAGE = ["key", "value"]
+for tail, wanted in (
+        ("||T = (w[maybe:Id]:Worker(0)).\ncomponent Main { maybe.@@", POINT),
+        ("P[maybe:Id] = (a -> P[maybe]). component Main { maybe.@@", POINT),
+        ("assert A = forall [maybe:Id] []a[maybe]\ninvariant I = maybe.@@", POINT),
+        ("invariant I = forall [maybe:net] (true) && maybe.@@", POINT),
+        ("invariant I = forall [maybe:net] exists [i:Id] (maybe.@@", MESSAGE),
+        ("invariant I = forall [maybe:net][i:Id] !maybe.@@", MESSAGE),
+        ("component Main { if (exists [maybe:net] (true)) { maybe.@@", POINT),
+        ("component Main { bool b = exists [maybe:net] rows[0][0].ok && maybe.@@", POINT),
+        ("component Main { n = #set [maybe:net] (1) + maybe.@@", POINT),
+        ("component Main { select { Shape maybe; a; maybe.@@ or b; } }", SHAPE),
+        ("component Main { select { Shape maybe; a; or maybe.@@ } }", POINT),
+        ("component Main { for [maybe:net] do { a; } while (maybe.@@); }", MESSAGE),
+        ("component Main { for [maybe:net] do a; while (true); while (maybe.@@) b; }", POINT),
+        ("component Main { rows[0][0].path[count [i:0..1] (true)].@@", POINT)):
+    expect(members(tail) == wanted, tail, members(tail))
+
+# The library keeps its own names, and its calls are only for its own types.
+for tail in "component Main { @@", "shared @@":
+    expect("Chan" in labels(tail) and not {"chanHandOver", "ChanHandOver"} & set(labels(tail)), labels(tail))
+expect(labels("struct Semaphore { int mine; }\ncomponent Main { Semaphore s; s.@@") == ["mine"])
+# No item replaces more than one line.
+expect(labels("component Main { rows[0]\n  [0].path.@@") == ["last"])
+
+# A path never begins in an included file.
+pathlib.Path("open.fsp").write_text("shared list<int, 2> l[2];\nchannel c : int;\nbound l")
+for first in "[ component A { ].@@", ". c.@@", ".@@":
+    text = first + '\ninclude "open.fsp"\n'
+    client.replace(URI, text.replace("@@", ""))
+    expect("items" in client.at("completion", URI, position(text, "@@")))
+
 # An item has its signature and its meaning.
 item = next(item for item in items("component Main { @@") if item["label"] == "cas")
 expect(item["detail"] == "bool cas(T &x, T old, T new)" and "Compare-and-swap" in item["documentation"]["value"], item)

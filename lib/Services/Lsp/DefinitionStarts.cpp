@@ -1,0 +1,121 @@
+//===- DefinitionStarts.cpp - The definitions of a text with errors -------===//
+
+#include "Words.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringSet.h"
+
+using namespace llvm;
+
+namespace tenon::lsp {
+
+/// Words that a definition begins with, wherever they stand.
+static bool startsDefinition(const TextToken &token, const TextToken *previous) {
+  static const StringSet<> Always = {"const",   "range",      "set",     "progress",    "menu",     "animation",
+                                     "fluent",  "assert",     "import",  "include",     "property", "deterministic",
+                                     "minimal", "constraint", "compose", "ltl_property"};
+  static const StringSet<> Contextual = {"component", "observer",  "channel", "struct", "operation", "given",
+                                         "shared",    "invariant", "enum",    "union",  "typedef"};
+  if (token.kind == TextToken::Kind::Keyword)
+    return Always.contains(token.text) || Contextual.contains(token.text);
+  bool isGoalWord =
+      token.text == "check" || token.text == "repair" || token.text == "interface" || token.text == "contract";
+  return (isGoalWord || token.text == "shared" || token.text == "invariant") &&
+         (!previous || previous->text == "." || previous->text == ";" || previous->text == "}");
+}
+
+StringRef functionNameAt(ArrayRef<TextToken> tokens) {
+  for (size_t i = 1; i + 1 < tokens.size() && !StringRef("={;.").contains(tokens[i - 1].text); ++i) {
+    if (std::count(tokens[i - 1].text.end(), tokens[i].text.begin(), '\n'))
+      break;
+    if (tokens[i].kind == TextToken::Kind::LowerName && tokens[i + 1].text == "(")
+      return tokens[i].text;
+  }
+  return {};
+}
+
+namespace {
+
+/// Finds where definitions begin: behind a full stop that ends one, behind a goal's semicolon, at their keywords, and
+/// at a name with `=` or `(` behind it on a new line.
+class DefinitionStarts {
+public:
+  DefinitionStarts(StringRef source, ArrayRef<TextToken> all) : text(source), tokens(all) {}
+
+  std::vector<size_t> find() {
+    for (size_t i = 0; i < tokens.size(); ++i)
+      if (tokens[i].kind != TextToken::Kind::Comment) {
+        if (!inComponent && depth == 0) {
+          inComponent = !functionNameAt(tokens.drop_front(i)).empty();
+          if (inComponent || beginsAt(i))
+            starts.push_back(i);
+        }
+        enter(tokens[i]);
+        if (endsAt(i)) {
+          depth = 0;
+          inComponent = false;
+          starts.push_back(i + 1);
+        }
+        previous = &tokens[i];
+      }
+    return std::move(starts);
+  }
+
+private:
+  bool isNewLine(const TextToken &first, const TextToken &second) const {
+    return text
+        .slice(static_cast<size_t>(first.text.end() - text.data()),
+               static_cast<size_t>(second.text.begin() - text.data()))
+        .contains('\n');
+  }
+  bool beginsAt(size_t i) const {
+    static const StringSet<> Modifiers = {"property", "deterministic", "minimal", "compose"};
+    const TextToken &token = tokens[i];
+    if (previous && Modifiers.contains(previous->text))
+      return false;
+    if (token.text == "||" || startsDefinition(token, previous))
+      return true;
+    bool isNamed = token.kind == TextToken::Kind::UpperName && i + 1 < tokens.size() &&
+                   (tokens[i + 1].text == "=" || tokens[i + 1].text == "(");
+    bool endsBefore = previous && (previous->kind != TextToken::Kind::Operator || previous->text == ")" ||
+                                   previous->text == "]" || previous->text == "}" || previous->text == ">");
+    return isNamed && endsBefore && previous->kind != TextToken::Kind::Keyword && isNewLine(*previous, token);
+  }
+  void enter(const TextToken &token) {
+    if (is_contained({"component", "struct", "union", "enum"}, token.text) && token.kind == TextToken::Kind::Keyword)
+      inComponent = true;
+    if (token.text == "{" || token.text == "(" || token.text == "[")
+      ++depth;
+    if ((token.text == "}" || token.text == ")" || token.text == "]") && depth > 0)
+      --depth;
+  }
+  bool endsAt(size_t i) const {
+    const TextToken &token = tokens[i];
+    bool isLast = i + 1 == tokens.size();
+    if (token.text == "given" && token.kind == TextToken::Kind::Keyword)
+      return true;
+    if (token.text == ";")
+      return depth == 0;
+    if (token.text == "}")
+      return inComponent && depth == 0 && (isLast || tokens[i + 1].text != "=");
+    if (token.text != "." || (!isLast && tokens[i + 1].text.begin() == token.text.end()))
+      return false;
+    // A definition that was never closed does not swallow the rest of the file.
+    return depth == 0 || (!isLast && isNewLine(token, tokens[i + 1]));
+  }
+
+  StringRef text;
+  ArrayRef<TextToken> tokens;
+  std::vector<size_t> starts = {0};
+  size_t depth = 0;
+  bool inComponent = false;
+  const TextToken *previous = nullptr;
+};
+
+} // namespace
+
+std::vector<size_t> definitionStartsIn(StringRef text, ArrayRef<TextToken> tokens) {
+  return DefinitionStarts(text, tokens).find();
+}
+
+} // namespace tenon::lsp
