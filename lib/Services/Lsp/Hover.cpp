@@ -3,6 +3,7 @@
 #include "Features.h"
 #include "Vocabulary.h"
 
+#include "tenon/Front/Syntax/Walk.h"
 #include "tenon/Lower/Lower.h"
 #include "tenon/Support/LabelSets.h"
 
@@ -198,6 +199,18 @@ static bool isBetterAsTerm(const Symbol &symbol, const ParsedText &parsed) {
   return is_contained({SymbolKind::Function, SymbolKind::Member, SymbolKind::Action}, symbol.kind);
 }
 
+/// Whether the name that begins here is a part of a label, outside all expressions and indices.
+static bool isInLabel(const ParsedText &parsed, SMLoc name) {
+  bool isFound = false;
+  for (const ast::Definition *definition : parsed.definitions())
+    ast::walk(definition, [&](ast::Node node) {
+      if (const auto *label = node.as<ast::LabelElement>())
+        isFound |= any_of(label->parts, [&](const ast::LabelPart &part) { return part.range.Start == name; });
+      return !isFound && !node.is<ast::Expr, ast::IndexSpec>();
+    });
+  return isFound;
+}
+
 json::Value hoverTask(const Snapshot &snapshot, size_t offset) {
   const ParsedText &parsed = snapshot.parsed;
   const Occurrence *occurrence = parsed.symbols.find(parsed.locationOf(offset));
@@ -208,7 +221,9 @@ json::Value hoverTask(const Snapshot &snapshot, size_t offset) {
   Vocabulary vocabulary(snapshot.document, parsed, tokenize(text));
   size_t at = vocabulary.words().positionOf(text.data() + offset);
   StringRef word = vocabulary.words().text(at);
-  std::optional<Term> term = word.begin() <= text.data() + offset ? vocabulary.explain(at) : std::nullopt;
+  std::optional<Term> term;
+  if (word.begin() <= text.data() + offset)
+    term = vocabulary.explain(at, occurrence && isInLabel(parsed, occurrence->range.Start));
   std::string members = term ? vocabulary.describeMembers(at) : "";
   if (occurrence && !(term && isBetterAsTerm(parsed.symbols[occurrence->symbol], parsed)))
     return hoverOf({describeSymbol(snapshot, *occurrence), term ? term->meaning : "", members},

@@ -306,7 +306,7 @@ const BuiltinWord *Vocabulary::builtinAt(size_t at) const {
   return nullptr;
 }
 
-std::optional<Term> Vocabulary::explain(size_t at) const {
+std::optional<Term> Vocabulary::explain(size_t at, bool isInLabel) const {
   using enum Declared::Kind;
   if (!all.isName(at) || all.text(at + 1) == "->")
     return std::nullopt;
@@ -323,17 +323,19 @@ std::optional<Term> Vocabulary::explain(size_t at) const {
     return called ? std::optional(termOf(*called)) : std::nullopt;
   }
   for (Term &tag : expectedTagsAt(at))
-    if (tag.name == name && !find(name, at, {Variable, Index}))
+    if (tag.name == name && !isInLabel && !find(name, at, {Variable, Index}))
       return std::move(tag);
   const BuiltinWord *builtin = builtinAt(at);
   if (builtin && all[at].kind == TextToken::Kind::Keyword)
     return lsp::termOf(*builtin);
   bool isTag = all.text(at + 1) == "{" || all.text(at - 1) == "is" || all.text(at + 2) == ":";
-  const Declared *declared = isTag ? find(name, at, Tag) : nullptr;
+  const Declared *declared = isTag && !isInLabel ? find(name, at, Tag) : nullptr;
   if (!declared)
     declared = isCall ? find(name, at, {Function, Component}) : find(name, at, {Variable, Index});
   if (!declared && !isCall)
-    declared = find(name, at, {Channel, Component, Record, Enumeration, Alias, Tag, Enumerator});
+    declared = find(name, at, {Channel, Component, Record, Enumeration, Alias});
+  if (!declared && !isCall && !isInLabel)
+    declared = find(name, at, {Tag, Enumerator});
   if (declared)
     return termOf(*declared);
   return builtin ? std::optional(lsp::termOf(*builtin)) : std::nullopt;

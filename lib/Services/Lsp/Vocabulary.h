@@ -48,8 +48,8 @@ public:
   std::vector<Term> visibleAt(size_t at, llvm::ArrayRef<Declared::Kind> kinds) const;
   /// The types and channels that the library has only for itself. Those for its users have a comment.
   std::vector<llvm::StringRef> internalNames() const;
-  /// Says what the word at a place is, if it is a name of data or built in.
-  std::optional<Term> explain(size_t at) const;
+  /// Says what the word at a place is, if it is a name of data or built in. A part of a label is no tag or value.
+  std::optional<Term> explain(size_t at, bool isInLabel) const;
   /// Lists in Markdown the members and operations of the value that this word names. It is empty if there are none.
   std::string describeMembers(size_t at) const;
 

@@ -176,6 +176,12 @@ expect("`void done(WaitGroup &group)`" in hover("shared Wait@@Group other;") and
 expect("built-in" not in hover("int cas(int a) { return a; }\ncomponent Main { n = c@@as(1); }"))
 expect(hover("P = (co@@unt[1] -> P).").startswith("**action**"))
 expect(hover("P = (sel@@ect -> P).").startswith("**action**"))
+# So it may have that of a tag or a value, which are meant only in expressions.
+ACTS = "set Acts = {go, stop}\n"
+for tail in ("P = (go -> P) \\ {g@@o}.", "component Main { p@@ut; }", "check S reaches p@@ut;", "progress G = {p@@ut}"):
+    expect(hover(ACTS + tail).startswith("**action**"), tail, hover(ACTS + tail))
+for statement in "Acts a = g@@o;", "Acts a = stop; assert(a in {g@@o});", "choose [a:{g@@o}] n = 1;":
+    expect(hover(ACTS + "component Main { %s }" % statement).startswith("**value of Acts**"), statement)
 
 client.finish()
 print("passed")
