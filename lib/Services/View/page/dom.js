@@ -55,6 +55,11 @@ function breakable(name) {
   return name.split(/(?<=::|[,.])/).flatMap((part, i) => (i ? [make("wbr"), part] : [part]));
 }
 
+/** What stands in small type behind the words of a heading. The space keeps the two apart for screen readers. */
+function subtitle(text) {
+  return [" ", make("span", { class: "sub" }, text)];
+}
+
 const verdictSigns = { holds: "✓", violated: "✗", vacuous: "✗", unknown: "?" };
 
 /** The verdict as people see it: what holds only because nothing was checked is vacuous. */

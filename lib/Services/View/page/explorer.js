@@ -25,7 +25,7 @@ class ExplorerView {
       count(automaton.alphabet.length, "action")].join(", ");
     const split = make("div", { class: "split" }, this.view.element, this.side);
     const element = make("section", { class: "explorer" },
-      make("h2", {}, shorten(this.title, 120), make("span", { class: "sub" }, facts)),
+      make("h2", {}, shorten(this.title, 120), subtitle(facts)),
       this.toolbar(), this.alphabet, split, automatonLegend(automaton));
     fillRoom(split);
     this.update();

@@ -317,7 +317,7 @@ class Page {
     document.getElementById("links").replaceChildren(...this.groups().map(([title, entries]) => {
       const fitting = entries.filter((entry) => entry.text.toLowerCase().includes(text));
       if (!fitting.length) return "";
-      return make("section", {}, title ? make("h2", {}, title, make("span", { class: "sub" }, fitting.length > 1 ? fitting.length : "")) : null,
+      return make("section", {}, title ? make("h2", {}, title, subtitle(fitting.length > 1 ? fitting.length : "")) : null,
         make("ul", {}, fitting.slice(0, limit).map(link), fitting.length > limit ? make("li", { class: "quiet" }, `and ${fitting.length - limit} more; filter to see them`) : null));
     }));
     this.markContents();

@@ -147,7 +147,7 @@ class StructureView {
     this.cards = make("div", { class: "cards" });
     const parts = system.components ? count(system.components.filter(({ lane }) => !lane?.links_threads).length, "component") : "";
     const element = make("section", { class: "structure" },
-      make("h2", {}, system.name, make("span", { class: "sub" }, parts)),
+      make("h2", {}, system.name, subtitle(parts)),
       this.toolbar(), this.view.element,
       make("p", { class: "legend" }, "Boxes are components; dashed boxes are properties that watch. Lines carry the actions that both ends share, and arrows lead from who writes a value to who reads it, also by way of shared variables."),
       this.cards);
