@@ -29,16 +29,19 @@ size_t columnsOf(StringRef text) {
   return count_if(text, beginsCharacter);
 }
 
-/// The end of the text if it fits. Otherwise this is the best blank in the room, or else the first behind it.
+/// The end of the text if it fits. Otherwise this is the best blank in the room. A word that is longer than the room
+/// breaks behind its last bracket, comma or operator there. Without one, it runs over, so that paths stay whole.
 static size_t placeToBreak(StringRef text, size_t room) {
-  std::optional<size_t> best;
+  std::optional<size_t> best, withinWord;
   std::tuple<bool, bool, int, bool> leastCost;
   int depth = 0;
   size_t column = 0;
   for (size_t i = 0; i < text.size(); ++i) {
     depth += StringRef("([{").contains(text[i]) - StringRef(")]}").contains(text[i]);
     if (column > room)
-      return best.value_or(text.find(' ', i));
+      return best.value_or(withinWord.value_or(text.find(' ', i)));
+    if (i > 0 && StringRef("([{,+*=&|").contains(text[i - 1]) && !StringRef("+*=&|").contains(text[i]))
+      withinWord = i;
     if (text[i] == ' ' && i > 0) {
       // A line that is cut early would cost another one, and a name belongs with its value.
       bool isAtEquals = text[i - 1] == '=' || text.substr(i + 1).starts_with("=");
@@ -48,7 +51,7 @@ static size_t placeToBreak(StringRef text, size_t room) {
     }
     column += beginsCharacter(text[i]);
   }
-  return column <= room ? text.size() : best.value_or(text.size());
+  return column <= room ? text.size() : best.value_or(withinWord.value_or(text.size()));
 }
 
 void writeWrapped(StringRef text, size_t used, size_t indentation, size_t width, raw_ostream &os) {

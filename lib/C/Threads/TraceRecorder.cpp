@@ -4,6 +4,7 @@
 
 #include "tenon/C/Read/SequentialArithmetic.h"
 #include "tenon/C/Run/BoundedChecker.h"
+#include "tenon/Check/Runs/StepUses.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -60,6 +61,16 @@ void TraceRecorder::noteUses() {
     line.uses = std::move(both);
   }
   uses.clear();
+}
+
+/// A read opens no line, so it goes to the next one. A write has opened its own.
+void TraceRecorder::noteVariable(ThreadId thread, uint32_t variable, bool isWrite) {
+  if (isMuted || (isWrite && lines.empty()))
+    return;
+  uint32_t number = variableNumbers.try_emplace({thread, variable}, variableNumbers.size()).first->second;
+  std::vector<Run::Use> &uses = isWrite ? lines.back().variables : unplacedReads;
+  if (Run::Use use{.object = number, .isChange = isWrite}; !is_contained(uses, use))
+    uses.push_back(use);
 }
 
 void TraceRecorder::runToFault(const Step &step) {
@@ -136,6 +147,7 @@ TraceRecorder::Line *TraceRecorder::lineAt(SMRange range) {
     lines.push_back({thread, range, statementText(range)});
   }
   firstLineOfStep = std::min(firstLineOfStep, lines.size() - 1);
+  append_range(lines.back().variables, std::exchange(unplacedReads, {}));
   return &lines.back();
 }
 
@@ -175,6 +187,7 @@ void TraceRecorder::add(std::string name, Value value, ScalarType type, bool isW
   if (!line || line->items.size() >= MostItems || !isShown || type.isTruth())
     return;
   Item &item = line->items.emplace_back(Item{std::move(name), value, type, isWrite});
+  item.isOfLibrary = !program.functions[machine.instruction().function].isOwn();
   if (value.kind == Kind::Number && !program.isMath)
     item.value.bits = Program::normalize(type, value.bits);
   if (value.kind == Value::Kind::Arbitrary)
@@ -206,7 +219,7 @@ void TraceRecorder::runsPrimitive(ThreadPrimitive primitive) {
     std::string name = hasName ? program.functions[routine.bits].name : "thread";
     name += "[" + std::to_string(started[name]++) + "]";
     threadNames[machine.operand(0).bits] = name;
-    line->items.clear();
+    erase_if(line->items, std::mem_fn(&Item::isOfLibrary));
     line->startsThread = true;
     unplacedUses.push_back(useOfThread(static_cast<ThreadId>(machine.operand(0).bits)));
     line->asides.push_back("starts " + name);
@@ -240,6 +253,8 @@ void TraceRecorder::runs(const Instruction &instruction) {
   if (instruction.code == Code::Write && !program.variables[instruction.constant].isHidden)
     add(program.variables[instruction.constant].name, machine.operand(0), program.variables[instruction.constant].type,
         /*isWrite=*/true);
+  if (instruction.code == Code::Read || instruction.code == Code::Write)
+    noteVariable(last.thread, instruction.constant, instruction.code == Code::Write);
   if (instruction.code != Code::Call || !program.functions[instruction.constant].isOwn())
     return;
   currentLine();
@@ -277,7 +292,8 @@ void TraceRecorder::accessed(PlaceId id, Mode mode) {
 /// A trace shows all writes, and the reads that another thread could have changed.
 void TraceRecorder::passed(Value pointer, unsigned size, Value value, bool isWrite) {
   const Instruction &instruction = machine.instruction();
-  const Place &place = machine.places[machine.places.covering(pointer, size)];
+  const PlaceId id = machine.places.covering(pointer, size);
+  const Place &place = machine.places[id];
   const Object &object = machine.places.object(place.object);
   bool isInLibrary = !program.functions[instruction.function].isOwn();
   if (place.isHidden || (isInLibrary && value.kind == Value::Kind::Thread))
@@ -297,8 +313,10 @@ void TraceRecorder::passed(Value pointer, unsigned size, Value value, bool isWri
   bool isOwn = object.variable != None && object.thread == last.thread && !place.isRacy;
   bool isItem =
       isCell && (isWrite ? instruction.code != Code::Fill : !isOwn && isAccess && (type.width != 8 || !isInLibrary));
-  if (Line *line = isWrite || isItem ? currentLine() : nullptr)
+  if (Line *line = isWrite || isItem || place.isRacy ? currentLine() : nullptr)
     line->isShared |= !isOwn;
+  if (!isInLibrary)
+    noteVariable(0, id, isWrite);
   if (isItem)
     add(nameAt(pointer), value, type, isWrite);
 }
@@ -386,6 +404,7 @@ Run TraceRecorder::finish() {
   run.areInputs = true;
   for (const Line &line : lines)
     run.trace.push_back(stepOf(line));
+  unfoldFinalCounters(run.trace, to_vector<0>(map_range(lines, std::mem_fn(&Line::variables))), {});
   return run;
 }
 

@@ -46,6 +46,7 @@ private:
     ScalarType type;
     bool isWrite = true;
     std::string target = {};
+    bool isOfLibrary = false;
   };
   struct Line {
     std::string thread;
@@ -53,8 +54,9 @@ private:
     std::string text;
     std::vector<Item> items = {};
     std::vector<std::string> asides = {};
-    std::vector<Run::Use> uses = {}; ///< Those of all steps of the machine that have a part in it.
-    bool isShared = false;           ///< It uses a lock or the like, or memory that is not the thread's own.
+    std::vector<Run::Use> uses = {};      ///< Those of all steps of the machine that have a part in it.
+    std::vector<Run::Use> variables = {}; ///< What the user's code reads and writes here, also in registers.
+    bool isShared = false;                ///< It uses a lock or the like, or memory that is not the thread's own.
     bool startsThread = false, isFalseTest = false, onlyWaits = false;
   };
 
@@ -67,6 +69,7 @@ private:
 
   void replay(Turn turn);
   void noteUses();
+  void noteVariable(ThreadId thread, uint32_t variable, bool isWrite);
   void runsPrimitive(ThreadPrimitive primitive);
   llvm::SMRange statementRange() const;
   Line *lineAt(llvm::SMRange range);
@@ -87,6 +90,9 @@ private:
   size_t linesLeftOut = 0;
   size_t firstLineOfStep = SIZE_MAX;   ///< It is SIZE_MAX while the step of the machine has no line.
   std::vector<Run::Use> unplacedUses;  ///< Those of the steps without a line since the last line.
+  std::vector<Run::Use> unplacedReads; ///< Those of variables since the last line.
+  /// The objects of Line::variables, by thread and register, or by 0 and a place in memory.
+  llvm::DenseMap<std::pair<ThreadId, uint32_t>, uint32_t> variableNumbers;
   llvm::DenseSet<ThreadId> shownCalls; ///< These threads are in a call of the library that has its line.
   bool isMuted = false, endsAtFault = false;
   llvm::DenseMap<ThreadId, std::string> threadNames;

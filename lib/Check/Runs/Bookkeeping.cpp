@@ -2,8 +2,11 @@
 
 #include "StepMarks.h"
 
+#include "tenon/Check/Runs/StepUses.h"
 #include "tenon/Front/Syntax/Walk.h"
 #include "tenon/Lower/StateNames.h"
+
+#include "llvm/ADT/StringSet.h"
 
 using namespace llvm;
 
@@ -47,6 +50,36 @@ static bool startsOrEndsThread(const ProgramSystem &system, const Program &progr
                 [&](const ProgramAction::Store &store) { return system.variables[store.variable].linksThreads; });
 }
 
+void unfoldFinalCounters(MutableArrayRef<Run::Step> trace, ArrayRef<std::vector<Run::Use>> uses,
+                         ArrayRef<uint32_t> needed) {
+  std::set<uint32_t> live(needed.begin(), needed.end());
+  StringSet<> inRound; // These threads go on with the body of their loop, whose first row tells the counters.
+  for (size_t position = trace.size(); position-- > 0;) {
+    Run::Step &step = trace[position];
+    const Run::Bookkeeping role = step.bookkeeping;
+    if (role == Run::Bookkeeping::LoopExit)
+      inRound.erase(threadOf(step));
+    else if (role != Run::Bookkeeping::Counter)
+      inRound.insert(threadOf(step));
+    for (const Run::Use &use : uses[position])
+      if (use.isChange && live.erase(use.object) != 0 && role == Run::Bookkeeping::Counter &&
+          !inRound.contains(threadOf(step)))
+        step.bookkeeping = Run::Bookkeeping::None;
+    for (const Run::Use &use : uses[position])
+      if (!use.isChange && role == Run::Bookkeeping::None)
+        live.insert(use.object);
+  }
+}
+
+/// What the waits and the goal read in the last state of a run.
+static std::vector<VariableId> variablesReadAtEnd(const Run &run) {
+  std::vector<VariableId> read = awaitedVariables(run);
+  for (auto [id, variable] : enumerate(run.programs->variables))
+    if (run.condition && std::ranges::count(run.condition->values, variable.name, &Valuation::variable) != 0)
+      read.push_back(id);
+  return read;
+}
+
 void markBookkeeping(Run &run, const Model &model) {
   const ProgramSystem &system = *run.programs;
   const ForLoops loops = forLoopsOf(model);
@@ -65,6 +98,9 @@ void markBookkeeping(Run &run, const Model &model) {
       step.bookkeeping = isExit ? Run::Bookkeeping::LoopExit : Run::Bookkeeping::Counter;
     }
   }
+  if (std::ranges::count(run.trace, Run::Bookkeeping::Counter, &Run::Step::bookkeeping) != 0)
+    if (std::vector<std::vector<Run::Use>> uses = usesOfSteps(run); !uses.empty())
+      unfoldFinalCounters(run.trace, uses, variablesReadAtEnd(run));
 }
 
 } // namespace tenon

@@ -5,6 +5,7 @@
 //
 //===----------------------------------------------------------------------===//
 
+#include "Recorder.h"
 #include "StepMarks.h"
 
 #include "tenon/Check/Runs/QueueTexts.h"
@@ -149,9 +150,7 @@ void markFaultsOfChannels(Run &run) {
   const std::vector<VariableId> channels = channelsWithFaults(system);
   if (channels.empty() || run.initialValues.empty())
     return;
-  ConcreteState now{initialPlace(system), {}};
-  for (const Valuation &valuation : run.initialValues)
-    now.values.push_back(valuation.value);
+  ConcreteState now = firstStateOf(run, system);
   for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle)) {
     if (step.inPrograms.movers.empty())
       continue;

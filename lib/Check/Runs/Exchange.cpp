@@ -28,7 +28,7 @@ static uint32_t positionGivenBy(const ProgramSystem &system, std::pair<uint32_t,
 }
 
 /// `or crash` is the place both of these transitions and of the END that they lead to.
-static bool isCrash(const Program &program, const ProgramTransition &transition) {
+bool isCrash(const Program &program, const ProgramTransition &transition) {
   if (transition.isRestart)
     return true;
   return transition.action.label != LabelTable::Tau && transition.to != ErrorLocation && transition.range.isValid() &&
@@ -119,9 +119,7 @@ void forEachStepOf(
         visit) {
   constexpr size_t KeptPlaces = 1000;
   const ProgramSystem &system = *run.programs;
-  ConcreteState now{initialPlace(system), {}};
-  for (const Valuation &valuation : run.initialValues)
-    now.values.push_back(valuation.value);
+  ConcreteState now = firstStateOf(run, system);
   std::map<Place, std::vector<SystemStep>> stepsAt;
   for (size_t position = 0; position < run.trace.size() + run.cycle.size(); ++position) {
     const ConcreteMove &move = moveAt(run, position);

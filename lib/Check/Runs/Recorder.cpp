@@ -50,6 +50,13 @@ std::optional<ConcreteState> successorOf(const ConcreteState &state, const Syste
   return next;
 }
 
+ConcreteState firstStateOf(const Run &run, const ProgramSystem &system) {
+  ConcreteState state{initialPlace(system), {}};
+  for (const Valuation &valuation : run.initialValues)
+    state.values.push_back(valuation.value);
+  return state;
+}
+
 ConcreteState leastInitialState(const ProgramSystem &system) {
   ConcreteState state{initialPlace(system), {}};
   for (const ProgramVariable &variable : system.variables)

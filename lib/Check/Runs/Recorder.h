@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_CHECK_RUNS_RECORDER_H
 #define TENON_LIB_CHECK_RUNS_RECORDER_H
 
-#include "tenon/Check/Runs/Run.h"
+#include "tenon/Check/Runs/StepUses.h"
 #include "tenon/Core/Search/Interpreter.h"
 #include "tenon/Lower/FiniteProgram.h"
 
@@ -19,6 +19,8 @@ std::optional<ConcreteState> successorOf(const ConcreteState &state, const Syste
                                          llvm::ArrayRef<DataValue> inputs);
 /// The state in which each variable without an initializer has the value nearest to zero.
 ConcreteState leastInitialState(const ProgramSystem &system);
+/// The state in which a run of this system begins.
+ConcreteState firstStateOf(const Run &run, const ProgramSystem &system);
 /// The names of those who take part in a step from this place.
 std::vector<std::string> moversOf(const ProgramSystem &system, const SystemStep &step, const Place &from);
 /// As describeStep(), but for people: an assignment, an `assert` and an `assume` read as they do in the source.
@@ -112,9 +114,6 @@ Run::Ending endingOf(ReplayOutcome outcome);
 std::vector<Run::Leaf> leavesAt(const Network &network, const Configuration &states);
 std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState &state,
                                 llvm::function_ref<std::string(uint32_t)> nameOf);
-
-/// The plain values that keep the condition of a waiting leaf false, as in `done[2] = false`. It may be empty.
-std::string awaitedValuesOf(const Run &run, const Run::Leaf &leaf);
 
 /// Says of a leaf that it only computes and reads on this cycle, at the statement that comes first in the source.
 void describeSpin(Run::Leaf &leaf, llvm::ArrayRef<Run::Step> cycle);

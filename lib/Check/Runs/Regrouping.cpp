@@ -2,6 +2,7 @@
 
 #include "tenon/Check/Runs/Regrouping.h"
 
+#include "tenon/Check/Runs/StepUses.h"
 #include "tenon/Support/ExpensiveChecks.h"
 
 #include "llvm/ADT/StringMap.h"
@@ -96,13 +97,6 @@ static bool areInConflict(ArrayRef<Run::Use> first, ArrayRef<Run::Use> second) {
         return true;
   }
   return any_of(second, [](const Run::Use &use) { return use.object == Run::Use::All; });
-}
-
-std::string threadOf(const Run::Step &step) {
-  for (const Run::Statement &statement : step.statements)
-    if (!statement.isInner)
-      return statement.component;
-  return step.movers.empty() ? "" : step.movers.front();
 }
 
 static bool haveCommonMover(const Run::Step &first, const Run::Step &second) {

@@ -185,6 +185,10 @@ static std::vector<std::string> describeRace(std::string title, ArrayRef<Run::Ac
   return lines;
 }
 
+static std::string placesOfRace(const std::string &first, const std::string &second) {
+  return first == second ? "at " + first : "between " + first + " and " + second;
+}
+
 std::vector<std::string> Run::describeOtherRaces(bool complete) const {
   constexpr size_t FewRaces = 2;
   std::vector<std::string> lines;
@@ -193,7 +197,7 @@ std::vector<std::string> Run::describeOtherRaces(bool complete) const {
     if (complete || number < FewRaces)
       append_range(lines, describeRace(title + ":", other, *this));
     else
-      lines.push_back(title + ", between " + other.front().source.text() + " and " + other.back().source.text());
+      lines.push_back(title + ", " + placesOfRace(other.front().source.text(), other.back().source.text()));
   }
   return lines;
 }

@@ -18,7 +18,7 @@ void writeAsInSource(Run &run);
 /// other channel has its own transitions for this. If the system has such channels, each send is tried in all its ways.
 void markFaultsOfChannels(Run &run);
 
-/// Sets Run::Step::bookkeeping, in time linear in the run and the source.
+/// Sets Run::Step::bookkeeping, in time linear in the run and the source. A run with loops is replayed for this.
 void markBookkeeping(Run &run, const Model &model);
 
 } // namespace tenon

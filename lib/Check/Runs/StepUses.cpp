@@ -1,8 +1,10 @@
 //===- StepUses.cpp - What the steps of a run read and change -------------===//
 
-#include "tenon/Check/Runs/Regrouping.h"
+#include "tenon/Check/Runs/StepUses.h"
 
 #include "Recorder.h"
+
+#include "tenon/Check/Runs/DeclaredVariables.h"
 
 #include <set>
 
@@ -19,7 +21,7 @@ public:
 
   void addAction(const ProgramAction &action);
   void addChanges(const ConcreteState &after);
-  std::vector<Run::Use> result() const { return {uses.begin(), uses.end()}; }
+  std::vector<Run::Use> result(const DeclaredVariables &declared) const;
 
 private:
   uint32_t elementAt(Term index) const;
@@ -116,6 +118,34 @@ void UseFinder::addChanges(const ConcreteState &after) {
   }
 }
 
+std::string threadOf(const Run::Step &step) {
+  for (const Run::Statement &statement : step.statements)
+    if (!statement.isInner)
+      return statement.component;
+  return step.movers.empty() ? "" : step.movers.front();
+}
+
+/// A trace shows a list, an option or a union as one value, so a use of any of its parts is one of the whole.
+static Run::Use useOfShownValue(Run::Use use, const DeclaredVariables &declared) {
+  const DeclaredVariable *variable = declared.find(use.object);
+  if (!variable)
+    return use;
+  ArrayRef<uint32_t> scalars = variable->positions[find(variable->columns, use.object) - variable->columns.begin()];
+  uint32_t element = scalars.size() == 1 ? 0 : use.element;
+  if (element >= scalars.size())
+    return {variable->columns.front(), Run::Use::All, use.isChange};
+  VariableCell cell = variable->cellAt(scalars[element]);
+  auto first = cell.type.isSet() ? scalars[element] : static_cast<uint32_t>(cell.offset);
+  return {variable->columns.front(), first, use.isChange};
+}
+
+std::vector<Run::Use> UseFinder::result(const DeclaredVariables &declared) const {
+  std::set<Run::Use> shown;
+  for (Run::Use use : uses)
+    shown.insert(useOfShownValue(use, declared));
+  return {shown.begin(), shown.end()};
+}
+
 std::vector<std::vector<Run::Use>> usesOfSteps(const Run &run) {
   std::vector<std::vector<Run::Use>> all;
   if (!run.programs) {
@@ -125,11 +155,10 @@ std::vector<std::vector<Run::Use>> usesOfSteps(const Run &run) {
     return all;
   }
   const ProgramSystem &system = *run.programs;
-  ConcreteState now{initialPlace(system), {}};
-  for (const Valuation &valuation : run.initialValues)
-    now.values.push_back(valuation.value);
+  ConcreteState now = firstStateOf(run, system);
   if (now.values.size() != system.variables.size())
     return {};
+  const DeclaredVariables declared(system);
   for (const Run::Step &step : run.trace) {
     UseFinder finder(system, now);
     std::optional<ConcreteState> after =
@@ -139,10 +168,20 @@ std::vector<std::vector<Run::Use>> usesOfSteps(const Run &run) {
     for (auto mover : step.inPrograms.movers)
       finder.addAction(transitionAt(system, mover).action);
     finder.addChanges(*after);
-    all.push_back(finder.result());
+    all.push_back(finder.result(declared));
     now = std::move(*after);
   }
   return all;
+}
+
+std::vector<VariableId> awaitedVariables(const Run &run) {
+  std::vector<VariableId> awaited;
+  for (auto [program, location] : zip(run.programs->components, run.stateOfLeaves.place))
+    for (const ProgramTransition &transition : program.from(location))
+      if (transition.action.guard)
+        append_range(awaited, variablesOf(transition.action.guard));
+  erase_if(awaited, [&](VariableId id) { return id >= run.initialValues.size(); });
+  return awaited;
 }
 
 } // namespace tenon

@@ -294,6 +294,7 @@ private:
 
   std::vector<std::string> describeRescue(const TurningPoint::Rescue &rescue, bool isCertainOtherwise) const {
     Run run = graph->runAlong(rescue.path);
+    locate({&run}, lowering);
     size_t next = rescue.shared, end = rescue.path.size();
     std::vector<std::string> sentences;
     std::string text = "from where that cycle begins, a run that succeeds ";

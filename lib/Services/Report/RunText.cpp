@@ -5,6 +5,7 @@
 #include "TraceTable.h"
 
 #include "tenon/Check/Runs/Regrouping.h"
+#include "tenon/Check/Runs/StepUses.h"
 #include "tenon/Services/Report/ReportParts.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/LabelSets.h"
@@ -30,15 +31,20 @@ static std::set<std::string> partsOfFault(const Run &run, bool isAboutEnd) {
     return formatv("{0} at {1}:{2}:{3}", withoutIndices(run.shown(thread)), place.file, place.line, start).str();
   };
   if (run.failure)
-    return {partOf(run.culprit, run.failure->source) + " fails"};
+    return {partOf(run.culprit, run.failure->source) + " fails " +
+            (run.failure->kind ? std::to_string(static_cast<int>(*run.failure->kind)) : "")};
   std::set<std::string> parts;
   for (const Run::Leaf &leaf : isAboutEnd ? ArrayRef(run.leaves) : ArrayRef<Run::Leaf>()) {
     if (leaf.standing == Run::Leaf::Standing::Ended || leaf.standing == Run::Leaf::Standing::Idle)
       continue;
     std::string part = leaf.statement.empty() ? leaf.name + " in " + leaf.state : partOf(leaf.name, leaf.source);
+    part += " with " + withoutIndices(StringRef(awaitedValuesOf(run, leaf)).split(" =").first);
     for (const Run::Wait &wait : run.waits)
-      if (wait.thread == leaf.name)
+      if (wait.thread == leaf.name) {
         part += " for " + withoutIndices(run.shown(wait.resource));
+        for (const Run::Wait::Holder &holder : wait.holders)
+          part += " of " + withoutIndices(run.shown(holder.name));
+      }
     parts.insert(std::move(part));
   }
   return parts;

@@ -2,7 +2,8 @@
 
 #include "TraceRows.h"
 
-#include "tenon/Check/Runs/Regrouping.h"
+#include "tenon/Check/Runs/DeclaredVariables.h"
+#include "tenon/Check/Runs/StepUses.h"
 
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -142,17 +143,6 @@ static bool leadsInto(const Run::Step &step, const Run::Step &next) {
          (step.reads != next.reads || !step.reads.empty() || step.written() == next.written());
 }
 
-static bool hasWord(StringRef text, StringRef word) {
-  auto isLetter = [](char c) { return isAlnum(c) || c == '_'; };
-  while (!text.empty()) {
-    text = text.drop_until(isLetter);
-    if (text.take_while(isLetter) == word)
-      return true;
-    text = text.drop_while(isLetter);
-  }
-  return false;
-}
-
 namespace {
 
 /// The values that folded steps have given to the counters of each thread, and that no row has told yet.
@@ -161,50 +151,37 @@ public:
   explicit FoldedCounters(const Run &run) : run(run) {}
 
   void pass(const Run::Step &step);
-  /// What the row of a step tells, as in ` (with i = 1)`: the counters of a round that it begins, and those that its
-  /// statement names. It is empty if there are none.
+  /// What the row of a step tells, as in ` (with i = 1)`: the counters of a round that it begins. It is empty if there
+  /// are none.
   std::string takeFor(const Run::Step &step);
 
 private:
-  struct Counter {
-    std::string text;
-    bool isInRound = true;
-  };
-
   static std::string nameOf(const Valuation &value) { return value.written ? value.written->root : value.variable; }
 
   const Run &run;
-  StringMap<std::map<std::string, Counter>> counters;
+  StringMap<std::map<std::string, std::string>> counters;
 };
 
 } // namespace
 
 void FoldedCounters::pass(const Run::Step &step) {
-  std::map<std::string, Counter> &own = counters[threadOf(step)];
+  std::map<std::string, std::string> &own = counters[threadOf(step)];
   for (const Valuation &value : step.values) {
     std::vector<std::string> texts = describeValues(value, /*withInner=*/false);
     std::vector<std::string> plain = takeValuesOf(run.shown(threadOf(step)), texts);
     append_range(plain, texts);
     if (!plain.empty())
-      own[nameOf(value)] = {join(plain, ", ")};
+      own[nameOf(value)] = join(plain, ", ");
   }
-  for (Counter &counter : make_second_range(own))
-    counter.isInRound &= step.bookkeeping != Run::Bookkeeping::LoopExit;
+  if (step.bookkeeping == Run::Bookkeeping::LoopExit)
+    own.clear();
 }
 
 std::string FoldedCounters::takeFor(const Run::Step &step) {
-  std::map<std::string, Counter> &own = counters[threadOf(step)];
+  std::map<std::string, std::string> own = std::exchange(counters[threadOf(step)], {});
   for (const Valuation &value : step.values)
     own.erase(nameOf(value));
-  const std::string statement = step.code ? step.code->text : step.written();
-  std::vector<std::string> told;
-  std::erase_if(own, [&](const auto &entry) {
-    bool isTold = entry.second.isInRound || hasWord(statement, entry.first);
-    if (isTold)
-      told.push_back(entry.second.text);
-    return isTold;
-  });
-  return told.empty() ? "" : " (with " + join(told, ", ") + ")";
+  return own.empty() ? "" : " (with " + join(make_second_range(own), ", ") + ")";
 }
 
 /// Whether the statement of a step does not come before that of an earlier one, as it does when a loop goes round.
@@ -274,50 +251,38 @@ std::vector<TraceRow> foldedRows(const Run &run, ArrayRef<Run::Step> steps, bool
   return rows;
 }
 
-/// The variables in the conditions at which the threads wait at the end of a run.
-static std::vector<VariableId> awaitedVariables(const Run &run) {
-  std::vector<VariableId> awaited;
-  for (auto [program, location] : zip(run.programs->components, run.stateOfLeaves.place))
-    for (const ProgramTransition &transition : program.from(location))
-      if (transition.action.guard)
-        append_range(awaited, variablesOf(transition.action.guard));
-  erase_if(awaited, [&](VariableId id) { return id >= run.initialValues.size(); });
-  return awaited;
-}
-
 std::vector<std::string> neededInitialValues(const Run &run) {
   std::vector<std::vector<Run::Use>> uses = run.programs ? usesOfSteps(run) : std::vector<std::vector<Run::Use>>();
   if (uses.empty() || !run.cycle.empty())
     return describeValues(run.initialValues, /*withInner=*/false);
   // The columns of a record or list are shown together, so the first use of any decides for their variable.
-  auto nameOf = [](const Valuation &value) {
-    return value.written ? value.owner + value.written->root : value.variable;
-  };
-  StringSet<> arbitrary;
-  for (auto [variable, value] : zip(run.programs->variables, run.initialValues))
-    if (!variable.initial)
-      arbitrary.insert(nameOf(value));
-  StringMap<bool> isNeeded;
+  const DeclaredVariables declared(*run.programs);
+  auto firstColumnOf = [&](VariableId id) { return declared.find(id) ? declared.find(id)->columns.front() : id; };
+  StringMap<VariableId> firstColumns;
+  // A row that is too long drops what it reads, and a reader would then take the value for 0.
+  DenseSet<VariableId> unusual;
+  for (auto [id, variable, value] : enumerate(run.programs->variables, run.initialValues)) {
+    firstColumns[value.variable] = firstColumnOf(id);
+    if (!variable.initial || value.value != leastValue(variable))
+      unusual.insert(firstColumnOf(id));
+  }
   auto isShown = [&](VariableId id, const Run::Step &step) {
-    // A row that is too long drops what it reads, and a reader would then take the value for 0.
-    if (run.initialValues[id].value != leastValue(run.programs->variables[id]))
-      return false;
-    auto isSame = [&](const Valuation &value) { return nameOf(value) == nameOf(run.initialValues[id]); };
-    return is_contained(make_first_range(step.readElements), id) || any_of(step.values, isSame);
+    return any_of(make_first_range(step.readElements), [&](VariableId read) { return firstColumnOf(read) == id; }) ||
+           any_of(step.values, [&](const Valuation &value) { return firstColumns.lookup(value.variable) == id; });
   };
+  DenseMap<VariableId, bool> isNeeded;
   for (auto [step, used] : zip(run.trace, uses)) {
     for (const Run::Use &use : used)
-      if (std::string name = nameOf(run.initialValues[use.object]);
-          !use.isChange && step.bookkeeping == Run::Bookkeeping::None)
-        isNeeded.try_emplace(name, arbitrary.contains(name) || !isShown(use.object, step));
+      if (!use.isChange && step.bookkeeping == Run::Bookkeeping::None)
+        isNeeded.try_emplace(use.object, unusual.contains(use.object) || !isShown(use.object, step));
     for (const Valuation &value : step.values)
-      isNeeded.try_emplace(nameOf(value), false);
+      isNeeded.try_emplace(firstColumns.lookup(value.variable), false);
   }
   for (VariableId id : awaitedVariables(run))
-    isNeeded.try_emplace(nameOf(run.initialValues[id]), true);
+    isNeeded.try_emplace(firstColumnOf(id), true);
   std::vector<Valuation> values;
   for (const Valuation &value : run.initialValues)
-    if (isNeeded.lookup(nameOf(value)))
+    if (isNeeded.lookup(firstColumns.lookup(value.variable)))
       values.push_back(value);
   return describeValues(values, /*withInner=*/false);
 }

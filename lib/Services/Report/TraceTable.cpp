@@ -6,6 +6,8 @@
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/WrappedLines.h"
 
+#include "llvm/ADT/StringExtras.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -111,13 +113,22 @@ size_t TraceTable::columnOfEffects() const {
   return column;
 }
 
+static size_t longestWordOf(StringRef text) {
+  size_t longest = 0;
+  for (StringRef word : split(text, ' '))
+    longest = std::max(longest, columnsOf(word));
+  return longest;
+}
+
 void TraceTable::writeStatement(StringRef margin, const TraceRow &row, bool namesThread) const {
   constexpr size_t LeastRoom = 24;
   std::string start = startOfStatement(margin, namesThread ? row.thread : "", row.place);
   size_t indentation = startOfStatement("", "", "").size() + Gap;
-  if (indentation + LeastRoom > width)
+  if (indentation + std::max({LeastRoom, longestWordOf(row.deed), longestWordOf(row.effects) + EffectsMark.size()}) >
+      width)
     indentation = startOfRow("").size() + Gap;
-  if (columnsOf(start) + std::min(columnsOf(row.deed), LeastRoom) > width) {
+  size_t firstWord = columnsOf(StringRef(row.deed).split(' ').first);
+  if (columnsOf(start) + std::max(firstWord, std::min(columnsOf(row.deed), LeastRoom)) > width) {
     writeWrapped(start, width, os);
     start.assign(indentation, ' ');
   }

@@ -39,6 +39,9 @@ struct Exchange {
   friend bool operator==(const Exchange &, const Exchange &) = default;
 };
 
+/// Whether the transition comes from `or crash` or `or restart`.
+bool isCrash(const Program &program, const ProgramTransition &transition);
+
 /// Describes a step that is possible in the state `before`, with the values of its message.
 Exchange exchangeOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &before,
                     llvm::ArrayRef<DataValue> message);

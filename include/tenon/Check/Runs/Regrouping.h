@@ -7,13 +7,6 @@
 
 namespace tenon {
 
-/// The one of its movers that a step is shown for, or nothing if it has none. Buffers and the library only serve it.
-std::string threadOf(const Run::Step &step);
-
-/// What each step of the trace reads and changes, in a model with data or a C program with threads. It is empty for any
-/// other run. The run of a model is replayed for this.
-std::vector<std::vector<Run::Use>> usesOfSteps(const Run &run);
-
 /// Returns the run with its trace in an order that changes threads less often, or else as it is. Only independent steps
 /// change places (Mazurkiewicz, "Trace theory", 1986), so each step reads and writes what it did before, and the trace
 /// ends in the same state. Labelled steps keep their order if the run does not end in a fault of the code. The order is
