@@ -84,6 +84,13 @@ bool CsvReader::hasAction(const CsvRow &row) const {
   return any_of(actionCells, [&](size_t cell) { return cell < row.cells.size() && wanted.isAction(row.cells[cell]); });
 }
 
+/// Files that have been joined may have their columns in different orders.
+bool CsvReader::repeatsHeader(const CsvRow &row) const {
+  return header.size() > 1 && std::ranges::is_permutation(row.cells, header, [](StringRef cell, StringRef name) {
+           return cell.equals_insensitive(name);
+         });
+}
+
 /// A row settles that there are none if a log of objects could not have it. Those that it would skip, such as the
 /// comments of EDN, do so only when several of them have been events.
 bool CsvReader::hasObjectsBelow(bool skipsOthers) const {
@@ -140,8 +147,9 @@ static std::string fieldOfColumn(const std::string &cell, const StringSet<> &hea
   if (cell.empty() || columns.read.contains(cell))
     return cell;
   std::string loose = looseName(cell);
-  for (const std::string &name : columns.read)
-    if (looseName(name) == loose && !header.contains(name))
+  bool isHistory = none_of(header.keys(), [](StringRef name) { return looseName(name) == "action"; });
+  for (const std::string &name : concat<const std::string>(columns.read, columns.ofHistories))
+    if (looseName(name) == loose && !header.contains(name) && (isHistory || columns.read.contains(name)))
       return name;
   auto [first, inner] = StringRef(cell).split('.');
   std::string outer = first.lower();
@@ -153,6 +161,8 @@ static std::string fieldOfColumn(const std::string &cell, const StringSet<> &hea
 }
 
 void CsvReader::readHeader(const CsvRow &row, Record &record) {
+  header = row.cells;
+  columns.clear();
   StringSet<> cells, names;
   for (StringRef cell : header)
     cells.insert(cell);
@@ -167,6 +177,11 @@ void CsvReader::readHeader(const CsvRow &row, Record &record) {
     if (name.empty() || isTaken)
       name = "column " + std::to_string(number + 1);
     columns.push_back({.name = name, .isList = wanted.lists.contains(name), .isKey = wanted.keys.contains(name)});
+  }
+  for (const std::string &name : wanted.read) {
+    auto alike = find_if(columns, [&](const Column &column) { return looseName(column.name) == looseName(name); });
+    if (alike != columns.end() && names.insert(name).second)
+      alike->aliases.push_back(name);
   }
   findInnerFields(row, record, names);
 }
@@ -244,6 +259,8 @@ void CsvReader::readCells(const CsvRow &row, Record &record) const {
       filled = cell.empty() ? filled : values.size();
     } else if (!cell.empty()) {
       json::Value value = column.isList && StringRef(cell).contains(',') ? valuesOfList(cell) : valueOfCell(cell);
+      for (const std::string &alias : column.aliases)
+        fields[alias] = value;
       if (column.outer.empty())
         fields[column.name] = std::move(value);
       else
@@ -274,7 +291,7 @@ std::optional<Record> CsvReader::next() {
   if (rowsAboveHeader != 0) {
     --rowsAboveHeader;
     readTitle(row, record);
-  } else if (columns.empty()) {
+  } else if (columns.empty() || repeatsHeader(row)) {
     readHeader(row, record);
     hasRecord = record.isFatal;
   } else if (row.mistake != CsvRow::Mistake::None) {
@@ -282,8 +299,6 @@ std::optional<Record> CsvReader::next() {
           row.mistake == CsvRow::Mistake::OpenQuote
               ? "the quote of this cell is not closed"
               : "text follows the closing quote of this cell; a quote within a cell is written twice");
-  } else if (row.cells == header && header.size() > 1) {
-    hasRecord = false; // Several files have been joined.
   } else if (hasRecord) {
     compareDecimals(row, record);
     readCells(row, record);

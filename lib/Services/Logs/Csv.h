@@ -19,6 +19,7 @@ namespace tenon::logs {
 struct CsvColumns {
   std::vector<std::vector<std::string>> actions; ///< A header is a row with all names of one of these lists.
   std::set<std::string> read;                    ///< The header may spell these loosely, and has each at most once.
+  std::set<std::string> ofHistories;             ///< These are read instead if no column is called `action`.
   std::set<std::string> lists = {"values"};      ///< Commas in their cells separate values.
   std::set<std::string> keys;                    ///< Those that name sessions.
   std::map<std::string, std::set<std::string>> variables; ///< Those of the model, by their names in lower case.
@@ -46,7 +47,8 @@ public:
 private:
   struct Column {
     std::string name;
-    std::string outer = {}, inner = {}; ///< A column such as `state.count` is a field of the object `state`.
+    std::string outer = {}, inner = {};    ///< A column such as `state.count` is a field of the object `state`.
+    std::vector<std::string> aliases = {}; ///< The options also ask for it in these spellings.
     bool isList = false, isKey = false;
     std::optional<size_t> decimals = {}; ///< How many the last integer in a key has had.
   };
@@ -54,6 +56,7 @@ private:
   CsvReader(LogInput &text, const CsvColumns &asked, char between, size_t rowsAbove, const CsvRow &top);
 
   bool hasAction(const CsvRow &row) const;
+  bool repeatsHeader(const CsvRow &row) const;
   bool hasObjectsBelow(bool skipsOthers) const;
   void blame(Record &record, const CsvRow &row, size_t cell, std::string mistake) const;
   void readTitle(const CsvRow &row, Record &record) const;

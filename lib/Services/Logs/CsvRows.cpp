@@ -2,9 +2,9 @@
 
 #include "CsvRows.h"
 
+#include "JsonValues.h"
+
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/Support/ConvertUTF.h"
-#include "llvm/Support/JSON.h"
 
 using namespace llvm;
 
@@ -12,16 +12,6 @@ namespace tenon::logs {
 
 bool CsvRow::isEmpty() const {
   return mistake == Mistake::None && all_of(cells, std::mem_fn(&std::string::empty));
-}
-
-/// Excel saves in the code page of the system. Reading that as Latin-1 may show wrong letters, but keeps different keys
-/// apart, which replacement characters would not.
-static std::string cellInUtf8(StringRef cell) {
-  if (json::isUTF8(cell))
-    return cell.str();
-  std::string text;
-  convertUTF32ToUTF8String(std::vector<UTF32>(cell.bytes_begin(), cell.bytes_end()), text);
-  return text;
 }
 
 /// Takes a quoted cell off the text. There is none if its quote is not closed.
@@ -58,7 +48,7 @@ CsvRow splitRow(StringRef text, char delimiter) {
       row.mistake = CsvRow::Mistake::OpenQuote;
     else if (isQuoted && !all_of(plain, isBlank))
       row.mistake = CsvRow::Mistake::TextBehindQuote;
-    row.cells.push_back(cellInUtf8((quoted ? StringRef(*quoted) : plain).trim()));
+    row.cells.push_back(inUtf8((quoted ? StringRef(*quoted) : plain).trim()));
   } while (row.mistake == CsvRow::Mistake::None && rest.consume_front(StringRef(&delimiter, 1)));
   size_t end = row.mistake == CsvRow::Mistake::None ? text.size() - rest.size() : row.offsets.back();
   row.length = end + lengthOfLine(text.substr(end));

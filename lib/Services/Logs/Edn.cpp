@@ -12,10 +12,6 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-json::Value jsonString(StringRef text) {
-  return json::isUTF8(text) ? text.str() : json::fixUTF8(text);
-}
-
 namespace {
 
 /// After the first mistake, each function returns at once with some value.
@@ -110,7 +106,7 @@ json::Value EdnParser::atom() {
   if (int64_t number = 0; to_integer(word.ltrim('+').rtrim('N'), number, 10))
     return number;
   // Other numbers keep all their digits as strings.
-  return jsonString(word.drop_front(word.front() == ':' || word.front() == '\\' ? 1 : 0));
+  return inUtf8(word.drop_front(word.front() == ':' || word.front() == '\\' ? 1 : 0));
 }
 
 json::Value EdnParser::value(unsigned depth) {

@@ -12,9 +12,6 @@ namespace tenon::logs {
 /// bytes from 1.
 llvm::Expected<llvm::json::Value> parseEdn(llvm::StringRef text, size_t &column);
 
-/// A string that owns its text, in which bytes that are not UTF-8 have become U+FFFD.
-llvm::json::Value jsonString(llvm::StringRef text);
-
 } // namespace tenon::logs
 
 #endif // TENON_LIB_SERVICES_LOGS_EDN_H

@@ -29,8 +29,10 @@ static const Outline *outlineOfPart(const json::Value &whole, const Outline *out
 
 static void collectElements(ArrayRef<std::string> path, const json::Value &value, const Outline *outline, Element outer,
                             std::vector<Element> &found) {
-  if (path.empty() || value.getAsNull())
+  if (path.empty() || value.getAsNull()) {
+    outer.isEmptyArray = !path.empty() && path.front() == EachElement; // Go writes an empty slice as null.
     return found.push_back(std::move(outer));
+  }
   StringRef step = path.front();
   const json::Value *named = partOf(value, step);
   if (step != EachElement) {

@@ -4,9 +4,11 @@
 
 #include "Surroundings.h"
 
+#include "tenon/Check/Runs/Exchange.h"
 #include "tenon/Core/Program/SharedMemory.h"
 
 #include "llvm/ADT/Sequence.h"
+#include "llvm/ADT/StringSet.h"
 
 using namespace llvm;
 
@@ -24,15 +26,14 @@ static std::vector<BitVector> liveDataOf(const ProgramSystem &system, uint32_t c
   return live;
 }
 
-Endings::Endings(Subject &system)
-    : subject(system), components(system.rules.components.size()), arbitrary(system.rules.width) {
+Endings::Endings(Subject &system) : subject(system), components(system.rules.components.size()) {
   for (auto [number, own] : enumerate(components))
     own.live = liveDataOf(subject.programs, number);
   findStarts();
   for (auto [number, own] : enumerate(components)) {
     BitVector resting;
-    for (auto [location, at] : zip(subject.programs.components[number].locations, subject.rules.components[number].at))
-      resting.push_back(location.end || location.idle || at.isRetired);
+    for (const ProgramLocation &location : subject.programs.components[number].locations)
+      resting.push_back(location.end || location.idle);
     for (const Numbers &start : own.starts)
       resting.set(start.front());
     own.mayRest = subject.rules.leadingTo(number, std::move(resting));
@@ -43,53 +44,93 @@ Numbers Endings::localState(uint32_t component, const Row &row) const {
   Numbers state{row[component]};
   for (VariableId id : components[component].live[row[component]].set_bits())
     for (unsigned slot = subject.rules.slots.slotOf(id); slot < subject.rules.slots.slotOf(id + 1); ++slot)
-      if (!arbitrary[slot])
-        state.push_back(row[slot]);
+      state.push_back(row[slot]);
   return state;
 }
 
-void Endings::findStarts() {
-  subject.stepper.omission = nullptr;
-  std::vector<NodeRef> initial;
-  for (const Row &row : subject.stepper.initialRows()) {
-    initial.push_back(makeIntrusiveRefCnt<Node>(row));
-    subject.keys.make(row, initial.back()->key);
-    for (auto [slot, value] : enumerate(row))
-      if (value == Open)
-        arbitrary.set(slot);
-  }
-  auto addStart = [&](const NodeRef &node, const Row &row, bool) {
-    // An action of --unlogged needs no event, but it still takes a session away from its start.
-    for (const Node *earlier = node.get(); earlier; earlier = earlier->parent.get())
-      if (earlier->step && subject.rules.of(*earlier->step).action)
-        return;
-    for (auto [number, own] : enumerate(components))
-      own.starts.insert(localState(number, row));
-  };
-  knowsAllStarts = visitSurroundings(subject, initial, MostStatesAroundEnd, addStart) && !subject.stepper.omission;
+/// The number of transitions from a location, apart from those that fail or crash.
+static size_t waysFrom(const Program &program, Location location) {
+  return count_if(program.from(location), [&](const ProgramTransition &transition) {
+    return transition.to != ErrorLocation && !transition.isBystander && !isCrash(program, transition);
+  });
 }
 
-Endings::Motion Endings::motionAt(const Row &row, bool isStable) {
+/// The state after the silent step that a component has to take next. There is none if it waits, if its next step is an
+/// action, or if anything but its own variables chooses between steps.
+std::optional<Row> Endings::afterForcedStep(uint32_t component, const Row &row) {
+  const Rules::AtLocation &at = subject.rules.components[component].at[row[component]];
+  auto chooses = [&](uint32_t partner) {
+    const Program &program = subject.programs.components[partner];
+    return !program.isBuffer && waysFrom(program, row[partner]) > 1;
+  };
+  const size_t ownWays = count_if(at.led, [&](uint32_t number) {
+    const StepRule &rule = subject.rules.all[number];
+    return rule.readsOnlyOwn && !rule.action && rule.transition->to != ErrorLocation;
+  });
+  if (chooses(component) && ownWays < waysFrom(subject.programs.components[component], row[component]))
+    return std::nullopt;
+  std::optional<Row> next;
+  size_t moves = 0;
+  for (uint32_t number : at.led) {
+    const StepRule &rule = subject.rules.all[number];
+    if (rule.action)
+      continue;
+    if (Stepper::firstOpen(rule.access.reads, row) || any_of(drop_begin(rule.partners), chooses))
+      return std::nullopt;
+    subject.stepper.take(rule, row, {}, [&](const Move &move) {
+      if (!move.step.fails && moves++ == 0)
+        next = move.next;
+    });
+  }
+  return moves == 1 ? next : std::nullopt;
+}
+
+void Endings::findStarts() {
+  std::vector<Row> pending = subject.stepper.initialRows();
+  StringSet<> seen;
+  StateKey key;
+  while (!pending.empty() && seen.size() < MostStatesAroundEnd) {
+    Row row = std::move(pending.back());
+    pending.pop_back();
+    subject.keys.make(row, key);
+    if (!seen.insert(key.bytes).second)
+      continue;
+    for (auto [number, own] : enumerate(components)) {
+      own.starts.insert(localState(number, row));
+      if (std::optional<Row> next = afterForcedStep(number, row))
+        pending.push_back(std::move(*next));
+    }
+  }
+  knowsAllStarts = pending.empty();
+}
+
+/// A variable without an initializer may start with any value.
+bool Endings::isAtStart(uint32_t component, const Row &row) const {
+  const Numbers now = localState(component, row);
+  const std::set<Numbers> &starts = components[component].starts;
+  auto here = make_range(starts.lower_bound({now.front()}), starts.lower_bound({now.front() + 1}));
+  return starts.contains(now) || any_of(here, [&](const Numbers &start) {
+           return std::ranges::equal(start, now,
+                                     [](int64_t first, int64_t value) { return first == Open || first == value; });
+         });
+}
+
+/// Whether the system has no step at all, not even one that fails.
+bool Endings::hasHalted(const Row &row, bool isStable) {
   for (const StepRule *rule : rulesAt(subject.rules, row))
     if (isStable && !rule->action)
       subject.stepper.take(*rule, row, {}, [&](const Move &) { isStable = false; });
-  if (!isStable)
-    return Motion::Busy;
-  return mayEventHappen(subject, row) ? Motion::Waiting : Motion::Halted;
+  return isStable && !mayEventHappen(subject, row);
 }
 
-/// A component that will take part in no more events also rests while the system waits for one. Before that, its silent
-/// steps may fail or call for an event, and in a system that has halted it is deadlocked. Messages may be left over
-/// there, since nobody can take them.
-bool Endings::rests(const Row &row, Motion motion) const {
+/// Messages may be left over in a system that has halted, since nobody can take them.
+bool Endings::rests(const Row &row, bool isHalted) const {
   return all_of(llvm::seq<uint32_t>(components.size()), [&](uint32_t number) {
     const Program &program = subject.programs.components[number];
-    const Rules::OfComponent &own = subject.rules.components[number];
     if (program.isBuffer)
-      return row[subject.rules.slots.slotOf(own.first)] == 0 || motion == Motion::Halted;
+      return row[subject.rules.slots.slotOf(subject.rules.components[number].first)] == 0 || isHalted;
     const ProgramLocation &location = program.locations[row[number]];
-    return location.end || location.idle || (motion == Motion::Waiting && own.at[row[number]].isRetired) ||
-           components[number].starts.contains(localState(number, row));
+    return location.end || location.idle || isAtStart(number, row);
   });
 }
 
@@ -105,14 +146,14 @@ Ending Endings::of(ArrayRef<NodeRef> states) {
     node->unpack(row);
     if (node->breach || needsEvent(row))
       continue;
-    if (rests(row, Motion::Busy))
+    if (rests(row, /*isHalted=*/false))
       return Ending::Finished;
     hopeful.push_back(node);
   }
   subject.stepper.omission = nullptr;
   bool isFinished = false;
   auto visit = [&](const NodeRef &, const Row &next, bool isStable) {
-    isFinished = isFinished || (!subject.watch.broken(next) && rests(next, motionAt(next, isStable)));
+    isFinished = isFinished || (!subject.watch.broken(next) && rests(next, hasHalted(next, isStable)));
   };
   bool isComplete = visitSurroundings(subject, hopeful, MostStatesAroundEnd, visit, nullptr, /*followsWatchers=*/true);
   if (isFinished)

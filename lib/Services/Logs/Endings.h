@@ -12,8 +12,11 @@ namespace tenon::logs {
 enum class Ending { Finished, Unfinished, Unknown };
 
 /// A session is finished if unseen steps that violate nothing can take it to a state in which each component rests. A
-/// component rests if it has ended, is idle, or is as it can be before the first event. For that, the variables count
-/// that it may still read, its own and shared ones. A buffer rests if it is empty.
+/// component rests if it has ended, is idle, or is at its start. A buffer rests if it is empty.
+///
+/// The start of a component is how it stands before its first event and its first choice. A state behind a choice is
+/// none, since another branch may come there in the middle of its work. The variables count that the component may
+/// still read, its own and shared ones.
 class Endings {
 public:
   explicit Endings(Subject &system);
@@ -28,22 +31,16 @@ private:
     llvm::BitVector mayRest;           ///< From the other locations, it needs an event to come to rest.
   };
 
-  /// What the system as a whole can do in a state.
-  enum class Motion {
-    Busy,    ///< It may have silent steps, also ones that fail.
-    Waiting, ///< It has none, but an event can follow.
-    Halted
-  };
-
   Numbers localState(uint32_t component, const Row &row) const;
+  std::optional<Row> afterForcedStep(uint32_t component, const Row &row);
   void findStarts();
-  Motion motionAt(const Row &row, bool isStable);
-  bool rests(const Row &row, Motion motion) const;
+  bool isAtStart(uint32_t component, const Row &row) const;
+  bool hasHalted(const Row &row, bool isStable);
+  bool rests(const Row &row, bool isHalted) const;
   bool needsEvent(const Row &row) const;
 
   Subject &subject;
   std::vector<OfComponent> components;
-  llvm::BitVector arbitrary; ///< These slots may have any value at the start.
   bool knowsAllStarts = false;
 };
 

@@ -2,8 +2,6 @@
 
 #include "Events.h"
 
-#include "Edn.h"
-
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -28,7 +26,7 @@ static json::Value valueNamed(StringRef text, const Model &model) {
       constant != model.source.constants.end() && constant->second.isNumber())
     return constant->second.number();
   size_t column = 0;
-  return expectedToOptional(parseLine(text, column)).value_or(jsonString(text));
+  return expectedToOptional(parseLine(text, column)).value_or(inUtf8(text));
 }
 
 Error EventParser::configure(const FollowOptions &options) {
@@ -160,6 +158,8 @@ Expected<bool> EventParser::readSession(Event &event) {
   std::vector<std::string> keys;
   for (LoggedValue key : fields.all(Fields::Session)) {
     if (key.isKnown()) {
+      if (Error error = checkDigits(*key.value))
+        return error;
       keys.push_back(plainText(*key.value));
     } else if (forms.skipsOthers) {
       ++tally.keyless;
@@ -199,6 +199,9 @@ Error EventParser::readKind(StringRef action, Event &event) {
     fields.noteLack(Fields::Who);
   else if (isNumbering && fields.one(Fields::Who).isNumbered)
     if (const std::optional<NumberRange> &family = kinds.familyOf(action)) {
+      if (LoggedValue first = fields.one(Fields::Who); first.value)
+        if (Error error = checkDigits(*first.value))
+          return error;
       NameParts parts = partsOf(who);
       bool isWrittenOut = parts.size() > 1 && writtenName(ArrayRef(parts).drop_back()) == family->family;
       Expected<std::optional<int64_t>> index =
@@ -246,7 +249,9 @@ EventParser::LoggedValues EventParser::valuesOf(const EventKind &kind, LoggedVal
   // One member may be an argument of some actions and the result of others.
   if (!kind.hasResult && fields.isGiven(Fields::Result) &&
       is_contained(kind.parameters, fields.pathsOf(Fields::Result)))
-    result.value = nullptr;
+    if (const json::Value *unused = std::exchange(result.value, nullptr);
+        !is_contained(map_range(values, std::mem_fn(&LoggedValue::value)), unused))
+      fields.leaveUnread(unused);
   for (LoggedValue &value : values)
     if (value.value == result.value)
       (kind.hasResult ? value : result).value = nullptr;
@@ -258,7 +263,8 @@ EventParser::LoggedValues EventParser::valuesOf(const EventKind &kind, LoggedVal
     if (values.size() != places)
       llvm::erase_if(values, [](LoggedValue value) { return !value.value; });
     while (values.size() > places && (!kind.hasValues || !values.back().isKnown()))
-      values.pop_back();
+      if (LoggedValue surplus = values.pop_back_val(); surplus.isKnown())
+        fields.leaveUnread(surplus.value);
     return values;
   }
   LoggedValue all = values.pop_back_val();
@@ -435,7 +441,7 @@ Error EventParser::readClock(Event &event) {
 Error EventParser::parse(const json::Value &record, const Element &element, Event &event) {
   fields.begin(record, element);
   if (fields.lacksEvent()) {
-    fields.readAll();
+    fields.readWhoAndWhen();
     fields.visitUnread(&ignoredKind, [&](const UnreadField &field) { tally.unread.add(field.path); });
     return Error::success();
   }

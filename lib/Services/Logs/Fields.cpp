@@ -160,13 +160,19 @@ void Fields::begin(const json::Value &next, const Element &element) {
 
 bool Fields::lacksEvent() {
   const Field &action = parts[Action];
-  return isEmptyArray && any_of(action.paths, [&](const Path &path) { return path.stars > elements.size(); }) &&
+  return isEmptyArray && !action.paths.empty() &&
+         all_of(action.paths, [&](const Path &path) { return path.stars > elements.size(); }) &&
          !(action.isOfModel && lookUp(usual[Action].paths.front()));
 }
 
-void Fields::readAll() {
-  for (Path *path : allPaths())
-    read(*path);
+void Fields::readWhoAndWhen() {
+  for (Name name : {Who, Clock, Time, Session})
+    all(name);
+}
+
+void Fields::leaveUnread(const json::Value *value) {
+  taken.erase(value);
+  readWhoAndWhen();
 }
 
 void Fields::notePartlyRead(const Path &path, size_t step) {
@@ -284,13 +290,19 @@ std::vector<std::pair<StringRef, LoggedValue>> Fields::variables() {
 
 void Fields::visitUnreadIn(const json::Value &outer, const std::string &prefix, bool isBehindIndex,
                            function_ref<void(const UnreadField &)> visit) const {
-  if (const json::Array *array = outer.getAsArray())
-    for (auto [index, element] : enumerate(*array))
-      if (!taken.contains(&element) && is_contained(entered, &element))
-        visitUnreadIn(element, prefix + std::to_string(index) + ".", /*isBehindIndex=*/true, visit);
   const json::Object *object = outer.getAsObject();
-  if (!object)
+  if (!object) {
+    bool isUsed = &outer == record || outer.getAsNull() || is_contained(passed, &outer) || elementsOf(outer).empty();
+    for (auto [index, element] : enumerate(outer.getAsArray() ? elementsOf(outer) : ArrayRef<json::Value>())) {
+      bool isEntered = is_contained(entered, &element);
+      isUsed |= isEntered || taken.contains(&element);
+      if (isEntered && !taken.contains(&element))
+        visitUnreadIn(element, prefix + std::to_string(index) + ".", /*isBehindIndex=*/true, visit);
+    }
+    if (!isUsed) // A path has led here, and has found no part of that name.
+      visit({StringRef(prefix).drop_back().str(), outer, isBehindIndex});
     return;
+  }
   // Going through an object takes long, since its table has at least 64 buckets.
   if (entered.empty() && elements.empty() && taken.size() == object->size() && slot.getAsNull())
     return;
@@ -324,8 +336,10 @@ CsvColumns Fields::columns() {
     wanted.actions.insert(wanted.actions.end(), {{path.text}, {path.steps.front()}});
   if (parts[Action].isOfModel)
     wanted.actions.push_back({"action"});
-  if (!isGiven(Action))
+  if (!isGiven(Action)) {
     wanted.actions.push_back({"process", "type", "f"});
+    wanted.ofHistories = {"process", "type", "f", "value"};
+  }
   for (const Path &path : parts[Session].paths)
     wanted.keys.insert(path.text);
   if (ArrayRef<Path> paths = parts[Values].paths; paths.size() == 1 && !paths.front().isNumbered)

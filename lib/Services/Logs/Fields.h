@@ -64,8 +64,10 @@ public:
 
   /// Whether the action would lie in an element of an array that is empty, so that there is no event.
   bool lacksEvent();
-  /// Counts all fields that a path names as read.
-  void readAll();
+  /// Counts the fields as read that only say whose an event is, and when it happens.
+  void readWhoAndWhen();
+  /// Takes back that a field was read, unless it is one of those.
+  void leaveUnread(const llvm::json::Value *value);
   /// Whether the record is an operation in a history of Jepsen. Its parts have other names there.
   bool isHistory() const { return hasHistoryForm; }
   /// Gives such a record the field `slot`.

@@ -13,6 +13,16 @@ using namespace llvm;
 
 namespace tenon::logs {
 
+std::string inUtf8(StringRef text) {
+  std::string result;
+  for (size_t valid = 0; !json::isUTF8(text, &valid); text = text.substr(valid + 1)) {
+    auto byte = static_cast<unsigned char>(text[valid]);
+    result += text.take_front(valid);
+    result += {static_cast<char>(0xc0 | byte >> 6), static_cast<char>(0x80 | (byte & 0x3f))};
+  }
+  return result += text;
+}
+
 static std::string withQuotedInfinities(StringRef text) {
   std::string quoted;
   for (bool isInString = false; !text.empty();) {
@@ -45,7 +55,7 @@ Expected<json::Value> parseLine(StringRef line, size_t &column) {
     return value;
   std::string message = toString(value.takeError());
   if (!json::isUTF8(line)) // Members that do not matter may be in any encoding.
-    return parseLine(json::fixUTF8(line), column);
+    return parseLine(inUtf8(line), column);
   if (line.contains("NaN") || line.contains("Infinity"))
     if (std::optional<json::Value> quoted = expectedToOptional(json::parse(withQuotedInfinities(line))))
       return std::move(*quoted);
@@ -71,6 +81,12 @@ std::optional<int64_t> integerIn(const json::Value &value) {
   if (int64_t number = 0; value.getAsString() && to_integer(*value.getAsString(), number, 10))
     return number;
   return value.getAsInteger();
+}
+
+Error checkDigits(const json::Value &value) {
+  if (value.getAsNumber() && !value.getAsInteger() && !value.getAsUINT64() && std::abs(*value.getAsNumber()) > 1e18)
+    return problem("a number of more than 64 bits loses digits, unless it stands in quotes");
+  return Error::success();
 }
 
 ArrayRef<json::Value> elementsOf(const json::Value &value) {

@@ -17,6 +17,9 @@ using SlotValues = std::vector<std::pair<unsigned, int64_t>>;
 /// The parsers recurse, so they refuse values that are nested more deeply.
 constexpr int MaxNesting = 500;
 
+/// Reads the bytes that are not UTF-8 as Latin-1. That may show wrong letters, but keeps different names apart, which
+/// replacement characters would not.
+std::string inUtf8(llvm::StringRef text);
 /// Parses one value. `NaN` and `Infinity`, which Python writes, become strings. After an error, `column` says where it
 /// is.
 llvm::Expected<llvm::json::Value> parseLine(llvm::StringRef line, size_t &column);
@@ -25,6 +28,8 @@ std::string jsonText(const llvm::json::Value &value);
 std::string plainText(const llvm::json::Value &value);
 /// An integer may stand in quotes.
 std::optional<int64_t> integerIn(const llvm::json::Value &value);
+/// Fails for a number whose digits the parser could not keep, and which therefore cannot serve as a name.
+llvm::Error checkDigits(const llvm::json::Value &value);
 /// The elements of an array, or else the value itself.
 llvm::ArrayRef<llvm::json::Value> elementsOf(const llvm::json::Value &value);
 /// The values of a map whose keys are 0, 1, 2 and so on, in that order. Anything else has none.

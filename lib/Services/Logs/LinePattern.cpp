@@ -53,7 +53,7 @@ std::string LinePattern::withoutNames(StringRef text) {
       plain += "?:";
     } else if ((rest.consume_front("?<") || rest.consume_front("?P<")) && rest.contains('>') &&
                !StringRef("=!>").contains(rest.front())) {
-      names.push_back(plainText(jsonString(rest.split('>').first)));
+      names.push_back(inUtf8(rest.split('>').first));
       text = rest.split('>').second;
     }
   }
@@ -107,7 +107,7 @@ bool hasWord(StringRef text) {
 
 std::optional<LinePattern::Match> LinePattern::match(StringRef text) const {
   if (!json::isUTF8(text))
-    return match(json::fixUTF8(text));
+    return match(inUtf8(text));
   SmallVector<re2::StringPiece, 8> groups(names.size() + 1);
   if (!expression->Match({text.data(), text.size()}, 0, text.size(), RE2::UNANCHORED, groups.data(),
                          static_cast<int>(groups.size())) ||
@@ -133,9 +133,17 @@ std::optional<LinePattern::Match> LinePattern::match(StringRef text) const {
                static_cast<unsigned>(whole.count('\n') + 1)};
   StringRef before = text.take_front(covered.begin() - text.begin());
   StringRef after = text.substr(covered.end() - text.begin()).split('\n').first;
-  for (StringRef rest : {before, after})
-    if (hasWord(rest))
-      result.around.push_back(rest.trim().str());
+  if (hasWord(before) || (before.ends_with("-") && !covered.empty() && isDigit(covered.front())))
+    result.unread.push_back(before.trim().str());
+  for (StringRef line : drop_begin(split(covered, '\n'))) {
+    auto isInLine = [&](re2::StringPiece group) {
+      return !group.empty() && group.data() < line.end() && line.begin() < group.data() + group.size();
+    };
+    if (hasWord(line) && none_of(drop_begin(groups), isInLine))
+      result.unread.push_back(line.trim().str());
+  }
+  if (hasWord(after))
+    result.unread.push_back(after.trim().str());
   return result;
 }
 

@@ -21,9 +21,10 @@ public:
 
   struct Match {
     llvm::json::Value record;
-    unsigned lines;                                ///< It covers text in so many lines.
-    unsigned reachedLines;                         ///< These include the lines that it has run into only with blanks.
-    llvm::SmallVector<std::string, 0> around = {}; ///< The words that it leaves before and behind its text.
+    unsigned lines;        ///< It covers text in so many lines.
+    unsigned reachedLines; ///< These include the lines that it has run into only with blanks.
+    /// The words that it leaves before and behind its text, and its later lines in which no group has matched.
+    llvm::SmallVector<std::string, 0> unread = {};
   };
   /// The match has to begin in the first line. Groups with the same name give an array.
   std::optional<Match> match(llvm::StringRef text) const;

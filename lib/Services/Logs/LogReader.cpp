@@ -45,12 +45,7 @@ void LogReader::noteUncovered() {
   for (StringRef text : record.uncovered)
     if (!noted.secondEvent && parser.hasEvent(text)) {
       noted.secondEvent = true;
-      note("a second event in this line was not read: '" + shortened(text) + "'");
-    }
-  for (StringRef line : record.laterLines)
-    if (!noted.swallowedEvent && parser.hasEvent(line)) {
-      noted.swallowedEvent = true;
-      note("--pattern took a later line into this record, though it looks like an event: '" + shortened(line) + "'");
+      note("a second event in this record was not read: '" + shortened(text) + "'");
     }
 }
 
@@ -67,10 +62,10 @@ std::optional<Event> LogReader::eventOf(const Element &element) {
   if (record.isRest)
     return std::nullopt;
   if (record.isCutOff) {
-    note("the last line is cut off, and is left out");
+    note("the last record is cut off, and is left out");
   } else if (record.isComment) {
     if (!std::exchange(noted.comment, true))
-      note("lines that begin with ; were skipped as comments");
+      note("text behind ; was skipped as a comment");
   } else if (record.isTitle) {
     ++result.ignored;
     if (!std::exchange(noted.title, true))
@@ -134,6 +129,8 @@ bool LogReader::readRecord() {
     note("this row has fewer cells than the header; the rest count as empty");
   if (record.hasOtherDecimals && !std::exchange(noted.otherDecimals, true))
     note("this key has other decimals than an earlier one; 1, 1.0 and 1.00 name the same session");
+  if (record.repeatedKey && !std::exchange(noted.repeatedKey, true))
+    note("an object has the key '" + shortened(*record.repeatedKey) + "' more than once; only its last value is read");
   return true;
 }
 

@@ -53,7 +53,7 @@ private:
   /// Each kind of note is made only for the first record that it fits.
   struct {
     bool timeGoesBack = false, brokenRecord = false, secondEvent = false, comment = false, title = false,
-         shortRow = false, swallowedEvent = false, otherDecimals = false;
+         shortRow = false, otherDecimals = false, repeatedKey = false;
   } noted;
 };
 

@@ -195,8 +195,8 @@ Expected<std::optional<int64_t>> Numbering::numberOf(const json::Value &value, c
   }
   if (isSurveying)
     return range.high;
-  if (isWanted && value.getAsNumber() && !integer && !value.getAsUINT64() && std::abs(*value.getAsNumber()) > 1e18)
-    return problem("a number of more than 64 bits loses digits, unless it stands in quotes");
+  if (Error error = isWanted ? checkDigits(value) : Error::success())
+    return error;
   std::string name = plainText(value);
   auto known = table.numbers.find(name);
   if (known == table.numbers.end()) {

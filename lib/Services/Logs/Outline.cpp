@@ -5,6 +5,7 @@
 #include "JsonValues.h"
 
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringSet.h"
 
 using namespace llvm;
 
@@ -13,6 +14,17 @@ namespace tenon::logs {
 const Outline *Outline::field(StringRef name) const {
   auto found = find_if(reverse(parts), [&](const Outline &part) { return part.key == name; });
   return found == parts.rend() ? nullptr : &*found;
+}
+
+std::optional<std::string> Outline::repeatedKey() const {
+  StringSet<> seen;
+  for (const Outline &part : parts) {
+    if (!part.key.empty() && !seen.insert(part.key).second)
+      return part.key;
+    if (std::optional<std::string> inner = part.repeatedKey())
+      return inner;
+  }
+  return std::nullopt;
 }
 
 namespace {

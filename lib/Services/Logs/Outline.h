@@ -5,6 +5,7 @@
 
 #include "llvm/ADT/StringRef.h"
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,8 @@ struct Outline {
 
   /// It is null if there is no such field. Of several with one name, the last counts, as it does for the parsers.
   const Outline *field(llvm::StringRef name) const;
+  /// The first key that an object in here has more than once. Empty keys do not count.
+  std::optional<std::string> repeatedKey() const;
 };
 
 /// The text begins at this line and column, and must be one that parseLine() or parseEdn() has accepted. The time is

@@ -17,14 +17,14 @@ struct Record {
   bool isBroken = false;         ///< It has a mistake, but begins like an object.
   bool isCutOff = false;         ///< Its only mistake is that the log ends within it.
   bool isFatal = false;          ///< Its mistake keeps the records behind it from being read.
-  bool isComment = false;        ///< It is a comment of EDN in a log for patterns, so it may not be meant as one.
+  bool isComment = false;        ///< It is a comment of EDN in a log of another form, so it may not be meant as one.
   bool isTitle = false;          ///< It stands above the header of a table.
   bool isShort = false;          ///< It is a row with fewer cells than the header.
   bool hasOtherDecimals = false; ///< It is a row whose key is an integer with other decimals than in an earlier row.
   bool isRest = false; ///< It is a line that the match of the last record has ended in, before any of its text.
-  llvm::SmallVector<std::string, 0> laterLines = {}; ///< Those that its pattern has matched behind the first.
-  llvm::SmallVector<std::string, 0> uncovered = {};  ///< The text of its lines that its pattern has not matched.
-  Outline outline = {};                              ///< It is empty unless it was asked for.
+  llvm::SmallVector<std::string, 0> uncovered = {}; ///< The text of its lines that its pattern has left unread.
+  std::optional<std::string> repeatedKey = {};      ///< One of its objects has this key more than once.
+  Outline outline = {};                             ///< It may be empty unless it was asked for.
 };
 
 } // namespace tenon::logs

@@ -47,14 +47,10 @@ bool RecordReader::matchPattern(Record &record) {
   if (!match)
     return false;
   record.value = std::move(match->record);
-  record.uncovered = std::move(match->around);
+  record.uncovered = std::move(match->unread);
   lastReachedLine = input.line + match->reachedLines - 1;
-  for (unsigned line = 0; line < match->lines; ++line) {
-    size_t length = input.endOfLine(0);
-    if (line != 0)
-      record.laterLines.push_back(input.text().take_front(length).rtrim("\r\n").str());
-    input.drop(length);
-  }
+  for (unsigned line = 0; line < match->lines; ++line)
+    input.drop(input.endOfLine(0));
   return true;
 }
 
@@ -92,8 +88,9 @@ bool RecordReader::skipSeparator() {
   return true;
 }
 
-/// The search also ends where an object is plainly broken, so that a torn line does not swallow those behind it.
-size_t RecordReader::endOfObject(bool isEdn, bool &isOpen) {
+/// The search also ends where an object is plainly broken, so that a torn line does not swallow those behind it. It
+/// counts the colons outside of strings.
+size_t RecordReader::endOfObject(bool isEdn, bool &isOpen, size_t &colons) {
   size_t depth = 0, end = 0;
   bool isQuoted = false;
   for (char last = 0; input.has(end); ++end) {
@@ -116,6 +113,8 @@ size_t RecordReader::endOfObject(bool isEdn, bool &isOpen) {
       isQuoted = !isQuoted;
     else if (isQuoted)
       continue;
+    else if (c == ':')
+      ++colons;
     else if (c == ';' && isEdn)
       end = input.endOfLine(end) - 1;
     else if (c == '{' || c == '[')
@@ -128,14 +127,33 @@ size_t RecordReader::endOfObject(bool isEdn, bool &isOpen) {
   return input.text().size();
 }
 
+/// Counts the fields of all objects within a value, but may stop once it has found `enough`.
+static size_t countFields(const json::Value &value, size_t enough) {
+  size_t count = 0;
+  if (const json::Object *object = value.getAsObject()) {
+    count = object->size();
+    for (auto field = object->begin(); count < enough && field != object->end(); ++field)
+      count += countFields(field->second, enough - count);
+  } else if (const json::Array *array = value.getAsArray()) {
+    for (const auto *element = array->data(); count < enough && element != array->data() + array->size(); ++element)
+      count += countFields(*element, enough - count);
+  }
+  return count;
+}
+
 void RecordReader::readObject(Record &record) {
   bool isEdn = at(0) == '#' || StringRef(":;").contains(at(behindBlanks(1))), isOpen = false;
-  size_t end = endOfObject(isEdn, isOpen), column = 1;
+  size_t colons = 0, end = endOfObject(isEdn, isOpen, colons), column = 1;
   StringRef text = input.text().take_front(end);
   Error error = (isEdn ? parseEdn : parseLine)(text.rtrim(), column).moveInto(record.value);
   if (!error) {
-    if (forms.needOutlines)
+    hasJson = !isEdn;
+    // JSON has one colon for each field, and the parser drops a field whose key comes again.
+    bool hasLostField = !isEdn && countFields(record.value, colons) < colons;
+    if (forms.needOutlines || hasLostField)
       record.outline = outlineOf(text, isEdn, record.line, record.column);
+    if (hasLostField)
+      record.repeatedKey = record.outline.repeatedKey();
     return input.drop(end);
   }
   record.mistake = toString(std::move(error));
@@ -153,7 +171,7 @@ void RecordReader::readObject(Record &record) {
 }
 
 bool RecordReader::beginsTable() {
-  if (forms.areArrays || !forms.mayBeTable || StringRef("{[(").contains(at(behindBlanks(0))))
+  if (forms.areArrays || !forms.mayBeTable || at(behindBlanks(0)) == '{')
     return false;
   if (std::optional<CsvReader> found = CsvReader::recognize(input, forms.columns, forms.skipsOthers);
       found && !matchAt(found->firstRow))
@@ -191,7 +209,10 @@ std::optional<Record> RecordReader::next() {
       return record;
     if (isFirst && beginsTable())
       continue;
-    record.isComment = input.column == 1 && at(0) == ';' && !forms.patterns.empty();
+    if (at(0) == ';' && (hasJson || !forms.patterns.empty())) {
+      size_t length = input.endOfLine(0);
+      record.isComment = hasWord(input.text().take_front(length));
+    }
     if (skipSeparator()) {
       if (record.isComment)
         return record;
@@ -202,7 +223,8 @@ std::optional<Record> RecordReader::next() {
       return record;
     }
     record.mistake = whyNoRecord(isFirst);
-    input.drop(input.endOfLine(0));
+    size_t length = input.endOfLine(0);
+    input.drop(isInArray ? std::min(length, input.text().take_front(length).find('{')) : length);
     return record;
   }
   return std::nullopt;

@@ -36,7 +36,7 @@ private:
   bool skipRestOfMatch(Record &record);
   bool beginsTable();
   bool skipSeparator();
-  size_t endOfObject(bool isEdn, bool &isOpen);
+  size_t endOfObject(bool isEdn, bool &isOpen, size_t &colons);
   void readObject(Record &record);
   std::string whyNoRecord(bool isFirst);
 
@@ -45,6 +45,7 @@ private:
   std::optional<CsvReader> table;
   uint64_t lastReachedLine = 0; ///< Where the last match of a pattern has ended.
   bool isInArray = false, hasBegun = false;
+  bool hasJson = false; ///< The last object was in JSON, which has no comments.
 };
 
 } // namespace tenon::logs
