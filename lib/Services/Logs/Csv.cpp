@@ -142,6 +142,11 @@ static bool mayHaveInnerFields(StringRef name) {
   return is_contained({"state", "values", "result", "clock"}, name);
 }
 
+/// Whether a column says which action or session a row is about. One such as `State` then holds no state of the model.
+static bool namesEvents(const std::string &column, const CsvColumns &columns) {
+  return columns.keys.contains(column) || is_contained(columns.actions, std::vector{column});
+}
+
 /// People write `Action`, `Job ID` or `State.Count` above a column. An exact name goes first.
 static std::string fieldOfColumn(const std::string &cell, const StringSet<> &header, const CsvColumns &columns) {
   if (cell.empty() || columns.read.contains(cell))
@@ -180,7 +185,9 @@ void CsvReader::readHeader(const CsvRow &row, Record &record) {
   }
   for (const std::string &name : wanted.read) {
     auto alike = find_if(columns, [&](const Column &column) { return looseName(column.name) == looseName(name); });
-    if (alike != columns.end() && names.insert(name).second)
+    if (alike == columns.end() || (mayHaveInnerFields(name) && namesEvents(alike->name, wanted)))
+      continue;
+    if (names.insert(name).second)
       alike->aliases.push_back(name);
   }
   findInnerFields(row, record, names);
@@ -216,10 +223,10 @@ static std::optional<size_t> decimalsOfInteger(StringRef cell) {
   return isInteger ? std::optional(decimals.size()) : std::nullopt;
 }
 
-static json::Value valueOfCell(StringRef cell) {
+static json::Value valueOfCell(StringRef cell, PartReader &parts) {
   if (cell == "NULL")
     return nullptr;
-  return valueOfText(cell.contains('.') && decimalsOfInteger(cell) ? cell.split('.').first : cell, "[{");
+  return parts.valueOf(cell.contains('.') && decimalsOfInteger(cell) ? cell.split('.').first : cell, "[{");
 }
 
 void CsvReader::compareDecimals(const CsvRow &row, Record &record) {
@@ -249,16 +256,18 @@ void CsvReader::readCells(const CsvRow &row, Record &record) const {
   json::Object fields;
   json::Array values; // Several columns `values` are one list, in which an empty cell keeps its place.
   size_t filled = 0;
+  PartReader parts;
   auto countColumns = [&](StringRef name) {
     return count_if(columns, [&](const Column &column) { return column.name == name; });
   };
   bool hasSeveralValues = countColumns("values") > 1;
   for (auto [column, cell] : zip(columns, row.cells)) {
     if (column.name == "values" && hasSeveralValues) {
-      values.push_back(valueOfCell(cell));
+      values.push_back(valueOfCell(cell, parts));
       filled = cell.empty() ? filled : values.size();
     } else if (!cell.empty()) {
-      json::Value value = column.isList && StringRef(cell).contains(',') ? valuesOfList(cell) : valueOfCell(cell);
+      json::Value value =
+          column.isList && StringRef(cell).contains(',') ? parts.valuesOfList(cell) : valueOfCell(cell, parts);
       for (const std::string &alias : column.aliases)
         fields[alias] = value;
       if (column.outer.empty())
@@ -273,6 +282,7 @@ void CsvReader::readCells(const CsvRow &row, Record &record) const {
   else if (json::Object *numbered = fields.getObject("values"); numbered && countColumns("values.0") != 0)
     fillGaps(*numbered, columns.size());
   record.value = std::move(fields);
+  record.repeatedKey = std::move(parts.repeatedKey);
 }
 
 void CsvReader::blame(Record &record, const CsvRow &row, size_t cell, std::string mistake) const {

@@ -4,6 +4,7 @@
 
 #include "Edn.h"
 #include "JsonValues.h"
+#include "Outline.h"
 
 #include "tenon/Support/Problem.h"
 
@@ -72,32 +73,33 @@ Expected<LinePattern> LinePattern::create(StringRef text) {
   return pattern;
 }
 
-json::Value valueOfText(StringRef text, StringRef openers) {
+std::optional<json::Value> PartReader::parse(StringRef text, bool isEdn) {
+  size_t column = 0;
+  std::optional<json::Value> value = expectedToOptional((isEdn ? parseEdn : parseLine)(text, column));
+  if (value && !repeatedKey && text.contains('{'))
+    repeatedKey = repeatedKeyOf(*value, text, isEdn, text.count(':'));
+  return value;
+}
+
+json::Value PartReader::valueOf(StringRef text, StringRef openers) {
   if (text.empty() || text == "null" || text == "nil")
     return nullptr;
   if (openers.contains(text.front()))
-    for (auto *parse : {parseLine, parseEdn}) {
-      size_t column = 0;
-      if (std::optional<json::Value> value = expectedToOptional(parse(text, column)))
+    for (bool isEdn : {false, true})
+      if (std::optional<json::Value> value = parse(text, isEdn))
         return std::move(*value);
-    }
   return text.str();
 }
 
-static json::Value valueOfGroup(StringRef text) {
-  return valueOfText(text, "[{(\"#");
-}
-
-json::Value valuesOfList(StringRef text) {
-  size_t column = 0;
-  if (std::optional<json::Value> all = expectedToOptional(parseLine(("[" + text + "]").str(), column)))
+json::Value PartReader::valuesOfList(StringRef text) {
+  if (std::optional<json::Value> all = parse(("[" + text + "]").str(), /*isEdn=*/false))
     if (all->getAsArray()->size() > 1)
       return std::move(*all);
-  if (json::Value one = valueOfGroup(text); one.getAsString() != text)
+  if (json::Value one = valueOf(text); one.getAsString() != text)
     return one;
   json::Array parts;
   for (StringRef part : split(text, ','))
-    parts.push_back(valueOfGroup(part.trim()));
+    parts.push_back(valueOf(part.trim()));
   return parts;
 }
 
@@ -114,14 +116,15 @@ std::optional<LinePattern::Match> LinePattern::match(StringRef text) const {
       text.take_front(groups.front().data() - text.data()).contains('\n'))
     return std::nullopt;
   json::Object record;
+  PartReader parts;
   for (auto [name, group] : zip(names, drop_begin(groups))) {
     StringRef found = StringRef(group.data(), group.size()).trim();
     if (found.empty() || !json::isUTF8(found))
       continue;
     if (count(names, name) > 1)
-      record.try_emplace(name, json::Array()).first->second.getAsArray()->push_back(valueOfGroup(found));
+      record.try_emplace(name, json::Array()).first->second.getAsArray()->push_back(parts.valueOf(found));
     else
-      record[name] = name == "values" && found.contains(',') ? valuesOfList(found) : valueOfGroup(found);
+      record[name] = name == "values" && found.contains(',') ? parts.valuesOfList(found) : parts.valueOf(found);
   }
   // Groups of one name may also stand in alternatives.
   for (auto &[name, value] : record)
@@ -131,11 +134,12 @@ std::optional<LinePattern::Match> LinePattern::match(StringRef text) const {
   StringRef whole(groups.front().data(), groups.front().size()), covered = whole.rtrim();
   Match result{std::move(record), static_cast<unsigned>(covered.count('\n') + 1),
                static_cast<unsigned>(whole.count('\n') + 1)};
+  result.repeatedKey = std::move(parts.repeatedKey);
   StringRef before = text.take_front(covered.begin() - text.begin());
   StringRef after = text.substr(covered.end() - text.begin()).split('\n').first;
   if (hasWord(before) || (before.ends_with("-") && !covered.empty() && isDigit(covered.front())))
     result.unread.push_back(before.trim().str());
-  for (StringRef line : drop_begin(split(covered, '\n'))) {
+  for (StringRef line : split(covered, '\n')) {
     auto isInLine = [&](re2::StringPiece group) {
       return !group.empty() && group.data() < line.end() && line.begin() < group.data() + group.size();
     };

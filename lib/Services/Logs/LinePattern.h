@@ -23,8 +23,9 @@ public:
     llvm::json::Value record;
     unsigned lines;        ///< It covers text in so many lines.
     unsigned reachedLines; ///< These include the lines that it has run into only with blanks.
-    /// The words that it leaves before and behind its text, and its later lines in which no group has matched.
+    /// The words that it leaves before and behind its text, and its lines in which no group has matched.
     llvm::SmallVector<std::string, 0> unread = {};
+    std::optional<std::string> repeatedKey = {}; ///< As in Record.
   };
   /// The match has to begin in the first line. Groups with the same name give an array.
   std::optional<Match> match(llvm::StringRef text) const;
@@ -41,11 +42,21 @@ private:
 
 /// Whether a text has more than blanks and punctuation.
 bool hasWord(llvm::StringRef text);
-/// Reads a group or a cell, which may be JSON or EDN if it begins with one of the `openers`. Numbers stay strings,
-/// which count as numbers wherever the model has one.
-llvm::json::Value valueOfText(llvm::StringRef text, llvm::StringRef openers);
-/// Reads a group or a cell `values` that has all arguments of a call, as in `put(0, 3)`.
-llvm::json::Value valuesOfList(llvm::StringRef text);
+
+/// Reads the groups or the cells of one record.
+class PartReader {
+public:
+  /// The text may be JSON or EDN if it begins with one of the `openers`. Numbers stay strings, which count as numbers
+  /// wherever the model has one.
+  llvm::json::Value valueOf(llvm::StringRef text, llvm::StringRef openers = "[{(\"#");
+  /// Reads a part `values` that has all arguments of a call, as in `put(0, 3)`.
+  llvm::json::Value valuesOfList(llvm::StringRef text);
+
+  std::optional<std::string> repeatedKey; ///< As in Record.
+
+private:
+  std::optional<llvm::json::Value> parse(llvm::StringRef text, bool isEdn);
+};
 
 } // namespace tenon::logs
 

@@ -110,6 +110,8 @@ bool LogReader::readRecord() {
     return false;
   }
   if (!read) {
+    if (records->isWithinArray() && !record.isCutOff)
+      result.notes.push_back(sources[current].name + ": the log ends within its array, so it may be cut off");
     if (sources.size() > 1 && !sourceHasEvent)
       result.notes.push_back(sources[current].name + ": no event was read from this log");
     ++current;

@@ -246,6 +246,10 @@ std::string Numbering::takeOriginals() {
   return join(std::exchange(originals, {}), ", ");
 }
 
+bool Numbering::hasNames() const {
+  return any_of(make_second_range(tables), [](const Table &table) { return !table.names.empty(); });
+}
+
 std::vector<std::string> Numbering::legend() const {
   constexpr size_t Few = 12;
   std::vector<std::string> lines;

@@ -55,6 +55,7 @@ public:
   std::string takeOriginals();
   /// The same for the first few names of each range.
   std::vector<std::string> legend() const;
+  bool hasNames() const;
 
 private:
   struct Table {

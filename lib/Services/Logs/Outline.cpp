@@ -113,4 +113,25 @@ Outline outlineOf(StringRef text, bool isEdn, uint64_t line, uint64_t column) {
   return OutlineScanner{text, isEdn, line, column}.value();
 }
 
+/// Counts the fields of all objects within a value, but may stop once it has found `enough`.
+static size_t countFields(const json::Value &value, size_t enough) {
+  size_t count = 0;
+  if (const json::Object *object = value.getAsObject()) {
+    count = object->size();
+    for (auto field = object->begin(); count < enough && field != object->end(); ++field)
+      count += countFields(field->second, enough - count);
+  } else if (const json::Array *array = value.getAsArray()) {
+    for (const auto *element = array->data(); count < enough && element != array->data() + array->size(); ++element)
+      count += countFields(*element, enough - count);
+  }
+  return count;
+}
+
+std::optional<std::string> repeatedKeyOf(const json::Value &value, StringRef text, bool isEdn, size_t colons) {
+  // JSON has one colon for each field, so most texts need no second reading.
+  if (!isEdn && countFields(value, colons) >= colons)
+    return std::nullopt;
+  return outlineOf(text, isEdn, 1, 1).repeatedKey();
+}
+
 } // namespace tenon::logs

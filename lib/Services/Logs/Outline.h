@@ -3,7 +3,7 @@
 #ifndef TENON_LIB_SERVICES_LOGS_OUTLINE_H
 #define TENON_LIB_SERVICES_LOGS_OUTLINE_H
 
-#include "llvm/ADT/StringRef.h"
+#include "llvm/Support/JSON.h"
 
 #include <optional>
 #include <string>
@@ -26,6 +26,11 @@ struct Outline {
 /// The text begins at this line and column, and must be one that parseLine() or parseEdn() has accepted. The time is
 /// linear.
 Outline outlineOf(llvm::StringRef text, bool isEdn, uint64_t line, uint64_t column);
+
+/// The first key that comes again in one object of a text, of which the parser has made `value`. The parsers keep only
+/// the last field of a name. The text has at most so many `colons` outside of strings.
+std::optional<std::string> repeatedKeyOf(const llvm::json::Value &value, llvm::StringRef text, bool isEdn,
+                                         size_t colons);
 
 } // namespace tenon::logs
 

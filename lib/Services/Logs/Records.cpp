@@ -48,6 +48,7 @@ bool RecordReader::matchPattern(Record &record) {
     return false;
   record.value = std::move(match->record);
   record.uncovered = std::move(match->unread);
+  record.repeatedKey = std::move(match->repeatedKey);
   lastReachedLine = input.line + match->reachedLines - 1;
   for (unsigned line = 0; line < match->lines; ++line)
     input.drop(input.endOfLine(0));
@@ -127,20 +128,6 @@ size_t RecordReader::endOfObject(bool isEdn, bool &isOpen, size_t &colons) {
   return input.text().size();
 }
 
-/// Counts the fields of all objects within a value, but may stop once it has found `enough`.
-static size_t countFields(const json::Value &value, size_t enough) {
-  size_t count = 0;
-  if (const json::Object *object = value.getAsObject()) {
-    count = object->size();
-    for (auto field = object->begin(); count < enough && field != object->end(); ++field)
-      count += countFields(field->second, enough - count);
-  } else if (const json::Array *array = value.getAsArray()) {
-    for (const auto *element = array->data(); count < enough && element != array->data() + array->size(); ++element)
-      count += countFields(*element, enough - count);
-  }
-  return count;
-}
-
 void RecordReader::readObject(Record &record) {
   bool isEdn = at(0) == '#' || StringRef(":;").contains(at(behindBlanks(1))), isOpen = false;
   size_t colons = 0, end = endOfObject(isEdn, isOpen, colons), column = 1;
@@ -148,12 +135,9 @@ void RecordReader::readObject(Record &record) {
   Error error = (isEdn ? parseEdn : parseLine)(text.rtrim(), column).moveInto(record.value);
   if (!error) {
     hasJson = !isEdn;
-    // JSON has one colon for each field, and the parser drops a field whose key comes again.
-    bool hasLostField = !isEdn && countFields(record.value, colons) < colons;
-    if (forms.needOutlines || hasLostField)
+    if (forms.needOutlines)
       record.outline = outlineOf(text, isEdn, record.line, record.column);
-    if (hasLostField)
-      record.repeatedKey = record.outline.repeatedKey();
+    record.repeatedKey = repeatedKeyOf(record.value, text, isEdn, colons);
     return input.drop(end);
   }
   record.mistake = toString(std::move(error));
@@ -209,9 +193,10 @@ std::optional<Record> RecordReader::next() {
       return record;
     if (isFirst && beginsTable())
       continue;
-    if (at(0) == ';' && (hasJson || !forms.patterns.empty())) {
+    if (at(0) == ';') {
       size_t length = input.endOfLine(0);
-      record.isComment = hasWord(input.text().take_front(length));
+      StringRef comment = input.text().take_front(length);
+      record.isComment = hasJson || !forms.patterns.empty() ? hasWord(comment) : comment.contains("{\"");
     }
     if (skipSeparator()) {
       if (record.isComment)

@@ -26,6 +26,8 @@ public:
   RecordReader(LogInput &text, const RecordForms &expected) : input(text), forms(expected) {}
 
   std::optional<Record> next();
+  /// Whether an array of records has begun and not ended.
+  bool isWithinArray() const { return isInArray; }
 
 private:
   char at(size_t position) { return input.has(position) ? input.text()[position] : '\0'; }

@@ -26,6 +26,7 @@ public:
   void add(StringRef name, bool hasEnded) {
     if (recent.size() == Generation) {
       hasLostEnds |= any_of(older, [](uint64_t entry) { return entry % 2 != 0; });
+      hasLostStarts |= any_of(older, [](uint64_t entry) { return entry % 2 == 0; });
       older.clear();
       std::swap(older, recent);
     }
@@ -36,7 +37,7 @@ public:
     return recent.contains(entry) || older.contains(entry);
   }
 
-  bool hasLostEnds = false;
+  bool hasLostEnds = false, hasLostStarts = false;
 
 private:
   /// The highest bit stays clear, because a DenseSet reserves its greatest keys.
@@ -74,6 +75,7 @@ private:
 
   bool keepVariablesOf(const Event &event);
   void take(Event event);
+  void begin(Entry &entry, const Event &event);
   void advance(Entry &entry);
   void dropIfKnown(Entry &entry);
   void postpone(Entry &entry);
@@ -81,7 +83,7 @@ private:
   std::optional<Event> nextEvent();
   Judgement search(Session &session, Stretch stretch, LogResult &own);
   void settle(Entry &entry, LogResult own);
-  Endings &endings();
+  Ending endingOf(ArrayRef<NodeRef> states);
   void noteEnding(const Entry &entry, ArrayRef<NodeRef> states, const char *doubt);
   void noteEndingOfRun(Entry &entry, const NodeRef &end, uint64_t searched);
   void searchWaiting();
@@ -106,6 +108,9 @@ private:
   std::map<std::tuple<bool, uint64_t, std::string>, Session> unfinished;
   uint64_t deadEnds = 0; ///< So many sessions were found unfinished while the log was read, and could not go on.
   uint64_t unknownEndings = 0;
+  bool hasDroppedAtStart = false;
+  bool hasDroppedVariables = false; ///< A session was dropped at its start before an event named one of its variables.
+  bool hasDroppedNames = false, hasNotedNewNumbers = false;
 };
 
 } // namespace
@@ -122,6 +127,7 @@ bool SessionFollower::keepVariablesOf(const Event &event) {
   if (result.states != 0 && reader.rewind())
     return false;
   prospects.emplace(subject);
+  hasDroppedVariables = hasDroppedAtStart;
   for (Entry &entry : open)
     if (!entry.second.states.empty())
       entry.second.doubt = NamedLate;
@@ -184,36 +190,53 @@ void SessionFollower::dropIfKnown(Entry &entry) {
   Prospects::Kind prospect = prospects->of(entry.second.states);
   if (prospect == Prospects::Unknown)
     return;
-  Ending ending = prospect == Prospects::Ended ? endings().of(entry.second.states) : Ending::Finished;
+  Ending ending = endingOf(entry.second.states);
   if (ending == Ending::Unknown || (ending == Ending::Unfinished && deadEnds < KeptDeadEnds)) {
     deadEnds += ending == Ending::Unfinished;
     return;
   }
+  bool hasNames = !subject.options.numbered.empty() && subject.parser.numberingOf(entry.first()).hasNames();
   if (!subject.parser.forget(entry.first()))
     return;
+  hasDroppedAtStart |= prospect == Prospects::AsAtStart;
+  hasDroppedNames |= prospect == Prospects::AsAtStart && hasNames;
   deadEnds += ending == Ending::Unfinished;
   closed.add(entry.first(), prospect == Prospects::Ended);
   open.erase(entry.first());
 }
 
-void SessionFollower::take(Event event) {
-  auto [entry, isNew] = open.try_emplace(event.session);
-  Session &session = entry->second;
-  if (isNew && closed.contains(event.session, /*hasEnded=*/true)) {
+/// A session that is not open is new, or has been dropped. The event is the first since then.
+void SessionFollower::begin(Entry &entry, const Event &event) {
+  auto resultAtEvent = [&](LogResult::Answer answer, std::string reason) {
     LogResult own;
-    own.answer = LogResult::Answer::NoRun;
+    own.answer = answer;
     own.file = reader.sources[event.source].name;
     own.line = event.line;
     own.column = event.column;
-    own.reason = "no run explains " + event.text();
+    own.reason = std::move(reason);
+    return own;
+  };
+  if (closed.contains(event.session, /*hasEnded=*/true)) {
+    LogResult own = resultAtEvent(LogResult::Answer::NoRun, "no run explains " + event.text());
     own.refusal =
         deadEnds > KeptDeadEnds ? "the session has ended or got stuck before" : "the session has ended before";
-    return settle(*entry, std::move(own));
+    return settle(entry, std::move(own));
   }
-  if (isNew) {
-    counts.all += !closed.contains(event.session, /*hasEnded=*/false);
-    session.number = counts.all;
-  }
+  bool isBack = closed.contains(event.session, /*hasEnded=*/false);
+  counts.all += !isBack;
+  entry.second.number = counts.all;
+  if (hasDroppedVariables && (isBack || closed.hasLostStarts))
+    return settle(entry, resultAtEvent(LogResult::Answer::Unknown, NamedLate));
+  if (isBack && hasDroppedNames && !std::exchange(hasNotedNewNumbers, true))
+    result.notes.push_back(resultAtEvent(LogResult::Answer::Run, "").place() + ": " + nameOf(event.session) +
+                           "--number begins anew, because the session is back at its start");
+}
+
+void SessionFollower::take(Event event) {
+  auto [entry, isNew] = open.try_emplace(event.session);
+  Session &session = entry->second;
+  if (isNew)
+    begin(*entry, event);
   if (session.isOver)
     return;
   session.line = event.line;
@@ -259,15 +282,17 @@ std::optional<Event> SessionFollower::nextEvent() {
   return reader.next();
 }
 
-/// A log whose sessions all return to their start needs none.
-Endings &SessionFollower::endings() {
-  return knownEndings ? *knownEndings : knownEndings.emplace(subject);
+/// A session that no later event could tell from a new one is finished, whether it is dropped or not.
+Ending SessionFollower::endingOf(ArrayRef<NodeRef> states) {
+  if (prospects->of(states) == Prospects::AsAtStart)
+    return Ending::Finished;
+  return (knownEndings ? *knownEndings : knownEndings.emplace(subject)).of(states);
 }
 
 /// The states are all that fit the events of the session, unless there is a doubt. There are none if they were too
 /// many.
 void SessionFollower::noteEnding(const Entry &entry, ArrayRef<NodeRef> states, const char *doubt) {
-  Ending ending = states.empty() ? Ending::Unknown : endings().of(states);
+  Ending ending = states.empty() ? Ending::Unknown : endingOf(states);
   if (ending == Ending::Finished)
     return;
   if (ending == Ending::Unknown || doubt) {
@@ -285,7 +310,7 @@ void SessionFollower::noteEnding(const Entry &entry, ArrayRef<NodeRef> states, c
 /// The run that was found may stop short where another one ends. Seeking that takes about as long as the first search,
 /// unless the verdict depends on it.
 void SessionFollower::noteEndingOfRun(Entry &entry, const NodeRef &end, uint64_t searched) {
-  if (reader.hasFailed() || !reader.isAtEnd() || endings().of(end) == Ending::Finished)
+  if (reader.hasFailed() || !reader.isAtEnd() || endingOf(end) == Ending::Finished)
     return;
   LogResult own;
   uint64_t most = subject.options.requiresEnd ? UINT64_MAX : 2 * searched + StatesForEvent;
