@@ -270,6 +270,9 @@ void TraceRecorder::accessed(PlaceId id, Mode mode) {
     return;
   isMuted = true;
   const Place &place = machine.places[id];
+  // A write first reads whether its object is still there, and that is what races with `free`.
+  isWrite |= place.offset == Place::Life &&
+             is_contained({Code::Store, Code::Fill}, machine.code.instructions[wanted.site].code);
   found = {threadName(last.thread),
            nameAt(Value::pointer(place.object, std::max<int64_t>(place.offset, 0)), place.offset < 0),
            isWrite,

@@ -6,6 +6,7 @@
 #include "tenon/Front/Syntax/Walk.h"
 #include "tenon/Lower/StateNames.h"
 
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/ADT/StringSet.h"
 
 using namespace llvm;
@@ -33,6 +34,22 @@ static const ast::LoopStatement *loopWithHeadAround(SMRange range, const ForLoop
     return nullptr;
   const ast::LoopStatement *loop = std::prev(behind)->second;
   return range.End.getPointer() <= loop->head.End.getPointer() ? loop : nullptr;
+}
+
+/// Where the spawns begin that pass arguments.
+static std::set<const char *> spawnsWithArguments(const Model &model) {
+  std::set<const char *> starts;
+  for (const ast::Definition *definition : model.source.definitions)
+    ast::walk(definition, [&](ast::Node node) {
+      if (const auto *call = node.as<ast::CallExpr>();
+          call && call->label && call->label->form == ast::CallForm::Spawn && !call->arguments.empty())
+        starts.insert(call->range.Start.getPointer());
+      if (const auto *statement = node.as<ast::StepStatement>();
+          statement && !statement->step.arguments.empty() && statement->step.target->form == ast::CallForm::Spawn)
+        starts.insert(statement->range.Start.getPointer());
+      return true;
+    });
+  return starts;
 }
 
 /// A test that succeeds is shown by its condition, and one that fails by the negation.
@@ -71,6 +88,73 @@ void unfoldFinalCounters(MutableArrayRef<Run::Step> trace, ArrayRef<std::vector<
   }
 }
 
+static bool hasName(StringRef text, StringRef name) {
+  auto isInName = [](char c) { return isAlnum(c) || c == '_'; };
+  while (!(text = text.drop_until(isInName)).empty()) {
+    if (text.take_while(isInName) == name)
+      return true;
+    text = text.drop_while(isInName);
+  }
+  return false;
+}
+
+/// A folded counter is told in the next row of its thread. In a function that the loop calls, its name may mean another
+/// variable, and then its step stays.
+static void unfoldHiddenCounters(Run &run, const ForLoops &loops) {
+  struct Counter {
+    Run::Step *step;
+    SMRange loop;
+  };
+  StringMap<std::vector<Counter>> untold;
+  for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle)) {
+    if (step.inPrograms.movers.empty())
+      continue;
+    auto own = find_if(step.statements, [&](const Run::Statement &one) { return one.component == threadOf(step); });
+    const SMRange range = own == step.statements.end() ? SMRange() : own->source.range;
+    std::vector<Counter> &counters = untold[threadOf(step)];
+    for (auto [counting, loop] : counters) {
+      bool isInLoop =
+          loop.Start.getPointer() <= range.Start.getPointer() && range.Start.getPointer() < loop.End.getPointer();
+      for (const Valuation &value : counting->values)
+        if (!isInLoop && value.written && hasName(step.written(), value.written->root))
+          counting->bookkeeping = Run::Bookkeeping::None;
+    }
+    const ast::LoopStatement *loop = loopWithHeadAround(range, loops);
+    if (step.bookkeeping == Run::Bookkeeping::None || step.bookkeeping == Run::Bookkeeping::LoopExit) {
+      counters.clear();
+    } else if (loop && !step.values.empty()) {
+      erase_if(counters, [&](const Counter &earlier) { return earlier.loop.Start == loop->range.Start; });
+      counters.push_back({&step, loop->range});
+    }
+  }
+}
+
+/// The parameters of a thread are constants, which no other step shows. So the spawn of the thread that fails stays if
+/// it passes any.
+static void unfoldSpawnOfCulprit(Run &run, const Model &model) {
+  const ProgramSystem &system = *run.programs;
+  auto culprit = std::ranges::find(system.components, run.culprit, &Program::name);
+  if (!run.failure || culprit == system.components.end() || !culprit->isSpawned)
+    return;
+  std::vector<VariableId> flags;
+  for (const ProgramTransition &start : culprit->from(culprit->initial))
+    if (start.action.guard)
+      append_range(flags, variablesOf(start.action.guard));
+  const std::set<const char *> spawns = spawnsWithArguments(model);
+  for (Run::Step &step : reverse(run.trace)) {
+    if (step.inPrograms.movers.size() != 1 || threadOf(step) == run.culprit)
+      continue;
+    const ProgramTransition &transition = transitionAt(system, step.inPrograms.movers.front());
+    if (none_of(transition.action.stores,
+                [&](const ProgramAction::Store &store) { return is_contained(flags, store.variable); }))
+      continue;
+    if (auto spawn = spawns.lower_bound(transition.range.Start.getPointer());
+        spawn != spawns.end() && *spawn < transition.range.End.getPointer())
+      step.bookkeeping = Run::Bookkeeping::None;
+    return;
+  }
+}
+
 /// What the waits and the goal read in the last state of a run.
 static std::vector<VariableId> variablesReadAtEnd(const Run &run) {
   std::vector<VariableId> read = awaitedVariables(run);
@@ -98,6 +182,8 @@ void markBookkeeping(Run &run, const Model &model) {
       step.bookkeeping = isExit ? Run::Bookkeeping::LoopExit : Run::Bookkeeping::Counter;
     }
   }
+  unfoldSpawnOfCulprit(run, model);
+  unfoldHiddenCounters(run, loops);
   if (std::ranges::count(run.trace, Run::Bookkeeping::Counter, &Run::Step::bookkeeping) != 0)
     if (std::vector<std::vector<Run::Use>> uses = usesOfSteps(run); !uses.empty())
       unfoldFinalCounters(run.trace, uses, variablesReadAtEnd(run));

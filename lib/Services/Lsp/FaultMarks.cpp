@@ -163,7 +163,7 @@ std::vector<Mark> marksOf(const Snapshot &snapshot, const Answer &result, const 
       marks.push_back(markAtGoal(snapshot, result, goal, hasTrace ? report : alert.message));
     else
       marks.push_back(markAtFault(snapshot, result, goal, alert, hasTrace ? report : ""));
-    if (!snapshot.parsed.isC() && marks.back().uri != snapshot.document.uri)
+    if (marks.back().uri != snapshot.document.uri)
       marks.push_back(markLeadingTo(snapshot, result, goal, alert));
   }
   return marks;

@@ -2,6 +2,8 @@
 
 #include "tenon/Services/Report/Alerts.h"
 
+#include "FaultParts.h"
+
 #include "tenon/Check/Runs/AccessText.h"
 #include "tenon/Services/Report/ReportParts.h"
 
@@ -154,7 +156,8 @@ static void addStuckLeaves(Alert &alert, const Run &run) {
                      : leaf->standing == Spins ? " spins here"
                                                : " has stopped here";
     std::string obstacle = leaf->obstacle.empty() ? "" : " for " + leaf->obstacle;
-    blame(alert, "stuck", alertPlaceOf(leaf->source, run.shown(leaf->name) + verb.str() + obstacle));
+    blame(alert, "stuck " + keyOfWait(run, *leaf),
+          alertPlaceOf(leaf->source, run.shown(leaf->name) + verb.str() + obstacle));
   }
 }
 

@@ -2,10 +2,10 @@
 
 #include "RunText.h"
 
+#include "FaultParts.h"
 #include "TraceTable.h"
 
 #include "tenon/Check/Runs/Regrouping.h"
-#include "tenon/Check/Runs/StepUses.h"
 #include "tenon/Services/Report/ReportParts.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/LabelSets.h"
@@ -17,38 +17,6 @@
 using namespace llvm;
 
 namespace tenon {
-
-/// A name without its indices. Equal threads and their locks may have each other's numbers in another run.
-static std::string withoutIndices(StringRef name) {
-  return name.take_until([](char c) { return c == '[' || c == '('; }).str();
-}
-
-/// What tells the fault of a run from others in its system: who fails or waits, where, and for what. It is empty if
-/// only the whole run shows the fault.
-static std::set<std::string> partsOfFault(const Run &run, bool isAboutEnd) {
-  auto partOf = [&](const std::string &thread, const SourcePlace &place) {
-    const void *start = place.range.Start.getPointer();
-    return formatv("{0} at {1}:{2}:{3}", withoutIndices(run.shown(thread)), place.file, place.line, start).str();
-  };
-  if (run.failure)
-    return {partOf(run.culprit, run.failure->source) + " fails " +
-            (run.failure->kind ? std::to_string(static_cast<int>(*run.failure->kind)) : "")};
-  std::set<std::string> parts;
-  for (const Run::Leaf &leaf : isAboutEnd ? ArrayRef(run.leaves) : ArrayRef<Run::Leaf>()) {
-    if (leaf.standing == Run::Leaf::Standing::Ended || leaf.standing == Run::Leaf::Standing::Idle)
-      continue;
-    std::string part = leaf.statement.empty() ? leaf.name + " in " + leaf.state : partOf(leaf.name, leaf.source);
-    part += " with " + withoutIndices(StringRef(awaitedValuesOf(run, leaf)).split(" =").first);
-    for (const Run::Wait &wait : run.waits)
-      if (wait.thread == leaf.name) {
-        part += " for " + withoutIndices(run.shown(wait.resource));
-        for (const Run::Wait::Holder &holder : wait.holders)
-          part += " of " + withoutIndices(run.shown(holder.name));
-      }
-    parts.insert(std::move(part));
-  }
-  return parts;
-}
 
 /// The same text for runs that read the same. Systems that are made of each other share their deadlocks, and other runs
 /// are compared within one system. It is empty for a run that is always shown.

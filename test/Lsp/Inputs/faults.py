@@ -190,6 +190,22 @@ expect(sorted(sorted(mark) for mark in marks(uri)) == [["m = 3", "m = 4"], ["n =
 uri = check("assertion.c", "#include <assert.h>\nint main(void) {\n  int n = 1;\n  assert(n == 2);\n}\n", "c")
 expect(len(marks(uri)) == 1 and "n == 2" in marks(uri)[0][0], marks(uri))
 
+# A fault in a header shows in the checked file too.
+save("need.h", "#include <assert.h>\nstatic void need(int n) { assert(n); }\n")
+uri = check("needs.c", '#include "need.h"\nint main(void) { need(0); }\n', "c")
+expect(len(published(uri)) == 1 and "need.h:2" in published(uri)[0]["message"], published(uri))
+
+# Two threads that wait in one function are two faults.
+uri = check("callers.fsp", """shared int n = 0;
+void await(int k) { assume(n == k); }
+component A { a; a; a; a; a; a; await(1); }
+component B { await(2); }
+component Clock { while (true) tick; }
+component Main { select { spawn A; or spawn B; spawn Clock; } }
+check Main;
+""")
+expect(len(published(uri)) == 2, published(uri))
+
 # A line of an included file is marked there. Opening and closing that file keeps the mark, and an edit removes it.
 WORKER = "component Worker {\n  assert(false);\n}\n"
 MAIN = 'include "worker.fsp"\ncomponent Main { spawn Worker; }\ncheck Main;\n'
