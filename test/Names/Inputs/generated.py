@@ -43,7 +43,10 @@ def internal_names(data):
 
 class Detector:
     def __init__(self, model, data):
-        self.written = set(WORD.findall(str(model) + "".join(source["text"] for source in data["sources"])))
+        texts = [str(model), *(source["text"] for source in data["sources"])]
+        if model.suffix == ".c":  # A patch is source text, and may declare a lock.
+            texts += [patch["diff"] for goal in data.get("repairs", []) for patch in goal.get("repairs", [])]
+        self.written = set(WORD.findall(" ".join(texts)))
         locations, variables = internal_names(data)
         self.words = {name for name in locations if WORD.fullmatch(name)} - self.written - PLAIN_WORDS
         # A column such as `jobs.length` ends in an English word, so it is only known together with its variable.
