@@ -2,8 +2,8 @@
 
 For six systems of Inputs/contracts, it prints the processor time of the proof and of the repair of one slip. For five
 classic algorithms, it prints that of the proof with few threads. With SECONDS, it also tries more threads, and says
-what the default method answers within that time. Symmetry leaves the ticket lock few states, so the default is faster
-there.
+what the default method answers within that time. Their threads are equal, so the default can use symmetry and views, and
+is often the faster.
 """
 
 import json
