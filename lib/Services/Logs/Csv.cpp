@@ -142,11 +142,6 @@ static bool mayHaveInnerFields(StringRef name) {
   return is_contained({"state", "values", "result", "clock"}, name);
 }
 
-/// Whether a column says which action or session a row is about. One such as `State` then holds no state of the model.
-static bool namesEvents(const std::string &column, const CsvColumns &columns) {
-  return columns.keys.contains(column) || is_contained(columns.actions, std::vector{column});
-}
-
 /// People write `Action`, `Job ID` or `State.Count` above a column. An exact name goes first.
 static std::string fieldOfColumn(const std::string &cell, const StringSet<> &header, const CsvColumns &columns) {
   if (cell.empty() || columns.read.contains(cell))
@@ -185,7 +180,7 @@ void CsvReader::readHeader(const CsvRow &row, Record &record) {
   }
   for (const std::string &name : wanted.read) {
     auto alike = find_if(columns, [&](const Column &column) { return looseName(column.name) == looseName(name); });
-    if (alike == columns.end() || (mayHaveInnerFields(name) && namesEvents(alike->name, wanted)))
+    if (alike == columns.end() || wanted.yielding.contains(name))
       continue;
     if (names.insert(name).second)
       alike->aliases.push_back(name);
@@ -282,7 +277,7 @@ void CsvReader::readCells(const CsvRow &row, Record &record) const {
   else if (json::Object *numbered = fields.getObject("values"); numbered && countColumns("values.0") != 0)
     fillGaps(*numbered, columns.size());
   record.value = std::move(fields);
-  record.repeatedKey = std::move(parts.repeatedKey);
+  record.repeatedKeys = std::move(parts.repeatedKeys);
 }
 
 void CsvReader::blame(Record &record, const CsvRow &row, size_t cell, std::string mistake) const {

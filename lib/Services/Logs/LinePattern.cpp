@@ -76,8 +76,8 @@ Expected<LinePattern> LinePattern::create(StringRef text) {
 std::optional<json::Value> PartReader::parse(StringRef text, bool isEdn) {
   size_t column = 0;
   std::optional<json::Value> value = expectedToOptional((isEdn ? parseEdn : parseLine)(text, column));
-  if (value && !repeatedKey && text.contains('{'))
-    repeatedKey = repeatedKeyOf(*value, text, isEdn, text.count(':'));
+  if (value && text.contains('{'))
+    findRepeatedKeys(*value, text, isEdn, text.count(':'), repeatedKeys);
   return value;
 }
 
@@ -134,7 +134,7 @@ std::optional<LinePattern::Match> LinePattern::match(StringRef text) const {
   StringRef whole(groups.front().data(), groups.front().size()), covered = whole.rtrim();
   Match result{std::move(record), static_cast<unsigned>(covered.count('\n') + 1),
                static_cast<unsigned>(whole.count('\n') + 1)};
-  result.repeatedKey = std::move(parts.repeatedKey);
+  result.repeatedKeys = std::move(parts.repeatedKeys);
   StringRef before = text.take_front(covered.begin() - text.begin());
   StringRef after = text.substr(covered.end() - text.begin()).split('\n').first;
   if (hasWord(before) || (before.ends_with("-") && !covered.empty() && isDigit(covered.front())))

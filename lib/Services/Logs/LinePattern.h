@@ -25,7 +25,7 @@ public:
     unsigned reachedLines; ///< These include the lines that it has run into only with blanks.
     /// The words that it leaves before and behind its text, and its lines in which no group has matched.
     llvm::SmallVector<std::string, 0> unread = {};
-    std::optional<std::string> repeatedKey = {}; ///< As in Record.
+    std::vector<std::string> repeatedKeys = {}; ///< As in Record.
   };
   /// The match has to begin in the first line. Groups with the same name give an array.
   std::optional<Match> match(llvm::StringRef text) const;
@@ -52,7 +52,7 @@ public:
   /// Reads a part `values` that has all arguments of a call, as in `put(0, 3)`.
   llvm::json::Value valuesOfList(llvm::StringRef text);
 
-  std::optional<std::string> repeatedKey; ///< As in Record.
+  std::vector<std::string> repeatedKeys; ///< As in Record.
 
 private:
   std::optional<llvm::json::Value> parse(llvm::StringRef text, bool isEdn);

@@ -131,8 +131,10 @@ bool LogReader::readRecord() {
     note("this row has fewer cells than the header; the rest count as empty");
   if (record.hasOtherDecimals && !std::exchange(noted.otherDecimals, true))
     note("this key has other decimals than an earlier one; 1, 1.0 and 1.00 name the same session");
-  if (record.repeatedKey && !std::exchange(noted.repeatedKey, true))
-    note("an object has the key '" + shortened(*record.repeatedKey) + "' more than once; only its last value is read");
+  constexpr size_t FewKeys = 20;
+  for (const std::string &key : record.repeatedKeys)
+    if (noted.repeatedKeys.size() < FewKeys && noted.repeatedKeys.insert(key).second)
+      note("an object has the key '" + shortened(key) + "' more than once; only its last value is read");
   return true;
 }
 

@@ -53,7 +53,8 @@ private:
   /// Each kind of note is made only for the first record that it fits.
   struct {
     bool timeGoesBack = false, brokenRecord = false, secondEvent = false, comment = false, title = false,
-         shortRow = false, otherDecimals = false, repeatedKey = false;
+         shortRow = false, otherDecimals = false;
+    std::set<std::string> repeatedKeys;
   } noted;
 };
 

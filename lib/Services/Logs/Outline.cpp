@@ -16,15 +16,13 @@ const Outline *Outline::field(StringRef name) const {
   return found == parts.rend() ? nullptr : &*found;
 }
 
-std::optional<std::string> Outline::repeatedKey() const {
+void Outline::findRepeatedKeys(std::vector<std::string> &keys) const {
   StringSet<> seen;
   for (const Outline &part : parts) {
     if (!part.key.empty() && !seen.insert(part.key).second)
-      return part.key;
-    if (std::optional<std::string> inner = part.repeatedKey())
-      return inner;
+      keys.push_back(part.key);
+    part.findRepeatedKeys(keys);
   }
-  return std::nullopt;
 }
 
 namespace {
@@ -127,11 +125,11 @@ static size_t countFields(const json::Value &value, size_t enough) {
   return count;
 }
 
-std::optional<std::string> repeatedKeyOf(const json::Value &value, StringRef text, bool isEdn, size_t colons) {
+void findRepeatedKeys(const json::Value &value, StringRef text, bool isEdn, size_t colons,
+                      std::vector<std::string> &keys) {
   // JSON has one colon for each field, so most texts need no second reading.
-  if (!isEdn && countFields(value, colons) >= colons)
-    return std::nullopt;
-  return outlineOf(text, isEdn, 1, 1).repeatedKey();
+  if (isEdn || countFields(value, colons) < colons)
+    outlineOf(text, isEdn, 1, 1).findRepeatedKeys(keys);
 }
 
 } // namespace tenon::logs

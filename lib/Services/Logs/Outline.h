@@ -5,7 +5,6 @@
 
 #include "llvm/Support/JSON.h"
 
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -19,18 +18,18 @@ struct Outline {
 
   /// It is null if there is no such field. Of several with one name, the last counts, as it does for the parsers.
   const Outline *field(llvm::StringRef name) const;
-  /// The first key that an object in here has more than once. Empty keys do not count.
-  std::optional<std::string> repeatedKey() const;
+  /// Adds the keys that an object in here has more than once. Empty keys do not count.
+  void findRepeatedKeys(std::vector<std::string> &keys) const;
 };
 
 /// The text begins at this line and column, and must be one that parseLine() or parseEdn() has accepted. The time is
 /// linear.
 Outline outlineOf(llvm::StringRef text, bool isEdn, uint64_t line, uint64_t column);
 
-/// The first key that comes again in one object of a text, of which the parser has made `value`. The parsers keep only
+/// Adds the keys that come again in one object of a text, of which the parser has made `value`. The parsers keep only
 /// the last field of a name. The text has at most so many `colons` outside of strings.
-std::optional<std::string> repeatedKeyOf(const llvm::json::Value &value, llvm::StringRef text, bool isEdn,
-                                         size_t colons);
+void findRepeatedKeys(const llvm::json::Value &value, llvm::StringRef text, bool isEdn, size_t colons,
+                      std::vector<std::string> &keys);
 
 } // namespace tenon::logs
 

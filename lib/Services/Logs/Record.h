@@ -23,7 +23,7 @@ struct Record {
   bool hasOtherDecimals = false; ///< It is a row whose key is an integer with other decimals than in an earlier row.
   bool isRest = false; ///< It is a line that the match of the last record has ended in, before any of its text.
   llvm::SmallVector<std::string, 0> uncovered = {}; ///< The text of its lines that its pattern has left unread.
-  std::optional<std::string> repeatedKey = {};      ///< One of its objects has this key more than once.
+  std::vector<std::string> repeatedKeys = {};       ///< Each stands more than once in one of its objects.
   Outline outline = {};                             ///< It may be empty unless it was asked for.
 };
 

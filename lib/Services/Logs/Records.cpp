@@ -48,7 +48,7 @@ bool RecordReader::matchPattern(Record &record) {
     return false;
   record.value = std::move(match->record);
   record.uncovered = std::move(match->unread);
-  record.repeatedKey = std::move(match->repeatedKey);
+  record.repeatedKeys = std::move(match->repeatedKeys);
   lastReachedLine = input.line + match->reachedLines - 1;
   for (unsigned line = 0; line < match->lines; ++line)
     input.drop(input.endOfLine(0));
@@ -137,7 +137,7 @@ void RecordReader::readObject(Record &record) {
     hasJson = !isEdn;
     if (forms.needOutlines)
       record.outline = outlineOf(text, isEdn, record.line, record.column);
-    record.repeatedKey = repeatedKeyOf(record.value, text, isEdn, colons);
+    findRepeatedKeys(record.value, text, isEdn, colons, record.repeatedKeys);
     return input.drop(end);
   }
   record.mistake = toString(std::move(error));
@@ -196,7 +196,7 @@ std::optional<Record> RecordReader::next() {
     if (at(0) == ';') {
       size_t length = input.endOfLine(0);
       StringRef comment = input.text().take_front(length);
-      record.isComment = hasJson || !forms.patterns.empty() ? hasWord(comment) : comment.contains("{\"");
+      record.isComment = hasJson || !forms.patterns.empty() ? hasWord(comment) : comment.contains('{');
     }
     if (skipSeparator()) {
       if (record.isComment)

@@ -76,6 +76,8 @@ private:
   bool keepVariablesOf(const Event &event);
   void take(Event event);
   void begin(Entry &entry, const Event &event);
+  bool lacksDroppedValues(const Event &event);
+  LogResult resultAt(const Event &event, LogResult::Answer answer, std::string reason) const;
   void advance(Entry &entry);
   void dropIfKnown(Entry &entry);
   void postpone(Entry &entry);
@@ -83,6 +85,7 @@ private:
   std::optional<Event> nextEvent();
   Judgement search(Session &session, Stretch stretch, LogResult &own);
   void settle(Entry &entry, LogResult own);
+  Endings &endings();
   Ending endingOf(ArrayRef<NodeRef> states);
   void noteEnding(const Entry &entry, ArrayRef<NodeRef> states, const char *doubt);
   void noteEndingOfRun(Entry &entry, const NodeRef &end, uint64_t searched);
@@ -110,6 +113,7 @@ private:
   uint64_t unknownEndings = 0;
   bool hasDroppedAtStart = false;
   bool hasDroppedVariables = false; ///< A session was dropped at its start before an event named one of its variables.
+  bool mayHaveReturned = false;     ///< A session that was dropped at its start may have had another event.
   bool hasDroppedNames = false, hasNotedNewNumbers = false;
 };
 
@@ -205,19 +209,31 @@ void SessionFollower::dropIfKnown(Entry &entry) {
   open.erase(entry.first());
 }
 
+LogResult SessionFollower::resultAt(const Event &event, LogResult::Answer answer, std::string reason) const {
+  LogResult own;
+  own.answer = answer;
+  own.file = reader.sources[event.source].name;
+  own.line = event.line;
+  own.column = event.column;
+  own.reason = std::move(reason);
+  return own;
+}
+
+/// A session that comes back has the initial value in each variable that no event had named when it was dropped. Once
+/// such a variable is named, and the log cannot be read again, no later event can be judged.
+bool SessionFollower::lacksDroppedValues(const Event &event) {
+  if (!hasDroppedVariables ||
+      !(mayHaveReturned || closed.hasLostStarts || closed.contains(event.session, /*hasEnded=*/false)))
+    return false;
+  ++counts.undecided;
+  undecided = {event.session, resultAt(event, LogResult::Answer::Unknown, NamedLate)};
+  return true;
+}
+
 /// A session that is not open is new, or has been dropped. The event is the first since then.
 void SessionFollower::begin(Entry &entry, const Event &event) {
-  auto resultAtEvent = [&](LogResult::Answer answer, std::string reason) {
-    LogResult own;
-    own.answer = answer;
-    own.file = reader.sources[event.source].name;
-    own.line = event.line;
-    own.column = event.column;
-    own.reason = std::move(reason);
-    return own;
-  };
   if (closed.contains(event.session, /*hasEnded=*/true)) {
-    LogResult own = resultAtEvent(LogResult::Answer::NoRun, "no run explains " + event.text());
+    LogResult own = resultAt(event, LogResult::Answer::NoRun, "no run explains " + event.text());
     own.refusal =
         deadEnds > KeptDeadEnds ? "the session has ended or got stuck before" : "the session has ended before";
     return settle(entry, std::move(own));
@@ -225,10 +241,9 @@ void SessionFollower::begin(Entry &entry, const Event &event) {
   bool isBack = closed.contains(event.session, /*hasEnded=*/false);
   counts.all += !isBack;
   entry.second.number = counts.all;
-  if (hasDroppedVariables && (isBack || closed.hasLostStarts))
-    return settle(entry, resultAtEvent(LogResult::Answer::Unknown, NamedLate));
+  mayHaveReturned |= isBack;
   if (isBack && hasDroppedNames && !std::exchange(hasNotedNewNumbers, true))
-    result.notes.push_back(resultAtEvent(LogResult::Answer::Run, "").place() + ": " + nameOf(event.session) +
+    result.notes.push_back(resultAt(event, LogResult::Answer::Run, "").place() + ": " + nameOf(event.session) +
                            "--number begins anew, because the session is back at its start");
 }
 
@@ -282,11 +297,15 @@ std::optional<Event> SessionFollower::nextEvent() {
   return reader.next();
 }
 
-/// A session that no later event could tell from a new one is finished, whether it is dropped or not.
+/// A log whose sessions all return to their start needs none.
+Endings &SessionFollower::endings() {
+  return knownEndings ? *knownEndings : knownEndings.emplace(subject);
+}
+
+/// A session that no later event could tell from a new one is finished, whether it is dropped or not. The states must
+/// be all that fit its events.
 Ending SessionFollower::endingOf(ArrayRef<NodeRef> states) {
-  if (prospects->of(states) == Prospects::AsAtStart)
-    return Ending::Finished;
-  return (knownEndings ? *knownEndings : knownEndings.emplace(subject)).of(states);
+  return prospects->of(states) == Prospects::AsAtStart ? Ending::Finished : endings().of(states);
 }
 
 /// The states are all that fit the events of the session, unless there is a doubt. There are none if they were too
@@ -310,7 +329,7 @@ void SessionFollower::noteEnding(const Entry &entry, ArrayRef<NodeRef> states, c
 /// The run that was found may stop short where another one ends. Seeking that takes about as long as the first search,
 /// unless the verdict depends on it.
 void SessionFollower::noteEndingOfRun(Entry &entry, const NodeRef &end, uint64_t searched) {
-  if (reader.hasFailed() || !reader.isAtEnd() || endingOf(end) == Ending::Finished)
+  if (reader.hasFailed() || !reader.isAtEnd() || endings().of(end) == Ending::Finished)
     return;
   LogResult own;
   uint64_t most = subject.options.requiresEnd ? UINT64_MAX : 2 * searched + StatesForEvent;
@@ -449,6 +468,8 @@ bool SessionFollower::run() {
   while (std::optional<Event> event = nextEvent()) {
     if (!keepVariablesOf(*event))
       return false;
+    if (lacksDroppedValues(*event))
+      break;
     isInOrder &= !event->clock;
     take(std::move(*event));
     if (!refused.empty() && reader.hasPipe())
