@@ -180,7 +180,8 @@ void CsvReader::readHeader(const CsvRow &row, Record &record) {
   }
   for (const std::string &name : wanted.read) {
     auto alike = find_if(columns, [&](const Column &column) { return looseName(column.name) == looseName(name); });
-    if (alike == columns.end() || wanted.yielding.contains(name))
+    // Actions often stand under a title such as `State` or `Result`, which then means nothing else.
+    if (alike == columns.end() || is_contained(wanted.actions, std::vector{alike->name}))
       continue;
     if (names.insert(name).second)
       alike->aliases.push_back(name);

@@ -21,8 +21,7 @@ struct CsvColumns {
   std::set<std::string> read;                    ///< The header may spell these loosely, and has each at most once.
   std::set<std::string> ofHistories;             ///< These are read instead if no column is called `action`.
   std::set<std::string> lists = {"values"};      ///< Commas in their cells separate values.
-  std::set<std::string> yielding; ///< These do not share a column with a name that differs only in spelling.
-  std::set<std::string> keys;     ///< Those that name sessions.
+  std::set<std::string> keys;                    ///< Those that name sessions.
   std::map<std::string, std::set<std::string>> variables; ///< Those of the model, by their names in lower case.
   std::function<bool(llvm::StringRef)> isAction;          ///< Whether a cell names an action of the model.
 };

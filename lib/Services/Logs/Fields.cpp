@@ -90,18 +90,6 @@ void Fields::findUnnamedIndices() {
     }
 }
 
-/// The path of an option that takes the place of a usual field, or null. Many logs have their actions in a field called
-/// `State` or `Result`, and a key is never the state of the model.
-const Fields::Path *Fields::pathInPlaceOf(Name name) const {
-  auto isAlike = [&](const Path &path) { return looseName(path.text) == FieldNames[name]; };
-  if (isGiven(name))
-    return nullptr;
-  if (ArrayRef<Path> action = parts[Action].paths; action.size() == 1 && isAlike(action.front()))
-    return &action.front();
-  auto key = find_if(parts[Session].paths, isAlike);
-  return name == State && key != parts[Session].paths.end() ? &*key : nullptr;
-}
-
 Error Fields::configure(const FollowOptions &options, const std::set<std::string> &parameters) {
   numbered = options.numbered;
   for (Name name : {Who, Action, Values, Result, State, Clock}) {
@@ -133,9 +121,6 @@ Error Fields::configure(const FollowOptions &options, const std::set<std::string
       if (!is_contained(given, &field))
         given.push_back(&field);
     }
-  for (Name name : {Result, State})
-    if (const Path *path = pathInPlaceOf(name); path && path->text == FieldNames[name])
-      parts[name].paths.clear();
   if (Error error = findElements())
     return error;
   findUnnamedIndices();
@@ -355,9 +340,6 @@ CsvColumns Fields::columns() {
     wanted.actions.push_back({"process", "type", "f"});
     wanted.ofHistories = {"process", "type", "f", "value"};
   }
-  for (Name name : {Result, State})
-    if (pathInPlaceOf(name))
-      wanted.yielding.insert(FieldNames[name].str());
   for (const Path &path : parts[Session].paths)
     wanted.keys.insert(path.text);
   if (ArrayRef<Path> paths = parts[Values].paths; paths.size() == 1 && !paths.front().isNumbered)

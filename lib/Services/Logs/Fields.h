@@ -120,7 +120,6 @@ private:
   static Path pathAlong(llvm::StringRef text, NameParts steps);
   Field fieldOf(llvm::StringRef name, llvm::StringRef paths) const;
   std::vector<Path *> allPaths();
-  const Path *pathInPlaceOf(Name name) const;
   llvm::Error findElements();
   void findUnnamedIndices();
   void notePartlyRead(const Path &path, size_t step);

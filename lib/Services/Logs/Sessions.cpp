@@ -86,7 +86,6 @@ private:
   Judgement search(Session &session, Stretch stretch, LogResult &own);
   void settle(Entry &entry, LogResult own);
   Endings &endings();
-  Ending endingOf(ArrayRef<NodeRef> states);
   void noteEnding(const Entry &entry, ArrayRef<NodeRef> states, const char *doubt);
   void noteEndingOfRun(Entry &entry, const NodeRef &end, uint64_t searched);
   void searchWaiting();
@@ -194,7 +193,9 @@ void SessionFollower::dropIfKnown(Entry &entry) {
   Prospects::Kind prospect = prospects->of(entry.second.states);
   if (prospect == Prospects::Unknown)
     return;
-  Ending ending = endingOf(entry.second.states);
+  Ending ending = endings().of(entry.second.states);
+  if (prospect == Prospects::AsAtStart && ending != Ending::Finished)
+    return;
   if (ending == Ending::Unknown || (ending == Ending::Unfinished && deadEnds < KeptDeadEnds)) {
     deadEnds += ending == Ending::Unfinished;
     return;
@@ -297,21 +298,14 @@ std::optional<Event> SessionFollower::nextEvent() {
   return reader.next();
 }
 
-/// A log whose sessions all return to their start needs none.
 Endings &SessionFollower::endings() {
   return knownEndings ? *knownEndings : knownEndings.emplace(subject);
-}
-
-/// A session that no later event could tell from a new one is finished, whether it is dropped or not. The states must
-/// be all that fit its events.
-Ending SessionFollower::endingOf(ArrayRef<NodeRef> states) {
-  return prospects->of(states) == Prospects::AsAtStart ? Ending::Finished : endings().of(states);
 }
 
 /// The states are all that fit the events of the session, unless there is a doubt. There are none if they were too
 /// many.
 void SessionFollower::noteEnding(const Entry &entry, ArrayRef<NodeRef> states, const char *doubt) {
-  Ending ending = states.empty() ? Ending::Unknown : endingOf(states);
+  Ending ending = states.empty() ? Ending::Unknown : endings().of(states);
   if (ending == Ending::Finished)
     return;
   if (ending == Ending::Unknown || doubt) {
