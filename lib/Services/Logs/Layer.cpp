@@ -23,11 +23,11 @@ static inline char *packNumber(int64_t number, char *out) {
   return out + NumberBytes;
 }
 
-KeyMaker::KeyMaker(const Rules &table, const BitVector &kept) : others(table.slots.size()) {
+KeyMaker::KeyMaker(const Rules &table, const BitVector &kept, bool endsCount) : others(table.slots.size()) {
   for (auto [number, component] : enumerate(table.components)) {
     bool isWatched =
         kept[number] || kept.find_first_in(table.slots.slotOf(component.first), table.slots.slotOf(component.end)) >= 0;
-    bool mayRetire = !isWatched && any_of(component.at, std::mem_fn(&Rules::AtLocation::hasEnded));
+    bool mayRetire = !endsCount && !isWatched && any_of(component.at, std::mem_fn(&Rules::AtLocation::hasEnded));
     std::vector<AtLocation> &locations = components.emplace_back();
     for (const Rules::AtLocation &at : component.at) {
       AtLocation &own = locations.emplace_back(AtLocation{{static_cast<unsigned>(number)}, false, at.hasEnded});

@@ -20,8 +20,9 @@ struct StateKey {
 
 class KeyMaker {
 public:
-  /// The `kept` slots count even where no step will read them.
-  KeyMaker(const Rules &table, const llvm::BitVector &kept);
+  /// The `kept` slots count even where no step will read them. If `endsCount`, no component is retired, since one that
+  /// has ended must not stand for one that has stopped, nor give way to one that goes on unseen.
+  KeyMaker(const Rules &table, const llvm::BitVector &kept, bool endsCount);
   void make(const Row &row, StateKey &key);
 
 private:

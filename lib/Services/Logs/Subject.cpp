@@ -145,7 +145,7 @@ bool Subject::keep(const BitVector &slots) {
   if (!slots.test(kept))
     return false;
   kept |= slots;
-  keys = KeyMaker(rules, kept);
+  keys = KeyMaker(rules, kept, options.requiresEnd);
   return true;
 }
 

@@ -41,7 +41,7 @@ struct Follower::Subject : Translation {
   Watch watch{stepper, watchers};
   EventParser parser{rules, lowering.theModel()};
   llvm::BitVector kept = rules.watched;
-  KeyMaker keys{rules, kept};
+  KeyMaker keys{rules, kept, options.requiresEnd};
   LogProgress progress{lowering.theBudget()};
   std::vector<BareRun> accepted; ///< They are kept for the coverage.
 };
