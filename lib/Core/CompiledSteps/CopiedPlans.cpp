@@ -56,7 +56,8 @@ double statesMergedBy(const StepPlan &plan) {
   double states = 1;
   unsigned members = 1;
   BitVector before;
-  for (const StepSymmetry &symmetry : plan.reductions ? ArrayRef(plan.reductions->symmetries) : std::nullopt) {
+  for (const StepSymmetry &symmetry :
+       plan.reductions ? ArrayRef(plan.reductions->symmetries) : ArrayRef<StepSymmetry>()) {
     BitVector moved(plan.components.size());
     for (unsigned component = 0; component < moved.size(); ++component)
       moved[component] = symmetry.images[component].slot != component;

@@ -102,7 +102,7 @@ std::vector<VariableRef> freeVariablesOf(const Expr &e) {
     if (part.variable && seen.insert(part.variable.get()).second && part.op == Op::Variable &&
         !isSymbol(*part.variable))
       all.push_back(part.variable);
-    for (const VariableRef &parameter : part.function ? ArrayRef(part.function->parameters) : std::nullopt)
+    for (const VariableRef &parameter : part.function ? ArrayRef(part.function->parameters) : ArrayRef<VariableRef>())
       seen.insert(parameter.get());
   };
   auto noteDeclaration = [&](const Stmt &s) {
