@@ -2,7 +2,10 @@
 // What is asked for is `{nodes, edges, options}`; nodes and edge
 // labels have sizes in pixels, the answer has places in pixels.
 
+// With a canvas, Graphviz would measure labels in whatever font the machine has for Courier. `dotOf` relies on the
+// widths that it knows by itself.
 const layoutWorker = `
+self.OffscreenCanvas = undefined;
 const loading = Graphviz.load();
 onmessage = async ({ data: { id, dot, engine } }) => {
   try {
