@@ -1,4 +1,5 @@
 // ESLint runs from the root of the repository, because it looks at no file above the folder in which it runs.
+// typescript-eslint needs the API of TypeScript 6, so package.json gives that the name `typescript`. `tsc` is TypeScript 7.
 
 import typescript from 'typescript-eslint';
 

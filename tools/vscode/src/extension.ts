@@ -9,7 +9,7 @@ import { PagePanel } from './panel';
 let client: LanguageClient | undefined;
 /** It stays set if the server could not be started, so that the next document does not repeat the error. */
 let hasTriedToStart = false;
-let output: vscode.OutputChannel;
+let output: vscode.LogOutputChannel;
 /** The folder with the server and the page that the extension carries. */
 let carried: string;
 
@@ -28,7 +28,7 @@ function serverOptions(): ServerOptions {
   const command = settings().get<string>('path', 'tenon');
   const module = join(carried, 'tenon-server.js');
   if (command === 'tenon' && !isInstalled() && existsSync(module)) {
-    output.appendLine('No tenon is installed, so the extension uses its own, which has no solver.');
+    output.info('No tenon is installed, so the extension uses its own, which has no solver.');
     return { module, transport: TransportKind.stdio };
   }
   return { command, args: ['lsp', ...settings().get<string[]>('arguments', [])], transport: TransportKind.stdio };
@@ -91,7 +91,7 @@ async function execute(command: string): Promise<void> {
     await client.sendRequest('workspace/executeCommand', { command, arguments: [uri, null] });
   } catch (error) {
     // An edit or the user has ended it; anything else is in the output.
-    output.appendLine(String(error));
+    output.info(String(error));
   }
 }
 
@@ -108,7 +108,7 @@ function showPage(): void {
 }
 
 export async function activate(context: vscode.ExtensionContext): Promise<void> {
-  output = vscode.window.createOutputChannel('Tenon');
+  output = vscode.window.createOutputChannel('Tenon', { log: true });
   carried = context.asAbsolutePath('dist');
   context.subscriptions.push(
     output,

@@ -50,7 +50,7 @@ export function makeEditor(path, text, settings) {
     'SymbolInformation', 'InlayHint'];
   const vscode = {
     ...Object.fromEntries(subclassed.map((name) => [name, record()])),
-    version: '1.82.0',
+    version: '1.91.0',
     env: { appName: 'test', language: 'en' },
     EventEmitter,
     CancellationError: class extends Error {},
@@ -65,6 +65,7 @@ export function makeEditor(path, text, settings) {
     },
     Disposable: record('dispose'),
     Location: record('uri', 'range'),
+    LogLevel: { Off: 0, Trace: 1, Debug: 2, Info: 3, Warning: 4, Error: 5 },
     ProgressLocation: {},
     ThemeColor: record('id'),
     ViewColumn: {},
@@ -92,7 +93,12 @@ export function makeEditor(path, text, settings) {
       showTextDocument: async (_, { selection }) => (seen.selection = selection),
       createTextEditorDecorationType: disposable,
       tabGroups: withIdleParts({ all: [] }),
-      createOutputChannel: () => ({ append: print, appendLine: print, show() {}, dispose() {} }),
+      createOutputChannel: () => withIdleParts({
+        ...Object.fromEntries(['append', 'appendLine', 'trace', 'debug', 'info', 'warn', 'error'].map((name) => [name, print])),
+        logLevel: vscode.LogLevel.Info,
+        show() {},
+        dispose() {},
+      }),
       createWebviewPanel: () => (seen.panel = withIdleParts({
         webview: { postMessage: (message) => seen.posted.push(message), onDidReceiveMessage: (listener) => setTimeout((seen.tell = listener), 0, 'ready') },
       })),

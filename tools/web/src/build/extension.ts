@@ -4,10 +4,11 @@ import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { buildSync } from 'esbuild';
-import { pageAssets } from './page';
+import { pageAssets } from './page.ts';
 
 const folder = resolve(process.env.INIT_CWD ?? '.', process.argv[2]);
-buildSync({ entryPoints: ['src/server/node.ts'], bundle: true, platform: 'node', target: 'node18', outfile: join(folder, 'tenon-server.js') });
+// The server runs on the Node.js of VS Code, so its target is that of tools/vscode/package.json.
+buildSync({ entryPoints: ['src/server/node.ts'], bundle: true, platform: 'node', target: 'node20.9', outfile: join(folder, 'tenon-server.js') });
 
 const page = pageAssets(resolve('../..')); // npm runs its scripts in the folder of the package.
 const [panel] = buildSync({ entryPoints: ['src/extension/webview.ts'], bundle: true, target: 'es2022', write: false }).outputFiles;

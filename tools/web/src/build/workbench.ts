@@ -5,9 +5,9 @@ import { mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { buildSync, transformSync } from 'esbuild';
-import type { Assets } from '../workbench/assets';
-import { withIncluded } from '../workbench/models';
-import { pageAssets } from './page';
+import type { Assets } from '../workbench/assets.ts';
+import { withIncluded } from '../workbench/models.ts';
+import { pageAssets } from './page.ts';
 
 const root = resolve('../..'); // npm runs its scripts in the folder of the package.
 const read = (path: string) => readFileSync(resolve(root, path), 'utf8');
@@ -26,7 +26,7 @@ function examples(): Assets['examples'] {
 }
 
 function licenses(packages: string[]): Assets['licenses'] {
-  const notCarried = ['z3.txt', 'gcc-runtime.txt', 'zlib.txt', 're2.txt'];
+  const notCarried = ['z3.txt', 'gcc-runtime.txt', 're2.txt'];
   return [{ name: 'Tenon', text: read('LICENSE') },
     ...filesIn('licenses').filter(({ name }) => !notCarried.includes(name)),
     { name: 'graphviz.txt', text: read('lib/Services/View/vendor/LICENSE.graphviz') },

@@ -31,14 +31,14 @@ function runThread(port: MessagePort): void {
     }
     return instance;
   };
-  port.on('message', serveThread(createWithFiles, (message, transfer) => port.postMessage(message, transfer)));
+  port.on('message', serveThread(createWithFiles, (message, transfer = []) => port.postMessage(message, transfer)));
 }
 
 const startThread: StartThread = (listener) => {
   const worker = new Worker(__filename, { resourceLimits: { stackSizeMb: 64 } });
   worker.on('message', listener);
-  worker.on('error', (error) => listener({ kind: 'failed', reason: error.message }));
-  return { post: (message, transfer) => worker.postMessage(message, transfer), terminate: () => void worker.terminate() };
+  worker.on('error', (error: Error) => listener({ kind: 'failed', reason: error.message }));
+  return { post: (message, transfer = []) => worker.postMessage(message, transfer), terminate: () => void worker.terminate() };
 };
 
 function serve(): void {

@@ -1,7 +1,7 @@
 // What the build has put into the HTML file beside the script.
 
-import { fromBase64, inflate } from './bytes';
-import type { TextFile } from './models';
+import { fromBase64, inflate } from './bytes.ts';
+import type { TextFile } from './models.ts';
 
 export interface Assets {
   workerScript: string;
