@@ -1,13 +1,29 @@
 // Copies into dist what `./dev web` has built for the extension, and the licenses of the libraries in it.
 
-import { cpSync, existsSync, readdirSync } from 'node:fs';
-import { basename } from 'node:path';
+import { cpSync, existsSync, readFileSync, readdirSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { basename, join, resolve } from 'node:path';
 import { buildSync } from 'esbuild';
+
+/** Returns the folders of the packages that the one in `folder` depends on. */
+function dependenciesOf(folder: string): string[] {
+  const manifest = join(folder, 'package.json');
+  const { dependencies = {} } = JSON.parse(readFileSync(manifest, 'utf8')) as { dependencies?: Record<string, string> };
+  return Object.keys(dependencies).map((name) => {
+    const found = createRequire(manifest).resolve.paths(name)?.map((parent) => join(parent, name)).find(existsSync);
+    if (!found) throw new Error(`${folder} needs ${name}, which is not installed`);
+    return found;
+  });
+}
 
 /** Returns the folders of the packages of npm that become part of the extension's script. */
 function bundledPackages(): Set<string> {
   const { metafile } = buildSync({ entryPoints: ['src/extension.ts'], bundle: true, platform: 'node', external: ['vscode'], write: false, metafile: true });
-  return new Set(Object.keys(metafile.inputs).flatMap((input) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(input)?.[0] ?? []));
+  const seen = Object.keys(metafile.inputs).flatMap((input) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(input)?.[0] ?? []);
+  const folders = new Set(seen.map((folder) => resolve(folder)));
+  // Some, such as minimatch, come as a bundle that already holds their dependencies.
+  for (const folder of folders) dependenciesOf(folder).forEach((dependency) => folders.add(dependency));
+  return folders;
 }
 
 cpSync('../../LICENSE', 'dist/licenses/LICENSE');
