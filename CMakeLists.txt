@@ -1,7 +1,8 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(tenon VERSION 0.8.0 LANGUAGES C CXX)
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_C_STANDARD 23)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # There are none, and looking for them would read every source twice.
@@ -44,13 +45,13 @@ separate_arguments(TENON_LLVM_DEFINITIONS NATIVE_COMMAND "${LLVM_DEFINITIONS}")
 target_compile_options(tenonOptions INTERFACE ${TENON_LLVM_DEFINITIONS})
 # Warnings are for developers. Looking for them takes 3% of the compiler's time.
 if(CMAKE_COMPILE_WARNING_AS_ERROR)
-  target_compile_options(tenonOptions INTERFACE -Wall -Wextra -Wpedantic -Wno-error=deprecated-declarations)
+  target_compile_options(tenonOptions INTERFACE -Wall -Wextra -Wpedantic)
   # Only GCC can leave out members, and the private names of the other files that are compiled in the same unit.
   target_compile_options(tenonOptions INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wshadow=local>)
 endif()
-# The optimizer of GCC 12 reports these inside library headers it has inlined.
-target_compile_options(tenonOptions INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized -Wno-restrict
-                       -Wno-stringop-overflow -Wno-stringop-overread -Wno-array-bounds>)
+# The optimizer of GCC reports these inside library headers it has inlined.
+target_compile_options(tenonOptions INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized -Wno-stringop-overflow
+                       -Wno-stringop-overread -Wno-array-bounds>)
 # A verifier should rather stop than give a wrong verdict, so a release keeps its assertions. The workbench goes without
 # them, because it is one file that has to stay small.
 if(NOT EMSCRIPTEN)
@@ -113,7 +114,7 @@ endif()
 
 # clang-tidy and clangd read single files, for which this build has no commands. These flags fit every file.
 file(GENERATE OUTPUT compile_flags.txt CONTENT "-xc++
--std=c++20
+-std=c++23
 -DTENON_SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\"
 -I${PROJECT_SOURCE_DIR}/include
 -I${PROJECT_BINARY_DIR}/include

@@ -1,6 +1,6 @@
 # Fails if a file of the library in ROOT/lib/FOLDER, or one of its public headers, includes a header of a library that
 # is not among the folders USABLE. All public headers lie on one include path, so the compiler would not notice.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 list(JOIN USABLE "|" usable)
 file(GLOB_RECURSE files RELATIVE ${ROOT} ${ROOT}/lib/${FOLDER}/*.cpp ${ROOT}/lib/${FOLDER}/*.h ${ROOT}/include/tenon/${FOLDER}/*.h)

@@ -17,8 +17,8 @@ function(tenon_optimize target level)
     # The processor orders instructions by itself, and the other passes only make the code smaller.
     list(APPEND savings -fno-schedule-insns2 -fno-ipa-icf -fno-tree-tail-merge -fno-crossjumping)
   else()
-    # Inlining. Nearly all members of the standard containers are inline in C++20. GCC would copy them into each caller
-    # and optimize them there again.
+    # Inlining. Nearly all members of the standard containers are inline. GCC would copy them into each caller and
+    # optimize them there again.
     list(APPEND savings --param=max-inline-insns-single=8 -fno-inline-functions-called-once)
     # Aliases and dead stores.
     list(APPEND savings -fno-tree-pta -fno-ipa-modref -fno-lifetime-dse -fno-tree-dse -fno-dse)
@@ -52,6 +52,14 @@ function(tenon_link_quickly)
   check_linker_flag(CXX -fuse-ld=lld TENON_HAS_LLD)
   if(TENON_HAS_LLD)
     add_link_options(-fuse-ld=lld)
+  endif()
+endfunction()
+
+# A program with its own copy of the C++ library runs on systems whose copy is older. It also starts sooner, because
+# most of a start goes into relocating and binding.
+function(tenon_link_runtime_statically target)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT TENON_SANITIZE)
+    target_link_options(${target} PRIVATE -static-libstdc++ -static-libgcc -no-pie)
   endif()
 endfunction()
 

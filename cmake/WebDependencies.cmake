@@ -1,4 +1,4 @@
-# What Dependencies.cmake finds on a system, this file compiles to WebAssembly, from the sources that Debian 12 has.
+# What Dependencies.cmake finds on a system, this file compiles to WebAssembly, from the sources that Debian has.
 # The archives are downloaded into TENON_DOWNLOADS, unless they are there already.
 
 set(TENON_DOWNLOADS ${PROJECT_BINARY_DIR}/downloads CACHE PATH "Where the archives of the dependencies are kept")
@@ -57,22 +57,21 @@ endfunction()
 
 # LLVM's own build would take longer to configure than the few files of Support take to compile.
 function(tenon_add_llvm)
-  set(root ${sources}/llvm/llvm-toolchain-19_19.1.7/llvm)
-  tenon_unpack(llvm l/llvm-toolchain-19/llvm-toolchain-19_19.1.7.orig.tar.xz
-               ae498f3bc58ae2d9f64ef5f0c035c4240152bf015a5b7738b15c22e93bdc97ce
+  set(root ${sources}/llvm/llvm-toolchain-22_22.1.8/llvm)
+  tenon_unpack(llvm l/llvm-toolchain-22/llvm-toolchain-22_22.1.8.orig.tar.xz
+               b49b9277aef97616320b2da259e1f8174c65b0ce2fbe2e8629644a97693402fe
                */llvm/lib/Support */llvm/include/llvm-c */llvm/include/llvm/ADT */llvm/include/llvm/Config
                */llvm/include/llvm/Demangle */llvm/include/llvm/Support */llvm/include/llvm/TargetParser)
-  foreach(feature LLVM_ON_UNIX LLVM_HAS_ATOMICS LLVM_UNREACHABLE_OPTIMIZE HAVE_ERRNO_H HAVE_FCNTL_H HAVE_FUTIMENS
-                  HAVE_GETPAGESIZE HAVE_ISATTY HAVE_PREAD HAVE_SIGNAL_H HAVE_STRERROR_R HAVE_SYSEXITS_H HAVE_SYS_MMAN_H
-                  HAVE_SYS_PARAM_H HAVE_SYS_STAT_H HAVE_SYS_TIME_H HAVE_SYS_TYPES_H HAVE_UNISTD_H
+  foreach(feature LLVM_ON_UNIX LLVM_HAS_ATOMICS LLVM_UNREACHABLE_OPTIMIZE HAVE_DLOPEN HAVE_FUTIMENS HAVE_GETPAGESIZE
+                  HAVE_ISATTY HAVE_PREAD HAVE_STRERROR_R HAVE_SYSEXITS_H HAVE_SYS_MMAN_H HAVE_UNISTD_H
                   HAVE_STRUCT_STAT_ST_MTIM_TV_NSEC)
     set(${feature} 1)
   endforeach()
-  set(LLVM_VERSION_MAJOR 19)
+  set(LLVM_VERSION_MAJOR 22)
   set(LLVM_VERSION_MINOR 1)
-  set(LLVM_VERSION_PATCH 7)
+  set(LLVM_VERSION_PATCH 8)
   set(PACKAGE_NAME LLVM)
-  set(PACKAGE_VERSION 19.1.7)
+  set(PACKAGE_VERSION 22.1.8)
   foreach(header config llvm-config abi-breaking)
     configure_file(${root}/include/llvm/Config/${header}.h.cmake ${root}/include/llvm/Config/${header}.h)
   endforeach()
@@ -86,7 +85,6 @@ function(tenon_add_llvm)
   list(APPEND files regcomp.c regerror.c regexec.c regfree.c regstrlcpy.c)
   list(TRANSFORM files PREPEND ${root}/lib/Support/)
   tenon_add_dependency(llvm SOURCES ${files} HEADERS ${root}/include)
-  set_source_files_properties(${root}/lib/Support/Path.cpp PROPERTIES COMPILE_DEFINITIONS "HAVE_DLFCN_H;HAVE_DLADDR")
   set(LLVM_INCLUDE_DIRS ${root}/include PARENT_SCOPE)
 endfunction()
 tenon_add_llvm()

@@ -24,10 +24,6 @@ set(TENON_TEST_ENVIRONMENT
     "ASAN_OPTIONS=detect_container_overflow=0:detect_stack_use_after_return=0:allow_user_poisoning=0:use_sigaltstack=0"
     "UBSAN_OPTIONS=print_stacktrace=1")
 
-# Each lit rewrites one file with the times of all tests. Two that end together can garble it, and no later one starts.
-execute_process(COMMAND ${Python3_EXECUTABLE} -B ${TENON_LIT} --help OUTPUT_VARIABLE lit_help)
-string(REGEX MATCH "--skip-test-time-recording" without_times "${lit_help}")
-
 # lit: one ctest test for each folder here that has tests in it.
 if(TARGET tenon-mpi AND MPIEXEC_EXECUTABLE)
   set(TENON_HAS_MPI ON)
@@ -42,8 +38,9 @@ foreach(area ${areas})
   file(GLOB_RECURSE tests CONFIGURE_DEPENDS ${area}/*.test ${area}/*.fsp ${area}/*.lts ${area}/*.c)
   if(tests)
     file(MAKE_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/${area})
+    # Each lit would rewrite one file with the times of all tests, and two that end together can garble it.
     add_test(NAME lit.${area} COMMAND ${Python3_EXECUTABLE} -B ${TENON_LIT} -sv --no-progress-bar -j ${processors}
-                                      ${without_times} --show-unsupported
+                                      --skip-test-time-recording --show-unsupported
                                       --xunit-xml-output ${CMAKE_CURRENT_BINARY_DIR}/${area}/results.xml
                                       ${CMAKE_CURRENT_BINARY_DIR}/${area})
     set_tests_properties(lit.${area} PROPERTIES ENVIRONMENT "${TENON_TEST_ENVIRONMENT}")

@@ -11,6 +11,7 @@
 #   package    the Debian package in a bare Debian 12
 #   container  the Dockerfile
 #
+# A clean Debian gets this machine's micromamba where it builds Tenon, so that `./dev` can fetch GCC and CMake.
 # `dev`, `archive` and `package` take the files as they are, and the others build the last commit. Whatever runs in
 # another Debian needs root. With --keep, the systems and builds stay in FOLDER, and the next run goes on from them.
 set -euo pipefail
@@ -45,6 +46,7 @@ clean_debian() {
     rm -rf --one-file-system unfinished
     debootstrap --variant=minbase "$release" unfinished | tail -n 3
     cp -r /etc/apt/apt.conf.d/. unfinished/etc/apt/apt.conf.d/ # a proxy, where one is needed
+    cp /etc/ssl/certs/ca-certificates.crt unfinished/etc/outer.crt # npm and micromamba trust what this machine trusts.
     mv unfinished "$release"
   fi
   rm -rf --one-file-system "$1"
@@ -52,9 +54,10 @@ clean_debian() {
 }
 
 # inside [OPTION...] FOLDER COMMAND...: like chroot, with /proc and /dev mounted for this command alone. Of the
-# environment it gets only the number of jobs and the proxies.
+# environment it gets only the number of jobs, the proxies and the certificates.
 inside() {
   local options=() name variables=(HOME=/root PATH=/usr/local/bin:/usr/sbin:/usr/bin CMAKE_BUILD_PARALLEL_LEVEL="$jobs")
+  variables+=({NODE_EXTRA_CA_CERTS,MAMBA_SSL_VERIFY}=/etc/outer.crt)
   while [[ $1 == --* ]]; do
     options+=("$1")
     shift
@@ -65,6 +68,9 @@ inside() {
   unshare --mount-proc="$1/proc" sh -c 'mount --rbind /dev "$0/dev" && exec "$@"' "$1" \
     env -i "${variables[@]}" chroot "${options[@]}" "$@"
 }
+
+# add_micromamba FOLDER
+add_micromamba() { install "$(command -v micromamba)" "$1/usr/local/bin/micromamba"; }
 
 by_dev() {
   "$root/dev" --version
@@ -82,14 +88,14 @@ by_cmake() {
 by_debian13() {
   [[ -d debian13 ]] || clean_debian debian13 trixie
   last_commit debian13/tenon
-  cp /etc/ssl/certs/ca-certificates.crt debian13/etc/outer.crt # npm has to trust what this machine trusts.
-  inside debian13 sh -c 'cd /tenon && ./dev check examples/lock.fsp && NODE_EXTRA_CA_CERTS=/etc/outer.crt ./dev test'
+  add_micromamba debian13
+  inside debian13 sh -c 'cd /tenon && ./dev check examples/lock.fsp && ./dev test'
 }
 
 by_conda() {
   local example run=(micromamba run --prefix "$work/conda")
   [[ -d conda ]] || micromamba create --yes --quiet --prefix "$work/conda" --override-channels --channel conda-forge \
-    gxx cmake ninja ccache llvmdev antlr antlr-cpp-runtime libz3 libutf8proc re2 zlib esbuild
+    'gxx>=16' 'cmake>=4.4' ninja ccache 'llvmdev>=22' antlr antlr-cpp-runtime libz3 libutf8proc re2 zlib esbuild
   last_commit conda-source
   "${run[@]}" cmake -S conda-source -B conda-build -G Ninja
   "${run[@]}" cmake --build conda-build --parallel "$jobs"
@@ -112,7 +118,9 @@ tar -xzf /tmp/tenon.tar.gz -C "/tmp/my tools" --strip-components=1
 ln -s "/tmp/my tools/bin/tenon" /tmp/bin/tenon
 cd "/tmp/my tools/share/doc/tenon"
 test -s licenses/z3.txt
-if ldd ../../../bin/* ../../../lib*/*.so* | grep 'not found'; then exit 1; fi
+if ldd ../../../bin/* 2>&1 | grep 'not found'; then exit 1; fi
+# The library also needs the C++ library of its compiler, which a program that links it brings along.
+if ldd ../../../lib*/*.so* 2>&1 | grep -v 'libstdc++' | grep 'not found'; then exit 1; fi
 "/tmp/my tools/bin/tenon" check examples/lock.fsp | grep 'all as wanted$'
 /tmp/bin/tenon repair examples/password.fsp -o /tmp/repaired.fsp >/dev/null
 /tmp/bin/tenon verify /tmp/repaired.fsp --system Protocol --property Encrypts
@@ -141,6 +149,7 @@ by_container() {
     FROM*) stage=${words[2]:-image} folder=/ && clean_debian "$stage" ;;
     WORKDIR*) folder=$rest && mkdir -p "$stage$folder" ;;
     RUN*) inside "$stage" sh -c "cd $folder && $rest" ;;
+    'COPY --from=mambaorg/micromamba'*) add_micromamba "$stage" ;;
     'COPY --from='*) cp -a "${words[0]#--from=}${words[1]}/." "$stage${words[2]}" ;;
     COPY*) cp -a "context/${words[0]}" "$stage${words[1]}" ;;
     esac

@@ -16,7 +16,7 @@ config.test_exec_root = config.tenon_test_dir
 config.environment["PATH"] = os.pathsep.join([config.tenon_tools_dir, config.environment["PATH"]])
 config.environment["LC_ALL"] = "C.UTF-8"
 config.environment["TENON_EXPENSIVE_CHECKS"] = "1"
-for variable in ("ASAN_OPTIONS", "UBSAN_OPTIONS", "TENON_CORPUS", "TENON_RUNS", "TENON_SOURCE_DIR"):
+for variable in ("ASAN_OPTIONS", "UBSAN_OPTIONS", "TENON_CLANG", "TENON_CORPUS", "TENON_RUNS", "TENON_SOURCE_DIR"):
     if variable in os.environ:
         config.environment[variable] = os.environ[variable]
 

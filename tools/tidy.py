@@ -15,11 +15,10 @@ import subprocess
 import sys
 from collections import defaultdict
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-PLUGIN = ROOT / "tools/TidyScope.cpp"
 CHATTER = re.compile(r"warnings? generated\.$|^Suppressed|^Use -header")
 
 
@@ -60,22 +59,13 @@ def folder_of_notes() -> Path | None:
     return Path(cache.strip()) / "tenon-lint" if cache else None
 
 
-def build_plugin(headers: Path, folder: Path) -> Path | None:
-    """Compiles the plugin against the headers of clang-tidy's own Clang. Without it, the lint is only slower."""
-    plugin = folder / "TidyScope.so"
-    flags = ["-std=c++17", "-shared", "-fPIC", "-w", f"-isystem{headers}"]
-    if output_of(os.environ.get("CXX", "c++"), *flags, PLUGIN, "-o", plugin) is None:
-        print(f"the lint takes several times as long, since {PLUGIN.name} does not compile with {headers}", file=sys.stderr)
-        return None
-    return plugin
-
-
 @dataclass
 class Linter:
     files: list[Path]  # Only what is found in these is reported.
     flags: list[str]
     notes: Path | None
-    plugin: Path | None
+    tidy: str
+    clang_flags: list[str]  # GCC, which lists the files that a unit reads, does not get these.
 
     def fingerprint(self, unit: Path) -> str | None:
         """A hash of the linter, its settings and all files that the unit reads, wherever the clone is."""
@@ -86,8 +76,8 @@ class Linter:
         inputs = [Path(os.path.normpath(name.replace("\\ ", " "))) for name in names]
         if not all(path.is_file() for path in inputs):
             return None
-        settings = [output_of("clang-tidy", "--version"), self.flags, sorted(map(str, set(inputs) & set(self.files)))]
-        inputs += [Path(__file__), PLUGIN, ROOT / ".clang-tidy"]
+        settings = [output_of(self.tidy, "--version"), self.flags, sorted(map(str, set(inputs) & set(self.files)))]
+        inputs += [Path(__file__), ROOT / ".clang-tidy"]
         parts = [repr(settings).encode(), *(path.read_bytes() for path in inputs)]
         return hashlib.sha256(b"\0".join(parts).replace(os.fsencode(ROOT), b"")).hexdigest()
 
@@ -97,9 +87,8 @@ class Linter:
         if note and note.exists():
             return True
         reported = "|".join(f"/{re.escape(file.name)}$" for file in self.files)
-        command = ["clang-tidy", "--quiet", "--warnings-as-errors=*", f"--config-file={ROOT}/.clang-tidy"]
-        command += [f"--load={self.plugin}"] if self.plugin else []
-        command += [f"--header-filter={reported}", str(unit), "--", *self.flags]
+        command = [self.tidy, "--quiet", "--warnings-as-errors=*", f"--config-file={ROOT}/.clang-tidy"]
+        command += [f"--header-filter={reported}", str(unit), "--", *self.flags, *self.clang_flags]
         result = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
         sys.stdout.write("".join(line + "\n" for line in result.stdout.splitlines() if not CHATTER.search(line)))
         sys.stdout.flush()
@@ -112,7 +101,8 @@ class Linter:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--build", type=Path, required=True, help="the build folder, with compile_flags.txt")
-    parser.add_argument("--clang-headers", type=Path, required=True, help="the include folder of clang-tidy's Clang")
+    parser.add_argument("--tidy", required=True, help="the program clang-tidy")
+    parser.add_argument("--clang-flag", action="append", default=[], help="a flag that only Clang knows")
     parser.add_argument("--jobs", type=int, default=1)
     parser.add_argument("--flag", action="append", default=[], help="one more flag of the compiler")
     parser.add_argument("files", type=Path, nargs="*")
@@ -122,14 +112,9 @@ def main() -> int:
         if not file.is_file():
             parser.error(f"there is no file {file}")
     flags = (arguments.build / "compile_flags.txt").read_text().splitlines() + arguments.flag
-    plugin = build_plugin(arguments.clang_headers, arguments.build)
-    linter = Linter(files, flags, folder_of_notes(), plugin)
+    linter = Linter(files, flags, folder_of_notes(), arguments.tidy, arguments.clang_flag)
     with ThreadPoolExecutor(arguments.jobs) as pool:
-        units = write_units([file for file in files if file != PLUGIN], arguments.build / "lint")
-        results = list(pool.map(linter.passes, units))
-    # The plugin reads the headers of another LLVM than Tenon does.
-    if plugin and PLUGIN in files:
-        results.append(replace(linter, flags=["-std=c++17", f"-isystem{arguments.clang_headers}"]).passes(PLUGIN))
+        results = list(pool.map(linter.passes, write_units(files, arguments.build / "lint")))
     return 0 if all(results) else 1
 
 

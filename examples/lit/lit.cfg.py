@@ -36,14 +36,14 @@ def find_tenon() -> str:
 
 
 def find_filecheck() -> str:
-    """Debian adds a version to the name, as in FileCheck-19, and conda keeps the program in libexec."""
+    """Debian adds a version to the name, as in FileCheck-22, and conda keeps the program in libexec."""
     folders = [glob.escape(folder) for folder in os.get_exec_path()]
     for name in ("FileCheck", "FileCheck-[0-9]*", "../libexec/llvm/FileCheck", "filecheck"):
         for folder in folders:
             for program in sorted(glob.glob(os.path.join(folder, name)), reverse=True):
                 if shutil.which(program):
                     return os.path.abspath(program)
-    lit_config.fatal("FileCheck was not found on PATH: it comes with LLVM, on Debian in the package llvm-19-tools")
+    lit_config.fatal("FileCheck was not found on PATH: it comes with LLVM, on Debian in the package llvm-22-tools")
 
 
 # Tests call `tenon` and `FileCheck` by these names, wherever the programs are.

@@ -6,7 +6,8 @@
 
 #include "tenon/Core/Lts/LabelSpelling.h"
 #include "tenon/Support/LabelSets.h"
-#include "tenon/Support/Portable.h"
+
+#include "llvm/ADT/ScopeExit.h"
 
 #include <map>
 
@@ -250,7 +251,7 @@ OrFailure<std::shared_ptr<ControlTask>> Lowering::controlTask(const CompositeMod
     diagnostics.error(composite.name.range, "'" + name + "' is part of its own plant or spec");
     return nullptr;
   }
-  ScopeExit leave([&] { tasksInProgress.erase(name); });
+  llvm::scope_exit leave([&] { tasksInProgress.erase(name); });
   Lowered<DividedNetwork> body = bodyNetwork(&composite, arguments);
   auto spec = find_if(model.specs, [&](const SpecModel &one) { return one.name.text == composite.spec.text; });
   if (spec == model.specs.end() || reportDeferred(spec->deferredErrors))

@@ -1,9 +1,9 @@
 //===- Characters.cpp - Characters beyond ASCII ---------------------------===//
 
 #include "tenon/Support/Characters.h"
-#include "tenon/Support/Portable.h"
 
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringSwitch.h"
 #include "llvm/Support/JSON.h"
 
 #include <utf8proc.h>
@@ -65,29 +65,29 @@ std::string canonicalName(llvm::StringRef name) {
 std::string asciiSpelling(llvm::StringRef character) {
   if (llvm::isASCII(character))
     return "";
-  std::string spelling = WordSwitch<std::string>(character)
+  std::string spelling = llvm::StringSwitch<std::string>(character)
                              // The last one is the arrow of the font Symbol, as it is copied from slides.
-                             .on({"→", "⟶", "⇒", "⟹", "➔", "➝", "➞", "➜", "⇾", "\uf0ae"}, "->")
-                             .on({"↔", "⟷", "⇔", "⟺"}, "<->")
-                             .on({"‘", "’", "‚", "′", "´"}, "'")
-                             .on({"“", "”", "„"}, "\"")
-                             .on({"‐", "‑", "‒", "–", "—", "−"}, "-")
-                             .on({"≤", "⩽"}, "<=")
-                             .on({"≥", "⩾"}, ">=")
-                             .on({"‖", "∥", "∨"}, "||")
-                             .on({"∣", "│", "¦"}, "|")
-                             .on({"□", "◻", "☐"}, "[]")
-                             .on({"◇", "◊", "⋄", "♢"}, "<>")
-                             .on({"×", "∗"}, "*")
-                             .on({"≠"}, "!=")
-                             .on({"∧"}, "&&")
-                             .on({"¬"}, "!")
-                             .on({"∖"}, "\\")
-                             .on({"⟨"}, "<")
-                             .on({"⟩"}, ">")
-                             .on({"…"}, "..")
-                             .on({"。"}, ".")
-                             .otherwise(normalForm(character, /*compatible=*/true));
+                             .Cases({"→", "⟶", "⇒", "⟹", "➔", "➝", "➞", "➜", "⇾", "\uf0ae"}, "->")
+                             .Cases({"↔", "⟷", "⇔", "⟺"}, "<->")
+                             .Cases({"‘", "’", "‚", "′", "´"}, "'")
+                             .Cases({"“", "”", "„"}, "\"")
+                             .Cases({"‐", "‑", "‒", "–", "—", "−"}, "-")
+                             .Cases({"≤", "⩽"}, "<=")
+                             .Cases({"≥", "⩾"}, ">=")
+                             .Cases({"‖", "∥", "∨"}, "||")
+                             .Cases({"∣", "│", "¦"}, "|")
+                             .Cases({"□", "◻", "☐"}, "[]")
+                             .Cases({"◇", "◊", "⋄", "♢"}, "<>")
+                             .Cases({"×", "∗"}, "*")
+                             .Case("≠", "!=")
+                             .Case("∧", "&&")
+                             .Case("¬", "!")
+                             .Case("∖", "\\")
+                             .Case("⟨", "<")
+                             .Case("⟩", ">")
+                             .Case("…", "..")
+                             .Case("。", ".")
+                             .Default(normalForm(character, /*compatible=*/true));
   return llvm::isASCII(spelling) ? spelling : "";
 }
 

@@ -1,10 +1,10 @@
 //===- InputFormat.cpp - What a file holds --------------------------------===//
 
 #include "tenon/Support/InputFormat.h"
-#include "tenon/Support/Portable.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/StringSwitch.h"
 #include "llvm/Support/Path.h"
 
 #include <optional>
@@ -62,13 +62,13 @@ bool isCFile(llvm::StringRef path) {
 
 InputFormat inputFormatOf(llvm::StringRef path, llvm::StringRef text) {
   std::string extension = llvm::sys::path::extension(path).lower();
-  auto known = WordSwitch<std::optional<InputFormat>>(extension)
-                   .on({".fsp", ".lts"}, InputFormat::Source)
-                   .on({".aut"}, InputFormat::Aut)
-                   .on({".dot", ".gv"}, InputFormat::Dot)
-                   .on({".hoa"}, InputFormat::Hoa)
-                   .on({".agr"}, InputFormat::Benchmark)
-                   .otherwise(std::nullopt);
+  auto known = llvm::StringSwitch<std::optional<InputFormat>>(extension)
+                   .Cases({".fsp", ".lts"}, InputFormat::Source)
+                   .Case(".aut", InputFormat::Aut)
+                   .Cases({".dot", ".gv"}, InputFormat::Dot)
+                   .Case(".hoa", InputFormat::Hoa)
+                   .Case(".agr", InputFormat::Benchmark)
+                   .Default(std::nullopt);
   return known ? *known : formatByContent(text);
 }
 

@@ -14,10 +14,7 @@ tenon_compile_at(tenon g USES_GOALS)
 set_source_files_properties(Version.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 # The variables of the options have names that other files use for their own.
 set_source_files_properties(Options.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-# Start-up is mostly the dynamic linker's: nothing to relocate, no C++ run-time to bind.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT TENON_SANITIZE)
-  target_link_options(tenon PRIVATE -static-libstdc++ -static-libgcc -no-pie)
-endif()
+tenon_link_runtime_statically(tenon)
 add_dependencies(tenonCommands tenonRevision)
 
 # The page that `tenon guide` prints becomes part of the program; see ManualCommands.cpp.

@@ -6,12 +6,7 @@ runs:
     # The clone belongs to another user than root. Git would refuse it, and the linter would then find no new files.
     - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       shell: bash
-    # The packages of the workbench and the extension need a newer Node.js than Debian's.
-    - uses: actions/setup-node@v6
-      with:
-        node-version: 20
-        package-manager-cache: false
-    # `./dev web` fetches Emscripten with it.
+    # ./dev fetches GCC, CMake, Node.js and Emscripten with it.
     - uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3
       with:
         init-shell: none

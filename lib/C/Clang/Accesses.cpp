@@ -34,7 +34,7 @@ FunctionTranslator::Target FunctionTranslator::targetOf(llvm::Value *pointer) {
     return {DebugTypes::pointeeOf(declaredTypeOf(pointer))};
   // All elements of a row have one type, so an index that varies counts as 0.
   Target target = targetOf(path->getPointerOperand());
-  MapVector<llvm::Value *, APInt> varying;
+  SmallMapVector<llvm::Value *, APInt, 4> varying;
   APInt constant(64, 0);
   path->collectOffset(whole.layout, 64, varying, constant);
   return {target.type, target.byte + constant.getSExtValue()};

@@ -8,14 +8,11 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-/// LLVM has two ways to say this, and which one it uses depends on its version.
+/// The variable of the source that `storage` holds as a whole, if any.
 static const DILocalVariable *declarationOf(llvm::Value *storage) {
   for (const DbgVariableRecord *record : findDVRDeclares(storage))
     if (record->getExpression()->getNumElements() == 0)
       return record->getVariable();
-  for (const DbgDeclareInst *declaration : findDbgDeclares(storage))
-    if (declaration->getExpression()->getNumElements() == 0)
-      return declaration->getVariable();
   return nullptr;
 }
 

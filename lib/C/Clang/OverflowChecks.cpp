@@ -10,7 +10,8 @@ namespace tenon::seq::bitcode {
 
 /// Only the result of the operation is still used.
 static void makePlain(WithOverflowInst &checked) {
-  auto *plain = BinaryOperator::CreateNSW(checked.getBinaryOp(), checked.getLHS(), checked.getRHS(), "", &checked);
+  auto *plain =
+      BinaryOperator::CreateNSW(checked.getBinaryOp(), checked.getLHS(), checked.getRHS(), "", checked.getIterator());
   plain->setDebugLoc(checked.getDebugLoc());
   for (User *result : make_early_inc_range(checked.users())) {
     result->replaceAllUsesWith(plain);
@@ -34,7 +35,7 @@ static void removeTest(Value *test) {
 static void removeCheck(BasicBlock &report) {
   auto *branch = cast<BranchInst>(report.getSinglePredecessor()->getTerminator());
   Value *test = branch->getCondition();
-  BranchInst::Create(branch->getSuccessor(0), branch)->setDebugLoc(branch->getDebugLoc());
+  BranchInst::Create(branch->getSuccessor(0), branch->getIterator())->setDebugLoc(branch->getDebugLoc());
   branch->eraseFromParent();
   report.eraseFromParent();
   removeTest(test);

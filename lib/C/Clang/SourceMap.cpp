@@ -14,7 +14,7 @@ namespace tenon::seq::bitcode {
 
 std::string pathOf(const DIFile &file) {
   SmallString<128> path(file.getFilename());
-  sys::fs::make_absolute(file.getDirectory(), path);
+  sys::path::make_absolute(file.getDirectory(), path);
   return std::string(path);
 }
 

@@ -11,9 +11,9 @@
 #include "TenonCParser.h"
 
 #include "tenon/C/Read/AstC.h"
-#include "tenon/Support/Portable.h"
 
 #include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/ScopeExit.h"
 
 namespace tenon {
 
@@ -50,7 +50,7 @@ private:
   };
   auto openScope() {
     scopes.emplace_back();
-    return ScopeExit([this] { scopes.pop_back(); });
+    return llvm::scope_exit([this] { scopes.pop_back(); });
   }
   template <typename Node> Node *lookup(llvm::StringMap<Node *> TypeScope::*table, llvm::StringRef name) const;
   template <typename Node>

@@ -3,7 +3,6 @@
 #include "CPreprocessor.h"
 
 #include "tenon/Front/Syntax/Parser.h"
-#include "tenon/Support/Portable.h"
 
 #include "llvm/ADT/APSInt.h"
 #include "llvm/ADT/StringExtras.h"
@@ -52,18 +51,18 @@ private:
 
   static constexpr unsigned UnaryBinding = 11;
   static unsigned bindingOf(llvm::StringRef op) {
-    return WordSwitch<unsigned>(op)
-        .on({"||"}, 1)
-        .on({"&&"}, 2)
-        .on({"|"}, 3)
-        .on({"^"}, 4)
-        .on({"&"}, 5)
-        .on({"==", "!="}, 6)
-        .on({"<", "<=", ">", ">="}, 7)
-        .on({"<<", ">>"}, 8)
-        .on({"+", "-"}, 9)
-        .on({"*", "/", "%"}, 10)
-        .otherwise(0);
+    return llvm::StringSwitch<unsigned>(op)
+        .Case("||", 1)
+        .Case("&&", 2)
+        .Case("|", 3)
+        .Case("^", 4)
+        .Case("&", 5)
+        .Cases({"==", "!="}, 6)
+        .Cases({"<", "<=", ">", ">="}, 7)
+        .Cases({"<<", ">>"}, 8)
+        .Cases({"+", "-"}, 9)
+        .Cases({"*", "/", "%"}, 10)
+        .Default(0);
   }
 
   /// Reads the operators that bind more tightly than `outer`.

@@ -8,7 +8,7 @@
 
 #include "tenon/C/Read/ClaimNames.h"
 #include "tenon/C/Read/SequentialArithmetic.h"
-#include "tenon/Support/Portable.h"
+#include "llvm/ADT/StringSwitch.h"
 #include "llvm/Support/SaveAndRestore.h"
 
 namespace tenon::seq {
@@ -1420,14 +1420,14 @@ std::optional<ScalarType> typeOfInputFunction(llvm::StringRef name) {
   name.consume_front("signed");
   name.consume_front("_");
   name.consume_back("_int");
-  unsigned width = WordSwitch<unsigned>(name)
-                       .on({"bool", "Bool"}, 1)
-                       .on({"char", "schar", "int8", "8", "i8", "s8"}, 8)
-                       .on({"short", "int16", "16", "i16", "s16"}, 16)
-                       .on({"", "int", "int32", "32", "i32", "s32"}, 32)
-                       .on({"long", "longlong", "long_long", "llong", "ll", "int64", "64", "i64", "s64"}, 64)
-                       .on({"size", "ssize", "ptrdiff", "intptr", "intmax"}, 64)
-                       .otherwise(0);
+  unsigned width = llvm::StringSwitch<unsigned>(name)
+                       .Cases({"bool", "Bool"}, 1)
+                       .Cases({"char", "schar", "int8", "8", "i8", "s8"}, 8)
+                       .Cases({"short", "int16", "16", "i16", "s16"}, 16)
+                       .Cases({"", "int", "int32", "32", "i32", "s32"}, 32)
+                       .Cases({"long", "longlong", "long_long", "llong", "ll", "int64", "64", "i64", "s64"}, 64)
+                       .Cases({"size", "ssize", "ptrdiff", "intptr", "intmax"}, 64)
+                       .Default(0);
   return ScalarType{static_cast<uint8_t>(width), width > 1 && !isUnsigned};
 }
 

@@ -1,7 +1,8 @@
 //===- CForeignWords.cpp - Words of C that the subset does not have -------===//
 
 #include "CForeignWords.h"
-#include "tenon/Support/Portable.h"
+
+#include "llvm/ADT/StringSwitch.h"
 
 namespace tenon {
 
@@ -19,12 +20,12 @@ enum class Place {
 } // namespace
 
 static Place placeOf(llvm::StringRef word) {
-  return WordSwitch<Place>(word)
-      .on({"_Alignas", "_Complex", "__declspec"}, Place::Nothing)
-      .on({"asm", "__asm__", "__asm"}, Place::Statement)
-      .on({"_Alignof", "__alignof__", "_Generic", "__builtin_offsetof"}, Place::Number)
-      .on({"typeof", "__typeof__", "__int128", "wchar_t", "_Decimal64"}, Place::Type)
-      .otherwise(Place::Known);
+  return llvm::StringSwitch<Place>(word)
+      .Cases({"_Alignas", "_Complex", "__declspec"}, Place::Nothing)
+      .Cases({"asm", "__asm__", "__asm"}, Place::Statement)
+      .Cases({"_Alignof", "__alignof__", "_Generic", "__builtin_offsetof"}, Place::Number)
+      .Cases({"typeof", "__typeof__", "__int128", "wchar_t", "_Decimal64"}, Place::Type)
+      .Default(Place::Known);
 }
 
 /// Behind the parentheses that open there.

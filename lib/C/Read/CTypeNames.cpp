@@ -8,8 +8,8 @@
 #include "CTypeNames.h"
 
 #include "tenon/Front/Syntax/Parser.h"
-#include "tenon/Support/Portable.h"
 
+#include "llvm/ADT/ScopeExit.h"
 #include "llvm/Support/SaveAndRestore.h"
 
 namespace tenon {
@@ -57,7 +57,7 @@ private:
 
   auto openScope(Names names = {}) {
     scopes.push_back(std::move(names));
-    return ScopeExit([this] { scopes.pop_back(); });
+    return llvm::scope_exit([this] { scopes.pop_back(); });
   }
   /// The pass gives up on nesting that the parser refuses anyway, so that the stack cannot overflow.
   llvm::SaveAndRestore<size_t> descend() {

@@ -18,20 +18,21 @@ static unsigned roleOf(const Function &function) {
   if (name.starts_with("atomic_") || name.starts_with("__atomic_") || name.starts_with("__sync_"))
     return name.contains("compare") ? IsAtomic | Exchanges : IsAtomic;
   return StringSwitch<unsigned>(name)
-      .Cases("pthread_mutex_lock", "pthread_spin_lock", "pthread_rwlock_rdlock", "pthread_rwlock_wrlock", "mtx_lock",
+      .Cases({"pthread_mutex_lock", "pthread_spin_lock", "pthread_rwlock_rdlock", "pthread_rwlock_wrlock", "mtx_lock"},
              Locks)
-      .Cases("pthread_mutex_unlock", "pthread_spin_unlock", "pthread_rwlock_unlock", "mtx_unlock", Unlocks)
+      .Cases({"pthread_mutex_unlock", "pthread_spin_unlock", "pthread_rwlock_unlock", "mtx_unlock"}, Unlocks)
       .Case("sem_wait", CountsDown)
       .Case("sem_post", CountsUp)
-      .Cases("pthread_cond_wait", "pthread_cond_timedwait", "cnd_wait", "cnd_timedwait", Waits)
-      .Cases("pthread_cond_signal", "cnd_signal", Signals)
-      .Cases("pthread_cond_broadcast", "cnd_broadcast", Broadcasts)
-      .Cases("pthread_create", "thrd_create", Creates)
-      .Cases("pthread_join", "thrd_join", Joins)
+      .Cases({"pthread_cond_wait", "pthread_cond_timedwait", "cnd_wait", "cnd_timedwait"}, Waits)
+      .Cases({"pthread_cond_signal", "cnd_signal"}, Signals)
+      .Cases({"pthread_cond_broadcast", "cnd_broadcast"}, Broadcasts)
+      .Cases({"pthread_create", "thrd_create"}, Creates)
+      .Cases({"pthread_join", "thrd_join"}, Joins)
       .Case("pthread_barrier_wait", Meets)
-      .Cases("pthread_mutex_init", "pthread_spin_init", "pthread_rwlock_init", "pthread_cond_init",
-             "pthread_barrier_init", "sem_init", "mtx_init", "cnd_init", Initializes)
-      .Cases("pthread_exit", "thrd_exit", EndsThread)
+      .Cases({"pthread_mutex_init", "pthread_spin_init", "pthread_rwlock_init", "pthread_cond_init",
+              "pthread_barrier_init", "sem_init", "mtx_init", "cnd_init"},
+             Initializes)
+      .Cases({"pthread_exit", "thrd_exit"}, EndsThread)
       .Default(0);
 }
 

@@ -26,7 +26,7 @@ Machine::Builtin Machine::builtinAt(const ast::LabelElement &callee) const {
                                                  .Case("exchange", Builtin::Exchange)
                                                  .Case("fetchAdd", Builtin::FetchAdd)
                                                  .Case("any", Builtin::Any)
-                                                 .Cases("min", "max", Builtin::Extreme)
+                                                 .Cases({"min", "max"}, Builtin::Extreme)
                                                  .Case("subsets", Builtin::Subsets)
                                                  .Case("permutations", Builtin::Permutations)
                                                  .Case("joinAll", Builtin::JoinAll)
@@ -34,8 +34,8 @@ Machine::Builtin Machine::builtinAt(const ast::LabelElement &callee) const {
                                            : StringSwitch<Builtin>(word)
                                                  .Case("join", Builtin::Join)
                                                  .Case("wait", Builtin::Wait)
-                                                 .Cases("signal", "notify", Builtin::Signal)
-                                                 .Cases("broadcast", "notifyAll", Builtin::Broadcast)
+                                                 .Cases({"signal", "notify"}, Builtin::Signal)
+                                                 .Cases({"broadcast", "notifyAll"}, Builtin::Broadcast)
                                                  .Default(Builtin::None);
   // "A function or an operation of the model hides a built-in one."
   if (named == Builtin::None || (!functionCalled(callee, callers(), *instance) && !file().operation(word)))

@@ -105,7 +105,12 @@ void CommonStep::runSecondHalves(Meeting meeting, ArrayRef<Party> parties) {
     return (isStep ? found.all : found.unfinished).push_back(std::move(meeting));
   }
   const Party &party = parties.front();
-  for (Outcome &outcome : party.outcome ? std::vector{*party.outcome} : finish(party, meeting.shared)) {
+  std::vector<Outcome> outcomes;
+  if (party.outcome)
+    outcomes.push_back(*party.outcome);
+  else
+    outcomes = finish(party, meeting.shared);
+  for (Outcome &outcome : outcomes) {
     Meeting longer = meeting;
     if (outcome.shared && !party.outcome)
       longer.shared = outcome.shared;

@@ -15,25 +15,25 @@ static StringRef adviceForCall(StringRef word) {
   std::string name = word.lower();
   llvm::erase(name, '_');
   return StringSwitch<StringRef>(name)
-      .Cases("wait", "await", "condwait", "pthreadcondwait",
+      .Cases({"wait", "await", "condwait", "pthreadcondwait"},
              "to wait as in a monitor, write `m.wait();` while holding a `shared mutex m;`, or `c.wait(m);` with a "
              "`shared cond c;`")
-      .Cases("notify", "notifyone", "notifyall",
+      .Cases({"notify", "notifyone", "notifyall"},
              "to wake threads as in a monitor, write `m.notify();` or `m.notifyAll();` with a `shared mutex m;`")
-      .Cases("signal", "signalall", "broadcast", "pthreadcondsignal", "pthreadcondbroadcast",
+      .Cases({"signal", "signalall", "broadcast", "pthreadcondsignal", "pthreadcondbroadcast"},
              "to wake threads, write `c.signal();` or `c.broadcast();` with a `shared cond c;`")
-      .Cases("lock", "unlock", "rlock", "runlock", "acquire", "release", "pthreadmutexlock", "pthreadmutexunlock",
+      .Cases({"lock", "unlock", "rlock", "runlock", "acquire", "release", "pthreadmutexlock", "pthreadmutexunlock"},
              "to keep other threads out, write `m.lock();` and `m.unlock();` with a `shared mutex m;`")
-      .Cases("semwait", "sempost", "`include <semaphore>` has a Semaphore with the operations `down()` and `up()`")
-      .Cases("join", "joinall", "pthreadjoin",
+      .Cases({"semwait", "sempost"}, "`include <semaphore>` has a Semaphore with the operations `down()` and `up()`")
+      .Cases({"join", "joinall", "pthreadjoin"},
              "to wait for threads, write `joinAll();`, or `t.join();` after `thread t = spawn Worker;`")
-      .Cases("spawn", "fork", "pthreadcreate", "to start a thread, name its component, as in `spawn Worker;`")
-      .Cases("panic", "abort", "fatal", "error", "throw", "unreachable",
+      .Cases({"spawn", "fork", "pthreadcreate"}, "to start a thread, name its component, as in `spawn Worker;`")
+      .Cases({"panic", "abort", "fatal", "error", "throw", "unreachable"},
              "to make it an error to get here, write `assert(false);`")
-      .Cases("exit", "halt", "pthreadexit", "to end the thread, write `return;` in its component")
-      .Cases("sleep", "yield",
+      .Cases({"exit", "halt", "pthreadexit"}, "to end the thread, write `return;` in its component")
+      .Cases({"sleep", "yield"},
              "other threads can run between any two steps; to wait for a condition, write `when (ready) proceed;`")
-      .Cases("cas", "exchange", "fetchadd",
+      .Cases({"cas", "exchange", "fetchadd"},
              "to change a variable in one step, write `cas(x, old, new)`, `exchange(x, v)` or `fetchAdd(x, n)`")
       .Case("default",
             "unlike in Go, the word does not make a branch wait until no other is ready; say when it is meant and give "

@@ -13,7 +13,8 @@
 #include "StateTable.h"
 
 #include "tenon/Support/Host/Threads.h"
-#include "tenon/Support/Portable.h"
+
+#include "llvm/ADT/ScopeExit.h"
 
 #include <condition_variable>
 #include <deque>
@@ -251,7 +252,7 @@ Budget::Limit OrderedSearch<Words>::run(Frontier &frontier, Visitor visit) {
     hasWork.notify_all();
     threads.clear();
   };
-  ScopeExit atExit(dismiss);
+  llvm::scope_exit atExit(dismiss);
   Work unpaid = product.setUpWork();
   for (size_t nextCheck = 0; !frontier.queue.empty();) {
     if (!budget.allowsStates(frontier.found))

@@ -1,7 +1,8 @@
 //===- ResolveSpecs.cpp - Goals of controllers, and macros ----------------===//
 
 #include "Analyzer.h"
-#include "tenon/Support/Portable.h"
+
+#include "llvm/ADT/StringSwitch.h"
 
 using namespace llvm;
 
@@ -123,14 +124,14 @@ void Analyzer::defineSpec(const ast::SpecDefinition &definition) {
 
 void Analyzer::resolveSpecUse(const ast::CompositeDefinition &definition, CompositeModel &composite) {
   StringRef word = definition.control.name;
-  composite.control = WordSwitch<ControlKind>(word)
-                          .on({"controller", "gr"}, ControlKind::Controller)
-                          .on({"heuristic"}, ControlKind::Heuristic)
-                          .on({"monolithicDirector"}, ControlKind::Director)
-                          .on({"checkCompatibility"}, ControlKind::Compatibility)
-                          .on({"plant"}, ControlKind::Plant)
-                          .on({"controlled_det"}, ControlKind::Determinized)
-                          .otherwise(ControlKind::None);
+  composite.control = llvm::StringSwitch<ControlKind>(word)
+                          .Cases({"controller", "gr"}, ControlKind::Controller)
+                          .Case("heuristic", ControlKind::Heuristic)
+                          .Case("monolithicDirector", ControlKind::Director)
+                          .Case("checkCompatibility", ControlKind::Compatibility)
+                          .Case("plant", ControlKind::Plant)
+                          .Case("controlled_det", ControlKind::Determinized)
+                          .Default(ControlKind::None);
   if (!definition.spec) {
     if (!word.empty())
       diagnostics.error(definition.control.range,

@@ -29,7 +29,7 @@ function(tenon_add_grammar target grammar)
   target_compile_options(${target} PRIVATE -w)
   tenon_compile_together(${target})
   tenon_optimize(${target} g)
-  # What the 4.7 tool writes does not compile as C++20.
+  # What the 4.7 tool writes does not compile as C++20 or later.
   set_target_properties(${target} PROPERTIES CXX_STANDARD 17)
 endfunction()
 

@@ -1,7 +1,8 @@
 //===- ExpressionSlips.cpp - Slips in brackets, labels and formulas -------===//
 
 #include "SyntaxErrors.h"
-#include "tenon/Support/Portable.h"
+
+#include "llvm/ADT/StringSwitch.h"
 
 namespace tenon {
 
@@ -109,12 +110,12 @@ bool SyntaxErrorReporter::misspeltComparison() {
     return false;
   // The first half may be an operator of its own, so that only the second does not fit.
   for (auto [begin, end] : {std::pair(at, at + 2), std::pair(at - 1, at + 1), std::pair(at, at + 1)}) {
-    llvm::StringRef meant = WordSwitch<llvm::StringRef>(text(begin, end))
-                                .on({"=<", "= <", "< ="}, "<=")
-                                .on({"=>", "= >", "> ="}, ">=")
-                                .on({"=!", "! =", "<>", "/=", "~=", "!=="}, "!=")
-                                .on({"===", "= ="}, "==")
-                                .otherwise({});
+    llvm::StringRef meant = llvm::StringSwitch<llvm::StringRef>(text(begin, end))
+                                .Cases({"=<", "= <", "< ="}, "<=")
+                                .Cases({"=>", "= >", "> ="}, ">=")
+                                .Cases({"=!", "! =", "<>", "/=", "~=", "!=="}, "!=")
+                                .Cases({"===", "= ="}, "==")
+                                .Default({});
     if (meant.empty() || atEnd(end - 1))
       continue;
     correct(begin, end, meant);

@@ -9,7 +9,8 @@
 
 #include "tenon/Front/Syntax/Parser.h"
 #include "tenon/Support/NameSuggestion.h"
-#include "tenon/Support/Portable.h"
+
+#include "llvm/ADT/StringSwitch.h"
 
 namespace tenon {
 
@@ -21,18 +22,19 @@ static constexpr llvm::StringRef DefinitionKeywords[] = {
 
 /// What a definition that begins with this word is for in MTSA, or nothing.
 static llvm::StringRef purposeInMtsa(llvm::StringRef word) {
-  return WordSwitch<llvm::StringRef>(word)
-      .on({"syncGR", "rtc"}, "controllers that take turns; write `controller`, and the turns as a process of the plant")
-      .on({"compositional", "partialOrderReduction"}, "other solvers; write `controller` or `heuristic`")
-      .on({"starenv"}, "star environments; write the environment as a process")
-      .on({"controlstack"}, "stacks of controllers; write a `controller` for each tier")
-      .on({"updatingController", "graphUpdate"}, "updates of controllers; write a `controller` for each spec")
-      .on({"exploration"}, "exploration of unknown plants; write the plant as a process")
-      .on({"optimistic", "pessimistic", "abstract", "clousure", "distribution"},
-          "modal transition systems; write one implementation as a process")
-      .on({"eTS", "uTS", "condition"}, "scenarios; write a `property` or an `assert`")
-      .on({"probabilistic", "mdp"}, "probabilistic models; write a choice without probabilities")
-      .otherwise("");
+  return llvm::StringSwitch<llvm::StringRef>(word)
+      .Cases({"syncGR", "rtc"},
+             "controllers that take turns; write `controller`, and the turns as a process of the plant")
+      .Cases({"compositional", "partialOrderReduction"}, "other solvers; write `controller` or `heuristic`")
+      .Case("starenv", "star environments; write the environment as a process")
+      .Case("controlstack", "stacks of controllers; write a `controller` for each tier")
+      .Cases({"updatingController", "graphUpdate"}, "updates of controllers; write a `controller` for each spec")
+      .Case("exploration", "exploration of unknown plants; write the plant as a process")
+      .Cases({"optimistic", "pessimistic", "abstract", "clousure", "distribution"},
+             "modal transition systems; write one implementation as a process")
+      .Cases({"eTS", "uTS", "condition"}, "scenarios; write a `property` or an `assert`")
+      .Cases({"probabilistic", "mdp"}, "probabilistic models; write a choice without probabilities")
+      .Default("");
 }
 
 bool SyntaxErrorReporter::followsModifier(size_t i) const {

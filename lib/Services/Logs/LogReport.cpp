@@ -172,7 +172,10 @@ static void writeMembers(const LoggedRun &shown, ArrayRef<std::string> files, js
   writeCounterexample(json, shown.run, /*withFluents=*/false);
   json.attributeArray("events", [&] {
     for (auto [file, line] : shown.events)
-      json.value(line == 0 ? json::Value(nullptr) : json::Object{{"file", utf8(files[file])}, {"line", line}});
+      if (line == 0)
+        json.value(nullptr);
+      else
+        json.value(json::Object{{"file", utf8(files[file])}, {"line", line}});
   });
 }
 

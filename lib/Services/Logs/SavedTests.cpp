@@ -48,7 +48,10 @@ static json::Array takeWrittenValues(StringRef &text, unsigned depth = 0) {
     if (depth < MaxDepth && text.consume_front("{")) {
       json::Value parts = takeWrittenValues(text, depth + 1);
       text.consume_front("}");
-      values.push_back(word.empty() ? parts : json::Value(json::Object{{word.str(), parts}}));
+      if (word.empty())
+        values.push_back(std::move(parts));
+      else
+        values.push_back(json::Object{{word.str(), std::move(parts)}});
     } else if (to_integer(word, number, 10)) {
       values.push_back(number);
     } else if (word == "true" || word == "false") {
