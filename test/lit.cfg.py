@@ -4,6 +4,7 @@ import shutil
 import sys
 
 import lit.formats
+from lit.TestingConfig import SubstituteCaptures
 
 config.name = "tenon"
 config.test_format = lit.formats.ShTest(execute_external=False)
@@ -26,7 +27,8 @@ suite = os.environ.get("TENON_SUITE") or "short"
 if suite not in ("short", "long", "long-only"):
     lit_config.fatal(f"TENON_SUITE is '{suite}', but must be short, long or long-only")
 config.available_features.add("short" if suite == "short" else "long")
-config.substitutions.append((r"%size\(([^,()]*), *([^,()]*)\)", r"\1" if suite == "short" else r"\2"))
+size = SubstituteCaptures(r"\1" if suite == "short" else r"\2")
+config.substitutions.append((r"%size\(([^,()]*), *([^,()]*)\)", size))
 if suite == "long-only":
     config.limit_to_features = {"long"}
 
