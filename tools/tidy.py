@@ -23,9 +23,7 @@ CHATTER = re.compile(r"warnings? generated\.$|^Suppressed|^Use -header")
 
 
 def unit_of(file: Path) -> Path:
-    """Tests are units by themselves. Any other file belongs to the sources of its folder, and so does a public header."""
-    if file.is_relative_to(ROOT / "test"):
-        return file.with_suffix("")
+    """A file belongs to the sources of its folder, and so does a public header."""
     if file.is_relative_to(ROOT / "include/tenon"):
         return ROOT / "lib" / file.parent.relative_to(ROOT / "include/tenon")
     return file.parent

@@ -201,7 +201,7 @@ Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::QuantifierExp
     }
     return true;
   });
-  const std::pair zero(Integer(0), Integer(0));
+  std::pair zero(Integer(0), Integer(0));
   if (terms.empty())
     return zero;
   if (e.word >= ast::QuantifierExpr::Word::Min || !hull(terms))

@@ -98,6 +98,7 @@ static std::string sourceOf(ArrayRef<DraftedContract> contracts, const DraftedPr
   return text;
 }
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): findClauses() changes the contracts.
 void ThreadDrafter::tryClauses(std::vector<DraftedContract> contracts, const DraftedProtocols &protocols, bool tracks,
                                const ViewedSystem &viewed, Lowering &withAtoms) {
   Budget share;

@@ -68,7 +68,9 @@ ExprRef CallRewriter::expression(const ExprRef &e) {
   if (!known) {
     Function copy = *e->function;
     copy.body = statement(copy.body);
-    known = copy.body == e->function->body ? e->function : make(std::move(copy));
+    known = e->function;
+    if (copy.body != e->function->body)
+      known = make(std::move(copy));
   }
   if (known == e->function)
     return result;

@@ -154,7 +154,9 @@ private:
     SaveAndRestore beforeCall(stretched);
     Function copy = *function;
     copy.body = statement(function->body);
-    return known = copy.body == function->body ? function : make(std::move(copy));
+    if (copy.body == function->body)
+      return known = function;
+    return known = make(std::move(copy));
   }
 
   function_ref<bool(const Variable &)> mayStretch;
