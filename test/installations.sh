@@ -45,6 +45,8 @@ clean_debian() {
     command -v debootstrap >/dev/null || apt-get install -y -qq debootstrap
     rm -rf --one-file-system unfinished
     debootstrap --variant=minbase "$release" unfinished | tail -n 3
+    # Debian's installer and its images have this source too. LLVM 22 has come to Debian 12 through it.
+    echo "deb http://deb.debian.org/debian-security $release-security main" >>unfinished/etc/apt/sources.list
     cp -r /etc/apt/apt.conf.d/. unfinished/etc/apt/apt.conf.d/ # a proxy, where one is needed
     cp /etc/ssl/certs/ca-certificates.crt unfinished/etc/outer.crt # npm and micromamba trust what this machine trusts.
     mv unfinished "$release"
