@@ -95,7 +95,10 @@ private:
         next = after(movesOf(next), move.label);
       if (next.empty())
         return false;
-      next = move.label == LabelTable::Tau ? here : closed(std::move(next));
+      if (move.label == LabelTable::Tau)
+        next = here;
+      else
+        next = closed(std::move(next));
       if (!known[move.target])
         known[move.target] = next;
       if (known[move.target] != next ||

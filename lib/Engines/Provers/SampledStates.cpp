@@ -37,7 +37,7 @@ private:
     if (sort.kind == SortKind::Bool)
       return terms.boolean(random() % 2 != 0);
     if (std::vector<Rational> near = hasFailed ? numbersIn(guard) : std::vector<Rational>(); !near.empty()) {
-      Rational center = near[random() % near.size()];
+      const Rational &center = near[random() % near.size()];
       return terms.number(sort, center + Integer(static_cast<int64_t>(random() % 3) - 1));
     }
     return terms.number(sort, Integer(random() % 8 == 0 ? 0 : static_cast<int64_t>(random() % 24) - 3));

@@ -36,7 +36,7 @@ std::string pathOfUri(StringRef uri) {
 
 static std::string withoutDots(StringRef path) {
   SmallString<128> absolute(path);
-  sys::fs::make_absolute(absolute);
+  (void)sys::fs::make_absolute(absolute);
   sys::path::remove_dots(absolute, /*remove_dot_dot=*/true);
   return absolute.str().str();
 }

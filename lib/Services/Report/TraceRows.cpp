@@ -233,7 +233,7 @@ std::vector<TraceRow> foldedRows(const Run &run, ArrayRef<Run::Step> steps, bool
   StringMap<std::string> pathOfFile;
   for (size_t i = 0; i < kept.size(); ++i) {
     Run::Step step = steps[kept[i]];
-    std::string counter = counters[i];
+    const std::string &counter = counters[i];
     while (i + 1 < kept.size() && counters[i + 1].empty() && leadsInto(step, steps[kept[i + 1]])) {
       Run::Step earlier = std::exchange(step, steps[kept[++i]]);
       if (step.reads.empty())

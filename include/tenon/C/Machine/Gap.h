@@ -5,6 +5,7 @@
 
 #include "llvm/Support/SMLoc.h"
 
+#include <cstdint>
 #include <string>
 
 namespace tenon::seq {

@@ -52,6 +52,7 @@ MemoryUse memoryUse() {
   if (!statm)
     return {};
   size_t total = 0, resident = 0, data = 0, page = static_cast<size_t>(sysconf(_SC_PAGESIZE));
+  // NOLINTNEXTLINE(bugprone-unchecked-string-to-number-conversion): the kernel's counts of pages always fit.
   int fields = std::fscanf(statm, "%zu %zu %*u %*u %*u %zu", &total, &resident, &data);
   std::fclose(statm);
   return fields == 3 ? MemoryUse{total * page, resident * page, data * page} : MemoryUse();

@@ -45,6 +45,7 @@ TEST(RowEvaluator, AssignsWholeArrays) {
   Term value = terms.store(shifted, terms.integer(2), terms.add(number, number));
 
   RowEvaluator evaluator(variables);
+  // NOLINTBEGIN(performance-unnecessary-copy-initialization): assign() changes the copy.
   for (int64_t given : {4, -4}) {
     std::vector<int64_t> row{given, 1, given, 3}, after = row;
     EXPECT_TRUE(evaluator.assign(1, value, row, after));
@@ -52,4 +53,5 @@ TEST(RowEvaluator, AssignsWholeArrays) {
   }
   std::vector<int64_t> row{INT64_MAX, 1, 2, 3}, after = row;
   EXPECT_FALSE(evaluator.assign(1, value, row, after));
+  // NOLINTEND(performance-unnecessary-copy-initialization)
 }

@@ -88,6 +88,7 @@ EditableModel EditableModel::edited(RandomSystems &random) const {
   size_t thread = random.below(2);
   Texts &statements = model.threads[thread];
   auto place = statements.begin() + random.below(statements.size());
+  // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): the edits move the statements.
   std::string old = *place;
   switch (random.below(12)) {
   case 0:
