@@ -79,9 +79,10 @@ Expected<ClangProcess::Ending> ClangProcess::runOn(const TranslationUnit &unit, 
       arguments.emplace_back("-fsized-deallocation");
   } else {
     // GCC 12 and Clang 14 only warn of these.
-    append_range(arguments, std::array{"-xc", "-fcommon", "-Wno-error=implicit-function-declaration",
-                                       "-Wno-error=implicit-int", "-Wno-error=int-conversion",
-                                       "-Wno-error=incompatible-function-pointer-types", "-Wno-error=return-type"});
+    append_range(arguments,
+                 std::array{"-xc", "-fcommon", "-Wno-error=implicit-function-declaration", "-Wno-error=implicit-int",
+                            "-Wno-error=int-conversion", "-Wno-error=incompatible-pointer-types",
+                            "-Wno-error=incompatible-function-pointer-types", "-Wno-error=return-type"});
   }
   for (const std::string &given : unit.flags) {
     std::string flag = withDraftName(given);

@@ -36,6 +36,20 @@ static bool mayFuse(const llvm::Function &function) {
          function.getFnAttribute("target-features").getValueAsString().contains("+fma");
 }
 
+/// Whether all that is computed from `result` is thrown away if `number` is 0. Clang counts the bits for
+/// `__builtin_ffs` and `__builtin_ctzg` in any case, and then selects another value.
+static bool isUnusedForZero(const llvm::Value *result, const llvm::Value *number) {
+  return !result->use_empty() && all_of(result->users(), [&](const User *user) {
+    const auto *choice = dyn_cast<SelectInst>(user);
+    if (!choice)
+      return isa<CastInst, BinaryOperator>(user) && isUnusedForZero(user, number);
+    const auto *test = dyn_cast<ICmpInst>(choice->getCondition());
+    const auto *limit = test ? dyn_cast<ConstantInt>(test->getOperand(1)) : nullptr;
+    return limit && limit->isZero() && test->getPredicate() == ICmpInst::ICMP_EQ && test->getOperand(0) == number &&
+           choice->getTrueValue() != result;
+  });
+}
+
 /// What is no function of math.h may be in the library, where it gets the width of its numbers before them.
 void FunctionTranslator::callNumeric(IntrinsicInst &call) {
   StringRef name = Intrinsic::getBaseName(call.getIntrinsicID());
@@ -58,6 +72,10 @@ void FunctionTranslator::callNumeric(IntrinsicInst &call) {
   if (!LibraryLinker::hasFunction(function, libraryExtension()))
     return writer.cutOff("`" + name + "`");
 
+  // The second operand of these says that 0 is a mistake.
+  if (is_contained({Intrinsic::cttz, Intrinsic::ctlz}, call.getIntrinsicID()) &&
+      isUnusedForZero(&call, call.getArgOperand(0)))
+    arguments[1].in = writer.constant(0);
   arguments.insert(arguments.begin(), {writer.constant(type.width), ScalarType::integer()});
   auto *checked = dyn_cast<WithOverflowInst>(&call);
   if (!checked)
