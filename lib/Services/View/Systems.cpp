@@ -340,14 +340,19 @@ void Systems::writeSystem(StringRef name, json::OStream &json) {
 void Systems::write(ArrayRef<Answer> results, json::OStream &json) {
   for (const Answer &result : results)
     asked.insert(result.system);
-  auto isAskedAndSpawns = [&](StringRef name) {
-    const SystemModel *system = asked.contains(name) ? model().findSystem(name) : nullptr;
+  // A definition that a goal names is a whole system if it spawns threads, or if the model has nothing else.
+  auto isAskedAsWhole = [&](StringRef name) {
+    if (!asked.contains(name))
+      return false;
+    if (model().definitions.size() == 1)
+      return true;
+    const SystemModel *system = model().findSystem(name);
     return system && any_of(system->leaves, [](const SystemLeaf &leaf) { return leaf.parent.has_value(); });
   };
   bool hasComposite = false;
   json.attributeArray("systems", [&] {
     for (const DefinitionRef &definition : model().definitions)
-      if (definition.kind == DefinitionKind::Composite || isAskedAndSpawns(model().definitionName(definition))) {
+      if (definition.kind == DefinitionKind::Composite || isAskedAsWhole(model().definitionName(definition))) {
         hasComposite = true;
         writeSystem(model().definitionName(definition), json);
       }

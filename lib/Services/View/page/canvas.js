@@ -135,9 +135,14 @@ class GraphView {
     if (this.places) this.settle();
   }
 
-  fit() {
+  scaleToFit(places) {
     const { width, height } = this.size(), { margin } = this;
-    this.scale = Math.min((width - 2 * margin) / this.places.width, (height - 2 * margin) / this.places.height, this.places.font ? 1.6 : 1.1);
+    return Math.min((width - 2 * margin) / places.width, (height - 2 * margin) / places.height, places.font ? 1.6 : 1.1);
+  }
+
+  fit() {
+    const { width, height } = this.size();
+    this.scale = this.scaleToFit(this.places);
     this.x = (width - this.places.width * this.scale) / 2;
     this.y = (height - this.places.height * this.scale) / 2;
     this.isTouched = false;

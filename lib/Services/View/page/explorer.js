@@ -13,6 +13,7 @@ class ExplorerView {
     this.isWhole = automaton.states <= wholeLimit;
     this.radius = automaton.states > wholeLimit ? 1 : 3;
     this.rankdir = "";
+    this.hasDirection = false; // Only the first drawing may choose one.
   }
 
   build() {
@@ -179,6 +180,14 @@ class ExplorerView {
     return states.filter((state) => open.has(state) || state === this.state);
   }
 
+  /** Whether a small automaton, which is too wide to be read as it is drawn, can be read from top to bottom. */
+  async readsBetterDownwards() {
+    const { view, automaton } = this;
+    if (!this.isWhole || automaton.states > wholeBox || view.scale >= leastScale) return false;
+    const places = await layouter.place(automatonGraph(automaton, this.visibleStates(), { rankdir: "TB" })).catch(() => null);
+    return places !== null && view.scaleToFit(places) >= leastScale;
+  }
+
   async draw() {
     const graph = automatonGraph(this.automaton, this.visibleStates(), { rankdir: this.rankdir, folded: this.folded });
     this.view.leastScale = this.isWhole ? 0 : leastScale;
@@ -189,6 +198,13 @@ class ExplorerView {
       return this.draw();
     }
     if (!isDrawn) return;
+    if (!this.hasDirection) {
+      this.hasDirection = true;
+      if (await this.readsBetterDownwards()) {
+        this.rankdir = "TB";
+        return this.draw();
+      }
+    }
     this.turnButton.disabled = this.view.isMap && !this.automaton.drawing; // A map has no direction.
     const last = this.history.length ? [`${this.history[this.history.length - 1]} ${this.state}`] : [];
     this.view.mark("current", [this.state], last);
