@@ -75,7 +75,7 @@ static void adapt(Pool &pool) {
       pool.release(std::stoi(line.substr(line.find('[') + 1)));
     else
       pool.reset();
-    std::cout << reply << std::endl;
+    std::cout << reply << '\n' << std::flush;
   }
 }
 
