@@ -53,7 +53,7 @@ try {
 
   await goTo("#system/1", ".structure");
   await page.click(".structure a.button");
-  await page.until(`document.querySelector(".explorer .graph .node")`, "the product");
+  await page.until(`document.querySelector(".explorer .graph .node.current")`, "the product");
   const inSight = `[...document.querySelectorAll(".graph .node")].filter((node) => {
     const box = node.getBoundingClientRect(), frame = node.closest(".graph").getBoundingClientRect();
     return box.width > 10 && box.left >= frame.left && box.right <= frame.right && box.top >= frame.top && box.bottom <= frame.bottom;

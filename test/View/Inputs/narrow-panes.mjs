@@ -19,8 +19,8 @@ try {
   await model.evaluate(`document.querySelector(".state-tables")?.removeAttribute("open")`);
   console.log(`names on one line: ${await model.evaluate(`(${namesOnOneLine})()`)}`);
   await model.evaluate(`location.hash = "#definition/0"`);
-  await model.until(`document.querySelector(".explorer .node.current")`, "the automaton");
-  console.log(`labels in sight: ${(await model.inSight(".explorer .edge .label")).length}`);
+  await model.until(`document.querySelector(".explorer .graph .node.current")`, "the automaton");
+  console.log(`labels in sight: ${(await model.inSight(".explorer .graph .edge .label")).length}`);
 
   const log = await browser.open(process.argv[3]);
   await log.until(`document.querySelector("main h2")`, "the log");

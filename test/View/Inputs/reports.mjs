@@ -130,18 +130,18 @@ try {
     await page.until(`document.querySelectorAll(".structure .node").length < ${before}`, "fewer boxes");
     await page.evaluate(`document.querySelector(".structure a.button").click()`);
     await page.until(`document.querySelector("#state-search")`, "the automaton");
-    await page.until(`document.querySelectorAll(".explorer .node").length > 100`, "all its states");
+    await page.until(`document.querySelectorAll(".explorer .graph .node").length > 100`, "all its states");
     await page.press("/");
     await page.type("deadlock");
     await page.press("Enter");
     await page.until(`${text(".side h4")} === "Nothing is possible"`, "the deadlock");
     await page.press("Escape");
     await page.press("i");
-    const all = await page.evaluate(`document.querySelectorAll(".explorer .node").length`);
+    const all = await page.evaluate(`document.querySelectorAll(".explorer .graph .node").length`);
     await page.press("c");
-    await page.until(`document.querySelectorAll(".explorer .node").length < ${all}`, "what follows collapsed");
+    await page.until(`document.querySelectorAll(".explorer .graph .node").length < ${all}`, "what follows collapsed");
     await page.press("c");
-    await page.until(`document.querySelectorAll(".explorer .node").length === ${all}`, "what follows expanded");
+    await page.until(`document.querySelectorAll(".explorer .graph .node").length === ${all}`, "what follows expanded");
   });
 
   // What a repair costs; results that ask the same; keys that come before the page, or faster than it goes.
@@ -194,14 +194,14 @@ try {
     await page.evaluate(`location.hash = "#system/0"`);
     await page.until(`document.querySelector(".structure a.button")`, "the system");
     await page.evaluate(`document.querySelector(".structure a.button").click()`);
-    await page.until(`document.querySelector("#state-search") && document.querySelectorAll(".explorer .node").length > 1`, "a neighborhood");
+    await page.until(`document.querySelector("#state-search") && document.querySelectorAll(".explorer .graph .node").length > 1`, "a neighborhood");
     await page.press("/");
     await page.type("50000");
     await page.press("Enter");
     await page.until(`${text("#current-state")} === "50000"`, "the state");
-    await page.until(`document.querySelector(".explorer .node.current .first")?.textContent === "50000"`, "the state in the drawing");
+    await page.until(`document.querySelector(".explorer .graph .node.current .first")?.textContent === "50000"`, "the state in the drawing");
     console.log("warehouse: state 50000 found");
-    expect((await page.evaluate(`document.querySelectorAll(".explorer .node").length`)) < 80, "no hairball");
+    expect((await page.evaluate(`document.querySelectorAll(".explorer .graph .node").length`)) < 80, "no hairball");
     expect((await page.evaluate(`document.querySelector(".side table").textContent`)).includes("fruit:STOCK"), "the components are named");
     await page.press("1");
     expect((await page.evaluate(text("#current-state"))) !== "50000", "a digit does a transition");
@@ -223,10 +223,10 @@ try {
     })()`);
     expect(outside === "", `all of the drawing is seen, but: ${outside}`);
     await page.evaluate(`location.hash = "#definition/0"`);
-    await page.until(`document.querySelector(".explorer .node .start")`, "the arrow to the initial state");
+    await page.until(`document.querySelector(".explorer .graph .node .start")`, "the arrow to the initial state");
     expect((await page.evaluate(text(".signs"))).includes("initial state"), "a legend tells the signs");
-    expect(await page.evaluate(`[...document.querySelectorAll(".explorer .edge .label")].every((label) =>
-      [...document.querySelectorAll(".explorer .edge .line")].every((line) => line.compareDocumentPosition(label) & Node.DOCUMENT_POSITION_FOLLOWING))`), "no line is above a label");
+    expect(await page.evaluate(`[...document.querySelectorAll(".explorer .graph .edge .label")].every((label) =>
+      [...document.querySelectorAll(".explorer .graph .edge .line")].every((line) => line.compareDocumentPosition(label) & Node.DOCUMENT_POSITION_FOLLOWING))`), "no line is above a label");
     await page.press("/");
     await page.type("ERROR");
     await page.press("Enter");
@@ -264,7 +264,7 @@ try {
     await page.type("imported");
     expect((await page.evaluate(`document.querySelectorAll("#links a").length`)) === 1, "the contents are filtered");
     await page.evaluate(`document.querySelector("#links a").click()`);
-    await page.until(`document.querySelector(".explorer .node")`, "the automaton");
+    await page.until(`document.querySelector(".explorer .graph .node")`, "the automaton");
     await page.press("g");
     await page.press("Escape");
     await page.until(`document.querySelectorAll("#links a").length > 1`, "all contents again");

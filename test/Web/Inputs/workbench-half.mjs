@@ -22,7 +22,7 @@ try {
 
   await write(ring);
   await read('.tabs [href^="#definition"]');
-  await user.see(".explorer .graph .node");
+  await user.see(".explorer .graph .node.current");
   console.log(`states: ${(await tab.inSight(".graph .node")).length}, moves: ${(await tab.inSight(".side > .moves .move")).length}`);
 
   await write(kiosk("soup"));
