@@ -43,6 +43,9 @@ static bool isUnusedForZero(const llvm::Value *result, const llvm::Value *number
     const auto *choice = dyn_cast<SelectInst>(user);
     if (!choice)
       return isa<CastInst, BinaryOperator>(user) && isUnusedForZero(user, number);
+    // Clang has folded the test if the number is a constant.
+    if (const auto *known = dyn_cast<ConstantInt>(choice->getCondition()))
+      return known->isOne() && choice->getTrueValue() != result;
     const auto *test = dyn_cast<ICmpInst>(choice->getCondition());
     const auto *limit = test ? dyn_cast<ConstantInt>(test->getOperand(1)) : nullptr;
     return limit && limit->isZero() && test->getPredicate() == ICmpInst::ICMP_EQ && test->getOperand(0) == number &&
