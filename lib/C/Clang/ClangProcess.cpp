@@ -42,7 +42,9 @@ static constexpr StringLiteral AssertHeader = R"c(
 )c";
 
 static constexpr const char *BitcodeFlags[] = {
-    "-c", "-emit-llvm", "-O0", "-g", "-fstandalone-debug", "-Xclang", "-disable-llvm-passes", "-o", "-",
+    "-c", "-emit-llvm", "-O0", "-g", "-fstandalone-debug", "-Xclang", "-disable-llvm-passes",
+    // BitFieldRuns.h says what only the layouts tell.
+    "-Xclang", "-fdump-record-layouts-simple",
     // The names of values tell bit fields and the two sides of a condition.
     "-fno-discard-value-names",
     // Without optimization, only this flag has Clang mark where the life of a local variable ends.
@@ -244,9 +246,11 @@ Expected<Compilation> ClangProcess::compile(const TranslationUnit &unit,
                                             const std::map<std::string, std::string> &texts) {
   if (Error error = makeFolder())
     return error;
-  std::string rule = pathOf(".rule");
-  (void)sys::fs::remove(rule);
+  std::string rule = pathOf(".rule"), bitcode = pathOf(".bitcode");
+  for (StringRef stale : {rule, bitcode})
+    (void)sys::fs::remove(stale);
   std::vector<std::string> arguments(std::begin(BitcodeFlags), std::end(BitcodeFlags));
+  append_range(arguments, std::array<std::string, 2>{"-o", bitcode});
   // Clang would know the results of these without their header.
   for (const NeededHeader &needed : NeededHeaders)
     arguments.push_back(("-fno-builtin-" + needed.function).str());
@@ -258,7 +262,13 @@ Expected<Compilation> ClangProcess::compile(const TranslationUnit &unit,
   Expected<Ending> ending = runOn(unit, std::move(arguments));
   if (!ending)
     return ending.takeError();
-  Compilation result{ending->succeeded ? std::move(ending->output) : nullptr, std::move(ending->messages)};
+  Compilation result{.messages = std::move(ending->messages), .layouts = std::move(ending->output)};
+  if (ending->succeeded) {
+    auto written = MemoryBuffer::getFile(bitcode, false, false, /*IsVolatile=*/true);
+    if (!written)
+      return problem("'" + clang.path + "' has written no bitcode");
+    result.bitcode = std::move(*written);
+  }
   if (auto written = MemoryBuffer::getFile(rule))
     result.ownFiles = prerequisitesOf((*written)->getBuffer());
   erase_if(result.ownFiles, [&](StringRef path) { return path.starts_with(pathOf("")); });

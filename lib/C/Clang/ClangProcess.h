@@ -12,9 +12,10 @@ namespace tenon::seq::bitcode {
 
 /// What Clang has made of one file.
 struct Compilation {
-  std::unique_ptr<llvm::MemoryBuffer> bitcode; ///< It is null after errors.
+  std::unique_ptr<llvm::MemoryBuffer> bitcode = nullptr; ///< It is null after errors.
   std::string messages;
   std::vector<std::string> ownFiles = {}; ///< The file and those of its headers that are not of the system.
+  std::unique_ptr<llvm::MemoryBuffer> layouts = nullptr; ///< Clang's description of the structs in the bitcode.
 };
 
 /// Starts Clang without a shell. What it writes goes to a temporary folder, which is removed with this object.

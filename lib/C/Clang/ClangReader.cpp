@@ -2,6 +2,7 @@
 
 #include "tenon/C/Clang/ClangReader.h"
 
+#include "BitFieldRuns.h"
 #include "ClangMessages.h"
 #include "ClangProcess.h"
 #include "Externals.h"
@@ -13,7 +14,6 @@
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/StringExtras.h"
-#include "llvm/Bitcode/BitcodeReader.h"
 #include "llvm/IR/DebugInfoMetadata.h"
 #include "llvm/IR/LLVMContext.h"
 #include "llvm/TargetParser/Triple.h"
@@ -134,7 +134,8 @@ std::optional<ModuleLoader::Candidate> ModuleLoader::compile(const TranslationUn
   Candidate result{nullptr, std::move(compilation.ownFiles), std::move(compilation.messages)};
   if (!compilation.bitcode)
     return result;
-  if (Error error = parseBitcodeFile(*compilation.bitcode, context).moveInto(result.module)) {
+  StringRef layouts = compilation.layouts->getBuffer();
+  if (Error error = parseWithBitFieldRuns(*compilation.bitcode, layouts, context).moveInto(result.module)) {
     diagnostics.error(SMRange(),
                       "cannot read what Clang has made of '" + unit.path + "': " + toString(std::move(error)));
     return std::nullopt;

@@ -75,7 +75,8 @@ RegisterFlow::RegisterFlow(const Bytecode &code, const Program &program)
   }
 }
 
-/// A parameter has no value if a call through a pointer leaves it out, and a byte may have been copied without one.
+/// A parameter has no value if a call through a pointer leaves it out, and a byte or a bit field may have been
+/// copied without one.
 bool RegisterFlow::mayBeUnset(Address read) const {
   const Instruction &reader = code.instructions[read];
   Register variable = reader.from.front();
@@ -89,9 +90,10 @@ bool RegisterFlow::mayBeUnset(Address read) const {
   SmallDenseSet<Address, 32> seen;
   for (SmallVector<Address> open{read}; !open.empty();)
     for (Address before : predecessors[open.pop_back_val()]) {
-      if (code.instructions[before].to == variable && code.instructions[before].code == Code::Forget)
+      const Instruction &earlier = code.instructions[before];
+      if (earlier.to == variable && (earlier.code == Code::Forget || earlier.isCopied))
         return true;
-      if (code.instructions[before].to != variable && seen.insert(before).second)
+      if (earlier.to != variable && seen.insert(before).second)
         open.push_back(before);
     }
   return false;
