@@ -33,12 +33,14 @@ try {
     await tell("at fault", ".fault tr.at-fault .line");
     await tell("related", ".fault tr.related .line");
     await tell("note", ".fault .line-note");
+    const verdicts = await page.inSight("#tally .badge"), values = await page.inSight(".last-steps .changes");
     await page.press("r");
     await page.until(`document.querySelector(".step")`, "the run");
     await tell("beside the run", ".run .source tr.at-fault .line");
     const stray = await page.evaluate(`(${strayLabels})()`);
     await page.press("End");
     console.log(`  stray labels: [${[...stray, ...(await page.evaluate(`(${strayLabels})()`))]}], errors: [${page.errors}]`);
+    console.log(`  verdicts: [${verdicts}], values: [${values.join(" | ")}], lanes: [${await page.inSight(".head.process .name")}]`);
     await page.close();
   }
 } finally {

@@ -67,10 +67,16 @@ function wordOf(result) {
   return result.vacuous && result.verdict === "holds" ? "vacuous" : result.verdict;
 }
 
+/** A log does not hold or fail, but is accepted or rejected. */
+function verdictTextOf(result) {
+  const word = wordOf(result);
+  return (result.method === "follow" && { holds: "accepted", violated: "rejected" }[word]) || word;
+}
+
 /** A verdict in words and as a sign, never by color alone. */
-function verdictBadge(verdict) {
+function verdictBadge(verdict, text = verdict) {
   return make("span", { class: `badge ${verdict}` },
-    make("span", { "aria-hidden": "true" }, verdictSigns[verdict] || "?"), " ", verdict);
+    make("span", { "aria-hidden": "true" }, verdictSigns[verdict] || "?"), " ", text);
 }
 
 /** A value of a variable, as the source would write it. */

@@ -155,7 +155,9 @@ function lastSteps(story: Story): HTMLElement | null {
   for (let position = first; position <= last; ++position) {
     const { exchange } = story.moments[position], { kind, text, result, fate } = withNames(exchange!);
     const mover = story.moverAt(position), answer = result && (kind === "call" ? `returns ${result}` : `reads ${result}`);
-    const notes = [answer, fate, ...(kind === "message" ? [] : story.changesAt(position).filter((change) => change !== text))].filter(Boolean).join(", ");
+    // As in the terminal, new values stand behind `//`, which sets them apart from those that the step reads.
+    const changes = kind === "message" ? [] : story.changesAt(position).filter((change) => change !== text);
+    const notes = [[answer, fate].filter(Boolean).join(", "), changes.length && `// ${changes.join(", ")}`].filter(Boolean).join(" ");
     if (position - 1 === run.cycle) rows.push(make("tr", { class: "gap" }, make("td", { colspan: 3 }, "↻ from here on, repeated for ever")));
     rows.push(make("tr", { class: mover === story.moverAt(position - 1) ? null : "turn" }, make("td", { class: "number" }, String(position)),
       make("th", { scope: "row" }, position > first && mover === story.moverAt(position - 1) ? "" : breakable(mover?.title ?? "")),

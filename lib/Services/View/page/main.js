@@ -217,7 +217,7 @@ class Page {
     if (!results.length) return make("p", {}, "Nothing was asked of this file.");
     const rows = results.map((result, i) => {
       const runs = this.runsOf(i), cause = runs.length && (!this.isProgram || runs[0].run.race) && causeOf(runs[0].run);
-      return make("tr", {}, make("td", {}, verdictBadge(wordOf(result))),
+      return make("tr", {}, make("td", {}, verdictBadge(wordOf(result), verdictTextOf(result))),
         make("td", {}, make("a", { href: `#result/${i}` }, this.titleOf(result)), this.distinction(i) ? make("span", { class: "quiet" }, ` · ${this.distinction(i)}`) : null, result.as_wanted ? (result.verdict === "violated" ? make("span", { class: "quiet" }, " as expected") : null) : result.expect && make("span", { class: "unwanted" }, " not as expected"),
           (result.vacuous || result.verdict === "unknown") && result.reason ? make("p", { class: "cost" }, sentence(result.reason))
             : result.every ? make("p", { class: "quiet" }, sentence(result.reason)) : null,
@@ -256,7 +256,7 @@ class Page {
   resultView(number) {
     const result = this.data.results[number], runs = this.runsOf(number);
     const element = make("section", {},
-      make("h2", {}, this.titleOf(result), verdictBadge(wordOf(result))), this.remarksOf(result),
+      make("h2", {}, this.titleOf(result), verdictBadge(wordOf(result), verdictTextOf(result))), this.remarksOf(result),
       result.verdict === "violated" && !result.terminal_sets ? this.faultLines(number) : null,
       runs.map(({ run, i }, position) => make("p", {}, make("a", { class: "button", href: `#run/${i}` },
         `Step through the ${this.isWitness(run) ? "run" : "counterexample"}${runs.length > 1 ? ` ${position + 1}` : ""}: ${count(run.steps.length, "step")}`))),
@@ -446,10 +446,12 @@ class Page {
       { word: "holds", asWanted: false, look: "violated", one: "holds, not as wanted", many: "hold, not as wanted" },
       { word: "violated", asWanted: false, look: "violated", one: "violated" },
       { word: "unknown", asWanted: false, look: "unknown", one: "unknown" },
+      { word: "accepted", asWanted: true, look: "holds", one: "accepted" },
+      { word: "rejected", asWanted: false, look: "violated", one: "rejected" },
     ];
     return kinds.flatMap(({ word, asWanted, look, one, many = one }) => {
-      const number = results.filter((result) => wordOf(result) === word && Boolean(result.as_wanted) === asWanted).length;
-      return number ? [make("span", { class: `badge ${look}` }, `${verdictSigns[word]} ${number} ${number > 1 ? many : one}`)] : [];
+      const number = results.filter((result) => verdictTextOf(result) === word && Boolean(result.as_wanted) === asWanted).length;
+      return number ? [make("span", { class: `badge ${look}` }, `${verdictSigns[word] ?? verdictSigns[look]} ${number} ${number > 1 ? many : one}`)] : [];
     });
   }
 

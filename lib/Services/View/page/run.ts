@@ -84,7 +84,7 @@ class RunView {
       make("div", { class: "chart-foot" }, this.legend, this.lines, this.filter.element, save), steering?.choices),
       make("div", { class: "side-area" }, this.standstill, this.tables?.element, this.stage));
     const element = make("section", { class: `run ${steering ? "by-hand" : ""} ${page.isProgram ? "of-program" : ""}` },
-      steering?.heading() ?? [make("h2", {}, page.titleOf(result), verdictBadge(result.verdict)),
+      steering?.heading() ?? [make("h2", {}, page.titleOf(result), verdictBadge(wordOf(result), verdictTextOf(result))),
         make("div", { class: "summary" }, outcome && make("p", { class: `outcome ${outcome.tone}` }, withCode(page.isProgram && this.fault ? sentence(this.fault.headline()) : outcome.text)),
           cause && !page.isProgram && make("p", { class: "cause" }, withCode(sentence(cause))), !page.isProgram && page.remarksOf(result))],
       this.controls(), this.split);

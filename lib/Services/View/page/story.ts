@@ -64,8 +64,9 @@ class Story {
   private readonly owners: Map<string, Lane>;
 
   constructor(readonly run: RunData, readonly result: ResultData, readonly page: Page) {
-    // Where the steps come without components, those who move are the lanes.
-    const movers = [...new Set(run.steps.flatMap((step) => step.movers ?? []))];
+    // Where the steps come without components, the lanes are those who move, or who race with their first step.
+    const racers = (run.race ?? []).map(({ thread }) => thread);
+    const movers = [...new Set([...run.steps.flatMap((step) => step.movers ?? []), ...racers])];
     const components: ComponentData[] = run.components ?? (movers.length ? movers : [result.system]).map((name) => ({ name }));
     this.lanes = components.map((component, index) => ({ index, component, name: component.name,
       title: run.short_names?.[component.name] ?? titleOfComponent(component), automaton: page.automaton(component.automaton),
@@ -313,14 +314,14 @@ class Story {
       })];
     }
     const lane = this.lanes.find(({ name }) => name === run.culprit)?.index;
-    const details = !run.leaves?.length && run.cycle !== undefined ? this.starving(run.cycle) : [], cause = causeOf(run).replaceAll("`", "");
-    return [...this.underWay(), ...details, ...(outcome ? [{ ...outcome, lane, text: cause || outcome.text }] : [])];
+    const details = !run.leaves?.length && run.cycle !== undefined ? this.starving(run.cycle) : [], cause = causeOf(run);
+    return [...this.underWay(), ...details, ...(outcome ? [{ ...outcome, lane, text: (cause || outcome.text).replaceAll("`", "") }] : [])];
   }
 }
 
 /** The statement that has failed, the condition that is met or the accesses that race, with code in backquotes. It is empty for other runs. */
 function causeOf({ leaves, cycle, race, ending = [] }: RunData): string {
-  if (race) return `next, ${race.map(({ text }) => text).join(". At the same time, ")}`;
+  if (race) return `after the last step, ${race.map(({ text }) => text).join(". At the same time, ")}`;
   return leaves?.length || cycle !== undefined ? "" : ending.join(" ");
 }
 

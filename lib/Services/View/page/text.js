@@ -65,8 +65,8 @@ function repairOutcome(repair) {
   if (repair.repaired?.kind === "guess") return { kind: "unknown", sign: "?", text: repair.repaired.costs?.length ? "only a guess, and at a cost" : "only a guess" };
   if (isDone && repair.method === "synchronization" && repair.verdict !== "holds")
     return { kind: "unknown", sign: "?", text: repair.verdict === "violated" ? "repaired only in part" : "not proved" };
-  if (isDone && ((repair.repaired || repair.repairs[0]).costs || []).length) return { kind: "unknown", sign: "!", text: "repaired, but at a cost" };
-  if (isDone) return { kind: "holds", sign: "✓", text: "repaired" };
+  if (isDone && ((repair.repaired || repair.repairs[0]).costs || []).length) return { kind: "unknown", sign: "!", text: "repair found, but at a cost" };
+  if (isDone) return { kind: "holds", sign: "✓", text: "repair found" };
   if (repair.verdict === "holds") return { kind: "holds", sign: "✓", text: "nothing to repair" };
   return { kind: repair.verdict, sign: verdictSigns[repair.verdict], text: repair.verdict === "violated" ? "no repair" : "no repair known" };
 }
