@@ -12,7 +12,7 @@ if(NOT CMAKE_BUILD_TYPE)
 endif()
 
 option(BUILD_TESTING "Build the tests and benchmarks, too" OFF)
-option(TENON_OPTIMIZE_ALL "Optimize all code fully, as for the packages, which takes about twice as long" OFF)
+option(TENON_OPTIMIZE_ALL "Optimize all code fully, as for the packages, which takes about half as long again" OFF)
 option(TENON_SANITIZE "Build with AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
 option(TENON_COVERAGE "Build with gcov instrumentation" OFF)
 option(TENON_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
