@@ -156,7 +156,7 @@ ExprRef ExprChecker::call(const ast::LabelElement &callee, ArrayRef<const ast::E
                : *builtin;
   const ast::FunctionStatement *function = unit.functionOf(callee);
   if (unit.ports() ? !function && !analyzer.operations.contains(word) : !function || callee.parts.size() > 1) {
-    unit.reportUnknownFunction(callee);
+    unit.reportUnknownFunction(callee, *this);
     return nullptr;
   }
   auto [declared, signature] = analyzer.operations.lookup(word);

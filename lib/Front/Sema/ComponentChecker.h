@@ -32,13 +32,18 @@ public:
   void refuseForeignChange(llvm::SMRange where, llvm::StringRef owner) override;
   void reportUnknown(const ast::Identifier &name, llvm::StringRef what, const ExprChecker &checker,
                      std::optional<DataType> type) override;
-  void reportUnknownFunction(const ast::LabelElement &callee) override;
+  void reportUnknownFunction(const ast::LabelElement &callee, const ExprChecker &checker) override;
 
 private:
   void declareParameters(const ast::FunctionStatement &function) override;
   void noteShared(const ir::VariableRef &variable, const Situation &situation);
   /// The value of `c.length` or `c.item[i]`, for a buffer that is not shared (CheckLooks.cpp).
   ir::ExprRef lookIntoBuffer(const ast::PathExpr &path, ExprChecker &checker);
+  /// The names of the variables that code can use, without the shared ones (ComponentMistakes.cpp).
+  std::vector<llvm::StringRef> visibleVariables(const ExprChecker &checker) const;
+  /// The mutex, condition variable or thread that a call misspells, as `dor.lock()` does `door`. It is empty if there
+  /// is none (ComponentMistakes.cpp).
+  std::string meantObjectOf(const ast::LabelElement &callee, const ExprChecker &checker);
   void declareFunctions();
   bool declareTypedParameters();
   /// The same, for code that may use a fixed parameter.

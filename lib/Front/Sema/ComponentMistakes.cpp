@@ -2,7 +2,9 @@
 
 #include "ComponentChecker.h"
 
+#include "tenon/Front/Sema/BuiltinWords.h"
 #include "tenon/Front/Syntax/ForeignWords.h"
+#include "tenon/IR/Passes/Builtins.h"
 #include "tenon/Support/NameSuggestion.h"
 
 using namespace llvm;
@@ -27,6 +29,15 @@ static const ast::Declarator *findOwnDeclarator(const ast::ComponentDefinition &
   return nullptr;
 }
 
+std::vector<StringRef> ComponentChecker::visibleVariables(const ExprChecker &checker) const {
+  std::vector<StringRef> visible;
+  if (seesComponent())
+    append_range(visible, variables.keys());
+  for (const DataSymbol &symbol : checker.symbols)
+    visible.push_back(symbol.name.name);
+  return visible;
+}
+
 void ComponentChecker::reportUnknown(const ast::Identifier &written, StringRef what, const ExprChecker &checker,
                                      std::optional<DataType> type) {
   const auto &[name, range] = written;
@@ -44,14 +55,9 @@ void ComponentChecker::reportUnknown(const ast::Identifier &written, StringRef w
         .note("`atomic { c?x; assume(x == " + name + "); }` takes only this value");
     return;
   }
-  std::vector<StringRef> visible;
-  if (seesComponent())
-    append_range(visible, variables.keys());
-  for (const DataSymbol &symbol : checker.symbols)
-    visible.push_back(symbol.name.name);
   std::string meant =
-      nearestName(diagnostics, name, visible, map_range(analyzer.scope.all(), std::mem_fn(&Scope::Variable::name)),
-                  analyzer.shared->keys());
+      nearestName(diagnostics, name, visibleVariables(checker),
+                  map_range(analyzer.scope.all(), std::mem_fn(&Scope::Variable::name)), analyzer.shared->keys());
   // A name that is misspelt is mended where it stands, and one that is not declared at one place.
   if (meant.empty() && !checker.situation.isUnused && !undeclared.insert(name).second)
     return;
@@ -95,7 +101,28 @@ void ComponentChecker::refuseForeignChange(SMRange where, StringRef owner) {
         .note(HowToShare);
 }
 
-void ComponentChecker::reportUnknownFunction(const ast::LabelElement &callee) {
+/// Whether a variable is a mutex, a condition variable or a thread that has this call.
+static bool hasBuiltinCall(const ir::Variable &variable, StringRef call) {
+  using Kind = BuiltinWord::Kind;
+  if (variable.isMutex || variable.isCond)
+    return findBuiltin(variable.isMutex ? Kind::OfMutex : Kind::OfCond, call) != nullptr;
+  return variable.type.innermost() == ir::threadType() && findBuiltin(Kind::OfThread, call) != nullptr;
+}
+
+std::string ComponentChecker::meantObjectOf(const ast::LabelElement &callee, const ExprChecker &checker) {
+  StringRef object = callee.parts.front().name;
+  if (callee.parts.size() == 1 || checker.find(object) || checker.findShared(object))
+    return {};
+  auto hasCall = [&](StringRef name) {
+    const ir::Variable *variable = checker.variableNamed(name);
+    return variable && hasBuiltinCall(*variable, callee.parts.back().name);
+  };
+  const std::vector<StringRef> own = visibleVariables(checker);
+  auto shared = map_range(*analyzer.shared, [](const auto &entry) { return entry.getKey(); });
+  return nearestName(diagnostics, object, make_filter_range(own, hasCall), make_filter_range(shared, hasCall));
+}
+
+void ComponentChecker::reportUnknownFunction(const ast::LabelElement &callee, const ExprChecker &checker) {
   const ast::LabelPart &name = callee.parts.back();
   std::string lack = ("no function named '" + name.name + "' in component '" + definition.name.name + "'").str();
   StringRef object = callee.parts.front().name, advice = foreignAdvice(WordUse::Call, name.name);
@@ -105,6 +132,9 @@ void ComponentChecker::reportUnknownFunction(const ast::LabelElement &callee) {
   } else if (name.kind != ast::LabelPart::Kind::Name) {
     diagnostics.error(callee.range, "only a function or an operation can be called, by its name")
         .note("such a name begins with a lower-case letter; a component is started with `spawn Worker(1);`");
+  } else if (std::string meant = meantObjectOf(callee, checker); !meant.empty()) {
+    diagnostics.wrongName(callee.parts.front().range,
+                          "no variable named '" + object + "' in component '" + definition.name.name + "'", meant);
   } else if (is_contained({"min", "max", "subsets", "permutations"}, name.name)) {
     diagnostics
         .error(name.range, "'" + name.name +

@@ -34,7 +34,7 @@ void UnitChecker::reportUnknown(const ast::Identifier &name, StringRef, const Ex
   diagnostics.error(name.range, "no constant named '" + name.name + "'");
 }
 
-void UnitChecker::reportUnknownFunction(const ast::LabelElement &callee) {
+void UnitChecker::reportUnknownFunction(const ast::LabelElement &callee, const ExprChecker &) {
   const ast::LabelPart &name = callee.parts.back();
   StringRef advice = foreignAdvice(WordUse::Call, name.name);
   analyzer.diagnostics

@@ -75,7 +75,7 @@ public:
   /// `what` is "variable" or "array", and `type` that of the values which it should hold.
   virtual void reportUnknown(const ast::Identifier &name, llvm::StringRef what, const ExprChecker &checker,
                              std::optional<DataType> type);
-  virtual void reportUnknownFunction(const ast::LabelElement &callee);
+  virtual void reportUnknownFunction(const ast::LabelElement &callee, const ExprChecker &checker);
   /// It is null unless the unit is a component.
   virtual ComponentPorts *ports() { return nullptr; }
   /// Reports an assignment to a path that begins with the name of a component or a prefix.

@@ -78,7 +78,7 @@ public:
     reportMissing(name, what, WordUse::Value);
   }
 
-  void reportUnknownFunction(const ast::LabelElement &callee) override {
+  void reportUnknownFunction(const ast::LabelElement &callee, const ExprChecker &) override {
     reportMissing({callee.parts.back().name, callee.parts.back().range}, "function or operation", WordUse::Call);
   }
 
