@@ -78,11 +78,10 @@ void RunWriter::writeFault(const Run &run, bool isAboutEnd) {
 void RunWriter::writeTrace(const Run &run, StringRef title) {
   std::vector<Run::Step> trace = run.trace;
   erase_if(trace, [](const Run::Step &step) { return step.isInitialChoice; });
-  auto rowsOf = [&](ArrayRef<Run::Step> steps, bool keepsLast) {
-    return options.verbose ? rowsOfSteps(run, steps, /*verbose=*/true) : foldedRows(run, steps, keepsLast);
+  auto rowsOf = [&](ArrayRef<Run::Step> steps) {
+    return options.verbose ? rowsOfSteps(run, steps, /*verbose=*/true) : foldedRows(run, steps);
   };
-  const std::vector<TraceRow> rows = rowsOf(trace, run.leaves.empty() && run.cycle.empty() && run.race.empty()),
-                              cycle = rowsOf(run.cycle, /*keepsLast=*/false);
+  const std::vector<TraceRow> rows = rowsOf(trace), cycle = rowsOf(run.cycle);
   auto writeTitle = [&](StringRef words, ArrayRef<TraceRow> shown, size_t all) {
     bool isWhole = shown.size() == all && none_of(shown, std::mem_fn(&TraceRow::continuesLine));
     // A very long run of a C program has a step without code in place of its middle.

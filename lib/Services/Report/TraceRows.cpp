@@ -4,6 +4,7 @@
 
 #include "tenon/Check/Runs/DeclaredVariables.h"
 #include "tenon/Check/Runs/StepUses.h"
+#include "tenon/Services/Report/ReportParts.h"
 
 #include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -210,11 +211,11 @@ static TraceRow foldedRowOf(const Run &run, Run::Step step, size_t position, con
   return row;
 }
 
-std::vector<TraceRow> foldedRows(const Run &run, ArrayRef<Run::Step> steps, bool keepsLast) {
+std::vector<KeptStep> keptSteps(const Run &run, ArrayRef<Run::Step> steps) {
   if (!hasStatements(run))
-    return rowsOfSteps(run, steps, /*verbose=*/false);
-  std::vector<size_t> kept;
-  std::vector<std::string> counters;
+    return {};
+  const bool keepsLast = run.leaves.empty() && run.cycle.empty() && run.race.empty();
+  std::vector<KeptStep> kept;
   FoldedCounters folded(run);
   for (auto [position, step] : enumerate(steps)) {
     bool isNeeded = (keepsLast && position + 1 == steps.size()) || takesAwaited(run, position) ||
@@ -223,29 +224,34 @@ std::vector<TraceRow> foldedRows(const Run &run, ArrayRef<Run::Step> steps, bool
       folded.pass(step);
       continue;
     }
-    kept.push_back(position);
-    counters.push_back(folded.takeFor(step));
+    kept.push_back({position, folded.takeFor(step)});
   }
+  return kept;
+}
+
+std::vector<TraceRow> foldedRows(const Run &run, ArrayRef<Run::Step> steps) {
+  const std::vector<KeptStep> kept = keptSteps(run, steps);
   if (kept.empty())
     return rowsOfSteps(run, steps, /*verbose=*/false);
 
   std::vector<TraceRow> rows;
   StringMap<std::string> pathOfFile;
   for (size_t i = 0; i < kept.size(); ++i) {
-    Run::Step step = steps[kept[i]];
-    const std::string &counter = counters[i];
-    while (i + 1 < kept.size() && counters[i + 1].empty() && leadsInto(step, steps[kept[i + 1]])) {
-      Run::Step earlier = std::exchange(step, steps[kept[++i]]);
+    Run::Step step = steps[kept[i].position];
+    const std::string &counter = kept[i].counters;
+    while (i + 1 < kept.size() && kept[i + 1].counters.empty() && leadsInto(step, steps[kept[i + 1].position])) {
+      Run::Step earlier = std::exchange(step, steps[kept[++i].position]);
       if (step.reads.empty())
         step.reads = std::move(earlier.reads);
     }
-    TraceRow row = foldedRowOf(run, step, kept[i], counter);
+    TraceRow row = foldedRowOf(run, step, kept[i].position, counter);
     // Folders would take the room of the statements, so only the first row of a file has them.
     if (step.code && std::exchange(pathOfFile[step.code->file], step.code->path) == step.code->path)
       row.place = placeOfCode(*step.code, /*withFolders=*/false);
     row.continuesLine = counter.empty() && !rows.empty() && rows.back().effects.empty() && !row.place.empty() &&
                         rows.back().thread == row.thread && rows.back().place == row.place &&
-                        standsBehind(step, steps[rows.back().step]) && !step.isAlone && !takesAwaited(run, kept[i]);
+                        standsBehind(step, steps[rows.back().step]) && !step.isAlone &&
+                        !takesAwaited(run, kept[i].position);
     rows.push_back(std::move(row));
   }
   return rows;

@@ -31,8 +31,8 @@ bool hasStatements(const Run &run);
 std::vector<TraceRow> rowsOfSteps(const Run &run, llvm::ArrayRef<Run::Step> steps, bool verbose);
 
 /// The rows without the bookkeeping, in which the steps of one statement have become one if nothing comes between them.
-/// The first row of each round of a loop tells the counter. If `keepsLast` is set, the last step always has a row.
-std::vector<TraceRow> foldedRows(const Run &run, llvm::ArrayRef<Run::Step> steps, bool keepsLast);
+/// The first row of each round of a loop tells the counter.
+std::vector<TraceRow> foldedRows(const Run &run, llvm::ArrayRef<Run::Step> steps);
 
 /// The initial values that a reader of the trace needs: arbitrary ones that the run reads, and others that it uses
 /// without showing them.

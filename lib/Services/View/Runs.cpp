@@ -11,7 +11,7 @@
 #include "tenon/Check/Runs/Stepping.h"
 #include "tenon/Lower/FiniteProgram.h"
 #include "tenon/Lower/StateNames.h"
-#include "tenon/Services/Report/Report.h"
+#include "tenon/Services/Report/ReportParts.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/StringExtras.h"
@@ -50,6 +50,22 @@ static void writeShownValues(const Run &run, json::OStream &json) {
   json.attribute("shown_values", std::move(shown));
 }
 
+/// The steps that a short list shows. They are numbered from 1, through the trace and then the cycle.
+static void writeKeptSteps(const Run &run, json::OStream &json) {
+  auto write = [&](ArrayRef<Run::Step> steps, size_t first) {
+    std::vector<KeptStep> kept = keptSteps(run, steps);
+    if (kept.empty())
+      for (size_t position = 0; position < steps.size(); ++position)
+        kept.push_back({position, {}});
+    for (const KeptStep &step : kept)
+      json.value(json::Array{first + step.position, utf8(step.counters)});
+  };
+  json.attributeArray("kept", [&] {
+    write(run.trace, 1);
+    write(run.cycle, run.trace.size() + 1);
+  });
+}
+
 static void writeSteps(const Run &run, json::OStream &json) {
   writeObjects(json, "steps", concat<const Run::Step>(run.trace, run.cycle), [&](const Run::Step &step) {
     json.attribute("action", utf8(step.shown()));
@@ -72,6 +88,7 @@ static void writeSteps(const Run &run, json::OStream &json) {
     writeJson(step.values, json);
     json.attributeEnd();
   });
+  writeKeptSteps(run, json);
   if (!run.cycle.empty())
     json.attribute("cycle", static_cast<int64_t>(run.trace.size()));
   if (!run.culprit.empty())

@@ -34,6 +34,7 @@ try {
     await tell("related", ".fault tr.related .line");
     await tell("note", ".fault .line-note");
     const verdicts = await page.inSight("#tally .badge"), values = await page.inSight(".last-steps .changes");
+    const steps = await page.inSight(".last-steps h3, .last-steps td:last-child");
     await page.press("r");
     await page.until(`document.querySelector(".step")`, "the run");
     await tell("beside the run", ".run .source tr.at-fault .line");
@@ -41,6 +42,7 @@ try {
     await page.press("End");
     console.log(`  stray labels: [${[...stray, ...(await page.evaluate(`(${strayLabels})()`))]}], errors: [${page.errors}]`);
     console.log(`  verdicts: [${verdicts}], values: [${values.join(" | ")}], lanes: [${await page.inSight(".head.process .name")}]`);
+    steps.forEach((text) => console.log(`  list: ${text}`));
     await page.close();
   }
 } finally {

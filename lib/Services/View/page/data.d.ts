@@ -136,6 +136,8 @@ interface SystemData {
 interface RunData {
   system?: string;
   steps: StepData[];
+  /** The numbers of the steps that are more than bookkeeping, each with the folded loop counters that it tells. */
+  kept: [position: number, counters: string][];
   components?: ComponentData[];
   /** The components have these states at the start and after each step. */
   states?: string[][];

@@ -148,23 +148,26 @@ function excerptsOf(marks: Mark[], page: Page): HTMLElement[] {
   });
 }
 
-/** How the run gets there, as a list. */
+/** How the run gets there, as a list without the bookkeeping. */
 function lastSteps(story: Story): HTMLElement | null {
-  const { last, run } = story, first = Math.max(1, last - excerptSize.steps + 1), rows = [];
-  if (!last) return null;
-  for (let position = first; position <= last; ++position) {
+  const { last, run } = story, shown = run.kept.slice(-excerptSize.steps), rows = [];
+  if (!shown.length) return null;
+  for (const [i, [position, counters]] of shown.entries()) {
+    const before = i > 0 ? shown[i - 1][0] : position - 1;
     const { exchange } = story.moments[position], { kind, text, result, fate } = withNames(exchange!);
     const mover = story.moverAt(position), answer = result && (kind === "call" ? `returns ${result}` : `reads ${result}`);
     // As in the terminal, new values stand behind `//`, which sets them apart from those that the step reads.
     const changes = kind === "message" ? [] : story.changesAt(position).filter((change) => change !== text);
     const notes = [[answer, fate].filter(Boolean).join(", "), changes.length && `// ${changes.join(", ")}`].filter(Boolean).join(" ");
-    if (position - 1 === run.cycle) rows.push(make("tr", { class: "gap" }, make("td", { colspan: 3 }, "↻ from here on, repeated for ever")));
-    rows.push(make("tr", { class: mover === story.moverAt(position - 1) ? null : "turn" }, make("td", { class: "number" }, String(position)),
-      make("th", { scope: "row" }, position > first && mover === story.moverAt(position - 1) ? "" : breakable(mover?.title ?? "")),
-      make("td", {}, shorten(text, 120), notes ? make("span", { class: "changes" }, ` ${shorten(notes, 80)}`) : null)));
+    if (run.cycle !== undefined && before <= run.cycle && run.cycle < position) rows.push(make("tr", { class: "gap" }, make("td", { colspan: 3 }, "↻ from here on, repeated for ever")));
+    const goesOn = i > 0 && mover === story.moverAt(before);
+    rows.push(make("tr", { class: goesOn ? null : "turn" }, make("td", { class: "number" }, String(position)),
+      make("th", { scope: "row" }, goesOn ? "" : breakable(mover?.title ?? "")),
+      make("td", {}, shorten(text, 120) + counters, notes ? make("span", { class: "changes" }, ` ${shorten(notes, 80)}`) : null)));
   }
   const inputs = run.inputs ? Object.entries(run.initial ?? {}).map(([name, value]) => `${name} = ${printValue(value)}`).join(", ") : "";
-  return make("div", { class: "excerpt last-steps" }, make("h3", {}, first > 1 ? `The last ${excerptSize.steps} of ${count(last, "step")}` : "The steps that lead there",
+  const title = `The ${shown.length < run.kept.length ? "last " : ""}steps that lead there${shown.length < last ? ` (${shown.length} of ${last})` : ""}`;
+  return make("div", { class: "excerpt last-steps" }, make("h3", {}, title,
     inputs ? [", with ", make("code", {}, shorten(inputs, 120))] : null), make("table", {}, rows));
 }
 
