@@ -132,9 +132,6 @@ void ComponentChecker::reportUnknownFunction(const ast::LabelElement &callee, co
   } else if (name.kind != ast::LabelPart::Kind::Name) {
     diagnostics.error(callee.range, "only a function or an operation can be called, by its name")
         .note("such a name begins with a lower-case letter; a component is started with `spawn Worker(1);`");
-  } else if (std::string meant = meantObjectOf(callee, checker); !meant.empty()) {
-    diagnostics.wrongName(callee.parts.front().range,
-                          "no variable named '" + object + "' in component '" + definition.name.name + "'", meant);
   } else if (is_contained({"min", "max", "subsets", "permutations"}, name.name)) {
     diagnostics
         .error(name.range, "'" + name.name +
@@ -143,9 +140,17 @@ void ComponentChecker::reportUnknownFunction(const ast::LabelElement &callee, co
         .note(name.name.front() == 'm' ? "write `x = " + name.name + "(a, b);`"
                                        : "write `choose [x:" + name.name + "(s)] …`");
   } else {
-    Diagnostic &error = diagnostics.wrongName(
-        name.range, lack + ", and nobody offers such an operation",
-        nearestName(diagnostics, name.name, functions.keys(), analyzer.functions.keys(), analyzer.operations.keys()));
+    std::string meant =
+        nearestName(diagnostics, name.name, functions.keys(), analyzer.functions.keys(), analyzer.operations.keys());
+    // If an operation has a name like that of the call, what stands before the dot may well be its prefix.
+    std::string meantObject =
+        nearestName(diagnostics, name.name, analyzer.operations.keys()).empty() ? meantObjectOf(callee, checker) : "";
+    Diagnostic &error =
+        meantObject.empty()
+            ? diagnostics.wrongName(name.range, lack + ", and nobody offers such an operation", meant)
+            : diagnostics.wrongName(callee.parts.front().range,
+                                    "no variable named '" + object + "' in component '" + definition.name.name + "'",
+                                    meantObject);
     if (!advice.empty())
       error.note(advice);
   }
