@@ -34,10 +34,6 @@ std::vector<TraceRow> rowsOfSteps(const Run &run, llvm::ArrayRef<Run::Step> step
 /// The first row of each round of a loop tells the counter.
 std::vector<TraceRow> foldedRows(const Run &run, llvm::ArrayRef<Run::Step> steps);
 
-/// The initial values that a reader of the trace needs: arbitrary ones that the run reads, and others that it uses
-/// without showing them.
-std::vector<std::string> neededInitialValues(const Run &run);
-
 } // namespace tenon
 
 #endif // TENON_LIB_SERVICES_REPORT_TRACEROWS_H

@@ -58,7 +58,8 @@ static void writeKeptSteps(const Run &run, json::OStream &json) {
       for (size_t position = 0; position < steps.size(); ++position)
         kept.push_back({position, {}});
     for (const KeptStep &step : kept)
-      json.value(json::Array{first + step.position, utf8(step.counters)});
+      if (!steps[step.position].isInitialChoice)
+        json.value(json::Array{first + step.position, utf8(step.counters)});
   };
   json.attributeArray("kept", [&] {
     write(run.trace, 1);
@@ -93,7 +94,8 @@ static void writeSteps(const Run &run, json::OStream &json) {
     json.attribute("cycle", static_cast<int64_t>(run.trace.size()));
   if (!run.culprit.empty())
     json.attribute("culprit", utf8(run.culprit));
-  writeNames(json, "ending", run.describeEnding(/*complete=*/true));
+  if (run.failure || run.condition)
+    writeNames(json, "ending", run.describeEnding(/*complete=*/true));
   if (!run.race.empty())
     writeObjects(json, "race", run.race, [&](const Run::Access &access) {
       json.attribute("thread", utf8(access.thread));
@@ -317,13 +319,14 @@ void Runs::writeOne(const Answer &result, const Run &run, ArrayRef<std::string> 
   json.attribute("system", utf8(result.system));
   writeSteps(run, json);
   writeNames(json, "missing", missing);
+  writeNames(json, "initially", neededInitialValues(run));
   // A contract may see its definition with other arguments and fewer buffers than the system of that name has.
   const SystemModel *data = systems.model().findSystem(result.system);
   bool isContract = result.kind == CheckKind::Contract;
   if (run.programs && data &&
       (!isContract || (data->isAlone && data->leaves.size() == run.programs->components.size())))
     writeOnPrograms(result, withAllCopies(run, systems.theLowering().theBudget()).value_or(run), json);
-  else if (isContract)
+  else if (isContract && run.network)
     writeOnNetwork(run, *run.network, json);
   else if (std::optional<Network> system = run.network ? systems.network(result.system) : std::nullopt)
     writeOnNetwork(run, *system, json);

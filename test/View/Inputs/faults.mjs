@@ -14,7 +14,7 @@ function strayLabels() {
   const labels = [...document.querySelectorAll(".step .exchange text")], stray = [];
   for (const label of labels) {
     const step = label.closest(".step").dataset.step - 1, box = label.getBoundingClientRect();
-    const own = runs[0].exchanges?.[step].lanes ?? runs[0].steps[step].movers.map((name) => threads.indexOf(name));
+    const own = runs[0].exchanges?.[step]?.lanes ?? runs[0].steps[step].movers.map((name) => threads.indexOf(name));
     const blank = (box.width / label.textContent.length) * (label.textContent.length - label.textContent.trimEnd().length);
     for (const head of heads)
       if (!own.includes(head.lane) && box.left < head.box.right && box.right - blank > head.box.left) stray.push(`${label.textContent} over ${head.name}`);

@@ -25,6 +25,10 @@ struct KeptStep {
 /// each step with each wait of the run.
 std::vector<KeptStep> keptSteps(const Run &run, llvm::ArrayRef<Run::Step> steps);
 
+/// The initial values that a reader of the trace needs: arbitrary ones that the run reads, and others that it uses
+/// without showing them.
+std::vector<std::string> neededInitialValues(const Run &run);
+
 /// Writes the members that a result of docs/schema.json has for its run.
 void writeCounterexample(llvm::json::OStream &json, const Run &counterexample, bool withFluents);
 

@@ -143,11 +143,14 @@ interface RunData {
   states?: string[][];
   exchanges?: (Exchange | null)[];
   initial?: Record<string, Value>;
+  /** The initial values of a model that a reader of the steps needs. */
+  initially?: string[];
   short_names?: Record<string, string>;
   stepping?: SteppingData;
   /** This is the first step that repeats. */
   cycle?: number;
   culprit?: string;
+  /** The statement that has failed, or the condition that is met or broken. */
   ending?: string[];
   /** Each of the two accesses of a data race has a text with its calls and locks. */
   race?: { thread: string; text: string; access: string; line: number }[];

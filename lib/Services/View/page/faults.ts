@@ -150,10 +150,12 @@ function excerptsOf(marks: Mark[], page: Page): HTMLElement[] {
 
 /** How the run gets there, as a list without the bookkeeping. */
 function lastSteps(story: Story): HTMLElement | null {
-  const { last, run } = story, shown = run.kept.slice(-excerptSize.steps), rows = [];
+  const { last, run, result } = story, shown = run.kept.slice(-excerptSize.steps), earlier = run.kept.length - shown.length, rows = [];
   if (!shown.length) return null;
+  if (run.initially && result.method !== "follow")
+    rows.push(make("tr", {}, make("td"), make("th", { scope: "row" }, "initially"), make("td", {}, shorten(run.initially.join(", "), 120))));
   for (const [i, [position, counters]] of shown.entries()) {
-    const before = i > 0 ? shown[i - 1][0] : position - 1;
+    const [before] = run.kept[earlier + i - 1] ?? [0];
     const { exchange } = story.moments[position], { kind, text, result, fate } = withNames(exchange!);
     const mover = story.moverAt(position), answer = result && (kind === "call" ? `returns ${result}` : `reads ${result}`);
     // As in the terminal, new values stand behind `//`, which sets them apart from those that the step reads.
@@ -166,7 +168,7 @@ function lastSteps(story: Story): HTMLElement | null {
       make("td", {}, shorten(text, 120) + counters, notes ? make("span", { class: "changes" }, ` ${shorten(notes, 80)}`) : null)));
   }
   const inputs = run.inputs ? Object.entries(run.initial ?? {}).map(([name, value]) => `${name} = ${printValue(value)}`).join(", ") : "";
-  const title = `The ${shown.length < run.kept.length ? "last " : ""}steps that lead there${shown.length < last ? ` (${shown.length} of ${last})` : ""}`;
+  const title = `The ${earlier ? "last " : ""}steps that lead there${shown.length < last ? ` (${shown.length} of ${last})` : ""}`;
   return make("div", { class: "excerpt last-steps" }, make("h3", {}, title,
     inputs ? [", with ", make("code", {}, shorten(inputs, 120))] : null), make("table", {}, rows));
 }
