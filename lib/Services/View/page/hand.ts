@@ -19,7 +19,7 @@ function watchedComponents({ components, properties = [], stepping }: SystemData
 /** The steps of a run that a machine can go on with. A table has only the programs, and itself knows what breaks a property. */
 function steppableRun({ system, steps, initial, short_names, shown_values, components = [], states = [], exchanges = [], stepping }: RunData): RunData {
   const width = stepping?.columns && stepping.variables ? stepping.columns.length - stepping.variables.length : components.length;
-  return { system, steps, initial, short_names, shown_values, components: components.slice(0, width), states: states.map((names) => names.slice(0, width)),
+  return { system, steps, kept: [], initial, short_names, shown_values, components: components.slice(0, width), states: states.map((names) => names.slice(0, width)),
     exchanges: exchanges.map((exchange) => exchange && { ...exchange, lanes: exchange.lanes.filter((lane) => lane < width) }) };
 }
 
@@ -36,7 +36,7 @@ class HandView implements Steering {
 
   /** `subject` is a system, or a run of which `position` steps are done. */
   constructor(subject: SystemData | RunData, private readonly page: Page, position = 0) {
-    const isRun = "steps" in subject, run = isRun ? steppableRun(subject) : { steps: [], components: watchedComponents(subject) };
+    const isRun = "steps" in subject, run = isRun ? steppableRun(subject) : { steps: [], kept: [], components: watchedComponents(subject) };
     const machine = (this.machine = machineOf(run.components, subject.stepping, page));
     if (!isRun) Object.assign(run, { states: [machine.namesOf(machine.start)], initial: Object.fromEntries(machine.valuesOf(machine.start)) });
     this.view = new RunView(run, { system: isRun ? subject.system ?? "" : subject.name }, page, this);
