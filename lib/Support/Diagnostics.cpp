@@ -44,8 +44,8 @@ static std::string repetitionKey(const Diagnostic &diagnostic) {
 Diagnostic &DiagnosticEngine::add(Severity severity, llvm::SMRange where, const llvm::Twine &message) {
   Diagnostic diagnostic{severity, where, message.str(), {}};
   if (!seen.insert(repetitionKey(diagnostic)).second) {
-    repeated = std::move(diagnostic);
-    return repeated;
+    dropped = std::move(diagnostic);
+    return dropped;
   }
   if (severity == Severity::Error)
     ++errors;
@@ -82,6 +82,28 @@ Diagnostic &DiagnosticEngine::error(ErrorCause cause, llvm::SMRange where, const
 Diagnostic &DiagnosticEngine::wrongName(llvm::SMRange where, const llvm::Twine &message, llvm::StringRef meant) {
   Diagnostic &added = error(where, message + suggestion(meant));
   added.meant = meant;
+  return added;
+}
+
+const AllowComments &DiagnosticEngine::allowComments() const {
+  if (!comments || buffersWithKnownComments != sources.getNumBuffers()) {
+    comments = std::make_shared<const AllowComments>(sources);
+    buffersWithKnownComments = sources.getNumBuffers();
+  }
+  return *comments;
+}
+
+bool DiagnosticEngine::allows(Warning kind, llvm::SMRange where) const {
+  return allowComments().silences({.range = where, .message = {}, .notes = {}, .name = warningName(kind)});
+}
+
+Diagnostic &DiagnosticEngine::refuse(Warning kind, llvm::SMRange where, const llvm::Twine &message) {
+  if (allows(kind, where)) {
+    dropped = {};
+    return dropped;
+  }
+  Diagnostic &added = error(where, message);
+  added.name = warningName(kind);
   return added;
 }
 
@@ -275,7 +297,7 @@ private:
 } // namespace
 
 std::vector<Diagnostic> DiagnosticEngine::reported() const {
-  AllowComments comments(sources);
+  const AllowComments &allowed = allowComments();
   struct Entry {
     unsigned buffer;
     const char *at;
@@ -284,8 +306,8 @@ std::vector<Diagnostic> DiagnosticEngine::reported() const {
   // Messages about no place in particular come last.
   constexpr unsigned NoBuffer = std::numeric_limits<unsigned>::max();
   std::vector<Entry> entries;
-  for (const Diagnostic &diagnostic : llvm::concat<const Diagnostic>(diagnostics, comments.mistakes())) {
-    if (comments.silences(diagnostic))
+  for (const Diagnostic &diagnostic : llvm::concat<const Diagnostic>(diagnostics, allowed.mistakes())) {
+    if (allowed.silences(diagnostic))
       continue;
     llvm::SMLoc at = diagnostic.range.Start;
     unsigned buffer = at.isValid() ? sources.FindBufferContainingLoc(at) : 0;
@@ -295,8 +317,11 @@ std::vector<Diagnostic> DiagnosticEngine::reported() const {
     return std::tie(a.buffer, a.at, a.diagnostic->severity) < std::tie(b.buffer, b.at, b.diagnostic->severity);
   });
   std::vector<Diagnostic> sorted;
-  for (const Entry &entry : entries)
-    sorted.push_back(*entry.diagnostic);
+  for (const Entry &entry : entries) {
+    Diagnostic &shown = sorted.emplace_back(*entry.diagnostic);
+    if (shown.severity == Severity::Error && !shown.name.empty())
+      shown.note("if you mean this, write `// tenon: allow " + shown.name + "` at the end of the line");
+  }
   return sorted;
 }
 

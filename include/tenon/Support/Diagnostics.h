@@ -19,12 +19,15 @@
 #include "llvm/Support/raw_ostream.h"
 
 #include <deque>
+#include <memory>
 #include <string>
 #include <vector>
 
 namespace tenon {
 
-/// A remark is named, shown and silenced like a warning, but it changes no exit code, not even under --strict.
+class AllowComments;
+
+/// Warnings and remarks give advice that hides no fault. A warning fails a run under --strict, and a remark never does.
 enum class Severity { Error, Warning, Remark, Note };
 
 /// The errors that some caller treats differently from all others.
@@ -44,7 +47,7 @@ struct Diagnostic {
   std::string message;
   /// Places that explain the message, printed after it: an earlier definition, a parameter's declaration, what to do.
   std::vector<Diagnostic> notes;
-  llvm::StringRef name = {}; ///< A warning or a remark has one of WarningNames.
+  llvm::StringRef name = {}; ///< A refusal, a warning or a remark has one of WarningNames.
   ErrorCause cause = ErrorCause::Other;
   std::string meant = {}; ///< The name that an error suggests for a wrong one.
 
@@ -70,9 +73,15 @@ public:
   Diagnostic &error(ErrorCause cause, llvm::SMRange where, const llvm::Twine &message);
   /// Reports an error about a name. Unless `meant` is empty, the message goes on to suggest it.
   Diagnostic &wrongName(llvm::SMRange where, const llvm::Twine &message, llvm::StringRef meant);
+  /// Refuses a construct that could hide a fault. This is an error with the name of `kind`, unless the source allows()
+  /// the construct. Then nothing is reported, and notes that are added to the result are dropped.
+  Diagnostic &refuse(Warning kind, llvm::SMRange where, const llvm::Twine &message);
   Diagnostic &warning(Warning kind, llvm::SMRange where, const llvm::Twine &message);
-  /// Reports what no earlier release has warned of, so that it fails nobody's build. The kind may be that of a warning.
   Diagnostic &remark(Warning kind, llvm::SMRange where, const llvm::Twine &message);
+
+  /// Says whether a comment `// tenon: allow NAME` covers the place. It reads the sources once, and again after one has
+  /// been added.
+  bool allows(Warning kind, llvm::SMRange where) const;
 
   /// Takes back what was reported since all() had `mark` members.
   std::vector<Diagnostic> takeSince(size_t mark);
@@ -87,7 +96,7 @@ public:
   bool hasErrors() const { return errors != 0; }
   const std::deque<Diagnostic> &all() const { return diagnostics; }
   /// Returns what users are told, sorted by file, position and severity: all() without what a comment
-  /// `// tenon: allow NAME` silences, and with a warning for each mistake in such a comment. It reads all sources once.
+  /// `// tenon: allow NAME` silences, and with a warning for each mistake in such a comment.
   std::vector<Diagnostic> reported() const;
 
   /// Prints the diagnostics that are reported(), each as `file:line:col: error: …`, the source
@@ -99,11 +108,14 @@ public:
 
 private:
   Diagnostic &add(Severity severity, llvm::SMRange where, const llvm::Twine &message);
+  const AllowComments &allowComments() const;
 
   const llvm::SourceMgr &sources;
+  mutable std::shared_ptr<const AllowComments> comments;
+  mutable unsigned buffersWithKnownComments = 0;
   std::deque<Diagnostic> diagnostics;
   llvm::StringSet<> seen;
-  Diagnostic repeated;
+  Diagnostic dropped; ///< Receives the notes of a diagnostic that is repeated or allowed.
   unsigned errors = 0;
   size_t suggestions = 0;
 };
