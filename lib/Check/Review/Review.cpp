@@ -7,7 +7,6 @@
 
 #include "tenon/Check/Review/Review.h"
 
-#include "AtomicUpdates.h"
 #include "CopiedArrays.h"
 #include "CoveredChannels.h"
 #include "DroppedConditions.h"
@@ -83,7 +82,6 @@ Review::Subject &Review::subjectOf(StringRef system) {
   remarkOnJointActions(actions, lowering);
   remarkOnSingleCopies(actions, lowering);
   remarkOnPlainActions(actions, lowering);
-  remarkOnAtomicUpdates(system, lowering);
   if (subjects.size() == 1) {
     remarkOnSingleBranches(lowering);
     remarkOnCopiedArrays(lowering);
