@@ -7,17 +7,14 @@
 
 #include "tenon/Check/Review/Review.h"
 
-#include "CopiedArrays.h"
 #include "CoveredChannels.h"
 #include "DroppedConditions.h"
 #include "LoneActions.h"
 #include "LooseEnds.h"
-#include "MacroText.h"
 #include "MissingThreads.h"
 #include "OwnCopies.h"
 #include "PlainActions.h"
 #include "ShortNames.h"
-#include "SingleBranches.h"
 #include "TrivialGoals.h"
 #include "UnaskedFaults.h"
 #include "UnsetVariables.h"
@@ -78,15 +75,10 @@ Review::Subject &Review::subjectOf(StringRef system) {
       actions, lowering, [&](ArrayRef<LabelId> labels) { return neverDoes(actions.system, labels, nullptr); });
   warnOfLooseEnds(actions, subject->lone, lowering);
   remarkOnCoveredChannels(actions.participants, system, lowering);
-  remarkOnOwnCopies(actions, lowering);
-  remarkOnJointActions(actions, lowering);
-  remarkOnSingleCopies(actions, lowering);
-  remarkOnPlainActions(actions, lowering);
-  if (subjects.size() == 1) {
-    remarkOnSingleBranches(lowering);
-    remarkOnCopiedArrays(lowering);
-    remarkOnMacroText(lowering);
-  }
+  refuseOwnCopies(actions, lowering);
+  refuseJointActions(actions, lowering);
+  reviewSingleCopies(actions, lowering);
+  reviewPlainActions(actions, lowering);
   for (const Participant &who : actions.participants) {
     if (!who.isProperty || !actions.hasProcesses())
       continue;

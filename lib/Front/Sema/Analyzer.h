@@ -368,6 +368,7 @@ public:
   DiagnosticEngine &diagnostics;
   std::unique_ptr<Model> model;
   Evaluator evaluator;
+  std::vector<llvm::SMRange> wraps; ///< The expressions that have overflowed in the evaluator.
   MeaningRecorder recorder{options.meanings};
   llvm::DenseSet<const void *> reached; ///< The functions and the actions of automata that have been checked.
   std::vector<Diagnostic> unusedMistakes;

@@ -132,15 +132,15 @@ static bool isLeastOf(DataType type, const ir::Expr &value) {
 }
 
 /// `= {true}` looks as if it set all elements, as `= {false}` does.
-static void remarkOnSingleElement(const ast::Expr &written, const ir::Expr &value, DataType array,
-                                  DiagnosticEngine &diagnostics) {
+static void refuseSingleElement(const ast::Expr &written, const ir::Expr &value, DataType array,
+                                DiagnosticEngine &diagnostics) {
   const auto *list = dyn_cast<ast::ListExpr>(&written);
   if (list && list->items.size() == 1 && array.size() > 1 && !isLeastOf(array, value))
     diagnostics
-        .remark(Warning::ShortInitializer, written.range,
+        .refuse(Warning::ShortInitializer, written.range,
                 "only the first of the " + Twine(array.size()) + " elements gets this value, and the others get " +
                     textOf(array.element(), array.element().leastValue()))
-        .note("without the outer braces, all elements get it");
+        .note("without the outer braces, all elements get it; to set only the first, write the second one too");
 }
 
 ExprRef ExprChecker::initializer(const ast::Expr &e, DataType wanted, StringRef name) {
@@ -164,7 +164,7 @@ ExprRef ExprChecker::initializer(const ast::Expr &e, DataType wanted, StringRef 
     SaveAndRestore mayBeShort(situation.isInInitializer, true);
     ExprRef value = checkAs(e, wanted, "variable '" + name + "'");
     if (value && wanted.isArray())
-      remarkOnSingleElement(e, *value, wanted, diagnostics);
+      refuseSingleElement(e, *value, wanted, diagnostics);
     return value;
   }
   size_t padded = shortLists;

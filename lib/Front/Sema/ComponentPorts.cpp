@@ -13,7 +13,7 @@ using namespace llvm;
 
 namespace tenon {
 
-void ComponentPorts::warnIfOfChannel(LabelPath action, SMRange range) {
+void ComponentPorts::refuseIfOfChannel(LabelPath action, SMRange range) {
   LabelPath owner = action.drop_back();
   StringRef verb = action.back().text();
   std::optional<LabelId> name = owner.empty() ? std::nullopt : labels.find(owner);
@@ -22,14 +22,14 @@ void ComponentPorts::warnIfOfChannel(LabelPath action, SMRange range) {
     return;
   bool clears = verb == channel->bufferWord("clear");
   if (clears && !channel->buffer)
-    diagnostics.warning(Warning::ChannelAction, range,
-                        "channel '" + sourceName(owner) +
-                            "' has no buffer, so this is a plain action that clears nothing");
+    diagnostics.refuse(Warning::ChannelAction, range,
+                       "channel '" + sourceName(owner) +
+                           "' has no buffer, so this is a plain action that clears nothing");
   else if (!clears && !channel->valuesNamed(action.take_back()))
     diagnostics
-        .warning(Warning::ChannelAction, range,
-                 "'" + verb + "' is no operation of channel '" + sourceName(owner) +
-                     "', so this is a plain action that does nothing to it")
+        .refuse(Warning::ChannelAction, range,
+                "'" + verb + "' is no operation of channel '" + sourceName(owner) +
+                    "', so this is a plain action that does nothing to it")
         .note("a channel has only `!`, `?` and, with a buffer, `clear`; to tell the reader something, send a value");
 }
 
@@ -50,7 +50,7 @@ bool ComponentPorts::checkAction(LabelId label, SMRange range) {
                                  ": call it with parentheses, `" + text + "(…)`");
     return false;
   }
-  warnIfOfChannel(labels.path(label), range);
+  refuseIfOfChannel(labels.path(label), range);
   return analyzer.checkNoValue(label, range);
 }
 

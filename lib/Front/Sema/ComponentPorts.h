@@ -49,7 +49,7 @@ private:
   /// What a channel's label has where each part of a name begins, if the name may mean that channel. The
   /// `label` is that of the channel, or of its clearing.
   std::optional<PathBuffer> indicesIn(const ChannelModel &channel, LabelId label, const ir::Name &name) const;
-  void warnIfOfChannel(LabelPath action, llvm::SMRange range);
+  void refuseIfOfChannel(LabelPath action, llvm::SMRange range);
 
   Analyzer &analyzer;
   DiagnosticEngine &diagnostics = analyzer.diagnostics;

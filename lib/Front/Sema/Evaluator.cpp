@@ -37,7 +37,10 @@ std::optional<Value> Evaluator::evaluateExactly(const Expression &e, const Envir
 
 /// FSP has Java's arithmetic of 32 bits. Unless `isExact`, the number is what that makes of a shift that is too long.
 std::optional<Value> Evaluator::wrapped(int64_t number, const Expression &e, bool isExact) {
-  if (mayWrap || (isExact && number == static_cast<int32_t>(number)))
+  bool fits = isExact && number == static_cast<int32_t>(number);
+  if (!fits && mayWrap && wraps)
+    wraps->push_back(e.range);
+  if (fits || mayWrap)
     return Value(static_cast<int32_t>(number));
   diagnostics.error(e.range, "this does not fit into 32 bits, with which it is computed here")
       .note("only a constant of FSP, as in `const N = …`, wraps around");
@@ -87,7 +90,13 @@ std::optional<Value> Evaluator::evaluate(const Expression &e, const Environment 
         return std::nullopt;
       inner[i] = *argument;
     }
-    return evaluate(*e.lhs, inner);
+    size_t known = wraps ? wraps->size() : 0;
+    std::optional<Value> result = evaluate(*e.lhs, inner);
+    if (wraps && wraps->size() > known) {
+      wraps->resize(known);
+      wraps->push_back(e.range);
+    }
+    return result;
   }
   case ExprOp::Plus:
   case ExprOp::Minus:

@@ -3,9 +3,11 @@
 #include "tenon/Front/Sema/Frontend.h"
 
 #include "LibraryCalls.h"
+#include "Misreadings.h"
 
 #include "tenon/Front/Syntax/Benchmark.h"
 #include "tenon/Front/Syntax/Parser.h"
+#include "tenon/Support/Activity.h"
 #include "tenon/Support/Advice.h"
 #include "tenon/Support/Input.h"
 
@@ -157,7 +159,6 @@ ErrorOr<std::unique_ptr<MemoryBuffer>> Frontend::read(StringRef path) const {
 static std::unique_ptr<MemoryBuffer> libraryFile(const ast::Identifier &file, DiagnosticEngine &diagnostics) {
   static const std::map<StringRef, StringRef> Library = {
 #include "tenon/Config/Library.inc"
-#include "tenon/Support/Activity.h"
   };
   if (auto found = Library.find(file.name); found != Library.end())
     return MemoryBuffer::getMemBufferCopy(found->second, "<" + file.name + ">");
@@ -188,7 +189,7 @@ void Frontend::include(const ast::IncludeDefinition &definition, unsigned includ
   ErrorOr<std::unique_ptr<MemoryBuffer>> buffer = read(path);
   if (std::error_code error = buffer.getError()) {
     diagnostics.warning(Warning::MissingInclude, definition.file.range,
-                        "cannot read '" + path + "': " + error.message() + "; it is left out");
+                        "cannot read '" + path + "': " + error.message() + "; the model lacks its text");
     return;
   }
   visited.push_back(identity);
@@ -216,6 +217,9 @@ const Model *Frontend::analyze(SemaOptions options) {
     list.push_back(&file);
     anything |= !file.definitions.empty();
   }
+  refuseLostText(list, options.language.ltsa, diagnostics);
+  if (diagnostics.hasErrors())
+    return nullptr;
   if (!anything) {
     diagnostics.error(SMRange(), "there are no definitions to analyze, only comments");
     return nullptr;

@@ -2,6 +2,7 @@
 
 #include "Analyzer.h"
 #include "ContractFiles.h"
+#include "Misreadings.h"
 #include "OpenAnalysis.h"
 
 #include "tenon/Front/Sema/Reanalysis.h"
@@ -61,6 +62,7 @@ static bool isValue(const ast::Definition *definition) {
 
 std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
   model->writesOutDecisions = options.writesOutDecisions;
+  evaluator.recordWrapsIn(wraps);
   std::vector<const ast::Definition *> definitions;
   for (const ast::SourceFile *file : files) {
     append_range(definitions, file->definitions);
@@ -137,6 +139,12 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
   checkConditions();
   checkOverrides();
   checkUnusedCode(definitions);
+  if (!diagnostics.hasErrors()) {
+    refuseMacroText(definitions, diagnostics);
+    refuseSingleBranches(definitions, diagnostics);
+    refuseCopiedArrays(definitions, diagnostics);
+    refuseWrappedNumbers(definitions, *this);
+  }
   recorder.finish(*this);
   if (options.values)
     copyValues(*options.values);

@@ -603,9 +603,9 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
         if (const SystemLeaf *other = crashes.emplace(label, &leaf).first->second;
             other != &leaf && model.labels->text(label) == word)
           diagnostics
-              .warning(Warning::SharedCrash, leaf.component->crash->range,
-                       "in '" + system.name + "' " + other->name + " and " + leaf.name + " can only " + word +
-                           " together, since both have the action '" + word + "'")
+              .refuse(Warning::SharedCrash, leaf.component->crash->range,
+                      "in '" + system.name + "' " + other->name + " and " + leaf.name + " can only " + word +
+                          " together, since both have the action '" + word + "'")
               .note("a prefix or a relabelling, `" + leaf.definition + "/{failure/" + word + "}`, lets them " + word +
                     " one by one");
     auto add = [&](uint32_t number, bool reads) {

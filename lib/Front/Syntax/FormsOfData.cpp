@@ -51,9 +51,10 @@ ast::QuantifierExpr *AstBuilder::quantifier(P::DataOperandContext *rule, SMRange
   if (const auto *part = dyn_cast_or_null<ast::PartExpr>(operand);
       part && isa<ast::ParenExpr>(part->whole) && (word == Word::Min || word == Word::Max))
     diagnostics
-        .remark(Warning::SuspectSign, part->steps.front().range,
-                "`" + identifier(rule->quantifier).name + "` compares these parts, and not the whole values")
-        .note("for a part of the result, put all before it in parentheses, as in `(max [p:s] (p)).value`");
+        .warning(Warning::SuspectSign, part->steps.front().range,
+                 "`" + identifier(rule->quantifier).name + "` compares these parts, and not the whole values")
+        .note("for a part of the result, put all before it in parentheses, as in `(max [p:s] (p)).value`")
+        .note("to compare the parts, write `max [p:s] (p.value)`");
   if (!operand)
     operand = context.create<ast::NameExpr>(indices.front().variable.value_or(identifier(rule->quantifier)));
   return context.create<ast::QuantifierExpr>(where, word, indices, operand);

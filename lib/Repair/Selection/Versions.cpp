@@ -126,6 +126,16 @@ static std::string contextOfDefinitions(const ast::SourceFile &file) {
   return text;
 }
 
+/// Repeats the comments `// tenon: allow NAME` that cover the end of a definition, since they can lie outside of its
+/// text.
+static std::string allowancesAround(const ast::Definition &definition, const DiagnosticEngine &diagnostics) {
+  std::string comments;
+  for (auto [kind, name] : enumerate(WarningNames))
+    if (diagnostics.allows(static_cast<Warning>(kind), {definition.range.End, definition.range.End}))
+      comments += join_items("", "\n// tenon: allow ", name);
+  return comments;
+}
+
 ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<SourceEdit> changes,
                            const RepairSettings &settings, const Budget &outer, uint64_t maxStates,
                            const LockBalance *locks)
@@ -141,8 +151,8 @@ ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<Sourc
     sources.AddNewSourceBuffer(MemoryBuffer::getMemBuffer(original.getMemoryBuffer(id)->getMemBufferRef(), false), {});
   std::deque<ast::SourceFile> files = base.frontend().files();
   std::string rest = contextOfDefinitions(files.back());
-  auto parse = [&](StringRef text) {
-    unsigned id = sources.AddNewSourceBuffer(MemoryBuffer::getMemBufferCopy(rest + text.str()), {});
+  auto parse = [&](const std::string &text) {
+    unsigned id = sources.AddNewSourceBuffer(MemoryBuffer::getMemBufferCopy(rest + text), {});
     const char *start = sources.getMemoryBuffer(id)->getBufferStart() + rest.size();
     for (const ast::Definition *definition : parseSource(sources, id, context, diagnostics).definitions)
       if (definition->range.Start.getPointer() >= start) {
@@ -167,7 +177,7 @@ ModelVersion::ModelVersion(LoadedModel &base, Mentions &mentions, ArrayRef<Sourc
     if (own.empty())
       files.back().definitions.push_back(definition);
     else if (!definition->continues)
-      parse(applyEdits(text, own));
+      parse(applyEdits(text, own) + allowancesAround(*definition, base.lowering().theDiagnostics()));
   }
   SemaOptions options = settings.sema;
   options.readFile = [&](StringRef path) {

@@ -61,6 +61,9 @@ public:
   /// The values of one index that is not a range.
   bool indexValues(const IndexPattern &index, const Environment &env, std::vector<Value> &values);
 
+  /// From now on, each expression whose value wraps around is appended to `places`. A call stands for its `def`.
+  void recordWrapsIn(std::vector<llvm::SMRange> &places) { wraps = &places; }
+
   DiagnosticEngine &diagnosticEngine() const { return diagnostics; }
   const LanguageOptions &languageOptions() const { return options; }
 
@@ -74,6 +77,7 @@ private:
   std::optional<Value> wrapped(int64_t number, const Expression &e, bool isExact = true);
 
   bool mayWrap = true;
+  std::vector<llvm::SMRange> *wraps = nullptr;
   LabelTable &table;
   DiagnosticEngine &diagnostics;
   const LanguageOptions &options;

@@ -30,7 +30,7 @@ public:
   /// Reads and parses a file (`-` is standard input) and what it includes, each once, included files first. The format
   /// is that of inputFormatOf(): a transition system becomes a process of the name processNameFor(), with a number if
   /// an earlier definition has it; a benchmark is translated, and the last of files() is the source that results. An
-  /// included file that cannot be read is a warning at the `include`, as LTSA reads on without it; a file of the
+  /// included file that cannot be read is a warning at the `include`, which analyze() refuses; a file of the
   /// command line that cannot be read is an error. False if errors were reported.
   bool parse(llvm::StringRef path);
   /// Parses a source text that is in memory already. `name` may be that of a file, from which `include` and `import`

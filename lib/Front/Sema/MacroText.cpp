@@ -1,7 +1,8 @@
 //===- MacroText.cpp - Macros that C would read differently ---------------===//
 
-#include "MacroText.h"
+#include "Misreadings.h"
 
+#include "tenon/Front/Sema/BuiltinWords.h"
 #include "tenon/Front/Syntax/OperatorOrder.h"
 #include "tenon/Front/Syntax/Walk.h"
 
@@ -58,11 +59,7 @@ public:
     if (directives.empty())
       return;
     for (const ast::Definition *definition : definitions)
-      ast::walk(definition, [&](ast::Node node) {
-        if (const auto *e = node.as<ast::Expr>())
-          visit(*e, isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition));
-        return true;
-      });
+      visitAll(definition, isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition));
   }
 
 private:
@@ -74,6 +71,12 @@ private:
     if (const auto *variables = dyn_cast<ast::SharedDefinition>(&definition))
       for (const ast::Declarator &item : variables->declaration.items)
         shared.insert(item.name.name);
+    if (const auto *global = dyn_cast<ast::FunctionDefinition>(&definition))
+      functions[definition.name.name] = global->function;
+    if (const auto *component = dyn_cast<ast::ComponentDefinition>(&definition))
+      for (const ast::Statement *item : component->items)
+        if (const auto *function = dyn_cast<ast::FunctionStatement>(item))
+          functions[function->name.name] = function;
   }
 
   /// The `#define` that an expression names or calls, or null.
@@ -113,44 +116,100 @@ private:
     });
   }
 
-  /// Whether it reads a shared variable, changes a variable, or chooses.
-  bool dependsOnWhen(const ast::Expr &argument) const {
+  bool readsShared(const ast::Expr &e) const {
+    if (const auto *path = dyn_cast<ast::PathExpr>(&e))
+      return shared.contains(path->root.name);
+    return isa<ast::NameExpr>(e) && shared.contains(cast<ast::NameExpr>(e).name);
+  }
+
+  /// Whether the outermost operator may change a variable, wait or choose. So may any function of the model, unless it
+  /// only computes a result from unshared variables.
+  bool hasEffect(const ast::Expr &e) const {
+    const auto *call = dyn_cast<ast::CallExpr>(&e);
+    if (!call)
+      return false;
+    if (call->type || (call->label && call->label->form != ast::CallForm::Plain))
+      return true;
+    const ast::FunctionStatement *function = functions.lookup(call->callee.name);
+    if (!function)
+      return findBuiltin(BuiltinWord::Kind::Effect, call->callee.name) != nullptr;
+    bool mayAct = function->isOperation;
+    ast::walk(function, [&](ast::Node node) {
+      const auto *part = node.as<ast::Expr>();
+      mayAct |= node.is<ast::SimpleStatement, ast::CallExpr>() || (part && readsShared(*part));
+      return !mayAct;
+    });
+    return mayAct;
+  }
+
+  /// How often C evaluates an argument of a macro. Both numbers stop at 2.
+  struct Evaluations {
+    unsigned least = 0, most = 0;
+  };
+
+  Evaluations evaluationsOf(const ast::Identifier &formal, const ast::Expr &text) const {
+    if (isFormal(text, formal))
+      return {1, 1};
+    Evaluations total;
+    auto add = [&](const ast::Expr &part, Evaluations times) {
+      Evaluations each = evaluationsOf(formal, part);
+      total = {std::min(total.least + times.least * each.least, 2U), std::min(total.most + times.most * each.most, 2U)};
+    };
+    if (const auto *inner = dyn_cast_or_null<ast::MacroDefinition>(directiveOf(text))) {
+      for (auto [passed, argument] : zip(inner->formals, cast<ast::CallExpr>(text).arguments))
+        add(*argument, evaluationsOf(passed, *inner->value));
+      return total;
+    }
+    const auto *both = dyn_cast<ast::BinaryExpr>(&text);
+    bool shortCircuits = isa<ast::ConditionalExpr>(text) || (both && both->op <= ast::BinaryOperator::And);
+    for (auto [position, operand] : enumerate(ast::subexpressionsOf(text)))
+      add(*operand, {shortCircuits && position > 0 ? 0U : 1U, 1});
+    return total;
+  }
+
+  /// `interleaves` says whether other threads can move between two reads.
+  bool takesOtherSteps(const ast::Expr &argument, Evaluations times, bool interleaves) const {
     return ast::anyPart(argument, [&](const ast::Expr &part) {
-      if (const auto *call = dyn_cast<ast::CallExpr>(&part))
-        return call->type || (call->label && call->label->form != ast::CallForm::Plain);
-      if (const auto *path = dyn_cast<ast::PathExpr>(&part))
-        return shared.contains(path->root.name);
-      return isa<ast::NameExpr>(part) && shared.contains(cast<ast::NameExpr>(part).name);
+      return (interleaves && times.most > 1 && readsShared(part)) ||
+             ((times.least != 1 || times.most != 1) && hasEffect(part));
     });
   }
 
-  static bool isUsedAgain(const ast::MacroDefinition &macro, const ast::Identifier &formal) {
-    unsigned uses = 0;
-    return ast::anyPart(*macro.value, [&](const ast::Expr &part) { return isFormal(part, formal) && ++uses > 1; });
+  void visitAll(ast::Node node, bool interleaves) {
+    if (const auto *e = node.as<ast::Expr>())
+      visit(*e, interleaves);
+    const auto *function = node.as<ast::FunctionStatement>();
+    const auto *guarded = node.as<ast::WhenStatement>();
+    bool isOneStep = node.is<ast::AtomicStatement, ast::LocalProcess>() || (function && function->isOperation);
+    ast::forEachChild(node, [&](ast::Node child) {
+      bool isGuard = guarded && child.as<ast::Expr>() == guarded->condition;
+      visitAll(child, interleaves && !isOneStep && !isGuard);
+    });
   }
 
-  void visit(const ast::Expr &e, bool takesSteps) {
+  void visit(const ast::Expr &e, bool interleaves) {
     for (const ast::Expr *operand : ast::subexpressionsOf(e))
       if (const ast::Definition *directive = directiveOf(*operand);
           directive && regroups(e, *operand, replaced(*operand)))
-        remark(*directive, *operand, "puts its text in place, where the operators around it take it apart",
+        refuse(*directive, *operand, "puts its text in place, where the operators around it take it apart",
                "put the text in parentheses, so that both read it alike");
     const auto *macro = dyn_cast_or_null<ast::MacroDefinition>(directiveOf(e));
     if (!macro)
       return;
     for (auto [formal, argument] : zip(macro->formals, cast<ast::CallExpr>(e).arguments))
       if (regroupsArgument(*macro, formal, replaced(*argument)))
-        remark(*macro, *argument, "puts the text of this argument in place, where operators take it apart",
+        refuse(*macro, *argument, "puts the text of this argument in place, where operators take it apart",
                "write `(" + formal.name + ")` in the text, so that both read it alike");
-      else if (takesSteps && isUsedAgain(*macro, formal) && dependsOnWhen(*argument))
-        remark(*macro, *argument, "evaluates this argument each time that the text names it",
-               "here it is evaluated once; write the text out to get the steps of C");
+      else if (takesOtherSteps(*argument, evaluationsOf(formal, *macro->value), interleaves))
+        refuse(*macro, *argument, "evaluates this argument as often as the text uses it",
+               "write the text out to get the steps of C, or define it with `def` to evaluate each argument once");
   }
 
-  void remark(const ast::Definition &directive, const ast::Expr &use, StringRef difference, const Twine &advice) {
-    if (remarked.insert(&directive).second)
+  void refuse(const ast::Definition &directive, const ast::Expr &use, StringRef difference, const Twine &advice) {
+    if (!diagnostics.allows(Warning::MacroText, use.range) &&
+        !diagnostics.allows(Warning::MacroText, directive.range) && refused.insert(&directive).second)
       diagnostics
-          .remark(Warning::MacroText, use.range,
+          .refuse(Warning::MacroText, use.range,
                   "'" + directive.name.name + "' is a " +
                       (isa<ast::MacroDefinition>(directive) ? "function" : "constant") + " here, but C " + difference)
           .note(directive.name.range, advice);
@@ -158,14 +217,15 @@ private:
 
   DiagnosticEngine &diagnostics;
   StringMap<const ast::Definition *> directives;
+  StringMap<const ast::FunctionStatement *> functions;
   StringSet<> shared;
-  DenseSet<const ast::Definition *> remarked;
+  DenseSet<const ast::Definition *> refused;
 };
 
 } // namespace
 
-void remarkOnMacroText(Lowering &lowering) {
-  MacroUses(lowering.theDiagnostics()).run(lowering.theModel().source.definitions);
+void refuseMacroText(ArrayRef<const ast::Definition *> definitions, DiagnosticEngine &diagnostics) {
+  MacroUses(diagnostics).run(definitions);
 }
 
 } // namespace tenon

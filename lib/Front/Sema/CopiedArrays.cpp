@@ -1,6 +1,6 @@
 //===- CopiedArrays.cpp - Arrays that C would pass by reference -----------===//
 
-#include "CopiedArrays.h"
+#include "Misreadings.h"
 
 #include "tenon/Front/Syntax/Walk.h"
 
@@ -27,7 +27,7 @@ static const ast::SimpleStatement *firstStoreInto(StringRef array, const ast::St
   return isHidden ? nullptr : store;
 }
 
-static void remarkOnArraysOf(const ast::FunctionStatement &function, DiagnosticEngine &diagnostics) {
+static void refuseArraysOf(const ast::FunctionStatement &function, DiagnosticEngine &diagnostics) {
   if (function.isOperation || !function.body || !function.result.sizes.empty())
     return;
   for (const ast::Formal &formal : function.formals) {
@@ -35,19 +35,19 @@ static void remarkOnArraysOf(const ast::FunctionStatement &function, DiagnosticE
       continue;
     if (const ast::SimpleStatement *store = firstStoreInto(formal.name.name, *function.body))
       diagnostics
-          .remark(Warning::OwnCopy, store->range,
+          .refuse(Warning::OwnCopy, store->range,
                   "'" + function.name.name + "' has its own copy of the array '" + formal.name.name +
                       "', so its caller does not see this store")
           .note(formal.name.range, "to pass the array by reference as C does, write `&" + formal.name.name + "` here");
   }
 }
 
-void remarkOnCopiedArrays(Lowering &lowering) {
-  for (const ast::Definition *definition : lowering.theModel().source.definitions)
+void refuseCopiedArrays(ArrayRef<const ast::Definition *> definitions, DiagnosticEngine &diagnostics) {
+  for (const ast::Definition *definition : definitions)
     if (isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition))
       ast::walk(definition, [&](ast::Node node) {
         if (const auto *function = node.as<ast::FunctionStatement>())
-          remarkOnArraysOf(*function, lowering.theDiagnostics());
+          refuseArraysOf(*function, diagnostics);
         return !node.is<ast::Statement>();
       });
 }

@@ -1,0 +1,48 @@
+//===- LostText.cpp - Text that is left out of a model, or misread --------===//
+
+#include "Misreadings.h"
+
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/StringExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Comments do not nest, so one that lacks its `*/` takes all the code up to the end of the next one.
+static void refuseJoinedComments(const ast::Comment &comment, DiagnosticEngine &diagnostics) {
+  StringRef text(comment.range.Start.getPointer(), comment.range.End.getPointer() - comment.range.Start.getPointer());
+  auto markAt = [&](size_t offset) {
+    return SMRange(SMLoc::getFromPointer(text.data() + offset), SMLoc::getFromPointer(text.data() + offset + 2));
+  };
+  size_t inner = text.find("/*", 2);
+  while (inner != StringRef::npos && !isSpace(text[inner - 1]) && text[inner - 1] != ';') // Skip paths: `a/*.fsp`.
+    inner = text.find("/*", inner + 2);
+  if (comment.block && inner != StringRef::npos)
+    diagnostics.refuse(Warning::RunawayComment, markAt(0), "this comment is not closed before the next one begins")
+        .note(markAt(inner), "all the text up to here belongs to it, because comments do not nest");
+}
+
+void refuseLostText(ArrayRef<const ast::SourceFile *> files, bool imitatesLtsa, DiagnosticEngine &diagnostics) {
+  bool hasComponents = any_of(
+      files, [](const ast::SourceFile *file) { return any_of(file->definitions, IsaPred<ast::ComponentDefinition>); });
+  SmallVector<Warning, 3> refused;
+  // What is lost may hold the components, so it is refused even where only processes remain.
+  if (hasComponents || !imitatesLtsa)
+    refused = {Warning::MissingInclude, Warning::RunawayComment};
+  if (hasComponents)
+    refused.push_back(Warning::SuspectSign);
+  for (const Diagnostic &found : diagnostics.takeSince(0)) {
+    const Warning *kind = find_if(refused, [&](Warning one) { return warningName(one) == found.name; });
+    if (kind == refused.end())
+      diagnostics.add(found);
+    else
+      diagnostics.refuse(*kind, found.range, found.message).notes = found.notes;
+  }
+  if (hasComponents)
+    for (const ast::SourceFile *file : files)
+      for (const ast::Comment &comment : file->comments)
+        refuseJoinedComments(comment, diagnostics);
+}
+
+} // namespace tenon

@@ -1,0 +1,37 @@
+//===- Misreadings.h - Text that does not mean what it seems to -----------===//
+//
+// If a model means something other than its author thinks, a verdict says nothing about the faults of what was meant.
+// These functions refuse such text, unless a comment allows it. They expect definitions that are free of other errors.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_FRONT_SEMA_MISREADINGS_H
+#define TENON_LIB_FRONT_SEMA_MISREADINGS_H
+
+#include "tenon/Front/Syntax/Ast.h"
+#include "tenon/Support/Diagnostics.h"
+
+namespace tenon {
+
+class Analyzer;
+
+/// A `#define` is a constant or a function, while C puts its text in place. This refuses the first use of each at which
+/// the operators of that text would group differently, or an argument would take other steps (MacroText.cpp).
+void refuseMacroText(llvm::ArrayRef<const ast::Definition *> definitions, DiagnosticEngine &diagnostics);
+
+/// Refuses a `select` that has several statements, and no `or` between them (SingleBranches.cpp).
+void refuseSingleBranches(llvm::ArrayRef<const ast::Definition *> definitions, DiagnosticEngine &diagnostics);
+
+/// Refuses a store into an array parameter, which is a copy here and a reference in C (CopiedArrays.cpp).
+void refuseCopiedArrays(llvm::ArrayRef<const ast::Definition *> definitions, DiagnosticEngine &diagnostics);
+
+/// Refuses the overflows of FSP's arithmetic on which a component or a condition depends (WrappedNumbers.cpp).
+void refuseWrappedNumbers(llvm::ArrayRef<const ast::Definition *> definitions, Analyzer &analyzer);
+
+/// The parser only warns of text that it loses or may misread, because the formatter and LTSA accept it. This turns
+/// those warnings into refusals, and refuses a comment that runs into the next one (LostText.cpp).
+void refuseLostText(llvm::ArrayRef<const ast::SourceFile *> files, bool imitatesLtsa, DiagnosticEngine &diagnostics);
+
+} // namespace tenon
+
+#endif // TENON_LIB_FRONT_SEMA_MISREADINGS_H
