@@ -61,14 +61,20 @@ static bool collect(Evaluator &evaluator, ArrayRef<const RelabelPattern *> claus
   return true;
 }
 
-static void warn(DiagnosticEngine &diagnostics, DenseSet<const char *> &warned, const WrittenLabels &written,
-                 const Alphabet &alphabet, const Twine &owner) {
+/// A model of processes keeps the verdicts of LTSA, so it gets only a warning.
+static void reportSlips(DiagnosticEngine &diagnostics, DenseSet<const char *> &warned, const WrittenLabels &written,
+                        const Alphabet &alphabet, const Twine &owner, const Model &model) {
   for (const LabelSlip &slip : labelSlips(written.labels, alphabet)) {
     SMRange place = written.places[slip.index];
-    if (warned.insert(place.Start.getPointer()).second)
-      diagnostics.warning(Warning::UnmatchedLabel, place,
-                          "'" + alphabet.table()->text(written.labels[slip.index]) + "' is no action of " + owner +
-                              "; did you mean '" + slip.meant + "'?");
+    if (!warned.insert(place.Start.getPointer()).second)
+      continue;
+    std::string text = ("'" + alphabet.table()->text(written.labels[slip.index]) + "' is no action of " + owner +
+                        "; did you mean '" + slip.meant + "'?")
+                           .str();
+    if (model.components.empty())
+      diagnostics.warning(Warning::UnmatchedLabel, place, text);
+    else
+      diagnostics.refuse(Warning::UnmatchedLabel, place, text);
   }
 }
 
@@ -114,7 +120,7 @@ void Lowering::warnOfSlips(const HidingPattern &pattern, const Environment &env,
                            StringRef owner) {
   WrittenLabels written;
   collect(evaluator, *pattern.set, env, written);
-  warn(diagnostics, slipsReported, written, alphabet, "'" + owner + "'");
+  reportSlips(diagnostics, slipsReported, written, alphabet, "'" + owner + "'", model);
 }
 
 void Lowering::warnOfSlips(ArrayRef<const RelabelPattern *> clauses, Environment &env, const Alphabet &alphabet,
@@ -123,7 +129,7 @@ void Lowering::warnOfSlips(ArrayRef<const RelabelPattern *> clauses, Environment
   if (!collect(evaluator, clauses, env, written))
     return;
   std::string whose = owner.empty() ? "what is relabelled here" : ("'" + owner + "'").str();
-  warn(diagnostics, slipsReported, written, alphabet, whose);
+  reportSlips(diagnostics, slipsReported, written, alphabet, whose, model);
   if (isAlone && model.components.empty()) // Channels have other labels before they are joined.
     warnOfNothing(diagnostics, slipsReported, written, alphabet, whose);
 }

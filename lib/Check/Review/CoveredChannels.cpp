@@ -22,12 +22,14 @@ static DenseSet<LabelId> coveredChannels(ArrayRef<LabelId> named, const ChannelN
   return covered;
 }
 
-static void remarkOnCovered(LabelId written, StringRef process, SMRange place, Lowering &lowering) {
-  lowering.theDiagnostics()
-      .remark(Warning::UnmatchedLabel, place,
-              "this plain '" + sourceName(lowering.theModel().labels->path(written)) +
-                  "' matches no message, because " + process + " names every value of that channel elsewhere")
-      .note("a plain name stands only for the values that its process does not name; write the values here, too");
+/// A step that matches no message can only make a property fail. Any other process would block the message instead.
+static void reportCovered(LabelId written, StringRef process, bool isProperty, SMRange place, Lowering &lowering) {
+  DiagnosticEngine &diagnostics = lowering.theDiagnostics();
+  std::string text = "this plain '" + sourceName(lowering.theModel().labels->path(written)) +
+                     "' matches no message, because " + process.str() + " names every value of that channel elsewhere";
+  Diagnostic &finding = isProperty ? diagnostics.remark(Warning::UnmatchedLabel, place, text)
+                                   : diagnostics.refuse(Warning::UnmatchedLabel, place, text);
+  finding.note("a plain name stands only for the values that its process does not name; write the values here, too");
 }
 
 void remarkOnCoveredChannels(ArrayRef<Participant> participants, StringRef system, Lowering &lowering) {
@@ -43,7 +45,8 @@ void remarkOnCoveredChannels(ArrayRef<Participant> participants, StringRef syste
     auto isCovered = [&](LabelId label) { return covered.contains(label); };
     for (const Participant::Part &part : who.parts)
       if (part.isDone && any_of(labelsInSystem(part.written, who.leaf, *model.labels), isCovered))
-        remarkOnCovered(part.written, who.leaf.definition, placeOfAction(who, part.written, model), lowering);
+        reportCovered(part.written, who.leaf.definition, who.isProperty, placeOfAction(who, part.written, model),
+                      lowering);
   }
 }
 
@@ -53,7 +56,7 @@ static void remarkOnCoveredIn(const BoundObserver &observer, const ChannelNames 
     for (const ObserverTransition &transition : state.transitions)
       for (LabelId label : transition.labels)
         if (transition.target != ErrorTarget && covered.erase(label))
-          remarkOnCovered(label, observer.name, transition.range, lowering);
+          reportCovered(label, observer.name, observer.isProperty, transition.range, lowering);
 }
 
 void remarkOnCoveredChannels(const Question &question, Lowering &lowering) {

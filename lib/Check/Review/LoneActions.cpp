@@ -132,10 +132,9 @@ private:
     if (const Use *waiting = withRole(Role::Plain); use.part->role == Role::Offer && use.part->isChannel &&
                                                     waiting != uses.end() && withRole(Role::Call) == uses.end() &&
                                                     !isShared(*waiting) && lowering.isFirstWarningAt(placeOf(*waiting)))
-      lowering.theDiagnostics()
-          .warning(Warning::LoneAction, placeOf(*waiting),
-                   "in " + actions.system + ", " + waiting->who->leaf.definition + " waits for the operation " +
-                       actions.describe(use.part->label) + ", which nobody calls")
+      report(placeOf(*waiting), "in " + actions.system + ", " + waiting->who->leaf.definition +
+                                    " waits for the operation " + actions.describe(use.part->label) +
+                                    ", which nobody calls")
           .note("only a component can call an operation; a process joins in");
   }
 
@@ -272,6 +271,13 @@ private:
       finding.meant.push_back(partner.part->label);
   }
 
+  /// A system of processes keeps the verdicts of LTSA, so it gets only a warning.
+  Diagnostic &report(SMRange place, const Twine &message) {
+    DiagnosticEngine &diagnostics = lowering.theDiagnostics();
+    return lowering.theModel().hasData(actions.system) ? diagnostics.refuse(Warning::LoneAction, place, message)
+                                                       : diagnostics.warning(Warning::LoneAction, place, message);
+  }
+
   void warn(const Finding &finding) {
     SMRange place = placeOf(finding.use);
     if (place.isValid() && !lowering.isFirstWarningAt(place))
@@ -283,8 +289,7 @@ private:
     if (!finding.partnersOwn.empty())
       text +=
           ", and " + finding.partner.who->leaf.definition + " has " + actions.describe(finding.partnersOwn) + " alone";
-    Diagnostic &warning =
-        lowering.theDiagnostics().warning(Warning::LoneAction, place, "in " + actions.system + ", " + who + text);
+    Diagnostic &warning = report(place, "in " + actions.system + ", " + who + text);
     if (finding.partner.who)
       warning.note(placeOf(finding.partner),
                    finding.partner.who->leaf.definition + " does " + actions.describe(finding.meant));

@@ -9,8 +9,8 @@ using namespace llvm;
 namespace tenon {
 
 namespace {
-/// The components that have their remark.
-struct RemarkedComponents : DenseSet<const char *> {};
+/// The components that have been refused.
+struct RefusedComponents : DenseSet<const char *> {};
 /// The operands of all composites whose prefix ends in an index, by the word in front of that index.
 struct IndexedOperands : std::optional<StringMap<std::vector<const CompositeBodyModel *>>> {};
 } // namespace
@@ -36,11 +36,12 @@ static bool isJointBySlip(const Participant &who, const Participant::Part &part,
   });
 }
 
-void remarkOnJointActions(const SystemActions &actions, Lowering &lowering) {
-  auto &remarked = lowering.memo<RemarkedComponents>();
+void refuseJointActions(const SystemActions &actions, Lowering &lowering) {
+  auto &refused = lowering.memo<RefusedComponents>();
   for (const Participant &who : actions.participants) {
     const ComponentModel *component = who.leaf.component;
-    if (!component || component->isBuffer || remarked.contains(component->range.Start.getPointer()))
+    if (!component || component->isBuffer || refused.contains(component->range.Start.getPointer()) ||
+        lowering.theDiagnostics().allows(Warning::JointAction, who.leaf.range))
       continue;
     std::vector<LabelId> joint;
     for (const Participant::Part &part : who.parts)
@@ -48,10 +49,10 @@ void remarkOnJointActions(const SystemActions &actions, Lowering &lowering) {
         joint.push_back(part.written);
     if (joint.empty())
       continue;
-    remarked.insert(component->range.Start.getPointer());
+    refused.insert(component->range.Start.getPointer());
     const std::string &name = who.leaf.definition;
     lowering.theDiagnostics()
-        .remark(Warning::JointAction, who.leaf.range,
+        .refuse(Warning::JointAction, who.leaf.range,
                 "in " + actions.system + ", the copies of " + name + " wait for each other at " +
                     actions.describe(joint) + ", and do " + (joint.size() > 1 ? "each" : "it") + " as one step")
         .note("for each to act alone, start them with `spawn`, or give them prefixes, as in `t[1..2]:" + name + "`");
@@ -84,7 +85,7 @@ static MapVector<StringRef, int64_t> soleIndices(const SystemActions &actions) {
   return indices;
 }
 
-void remarkOnSingleCopies(const SystemActions &actions, Lowering &lowering) {
+void reviewSingleCopies(const SystemActions &actions, Lowering &lowering) {
   auto &operands = lowering.memo<IndexedOperands>();
   if (!operands) {
     operands.emplace();
@@ -102,12 +103,15 @@ void remarkOnSingleCopies(const SystemActions &actions, Lowering &lowering) {
       continue;
     const CompositeBodyModel &body = *namesakes.front();
     bool isComponent = body.kind == CompositeBodyModel::Kind::Instance && body.target == DefinitionKind::Component;
-    lowering.theDiagnostics()
-        .remark(Warning::SingleCopy, body.prefix->range,
-                "`" + quoteOf(body.prefix->range) + ":` makes one copy, which has the index " + Twine(number))
-        .note("for " + Twine(number) + " copies, write `" + word + "[1.." +
-              quoteOf(body.prefix->parts.back().index.range) + "]:`" +
-              (isComponent ? ", or start each with `spawn`" : ""));
+    DiagnosticEngine &diagnostics = lowering.theDiagnostics();
+    std::string text =
+        ("`" + quoteOf(body.prefix->range) + ":` makes one copy, which has the index " + Twine(number)).str();
+    Diagnostic &finding = lowering.theModel().hasData(actions.system)
+                              ? diagnostics.refuse(Warning::SingleCopy, body.prefix->range, text)
+                              : diagnostics.remark(Warning::SingleCopy, body.prefix->range, text);
+    finding.note("for " + Twine(number) + " copies, write `" + word + "[1.." +
+                 quoteOf(body.prefix->parts.back().index.range) + "]:`" +
+                 (isComponent ? ", or start each with `spawn`" : ""));
   }
 }
 

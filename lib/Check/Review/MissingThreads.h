@@ -7,11 +7,11 @@
 
 namespace tenon {
 
-/// Remarks on copies of a component that do an action as one step, because they have no prefixes of their own.
-void remarkOnJointActions(const SystemActions &actions, Lowering &lowering);
+/// Refuses copies of a component that do an action as one step, because they have no prefixes of their own.
+void refuseJointActions(const SystemActions &actions, Lowering &lowering);
 
-/// Remarks on `w[2]:Worker`, if the model has no other `w`.
-void remarkOnSingleCopies(const SystemActions &actions, Lowering &lowering);
+/// Refuses `w[2]:Worker`, if the model has no other `w`. A system without components gets only a remark.
+void reviewSingleCopies(const SystemActions &actions, Lowering &lowering);
 
 } // namespace tenon
 

@@ -26,8 +26,8 @@ struct ChannelCopies {
   bool isWired = false; ///< A relabelling or a process shows that the author knows of the copies.
 };
 
-/// The declarations and operands that have their remark.
-struct RemarkedCopies : DenseSet<const char *> {};
+/// The declarations and operands that have been refused.
+struct RefusedCopies : DenseSet<const char *> {};
 
 } // namespace
 
@@ -56,7 +56,7 @@ static MapVector<const ChannelModel *, ChannelCopies> copiesOfChannels(const Sys
   return channels;
 }
 
-static void remarkOnOwnChannels(const SystemActions &actions, Lowering &lowering) {
+static void refuseOwnChannels(const SystemActions &actions, Lowering &lowering) {
   for (const auto &[channel, copies] : copiesOfChannels(actions, lowering.theModel())) {
     auto loose = find_if(copies.byPrefix, [](const auto &copy) { return !copy.second.connects(); });
     if (copies.isWired || loose == copies.byPrefix.end())
@@ -66,12 +66,12 @@ static void remarkOnOwnChannels(const SystemActions &actions, Lowering &lowering
              ((loose->second.isRead && copy.second.isWritten) || (loose->second.isWritten && copy.second.isRead));
     });
     if (other == copies.byPrefix.end() ||
-        !lowering.memo<RemarkedCopies>().insert(channel->range.Start.getPointer()).second)
+        !lowering.memo<RefusedCopies>().insert(channel->range.Start.getPointer()).second)
       continue;
     const std::string &name = channel->name;
     auto under = [&](const std::string &prefix) { return prefix.empty() ? name : (Twine(prefix) + "." + name).str(); };
     lowering.theDiagnostics()
-        .remark(Warning::OwnCopy, channel->range,
+        .refuse(Warning::OwnCopy, channel->range,
                 "in " + actions.system + ", each prefix has its own copy of channel '" + name +
                     "', so no value passes between " + under(loose->first) + " and " + under(other->first))
         .note("for the threads to meet on it, declare it as a `shared channel`, or start them with `spawn`");
@@ -93,7 +93,7 @@ static const Participant *soleCallerOf(const Participant &provider, const System
                                                                                                          : nullptr;
 }
 
-static void remarkOnOwnProviders(const SystemActions &actions, Lowering &lowering) {
+static void refuseOwnProviders(const SystemActions &actions, Lowering &lowering) {
   // The key is the provider's definition, and the prefix by which its caller knows it.
   std::map<std::pair<StringRef, std::string>, const Participant *> firstCallers;
   for (const Participant &who : actions.participants) {
@@ -107,12 +107,13 @@ static void remarkOnOwnProviders(const SystemActions &actions, Lowering &lowerin
     std::string inner = sourceName(LabelPath(who.leaf.prefix).drop_front(caller->leaf.prefix.size()));
     const Participant *first = firstCallers.try_emplace({who.leaf.definition, inner}, caller).first->second;
     if (first->leaf.prefix == caller->leaf.prefix ||
-        !lowering.memo<RemarkedCopies>().insert(component->range.Start.getPointer()).second)
+        lowering.theDiagnostics().allows(Warning::OwnCopy, who.leaf.range) ||
+        !lowering.memo<RefusedCopies>().insert(component->range.Start.getPointer()).second)
       continue;
     std::string one = sourceName(first->leaf.prefix), two = sourceName(caller->leaf.prefix);
     std::string provider = (inner.empty() ? "" : inner + ":") + who.leaf.definition;
     lowering.theDiagnostics()
-        .remark(Warning::OwnCopy, who.leaf.range,
+        .refuse(Warning::OwnCopy, who.leaf.range,
                 "in " + Twine(actions.system) + ", each prefix has its own copy of " + who.leaf.definition +
                     ", so the calls of " + one + " have no effect on " + two)
         .note("for the threads to use the same one, compose it once and start them with `spawn`, or share it among all "
@@ -121,9 +122,9 @@ static void remarkOnOwnProviders(const SystemActions &actions, Lowering &lowerin
   }
 }
 
-void remarkOnOwnCopies(const SystemActions &actions, Lowering &lowering) {
-  remarkOnOwnChannels(actions, lowering);
-  remarkOnOwnProviders(actions, lowering);
+void refuseOwnCopies(const SystemActions &actions, Lowering &lowering) {
+  refuseOwnChannels(actions, lowering);
+  refuseOwnProviders(actions, lowering);
 }
 
 } // namespace tenon

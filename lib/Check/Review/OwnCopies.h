@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// Remarks on the channels and providers on which threads cannot meet, because each prefix has its own copy.
-void remarkOnOwnCopies(const SystemActions &actions, Lowering &lowering);
+/// Refuses the channels and providers on which threads cannot meet, because each prefix has its own copy.
+void refuseOwnCopies(const SystemActions &actions, Lowering &lowering);
 
 } // namespace tenon
 

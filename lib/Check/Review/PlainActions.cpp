@@ -10,10 +10,22 @@ using namespace llvm;
 
 namespace tenon {
 
-/// How to write what a call of this name does in other languages. It is empty if the name is not known.
-static StringRef adviceForCall(StringRef word) {
+static std::string plainSpellingOf(StringRef word) {
   std::string name = word.lower();
   llvm::erase(name, '_');
+  return name;
+}
+
+/// Whether a name can hardly be meant as an event. Others, such as `wait` and `exit`, often are.
+static bool isOnlyCall(StringRef name) {
+  return name.starts_with("pthread") ||
+         is_contained<StringRef>({"panic", "fatal", "unreachable", "condwait", "notifyone", "notifyall", "signalall",
+                                  "semwait", "sempost", "joinall", "cas", "fetchadd"},
+                                 name);
+}
+
+/// How to write what a call of this name does in other languages. It is empty if the name is not known.
+static StringRef adviceForCall(StringRef name) {
   return StringSwitch<StringRef>(name)
       .Cases({"wait", "await", "condwait", "pthreadcondwait"},
              "to wait as in a monitor, write `m.wait();` while holding a `shared mutex m;`, or `c.wait(m);` with a "
@@ -64,7 +76,7 @@ static bool isNamedOutsideCode(StringRef word, Lowering &lowering) {
   return words->contains(word);
 }
 
-void remarkOnPlainActions(const SystemActions &actions, Lowering &lowering) {
+void reviewPlainActions(const SystemActions &actions, Lowering &lowering) {
   for (const Participant &who : actions.participants) {
     const ComponentModel *component = who.leaf.component;
     if (!component || component->isBuffer || component->isAutomaton)
@@ -73,14 +85,18 @@ void remarkOnPlainActions(const SystemActions &actions, Lowering &lowering) {
     for (const Participant::Part &part : who.parts) {
       if (part.isChannel || !part.isDone || component->isStep(part.written))
         continue;
-      StringRef word = actions.pathOf(part.written).back().text(), advice = adviceForCall(word);
+      StringRef word = actions.pathOf(part.written).back().text();
+      std::string name = plainSpellingOf(word);
+      StringRef advice = adviceForCall(name);
       if (advice.empty() || any_of(actions.usesOf(part.label), isStranger) || isNamedOutsideCode(word, lowering) ||
           !lowering.memo<RemarkedActions>().insert({component->range.Start.getPointer(), word}).second)
         continue;
-      lowering.theDiagnostics()
-          .remark(Warning::PlainAction, placeOfAction(who, part.written, lowering.theModel()),
-                  "'" + word + "' is a plain action here, which only gives a step its name")
-          .note(advice);
+      DiagnosticEngine &diagnostics = lowering.theDiagnostics();
+      SMRange place = placeOfAction(who, part.written, lowering.theModel());
+      std::string text = ("'" + word + "' is a plain action here, which only gives a step its name").str();
+      Diagnostic &finding = isOnlyCall(name) ? diagnostics.refuse(Warning::PlainAction, place, text)
+                                             : diagnostics.remark(Warning::PlainAction, place, text);
+      finding.note(advice);
     }
   }
 }

@@ -8,8 +8,8 @@
 namespace tenon {
 
 /// Remarks on statements such as `wait;` that have the name of a well-known call, and that nothing else takes part in
-/// or names. The text is read once for each model.
-void remarkOnPlainActions(const SystemActions &actions, Lowering &lowering);
+/// or names. A name that is hardly ever an event, such as `panic`, is refused. The text is read once for each model.
+void reviewPlainActions(const SystemActions &actions, Lowering &lowering);
 
 } // namespace tenon
 

@@ -45,6 +45,14 @@ private:
     return monitor.partial ? diagnostics.warning(Warning::UncoveredValues, range, message)
                            : diagnostics.error(range, message);
   }
+  /// An observer may wait, but a gap in the constraints of a property would stop the runs that reach it.
+  void reportUndecided(SMRange range, const Twine &message) {
+    isRight &= monitor.partial || diagnostics.allows(Warning::UncoveredValues, range);
+    if (monitor.partial)
+      diagnostics.warning(Warning::UncoveredValues, range, message);
+    else
+      diagnostics.refuse(Warning::UncoveredValues, range, message).note("`[else]` stands for all other cases");
+  }
 
   const ProgramSystem &system;
   const Monitor &monitor;
@@ -113,9 +121,8 @@ std::optional<std::string> ConstraintChecker::example(Term condition, const Cons
   if (!hasSolver())
     answer = tryValues(whole, variables, values);
   if (answer == SmtAnswer::Unknown && hasSolver() && solver.limit() == Budget::Limit::None)
-    diagnostics.warning(Warning::UncoveredValues, location.range,
-                        "whether the constraints" + ofState(location) +
-                            " cover all cases, and each once, is too hard to decide");
+    reportUndecided(location.range, "whether the constraints" + ofState(location) +
+                                        " cover all cases, and each once, is too hard to decide");
   isOpen |= answer == SmtAnswer::Unknown && !hasSolver();
   if (answer != SmtAnswer::Satisfiable)
     return std::nullopt;
@@ -202,8 +209,8 @@ bool ConstraintChecker::run() {
     if (system.reading == ConstraintReading::Urgent && number != program.initial)
       findCircle(number, path);
     if (std::exchange(isOpen, false))
-      diagnostics.warning(Warning::UncoveredValues, program.locations[number].range,
-                          needsSolver("checking the constraints of '" + program.locations[number].name + "'"));
+      reportUndecided(program.locations[number].range,
+                      needsSolver("checking the constraints of '" + program.locations[number].name + "'"));
   }
   return isRight;
 }
