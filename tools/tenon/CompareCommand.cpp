@@ -218,7 +218,11 @@ ExitCode runCompare(Session &session) {
   if (Error unknown = choose(options, files, left, right))
     return session.fail(std::move(unknown));
   for (const Side *side : {&left, &right})
-    warnOfDroppedAcceptance(side->file->workspace->lowering(), side->name);
+    reportDroppedAcceptance(side->file->workspace->lowering(), side->name, /*isForVerdict=*/true);
+  if (any_of(files, [](const LoadedFile &file) { return file.workspace->diagnostics().hasErrors(); })) {
+    printDiagnostics(session, files);
+    return ExitCode::BadInput;
+  }
   if (options.simulation) {
     std::optional<Answer> result = simulate(session, files, left, right);
     return result ? conclude(session, {join(paths, " "), {std::move(*result)}}) : ExitCode::BadInput;

@@ -66,7 +66,7 @@ void remarkOnOptionsOfOtherInputs(const Session &session, ArrayRef<std::string> 
   if (none_of(files, isCFile)) {
     remarkIfGiven(session,
                   {"unwind", "int", "check-bounds", "undefined", "I", "p", "reader", "localization", "replay",
-                   "max-threads", "max-blocks", "no-spurious", "stuckfree"},
+                   "max-threads", "max-blocks", "no-spurious"},
                   "it is for C programs");
   } else if (all_of(files, isCFile)) {
     remarkIfGiven(session, {"system", "each", "without", "constraints", "fair", "learner", "compat"},

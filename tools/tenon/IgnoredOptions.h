@@ -1,7 +1,7 @@
 //===- IgnoredOptions.h - Options that a call has no use for --------------===//
 //
-// A command accepts some options that do nothing in some calls. Released calls must keep their exit codes, so such an
-// option gets a remark. A new option that does not fit a call is refused instead, in OptionChecks.cpp.
+// A command accepts some options that do nothing in some calls, so that one command line serves many inputs. Such an
+// option gets a remark. One that asks for a check which would not be made is refused instead, in OptionChecks.cpp.
 //
 //===----------------------------------------------------------------------===//
 

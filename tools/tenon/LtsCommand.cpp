@@ -141,7 +141,7 @@ static void reportLeftOut(Lowering &lowering, StringRef name) {
     return;
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   std::string leavesOut = ("the export of '" + name + "' leaves out ").str();
-  warnOfDroppedAcceptance(lowering, name);
+  reportDroppedAcceptance(lowering, name, /*isForVerdict=*/false);
   if (FeatureSet lost = featuresOf(*system).without(Exported).without({Feature::Acceptance}); !lost.empty())
     diagnostics.remark(Warning::IgnoredConstruct, system->range, leavesOut + lost.describe());
   for (const ObserverModel *invariant : invariantsOf(name, lowering.theModel(), diagnostics.sourceManager()))

@@ -352,8 +352,22 @@ static bool needsOutputFile(const Options &options) {
   }
 }
 
+bool checkOptionsOfInputs(const Options &options, ArrayRef<std::string> files) {
+  if (files.empty() || any_of(files, isCFile))
+    return true;
+  if (options.stuckfree)
+    return usageError("--stuckfree is for C programs; in a model, write the goal `check stuckfree SYSTEM;`");
+  if (options.givenNames.contains("int") && !options.isMath)
+    return usageError(
+        "--int=32 is for C programs; in a model, use a range, or `bits[32]` for numbers that wrap around");
+  return true;
+}
+
 bool checkArguments(const Options &options) {
   if (!checkUsage(options))
+    return false;
+  // `test` has to find its files first.
+  if (options.command != Command::Test && !checkOptionsOfInputs(options, options.arguments))
     return false;
   Error error = needsOutputFile(options) ? checkWritable(options.output) : Error::success();
   if (!error)

@@ -16,6 +16,10 @@ bool usageError(const llvm::Twine &message);
 /// otherwise the mistake is printed.
 bool checkArguments(const Options &options);
 
+/// Whether these files can be checked as the options ask; otherwise the mistake is printed. An option for C that only
+/// tunes a search gets a remark instead (IgnoredOptions.h).
+bool checkOptionsOfInputs(const Options &options, llvm::ArrayRef<std::string> files);
+
 /// Fails if an output would replace one of the inputs that are known so far, or if a file that is to be emitted
 /// cannot be written. Writing it would fail, too (Support/Output.h), but only after the work is done.
 llvm::Error checkOutputFiles(const Options &options);

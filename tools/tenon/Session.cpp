@@ -374,12 +374,18 @@ ExitCode Session::undecided(const std::string &reason, StringRef what) const {
   return ExitCode::Undecided;
 }
 
-void warnOfDroppedAcceptance(Lowering &lowering, StringRef name) {
+void reportDroppedAcceptance(Lowering &lowering, StringRef name, bool isForVerdict) {
   const SystemModel *system = lowering.theModel().findSystem(name);
-  if (system && featuresOf(*system).contains(Feature::Acceptance) && whyUnbounded(*system, lowering).empty())
-    lowering.theDiagnostics().warning(
-        Warning::DroppedAcceptance, system->range,
-        "'" + name + "' does not accept everywhere, which a transition system cannot say: all runs count");
+  if (!system || !featuresOf(*system).contains(Feature::Acceptance) || !whyUnbounded(*system, lowering).empty())
+    return;
+  std::string text =
+      "'" + name.str() + "' does not accept everywhere, which a transition system cannot say: all runs count";
+  if (isForVerdict)
+    lowering.theDiagnostics()
+        .refuse(Warning::DroppedAcceptance, system->range, text)
+        .note("to compare where runs are accepted, put an action of its own beside each `accept`");
+  else
+    lowering.theDiagnostics().warning(Warning::DroppedAcceptance, system->range, text);
 }
 
 Error writeReport(const Session &session, ArrayRef<FileReport> reports, bool asSource) {

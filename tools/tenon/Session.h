@@ -134,7 +134,8 @@ llvm::Error writeInSavedEncoding(llvm::StringRef path, llvm::StringRef source, l
 llvm::Error writeSource(const Options &options, llvm::StringRef path, llvm::StringRef text);
 
 /// Warns if the transition system of a definition loses the `accept` and `reject` marks of its components.
-void warnOfDroppedAcceptance(Lowering &lowering, llvm::StringRef name);
+/// If a verdict would rest on that system, this is a refusal.
+void reportDroppedAcceptance(Lowering &lowering, llvm::StringRef name, bool isForVerdict);
 
 } // namespace tenon::driver
 

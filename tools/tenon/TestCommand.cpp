@@ -1,6 +1,7 @@
 //===- TestCommand.cpp - tenon test ---------------------------------------===//
 
 #include "IgnoredOptions.h"
+#include "OptionChecks.h"
 #include "TestWorkers.h"
 
 #include "tenon/Support/Input.h"
@@ -213,6 +214,8 @@ ExitCode runTest(Session &session) {
     if (test.status == TestCase::Status::Unchecked)
       files.push_back(test.path);
   }
+  if (!checkOptionsOfInputs(options, files))
+    return ExitCode::BadInput;
   if (!files.empty())
     remarkOnOptionsOfOtherInputs(session, files);
   if (!session.checkOutputs())

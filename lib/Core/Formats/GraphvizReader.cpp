@@ -36,9 +36,12 @@ public:
   DotReader(llvm::StringRef text, const std::shared_ptr<LabelTable> &table, DiagnosticEngine &diagnostics)
       : tokens(text, diagnostics), labels(table, diagnostics), builder(table) {}
   std::optional<Lts> read(std::string name) {
+    unsigned errors = tokens.diagnostics().errorCount();
     if (!readGraph() || !findFirst() || !build())
       return std::nullopt;
-    warnOfAccepting();
+    refuseAccepting();
+    if (tokens.diagnostics().errorCount() != errors)
+      return std::nullopt;
     return builder.build(std::move(name), LtsBuilder::Keep::All);
   }
 
@@ -81,7 +84,7 @@ private:
   bool findFirst();
   std::vector<uint32_t> orderedStates() const;
   bool build();
-  void warnOfAccepting();
+  void refuseAccepting();
 
   DotTokens tokens;
   ImportedLabels labels;
@@ -417,8 +420,8 @@ bool DotReader::findFirst() {
   // Drawings of automata often list their accepting states before everything else.
   if (!hasMark && !edges.empty() && edges.front().from != first)
     tokens.diagnostics()
-        .warning(Warning::GuessedStart, TextCursor::rangeOf(nodes[first].where),
-                 "no first state is marked; '" + nodes[first].name + "' is taken, because it is mentioned first")
+        .refuse(Warning::GuessedStart, TextCursor::rangeOf(nodes[first].where),
+                "no first state is marked; '" + nodes[first].name + "' would be taken, because it is mentioned first")
         .note("an arrow from a point marks it: __start [shape=point]; __start -> \"" + nodes[edges.front().from].name +
               "\";");
   return true;
@@ -475,13 +478,13 @@ bool DotReader::Node::looksAccepting() const {
   return (hasRing || attributes.shape.value_or(defaultShape).starts_with("double")) && !isEnd() && !attributes.isIdle;
 }
 
-void DotReader::warnOfAccepting() {
+void DotReader::refuseAccepting() {
   auto accepting = llvm::find_if(nodes, std::mem_fn(&Node::looksAccepting));
   if (accepting == nodes.end() || llvm::all_of(orderedStates(), [&](uint32_t n) { return nodes[n].looksAccepting(); }))
     return;
   tokens.diagnostics()
-      .warning(Warning::DroppedAcceptance, TextCursor::rangeOf(accepting->where),
-               "'" + accepting->name + "' is drawn as an accepting state, which is ignored: all runs count")
+      .refuse(Warning::DroppedAcceptance, TextCursor::rangeOf(accepting->where),
+              "'" + accepting->name + "' is drawn as an accepting state, but in a transition system all runs count")
       .note("a loop with an action of its own on each accepting state keeps the difference");
 }
 
