@@ -88,7 +88,9 @@ bool ComponentChecker::compile() {
         buffered != analyzer.bufferedNames.end() && buffered->second.view == variable)
       nameView(component, variable->name, *variable, 0);
   summarize(component, model);
-  warnOfUnsetLocals(component, diagnostics);
+  // A symbolic size hides which elements a loop sets. The model is also checked with a value for it.
+  if (!analyzer.open && !checkUnsetLocals(*component.checked, diagnostics))
+    return false;
   return analyzer.instantiateThreads(component);
 }
 

@@ -1,201 +1,368 @@
 //===- UnsetLocals.cpp - Variables that are read before they are set ------===//
 //
-// This is the analysis of definite assignment, with two exceptions that keep it quiet about right code: setting one
-// element sets an array, and a loop that counts or fills an array is taken to run at least once.
+// A local variable without an initializer has an arbitrary value only if its declaration runs once, outside of an
+// atomic step. Elsewhere it is zero or keeps an old value, so a read before it is set could hide a fault.
+//
+// This is the analysis of definite assignment, for each scalar of a variable. It propagates constants and unrolls the
+// loops that these decide, so it sees that a counting loop fills an array.
 //
 //===----------------------------------------------------------------------===//
 
 #include "UnsetLocals.h"
 
+#include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Rewriter.h"
 #include "tenon/IR/Code/Unit.h"
 #include "tenon/IR/Code/Walk.h"
 
+#include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/STLExtras.h"
-#include "llvm/ADT/SetOperations.h"
 #include "llvm/Support/SaveAndRestore.h"
-
-#include <set>
 
 using namespace llvm;
 
 namespace tenon {
 
+static bool lacksInitializer(const ir::Stmt &s) {
+  return s.kind == ir::Stmt::Kind::Declare && s.operands.empty() && s.target->variable->storage == ir::Storage::Local;
+}
+
 namespace {
+
+/// What is known at one place in the code, about all paths that lead there.
+struct AssignmentFacts {
+  using ScalarsByVariable = DenseMap<const ir::Variable *, BitVector>;
+
+  bool isReached = false;
+  ScalarsByVariable unset = ScalarsByVariable(); ///< The scalars that some path has not set. No entry is empty.
+  ir::Bindings constants = ir::Bindings();       ///< The values of scalar variables on which all paths agree.
+
+  bool hasConstant(const ir::Variable *variable, const ir::ExprRef &value) const {
+    ir::ExprRef own = constants.lookup(variable);
+    return own && *own->constant == *value->constant;
+  }
+
+  void join(AssignmentFacts other) {
+    if (!isReached)
+      std::swap(*this, other);
+    if (!other.isReached)
+      return;
+    for (const auto &[variable, scalars] : other.unset)
+      unset[variable] |= scalars;
+    for (const auto &[variable, value] : ir::Bindings(constants))
+      if (!other.hasConstant(variable, value))
+        constants.erase(variable);
+  }
+};
 
 class UnsetLocals {
 public:
-  UnsetLocals(const ComponentModel &component, ArrayRef<SMLoc> declarations, DiagnosticEngine &diagnostics)
-      : component(component), declarations(declarations), diagnostics(diagnostics) {}
-
-  void run() {
-    Variables locals;
-    for (const auto *variables : {&component.variables, &component.temporaries})
-      for (auto [number, variable] : enumerate(*variables))
-        if (is_contained(declarations, variable.range.Start))
-          locals.insert(static_cast<uint32_t>(number) + (variables == &component.variables ? 0 : FirstTemporary));
-    if (locals.empty())
-      return;
-    for (const ir::StmtRef &statement : statementsOf(*component.code)) {
-      unset = locals;
+  void followUnit(const ir::Unit &unit) {
+    isRepeated = unit.restart || !unit.states.empty();
+    for (const ir::StmtRef &statement : statementsOf(unit)) {
+      now = {.isReached = true};
       follow(*statement);
     }
   }
 
-private:
-  using Variables = std::set<uint32_t>;
-
-  void warn(uint32_t number, SMRange use) {
-    SMRange declared = component.variable(number).range;
-    if (!warned.insert(declared.Start.getPointer()).second)
-      return;
-    StringRef name(declared.Start.getPointer(), declared.End.getPointer() - declared.Start.getPointer());
-    diagnostics
-        .warning(Warning::UnsetLocal, use.isValid() ? use : declared, "'" + name + "' can be read before it is set")
-        .note(declared, number >= FirstTemporary
-                            ? "declared within one step, it starts with one fixed value, and not with any value"
-                            : "it has any value only the first time, and then keeps the one that it had")
-        .note("give it an initializer, or let `select` choose its value");
+  void followCondition(const ir::ExprRef &value) {
+    isWithinStep = true;
+    read(value);
   }
 
-  void read(const ir::ExprRef &root) {
-    SmallVector<const ir::Expr *> pending{root.get()};
-    DenseSet<const ir::Expr *> seen; // Inlined functions share their operands.
-    while (!pending.empty() && !unset.empty()) {
-      const ir::Expr *e = pending.pop_back_val();
-      if (!e || !seen.insert(e).second)
+  bool report(DiagnosticEngine &diagnostics) const {
+    bool isGood = true;
+    for (const auto &[variable, use] : firstReads) {
+      std::string message = "'" + variable->name + "' can be read before it is set";
+      StringRef flaw = flaws.lookup(variable);
+      if (flaw.empty()) {
+        diagnostics.warning(Warning::UnsetLocal, use, message).note(variable->range, "it starts with any value");
         continue;
-      if (e->op == ir::Op::Variable && e->variable->storage != ir::Storage::Bound &&
-          unset.contains(e->variable->number))
-        warn(e->variable->number, e->range);
-      // These also read the elements that an assignment leaves as they are.
-      if (e->op == ir::Op::Tabulate || e->op == ir::Op::Copy)
-        continue;
-      if (e->body)
-        follow(*e->body);
-      for (const ir::ExprRef &operand : reverse(e->operands))
-        pending.push_back(operand.get());
+      }
+      isGood &= diagnostics.allows(Warning::UnsetLocal, use);
+      diagnostics.refuse(Warning::UnsetLocal, use, message)
+          .note(variable->range, flaw)
+          .note("give it an initializer; `any(T)` is an arbitrary value of the type T");
     }
+    return isGood;
   }
 
-  void store(const ir::Expr &target) {
-    if (const ir::Variable *root = rootOf(target))
-      unset.erase(root->number);
-    else
-      for (const ir::ExprRef &part : target.operands)
-        store(*part);
+private:
+  using Facts = AssignmentFacts;
+  using Kind = ir::Stmt::Kind;
+
+  /// The scalars of a variable within which a place lies.
+  struct Scalars {
+    unsigned begin = 0, end = 0;
+    bool areExact = true; ///< The place is all of them, and not only an unknown part.
+  };
+
+  ir::ExprRef constantOf(const ir::ExprRef &e) const {
+    ir::ExprRef value = e->type.isScalar() ? substitute(e, now.constants) : nullptr;
+    return value && value->constant ? value : nullptr;
   }
 
-  /// Whether it only gives a variable without an initializer its fixed value at the declaration.
-  bool isDefault(const ir::Stmt &s) const {
-    return s.kind == ir::Stmt::Kind::Store && is_contained(declarations, s.range.Start);
+  Scalars scalarsOf(const ir::Expr &place) const {
+    if (place.op == ir::Op::Variable)
+      return {0, static_cast<unsigned>(place.type.scalarCount())};
+    Scalars outer = scalarsOf(place.operand(0));
+    DataType whole = place.operand(0).type;
+    ir::ExprRef index = place.op == ir::Op::Element ? constantOf(place.operands[1]) : nullptr;
+    bool isKnown = whole.is(DataType::Kind::Record) ||
+                   (whole.isArray() && index && index->number() >= 0 && index->number() < int64_t(whole.size()));
+    if (!outer.areExact || !isKnown)
+      return {outer.begin, outer.end, /*areExact=*/false};
+    uint64_t begin = outer.begin + whole.offsetOf(index ? int64_t(index->number()) : place.field);
+    return {static_cast<unsigned>(begin), static_cast<unsigned>(begin + place.type.scalarCount())};
+  }
+
+  void declare(const ir::Variable &variable) {
+    now.constants.erase(&variable);
+    // Within a step, a list, an option or a union starts as `{}`, as it does elsewhere.
+    if (variable.initial || (isWithinStep && variable.type.innermost().hasVariants()))
+      return;
+    now.unset[&variable] = BitVector(variable.type.scalarCount(), true);
+    if (isWithinStep)
+      flaws[&variable] = "declared within one step, it would start with one fixed value, and not with any value";
+    else if (isRepeated || !declared.insert(&variable).second)
+      flaws[&variable] = "this declaration can run again, and the variable would then keep the value that it had";
+  }
+
+  void load(const ir::Expr &place) {
+    auto found = now.unset.find(rootOf(place));
+    if (found == now.unset.end())
+      return;
+    if (Scalars part = scalarsOf(place); found->second.find_first_in(part.begin, part.end) >= 0)
+      firstReads.insert({found->first, place.range.isValid() ? place.range : found->first->range});
+  }
+
+  /// `value` is null unless it is a constant.
+  void remember(const ir::Variable &variable, const ir::ExprRef &value) {
+    now.constants.erase(&variable);
+    // Other threads and operations can change the other variables.
+    if (value && variable.storage != ir::Storage::Own && variable.storage != ir::Storage::Shared)
+      now.constants[&variable] = value;
+  }
+
+  void store(const ir::Expr &place, const ir::ExprRef &constant) {
+    if (place.op == ir::Op::Variable)
+      remember(*place.variable, constant);
+    auto found = now.unset.find(rootOf(place));
+    if (found == now.unset.end())
+      return;
+    if (Scalars part = scalarsOf(place); part.areExact)
+      found->second.reset(part.begin, part.end);
+    if (found->second.none())
+      now.unset.erase(found);
+  }
+
+  /// Follows the evaluation of an expression, whose value does not matter.
+  void read(const ir::ExprRef &e) {
+    auto isUnset = [&](const ir::Variable &variable) { return now.unset.contains(&variable); };
+    if (!now.isReached || e->constant || (!e->effects.has(ir::Effects::Calls) && !mentions(*e, isUnset)))
+      return;
+    if (is_contained({ir::Op::And, ir::Op::Or, ir::Op::Conditional, ir::Op::Call}, e->op)) {
+      Facts whenFalse = split(e);
+      return now.join(std::move(whenFalse));
+    }
+    if (rootOf(*e)) {
+      for_each(indicesOf(*e), [&](const ir::ExprRef &index) { read(index); });
+      return load(*e);
+    }
+    if (!isBinder(e->op))
+      return void(for_each(expressionsOf(*e), [&](const ir::ExprRef &operand) { read(operand); }));
+    read(e->operands[0]);
+    SaveAndRestore again(isRepeated, true);
+    forgetChangesOf(*e);
+    Facts withoutValues = now;
+    read(e->operands[1]);
+    now.join(std::move(withoutValues));
+  }
+
+  /// Follows the evaluation of a condition. It goes on where that holds, and returns the facts where it does not.
+  Facts split(const ir::ExprRef &e) {
+    if (!now.isReached)
+      return {};
+    if (e->op == ir::Op::Not) {
+      Facts whenFalse = split(e->operands[0]);
+      return std::exchange(now, std::move(whenFalse));
+    }
+    if (e->op == ir::Op::Call && !e->constant)
+      return call(*e);
+    if (!is_contained({ir::Op::And, ir::Op::Or, ir::Op::Conditional}, e->op)) {
+      ir::ExprRef value = e->type == DataType::boolean() ? constantOf(e) : nullptr;
+      read(e);
+      return !value ? now : value->isSurely(false) ? std::exchange(now, {}) : Facts();
+    }
+    // `a && b` is `a ? b : false`, and `a || b` is `a ? true : b`.
+    Facts otherwise = split(e->operands[0]);
+    Facts whenFalse = e->op == ir::Op::Or ? Facts() : split(e->operands[1]);
+    Facts whenTrue = std::exchange(now, std::move(otherwise));
+    whenFalse.join(e->op == ir::Op::And ? std::exchange(now, {}) : split(e->operands.back()));
+    now.join(std::move(whenTrue));
+    return whenFalse;
+  }
+
+  /// As split(). A function with a reference may set it only where it returns true.
+  Facts call(const ir::Expr &e) {
+    for_each(e.operands, [&](const ir::ExprRef &argument) { read(argument); });
+    // Any other function has no references, and initializes all its variables.
+    if (e.function->form() != ir::Function::Form::Steps)
+      return now;
+    bool areSteady = none_of(e.operands, [](const ir::ExprRef &one) { return one->effects.has(ir::Effects::Acts); });
+    for (auto [parameter, argument] : zip(e.function->parameters, e.operands))
+      remember(*parameter, areSteady ? constantOf(argument) : nullptr);
+    SaveAndRestore outerTrue(atReturn, Facts()), outerFalse(atFalseReturn, Facts());
+    follow(*e.function->body);
+    now.join(std::move(atReturn));
+    return std::move(atFalseReturn);
+  }
+
+  template <typename Code> void forgetChangesOf(const Code &code) {
+    auto forget = [&](const ir::Stmt &s) {
+      if (s.target)
+        now.constants.erase(rootOf(*s.target));
+    };
+    walk(code, {.statement = forget, .entersCalls = true});
+  }
+
+  void followIteration(const ir::Stmt &loop) {
+    if (loop.kind == Kind::While)
+      atBreak.join(split(loop.test().value()));
+    follow(*loop.loopBody());
+    now.join(std::exchange(atContinue, {}));
+    follow(*loop.loopStep());
+    if (loop.kind == Kind::DoWhile)
+      atBreak.join(split(loop.test().value()));
+  }
+
+  /// It follows single iterations as long as constants decide them. Without those constants, one more iteration stands
+  /// for all the rest, because later ones begin with more variables set.
+  void followLoop(const ir::Stmt &loop) {
+    constexpr size_t MaxUnrolled = 100'000; // This counts the statements of the whole unit.
+    SaveAndRestore outerBreak(atBreak, Facts()), outerContinue(atContinue, Facts());
+    SaveAndRestore again(isRepeated, true);
+    for (bool counts = true; counts && !atBreak.isReached && !now.unset.empty() && followed < MaxUnrolled;) {
+      Facts before = now;
+      followIteration(loop);
+      counts = any_of(now.constants, [&](const auto &entry) { return !before.hasConstant(entry.first, entry.second); });
+    }
+    forgetChangesOf(loop);
+    followIteration(loop);
+    now = std::move(atBreak);
   }
 
   void followEither(ArrayRef<ir::StmtRef> branches) {
-    Variables before = unset, after;
+    Facts before = std::exchange(now, {}), after;
     for (const ir::StmtRef &branch : branches) {
-      unset = before;
+      now = before;
       follow(*branch);
-      after.merge(unset);
+      after.join(std::move(now));
     }
-    unset = std::move(after);
+    now = std::move(after);
   }
 
-  /// One round is enough, because later ones begin with more variables set.
-  void followLoop(const ir::Stmt &loop) {
-    SaveAndRestore outerBreak(atBreak, Variables()), outerContinue(atContinue, Variables());
-    bool testsFirst = loop.kind == ir::Stmt::Kind::While, isEndless = loop.child(0).isDecided(true);
-    if (testsFirst)
-      follow(loop.child(0));
-    if (testsFirst && !isEndless && !loop.child(2).range.isValid())
-      for (uint32_t number : unset)
-        if (!component.variable(number).type.isArray())
-          atBreak.insert(number);
-    for (const ir::StmtRef &part : drop_begin(loop.children)) {
-      follow(*part);
-      set_union(unset, std::exchange(atContinue, {}));
+  /// Follows what a statement evaluates and changes by itself.
+  void followOwnPart(const ir::Stmt &s) {
+    bool stores = is_contained({Kind::Declare, Kind::Assign, Kind::Store}, s.kind) && !s.operands.empty();
+    ir::ExprRef constant = stores                   ? constantOf(s.value())
+                           : s.kind == Kind::Update ? constantOf(binary(s.op, s.target, s.value()))
+                                                    : nullptr;
+    if (is_contained({Kind::Update, Kind::Insert, Kind::Remove}, s.kind))
+      load(*s.target);
+    SaveAndRestore guard(isWithinStep, isWithinStep || s.kind == Kind::Choose);
+    for_each(valuesOf(s), [&](const ir::ExprRef &value) { read(value); });
+    if (lacksInitializer(s))
+      declare(*s.target->variable);
+    else if (s.target && rootOf(*s.target))
+      store(*s.target, constant);
+  }
+
+  void follow(const ir::Stmt &s) {
+    if (!now.isReached)
+      return;
+    ++followed;
+    SaveAndRestore within(isWithinStep, isWithinStep || s.isAtomic());
+    switch (s.kind) {
+    case Kind::While:
+    case Kind::DoWhile:
+      return followLoop(s);
+    case Kind::If: {
+      Facts otherwise = split(s.test().value());
+      follow(*s.thenBranch());
+      std::swap(now, otherwise);
+      follow(*s.elseBranch());
+      return now.join(std::move(otherwise));
     }
-    follow(loop.child(0));
-    if (isEndless)
-      unset.clear();
-    unset.merge(atBreak);
-  }
-
-  /// Only the ways that return from the body get to the step that stores the result.
-  void followHandOver(const ir::Stmt &locked) {
-    Variables earlier = std::exchange(atReturn, {});
-    follow(locked.child(0));
-    SaveAndRestore atEnd(unset, std::exchange(atReturn, std::move(earlier)));
-    follow(locked.child(2));
-  }
-
-  void follow(const ir::Stmt &statement) {
-    using Kind = ir::Stmt::Kind;
-    if (statement.isLoop())
-      return followLoop(statement);
-    if (statement.kind == Kind::Locked && statement.children.size() > 2)
-      return followHandOver(statement);
-    switch (statement.kind) {
-    case Kind::If:
-      follow(statement.child(0));
-      return followEither(ArrayRef(statement.children).drop_front());
     case Kind::Select:
-    case Kind::Confined:
-      return followEither(statement.children);
-    case Kind::Break:
-      return atBreak.merge(std::exchange(unset, {}));
-    case Kind::Continue:
-      return atContinue.merge(std::exchange(unset, {}));
-    case Kind::Return:
-      return atReturn.merge(std::exchange(unset, {}));
-    case Kind::Breakable: {
-      SaveAndRestore outer(atBreak, Variables());
-      for (const ir::StmtRef &child : statement.children)
-        follow(*child);
-      return unset.merge(atBreak);
+      return followEither(s.children);
+    case Kind::Switch: {
+      read(s.value());
+      SaveAndRestore outer(atBreak, Facts());
+      followEither(s.children);
+      return now.join(std::move(atBreak));
     }
-    case Kind::Body: {
-      SaveAndRestore outer(atReturn, Variables());
-      for (const ir::StmtRef &child : statement.children)
-        follow(*child);
-      return unset.merge(atReturn);
+    case Kind::Break:
+      return atBreak.join(std::exchange(now, {}));
+    case Kind::Continue:
+      return atContinue.join(std::exchange(now, {}));
+    case Kind::Return:
+      atFalseReturn.join(s.operands.empty() ? Facts() : split(s.value()));
+      return atReturn.join(std::exchange(now, {}));
+    case Kind::Assert:
+    case Kind::Assume: {
+      SaveAndRestore again(isRepeated, isRepeated || s.kind == Kind::Assume);
+      return void(split(s.value()));
     }
     default:
-      for (const ir::StmtRef &child : statement.children)
+      followOwnPart(s);
+      for (const ir::StmtRef &child : s.children)
         follow(*child);
     }
-    for (const ir::ExprRef &value : valuesOf(statement))
-      read(value);
-    if (statement.target && !isDefault(statement))
-      store(*statement.target);
-    // Nothing follows `assert(false)` or `assume(false)`.
-    bool claims = statement.kind == Kind::Assert || statement.kind == Kind::Assume;
-    if (statement.kind == Kind::Fail || (claims && statement.value()->isSurely(false)))
-      unset.clear();
   }
 
-  const ComponentModel &component;
-  ArrayRef<SMLoc> declarations;
-  DiagnosticEngine &diagnostics;
-  Variables unset; ///< It is empty where control cannot be.
-  Variables atBreak, atContinue, atReturn;
-  DenseSet<const char *> warned;
+  Facts now{.isReached = true};
+  Facts atBreak, atContinue, atReturn, atFalseReturn;
+  bool isWithinStep = false, isRepeated = false;
+  size_t followed = 0;
+  DenseSet<const ir::Variable *> declared;
+  DenseMap<const ir::Variable *, StringRef> flaws; ///< Why the value of a variable is not arbitrary before it is set.
+  MapVector<const ir::Variable *, SMRange> firstReads;
 };
 
 } // namespace
 
+template <typename Code> static bool hasUnsetLocals(const Code &code) {
+  bool isFound = false;
+  auto note = [&](const ir::Stmt &s) { isFound |= lacksInitializer(s) && !s.target->variable->initial; };
+  walk(code, {.statement = note, .entersCalls = true});
+  return isFound;
+}
+
 std::vector<SMLoc> localsWithoutInitializer(const ComponentModel &component) {
   std::vector<SMLoc> declarations;
   auto note = [&](const ir::Stmt &s) {
-    if (s.kind == ir::Stmt::Kind::Declare && s.operands.empty() && s.target->variable->storage == ir::Storage::Local)
+    if (lacksInitializer(s))
       declarations.push_back(s.range.Start);
   };
   walk(*component.checked, {.statement = note, .entersCalls = true});
   return declarations;
 }
 
-void warnOfUnsetLocals(const ComponentModel &component, DiagnosticEngine &diagnostics) {
-  UnsetLocals(component, localsWithoutInitializer(component), diagnostics).run();
+bool checkUnsetLocals(const ir::Unit &unit, DiagnosticEngine &diagnostics) {
+  UnsetLocals analysis;
+  if (hasUnsetLocals(unit))
+    analysis.followUnit(unit);
+  return analysis.report(diagnostics);
+}
+
+bool checkUnsetLocals(const ir::ExprRef &value, DiagnosticEngine &diagnostics) {
+  UnsetLocals analysis;
+  if (hasUnsetLocals(*value))
+    analysis.followCondition(value);
+  return analysis.report(diagnostics);
 }
 
 } // namespace tenon
