@@ -75,6 +75,7 @@ private:
     edge.continueTo = continueTo;
     edge.returnTo = returnTo;
     edge.endsStep = outcome.endsStep;
+    edge.joinsBranch = joinsBranch;
     edge.returnEndsStep = !returnsIntoExpression;
     edge.isIdle = isMarked || isCovered;
     edge.isUnfair = isUnfair;
@@ -131,8 +132,10 @@ private:
   Point lower(const ir::StmtRef &given, Point at) {
     const ir::Stmt &statement = *given;
     switch (statement.kind) {
-    case Kind::Block:
+    case Kind::Block: {
+      llvm::SaveAndRestore within(joinsBranch, joinsBranch || statement.joinsBranch);
       return lowerBlock(statement, at);
+    }
     case Kind::Unfair:
       return lowerUnfair(statement, at);
     case Kind::Locked:
@@ -451,6 +454,7 @@ private:
   bool isUnfair = false;
   bool isInPrelude = false;           ///< No statement ends a step.
   bool returnsIntoExpression = false; ///< Nor does a `return`.
+  bool joinsBranch = false;           ///< The statement at work is the constant initializer of a local variable.
   bool isMarked = false;              ///< An `idle` stands in front of the statement at work.
   bool isCovered = false;             ///< One covers the call or the action that the statement is in.
 };

@@ -170,11 +170,13 @@ void StepFinder::takeWork(const ControlEdge &edge, Progress progress) {
     endsStep ? add(std::nullopt) : walk(to, progress);
     pieces.pop_back();
   };
+  // An initializer is always possible, so as a step of its own it would choose the branch that it begins.
+  bool endsWithEdge = edge.endsStep && !(edge.joinsBranch && progress.hasChosen);
   if (!edge.isAtomic() || edge.returnEndsStep)
-    return goOn(Ways::All, edge.to, edge.endsStep);
+    return goOn(Ways::All, edge.to, endsWithEdge);
   auto [returns, hasOthers] = waysOut(*edge.action);
   if (hasOthers || !returns)
-    goOn(Ways::Others, edge.to, edge.endsStep);
+    goOn(Ways::Others, edge.to, endsWithEdge);
   if (returns)
     goOn(Ways::Returning, edge.returnTo, /*endsStep=*/false);
 }

@@ -297,7 +297,7 @@ std::vector<ProgramTransition> StepTransitions::of(const StepPath &path) {
   if (path.pieces.empty())
     return {{0, {}, *path.to, {}, {}}};
   const ControlEdge &edge = *path.pieces.front().edge;
-  if (!isPlain(edge))
+  if (path.pieces.size() > 1 || path.to || !isPlain(edge))
     return ofCompound(path);
   std::vector<ProgramTransition> all = ofPlain(edge);
   if (!problem)

@@ -57,8 +57,9 @@ struct ControlEdge {
   /// An `atomic` block can also leave by a jump.
   Point breakTo = 0, continueTo = 0, returnTo = 0;
   bool endsStep = true, returnEndsStep = true;
-  bool isIdle = false; ///< It is fine to wait for this for ever. An Entry and a Pass have this member, too.
-  uint32_t order = 0;  ///< It counts the edges of this kind as the source is read.
+  bool joinsBranch = false; ///< It declares a variable with a constant, and ends no step that has taken a branch.
+  bool isIdle = false;      ///< It is fine to wait for this for ever. An Entry and a Pass have this member, too.
+  uint32_t order = 0;       ///< It counts the edges of this kind as the source is read.
 
   bool isUnfair = false; ///< It leads into an `unfair` statement, or stands in one. A Gate and a Choice have this, too.
 

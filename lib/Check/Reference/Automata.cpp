@@ -82,11 +82,17 @@ void Machine::goTo(const ast::ReferenceBody &reference) {
 }
 
 /// "`when e a -> P`: an alternative that exists only if e is not 0." With variables, "a `when` guard is one step"
-/// together with the first action.
+/// together with the first action, or with the first step of an action that calls a function with steps.
 void Machine::run(Frame &frame, const ast::Alternative &alternative) {
-  if (frame.count == 0 && alternative.guard) {
+  bool hasDataGuard = frame.count == 0 && alternative.guard && !isPlain(*alternative.guard);
+  const ast::Action &first = *alternative.actions.front();
+  if (hasDataGuard && !isa_and_nonnull<ast::AtomicStatement>(first.statement) && !constraintOf(first) &&
+      effectsOfCode(&first).callsSteps) {
+    if (!passesGuard(frame, *alternative.guard))
+      return;
+  } else if (frame.count == 0 && alternative.guard) {
     if (frame.values.empty()) {
-      frame.isAtomic = !isPlain(*alternative.guard);
+      frame.isAtomic = hasDataGuard;
       return evaluate(*alternative.guard);
     }
     if (!waitsUntil(frame.values.front()))

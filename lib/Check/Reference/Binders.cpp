@@ -249,8 +249,7 @@ static bool mayHaveMarks(const ast::Statement &statement) {
     const auto *simple = node.as<ast::SimpleStatement>();
     found |= node.is<ast::IdleStatement, ast::JumpStatement, ast::CallExpr>() ||
              (simple && simple->kind == ast::SimpleStatement::Kind::Call);
-    const auto *guarded = node.as<ast::WhenStatement>();
-    return !found && !node.is<ast::AtomicStatement>() && (!guarded || guarded->guardsBranches());
+    return !found && !node.is<ast::AtomicStatement>();
   });
   return found;
 }
@@ -280,8 +279,15 @@ bool Machine::filterChoice(Frame &frame, const ast::ChooseStatement &statement) 
   return false;
 }
 
-/// "A `for` takes one step to evaluate its index, one for each value with its filter, and one to end." Each index has a
-/// frame, which counts its candidates. Its values are the operands of the index, and then marks of its progress.
+/// "The head of a `for` reads like any other expression." This says whether a part of it, which may be null, has
+/// accesses.
+bool Machine::takesSteps(const ast::Expr *part) const {
+  return part && !isWithinStep() && effectsOf(*part).accesses != 0;
+}
+
+/// "A `for` takes one step to evaluate its index, one for each value with its filter, and one to end." A lower bound or
+/// a filter with accesses takes steps of its own. Each index has a frame, which counts its candidates. Its values are
+/// the operands of the index, and then marks of its progress.
 void Machine::forEach(Frame &frame, const ast::ForEachStatement &statement) {
   const ast::IndexSpec &index = statement.indices[frame.phase];
   size_t operands = operandsOf(index).size();
@@ -289,10 +295,18 @@ void Machine::forEach(Frame &frame, const ast::ForEachStatement &statement) {
     frame.values.resize(operands + 1);
     endScope(frame);
   }
-  if (!beginsStep() || !hasOperands(frame, index, /*isOneStep=*/true))
+  if (!beginsStep())
+    return;
+  // Until the index has its operands, the frame counts the steps that have ended between them.
+  if (index.high && frame.values.size() == 1 && frame.count == 0 && takesSteps(index.low)) {
+    frame.count = 1;
+    return endStep();
+  }
+  if (!hasOperands(frame, index, /*isOneStep=*/false))
     return;
   if (frame.values.size() == operands) {
     frame.values.emplace_back();
+    frame.count = 0;
     return endStep();
   }
   if (frame.locals.empty()) {
@@ -308,9 +322,9 @@ void Machine::forEach(Frame &frame, const ast::ForEachStatement &statement) {
     if (!isSkipped && holds(domain.has(frame.count)))
       frame.locals.push_back({&*index.variable, domain[frame.count]});
     ++frame.count;
-    return;
+    return !frame.locals.empty() && takesSteps(index.filter) ? endStep() : void();
   }
-  std::optional<Datum> counts = passes(frame, index, operands + 1, /*isOneStep=*/true);
+  std::optional<Datum> counts = passes(frame, index, operands + 1, /*isOneStep=*/false);
   if (!counts)
     return;
   bool runs = holds(*counts);

@@ -88,6 +88,7 @@ private:
     Thread thread;
     thread.variables = {{&names[Length], Datum::ofInt(std::ssize(queue))},
                         {&names[Items], Datum::filled(file.arrayType(*type, capacity), Datum::Kind::Number)}};
+    thread.variables[Items].messages = queue.size();
     if (definition->duplicating)
       thread.variables.push_back(
           {&names[Twice], Datum::filled(file.arrayType(boolType(), capacity), Datum::Kind::Number)});

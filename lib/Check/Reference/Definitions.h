@@ -39,7 +39,8 @@ struct Effects {
   bool readsShared = false; ///< It reads a shared variable.
   bool hasRanges = false;   ///< It has ranges, arrays or records of its own.
   bool readsOwn = false, writesOwn = false; ///< It does so with a variable at the top of the component.
-  bool mayVary = false;  ///< A second run may differ although the same shared variables and calls give the same values.
+  bool mayVary = false; ///< A second run may differ although the same shared variables and calls give the same values.
+  bool callsSteps = false; ///< It calls a function that takes steps of its own.
   unsigned accesses = 0; ///< Of an expression: its reads of shared variables and its calls. Above 1, it means several.
   llvm::SmallVector<llvm::StringRef, 2> assigned = {}; ///< Its own variables that it assigns, unless they hide one.
   std::set<llvm::StringRef> changed = {};              ///< The other variables that it assigns.

@@ -216,6 +216,7 @@ private:
       if (builtin >= Builtin::Extreme)
         return;
       found.acts = found.hasSteps = found.mayVary = true;
+      found.callsSteps |= builtin == Builtin::Wait;
       found.accesses += 2;
       return builtin <= Builtin::Count ? lend(*arguments.front()) : void();
     }
@@ -227,6 +228,7 @@ private:
     for (auto [formal, argument] : zip(function ? function->formals : ArrayRef<ast::Formal>(), arguments))
       if (machine.file().isReference(formal))
         lend(*argument);
+    found.callsSteps |= function && (!usesResult || !more.onlyComputes() || more.readsShared);
     found.acts |= more.acts;
     found.changed.merge(more.changed);
     found.hasSteps |= more.hasSteps;
@@ -337,11 +339,34 @@ Effects Machine::effectsOf(const ast::FunctionStatement &function,
   return instance->effects[key] = finder.found;
 }
 
-Effects Machine::effectsOf(const ast::Expr &e) const {
+Effects Machine::effectsOfCode(ast::Node code) const {
   SmallVector<const ast::FunctionStatement *, 4> around = callers();
   EffectFinder finder(*this, around, Frame::Sight::All);
-  finder.visit(&e);
+  finder.visit(code);
   return finder.found;
+}
+
+/// "A `when` makes one step of one simple statement that calls no function with steps of its own."
+bool Machine::isOneStep(const ast::WhenStatement &statement) const {
+  if (const auto *inner = dyn_cast<ast::WhenStatement>(statement.step))
+    return isOneStep(*inner);
+  return isa<ast::AtomicStatement>(statement.step) ||
+         (statement.guardsSimpleStatement() && !effectsOfCode(statement.step).callsSteps);
+}
+
+/// "A declaration with a constant initializer does not choose a branch." The arguments of a function and the variable
+/// of a `choose` are no constants here.
+bool Machine::joinsBranch(const ast::Expr &initializer, const Type &type) const {
+  const Frame *called = activation();
+  auto isParameter = [&](const ast::Expr &part) {
+    const auto *name = dyn_cast<ast::NameExpr>(&part);
+    const Variable *named = name && called ? find(name->name) : nullptr;
+    return named && is_contained(make_pointer_range(called->locals), named);
+  };
+  if (!hasChosen || namesChosen(initializer) || ast::anyPart(initializer, isParameter))
+    return false;
+  std::optional<Datum> value = constant(initializer, &typeGiven(initializer, type));
+  return value && convert(*value, type);
 }
 
 } // namespace tenon::reference

@@ -201,8 +201,7 @@ private:
   // StepMarks.cpp
   bool hasName(Frame &frame, const ast::AtomicStatement &statement);
   void fair(Frame &frame, const ast::FairStatement &statement);
-  void guardBranches(Frame &frame, const ast::WhenStatement &statement);
-  bool guardsHead(Frame &frame, const ast::Statement &statement);
+  bool passesGuard(Frame &frame, const ast::Expr &condition);
   void old(Frame &frame, const ast::CallExpr &e);
   bool defersRanges() const;
   bool mayComeBack(const Place &place) const;
@@ -357,6 +356,7 @@ private:
   void finishIndex(Frame &frame, const ast::QuantifierExpr &e, const Datum &soFar);
   const Type *typeOfOperand(const ast::QuantifierExpr &e) const;
   bool filterChoice(Frame &frame, const ast::ChooseStatement &statement);
+  bool takesSteps(const ast::Expr *part) const;
   void forEach(Frame &frame, const ast::ForEachStatement &statement);
   bool hasOperands(Frame &frame, const ast::IndexSpec &index, bool isOneStep);
   bool hasVariableBounds(const ast::IndexSpec &index) const;
@@ -371,6 +371,7 @@ private:
   const SharedChannel *queueOf(const ast::LabelElement &label) const;
   bool hasQueueIndices(Frame &frame, llvm::StringRef name, llvm::ArrayRef<ast::PathStep> steps);
   Place locateQueue(const SharedChannel &channel, llvm::ArrayRef<ast::PathStep> steps, llvm::ArrayRef<Datum> indices);
+  bool lacksMessage(const Place &place) const;
   void useQueue(Frame &frame, const ast::SimpleStatement &simple, const SharedChannel &channel);
   void enqueue(const Place &place, const Datum &value, const ast::ChannelDefinition &channel);
   void dequeue(const Place &place, const Place &target, const ast::ChannelDefinition &channel);
@@ -414,7 +415,10 @@ private:
   std::optional<Datum> constant(const ast::Expr &e, const Type *expected = nullptr) const;
   bool isPlain(const ast::Expr &e) const;
   bool isPlain(const ast::LabelElement &label) const;
-  Effects effectsOf(const ast::Expr &e) const;
+  Effects effectsOfCode(ast::Node code) const;
+  Effects effectsOf(const ast::Expr &e) const { return effectsOfCode(&e); }
+  bool isOneStep(const ast::WhenStatement &statement) const;
+  bool joinsBranch(const ast::Expr &initializer, const Type &type) const;
 
   Definitions &file() const { return *instance->file; }
 
@@ -431,7 +435,7 @@ private:
 
   bool isOver = false;          ///< The step has done its work, and control moves on to where the next one begins.
   bool hasAccessed = false;     ///< The step has had its one access outside of `atomic`.
-  bool hasChosen = false;       ///< It has taken a branch of a `select`.
+  bool hasChosen = false;       ///< It has taken a branch of a `select`, or the only one behind a guard.
   bool hasBranched = false;     ///< Within an expression, a value has decided whether an operand with steps counts.
   bool isDeclaring = false;     ///< So far, the component has only declared variables with constant values.
   bool isRuledOut = false;      ///< It is no way through the step, and goes on only to find the marks of the step.

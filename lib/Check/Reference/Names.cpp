@@ -227,6 +227,10 @@ Machine::Place Machine::locate(const ast::Identifier &root, ArrayRef<ast::PathSt
       index = Datum::ofInt(-1);
     descend(place, step, index);
   }
+  if (place.exists && !isBlind && !isReferring && lacksMessage(place)) {
+    fail();
+    place.exists = false;
+  }
   place.variable = variable;
   return place;
 }

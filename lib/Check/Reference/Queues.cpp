@@ -72,6 +72,24 @@ Machine::Place Machine::locateQueue(const SharedChannel &channel, ArrayRef<ast::
   return locate(channel.name, steps, positions);
 }
 
+/// "Reading an item at or behind the length of a buffer is an ERROR."
+bool Machine::lacksMessage(const Place &place) const {
+  ArrayRef<uint32_t> path = place.cell.path;
+  if (place.variable->messages)
+    return !path.empty() && path.front() >= *place.variable->messages;
+  auto channel = file().queues.find(place.cell.name->name);
+  if (place.cell.leaf != Cell::Shared || channel == file().queues.end())
+    return false;
+  size_t depth = channel->second.indices.size();
+  if (path.size() < depth + 2 || path[depth] != QueueItems)
+    return false;
+  const Datum *queue = &place.variable->value;
+  for (uint32_t position : path.take_front(depth))
+    queue = &queue->parts[position];
+  const Datum &length = queue->parts[QueueLength];
+  return length.kind == Datum::Kind::Number && path[depth + 1] >= smallNumberOf(length);
+}
+
 /// "Each `!`, `?` and `clear` is one access."
 void Machine::useQueue(Frame &frame, const ast::SimpleStatement &simple, const SharedChannel &channel) {
   size_t indices = channel.indices.size();

@@ -2,8 +2,8 @@
 //
 // Quotation marks enclose rules of the language, in more detail than docs/semantics.md.
 //
-// An access is atomic within any construct that is evaluated in one step, such as an operation, a filter or the domain
-// of `for [x:s]`. The partners in one step do not race with each other.
+// An access is atomic within any construct that is evaluated in one step, such as an operation, a guard or the head of
+// a `choose`. The partners in one step do not race with each other.
 //
 //===----------------------------------------------------------------------===//
 

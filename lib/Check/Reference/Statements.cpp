@@ -24,8 +24,6 @@ void Machine::run(Frame &frame, const ast::ComponentDefinition &component) {
 
 void Machine::run(Frame &frame, const ast::Statement &statement) {
   using Kind = ast::Statement::Kind;
-  if (guardsHead(frame, statement))
-    return;
   switch (statement.kind()) {
   case Kind::Block:
     return sequence(frame, cast<ast::BlockStatement>(statement).items);
@@ -135,13 +133,14 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
   if (frame.values.empty())
     return beginsStep() ? evaluate(*item.initial, &typeGiven(*item.initial, type)) : void();
   Datum value = isBlind ? Datum::filled(type, Datum::Kind::Undefined) : fitted(frame.values.front(), type);
+  bool goesOn = !isAtTop && !isWithinStep() && joinsBranch(*item.initial, type);
   if (isAtTop)
     thread.variables[thread.declared++].value = std::move(value);
   else
     block.locals.push_back({&item.name, std::move(value)});
   frame.values.clear();
   ++frame.count;
-  endStep();
+  goesOn ? useMarks() : endStep();
 }
 
 //===----------------------------------------------------------------------===//
@@ -360,8 +359,13 @@ void Machine::claim(Frame &frame, const ast::ClaimStatement &statement) {
 
 /// "`when (free > 0) connect;` tests and acts in one step."
 void Machine::when(Frame &frame, const ast::WhenStatement &statement) {
-  if (statement.guardsBranches())
-    return guardBranches(frame, statement);
+  if (!isWithinStep() && !isOneStep(statement)) {
+    if (frame.count == 1) // "The last step ends with the statement."
+      endOpenStep();
+    if (frame.count == 1 || passesGuard(frame, *statement.condition))
+      sequence(frame, statement.step);
+    return;
+  }
   if (frame.values.empty()) {
     if (!beginsStep())
       return;
@@ -440,13 +444,11 @@ void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
   if (!hasIndices(frame, steps, 0))
     return;
   size_t indices = indexCount(steps), operands = frame.values.size() - indices;
-  // "`s += x` and `s -= x` are one write."
-  if (const Type *whole = simple.op >= ast::BinaryOperator::Add ? unlessOption(typeOf(root, steps)) : nullptr;
-      isContainer(whole)) {
+  const Type *whole = simple.op >= ast::BinaryOperator::Add ? unlessOption(typeOf(root, steps)) : nullptr;
+  // Where no other thread can come between, `s += x` and `s -= x` evaluate x first, and count as a plain write.
+  if (isContainer(whole) && (isAtomic() || !isShared(root))) {
     if (operands == 0)
       return evaluate(*simple.value, &whole->element());
-    if (isShared(root) && !beginsAccess())
-      return;
     Place place = locate(root, steps, frame.values);
     bool hadRead = hasReadShared;
     std::optional<Datum> set = load(place);
@@ -468,13 +470,16 @@ void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
     return;
   }
   if (simple.value && operands == (simple.op ? 1 : 0))
-    return evaluate(*simple.value, simple.op && takesCount(*simple.op) ? nullptr
-                                   : simple.op                         ? unlessOption(typeOf(root, steps))
-                                                                       : typeOf(root, steps));
+    return evaluate(*simple.value, isContainer(whole)                    ? &whole->element()
+                                   : simple.op && takesCount(*simple.op) ? nullptr
+                                   : simple.op                           ? unlessOption(typeOf(root, steps))
+                                                                         : typeOf(root, steps));
   if (isShared(root) && !beginsAccess())
     return;
   Datum value = simple.value ? frame.values.back() : Datum::ofInt(1);
-  if (simple.op)
+  if (isContainer(whole))
+    value = withMember(frame.values[indices].parts.front(), value, simple.op == ast::BinaryOperator::Add);
+  else if (simple.op)
     value = combined(*simple.op, frame.values[indices].parts.front(), value);
   store(simple.op ? locateAgain({root, steps}, frame.values[indices]) : locate(root, steps, frame.values), value);
   drop();

@@ -1,4 +1,4 @@
-//===- StepMarks.cpp - Names, fairness, common guards, `old`, and late tests of ranges -===//
+//===- StepMarks.cpp - Names, fairness, guards, `old`, and late tests of ranges -===//
 //
 // The comments follow docs/steps.md.
 //
@@ -59,39 +59,21 @@ void Machine::fair(Frame &frame, const ast::FairStatement &statement) {
   sequence(frame, statement.body);
 }
 
-/// "The condition is tested in the first step of each branch." A frame that is atomic stands around one head.
-void Machine::guardBranches(Frame &frame, const ast::WhenStatement &statement) {
-  if (frame.count == 1) {
-    endOpenStep();
-    return pop();
-  }
+/// "A guard joins only the first step of its block, branch, call or `synchronized`." Returns whether the condition has
+/// been tested, so that control goes on behind it.
+bool Machine::passesGuard(Frame &frame, const ast::Expr &condition) {
   if (frame.values.empty()) {
     if (leadsToStep())
-      push(statement.condition).isAtomic = true;
-    return;
+      push(&condition).isAtomic = true;
+    return false;
   }
-  // The marks of the branches count even where the condition is false.
-  Datum condition = std::exchange(frame.values, {}).front();
-  if (!waitsUntil(condition) && !isWithinStep()) {
+  hasChosen = true;
+  // The marks of what follows count even where the condition is false.
+  if (!waitsUntil(std::exchange(frame.values, {}).front())) {
     status = Status::Running;
     isRuledOut = true;
   }
-  sequence(frame, statement.step);
-}
-
-/// "A simple statement at the beginning of a branch is one step, as behind any `when`."
-bool Machine::guardsHead(Frame &frame, const ast::Statement &statement) {
-  for (const Frame &outer : thread.frames) {
-    const auto *guarded = outer.asStatement<ast::WhenStatement>();
-    if (!guarded || !is_contained(guarded->heads, &statement) || isAtomic())
-      continue;
-    if (beginsStep()) {
-      frame = {.node = static_cast<const ast::Statement *>(guarded), .count = 1, .isAtomic = true};
-      push(&statement);
-    }
-    return true;
-  }
-  return false;
+  return true;
 }
 
 /// "`old(e)` is the value of e before the step."

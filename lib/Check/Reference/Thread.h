@@ -43,6 +43,7 @@ struct Variable {
   Datum value;
   Life life = Life::Scoped;
   std::shared_ptr<const Referent> referent = {}; ///< If there is one, only the type of `value` counts.
+  std::optional<size_t> messages = {};           ///< The items of an unshared buffer have only so many elements.
 
   bool isConstant() const { return life == Life::Index || life == Life::Constant; }
 };

@@ -269,7 +269,7 @@ void Machine::UseFinder::visit(const ast::Statement *statement) {
     return;
   const auto *atomic = dyn_cast<ast::AtomicStatement>(statement);
   const auto *guarded = dyn_cast<ast::WhenStatement>(statement);
-  SaveAndRestore oneStep(isAtomic, isAtomic || atomic || (guarded && !guarded->guardsBranches()));
+  SaveAndRestore oneStep(isAtomic, isAtomic || atomic || (guarded && machine.isOneStep(*guarded)));
   found.hasFairness |= isa<ast::FairStatement>(statement);
   if (atomic && atomic->name)
     for (const Words &prefix : prefixes) {

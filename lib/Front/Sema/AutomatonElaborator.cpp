@@ -6,7 +6,6 @@
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
-#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
@@ -344,7 +343,6 @@ void AutomatonElaborator::expandChoice(uint32_t state, const ast::ChoiceBody &ch
         continue;
     }
     size_t first = states[state].transitions.size();
-    SaveAndRestore guards(guardedAction, dataGuard ? alternative->actions.front() : nullptr);
     expandChain(state, *alternative, 0);
     for (Transition &transition : drop_begin(states[state].transitions, first)) {
       transition.guard = dataGuard;

@@ -72,8 +72,7 @@ protected:
   bool refuseData(const ast::Expr &e, llvm::StringRef what, llvm::StringRef note);
 
   Analyzer &analyzer;
-  const ast::Identifier &owner;               ///< The name of the component or observer.
-  const ast::Action *guardedAction = nullptr; ///< The action at work, if it stands behind a `when` over data.
+  const ast::Identifier &owner; ///< The name of the component or observer.
 
 private:
   /// A local process for one list of index values.

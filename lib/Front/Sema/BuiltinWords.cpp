@@ -48,7 +48,8 @@ ArrayRef<BuiltinWord> builtinWords() {
       {Statement, "assert", "assert(e);", "Fails unless `e` holds."},
       {Statement, "assume", "assume(e);", "Waits until `e` holds."},
       {Statement, "when", "when (e) statement",
-       "Waits until `e` holds, and runs the statement in the same step as the test."},
+       "Waits until `e` holds. A simple statement runs in the step of the test, and so does the first step of any "
+       "other."},
       {Statement, "atomic", "atomic { … }", "Runs the block as one step. The thread waits until all of it can run."},
       {Statement, "synchronized", "synchronized (m) statement", "Takes the mutex, and releases it on every way out."},
       {Statement, "select", "select { … or … }",
@@ -96,7 +97,7 @@ ArrayRef<BuiltinWord> builtinWords() {
       {OfThread, "join", "void join()", "Waits until the thread has ended."},
       {OfList, "last", "T last", "The last element. It is an error if the list is empty."},
       {OfBuffer, "length", "int length", "The number of messages in the buffer."},
-      {OfBuffer, "item", "T item[i]", "The messages in the buffer. `item[0]` is received next."},
+      {OfBuffer, "item", "T item[i]", "A message in the buffer, for `i` below `length`. `item[0]` is received next."},
       {OfBuffer, "clear", "c.clear;", "Empties the buffer."},
   };
   return Words;

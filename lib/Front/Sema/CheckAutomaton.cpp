@@ -2,6 +2,7 @@
 
 #include "AutomatonElaborator.h"
 #include "ComponentChecker.h"
+#include "StatementChecker.h"
 
 #include "tenon/Front/Sema/Effects.h"
 
@@ -66,7 +67,6 @@ private:
   bool check(const ast::Action &action, const ir::NameRef &name, RawAction &result) {
     ast::SimpleStatement step = asSimpleStatement(action);
     ExprChecker::Region region(values);
-    values.situation.isWithinStep = &action == guardedAction;
     StatementChecker statements(values, /*isInAutomaton=*/true);
     result.code = action.statement ? statements.nested(*action.statement).statement
                   : name           ? statements.communication(step, name)
@@ -96,7 +96,7 @@ private:
       auto name = std::make_shared<const ir::Name>(ir::Name{{{action.labels}}, action.range});
       StmtRef own =
           action.code ? action.code : ir::make(ir::Stmt{.kind = Kind::Action, .range = action.range, .name = name});
-      return condition ? ir::atomic(whole, {assume(condition), own}) : own;
+      return condition ? behindGuard(whole, condition, own, !callsSteps(*own), analyzer.diagnostics) : own;
     }
     if (!condition) // An `[else]` without constraints has been reported.
       return nullptr;

@@ -5,8 +5,6 @@
 
 #include "tenon/IR/Code/Build.h"
 
-#include "llvm/Support/SaveAndRestore.h"
-
 using namespace llvm;
 
 namespace tenon {
@@ -52,7 +50,6 @@ bool StatementChecker::openIndex(const ast::IndexSpec &index, DataSymbol symbol,
     symbol.variable->initial = ir::leastOf(symbol.variable->type)->constant;
   loop.variable = symbol.variable;
   symbol.tag = index.tag.name;
-  SaveAndRestore oneStep(values.situation.isWithinStep, true);
   if (!values.declare(symbol) || !values.checkFilter(index, loop.filter))
     return false;
   return !loop.filter || loop.filter->effects.isPure() ||
@@ -63,12 +60,13 @@ bool StatementChecker::openIndex(const ast::IndexSpec &index, DataSymbol symbol,
 StatementChecker::Flow StatementChecker::choose(const ast::ChooseStatement &written, ArrayRef<ast::IndexSpec> indices) {
   if (indices.empty())
     return nested(*written.body);
+  ExprChecker::Region region(values);
+  // The domain and the filter are a guard of the first step.
+  bool isWithinStep = std::exchange(values.situation.isWithinStep, true);
   std::vector<ir::Values> domains = domainsOf(indices.front(), "choose");
   if (domains.empty())
     return {};
-  ExprChecker::Region region(values);
   values.situation.defersFailures = values.situation.isInChoose = true;
-  bool isWithinStep = values.situation.isWithinStep;
   ir::Storage storage = choosesDirectly(domains.front()) ? ir::Storage::Bound
                         : isWithinStep                   ? ir::Storage::Temporary
                                                          : ir::Storage::Local;
@@ -80,7 +78,9 @@ StatementChecker::Flow StatementChecker::choose(const ast::ChooseStatement &writ
   Flow body{ir::block({})};
   ir::Loop loop;
   auto checkBody = [&] {
-    return openIndex(indices.front(), symbol, loop) ? choose(written, indices.drop_front()) : Flow();
+    bool isGood = openIndex(indices.front(), symbol, loop);
+    values.situation.isWithinStep = isWithinStep;
+    return isGood ? choose(written, indices.drop_front()) : Flow();
   };
   if (domains.front().capacity() == DynamicAPInt(0))
     values.checkUnused([&] {

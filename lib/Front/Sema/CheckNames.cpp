@@ -224,6 +224,12 @@ ExprRef ExprChecker::follow(ExprRef whole, ArrayRef<ast::PathStep> steps, String
       whole = partOfList(whole, step);
     } else if (type.isUnion() && !step.index) {
       whole = memberOfUnion(whole, step);
+    } else if (type.is(DataType::Kind::Queue) && step.name.name == "item") {
+      if (++i == steps.size() || !steps[i].index)
+        return operators().reject(step.range, "the messages of a buffer are read one by one",
+                                  "write `item[i]`, with an index below `length`");
+      ExprRef position = index(*steps[i].index, type.part(1), root, std::nullopt);
+      whole = position ? elementOf(whole, position) : nullptr;
     } else if (step.index && type.isArray()) {
       ExprRef position = index(*step.index, type, root, i < indexTypes.size() ? Expected(indexTypes[i]) : std::nullopt);
       whole = position ? elementOf(whole, position) : nullptr;

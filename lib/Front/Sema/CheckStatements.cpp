@@ -125,8 +125,6 @@ StatementChecker::Flow StatementChecker::statement(const ast::Statement &written
     unit.refuseEffect(written.range);
     return {};
   }
-  if (!values.situation.isWithinStep && is_contained(heads, &written))
-    return guardedHead(written);
   switch (written.kind()) {
   case Syntax::Block: {
     ExprChecker::Region region(values);
@@ -163,10 +161,9 @@ StatementChecker::Flow StatementChecker::statement(const ast::Statement &written
   case Syntax::Fair:
     return fair(cast<ast::FairStatement>(written));
   case Syntax::When:
-    return cast<ast::WhenStatement>(written).guardsBranches() ? guardedSelect(cast<ast::WhenStatement>(written))
-                                                              : oneStep(written);
+    return guarded(cast<ast::WhenStatement>(written));
   case Syntax::Atomic:
-    return oneStep(written);
+    return oneStep(cast<ast::AtomicStatement>(written));
   case Syntax::Idle:
     return marked(written, Kind::Idle, statement(*cast<ast::IdleStatement>(written).marked, declareOwn));
   case Syntax::Unfair:
@@ -189,8 +186,11 @@ std::optional<DataType> StatementChecker::declaredType(const ast::Declaration &d
 
 StmtRef declarationOf(const ir::VariableRef &variable, const ast::Declarator &item, const ExprRef &value) {
   SMRange name = item.name.range;
-  return simple(ir::Stmt::Kind::Declare, {name.Start, value ? item.initial->range.End : name.End}, use(variable, name),
-                value);
+  ir::Stmt declaration = *simple(ir::Stmt::Kind::Declare, {name.Start, value ? item.initial->range.End : name.End},
+                                 use(variable, name), value);
+  declaration.joinsBranch =
+      variable->storage == ir::Storage::Local && value && value->constant && variable->type.holds(*value->constant);
+  return ir::make(std::move(declaration));
 }
 
 bool StatementChecker::markConst(DataSymbol &symbol, const ExprRef &value, const ast::Declarator &item) {
@@ -372,37 +372,15 @@ StmtRef StatementChecker::claim(const ast::ClaimStatement &written) {
       values.condition(*written.condition, written.isAssert ? "the condition of 'assert'" : "what 'assume' is given"));
 }
 
-StatementChecker::Flow StatementChecker::oneStep(const ast::Statement &written) {
+StatementChecker::Flow StatementChecker::oneStep(const ast::AtomicStatement &written) {
   ExprChecker::Region region(values);
   values.situation.isWithinStep = true;
-  const auto *guarded = dyn_cast<ast::WhenStatement>(&written);
-  if (!guarded) {
-    const auto &atomic = cast<ast::AtomicStatement>(written);
-    std::vector<StmtRef> parts;
-    if (atomic.name)
-      parts.push_back(nameOfStep(atomic));
-    Flow body = statement(*atomic.body);
-    parts.push_back(body.statement);
-    return {ifAllChecked(Kind::Atomic, written.range, std::move(parts)), body.completes};
-  }
-  const ast::Statement &inner = *guarded->step;
-  if (!isa<ast::StepStatement, ast::AtomicStatement, ast::WhenStatement, ast::JumpStatement, ast::ReturnStatement,
-           ast::EmptyStatement, ast::UnfairStatement, ast::FairStatement, ast::SynchronizedStatement,
-           ast::ClaimStatement>(inner)) {
-    diagnostics
-        .error({written.range.Start, inner.range.Start}, "'when' guards one communication, call, action, assignment or "
-                                                         "`atomic` block, or the first step of a `select` or `choose`")
-        .note(isa<ast::IdleStatement>(inner) ? "`idle` comes first: `idle when (…) …`"
-              : isa<ast::BlockStatement>(inner)
-                  ? "leave the braces out, or write `atomic { … }` for one step of several"
-              : isa<ast::DeclareStatement>(inner) ? "declare the variable before it"
-                                                  : "`when (…) atomic { … }` makes one step of several");
-    return {};
-  }
-  ExprRef guard = values.condition(*guarded->condition, "the condition of 'when'");
-  values.situation.defersFailures |= alwaysGives(false, guard);
-  Flow body = statement(inner);
-  return {ifAllChecked(Kind::Atomic, written.range, {guard ? assume(guard) : nullptr, body.statement}), body.completes};
+  std::vector<StmtRef> parts;
+  if (written.name)
+    parts.push_back(nameOfStep(written));
+  Flow body = statement(*written.body);
+  parts.push_back(body.statement);
+  return {ifAllChecked(Kind::Atomic, written.range, std::move(parts)), body.completes};
 }
 
 } // namespace tenon

@@ -1,10 +1,10 @@
-//===- CheckStepMarks.cpp - The names, the fairness and the common guards of steps -===//
+//===- CheckStepMarks.cpp - The names, fairness and guards of steps -------===//
 
 #include "StatementChecker.h"
 
 #include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Walk.h"
 
-#include "llvm/Support/SaveAndRestore.h"
 #include "llvm/Support/SourceMgr.h"
 
 using namespace llvm;
@@ -74,28 +74,50 @@ StatementChecker::Flow StatementChecker::fair(const ast::FairStatement &written)
   return body;
 }
 
-StatementChecker::Flow StatementChecker::guardedSelect(const ast::WhenStatement &written) {
+bool callsSteps(const ir::Stmt &simple) {
+  if (simple.isAtomic())
+    return false;
+  // A call that is a statement takes the steps of its function, even if that only computes.
+  const ir::Function *called = simple.kind == ir::Stmt::Kind::Evaluate ? simple.value()->function.get() : nullptr;
+  bool isFound = called && !called->isSimple;
+  walk(simple, {.expression = [&](const ir::Expr &e) { isFound |= e.function && e.function->hasOwnSteps(); }});
+  return isFound;
+}
+
+ir::StmtRef behindGuard(SMRange range, const ir::ExprRef &guard, const ir::StmtRef &body, bool isOneStep,
+                        DiagnosticEngine &diagnostics) {
+  if (isOneStep)
+    return ir::atomic(range, {assume(guard), body});
+  if (!guard->effects.has(ir::Effects::Acts))
+    return withHead(range, assume(guard), body, /*isWithinStep=*/false);
+  diagnostics.error(guard->range, "a `when` before several steps cannot change anything, or call an operation")
+      .note("write it in front of each branch of a `select`, or as a step of its own: `when (…) ;`")
+      .note("`when (…) atomic { … }` makes one step of several");
+  return nullptr;
+}
+
+StatementChecker::Flow StatementChecker::guarded(const ast::WhenStatement &written) {
+  const ast::Statement &inner = *written.step;
+  if (isa<ast::IdleStatement, ast::DeclareStatement>(inner)) {
+    bool isIdle = isa<ast::IdleStatement>(inner);
+    diagnostics
+        .error({written.range.Start, inner.range.Start},
+               Twine("'when' cannot stand before ") + (isIdle ? "`idle`" : "a declaration"))
+        .note(isIdle ? "`idle` comes first: `idle when (…) …`" : "declare the variable before it");
+    return {};
+  }
   ExprChecker::Region region(values);
   bool isWithinStep = std::exchange(values.situation.isWithinStep, true);
   ir::ExprRef guard = values.condition(*written.condition, "the condition of 'when'");
-  if (guard && guard->effects.has(ir::Effects::Acts))
-    guard = values.operators().reject(
-        written.condition->range,
-        "the condition of a whole `select` or `choose` cannot change anything, or call an operation",
-        "write the `when` in front of each branch");
-  values.situation.isWithinStep = isWithinStep;
+  // Only the checked statement shows whether it calls steps. If it does not, its code is the same within a step.
+  values.situation.isWithinStep = isWithinStep || isa<ast::JumpStatement>(inner);
   values.situation.defersFailures |= alwaysGives(false, guard);
-  SaveAndRestore guarded(heads, written.heads);
-  Flow body = statement(*written.step);
-  body.statement =
-      guard && body.statement ? withHead(written.range, assume(guard), body.statement, isWithinStep) : nullptr;
-  return body;
-}
-
-StatementChecker::Flow StatementChecker::guardedHead(const ast::Statement &written) {
-  SaveAndRestore within(values.situation.isWithinStep, true);
-  Flow body = statement(written);
-  return {body.statement ? ir::atomic(written.range, {body.statement}) : nullptr, body.completes};
+  Flow body = statement(inner);
+  if (!guard || !body.statement)
+    return {nullptr, body.completes};
+  bool isOneStep = isWithinStep || body.statement->isAtomic() ||
+                   (!isa<ast::WhenStatement>(inner) && written.guardsSimpleStatement() && !callsSteps(*body.statement));
+  return {behindGuard(written.range, guard, body.statement, isOneStep, diagnostics), body.completes};
 }
 
 } // namespace tenon

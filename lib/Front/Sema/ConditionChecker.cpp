@@ -3,6 +3,7 @@
 #include "ConditionChecker.h"
 #include "ExprChecker.h"
 #include "OpenAnalysis.h"
+#include "UnsetLocals.h"
 
 #include "tenon/IR/Passes/Passes.h"
 #include "tenon/IR/Types/ValueText.h"
@@ -159,6 +160,13 @@ private:
     return nullptr;
   }
 
+  /// The variables of an unshared buffer as one queue, whose length says which items exist.
+  ExprRef queueOf(uint32_t buffer, bool isOld) {
+    ir::VariableRef length = observe(buffer, "length", isOld), items = observe(buffer, "item", isOld);
+    DataType type = DataType::queue(items->type.element(), items->type.size(), {});
+    return ir::make({ir::Op::Aggregate, type, {use(length), use(items)}});
+  }
+
   /// The leaves that may go by a name. An index that is no constant asks this for each thread.
   ArrayRef<uint32_t> leavesNamedLike(LabelPath key) {
     if (leavesByName.empty())
@@ -185,6 +193,8 @@ private:
     for (uint32_t number : leavesNamedLike(key))
       if (const SystemLeaf &leaf = system->leaves[number]; goesBy(leaf, key)) {
         nearest = nearest && goesBy(*nearest, key) ? nearest : &leaf;
+        if (leaf.component->isBuffer && step.name.name == "item")
+          return checker.follow(queueOf(number, checker.situation.isOld), steps, step.name.name, path.range);
         if (ir::VariableRef variable = observe(number, step.name.name, checker.situation.isOld))
           found.emplace_back(use(variable), leaf.range);
         for (const auto &[name, value] : leaf.component->constants)
@@ -341,7 +351,7 @@ CheckedCondition checkValue(const UnboundConstraint &value, const SystemModel &s
 
 ExprRef compileCondition(const ExprRef &checked, DiagnosticEngine &diagnostics) {
   ir::Unit unit{.name = {}, .condition = checked};
-  return checked && runPasses(unit, {diagnostics}) ? unit.condition : nullptr;
+  return checked && runPasses(unit, {diagnostics}) && checkUnsetLocals(checked, diagnostics) ? unit.condition : nullptr;
 }
 
 ExprRef bindCondition(const UnboundConstraint &condition, const SystemModel &system, DiagnosticEngine &diagnostics) {

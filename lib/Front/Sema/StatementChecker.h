@@ -56,7 +56,7 @@ private:
   Flow jump(const ast::JumpStatement &statement);
   ir::StmtRef returns(const ast::ReturnStatement &statement);
   ir::StmtRef claim(const ast::ClaimStatement &statement);
-  Flow oneStep(const ast::Statement &statement);
+  Flow oneStep(const ast::AtomicStatement &statement);
   Flow marked(const ast::Statement &statement, Kind kind, Flow inner);
   void warnUnreachable(llvm::SMRange range, llvm::StringRef why);
 
@@ -71,8 +71,7 @@ private:
   // CheckStepMarks.cpp
   ir::StmtRef nameOfStep(const ast::AtomicStatement &statement);
   Flow fair(const ast::FairStatement &statement);
-  Flow guardedSelect(const ast::WhenStatement &statement);
-  Flow guardedHead(const ast::Statement &statement);
+  Flow guarded(const ast::WhenStatement &statement);
 
   // CheckSwitch.cpp
   Flow dispatch(const ast::SwitchStatement &statement);
@@ -94,13 +93,20 @@ private:
   DiagnosticEngine &diagnostics = values.diagnostics;
   const ast::FunctionStatement *owner = nullptr; ///< The function whose body this is.
   std::optional<DataType> result;
-  llvm::ArrayRef<const ast::Statement *> heads; ///< Those of the innermost `when` that guards branches.
   std::vector<bool> loops; ///< For each loop and `switch` around the statement at work, whether it has a `break`.
   size_t switches = 0;     ///< So many of these are no loops.
 };
 
 /// The declaration of a variable with this initializer, which may be null.
 ir::StmtRef declarationOf(const ir::VariableRef &variable, const ast::Declarator &item, const ir::ExprRef &value);
+
+/// Whether a simple statement calls a function that takes steps of its own. An `atomic` block does not.
+bool callsSteps(const ir::Stmt &simple);
+
+/// The statement behind a guard, which is one step with all of it, or else with its first step. The guard must not act
+/// in the second case. The result is null after an error.
+ir::StmtRef behindGuard(llvm::SMRange range, const ir::ExprRef &guard, const ir::StmtRef &body, bool isOneStep,
+                        DiagnosticEngine &diagnostics);
 
 } // namespace tenon
 

@@ -20,37 +20,9 @@ const ast::Statement *AstBuilder::namedStep(P::StatementContext *rule) {
   return step;
 }
 
-static void collectHeads(ArrayRef<const ast::Statement *> sequence, std::vector<const ast::Statement *> &heads) {
-  if (sequence.empty())
-    return;
-  const ast::Statement *first = sequence.front();
-  if (isa<ast::StepStatement, ast::JumpStatement, ast::ReturnStatement, ast::EmptyStatement, ast::ClaimStatement>(
-          first))
-    heads.push_back(first);
-  else if (const auto *block = dyn_cast<ast::BlockStatement>(first))
-    collectHeads(block->items, heads);
-  else if (const auto *choice = dyn_cast<ast::ChooseStatement>(first))
-    collectHeads(choice->body, heads);
-  else if (const auto *idle = dyn_cast<ast::IdleStatement>(first))
-    collectHeads(idle->marked, heads);
-  else if (const auto *unfair = dyn_cast<ast::UnfairStatement>(first))
-    collectHeads(unfair->body, heads);
-  else if (const auto *fair = dyn_cast<ast::FairStatement>(first))
-    collectHeads(fair->body, heads);
-  else if (const auto *select = dyn_cast<ast::SelectStatement>(first))
-    for (ArrayRef<const ast::Statement *> branch : select->branches)
-      collectHeads(branch, heads);
-}
-
 const ast::Statement *AstBuilder::whenStatement(P::StatementContext *rule) {
   const ast::Expr *condition = expr(rule->condition);
-  auto *guarded = context.create<ast::WhenStatement>(range(rule), condition, statement(rule->content));
-  if (guarded->guardsBranches()) {
-    std::vector<const ast::Statement *> heads;
-    collectHeads(guarded->step, heads);
-    guarded->heads = context.copy(heads);
-  }
-  return guarded;
+  return context.create<ast::WhenStatement>(range(rule), condition, statement(rule->content));
 }
 
 const ast::Expr *AstBuilder::implication(const ast::Expr *premise, SMRange sign, const ast::Expr *consequence) {

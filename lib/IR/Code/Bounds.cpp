@@ -34,7 +34,7 @@ static bool keepsUncheckedValue(const Expr &e) {
 
 /// The type that the value has been checked against, if it comes from a variable or a call.
 static std::optional<DataType> checkedType(const Expr &e) {
-  if (e.op == Op::ValueAt || (e.op == Op::Element && e.operand(0).type.isSequence()))
+  if (e.op == Op::ValueAt || (e.op == Op::Element && e.operand(0).type.hasFields()))
     return e.operand(0).type.element();
   if (e.op == Op::Sure || ((e.op == Op::Let || e.op == Op::Then) && !e.type.isScalar()))
     return keepsUncheckedValue(e) ? std::nullopt : checkedType(*e.operands.back());
@@ -279,7 +279,7 @@ bool failsByItself(const Expr &e) {
   switch (e.op) {
   case Op::Element: {
     const Bounds &index = e.operand(1).bounds;
-    return e.operand(0).type.isSequence() || isOpenContainer(e.operand(0).type) || !index || index->low < 0 ||
+    return e.operand(0).type.hasFields() || isOpenContainer(e.operand(0).type) || !index || index->low < 0 ||
            index->high >= int64_t(e.operand(0).type.size());
   }
   case Op::Member:

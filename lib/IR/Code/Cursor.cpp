@@ -223,39 +223,73 @@ struct LoopBuilder {
                            binary(Op::Add, last, number(1))));
   }
 
+  /// Whether a part of the head takes steps of its own, as it would in an assignment or an `if`.
+  bool takesSteps(const ExprRef &part) const { return part && !traits.isWithinStep && part->effects.accesses != 0; }
+
+  /// Runs the assignments with which a loop starts. Each that has accesses is a statement of its own, and the others
+  /// share the next step. The first `evaluated` of them keep the values of the domain, and the rest store constants.
+  StmtRef startWith(ArrayRef<StmtRef> stores, size_t evaluated) const {
+    if (none_of(stores.take_front(evaluated), [&](const StmtRef &store) { return takesSteps(store->value()); }))
+      return atomic(range, stores.vec());
+    std::vector<StmtRef> steps, pending = stores.drop_front(evaluated).vec();
+    for (const StmtRef &store : stores.take_front(evaluated)) {
+      if (!takesSteps(store->value())) {
+        pending.push_back(store);
+        continue;
+      }
+      if (!pending.empty())
+        steps.push_back(compound(Stmt::Kind::Prelude, range, {atomic(range, std::exchange(pending, {}))}));
+      steps.push_back(store);
+    }
+    if (!pending.empty())
+      steps.push_back(atomic(range, std::move(pending)));
+    return block(range, std::move(steps));
+  }
+
+  /// The step, or the steps, in which a round tests a filter with accesses.
+  StmtRef testOf(const ExprRef &filter) const {
+    StmtRef test = make(Stmt{.kind = Stmt::Kind::Test, .range = range, .operands = {filter}, .takesStep = true});
+    return compound(Stmt::Kind::If, range, {test, block(range), compound(Stmt::Kind::Continue, range)});
+  }
+
   StmtRef loopOver(const Loop &index, const StmtRef &body, bool isInnermost) {
     std::vector<StmtRef> start;
     auto keep = [&](const ExprRef &value, DataType type) {
       return start.emplace_back(assign(newCursor(type), value, range))->target;
     };
     Values values = index.values;
-    if (!isRangeOrType(*values.whole) && !values.whole->constant)
+    if (!isRangeOrType(*values.whole) && (!values.whole->constant || takesSteps(values.whole)))
       values.whole = keep(values.whole, values.whole->type);
     ExprRef span = positionsOf(values), last = span->operands[1];
     DataType positions =
         commonType(storedType(span->operand(0)), storedType(*binary(Op::Add, last, number(1)))).value_or(DataType());
     ExprRef next = keep(span->operands[0], positions), variable = declared(index.variable);
-    if (span == values.whole && !last->constant)
+    if (span == values.whole && (!last->constant || takesSteps(span)))
       last = keep(last, storedType(*last));
+    size_t evaluated = span == values.whole ? start.size() : 1;
 
     // An inner loop that has not come to its end has been left by a `break`.
     auto noteOpen = [&](bool value) { return isOpen ? assign(isOpen, truth(value), range) : nullptr; };
-    start.push_back(noteOpen(isInnermost));
+    if (isOpen)
+      start.push_back(noteOpen(isInnermost));
+    StmtRef ownTest = takesSteps(index.filter) ? testOf(index.filter) : nullptr;
+    ExprRef filter = ownTest ? nullptr : index.filter;
     StmtRef round =
         atomic(range, {isOpen && !isInnermost ? jumpIf(isOpen, nullptr, Stmt::Kind::Break) : nullptr,
                        skipToMember(values, next, last),
                        jumpIf(binary(Op::Greater, next, last), noteOpen(false), Stmt::Kind::Break),
                        simple(Stmt::Kind::Store, range, variable, valueAmong(values, next)),
                        simple(Stmt::Kind::Store, range, next, binary(Op::Add, next, number(1))),
-                       jumpIf(negation(countsAmong(values, variable, index.filter)), nullptr, Stmt::Kind::Continue)});
-    Stmt loop{Stmt::Kind::While,
-              range,
-              {simple(Stmt::Kind::Test, range, nullptr, truth(true)), block(range, {round, body}), block(range)}};
+                       jumpIf(negation(countsAmong(values, variable, filter)), nullptr, Stmt::Kind::Continue)});
+    Stmt loop{
+        Stmt::Kind::While,
+        range,
+        {simple(Stmt::Kind::Test, range, nullptr, truth(true)), block(range, {round, ownTest, body}), block(range)}};
     loop.type = positions;
     // The loop goes through all values of the type, and only this tells how often its body runs.
     if (body->effects.has(Effects::Waits) && values.areDomain() && !isRangeOrType(*values.whole))
       loop.operands = {sizeOf(values.whole)};
-    return block(range, {atomic(range, start), make(std::move(loop))});
+    return block(range, {startWith(start, evaluated), make(std::move(loop))});
   }
 
   SMRange range;

@@ -17,6 +17,7 @@ bool needsExpansion(const Expr &e) {
   case Op::Member:
     return e.mayBeAbsent;
   case Op::Element:
+    return e.operand(0).type.hasFields();
   case Op::Size:
     return e.operand(0).type.hasVariants();
   case Op::Less:
@@ -215,7 +216,8 @@ Expansion expansionOf(const Expr &e, const ExprRef &sorts) {
     if (e.isFromEnd)
       return {elementOf(memberOf(a, 1), binary(Op::Subtract, lengthOf(a), number(1))), isFilled(a, 0),
               "an empty list has no last element"};
-    return {elementOf(memberOf(a, 1), b), areIndicesOf(a, b, b), "an index is outside of its list"};
+    return {elementOf(memberOf(a, 1), b), areIndicesOf(a, b, b),
+            a->type.isSequence() ? "an index is outside of its list" : "a buffer has no message at this index"};
   case Op::Size:
     return {lengthOf(a)};
   case Op::In:

@@ -40,7 +40,8 @@ static bool hasFittingKinds(const Expr &e) {
   case Op::Exists:
     return e.type == DataType::boolean();
   case Op::Element:
-    return !e.operand(0).type.hasFields() || e.operand(0).type.isSequence();
+    return !e.operand(0).type.hasFields() || e.operand(0).type.isSequence() ||
+           e.operand(0).type.is(DataType::Kind::Queue);
   case Op::Member:
     return e.operand(0).type.hasFields();
   case Op::Fill:
@@ -99,7 +100,7 @@ static bool hasFittingTypes(const Expr &e) {
   case Op::HasValue:
     return e.operands.back()->type == DataType();
   case Op::Element:
-    if (e.operand(0).type.isSequence())
+    if (e.operand(0).type.hasFields())
       return e.operand(0).type.element().valueType() == e.type && e.operand(1).type == DataType();
     [[fallthrough]];
   case Op::Member:
@@ -241,8 +242,9 @@ private:
     require(context.isWithinStep || s.kind != Kind::Read, shape, "stands outside of an atomic step");
     if (context.isWithinStep)
       require(!is_contained({Kind::Idle, Kind::Unfair, Kind::Accept, Kind::Access, Kind::Await, Kind::Rounds, Kind::All,
-                             Kind::Any, Kind::Prelude},
-                            s.kind),
+                             Kind::Any},
+                            s.kind) &&
+                  (s.kind != Kind::Prelude || stage < Stage::Order),
               shape, "stands within one step");
     else if (stage >= Stage::Order && shape.last > Stage::Labels && s.kind != Kind::Test)
       require(none_of(expressionsOf(s), [](const ExprRef &e) { return e->effects.has(Effects::ReadsShared); }), shape,

@@ -72,7 +72,7 @@ namespace {
 
 class CallBuilder {
 public:
-  CallBuilder(StringRef name, SMRange range) : function{name, range} {}
+  CallBuilder(StringRef name, SMRange range) : function{.name = name, .range = range, .isSimple = true} {}
 
   /// These add an argument, and return what the body calls it.
   ExprRef value(const ExprRef &argument) { return passValue(argument, arguments, function.parameters); }
@@ -192,6 +192,7 @@ static ExprRef isZero(const ExprRef &count) {
 
 ExprRef waitOn(const ExprRef &cond, const ExprRef &mutex, SMRange range) {
   CallBuilder call("wait", range);
+  call.function.isSimple = false;
   ExprRef own = cond ? call.place(cond) : nullptr, lock = call.place(mutex), counts = own ? own : condOf(lock);
   ExprRef asleep = memberOf(counts, 0), woken = memberOf(counts, 1);
   ExprRef isHeld = choiceOf(lock, truth(true), failure(DataType::boolean(), "the mutex of a wait is not locked"));

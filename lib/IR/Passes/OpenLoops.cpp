@@ -90,10 +90,7 @@ static StmtRef withOwnCounter(Loop index, StmtRef body, SMRange range, bool isWi
   }
   if (whole->op != Op::Span || (whole->bounds && !reaches(*body, [](const Stmt &s) { return s.kind == Kind::Spawn; })))
     return nullptr;
-  if (index.filter && !isWithinStep && index.filter->effects.accesses > 1)
-    body = block(range,
-                 {atomic(range, {ifElse(range, index.filter, block(range), compound(Kind::Continue, range))}), body});
-  else if (index.filter)
+  if (index.filter)
     body = ifElse(range, index.filter, body, block(range));
   if (index.variable->type == DataType())
     return countingLoop(index.variable, *whole, body, range);

@@ -72,9 +72,10 @@ static bool isPassable(const Stmt &s, bool isInFunction) {
   case Kind::Choose: // This is the choice of `any`, which the count does not look at.
     return isInFunction && s.child(0).kind == Kind::Return && isPassable(s.child(0), isInFunction);
   default:
-    return is_contained({Kind::Block, Kind::Atomic, Kind::Idle, Kind::Unfair, Kind::If, Kind::Test, Kind::Select,
-                         Kind::Evaluate, Kind::Insert, Kind::Remove, Kind::Action, Kind::Send, Kind::Receive,
-                         Kind::Enqueue, Kind::Dequeue, Kind::Lock, Kind::Unlock, Kind::Synchronized, Kind::Join},
+    return is_contained({Kind::Block,  Kind::Atomic,       Kind::Idle,    Kind::Unfair,   Kind::If,      Kind::Test,
+                         Kind::Select, Kind::Confined,     Kind::Prelude, Kind::Evaluate, Kind::Insert,  Kind::Remove,
+                         Kind::Action, Kind::Send,         Kind::Receive, Kind::Enqueue,  Kind::Dequeue, Kind::Lock,
+                         Kind::Unlock, Kind::Synchronized, Kind::Join},
                         s.kind) &&
            all_of(s.children, [&](const StmtRef &child) { return isPassable(*child, isInFunction); });
   }

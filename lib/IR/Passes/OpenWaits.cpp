@@ -30,7 +30,7 @@ ExprRef openWait(const ExprRef &cond, const ExprRef &mutex, SMRange range) {
 }
 
 ExprRef openWake(const ExprRef &object, SMRange range) {
-  Function signal{.name = "wake", .range = range, .effects = EffectsOfLending};
+  Function signal{.name = "wake", .range = range, .isSimple = true, .effects = EffectsOfLending};
   std::vector<ExprRef> arguments;
   signal.body = block(range, {atomic(range, {testOfIndices(passPlace(object, arguments, signal.parameters), range)})});
   return callOf(std::move(signal), std::move(arguments));

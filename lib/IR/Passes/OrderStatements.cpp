@@ -4,19 +4,24 @@
 #include "UpdatedPlace.h"
 
 #include "tenon/IR/Code/Build.h"
+#include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Code/Walk.h"
 
 using namespace llvm;
 
 namespace tenon::ir {
 
+static bool changesMember(const Stmt &s) {
+  return s.kind == Kind::Insert || s.kind == Kind::Remove;
+}
+
 unsigned ownAccessesOf(const Stmt &s) {
   if (s.target && isSharedPlace(*s.target))
-    return s.kind == Kind::Update || s.kind == Kind::Receive ? 2 : 1;
+    return s.kind == Kind::Update || s.kind == Kind::Receive || changesMember(s) ? 2 : 1;
   return s.meetsPartner() || s.usesQueue() || s.kind == Kind::Synchronized ? 1 : 0;
 }
 
-/// Whether a statement looks at the shared place that it changes. `+=` on a container only writes.
+/// Whether a statement within a step looks at the shared place that it changes. There, `+=` on a container only writes.
 static bool readsItsTarget(const Stmt &s) {
   return s.usesQueue() || (is_contained({Kind::Update, Kind::Lock, Kind::Unlock, Kind::Synchronized}, s.kind) &&
                            s.target && isSharedPlace(*s.target));
@@ -73,6 +78,8 @@ private:
       return choose(*s);
     case Kind::Switch:
       return dispatch(*s);
+    case Kind::Prelude: // A function can also run within the step that tests an `assume` as a whole.
+      return compound(around.isWithinStep ? Kind::Block : Kind::Prelude, s->range, orderAll(s->children));
     case Kind::Rounds:
       around.notesReads = s->notesReads;
       [[fallthrough]];
@@ -100,7 +107,9 @@ private:
   StmtRef declare(const StmtRef &s) {
     StmtRef bare = simple(Kind::Declare, s->range, s->target);
     if (!s->operands.empty())
-      return block(s->range, {bare, lower(assign(s->target, s->value(), s->range))});
+      return make(Stmt{.range = s->range,
+                       .children = {bare, lower(assign(s->target, s->value(), s->range))},
+                       .joinsBranch = s->joinsBranch});
     // A loop within the step comes here again, and the variable must not keep its value from the round before.
     return around.isWithinStep ? simple(Kind::Reset, s->range, s->target) : bare;
   }
@@ -144,9 +153,16 @@ private:
     if (s.usesQueue())
       own.operands[0] = locate(s.value(), prelude);
     own.target = locate(s.target, prelude);
-    ExprRef old = s.kind == Kind::Update ? loadForUpdate(own.target, prelude) : nullptr;
+    bool loads = s.kind == Kind::Update || (changesMember(s) && !around.isWithinStep && isSharedPlace(*s.target));
+    ExprRef old = loads ? loadForUpdate(own.target, prelude) : nullptr;
     for (ExprRef &operand : drop_begin(own.operands, s.usesQueue() ? 1 : 0))
       operand = prelude.next(operand);
+    if (old && changesMember(s)) { // The write stores the container that was read, with its change.
+      StmtRef restore = assign(own.target, converted(old, own.target->type), s.range);
+      own.target = unwrapped(own.target);
+      prelude.markAccess();
+      return behind(prelude.statement(), atomic(s.range, {restore, make(std::move(own))}));
+    }
     if (old) {
       own.kind = Kind::Assign;
       own.operands = {converted(binary(s.op, old, own.value(), s.range), own.target->type)};
@@ -166,8 +182,7 @@ private:
   /// Shared variables and the parts of sets are named only within atomic steps. Locks and queues get theirs later.
   StmtRef asOneStep(const StmtRef &s) const {
     bool computes = s->kind == Kind::Assign || s->kind == Kind::Return;
-    bool needsStep = computes ? s->effects.has(Effects::ReadsShared) || ownAccessesOf(*s) != 0
-                              : s->kind == Kind::Insert || s->kind == Kind::Remove;
+    bool needsStep = computes ? s->effects.has(Effects::ReadsShared) || ownAccessesOf(*s) != 0 : changesMember(*s);
     return needsStep && !around.isWithinStep ? atomic(s->range, {s}) : s;
   }
 

@@ -87,7 +87,8 @@ private:
     if (!all_of(ArrayRef(row.steps).slice(at, end - at),
                 [&](const Outline::Step &part) { return system[part].fitsIntoOneStep(); }))
       return;
-    bool isOneStep = step.isSimple && (step.isGuarded || system[step].kind == StepForm::Kind::Atomic);
+    bool isOneStep = step.isSimple && ((step.isGuarded && !system[step].effects.callsFunction) ||
+                                       system[step].kind == StepForm::Kind::Atomic);
     if (end == at + 1 && (isOneStep || !system[step].usesShared()))
       return;
     // People take `n++` for one step. A `when` would make it one too, but would not say so.

@@ -1,8 +1,8 @@
 //===- GuardRemoval.cpp - Error traces that guards take out ---------------===//
 //
-// A step becomes `when (c) ...`, and a receive `atomic { ch?x; assume(c); }`. A `synchronized` block goes into `when
-// (c) select { ... }`, so that it waits before it takes the lock. The guards come from a list of the system's states.
-// If a number grows without end, they are taken from the first states, and then proved.
+// A step becomes `when (c) ...`, and a receive `atomic { ch?x; assume(c); }`. A `synchronized` block waits before it
+// takes the lock. The guards come from a list of the system's states. If a number grows without end, they are taken
+// from the first states, and then proved.
 //
 //===----------------------------------------------------------------------===//
 

@@ -34,8 +34,6 @@ std::vector<SourceEdit> GuardSite::withGuard(const std::string &condition, bool 
                        file);
   }
   std::string when = "when (" + condition + ") ";
-  if (form == Form::Lock) // A plain `when` would make the whole section one step.
-    return textsAround(guarded, when + "select { ", " }", file);
   if (form == Form::LaterAction)
     return textsAround(guarded, "(" + when, ")", file);
   return textsAround(guarded, when, "", file);
@@ -50,28 +48,39 @@ std::string GuardSite::name() const {
   return "`" + quoteOf({SMLoc::getFromPointer(shown.begin()), SMLoc::getFromPointer(shown.end())}) + "`";
 }
 
+static bool hasCallWithin(const ast::Statement &statement) {
+  bool isFound = false;
+  ast::walk(&statement, [&](ast::Node node) {
+    const auto *simple = node.as<ast::SimpleStatement>();
+    isFound |= node.is<ast::CallExpr>() || (simple && simple->kind == ast::SimpleStatement::Kind::Call);
+    return !isFound && !node.is<ast::AtomicStatement>();
+  });
+  return isFound;
+}
+
 static std::optional<GuardSite> siteOfStatement(const ast::Statement &statement) {
   using Form = GuardSite::Form;
   StringRef text = spellingOf(statement.range);
   GuardSite site{Form::Statement, nullptr, text, text};
   const ast::Statement *step = &statement;
-  if (const auto *when = dyn_cast<ast::WhenStatement>(step); when && !when->guardsBranches()) {
+  if (const auto *when = dyn_cast<ast::WhenStatement>(step); when && when->guardsSimpleStatement()) {
     site.guard = when->condition;
     step = when->step;
   }
   if (const auto *function = dyn_cast<ast::FunctionStatement>(step);
       function && function->isOperation && function->body)
     return GuardSite{Form::Operation, nullptr, text, spellingOf(function->body->range), function->guard, function};
-  if (const auto *section = dyn_cast<ast::SynchronizedStatement>(step); section && !site.guard)
+  if (const auto *section = dyn_cast<ast::SynchronizedStatement>(step); section)
     return GuardSite{Form::Lock, nullptr, spellingOf(section->head), text};
   if (const auto *simple = dyn_cast<ast::StepStatement>(step)) {
     site.isCall = simple->step.kind == ast::SimpleStatement::Kind::Call;
     if (simple->step.kind == ast::SimpleStatement::Kind::Read)
       site.form = Form::Receive;
   }
-  site.isOneStep = site.guard || isa<ast::AtomicStatement>(step);
+  // A guard does not make one step of a function.
+  site.isOneStep = isa<ast::AtomicStatement>(step) || (site.guard && !hasCallWithin(*step));
   const auto *claim = dyn_cast<ast::ClaimStatement>(step);
-  if (claim ? !claim->isAssert : site.isOneStep || isa<ast::StepStatement>(step))
+  if (claim ? !claim->isAssert : site.guard || isa<ast::AtomicStatement, ast::StepStatement>(step))
     return site;
   return std::nullopt;
 }

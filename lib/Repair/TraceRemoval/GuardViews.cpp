@@ -19,6 +19,18 @@ static bool canFailAssertion(const ProgramAction &action) {
                 [](const FailureCauses::Cause &cause) { return cause.kind == FailureCauses::Kind::Assertion; });
 }
 
+/// Whether some code calls a function whose steps are shown in its own text, and so belong to other sites.
+static bool callsOtherSites(StringRef code, const ir::Unit &unit) {
+  bool isFound = false;
+  auto visit = [&](const ir::Expr &e) {
+    const char *start = e.range.Start.getPointer();
+    isFound |= e.function && e.function->hasOwnSteps() && !e.function->isLibrary && start >= code.begin() &&
+               start < code.end();
+  };
+  walk(unit, {.expression = visit, .entersCalls = true});
+  return isFound;
+}
+
 GuardViews::GuardViews(LoadedModel &loaded, const RepairTarget &target, const SystemModel &source, FiniteStates &states)
     : system(target.system), source(source), states(states), meanings(loaded.frontend().files()) {
   for (size_t position = 0; const GuardSite &site : guardSitesOf(loaded.frontend().files().back(), target.definition))
@@ -50,6 +62,8 @@ void GuardViews::addSite(Site site, StringRef repaired) {
   });
   if (site.moves.empty())
     return;
+  site.hasSeveralSteps |=
+      !site.isOneStep && callsOtherSites(site.code, *source.leaves[site.moves.front().first].component->checked);
   for (GuardedMove move : site.moves)
     readers[move] = {static_cast<uint32_t>(sites.size()), sourcesOf(site, move)};
   auto sourceIn = [&](GuardedMove move, const GuardOperand &operand) {

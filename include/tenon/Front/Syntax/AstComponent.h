@@ -234,16 +234,22 @@ public:
   static bool classof(const Statement *s) { return s->kind() == Kind::Atomic; }
 };
 
-/// `when (e) step`. The step is any statement here; Sema refuses what is more than one step.
+/// `when (e) statement`
 class WhenStatement : public Statement {
 public:
   WhenStatement(llvm::SMRange range, const Expr *condition, const Statement *step)
       : Statement(Kind::When, range), condition(condition), step(step) {}
   const Expr *condition;
   const Statement *step;
-  /// Before a `select` or `choose`, these are the simple statements with which branches begin. Each is one step with e.
-  llvm::ArrayRef<const Statement *> heads;
-  bool guardsBranches() const { return step->kind() == Kind::Select || step->kind() == Kind::Choose; }
+  /// Whether it guards one simple statement or `atomic` block, perhaps through further guards. That is one step with
+  /// the test, unless the simple statement calls a function with steps. Any other statement has the test in its first
+  /// step.
+  bool guardsSimpleStatement() const {
+    if (step->kind() == Kind::When)
+      return static_cast<const WhenStatement *>(step)->guardsSimpleStatement();
+    return step->kind() == Kind::Step || step->kind() == Kind::Jump || step->kind() == Kind::Return ||
+           step->kind() == Kind::Claim || step->kind() == Kind::Empty || step->kind() == Kind::Atomic;
+  }
   static bool classof(const Statement *s) { return s->kind() == Kind::When; }
 };
 

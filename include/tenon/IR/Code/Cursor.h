@@ -53,10 +53,10 @@ struct LoopTraits {
   bool hasBreak = false, isWithinStep = false;
   Storage storage = Storage::Local; ///< That of the variables which keep the positions.
 };
-/// The body for each value in turn. A `break` in the body leaves all the indices. The `type` of each While is that of
-/// its positions, of which it takes each at most once. If the body can choose, the operand of the While says how often
-/// it runs at most. The pass `order` keeps that only within a step, and adds two temporaries as the target, in which
-/// the translation keeps track of the choices.
+/// The body for each value in turn. Outside of a step, the head reads like any other expression. A `break` in the body
+/// leaves all the indices. The `type` of each While is that of its positions, of which it takes each at most once. If
+/// the body can choose, the operand of the While says how often it runs at most. The pass `order` keeps that only
+/// within a step, and adds two temporaries as the target, in which the translation keeps track of the choices.
 StmtRef forEach(llvm::ArrayRef<Loop> indices, const StmtRef &body, llvm::SMRange range, LoopTraits traits);
 
 } // namespace tenon::ir

@@ -83,7 +83,7 @@ struct Effects {
 enum class Op : uint8_t {
   Constant,
   Variable,
-  Element,   ///< `a[b]`, for an array or a sequence. It fails if b is outside.
+  Element,   ///< `a[b]`, for an array, a sequence or a queue. It fails if b is outside.
   Member,    ///< The field of a that has the number `field`.
   Aggregate, ///< The value whose parts are the operands.
   Fill,      ///< The array whose elements are all a.

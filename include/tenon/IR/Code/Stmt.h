@@ -64,7 +64,7 @@ struct Stmt {
     Any,
     Not,
 
-    // Only passes make these, except that withHead() makes a Confined and a Prelude.
+    // Only passes make these, except that withHead() and forEach() make a Confined or a Prelude.
     Await,     ///< It waits for the test x. Wherever it does so, it can also take the step y, if it has that.
     Retest,    ///< An Atomic that leaves out the ways on which a loop has too many rounds.
     Rounds,    ///< It runs y and the test x. If that fails after its first step, it runs z and starts over.
@@ -105,6 +105,7 @@ struct Stmt {
   bool notesReads = false;     ///< Rounds: they start over only when something that they have read has changed.
   bool isInExpression = false; ///< Call, Invoke: its last step goes on with the expression around it.
   bool onlyComputes = false;   ///< Call, Body: its statements are a part of the Prelude around it.
+  bool joinsBranch = false;    ///< Declare, Block: it stores a constant, and ends no step that has taken a branch.
   bool takesIdle = false;      ///< Evaluate, Call, Body: an `idle` in front of it covers the whole function.
 
   Effects effects = {}; ///< It follows from the rest.
@@ -153,6 +154,7 @@ struct Function {
   StmtRef body = {};
   bool mayReturn = true;  ///< Control can come back from it.
   bool isLibrary = false; ///< Its steps are shown where it is called.
+  bool isSimple = false;  ///< It is built in, and counts as a part of the simple statement that calls it.
   Effects effects = {};   ///< It follows from the rest.
 
   Form form() const {
@@ -161,6 +163,8 @@ struct Function {
            : effects.has(Effects::ChecksRanges)           ? Form::Computes
                                                           : Form::Formula;
   }
+  /// Whether other threads can move during a call within an expression, unless an atomic step is around it.
+  bool hasOwnSteps() const { return !isSimple && form() >= Form::Reads; }
 };
 
 } // namespace tenon::ir
