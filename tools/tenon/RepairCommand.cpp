@@ -228,7 +228,8 @@ static ExitCode runInTurn(Session &session, Workspace &workspace, ArrayRef<Repai
   }
   FileReport report{options.arguments[0], std::move(repaired->results)};
   const std::string &text = repaired->text;
-  session.printDiagnostics(workspace);
+  if (session.printDiagnostics(workspace))
+    return ExitCode::BadInput;
   if (joined)
     return writeRepairs(session, workspace, report,
                         {joined->mainOf(text), joined->diff(joined->text(), text), joined->changedIncludes(text)});

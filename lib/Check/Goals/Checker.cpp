@@ -9,6 +9,7 @@
 #include "WatchedVariables.h"
 
 #include "tenon/Check/Goals/FormulaOverValues.h"
+#include "tenon/Check/Goals/ImpliedGoals.h"
 #include "tenon/Check/Goals/LiveSystem.h"
 #include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Check/Goals/SearchEngines.h"
@@ -381,6 +382,23 @@ void Checker::addLimit(const Question &question, CheckKind kind, StringRef prope
 // Questions
 //===----------------------------------------------------------------------===//
 
+bool Checker::refusesGoals(StringRef system) {
+  const Model &model = lowering.theModel();
+  if (!options.review || options.each)
+    return false;
+  lowering.tolerateMissingControllers();
+  std::vector<Question> questions;
+  if (!system.empty())
+    questions.emplace_back(options, system);
+  else if (model.goals.empty())
+    for (std::optional<DefinitionRef> target : targets())
+      questions.emplace_back(options, nameOfTarget(model, target));
+  else
+    for (const Goal &goal : model.goals)
+      questions.emplace_back(options, goal);
+  return review->refusesQuestions(questions, /*isWholeFile=*/system.empty());
+}
+
 void Checker::diagnose() {
   const Model &model = lowering.theModel();
   lowering.tolerateMissingControllers();
@@ -390,8 +408,9 @@ void Checker::diagnose() {
   lowering.warnOfDeferred();
   if (!compileEverything())
     return;
+  refusesGoals();
   for (const Goal &goal : model.goals)
-    if (Question question(options, goal); question.isAboutClosedSystem())
+    if (Question question(options, goal); question.isAboutClosedSystem() && isAsked(goal, lowering))
       review->warnWithoutAnswer(question);
   if (model.goals.empty())
     requireInvariantsToFit(targets());
@@ -413,11 +432,14 @@ std::vector<Answer> Checker::run(StringRef system, Listener listener) {
     compileEverything();
   if (!useGoals && system.empty())
     requireInvariantsToFit(chosen);
+  if (refusesGoals(system))
+    return {};
   Agenda questions(*this, listener);
   SaveAndRestore running(agenda, &questions);
   for (const Goal &goal : useGoals ? ArrayRef(model.goals) : ArrayRef<Goal>()) {
     Question question(options, goal);
-    questions.add(question, model.findDefinition(question.system));
+    if (isAsked(goal, lowering))
+      questions.add(question, model.findDefinition(question.system));
   }
   for (std::optional<DefinitionRef> target : chosen)
     questions.add({options, nameOfTarget(model, target)}, target);
@@ -459,12 +481,21 @@ Answer Checker::outlineOf(const Question &question) const {
 }
 
 std::vector<Answer> Checker::answerWhole(const Question &question, std::optional<DefinitionRef> definition) {
-  if (!question.goal || !question.goal->isPart || question.expectation != Expectation::Violated)
-    return answer(question, definition);
-  // `check S expect violated;` wants any one of its parts to fail, so the first answers for all.
+  if (question.goal && !isAsked(*question.goal, lowering))
+    return {};
   std::vector<Answer> all;
+  if (!question.goal || !question.goal->isPart || question.expectation != Expectation::Violated) {
+    all = answer(question, definition);
+    if (!question.aim && !all.empty())
+      for (StringRef property : defaultPropertiesOf(question.system, lowering))
+        for (Answer &result : answer({options, question.system, Goal::Kind::Satisfies, property}, definition))
+          all.emplace_back(std::move(result)).isDefaultProperty = true;
+    return all;
+  }
+  // `check S expect violated;` wants any one of its parts to fail, so the first answers for all.
   for (const Goal *part : lowering.theModel().goalsAbout(question.system)) {
-    if (part->range.Start != question.goal->range.Start || question.goal->kind != Goal::Kind::ErrorFree)
+    if (part->range.Start != question.goal->range.Start || question.goal->kind != Goal::Kind::ErrorFree ||
+        !isAsked(*part, lowering))
       continue;
     std::vector<Answer> own = answer(Question(options, *part), definition);
     if (any_of(own, [](const Answer &one) { return one.verdict == Verdict::Violated; }))

@@ -5,6 +5,7 @@
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Front/Syntax/Walk.h"
 
+#include "llvm/ADT/MapVector.h"
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 
@@ -12,68 +13,86 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The components of the model that a condition names in its paths, and in those of the functions that it calls.
-static void addNamedComponents(ast::Node code, const Model &model, StringSet<> &called,
-                               SetVector<StringRef> &components) {
+/// Whether a leaf is a copy of the component `owner`, or has that word as its first prefix.
+static bool isOwnedBy(const SystemLeaf &leaf, StringRef owner) {
+  return leaf.component &&
+         (leaf.component->declaredName == owner || (!leaf.prefix.empty() && leaf.prefix.front().text() == owner));
+}
+
+static bool isOwner(StringRef name, const Model &model) {
+  return model.findComponent(name) || any_of(model.systems, [&](const SystemModel &system) {
+           return any_of(system.leaves, [&](const SystemLeaf &leaf) { return isOwnedBy(leaf, name); });
+         });
+}
+
+/// The components and prefixes that a condition names in its paths, and in those of the functions that it calls.
+static void addOwners(ast::Node code, const Model &model, StringSet<> &called, SetVector<StringRef> &owners) {
   ast::walk(code, [&](ast::Node node) {
     if (const auto *path = node.as<ast::PathExpr>()) {
       StringRef owner = path->root.name;
       for (const ast::PathStep &step : path->steps)
-        if (!step.index && model.findComponent(owner))
-          components.insert(std::exchange(owner, step.name.name));
+        if (!step.index && isOwner(owner, model))
+          owners.insert(std::exchange(owner, step.name.name));
         else if (!step.index)
           owner = step.name.name;
     }
     if (const auto *call = node.as<ast::CallExpr>(); call && called.insert(call->callee.name).second)
       for (const ast::Definition *definition : model.source.definitions)
         if (isa<ast::FunctionDefinition>(definition) && definition->name.name == call->callee.name)
-          addNamedComponents(definition, model, called, components);
+          addOwners(definition, model, called, owners);
     return true;
   });
 }
 
-static void remarkIfMeantFor(const SystemModel &system, const ast::Definition &condition, const Twine &subject,
+static bool refuseIfMeantFor(const SystemModel &system, const ast::Definition &condition, const Twine &subject,
                              Lowering &lowering) {
   constexpr size_t MaxListed = 8;
   StringSet<> called;
-  SetVector<StringRef> components;
-  addNamedComponents(&condition, lowering.theModel(), called, components);
-  std::vector<StringRef> copies;
-  for (StringRef component : components) {
-    size_t before = copies.size();
-    for (const SystemLeaf &leaf : system.leaves)
-      if (leaf.component && leaf.component->declaredName == component)
-        copies.emplace_back(leaf.name);
-    if (copies.size() == before)
-      return;
+  SetVector<StringRef> owners, copies;
+  addOwners(&condition, lowering.theModel(), called, owners);
+  for (StringRef owner : owners) {
+    auto owned = make_filter_range(system.leaves, [&](const SystemLeaf &leaf) { return isOwnedBy(leaf, owner); });
+    if (owned.empty())
+      return false;
+    for (const SystemLeaf &leaf : owned)
+      copies.insert(leaf.name);
   }
-  if (copies.empty())
-    return;
+  // A component that is checked by itself is not expected to meet a condition about its copies.
+  SMRange place = condition.name.name.empty() ? condition.range : condition.name.range;
+  if (copies.empty() || (copies.size() == 1 && owners.front() == system.name) ||
+      lowering.theDiagnostics().allows(Warning::DroppedCondition, place))
+    return false;
   lowering.theDiagnostics()
-      .remark(Warning::DroppedCondition, condition.name.name.empty() ? condition.range : condition.name.range,
+      .refuse(Warning::DroppedCondition, place,
               subject + " does not apply to " + system.name + ", which has " +
-                  join(ArrayRef(copies).take_front(MaxListed), ", ") + (copies.size() > MaxListed ? ", …" : ""))
-      .note("write one that names these as they are called there; `forall` can go through an index");
+                  join(copies.getArrayRef().take_front(MaxListed), ", ") + (copies.size() > MaxListed ? ", …" : ""))
+      .note("name these as they are called there; `forall` can go through an index");
+  return true;
 }
 
-void remarkOnDroppedConditions(const Question &question, Lowering &lowering) {
+bool refuseDroppedConditions(ArrayRef<Question> questions, Lowering &lowering) {
   const Model &model = lowering.theModel();
-  const SystemModel *system = model.findSystem(question.system);
-  // The first goal of `check S;` speaks for all.
-  bool asksForAll = question.goal ? question.goal->isPart && question.aim == Goal::Kind::ErrorFree : !question.aim;
-  if (!system)
-    return;
-  std::vector<const ObserverModel *> fitting;
-  if (asksForAll)
-    fitting = invariantsOf(question.system, model, lowering.theDiagnostics().sourceManager());
-  for (const ast::Definition *definition : model.source.definitions) {
-    StringRef name = definition->name.name;
-    if (asksForAll && isa<ast::InvariantDefinition>(definition) && !is_contained(fitting, model.findObserver(name)))
-      remarkIfMeantFor(*system, *definition, "the invariant '" + name + "'", lowering);
-    if (const auto *restriction = dyn_cast<ast::RestrictionDefinition>(definition);
-        restriction && !is_contained(map_range(system->restrictions, std::mem_fn(&Restriction::written)), restriction))
-      remarkIfMeantFor(*system, *definition, "this `" + restriction->word() + "`", lowering);
+  MapVector<const SystemModel *, bool> takesInvariants;
+  for (const Question &question : questions)
+    if (const SystemModel *system = question.isAboutClosedSystem() ? model.findSystem(question.system) : nullptr)
+      takesInvariants[system] |= question.goal ? question.goal->isPart : !question.aim;
+
+  bool refuses = false;
+  for (auto [system, takesAll] : takesInvariants) {
+    std::vector<const ObserverModel *> fitting;
+    if (takesAll)
+      fitting = invariantsOf(system->name, model, lowering.theDiagnostics().sourceManager());
+    auto applied = map_range(system->restrictions, std::mem_fn(&Restriction::written));
+    for (const ast::Definition *definition : model.source.definitions) {
+      StringRef name = definition->name.name;
+      if (takesAll && isa<ast::InvariantDefinition>(definition) && !is_contained(fitting, model.findObserver(name)))
+        refuses |= refuseIfMeantFor(*system, *definition, "the invariant '" + name + "'", lowering);
+      if (const auto *restriction = dyn_cast<ast::RestrictionDefinition>(definition);
+          restriction && !is_contained(applied, restriction))
+        refuses |= refuseIfMeantFor(*system, *definition, "this `" + restriction->word() + "`", lowering);
+    }
   }
+  return refuses;
 }
 
 } // namespace tenon

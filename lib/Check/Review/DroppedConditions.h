@@ -8,10 +8,11 @@
 
 namespace tenon {
 
-/// An invariant, a `bound` and an `initially` apply to the systems that have their variables. This remarks on each that
-/// does not apply to the question although the system has all components that it names, as when there are two threads
-/// `Worker` for a `Worker.x`. Invariants count only where the question asks for all of them.
-void remarkOnDroppedConditions(const Question &question, Lowering &lowering);
+/// An invariant, a `bound` and an `initially` apply to the systems that have their variables. This refuses each that
+/// does not apply to the system of a question although that has all components and prefixes that it names, as when
+/// there are two threads `Worker` for a `Worker.x`. Invariants count only where a question asks for all of them.
+/// Returns whether there is such a condition.
+bool refuseDroppedConditions(llvm::ArrayRef<Question> questions, Lowering &lowering);
 
 } // namespace tenon
 

@@ -19,7 +19,9 @@
 #include "UnaskedFaults.h"
 #include "UnsetVariables.h"
 #include "UnusedProperties.h"
+#include "WrongNames.h"
 
+#include "tenon/Check/Goals/ImpliedGoals.h"
 #include "tenon/Check/Goals/LargeSides.h"
 #include "tenon/Check/Goals/OpenVariables.h"
 #include "tenon/Check/Goals/ProgramGoals.h"
@@ -98,32 +100,36 @@ Review::Subject &Review::subjectOf(StringRef system) {
   return *subject;
 }
 
+bool Review::refusesQuestions(ArrayRef<Question> questions, bool isWholeFile) {
+  if (questions.empty())
+    return false;
+  bool refuses = isWholeFile && refuseUnusedProperties(questions, lowering);
+  return refuseDroppedConditions(questions, lowering) || refuses;
+}
+
 void Review::warnWithoutAnswer(const Question &question) {
-  warnOfUnasked(question, nullptr);
-  remarkOnGoals(question, {});
+  warnOfMasked(question, nullptr);
+  reviewTrivialGoals(question, {}, lowering);
 }
 
-void Review::remarkOnGoals(const Question &question, ArrayRef<Answer> results) {
-  // Whoever asks a question beside the file's goals has chosen what to check.
-  bool isOfFile = question.goal || (!question.aim && lowering.theModel().goals.empty() && !options.each);
-  if (isOfFile && !question.assumption && !std::exchange(hasSoughtUnused, true))
-    remarkOnUnusedProperties(question.system, lowering);
-  remarkOnTrivialGoals(question, results, lowering);
-  remarkOnDroppedConditions(question, lowering);
+void Review::warnOfMasked(const Question &question, const Answer *result) {
+  Subject &subject = subjectOf(question.system);
+  if (!std::exchange(subject.isSearched, true) && subject.actions.hasProcesses())
+    warnOfMaskedFaults(question.system, result, lowering, options);
 }
 
-void Review::warnOfUnasked(const Question &question, Answer *result) {
-  StringRef system = question.system;
-  Subject &subject = subjectOf(system);
+void Review::addUncheckedError(std::vector<Answer> &results, const Question &question, Subject &subject) {
   // A property by itself reaches ERROR by design.
-  if (!std::exchange(subject.isSearched, true) &&
-      !all_of(subject.actions.participants, std::mem_fn(&Participant::isProperty))) {
-    warnOfMaskedFaults(system, result, lowering, options);
-    subject.hasUncheckedError = question.goal && warnOfUncheckedError(system, result, lowering, options);
-  }
-  if (subject.hasUncheckedError && result && is_contained({CheckKind::Deadlock, CheckKind::Race}, result->kind) &&
-      result->verdict == Verdict::Holds && result->reason.empty())
-    result->reason = EndsInError;
+  ArrayRef<Participant> parts = subject.actions.participants;
+  if (impliesErrorCheck(question, lowering) && (parts.empty() || !all_of(parts, std::mem_fn(&Participant::isProperty))))
+    if (std::optional<Answer> error = uncheckedError(results.front(), lowering, options)) {
+      subject.hasUncheckedError = error->verdict == Verdict::Violated;
+      results.push_back(std::move(*error));
+    }
+  if (Answer &first = results.front(); subject.hasUncheckedError && first.verdict == Verdict::Holds &&
+                                       is_contained({CheckKind::Deadlock, CheckKind::Race}, first.kind))
+    if (!StringRef(first.reason).contains(EndsInError))
+      first.reason += (first.reason.empty() ? "" : "; ") + std::string(EndsInError);
 }
 
 //===----------------------------------------------------------------------===//
@@ -401,6 +407,12 @@ void Review::markIfNothingCompared(Answer &result, const std::string &specificat
     watcher = Watcher{.name = specification, .place = {}, .allowed = watched->labels()};
   if (watcher)
     markIfVacuous(result, *watcher, actions);
+  reviewNames(result, specification, watched->labels(), actions, lowering);
+}
+
+void Review::reviewNamesOf(Answer &result, const Watcher &watcher, const SystemActions &actions) {
+  reviewNames(result, watcher.name, to_vector(concat<const LabelId>(watcher.allowed, watcher.forbidden)), actions,
+              lowering);
 }
 
 //===----------------------------------------------------------------------===//
@@ -483,7 +495,7 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
     return;
   Subject &subject = subjectOf(results.front().system);
   if (subject.actions.participants.empty())
-    return;
+    return addUncheckedError(results, question, subject);
   // A system of nothing but properties, such as an assumption that is checked, has no actions of processes.
   bool isWatchable = any_of(subject.actions.participants, [](const Participant &who) { return !who.isProperty; });
   if (question.aim == Goal::Kind::Refines) {
@@ -491,7 +503,8 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
       markIfNothingCompared(results.front(), question.property, subject.actions);
   } else if (std::optional<Watcher> watcher = question.aim && isWatchable ? watcherOf(question) : std::nullopt) {
     markIfVacuous(results.front(), *watcher, subject.actions);
-    // An observer gets this warning when it is bound to the system.
+    reviewNamesOf(results.front(), *watcher, subject.actions);
+    // An observer that a goal names gets this warning when it is bound to the system.
     if (!expectsVacuous(lowering.theModel(), question.system, watcher->name) &&
         !lowering.theModel().findObserver(watcher->name))
       warnOfAbsentActions(*watcher, subject.actions);
@@ -504,6 +517,14 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
         if (question.aim != Goal::Kind::ErrorFree)
           markIfVacuous(result, watcher, subject.actions);
     }
+  for (Answer &result : results) {
+    if (keepsLtsaDefaults(question, lowering.theModel()))
+      break;
+    reviewNamesInFormula(result, question, subject.actions, lowering);
+    if (result.kind == CheckKind::Safety && result.verdict == Verdict::Holds)
+      for (const Watcher &watcher : subject.watchers)
+        reviewNamesOf(result, watcher, subject.actions);
+  }
   if (Answer &first = results.front(); first.kind == CheckKind::Deadlock && first.verdict == Verdict::Holds)
     if (std::optional<Answer> hidden = hiddenDeadlock(subject, mayReachError, first.seconds)) {
       std::string names = join(hidden->without, ", ");
@@ -519,8 +540,9 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
     }
   // The searches for other faults would only run into the same limit again.
   subject.isSearched |= any_of(results, std::mem_fn(&Answer::isUnlowered));
-  warnOfUnasked(question, &results.front());
-  remarkOnGoals(question, results);
+  warnOfMasked(question, &results.front());
+  reviewTrivialGoals(question, results, lowering);
+  addUncheckedError(results, question, subject);
   for (Answer &result : results) {
     annotate(result, subject);
     if (result.kind == CheckKind::Invariant && result.verdict == Verdict::Holds)

@@ -77,6 +77,27 @@ std::vector<LabelId> SystemActions::reprefixed(LabelPath name) const {
   return found;
 }
 
+ArrayRef<LabelId> SystemActions::withVerb(StringRef verb) const {
+  if (byVerb.empty())
+    for (LabelId label : make_first_range(uses))
+      byVerb[lastWordOf(pathOf(label))].push_back(label);
+  return byVerb[verb];
+}
+
+std::vector<LabelId> SystemActions::underKnownPrefixes(LabelPath name) const {
+  if (upToLastWord(name).size() < 2 || !isCompared())
+    return {};
+  LabelPath prefix = upToLastWord(name).drop_back(), rest = name.drop_front(prefix.size());
+  if (spelling.matches(prefix) ||
+      any_of(participants, [&](const Participant &who) { return startsWith(who.leaf.prefix, prefix); }))
+    return {};
+  std::vector<LabelId> found;
+  copy_if(withVerb(lastWordOf(name)), std::back_inserter(found), [&](LabelId label) {
+    return endsWith(pathOf(label), rest) || (channels.contains(label) && pathOf(label).back() == rest.front());
+  });
+  return found;
+}
+
 std::vector<LabelId> SystemActions::meantBy(LabelId absent) const {
   std::vector<LabelId> found = reprefixed(pathOf(absent));
   if (!found.empty())
@@ -103,22 +124,18 @@ std::string SystemActions::describeLikely(ArrayRef<LabelId> absent) const {
   constexpr size_t MaxNamed = 3;
   std::vector<LabelId> hidden;
   MapVector<StringRef, std::vector<LabelId>> likely; // By the last name in the absent label.
-  auto verbOf = [&](LabelId label) { return lastWordOf(pathOf(label)); };
   for (LabelId label : absent) {
     append_range(hidden, named(pathOf(label)));
-    std::vector<LabelId> &found = likely[verbOf(label)];
+    std::vector<LabelId> &found = likely[lastWordOf(pathOf(label))];
     append_range(found, reprefixed(pathOf(label)));
     if (auto near = respelt(pathOf(label)); !near.empty())
       found.push_back(near.front().second);
   }
   if (!hidden.empty())
     return "the system hides " + describe(hidden);
-  if (byVerb.empty())
-    for (LabelId label : make_first_range(uses))
-      byVerb[verbOf(label)].push_back(label);
   std::vector<std::string> sets;
   for (const auto &[verb, found] : likely)
-    if (const std::vector<LabelId> &labels = found.empty() ? byVerb[verb] : found;
+    if (ArrayRef<LabelId> labels = found.empty() ? withVerb(verb) : ArrayRef(found);
         !labels.empty() && sets.size() < MaxNamed)
       sets.push_back(describe(labels));
   return sets.empty() ? "" : "the system does " + join(sets, ", ");

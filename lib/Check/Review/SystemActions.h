@@ -43,6 +43,8 @@ public:
   std::vector<std::pair<LabelSpelling::Likeness, LabelId>> respelt(LabelPath name) const;
   /// With a prefix or an index more, or less.
   std::vector<LabelId> reprefixed(LabelPath name) const;
+  /// Those that differ only in the prefix, if nothing in the system has the prefix of this name.
+  std::vector<LabelId> underKnownPrefixes(LabelPath name) const;
   /// What was most likely meant by a label that the system lacks: those that are reprefixed(), or else a near spelling.
   std::vector<LabelId> meantBy(LabelId absent) const;
   /// With one number that is larger or smaller by one.
@@ -56,6 +58,8 @@ public:
   std::string describeUnseen(const std::string &property, llvm::ArrayRef<LabelId> watched) const;
 
 private:
+  llvm::ArrayRef<LabelId> withVerb(llvm::StringRef verb) const;
+
   const LabelTable &table;
   llvm::MapVector<LabelId, Uses> uses;
   llvm::DenseSet<LabelId> channels;

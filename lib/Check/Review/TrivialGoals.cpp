@@ -4,10 +4,11 @@
 
 #include "FixedConditions.h"
 #include "Tautologies.h"
-#include "UnusedProperties.h"
 
 #include "tenon/Check/Certify/Lasso.h"
+#include "tenon/Check/Goals/ImpliedGoals.h"
 #include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Front/Sema/Requirements.h"
 #include "tenon/Front/Syntax/Ast.h"
 #include "tenon/Lower/ProgramLowering.h"
 
@@ -30,22 +31,26 @@ class TrivialGoals {
 public:
   TrivialGoals(const Question &question, Lowering &lowering) : question(question), lowering(lowering) {}
 
-  void review(StringRef property, bool mayHold) {
-    if (const AssertionModel *assertion = model.findAssertion(property)) {
-      if (assertion->formula && assertion->deferredErrors.empty() && (question.aim || !isSubformula(property)))
-        reviewAssertion(*assertion, mayHold);
-    } else if (const ObserverModel *observer = model.findObserver(property)) {
+  /// Returns whether the property is a formula that seems to lack a `[]`, and that no comment allows.
+  bool review(StringRef property, bool mayHold) {
+    if (const AssertionModel *assertion = model.findAssertion(property))
+      return assertion->formula && assertion->deferredErrors.empty() && (question.aim || !isSubformula(property)) &&
+             reviewAssertion(*assertion, mayHold) &&
+             !lowering.theDiagnostics().allows(Warning::TrivialGoal, assertion->name.range);
+    if (const ObserverModel *observer = model.findObserver(property)) {
       if (mayHold && !observer->conditions.empty() && !observer->isAboutSteps)
         reviewConditions(*observer);
     } else if (const ProcessModel *process = model.findProcess(property)) {
       if (mayHold && question.aim == Goal::Kind::Satisfies && process->modifiers.property)
         reviewProperty(*process);
     }
+    return false;
   }
 
 private:
   Diagnostic &remark(SMRange place, const Twine &text) {
-    return lowering.theDiagnostics().remark(Warning::TrivialGoal, place, text);
+    DiagnosticEngine &diagnostics = question.expectation == Expectation::Vacuous ? unheard : lowering.theDiagnostics();
+    return diagnostics.remark(Warning::TrivialGoal, place, text);
   }
 
   bool isSubformula(StringRef name) {
@@ -79,7 +84,6 @@ private:
     auto [known, isNew] = lowered.try_emplace(condition);
     ProgramAction &action = known->second;
     if (isNew) {
-      DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
       BoundObserver observer;
       ObserverTransition &step = observer.states.emplace_back().transitions.emplace_back();
       step.constraint = bindCondition(*condition, *data, unheard);
@@ -110,7 +114,8 @@ private:
           .note("a property sees only the actions that it names; to forbid another, add it with `+ {...}`");
   }
 
-  void reviewAssertion(const AssertionModel &assertion, bool mayHold) {
+  /// Returns whether the formula seems to lack a `[]`.
+  bool reviewAssertion(const AssertionModel &assertion, bool mayHold) {
     using Op = TemporalFormula::Op;
     const TemporalFormula &formula = *assertion.formula;
     auto conditionOf = [&](uint32_t fluent) { return model.fluents[fluent].condition.get(); };
@@ -122,7 +127,9 @@ private:
     if (isWorthTrying && isTautology(formula, isFixed, lowering.theBudget())) {
       remark(place, name + " is true of every run, whatever " + question.system + " does")
           .note("it follows from its own form and from the types of any variables; is a name or an operator wrong?");
-    } else if (isPropositional(formula)) {
+      return false;
+    }
+    if (isPropositional(formula)) {
       if (any_of(fluentsOf(formula), conditionOf))
         remark(place, name + " has no temporal operator, so it tests only the first state")
             .note("to test every state, write `invariant " + assertion.name.text +
@@ -130,43 +137,55 @@ private:
       else
         remark(place, name + " has no temporal operator, so it tests only the first step")
             .note("put `[]` in front of the formula for `always`, or `<>` for `eventually`");
-    } else if (isWorthTrying && isSettledAtOnce(formula, true, isAtFirst)) {
+      return true;
+    }
+    if (isWorthTrying && isSettledAtOnce(formula, true, isAtFirst)) {
       remark(place, "the first state makes " + name + " true, whatever " + question.system + " does afterwards")
           .note("to ask it of every state, put `[]` in front of the formula");
-    } else if (mayHold && formula.op == Op::Implies && formula.lhs->op == Op::Action &&
-               formula.rhs->op == Op::Eventually) {
+      return formula.op != Op::Eventually; // To ask whether something happens at all is a whole question.
+    }
+    if (mayHold && formula.op == Op::Implies && formula.lhs->op == Op::Action && formula.rhs->op == Op::Eventually) {
       remark(place, name + " looks for the action in front of `->` only at the start of a run")
           .note("to ask it of every step, put `[]` in front of the formula");
+      return true;
     }
+    return false;
   }
 
   const Question &question;
   Lowering &lowering;
   const Model &model = lowering.theModel();
+  DiagnosticEngine unheard{lowering.theDiagnostics().sourceManager()};
   std::map<const UnboundConstraint *, ProgramAction> lowered;
 };
 
 } // namespace
 
-void remarkOnTrivialGoals(const Question &question, ArrayRef<Answer> results, Lowering &lowering) {
-  if (question.expectation == Expectation::Vacuous || question.expectation == Expectation::Violated)
+void reviewTrivialGoals(const Question &question, MutableArrayRef<Answer> results, Lowering &lowering) {
+  if (question.expectation == Expectation::Violated)
     return;
   if (question.aim == Goal::Kind::Refines) {
-    if (question.goal && question.goal->mapping.empty() && question.system == question.property)
+    if (question.goal && question.goal->mapping.empty() && question.system == question.property &&
+        question.expectation != Expectation::Vacuous)
       lowering.theDiagnostics()
           .remark(Warning::TrivialGoal, question.range(), "every system refines itself")
           .note("name the specification behind `refines`");
     return;
   }
   TrivialGoals goals(question, lowering);
-  for (const Answer &result : results)
-    if (!result.vacuous)
-      goals.review(question.aim ? question.property : result.property, result.verdict == Verdict::Holds);
+  const Model &model = lowering.theModel();
+  for (Answer &result : results) {
+    bool holds = result.verdict == Verdict::Holds;
+    if (!result.vacuous && goals.review(question.aim ? question.property : result.property, holds) && holds &&
+        !keepsLtsaDefaults(question, model))
+      result.setVacuous(result.property + " tests only the start of a run");
+  }
   if (!results.empty())
     return;
-  if (question.aim)
-    return goals.review(question.property, /*mayHold=*/true);
-  const Model &model = lowering.theModel();
+  if (question.aim) {
+    goals.review(question.property, /*mayHold=*/true);
+    return;
+  }
   for (const AssertionModel &assertion : model.assertions)
     if (!assertion.constraint)
       goals.review(assertion.name.text, /*mayHold=*/true);

@@ -8,9 +8,10 @@
 
 namespace tenon {
 
-/// Remarks on what a question asks, if that looks only at the first state or is true whatever the system does. Nothing
-/// is searched. `results` is empty if the question is not going to be answered.
-void remarkOnTrivialGoals(const Question &question, llvm::ArrayRef<Answer> results, Lowering &lowering);
+/// Remarks on what a question asks, if that looks only at the first state or is true whatever the system does. A
+/// formula that holds and seems to lack a `[]` becomes vacuous. Nothing is searched. `results` is empty if the question
+/// is not going to be answered.
+void reviewTrivialGoals(const Question &question, llvm::MutableArrayRef<Answer> results, Lowering &lowering);
 
 } // namespace tenon
 

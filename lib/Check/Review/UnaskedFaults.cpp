@@ -1,13 +1,11 @@
 //===- UnaskedFaults.cpp - Faults that no check asks about ----------------===//
 //
-// Nobody has asked for these searches, so each gets a fixed number of states, or a share of those of the check.
+// The search behind a priority only gives a warning, so it gets a fixed number of states, or a share of those of the
+// check. The search for ERROR decides the exit code, and has no limit of its own.
 //
 //===----------------------------------------------------------------------===//
 
 #include "UnaskedFaults.h"
-
-#include "tenon/Check/Goals/ProgramGoals.h"
-#include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
@@ -111,68 +109,35 @@ void warnOfMaskedFaults(StringRef system, const Answer *checked, Lowering &lower
 // Beside goals
 //===----------------------------------------------------------------------===//
 
-static std::optional<Run> dataRunToError(const SystemModel &data, const Answer *checked, Lowering &lowering,
-                                         const EngineTable &engines) {
-  constexpr size_t FewSets = 100;
-  // If the check has gone through all states, it knows whether there is something to find.
-  std::optional<bool> known = checked ? checked->reachesError : std::nullopt;
-  if (known == false)
-    return std::nullopt;
-  std::optional<ProgramSystem> system = lowerSystem(data, lowering, {.keepsChoices = true, .isHasty = true});
-  if (!system)
-    return std::nullopt;
-  auto look = [&](uint64_t maxStates, uint64_t maxSets) {
-    Task task{.aim = SafetyAim(), .programs = &*system, .maxStates = maxStates, .maxSets = maxSets};
-    return std::get<ProgramEvidence>(decide(task, engines, lowering.theBudget()).found);
-  };
-  ProgramEvidence found = look(known ? UINT64_MAX : UnaskedStates, 0);
-  // Single states give up early where a value has too many choices.
-  if (found.verdict == Verdict::Unknown && found.statistics.states < UnaskedStates)
-    found = look(0, FewSets);
-  return found.counterexample;
+static bool hasNoErrorState(StringRef system, Lowering &lowering) {
+  std::optional<Network> network = lowering.theModel().hasData(system) ? std::nullopt : lowering.networkNamed(system);
+  return network && none_of(network->components, [](const Component &c) { return c.lts->hasError(); });
 }
 
-static std::optional<Run> runToError(StringRef name, const Answer *checked, Lowering &lowering,
-                                     const CheckOptions &options) {
-  // If the named method had to take the transition systems, the steps of the programs may be too many to list.
-  Question question(options, name);
-  bool tookNetwork =
-      checked && question.method.engine && checked->answeredBy == question.method.engine && !checked->isAboutPrograms;
-  if (!tookNetwork && takesPrograms(question, lowering))
-    return dataRunToError(*lowering.theModel().findSystem(name), checked, lowering, *options.engines);
-  std::optional<Network> network = lowering.networkNamed(name);
-  if (!network || none_of(network->components, [](const Component &c) { return c.lts->hasError(); }))
+std::optional<Answer> uncheckedError(const Answer &checked, Lowering &lowering, const CheckOptions &options) {
+  if (checked.isUnlowered || (checked.verdict == Verdict::Holds && checked.reachesError == false) ||
+      hasNoErrorState(checked.system, lowering))
     return std::nullopt;
-  SafetySearch search = searchUnasked(*network, /*wantDeadlock=*/false, checked, lowering.theBudget());
-  return search.error ? std::optional(runOf(*network, search.error->trace.steps)) : std::nullopt;
-}
-
-/// ERROR violates every safety property.
-static bool asksForSafety(const Goal &goal, const Model &model) {
-  StringRef property = goal.property.text;
-  const AssertionModel *formula = model.findAssertion(property);
-  if (goal.kind != Goal::Kind::Satisfies && goal.kind != Goal::Kind::Repair)
-    return goal.kind == Goal::Kind::ErrorFree;
-  return formula ? formula->property : model.findDefinition(property) || model.findObserver(property);
-}
-
-bool warnOfUncheckedError(StringRef system, const Answer *checked, Lowering &lowering, const CheckOptions &options) {
-  const Model &model = lowering.theModel();
-  auto goals = make_filter_range(make_pointee_range(model.goalsAbout(system)),
-                                 [&](const Goal &goal) { return systemOf(goal) == system; });
-  if (goals.empty() || any_of(goals, [&](const Goal &goal) { return asksForSafety(goal, model); }))
-    return false;
-  std::optional<Run> run = runToError(system, checked, lowering, options);
-  if (!run)
-    return false;
-  lowering.theDiagnostics()
-      .warning(Warning::UncheckedError, goals.begin()->subject.range,
-               system + " can reach ERROR" +
-                   (run->culprit.empty() || run->culprit == system ? "" : " in " + run->culprit) +
-                   ", and no goal asks about that")
-      .note(traceNote(*run))
-      .note("the goal `check errorfree " + system + ";` asks about it, and shows the run in full");
-  return true;
+  CheckOptions unreviewed = options;
+  unreviewed.review = false;
+  unreviewed.method = {}; // The method of the goal may be unable to prove safety.
+  // If the goal has failed already, the run to ERROR is only a further hint, and the search is kept in proportion.
+  constexpr Work LeastWork = 1000 * WorkPerMillisecond;
+  Budget share;
+  share.inherit(lowering.theBudget());
+  share.limitWork(LeastWork + 2 * checked.work);
+  std::optional<Lowering> limited = checked.asWanted() ? std::nullopt : std::optional(lowering.sibling(share));
+  std::vector<Answer> found =
+      Checker(limited ? *limited : lowering, unreviewed).ask({unreviewed, checked.system, Goal::Kind::ErrorFree});
+  if (found.empty() || (found.front().asWanted() && found.front().certified != false) ||
+      (limited && found.front().verdict == Verdict::Unknown))
+    return std::nullopt;
+  Answer &error = found.front();
+  error.source = checked.source;
+  error.notes.push_back("no goal asks about ERROR, which ends runs early; to accept it, write "
+                        "`// tenon: allow unchecked-error` at a goal about " +
+                        checked.system);
+  return std::move(error);
 }
 
 } // namespace tenon

@@ -11,9 +11,9 @@ namespace tenon {
 /// `checked` is a result about the system, or null.
 void warnOfMaskedFaults(llvm::StringRef system, const Answer *checked, Lowering &lowering, const CheckOptions &options);
 
-/// Warns, and returns true, if `system` has goals, none of which asks for safety, and can reach ERROR.
-bool warnOfUncheckedError(llvm::StringRef system, const Answer *checked, Lowering &lowering,
-                          const CheckOptions &options);
+/// Asks whether the system of a result can reach ERROR. Returns that answer, unless it holds. If `checked` is not as
+/// wanted anyway, the search is short and only a violation is returned.
+std::optional<Answer> uncheckedError(const Answer &checked, Lowering &lowering, const CheckOptions &options);
 
 /// The trace of a run on one line, for a note of a warning.
 std::string traceNote(const Run &run);

@@ -2,8 +2,10 @@
 
 #include "UnusedProperties.h"
 
+#include "tenon/Check/Goals/ImpliedGoals.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
-#include "tenon/Front/Syntax/Walk.h"
+#include "tenon/Front/Sema/Requirements.h"
+#include "tenon/Front/Syntax/Ast.h"
 
 #include "llvm/ADT/SetVector.h"
 
@@ -11,48 +13,14 @@ using namespace llvm;
 
 namespace tenon {
 
-std::vector<StringRef> definitionsNamedBy(const ast::Definition &definition) {
-  std::vector<StringRef> names;
-  if (const auto *goal = dyn_cast<ast::GoalDefinition>(&definition)) {
-    names = {goal->subject.name, goal->system.name, goal->property.name};
-    for (const auto &clause :
-         concat<const ast::GoalDefinition::Clause>(goal->assumptions, goal->guarantees, goal->followed))
-      names.push_back(clause.name.name);
-  }
-  ast::walk(&definition, [&](ast::Node node) {
-    if (const auto *instance = node.as<ast::CompositeInstance>())
-      names.push_back(instance->name.name);
-    else if (const auto *formula = node.as<ast::NameFormula>())
-      names.push_back(formula->name.name);
-    else if (const auto *reference = node.as<ast::ReferenceBody>())
-      for (const ast::SequentialCall &call : reference->calls)
-        names.push_back(call.name.name);
-    return !node.is<ast::Expr, ast::Statement, ast::Action>();
-  });
-  return names;
-}
-
-/// What messages call a definition that is there to be checked. It is empty for all others.
-static StringRef requirementKind(const ast::Definition &definition) {
-  if (const auto *process = dyn_cast<ast::ProcessDefinition>(&definition))
-    return process->modifiers.observer ? "observer" : process->modifiers.property ? "property" : "";
-  if (const auto *composite = dyn_cast<ast::CompositeDefinition>(&definition))
-    return composite->modifiers.property ? "property" : "";
-  if (const auto *formula = dyn_cast<ast::FormulaDefinition>(&definition))
-    return formula->property ? "property" : formula->constraint ? "" : "assertion";
-  if (isa<ast::ProgressDefinition>(definition))
-    return "progress test";
-  return isa<ast::InvariantDefinition>(definition) ? "invariant" : "";
-}
-
 static bool isCheckedByDefault(const ast::Definition &definition) {
   if (const auto *formula = dyn_cast<ast::FormulaDefinition>(&definition))
     return !formula->constraint;
   return isa<ast::CompositeDefinition, ast::InvariantDefinition, ast::ProgressDefinition>(definition);
 }
 
-/// The names of all that takes part in some check.
-static SetVector<StringRef> checkedDefinitions(const Model &model) {
+/// The names of all that takes part in some check. `byDefault` has the properties of the default checks.
+static SetVector<StringRef> checkedDefinitions(const Model &model, ArrayRef<StringRef> byDefault = {}) {
   SetVector<StringRef> checked;
   StringMap<SmallVector<const ast::Definition *, 1>> byName;
   auto addPartsOf = [&](const ast::Definition &definition) {
@@ -70,6 +38,8 @@ static SetVector<StringRef> checkedDefinitions(const Model &model) {
   for (const Goal &goal : model.goals)
     if (goal.isPart)
       checked.insert(goal.property.text);
+  for (StringRef name : byDefault)
+    checked.insert(name);
   if (model.goals.empty() ? model.composites.empty() : checked.contains(defaultSystemName(model)))
     for (const DefinitionRef &definition : model.definitions)
       checked.insert(model.definitionName(definition));
@@ -99,14 +69,18 @@ static void remarkOnUnstartedComponents(const Model &model, DiagnosticEngine &di
           .note("start it with `spawn`, or compose it with `||`");
 }
 
-void remarkOnUnusedProperties(StringRef system, Lowering &lowering) {
+bool refuseUnusedProperties(ArrayRef<Question> questions, Lowering &lowering) {
   const Model &model = lowering.theModel();
   if (!model.specs.empty()) // A file for synthesis is a collection, of which each controller takes what it needs.
-    return;
+    return false;
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   const SourceMgr &sources = diagnostics.sourceManager();
   remarkOnUnstartedComponents(model, diagnostics);
-  SetVector<StringRef> checked = checkedDefinitions(model);
+  std::vector<StringRef> byDefault;
+  for (const Question &question : questions)
+    if (!question.aim)
+      append_range(byDefault, defaultPropertiesOf(question.system, lowering));
+  SetVector<StringRef> checked = checkedDefinitions(model, byDefault);
   std::vector<const ast::Definition *> unused;
   DenseSet<StringRef> parts; // The remark on the whole speaks for these.
   for (const ast::Definition *definition : model.source.definitions)
@@ -118,21 +92,31 @@ void remarkOnUnusedProperties(StringRef system, Lowering &lowering) {
         if (name != definition->name.name)
           parts.insert(name);
     }
-  bool asksForAll = any_of(model.goalsAbout(system), [](const Goal *goal) { return goal->isPart; });
+  if (unused.empty())
+    return false;
+
+  const Question &first = questions.front();
+  std::vector<const ast::Definition *> standalone = standaloneRequirements(model.source.definitions, model);
+  bool asksForAll = any_of(model.goalsAbout(first.system), std::mem_fn(&Goal::isPart)), refuses = false;
   for (const ast::Definition *definition : unused) {
-    StringRef name = definition->name.name;
-    if (parts.contains(name))
+    const ast::Identifier &name = definition->name;
+    if (parts.contains(name.name))
       continue;
-    Diagnostic &remark = diagnostics.remark(Warning::UnusedProperty, definition->name.range,
-                                            "no goal uses the " + requirementKind(*definition) + " '" + name +
-                                                "', so it is not checked");
-    if (asksForAll)
-      remark.note("`check " + system + ";` includes only the invariants whose variables " + system + " has");
-    if (model.findDefinition(system))
-      remark.note("add `check " + system + " satisfies " + name + ";`");
+    bool isFault = !keepsLtsaDefaults(first, model) &&
+                   (isa<ast::InvariantDefinition>(definition) || is_contained(standalone, definition));
+    refuses |= isFault && !diagnostics.allows(Warning::UnusedProperty, name.range);
+    std::string text =
+        ("no goal uses the " + requirementKind(*definition) + " '" + name.name + "', so it is not checked").str();
+    Diagnostic &report = isFault ? diagnostics.refuse(Warning::UnusedProperty, name.range, text)
+                                 : diagnostics.remark(Warning::UnusedProperty, name.range, text);
+    if (asksForAll && isFault)
+      report.note("`check " + first.system + ";` leaves it out, because " + first.system + " lacks its variables");
+    if (model.findDefinition(first.system))
+      report.note("add `check " + first.system + " satisfies " + name.name + ";`");
     else
-      remark.note("add `check S satisfies " + name + ";`, where S is a component or a composition");
+      report.note("add `check S satisfies " + name.name + ";`, where S is a component or a composition");
   }
+  return refuses;
 }
 
 } // namespace tenon

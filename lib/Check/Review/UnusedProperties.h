@@ -3,16 +3,15 @@
 #ifndef TENON_LIB_CHECK_REVIEW_UNUSEDPROPERTIES_H
 #define TENON_LIB_CHECK_REVIEW_UNUSEDPROPERTIES_H
 
+#include "tenon/Check/Goals/Question.h"
 #include "tenon/Lower/Lower.h"
 
 namespace tenon {
 
-/// Remarks on the properties, invariants, formulas and progress tests that the model's goals leave out, or its default
-/// checks if it has no goals. The advice names `system`. The time is linear in the text.
-void remarkOnUnusedProperties(llvm::StringRef system, Lowering &lowering);
-
-/// The names of the definitions that this one is built from, or asks about.
-std::vector<llvm::StringRef> definitionsNamedBy(const ast::Definition &definition);
+/// Refuses the invariants and standalone requirements of the main file that none of these questions checks, and returns
+/// whether there is one. A requirement gets only a remark if it is a part of something unchecked, or if the model has
+/// neither goals nor components. There must be a question.
+bool refuseUnusedProperties(llvm::ArrayRef<Question> questions, Lowering &lowering);
 
 } // namespace tenon
 

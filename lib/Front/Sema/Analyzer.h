@@ -354,11 +354,17 @@ public:
   /// Drops what SemaOptions::isolated says to ignore.
   void isolate(std::vector<const ast::Definition *> &definitions);
 
+  // Requirements.cpp
+  /// Gives each `check S;` a part for each standalone requirement whose variables S has.
+  void addRequirementsToGoals(llvm::ArrayRef<const ast::Definition *> definitions);
+
   // ResolveGoals.cpp
   void defineGoal(const ast::GoalDefinition &definition);
   void addOtherGoals(const ast::GoalDefinition &definition);
   void reportUndefinedProcess(const ast::Identifier &name);
   void checkModifiers(const ast::GoalDefinition &definition);
+  /// Reports a name in a goal that could mean two definitions, and returns whether it does.
+  bool isAmbiguous(const ast::Identifier &name, bool isProperty);
   bool checkSystemName(const ast::Identifier &name);
   bool checkPropertyName(const ast::Identifier &name);
   bool bindGoal(const ast::GoalDefinition &definition, Goal &goal);

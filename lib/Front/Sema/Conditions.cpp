@@ -262,6 +262,11 @@ bool Analyzer::expandTarget(const ast::GoalDefinition &definition, SetVector<uin
       reportNoTarget(name->name, definition.subject.name);
     return set != nullptr;
   }
+  if (name && name->indices.empty() && sets.contains(name->name.name)) {
+    diagnostics.error(name->range,
+                      "'" + name->name.name + "' is the name of a fluent and of a set; rename one of them");
+    return false;
+  }
   unsigned errors = diagnostics.errorCount();
   FormulaDeclaration declaration;
   declaration.formula = resolve(*definition.target);

@@ -21,7 +21,34 @@ void Analyzer::reportUndefinedProcess(const ast::Identifier &name) {
                                     componentDefinitions.keys()));
 }
 
+bool Analyzer::isAmbiguous(const ast::Identifier &name, bool isProperty) {
+  SmallVector<std::pair<StringRef, SMRange>, 2> meanings;
+  auto add = [&](const auto &table, StringRef kind) {
+    if (const ast::Definition *definition = table.lookup(name.name))
+      meanings.emplace_back(kind, definition->name.range);
+  };
+  if (isProperty) {
+    add(formulas, "formula");
+    add(observerDefinitions, "property");
+    if (progressNames.contains(name.name))
+      meanings.emplace_back("progress test", progressNames.at(name.name));
+  }
+  add(processes, propertyNames.contains(name.name) ? "property" : "process");
+  add(imports, "transition system");
+  add(componentDefinitions, "component");
+  add(composites, "composition");
+  if (meanings.size() < 2)
+    return false;
+  Diagnostic &error = diagnostics.error(name.range, "'" + name.name + "' is the name of a " + meanings[0].first +
+                                                        " and of a " + meanings[1].first + "; rename one of them");
+  for (auto [kind, place] : meanings)
+    error.note(place, "the " + kind + " is defined here");
+  return true;
+}
+
 bool Analyzer::checkSystemName(const ast::Identifier &name) {
+  if (isAmbiguous(name, /*isProperty=*/false))
+    return false;
   if (processes.contains(name.name) || composites.contains(name.name) || imports.contains(name.name) ||
       componentDefinitions.contains(name.name))
     return true;
@@ -39,28 +66,19 @@ bool Analyzer::checkSystemName(const ast::Identifier &name) {
 }
 
 bool Analyzer::checkPropertyName(const ast::Identifier &name) {
-  if (const ast::ProcessDefinition *observer = observerDefinitions.lookup(name.name);
-      observer && formulas.contains(name.name)) {
-    diagnostics.error(name.range, "'" + name.name + "' is the name of a formula and of a property; rename one of them")
-        .note(formulas.at(name.name)->name.range, "the formula is defined here")
-        .note(observer->name.range, "the property is defined here");
+  if (isAmbiguous(name, /*isProperty=*/true))
     return false;
-  }
   if (observerDefinitions.contains(name.name) || invariants.contains(name.name))
     return true;
-  if (SMRange where;
-      !processes.contains(name.name) && isDefinedProcess(name.name, where) &&
-      (composites.contains(name.name) || progressNames.contains(name.name) || !imports.contains(name.name))) {
-    diagnostics
-        .error(name.range, "'" + name.name + "' is " + (imports.contains(name.name) ? "an import" : "a component") +
-                               ", not a property")
+  if (SMRange where; componentDefinitions.contains(name.name) && isDefinedProcess(name.name, where)) {
+    diagnostics.error(name.range, "'" + name.name + "' is a component, not a property")
         .note(where, "it is defined here");
     return false;
   }
   auto process = processes.find(name.name);
   auto composite = composites.find(name.name);
   if (process != processes.end() || composite != composites.end()) {
-    bool isProcess = process != processes.end(); // It wins over a composite of the same name.
+    bool isProcess = process != processes.end();
     if (isProcess ? process->second->modifiers.property : composite->second->modifiers.property)
       return true;
     diagnostics.error(name.range, "'" + name.name + "' is not a property")

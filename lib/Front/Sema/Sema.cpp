@@ -131,6 +131,7 @@ std::unique_ptr<Model> Analyzer::run(ArrayRef<const ast::SourceFile *> files) {
       defineGoal(*goal);
   }
   model->indexNames();
+  addRequirementsToGoals(definitions);
   addConstraintsToDefault();
   defineRestrictions(definitions);
   for (const ast::Definition *definition : definitions)

@@ -2,6 +2,7 @@
 
 #include "RepairAnswers.h"
 
+#include "tenon/Check/Goals/ImpliedGoals.h"
 #include "tenon/Engines/Contracts/ContractEngine.h"
 #include "tenon/Lower/UnboundedData.h"
 #include "tenon/Repair/Edits/FileDiff.h"
@@ -24,16 +25,19 @@ static CheckOptions checkOptionsOf(const RepairSettings &settings, bool reviews 
 
 RepairQuestion questionOf(const Answer &result) {
   bool isDefault = result.kind == CheckKind::Progress && result.property.empty();
+  bool namesCulprit = result.kind == CheckKind::Safety && !result.isDefaultProperty;
   return {result.system, "",
-          isDefault                          ? DefaultProgress.str()
-          : result.kind == CheckKind::Safety ? ""
-                                             : result.property,
+          isDefault      ? DefaultProgress.str()
+          : namesCulprit ? ""
+                         : result.property,
           result.kind == CheckKind::Deadlock ? Goal::Kind::DeadlockFree : Goal::Kind::Satisfies};
 }
 
 std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings &settings, StringRef system) {
   std::vector<RepairQuestion> questions;
-  transform(lowering.theModel().goals, std::back_inserter(questions), RepairQuestion::of);
+  for (const Goal &goal : lowering.theModel().goals)
+    if (isAsked(goal, lowering))
+      questions.push_back(RepairQuestion::of(goal));
   if (questions.empty())
     transform(Checker(lowering, checkOptionsOf(settings)).run(system), std::back_inserter(questions), questionOf);
   return questions;

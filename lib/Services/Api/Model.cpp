@@ -141,6 +141,8 @@ api::Report ApiCall::checkGoalsAbout(StringRef system) {
     Error unknown = checkSystemName(workspace->model(), system);
     return conclude(unknown ? std::move(unknown) : problem("the model has no goal about '" + system + "'")).report();
   }
+  if (workspace->refusesGoals())
+    return conclude().report();
   std::vector<Answer> answers;
   for (const Question &question : questions)
     append_range(answers, workspace->ask(question));

@@ -196,7 +196,7 @@ static json::Object checkModel(const Snapshot &snapshot, std::optional<GoalNumbe
     }
   };
   if (wanted && isa<ast::GoalDefinition>(snapshot.parsed.definitions()[*wanted])) {
-    for (const Goal &goal : workspace->model().goals)
+    for (const Goal &goal : workspace->refusesGoals() ? ArrayRef<Goal>() : ArrayRef(workspace->model().goals))
       if (definitionAt(snapshot.parsed, goal.range) == wanted)
         hear(workspace->question(goal), workspace->ask(workspace->question(goal)));
     return json::Object{{"results", std::move(results)}};

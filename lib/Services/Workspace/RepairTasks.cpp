@@ -5,6 +5,7 @@
 #include "Expectations.h"
 #include "SizeRepair.h"
 
+#include "tenon/Check/Goals/ImpliedGoals.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Repair/Selection/BriefAnswers.h"
@@ -197,6 +198,22 @@ static std::vector<RepairTask> takeForbiddenTargets(std::vector<RepairTask> &che
   return reached;
 }
 
+/// Asks for freedom from ERROR of each system for which no goal does, unless it has that already.
+static std::vector<RepairTask> uncheckedErrors(Workspace &workspace, const RepairSettings &settings,
+                                               const RepairScope &scope) {
+  std::vector<RepairTask> tasks;
+  for (const Goal &goal : workspace.model().goals) {
+    RepairTask task{{systemOf(goal).str(), scope.component, "", Goal::Kind::ErrorFree}};
+    if (!scope.property.empty() || !fits(scope.system, task.question.system) ||
+        !impliesErrorCheck(workspace.question(goal), workspace.lowering()))
+      continue;
+    if (std::optional<Answer> answer = answerOf(task.question, workspace.lowering(), settings);
+        answer && !answer->vacuous && answer->verdict != Verdict::Holds)
+      tasks.push_back(std::move(task));
+  }
+  return tasks;
+}
+
 Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const RepairScope &scope, RepairMethod method) {
   Lowering &lowering = workspace.lowering();
   RepairSettings settings = workspace.repairSettings();
@@ -207,6 +224,8 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
                    "'tenon lts FILE --emit fsp' writes it as source");
   if (Error wrong = checkNames(model, scope))
     return wrong;
+  if (scope.property.empty() && scope.system.empty() && workspace.refusesGoals())
+    return problem("the goals of the file leave something out");
   std::vector<RepairTask> tasks = goalsFor(model, scope);
   bool hasRepairGoals = !tasks.empty(), isNamed = !scope.system.empty() || !scope.property.empty();
   if (!scope.system.empty() && !scope.property.empty()) {
@@ -258,6 +277,8 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
           [&](const RepairTask &task) { return !isInterface(task) && isOpen(task); });
   // The other repairs may leave a system in which these are easy to decide.
   append_range(tasks, postponed);
+  copy_if(uncheckedErrors(workspace, settings, scope), std::back_inserter(tasks),
+          [&](const RepairTask &task) { return scope.component.empty() || !isElsewhere(task); });
   if (!tasks.empty())
     return tasks;
   if (all_of(checks, isInterface))

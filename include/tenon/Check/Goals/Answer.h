@@ -267,6 +267,7 @@ struct Answer {
   std::string networkEngine;          ///< Its name, if it reads networks. Reports outlive the table.
   bool isAboutPrograms = false;       ///< The system was given to the engines as programs.
   bool isUnlowered = false;           ///< It is unknown because lowering has reached a limit.
+  bool isDefaultProperty = false;     ///< The default checks have asked about `property`, which is no part of `system`.
   std::string fairness;               ///< Formulas: `weak`, or what the goal has after `fair`; else empty.
   Verdict verdict = Verdict::Unknown;
   Expectation expectation = Expectation::None;

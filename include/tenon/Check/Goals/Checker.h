@@ -41,6 +41,9 @@ public:
   /// composite. If `system` names a definition, that one gets the default checks instead.
   std::vector<Answer> run(llvm::StringRef system, Listener listener);
   std::vector<Answer> run(llvm::StringRef system = "") { return run(system, {}); }
+  /// Whether run() refuses the model, because its checks would pass over a requirement or a restriction. The errors are
+  /// reported. Nothing is searched.
+  bool refusesGoals(llvm::StringRef system = "");
   /// Reports the errors and warnings of run() without answering the goals.
   void diagnose();
   Reviewer &reviewer() { return *review; }
@@ -60,7 +63,7 @@ private:
 
   /// An unknown result of the kind that a question gets.
   Answer outlineOf(const Question &question) const;
-  /// answer(), for all parts of a goal if it asks for them together.
+  /// answer(), for all parts of a goal if it asks for them together, and for the properties of the default checks.
   std::vector<Answer> answerWhole(const Question &question, std::optional<DefinitionRef> definition);
   /// `definition` is that of the question's system. A name alone may stand for two.
   std::vector<Answer> answer(const Question &question, std::optional<DefinitionRef> definition);

@@ -78,6 +78,7 @@ struct Question {
   Expectation expectation = Expectation::None;
   LtsRef assumption = nullptr; ///< The user gives it to a rule, which then looks for none.
   const Goal *goal = nullptr;  ///< Where the source asks this, if it does.
+  bool replacesGoals = false;  ///< The user asks it in place of the goals of the file.
   /// If the user tells `auto` how to divide the system, these are the names of the components on each side.
   std::vector<std::vector<std::string>> sides;
 };

@@ -33,6 +33,10 @@ class Reviewer {
 public:
   virtual ~Reviewer() = default;
 
+  /// Gets the questions of a run before any is answered. It reports an error for each requirement or restriction of the
+  /// file that they would pass over, and returns whether there is one. Unless they are those of the whole file, a
+  /// requirement may go unused.
+  virtual bool refusesQuestions(llvm::ArrayRef<Question> /*questions*/, bool /*isWholeFile*/) { return false; }
   /// Comes before any search of a system.
   virtual void warnAbout(llvm::StringRef /*system*/) {}
   /// Takes the place of run() for a question that is not going to be answered.

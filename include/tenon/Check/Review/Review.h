@@ -22,15 +22,17 @@ public:
   Review(Lowering &lowering, const CheckOptions &options);
   ~Review() override;
 
+  bool refusesQuestions(llvm::ArrayRef<Question> questions, bool isWholeFile) override;
   /// Warns of the mistakes that the alphabets of a system reveal, with no more than a short search.
   void warnAbout(llvm::StringRef system) override { subjectOf(system); }
-  /// Also warns of faults that the checks of a system pass over: those that a priority masks, and ERROR if the question
-  /// is a goal of the file and none asks for it. The searches are bounded by work, and run once for each system.
+  /// Also warns of faults that a priority masks. That search is bounded by work, and runs once for each system.
   void warnWithoutAnswer(const Question &question) override;
 
   /// Reviews the results of one question:
   /// - A result is vacuous if its property, or one in its system, allows actions of which the system does none. Where
   ///   the alphabets leave that open, a search looks for the first such action.
+  /// - A result is also vacuous if it may be due to a wrong name (WrongNames.h), or to a missing `[]`.
+  /// - If no goal asks about ERROR, a full search does. Unless it rules ERROR out, its answer is added as a result.
   /// - A deadlock that the system has only without its properties is added as a result, which takes a second search.
   /// - An invariant gets a remark if its variables are never set, which takes a short search.
   /// - Steps of counterexamples get short names, and a mark if an action lacks its partner.
@@ -54,9 +56,8 @@ private:
   struct Watcher;
   Subject &subjectOf(llvm::StringRef system);
   /// `result` is the first answer to the question, or null.
-  void warnOfUnasked(const Question &question, Answer *result);
-  /// Remarks on what the goals leave out, and on goals that ask next to nothing. There may be no results.
-  void remarkOnGoals(const Question &question, llvm::ArrayRef<Answer> results);
+  void warnOfMasked(const Question &question, const Answer *result);
+  void addUncheckedError(std::vector<Answer> &results, const Question &question, Subject &subject);
   /// True if a search has seen all states of a system, and none of these actions. It usually meets one after a few
   /// steps. It is kept short, unless the search for `result` was long, too, or its goal expects to be vacuous.
   bool neverDoes(llvm::StringRef name, llvm::ArrayRef<LabelId> labels, const Answer *result);
@@ -64,6 +65,7 @@ private:
   void warnOfAbsentActions(const Watcher &watcher, const SystemActions &actions);
   void markIfVacuous(Answer &result, const Watcher &watcher, const SystemActions &actions);
   void markIfNothingCompared(Answer &result, const std::string &specification, const SystemActions &actions);
+  void reviewNamesOf(Answer &result, const Watcher &watcher, const SystemActions &actions);
   std::optional<Answer> hiddenDeadlock(const Subject &subject, bool mayReachError, double seconds);
   void annotate(Answer &result, Subject &subject);
   /// `formula` is null for progress tests.
@@ -76,7 +78,6 @@ private:
   const CheckOptions &options;
   std::map<std::string, std::unique_ptr<Subject>> subjects;
   llvm::StringSet<> warned; ///< Assertions and progress tests with labels that never occur.
-  bool hasSoughtUnused = false;
 };
 
 /// This is the EngineTable::makeReviewer of the product.

@@ -62,9 +62,10 @@ public:
 
   /// A question with the method and the meaning of the options. The arguments are those of its constructors.
   template <typename... Parts> Question question(const Parts &...parts) const { return {settings.check, parts...}; }
-  /// These three are Checker's. What is asked about all values of a constant is answered as in EverySize.h.
+  /// These four are Checker's. What is asked about all values of a constant is answered as in EverySize.h.
   std::vector<Answer> ask(const Question &question);
   std::vector<Answer> check(llvm::StringRef system = "", Checker::Listener listener = {});
+  bool refusesGoals(llvm::StringRef system = "") { return checker->refusesGoals(system); }
   void diagnose() { checker->diagnose(); }
 
   /// Answers by assumptions that are components of the model, as verifyWithData() does.

@@ -1,0 +1,139 @@
+//===- WrongNames.cpp - Goals that watch another action than they mean ----===//
+
+#include "WrongNames.h"
+
+#include "tenon/Check/Goals/ImpliedGoals.h"
+#include "tenon/Front/Syntax/Ast.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// The actions of the system that an absent one may stand for.
+static std::vector<LabelId> lookalikesOf(LabelId absent, const SystemActions &actions) {
+  LabelPath name = actions.pathOf(absent);
+  std::vector<LabelId> found = actions.reprefixed(name);
+  append_range(found, actions.named(name));
+  append_range(found, actions.underKnownPrefixes(name));
+  for (auto [likeness, label] : actions.respelt(name))
+    if (likeness != LabelSpelling::Likeness::Faint)
+      found.push_back(label);
+  return found;
+}
+
+/// What spawned threads call an action, if it is one of a component that is not spawned.
+static std::vector<LabelId> threadVersionsOf(LabelId present, const SystemActions &actions) {
+  ArrayRef<SystemActions::Use> uses = actions.usesOf(present);
+  const auto *own = find_if(uses, [](const SystemActions::Use &use) { return !use.who->leaf.parent; });
+  if (own == uses.end())
+    return {};
+  std::vector<LabelId> found = actions.reprefixed(actions.pathOf(own->part->label));
+  erase_if(found, [&](LabelId other) {
+    return none_of(actions.usesOf(other), [&](const SystemActions::Use &use) {
+      return use.who->leaf.parent && use.part->written == own->part->written;
+    });
+  });
+  return found;
+}
+
+static bool isAllowedFor(const Answer &result, StringRef requirement, Lowering &lowering) {
+  const DiagnosticEngine &diagnostics = lowering.theDiagnostics();
+  return diagnostics.allows(Warning::AbsentAction, result.source.range) ||
+         any_of(lowering.theModel().source.definitions, [&](const ast::Definition *definition) {
+           return definition->name.name == requirement && diagnostics.allows(Warning::AbsentAction, definition->range);
+         });
+}
+
+/// More occurrences of the `decisive` actions could change the verdict. `alphabet` gives all that the goal names.
+static void reviewDecisiveNames(Answer &result, StringRef requirement, ArrayRef<LabelId> decisive,
+                                function_ref<std::vector<LabelId>()> alphabet, const SystemActions &actions,
+                                Lowering &lowering) {
+  Verdict wanted = result.expectation == Expectation::Violated ? Verdict::Violated : Verdict::Holds;
+  if (result.verdict != wanted || result.vacuous)
+    return;
+  std::optional<DenseSet<LabelId>> watched;
+  auto isWatched = [&](LabelId label) {
+    if (!watched) {
+      watched.emplace();
+      for (LabelId named : alphabet())
+        for (const SystemActions::Use &use : actions.usesOf(named))
+          watched->insert(use.part->label);
+    }
+    return watched->contains(label);
+  };
+  // A run that violates a goal does so whatever the threads do beside it.
+  bool hasRun = result.verdict == Verdict::Violated && result.kind != CheckKind::Reachability;
+  std::vector<LabelId> absent, similar, inMain, inThreads;
+  for (LabelId label : decisive) {
+    bool isAbsent = actions.usesOf(label).empty();
+    std::vector<LabelId> others = isAbsent ? lookalikesOf(label, actions) : threadVersionsOf(label, actions);
+    // Whoever names the action of one thread has chosen to leave out those of the others.
+    if (!isAbsent && (hasRun || any_of(others, isWatched)))
+      continue;
+    erase_if(others, [&](LabelId other) { return !actions.isDone(other) || isWatched(other); });
+    if (others.empty())
+      continue;
+    (isAbsent ? absent : inMain).push_back(label);
+    append_range(isAbsent ? similar : inThreads, others);
+  }
+  if ((absent.empty() && inMain.empty()) || isAllowedFor(result, requirement, lowering))
+    return;
+
+  const LabelTable &table = *lowering.theModel().labels;
+  for (std::vector<LabelId> *labels : {&absent, &similar, &inMain, &inThreads})
+    table.sortUnique(*labels);
+  std::string subject = result.kind == CheckKind::Reachability ? "the target" : requirement.str();
+  if (!absent.empty())
+    return result.setVacuous(subject + " watches " + actions.describe(absent) + ", but the system " +
+                             (table.isTagged(similar.front()) ? "hides " : "does ") + actions.describe(similar));
+  lowering.theDiagnostics()
+      .refuse(Warning::AbsentAction, result.source.range,
+              subject + " watches " + actions.describe(inMain) + ", but not " + actions.describe(inThreads) +
+                  ", which spawned threads of " + actions.system + " do")
+      .note("the actions of a thread begin with its name; add them to the goal if they count too");
+}
+
+void reviewNames(Answer &result, StringRef requirement, ArrayRef<LabelId> alphabet, const SystemActions &actions,
+                 Lowering &lowering) {
+  // A run to a target stays one if the target has more actions.
+  if (result.kind != CheckKind::Reachability || result.verdict == Verdict::Violated)
+    reviewDecisiveNames(
+        result, requirement, alphabet, [&] { return alphabet.vec(); }, actions, lowering);
+}
+
+/// Collects the actions whose further occurrences could turn a formula from `value` into its opposite.
+static void collectDecisive(const TemporalFormula &formula, bool value, const Model &model,
+                            std::vector<LabelId> &labels) {
+  using Op = TemporalFormula::Op;
+  if (formula.op == Op::Iff)
+    return collectLabels(model, formula, labels);
+  if (formula.op == Op::Fluent)
+    append_range(labels, value ? model.fluents[formula.fluent].ending : model.fluents[formula.fluent].starting);
+  if (!value)
+    append_range(labels, formula.labels);
+  if (formula.lhs)
+    collectDecisive(*formula.lhs, value != (formula.op == Op::Not || formula.op == Op::Implies), model, labels);
+  if (formula.rhs)
+    collectDecisive(*formula.rhs, value, model, labels);
+}
+
+void reviewNamesInFormula(Answer &result, const Question &question, const SystemActions &actions, Lowering &lowering) {
+  if (!is_contained({CheckKind::Ltl, CheckKind::Progress, CheckKind::Repair}, result.kind))
+    return;
+  const Model &model = lowering.theModel();
+  bool holds = result.verdict == Verdict::Holds;
+  std::vector<LabelId> decisive;
+  if (const AssertionModel *assertion = model.findAssertion(result.property))
+    collectDecisive(*assertion->formula, holds, model, decisive);
+  for (const ProgressTest *test : model.findProgressTests(result.property))
+    append_range(decisive, holds ? test->condition : test->labels);
+  StringRef family = StringRef(result.property).split('.').first;
+  // The default checks ask each formula of each system, also of those that it was not written for.
+  if (decisive.empty() || (!question.aim && !isMeantFor(family, result.system, lowering)))
+    return;
+  reviewDecisiveNames(
+      result, family, decisive, [&] { return actionsOfRequirement(family, result.system, lowering); }, actions,
+      lowering);
+}
+
+} // namespace tenon
