@@ -24,7 +24,7 @@ namespace {
 /// One call of the command, from its questions to its report and its files.
 class Verification {
 public:
-  Verification(Session &session, Workspace &workspace, VerifyQuestions questions);
+  Verification(Session &session, Workspace &workspace, std::vector<Question> questions);
   ExitCode run();
 
 private:
@@ -47,17 +47,16 @@ private:
   const Options &options = session.options();
   const Model &model = workspace.model();
   std::vector<Item> items;
-  size_t skipped;
-  std::set<std::string> undivided;
+  size_t skipped = 0; ///< So many goals are left out because another has failed, or is undecided.
   bool hasSeveralProofs = false;
   std::vector<std::unique_ptr<Engine>> rules; ///< Each has the files of one question.
 };
 
 } // namespace
 
-Verification::Verification(Session &session, Workspace &workspace, VerifyQuestions questions)
-    : session(session), workspace(workspace), skipped(questions.skipped), undivided(questions.undivided) {
-  for (Question &question : questions.asked)
+Verification::Verification(Session &session, Workspace &workspace, std::vector<Question> questions)
+    : session(session), workspace(workspace) {
+  for (Question &question : questions)
     items.push_back({std::move(question)});
   for (Item &item : items)
     for (const Item &other : items)
@@ -140,12 +139,13 @@ ExitCode Verification::answer(Item &item) {
       return code;
     question.method.engine = rules.emplace_back(ruleEngine(how.rule, how)).get();
   }
-  if (question.method.engine || resolveSplit(question, workspace.lowering(), options.engines.rules))
+  bool takesSplit = question.isAboutClosedSystem() && (item.hasOwnProof() || !wantsProofByParts(options));
+  if (question.method.engine || !takesSplit || resolveSplit(question, workspace.lowering(), options.engines.rules))
     item.answers = workspace.ask(question);
   // Nothing is learned where the assumptions are given. JSON keeps the members that it has always had.
   if (isGiven && !options.json)
     for_each(item.answers, dropEmptyEffort);
-  if (!question.method.engine && question.sides.empty() && &item == &items.back() &&
+  if (takesSplit && !question.method.engine && question.sides.empty() && &item == &items.back() &&
       !workspace.diagnostics().hasErrors())
     remarkIfGiven(session, {"split"}, "the default method does not divide this goal; name a rule with --method");
   // The first part of `check S expect violated;` answers for all.
@@ -219,13 +219,14 @@ static Error writeUnlessEmpty(StringRef source, StringRef file) {
 }
 
 ExitCode Verification::run() {
-  for (Item &item : items)
-    if (ExitCode code = item.stronger ? ExitCode::Success : answer(item); code != ExitCode::Success)
+  // The proofs by parts come first, because the other goals may use up the budget.
+  for (Item &item : make_filter_range(items, std::mem_fn(&Item::hasOwnProof)))
+    if (ExitCode code = answer(item); code != ExitCode::Success)
       return code;
   std::string contracts, failure = toString(draftContracts().moveInto(contracts));
   FileReport report{options.arguments[0], {}};
   for (Item &item : items) {
-    if (ExitCode code = item.stronger ? answer(item) : ExitCode::Success; code != ExitCode::Success)
+    if (ExitCode code = item.hasOwnProof() ? ExitCode::Success : answer(item); code != ExitCode::Success)
       return code;
     if (endsInError(item) && exitCodeOf(report.results) == exitCodeOf(item.answers))
       ++skipped;
@@ -234,8 +235,6 @@ ExitCode Verification::run() {
   }
   if (session.printDiagnostics(workspace) || report.results.empty())
     return ExitCode::BadInput;
-  for (const std::string &system : undivided)
-    report.results.back().notes.push_back(system + " was not checked, because it has a single part");
   if (skipped > 0)
     report.results.back().notes.push_back("`tenon check` decides " + countOf(skipped, "more goal") + " of the file");
 
@@ -255,7 +254,11 @@ ExitCode runVerify(Session &session) {
   std::unique_ptr<Workspace> workspace = session.open(session.options().arguments[0]);
   if (!workspace)
     return ExitCode::BadInput;
-  Expected<VerifyQuestions> questions = questionsToVerify(*workspace, session.options());
+  if (session.options().property.empty() && workspace->refusesGoals()) {
+    session.printDiagnostics(*workspace);
+    return ExitCode::BadInput;
+  }
+  Expected<std::vector<Question>> questions = questionsToVerify(*workspace, session.options());
   if (!questions)
     return session.fail(questions.takeError());
   return Verification(session, *workspace, std::move(*questions)).run();

@@ -2,6 +2,7 @@
 
 #include "VerifyQuestions.h"
 
+#include "tenon/Check/Goals/ImpliedGoals.h"
 #include "tenon/Engines/AssumeGuarantee/RuleGoals.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Support/Problem.h"
@@ -17,6 +18,10 @@ bool wantsProofByParts(const Options &options) {
 }
 
 static Error checkPropertyName(const Model &model, const Options &options) {
+  if (!model.findProgressTests(options.property).empty() &&
+      (model.findAssertion(options.property) || model.findDefinition(options.property) ||
+       model.findObserver(options.property)))
+    return problem("'" + options.property + "' is the name of a progress test and of another definition; rename one");
   if (goalKindNamed(options.property) || model.findObserver(options.property))
     return Error::success();
   if (model.findDefinition(options.property) && options.uses(Rule::Simulation))
@@ -44,6 +49,13 @@ Question namedQuestion(const Workspace &workspace, StringRef system, StringRef p
   question.method.mayDivide = question.method.engine == nullptr;
   if (expectsVacuous(workspace.model(), system, property))
     question.expectation = Expectation::Vacuous;
+  question.replacesGoals = true;
+  // A formula means what its goal says. A goal that expects a violation gives way to the others.
+  ArrayRef<const Goal *> goals = workspace.model().goalsAbout(system, property);
+  const auto *toHold =
+      find_if(goals, [](const Goal *goal) { return goal->expectation != Goal::Expectation::Violated; });
+  if (!goals.empty())
+    question.meaning = workspace.question(toHold == goals.end() ? *goals.front() : **toHold).meaning;
   return question;
 }
 
@@ -56,62 +68,69 @@ static bool hasProofByParts(const Goal &goal, const Model &model, const Options 
          (formula && formula->property && !options.usesRule());
 }
 
-static void addGoal(VerifyQuestions &questions, const Goal &goal, const Workspace &workspace, const Options &options) {
+/// A goal without a proof by parts is checked as `tenon check` does it.
+static void addGoal(std::vector<Question> &questions, const Goal &goal, const Workspace &workspace,
+                    const Options &options) {
   Question question = workspace.question(goal);
   if (!wantsProofByParts(options)) {
-    questions.asked.push_back(std::move(question));
+    questions.push_back(std::move(question));
     return;
   }
-  if (!hasProofByParts(goal, workspace.model(), options)) {
-    ++questions.skipped;
+  bool isDivided =
+      hasProofByParts(goal, workspace.model(), options) && !hasSinglePart(question.system, workspace.model());
+  if (!isDivided && goal.method.text.empty())
+    question.method = {};
+  // A goal that is meant to fail has no proof, and a proof by parts covers only one size.
+  bool isProved = isDivided && question.expectation != Expectation::Violated;
+  if (!isProved || goal.every)
+    questions.push_back(question);
+  if (!isProved)
     return;
-  }
-  if (hasSinglePart(question.system, workspace.model())) {
-    ++questions.skipped;
-    questions.undivided.insert(question.system);
-    return;
-  }
-  // A goal that is meant to fail has no proof. It is checked as it is written.
-  if (question.expectation != Expectation::Violated)
-    question = namedQuestion(workspace, question.system, question.property.empty() ? "errorfree" : question.property);
+  question = namedQuestion(workspace, question.system, question.property.empty() ? "errorfree" : question.property);
   auto isSame = [&](const Question &other) {
-    return other.system == question.system && other.property == question.property &&
-           other.expectation == question.expectation;
+    return !other.goal && other.system == question.system && other.property == question.property;
   };
-  if (none_of(questions.asked, isSame))
-    questions.asked.push_back(std::move(question));
+  if (none_of(questions, isSame))
+    questions.push_back(std::move(question));
 }
 
-Expected<VerifyQuestions> questionsToVerify(const Workspace &workspace, const Options &options) {
+Expected<std::vector<Question>> questionsToVerify(Workspace &workspace, const Options &options) {
   const Model &model = workspace.model();
   if (Error unknown = options.system.empty() ? Error::success() : checkSystemName(model, options.system))
     return unknown;
   if (Error unknown = options.property.empty() ? Error::success() : checkPropertyName(model, options))
     return unknown;
   if (!options.system.empty() && !options.property.empty())
-    return VerifyQuestions{{namedQuestion(workspace, options.system, options.property)}};
+    return std::vector{namedQuestion(workspace, options.system, options.property)};
 
-  VerifyQuestions questions;
+  std::vector<Question> questions;
   SetVector<StringRef> systems, withProperty;
+  bool canDivide = false;
   for (const Goal &goal : model.goals) {
     StringRef system = systemOf(goal);
-    if (system.empty() || (!options.system.empty() && system != options.system))
+    bool isSimulated = goal.kind == Goal::Kind::Simulates && goal.property.text == options.system;
+    if (!options.system.empty() && (system.empty() ? goal.subject.text : system) != options.system && !isSimulated)
       continue;
-    systems.insert(system);
+    if (!isAsked(goal, workspace.lowering()))
+      continue;
+    canDivide |= hasProofByParts(goal, model, options) && !hasSinglePart(system, model);
     if (options.property.empty())
       addGoal(questions, goal, workspace, options);
-    else if (goal.property.text == options.property || goalKindNamed(options.property) == goal.kind)
+    if (system.empty())
+      continue;
+    systems.insert(system);
+    if (goal.property.text == options.property || goalKindNamed(options.property) == goal.kind)
       withProperty.insert(system);
   }
-  if (!options.property.empty())
-    for (StringRef system : systems.size() == 1 ? systems : withProperty)
-      questions.asked.push_back(namedQuestion(workspace, system, options.property));
-  if (!questions.asked.empty())
-    return questions;
-
-  if (questions.skipped > 0)
+  if (!questions.empty() && wantsProofByParts(options) && !canDivide)
     return problem("no goal of the file is about ERROR, a property or an invariant of a system with several parts; "
                    "name one with --system and --property");
+  if (!options.property.empty())
+    for (StringRef system : systems.size() == 1 ? systems : withProperty)
+      questions.push_back(namedQuestion(workspace, system, options.property));
+  if (!questions.empty())
+    return questions;
+
   if (!options.system.empty())
     return problem("no goal of the file is about '" + options.system + "'; name a property with --property");
   if (!options.property.empty())
