@@ -5,6 +5,7 @@
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/FormulaInvariant.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -90,39 +91,92 @@ static bool looksAtVariables(const TemporalFormula &formula, const Model &model)
          (formula.rhs && looksAtVariables(*formula.rhs, model));
 }
 
-/// A formula as a property process, or null if it is none.
-static LtsRef formulaAsProperty(const AssertionModel &assertion, const Lowering &lowering) {
+static TemporalFormulaRef formulaOf(TemporalFormula::Op op, TemporalFormulaRef lhs, TemporalFormulaRef rhs = nullptr) {
+  return std::make_shared<const TemporalFormula>(TemporalFormula{.op = op, .labels = {}, .lhs = lhs, .rhs = rhs});
+}
+
+/// Weakens a formula to a safety formula, by dropping each promise that something happens eventually. Null means that
+/// nothing is left. It stands for true, or for false in a part that `isNegated`.
+static TemporalFormulaRef safetyPartOf(const TemporalFormulaRef &formula, bool isNegated = false) {
+  using enum TemporalFormula::Op;
+  TemporalFormula::Op op = formula->op;
+  if (isPropositional(*formula))
+    return formula;
+  if (op == Iff)
+    return safetyPartOf(
+        formulaOf(And, formulaOf(Implies, formula->lhs, formula->rhs), formulaOf(Implies, formula->rhs, formula->lhs)),
+        isNegated);
+  if (op == Implies)
+    return safetyPartOf(formulaOf(Or, formulaOf(Not, formula->lhs), formula->rhs), isNegated);
+  TemporalFormulaRef lhs = safetyPartOf(formula->lhs, isNegated != (op == Not));
+  if (!formula->rhs)
+    return lhs && op != (isNegated ? Always : Eventually) ? formulaOf(op, lhs) : nullptr;
+  TemporalFormulaRef rhs = safetyPartOf(formula->rhs, isNegated);
+  bool isUntil = op == Until || op == WeakUntil;
+  if (lhs && rhs)
+    return formulaOf(!isUntil ? op : isNegated ? Until : WeakUntil, lhs, rhs);
+  if (op == (isNegated ? Or : And))
+    return lhs ? lhs : rhs;
+  return isUntil && isNegated ? rhs : nullptr;
+}
+
+static bool fitsVariables(const TemporalFormula &formula, const SystemModel *system, Lowering &lowering) {
+  if (formula.op == TemporalFormula::Op::Fluent)
+    if (const auto &condition = lowering.theModel().fluents[formula.fluent].condition)
+      return system && bindCondition(*condition, *system, lowering.theDiagnostics());
+  return (!formula.lhs || fitsVariables(*formula.lhs, system, lowering)) &&
+         (!formula.rhs || fitsVariables(*formula.rhs, system, lowering));
+}
+
+/// A safety formula as a property process, or null if it is none.
+static LtsRef formulaAsProperty(const TemporalFormula &formula, const Lowering &lowering) {
   const Model &model = lowering.theModel();
-  if (!assertion.deferredErrors.empty() || looksAtVariables(*assertion.formula, model) ||
-      !isSafety(model, *assertion.formula))
+  if (looksAtVariables(formula, model) || !isSafety(model, formula))
     return nullptr;
-  std::optional<Lts> monitor = safetyMonitor(model, *assertion.formula, lowering.theBudget());
+  std::optional<Lts> monitor = safetyMonitor(model, formula, lowering.theBudget());
   return monitor ? asProperty(*monitor) : nullptr;
 }
 
-static std::optional<Watcher> watcherOf(StringRef name, StringRef system, Lowering &lowering,
-                                        ConstraintReading reading) {
+/// `assertion` is null if the name is that of a property or an observer.
+static std::optional<Watcher> watcherOf(StringRef name, const AssertionModel *assertion, StringRef system,
+                                        Lowering &lowering, ConstraintReading reading) {
   const Model &model = lowering.theModel();
-  std::optional<DefinitionRef> definition = model.findDefinition(name);
-  const AssertionModel *assertion = definition ? nullptr : model.findAssertion(name);
-  LtsRef formula = assertion ? formulaAsProperty(*assertion, lowering) : nullptr;
+  LtsRef formula = assertion ? formulaAsProperty(*assertion->formula, lowering) : nullptr;
   const SystemModel *data = model.findSystem(system);
   if (!data) {
+    std::optional<DefinitionRef> definition = model.findDefinition(name);
     LtsRef lts = definition ? lowering.lts(*definition) : formula;
     return lts ? std::optional(Watcher{name.str(), nullptr, lts}) : std::nullopt;
   }
-  std::optional<ProgramSystem> programs =
-      formula || definition || model.findObserver(name) ? lowerSystem(*data, lowering) : std::nullopt;
-  if (!programs || (!formula && !addMonitor(*programs, *data, name, nullptr, lowering)))
+  if (assertion && !formula && !isInvariantFormula(*assertion->formula, model))
+    return std::nullopt;
+  std::optional<ProgramSystem> programs = lowerSystem(*data, lowering);
+  if (!programs || (!assertion && !addMonitor(*programs, *data, name, nullptr, lowering)))
     return std::nullopt;
   if (formula)
     followValues(programs->monitor.emplace(Monitor{programOf(*formula, formula->name())}).program, *data, model,
                  *programs->terms);
+  else if (assertion)
+    watchInvariantFormula(*programs, *data, *assertion, Monitor::Role::Invariant, lowering);
   programs->reading = reading;
   return Watcher{name.str(), std::make_shared<const ProgramSystem>(std::move(*programs))};
 }
 
-std::vector<Watcher> watchersOf(StringRef system, Lowering &lowering, ConstraintReading reading) {
+/// The part of the named formula that a finite run of the system can violate, if there is one.
+static std::optional<AssertionModel> safetyClaimOf(StringRef name, StringRef system, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  const AssertionModel *assertion = model.findAssertion(name);
+  if (!assertion || !assertion->deferredErrors.empty() ||
+      !fitsVariables(*assertion->formula, model.findSystem(system), lowering))
+    return std::nullopt;
+  AssertionModel claim = *assertion;
+  if (looksAtVariables(*claim.formula, model) || !isSafety(model, *claim.formula))
+    claim.formula = safetyPartOf(claim.formula);
+  return claim.formula ? std::optional(std::move(claim)) : std::nullopt;
+}
+
+std::vector<Watcher> watchersOf(StringRef system, Lowering &lowering, ConstraintReading reading,
+                                std::vector<StringRef> *leftOut) {
   const Model &model = lowering.theModel();
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   SetVector<StringRef> names;
@@ -137,9 +191,16 @@ std::vector<Watcher> watchersOf(StringRef system, Lowering &lowering, Constraint
   // A mistake in a property is for the check to report, and keeps nobody from stepping.
   size_t mark = diagnostics.all().size();
   std::vector<Watcher> watchers;
-  for (StringRef name : names)
-    if (std::optional<Watcher> watcher = watcherOf(name, system, lowering, reading))
+  for (StringRef name : names) {
+    bool isAutomaton = model.findDefinition(name) || model.findObserver(name);
+    std::optional<AssertionModel> claim = isAutomaton ? std::nullopt : safetyClaimOf(name, system, lowering);
+    if (!isAutomaton && !claim)
+      continue;
+    if (std::optional<Watcher> watcher = watcherOf(name, claim ? &*claim : nullptr, system, lowering, reading))
       watchers.push_back(std::move(*watcher));
+    else if (leftOut)
+      leftOut->push_back(name);
+  }
   diagnostics.takeSince(mark);
   return watchers;
 }

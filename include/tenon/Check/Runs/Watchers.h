@@ -25,9 +25,11 @@ struct Watcher {
 };
 
 /// The watchers for all that is asked of a system and that a finite run can break: each invariant that fits it, and
-/// the properties and safety formulas of its goals, or of its default checks. Left out are what cannot be lowered, and
-/// the formulas that look at variables or count the steps that they do not name.
-std::vector<Watcher> watchersOf(llvm::StringRef system, Lowering &lowering, ConstraintReading reading);
+/// the properties and formulas of its goals, or of its default checks. Of a formula such as `!b U a`, the safety part
+/// `!b W a` is watched. `leftOut` gets the names of those that have no watcher: what cannot be lowered, formulas that
+/// count the steps that they do not name, and formulas that test variables and are no invariants.
+std::vector<Watcher> watchersOf(llvm::StringRef system, Lowering &lowering, ConstraintReading reading,
+                                std::vector<llvm::StringRef> *leftOut = nullptr);
 
 } // namespace tenon
 
