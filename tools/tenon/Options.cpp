@@ -502,9 +502,9 @@ cl::list<std::string> sessionFields("by", cl::desc("Follow one session for each 
                                     cl::value_desc("a,b"), cl::sub(followCommand), cl::cat(category));
 cl::opt<bool> requireEnd("require-end", cl::desc("Reject a log that ends before one of its sessions does"),
                          cl::sub(followCommand), cl::cat(category));
-cl::opt<std::string> nullValue("null",
-                               cl::desc("Read null as this value, such as none (default: it matches any value)"),
-                               cl::value_desc("value"), cl::sub(followCommand), cl::cat(category));
+cl::opt<std::string>
+    nullValue("null", cl::desc("Read null as this value, or as any value if it is null (default: none for an option)"),
+              cl::value_desc("value"), cl::sub(followCommand), cl::cat(category));
 cl::opt<std::string> skew("skew",
                           cl::desc("Times order merged logs only where they differ by more than this (default: 0)"),
                           cl::value_desc("time"), cl::sub(followCommand), cl::cat(category));

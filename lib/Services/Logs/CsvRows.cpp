@@ -48,7 +48,7 @@ CsvRow splitRow(StringRef text, char delimiter) {
       row.mistake = CsvRow::Mistake::OpenQuote;
     else if (isQuoted && !all_of(plain, isBlank))
       row.mistake = CsvRow::Mistake::TextBehindQuote;
-    row.cells.push_back(inUtf8((quoted ? StringRef(*quoted) : plain).trim()));
+    row.cells.push_back(inUtf8(quoted ? StringRef(*quoted) : plain.trim()));
   } while (row.mistake == CsvRow::Mistake::None && rest.consume_front(StringRef(&delimiter, 1)));
   size_t end = row.mistake == CsvRow::Mistake::None ? text.size() - rest.size() : row.offsets.back();
   row.length = end + lengthOfLine(text.substr(end));

@@ -13,7 +13,7 @@ namespace tenon::logs {
 struct CsvRow {
   enum class Mistake { None, OpenQuote, TextBehindQuote };
 
-  std::vector<std::string> cells;  ///< They are in UTF-8, and have no quotes or blanks around them.
+  std::vector<std::string> cells;  ///< They are in UTF-8. Only blanks within quotes belong to a cell.
   std::vector<size_t> offsets;     ///< Where each cell begins in the text.
   size_t length = 0;               ///< It includes the end of the line.
   Mistake mistake = Mistake::None; ///< It lies in the last of the cells, and the row ends with that cell's first line.

@@ -2,6 +2,7 @@
 
 #include "tenon/Services/Logs/Drive.h"
 
+#include "Judge.h"
 #include "SavedTests.h"
 #include "TestPlan.h"
 #include "Trial.h"
@@ -10,6 +11,7 @@
 #include "tenon/Support/Problem.h"
 
 #include "llvm/ADT/MapVector.h"
+#include "llvm/Support/SaveAndRestore.h"
 
 #include <deque>
 #include <random>
@@ -30,7 +32,10 @@ public:
 
 private:
   Trial begin() { return {subject, inputs, adapter}; }
-  LogResult judge(const Trial &trial) { return follower.follow(LogSource{options.testName, trial.log}); }
+  LogResult judge(const Trial &trial) {
+    SaveAndRestore tally(subject.parser.tally); // It is about the replies of all tests.
+    return follower.follow(LogSource{options.testName, trial.log});
+  }
   void finish(Trial trial);
   void testTransitions();
   void testRandomly();
@@ -62,6 +67,7 @@ void Campaign::finish(Trial trial) {
   constexpr size_t MaxPassed = 1 << 16;
   ++result.tests;
   result.calls += trial.sent.size();
+  trial.checkLastSteps();
   if (trial.passes() && subject.options.coverage)
     judge(trial);
   if (trial.passes() || (trial.reason.empty() && judge(trial).answer == LogResult::Answer::Run)) {
@@ -178,6 +184,7 @@ bool Campaign::failsAgain(const Test &test) {
     return false;
   Trial trial = begin();
   trial.sendAll(test);
+  trial.checkLastSteps();
   if (failure->endsInReset)
     trial.reset();
   if (failure->endsInExit)
@@ -295,7 +302,8 @@ Expected<DriveResult> Campaign::run() {
   if (!failure && result.calls == 0)
     return problem("there was no input to send, so nothing was tested");
   if (!failure) {
-    append_range(result.notes, subject.strayInvariants);
+    result.reason = subject.parser.tally.doubt ? subject.parser.tally.doubt->reason : whyUnchecked(subject);
+    result.answer = result.reason.empty() ? DriveResult::Answer::Passed : DriveResult::Answer::Unknown;
     return result;
   }
   result.answer = failure->answer;

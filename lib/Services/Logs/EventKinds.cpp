@@ -136,6 +136,7 @@ void EventKinds::complete(EventKind &kind) const {
       if (!is_contained(kind.leaders, rules.all[rule].leader()))
         kind.leaders.push_back(rules.all[rule].leader());
   }
+  kind.hasSeveralOwners = prefixes.size() > 1 || kind.leaders.size() > 1;
   auto named = find_if(rules.system.components, [&](const Program &one) { return isNameInTraces(kind.who, one); });
   if (named != rules.system.components.end() && !kind.who.empty() && partsOf(kind.who) != partsOf(kind.prefix))
     kind.owner = named->name;

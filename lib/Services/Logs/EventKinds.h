@@ -28,6 +28,7 @@ struct EventKind {
   std::string prefix; ///< What stands before the action in its labels, if that is the same in all.
   std::string owner;  ///< The component whose variables a short name in `state` means first.
   bool isIgnored = false;
+  bool hasSeveralOwners = false; ///< Another `who` would say more.
   std::vector<uint32_t> leaders; ///< Those of its rules.
   /// If it has one leader, these are the locations of its rules, and those from which unseen steps lead there.
   llvm::BitVector sources, approaches;

@@ -43,6 +43,12 @@ Error EventParser::configure(const FollowOptions &options) {
   for (const std::string &text : options.patterns)
     if (Error error = LinePattern::create(text).moveInto(forms.patterns.emplace_back()))
       return error;
+  actionKeys = fields.actionKeys();
+  for (const LinePattern &pattern : forms.patterns)
+    for (const auto &[name, text] : pattern.beginnings)
+      if (Error error = is_contained(actionKeys, name) ? LinePattern::create(text).moveInto(beginnings.emplace_back())
+                                                       : Error::success())
+        return error;
   forms.columns = fields.columns();
   forms.columns.read.merge(kinds.allParameters());
   for (const ProgramVariable &variable : rules.system.variables)
@@ -115,7 +121,20 @@ bool EventParser::isIgnored(StringRef who, StringRef action) const {
 /// The result is the model's name for the action. It is empty if the record is to be ignored.
 Expected<std::string> EventParser::readAction(const json::Value &record) {
   std::optional<std::string> name = fields.text(Fields::Action);
+  if (!name && fields.one(Fields::Action).value) {
+    Expected<StringRef> word = nameForNull([&](StringRef one) { return kinds.isAction(one); });
+    if (!word)
+      return word.takeError();
+    if (!word->empty())
+      name = word->str();
+  }
+  for (const json::Value *other : fields.passedActions())
+    if (isEventName(plainText(*other)))
+      tally.addDoubt("another element of this record holds an event, and was not read");
   if (!name || integerIn(StringRef(*name))) {
+    if (forms.skipsOthers && !tally.doubt && hasKeyedAction(jsonText(record)))
+      tally.addDoubt("this record holds an event outside of the field '" + fields.pathsOf(Fields::Action) +
+                     "', and was skipped");
     if (forms.skipsOthers)
       return "";
     FewNames members;
@@ -124,9 +143,6 @@ Expected<std::string> EventParser::readAction(const json::Value &record) {
                    (members.names.empty() ? "" : ", but this one has " + members.text()) +
                    "; --field action=PATH names another, and --ignore-others skips such lines");
   }
-  // Only clients have numbers. Another process, such as the nemesis, says which faults it has caused.
-  if (fields.isHistory() && !integerIn(*record.getAsObject()->get("process")))
-    return "";
   std::optional<StringRef> spelling = kinds.spellingOf(*name);
   if (StringRef type = StringRef(*name).split('.').first;
       !spelling && fields.isHistory() && type != "invoke" && kinds.spellingOf("invoke" + name->substr(type.size())))
@@ -135,6 +151,12 @@ Expected<std::string> EventParser::readAction(const json::Value &record) {
   if (std::string who = ignored.empty() ? "" : fields.text(Fields::Who).value_or("");
       isIgnored(who, *name) || (spelling && spelling != *name && isIgnored(who, *spelling)))
     return "";
+  // Only clients have numbers. Another process, such as the nemesis, says which faults it has caused.
+  if (fields.isHistory() && !integerIn(*record.getAsObject()->get("process"))) {
+    if (spelling)
+      tally.addDoubt("this event was skipped, because its process is no number");
+    return "";
+  }
   if (spelling)
     return spelling->str();
   if (!forms.skipsOthers)
@@ -143,34 +165,64 @@ Expected<std::string> EventParser::readAction(const json::Value &record) {
   return "";
 }
 
-bool EventParser::hasEvent(StringRef text) {
-  return any_of(forms.patterns, [&](const LinePattern &pattern) {
+bool EventParser::isEventName(StringRef name) {
+  return forms.columns.isAction(name) && !isIgnored("", name) && !isIgnored("", *kinds.spellingOf(name));
+}
+
+bool EventParser::hasEvent(StringRef text, ArrayRef<LinePattern> patterns) {
+  return any_of(patterns, [&](const LinePattern &pattern) {
     std::optional<LinePattern::Match> match = pattern.match(text);
-    const json::Value *action = match ? match->record.getAsObject()->get(fields.pathsOf(Fields::Action)) : nullptr;
-    return action && kinds.spellingOf(join(map_range(elementsOf(*action), plainText), "."));
+    return match && any_of(actionKeys, [&](StringRef key) {
+             const json::Value *action = match->record.getAsObject()->get(key);
+             return action && isEventName(join(map_range(elementsOf(*action), plainText), "."));
+           });
   });
 }
 
-/// The result is false if the record has no key, and is to be skipped.
-Expected<bool> EventParser::readSession(Event &event) {
+/// Finds `"action": "open"`, `:action :open` and `action=open`, also within a string.
+bool EventParser::hasKeyedAction(StringRef text) {
+  for (StringRef key : actionKeys)
+    for (size_t at = text.find_insensitive(key); at != StringRef::npos; at = text.find_insensitive(key, at + 1)) {
+      StringRef behind = text.substr(at + key.size()), value = behind.ltrim(" \t\\\"':=[");
+      bool isKey = (at == 0 || !isAlnum(text[at - 1])) &&
+                   behind.drop_back(value.size()).find_first_of(":=\"") != StringRef::npos;
+      value = value.substr(0, value.find_first_of("\\\"',}]\r\n"));
+      if (isKey && (isEventName(value) || isEventName(value.split(' ').first)))
+        return true;
+    }
+  return false;
+}
+
+/// Removes the control sequences of terminals, such as `ESC[31m`.
+static std::string withoutColors(StringRef text) {
+  std::string plain;
+  while (!text.empty()) {
+    auto [before, sequence] = text.split("\x1b[");
+    plain += before;
+    text = sequence.drop_until(isAlpha).substr(1);
+  }
+  return plain;
+}
+
+bool EventParser::holdsEvent(StringRef text) {
+  std::string plain = withoutColors(text.rtrim());
+  return hasKeyedAction(plain) || hasEvent(plain, beginnings);
+}
+
+Error EventParser::readSession(Event &event) {
   if (fields.isOff(Fields::Session))
-    return true;
+    return Error::success();
   std::vector<std::string> keys;
   for (LoggedValue key : fields.all(Fields::Session)) {
-    if (key.isKnown()) {
-      if (Error error = checkDigits(*key.value))
-        return error;
-      keys.push_back(plainText(*key.value));
-    } else if (forms.skipsOthers) {
-      ++tally.keyless;
-      return false;
-    } else {
+    if (!key.isKnown())
       return problem("this event has no field '" + fields.pathOf(Fields::Session, keys.size()) +
-                     "', which --by names; --ignore-others skips such events");
-    }
+                     "', which --by names; --ignore skips all events with its action");
+    if (Error error = checkDigits(*key.value))
+      return error;
+    keys.push_back(plainText(*key.value));
   }
   event.session = keys.size() == 1 ? keys.front() : jsonText(keys);
-  return true;
+  return Error::success();
 }
 
 Error EventParser::assignSlot(const json::Object &operation, SessionMemory &memory) {
@@ -326,7 +378,7 @@ void EventParser::count(const json::Value *value) {
     for (const json::Value &element : *array)
       count(&element);
   else
-    ++(value->getAsNull() && reader.null.getAsNull() ? tally.nulls : tally.compared);
+    ++(value->getAsNull() && !reader.definiteNulls.contains(value) ? tally.nulls : tally.compared);
 }
 
 Error EventParser::readValues(Event &event) {
@@ -336,24 +388,37 @@ Error EventParser::readValues(Event &event) {
   if (size_t indices = kind.readings.front().indices.size(); isNumbering && values.size() > indices)
     for (auto [value, name] : zip(drop_begin(values, indices), kind.parameters))
       value.isNumbered |= fields.isNumbered(name);
+  reader.definiteNulls.clear();
+  reader.lacksOption = lacksValues = lacksResult = false;
   if (Error error = findWays(values, result, event))
     return error;
   uint64_t nulls = tally.nulls;
   for (LoggedValue value : values)
     count(value.value);
+  bool hasNullValue = tally.nulls != nulls;
+  // A null among the values holds the place of one that is not known. In a reply, the program may have returned it.
+  if (!fields.isHistory() || StringRef(kind.action).split('.').first != "ok")
+    nulls = tally.nulls;
   if (kind.hasResult)
     count(result.value);
+  if (tally.nulls != nulls && !reader.null)
+    tally.addDoubt("this reply is null, which the model cannot give; --null=VALUE says what null means, and "
+                   "--null=null lets it match any value");
   if (event.ways.empty())
     return Error::success();
   const Event::Way &way = event.ways.front();
-  bool lacksValues = values.size() < way.reading->indices.size() || !all_of(values, std::mem_fn(&LoggedValue::value)) ||
-                     (nulls == tally.nulls && is_contained(way.message, Open));
-  bool lacksResult = way.reading->type->result && !result.value;
+  lacksValues =
+      values.size() < way.reading->indices.size() || !all_of(values, std::mem_fn(&LoggedValue::value)) ||
+      (!hasNullValue && is_contained(ArrayRef(way.message).take_front(way.reading->type->argumentScalars), Open));
+  lacksResult = way.reading->type->result && !result.value;
   if (lacksValues)
     fields.noteLack(Fields::Values);
   if (lacksResult)
     fields.noteLack(Fields::Result);
   tally.incomplete += lacksValues || lacksResult;
+  tally.lackedOptions += !(reader.null && reader.null->getAsNull()) &&
+                         ((reader.lacksOption && !fields.isOff(Fields::Values)) ||
+                          (lacksResult && way.reading->type->result->isOption() && !fields.isOff(Fields::Result)));
   return Error::success();
 }
 
@@ -369,25 +434,64 @@ Error EventParser::readState(Event &event) {
   return Error::success();
 }
 
+bool EventParser::fitsAsValues(const json::Value &value, const EventKind &kind) {
+  LoggedValues values;
+  if (hasNamedArguments(value, kind))
+    values = valuesByName(kind, {&value});
+  else if (value.getAsArray())
+    for (const json::Value &element : elementsOf(value))
+      values.push_back({&element});
+  Event trial;
+  trial.kind = &kind;
+  if (!values.empty() && !errorToBool(findWays(values, {}, trial)) && !trial.ways.empty())
+    return true;
+  std::string text = plainText(value);
+  return any_of(kind.readings, [&](const Reading &reading) {
+    return is_contained(reading.indices, text) ||
+           any_of(reading.type->parameters, [&](const DataType &type) { return isValueOrMemberOf(type, value); });
+  });
+}
+
+StrayFields::Fit EventParser::fitOf(const UnreadField &field, StrayFields::Part part, const EventKind &kind) {
+  using enum StrayFields::Fit;
+  StringRef name = StringRef(field.path).substr(field.path.rfind('.') + 1);
+  auto isNamed = [&](StringRef wanted) { return looseName(name) == looseName(wanted); };
+  if (part == StrayFields::Who) {
+    const std::optional<NumberRange> &family = kinds.familyOf(kind.action);
+    if (isNamed("who") || isNamed("thread") || (family && isNamed(family->family)))
+      return ByName;
+    std::string who = plainText(field.value);
+    return !partsOf(who).empty() && !errorToBool(kinds.find(who, kind.action).takeError()) ? ByValue : No;
+  }
+  if (part == StrayFields::Values)
+    return isNamed("values") || any_of(kind.parameters, isNamed) ? ByName
+           : fitsAsValues(field.value, kind)                     ? ByValue
+                                                                 : No;
+  if (part == StrayFields::Result) {
+    auto returnsIt = [&](const Reading &one) {
+      return one.type->result && isValueOrMemberOf(*one.type->result, field.value);
+    };
+    return isNamed("result") ? ByName : any_of(kind.readings, returnsIt) ? ByValue : No;
+  }
+  auto isState = [&](StringRef variable) {
+    ValueReader plain;
+    SlotValues values;
+    return !errorToBool(states.read({&field.value}, variable, kind.owner, kind.prefix, plain, values)) &&
+           !values.empty();
+  };
+  return !fields.isGiven(("state." + name).str()) && (isState(name) || isState("")) ? ByValue : No;
+}
+
+/// A part is not lacking if `--field` has said where it is, or that the log has none.
 void EventParser::noteUnread(const EventKind &kind) {
+  bool isParameterGiven = lacksValues && any_of(kind.parameters, [&](StringRef name) { return fields.isGiven(name); });
+  StrayFields::Lacks lacks{kind.who.empty() && kind.hasSeveralOwners && !fields.isGiven(Fields::Who),
+                           lacksValues && !fields.isGiven(Fields::Values) && !isParameterGiven,
+                           lacksResult && !fields.isGiven(Fields::Result) && !fields.isOff(Fields::Values),
+                           !fields.isGiven(Fields::State) && !fields.isOff(Fields::Values)};
   fields.visitUnread(&kind, [&](const UnreadField &field) {
-    const auto &[path, member, isBehindIndex] = field;
-    tally.unread.add(path);
-    if (tally.compared != 0 || isBehindIndex || fields.isOff(Fields::Values))
-      return;
-    tally.strays.note(path, member, kind, /*withResult=*/!fields.isOff(Fields::Result));
-    if (!kind.hasValues)
-      return;
-    LoggedValues values;
-    if (hasNamedArguments(member, kind))
-      values = valuesByName(kind, {&member});
-    else if (member.getAsArray())
-      for (const json::Value &value : elementsOf(member))
-        values.push_back({&value});
-    Event trial;
-    trial.kind = &kind;
-    if (!values.empty() && !errorToBool(findWays(values, {}, trial)) && !trial.ways.empty())
-      tally.likeValues.add(path);
+    if (tally.strays.note(field, lacks, [&](StrayFields::Part part) { return fitOf(field, part, kind); }))
+      tally.unread.add(field.path);
   });
 }
 
@@ -449,8 +553,8 @@ Error EventParser::parse(const json::Value &record, const Element &element, Even
   Expected<std::string> action = readAction(record);
   if (!action || action->empty())
     return action.takeError();
-  if (Expected<bool> hasKey = readSession(event); !hasKey || !*hasKey)
-    return hasKey.takeError();
+  if (Error error = readSession(event))
+    return error;
   if (fields.isHistory() && fields.pathsOf(Fields::Who) == "slot")
     if (Error error = assignSlot(*record.getAsObject(), memoryOf(event.session)))
       return error;

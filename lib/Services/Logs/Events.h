@@ -7,7 +7,7 @@
 #include "Fields.h"
 #include "LogTime.h"
 #include "Records.h"
-#include "StrayValues.h"
+#include "StrayFields.h"
 
 namespace tenon::logs {
 
@@ -37,12 +37,23 @@ struct Event {
 struct LogTally {
   uint64_t compared = 0, nulls = 0; ///< These count the single values of the log.
   uint64_t incomplete = 0;          ///< So many events lack a value or a result that the model has.
-  uint64_t keyless = 0;             ///< So many were skipped because they lack a field of `--by`.
+  uint64_t lackedOptions = 0;       ///< So many lack one that could be `none`.
   uint64_t uncovered = 0;           ///< So many have text in their lines that their pattern has not matched.
   std::string firstUncovered;
   FewNames unread, otherActions;
-  FewNames likeValues; ///< These unread fields would do as the values that an event lacks.
-  StrayValues strays;
+  StrayFields strays;
+
+  /// The first place that keeps the log from being accepted, because it may not have been read as it was meant.
+  struct Doubt {
+    std::string reason;
+    std::optional<std::string> file = {}; ///< The LogReader fills in the place.
+    uint64_t line = 0;
+  };
+  std::optional<Doubt> doubt;
+  void addDoubt(const llvm::Twine &reason) {
+    if (!doubt)
+      doubt = Doubt{reason.str()};
+  }
 };
 
 class EventParser {
@@ -60,7 +71,10 @@ public:
   /// would hold the action gives no event, and leaves the kind null.
   llvm::Error parse(const llvm::json::Value &record, const Element &element, Event &event);
   /// Whether a pattern finds an action of the model in this text.
-  bool hasEvent(llvm::StringRef text);
+  bool hasEvent(llvm::StringRef text) { return hasEvent(text, forms.patterns); }
+  /// Whether text that is no record holds an event all the same. Apart from its colors, it has an action of the model
+  /// behind the name of that field, or matches a pattern as far as its action.
+  bool holdsEvent(llvm::StringRef text);
   /// A log without sessions has one with an empty name.
   Numbering &numberingOf(llvm::StringRef session) { return memoryOf(session).numbering; }
   /// Forgets the numbers of a session, and returns false instead if a call of its history is open.
@@ -82,7 +96,10 @@ private:
   SessionMemory &memoryOf(llvm::StringRef session);
   bool isIgnored(llvm::StringRef who, llvm::StringRef action) const;
   llvm::Expected<std::string> readAction(const llvm::json::Value &record);
-  llvm::Expected<bool> readSession(Event &event);
+  bool isEventName(llvm::StringRef name);
+  bool hasEvent(llvm::StringRef text, llvm::ArrayRef<LinePattern> patterns);
+  bool hasKeyedAction(llvm::StringRef text);
+  llvm::Error readSession(Event &event);
   llvm::Error assignSlot(const llvm::json::Object &operation, SessionMemory &memory);
   llvm::Error readKind(llvm::StringRef action, Event &event);
   LoggedValues valuesByName(const EventKind &kind, LoggedValue object);
@@ -93,6 +110,8 @@ private:
   llvm::Error readState(Event &event);
   llvm::Error readTimeOf(Event &event);
   llvm::Error readClock(Event &event);
+  bool fitsAsValues(const llvm::json::Value &value, const EventKind &kind);
+  StrayFields::Fit fitOf(const UnreadField &field, StrayFields::Part part, const EventKind &kind);
   void noteUnread(const EventKind &kind);
 
   const Rules &rules;
@@ -103,6 +122,9 @@ private:
   StateReader states;
   std::vector<NameParts> ignored;
   std::vector<std::string> ignoredLists;
+  std::vector<std::string> actionKeys;
+  std::vector<LinePattern> beginnings;           ///< The patterns as far as their actions.
+  bool lacksValues = false, lacksResult = false; ///< These are about the event that was read last.
   bool isNumbering = false;
   ValuesByRange special;
   llvm::StringMap<SessionMemory> sessions;

@@ -152,6 +152,7 @@ void Fields::begin(const json::Value &next, const Element &element) {
   taken.clear();
   entered.clear();
   passed.clear();
+  actionsPassed.clear();
   if (hasHistoryForm)
     taken.insert(object->get("process"));
   for (const Path &array : ArrayRef(toArrays).take_front(elements.size() + isEmptyArray))
@@ -175,15 +176,22 @@ void Fields::leaveUnread(const json::Value *value) {
   readWhoAndWhen();
 }
 
-void Fields::notePartlyRead(const Path &path, size_t step) {
+void Fields::notePartlyRead(const Path &path, size_t step, const json::Value &whole) {
+  bool hasAction = !isOff(Action) && &path == &parts[Action].paths.front() && step != 0;
+  for (const json::Value &element : hasAction ? elementsOf(whole) : ArrayRef<json::Value>()) {
+    const json::Value *action = &element == partOf(whole, path.steps[step]) ? nullptr : &element;
+    for (StringRef name : drop_begin(path.steps, step + 1))
+      action = action ? partOf(*action, name) : nullptr;
+    if (action)
+      actionsPassed.push_back(action);
+  }
   std::string array = join(ArrayRef(path.steps).take_front(step), ".");
   if (any_of(partlyRead, [&](const PartlyReadArray &known) { return known.path == array; }))
     return;
-  NameParts whole = path.steps;
-  whole[step] = EachElement;
-  bool hasAction = !isOff(Action) && &path == &parts[Action].paths.front() && step != 0;
+  NameParts starred = path.steps;
+  starred[step] = EachElement;
   partlyRead.push_back({array, array + (step == 0 ? "" : ".") + std::to_string(path.firstUnnamed[step]),
-                        hasAction ? join(whole, ".") : ""});
+                        hasAction ? join(starred, ".") : ""});
 }
 
 const json::Value *Fields::lookUpFrom(const json::Value &start, const Path &path, size_t firstStep) {
@@ -193,7 +201,7 @@ const json::Value *Fields::lookUpFrom(const json::Value &start, const Path &path
       entered.push_back(value);
     const json::Array *array = value->getAsArray();
     if (array && array->size() > path.firstUnnamed[step] && isDigit(path.steps[step].front()))
-      notePartlyRead(path, step);
+      notePartlyRead(path, step, *value);
     value = partOf(*value, path.steps[step]);
   }
   return value;
@@ -325,6 +333,31 @@ void Fields::visitUnread(const EventKind *kind, function_ref<void(const UnreadFi
   for (auto [array, element] : zip(toArrays, elements))
     if (element != record && !taken.contains(element) && isDue(element))
       visitUnreadIn(*element, array.text + (array.text.empty() ? "*." : ".*."), /*isBehindIndex=*/false, visit);
+}
+
+static bool hasKey(const json::Value &value, StringRef key) {
+  if (const json::Object *object = value.getAsObject())
+    return any_of(*object,
+                  [&](const auto &field) { return StringRef(field.first) == key || hasKey(field.second, key); });
+  return value.getAsArray() && any_of(*value.getAsArray(), [&](const json::Value &one) { return hasKey(one, key); });
+}
+
+bool Fields::mayHaveRead(StringRef key) {
+  auto isTakenField = [&](const json::Value *outer) { return taken.contains(partOf(*outer, key)); };
+  return isTakenField(record) || any_of(elements, isTakenField) ||
+         any_of(allPaths(), [&](const Path *path) { return is_contained(path->steps, key); }) ||
+         any_of(taken, [&](const json::Value *value) { return hasKey(*value, key); });
+}
+
+std::vector<std::string> Fields::actionKeys() const {
+  std::vector<std::string> keys;
+  for (const Path &path : parts[Action].paths) {
+    auto name = find_if(reverse(path.steps), [](StringRef step) { return step != EachElement && !isDigit(step[0]); });
+    keys.push_back(name == path.steps.rend() ? "[" : *name);
+  }
+  if (!isGiven(Action))
+    keys.emplace_back("f");
+  return keys;
 }
 
 CsvColumns Fields::columns() {

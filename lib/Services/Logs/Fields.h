@@ -87,6 +87,15 @@ public:
   /// Those that this log has had so far.
   llvm::ArrayRef<PartlyReadArray> partlyReadArrays() const { return partlyRead; }
 
+  /// The actions in the elements of this record's arrays that the path to the action passes over.
+  llvm::ArrayRef<const llvm::json::Value *> passedActions() const { return actionsPassed; }
+  /// Whether a field of this name, at any depth of the record, may have been read.
+  bool mayHaveRead(llvm::StringRef key);
+  /// The names behind which an action stands in the text of a record.
+  std::vector<std::string> actionKeys() const;
+
+  /// Whether `--field` names this parameter, or this variable as `state.NAME`.
+  bool isGiven(llvm::StringRef name) const { return others.contains(std::string_view(name)); }
   bool isGiven(Name name) const { return parts[name].isGiven; }
   bool isOff(Name name) const { return parts[name].paths.empty(); }
   bool isNumbered(llvm::StringRef name) const { return llvm::is_contained(numbered, name); }
@@ -122,7 +131,7 @@ private:
   std::vector<Path *> allPaths();
   llvm::Error findElements();
   void findUnnamedIndices();
-  void notePartlyRead(const Path &path, size_t step);
+  void notePartlyRead(const Path &path, size_t step, const llvm::json::Value &whole);
   const llvm::json::Value *lookUpFrom(const llvm::json::Value &start, const Path &path, size_t firstStep);
   const llvm::json::Value *lookUp(const Path &path);
   LoggedValue read(Path &path);
@@ -144,7 +153,8 @@ private:
   llvm::json::Value slot = nullptr;
   llvm::SmallPtrSet<const llvm::json::Value *, 16> taken;
   llvm::SmallVector<const llvm::json::Value *, 8> entered; ///< A path has led through these.
-  llvm::SmallVector<const llvm::json::Value *, 2> passed;  ///< The arrays that the elements lie in.
+  llvm::SmallVector<const llvm::json::Value *, 0> actionsPassed;
+  llvm::SmallVector<const llvm::json::Value *, 2> passed; ///< The arrays that the elements lie in.
 };
 
 } // namespace tenon::logs

@@ -75,16 +75,12 @@ static bool alwaysRests(const Program &program) {
 
 /// A log may be accepted only because something was not looked at.
 static void noteUnwatched(const Subject &subject, LogResult &result) {
-  append_range(result.notes, subject.strayInvariants);
   if (subject.options.requiresEnd && all_of(subject.programs.components, alwaysRests))
     result.notes.push_back("--require-end checked nothing, since " + subject.options.system + " is always idle");
   auto watched = map_range(subject.watchers, std::mem_fn(&Watcher::name));
   for (const Goal *goal : subject.lowering.theModel().goalsAbout(subject.options.system))
     if (goal->kind == Goal::Kind::Satisfies && !is_contained(watched, goal->property.text))
-      result.notes.push_back(
-          goal->property.text.str() +
-          " was not watched; only invariants, properties and safety formulas are, and no formula that "
-          "tests variables or depends on steps that it does not name");
+      result.notes.push_back(goal->property.text.str() + " was not watched");
 }
 
 static void noteUnread(const LogTally &tally, LogResult &result) {
@@ -107,12 +103,6 @@ static void noteSkipped(const EventParser &parser, LogResult &result) {
   const LogTally &tally = parser.tally;
   if (!tally.otherActions.names.empty())
     result.notes.push_back("ignored actions that the model lacks: " + tally.otherActions.text());
-  if (tally.keyless != 0)
-    result.notes.push_back("skipped " + countOf(tally.keyless, "event") + " without a key for --by " +
-                           parser.fields.pathsOf(Fields::Session));
-  for (const LinePattern &pattern : parser.forms.patterns)
-    if (!pattern.repeated.empty())
-      result.notes.push_back("--pattern repeats the group '" + pattern.repeated + "', and reads only its last match");
   for (const PartlyReadArray &array : parser.fields.partlyReadArrays()) {
     result.unread.push_back(array.firstUnread);
     result.notes.push_back((array.path.empty() ? "a record" : "'" + array.path + "'") +
@@ -137,21 +127,18 @@ static void refuseMissedFields(ArrayRef<std::string> paths, LogResult &result) {
                                    "', which --field names, so nothing was checked against it");
 }
 
-static void refuseEmptyCheck(const EventParser &parser, LogResult &result) {
-  const LogTally &tally = parser.tally;
+/// A log is accepted only if all its events were read, and all goals were watched.
+static void refusePartialCheck(const Subject &subject, LogResult &result) {
+  if (const auto &doubt = subject.parser.tally.doubt; doubt && result.exitCode() == ExitCode::Success) {
+    withdrawAcceptance(result, doubt->reason);
+    result.file = doubt->file.value_or("");
+    result.line = doubt->line;
+  }
   if (result.events == 0)
     withdrawAcceptance(result, "the log has no events, so nothing was checked");
-  refuseMissedFields(parser.fields.missedInLog(), result);
-  if (tally.compared != 0)
-    return;
-  if (!tally.likeValues.names.empty())
-    withdrawAcceptance(result, "no values were compared, but " + tally.likeValues.text() +
-                                   " would fit; --field values=" + *tally.likeValues.names.begin() +
-                                   " reads them, and --field values= checks only the order");
-  if (FewNames single = tally.strays.fitting(); !single.names.empty())
-    withdrawAcceptance(result, "no values were compared, but " + single.text() +
-                                   " would fit; --field values=A,B and --field result=C read such fields, and "
-                                   "--field values= checks only the order");
+  refuseMissedFields(subject.parser.fields.missedInLog(), result);
+  if (std::string reason = whyUnchecked(subject); !reason.empty())
+    withdrawAcceptance(result, std::move(reason));
 }
 
 /// Reads the log once without a search, so that no name gets a number which the log itself has later.
@@ -197,7 +184,7 @@ LogResult Follower::follow(ArrayRef<LogSource> sources) {
     noteUnread(tally, result);
     if (parts->parser.fields.isGiven(Fields::Time) && !parts->parser.fields.isOff(Fields::Time) && !options().merge)
       result.notes.emplace_back("times order only the logs that --merge joins");
-    refuseEmptyCheck(parts->parser, result);
+    refusePartialCheck(*parts, result);
   }
   noteSkipped(parts->parser, result);
   result.seconds = watch.seconds();

@@ -120,6 +120,12 @@ std::string looseName(StringRef name) {
   return loose;
 }
 
+Expected<StringRef> nameForNull(function_ref<bool(StringRef)> isName) {
+  if (isName("nil") && isName("null"))
+    return problem("null could be the model's 'nil' or its 'null'; rename one of them");
+  return isName("nil") ? "nil" : isName("null") ? "null" : "";
+}
+
 static std::optional<uint32_t> findLoosely(DataType enumeration, StringRef name) {
   if (std::optional<uint32_t> exact = enumeration.find(name))
     return exact;
@@ -239,15 +245,32 @@ Error ValueReader::readIndexMap(const DataType &array, const json::Object &map, 
   return Error::success();
 }
 
-Error ValueReader::readValue(const DataType &type, const json::Value &value, Numbers &numbers) {
-  if (value.getAsNull() && (null.getAsNull() || isWithinNull))
-    return read(type, {nullptr, isNumbered}, numbers);
-  if (value.getAsNull()) {
-    SaveAndRestore within(isWithinNull, true);
-    if (Error error = readValue(type, null, numbers))
-      return problem("the value of --null does not fit here: " + toString(std::move(error)));
+Error ValueReader::readNull(const DataType &type, const json::Value &value, Numbers &numbers) {
+  DataType inner = type.isOption() ? type.element() : type;
+  Expected<StringRef> member = nameForNull([&](StringRef name) { return inner.isEnum() && findLoosely(inner, name); });
+  if (!member)
+    return member.takeError();
+  if (!null && type.isOption() && !member->empty())
+    return problem("null could be none or '" + *member + "'; --null says which");
+  json::Value meant = nullptr;
+  if (null && !isWithinNull)
+    meant = *null;
+  else if (type.isOption() || !member->empty())
+    meant = type.isOption() ? "none" : *member;
+  if (meant.getAsNull()) {
+    numbers.append(type.scalarCount(), Open);
     return Error::success();
   }
+  definiteNulls.insert(&value);
+  SaveAndRestore within(isWithinNull, true);
+  if (Error error = readValue(type, meant, numbers))
+    return problem("the value of --null does not fit here: " + toString(std::move(error)));
+  return Error::success();
+}
+
+Error ValueReader::readValue(const DataType &type, const json::Value &value, Numbers &numbers) {
+  if (value.getAsNull())
+    return readNull(type, value, numbers);
   if (type.isList() && type.element().isScalar() && value.getAsString() && numbering && isNumbered) {
     Expected<json::Array> pieces = numbering->split(*value.getAsString(), NumberRange::of(type.element()));
     return pieces ? readVariant(type, json::Value(std::move(*pieces)), numbers) : pieces.takeError();
@@ -286,6 +309,7 @@ Error ValueReader::read(const DataType &type, LoggedValue logged, Numbers &numbe
   isNumbered = logged.isNumbered;
   if (logged.value)
     return readValue(type, *logged.value, numbers);
+  lacksOption |= type.isOption();
   numbers.append(type.scalarCount(), Open);
   return Error::success();
 }
@@ -318,15 +342,19 @@ Error ValueReader::readMessage(const MessageType &type, ArrayRef<LoggedValue> va
     return problem("the event has " + countOf(values.size(), "value") + " too many");
   if (result.isKnown() && !type.result)
     return problem("the event has a result, but the model has none");
-  bool hasResult = type.result && (result.isKnown() || (result.value && !null.getAsNull()));
-  return hasResult ? read(*type.result, result, numbers) : Error::success();
+  return type.result && result.value ? read(*type.result, result, numbers) : Error::success();
 }
 
 Error ValueReader::readIndex(LoggedValue logged, const std::optional<NumberRange> &range,
                              function_ref<bool(StringRef)> isIndex, std::optional<std::string> &part) {
   if (!logged.isKnown()) {
-    if (logged.value && !null.getAsNull())
-      part = plainText(null);
+    Expected<StringRef> name = logged.value && !null ? nameForNull(isIndex) : StringRef();
+    if (!name)
+      return name.takeError();
+    if (logged.value && (null ? !null->getAsNull() : !name->empty())) {
+      part = null ? plainText(*null) : name->str();
+      definiteNulls.insert(logged.value);
+    }
     return Error::success();
   }
   std::optional<int64_t> number = integerIn(*logged.value);
@@ -503,11 +531,14 @@ Error StateReader::readPart(const json::Value &value, const std::string &name, u
       if (Error error =
               readPart(member->second, (name.empty() ? "" : name + ".") + member->first.str(), index, count, values))
         return error;
-  if ((value.getAsNull() && reader->null.getAsNull()) || value.getAsObject())
+  if (value.getAsObject())
     return Error::success();
   ArrayRef<ProgramVariable> variables = rules.system.variables;
   ArrayRef<VariableId> ids = find(name);
   DataType named = ids.empty() ? DataType() : variables[ids.front()].item;
+  bool isOneEnumerator = named.isEnum() && count == std::max<uint64_t>(variables[ids.front()].sort.length, 1);
+  if (value.getAsNull() && (reader->null ? reader->null->getAsNull().has_value() : !isOneEnumerator))
+    return Error::success();
   bool isSet = named.isSet();
   uint64_t size = isSet ? named.size() : 1;
   uint64_t length = ids.empty() ? 0 : std::max<uint64_t>(variables[ids.front()].sort.length, 1) / size;
@@ -532,7 +563,8 @@ Error StateReader::readPart(const json::Value &value, const std::string &name, u
   if (Error error = reader->read(itemTypeOf(variables[ids.front()]), {&value, isNumbered}, numbers))
     return problem("in '" + name + "', " + toString(std::move(error)));
   for (auto [offset, number] : enumerate(numbers))
-    values.emplace_back(rules.slots.slotOf(ids.front()) + index * size + offset, number);
+    if (number != Open)
+      values.emplace_back(rules.slots.slotOf(ids.front()) + index * size + offset, number);
   return Error::success();
 }
 

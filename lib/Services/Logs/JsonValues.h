@@ -7,6 +7,7 @@
 #include "Stepper.h"
 
 #include "tenon/Check/Runs/DeclaredVariables.h"
+#include "llvm/ADT/SmallPtrSet.h"
 #include "llvm/Support/JSON.h"
 
 namespace tenon::logs {
@@ -39,6 +40,10 @@ std::string shortened(llvm::StringRef text);
 /// A name in lower case and without separators, so that `LOCK_HELD`, `lock held` and `lockHeld` are equal.
 std::string looseName(llvm::StringRef name);
 
+/// Text and EDN write null as a word, which may also be a name of the model. This returns that name, or nothing if the
+/// model has none here. It fails if the model has both `nil` and `null`.
+llvm::Expected<llvm::StringRef> nameForNull(llvm::function_ref<bool(llvm::StringRef)> isName);
+
 struct LoggedValue {
   const llvm::json::Value *value = nullptr; ///< There is none if the log leaves it out.
   bool isNumbered = false;                  ///< `--number` names its member.
@@ -57,14 +62,19 @@ public:
   llvm::Error readIndex(LoggedValue logged, const std::optional<NumberRange> &range,
                         llvm::function_ref<bool(llvm::StringRef)> isIndex, std::optional<std::string> &part);
 
-  llvm::json::Value null = nullptr; ///< What `null` means. If that is null again, it matches any value.
-  Numbering *numbering = nullptr;   ///< There is none without `--number`.
+  /// What `--null` says that null means. If that is null again, it matches any value. Without the option, null is
+  /// `none` or a name where the model has these, and matches any value elsewhere.
+  std::optional<llvm::json::Value> null;
+  llvm::SmallPtrSet<const llvm::json::Value *, 4> definiteNulls; ///< These have been read as a value.
+  bool lacksOption = false;                                      ///< A value was missing where the model has an option.
+  Numbering *numbering = nullptr;                                ///< There is none without `--number`.
 
 private:
   llvm::Error readScalar(DataType type, const llvm::json::Value &value, Numbers &numbers);
   llvm::Error readSet(DataType set, const llvm::json::Value &value, Numbers &numbers);
   llvm::Error readVariant(const DataType &type, const llvm::json::Value &value, Numbers &numbers);
   llvm::Error readIndexMap(const DataType &array, const llvm::json::Object &map, Numbers &numbers);
+  llvm::Error readNull(const DataType &type, const llvm::json::Value &value, Numbers &numbers);
   llvm::Error readValue(const DataType &type, const llvm::json::Value &value, Numbers &numbers);
   llvm::Error readSpread(const DataType &type, bool isSpread, llvm::ArrayRef<LoggedValue> &values, Numbers &numbers);
 

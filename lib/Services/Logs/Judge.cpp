@@ -2,26 +2,57 @@
 
 #include "Judge.h"
 
+#include "PendingSteps.h"
 #include "Refusal.h"
 #include "Witness.h"
+
+#include "tenon/Support/Plural.h"
 
 using namespace llvm;
 
 namespace tenon::logs {
+
+static void blameLastEvent(const Node &end, ArrayRef<LogSource> sources, LogResult &result) {
+  for (const Node *node = &end; node && result.line == 0; node = node->parent.get()) {
+    result.line = node->line;
+    result.column = node->column;
+    result.file = sources[node->source].name;
+  }
+}
 
 static void explainBreach(const Node &breach, Subject &subject, ArrayRef<LogSource> sources, LogResult &result) {
   Row row;
   breach.unpack(row);
   result.reason =
       "only a run that violates a goal explains the log; this one violates " + subject.watch.broken(row)->name;
-  for (const Node *node = &breach; node && result.line == 0; node = node->parent.get()) {
-    result.line = node->line;
-    result.column = node->column;
-    result.file = sources[node->source].name;
-  }
+  blameLastEvent(breach, sources, result);
   if (breach.line == 0 && result.line != 0)
     result.reason += " in the unseen steps after this event";
   result.lastSteps = shownRunTo(breach, subject);
+}
+
+std::string whyUnchecked(const Subject &subject) {
+  constexpr StringRef Parts[] = {"who", "values", "result", "state"};
+  if (!subject.unwatched.empty())
+    return subject.unwatched.front();
+  const LogTally &tally = subject.parser.tally;
+  for (auto [number, part] : enumerate(Parts)) {
+    FewNames fields = tally.strays.lookingLike(static_cast<StrayFields::Part>(number));
+    if (fields.names.empty())
+      continue;
+    std::string option = "--field " + part.str();
+    std::string advice = "; " + option +
+                         (number == StrayFields::State ? ".VARIABLE=PATH" : "=" + *fields.names.begin()) +
+                         " reads such a field, and " + option + "= says that the log has none";
+    return "the unread " + fields.text() + " would fit as '" + part.str() + "'" + (subject.isOpen ? "" : advice);
+  }
+  if (tally.lackedOptions != 0 && tally.compared != 0)
+    return "a value that could be none is missing in " + countOf(tally.lackedOptions, "event") +
+           "; write null for none" + (subject.isOpen ? "" : ", or give --null=null to let it match any value");
+  for (const LinePattern &pattern : subject.parser.forms.patterns)
+    if (subject.parser.forms.columns.read.contains(pattern.repeated))
+      return "--pattern repeats the group '" + pattern.repeated + "', and reads only its last match";
+  return "";
 }
 
 void concludeFromError(LogResult &result) {
@@ -39,6 +70,12 @@ void concludeFromError(LogResult &result) {
 static void conclude(Subject &subject, LogSearch &search, const Stretch &stretch, ArrayRef<LogSource> sources,
                      LogResult &result) {
   using enum LogResult::Answer;
+  const char *doubt = search.isBlurred ? NamedLate : subject.stepper.omission;
+  if (!search.end && search.doubtfulEnd && search.limit == Budget::Limit::None) {
+    if (!result.error && !checkPendingSteps(subject, search.furthest(), doubt, result))
+      return blameLastEvent(*search.doubtfulEnd, sources, result);
+    search.end = search.doubtfulEnd;
+  }
   bool isStopped = result.error && result.error->severity == PlacedDiagnostic::Undecided;
   if (search.best && !search.end && (!search.violatingEnd || isStopped))
     result.error.reset();
@@ -52,7 +89,6 @@ static void conclude(Subject &subject, LogSearch &search, const Stretch &stretch
     result.reason = subject.lowering.theBudget().describe(search.limit);
     return;
   }
-  const char *doubt = search.isBlurred ? NamedLate : subject.stepper.omission;
   result.answer = doubt ? Unknown : search.violatingEnd ? Violating : NoRun;
   if (search.hasLeftPipe)
     result.notes.emplace_back("the pipe was not read to its end, since no later event can fix this");
@@ -74,6 +110,7 @@ Judgement judge(Subject &subject, EventOrder &order, const Stretch &stretch, Arr
   const FollowOptions &options = subject.options;
   LogSearch search(subject, order, stretch.goesOn ? AllStates : options.needsWholeRun() ? WholeRun : LastSteps);
   search.mostStates = stretch.mostStates;
+  search.isLogOver = stretch.isLogOver && !stretch.goesOn;
   subject.stepper.omission = stretch.doubt;
   if (!stretch.from.empty())
     search.resume(stretch.from);

@@ -16,6 +16,7 @@ struct Stretch {
   const char *doubt = nullptr; ///< Why `from` may lack some states, if it may.
   bool needsExplanation = true;
   bool mayShowRun = true;
+  bool isLogOver = true;    ///< Unless it `goesOn`, the steps that are due after these events must end well.
   bool isTentative = false; ///< Only a failure counts, because the events will be judged again with later ones.
 };
 
@@ -30,6 +31,10 @@ struct Judgement {
 /// Searches for a run with these events, and puts the answer and its explanation into `result`.
 Judgement judge(Subject &subject, EventOrder &order, const Stretch &stretch, llvm::ArrayRef<LogSource> sources,
                 LogResult &result);
+
+/// Why the events that were parsed could hide a fault although a run explains them, or nothing. The reason names a goal
+/// that was not watched, or a part of the events that was not compared.
+std::string whyUnchecked(const Subject &subject);
 
 /// Makes LogResult::error the answer.
 void concludeFromError(LogResult &result);

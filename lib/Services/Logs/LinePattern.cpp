@@ -36,7 +36,7 @@ static size_t lengthOfAtom(StringRef text) {
 std::string LinePattern::withoutNames(StringRef text) {
   std::string plain;
   std::vector<size_t> namesBefore; // For each group that is open, how many names stand before it.
-  while (!text.empty()) {
+  for (StringRef whole = text; !text.empty();) {
     StringRef atom = text.take_front(lengthOfAtom(text));
     text = text.substr(atom.size());
     plain += atom;
@@ -44,6 +44,9 @@ std::string LinePattern::withoutNames(StringRef text) {
     if (atom == ")" && !namesBefore.empty()) {
       if (namesBefore.back() < names.size() && text.take_front().find_first_of("*+{") == 0)
         repeated = names[namesBefore.back()];
+      if (namesBefore.back() < names.size())
+        beginnings[names[namesBefore.back()]] =
+            whole.drop_back(text.size()).str() + std::string(namesBefore.size() - 1, ')');
       namesBefore.pop_back();
     }
     if (atom != "(")
@@ -118,7 +121,10 @@ std::optional<LinePattern::Match> LinePattern::match(StringRef text) const {
   json::Object record;
   PartReader parts;
   for (auto [name, group] : zip(names, drop_begin(groups))) {
-    StringRef found = StringRef(group.data(), group.size()).trim();
+    StringRef found(group.data(), group.size());
+    bool isQuoted = !found.empty() && found.begin() != text.begin() && found.end() != text.end() &&
+                    StringRef("\"'").contains(*found.end()) && *(found.begin() - 1) == *found.end();
+    found = isQuoted ? found : found.trim();
     if (found.empty() || !json::isUTF8(found))
       continue;
     if (count(names, name) > 1)

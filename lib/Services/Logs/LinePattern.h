@@ -5,6 +5,7 @@
 
 #include "llvm/Support/JSON.h"
 
+#include <map>
 #include <memory>
 
 namespace re2 {
@@ -32,6 +33,8 @@ public:
 
   unsigned lines = 1;   ///< The most that a record can have: one more for each `\n` in the expression.
   std::string repeated; ///< The name of a group that `*`, `+` or a count repeats. Only its last match is kept.
+  /// For the name of each group, the expression as far as that group.
+  std::map<std::string, std::string> beginnings;
 
 private:
   std::string withoutNames(llvm::StringRef text);

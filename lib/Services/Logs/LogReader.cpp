@@ -43,10 +43,23 @@ void LogReader::noteUncovered() {
   if (!record.uncovered.empty() && parser.tally.uncovered++ == 0)
     parser.tally.firstUncovered = shortened(record.uncovered.back());
   for (StringRef text : record.uncovered)
-    if (!noted.secondEvent && parser.hasEvent(text)) {
-      noted.secondEvent = true;
-      note("a second event in this record was not read: '" + shortened(text) + "'");
+    if (!parser.tally.doubt && parser.hasEvent(text))
+      parser.tally.addDoubt("a second event in this record was not read: '" + shortened(text) + "'");
+}
+
+/// It fails if the event that was just parsed may depend on which of two values counts.
+bool LogReader::checkRepeatedKeys() {
+  constexpr size_t FewKeys = 20;
+  for (const std::string &key : record.repeatedKeys) {
+    auto text = [&] { return "an object has the key '" + shortened(key) + "' more than once"; };
+    if (parser.fields.mayHaveRead(key)) {
+      fail(text() + ", so one of its values would be lost");
+      return false;
     }
+    if (noted.repeatedKeys.size() < FewKeys && noted.repeatedKeys.insert(key).second)
+      note(text());
+  }
+  return true;
 }
 
 std::optional<Event> LogReader::eventOf(const Element &element) {
@@ -63,9 +76,12 @@ std::optional<Event> LogReader::eventOf(const Element &element) {
     return std::nullopt;
   if (record.isCutOff) {
     note("the last record is cut off, and is left out");
+    parser.tally.addDoubt("this record may hold an event, but is cut off");
   } else if (record.isComment) {
     if (!std::exchange(noted.comment, true))
       note("text behind ; was skipped as a comment");
+    if (parser.holdsEvent(record.skipped))
+      parser.tally.addDoubt("the text behind ; holds an event, and was skipped");
   } else if (record.isTitle) {
     ++result.ignored;
     if (!std::exchange(noted.title, true))
@@ -74,11 +90,14 @@ std::optional<Event> LogReader::eventOf(const Element &element) {
     ++result.ignored;
     if (record.isBroken && !std::exchange(noted.brokenRecord, true))
       note("the first broken record that was skipped; " + record.mistake);
+    if (!parser.tally.doubt && (record.isBroken || parser.holdsEvent(record.skipped)))
+      parser.tally.addDoubt("--ignore-others skipped this line, but it seems to hold an event; --pattern reads "
+                            "events within other text");
   } else if (!record.mistake.empty()) {
     fail(record.mistake);
   } else if (Error error = parser.parse(record.value, element, event)) {
     fail(toString(std::move(error)));
-  } else if (!event.kind) {
+  } else if (!checkRepeatedKeys() || !event.kind) {
     return std::nullopt;
   } else if (event.kind->isIgnored) {
     ++result.ignored;
@@ -103,6 +122,7 @@ bool LogReader::readRecord() {
     records.emplace(input, parser.forms);
     lastTime.reset();
     sourceHasEvent = false;
+    ignoredBeforeSource = result.ignored;
   }
   std::optional<Record> read = records->next();
   if (input.failure) {
@@ -112,8 +132,11 @@ bool LogReader::readRecord() {
   if (!read) {
     if (records->isWithinArray() && !record.isCutOff)
       result.notes.push_back(sources[current].name + ": the log ends within its array, so it may be cut off");
-    if (sources.size() > 1 && !sourceHasEvent)
+    if (sources.size() > 1 && !sourceHasEvent) {
       result.notes.push_back(sources[current].name + ": no event was read from this log");
+      if (result.ignored != ignoredBeforeSource && !parser.tally.doubt)
+        parser.tally.doubt = {"all lines of '" + sources[current].name + "' were skipped", sources[current].name};
+    }
     ++current;
     records.reset();
     return false;
@@ -129,12 +152,9 @@ bool LogReader::readRecord() {
   noteUncovered();
   if (record.isShort && !std::exchange(noted.shortRow, true))
     note("this row has fewer cells than the header; the rest count as empty");
-  if (record.hasOtherDecimals && !std::exchange(noted.otherDecimals, true))
-    note("this key has other decimals than an earlier one; 1, 1.0 and 1.00 name the same session");
-  constexpr size_t FewKeys = 20;
-  for (const std::string &key : record.repeatedKeys)
-    if (noted.repeatedKeys.size() < FewKeys && noted.repeatedKeys.insert(key).second)
-      note("an object has the key '" + shortened(key) + "' more than once; only its last value is read");
+  if (record.hasOtherDecimals)
+    parser.tally.addDoubt("this key has other decimals than an earlier one, so it is not clear whether 1, 1.0 and 1.00 "
+                          "name the same session");
   return true;
 }
 
@@ -145,7 +165,12 @@ std::optional<Event> LogReader::next(bool mayWait) {
       break;
     if (needsRecord && !readRecord())
       continue;
-    if (std::optional<Event> event = eventOf(elements[nextElement++]))
+    std::optional<Event> event = eventOf(elements[nextElement++]);
+    if (std::optional<LogTally::Doubt> &doubt = parser.tally.doubt; doubt && !doubt->file) {
+      doubt->file = sources[current].name;
+      doubt->line = position.line;
+    }
+    if (event)
       return event;
   }
   return std::nullopt;

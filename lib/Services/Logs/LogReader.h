@@ -34,6 +34,7 @@ public:
 private:
   void note(const llvm::Twine &text);
   void noteUncovered();
+  bool checkRepeatedKeys();
   bool readRecord();
   std::optional<Event> eventOf(const Element &element);
 
@@ -50,10 +51,10 @@ private:
   std::optional<bool> hasClocks;
   std::optional<LogTime> lastTime;
   bool sourceHasEvent = false;
+  uint64_t ignoredBeforeSource = 0;
   /// Each kind of note is made only for the first record that it fits.
   struct {
-    bool timeGoesBack = false, brokenRecord = false, secondEvent = false, comment = false, title = false,
-         shortRow = false, otherDecimals = false;
+    bool timeGoesBack = false, brokenRecord = false, comment = false, title = false, shortRow = false;
     std::set<std::string> repeatedKeys;
   } noted;
 };

@@ -2,6 +2,8 @@
 
 #include "LogSearch.h"
 
+#include "PendingSteps.h"
+
 #include <limits>
 #include <numeric>
 
@@ -35,6 +37,7 @@ NodeRef LogSearch::nodeIfNew(const Row &state, uint64_t rank) {
   subject.keys.make(state, key);
   if (layers[rank - firstRank].covers(key)) {
     hasMerged = true;
+    subject.hasCovered |= key.ended != 0 && layers[rank - firstRank].hasBetter(key);
     return nullptr;
   }
   auto node = makeIntrusiveRefCnt<Node>(state);
@@ -66,7 +69,8 @@ void LogSearch::insert(NodeRef node, const Row &state, uint64_t rank) {
     bestProgress = progress;
   }
   bool isAtEnd = rank == order.count;
-  if (NodeRef &last = node->breach ? violatingEnd : end; isAtEnd && !last)
+  bool isDoubtful = isAtEnd && isLogOver && !end && !node->breach && !endsWellInTurns(subject, state);
+  if (NodeRef &last = node->breach ? violatingEnd : isDoubtful ? doubtfulEnd : end; isAtEnd && !last)
     last = node;
   Layer &layer = layers[rank - firstRank];
   if (!isAtEnd && layer.isDone())
@@ -196,7 +200,7 @@ void LogSearch::expandIn(size_t layer) {
   if (queue.isDone())
     busy.erase(busy.begin() + layer);
   if (queue.hasBetter(node.key))
-    hasMerged = true;
+    hasMerged = subject.hasCovered = true;
   else if (!node.breach || !violatingEnd)
     expand(node, /*mayPutOff=*/true);
 }

@@ -43,7 +43,9 @@ public:
   NeededSteps steps;
   NodeRef end; ///< The last state of a run that explains the log and violates nothing.
   NodeRef violatingEnd;
-  NodeRef best; ///< The first of the furthest states with the most events.
+  bool isLogOver = false; ///< No event follows, so a state is an `end` only if endsWellInTurns() holds for it.
+  NodeRef doubtfulEnd;    ///< The first state for which it did not.
+  NodeRef best;           ///< The first of the furthest states with the most events.
   Budget::Limit limit = Budget::Limit::None;
   uint64_t states = 0;
   uint64_t mostStates = UINT64_MAX; ///< Beyond these, the search ends with Limit::States.

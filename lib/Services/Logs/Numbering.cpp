@@ -246,8 +246,12 @@ std::string Numbering::takeOriginals() {
   return join(std::exchange(originals, {}), ", ");
 }
 
-bool Numbering::hasNames() const {
-  return any_of(make_second_range(tables), [](const Table &table) { return !table.names.empty(); });
+std::vector<NumberRange> Numbering::rangesInUse() const {
+  std::vector<NumberRange> ranges;
+  for (const auto &[range, table] : tables)
+    if (!table.names.empty() || (!range.family.empty() && !table.literals.empty()))
+      ranges.push_back(range);
+  return ranges;
 }
 
 std::vector<std::string> Numbering::legend() const {

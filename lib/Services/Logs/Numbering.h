@@ -55,7 +55,8 @@ public:
   std::string takeOriginals();
   /// The same for the first few names of each range.
   std::vector<std::string> legend() const;
-  bool hasNames() const;
+  /// The ranges in which a new name would get another number than at the start of a log.
+  std::vector<NumberRange> rangesInUse() const;
 
 private:
   struct Table {

@@ -141,7 +141,8 @@ void RecordReader::readObject(Record &record) {
     return input.drop(end);
   }
   record.mistake = toString(std::move(error));
-  record.isBroken = true;
+  record.isBroken = beginsLikeObject(text);
+  record.skipped = text.split('\n').first;
   record.isCutOff = isOpen && !text.ends_with("\n") && text.substr(column).find_first_of(",:]}") == StringRef::npos;
   if (record.isCutOff)
     return input.drop(end);
@@ -196,7 +197,9 @@ std::optional<Record> RecordReader::next() {
     if (at(0) == ';') {
       size_t length = input.endOfLine(0);
       StringRef comment = input.text().take_front(length);
-      record.isComment = hasJson || !forms.patterns.empty() ? hasWord(comment) : comment.contains('{');
+      bool mayBeEdn = !hasJson && forms.patterns.empty();
+      record.isComment = mayBeEdn ? comment.contains('{') : hasWord(comment);
+      record.skipped = mayBeEdn ? "" : comment;
     }
     if (skipSeparator()) {
       if (record.isComment)
@@ -209,7 +212,9 @@ std::optional<Record> RecordReader::next() {
     }
     record.mistake = whyNoRecord(isFirst);
     size_t length = input.endOfLine(0);
-    input.drop(isInArray ? std::min(length, input.text().take_front(length).find('{')) : length);
+    StringRef line = input.text().take_front(length);
+    record.skipped = isInArray ? line.split('{').first : line;
+    input.drop(record.skipped.size());
     return record;
   }
   return std::nullopt;

@@ -318,6 +318,10 @@ void explainRefusal(Subject &subject, LogSearch &search, ArrayRef<LogSource> sou
   result.lastSteps = shownRunTo(finder.nearest ? *finder.nearest : *search.best, subject);
 }
 
+void explainFailure(Subject &subject, const NodeRef &state, const Row &row, LogResult &result) {
+  ObstacleFinder(subject, result).visitFailures(state, row);
+}
+
 void explainDeadEnd(Subject &subject, ArrayRef<NodeRef> states, LogResult &result) {
   constexpr size_t MaxStates = 20'000;
   LogResult failure;

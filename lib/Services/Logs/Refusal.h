@@ -12,6 +12,8 @@ void explainRefusal(Subject &subject, LogSearch &search, llvm::ArrayRef<LogSourc
 
 /// If no event can follow these states, says what fails instead, or that they are stuck.
 void explainDeadEnd(Subject &subject, llvm::ArrayRef<NodeRef> states, LogResult &result);
+/// Names the statement of a step that leads from this state to ERROR, if there is one.
+void explainFailure(Subject &subject, const NodeRef &state, const Row &row, LogResult &result);
 
 } // namespace tenon::logs
 

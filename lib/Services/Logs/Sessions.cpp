@@ -2,8 +2,10 @@
 
 #include "Sessions.h"
 
+#include "AlikeIndices.h"
 #include "Endings.h"
 #include "Judge.h"
+#include "PendingSteps.h"
 #include "Prospects.h"
 #include "Refusal.h"
 #include "Witness.h"
@@ -18,32 +20,17 @@ namespace tenon::logs {
 
 namespace {
 
-/// Remembers the hashes of the last sessions that were dropped, in bounded memory.
+/// Remembers the hashes of the sessions that were dropped.
 class ClosedSessions {
 public:
-  static constexpr size_t Generation = 180'000;
-
-  void add(StringRef name, bool hasEnded) {
-    if (recent.size() == Generation) {
-      hasLostEnds |= any_of(older, [](uint64_t entry) { return entry % 2 != 0; });
-      hasLostStarts |= any_of(older, [](uint64_t entry) { return entry % 2 == 0; });
-      older.clear();
-      std::swap(older, recent);
-    }
-    recent.insert(entryOf(name, hasEnded));
-  }
-  bool contains(StringRef name, bool hasEnded) const {
-    uint64_t entry = entryOf(name, hasEnded);
-    return recent.contains(entry) || older.contains(entry);
-  }
-
-  bool hasLostEnds = false, hasLostStarts = false;
+  void add(StringRef name, bool hasEnded) { entries.insert(entryOf(name, hasEnded)); }
+  bool contains(StringRef name, bool hasEnded) const { return entries.contains(entryOf(name, hasEnded)); }
 
 private:
   /// The highest bit stays clear, because a DenseSet reserves its greatest keys.
   static uint64_t entryOf(StringRef name, bool hasEnded) { return xxh3_64bits(name) / 4 * 2 + hasEnded; }
 
-  DenseSet<uint64_t> recent, older;
+  DenseSet<uint64_t> entries;
 };
 
 class SessionFollower {
@@ -73,12 +60,17 @@ private:
   static constexpr size_t FewFailures = 10, ShownRuns = 100, KeptDeadEnds = 10'000;
   static constexpr uint64_t StatesForEvent = 1000, StatesInFirstRound = 25'000;
 
+  static bool hasBegunEarlier(const Entry *a, const Entry *b) {
+    return std::pair(a->second.number, a->first()) < std::pair(b->second.number, b->first());
+  }
+
   bool keepVariablesOf(const Event &event);
   void take(Event event);
   void begin(Entry &entry, const Event &event);
   bool lacksDroppedValues(const Event &event);
   LogResult resultAt(const Event &event, LogResult::Answer answer, std::string reason) const;
   void advance(Entry &entry);
+  bool mayForgetNumbers(StringRef session);
   void dropIfKnown(Entry &entry);
   void postpone(Entry &entry);
   void seekFailure(Entry &entry, uint64_t mostStates);
@@ -89,6 +81,7 @@ private:
   void noteEnding(const Entry &entry, ArrayRef<NodeRef> states, const char *doubt);
   void noteEndingOfRun(Entry &entry, const NodeRef &end, uint64_t searched);
   void searchWaiting();
+  void checkLastSteps(Entry &entry);
   void noteOpenEndings();
   LogResult resultAtLastEvent(const Session &session) const;
   std::string nameOf(StringRef session) const;
@@ -113,7 +106,7 @@ private:
   bool hasDroppedAtStart = false;
   bool hasDroppedVariables = false; ///< A session was dropped at its start before an event named one of its variables.
   bool mayHaveReturned = false;     ///< A session that was dropped at its start may have had another event.
-  bool hasDroppedNames = false, hasNotedNewNumbers = false;
+  std::map<NumberRange, bool> areIndicesAlike;
 };
 
 } // namespace
@@ -141,6 +134,7 @@ Judgement SessionFollower::search(Session &session, Stretch stretch, LogResult &
   EventOrder order(session.waiting, subject.parser.skew.time);
   stretch.from = session.states;
   stretch.doubt = session.doubt;
+  stretch.isLogOver = !stretch.isTentative && reader.isAtEnd() && !reader.hasFailed() && !subject.options.requiresEnd;
   stretch.needsExplanation = refused.size() < FewFailures;
   stretch.mayShowRun = result.runs.size() < ShownRuns;
   Judgement judgement = judge(subject, order, stretch, reader.sources, own);
@@ -187,6 +181,17 @@ void SessionFollower::advance(Entry &entry) {
     dropIfKnown(entry);
 }
 
+/// A session that is back at its start may give its numbers to other names, if the model cannot tell them apart.
+bool SessionFollower::mayForgetNumbers(StringRef session) {
+  return subject.options.numbered.empty() ||
+         all_of(subject.parser.numberingOf(session).rangesInUse(), [&](const NumberRange &range) {
+           auto [known, isNew] = areIndicesAlike.try_emplace(range);
+           if (isNew)
+             known->second = !range.family.empty() && treatsIndicesAlike(subject, range);
+           return known->second && !subject.kept.test(subject.rules.watched);
+         });
+}
+
 /// A session at a dead end stays, so that the report can say what is in its way. Of very many, the later ones are only
 /// counted.
 void SessionFollower::dropIfKnown(Entry &entry) {
@@ -194,17 +199,17 @@ void SessionFollower::dropIfKnown(Entry &entry) {
   if (prospect == Prospects::Unknown)
     return;
   Ending ending = endings().of(entry.second.states);
-  if (prospect == Prospects::AsAtStart && ending != Ending::Finished)
+  if (prospect == Prospects::AsAtStart && (ending != Ending::Finished || !mayForgetNumbers(entry.first())))
     return;
   if (ending == Ending::Unknown || (ending == Ending::Unfinished && deadEnds < KeptDeadEnds)) {
     deadEnds += ending == Ending::Unfinished;
     return;
   }
-  bool hasNames = !subject.options.numbered.empty() && subject.parser.numberingOf(entry.first()).hasNames();
-  if (!subject.parser.forget(entry.first()))
+  if (ending == Ending::Unfinished)
+    checkLastSteps(entry);
+  if (entry.second.isOver || !subject.parser.forget(entry.first()))
     return;
   hasDroppedAtStart |= prospect == Prospects::AsAtStart;
-  hasDroppedNames |= prospect == Prospects::AsAtStart && hasNames;
   deadEnds += ending == Ending::Unfinished;
   closed.add(entry.first(), prospect == Prospects::Ended);
   open.erase(entry.first());
@@ -223,8 +228,7 @@ LogResult SessionFollower::resultAt(const Event &event, LogResult::Answer answer
 /// A session that comes back has the initial value in each variable that no event had named when it was dropped. Once
 /// such a variable is named, and the log cannot be read again, no later event can be judged.
 bool SessionFollower::lacksDroppedValues(const Event &event) {
-  if (!hasDroppedVariables ||
-      !(mayHaveReturned || closed.hasLostStarts || closed.contains(event.session, /*hasEnded=*/false)))
+  if (!hasDroppedVariables || !(mayHaveReturned || closed.contains(event.session, /*hasEnded=*/false)))
     return false;
   ++counts.undecided;
   undecided = {event.session, resultAt(event, LogResult::Answer::Unknown, NamedLate)};
@@ -243,9 +247,6 @@ void SessionFollower::begin(Entry &entry, const Event &event) {
   counts.all += !isBack;
   entry.second.number = counts.all;
   mayHaveReturned |= isBack;
-  if (isBack && hasDroppedNames && !std::exchange(hasNotedNewNumbers, true))
-    result.notes.push_back(resultAt(event, LogResult::Answer::Run, "").place() + ": " + nameOf(event.session) +
-                           "--number begins anew, because the session is back at its start");
 }
 
 void SessionFollower::take(Event event) {
@@ -331,17 +332,37 @@ void SessionFollower::noteEndingOfRun(Entry &entry, const NodeRef &end, uint64_t
   noteEnding(entry, all.states, all.doubt);
 }
 
+/// No event of the session is waiting, and none will follow. `--require-end` rejects such failures by itself.
+void SessionFollower::checkLastSteps(Entry &entry) {
+  const Session &session = entry.second;
+  if (LogResult own = resultAtLastEvent(session);
+      !subject.options.requiresEnd && !checkPendingSteps(subject, session.states, session.doubt, own))
+    settle(entry, std::move(own));
+}
+
 /// These sessions have no waiting events.
 void SessionFollower::noteOpenEndings() {
   const Budget &budget = subject.lowering.theBudget();
   constexpr size_t SessionsBetweenPolls = 64;
   counts.unfinished += deadEnds - std::min<uint64_t>(deadEnds, KeptDeadEnds);
-  bool hasTime = true;
-  for (auto [number, entry] : enumerate(open)) {
+  std::vector<Entry *> left;
+  for (Entry &entry : open)
+    if (!entry.second.isOver && entry.second.waiting.empty())
+      left.push_back(&entry);
+  llvm::sort(left, hasBegunEarlier);
+  Budget::Limit limit = Budget::Limit::None;
+  for (auto [number, entry] : enumerate(left)) {
     if (number % SessionsBetweenPolls == 0)
-      hasTime = budget.exceeded() == Budget::Limit::None;
-    if (const Session &session = entry.second; !session.isOver && session.waiting.empty())
-      noteEnding(entry, hasTime ? ArrayRef(session.states) : ArrayRef<NodeRef>(), session.doubt);
+      limit = budget.exceeded();
+    if (limit == Budget::Limit::None) {
+      checkLastSteps(*entry);
+    } else {
+      LogResult own;
+      own.reason = budget.describe(limit);
+      settle(*entry, std::move(own));
+    }
+    if (!entry->second.isOver)
+      noteEnding(*entry, entry->second.states, entry->second.doubt);
   }
 }
 
@@ -352,9 +373,7 @@ void SessionFollower::searchWaiting() {
   for (Entry &entry : open)
     if (!entry.second.waiting.empty())
       left.push_back(&entry);
-  llvm::sort(left, [](const Entry *a, const Entry *b) {
-    return std::pair(a->second.number, a->first()) < std::pair(b->second.number, b->first());
-  });
+  llvm::sort(left, hasBegunEarlier);
   const Budget &budget = subject.lowering.theBudget();
   for (uint64_t most = StatesInFirstRound; !left.empty() && refused.empty(); most *= Growth) {
     for (Entry *entry : left) {
@@ -435,9 +454,6 @@ void SessionFollower::conclude() {
     result.answer = LogResult::Answer::Run;
     if (subject.options.explain && counts.all > ShownRuns)
       result.notes.push_back("only the runs of " + countOf(ShownRuns, "session") + " are shown");
-    if (closed.hasLostEnds)
-      result.notes.push_back("the name of a session that had ended counted as new after " +
-                             std::to_string(ClosedSessions::Generation) + " other sessions or more");
     return;
   }
   Failure &first = refused.empty() ? *undecided : refused.front();

@@ -97,10 +97,30 @@ static std::vector<std::string> noteStrayInvariants(StringRef system, Lowering &
   std::vector<std::string> notes;
   DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
   for (const ObserverModel &observer : model.observers)
-    if (observer.isInvariant && !checkFitsAny(observer, systems, model, unheard))
+    if (observer.isInvariant && !checkFitsAny(observer, systems, model, unheard) &&
+        !lowering.theDiagnostics().allows(Warning::DroppedCondition, observer.range))
       notes.push_back(
           (Twine(observer.name) + " was not watched, because it does not fit the variables of " + system).str());
   return notes;
+}
+
+static void watchGoals(StringRef system, Lowering &lowering, Translation &result) {
+  const Model &model = lowering.theModel();
+  std::vector<StringRef> leftOut;
+  result.watchers = watchersOf(system, lowering, ConstraintReading::Urgent, &leftOut);
+  result.unwatched = noteStrayInvariants(system, lowering);
+  for (StringRef name : leftOut)
+    if (const AssertionModel *formula = model.findAssertion(name); !formula)
+      result.unwatched.push_back(name.str() + " was not watched; `tenon check` tells what is wrong with it");
+    else if (!lowering.theDiagnostics().allows(Warning::UnusedProperty, formula->name.range))
+      result.unwatched.push_back(name.str() +
+                                 " was not watched, because it depends on steps that it does not name, or tests "
+                                 "variables and is no invariant; write it as a property or an invariant, or mark it "
+                                 "with `// tenon: allow unused-property`");
+  const SystemModel *data = model.findSystem(system);
+  result.watchesDeadlock = !(data && data->hasBound()) && any_of(model.goalsAbout(system), [](const Goal *goal) {
+    return goal->kind == Goal::Kind::DeadlockFree && goal->expectation != Goal::Expectation::Violated;
+  });
 }
 
 Expected<Translation> translate(StringRef system, Lowering &lowering, bool isOpen) {
@@ -124,8 +144,7 @@ Expected<Translation> translate(StringRef system, Lowering &lowering, bool isOpe
         for (Term argument : transition.action.arguments)
           append_range(result.programs.observed, variablesOf(argument));
   }
-  result.watchers = watchersOf(system, lowering, ConstraintReading::Urgent);
-  result.strayInvariants = noteStrayInvariants(system, lowering);
+  watchGoals(system, lowering, result);
   if (Error error = data ? Error::success() : translateProcesses(system, lowering, result))
     return error;
   if (std::string use = useOfReals(result.programs); !use.empty())

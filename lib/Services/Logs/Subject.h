@@ -17,8 +17,9 @@ struct Translation {
   ProgramSystem programs;
   std::shared_ptr<const Network> network;
   std::vector<Watcher> watchers;
-  std::vector<Rational> numbers;            ///< Those that it computes with.
-  std::vector<std::string> strayInvariants; ///< A note on each invariant that fits no system.
+  std::vector<Rational> numbers;      ///< Those that it computes with.
+  std::vector<std::string> unwatched; ///< A sentence on each goal that a log could violate unnoticed.
+  bool watchesDeadlock = false;       ///< A goal forbids deadlocks, and no bound can cause one.
 };
 llvm::Expected<Translation> translate(llvm::StringRef system, Lowering &lowering, bool isOpen);
 
@@ -43,6 +44,7 @@ struct Follower::Subject : Translation {
   llvm::BitVector kept = rules.watched;
   KeyMaker keys{rules, kept, options.requiresEnd};
   LogProgress progress{lowering.theBudget()};
+  bool hasCovered = false;       ///< A search may have dropped a state because a Layer had a better one.
   std::vector<BareRun> accepted; ///< They are kept for the coverage.
 };
 using Subject = Follower::Subject;

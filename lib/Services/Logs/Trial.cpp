@@ -3,6 +3,7 @@
 #include "Trial.h"
 
 #include "LogSearch.h"
+#include "PendingSteps.h"
 #include "Surroundings.h"
 
 #include "tenon/Support/Problem.h"
@@ -44,6 +45,11 @@ void Trial::sendAll(ArrayRef<Input> test) {
   for (Input input : test)
     if (binary_search(offers(), input))
       send(input);
+}
+
+void Trial::checkLastSteps() {
+  if (LogResult unused; passes() && !checkPendingSteps(*subject, states, /*doubt=*/nullptr, unused))
+    answer = DriveResult::Answer::Differs;
 }
 
 void Trial::takeBlameFor(const Trial &next) {
@@ -102,6 +108,10 @@ Error Trial::readReply(StringRef reply, json::Object line, const NamedAction *ac
   Expected<json::Value> value = parseLine(reply, column);
   if (!value)
     return value.takeError();
+  std::vector<std::string> repeated;
+  findRepeatedKeys(*value, reply, /*isEdn=*/false, reply.count(':'), repeated);
+  if (!repeated.empty())
+    return problem("it has the key '" + shortened(repeated.front()) + "' more than once");
   auto complaint = [&] {
     answer = DriveResult::Answer::Differs;
     return problem("reports an error");
@@ -124,7 +134,7 @@ Error Trial::readReply(StringRef reply, json::Object line, const NamedAction *ac
         line[name] = std::move(*member);
   }
   if (const json::Value *result = line.get("result");
-      action && action->type->result && (!result || result->getAsNull()))
+      action && action->type->result && (!result || (result->getAsNull() && !action->type->result->isOption())))
     return problem("it has no result");
   if (action)
     lines.insert(lines.begin(), json::Value(std::move(line)));

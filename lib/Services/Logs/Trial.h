@@ -23,6 +23,8 @@ public:
   void send(Input input);
   /// Sends those inputs that are offered when their turn comes.
   void sendAll(llvm::ArrayRef<Input> test);
+  /// Fails a test that has passed so far if the model is bound to fail after its last reply.
+  void checkLastSteps();
   /// Makes it a failure of this test that the reset at the start of the next has failed.
   void takeBlameFor(const Trial &next);
   /// Ends a test that has passed so far with a reset.

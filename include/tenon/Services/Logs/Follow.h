@@ -60,7 +60,7 @@ struct LoggedRun {
 };
 
 struct LogResult {
-  /// A log is Violating if each run that explains it breaks an invariant or a property.
+  /// A log is Violating if each run that explains it breaks a goal, or is bound to fail after the last event.
   enum class Answer { Run, NoRun, Violating, Unknown, Unreadable };
 
   std::string name, system;
@@ -116,7 +116,8 @@ public:
 
   /// Decides whether some run has the events of these sources, each of which keeps only its own order. Time and memory
   /// are linear in the states that fit the log, of which there can be exponentially many. One source without clocks is
-  /// read bit by bit, and its past is forgotten. A log of which nothing was checked is Unknown.
+  /// read bit by bit, and its past is forgotten. A log is Unknown if a run explains it, but an event may not have
+  /// been read or a goal was not watched.
   LogResult follow(llvm::ArrayRef<LogSource> sources);
   /// Follows each source, or all as one with FollowOptions::merge. Those that the budget leaves no room for are
   /// Unknown. `onResult` gets each result with its position as soon as it is known.

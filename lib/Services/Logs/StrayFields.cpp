@@ -1,0 +1,53 @@
+//===- StrayFields.cpp - Unread fields that fit the model -----------------===//
+
+#include "StrayFields.h"
+
+using namespace llvm;
+
+namespace tenon::logs {
+
+bool isValueOrMemberOf(const DataType &type, const json::Value &value) {
+  if (type.is(DataType::Kind::Record) &&
+      any_of(type.parts(), [&](const DataType &part) { return isValueOrMemberOf(part, value); }))
+    return true;
+  Numbers numbers;
+  if (errorToBool(ValueReader().read(type, {&value}, numbers)))
+    return false;
+  std::vector<Rational> scalars = type.leastValue();
+  for (auto [scalar, number] : zip(scalars, numbers))
+    if (number != Open)
+      scalar = Rational(DynamicAPInt(number));
+  return type.holds(scalars) && any_of(numbers, [](int64_t number) { return number != Open; });
+}
+
+bool StrayFields::note(const UnreadField &field, const Lacks &lacks, function_ref<Fit(Part)> fitAs) {
+  constexpr size_t MaxFields = 256;
+  constexpr int MaxSamples = 64;
+  if (byPath.size() == MaxFields && !byPath.contains(field.path))
+    return true;
+  auto [entry, isNew] = byPath.try_emplace(field.path);
+  if (field.value.getAsNull() || field.isBehindIndex)
+    return isNew;
+  Evidence &own = entry->second[field.value.getAsBoolean() || (field.value.getAsString() && !integerIn(field.value))];
+  own.isBesideAllValues |= !lacks[Values] && !lacks[Result];
+  for (Part part : {Who, Values, Result, State})
+    if (lacks[part] && own.samples[part] < MaxSamples) {
+      Fit fit = fitAs(part);
+      ++own.samples[part];
+      own.fits[part] += fit != Fit::No;
+      own.isNamed[part] |= fit == Fit::ByName;
+    }
+  return isNew;
+}
+
+FewNames StrayFields::lookingLike(Part part) const {
+  FewNames names;
+  for (const auto &[path, kinds] : byPath)
+    for (const Evidence &own : kinds)
+      if (own.isNamed[part] ||
+          (2 * own.fits[part] > own.samples[part] && !(own.isBesideAllValues && (part == Values || part == Result))))
+        names.add(path);
+  return names;
+}
+
+} // namespace tenon::logs
