@@ -7,6 +7,7 @@
 #include "tenon/Check/Goals/OpenVariables.h"
 #include "tenon/Check/Goals/SimulationCheck.h"
 #include "tenon/Core/Lts/Failures.h"
+#include "tenon/Core/Lts/Stops.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/UnboundedData.h"
 #include "tenon/Repair/Selection/Behavior.h"
@@ -173,11 +174,11 @@ static std::vector<std::string> costsOf(const Side &old, const Side &now, const 
 }
 
 /// Components may do all their work in variables, which are no actions.
-static void remarkIfNothingCompared(const Session &session, const Answer &result, const Side &left, const Side &right) {
+static void markIfNothingCompared(const Session &session, Answer &result, const Side &left, const Side &right) {
   SimulationSide one{left.file->workspace->lowering(), left.name}, other{right.file->workspace->lowering(), right.name};
   if (result.verdict == Verdict::Holds && left.file->model().hasData(left.name) && !allowsSomeAction(one) &&
       !areVariablesCompared(one, other, /*isSymmetric=*/!session.options().simulation))
-    session.remark(Warning::AbsentAction, left.title + " does no visible action, and no variable was compared");
+    result.setVacuous(left.title + " does no visible action, and no variable was compared");
 }
 
 /// The left is not composed where it need not be. Null: what is wrong was printed.
@@ -189,7 +190,7 @@ static std::optional<Answer> simulate(const Session &session, std::deque<LoadedF
                       {right.file->workspace->lowering(), right.name, right.title}, simulation, /*certify=*/false);
   if (printDiagnostics(session, files) || !result)
     return std::nullopt;
-  remarkIfNothingCompared(session, *result, left, right);
+  markIfNothingCompared(session, *result, left, right);
   result->method = simulation.weak ? "weak-simulation" : "simulation";
   return result;
 }
@@ -204,6 +205,22 @@ static std::optional<Answer> refuteOnDemand(const Side &left, const Side &right,
   Answer result = describe({std::move(*difference), std::nullopt}, relation, left, right);
   result.notes = costsOf(left, right, budget);
   return result;
+}
+
+/// A new version with the same traces may still have become worse. The result's notes have what costsOf() has found.
+static Error failIfWorse(Answer &result, const Lts &old, const Lts &now, const Side &newSide, const Budget &budget) {
+  auto isDeadlock = [](const Lts &lts, StateId state) { return lts.isDeadlock(state); };
+  std::optional<std::vector<std::string>> trace;
+  if (Error error = traceToNewStop(now, isDeadlock, old, isDeadlock, budget).moveInto(trace))
+    return error;
+  if (!trace && (result.notes.empty() || result.notes.back() == OnlySomeRuns))
+    return Error::success();
+  result.verdict = Verdict::Violated;
+  result.reason = "the traces are the same, but " +
+                  (trace ? "only " + newSide.title + " can deadlock after this trace" : newSide.title + " is worse");
+  if (trace)
+    result.counterexample = runOfWord(*trace);
+  return Error::success();
 }
 
 ExitCode runCompare(Session &session) {
@@ -268,10 +285,13 @@ ExitCode runCompare(Session &session) {
   if (Error error = compare(systems[0], systems[1]).moveInto(result))
     return session.fail(std::move(error), ExitCode::Undecided);
   compareAgain(result);
-  remarkIfNothingCompared(session, result, left, right);
   // Systems with the same traces may still differ in their deadlocks.
   if (result.verdict == Verdict::Violated || options.relation == Equivalence::Trace)
     result.notes = costsOf(left, right, session.budget());
+  if (result.verdict == Verdict::Holds && left.file != right.file && options.relation == Equivalence::Trace)
+    if (Error error = failIfWorse(result, *systems[0], *systems[1], right, session.budget()))
+      return session.fail(std::move(error), ExitCode::Undecided);
+  markIfNothingCompared(session, result, left, right);
   return conclude(session, {join(paths, " "), {std::move(result)}});
 }
 
