@@ -2,6 +2,7 @@
 
 #include "Assumptions.h"
 
+#include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Front/Syntax/Walk.h"
 
 using namespace llvm;
@@ -74,6 +75,91 @@ std::vector<Overwrite> withoutExcessFairness(const LoadedModel &submission, cons
         words.push_back({spellingOf(fair->range).take_front(fair->word().size()), hasMarks ? "weak" : ""});
       return true;
     });
+  return words;
+}
+
+static bool hasToken(StringRef text, StringRef word) {
+  return is_contained(map_range(tokenize(text), std::mem_fn(&TextToken::text)), word);
+}
+
+static bool isLocking(const ast::Statement *statement) {
+  if (const auto *block = dyn_cast<ast::BlockStatement>(statement))
+    return !block->items.empty() && isLocking(block->items.front());
+  const auto *simple = dyn_cast<ast::StepStatement>(statement);
+  return isa<ast::SynchronizedStatement>(statement) ||
+         (simple && simple->step.kind == ast::SimpleStatement::Kind::Call &&
+          spellingOf(simple->step.target->range).split('(').first.rtrim().ends_with(".lock"));
+}
+
+static std::vector<const ast::IdleStatement *> idleStatementsIn(const ast::Definition *definition) {
+  std::vector<const ast::IdleStatement *> found;
+  ast::walk(definition, [&](ast::Node node) {
+    if (const auto *idle = node.as<ast::IdleStatement>())
+      found.push_back(idle);
+    return true;
+  });
+  return found;
+}
+
+/// The `idle` of a component counts if the reference's component of that name can be idle. One of another name may be a
+/// server that the student has added, unless the submission has no more components than a reference without `idle`.
+/// Waiting for a mutex is idle only if the reference says so somewhere.
+static void removeExcessIdle(const LoadedModel &submission, const Exercise &exercise, std::vector<Overwrite> &words) {
+  const LoadedModel &reference = exercise.source();
+  StringSet<> idleNames, components;
+  bool locksIdly = false;
+  for (const ast::Definition *definition : reference.definitions()) {
+    if (hasToken(spellingOf(definition->range), "idle"))
+      idleNames.insert(definition->name.name);
+    if (isa<ast::ComponentDefinition>(definition))
+      components.insert(definition->name.name);
+    for (const ast::IdleStatement *idle : idleStatementsIn(definition))
+      locksIdly |= isLocking(idle->marked);
+  }
+  Mentions mentions(reference);
+  auto isIdle = [&](const StringSet<> &parts) {
+    return any_of(parts.keys(), [&](StringRef part) { return idleNames.contains(part); });
+  };
+  bool mayHaveServer = any_of(exercise.systems, [&](const GradedSystem &system) {
+    return isIdle(mentions.partsOf(system.name)) || componentsIn(system.own, submission.theModel()).size() >
+                                                        componentsIn(system.name, reference.theModel()).size();
+  });
+  for (const ast::SourceFile &file : submission.frontend().files())
+    for (const ast::Definition *definition :
+         file.isLibrary ? ArrayRef<const ast::Definition *>() : ArrayRef(file.definitions)) {
+      StringRef name = definition->name.name;
+      bool counts = components.contains(name)
+                        ? isIdle(mentions.partsOf(name, [&](StringRef part) { return components.contains(part); }))
+                        : mayHaveServer;
+      for (const ast::IdleStatement *idle : idleStatementsIn(definition))
+        if (!counts || (isLocking(idle->marked) && !locksIdly))
+          words.push_back({spellingOf(idle->range).take_front(StringRef("idle").size())});
+    }
+}
+
+std::vector<Overwrite> withoutExcuses(const LoadedModel &submission, const Exercise &exercise) {
+  std::vector<Overwrite> words;
+  if (!submission.isGood())
+    return words;
+  removeExcessIdle(submission, exercise, words);
+  auto isInExercise = [&](StringRef word) {
+    return any_of(exercise.source().definitions(),
+                  [&](const ast::Definition *one) { return hasToken(spellingOf(one->range), word); });
+  };
+  for (const ast::Definition *definition : submission.definitions())
+    if (const auto *component = dyn_cast<ast::ComponentDefinition>(definition);
+        component && component->crash.isValid() && !isInExercise(component->restarts ? "restart" : "crash")) {
+      StringRef whole = spellingOf(component->range), crash = spellingOf(component->crash);
+      size_t offset = crash.begin() - whole.begin();
+      bool keepsDot = component->isAutomaton && !whole.take_front(offset).rtrim().ends_with(".");
+      words.push_back({keepsDot ? crash : whole.substr(offset)});
+    }
+  StringRef open = warningName(Warning::OpenChannel);
+  if (!exercise.source().theModel().spawned.empty() && !exercise.source().text().contains(open))
+    for (const ast::SourceFile &file : submission.frontend().files())
+      for (const ast::Comment &comment : file.comments)
+        if (StringRef text = spellingOf(comment.range); text.contains(open) && !file.isLibrary)
+          words.push_back({text});
   return words;
 }
 

@@ -1,6 +1,7 @@
 //===- Assumptions.h - Bounds and fairness in a grade ---------------------===//
 //
-// A bound and a mark of fairness say which runs count. That is a part of the question, so the exercise decides it.
+// A bound and a mark of fairness say which runs count, and `idle` says which waiting is a fault. That is a part of the
+// question, so the exercise decides it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -25,6 +26,9 @@ struct Overwrite {
 };
 /// What takes the place of each `weak` and `strong` of a submission that assumes more than the reference does anywhere.
 std::vector<Overwrite> withoutExcessFairness(const LoadedModel &submission, const Exercise &exercise);
+/// What removes the marks with which a submission would excuse a thread that waits for ever, where the reference has no
+/// such excuse: `idle`, `or crash`, `or restart` and `// tenon: allow open-channel`.
+std::vector<Overwrite> withoutExcuses(const LoadedModel &submission, const Exercise &exercise);
 /// What removes the bounds of a submission.
 std::vector<Overwrite> withoutBounds(const LoadedModel &submission);
 /// Whether a system has an `unfair` statement.

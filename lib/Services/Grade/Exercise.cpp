@@ -6,10 +6,12 @@
 #include "DriverChannels.h"
 #include "GradedSteps.h"
 #include "InnerGoals.h"
+#include "KeptParts.h"
 #include "SavedFiles.h"
 
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Core/Lts/Failures.h"
+#include "tenon/Core/Lts/Stops.h"
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/Participants.h"
@@ -474,6 +476,8 @@ Error Exercise::load(StringRef file, const Budget &budget, bool comparesArgument
     return error;
   if (Error error = checkReference(*versions, lowering))
     return error;
+  for (GradedSystem &system : systems)
+    system.threads = threadsToKeep(system.name, lowering);
   spelledSteps = wordsWithValues(*settings.sema.labels);
   return Error::success();
 }
@@ -575,6 +579,14 @@ Mark Exercise::compare(const Lts &visible, const Lts &reference) const {
   if (relation == Relation::Weak && !cantFail(compareLts(visible, reference, Equivalence::Weak, Budget())).equivalent)
     return {.verdict = Mark::Verdict::Violated,
             .reason = "the runs are right, but a choice is made too early or too late"};
+  auto stops = [](const Lts &lts, StateId state) { return lts.successors(state).empty(); };
+  auto rests = [&](const Lts &lts, StateId state) { return stops(lts, state) && lts.mayRest(state); };
+  if (auto trace = cantFail(traceToNewStop(own, rests, settled(reference), stops, Budget())))
+    return {Mark::Verdict::Violated,
+            *trace,
+            {},
+            "it can end or stay idle, although it should go on",
+            /*isAboutState=*/true};
   return {Mark::Verdict::Holds};
 }
 
@@ -718,6 +730,11 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
   else if (!isEndless)
     mark.reason = "the last step is not allowed";
   return mark;
+}
+
+bool Exercise::hasInnerGoal(const GradedSystem &system) const {
+  return any_of(
+      goals, [&](const Goal &goal) { return isAbout(goal, system.users) && looksInside(goal, written->theModel()); });
 }
 
 static std::vector<LabelId> channelNamesOf(const GradedSystem &system) {

@@ -37,6 +37,7 @@ struct GradedSystem {
   LabelMatcher listed;
   llvm::StringSet<> families;             ///< Labels without their numbers, where every number counts.
   std::vector<LabelId> optionalArguments; ///< The steps with arguments whose values the exercise never names.
+  unsigned threads = 0;                   ///< So many threads of the reference can run at the same time.
 };
 
 /// A model's version of each system, if it defines one.
@@ -64,6 +65,8 @@ public:
   /// The marks of the systems for the goals. `text` is what `origin` lowers, and has the includes of `loaded`.
   std::vector<Mark> checkGoals(const SystemVersions &versions, const Lowering &origin, LoadedModel &loaded,
                                llvm::StringRef text);
+  /// Whether a goal about the system looks at its variables or threads.
+  bool hasInnerGoal(const GradedSystem &system) const;
   /// A file is a submission if it defines this system.
   const std::string &mainSystem() const { return systems.front().name; }
   bool needsSameBehavior() const { return criteria.back().points > 0 || goals.empty(); }

@@ -2,6 +2,8 @@
 
 #include "Hints.h"
 
+#include "KeptParts.h"
+
 #include "tenon/Front/Syntax/Tokens.h"
 #include "tenon/Lower/Participants.h"
 #include "tenon/Repair/Selection/Behavior.h"
@@ -161,7 +163,8 @@ private:
   bool passes(Lowering &lowering, StringRef text) {
     std::optional<SystemVersions> versions = exercise.lowerSystems(lowering, system);
     return versions && all_of(exercise.checkGoals(*versions, lowering, *base, text), std::mem_fn(&Mark::holds)) &&
-           (!exercise.needsSameBehavior() || exercise.compareAll(*versions, lowering).holds());
+           (!exercise.needsSameBehavior() || exercise.compareAll(*versions, lowering).holds()) &&
+           describeDroppedPart(exercise, *versions, lowering, *base, text).empty();
   }
 
   void forget() override {

@@ -6,6 +6,7 @@
 #include "GradedSteps.h"
 #include "Hints.h"
 #include "InnerGoals.h"
+#include "KeptParts.h"
 #include "Readings.h"
 
 #include "tenon/Core/Formats/Formats.h"
@@ -54,6 +55,8 @@ public:
     if (!loaded->isGood() && overwrite(withoutGoals(*loaded)))
       loaded = load();
     if (overwrite(withoutExcessFairness(*loaded, exercise)))
+      loaded = load();
+    if (overwrite(withoutExcuses(*loaded, exercise)))
       loaded = load();
     exchangeBounds();
     spelledSteps = exercise.settings.sema.spelledSteps;
@@ -342,6 +345,11 @@ private:
     }
     result.marks = exercise.checkGoals(versions, lowering, *loaded, loaded->text());
     result.marks.push_back(behavior);
+    if (std::string dropped = describeDroppedPart(exercise, versions, lowering, *loaded, loaded->text());
+        !dropped.empty())
+      for (Mark &mark : result.marks)
+        if (mark.holds())
+          mark = {.verdict = Mark::Verdict::Vacuous, .reason = dropped};
     bool passes = all_of(drop_end(result.marks, exercise.needsSameBehavior() ? 0 : 1), std::mem_fn(&Mark::holds));
     result.status = passes ? Submission::Status::Passed : Submission::Status::Failed;
     if (!result.marks.back().holds())

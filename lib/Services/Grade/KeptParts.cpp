@@ -1,0 +1,248 @@
+//===- KeptParts.cpp - The threads and assertions of an exercise ----------===//
+
+#include "KeptParts.h"
+
+#include "tenon/Check/Runs/StateSpace.h"
+#include "tenon/Front/Syntax/Tokens.h"
+#include "tenon/Front/Syntax/Walk.h"
+#include "tenon/Repair/Edits/GivenEdits.h"
+
+#include "llvm/Support/FormatVariadic.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+//===----------------------------------------------------------------------===//
+// Threads
+//===----------------------------------------------------------------------===//
+
+/// Buffers, shared variables, providers of operations and the library only serve the threads.
+static bool isOwnThread(const SystemLeaf &leaf, const Model &model) {
+  const ComponentModel *code = leaf.component;
+  return code ? !code->isBuffer && !code->isShared && code->operations.empty() &&
+                    !model.library.contains(code->declaredName)
+              : !leaf.isProperty;
+}
+
+/// Whether a leaf can do an action in this state, or store to a shared variable.
+static bool canWork(size_t leaf, StateSpace &space, StateId state) {
+  const ProgramSystem &programs = *space.programs();
+  auto isData = [&](VariableId id) { return programs.variables[id].isShared && !programs.variables[id].linksThreads; };
+  return any_of(space.edges(state), [&](const SpaceEdge &edge) {
+    return any_of(space.transitionsOf(edge.step), [&](std::pair<uint32_t, uint32_t> mover) {
+      const ProgramAction &action = transitionAt(programs, mover).action;
+      return mover.first == leaf && (action.label != LabelTable::Tau || any_of(action.variablesWritten(), isData));
+    });
+  });
+}
+
+namespace {
+
+struct Concurrency {
+  unsigned threads = 0;
+  bool isExact = true; ///< The search has seen all states, or has found enough threads.
+};
+
+} // namespace
+
+/// The most of the `counted` leaves that have been started and have not ended in one state. One that spawns others
+/// counts only while it works itself. The search ends when it has found `enough`.
+static Concurrency concurrencyOf(const SystemModel &system, ArrayRef<size_t> counted, size_t enough,
+                                 Lowering &lowering) {
+  std::unique_ptr<StateSpace> space = spaceOf(system.name, lowering, {});
+  if (!space || !space->programs())
+    return {.isExact = false};
+  space->maxWork = ManyStates;
+  unsigned most = 0;
+  DenseSet<StateId> seen{0};
+  for (std::vector<StateId> pending{0}; !pending.empty() && most < enough;) {
+    StateId state = pending.back();
+    pending.pop_back();
+    for (const SpaceEdge &edge : space->edges(state))
+      if (edge.target != ErrorState && seen.insert(edge.target).second)
+        pending.push_back(edge.target);
+    Place place = space->placeOf(state);
+    auto isRunning = [&](size_t leaf) {
+      const Program &program = space->programs()->components[leaf];
+      if (const ComponentModel *code = system.leaves[leaf].component; code && !code->threads.empty())
+        return canWork(leaf, *space, state);
+      return place[leaf] != ErrorLocation && !program.locations[place[leaf]].end &&
+             !(program.isSpawned && place[leaf] == program.initial);
+    };
+    most = std::max<unsigned>(most, place.empty() ? 0 : count_if(counted, isRunning));
+  }
+  return {most, most >= enough || space->isExact()};
+}
+
+unsigned threadsToKeep(StringRef name, Lowering &lowering) {
+  const SystemModel *system = lowering.theModel().findSystem(name);
+  std::vector<size_t> counted;
+  for (auto [number, leaf] : enumerate(system ? ArrayRef(system->leaves) : ArrayRef<SystemLeaf>()))
+    if (leaf.component && isOwnThread(leaf, lowering.theModel()) && leaf.component->threads.empty() &&
+        (leaf.parent || !leaf.component->shared.empty()))
+      counted.push_back(number);
+  return counted.size() < 2 ? 0 : concurrencyOf(*system, counted, counted.size(), lowering).threads;
+}
+
+static bool hasThreadsOf(const GradedSystem &graded, Lowering &lowering) {
+  const SystemModel *system = lowering.theModel().findSystem(graded.own);
+  std::vector<size_t> counted;
+  for (auto [number, leaf] : enumerate(system ? ArrayRef(system->leaves) : ArrayRef<SystemLeaf>()))
+    if (isOwnThread(leaf, lowering.theModel()))
+      counted.push_back(number);
+  if (counted.size() < graded.threads)
+    return false;
+  Concurrency found = concurrencyOf(*system, counted, graded.threads, lowering);
+  return found.threads >= graded.threads || !found.isExact;
+}
+
+//===----------------------------------------------------------------------===//
+// Assertions
+//===----------------------------------------------------------------------===//
+
+namespace {
+
+struct WrittenAssertion {
+  const ast::Definition *owner;
+  StringRef statement, condition; ///< Both are empty for the place at the end of a component.
+};
+
+/// Searches for ERROR in variants of a text that has none, in each of which one assertion is another.
+struct AssertionProbe {
+  /// The result is none if the condition does not compile there.
+  std::optional<bool> canFail(const WrittenAssertion &place, StringRef condition) const {
+    StringRef text = loaded.text();
+    if (place.statement.begin() < text.begin() || place.statement.end() > text.end())
+      return std::nullopt;
+    SourceEdit edit{size_t(place.statement.begin() - text.begin()), place.statement.size(),
+                    formatv("assert({0});", condition)};
+    LoadedModel variant(applyEdits(text, {edit}), file, exercise.settings.sema, budget, loaded.frontend().overlay);
+    if (!variant.isGood())
+      return std::nullopt;
+    Lowering lowering = exercise.unwatched(variant.lowering(), system);
+    std::optional<Network> network = lowering.networkNamed(name);
+    if (!network)
+      return std::nullopt;
+    return !runToFailure(*exercise.options.check.engines, *network, /*isDeadlock=*/false, budget).holds();
+  }
+
+  const Exercise &exercise;
+  const GradedSystem &system;
+  const LoadedModel &loaded;
+  StringRef file, name;
+  const Budget &budget;
+};
+
+} // namespace
+
+static StringRef mainFileOf(const LoadedModel &loaded) {
+  const SourceMgr &sources = loaded.frontend().sourceManager();
+  return sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier();
+}
+
+static std::vector<const ast::Definition *> definitionsOfSystem(StringRef system, const LoadedModel &loaded) {
+  StringSet<> parts = Mentions(loaded).partsOf(system);
+  std::vector<const ast::Definition *> definitions;
+  for (const ast::SourceFile &file : loaded.frontend().files())
+    if (!file.isLibrary)
+      copy_if(file.definitions, std::back_inserter(definitions),
+              [&](const ast::Definition *one) { return parts.contains(one->name.name); });
+  return definitions;
+}
+
+static std::vector<WrittenAssertion> assertionsIn(ArrayRef<const ast::Definition *> definitions) {
+  std::vector<WrittenAssertion> found;
+  for (const ast::Definition *definition : definitions)
+    ast::walk(definition, [&](ast::Node node) {
+      if (const auto *claim = node.as<ast::ClaimStatement>(); claim && claim->isAssert)
+        found.push_back({definition, spellingOf(claim->range), spellingOf(claim->condition->range)});
+      return true;
+    });
+  return found;
+}
+
+/// Whether the definitions have all variables and functions that a condition names.
+static bool haveNamesOf(StringRef condition, ArrayRef<const ast::Definition *> definitions) {
+  StringSet<> words;
+  for (const ast::Definition *definition : definitions)
+    if (isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition))
+      for (const TextToken &token : tokenize(spellingOf(definition->range)))
+        words.insert(token.text);
+  return !words.empty() && all_of(tokenize(condition), [&](const TextToken &token) {
+    return token.kind != TextToken::Kind::LowerName || words.contains(token.text);
+  });
+}
+
+/// If an assertion ends its component, the end of the submission's component of that name is a place for it.
+static std::optional<WrittenAssertion> placeAtEnd(const WrittenAssertion &wanted, const LoadedModel &submission) {
+  const auto *owner = dyn_cast<ast::ComponentDefinition>(wanted.owner);
+  const auto *own = dyn_cast_or_null<ast::ComponentDefinition>(submission.definitionOf(wanted.owner->name.name));
+  if (!owner || !own || owner->items.empty() || spellingOf(owner->items.back()->range).end() != wanted.statement.end())
+    return std::nullopt;
+  return WrittenAssertion{own, spellingOf(own->braces).take_back().take_front(0), {}};
+}
+
+/// An assertion of the submission stands for one of the exercise if it is reached, and if the exercise's condition
+/// holds there. Where that condition has other variables than the submission, any that names a variable will do.
+static bool takeCounterpart(const WrittenAssertion &wanted, std::vector<WrittenAssertion> &own,
+                            const AssertionProbe &submission, const AssertionProbe &reference) {
+  auto isSame = [&](const WrittenAssertion &one) { return codeOf(one.condition) == codeOf(wanted.condition); };
+  std::ranges::stable_partition(own, isSame);
+  auto counterpart = find_if(own, [&](const WrittenAssertion &one) {
+    bool namesVariable = std::ranges::count(tokenize(one.condition), TextToken::Kind::LowerName, &TextToken::kind) != 0;
+    return (isSame(one) || !submission.canFail(one, wanted.condition).value_or(!namesVariable)) &&
+           submission.canFail(one, "false").value_or(true);
+  });
+  if (counterpart == own.end())
+    if (std::optional<WrittenAssertion> end = placeAtEnd(wanted, submission.loaded);
+        end && submission.canFail(*end, wanted.condition) == false && submission.canFail(*end, "false") == true)
+      return true;
+  // The condition says nothing in `if (isWrong) assert(false);`, which a right solution does not reach.
+  if (counterpart == own.end() && reference.canFail(wanted, "false") == false)
+    counterpart = own.begin();
+  if (counterpart == own.end())
+    return false;
+  own.erase(counterpart);
+  return true;
+}
+
+/// A sequential submission with other variables is a solution of its own, to which the assertions do not apply.
+static std::string describeDroppedAssertion(const Exercise &exercise, const GradedSystem &system,
+                                            ArrayRef<WrittenAssertion> wanted, const LoadedModel &submission,
+                                            const Budget &budget) {
+  std::vector<const ast::Definition *> definitions = definitionsOfSystem(system.own, submission);
+  std::vector<WrittenAssertion> own = assertionsIn(definitions);
+  AssertionProbe probe{exercise, system, submission, mainFileOf(submission), system.own, budget};
+  AssertionProbe reference{exercise, system, exercise.source(), mainFileOf(exercise.source()), system.name, budget};
+  for (const WrittenAssertion &one : wanted)
+    if ((system.threads > 1 || haveNamesOf(one.condition, definitions)) && !takeCounterpart(one, own, probe, reference))
+      return formatv("it lacks an assertion that the exercise has in {0}, or has weakened it", one.owner->name.name);
+  return "";
+}
+
+std::string describeDroppedPart(const Exercise &exercise, const SystemVersions &versions, Lowering &lowering,
+                                const LoadedModel &loaded, StringRef text) {
+  for (auto [system, version] : zip(exercise.systems, versions)) {
+    if (!version)
+      continue;
+    std::vector<WrittenAssertion> wanted = assertionsIn(definitionsOfSystem(system.name, exercise.source()));
+    // Where only actions count, any model with these actions will do, unless it spawns too few threads.
+    bool needsThreads = !wanted.empty() || exercise.hasInnerGoal(system) ||
+                        (lowering.theModel().hasData(system.own) && !exercise.source().theModel().spawned.empty());
+    if (system.threads > 1 && needsThreads && !hasThreadsOf(system, lowering))
+      return formatv("it never runs {0} threads at the same time, as the exercise does", system.threads);
+    if (wanted.empty() || !version->error.holds() || !system.reference.error.holds())
+      continue;
+    LoadedModel submission(text, mainFileOf(loaded), exercise.settings.sema, lowering.theBudget(),
+                           loaded.frontend().overlay);
+    if (std::string dropped = submission.isGood()
+                                  ? describeDroppedAssertion(exercise, system, wanted, submission, lowering.theBudget())
+                                  : "";
+        !dropped.empty())
+      return dropped;
+  }
+  return "";
+}
+
+} // namespace tenon
