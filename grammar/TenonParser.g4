@@ -357,7 +357,7 @@ goalDefinition
     | Contract subject=(Upper | Next | Until | WeakUntil) params=parameters?
       lists+=clauseList+ (Using how=method)?
     )
-    (Every sizeName=(Upper | Next | Until | WeakUntil | Lower) (Equal leastSize=Integer DotDot)?)?
+    (Every sizeName=(Upper | Next | Until | WeakUntil | Lower) (Equal leastSize=Integer DotDot lastSize=Integer?)?)?
     (Expect expectation=(Holds | Violated | Vacuous))? Semicolon
   ;
 

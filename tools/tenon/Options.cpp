@@ -157,11 +157,12 @@ cl::opt<bool> each("each",
                    cl::desc("Ignore the goals, and run the default checks (deadlock, safety, progress, assertions, "
                             "invariants) on every definition"),
                    cl::sub(checkingCommands), cl::cat(category));
-cl::opt<std::string> every(
-    "every",
-    cl::desc("Check for all values of a constant, such as the number of threads: N from 1 on, or N=2.. from 2 on"),
-    cl::value_desc("constant"), cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand),
-    cl::cat(category));
+cl::opt<std::string>
+    every("every",
+          cl::desc("Check for all values of a constant, such as the number of threads: N from 1 on, N=2.. from 2 on, "
+                   "or N=1..8 from 1 to 8"),
+          cl::value_desc("constant"), cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand),
+          cl::cat(category));
 cl::opt<bool> strict("strict", cl::desc("Exit with 1 if there is a warning"), cl::sub(checkingCommands),
                      cl::sub(verifyCommand), cl::sub(interfaceCommand), cl::sub(repairCommand),
                      cl::sub(synthesizeCommand), cl::sub(ltsCommand), cl::sub(compareCommand), cl::sub(animateCommand),
@@ -581,9 +582,11 @@ bool parseSizes(Options &options) {
   Sizes sizes{canonicalName(name)};
   bool isName = !name.empty() && !llvm::isDigit(name.front()) &&
                 all_of(name, [](char c) { return llvm::isAlnum(c) || c == '_' || !isASCII(c); });
-  bool isRange = range.consume_back("..") && to_integer(range, sizes.from, 10) && sizes.from >= 0;
+  auto [first, last] = range.split("..");
+  bool isRange = range.contains("..") && to_integer(first, sizes.from, 10) && sizes.from >= 0 &&
+                 (last.empty() || to_integer(last, sizes.to.emplace(), 10)) && sizes.contains(sizes.from);
   if (!isName || (text.contains('=') && !isRange))
-    return usageError("--every takes a constant and possibly its least value, as in N or N=2.., and not '" + text +
+    return usageError("--every takes a constant and possibly its values, as in N, N=2.. or N=1..8, and not '" + text +
                       "'");
   if (options.definitions.contains(sizes.constant))
     return usageError("--every " + name + " and -D " + name + " exclude each other; --every " + name +

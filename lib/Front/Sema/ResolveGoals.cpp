@@ -153,6 +153,12 @@ static std::optional<Sizes> sizesOfGoal(const ast::GoalDefinition &definition,
   Sizes sizes{name.name.str()};
   if (definition.everyFrom)
     sizes.from = cast<ast::IntegerExpr>(definition.everyFrom)->value;
+  if (definition.everyTo)
+    sizes.to = cast<ast::IntegerExpr>(definition.everyTo)->value;
+  if (!sizes.contains(sizes.from)) {
+    diagnostics.error(definition.everyTo->range, "the range of `every` is empty");
+    return std::nullopt;
+  }
   return sizes;
 }
 

@@ -261,6 +261,7 @@ Definition *AstBuilder::goalDefinition(P::GoalDefinitionContext *rule) {
   if (rule->leastSize) {
     llvm::SaveAndRestore<Dialect> small(dialect, Dialect::Fsp);
     definition->everyFrom = integer(rule->leastSize);
+    definition->everyTo = rule->lastSize ? integer(rule->lastSize) : nullptr;
   }
   if (rule->expectation)
     definition->expectation = token(rule->expectation).type == TokenType::Holds ? GoalDefinition::Expectation::Holds

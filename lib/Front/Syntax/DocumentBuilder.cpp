@@ -399,6 +399,8 @@ void DocumentBuilder::goal(const GoalDefinition &goal) {
     expr(*goal.everyFrom);
     out.text("..");
   }
+  if (goal.everyTo)
+    expr(*goal.everyTo);
   if (goal.expectation != GoalDefinition::Expectation::None) {
     out.space();
     word("expect");

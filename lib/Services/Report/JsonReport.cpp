@@ -433,12 +433,14 @@ static void writeSizes(json::OStream &json, const SizeReport &report) {
   json.attributeObject("every", [&] {
     json.attribute("constant", utf8(report.asked.constant));
     json.attribute("from", report.asked.from);
+    if (report.asked.to)
+      json.attribute("to", *report.asked.to);
     json.attribute("proved", report.isProved);
     if (report.upTo)
       json.attribute("up_to", *report.upTo);
     if (report.at)
       json.attribute("at", *report.at);
-    if (!report.isProved)
+    if (report.members == 0)
       return;
     json.attribute("members", report.members);
     json.attribute("views", report.views);

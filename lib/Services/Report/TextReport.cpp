@@ -153,7 +153,7 @@ static void writeInvariant(const Answer &result, raw_ostream &os) {
 
 /// What a proof for every size rests on.
 static void writeGrounds(const Answer &result, raw_ostream &os) {
-  if (!result.every || !result.every->isProved)
+  if (!result.every || result.every->members == 0)
     return;
   os << "  the proof has " << countOf(result.every->views, "view") << " of " << countOf(result.every->members, "thread")
      << '\n';

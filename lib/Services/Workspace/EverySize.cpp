@@ -69,9 +69,19 @@ static void sayWrittenSize(Answer &answer, const Sizes &sizes, const Model &mode
   prependReason(answer, "checked only at " + nameOfSize(sizes, size));
 }
 
+/// One size does not answer a question about all.
+static void limitToWrittenSize(Answer &answer, const Sizes &sizes, const Model &model) {
+  sayWrittenSize(answer, sizes, model);
+  if (answer.verdict == Verdict::Holds)
+    answer.verdict = Verdict::Unknown;
+}
+
 void noteSingleSize(Answer &answer, const Question &question, const Model &model) {
-  if (question.goal && !question.goal->every)
+  if (question.goal) {
+    if (question.goal->every)
+      limitToWrittenSize(answer, *question.goal->every, model);
     return;
+  }
   for (const Goal *goal : model.goalsAbout(question.system, question.property))
     if (goal->every && goal->kind == question.aim)
       return sayWrittenSize(answer, *goal->every, model);
@@ -121,11 +131,11 @@ std::vector<Answer> checkAtEverySize(Workspace &workspace, Checker &checker, Str
   all.resize(all.size() - heardCount);
   if (options.every)
     for (Answer &controller : all)
-      sayWrittenSize(controller, *options.every, workspace.model());
+      limitToWrittenSize(controller, *options.every, workspace.model());
 
-  std::map<std::pair<std::string, int32_t>, std::vector<SizeSeries *>> groups;
+  std::map<std::tuple<std::string, int32_t, std::optional<int32_t>>, std::vector<SizeSeries *>> groups;
   for (SizeSeries &series : sized)
-    groups[{series.sizes.constant, series.sizes.from}].push_back(&series);
+    groups[{series.sizes.constant, series.sizes.from, series.sizes.to}].push_back(&series);
   for (const std::vector<SizeSeries *> &group : make_second_range(groups))
     answerTogether(workspace, group, SizeAim::Verdict, hear);
   for (std::vector<Answer> &own : make_second_range(answers))

@@ -19,6 +19,8 @@ std::string describeSizes(const SizeReport &report) {
   std::string start = sizes.from == 1 ? "" : "from " + std::to_string(sizes.from) + " ";
   if (report.at)
     return "at " + nameOfSize(sizes, *report.at);
+  if (report.isProved && sizes.to)
+    return "for every " + sizes.constant + " from " + std::to_string(sizes.from) + " to " + std::to_string(*sizes.to);
   if (report.isProved)
     return "for every " + sizes.constant + (start.empty() ? "" : " " + start + "on");
   return report.upTo ? start + "up to " + nameOfSize(sizes, *report.upTo) : "";
@@ -29,13 +31,13 @@ std::string describeSizes(const SizeReport &report) {
 //===----------------------------------------------------------------------===//
 
 static SizeReport reportOfTrack(const SizeTrack &track, const Sizes &sizes) {
-  SizeReport report{sizes, track.isProved() && !track.answer.vacuous};
+  bool isSearched = !track.failsAt && !sizes.contains(track.next);
+  SizeReport report{sizes, isSearched || (track.isProved() && !track.answer.vacuous)};
   report.store = track.sized;
   if (track.next > sizes.from)
     report.upTo = static_cast<int32_t>(track.next - 1);
-  if (track.hasFailed)
-    report.at = static_cast<int32_t>(track.next);
-  if (report.isProved)
+  report.at = track.failsAt;
+  if (report.isProved && !isSearched)
     track.proof->describe(report);
   return report;
 }
@@ -45,11 +47,14 @@ static Answer answerOfFailure(const SizeTrack &track, const SizeSeries &series) 
   answer.every = reportOfTrack(track, series.sizes);
   answer.hasForeignCounts = true;
   prependReason(answer, describeSizes(*answer.every));
+  if (track.failsAt != track.next)
+    answer.notes.push_back("this is the model's own size; the smaller ones from " +
+                           nameOfSize(series.sizes, track.next) + " on are undecided");
   // A thread that is alone may lack a partner, or store only what is there already.
-  if (!track.proof && answer.verdict == Verdict::Violated && !answer.asWanted() && track.next <= 1)
+  if (!track.proof && answer.verdict == Verdict::Violated && !answer.asWanted() && *track.failsAt <= 1)
     answer.notes.push_back("if the goal needs more, " + sizesAbove(series.question, series.sizes, track.next) +
                            " begins above that size");
-  if (track.proof && track.proof->isFound() && track.proof->leastSize() <= track.next)
+  if (track.proof && track.proof->isFound() && track.proof->leastSize() <= *track.failsAt)
     answer.notes.emplace_back("internal error: the proof by views has missed this run, which is a fault in Tenon");
   return answer;
 }
@@ -71,8 +76,10 @@ static std::string whyNextIsOpen(const SizeTrack &track, const Sizes &sizes) {
 }
 
 static std::string whyNotSettled(const SizeTrack &track, const Sizes &sizes) {
-  if (!track.proof)
+  if (sizes.to)
     return whyNextIsOpen(track, sizes);
+  if (!track.proof || track.answer.vacuous)
+    return "no proof for all sizes: Tenon has none for this kind of goal";
   if (track.proof->isFound())
     return "it is proved from " + nameOfSize(sizes, track.proof->leastSize()) + " on, but " +
            whyNextIsOpen(track, sizes);
@@ -80,39 +87,44 @@ static std::string whyNotSettled(const SizeTrack &track, const Sizes &sizes) {
 }
 
 /// `interruption` says why the work was not done to its end, and is empty if it was.
-static Answer answerWithoutFailure(const SizeTrack &track, const Sizes &sizes, const std::string &interruption) {
+static Answer answerOfOpenTrack(const SizeTrack &track, const SizeSeries &series, const std::string &interruption) {
+  const Sizes &sizes = series.sizes;
   Answer answer = withoutSearch(track.answer);
   const SizeReport &report = answer.every.emplace(reportOfTrack(track, sizes));
-  bool isSearchEnough = report.upTo && interruption.empty() && (!track.proof || track.answer.vacuous);
-  bool isNextInReason = !isSearchEnough && (!track.proof || track.proof->isFound());
-  if ((track.whyUndecided || !report.upTo) && !isNextInReason && interruption.empty())
-    answer.notes.push_back(whyNextIsOpen(track, sizes));
-  if (!report.isProved && !isSearchEnough) {
-    answer.reason = interruption.empty() ? whyNotSettled(track, sizes) : interruption;
-    prependReason(answer, report.upTo ? "searched " + describeSizes(report) : "");
+  answer.reason = interruption.empty() ? whyNotSettled(track, sizes) : interruption;
+  prependReason(answer, report.upTo ? "searched " + describeSizes(report) : "");
+  if (!interruption.empty() || sizes.to || (track.proof && track.proof->isFound()))
     return answer;
-  }
-
-  answer.verdict = report.isProved ? Verdict::Holds : track.answer.verdict;
-  answer.vacuous = track.answer.vacuous;
-  append_range(answer.notes, track.answer.notes);
-  answer.method = report.isProved ? ViewsMethod.str() : track.answer.method;
-  if (track.answer.verdict != Verdict::Unknown)
-    answer.reason = track.answer.reason;
-  prependReason(answer, describeSizes(report));
-  answer.counterexample = track.answer.counterexample;
-  if (answer.counterexample)
-    answer.reason += "; the run is for " + nameOfSize(sizes, track.sized->size);
+  if (track.whyUndecided || !report.upTo)
+    answer.notes.push_back(whyNextIsOpen(track, sizes));
+  if (!track.proof && report.upTo)
+    answer.notes.push_back(wordsForSizes(series.question, {sizes.constant, sizes.from, report.upTo}) +
+                           " asks only about the sizes that were searched");
   return answer;
 }
 
-/// Nobody expects a question about all sizes to leave out the one that a plain check would search.
-static void noteWrittenSize(Answer &answer, const Model &model) {
-  const SizeReport &report = *answer.every;
-  int32_t written = model.source.constants.lookup(report.asked.constant).number();
-  if (!report.isProved && !report.at && report.upTo && *report.upTo < written)
-    answer.notes.push_back("the search has not reached the model's own " + nameOfSize(report.asked, written) +
-                           optionAdvice("; a large --max-states allows more"));
+/// A vacuous goal is a failure, for which the searched sizes are enough, unless the goal expects it.
+static Answer answerWithoutFailure(const SizeTrack &track, const SizeSeries &series, const std::string &interruption) {
+  SizeReport report = reportOfTrack(track, series.sizes);
+  bool failsAsVacuous = report.upTo && interruption.empty() && track.answer.vacuous && !track.answer.asWanted();
+  if (!report.isProved && !failsAsVacuous)
+    return answerOfOpenTrack(track, series, interruption);
+
+  Answer answer = withoutSearch(track.answer);
+  answer.every = report;
+  answer.verdict = Verdict::Holds;
+  answer.vacuous = track.answer.vacuous;
+  answer.notes = track.answer.notes;
+  answer.method = report.members != 0 ? ViewsMethod.str() : track.answer.method;
+  if (track.answer.verdict != Verdict::Unknown) {
+    answer.verdict = track.answer.verdict;
+    answer.reason = track.answer.reason;
+  }
+  prependReason(answer, describeSizes(report));
+  answer.counterexample = track.answer.counterexample;
+  if (answer.counterexample)
+    answer.reason += "; the run is for " + nameOfSize(series.sizes, track.sized->size);
+  return answer;
 }
 
 //===----------------------------------------------------------------------===//
@@ -150,13 +162,12 @@ const Answer *SizeCertifier::certifiedAt(int64_t size, const SizeTrack &track) {
   return nullptr;
 }
 
-/// These are the size that fails, or those below a proof, or else those that have few states.
+/// These are the size that fails, or those below a proof, or else all that were asked.
 void SizeCertifier::certifySearches(Answer &answer, const SizeTrack &track) {
-  constexpr uint64_t FewStates = 1000;
-  int64_t first = track.hasFailed ? track.next : series.sizes.from;
-  int64_t end = track.hasFailed ? first + 1 : track.isProved() ? track.proof->leastSize() : track.next;
+  int64_t first = track.failsAt.value_or(series.sizes.from);
+  int64_t end = track.failsAt ? first + 1 : answer.every->members != 0 ? track.proof->leastSize() : track.next;
   int64_t size = first;
-  for (bool isSmall = true; size < end && isSmall; ++size) {
+  for (; size < end; ++size) {
     const Answer *again = certifiedAt(size, track);
     if (again && (again->certified == false || again->verdict != answer.verdict)) {
       answer.certified = false;
@@ -165,7 +176,6 @@ void SizeCertifier::certifySearches(Answer &answer, const SizeTrack &track) {
     if (!again || (!again->certified && !again->vacuous))
       break;
     answer.isAfterTranslation |= again->isAfterTranslation;
-    isSmall = track.isProved() || (again->method.empty() && again->statistics.states <= FewStates);
   }
   if (size >= end)
     answer.certified = true;
@@ -178,16 +188,17 @@ void SizeCertifier::certifySearches(Answer &answer, const SizeTrack &track) {
 void SizeCertifier::certify(Answer &answer, const SizeTrack &track) {
   if (answer.verdict == Verdict::Unknown || answer.vacuous)
     return;
-  std::optional<bool> isClosed = track.isProved() ? track.proof->certify() : true;
+  std::optional<bool> isClosed = answer.every->members != 0 ? track.proof->certify() : true;
   if (isClosed == true)
     certifySearches(answer, track);
   else
     answer.certified = isClosed;
   const Budget &budget = workspace.lowering().theBudget();
-  if (Budget::Limit limit = budget.exceeded(); !answer.certified && !track.hasFailed && limit != Budget::Limit::None) {
+  if (Budget::Limit limit = budget.exceeded(); !answer.certified && !track.failsAt && limit != Budget::Limit::None) {
     leaveUnconfirmed(answer, answer.verdict, "was not certified: " + budget.describe(limit));
     answer.reason = describeSizes(*answer.every) + ", " + answer.reason;
     answer.every->isProved = false;
+    answer.every->members = 0;
   } else if (!isClosed) {
     answer.notes.emplace_back("not certified: the independent check has no result");
   }
@@ -198,11 +209,9 @@ std::vector<Answer> answersOfSeries(const SizeSeries &series, Workspace &workspa
   SizeCertifier certifier(series, workspace);
   std::vector<Answer> answers;
   for (const SizeTrack &track : series.tracks) {
-    if (series.isInvalid && !track.hasFailed)
+    if (series.isInvalid && !track.failsAt)
       continue;
-    Answer answer =
-        track.hasFailed ? answerOfFailure(track, series) : answerWithoutFailure(track, series.sizes, interruption);
-    noteWrittenSize(answer, workspace.model());
+    Answer answer = track.failsAt ? answerOfFailure(track, series) : answerWithoutFailure(track, series, interruption);
     if (workspace.options().check.certify)
       certifier.certify(answer, track);
     answer.seconds = answers.empty() ? series.seconds : 0;

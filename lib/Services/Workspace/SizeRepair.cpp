@@ -79,6 +79,11 @@ Expected<Answer> SizeRepair::answerIn(StringRef version, SizeAim aim) const {
 
 bool SizeRepair::isNeeded() const {
   std::optional<Answer> answer = expectedToStdOptional(answerIn(text));
+  return !answer || answer->verdict != Verdict::Holds;
+}
+
+bool SizeRepair::failsAlready() const {
+  std::optional<Answer> answer = expectedToStdOptional(answerIn(text));
   return !answer || answer->every->at;
 }
 
@@ -98,7 +103,7 @@ Expected<Answer> SizeRepair::answerAfter(StringRef changed) const {
         isExpectedToFail(workspace.model(), other))
       continue;
     std::optional<Answer> after = expectedToStdOptional(sized->answerIn(changed, SizeAim::Glance));
-    if (after && after->every->at && !sized->isNeeded()) {
+    if (after && after->every->at && !sized->failsAlready()) {
       after->reason = "it then fails " + describeSizes(*after->every) + " that " + other.statement();
       return std::move(*after);
     }
@@ -126,8 +131,10 @@ static void extendToAllSizes(Answer &result, Answer after, const Budget &budget)
   auto &report = std::get<RepairReport>(result.evidence);
   if (!after.every->at && isChecked) {
     prependReason(result, describeSizes(*after.every));
-    if (after.verdict == Verdict::Unknown)
+    if (after.verdict == Verdict::Unknown) {
+      result.verdict = Verdict::Unknown;
       result.notes.push_back("the result was " + after.reason);
+    }
     if (report.alternatives.size() > 1)
       result.notes.emplace_back("only the first alternative was checked at other sizes");
     return;
@@ -193,10 +200,12 @@ Expected<Answer> SizeRepair::repair(const RepairSettings &settings) const {
     if (!result)
       return result;
     if (result->repair()->source.empty()) {
-      if (result->verdict == Verdict::Holds) // Repair does not count the end of a system as a lack of progress.
+      if (result->verdict == Verdict::Holds) { // Repair does not count the end of a system as a lack of progress.
+        result->verdict = Verdict::Unknown;
         prependReason(*result, "checked only at " + nameOfSize(sizes, size));
-      else
+      } else {
         keepToOneSize(*result, *before);
+      }
       return refuted.value_or(std::move(*result));
     }
     Expected<Answer> after = answerAfter(result->repair()->source);
@@ -249,13 +258,17 @@ Expected<MutationReport> SizeRepair::mutate(const RepairSettings &settings, cons
 
   report->notes.push_back("the mutations were searched at " + nameOfSize(sizes, size));
   std::vector<MutationReport::Repair> found = std::exchange(report->repairs, {});
+  bool isAnyProved = false;
   for (MutationReport::Repair &repair : found) {
     std::optional<Answer> after = expectedToStdOptional(answerAfter(repair.source));
     if (!after || after->every->at || budget.exceeded() != Budget::Limit::None)
       continue;
     repair.grounds.push_back(after->verdict == Verdict::Holds ? "it holds " + after->reason : after->reason);
     report->repairs.push_back(std::move(repair));
+    isAnyProved |= after->verdict == Verdict::Holds;
   }
+  if (!report->repairs.empty() && !isAnyProved)
+    report->verdict = Verdict::Unknown;
   if (found.size() == report->repairs.size())
     return report;
   std::string rest = countOf(found.size() - report->repairs.size(), "mutation") + " did not pass the other sizes";

@@ -9,14 +9,15 @@
 namespace tenon {
 
 /// Repairs a text at the least size that fails, and then checks the result at every size. A change counts only if the
-/// goal fails at no size afterwards, and no other goal of the system fails that did not before.
+/// goal fails at no size afterwards, and no other goal of the system fails that did not before. If the result has no
+/// proof for all sizes, the change is offered with the verdict Unknown.
 class SizeRepair {
 public:
   /// There is none if the question is asked at one size. `text` is that of the workspace or a version of it, and has
   /// to outlive the result.
   static std::optional<SizeRepair> of(Workspace &workspace, const RepairQuestion &question, llvm::StringRef text);
 
-  /// Whether some size fails, or has errors.
+  /// Whether some size fails, has errors or is undecided.
   bool isNeeded() const;
   /// These three are repairSource(), tryRepair() and reportMutations().
   llvm::Expected<Answer> repair(const RepairSettings &settings) const;
@@ -26,6 +27,7 @@ public:
 private:
   SizeRepair(Workspace &workspace, RepairQuestion question, Sizes sizes, llvm::StringRef text);
 
+  bool failsAlready() const;
   llvm::Expected<Answer> answerIn(llvm::StringRef version, SizeAim aim = SizeAim::Verdict) const;
   llvm::Expected<Answer> answerAfter(llvm::StringRef changed) const;
   RepairSettings atSize(RepairSettings settings, std::optional<int32_t> size) const;

@@ -22,6 +22,8 @@ void SizeRounds::run(SizeAim aim) {
       isBusy |= searchNextSize();
     }
   }
+  if (aim == SizeAim::Verdict)
+    searchRequiredSizes();
   for (const SizeSeries *series : all)
     reportWarnings(*series);
 }
@@ -38,11 +40,13 @@ Work SizeRounds::raised(Work work) const {
 
 /// What the searches of a question may take in all, if its next size is searched for the sake of this track.
 Work SizeRounds::allowanceOf(const SizeSeries &series, const SizeTrack &track) const {
-  if (track.hasFailed || track.whyUndecided)
+  if (track.failsAt || track.whyUndecided)
     return 0;
   // Only a search tells whether a goal is vacuous, and has warnings.
   if (track.isProved() && !track.answer.vacuous)
     return series.next <= typicalSize ? Brief.search : 0;
+  if (isCompletingRange)
+    return SizedChecker::Unlimited;
   bool isHidden = reachesError(series.question.system);
   bool isBelowProof = track.proof && track.proof->isFound() && !track.isProved();
   if (isBelowProof || (series.next <= std::max(typicalSize, writtenSize) && !isHidden))
@@ -54,11 +58,13 @@ Work SizeRounds::allowanceOf(const SizeSeries &series, const SizeTrack &track) c
 
 /// The work for the next size. It is 0 if that is not to be searched now.
 Work SizeRounds::allowanceOf(const SizeSeries &series) const {
-  if (series.isInvalid || series.next > INT32_MAX)
+  if (series.isInvalid || !sizes.contains(series.next))
     return 0;
   Work total = series.spent == 0 ? raised(NeededWork) : 0;
   for (const SizeTrack &track : series.tracks)
     total = std::max(total, allowanceOf(series, track));
+  if (total == SizedChecker::Unlimited)
+    return total;
   return series.spent + series.lastWork < total ? total - series.spent : 0;
 }
 
@@ -80,7 +86,7 @@ bool SizeRounds::searchNextSize() {
 /// Whether a search has come upon a failure that was not known.
 static bool hasNewFailure(const SizeSeries &series, ArrayRef<Answer> answers) {
   return any_of(answers, [&](const Answer &answer) {
-    auto isKnown = [&](const SizeTrack &track) { return track.hasFailed && track.isContinuedBy(answer); };
+    auto isKnown = [&](const SizeTrack &track) { return track.failsAt && track.isContinuedBy(answer); };
     return (SizeSeries::isFailure(answer) || answer.unconfirmed) && none_of(series.tracks, isKnown);
   });
 }
@@ -93,19 +99,47 @@ void SizeRounds::search(SizeSeries &series, SizedChecker &checker) {
     outcome = checker.ask(series.question, outcome.work + NeededWork);
   series.seconds += watch.seconds();
   if (!outcome.errors.empty())
-    return refuse(series, outcome.errors);
+    return refuse(series, series.next, outcome.errors);
   series.add(std::move(outcome));
   for (SizeTrack &track : series.tracks)
     if (!track.proof)
       track.proof = proofFor(series.question, track.answer);
 }
 
-/// Beyond the sizes that a model is written for, it meets Tenon's limits on threads, sets and arrays. So an error there
-/// only ends the search.
-void SizeRounds::refuse(SizeSeries &series, ArrayRef<Diagnostic> errors) {
+/// Searches what the work of the rounds has not reached of the model's own size, and of a range with an end. The own
+/// size comes first, because the smaller ones together may use up the budget.
+void SizeRounds::searchRequiredSizes() {
+  auto hasTime = [&] { return workspace.lowering().theBudget().exceeded() == Budget::Limit::None; };
+  auto lacksWrittenSize = [&](const SizeTrack &track) {
+    return !track.failsAt && track.next <= writtenSize && !track.isProvedFrom(writtenSize);
+  };
+  std::optional<SizedChecker> checker;
+  for (SizeSeries *series : all) {
+    // A range continues with that size anyway if it is the next one.
+    bool comesNext = sizes.to && series->next == writtenSize;
+    if (!sizes.contains(writtenSize) || comesNext || series->isInvalid || none_of(series->tracks, lacksWrittenSize) ||
+        !hasTime())
+      continue;
+    Stopwatch watch;
+    if (!checker)
+      checker.emplace(workspace, sizes, static_cast<int32_t>(writtenSize));
+    SizedChecker::Outcome outcome = checker->ask(series->question, SizedChecker::Unlimited);
+    series->seconds += watch.seconds();
+    if (outcome.errors.empty())
+      series->addFailures(std::move(outcome));
+    else
+      refuse(*series, writtenSize, outcome.errors);
+  }
+  isCompletingRange = sizes.to.has_value();
+  while (isCompletingRange && hasTime() && searchNextSize()) {
+  }
+}
+
+/// Beyond the sizes that a model is written for, it meets Tenon's limits on threads, sets and arrays. So in a range
+/// without an end, an error there leaves the goals without a proof unknown.
+void SizeRounds::refuse(SizeSeries &series, int64_t size, ArrayRef<Diagnostic> errors) {
   constexpr int64_t LastSmallSize = 8;
-  int64_t size = series.next;
-  if (size > std::max({LastSmallSize, writtenSize, typicalSize}))
+  if (!sizes.to && size > std::max({LastSmallSize, writtenSize, typicalSize}))
     return series.stop(errors.front().message);
   series.isInvalid = true;
   std::string note = "this is with " + nameOfSize(sizes, size);
@@ -146,7 +180,7 @@ const SizeTrack *SizeRounds::findTrack(StringRef system, function_ref<bool(const
 bool SizeRounds::reachesError(StringRef system) const {
   auto safety = proofs.find({system.str(), ""});
   return safety != proofs.end() &&
-         findTrack(system, [&](const SizeTrack &track) { return track.hasFailed && track.proof == &safety->second; });
+         findTrack(system, [&](const SizeTrack &track) { return track.failsAt && track.proof == &safety->second; });
 }
 
 /// Gives a turn to the invariants, or else to the other goals. Returns whether there was an attempt.
@@ -156,7 +190,8 @@ bool SizeRounds::attemptProofs(bool ofInvariants) {
     Stopwatch watch;
     for (SizeTrack &track : series->tracks) {
       bool hasTurn = (track.answer.kind == CheckKind::Invariant) == ofInvariants;
-      if (hasTurn && track.proof && !track.hasFailed && !track.proof->isFound() && !series->isInvalid)
+      if (hasTurn && track.proof && !track.failsAt && sizes.contains(track.next) && !track.proof->isFound() &&
+          !series->isInvalid)
         hasTried |= attemptProof(track, series->question);
     }
     series->seconds += watch.seconds();
@@ -171,10 +206,12 @@ bool SizeRounds::attemptProof(SizeTrack &track, const Question &question) {
   // The proof of an invariant also rules out ERROR, so that goal waits for it.
   if (track.answer.kind == CheckKind::Safety && question.property.empty()) {
     auto isInvariant = [](const SizeTrack &other) {
-      return other.answer.kind == CheckKind::Invariant && !other.hasFailed;
+      return other.answer.kind == CheckKind::Invariant && !other.failsAt;
     };
     auto isFound = [&](const SizeTrack &other) { return isInvariant(other) && other.proof->isFound(); };
-    auto isPending = [&](const SizeTrack &other) { return isInvariant(other) && other.proof->canGoOn(allowance); };
+    auto isPending = [&](const SizeTrack &other) {
+      return isInvariant(other) && sizes.contains(other.next) && other.proof->canGoOn(allowance);
+    };
     if (const SizeTrack *stronger = findTrack(question.system, isFound))
       track.proof = stronger->proof;
     else if (findTrack(question.system, isPending))
@@ -209,10 +246,10 @@ void SizeRounds::report(Diagnostic diagnostic) {
 /// At a tiny size, a warning counts only as a hint at why the goal fails.
 void SizeRounds::reportWarnings(const SizeSeries &series) {
   int64_t size = series.next - 1;
-  bool fails =
-      any_of(series.tracks, [](const SizeTrack &track) { return track.hasFailed && !track.answer.asWanted(); });
+  bool fails = any_of(series.tracks, [](const SizeTrack &track) { return track.failsAt && !track.answer.asWanted(); });
   for (const Diagnostic &warning : series.warnings)
-    if (size >= typicalSize || SizeSeries::isAboutRun(warning) || (fails && warning.severity == Severity::Warning))
+    if (size >= typicalSize || size == sizes.to || SizeSeries::isAboutRun(warning) ||
+        (fails && warning.severity == Severity::Warning))
       report(warning);
 }
 

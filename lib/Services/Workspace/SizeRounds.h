@@ -33,7 +33,8 @@ private:
   Work allowanceOf(const SizeSeries &series) const;
   bool searchNextSize();
   void search(SizeSeries &series, SizedChecker &checker);
-  void refuse(SizeSeries &series, llvm::ArrayRef<Diagnostic> errors);
+  void searchRequiredSizes();
+  void refuse(SizeSeries &series, int64_t size, llvm::ArrayRef<Diagnostic> errors);
 
   SizeProof *proofFor(const Question &question, const Answer &answer);
   const SizeTrack *findTrack(llvm::StringRef system, llvm::function_ref<bool(const SizeTrack &)> fits) const;
@@ -56,6 +57,7 @@ private:
   int64_t writtenSize; ///< The value that the constant has in the workspace.
   int64_t typicalSize; ///< The nearest to that which is neither tiny nor large.
   Effort effort = Brief;
+  bool isCompletingRange = false; ///< The efforts are used up, and the rest of a range with an end is being searched.
   std::map<std::pair<std::string, std::string>, SizeProof> proofs; ///< By system and property.
 };
 

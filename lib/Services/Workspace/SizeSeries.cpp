@@ -24,14 +24,15 @@ static bool saysMore(const Answer &later, const Answer &earlier) {
 }
 
 static void extendTrack(SizeTrack &track, Answer answer, const std::shared_ptr<const SizedModel> &sized) {
-  if (track.hasFailed || track.whyUndecided)
+  if (track.failsAt || track.whyUndecided)
     return;
   if (answer.verdict == Verdict::Unknown) {
     track.whyUndecided = answer.reason;
     return;
   }
-  track.hasFailed = SizeSeries::isFailure(answer);
-  track.next = int64_t(sized->size) + (track.hasFailed ? 0 : 1);
+  if (SizeSeries::isFailure(answer))
+    track.failsAt = sized->size;
+  track.next = int64_t(sized->size) + (track.failsAt ? 0 : 1);
   if (saysMore(answer, track.answer)) {
     track.answer = std::move(answer);
     track.sized = sized;
@@ -40,6 +41,12 @@ static void extendTrack(SizeTrack &track, Answer answer, const std::shared_ptr<c
 
 bool SizeSeries::isAboutRun(const Diagnostic &warning) {
   return warning.name == warningName(Warning::UncheckedError);
+}
+
+/// `check S expect violated;` wants any one of its parts to fail.
+void SizeSeries::dropSpareParts() {
+  if (question.goal && question.goal->isPart && question.expectation == Expectation::Violated && hasFailed())
+    llvm::erase_if(tracks, [](const SizeTrack &track) { return !track.failsAt; });
 }
 
 void SizeSeries::add(SizedChecker::Outcome outcome) {
@@ -57,9 +64,7 @@ void SizeSeries::add(SizedChecker::Outcome outcome) {
     if (!outcome.isCut || isFailure(answer) || (answer.verdict != Verdict::Unknown && !track->answer.vacuous))
       extendTrack(*track, std::move(answer), outcome.sized);
   }
-  // `check S expect violated;` wants any one of its parts to fail.
-  if (question.goal && question.goal->isPart && question.expectation == Expectation::Violated && hasFailed())
-    llvm::erase_if(tracks, [](const SizeTrack &track) { return !track.hasFailed; });
+  dropSpareParts();
   if (outcome.isCut)
     return;
   llvm::erase_if(warnings, std::not_fn(isAboutRun));
@@ -68,9 +73,24 @@ void SizeSeries::add(SizedChecker::Outcome outcome) {
   ++next;
 }
 
+void SizeSeries::addFailures(SizedChecker::Outcome outcome) {
+  spent += outcome.work;
+  for (Answer &answer : make_filter_range(outcome.answers, isFailure)) {
+    auto track = find_if(tracks, [&](const SizeTrack &known) { return known.isContinuedBy(answer); });
+    if (track == tracks.end())
+      track = tracks.insert(track, {answer, outcome.sized, next});
+    if (track->failsAt)
+      continue;
+    track->failsAt = outcome.sized->size;
+    track->answer = answer;
+    track->sized = outcome.sized;
+  }
+  dropSpareParts();
+}
+
 void SizeSeries::stop(const std::string &why) {
   for (SizeTrack &track : tracks)
-    if (!track.hasFailed && !track.whyUndecided)
+    if (!track.failsAt && !track.whyUndecided)
       track.whyUndecided = why;
 }
 

@@ -12,12 +12,14 @@ namespace tenon {
 struct SizeTrack {
   /// Whether an answer at another size continues it.
   bool isContinuedBy(const Answer &other) const;
-  bool isProved() const { return !hasFailed && proof && proof->isFound() && proof->leastSize() <= next; }
+  /// Whether a proof covers this size and all larger ones.
+  bool isProvedFrom(int64_t size) const { return !failsAt && proof && proof->isFound() && proof->leastSize() <= size; }
+  bool isProved() const { return isProvedFrom(next); }
 
   Answer answer;                           ///< That of the size which is reported.
   std::shared_ptr<const SizedModel> sized; ///< The model at that size.
   int64_t next = 0;                        ///< No size below this one fails.
-  bool hasFailed = false;                  ///< The next size does.
+  std::optional<int32_t> failsAt = {};     ///< It is above `next` if the search has skipped to the model's own size.
   /// It is set if the next size is undecided, and more work would not help.
   std::optional<std::string> whyUndecided = {};
   SizeProof *proof = nullptr; ///< It is null for a kind of goal that views do not prove.
@@ -34,9 +36,13 @@ struct SizeSeries {
   static bool isAboutRun(const Diagnostic &warning);
   /// Takes the answers at the next size, and goes on to the one behind it unless the work has run out.
   void add(SizedChecker::Outcome outcome);
+  /// Takes the failures at a size that the tracks have not reached.
+  void addFailures(SizedChecker::Outcome outcome);
   /// Leaves the next size undecided for good.
   void stop(const std::string &why);
-  bool hasFailed() const { return llvm::any_of(tracks, std::mem_fn(&SizeTrack::hasFailed)); }
+  bool hasFailed() const {
+    return llvm::any_of(tracks, [](const SizeTrack &track) { return track.failsAt.has_value(); });
+  }
 
   Question question;
   Sizes sizes;
@@ -47,6 +53,9 @@ struct SizeSeries {
   bool isInvalid = false; ///< The model has errors at the next size.
   /// Those about runs, and those of the last size. What is only odd at smaller ones is no mistake in the model.
   std::vector<Diagnostic> warnings;
+
+private:
+  void dropSpareParts();
 };
 
 } // namespace tenon

@@ -13,9 +13,15 @@ std::string nameOfSize(const Sizes &sizes, int64_t size) {
   return sizes.constant + " = " + std::to_string(size);
 }
 
-std::string sizesAbove(const Question &question, const Sizes &sizes, int64_t size) {
-  std::string words = "every " + sizes.constant + "=" + std::to_string(size + 1) + "..";
+std::string wordsForSizes(const Question &question, const Sizes &sizes) {
+  std::string words =
+      "every " + sizes.constant + "=" + std::to_string(sizes.from) + ".." + (sizes.to ? std::to_string(*sizes.to) : "");
   return question.goal && question.goal->every ? "`" + words + "`" : "--" + words;
+}
+
+std::string sizesAbove(const Question &question, const Sizes &sizes, int64_t size) {
+  auto next = static_cast<int32_t>(size + 1);
+  return wordsForSizes(question, {sizes.constant, next, sizes.contains(next) ? sizes.to : std::nullopt});
 }
 
 SizedModel::SizedModel(const Workspace &workspace, const Sizes &sizes, int32_t value)
@@ -52,7 +58,6 @@ struct SizedChecker::Tools {
 SizedChecker::SizedChecker(Workspace &workspace, const Sizes &sizes, int32_t size, bool certifies)
     : workspace(workspace), options(workspace.options().check), title(nameOfSize(sizes, size)),
       sized(std::make_shared<SizedModel>(workspace, sizes, size)) {
-  options.jobs = 1; // With more, the point at which the work runs out would depend on them.
   options.certify = certifies;
   options.showsInvariants = false;
 }
@@ -115,7 +120,9 @@ SizedChecker::Outcome SizedChecker::ask(const Question &question, Work allowance
     copy_if(sized->diagnostics.all(), std::back_inserter(outcome.errors), isError);
     return outcome;
   }
-  if (!tools)
+  // With several jobs, the point at which the work runs out would depend on them.
+  unsigned jobs = allowance == Unlimited ? workspace.options().check.jobs : 1;
+  if (std::exchange(options.jobs, jobs) != jobs || !tools)
     tools = std::make_unique<Tools>(*this);
   tools->spent = 0;
   tools->allowance = allowance;

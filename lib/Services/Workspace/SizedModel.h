@@ -10,6 +10,9 @@ namespace tenon {
 /// `N = 4`
 std::string nameOfSize(const Sizes &sizes, int64_t size);
 
+/// How the user asks a question about these sizes: `--every N=1..8`.
+std::string wordsForSizes(const Question &question, const Sizes &sizes);
+
 /// How the user begins a question behind this size: `--every N=2..`.
 std::string sizesAbove(const Question &question, const Sizes &sizes, int64_t size);
 
@@ -32,6 +35,9 @@ public:
     Work work = 0;
     bool isCut = false; ///< The work has run out, so even an answer with a verdict may lack its run or its review.
   };
+
+  /// With this allowance, only the budget of the workspace ends a search.
+  static constexpr Work Unlimited = UINT64_MAX;
 
   SizedChecker(Workspace &workspace, const Sizes &sizes, int32_t size, bool certifies = false);
   ~SizedChecker();

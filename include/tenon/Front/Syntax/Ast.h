@@ -336,6 +336,7 @@ public:
   std::optional<Identifier> fairness; ///< `weak`, `on` or `off`.
   std::optional<Identifier> every;    ///< The constant of `every N`.
   const Expr *everyFrom = nullptr;    ///< The 2 of `every N=2..`.
+  const Expr *everyTo = nullptr;      ///< The 8 of `every N=2..8`.
   /// Reaches has one of these: a NameFormula or an ActionFormula, or what stands in brackets.
   const FormulaNode *target = nullptr;
   const Expr *condition = nullptr;

@@ -4,9 +4,11 @@
 // of counted work. Each answer has a SizeReport, and its reason begins by saying how far the verdict goes:
 //
 // - A goal is violated at the least size that has a violation.
-// - ERROR, an invariant or a safety property holds if there is a proof, and all sizes below it were searched. Otherwise
-//   it is unknown.
-// - Any other goal holds up to the last size that was searched.
+// - A goal holds if each size that was asked is searched or covered by a proof. Views prove only freedom from ERROR,
+//   invariants and safety properties. Any other goal needs a range with an end.
+// - Otherwise it is unknown.
+//
+// A range with an end, and the model's own size, are searched with no limit but the workspace's budget.
 //
 //===----------------------------------------------------------------------===//
 
@@ -37,13 +39,14 @@ std::vector<Answer> askAtEverySize(Workspace &workspace, const Question &questio
 /// fillHoles() at the size that the file has. The filling counts only if its goals then fail at no size.
 std::optional<Answer> fillHolesForEverySize(Workspace &workspace, const RepairSettings &settings, const Budget &budget);
 
-/// Says in the answer to a question without sizes that it is about one size, if a goal asks the same about all.
+/// Says in the answer to a question without sizes that it is about one size, if a goal asks the same about all. If
+/// the question is that goal, an answer that claims no fault becomes unknown.
 void noteSingleSize(Answer &answer, const Question &question, const Model &model);
 
 /// The model that the runs of an answer belong to. It is null if that is the workspace's own.
 const Model *modelOfRuns(const Answer &answer);
 
-/// `for every N`, `up to N = 9` or `at N = 4`. It is empty if no size is decided.
+/// `for every N`, `for every N from 1 to 8`, `up to N = 9` or `at N = 4`. It is empty if no size is decided.
 std::string describeSizes(const SizeReport &report);
 
 } // namespace tenon
