@@ -39,12 +39,55 @@ std::vector<Value> ownArgumentsOf(const ContractModel &contract) {
   return arguments;
 }
 
-static Finding checkOn(const Lowered<LeafNetwork> &alone, const ContractModel &contract, const Task &task,
-                       const Budget &budget) {
+std::vector<DefinitionUse> instancesToCheck(const ContractModel &contract, ArrayRef<DefinitionUse> uses,
+                                            const Model &model) {
+  std::vector<DefinitionUse> instances{{"", ownArgumentsOf(contract)}};
+  std::vector<std::vector<Value>> seen{withDefaultArguments(contract.definition.text, ownArgumentsOf(contract), model)};
+  for (const DefinitionUse &use : uses)
+    if (!is_contained(seen, use.arguments)) {
+      seen.push_back(use.arguments);
+      instances.push_back(use);
+    }
+  return instances;
+}
+
+Expected<Finding> worstOfCases(ArrayRef<std::string> notes, function_ref<Expected<Finding>(size_t)> check) {
+  auto badness = [](const RuleEvidence &one) {
+    return std::tuple(one.certified == false, one.verdict == Verdict::Violated, one.verdict == Verdict::Unknown,
+                      one.contracts && one.contracts->whyVacuous.empty());
+  };
+  std::optional<RuleEvidence> worst;
+  std::optional<bool> certified = true;
+  for (auto [number, note] : enumerate(notes)) {
+    Expected<Finding> finding = check(number);
+    auto *evidence = finding ? std::get_if<RuleEvidence>(&finding->found) : nullptr;
+    if (!evidence)
+      return finding;
+    if (evidence->verdict != Verdict::Holds && !note.empty())
+      evidence->notes.push_back(note);
+    addCertificate(certified, evidence->certified);
+    if (!worst || badness(*worst) < badness(*evidence))
+      worst = std::move(*evidence);
+    if (worst->verdict == Verdict::Violated)
+      break;
+  }
+  if (worst->verdict == Verdict::Holds)
+    worst->certified = certified;
+  return Finding{std::move(*worst)};
+}
+
+std::string noteOnInstance(const DefinitionUse &instance, StringRef definition, const Model &model) {
+  return instance.system.empty() ? ""
+                                 : "this is about " + instanceName(definition, instance.arguments, *model.labels) +
+                                       " in " + instance.system;
+}
+
+static Finding checkOn(const Lowered<LeafNetwork> &alone, const ContractModel &contract, ArrayRef<Value> arguments,
+                       const Task &task, const Budget &budget) {
   Lowering &lowering = *task.lowering;
   if (!alone)
     return Finding{alone.failure()};
-  Copy copy = onlyCopyOf(contract.definition.text, ownArgumentsOf(contract), *alone, lowering);
+  Copy copy = onlyCopyOf(contract.definition.text, arguments, *alone, lowering);
   Lowered<Clauses> clauses = clausesOf(contract, copy, lowering, !lowering.memo<MissingActions>().areTolerated);
   if (clauses)
     clauses = clausesInSystem(*clauses, copy, *alone, budget);
@@ -66,7 +109,7 @@ static Finding checkOn(const Lowered<LeafNetwork> &alone, const ContractModel &c
     forVacuity.limitWork(ShortSearch);
     evidence.rule = ContractsMethod;
   }
-  report.premises.push_back(reportOf(result, copy.name));
+  report.premises.emplace_back(reportOf(result, copy.name)).arguments = arguments;
   if (result.verdict == Verdict::Holds)
     report.whyVacuous = whyVacuous(copy, *clauses, *alone, task, forVacuity);
   evidence.contracts = std::move(report);
@@ -84,21 +127,22 @@ static Finding checkOn(const Lowered<LeafNetwork> &alone, const ContractModel &c
 
 /// Clauses about actions cannot say what others do to a shared variable. So such a contract holds only if it does
 /// whatever they store, and is violated only if it is without them.
-static Expected<Finding> checkByItself(const ContractModel &contract, const Task &task, const Budget &budget) {
+static Expected<Finding> checkByItself(const ContractModel &contract, ArrayRef<Value> arguments, const Task &task,
+                                       const Budget &budget) {
   Lowering &lowering = *task.lowering;
   StringRef name = contract.definition.text;
   Lowered<LeafNetwork> alone, disturbed;
-  if (Error obstacle = leafNetworkAlone(name, ownArgumentsOf(contract), lowering).moveInto(alone))
+  if (Error obstacle = leafNetworkAlone(name, arguments, lowering).moveInto(alone))
     return obstacle;
-  Finding finding = checkOn(alone, contract, task, budget);
+  Finding finding = checkOn(alone, contract, arguments, task, budget);
   if (finding.verdict() != Verdict::Holds)
     return finding;
   std::vector<ChangedVariable> changed = variablesChangedByOthers(name, alone->system, lowering.theModel());
   if (changed.empty())
     return finding;
-  if (Error obstacle = leafNetworkAlone(name, ownArgumentsOf(contract), lowering, changed).moveInto(disturbed))
+  if (Error obstacle = leafNetworkAlone(name, arguments, lowering, changed).moveInto(disturbed))
     return obstacle;
-  finding = checkOn(disturbed, contract, task, budget);
+  finding = checkOn(disturbed, contract, arguments, task, budget);
   if (finding.verdict() != Verdict::Violated)
     return finding;
   SetVector<StringRef> names;
@@ -112,6 +156,16 @@ static Expected<Finding> checkByItself(const ContractModel &contract, const Task
   evidence.notes = {"say what the others may do, as in `assumes [" + names.front().str() + " == old(" +
                     names.front().str() + ")]`"};
   return finding;
+}
+
+static Expected<Finding> checkAllCopies(const ContractModel &contract, const Task &task, const Budget &budget) {
+  const Model &model = task.lowering->theModel();
+  StringRef name = contract.definition.text;
+  std::vector<DefinitionUse> instances = instancesToCheck(contract, usesOfDefinition(name, *task.lowering), model);
+  std::vector<std::string> notes;
+  for (const DefinitionUse &instance : instances)
+    notes.push_back(noteOnInstance(instance, name, model));
+  return worstOfCases(notes, [&](size_t i) { return checkByItself(contract, instances[i].arguments, task, budget); });
 }
 
 namespace {
@@ -279,8 +333,8 @@ public:
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     const Question &question = *task.question;
     if (question.aim == Goal::Kind::Contract)
-      return checkByItself(*findContract(task.lowering->theModel(), question.system, question.property)->contract, task,
-                           budget);
+      return checkAllCopies(*findContract(task.lowering->theModel(), question.system, question.property)->contract,
+                            task, budget);
     Lowered<Argument> argument;
     bool isStrict = !task.lowering->memo<MissingActions>().areTolerated;
     if (Error obstacle = argumentFor(question, *task.lowering, isStrict).moveInto(argument))

@@ -283,18 +283,6 @@ Copy onlyCopyOf(StringRef definition, ArrayRef<Value> arguments, const LeafNetwo
   return copy;
 }
 
-std::vector<Value> allArgumentsOf(const SystemLeaf &leaf, const Model &model) {
-  if (leaf.component)
-    return leaf.component->arguments;
-  ArrayRef<ParameterModel> parameters;
-  if (leaf.kind == DefinitionKind::Process)
-    parameters = model.findProcess(leaf.definition)->parameters;
-  else if (leaf.kind == DefinitionKind::Composite)
-    parameters = model.findComposite(leaf.definition)->parameters;
-  Environment values = Lowering::environmentFor(parameters, leaf.arguments, 0);
-  return {values.begin(), values.end()};
-}
-
 /// A buffer belongs to the first copy that has both of its ends, and shared variables belong to their only user.
 static Error adoptImplicit(uint32_t number, MutableArrayRef<Copy> copies, const SystemModel &system,
                            const Model &model) {

@@ -5,7 +5,7 @@
 
 #include "Interference.h"
 
-#include "tenon/Lower/Lower.h"
+#include "tenon/Check/Goals/DefinitionUses.h"
 
 #include "llvm/ADT/MapVector.h"
 
@@ -69,9 +69,6 @@ llvm::Expected<std::vector<Copy>> copiesOf(const llvm::StringSet<> &definitions,
 /// All of a definition by itself.
 Copy onlyCopyOf(llvm::StringRef definition, llvm::ArrayRef<Value> arguments, const LeafNetwork &alone,
                 Lowering &lowering);
-
-/// The arguments of a leaf, or else the defaults of its definition.
-std::vector<Value> allArgumentsOf(const SystemLeaf &leaf, const Model &model);
 
 /// Whether a leaf is a buffer or provides shared variables, and so has no definition.
 inline bool isImplicit(const SystemLeaf &leaf) {

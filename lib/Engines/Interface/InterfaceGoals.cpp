@@ -14,6 +14,7 @@
 #include "WatchedNames.h"
 #include "WholeSteps.h"
 
+#include "tenon/Check/Goals/DefinitionUses.h"
 #include "tenon/Check/Goals/OpenConditions.h"
 #include "tenon/Core/Formats/Formats.h"
 #include "tenon/Core/Lts/Transform.h"
@@ -458,6 +459,13 @@ static InterfaceEvidence declinedInterface(std::string reason) {
   return unknown;
 }
 
+/// Keeps an interface that was found, but not as an answer for the whole file.
+static void leaveOpen(InterfaceEvidence &found, const Twine &clause) {
+  found.verdict = Verdict::Unknown;
+  found.reason += (", but " + clause).str();
+  found.certified.reset();
+}
+
 /// Listing the states handles all of the first set, and the abstractions with predicates only the second.
 static constexpr FeatureSet FeaturesOfInterfaces =
     FeaturesOfSteps | FeatureSet{Feature::Initially, Feature::Acceptance};
@@ -539,9 +547,9 @@ static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<Interfa
   if (joined && !joined->inSubject) {
     if (data)
       noteClearings(*found, *data, *model.labels);
-    if (joined->inProperty)
-      found->notes.push_back("it does not cover a composition in which '" +
-                             model.labels->text(*joined->inProperty).str() + "' can happen without " + name);
+    if (joined->inProperty && found->verdict == Verdict::Holds)
+      leaveOpen(*found, "it does not cover a composition in which '" + model.labels->text(*joined->inProperty) +
+                            "' can happen without " + name);
     return found;
   }
   InterfaceEvidence unknown =
@@ -608,15 +616,25 @@ std::optional<JudgedInterface> judgeDefinition(Lowering &lowering, const Interfa
   return judged;
 }
 
-/// Whether a system gives one of the components of a definition other constants than it has there by itself.
-static bool getsOtherConstants(const SystemModel &alone, const Model &model) {
-  for (const Neighborhood &place : neighborhoodsOf(alone.name, model))
-    for (const SystemLeaf &general : alone.leaves)
-      if (const SystemLeaf *leaf = counterpartOf(general, alone, place);
-          leaf && (leaf->component ? leaf->component->arguments != general.component->arguments
-                                   : leaf->arguments != general.arguments))
-        return true;
-  return false;
+void mindOtherConstants(InterfaceEvidence &found, StringRef definition, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  Value open = Value::ofLabel(model.labels->intern(OpenArgument), *model.labels);
+  std::vector<Value> defaults = withDefaultArguments(definition, {}, model);
+  if (defaults.empty() || found.verdict == Verdict::Unknown)
+    return;
+  auto isOther = [&](const DefinitionUse &use) {
+    return any_of(zip(defaults, use.arguments), [&](auto values) {
+      auto [general, passed] = values;
+      return general != open && general != passed;
+    });
+  };
+  ArrayRef<DefinitionUse> uses = usesOfDefinition(definition, lowering);
+  const DefinitionUse *other = find_if(uses, isOther);
+  if (other == uses.end())
+    return;
+  found.reason += ", for its default constants only";
+  if (found.verdict == Verdict::Holds)
+    leaveOpen(found, other->system + " has " + instanceName(definition, other->arguments, *model.labels));
 }
 
 /// A system can do more than any environment, since it may also give the definition other constants or conditions.
@@ -629,13 +647,14 @@ static std::optional<InterfaceEvidence> judgeComposed(Lowering &lowering, const 
   if (!found.report || !found.report->safe)
     return std::move(found);
   const Model &model = lowering.theModel();
-  if (const SystemModel *data = model.findSystem(question.componentName(model));
-      data && getsOtherConstants(*data, model))
-    found.reason += DefaultConstantsOnly;
+  mindOtherConstants(found, question.componentName(model), lowering);
   bool restricts = found.report->outcome != InterfaceReport::Outcome::All;
-  for (const std::string &system : systemsWithFailure(lowering, question, options.reading))
+  for (const std::string &system : systemsWithFailure(lowering, question, options.reading)) {
     found.notes.push_back("it fails in " + system + ", which " + (restricts ? "breaks the interface or " : "") +
                           "does what no environment of " + question.componentName(model).str() + " by itself can");
+    if (!restricts && found.verdict == Verdict::Holds)
+      leaveOpen(found, "not in " + system);
+  }
   return std::move(found);
 }
 

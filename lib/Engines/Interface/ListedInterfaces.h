@@ -10,8 +10,9 @@
 
 namespace tenon {
 
-/// This ends the reason for a verdict on a definition to which its model passes other constants.
-constexpr llvm::StringLiteral DefaultConstantsOnly = ", for its default constants only";
+/// If a system of the file passes other constants to a definition, the reason for a verdict on its defaults says so,
+/// and Holds becomes Unknown.
+void mindOtherConstants(InterfaceEvidence &found, llvm::StringRef definition, Lowering &lowering);
 
 struct JudgedInterface {
   InterfaceEvidence evidence;

@@ -19,6 +19,7 @@
 #include "SurroundingSystems.h"
 #include "ThreadsInSystem.h"
 
+#include "tenon/Check/Goals/DefinitionUses.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/UnboundedData.h"
 #include "tenon/Support/Advice.h"
@@ -143,8 +144,8 @@ bool ThreadInterfaceTask::stands(const JudgedInterface &general, const Lowered<S
 ThreadInterfaceTask::Results ThreadInterfaceTask::labelled(JudgedInterface general, const Lowered<SystemSurvey> &survey,
                                                            const Twine &cause) const {
   InterfaceEvidence &found = general.evidence;
-  if (alone.hasOtherConstants() && found.verdict != Verdict::Unknown)
-    found.reason += DefaultConstantsOnly;
+  if (alone.hasOtherConstants())
+    mindOtherConstants(found, definition, lowering);
   found.notes.push_back((definition + " is taken by itself, and not as " + whole.name + " starts it" + cause).str());
   if (found.verdict == Verdict::Holds && survey && !failingCopies(*survey).empty())
     found.notes.push_back("it fails in " + whole.name + optionAdvice("; --system asks about its threads there"));
@@ -223,7 +224,33 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::run() {
 std::vector<ThreadInterface> interfacesOfThreads(const SpawnedThreads &threads, Lowering &lowering,
                                                  const InterfaceQuestion &question, const InterfaceOptions &options,
                                                  const GivenInterfaces &given) {
-  return ThreadInterfaceTask(threads, lowering, question, options, given).run();
+  std::vector<ThreadInterface> all = ThreadInterfaceTask(threads, lowering, question, options, given).run();
+  if (threads.isChosen || all.empty())
+    return all;
+  // The copies in the other systems are reported only if they have no interface.
+  const std::string &definition = threads.first().definition;
+  for (const SystemModel *system : systemsOfFile(lowering)) {
+    auto isComposedHere = [&](const DefinitionUse &use) { return use.system == system->name && !use.isSpawned; };
+    if (system == threads.system || asOneAnswer(all).verdict != Verdict::Holds)
+      continue;
+    std::vector<ThreadInterface> more;
+    if (std::optional<SpawnedThreads> others = findSpawnedThreads(lowering.theModel(), definition, system->name)) {
+      others->isChosen = false;
+      more = ThreadInterfaceTask(*others, lowering, question, options, given).run();
+    } else if (none_of(usesOfDefinition(definition, lowering), isComposedHere)) {
+      continue;
+    } else if (LtsRef interface = given ? given(interfaceNameOf(definition)) : nullptr; interface || !given) {
+      if (auto found = interface ? checkInterface(lowering, question, *interface, options)
+                                 : findInterface(lowering, question, options))
+        more.push_back({definition, std::move(*found)});
+    }
+    if (more.empty())
+      return {};
+    for (ThreadInterface &one : more)
+      if (one.evidence.verdict != Verdict::Holds)
+        all.emplace_back(std::move(one)).evidence.notes.push_back("this is about a copy in " + system->name);
+  }
+  return all;
 }
 
 InterfaceEvidence asOneAnswer(ArrayRef<ThreadInterface> all) {

@@ -1,13 +1,13 @@
-//===- Hosts.cpp - A contract by itself, and the system that starts its thread -===//
+//===- Hosts.cpp - A contract, and the systems that start its thread ------===//
 //
-// A contract holds if it does for each copy of its thread in the host, from starts that include all real ones.
+// A contract holds if it does for each copy of its thread in each host, from starts that include all real ones.
 //
 // The starts come from the contracts of the others. These may allow starts that are not real, and they miss those that
 // come after a contract is broken. Where either could decide the verdict, a small host is composed to find the real
 // starts. In a large one, a contract holds after a breach only if it does for all starts that the code could allow. No
-// contract replaces a thread that spawns others, so such a *group* always gets all of these.
+// contract replaces a thread that spawns others, so such a *group* begins with all of these.
 //
-// Each search of a host follows an `int` only so far. Unless that has left nothing out, the verdict names the limit.
+// Each search of a host follows an `int` only so far. If that may have left a start out, the contract is unknown.
 //
 //===----------------------------------------------------------------------===//
 
@@ -32,35 +32,30 @@ namespace tenon::rely {
 /// The premises of the copies that have been checked.
 using CheckedCopies = std::vector<std::unique_ptr<Premise>>;
 
-/// The first system that starts the definition of a contract as a thread, or gives it the arguments that the contract
-/// leaves open. By itself, the definition would start with other values than it ever does. A contract that names
-/// peers needs a system that has them.
-static const SystemModel *hostOf(const Goal &contract, const Model &model, const SourceMgr &sources) {
+std::vector<const SystemModel *> hostsOf(const Goal &contract, Lowering &lowering) {
+  const Model &model = lowering.theModel();
   const ComponentModel *own = model.findComponent(contract.subject.text, ownArgumentsOf(*contract.contract));
   if (!own)
-    return nullptr;
+    return {};
   bool needsArguments = hasOpenArgument(own->arguments, model) || !own->needsArguments.empty();
   auto isUse = [&](const SystemLeaf &leaf) {
     return leaf.definition == contract.subject.text &&
            (leaf.parent || speaksOfPeers(&contract) || (needsArguments && leaf.component != own));
   };
-  auto isHost = [&](const SystemModel &system) {
-    auto use = find_if(system.leaves, isUse);
-    DiagnosticEngine unheard(sources);
-    return use != system.leaves.end() &&
+  auto isHost = [&](const SystemModel *system) {
+    auto use = find_if(system->leaves, isUse);
+    DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
+    return use != system->leaves.end() &&
            all_of(contract.contract->conditions, [&](const ContractModel::Condition &clause) {
-             return !namesPeers(clause) || fitsAmongPeers(clause, *contract.contract, *use, system, unheard);
+             return !namesPeers(clause) || fitsAmongPeers(clause, *contract.contract, *use, *system, unheard);
            });
   };
-  for (const Goal &goal : model.goals)
-    if (const SystemModel *system = model.findSystem(systemOf(goal)); system && isHost(*system))
-      return system;
-  // A component that another one spawns does not start with the declared values either.
-  for (bool isSpawned : {false, true})
-    for (const SystemModel &system : model.systems)
-      if (model.spawned.contains(system.name) == isSpawned && isHost(system))
-        return &system;
-  return nullptr;
+  std::vector<const SystemModel *> hosts;
+  copy_if(systemsOfFile(lowering), std::back_inserter(hosts), isHost);
+  // The names of peers may fit only a part of such a system.
+  if (hosts.empty())
+    copy_if(make_pointer_range(model.systems), std::back_inserter(hosts), isHost);
+  return hosts;
 }
 
 /// Whether a premise that has not failed yet also holds from these starts.
@@ -92,12 +87,11 @@ static bool mayHaveCutInts(const Premise &host) {
 /// `distrustful` is the same host, after it has found all starts.
 static bool holdsFromAllStarts(Premise &host, const Premise &distrustful) {
   for (auto [part, wider] : zip(host.parts, distrustful.parts)) {
-    // A copy that has had no start so far may have none at all. It is then checked with the declared values.
-    Bdd known = part.starts.isFalse() ? part.premise->declaredStart() : part.starts;
-    if (part.premise->subject.mayFail() && !holdsFrom(part.premise, known | wider.starts))
+    part.starts |= wider.starts;
+    if (part.premise->subject.mayFail() && !holdsFrom(part.premise, part.starts))
       return false;
   }
-  host.context.cutsInts |= host.context.cells.hasInts;
+  host.context.cutsInts |= host.context.cells.hasInts && (mayHaveCutInts(distrustful) || reachesEndOfInts(distrustful));
   return true;
 }
 
@@ -188,6 +182,10 @@ static CheckedCopies checkInHost(Premise &host) {
     host.context.decline("'" + host.subject.focus->subject.text + "' breaks it if its variables start with any " +
                          "numbers, but '" + host.subject.system.name + "' rules some out; give them initializers");
   host.context.cutsInts |= mayHaveCutInts(host);
+  // A copy whose assumptions are false at each of its starts has not been checked yet. That check will be vacuous.
+  for (Part &part : host.parts)
+    if (!host.failedPart && part.premise->subject.mayFail() && !part.premise->verdict && !part.starts.isFalse())
+      part.premise->check(part.starts);
   CheckedCopies checked;
   for (Part &part : host.parts)
     if (host.failedPart ? &part == host.failedPart : part.premise->subject.mayFail() && part.premise->verdict)
@@ -211,9 +209,9 @@ static CheckedCopies checkInHost(Premise &host) {
   return checked;
 }
 
-/// The declared start of a thread that starts others, with any values in what the rest of its host stores to. Each of
-/// several copies is among the rest for the others.
-static Bdd startsOfGroup(const Premise &group, const Goal &contract, const SystemModel &host) {
+/// The shared variables of a thread that starts others, as far as the rest of its host stores to them. Each of several
+/// copies is among the rest for the others.
+static std::vector<VariableId> storedAroundGroup(const Premise &group, const Goal &contract, const SystemModel &host) {
   Lowered<SystemParts> parts = lowerParts(host, group.context.lowering, {.keepsChoices = true});
   if (!parts) {
     group.context.fail(parts.failure());
@@ -231,14 +229,27 @@ static Bdd startsOfGroup(const Premise &group, const Goal &contract, const Syste
       for (VariableId id : transition.action.variablesWritten())
         if (program.variables[id].isShared)
           stored.insert(program.variables[id].name);
-  CellList open;
+  std::vector<VariableId> variables;
   for (auto [id, variable, role] : enumerate(group.cast.programs.variables, group.cast.roles))
-    if (role == VariableRole::Shared && stored.contains(variable.name)) {
-      append_range(open, group.scene.cellsOf(id));
-      group.context.cutsInts |= lacksRange(variable);
-    }
-  group.context.noteAnyValueOf(open);
-  return group.declaredStart().forget(bitsOf(open, Before)) & group.scene.wellFormed.in(Before);
+    if (role == VariableRole::Shared && stored.contains(variable.name))
+      variables.push_back(id);
+  return variables;
+}
+
+/// The values of some cells right after a host has spawned a group. There are none if the host is too large to compose.
+static std::optional<Bdd> realStartsOf(const ComponentModel &group, const CellList &cells, const Goal &contract,
+                                       const SystemModel &host, Context &context) {
+  Premise whole({.system = host, .usesParts = false, .focus = &contract, .trustsParts = false}, context);
+  if (context.hasStopped())
+    return std::nullopt;
+  whole.check(whole.declaredStart(), FewSituations);
+  if (context.hasStopped() || whole.verdict != Verdict::Holds || mayHaveCutInts(whole))
+    return std::nullopt;
+  Bdd starts;
+  for (auto [number, leaf] : enumerate(host.leaves))
+    if (leaf.component == &group && leaf.parent)
+      starts |= statesAfterSpawn(whole, number);
+  return starts.forget(bitsOf(cellsWithout(whole.scene.all, cells), Before));
 }
 
 /// The copies of a contract's definition that start other threads.
@@ -283,30 +294,47 @@ static std::unique_ptr<Premise> checkFromDeclaredStart(std::unique_ptr<Premise> 
   return premise;
 }
 
-/// The starts of a spawned group are not known, and it may never start at all. So a failure here decides nothing.
+/// A spawned group is first checked with any values in what the rest of its host stores to. Where that does not settle
+/// it, the host is composed to find the real values.
 static std::unique_ptr<Premise> checkSpawnedGroup(const Goal &contract, const ComponentModel &group,
                                                   const SystemModel &host, Context &context) {
-  std::unique_ptr<Premise> premise;
-  if (context.model.findComponent(contract.subject.text, group.arguments))
-    premise = premiseOf(contract, group.arguments, /*isSpawned=*/true, context);
-  if (premise)
-    checkOrCompose(premise, startsOfGroup(*premise, contract, host));
-  if (!premise || premise->verdict != Verdict::Holds)
+  auto unchecked = [&] { return premiseOf(contract, group.arguments, /*isSpawned=*/true, context); };
+  std::unique_ptr<Premise> premise =
+      context.model.findComponent(contract.subject.text, group.arguments) ? unchecked() : nullptr;
+  if (!premise || context.hasStopped()) {
+    declineForStarts(contract, host, context);
+    return nullptr;
+  }
+  CellList open;
+  bool hasOpenInt = false;
+  for (VariableId id : storedAroundGroup(*premise, contract, host)) {
+    append_range(open, premise->scene.cellsOf(id));
+    hasOpenInt |= lacksRange(premise->cast.programs.variables[id]);
+  }
+  context.noteAnyValueOf(open);
+  Bdd starts = premise->declaredStart().forget(bitsOf(open, Before)) & premise->scene.wellFormed.in(Before);
+  checkOrCompose(premise, starts);
+  if (context.hasStopped() || (premise->verdict == Verdict::Holds && !hasOpenInt))
+    return premise;
+
+  std::optional<Bdd> real = realStartsOf(group, open, contract, host, context);
+  bool isStarted = real && !real->isFalse();
+  if (isStarted && (premise = unchecked()))
+    checkOrCompose(premise, starts & *real);
+  context.cutsInts |= !real && hasOpenInt;
+  // The group by itself gets any value for an argument that is only known in the run.
+  if (premise && premise->verdict != Verdict::Holds && (!isStarted || hasOpenArgument(group.arguments, context.model)))
     declineForStarts(contract, host, context);
   return premise;
 }
 
-/// Adds the premises of the groups, until one fails. Spawned ones are first tried as the contract itself names them.
+/// Adds the premises of the groups, until one fails.
 static void checkGroups(const Goal &contract, const SystemModel &host, Context &context, CheckedCopies &checked) {
   auto goesOn = [&] { return !context.hasStopped() && (checked.empty() || checked.back()->verdict == Verdict::Holds); };
-  std::vector<const SystemLeaf *> groups = groupsIn(host, contract);
-  if (goesOn() && any_of(groups, [](const SystemLeaf *group) { return group->parent.has_value(); }))
-    checked.push_back(
-        checkFromDeclaredStart(premiseOf(contract, ownArgumentsOf(*contract.contract), /*isSpawned=*/false, context)));
-  SmallPtrSet<const ComponentModel *, 4> tried;
-  for (const SystemLeaf *group : groups) {
+  SmallPtrSet<const ComponentModel *, 4> tried[2];
+  for (const SystemLeaf *group : groupsIn(host, contract)) {
     const ComponentModel &code = *group->component;
-    if (goesOn() && tried.insert(&code).second)
+    if (goesOn() && tried[group->parent.has_value()].insert(&code).second)
       checked.push_back(
           group->parent ? checkSpawnedGroup(contract, code, host, context)
                         : checkFromDeclaredStart(premiseOf(contract, code.arguments, /*isSpawned=*/false, context)));
@@ -330,8 +358,8 @@ static std::unique_ptr<Premise> worstOf(CheckedCopies checked, Context &context)
   return std::move(checked[std::ranges::min_element(outcomes) - outcomes.begin()]);
 }
 
-std::unique_ptr<Premise> checkByItself(const Goal &contract, Context &context) {
-  const SystemModel *system = hostOf(contract, context.model, context.lowering.theDiagnostics().sourceManager());
+std::unique_ptr<Premise> checkByItself(const Goal &contract, const SystemModel *system,
+                                       const std::vector<Value> &arguments, Context &context) {
   CheckedCopies checked;
   if (system) {
     Premise host({.system = *system, .focus = &contract}, context);
@@ -342,12 +370,12 @@ std::unique_ptr<Premise> checkByItself(const Goal &contract, Context &context) {
   // A single thread that is checked as a part of its host leaves all buffers to the environment.
   ClosedCopies closed = checked.empty() ? ClosedCopies::All : ClosedCopies::Groups;
   if (checked.empty())
-    checked.push_back(
-        checkFromDeclaredStart(premiseOf(contract, ownArgumentsOf(*contract.contract), /*isSpawned=*/false, context)));
+    checked.push_back(checkFromDeclaredStart(premiseOf(contract, arguments, /*isSpawned=*/false, context)));
   if (context.hasStopped())
     return nullptr;
   std::unique_ptr<Premise> worst = worstOf(std::move(checked), context);
-  if (worst->verdict != Verdict::Holds)
+  // The channels are the same with any arguments, so the contract's own are enough for them.
+  if (worst->verdict != Verdict::Holds || arguments != ownArgumentsOf(*contract.contract))
     return worst;
   Lowered<std::string> why = whyClosedToOthers(contract.subject.text, closed, context.lowering);
   if (!why)

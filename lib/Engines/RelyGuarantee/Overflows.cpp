@@ -3,6 +3,7 @@
 #include "Overflows.h"
 
 #include "tenon/Core/CompiledSteps/StepPlan.h"
+#include "tenon/Core/Solver/Smt.h"
 #include "tenon/Lower/ClauseTerms.h"
 
 using namespace llvm;
@@ -36,7 +37,7 @@ std::string overflowIn(const Premise &premise) {
   return all.empty() ? "" : all.begin()->first;
 }
 
-bool isEnvironmentCut(const Premise &premise) {
+bool reachesEndOfInts(const Premise &premise) {
   const Scene &scene = premise.scene;
   CellList numbers;
   for (auto [id, variable, role] : enumerate(scene.programs.variables, premise.cast.roles))
@@ -49,7 +50,63 @@ bool isEnvironmentCut(const Premise &premise) {
       if (node.reached.meets(~value.isWithin(cell->low.shifted(-1), cell->high.shifted(-1))))
         return true;
     }
-  return scene.receivesAnyInt;
+  return false;
+}
+
+/// The steps that the assumptions allow the environment, over the rows of Sema/ContractScope.h.
+static std::vector<Term> assumedSteps(const Premise &premise) {
+  const ProgramSystem &programs = premise.scene.programs;
+  TermContext &terms = *programs.terms;
+  auto count = static_cast<VariableId>(programs.variables.size());
+  std::vector<Term> all;
+  for (auto [clause, assumption] :
+       zip(make_filter_range(premise.cast.clauses, [](const LoweredClause &one) { return !one.written->isGuarantee; }),
+           premise.conditions.assumptions)) {
+    auto keepsIt = [&](const Exploration::Node &node) { return node.reached.without(assumption.states).isFalse(); };
+    Term before = terms.substitute(
+        clause.term, [&](VariableId id) { return terms.variable(id + count, programs.variables[id % count].sort); });
+    bool isKept = clause.written->isAboutSteps || all_of(make_second_range(premise.exploration.situations()), keepsIt);
+    all.push_back(isKept ? clause.term : terms.implies(before, clause.term));
+  }
+  return all;
+}
+
+/// Whether one step of the environment may lead from the inner half of the cells to a value beyond them.
+static bool mayJumpBeyondCells(const Premise &premise) {
+  const ProgramSystem &programs = premise.scene.programs;
+  TermContext &terms = *programs.terms;
+  DynamicAPInt size = powerOfTwo(premise.context.cells.digitsOfInt);
+  std::vector<Term> known, leaves;
+  for (auto [id, variable, role] : enumerate(programs.variables, premise.cast.roles)) {
+    Term after = terms.variable(id, variable.sort),
+         before = terms.variable(id + programs.variables.size(), variable.sort);
+    auto isWithin = [&](Term value, const DynamicAPInt &end) {
+      ProgramVariable narrowed = variable;
+      if (lacksRange(variable)) {
+        narrowed.low = Rational(-end);
+        narrowed.high = Rational(end - 1);
+      }
+      return withinRange(terms, narrowed, value);
+    };
+    bool isShared = role == VariableRole::Shared;
+    known.push_back(isWithin(before, isShared ? size / 2 : size));
+    if (!isShared || (premise.subject.open && !premise.subject.open->contains(variable.name)))
+      known.push_back(terms.equal(after, before));
+    else if (lacksRange(variable))
+      leaves.push_back(terms.notOf(isWithin(after, size)));
+    else
+      known.push_back(isWithin(after, size));
+  }
+  if (leaves.empty())
+    return false;
+  append_range(known, assumedSteps(premise));
+  SmtContext context(terms);
+  return !hasSolver() || SmtSolver(context).checkWith(known, terms.orOf(leaves),
+                                                      premise.context.lowering.theBudget()) != SmtAnswer::Unsatisfiable;
+}
+
+bool isEnvironmentCut(const Premise &premise) {
+  return premise.scene.receivesAnyInt || reachesEndOfInts(premise) || mayJumpBeyondCells(premise);
 }
 
 /// Splits a condition at each `&&`, and at each `forall` over constant bounds.

@@ -19,7 +19,11 @@ namespace tenon::rely {
 /// The name of a value that may outgrow its cells in a premise that holds, or in one of its parts. It may be empty.
 std::string overflowIn(const Premise &premise);
 
-/// Whether the environment takes a shared `int` to the end of its cells, or sends any `int`.
+/// Whether a premise has reached a state in which a shared `int` is in the outer half of its cells.
+bool reachesEndOfInts(const Premise &premise);
+
+/// Whether the environment may take a shared `int` beyond its cells, or sends any `int`. It asks the solver whether the
+/// assumptions allow a jump there, and says yes if that has no answer.
 bool isEnvironmentCut(const Premise &premise);
 
 /// At least the states from which one of these steps can keep the `assumptions`, and make an `open` list too long for

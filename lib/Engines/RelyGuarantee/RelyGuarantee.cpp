@@ -138,9 +138,39 @@ private:
     }
   }
 
+  /// Checks the copies in each host, and then those that other systems compose, which begin with the declared values.
+  Expected<Finding> checkAllCopies(const Task &task, const Budget &budget) const {
+    const Goal &contract = *contractOf(task);
+    const Model &model = task.lowering->theModel();
+    std::vector<const SystemModel *> hosts = hostsOf(contract, *task.lowering);
+    std::vector<DefinitionUse> composed, instances;
+    for (const DefinitionUse &use : usesOfDefinition(contract.subject.text, *task.lowering)) {
+      auto hasUse = [&](const SystemModel *host) {
+        return host->name == use.system || is_contained(map_range(usesOfDefinition(use.system, *task.lowering),
+                                                                  std::mem_fn(&DefinitionUse::system)),
+                                                        host->name);
+      };
+      if (!use.isSpawned && !speaksOfPeers(&contract) && none_of(hosts, hasUse))
+        composed.push_back(use);
+    }
+    if (hosts.empty() || !composed.empty())
+      instances = instancesToCheck(*contract.contract, composed, model);
+
+    std::vector<std::string> notes;
+    for (const SystemModel *host : hosts)
+      notes.push_back(hosts.size() == 1 && instances.empty() ? "" : "this is about a copy in " + host->name);
+    for (const DefinitionUse &instance : instances)
+      notes.push_back(noteOnInstance(instance, contract.subject.text, model));
+    return worstOfCases(notes, [&](size_t i) {
+      return withEnoughCells(task, budget, [&](Context &context) {
+        return i < hosts.size() ? checkByItself(contract, hosts[i], ownArgumentsOf(*contract.contract), context)
+                                : checkByItself(contract, nullptr, instances[i - hosts.size()].arguments, context);
+      });
+    });
+  }
+
   Expected<Finding> checkContract(const Task &task, const Budget &budget) const {
-    Expected<Finding> finding =
-        withEnoughCells(task, budget, [&](Context &context) { return checkByItself(*contractOf(task), context); });
+    Expected<Finding> finding = checkAllCopies(task, budget);
     auto *evidence = finding && task.certify ? std::get_if<RuleEvidence>(&finding->found) : nullptr;
     if (evidence && evidence->verdict == Verdict::Violated)
       evidence->certified = true; // Its run has been replayed.

@@ -133,21 +133,19 @@ static std::string reasonFor(const Diagnosis &found, const Premise &premise, con
   llvm_unreachable("all kinds have a reason");
 }
 
-/// A contract by itself faces all integers, so its verdict says which of them it is about. A goal has no such proviso.
+/// Nothing holds if an `int` may have left its cells, because the premise has left those steps out.
 static void mindIntegers(RuleEvidence &evidence, const Premise &premise) {
   Context &context = premise.context;
-  if (!context.cells.hasInts)
+  std::string name = context.cells.hasInts && !context.cutsInts ? overflowIn(premise) : "";
+  if (!context.cutsInts && name.empty())
     return;
   DynamicAPInt size = powerOfTwo(context.cells.digitsOfInt);
-  std::string range = DataType::range(-size, size - 1).name();
-  bool isCut = !premise.subject.question && isEnvironmentCut(premise);
-  if (isCut || context.cutsInts)
-    evidence.reason = "as long as each int stays within " + range;
-  if (std::string name = isCut ? "" : overflowIn(premise); !name.empty()) {
-    evidence.verdict = evidence.contracts->premises.back().verdict = Verdict::Unknown;
-    evidence.reason = "the clauses let '" + name + "' leave " + range + ", and the proof follows an int no further";
-    context.wantedDigits = std::max(context.wantedDigits, Context::ManyDigits);
-  }
+  evidence.verdict = evidence.contracts->premises.back().verdict = Verdict::Unknown;
+  evidence.reason = (context.cutsInts ? "the other threads may make an int" : "the clauses let '" + name + "'") +
+                    " leave " + DataType::range(-size, size - 1).name() + ", and the proof follows an int no further";
+  if (context.cutsInts)
+    evidence.notes.emplace_back("give the variable a range, or limit it by an assumption");
+  context.wantedDigits = std::max(context.wantedDigits, Context::ManyDigits);
 }
 
 std::optional<RuleEvidence> evidenceOf(const Premise &premise) {

@@ -3,13 +3,14 @@
 #ifndef TENON_ENGINES_CONTRACTS_CONTRACTENGINE_H
 #define TENON_ENGINES_CONTRACTS_CONTRACTENGINE_H
 
+#include "tenon/Check/Goals/DefinitionUses.h"
 #include "tenon/Check/Goals/Engine.h"
 
 namespace tenon {
 
-/// The engine `contracts`. It checks a contract by itself, and proves a safety goal from the contracts of the parts, by
-/// the rule CIRC-AG (Abd Elkader, Grumberg, Pasareanu and Shoham, "Automated Circular Assume-Guarantee Reasoning",
-/// Definition 3.1). Its evidence has a ContractReport.
+/// The engine `contracts`. It checks a contract for each copy, and proves a safety goal from the contracts of the
+/// parts, by the rule CIRC-AG (Abd Elkader, Grumberg, Pasareanu and Shoham, "Automated Circular Assume-Guarantee
+/// Reasoning", Definition 3.1). Its evidence has a ContractReport.
 ///
 /// There is a premise for each contract of each copy, and one for the goal. Each is decided by the schedule, and equal
 /// ones only once. Every leaf becomes a transition system, but no two copies are composed. The contract of a
@@ -29,6 +30,18 @@ const Goal *findContract(const Model &model, llvm::StringRef definition, llvm::S
 
 /// The arguments with which a contract is checked by itself. Without any, the definition has its defaults.
 std::vector<Value> ownArgumentsOf(const ContractModel &contract);
+
+/// The contract's own arguments, which belong to no system, and then one of the uses for each other list of arguments.
+std::vector<DefinitionUse> instancesToCheck(const ContractModel &contract, llvm::ArrayRef<DefinitionUse> uses,
+                                            const Model &model);
+/// A note that names such an instance. It is empty for the first.
+std::string noteOnInstance(const DefinitionUse &instance, llvm::StringRef definition, const Model &model);
+
+/// Checks a contract in one case for each of the notes, until it is violated, and returns the worst finding. If that
+/// does not hold, it gets its note. It is vacuous only if all are. An error, or a finding without RuleEvidence, is
+/// returned at once. There must be at least one case.
+llvm::Expected<Finding> worstOfCases(llvm::ArrayRef<std::string> notes,
+                                     llvm::function_ref<llvm::Expected<Finding>(size_t)> check);
 
 } // namespace tenon
 

@@ -41,7 +41,10 @@ using GivenInterfaces = std::function<LtsRef(llvm::StringRef name)>;
 /// Either kind of interface is compared with the runs of the system, as far as these have been searched. It is not
 /// called safe if it allows a run in which the thread fails.
 ///
-/// The time is linear in the transitions of the system, plus that of constructInterface() for each thread. The result
+/// Unless the user has chosen the threads, the copies in the file's other systems are checked too. Those for which the
+/// answer does not hold come last in the result.
+///
+/// The time is linear in the transitions of the systems, plus that of constructInterface() for each thread. The result
 /// is empty after an error.
 std::vector<ThreadInterface> interfacesOfThreads(const SpawnedThreads &threads, Lowering &lowering,
                                                  const InterfaceQuestion &question, const InterfaceOptions &options,
