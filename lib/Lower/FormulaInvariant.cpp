@@ -35,6 +35,17 @@ bool isInvariantFormula(const TemporalFormula &formula, const Model &model) {
   return isAboutAllStates(formula, /*isNegated=*/false, model);
 }
 
+TemporalFormulaRef invariantPartOf(const TemporalFormulaRef &formula, const Model &model) {
+  if (isInvariantFormula(*formula, model))
+    return formula;
+  if (formula->op != FormulaOp::And)
+    return nullptr;
+  TemporalFormulaRef left = invariantPartOf(formula->lhs, model), right = invariantPartOf(formula->rhs, model);
+  if (!left || !right)
+    return left ? left : right;
+  return std::make_shared<const TemporalFormula>(TemporalFormula{FormulaOp::And, {}, 0, left, right});
+}
+
 /// The formula without its temporal operators.
 static Term conditionIn(const TemporalFormula &formula, function_ref<Term(uint32_t)> ofFluent, TermContext &terms) {
   Term left = formula.lhs ? conditionIn(*formula.lhs, ofFluent, terms) : nullptr;

@@ -49,7 +49,9 @@ static void blockFailuresOf(ProgramAction &action, const ProgramSystem &system) 
     }
   addGuard(action, std::exchange(action.defined, nullptr), terms);
   addGuard(action, std::exchange(action.definedAfter, nullptr), terms);
-  addGuard(action, std::exchange(action.fits, nullptr), terms);
+  // A target is also tested after a step that passes both the bound and a range, so stepsFrom() has to see that step.
+  if (!system.monitor || system.monitor->role != Monitor::Role::Target)
+    addGuard(action, std::exchange(action.fits, nullptr), terms);
   action.causes = {};
   for (ProgramAction &half : action.halves)
     blockFailuresOf(half, system);
@@ -63,6 +65,8 @@ void suitToMonitor(ProgramSystem &system) {
   for (Program &program : system.components)
     for (ProgramLocation &location : program.locations)
       location.accepting = true;
+  for (ProgramTransition &transition : system.monitor->program.transitions)
+    transition.testsCutSteps = system.bound && transition.action.kind == ActionKind::Constraint;
   if (system.monitor->role != Monitor::Role::Target)
     return;
   for (ProgramTransition &transition : system.monitor->program.transitions)

@@ -11,6 +11,9 @@ namespace tenon {
 /// do.
 bool isInvariantFormula(const TemporalFormula &formula, const Model &model);
 
+/// The conjuncts of a formula for which isInvariantFormula() holds. It is null if there are none.
+TemporalFormulaRef invariantPartOf(const TemporalFormulaRef &formula, const Model &model);
+
 /// Makes such a formula watch what lowerSystem() has made of `system`, which must have its variables. The monitor goes
 /// to ERROR where the condition fails. With the role Target, the system itself no longer can.
 void watchInvariantFormula(ProgramSystem &lowered, const SystemModel &system, const AssertionModel &assertion,

@@ -438,8 +438,10 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
   bool isInvariant = source && isInvariantFormula(*assertion.formula, model);
   if (!obstacle.empty() && !isInvariant)
     return addUnknown(asked, CheckKind::Ltl, assertion.name.text, std::move(obstacle));
+  AssertionModel invariant = assertion;
+  invariant.formula = source ? invariantPartOf(assertion.formula, model) : nullptr;
   auto askInvariant = [&](bool isGlance) {
-    return decideAsInvariant(asked, assertion, lowering, [&](const ProgramSystem &programs) {
+    return decideAsInvariant(asked, invariant, lowering, [&](const ProgramSystem &programs) {
       Task task = taskFor(asked, SafetyAim{/*wantError=*/true, /*wantDeadlock=*/false});
       task.programs = &programs;
       task.engines = options.engines.get();
@@ -452,6 +454,14 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
     Lowered<Answer> glance = askInvariant(/*isGlance=*/true);
     return glance && glance->verdict == Verdict::Unknown && glance->reachesError != true;
   };
+  // The graph lacks the states after cut steps, in which an invariant has to hold, too.
+  if (obstacle.empty() && invariant.formula && !conditions->empty() && source->hasBound()) {
+    Lowered<Answer> result = askInvariant(/*isGlance=*/false);
+    if (!result)
+      return addLimit(asked, CheckKind::Ltl, assertion.name.text, result.failure());
+    if (result->verdict != Verdict::Holds && result->reachesError != true)
+      return add(asked, std::move(*result));
+  }
   if (!obstacle.empty() || (isInvariant && !conditions->empty() && allRunsCount(asked, *source) &&
                             !asked.method.engine && !options.certify && isLarge())) {
     Lowered<Answer> result = askInvariant(/*isGlance=*/false);

@@ -39,6 +39,9 @@ struct SourceCertifier::Sought {
   bool isIn(const reference::Expansion &state, bool isSure) const {
     if (!state.choices.empty())
       return false;
+    if (any_of(state.cutSteps,
+               [&](const reference::Step &step) { return step.breaksInvariant && !(isSure && step.isDoubtful); }))
+      return true;
     switch (kind) {
     case CheckKind::Deadlock:
       return isSure ? state.isDeadlock : state.mayBeDeadlock;

@@ -95,12 +95,14 @@ private:
   void forEachScalar(const Row &row, function_ref<void(const Datum &, const Slot &, const Cell &)> visit);
   Expansion choose(const Cell &cell);
   std::vector<Row> rowsWith(const Cell &cell, const Row &row, bool &isPartial);
-  bool holdsIn(const Row &row, const ast::Expr &condition, std::optional<Cell> &missing, bool ifUndefined = false);
+  bool holdsIn(const Row &row, const ast::Expr &condition, std::optional<Cell> &missing, bool ifUndefined = false,
+               Instance *scope = nullptr);
   bool isAllowed(const Row &row, bool isInitial, std::optional<Cell> &missing);
   bool canStartIn(const Row &row, std::optional<Cell> &missing);
   std::optional<Expansion> chooseInitial();
   Name labelFor(const Meeting &meeting);
   std::optional<Cell> testConditions(Expansion &expansion);
+  bool isSoughtAfterCut(const Row &row, std::optional<Cell> &missing);
   bool isThread(uint32_t leaf) const;
   Step stepOf(const Meeting &meeting);
   void add(const Meeting &meeting, const Prospect &watcher, Expansion &expansion, std::optional<Cell> &missing);
@@ -121,6 +123,7 @@ private:
   StringSet<> usedShared;
   bool watcherBlocks = false;
   const ast::Expr *stepInvariant = nullptr;
+  const size_t givenConditions = options.conditions.size(); ///< Those of an invariant or a target follow them.
   std::map<Words, Name> spelled; ///< The labels of steps with their arguments, each with the name alone.
   std::vector<Instance> conditionScopes;
   std::vector<Profile> profiles[2]; ///< By `isSure`. They are made for the first state without steps.
@@ -365,9 +368,10 @@ std::vector<Interpreter::Row> Interpreter::rowsWith(const Cell &cell, const Row 
 }
 
 /// `old` sees the state that is being expanded.
-bool Interpreter::holdsIn(const Row &row, const ast::Expr &condition, std::optional<Cell> &missing, bool ifUndefined) {
+bool Interpreter::holdsIn(const Row &row, const ast::Expr &condition, std::optional<Cell> &missing, bool ifUndefined,
+                          Instance *scope) {
   RowView view(*this, row);
-  Machine machine(file.outside, {}, std::make_shared<Variables>(store[row[sharedPosition]].variables));
+  Machine machine(scope ? *scope : file.outside, {}, std::make_shared<Variables>(store[row[sharedPosition]].variables));
   machine.surroundings = &view;
   machine.oldShared = scene.shared;
   machine.oldSurroundings = &present;
@@ -452,6 +456,18 @@ std::vector<Datum> Interpreter::mappedValues(State state, const ast::GoalDefinit
       values.push_back(type ? convert(value, *type).value_or(Datum()) : value);
     });
   return values;
+}
+
+/// Whether the state after a cut step breaks the invariant, or is one of the targets.
+bool Interpreter::isSoughtAfterCut(const Row &row, std::optional<Cell> &missing) {
+  if (stepInvariant)
+    return !holdsIn(row, *stepInvariant, missing);
+  bool isTarget = isa_and_present<ast::GoalDefinition>(options.property);
+  for (size_t i = givenConditions; i < options.conditions.size(); ++i)
+    if (holdsIn(row, *options.conditions[i].expression, missing, /*ifUndefined=*/false, &conditionScopes[i]) ==
+        isTarget)
+      return true;
+  return false;
 }
 
 /// "A condition counts as false where the values of its variables make it divide by zero or index outside of an array."
@@ -574,6 +590,11 @@ void Interpreter::add(const Meeting &meeting, const Prospect &watcher, Expansion
   if (!hasFailedThread && !file.isBeyondBound && !isAllowed(next, /*isInitial=*/false, missing)) {
     step.name = step.label = {};
     step.isCut = true;
+    // "Invariants and targets are also tested after a cut step", unless it takes one of their variables out of its
+    // range. The interpreter does not know which variables those are.
+    step.breaksInvariant = !isError && isSoughtAfterCut(next, missing);
+    step.isDoubtful |=
+        step.breaksInvariant && any_of(meeting.parts, [](const Meeting::Part &part) { return part.outcome.failsLate; });
     return expansion.cutSteps.push_back(std::move(step));
   }
   for (const auto &[leaf, offer, outcome] : meeting.parts)

@@ -78,6 +78,19 @@ static Run::Condition breachOf(const Monitor &monitor, const ProgramTransition &
   return condition;
 }
 
+/// A recorder in whose state the variables of a test have the values that a cut step would give them.
+static Recorder recorderAfterCut(const Recorder &before, const ConcreteMove &move, Term test) {
+  ProgramSystem unbounded = *before.run().programs;
+  unbounded.bound = nullptr;
+  std::vector<DataValue> values = before.state().values;
+  for (const SystemStep &step : stepsFrom(unbounded, before.state().place))
+    if (auto after = step.movers == move.movers ? successorOf(before.state(), step, move.inputs) : std::nullopt)
+      for (VariableId id : variablesOf(test))
+        if (id < values.size())
+          values[id] = after->values[id];
+  return Recorder(before.run().programs, std::move(values));
+}
+
 Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system) {
   if (hasChoices(*system))
     return unwatchedRunOfCopies(run, std::move(system));
@@ -110,15 +123,21 @@ Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system) {
     const ProgramTransition &last = transitionAt(*run.programs, step.inPrograms.movers.back());
     std::vector<Valuation> before = last.breach ? recorder.values() : std::vector<Valuation>();
     erase_if(move.movers, [&](auto mover) { return mover.first == own.components.size(); });
+    bool isCut = false;
     for (const SystemStep &candidate : stepsFrom(own, recorder.state().place))
       if (auto after =
               candidate.movers == move.movers ? successorOf(recorder.state(), candidate, move.inputs) : std::nullopt) {
+        isCut = candidate.isCut;
         recorder.add(candidate, move.inputs, std::move(*after));
         break;
       }
     assert(std::ssize(recorder.run().trace) == &step - run.trace.data() + 1 && "a monitor adds no step");
-    if (last.breach)
+    if (Term test = isCut ? testAfterCut(last, *run.programs->terms) : nullptr) {
+      Recorder beyond = recorderAfterCut(recorder, move, test);
+      condition = last.breach ? breachOf(*monitor, last, before, beyond) : conditionOf(*monitor, last, beyond);
+    } else if (last.breach) {
       condition = breachOf(*monitor, last, before, recorder);
+    }
   }
   bool fails = is_contained(recorder.state().place, ErrorLocation);
   Run result = std::move(recorder).endedBy(fails ? Run::Ending::Error : Run::Ending::Open);

@@ -85,7 +85,7 @@ SymmetryProof::SymmetryProof(const SymmetrySubject &given, Circuit &owner)
     if (isNew) {
       const ProgramTransition &last = transitionAt(system, step.step.movers.back());
       byMovement[movement].push_back(groups.size());
-      groups.push_back({std::move(movement), last.breach ? last.range : statement});
+      groups.push_back({std::move(movement), last.breach || last.testsCutSteps ? last.range : statement});
     }
     groups[entry->second].steps.push_back(&step);
   }

@@ -26,7 +26,7 @@ Place SystemRule::locationsIn(const Place &place) const {
 }
 
 SystemRules::SystemRules(const ProgramSystem &source) : system(source) {
-  bool isEverUrgent = watchesSteps(system);
+  bool isEverUrgent = watchesSteps(system) || watchesCutSteps(system);
   for (Location at = 0; system.monitor && at < system.monitor->program.locations.size(); ++at)
     isEverUrgent |= monitorWaits(system, at) != system.terms->boolean(true);
   findUsers();

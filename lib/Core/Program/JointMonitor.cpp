@@ -82,10 +82,11 @@ Location MonitorProduct::locationOf(const Place &tuple) {
 void MonitorProduct::addConstraints(Location from) {
   for (auto [monitor, at] : zip(monitors, tuples[from]))
     for (const ProgramTransition &transition : monitor.program.from(at))
-      if (transition.action.kind == ActionKind::Constraint)
-        product.transitions
-            .emplace_back(ProgramTransition{from, transition.action, ErrorLocation, transition.range, transition.text})
-            .breach = transition.breach;
+      if (transition.action.kind == ActionKind::Constraint) {
+        ProgramTransition &test = product.transitions.emplace_back(transition);
+        test.from = from;
+        test.to = ErrorLocation;
+      }
 }
 
 /// Where one monitor has no transition for the label, neither has the product, and so both go to ERROR.

@@ -342,6 +342,36 @@ private:
     return step;
   }
 
+  /// Where the step leaves the variables of a condition within their ranges.
+  Term keepsRangesOf(Term condition, const SystemStep &step) const {
+    std::vector<VariableId> read = variablesOf(condition);
+    std::vector<Term> ranges;
+    for (const SystemStep::Update &update : step.updates)
+      if (const ProgramVariable &variable = system.variables[update.variable];
+          llvm::is_contained(read, update.variable))
+        ranges.push_back(withinRange(terms, variable, terms.variable(update.variable, variable.sort)));
+    return conditionAfter(terms.andOf(ranges), step, system);
+  }
+
+  /// Adds the steps in which the monitor fails because of the state that a cut step would lead to. They store nothing,
+  /// since that state may have no encoding.
+  void testCutStep(const SystemStep &step, Term isCut) {
+    if (isCut == never || leadsToError(step))
+      return;
+    bool mayLeaveRanges = llvm::any_of(step.movers, [&](auto mover) { return actionOf(mover).fits != nullptr; });
+    for (const ProgramTransition &transition : monitorTransitions()) {
+      Term test = testAfterCut(transition, terms);
+      if (!test)
+        continue;
+      Term isTested = both(isCut, mayLeaveRanges ? keepsRangesOf(test, step) : truth);
+      SystemStep failing = unwatched(step, both(isTested, conditionAfter(test, step, system)));
+      failing.updates.clear();
+      failing.target = place;
+      move(failing, {monitorPosition(), &transition});
+      keep(std::move(failing));
+    }
+  }
+
   /// Leaves the step only where it stays within the bound and the ranges, and adds steps for the other cases.
   void applyBound(SystemStep &step) {
     auto instead = [&](Term condition, std::optional<uint32_t> failing) {
@@ -359,12 +389,14 @@ private:
       cut.isCut = true;
       keep(std::move(cut));
     }
+    testCutStep(step, negated(stays));
     step.guard = both(step.guard, stays);
     for (auto mover : step.movers)
       if (const ProgramAction &action = actionOf(mover); action.fits) {
         size_t sent = action.kind == ActionKind::Write ? action.sent.size() : 0;
         Term fits = unlessKnown(given(action.fits, llvm::ArrayRef(step.message).drop_front(sent)), step.guard, terms);
-        keepFailure(instead(negated(fits), mover.first));
+        if (!system.monitor || system.monitor->role != Monitor::Role::Target) // A failure reaches no target.
+          keepFailure(instead(negated(fits), mover.first));
         step.guard = both(step.guard, fits);
       }
   }

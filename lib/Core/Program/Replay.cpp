@@ -75,7 +75,7 @@ public:
   llvm::Error run(ConcreteMove move) {
     if (move.movers.size() > 1 && system.monitor && move.movers.back().first == monitorNumber() &&
         move.movers.back().second < system.monitor->program.transitions.size() &&
-        transitionOf(move.movers.back()).breach)
+        (transitionOf(move.movers.back()).breach || transitionOf(move.movers.back()).testsCutSteps))
       breach = &transitionOf(move.movers.pop_back_val());
     bool isWatched = !move.movers.empty() && move.movers.back().first == monitorNumber();
     // The monitor has no part in a step that passes the bound or a range, and that shows only at its end.
@@ -85,15 +85,19 @@ public:
       if (unseen.attempt(move).empty() && unseen.isTurnedAway(move)) {
         if (unseen.isCut && system.cuts == CutSteps::Vanish)
           return llvm::createStringError("the bound leaves this step out");
+        if (!unseen.isCut && system.monitor && system.monitor->role == Monitor::Role::Target)
+          return llvm::createStringError("a step that leaves a range reaches no target");
         return llvm::Error::success();
       }
       next = state;
     }
     ignoresMonitor = breach != nullptr;
     Reason reason = attempt(move);
-    if (reason.empty() && system.bound && isTurnedAway(move))
+    if (reason.empty() && breach && system.bound && !holdsAfter(system.bound))
+      reason = takeTestAfterCut();
+    else if (reason.empty() && system.bound && isTurnedAway(move))
       reason = "nobody else sees a step that passes the bound or a range";
-    if (reason.empty() && breach)
+    else if (reason.empty() && breach)
       reason = takeBreach();
     if (!reason.empty())
       return llvm::createStringError(reason);
@@ -265,8 +269,22 @@ private:
   }
 
   Reason takeBreach() {
-    if (breach->from != state.place.back() || hasErred() || !holdsAfter(breach->breach))
+    if (breach->from != state.place.back() || hasErred() || !breach->breach || !holdsAfter(breach->breach))
       return "this step does not break the invariant";
+    next.place.back() = breach->to;
+    return {};
+  }
+
+  /// The monitor tests the state that a cut step leads to, and then only the monitor moves.
+  Reason takeTestAfterCut() {
+    Term test = testAfterCut(*breach, *system.terms);
+    auto isInRange = [&](VariableId id) {
+      return id >= next.values.size() || fits(system.variables[id], /*element=*/false, next.values[id]);
+    };
+    if (!test || breach->from != state.place.back() || hasErred() || !llvm::all_of(variablesOf(test), isInRange) ||
+        !holdsAfter(test))
+      return "the monitor does not fail after this step, which the bound leaves out";
+    next = state;
     next.place.back() = breach->to;
     return {};
   }

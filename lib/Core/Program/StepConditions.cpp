@@ -17,6 +17,20 @@ bool watchesSteps(const ProgramSystem &system) {
          any_of(system.monitor->program.transitions, [](const ProgramTransition &t) { return t.breach != nullptr; });
 }
 
+bool watchesCutSteps(const ProgramSystem &system) {
+  return system.bound && system.monitor &&
+         any_of(system.monitor->program.transitions, std::mem_fn(&ProgramTransition::testsCutSteps));
+}
+
+Term testAfterCut(const ProgramTransition &transition, TermContext &terms) {
+  if (!transition.testsCutSteps)
+    return nullptr;
+  if (transition.breach)
+    return transition.breach;
+  const ProgramAction &test = transition.action;
+  return test.defined ? terms.implies(test.defined, test.guard) : test.guard;
+}
+
 std::vector<VariableId> observedVariables(const ProgramSystem &system) {
   std::vector<VariableId> all = system.observed;
   auto add = [&](Term condition) {

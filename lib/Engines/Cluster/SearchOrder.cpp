@@ -115,7 +115,7 @@ struct OrderWriter {
       put(location.accepting, location.end, location.idle);
     put(program.transitions.size());
     for (const ProgramTransition &transition : program.transitions) {
-      put(transition.from, transition.to, transition.isBystander);
+      put(transition.from, transition.to, transition.isBystander, transition.testsCutSteps);
       putList(transition.memories);
       putTerm(transition.breach);
       putAction(transition.action, context);
@@ -253,6 +253,7 @@ struct OrderReader {
       transition.from = get();
       transition.to = get();
       transition.isBystander = getFlag();
+      transition.testsCutSteps = getFlag();
       llvm::append_range(transition.memories, getList());
       transition.breach = getTerm();
       getAction(transition.action);

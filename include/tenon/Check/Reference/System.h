@@ -73,9 +73,11 @@ struct Step {
   llvm::SmallVector<uint32_t, 2> selfRuled;
   std::vector<Duty> duties;
   bool changesState = true;
-  bool breaksInvariant = false; ///< The property is an invariant with `old`, and does not hold for it.
-  bool isSpurious = false;      ///< It ends a wait without a signal.
-  bool isCut = false;           ///< A bound cuts it. It has no label, and its target means nothing.
+  /// The property is an invariant with `old`, and does not hold for it. For a cut step, this also says that the state
+  /// after it breaks an invariant without `old`, or is a target. If a value has left its range, that `isDoubtful`.
+  bool breaksInvariant = false;
+  bool isSpurious = false; ///< It ends a wait without a signal.
+  bool isCut = false;      ///< A bound cuts it. It has no label, and its target means nothing.
 };
 
 /// All that is true of one state.

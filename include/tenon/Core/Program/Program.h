@@ -240,6 +240,9 @@ struct ProgramTransition {
   /// A monitor takes this transition along with any step for which this holds, and its action is never possible. The
   /// term is over two rows of the system's variables: those after the step, and then those before it.
   Term breach = nullptr;
+  /// It is the test of an invariant or a target. The monitor also takes it along with a step that the bound cuts, if it
+  /// would be possible after that step (testAfterCut() in StepConditions.h).
+  bool testsCutSteps = false;
   std::vector<std::string> namedAsides = {}; ///< The same by namedTextOf(). It is empty unless that says more.
   bool isSpurious = false;                   ///< It ends a wait without a signal.
   /// It is no step, but only gets as far as the meeting with its partners, or as a read behind that. Only the search

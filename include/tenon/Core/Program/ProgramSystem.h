@@ -27,7 +27,7 @@ enum class ConstraintReading {
 
 /// What becomes of a step that would pass the bound of a system.
 enum class CutSteps : uint8_t {
-  Stay,      ///< It changes nothing, and the monitor does not see it. So its state is no deadlock.
+  Stay,      ///< It changes nothing, and the monitor does not see its label. So its state is no deadlock.
   Vanish,    ///< It is no step.
   FailAlone, ///< It takes the place of the failures, which vanish. A search for ERROR then finds out if there is one.
 };

@@ -14,6 +14,11 @@ namespace tenon {
 
 /// Whether the monitor has a ProgramTransition::breach.
 bool watchesSteps(const ProgramSystem &system);
+/// Whether the system has a bound, and its monitor a ProgramTransition::testsCutSteps.
+bool watchesCutSteps(const ProgramSystem &system);
+/// The condition on one or two rows of variables under which the monitor takes a transition along with a step that the
+/// bound cuts. It is null if it never does. It means nothing if one of its variables has left its range.
+Term testAfterCut(const ProgramTransition &transition, TermContext &terms);
 /// The variables that no state may forget, because the bound, `initially` or a breach reads them, or because they are
 /// ProgramSystem::observed. One may occur several times.
 std::vector<VariableId> observedVariables(const ProgramSystem &system);
