@@ -1,8 +1,8 @@
 //===- LooseEnds.cpp - Compositions that connect too little ---------------===//
 //
-// An open channel is reported in a system with `spawn`, under `check Main;`, and where a single component is searched
-// for deadlocks or stuck threads. Other compositions may be open on purpose, so they get a warning only for a buffer,
-// or if no input drives them.
+// A system with `spawn` is a whole program, so an open channel is refused there. It is reported under `check Main;`,
+// and where a single component is searched for deadlocks or stuck threads. Other compositions may be open on purpose,
+// so they get a warning only for a buffer, or if no input drives them.
 //
 //===----------------------------------------------------------------------===//
 
@@ -66,23 +66,29 @@ static bool drivesSystem(const OpenEnd &end, const SystemActions &actions, const
   return false;
 }
 
-/// An index that is data names more channels than its statement may ever write to, as `net[Me][j]` does if j is never
-/// Me. So where others of its family have readers, a buffer counts as open only if some run is seen to use it.
-static bool isOnlyNamed(const OpenEnd &end, const SystemActions &actions, Lowering &lowering) {
+/// An index that is data names more channels than its statement may ever use, as `net[Me][j]` does if j is never Me. So
+/// where others of its family have partners, a channel counts as open only if some run uses it. With `isSure`, all runs
+/// are searched for that, and otherwise only the first few states.
+static bool isOnlyNamed(const OpenEnd &end, bool isSure, const SystemActions &actions, Lowering &lowering) {
   constexpr uint64_t FewStates = 4096;
   const Model &model = lowering.theModel();
-  if (end.isInput || !end.channel->buffer || !whyNotExplicit(*model.findSystem(actions.system)).empty())
-    return false;
+  const SystemModel &system = *model.findSystem(actions.system);
   auto isOfFamily = [&](uint32_t number) { return model.channels[number].range.Start == end.channel->range.Start; };
-  if (none_of(actions.participants, [&](const Participant &who) {
-        return who.leaf.component && !who.leaf.component->isBuffer && any_of(who.leaf.component->reads, isOfFamily);
-      }))
+  auto isPartner = [&](const Participant &who) {
+    const ComponentModel *component = who.leaf.component;
+    return component && !component->isBuffer && any_of(end.isInput ? component->writes : component->reads, isOfFamily);
+  };
+  if ((end.channel->buffer ? end.isInput : !isSure) || none_of(actions.participants, isPartner) ||
+      !whyNotExplicit(system).empty())
     return false;
-  auto graph = lowering.graph(*model.findSystem(actions.system),
-                              {.firstPart = FewStates, .isEnough = [](const SystemGraph &) { return true; }});
-  return graph && none_of(graph->threads.byRule, [&](const auto &rule) {
-           return startsWith(actions.pathOf(rule.first), actions.pathOf(end.use.part->label));
-         });
+  auto isUsedIn = [&](const SystemGraph &graph) {
+    return any_of(graph.threads.byRule, [&](const auto &rule) {
+      return startsWith(actions.pathOf(rule.first), actions.pathOf(end.use.part->label));
+    });
+  };
+  auto graph = lowering.graph(
+      system, {.firstPart = FewStates, .isEnough = [&](const SystemGraph &part) { return !isSure || isUsedIn(part); }});
+  return graph && !isUsedIn(*graph);
 }
 
 /// Whether the system is taken for a whole program, which has no environment. Whoever writes `spawn` or `check S;` does
@@ -110,30 +116,31 @@ static void warnOfOpenChannels(const SystemActions &actions, bool isSingle, cons
     auto isSame = [&](const Diagnostic &other) {
       return other.range.Start == end.channel->range.Start && other.name == warningName(Warning::OpenChannel);
     };
-    bool isRemark = hasThreads || isSingle || (looksOpen && !end.channel->buffer);
-    bool isExcused = !hasThreads && (lone.contains(name) || (isRemark && !isProgram));
-    if (isExcused || any_of(diagnostics.all(), isSame) || isOnlyNamed(end, actions, lowering))
+    bool isRemark = isSingle || (looksOpen && !end.channel->buffer);
+    bool isExcused = hasThreads ? diagnostics.allows(Warning::OpenChannel, end.channel->range)
+                                : lone.contains(name) || (isRemark && !isProgram);
+    if (isExcused || any_of(diagnostics.all(), isSame) || isOnlyNamed(end, hasThreads, actions, lowering))
       continue;
     std::string channel = end.channel->buffer ? end.use.who->leaf.name : actions.describe(end.use.part->label);
     std::string text = "in " + actions.system + ", only the environment " + (end.isInput ? "writes to" : "reads from") +
                        " channel '" + channel + "'";
     StringRef effect = end.isInput ? "it sends any value at any time, so no reader waits in vain; is a `!` missing?"
                                    : "it takes every value at any time, so no writer waits in vain; is a `?` missing?";
-    if (isRemark && end.isInput &&
+    if ((isRemark || hasThreads) && end.isInput &&
         is_contained(end.use.who->leaf.component->writes, model.findChannel(end.channel->label))) {
       text = "in " + actions.system + ", only " + end.use.who->leaf.name + " uses channel '" + channel +
              "', so the environment takes the other end";
       effect = "it is always ready, so neither `!` nor `?` waits in vain; is a `spawn` missing?";
     }
-    Diagnostic &finding = isRemark ? diagnostics.remark(Warning::OpenChannel, end.channel->range, text)
-                                   : diagnostics.warning(Warning::OpenChannel, end.channel->range, text);
+    Diagnostic &finding = hasThreads ? diagnostics.refuse(Warning::OpenChannel, end.channel->range, text)
+                          : isRemark ? diagnostics.remark(Warning::OpenChannel, end.channel->range, text)
+                                     : diagnostics.warning(Warning::OpenChannel, end.channel->range, text);
     finding.note(effect);
-    if (isRemark && end.channel->buffer)
-      finding.note("this can hide a deadlock; to keep the environment out, declare it as a `shared channel`");
-    else if (isRemark)
-      finding.note("this can hide a deadlock; to keep the environment out, let another thread name the channel, as in "
-                   "`if (false) " +
-                   end.channel->name + "!VALUE;`");
+    if (isRemark || hasThreads)
+      finding.note("to keep the environment out, " +
+                   (end.channel->buffer
+                        ? "declare it as a `shared channel`"
+                        : "let another thread name the channel, as in `if (false) " + end.channel->name + "!VALUE;`"));
   }
 }
 
