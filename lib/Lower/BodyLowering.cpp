@@ -77,7 +77,7 @@ private:
     edge.endsStep = outcome.endsStep;
     edge.joinsBranch = joinsBranch;
     edge.returnEndsStep = !returnsIntoExpression;
-    edge.isIdle = isMarked || isCovered;
+    edge.isIdle = (isMarked || isCovered) && !action.endsIdle;
     edge.isUnfair = isUnfair;
     edge.order = works++;
     edge.chosen = chosen;

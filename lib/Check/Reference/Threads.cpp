@@ -150,6 +150,8 @@ bool Machine::wait(Frame &frame, const Place &cond, const Place &mutex) {
   Datum &asleep = counts.parts[0], &woken = counts.parts[1];
   if (frame.count == Releasing && isHeld.kind == Datum::Kind::Number && !isTrue(isHeld.number))
     fail();
+  // "`idle` ends when the thread is woken."
+  found->isIdle &= frame.count != Taking;
   // "No wait begins while a woken thread has not taken its step."
   if (!waitsUntil(frame.count == Sleeping ? woken
                                           : apply(ast::UnaryOperator::Not, frame.count == Taking ? isHeld : woken)))

@@ -203,9 +203,11 @@ ExprRef waitOn(const ExprRef &cond, const ExprRef &mutex, SMRange range) {
   StmtRef sleeps = atomic(range, {release, addTo(asleep, number(1), range)}, "releases the lock, and sleeps");
   Stmt goesOn = *atomic(range, {release}, "releases the lock, and wakes without a signal");
   goesOn.isSpurious = true;
+  Stmt takes = *atomic(range, {assume(negation(lock)), assign(lock, truth(true), range)}, "takes the lock again");
+  takes.endsIdle = true;
   return call.finish(
       {compound(Kind::Select, range, {block(range, {sleeps, make(std::move(wakes))}), make(std::move(goesOn))}),
-       atomic(range, {assume(negation(lock)), assign(lock, truth(true), range)}, "takes the lock again")});
+       make(std::move(takes))});
 }
 
 ExprRef wake(const ExprRef &cond, bool wakesAll, SMRange range) {

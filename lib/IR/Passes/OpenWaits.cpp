@@ -24,8 +24,9 @@ ExprRef openWait(const ExprRef &cond, const ExprRef &mutex, SMRange range) {
       range,
       {simple(Kind::Evaluate, range, nullptr, isHeld), testOfIndices(own, range), assign(lock, truth(false), range)},
       "releases the lock");
-  StmtRef take = atomic(range, {assume(negation(lock)), assign(lock, truth(true), range)}, "takes the lock again");
-  wait.body = block(range, {release, take});
+  Stmt take = *atomic(range, {assume(negation(lock)), assign(lock, truth(true), range)}, "takes the lock again");
+  take.endsIdle = true;
+  wait.body = block(range, {release, make(std::move(take))});
   return callOf(std::move(wait), std::move(arguments));
 }
 

@@ -100,6 +100,7 @@ struct Stmt {
 
   bool takesStep = false;      ///< Test: it is a step even if its condition is constant.
   bool endsSleep = false;      ///< Atomic: a thread that waits for this step has to wake before it can crash.
+  bool endsIdle = false;       ///< Atomic: a thread that waits for this step has been woken, so no `idle` covers it.
   bool isSpurious = false;     ///< Atomic: it ends a wait without a signal, which no fairness asks for.
   bool isPlain = false;        ///< Atomic: it has one access, which the source does not ask to be atomic.
   bool notesReads = false;     ///< Rounds: they start over only when something that they have read has changed.
