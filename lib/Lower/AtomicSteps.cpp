@@ -1021,7 +1021,7 @@ AtomicStep AtomicRunner::finished(Way &way) {
     refuseOverflow(way);
   checkStretched(way);
   action.fits = unlessTrue(terms.notOf(orNever(way.lateFailure)));
-  if (action.label == LabelTable::Tau && orNever(way.overwrites) != never)
+  if ((action.label == LabelTable::Tau || action.signature) && orNever(way.overwrites) != never)
     action.overwrites = way.overwrites;
   VariableId resumed = action.halves.empty() ? 0 : FirstResumed;
   for (auto [id, value] : way.values)

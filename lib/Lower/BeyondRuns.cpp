@@ -74,7 +74,7 @@ void BeyondRuns::Search::noteActors(const Offer &offer, ArrayRef<DataValue> inpu
   bool mayChangeElsewhere = false;
   for (const SystemStep::Update &update : step.updates) {
     VariableId id = update.variable;
-    if (!isOfReader(system.variables[id], step) || !states.isLive(after.place, id))
+    if (!isOfReader(system.variables[id], step, system) || !states.isLive(after.place, id))
       continue;
     size_t first = owner.layout.offset(id);
     size_t count = owner.layout.size(id);

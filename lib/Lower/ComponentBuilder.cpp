@@ -5,6 +5,7 @@
 #include "StepTransitions.h"
 
 #include "tenon/Core/Program/StepConditions.h"
+#include "tenon/IR/Types/Primitives.h"
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SetVector.h"
@@ -18,6 +19,7 @@ static Program declare(const ComponentModel &component, const Model &model, Term
   program.name = component.name;
   program.isBuffer = component.isBuffer;
   program.isShared = component.isShared;
+  program.mayPoll = component.mayPoll;
   program.isLibrary = !component.isBuffer && !component.isShared && model.library.contains(component.declaredName);
   for (const VariableModel &declared : llvm::concat<const VariableModel>(component.variables, component.shared)) {
     ProgramVariable variable = variableOf(declared.name, declared.type);
@@ -28,6 +30,7 @@ static Program declare(const ComponentModel &component, const Model &model, Term
     if (!declared.written.root.empty())
       variable.written = std::make_shared<const WrittenVariable>(declared.written);
     variable.isScratch = declared.isScratch;
+    variable.isLock = isLock(declared);
     variable.linksThreads = declared.linksThreads;
     variable.isShared = component.isShared || program.variables.size() >= component.variables.size();
     if (declared.initial)
@@ -123,6 +126,7 @@ ComponentBuilder::Draft ComponentBuilder::draftOf(Point point) {
       transition.to = path.onlyFails || transition.isAttempt ? point : finder.restAfter(transition.to);
       transition.isUnfair = path.isUnfair;
       transition.isSpurious = isSpurious;
+      transition.isQuiet = llvm::is_contained(component.quietLabels, transition.action.label);
       transition.hasOwnFairness = component.fairness.isValid();
       if (path.pieces.empty())
         transition.range = place->range;

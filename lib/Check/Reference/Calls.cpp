@@ -38,6 +38,18 @@ const Frame *Machine::activation() const {
   return nullptr;
 }
 
+/// Whether the innermost call is one of the library that "never waits, because its `select` has a default".
+bool Machine::isPolling() const {
+  const Frame *called = activation();
+  if (!called || called == thread.frames.data() ||
+      !file().source.library.contains(called->as<ast::FunctionStatement>()->name.name))
+    return false;
+  const Frame &caller = *std::prev(called);
+  const auto *statement = caller.as<ast::SimpleStatement>();
+  const auto *call = dyn_cast_if_present<ast::CallExpr>(caller.as<ast::Expr>());
+  return file().chanPolls.contains(statement ? statement->target : call ? call->label : nullptr);
+}
+
 SmallVector<const ast::FunctionStatement *, 4> Machine::callers() const {
   SmallVector<const ast::FunctionStatement *, 4> all;
   if (outer)

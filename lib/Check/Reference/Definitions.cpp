@@ -4,6 +4,8 @@
 
 #include "Steps.h"
 
+#include "tenon/Front/Syntax/Polling.h"
+#include "tenon/Front/Syntax/Walk.h"
 #include "tenon/Support/Problem.h"
 
 using namespace llvm;
@@ -47,6 +49,11 @@ Definitions::Definitions(const Source &source) : source(source), outside(*this) 
   for (const ast::Definition *definition : source.definitions) {
     byName[definition->name.name].push_back(definition);
     positions.try_emplace(definition, positions.size());
+    ast::walk(definition, [&](ast::Node node) {
+      if (const auto *select = node.as<ast::SelectStatement>())
+        chanPolls.insert_range(ast::pollsOf(*select));
+      return true;
+    });
     if (const auto *shared = dyn_cast<ast::SharedDefinition>(definition); shared && shared->isMutex)
       for (const ast::Declarator &item : shared->declaration.items)
         mutexes.insert(item.name.name);
@@ -333,8 +340,8 @@ std::vector<Datum> Definitions::membersOf(ArrayRef<Words> set) {
 
 bool Definitions::TypeOrder::operator()(const Type &a, const Type &b) const {
   return std::tie(a.kind, a.size, a.bounds, a.members, a.parts, a.setOf, a.shape, a.fields, a.index, a.numbers,
-                  a.isOfLibrary) < std::tie(b.kind, b.size, b.bounds, b.members, b.parts, b.setOf, b.shape, b.fields,
-                                            b.index, b.numbers, b.isOfLibrary);
+                  a.primitive) < std::tie(b.kind, b.size, b.bounds, b.members, b.parts, b.setOf, b.shape, b.fields,
+                                          b.index, b.numbers, b.primitive);
 }
 
 const Type &Definitions::rangeType(const Integer &low, const Integer &high) {

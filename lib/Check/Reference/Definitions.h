@@ -136,7 +136,8 @@ public:
   const ast::Expr &lastPositionOf(const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> before,
                                   llvm::SMRange last);
   llvm::StringMap<const ast::Identifier *> condsOfMutexes;
-  llvm::StringSet<> spawned; ///< The components that the `spawn` of another one names.
+  llvm::DenseSet<const ast::LabelElement *> chanPolls; ///< The ast::pollsOf() each `select`.
+  llvm::StringSet<> spawned;                           ///< The components that the `spawn` of another one names.
   bool isMutex(llvm::StringRef name) const { return mutexes.contains(name); }
   /// Whether the name is that of unshared buffers which a component may look into.
   bool isViewed(llvm::StringRef name) const { return queues.contains(name) && !queues.at(name).viewed.empty(); }

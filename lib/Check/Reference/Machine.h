@@ -165,6 +165,7 @@ private:
   bool isAtomic() const;
   bool isWithinStep() const;
   bool isIdle() const;
+  bool isPolling() const;
   bool leadsToStep();
   bool beginsStep();
   bool beginsAccess();

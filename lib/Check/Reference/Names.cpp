@@ -116,7 +116,7 @@ Variable Machine::initially(const ast::TypeName &type, const ast::Declarator &it
   if (value)
     value = convert(*value, declared);
   // "A shared variable of these types needs no initializer."
-  if (!item.initial && !instance->component && declared.innermost().isOfLibrary)
+  if (!item.initial && !instance->component && !declared.innermost().primitive.empty())
     value = Datum::filled(declared, Datum::Kind::Number);
   return {&item.name, value ? std::move(*value)
                             : Datum::filled(declared, item.initial || &declared.innermost() == &file().threadType()
@@ -355,7 +355,7 @@ const Type &Machine::namedType(StringRef name) const {
   const auto *definition = file().find<ast::StructDefinition>(name);
   if (!definition)
     return *file().membersOf(source.sets.at(name)).front().type;
-  Type record{.kind = Type::Kind::Record, .isOfLibrary = source.library.contains("struct " + name.str())};
+  Type record{.kind = Type::Kind::Record, .primitive = source.library.contains("struct " + name.str()) ? name : ""};
   // The members of a union that have one name and one type are one part.
   auto add = [&](ArrayRef<ast::Declaration> members) {
     std::vector<uint32_t> positions;

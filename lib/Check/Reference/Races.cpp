@@ -22,6 +22,17 @@ static Cell withoutPartsOfContainers(Cell cell) {
   return cell;
 }
 
+/// "An `add` that raises a wait group from 0 races with a `wait`", because its read of this member is not atomic.
+static bool isOrder(const Cell &cell) {
+  const Type *type = cell.type;
+  for (uint32_t position : cell.path) {
+    if (!type->primitive.empty())
+      return type->members[position] == "order";
+    type = &type->part(position);
+  }
+  return false;
+}
+
 void Machine::noteAccess(const Place &place, bool isWrite) {
   if (!notesAccesses || place.cell.leaf != Cell::Shared || isRuledOut || (hasFailed && !place.isInContainer))
     return;
@@ -30,7 +41,8 @@ void Machine::noteAccess(const Place &place, bool isWrite) {
   if (file().isMutex(variable.name) || &place.cell.type->innermost() == &file().condType() ||
       file().queues.contains(variable.name) || !variable.range.isValid())
     return;
-  accesses.push_back({withoutPartsOfContainers(place.cell), isWrite, isAtomic() || isUpdating});
+  accesses.push_back(
+      {withoutPartsOfContainers(place.cell), isWrite, (isAtomic() || isUpdating) && (isWrite || !isOrder(place.cell))});
   if (!isWrite && !failsLate)
     found->reads.push_back(accesses.back());
 }

@@ -5,6 +5,7 @@
 
 #include "ComposedFirst.h"
 #include "Conditions.h"
+#include "Polls.h"
 #include "Races.h"
 #include "Rest.h"
 #include "Steps.h"
@@ -121,6 +122,7 @@ private:
   std::map<uint32_t, const ast::Identifier *> records; ///< Of the threads, by their leaves.
   DenseSet<Name> watched;
   StringSet<> usedShared;
+  DenseSet<uint32_t> pollers; ///< The leaves that mayPoll().
   bool watcherBlocks = false;
   const ast::Expr *stepInvariant = nullptr;
   const size_t givenConditions = options.conditions.size(); ///< Those of an invariant or a target follow them.
@@ -156,6 +158,8 @@ std::unique_ptr<Leaf> Interpreter::leafOf(uint32_t position) {
   for (StringRef name : part.uses.shared.keys())
     if (!file.isViewed(name))
       usedShared.insert(name);
+  if (mayPoll(part.uses, file))
+    pollers.insert(position);
   Instance instance(file, position, part.component);
   instance.look = [this, &part](StringRef name, Datum &queues) { look(part, name, queues); };
   instance.parameters = variablesOf(part.parameters);
@@ -515,9 +519,14 @@ Step Interpreter::stepOf(const Meeting &meeting) {
     step.label = *labelFor(meeting);
   }
   step.isDoubtful = meeting.isDoubtful;
-  bool changesShared = meeting.shared && store.numberOf({.variables = *meeting.shared}) != now[sharedPosition];
+  bool polls = any_of(meeting.parts, [&](const Meeting::Part &part) { return pollers.contains(part.leaf); });
+  bool changesShared = false;
+  if (meeting.shared) {
+    Variables after = polls ? withLocksOf(*scene.shared, *meeting.shared, file) : *meeting.shared;
+    changesShared = store.numberOf({.variables = std::move(after)}) != now[sharedPosition];
+  }
   auto stores = [&](const Outcome &outcome) { return outcome.shared && (!outcome.hasReadShared || changesShared); };
-  bool acts = event != nullptr, onlyReads = false;
+  bool acts = false, onlyReads = false, hasQuietLabel = false;
   for (const auto &[leaf, offer, outcome] : meeting.parts) {
     step.leaves.push_back(leaf);
     step.isDoubtful |= outcome.isDoubtful;
@@ -534,6 +543,7 @@ Step Interpreter::stepOf(const Meeting &meeting) {
     else if (isThread(leaf))
       step.movers.push_back(leaf);
     acts |= stores(outcome);
+    hasQuietLabel |= pollers.contains(leaf) && isQuiet(*offer, system.parts[leaf].uses);
     append_range(step.ran, outcome.ran);
   }
   // "The environment is fair, too."
@@ -541,7 +551,7 @@ Step Interpreter::stepOf(const Meeting &meeting) {
     step.movers.push_back(step.leaves.front());
   if (step.isCrash)
     step.movers.clear();
-  if (acts)
+  if (acts || (event && !(hasQuietLabel && step.movers.size() == 1)))
     step.actors = step.movers;
   if (onlyReads)
     llvm::erase(step.actors, step.leaves.front());

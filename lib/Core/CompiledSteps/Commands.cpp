@@ -261,7 +261,7 @@ void CommandSystem::Builder::addCommand(const SystemStep &step, ArrayRef<DataVal
     size_t first = command.writes.size();
     if (!command.fails && table.isLive(step.target, update.variable))
       addWrites(update.variable, translate(update.value, command), command);
-    if (keepsRoles && isOfReader(system.variables[update.variable], step))
+    if (keepsRoles && isOfReader(system.variables[update.variable], step, system))
       for (auto [cell, value] : drop_begin(command.writes, first))
         changes.push_back(terms.notEqual(out.cells[cell].name, value));
   }

@@ -299,7 +299,7 @@ void StepTable::compile(PackedStep &step) const {
     return;
   step.bitsOfReader.resize(layout.words());
   for (VariableId id : make_first_range(step.updates))
-    if (isOfReader(system.variables[id], step.source))
+    if (isOfReader(system.variables[id], step.source, system))
       for (const BitField &field : layout.cellsOf(id))
         step.bitsOfReader[field.word] |= field.mask;
   const ProgramAction &action = transitionAt(system, step.source.movers.front()).action;

@@ -123,7 +123,7 @@ ExprRef ExprChecker::callFunction(const ast::FunctionStatement &written, const a
   if (!result.function)
     return nullptr;
   if (usesPrimitive)
-    result.function = shownAtCall(*result.function, range, analyzer);
+    result.function = shownAtCall(*result.function, range, unit.polls.contains(&callee), analyzer);
   for (auto [argument, parameter] : zip(byValue, drop_begin(result.function->parameters, prefixes.size())))
     result.operands.push_back(checkAs(*argument, parameter->type, "parameter '" + parameter->name + "'"));
   moveValuesTo(positions, result);

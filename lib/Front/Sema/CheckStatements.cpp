@@ -3,6 +3,7 @@
 #include "OpenAnalysis.h"
 #include "StatementChecker.h"
 
+#include "tenon/Front/Syntax/Polling.h"
 #include "tenon/IR/Code/Walk.h"
 
 #include "tenon/IR/Passes/Builtins.h"
@@ -306,6 +307,7 @@ StatementChecker::Flow StatementChecker::loop(const ast::LoopStatement &written)
 }
 
 StatementChecker::Flow StatementChecker::select(const ast::SelectStatement &written) {
+  unit.polls.insert_range(ast::pollsOf(written));
   std::vector<StmtRef> children;
   bool completes = false;
   for (ArrayRef<const ast::Statement *> branch : written.branches) {

@@ -2,7 +2,9 @@
 
 #include "ComponentSummary.h"
 
+#include "tenon/Front/Syntax/Polling.h"
 #include "tenon/IR/Code/Walk.h"
+#include "tenon/IR/Types/Primitives.h"
 
 using namespace llvm;
 
@@ -86,6 +88,23 @@ static bool isAsInPaper(const ComponentModel &component, const Model &model) {
   return isPlain;
 }
 
+static void notePolling(ComponentModel &component, const Model &model) {
+  component.mayPoll =
+      any_of(component.shared, [](const VariableModel &column) { return !column.linksThreads && !isLock(column); });
+  std::vector<LabelId> quiet;
+  for (const ChannelModel &step : component.steps)
+    quiet.push_back(step.label);
+  for (uint32_t number : component.writes) {
+    const ChannelModel &channel = model.channels[number];
+    if (channel.isOperation() && ast::isLockOperation(model.labels->path(channel.label).back().text()))
+      quiet.push_back(channel.label);
+    else
+      component.mayPoll |= channel.isOperation();
+  }
+  if (component.mayPoll)
+    component.quietLabels = std::move(quiet);
+}
+
 void summarize(ComponentModel &component, Model &model) {
   using Kind = ir::Stmt::Kind;
   const ir::Unit &code = *component.code;
@@ -107,6 +126,7 @@ void summarize(ComponentModel &component, Model &model) {
     component.operations.push_back(operation->range);
   component.rejects = component.hasAccept || !all_of(code.states, std::mem_fn(&ir::State::accepting));
   model.hasIdle |= component.restart || !code.operations.empty() || !code.shared.empty();
+  notePolling(component, model);
   if (!isAsInPaper(component, model))
     component.extended = component.range;
 }

@@ -5,6 +5,7 @@
 #include "Analyzer.h"
 
 #include "tenon/Front/Sema/Effects.h"
+#include "tenon/Front/Syntax/Polling.h"
 #include "tenon/IR/Code/Build.h"
 #include "tenon/IR/Code/Rewriter.h"
 #include "tenon/IR/Types/Primitives.h"
@@ -97,7 +98,7 @@ namespace {
 
 class CallPlacer final : public ir::Rewriter {
 public:
-  CallPlacer(SMRange call, const Analyzer &analyzer) : call(call), analyzer(analyzer) {}
+  CallPlacer(SMRange call, bool isPoll, const Analyzer &analyzer) : call(call), isPoll(isPoll), analyzer(analyzer) {}
 
   ir::ExprRef expression(const ir::ExprRef &e) override {
     ir::ExprRef inner = rewriteParts(e);
@@ -108,6 +109,8 @@ public:
     ir::Stmt own = *rewriteParts(s);
     if (own.kind == ir::Stmt::Kind::Assert)
       own.remark = commentBehind(own.range);
+    if (own.kind == ir::Stmt::Kind::Declare && own.target->variable->name == ast::PollFlag)
+      own.operands = {ir::truth(isPoll)};
     // A call has two lines in a trace only if others can tell that it has begun and not returned.
     if (own.kind == ir::Stmt::Kind::Block && !isWithinStep && own.children.size() > 1) {
       ir::Stmt first = own.child(0);
@@ -129,15 +132,16 @@ private:
   }
 
   SMRange call;
+  bool isPoll;
   const Analyzer &analyzer;
 };
 
 } // namespace
 
-ir::FunctionRef shownAtCall(const ir::Function &function, SMRange call, const Analyzer &analyzer) {
+ir::FunctionRef shownAtCall(const ir::Function &function, SMRange call, bool isPoll, const Analyzer &analyzer) {
   ir::Function shown = function;
   shown.range = call;
-  shown.body = CallPlacer(call, analyzer).statement(function.body);
+  shown.body = CallPlacer(call, isPoll, analyzer).statement(function.body);
   return ir::make(std::move(shown));
 }
 

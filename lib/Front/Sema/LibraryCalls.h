@@ -31,7 +31,8 @@ bool checkCopiesNoPrimitive(const ir::Expr &value, DiagnosticEngine &diagnostics
 void moveDiagnosticsToCall(size_t mark, llvm::SMRange call, const Analyzer &analyzer, DiagnosticEngine &diagnostics);
 
 /// Returns the code of such a function as if all of it were written at `call`, where traces and messages then show it.
-ir::FunctionRef shownAtCall(const ir::Function &function, llvm::SMRange call, const Analyzer &analyzer);
+/// Its ast::PollFlag gets the value `isPoll`.
+ir::FunctionRef shownAtCall(const ir::Function &function, llvm::SMRange call, bool isPoll, const Analyzer &analyzer);
 
 } // namespace tenon
 

@@ -98,6 +98,7 @@ public:
 
   Analyzer &analyzer;
   DiagnosticEngine &diagnostics;
+  llvm::DenseSet<const ast::LabelElement *> polls; ///< The ast::pollsOf() each `select` so far.
 
 protected:
   /// Puts the parameters into the analyzer's scope that a function sees.

@@ -9,6 +9,7 @@
 #include "tenon/IR/Code/Containers.h"
 #include "tenon/IR/Code/Rewriter.h"
 #include "tenon/IR/Code/Walk.h"
+#include "tenon/IR/Types/Primitives.h"
 #include "tenon/IR/Types/ValueText.h"
 
 #include "llvm/Support/SaveAndRestore.h"
@@ -20,7 +21,7 @@ namespace tenon::ir {
 std::string AccessSite::placeAt(uint64_t scalar) const {
   std::string name = variable->name;
   DataType type = variable->type;
-  for (unsigned level = 0; level < depth; ++level) {
+  for (unsigned level = 0; level < depth && !isPrimitive(type); ++level) {
     uint32_t part = 0;
     while (part + 1 < type.partCount() && type.offsetOf(part + 1) <= scalar)
       ++part;
@@ -119,10 +120,12 @@ private:
 
   ExprRef marked(const ExprRef &place, bool isRead) const {
     ExprList path = pathTo(place);
+    bool isRacing = isRead && place->op == Op::Member && isPrimitive(place->operand(0).type) &&
+                    place->operand(0).type.members()[place->field] == RacingMember;
     AccessSite site{.variable = path.front()->variable,
                     .depth = static_cast<unsigned>(path.size() - 1),
                     .size = static_cast<int64_t>(path.back()->type.scalarCount()),
-                    .isAtomic = isWithinStep,
+                    .isAtomic = isWithinStep && !isRacing,
                     .isRead = isRead,
                     .statement = range,
                     .calls = calls};

@@ -31,17 +31,33 @@ bool isHandOver(const MessageType *message) {
   return message && !message->isOperation && message->parameters.size() == 1 && isHandOver(message->parameters.front());
 }
 
-std::optional<ArrayRef<PartStep>> stepsToPrimitive(const WrittenVariable &column) {
+/// The primitive in which a column lies, with the number of steps that lead to it.
+static std::optional<std::pair<DataType, size_t>> findPrimitive(const WrittenVariable &column) {
   DataType type = column.type;
   for (auto [count, step] : enumerate(column.steps)) {
     if (isPrimitive(type))
-      return ArrayRef(column.steps).take_front(count);
+      return std::pair(type, count);
     std::optional<uint32_t> field = type.hasFields() ? type.find(step.member) : std::nullopt;
     if (!field && !type.isArray())
       break;
     type = field ? type.part(*field) : type.element();
   }
   return std::nullopt;
+}
+
+std::optional<ArrayRef<PartStep>> stepsToPrimitive(const WrittenVariable &column) {
+  auto found = findPrimitive(column);
+  return found ? std::optional(ArrayRef(column.steps).take_front(found->second)) : std::nullopt;
+}
+
+bool isLock(const VariableModel &column) {
+  auto found = findPrimitive(column.written);
+  if (!found)
+    return column.written.isMutex || column.written.isCond;
+  std::string name = found->first.name();
+  if (name == primitiveName("sync", "Semaphore"))
+    return column.initial && !is_contained(*column.initial, Rational());
+  return name == primitiveName("sync", "RWMutex") || name == primitiveName("sync", "ReadWriteLock");
 }
 
 bool isHiddenMember(const WrittenVariable &column) {

@@ -41,7 +41,7 @@ struct Type {
   std::vector<std::vector<uint32_t>> fields = {}; ///< For each tag of a union, the parts that are its members.
   const Type *index = nullptr;                    ///< An Array may be declared with a range or an enumeration.
   std::vector<Integer> numbers = {};              ///< The members of an `enum` whose range has other numbers too.
-  bool isOfLibrary = false;                       ///< The library has defined this Record.
+  llvm::StringRef primitive = {};                 ///< The name of a Record that the library has defined.
 
   bool isSequence() const { return shape == Shape::List || shape == Shape::SortedSet; }
   bool isLoose() const { return isSequence() && kind == Kind::Array; }

@@ -33,8 +33,11 @@ struct NamedStep {
   std::vector<uint32_t> images = {};
 };
 
-/// Whether a change of the variable by this step counts for NamedStep::changesReader.
-inline bool isOfReader(const ProgramVariable &variable, const SystemStep &step) {
+/// Whether a change of the variable by this step counts for NamedStep::changesReader. That of a lock does not, if the
+/// thread may poll.
+inline bool isOfReader(const ProgramVariable &variable, const SystemStep &step, const ProgramSystem &system) {
+  if (variable.isLock && llvm::any_of(step.movers, [&](auto mover) { return programAt(system, mover.first).mayPoll; }))
+    return false;
   return variable.isShared || (step.movers.size() > 1 && variable.component == step.movers[1].first);
 }
 

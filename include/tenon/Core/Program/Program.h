@@ -42,6 +42,7 @@ struct ProgramVariable {
   bool linksThreads = false;
   std::optional<DataType> queues; ///< The first variable of a shared channel has the type of all of them.
   std::shared_ptr<const WrittenVariable> written = {}; ///< It is null if the source has not declared it.
+  bool isLock = false; ///< It belongs to a lock or a condition variable, so a thread that polls may change it.
 };
 
 /// The kind of a step. The last three kinds involve only one component, except for an event with a label.
@@ -177,7 +178,7 @@ struct ProgramAction {
   /// step run to its end, and it goes to ERROR unless the bound cuts it.
   Term fits = nullptr;
   /// Where this holds, the step writes shared variables and reads none. So it is more than spinning, even if it changes
-  /// nothing. Only a silent step has it, and here null means never.
+  /// nothing. Only a silent or named step has it, and here null means never.
   Term overwrites = nullptr;
   std::vector<PlaceAccess> accesses = {}; ///< They are not among its terms().
 
@@ -248,6 +249,9 @@ struct ProgramTransition {
   /// It is no step, but only gets as far as the meeting with its partners, or as a read behind that. Only the search
   /// for data races asks for these.
   bool isAttempt = false;
+  /// It is a named step or the call of a lock, and its program may poll. Its label alone does not keep the thread from
+  /// being stuck.
+  bool isQuiet = false;
 
   /// Returns some words for its statement, followed by the asides.
   std::string withAsides(std::string statement) const;
@@ -303,6 +307,7 @@ struct Program {
   std::string shownName = {};    ///< As in SystemLeaf. It is empty if people see `name`.
   bool isSpawned = false;        ///< It waits at `initial` until it is started, and never comes back there.
   std::vector<JointStep> jointSteps = {}; ///< A system tests these, and then drops them.
+  bool mayPoll = false;                   ///< As in ComponentModel.
 
   /// Returns the transitions that leave a location, in O(log transitions) time.
   llvm::ArrayRef<ProgramTransition> from(Location location) const;

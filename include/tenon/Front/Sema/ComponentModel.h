@@ -136,6 +136,10 @@ struct ComponentModel {
   size_t descendants = 0;                       ///< These, with all that they start in turn.
   std::shared_ptr<const ir::ThreadLinks> links; ///< It is null unless a `spawn` starts this instance.
   bool sleeps = false;                          ///< It waits on a condition variable.
+  /// It uses shared data other than locks, or calls an operation that is no ast::isLockOperation(). So a loop of it may
+  /// wait for another thread, and is stuck even if it takes locks or names its steps.
+  bool mayPoll = false;
+  std::vector<LabelId> quietLabels; ///< If it may poll, these are the names of its steps and its calls of locks.
   /// Why it cannot run with any values of its parameters. The first instance then has those nearest to zero.
   std::vector<Diagnostic> needsArguments;
 

@@ -22,6 +22,13 @@ bool holdsPrimitive(DataType type);
 /// People see this member of a primitive in the place of the whole.
 constexpr llvm::StringLiteral ShownMember = "value";
 
+/// A read of this member of a primitive is not atomic, so that a misuse can be a data race.
+constexpr llvm::StringLiteral RacingMember = "order";
+
+/// Whether a column belongs to a mutex, a condition variable, a read-write lock, or a semaphore that starts with
+/// permits.
+bool isLock(const VariableModel &column);
+
 /// Whether this is the message of the channel on which the library lets a sender meet a receiver.
 bool isHandOver(DataType message);
 bool isHandOver(const MessageType *message);

@@ -1,0 +1,29 @@
+//===- tenon/Front/Syntax/Polling.h - The names that mean polling ---------===//
+//
+// Sema and the reference interpreter both read these conventions of the library from the syntax tree.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_FRONT_SYNTAX_POLLING_H
+#define TENON_FRONT_SYNTAX_POLLING_H
+
+#include "tenon/Front/Syntax/Ast.h"
+
+#include <vector>
+
+namespace tenon::ast {
+
+/// Whether an operation of this name only takes or releases a lock, as those do that `synchronized` calls.
+bool isLockOperation(llvm::StringRef name);
+
+/// A function of the library can declare a variable of this name. It is true if the call is one of pollsOf().
+constexpr llvm::StringLiteral PollFlag = "isPoll";
+
+/// The callees of the sends and receives that begin the branches of a `select` with Go's `default`, and so never wait.
+/// A `default` is a branch whose guard only says that some of these calls would wait, as `!canSend(c)` does. The time
+/// is linear in the first statements of the branches, times their number.
+std::vector<const LabelElement *> pollsOf(const SelectStatement &select);
+
+} // namespace tenon::ast
+
+#endif // TENON_FRONT_SYNTAX_POLLING_H

@@ -1,0 +1,65 @@
+//===- Polls.cpp - What a thread may do while it only polls ---------------===//
+
+#include "Polls.h"
+
+#include "tenon/Front/Syntax/Polling.h"
+
+using namespace llvm;
+
+namespace tenon::reference {
+
+/// "The locks are mutexes, condition variables, read-write locks, and semaphores that start with permits." This is
+/// asked about the initial value of a part of a variable that is no mutex.
+static bool startsAsLock(const Datum &initial, Definitions &file) {
+  if (initial.kind != Datum::Kind::Parts)
+    return false;
+  StringRef name = initial.type->primitive;
+  return initial.type == &file.condType() || name == "RWMutex" || name == "ReadWriteLock" ||
+         (name == "Semaphore" && isTrue(initial.parts.front().number));
+}
+
+/// A lock can only be an element of an array, or a member of a record.
+static bool mayHoldLocks(const Datum &value) {
+  return value.kind == Datum::Kind::Parts && value.type->shape == Type::Shape::Plain;
+}
+
+static bool hasOnlyLocks(const Datum &initial, Definitions &file) {
+  return startsAsLock(initial, file) ||
+         (mayHoldLocks(initial) && all_of(initial.parts, [&](const Datum &part) { return hasOnlyLocks(part, file); }));
+}
+
+bool mayPoll(const Uses &uses, Definitions &file) {
+  auto isUsedData = [&](const Variable &variable) {
+    StringRef name = variable.name->name;
+    return uses.shared.contains(name) && !file.isMutex(name) && !hasOnlyLocks(variable.value, file);
+  };
+  return any_of(*file.shared, isUsedData) || any_of(uses.writes, [](const auto &use) {
+           return use.second->isOperation() && !ast::isLockOperation(use.first->back());
+         });
+}
+
+bool isQuiet(const Offer &offer, const Uses &uses) {
+  return offer.label && (offer.kind == Offer::Kind::Call ? ast::isLockOperation(offer.label->back())
+                                                         : uses.steps.contains(offer.label));
+}
+
+static void restoreLocks(const Datum &initial, const Datum &before, Datum &after, Definitions &file) {
+  if (startsAsLock(initial, file))
+    after = before;
+  else if (mayHoldLocks(initial))
+    for (auto [first, old, part] : zip(initial.parts, before.parts, after.parts))
+      restoreLocks(first, old, part, file);
+}
+
+Variables withLocksOf(const Variables &before, Variables after, Definitions &file) {
+  for (auto [old, variable] : zip(before, after)) {
+    auto initial = find_if(*file.shared, [&](const Variable &one) { return one.name == variable.name; });
+    if (file.isMutex(variable.name->name))
+      variable.value = old.value;
+    else
+      restoreLocks(initial->value, old.value, variable.value, file);
+  }
+  return after;
+}
+
+} // namespace tenon::reference

@@ -1,0 +1,25 @@
+//===- Polls.h - What a thread may do while it only polls -----------------===//
+//
+// Quotation marks enclose rules of the language, in more detail than docs/semantics.md, Stuck threads.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_CHECK_REFERENCE_POLLS_H
+#define TENON_LIB_CHECK_REFERENCE_POLLS_H
+
+#include "Leaves.h"
+
+namespace tenon::reference {
+
+/// "A component can poll if it uses shared data other than locks, or calls an operation that is no lock."
+bool mayPoll(const Uses &uses, Definitions &file);
+
+/// "For such a component, it is no progress to name a step or to call a lock."
+bool isQuiet(const Offer &offer, const Uses &uses);
+
+/// The shared variables `after` a step, with the locks as they were `before` it.
+Variables withLocksOf(const Variables &before, Variables after, Definitions &file);
+
+} // namespace tenon::reference
+
+#endif // TENON_LIB_CHECK_REFERENCE_POLLS_H

@@ -1,0 +1,89 @@
+//===- Polling.cpp - The names that mean polling --------------------------===//
+
+#include "tenon/Front/Syntax/Polling.h"
+
+#include "tenon/Front/Syntax/Walk.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon::ast {
+
+bool isLockOperation(StringRef name) {
+  name.consume_front("un");
+  return is_contained({"lock", "lockRead", "lockWrite", "lockAs"}, name);
+}
+
+namespace {
+/// A call whose first argument may be a channel.
+struct ChanCall {
+  const LabelElement *callee;
+  StringRef name, channel;
+};
+} // namespace
+
+static std::optional<ChanCall> chanCallOf(Node node) {
+  const LabelElement *callee = nullptr;
+  ArrayRef<const Expr *> arguments;
+  if (const auto *call = node.as<CallExpr>())
+    std::tie(callee, arguments) = std::pair(call->label, call->arguments);
+  else if (const auto *step = node.as<SimpleStatement>(); step && step->kind == SimpleStatement::Kind::Call)
+    std::tie(callee, arguments) = std::pair(step->target, step->arguments);
+  if (!callee || arguments.empty())
+    return std::nullopt;
+  auto [start, end] = std::pair(arguments.front()->range.Start.getPointer(), arguments.front()->range.End.getPointer());
+  return ChanCall{callee, callee->parts.back().name, StringRef(start, end - start)};
+}
+
+/// The send or receive with which a statement begins, if nothing else in its text comes first.
+static std::optional<ChanCall> leadingCallOf(const Statement &statement) {
+  if (const auto *atomic = dyn_cast<AtomicStatement>(&statement))
+    return leadingCallOf(*atomic->body);
+  if (const auto *block = dyn_cast<BlockStatement>(&statement))
+    return block->items.empty() ? std::nullopt : leadingCallOf(*block->items.front());
+  if (!isa<StepStatement, DeclareStatement, IfStatement, ClaimStatement, ReturnStatement>(statement))
+    return std::nullopt;
+  std::optional<ChanCall> first;
+  bool isOver = false;
+  walk(&statement, [&](Node node) {
+    isOver |= first || (node.is<Statement>() && node.as<Statement>() != &statement);
+    if (!isOver)
+      first = chanCallOf(node);
+    return !isOver;
+  });
+  return first && is_contained({"send", "recv", "recvOk"}, first->name) ? first : std::nullopt;
+}
+
+/// Whether a guard is true whenever all these calls would wait.
+static bool isDefaultOf(const Expr &guard, ArrayRef<ChanCall> calls) {
+  if (const auto *paren = dyn_cast<ParenExpr>(&guard))
+    return isDefaultOf(*paren->inner, calls);
+  if (const auto *both = dyn_cast<BinaryExpr>(&guard))
+    return both->op == BinaryOperator::And && isDefaultOf(*both->lhs, calls) && isDefaultOf(*both->rhs, calls);
+  const auto *negation = dyn_cast<UnaryExpr>(&guard);
+  std::optional<ChanCall> test =
+      negation && negation->op == UnaryOperator::Not ? chanCallOf(negation->operand) : std::nullopt;
+  return test && any_of(calls, [&](const ChanCall &call) {
+           return call.channel == test->channel && test->name == (call.name == "send" ? "canSend" : "canRecv");
+         });
+}
+
+std::vector<const LabelElement *> pollsOf(const SelectStatement &select) {
+  SmallVector<ChanCall> calls;
+  SmallVector<const Expr *> guards;
+  for (ArrayRef<const Statement *> branch : select.branches) {
+    if (branch.empty())
+      continue;
+    if (const auto *when = dyn_cast<WhenStatement>(branch.front()))
+      guards.push_back(when->condition);
+    else if (std::optional<ChanCall> call = leadingCallOf(*branch.front()))
+      calls.push_back(*call);
+  }
+  std::vector<const LabelElement *> callees;
+  if (any_of(guards, [&](const Expr *guard) { return isDefaultOf(*guard, calls); }))
+    append_range(callees, map_range(calls, std::mem_fn(&ChanCall::callee)));
+  return callees;
+}
+
+} // namespace tenon::ast
