@@ -213,6 +213,7 @@ Action GraphBuilder::ruleOf(const NamedStep &named, uint32_t from, uint32_t to) 
       result.changes.push_back(std::move(change));
   }
   ThreadRoles::Role role = viewed.roleOf(named);
+  role.isSpurious |= role.isCrash && view.crashesAreSpurious;
   SmallVector<uint32_t, 2> movers(make_first_range(named.step->movers));
   std::vector<uint32_t> key{
       own, seen, role.isCrash, role.isSpurious, named.isEager, static_cast<uint32_t>(role.acts.count())};
@@ -323,7 +324,7 @@ SystemGraph GraphBuilder::run(StateGraph found, const std::string &name) {
   if ((result.limit = explored->limit()) != Budget::Limit::None)
     return std::move(result);
   numberRules();
-  if (view.threads == GraphView::Threads::Fair)
+  if (view.threads == GraphView::Threads::Fair || view.crashesAreSpurious)
     addRests();
   if (result.threads.beyond)
     addStateBeyond();

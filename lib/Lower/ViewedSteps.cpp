@@ -110,7 +110,8 @@ void observeWrites(ProgramSystem &system) {
   BitVector decides(system.variables.size());
   for (const Program &program : system.components)
     for (const ProgramTransition &step : program.transitions)
-      if (step.action.label == LabelTable::Tau && step.action.overwrites != system.terms->boolean(true))
+      if ((step.action.label == LabelTable::Tau || step.isQuiet) &&
+          step.action.overwrites != system.terms->boolean(true))
         for (const ProgramAction::Store &store : step.action.stores)
           decides.set(store.variable);
   for (const Program &program : system.components)
@@ -167,7 +168,8 @@ StepPlan ViewedSteps::plan(const GraphView &view, const Budget *proofs) {
   if (isFair)
     keepOrderAtContestedQueues(system, steps);
   // An eager component has to move, but it never has to crash or to take an unfair step.
-  for (uint32_t component = 0; view.threads != GraphView::Threads::Ignored && component < leaves.size(); ++component)
+  bool seesThreads = view.threads != GraphView::Threads::Ignored || view.crashesAreSpurious;
+  for (uint32_t component = 0; seesThreads && component < leaves.size(); ++component)
     if (const ComponentModel *source = leaves[component].component;
         (source && (source->crash || source->unfair.isValid())) || (isFair && isAwaited(component)))
       for (StepPlan::AtLocation &at : steps.components[component])
@@ -220,10 +222,12 @@ ThreadRoles::Role plainRoleOf(const NamedStep &named, const ProgramSystem &syste
   role.isSpurious = transitionAt(system, movers.front()).isSpurious;
   const ProgramAction &first = transitionAt(system, movers.front()).action;
   bool writes = named.overwrites || (named.changesReader && storesShared(first, system.variables));
-  bool onlyReads = false;
+  bool onlyReads = false, isQuiet = false;
   for (auto mover : movers) {
     const ProgramTransition &transition = transitionAt(system, mover);
     const ProgramAction &action = transition.action;
+    isQuiet |= transition.isQuiet;
+    writes |= transition.isQuiet && named.changesReader && storesShared(action, system.variables);
     if (action.kind == ActionKind::Read && action.isOperation())
       onlyReads = mover != movers.front() && (action.stores.empty() || (!action.sent.empty() && !named.changesReader));
     else if (!transition.isBystander && !passive[mover.first])
@@ -233,7 +237,7 @@ ThreadRoles::Role plainRoleOf(const NamedStep &named, const ProgramSystem &syste
   if (role.moves.none())
     role.moves.set(movers.front().first);
   role.due = role.moves;
-  if (first.label != LabelTable::Tau || writes)
+  if ((first.label != LabelTable::Tau && !(isQuiet && role.moves.count() == 1)) || writes)
     role.acts = role.moves;
   if (onlyReads && !writes)
     role.acts.reset(movers.front().first);

@@ -356,10 +356,11 @@ ChoiceOption<ConstraintReading> constraints("constraints", cl::desc("When a prop
                                                                   "at any later time; components may move first")),
                                             cl::sub(askingCommands), cl::sub(interfaceCommand), cl::cat(category));
 ChoiceOption<Choice>
-    fair("fair", cl::desc("Fairness for LTL goals without 'fair'; weak also affects progress"), cl::init(Choice::Fair),
+    fair("fair", cl::desc("Fairness for LTL goals without 'fair'; weak also affects progress"),
          cl::values(clEnumValN(Choice::Fair, "on",
-                               "a choice that comes up for ever is made in every possible way (default)"),
-                    clEnumValN(Choice::Weak, "weak", "a thread that stays able to move does so in the end"),
+                               "a choice that comes up for ever is made in every possible way (default for FSP)"),
+                    clEnumValN(Choice::Weak, "weak",
+                               "a thread that stays able to move does so in the end (default with components)"),
                     clEnumValN(Choice::Arbitrary, "off", "all infinite runs count")),
          cl::sub(askingCommands), cl::cat(category));
 
@@ -703,7 +704,9 @@ static void readCheckOptions(Options &options) {
   options.each = each;
   options.certify = certify;
   options.coverage = coverage;
-  options.meaning = {fair, constraints};
+  options.meaning.reading = constraints;
+  if (fair.getNumOccurrences() != 0)
+    options.meaning.fair = fair;
   options.unwind = unwind;
   options.isUnwindGiven = unwind.getNumOccurrences() != 0;
   options.isMath = integers == Integers::Math;

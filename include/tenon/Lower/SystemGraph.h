@@ -39,7 +39,15 @@ struct GraphView {
   std::function<bool(const SystemGraph &)> isEnough = {};
   /// If this is set, it explores the steps in its own way, and returns the states that the graph is to have.
   std::function<StateGraph(ViewedSteps &)> choosePart = {};
+  /// Crashes and restarts get the role of spurious steps, which nothing forces. A state that has no other steps gets a
+  /// silent loop. Threads::Fair does not need this, because a crash is no move of a thread.
+  bool crashesAreSpurious = false;
 };
+
+/// Whether a component of the system has `or crash` or `or restart`.
+inline bool canCrash(const SystemModel &system) {
+  return llvm::any_of(system.leaves, [](const SystemLeaf &leaf) { return leaf.component && leaf.component->crash; });
+}
 
 struct SystemGraph {
   /// It has one component, with its origin. Each transition is one step of the system. If the view has conditions, or

@@ -178,7 +178,14 @@ static std::optional<bool> certifyStarvation(const Network &network, Configurati
            (requirement.conditional ? !llvm::is_contained(requirement.labels, edge.label) : !isSpurious(edge));
   };
   std::vector<std::vector<uint32_t>> sets = endComponentsOf(graph, all.size(), isAllowed, isSpurious);
-  llvm::erase_if(sets, [&](const std::vector<uint32_t> &set) { return !violates(actionsOf(graph, set), requirement); });
+  llvm::erase_if(sets, [&](const std::vector<uint32_t> &set) {
+    std::set<LabelId> actions;
+    for (uint32_t c : set)
+      for (const ConfigurationGraph::Edge &edge : graph.edges(c))
+        if (isAllowed(edge) && llvm::binary_search(set, edge.target))
+          actions.insert(edge.label);
+    return !violates(actions, requirement);
+  });
   for (const TerminalSet *claimed : claim.sets)
     if (llvm::none_of(loopingConfigurations(network, claimed->run), [&](const Configuration &c) {
           return llvm::any_of(sets, [&](const std::vector<uint32_t> &set) {
@@ -378,7 +385,8 @@ std::optional<bool> FormulaCertifier::isViolation(const Lasso &run) {
     isComplete &= fails.has_value();
   }
   if (isComplete)
-    obstacle = "the violation needs some spurious wakeups and not others, so the independent check has only replayed "
+    obstacle = "the violation needs some spurious wakeups or crashes and not others, so the independent check has only "
+               "replayed "
                "the run";
   return std::nullopt;
 }

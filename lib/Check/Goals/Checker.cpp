@@ -344,7 +344,7 @@ void Checker::add(const Question &question, Answer result) {
     result.property = question.property;
   if (question.aim == Goal::Kind::Repair)
     result.kind = CheckKind::Repair;
-  if (Choice fair = question.meaning.fair;
+  if (Choice fair = question.meaning.fair.value_or(Choice::Fair);
       result.kind == CheckKind::Ltl &&
       (fair == Choice::Weak || (question.goal && question.goal->fairness != Goal::Fairness::Default)))
     result.fairness = fair == Choice::Weak ? "weak" : fair == Choice::Fair ? "on" : "off";
@@ -638,7 +638,7 @@ static void reviewUnsearched(Answer &result, const Question &asked, Reviewer &re
   const AssertionModel &assertion = *lowering.theModel().findAssertion(asked.property);
   LiveSystem system(std::move(*network));
   FormulaOverValues over(*assertion.formula, system.network, nullptr, lowering);
-  FormulaQuestion question{over.model, *over.formula, asked.meaning.fair, /*byPrefix=*/true, &system.threads};
+  FormulaQuestion question{over.model, *over.formula, Choice::Fair, /*byPrefix=*/true, &system.threads};
   CheckedFormula checked{asked, assertion, system, question, &over, over.occurring, /*hasConditions=*/false};
   review.warnOfAbsentLabels(checked);
   // The finding has no engine if the alphabet alone settles the formula.

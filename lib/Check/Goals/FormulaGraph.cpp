@@ -70,7 +70,7 @@ bool FormulaExplorer::hasViolation(const LiveSystem &part) {
     return false;
   FormulaOverValues known(formula, part.network, part.graph.get(), lowering);
   bool byPrefix = over.isSafety() && isSafety(known.model, *known.formula, &known.occurring);
-  FormulaQuestion asked{known.model, *known.formula, question.meaning.fair, byPrefix, &part.threads};
+  FormulaQuestion asked{known.model, *known.formula, *question.meaning.fair, byPrefix, &part.threads};
   Finding finding = decideFormula(part.network, asked, budget, [&](FormulaAim aim) {
     return decide({.aim = std::move(aim), .network = &part.network, .jobs = options.jobs}, *options.engines, budget,
                   &options.engines->direct());
@@ -126,7 +126,7 @@ Lowered<LiveSystem> FormulaExplorer::run() {
   // So many states cost about as much as the passes.
   constexpr uint64_t FewStates = uint64_t(1) << 11;
   const SystemModel &system = *lowering.theModel().findSystem(question.system);
-  bool needsGraph = system.hasBound() || any_of(system.leaves, [](const SystemLeaf &leaf) {
+  bool needsGraph = system.hasBound() || view.crashesAreSpurious || any_of(system.leaves, [](const SystemLeaf &leaf) {
                       return leaf.component && leaf.component->hasStrongFairness;
                     });
   if (question.meaning.fair == Choice::Fair || needsGraph || question.method.engine || over.isSafety())
@@ -165,6 +165,8 @@ Lowered<LiveSystem> graphForFormula(const Question &question, const TemporalForm
   GraphView view{.conditions = std::move(conditions), .jobs = options.jobs};
   if (question.meaning.fair == Choice::Weak)
     view.threads = GraphView::Threads::Fair;
+  else
+    view.crashesAreSpurious = canCrash(*lowering.theModel().findSystem(question.system));
   collectLabels(lowering.theModel(), formula, view.labels);
   return FormulaExplorer(question, formula, std::move(view), lowering, options).run();
 }

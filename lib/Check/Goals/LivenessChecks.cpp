@@ -17,12 +17,15 @@
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Front/Sema/DefaultSystem.h"
 #include "tenon/Lower/FormulaInvariant.h"
+#include "tenon/Lower/Participants.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/UnboundedData.h"
 
 #include "tenon/Core/Program/SystemTraits.h"
 #include "tenon/IR/Code/Expr.h"
 #include "tenon/Lower/VariableTypes.h"
+
+#include "llvm/ADT/SetOperations.h"
 
 using namespace llvm;
 
@@ -93,6 +96,13 @@ static std::vector<LabelId> recurringByDefault(StringRef name, const Alphabet &o
     for (const ChannelModel &step : leaf.component ? ArrayRef(leaf.component->steps) : ArrayRef<ChannelModel>())
       for (LabelId label : labelsInSystem(step.label, leaf, *lowering.theModel().labels))
         exempt.insert(label);
+  // A buffer offers `c.clear`, which is no action of the system unless somebody asks for it.
+  DenseSet<LabelId> offered, asked;
+  for (const Participant &who : participantsOf(name, lowering))
+    for (const Participant::Part &part : who.parts)
+      if (!who.isProperty)
+        (part.role == Participant::Part::Role::Offer ? offered : asked).insert(part.label);
+  exempt.insert_range(set_difference(offered, asked));
   erase_if(labels, [&](LabelId label) { return exempt.contains(label); });
   return labels;
 }
@@ -369,6 +379,7 @@ static Lowered<LiveSystem> systemForFormula(const Question &asked, const Tempora
   bool hasData = lowering.theModel().hasData(asked.system), isWeak = asked.meaning.fair == Choice::Weak;
   bool needsRoles = hasData && asked.meaning.fair == Choice::Fair && needsGraphForFairChoice(asked, lowering) &&
                     !FormulaOverSteps(lowering.theModel(), formula).isSafety();
+  needsRoles |= hasData && canCrash(*lowering.theModel().findSystem(asked.system));
   if (hasData && (isWeak || needsRoles || !conditions.empty() || !takesParts(asked, lowering, options)))
     return graphForFormula(asked, formula, conditions, lowering, options);
   Lowered<Network> network = parts();
@@ -424,9 +435,23 @@ static bool allRunsCount(const Question &question, const SystemModel &system) {
   return (question.meaning.fair == Choice::Fair || question.meaning.fair == Choice::Weak) && !system.hasBound();
 }
 
-void Checker::checkFormula(const Question &asked, const AssertionModel &assertion,
+/// The question with the fairness under which this formula is checked. Unless a run can rest before a step, a safety
+/// formula has the same verdict under weak fairness as under fair choice, for which there are more methods.
+static Question withFairness(Question question, const TemporalFormula &formula, const Model &model) {
+  const SystemModel *data = model.findSystem(question.system);
+  auto mayRest = [](const SystemLeaf &leaf) {
+    return leaf.component && (leaf.component->unfair.isValid() || leaf.component->fairness.isValid());
+  };
+  bool isAnyFairness =
+      !question.meaning.fair && data && none_of(data->leaves, mayRest) && FormulaOverSteps(model, formula).isSafety();
+  question.meaning.fair = isAnyFairness ? Choice::Fair : question.fairnessIn(model);
+  return question;
+}
+
+void Checker::checkFormula(const Question &given, const AssertionModel &assertion,
                            function_ref<Lowered<Network>()> parts) {
   const Model &model = lowering.theModel();
+  const Question asked = withFairness(given, *assertion.formula, model);
   StringRef system = asked.system;
   // The default checks ask every assertion of every system, also of those that it was not written for.
   bool isMeant = asked.aim || isOnlyTarget;
@@ -485,7 +510,7 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
     expanded.emplace(*assertion.formula, network, live->graph.get(), lowering);
   Alphabet occurring = expanded ? expanded->occurring : network.visibleAlphabet();
   FormulaQuestion question{expanded ? expanded->model : model, expanded ? *expanded->formula : *assertion.formula,
-                           asked.meaning.fair, false, &live->threads};
+                           *asked.meaning.fair, false, &live->threads};
   CheckedFormula checked{asked,     assertion,           *live, question, expanded ? &*expanded : nullptr,
                          occurring, !conditions->empty()};
   review->warnOfAbsentLabels(checked);
@@ -543,8 +568,9 @@ void Checker::checkFormula(const Question &asked, const AssertionModel &assertio
 //===----------------------------------------------------------------------===//
 
 /// Terminal sets are what fair choice leads to. `--fair=off` leaves progress alone, but a goal can ask for it.
-static bool isAboutTerminalSets(const Question &question) {
-  return question.meaning.fair != Choice::Weak && (!question.goal || question.goal->fairness != Goal::Fairness::Off);
+static bool isAboutTerminalSets(const Question &question, const Model &model) {
+  return question.fairnessIn(model) != Choice::Weak &&
+         (!question.goal || question.goal->fairness != Goal::Fairness::Off);
 }
 
 /// Progress tests as the formula that their actions recur.
@@ -594,14 +620,16 @@ void Checker::checkLivenessGoal(const Question &question, std::optional<Definiti
   if (assertion)
     return checkFormula(question, *assertion, parts);
   std::vector<const ProgressTest *> tests = model.findProgressTests(question.property);
-  if (!tests.empty() && !isAboutTerminalSets(question))
+  if (!tests.empty() && !isAboutTerminalSets(question, model))
     return checkFormula(question, assertionOf(tests, question.property), parts);
   if (!tests.empty() && refusesUnfair(question, question.property, lowering))
     return;
   auto isViolated = [&](const LiveSystem &part) { return violatesAll(part, tests, lowering); };
-  Lowered<LiveSystem> system = !needsGraphForFairChoice(question, lowering) && takesParts(question, lowering, options)
+  GraphView view{.crashesAreSpurious = data && canCrash(*data)};
+  bool needsGraph = view.crashesAreSpurious || needsGraphForFairChoice(question, lowering);
+  Lowered<LiveSystem> system = !needsGraph && takesParts(question, lowering, options)
                                    ? liveSystemOf(parts())
-                                   : graphFor(question, {}, lowering, options, isViolated);
+                                   : graphFor(question, view, lowering, options, isViolated);
   system ? checkProgress(question, *system, tests) : addLimit(question, system.failure());
 }
 
@@ -615,27 +643,23 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
   std::string byTypes = whyInfinite(data);
   bool isAsked = !model.progressTests.empty() || !model.assertions.empty();
   std::string obstacle = isAsked ? whyUnbounded(data, lowering) : byTypes;
-  bool isFinite = obstacle.empty(), needsGraph = needsGraphForFairChoice(question, lowering);
+  bool hasTests = !model.progressTests.empty() && isAboutTerminalSets(question, model);
+  GraphView view{.threads = GraphView::Threads::Stuck, .crashesAreSpurious = hasTests && canCrash(data)};
+  bool isFinite = obstacle.empty(), needsGraph = view.crashesAreSpurious || needsGraphForFairChoice(question, lowering);
   bool hasParts = !needsGraph && (known || (isFinite && takesParts(question, lowering, options)));
-  bool wantsWarning = byTypes.empty() && options.review && deadlock == Verdict::Holds && !isUnsafe;
 
   // Unless the file has progress tests, nobody has asked for the graph, so it is kept in proportion to the search.
   constexpr uint64_t PatientStates = uint64_t(1) << 21, StatesOfMergedState = 4, LeastWorkOfState = 50;
   Lowered<LiveSystem> graph;
-  if (wantsWarning || (isFinite && !hasParts && (!isUnsafe || !model.progressTests.empty()))) {
-    GraphView view{GraphView::Threads::Stuck};
+  if (isFinite && !hasParts && (!isUnsafe || !model.progressTests.empty())) {
     if (uint64_t visited = std::min(results[1].statistics.states, results[1].work / LeastWorkOfState);
-        hasParts || model.progressTests.empty())
+        model.progressTests.empty())
       view.maxStates = std::max(PatientStates, StatesOfMergedState * visited);
     Question unasked = question;
-    if (hasParts || known)
+    if (known)
       unasked.method = {};
     graph = graphFor(unasked, view, lowering, options);
   }
-  if (graph && wantsWarning)
-    review->warnOfStuckThreads(data, *graph);
-  else if (wantsWarning)
-    results[0].notes.emplace_back("stuck threads were not looked for; `check stuckfree " + data.name + ";` does that");
   Lowered<LiveSystem> system = hasParts ? liveSystemOf(networkOf(definition)) : std::move(graph);
 
   Finding explored{SafetySearch()};
@@ -697,7 +721,7 @@ void Checker::checkLiveness(const Question &question, const std::optional<LiveSy
   };
   std::vector<const ProgressTest *> tests;
   for (const ProgressTest &test : model.progressTests)
-    if (isAboutTerminalSets(question))
+    if (isAboutTerminalSets(question, model))
       tests.push_back(&test);
     else
       check(assertionOf(&test, test.name));

@@ -31,9 +31,9 @@ public:
       : states(std::move(states)), leaves(leaves), occurring(occurring), labels(*occurring.table()),
         builder(occurring.table()) {}
 
-  /// If `errorIsHarmless`, a state that does every action for ever takes the place of ERROR. With `restsAtCrashes`, a
-  /// run may stay where nothing but crashes and unfair steps can happen.
-  SystemGraph build(size_t conditions, bool errorIsHarmless, bool restsAtCrashes);
+  /// If `errorIsHarmless`, a state that does every action for ever takes the place of ERROR. With a `fairness`, a run
+  /// may stay where it forces no step.
+  SystemGraph build(size_t conditions, bool errorIsHarmless, std::optional<Choice> fairness);
 
   std::vector<StateId> order; ///< After build(), this has the interpreter's number for each state of the graph.
 
@@ -45,7 +45,7 @@ private:
 
   std::vector<reference::Expansion> states;
   size_t leaves;
-  bool isWeak = false;
+  bool isWeak = false, crashesAreSpurious = false;
   const Alphabet &occurring;
   LabelTable &labels;
   LtsBuilder builder;
@@ -107,7 +107,7 @@ LabelId SourceGraphBuilder::ruleOf(const reference::Step &step, const BitVector 
   };
   graph.network.seenAs[rule] = seen;
   graph.threads.byRule[rule] = {setOf(step.movers), setOf(step.movers), setOf(step.actors), step.isCrash};
-  graph.threads.byRule[rule].isSpurious = step.isSpurious;
+  graph.threads.byRule[rule].isSpurious = step.isSpurious || (step.isCrash && crashesAreSpurious);
   graph.threads.byRule[rule].isCut = step.isCut;
   if (isWeak && !step.unfair.empty()) {
     graph.threads.byRule[rule].due.reset();
@@ -124,11 +124,12 @@ LabelId SourceGraphBuilder::ruleOf(const reference::Step &step, const BitVector 
   return rule;
 }
 
-SystemGraph SourceGraphBuilder::build(size_t conditions, bool errorIsHarmless, bool restsAtCrashes) {
-  isWeak = restsAtCrashes;
-  auto isOptional = [](const reference::Step &step) {
-    return step.isCrash || !step.unfair.empty() ||
-           (!step.selfRuled.empty() && (step.duties.empty() || !step.changesState));
+SystemGraph SourceGraphBuilder::build(size_t conditions, bool errorIsHarmless, std::optional<Choice> fairness) {
+  isWeak = fairness == Choice::Weak;
+  crashesAreSpurious = fairness && !isWeak;
+  auto isOptional = [&](const reference::Step &step) {
+    bool isOffDuty = !step.selfRuled.empty() && (step.duties.empty() || !step.changesState);
+    return step.isCrash || (isWeak && (!step.unfair.empty() || isOffDuty));
   };
   builder.reserveStates(states.size());
   StateId start = builder.addState(), harmless = builder.addState(), beyond = builder.addState();
@@ -154,7 +155,7 @@ SystemGraph SourceGraphBuilder::build(size_t conditions, bool errorIsHarmless, b
     bool hasSteps = !state.steps.empty() || !state.cutSteps.empty();
     if (!hasSteps && !state.mayBeDeadlock)
       builder.setIdle(from);
-    if (restsAtCrashes && hasSteps && all_of(state.steps, isOptional) && all_of(state.cutSteps, isOptional))
+    if (fairness && hasSteps && all_of(state.steps, isOptional) && all_of(state.cutSteps, isOptional))
       builder.add(from, ruleOf({}, nothing, nothing), from);
     resting.push_back(state.resting);
   }
@@ -209,10 +210,13 @@ std::optional<SourceCertifier::Graph> SourceCertifier::graphOf(const Answer &ans
     return std::nullopt;
   // ERROR keeps a progress test from holding, but it is no violation of it.
   bool errorIsHarmless = answer.kind == CheckKind::Progress && answer.verdict == Verdict::Violated;
-  bool restsAtCrashes = answer.kind == CheckKind::Ltl && question.meaning.fair == Choice::Weak;
+  // The default progress test asks only what is possible, so it assumes no fairness.
+  std::optional<Choice> fairness;
+  if (answer.kind == CheckKind::Ltl || (answer.kind == CheckKind::Progress && !answer.property.empty()))
+    fairness = answer.kind == CheckKind::Ltl ? question.meaning.fair : Choice::Fair;
   bool beginsWithChoice = conditionCount == 0 && !states.front().choices.empty();
   SourceGraphBuilder builder(std::move(states), source->leafCount(), occurring);
-  SystemGraph graph = builder.build(conditionCount, errorIsHarmless, restsAtCrashes);
+  SystemGraph graph = builder.build(conditionCount, errorIsHarmless, fairness);
   ChannelValues values = messagesIn(graph, *source);
   graph.threads.freedBeyond = [interpreter = std::shared_ptr<reference::System>(std::move(source)),
                                order = std::move(builder.order)](StateId s, const BitVector &waiting,
@@ -371,7 +375,7 @@ std::optional<bool> SourceCertifier::certifyFormula(const Answer &answer, const 
     return std::nullopt;
   FormulaOverSource over(written, *graph, graph->values);
   TemporalFormula formula = graph->beginsWithChoice ? afterInitialChoice(*over.formula) : *over.formula;
-  FormulaQuestion asked{over.model, formula, question.meaning.fair, byPrefix, &graph->threads};
+  FormulaQuestion asked{over.model, formula, *question.meaning.fair, byPrefix, &graph->threads};
   std::optional<bool> isRight = agrees(answer, tenon::certifyFormula(graph->network, asked, lowering.theBudget()));
   // The certifier does not try the runs on which only some spurious wakeups go on.
   bool mayMissRun = answer.verdict == Verdict::Violated && needsEndComponents(asked);

@@ -31,8 +31,10 @@ void Checker::translate(const Question &question, std::optional<DefinitionRef> d
   if (observer && observer->isInvariant && question.isAboutClosedSystem())
     return checkInvariant(question, definition);
   dispatch(question, definition);
-  if (!question.aim)
+  if (!question.aim) {
     checkDefaultInvariants(question, definition);
+    checkDefaultStuck(question, definition);
+  }
   // A rule has made up a property, and has blamed the system for reaching ERROR without it.
   if (question.aim == Goal::Kind::ErrorFree && !results.empty() && results.back().counterexample &&
       results.back().answeredBy && results.back().answeredBy->input == Engine::Input::Source) {

@@ -6,6 +6,7 @@
 #include "tenon/Check/Goals/Checker.h"
 #include "tenon/Check/Goals/LiveSystem.h"
 #include "tenon/Check/Goals/MethodNames.h"
+#include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/SymmetricThreads.h"
 #include "tenon/Lower/UnboundedData.h"
@@ -46,6 +47,51 @@ static std::optional<Answer> proofBySaturation(const SystemModel &system, const 
                 : std::nullopt;
 }
 
+static bool spawnsThreads(const SystemModel &system) {
+  return any_of(system.leaves, [](const SystemLeaf &leaf) { return leaf.parent.has_value(); });
+}
+
+/// Lets the FSP processes of a graph rest anywhere, and the components where they are no longer needed, as the check
+/// for deadlock does (docs/semantics.md, Idle states).
+static void excuseServers(LiveSystem &system, const SystemModel &data) {
+  const Component &whole = system.network.components.front();
+  std::vector<RestProfile> profiles;
+  for (uint32_t leaf = 0; leaf < data.leaves.size(); ++leaf)
+    profiles.push_back(restProfileOf(*whole.origin->system, leaf));
+  system.threads.mayRest = [&data, lts = whole.lts, profiles = std::move(profiles),
+                            rests = system.threads.mayRest](uint32_t thread, ArrayRef<StateId> states) {
+    auto hasLostItsClient = [&](LabelId label) {
+      return any_of(enumerate(profiles), [&](const auto &client) {
+        return client.value().hasEnd && is_contained(client.value().labels, label) && rests(client.index(), states);
+      });
+    };
+    const RestProfile &own = profiles[thread];
+    return !data.leaves[thread].component || lts->mayRest(states.front()) || rests(thread, states) ||
+           (!own.hasEnd && !own.hasIdle && !own.needsMark && !own.awaited.empty() &&
+            all_of(own.awaited, hasLostItsClient));
+  };
+}
+
+void Checker::checkDefaultStuck(const Question &question, std::optional<DefinitionRef> definition) {
+  const SystemModel *data = lowering.theModel().findSystem(question.system);
+  if (!data || results.size() < 2 || !(options.review || options.seeksStuckThreads))
+    return;
+  Verdict deadlock = results[0].verdict, safety = results[1].verdict;
+  if (spawnsThreads(*data))
+    return safety == Verdict::Violated ? addUnknown(question, CheckKind::Stuck, "", SettledByError)
+                                       : checkStuck(question, definition);
+
+  // A composition has the checks of LTSA, and gets this result only if they are not the whole truth. One with plain
+  // actions and channels has the default progress test of LTSA, which is skipped for unbounded data as well.
+  if (deadlock != Verdict::Holds || safety != Verdict::Holds ||
+      (!isProtocol(lowering.theModel(), question.system) && !whyUnbounded(*data, lowering).empty()))
+    return;
+  size_t count = results.size();
+  checkStuck(question, definition);
+  if (results.size() > count && results.back().verdict == Verdict::Holds && results.back().certified != false)
+    results.pop_back();
+}
+
 void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> definition) {
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   const Engine *named = question.method.engine;
@@ -76,7 +122,10 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
       }
     return proof.has_value();
   };
-  auto isSettledBy = [&](const LiveSystem &part) {
+  bool excusesServers = !question.aim && !spawnsThreads(*data);
+  auto isSettledBy = [&](LiveSystem part) {
+    if (excusesServers)
+      excuseServers(part, *data);
     if (searchStuck(part.network, part.threads, lowering.theBudget(), {.jobs = options.jobs}).found)
       return true;
     if (isLarge && options.engines->saturateThreads && !options.certify)
@@ -94,6 +143,8 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
     return addLimit(question, system.failure());
   if (!data)
     system->separate(lowering.theModel());
+  if (excusesServers)
+    excuseServers(*system, *data);
   StuckSearch search = searchStuck(system->network, system->threads, lowering.theBudget(), {.jobs = options.jobs});
   Answer result;
   result.kind = CheckKind::Stuck;
@@ -120,7 +171,7 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
     result.reason = EndsInError;
   if (options.certify)
     setCertified(result, certifyStuck(system->network, system->threads, search, lowering.theBudget()));
-  if (data && result.certified == true)
+  if (data && result.certified == true && (search.found || !excusesServers))
     noteSourceCheck(result, SourceCertifier(*data, question, lowering, options).certifyStuck(result));
   system->qualifyCertificate(result);
   add(question, std::move(result));

@@ -185,9 +185,10 @@ public:
   std::optional<uint32_t> complete(const detail::ComponentView &component);
 
 private:
-  DenseSet<LabelId> labelsIn(const StateSet &set);
-  void judge(StateSet set, function_ref<bool(size_t)> isAsked);
-  TerminalSet nearestOf(ArrayRef<uint32_t> numbers);
+  bool isAllowed(Action action, const ProgressRequirement *conditional) const;
+  DenseSet<LabelId> labelsIn(const StateSet &set, const ProgressRequirement *conditional);
+  void judge(StateSet set, const ProgressRequirement *conditional, function_ref<bool(size_t)> isAsked);
+  TerminalSet nearestOf(ArrayRef<uint32_t> numbers, const ProgressRequirement &requirement);
 
   ArrayRef<ProgressRequirement> requirements;
   const bool hasSpuriousSteps = threads.hasSpuriousSteps();
@@ -196,19 +197,28 @@ private:
   std::vector<std::vector<uint32_t>> violating; ///< For each requirement, positions in `sets`.
 };
 
-/// A spurious step is silent, like the step that sleeps beside it. So it does not matter here whether it is taken.
-DenseSet<LabelId> StarvingSets::labelsIn(const StateSet &set) {
+/// A set for a `conditional` requirement has no step with its labels, and any other set has no spurious step.
+bool StarvingSets::isAllowed(Action action, const ProgressRequirement *conditional) const {
+  return conditional ? !is_contained(conditional->labels, product.visible(action)) : !byAction[action]->isSpurious;
+}
+
+/// A spurious step counts only if it is allowed, and stays within the set.
+DenseSet<LabelId> StarvingSets::labelsIn(const StateSet &set, const ProgressRequirement *conditional) {
   BitVector actions(byAction.size());
+  DenseSet<StateId> members(set.begin(), conditional ? set.end() : set.begin());
   for (size_t i = 0; i < set.size() && mayGoOn(); ++i)
-    states.forEachAction(set[i], [&](Action action) { actions.set(action); });
+    for (const Transition &t : successorsOf(set[i]))
+      if (!byAction[t.action]->isSpurious ||
+          (isAllowed(t.action, conditional) && t.target != ErrorState && members.contains(t.target)))
+        actions.set(t.action);
   DenseSet<LabelId> labels;
   for (unsigned action : actions.set_bits())
     labels.insert(product.visible(action));
   return labels;
 }
 
-void StarvingSets::judge(StateSet set, function_ref<bool(size_t)> isAsked) {
-  DenseSet<LabelId> labels = labelsIn(set);
+void StarvingSets::judge(StateSet set, const ProgressRequirement *conditional, function_ref<bool(size_t)> isAsked) {
+  DenseSet<LabelId> labels = labelsIn(set, conditional);
   if (threads.beyond && labels.contains(*threads.beyond))
     return;
   staysWithinBound = true;
@@ -228,22 +238,20 @@ void StarvingSets::judge(StateSet set, function_ref<bool(size_t)> isAsked) {
 std::optional<uint32_t> StarvingSets::complete(const detail::ComponentView &component) {
   if (!hasSpuriousSteps || !component.hasCycle) {
     if (component.isTerminal)
-      judge(component.members.vec(), [](size_t) { return true; });
+      judge(component.members.vec(), nullptr, [](size_t) { return true; });
     return limit == Budget::Limit::None ? std::optional<uint32_t>(0) : std::nullopt;
   }
-  for (StateSet &set : endComponentsIn(component, [&](Action action) { return !byAction[action]->isSpurious; }))
-    judge(std::move(set), [&](size_t number) { return !requirements[number].conditional; });
+  for (StateSet &set : endComponentsIn(component, [&](Action action) { return isAllowed(action, nullptr); }))
+    judge(std::move(set), nullptr, [&](size_t number) { return !requirements[number].conditional; });
   // The condition of a requirement may recur only thanks to spurious steps.
-  for (size_t own = 0; own < requirements.size(); ++own) {
-    auto isAllowed = [&](Action action) { return !is_contained(requirements[own].labels, product.visible(action)); };
-    if (requirements[own].conditional)
-      for (StateSet &set : endComponentsIn(component, isAllowed))
-        judge(std::move(set), [&](size_t number) { return number == own; });
-  }
+  for (const ProgressRequirement &own : requirements)
+    if (own.conditional)
+      for (StateSet &set : endComponentsIn(component, [&](Action action) { return isAllowed(action, &own); }))
+        judge(std::move(set), &own, [&](size_t number) { return &requirements[number] == &own; });
   return limit == Budget::Limit::None ? std::optional<uint32_t>(0) : std::nullopt;
 }
 
-TerminalSet StarvingSets::nearestOf(ArrayRef<uint32_t> numbers) {
+TerminalSet StarvingSets::nearestOf(ArrayRef<uint32_t> numbers, const ProgressRequirement &requirement) {
   DenseMap<StateId, const StateSet *> goals;
   for (uint32_t number : numbers)
     for (StateId s : sets[number])
@@ -253,7 +261,7 @@ TerminalSet StarvingSets::nearestOf(ArrayRef<uint32_t> numbers) {
   if (limit != Budget::Limit::None)
     return set;
   set.states = reached->size();
-  DenseSet<LabelId> labels = labelsIn(*reached);
+  DenseSet<LabelId> labels = labelsIn(*reached, requirement.conditional ? &requirement : nullptr);
   set.actions = Alphabet(product.network().table, {labels.begin(), labels.end()}).labels();
   if (labels.contains(LabelTable::Tau))
     set.actions.insert(set.actions.begin(), LabelTable::Tau);
@@ -264,10 +272,10 @@ ProgressSearch StarvingSets::run() {
   ProgressSearch result;
   visitComponents(*this, result);
   result.violations.resize(requirements.size());
-  for (auto [violations, numbers] : zip(result.violations, violating))
+  for (auto [violations, numbers, requirement] : zip(result.violations, violating, requirements))
     if (!numbers.empty() && limit == Budget::Limit::None) {
       violations = {{static_cast<uint32_t>(result.sets.size())}, numbers.size()};
-      result.sets.push_back(nearestOf(numbers));
+      result.sets.push_back(nearestOf(numbers, requirement));
     }
   result.limit = limit;
   result.alwaysPassesBound = threads.beyond && !staysWithinBound && limit == Budget::Limit::None;

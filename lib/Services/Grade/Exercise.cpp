@@ -840,12 +840,17 @@ Mark Exercise::checkInside(const Goal &goal, const SystemVersions &versions, Loa
   Lowering lowering = joined->lowering().withoutProperties(joined->frontend().diagnosticEngine(), budget);
   Goal asked = joined->theModel().goals.back();
   asked.fairness = goal.fairness;
+  // The exercise decides the fairness, even if the submission has no component.
+  if (goal.kind == Goal::Kind::Satisfies &&
+      Question(options.check, goal).fairnessIn(written->theModel()) == Choice::Weak)
+    asked.fairness = Goal::Fairness::Weak;
   return checkGoal(goal, asked, versions, lowering, budget);
 }
 
 /// Whether a goal needs `fair on`, which would force the `unfair` statements of a submission to run.
 bool Exercise::forcesUnfairSteps(const Goal &goal, const Model &submission) const {
-  if (goal.kind != Goal::Kind::Satisfies || Question(options.check, goal).meaning.fair != Choice::Fair ||
+  if (goal.kind != Goal::Kind::Satisfies ||
+      Question(options.check, goal).fairnessIn(written->theModel()) != Choice::Fair ||
       none_of(systems,
               [&](const GradedSystem &one) { return isAbout(goal, one.users) && isUnfair(one.own, submission); }))
     return false;

@@ -3,6 +3,8 @@
 #include "InnerGoals.h"
 
 #include "Assumptions.h"
+#include "tenon/Core/Ltl/SafetyMonitor.h"
+#include "tenon/Lower/SystemGraph.h"
 
 #include "tenon/Front/Sema/Meanings.h"
 #include "tenon/Front/Syntax/Tokens.h"
@@ -22,8 +24,13 @@ static bool readsVariables(const TemporalFormula &formula, const Model &model) {
 bool looksInside(const Goal &goal, const Model &model) {
   const ObserverModel *observer = model.findObserver(goal.property.text);
   const AssertionModel *assertion = model.findAssertion(goal.property.text);
+  // Only the text of a submission tells its threads and its crashes from other steps.
+  const SystemModel *data = model.findSystem(goal.subject.text);
+  bool needsThreads =
+      data && (goal.fairness == Goal::Fairness::Default || canCrash(*data)) &&
+      (assertion ? !isSafety(model, *assertion->formula) : !model.findProgressTests(goal.property.text).empty());
   return goal.kind == Goal::Kind::StuckFree || goal.kind == Goal::Kind::RaceFree ||
-         goal.fairness == Goal::Fairness::Weak || !goal.mapping.empty() ||
+         goal.fairness == Goal::Fairness::Weak || needsThreads || !goal.mapping.empty() ||
          (observer && !observer->conditions.empty()) || (assertion && readsVariables(*assertion->formula, model));
 }
 

@@ -187,6 +187,8 @@ private:
 
   // StuckChecks.cpp
   void checkStuck(const Question &question, std::optional<DefinitionRef> definition);
+  /// The last of the default checks of a system with components, whose deadlock and safety stand first.
+  void checkDefaultStuck(const Question &question, std::optional<DefinitionRef> definition);
 
   Lowering &lowering;
   const CheckOptions options;

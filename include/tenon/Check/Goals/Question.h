@@ -16,8 +16,9 @@ class EngineTable;
 /// Everything beside the model that changes what a question means.
 struct Meaning {
   /// The runs for which temporal formulas must hold: almost all, where every enabled transition has positive
-  /// probability; or all infinite ones; or those of them that are weakly fair to each thread.
-  Choice fair = Choice::Fair;
+  /// probability; or all infinite ones; or those of them that are weakly fair to each thread. Without a value,
+  /// it depends on the system; see Question::fairnessIn().
+  std::optional<Choice> fair = {};
   /// Systems with data: when a property's constraints are taken.
   ConstraintReading reading = ConstraintReading::Urgent;
 };
@@ -43,6 +44,8 @@ struct CheckOptions {
   uint64_t maxCertifiedMoves = UINT64_MAX; ///< With more transitions, a system without data stays uncertified.
   /// The results are for a person, and are reviewed (Reviewer.h).
   bool review = true;
+  /// The default checks look for stuck threads even without a review.
+  bool seeksStuckThreads = false;
   /// Every definition gets the default checks, in place of the model's goals.
   bool each = false;
   /// The report shows Answer::invariant(). A search of states has to visit them all again for that.
@@ -66,6 +69,11 @@ struct Question {
   }
   /// Whether a run to ERROR is left to another goal of the same `check S;`, or of the default checks.
   bool leavesErrorToSafety() const { return !aim || (goal && goal->isPart); }
+  /// The fairness that the goal or the options name. Otherwise it is weak fairness for a system with a component, and
+  /// fair choice for one of FSP processes.
+  Choice fairnessIn(const Model &model) const {
+    return meaning.fair.value_or(model.hasData(system) ? Choice::Weak : Choice::Fair);
+  }
   llvm::SMRange range() const { return goal ? goal->range : llvm::SMRange(); }
   /// The observer that the property names, bound to the system, if Sema has done that already.
   std::shared_ptr<const BoundObserver> observer() const { return goal ? goal->observer : nullptr; }

@@ -54,8 +54,6 @@ public:
   virtual void reviewFormula(Answer & /*result*/, const CheckedFormula & /*formula*/, const Finding & /*finding*/) {}
   virtual void reviewProgress(Answer & /*result*/, llvm::ArrayRef<LabelId> /*watched*/,
                               const Alphabet & /*occurring*/) {}
-  /// Gets the graph of a system with data that has passed the default checks of deadlock and safety.
-  virtual void warnOfStuckThreads(const SystemModel & /*data*/, const LiveSystem & /*graph*/) {}
 };
 
 } // namespace tenon

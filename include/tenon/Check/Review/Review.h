@@ -47,10 +47,6 @@ public:
   void reviewFormula(Answer &result, const CheckedFormula &formula, const Finding &finding) override;
   void reviewProgress(Answer &result, llvm::ArrayRef<LabelId> watched, const Alphabet &occurring) override;
 
-  // StuckThreads.cpp
-  /// This takes one search of the graph.
-  void warnOfStuckThreads(const SystemModel &data, const LiveSystem &system) override;
-
 private:
   struct Subject;
   struct Watcher;

@@ -23,7 +23,7 @@ struct ThreadRoles {
     llvm::BitVector acts;  ///< With it, these do more than compute and read.
     bool isCrash = false;
     bool isUnfair = false;   ///< Nobody has to take it, so a run may rest before it.
-    bool isSpurious = false; ///< It ends a wait without a signal. That may happen at any time, or never.
+    bool isSpurious = false; ///< It may happen at any time, or never, like the end of a wait without a signal.
     bool isCut = false;      ///< The bound cuts it. It makes threads able to move, and leads to the state `beyond`.
   };
   std::vector<std::string> names;
