@@ -9,6 +9,8 @@
 //===----------------------------------------------------------------------===//
 
 #include "Machine.h"
+
+#include "tenon/Front/Syntax/Polling.h"
 #include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
@@ -129,6 +131,8 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
     return;
   }
 
+  if (frame.values.empty() && item.name.name == ast::PollFlag && isPolling())
+    frame.values.push_back(Datum::ofBool(true));
   // Any other initializer "is an assignment that runs whenever control reaches it."
   if (frame.values.empty())
     return beginsStep() ? evaluate(*item.initial, &typeGiven(*item.initial, type)) : void();
