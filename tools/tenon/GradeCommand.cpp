@@ -5,6 +5,7 @@
 
 #include "tenon/Services/Grade/Grade.h"
 #include "tenon/Support/Output.h"
+#include "tenon/Support/Problem.h"
 
 using namespace llvm;
 
@@ -33,7 +34,13 @@ static GradeOptions gradeOptions(const Session &session) {
   how.sema = asking.sema;
   how.check = asking.check;
   how.check.jobs = 1; // The jobs are for the submissions.
-  how.beforeMarking = [&options] { return prepareGradeOutputs(options); };
+  how.beforeMarking = [&session, &options]() -> Error {
+    std::unique_ptr<Workspace> exercise = session.open(options.arguments.front());
+    if (!exercise || !exercise->refusesGoals())
+      return prepareGradeOutputs(options);
+    session.printDiagnostics(*exercise);
+    return problem("the goals of the exercise leave something out");
+  };
   return how;
 }
 

@@ -135,6 +135,10 @@ static ExitCode withFollower(Session &session, function_ref<Error(logs::Follower
   if (options.command == Command::Follow)
     if (Error error = logs::addOptionsOfModel(workspace->frontend(), wanted, remarkOnComment))
       return session.fail(std::move(error));
+  if (options.command == Command::Follow && workspace->refusesGoals(wanted.system)) {
+    session.printDiagnostics(*workspace);
+    return ExitCode::BadInput;
+  }
   auto follower = logs::Follower::create(workspace->lowering(), std::move(wanted), options.command == Command::Drive);
   if (session.printDiagnostics(*workspace)) {
     consumeError(follower.takeError());

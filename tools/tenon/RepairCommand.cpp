@@ -177,8 +177,7 @@ static ExitCode runMutations(Session &session, Workspace &workspace, ArrayRef<Re
     if (Error error = workspace.mutate(task, options.repair, options.mutation).moveInto(reports.emplace_back()))
       return session.fail(std::move(error));
   }
-  session.printDiagnostics(workspace);
-  return writeMutations(session, reports);
+  return session.printDiagnostics(workspace) ? ExitCode::BadInput : writeMutations(session, reports);
 }
 
 static RepairListener listenerOf(Session &session) {

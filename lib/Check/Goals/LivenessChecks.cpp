@@ -686,8 +686,8 @@ static bool hasVariablesOf(const AssertionModel &assertion, StringRef system, Lo
   return conditionsOf(*assertion.formula, system, lowering.theModel(), unheard).has_value();
 }
 
-/// The default checks skip an assertion in a system that lacks its variables. Nobody should take that for a proof.
-static void remarkIfUnfit(const AssertionModel &assertion, ArrayRef<std::optional<DefinitionRef>> systems,
+/// The default checks skip an assertion in a system that lacks its variables. So some other system has to have them.
+static void refuseIfUnfit(const AssertionModel &assertion, ArrayRef<std::optional<DefinitionRef>> systems,
                           Lowering &lowering) {
   for (const std::optional<DefinitionRef> &system : systems)
     if (hasVariablesOf(assertion,
@@ -695,8 +695,8 @@ static void remarkIfUnfit(const AssertionModel &assertion, ArrayRef<std::optiona
                        lowering))
       return;
   lowering.theDiagnostics()
-      .remark(Warning::IgnoredConstruct, assertion.name.range,
-              "'" + assertion.name.text + "' is skipped, because no outermost system has its variables")
+      .refuse(Warning::UnusedProperty, assertion.name.range,
+              "'" + assertion.name.text + "' is not checked, because no outermost system has its variables")
       .note("a goal such as `check S satisfies " + assertion.name.text + ";` says what S lacks");
 }
 
@@ -743,7 +743,7 @@ void Checker::checkLiveness(const Question &question, const std::optional<LiveSy
     if (isOnlyTarget || hasVariablesOf(assertion, question.system, lowering))
       check(assertion);
     else if (model.goals.empty())
-      remarkIfUnfit(assertion, targets(), lowering);
+      refuseIfUnfit(assertion, targets(), lowering);
   }
 }
 

@@ -115,8 +115,10 @@ static bool hasNoErrorState(StringRef system, Lowering &lowering) {
 }
 
 std::optional<Answer> uncheckedError(const Answer &checked, Lowering &lowering, const CheckOptions &options) {
-  if (checked.isUnlowered || (checked.verdict == Verdict::Holds && checked.reachesError == false) ||
-      hasNoErrorState(checked.system, lowering))
+  // The searches for other goals leave out the steps that fail.
+  bool isRuledOut = is_contained({CheckKind::Deadlock, CheckKind::Ltl}, checked.kind) &&
+                    checked.verdict == Verdict::Holds && checked.reachesError == false;
+  if (checked.isUnlowered || isRuledOut || hasNoErrorState(checked.system, lowering))
     return std::nullopt;
   CheckOptions unreviewed = options;
   unreviewed.review = false;

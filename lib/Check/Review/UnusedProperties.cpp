@@ -95,24 +95,28 @@ bool refuseUnusedProperties(ArrayRef<Question> questions, Lowering &lowering) {
   if (unused.empty())
     return false;
 
-  const Question &first = questions.front();
+  // A file that spells out all its goals has chosen what to check, but `check S;` and the default checks ask for all.
+  const auto *all = find_if(questions, [&](const Question &question) {
+    return question.goal ? question.goal->isPart : !keepsLtsaDefaults(question, model);
+  });
+  const std::string &system = (all == questions.end() ? questions.front() : *all).system;
   std::vector<const ast::Definition *> standalone = standaloneRequirements(model.source.definitions, model);
-  bool asksForAll = any_of(model.goalsAbout(first.system), std::mem_fn(&Goal::isPart)), refuses = false;
+  bool refuses = false;
   for (const ast::Definition *definition : unused) {
     const ast::Identifier &name = definition->name;
     if (parts.contains(name.name))
       continue;
-    bool isFault = !keepsLtsaDefaults(first, model) &&
-                   (isa<ast::InvariantDefinition>(definition) || is_contained(standalone, definition));
+    bool isFault =
+        all != questions.end() && (isa<ast::InvariantDefinition>(definition) || is_contained(standalone, definition));
     refuses |= isFault && !diagnostics.allows(Warning::UnusedProperty, name.range);
     std::string text =
         ("no goal uses the " + requirementKind(*definition) + " '" + name.name + "', so it is not checked").str();
     Diagnostic &report = isFault ? diagnostics.refuse(Warning::UnusedProperty, name.range, text)
                                  : diagnostics.remark(Warning::UnusedProperty, name.range, text);
-    if (asksForAll && isFault)
-      report.note("`check " + first.system + ";` leaves it out, because " + first.system + " lacks its variables");
-    if (model.findDefinition(first.system))
-      report.note("add `check " + first.system + " satisfies " + name.name + ";`");
+    if (isFault)
+      report.note(system + " lacks its variables");
+    if (model.findDefinition(system))
+      report.note("add `check " + system + " satisfies " + name.name + ";`");
     else
       report.note("add `check S satisfies " + name.name + ";`, where S is a component or a composition");
   }

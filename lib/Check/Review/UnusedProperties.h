@@ -8,9 +8,9 @@
 
 namespace tenon {
 
-/// Refuses the invariants and standalone requirements of the main file that none of these questions checks, and returns
-/// whether there is one. A requirement gets only a remark if it is a part of something unchecked, or if the model has
-/// neither goals nor components. There must be a question.
+/// Reports the requirements of the main file that none of these questions checks. If the questions include `check S;`,
+/// or the default checks of a model with components, an invariant or a standalone requirement is refused. All else is a
+/// remark. Returns whether something was refused. There must be a question.
 bool refuseUnusedProperties(llvm::ArrayRef<Question> questions, Lowering &lowering);
 
 } // namespace tenon

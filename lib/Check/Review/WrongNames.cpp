@@ -48,8 +48,9 @@ static bool isAllowedFor(const Answer &result, StringRef requirement, Lowering &
 static void reviewDecisiveNames(Answer &result, StringRef requirement, ArrayRef<LabelId> decisive,
                                 function_ref<std::vector<LabelId>()> alphabet, const SystemActions &actions,
                                 Lowering &lowering) {
-  Verdict wanted = result.expectation == Expectation::Violated ? Verdict::Violated : Verdict::Holds;
-  if (result.verdict != wanted || result.vacuous)
+  // A counterexample stays one, and so does a run to a target.
+  Verdict withoutRun = result.kind == CheckKind::Reachability ? Verdict::Violated : Verdict::Holds;
+  if (result.verdict != withoutRun || result.vacuous || (withoutRun == Verdict::Violated && !result.asWanted()))
     return;
   std::optional<DenseSet<LabelId>> watched;
   auto isWatched = [&](LabelId label) {
@@ -61,14 +62,12 @@ static void reviewDecisiveNames(Answer &result, StringRef requirement, ArrayRef<
     }
     return watched->contains(label);
   };
-  // A run that violates a goal does so whatever the threads do beside it.
-  bool hasRun = result.verdict == Verdict::Violated && result.kind != CheckKind::Reachability;
   std::vector<LabelId> absent, similar, inMain, inThreads;
   for (LabelId label : decisive) {
     bool isAbsent = actions.usesOf(label).empty();
     std::vector<LabelId> others = isAbsent ? lookalikesOf(label, actions) : threadVersionsOf(label, actions);
     // Whoever names the action of one thread has chosen to leave out those of the others.
-    if (!isAbsent && (hasRun || any_of(others, isWatched)))
+    if (!isAbsent && any_of(others, isWatched))
       continue;
     erase_if(others, [&](LabelId other) { return !actions.isDone(other) || isWatched(other); });
     if (others.empty())
@@ -86,6 +85,7 @@ static void reviewDecisiveNames(Answer &result, StringRef requirement, ArrayRef<
   if (!absent.empty())
     return result.setVacuous(subject + " watches " + actions.describe(absent) + ", but the system " +
                              (table.isTagged(similar.front()) ? "hides " : "does ") + actions.describe(similar));
+  leaveUnconfirmed(result, result.verdict, "only for the actions that it names");
   lowering.theDiagnostics()
       .refuse(Warning::AbsentAction, result.source.range,
               subject + " watches " + actions.describe(inMain) + ", but not " + actions.describe(inThreads) +
@@ -95,10 +95,8 @@ static void reviewDecisiveNames(Answer &result, StringRef requirement, ArrayRef<
 
 void reviewNames(Answer &result, StringRef requirement, ArrayRef<LabelId> alphabet, const SystemActions &actions,
                  Lowering &lowering) {
-  // A run to a target stays one if the target has more actions.
-  if (result.kind != CheckKind::Reachability || result.verdict == Verdict::Violated)
-    reviewDecisiveNames(
-        result, requirement, alphabet, [&] { return alphabet.vec(); }, actions, lowering);
+  reviewDecisiveNames(
+      result, requirement, alphabet, [&] { return alphabet.vec(); }, actions, lowering);
 }
 
 /// Collects the actions whose further occurrences could turn a formula from `value` into its opposite.
@@ -121,12 +119,11 @@ void reviewNamesInFormula(Answer &result, const Question &question, const System
   if (!is_contained({CheckKind::Ltl, CheckKind::Progress, CheckKind::Repair}, result.kind))
     return;
   const Model &model = lowering.theModel();
-  bool holds = result.verdict == Verdict::Holds;
   std::vector<LabelId> decisive;
   if (const AssertionModel *assertion = model.findAssertion(result.property))
-    collectDecisive(*assertion->formula, holds, model, decisive);
+    collectDecisive(*assertion->formula, /*value=*/true, model, decisive);
   for (const ProgressTest *test : model.findProgressTests(result.property))
-    append_range(decisive, holds ? test->condition : test->labels);
+    append_range(decisive, test->condition);
   StringRef family = StringRef(result.property).split('.').first;
   // The default checks ask each formula of each system, also of those that it was not written for.
   if (decisive.empty() || (!question.aim && !isMeantFor(family, result.system, lowering)))

@@ -5,6 +5,7 @@
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Core/Program/StepConditions.h"
 #include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Lower/FittingRequirements.h"
 #include "tenon/Lower/FormulaInvariant.h"
 #include "tenon/Lower/ProgramLowering.h"
 
@@ -183,8 +184,10 @@ std::vector<Watcher> watchersOf(StringRef system, Lowering &lowering, Constraint
   for (const ObserverModel *invariant : invariantsOf(system, model, diagnostics.sourceManager()))
     names.insert(invariant->name);
   for (const Goal *goal : model.goalsAbout(system))
-    if (goal->kind == Goal::Kind::Satisfies || goal->kind == Goal::Kind::Repair)
+    if ((goal->kind == Goal::Kind::Satisfies || goal->kind == Goal::Kind::Repair) && isAsked(*goal, lowering))
       names.insert(goal->property.text);
+  if (model.goals.empty())
+    names.insert_range(defaultPropertiesOf(system, lowering));
   for (const AssertionModel &assertion : model.assertions)
     if (model.goals.empty() && model.specs.empty() && !assertion.constraint)
       names.insert(assertion.name.text);

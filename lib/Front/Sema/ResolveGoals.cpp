@@ -36,7 +36,8 @@ bool Analyzer::isAmbiguous(const ast::Identifier &name, bool isProperty) {
   add(processes, propertyNames.contains(name.name) ? "property" : "process");
   add(imports, "transition system");
   add(componentDefinitions, "component");
-  add(composites, "composition");
+  if (const auto *composite = composites.lookup(name.name); composite && (!isProperty || composite->modifiers.property))
+    add(composites, "composition");
   if (meanings.size() < 2)
     return false;
   Diagnostic &error = diagnostics.error(name.range, "'" + name.name + "' is the name of a " + meanings[0].first +

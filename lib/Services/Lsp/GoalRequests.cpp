@@ -168,9 +168,9 @@ void Session::takeCheck(OpenDocument &open, json::Object answer, const Request &
   bool isGood = true;
   for (auto &[goal, results] : byGoal) {
     GoalState &state = open.goals[goal];
-    // Of several, the first that is not as wanted; violations go before what is unknown.
+    // Of several, the first that is not as wanted; violations go before what is unknown, and that before the rest.
     const json::Object *worst = results.front();
-    for (StringRef verdict : {"unknown", "violated"})
+    for (StringRef verdict : {"holds", "unknown", "violated"})
       for (const json::Object *result : reverse(results))
         if (result->getString("verdict") == verdict && !result->getBoolean("wanted").value_or(false))
           worst = result;

@@ -138,7 +138,7 @@ void ModelPageWriter::writeRepairs(json::OStream &json) const {
 //===----------------------------------------------------------------------===//
 
 bool namesCulprit(const Answer &result, const Model &model) {
-  if (result.kind != CheckKind::Safety || !result.counterexample ||
+  if (result.kind != CheckKind::Safety || !result.counterexample || result.isDefaultProperty ||
       !model.goalsAbout(result.system, result.property).empty())
     return false;
   // A default check asks for the properties within its system.

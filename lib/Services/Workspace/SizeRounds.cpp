@@ -156,7 +156,8 @@ void SizeRounds::refuse(SizeSeries &series, int64_t size, ArrayRef<Diagnostic> e
 SizeProof *SizeRounds::proofFor(const Question &question, const Answer &answer) {
   const Model &model = workspace.model();
   // Where safety is violated, the answer has the culprit in the place of a property.
-  const std::string &property = answer.kind == CheckKind::Invariant ? answer.property : question.property;
+  bool hasOwn = answer.kind == CheckKind::Invariant || answer.isDefaultProperty || answer.property.empty();
+  const std::string &property = hasOwn ? answer.property : question.property;
   const ObserverModel *observer = model.findObserver(property);
   bool isForRepair = answer.kind == CheckKind::Repair && (observer || model.findDefinition(property));
   if (answer.kind != CheckKind::Safety && answer.kind != CheckKind::Invariant && !isForRepair)
@@ -204,7 +205,7 @@ bool SizeRounds::attemptProof(SizeTrack &track, const Question &question) {
     track.proof->giveUp("the system can reach ERROR; see its safety");
   Work allowance = raised(effort.proof);
   // The proof of an invariant also rules out ERROR, so that goal waits for it.
-  if (track.answer.kind == CheckKind::Safety && question.property.empty()) {
+  if (track.answer.kind == CheckKind::Safety && question.property.empty() && !track.answer.isDefaultProperty) {
     auto isInvariant = [](const SizeTrack &other) {
       return other.answer.kind == CheckKind::Invariant && !other.failsAt;
     };
@@ -248,8 +249,7 @@ void SizeRounds::reportWarnings(const SizeSeries &series) {
   int64_t size = series.next - 1;
   bool fails = any_of(series.tracks, [](const SizeTrack &track) { return track.failsAt && !track.answer.asWanted(); });
   for (const Diagnostic &warning : series.warnings)
-    if (size >= typicalSize || size == sizes.to || SizeSeries::isAboutRun(warning) ||
-        (fails && warning.severity == Severity::Warning))
+    if (size >= typicalSize || size == sizes.to || (fails && warning.severity == Severity::Warning))
       report(warning);
 }
 

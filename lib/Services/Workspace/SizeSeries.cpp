@@ -7,9 +7,10 @@ using namespace llvm;
 namespace tenon {
 
 bool SizeTrack::isContinuedBy(const Answer &other) const {
-  bool hasSeveral = is_contained({CheckKind::Invariant, CheckKind::Progress, CheckKind::Ltl}, answer.kind);
+  bool hasSeveral = is_contained({CheckKind::Invariant, CheckKind::Progress, CheckKind::Ltl}, answer.kind) ||
+                    answer.isDefaultProperty;
   return answer.kind == other.kind && answer.without.empty() == other.without.empty() &&
-         (!hasSeveral || answer.property == other.property);
+         answer.isDefaultProperty == other.isDefaultProperty && (!hasSeveral || answer.property == other.property);
 }
 
 bool SizeSeries::isFailure(const Answer &answer) {
@@ -39,10 +40,6 @@ static void extendTrack(SizeTrack &track, Answer answer, const std::shared_ptr<c
   }
 }
 
-bool SizeSeries::isAboutRun(const Diagnostic &warning) {
-  return warning.name == warningName(Warning::UncheckedError);
-}
-
 /// `check S expect violated;` wants any one of its parts to fail.
 void SizeSeries::dropSpareParts() {
   if (question.goal && question.goal->isPart && question.expectation == Expectation::Violated && hasFailed())
@@ -67,7 +64,7 @@ void SizeSeries::add(SizedChecker::Outcome outcome) {
   dropSpareParts();
   if (outcome.isCut)
     return;
-  llvm::erase_if(warnings, std::not_fn(isAboutRun));
+  warnings.clear();
   for (Diagnostic &warning : outcome.warnings)
     warnings.push_back(std::move(warning.note("this is with " + nameOfSize(sizes, next))));
   ++next;

@@ -32,8 +32,6 @@ struct SizeSeries {
   /// Whether an answer ends the search for the least size that fails. `reaches … expect violated` says that no run may
   /// get there, so it is the size with such a run that fails.
   static bool isFailure(const Answer &answer);
-  /// Whether a warning shows a run that fails. It counts at any size, and a short search may miss it at a large one.
-  static bool isAboutRun(const Diagnostic &warning);
   /// Takes the answers at the next size, and goes on to the one behind it unless the work has run out.
   void add(SizedChecker::Outcome outcome);
   /// Takes the failures at a size that the tracks have not reached.
