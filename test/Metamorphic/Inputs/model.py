@@ -109,6 +109,8 @@ class Model:
         self.may_be_refused = False
         self.is_certified = False
         self.method = ""      # For the goals that name none.
+        # Tenon reports these slips beside the verdicts, and random names and goals are full of them.
+        self.allowed = ["unchecked-error", "unused-property", "dropped-condition", "absent-action", "trivial-goal"]
         self.is_bundled = False  # One `check S;` is printed for all goals.
 
     def name(self, kind):
@@ -155,7 +157,7 @@ class Model:
         text = self.spelled("\n".join([*(definition.text for definition in self.printed_definitions()), *goals]) + "\n")
         for layout in self.layouts:
             text = layout(text)
-        return text
+        return text + f"// tenon: allow {', '.join(self.allowed)}\n"
 
 
 def unique(items):
