@@ -11,6 +11,7 @@ CONSTRUCTS = {
     "union": r"\btag\d+\{", "list": r"\blist<", "set": r"\bset<", "quantifier": r"\b(forall|exists|count) \[",
     "typed constant": r"\(Constant\d+ [^()?]*\? ", "function": r"[=(!] ?function\d+\(", "reference": r" &own",
     "mutex": r"\bsynchronized ", "cond": r"\.wait\(", "cas": r"\b(cas|exchange)\(", "atomic": r"\batomic ",
+    "for over an index": r"\bfor \[index",
     "when": r"\bwhen \(", "select": r"\bselect ", "choose": r"\bchoose ", "any": r"\bany\(",
     "channel": r"\b(channel|link)\d+\S*[?!]", "buffer": r"\bbuffer\d+\S*[?!]",
     "faulty buffer": r"\b(lossy|duplicating|reordering);", "operation": r"^  operation ", "answer": r"^operation ",

@@ -57,6 +57,11 @@ def ignores_silent_steps(goal):
     return is_closed(goal) and goal.kind != "observer" and "counts steps" not in goal.traits
 
 
+def ignores_private_steps(goal):
+    """Fairness may have to force a step that only copies a value, and in a component with marks it does not."""
+    return ignores_silent_steps(goal) and not is_liveness(goal)
+
+
 def keep(model, is_kept):
     model.goals = [goal for goal in model.goals if is_kept(goal)]
 
@@ -386,4 +391,7 @@ LAWS = {
     "unused": [(add_unstarted_thread, 1.5), (add_unused_definitions, 1), (at_spots("add_dead_branch"), 1)],
     "fault": [(add_clock, 1.5), (add_short_thread, 1), (add_thread_with_contract, 5),
               (remove_spurious_wakeups, 10)],
+    "atomic": [(at_spots("add_true_guard", ignores_silent_steps), 2),
+               (at_spots("copy_domain", ignores_private_steps), 8),
+               (at_spots("copy_for_update", ignores_private_steps), 8)],
 }

@@ -114,10 +114,10 @@ class StatementWriter:
         if kind in ("set", "list") and dice.chance(0.8):
             change = f"{text} {dice.choice('++-')}= {expressions.value(variable.type.element)};"
             if kind == "set" or "-=" in change:
-                return change
+                return self.with_own_copy(variable, change)
             if may_fail:
                 variable.type.bar_widening()
-                return change
+                return self.with_own_copy(variable, change)
             return f"if (#{text} < 2) {change}" if is_atomic else f"atomic {{ if (#{text} < 2) {change} }}"
         if kind == "int" and dice.chance(0.6):
             test, sign = dice.choice([("< 2", "++"), ("> 0", "--")])
@@ -132,6 +132,15 @@ class StatementWriter:
         if is_atomic and "[" not in text and dice.chance(0.15):
             return self.two_stores(variable, expressions.value(variable.type))
         return f"{text} = {expressions.value(variable.type)};"
+
+    def with_own_copy(self, variable, change):
+        """The twin reads a shared container, changes the copy in one more step, and writes that back."""
+        if not variable.is_shared or "[" in variable.text:
+            return change
+        copy = self.model.name("own")
+        return self.model.spot("copy_for_update")(
+            change, f"{{ {variable.type.text} {copy} = {variable.text}; {copy}{change.removeprefix(variable.text)} "
+                    f"{variable.text} = {copy}; }}")
 
     def two_stores(self, variable, value):
         """Stores a value in the variable and in one of the thread's own, in either order."""
@@ -260,7 +269,7 @@ class StatementWriter:
         arguments = {formal.text: actual.text for formal, actual in zip(copies + [reference], fixed + [place])}
         name, either = self.declare_helper(formals, body), self.model.spot("inline_call")
         either.is_barred = bool(re.search(r"\b(weak|strong)\b", body))  # In a function, each argument counts by itself.
-        return either(f"{name}({', '.join(arguments.values())});", respell(body, arguments))
+        return self.behind_true_guard(either(f"{name}({', '.join(arguments.values())});", respell(body, arguments)))
 
     def containers(self):
         """The arrays and lists that a function within the component can name. The twin of `l.last` reads the list."""
@@ -296,7 +305,8 @@ class StatementWriter:
             body = f"{{ {self.omissible(self.update_of(container))} {body} }}"
         place = either(reference.text, f"{whole}[{reference.text}]")
         name = self.declare_helper(formals, respell(body, {reference.text: place}))
-        return f"{{ {before}{name}({', '.join(arguments)}); }}"
+        call = self.behind_true_guard(f"{name}({', '.join(arguments)});")
+        return f"{{ {before}{call} }}"
 
     # Waiting
 
@@ -304,8 +314,8 @@ class StatementWriter:
         mutex, body = self.dice.choice(self.vocabulary.mutexes), self.block(depth)
         if len(self.vocabulary.mutexes) > 1 and self.dice.chance(0.4):
             body = f"synchronized ({next(other for other in self.vocabulary.mutexes if other != mutex)}) {body}"
-        return self.model.spot("inline_synchronized")(f"synchronized ({mutex}) {body}",
-                                                      f"{{ {mutex}.lock(); {body} {mutex}.unlock(); }}")
+        return self.behind_true_guard(self.model.spot("inline_synchronized")(
+            f"synchronized ({mutex}) {body}", f"{{ {mutex}.lock(); {body} {mutex}.unlock(); }}"))
 
     def waiting(self):
         """Waits for a value of the monitor's variable, and mostly shows whether it has come and then takes it away."""
@@ -338,6 +348,23 @@ class StatementWriter:
         return self.marked("fairness", f"{self.dice.choice(['weak', 'strong'])} {guard}{statement}")
 
     # Control
+
+    def behind_true_guard(self, statement):
+        return self.model.spot("add_true_guard")("", "when (true) ") + statement
+
+    def shared_domains(self):
+        """Returns the lists of shared variables that make the domain of a loop: a container, or two bounds."""
+        bounds = [one for one in self.vocabulary.shared if one.type.kind == "range" and one.type.has_bits()]
+        return ([[one] for one in self.vocabulary.shared if one.type.kind in ("set", "list")]
+                + [[low, high] for low in bounds for high in bounds])
+
+    def loop_over_shared(self, depth):
+        """The twin first copies the domain into variables, and takes one more step to start the loop."""
+        sources, either = self.dice.choice(self.shared_domains()), self.model.spot("copy_domain")
+        copies = [self.model.name("own") for _ in sources]
+        declarations = "".join(f"{source.type.text} {copy} = {source.text}; " for source, copy in zip(sources, copies))
+        domain = either("..".join(source.text for source in sources), "..".join(copies))
+        return f"{{ {either('', declarations)}for [{self.model.name('index')}:{domain}] {self.block(depth)} }}"
 
     def with_index(self, word, depth):
         index = Variable(self.model.name("index"), BIT, is_fixed=True)
@@ -414,6 +441,7 @@ class StatementWriter:
             (2, lambda: select([self.statement(depth), self.statement(depth)])),
             (0.5, lambda: self.with_index("choose", depth)),
             (0.2, lambda: self.with_index("for", depth)),
+            (1.5 * bool(self.shared_domains()), lambda: self.loop_over_shared(depth)),
             (0.3, lambda: self.counted_loop(depth)),
             (0.2, lambda: self.switch(depth)),
             (6 * has("helper"), lambda: self.plain_call(depth)),
@@ -428,4 +456,4 @@ class StatementWriter:
 
     def block(self, depth, sizes=(1, 1, 1, 2)):
         statements = [self.statement(depth) for _ in range(self.dice.choice(sizes))]
-        return "{ " + " ".join(statements) + self.dead_branch() + " }"
+        return self.behind_true_guard("{ " + " ".join(statements) + self.dead_branch() + " }")
