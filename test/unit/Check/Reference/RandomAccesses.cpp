@@ -36,6 +36,7 @@ const TextRules AccessRules = {
       "select { $a or $a }",
       "choose [^i:flags] { $a }",
       "for [^i:0..g] { $a }",
+      "for [^i:flags if $b] { $a }",
       "cas($p, $k, $v);",
       "x = exchange($p, x);",
       "bump($p);",
@@ -45,7 +46,7 @@ const TextRules AccessRules = {
     {'s',
      {"$a", "atomic { $a }", "$a", "atomic { $a $a }", "when ($b) atomic { $a }", "step go { $a }",
       "synchronized (door[x%2]) { $a }", "$m", "atomic { $a $m $a }", "when ($b) select { { $s } or { $s } }",
-      "$s $s"}},
+      "when ($b) { $s }", "when ($b) bump($p);", "$s $s"}},
     // The other thread often has a single access, which may be atomic.
     {'t',
      {"$p = $k;", "$s", "atomic { $p = $k; }", "x = $p;", "$s", "row = {$k, 1, x};",

@@ -67,6 +67,12 @@ const TextRules ProtocolRules = {
       "$e",
       "atomic { $a $a }",
       "when ($b) $e",
+      "when ($b) { $t\n$t }",
+      "when ($b) tell($v);",
+      "when ($b) synchronized (door) $t",
+      "for [^i:$d] $e",
+      "for [^i:$d][^i:$d if $b] { $e if ($b) break; }",
+      "select { Id fresh = $k; $t\nor Id fresh = $v; $t }",
       "choose [^i:$d] $t",
       "choose [^i:$d] when ($b) $e",
       "choose [^m:net] $t",
@@ -101,7 +107,8 @@ const TextRules ProtocolRules = {
       "forall [i:a.s] (i in t || isKnown(i))", "($c || $c)"}},
 };
 
-constexpr llvm::StringLiteral ProtocolFrame = R"(range Id = 0..2
+constexpr llvm::StringLiteral ProtocolFrame = R"(// tenon: allow unset-local
+range Id = 0..2
 set Kind = {ask, ack}
 def Next(i) = i >= 2 ? 0 : i+1
 struct Note { Id id; Kind kind; }

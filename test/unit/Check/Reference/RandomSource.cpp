@@ -375,7 +375,7 @@ void SystemWriter::addSystem() {
 
 std::string SystemWriter::write() {
   hasCopies = clientCount < 3 && choices.uses(Feature::Prefixes, 45);
-  text = draft.palette.definitions();
+  text = "// tenon: allow unset-local\n" + draft.palette.definitions();
   file.ownAction = "note";
   if (choices.has(Feature::Constants))
     addConstants();

@@ -207,6 +207,15 @@ std::string StatementWriter::atomic(int depth) {
 }
 
 std::string StatementWriter::guarded(int depth) {
+  // The guard of several steps joins the first one, and must not act.
+  if (depth > 0 && !scope.rights.isOneStep && choices.percent(40)) {
+    std::string guard = withinStep([&] {
+      scope.rights.spend();
+      return expressions.condition();
+    });
+    std::string inner = statement(depth);
+    return concat({"when (", guard, ") ", inner.starts_with("idle ") ? braced(inner + "\n") : inner});
+  }
   return withinStep([&] {
     std::string head = concat({"when (", expressions.guard(), ") "});
     return head + choices.oneOf({
