@@ -125,6 +125,8 @@ private:
   void await(Way &way, Term condition);
   void assume(Way &way, Term condition);
   Term evaluateBranch(const ir::Expr &condition, Way &way, Term &earlierFailure, bool mayPartPartners);
+  Term withDefinedElements(Term term, llvm::DenseMap<Term, Term> &done);
+  Term afterFailure(Term earlierFailure, Term condition);
   void keepFailure(Way &way, Term earlierFailure, Term outcome);
   void narrow(Way &way, Term condition);
   void require(Way &way, const ir::Expr &condition, bool isNegated, bool isBranch);

@@ -340,12 +340,35 @@ void AtomicRunner::assume(Way &way, Term condition) {
   (isEarly ? way.before : way.now).guard.push_back(condition);
 }
 
+/// The same term, in which an element outside of its array is zero. Solvers would otherwise pick values of their own.
+Term AtomicRunner::withDefinedElements(Term term, DenseMap<Term, Term> &done) {
+  if (term->operands().empty() || isBinder(term->op()) || term->sort().kind == SortKind::Array)
+    return term;
+  if (Term known = done.lookup(term))
+    return known;
+  SmallVector<Term, 4> operands;
+  for (Term operand : term->operands())
+    operands.push_back(withDefinedElements(operand, done));
+  Term result = terms.make(term->op(), operands, term->sort());
+  if (term->op() == TermOp::Select)
+    result = terms.ifThenElse(simplified(expressions.isInside(operands[1], operands[0]->sort())), result,
+                              terms.number(term->sort(), Rational()));
+  return done[term] = result;
+}
+
 /// A way that has failed goes to ERROR only when its own partner is ready. So if a condition may decide which partner
 /// that is, the failures before it are taken from the way, and keepFailure() gives them back for one outcome.
 Term AtomicRunner::evaluateBranch(const ir::Expr &condition, Way &way, Term &earlierFailure, bool mayPartPartners) {
   earlierFailure = mayPartPartners && !way.step.communication ? std::exchange(way.now.failure, never) : never;
   SaveAndRestore withheld(withheldFailure, earlierFailure);
   return simplified(valueOf(condition, way));
+}
+
+/// The failure may have been a wrong index, whose element then decides which way fails. All engines must agree on that.
+Term AtomicRunner::afterFailure(Term earlierFailure, Term condition) {
+  DenseMap<Term, Term> done;
+  return earlierFailure == never ? condition
+                                 : terms.ifThenElse(earlierFailure, withDefinedElements(condition, done), condition);
 }
 
 void AtomicRunner::keepFailure(Way &way, Term earlierFailure, Term outcome) {
@@ -362,6 +385,7 @@ void AtomicRunner::narrow(Way &way, Term condition) {
 
 void AtomicRunner::require(Way &way, const ir::Expr &condition, bool isNegated, bool isBranch) {
   Term earlierFailure = nullptr, value = evaluateBranch(condition, way, earlierFailure, isBranch);
+  value = afterFailure(earlierFailure, value);
   Term outcome = isNegated ? terms.notOf(value) : value;
   keepFailure(way, earlierFailure, outcome);
   isBranch ? assume(way, outcome) : await(way, outcome);
@@ -837,7 +861,9 @@ AtomicRunner::Ways AtomicRunner::branch(const ir::Stmt &statement, Ways ways, Wa
   const ir::Stmt &test = statement.test();
   for (Way &way : test.children.empty() ? std::move(ways) : advance(test.child(0), std::move(ways))) {
     Term earlierFailure = never, condition = evaluateBranch(*test.value(), way, earlierFailure, needsPartner);
-    if (statement.isLoop() && endsByRanges(*test.value(), condition, way))
+    if (!statement.isLoop())
+      condition = afterFailure(earlierFailure, condition);
+    else if (endsByRanges(*test.value(), condition, way))
       condition = never;
     if (!isConstant(condition)) {
       others.emplace_back(way).now.guard.push_back(terms.notOf(condition));
