@@ -22,17 +22,18 @@ static DenseSet<LabelId> coveredChannels(ArrayRef<LabelId> named, const ChannelN
   return covered;
 }
 
-/// A step that matches no message can only make a property fail. Any other process would block the message instead.
-static void reportCovered(LabelId written, StringRef process, bool isProperty, SMRange place, Lowering &lowering) {
+/// A step that matches no message can only make a requirement fail. A part of the system would block the message.
+static void reportCovered(LabelId written, StringRef process, bool isRequirement, SMRange place, Lowering &lowering) {
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   std::string text = "this plain '" + sourceName(lowering.theModel().labels->path(written)) +
                      "' matches no message, because " + process.str() + " names every value of that channel elsewhere";
-  Diagnostic &finding = isProperty ? diagnostics.remark(Warning::UnmatchedLabel, place, text)
-                                   : diagnostics.refuse(Warning::UnmatchedLabel, place, text);
+  Diagnostic &finding = isRequirement ? diagnostics.remark(Warning::UnmatchedLabel, place, text)
+                                      : diagnostics.refuse(Warning::UnmatchedLabel, place, text);
   finding.note("a plain name stands only for the values that its process does not name; write the values here, too");
 }
 
-void remarkOnCoveredChannels(ArrayRef<Participant> participants, StringRef system, Lowering &lowering) {
+static void reportCoveredIn(ArrayRef<Participant> participants, bool areRequirements, StringRef system,
+                            Lowering &lowering) {
   const ChannelNames &channels = lowering.channelsOf(system);
   const Model &model = lowering.theModel();
   for (const Participant &who : participants) {
@@ -45,12 +46,16 @@ void remarkOnCoveredChannels(ArrayRef<Participant> participants, StringRef syste
     auto isCovered = [&](LabelId label) { return covered.contains(label); };
     for (const Participant::Part &part : who.parts)
       if (part.isDone && any_of(labelsInSystem(part.written, who.leaf, *model.labels), isCovered))
-        reportCovered(part.written, who.leaf.definition, who.isProperty, placeOfAction(who, part.written, model),
-                      lowering);
+        reportCovered(part.written, who.leaf.definition, areRequirements || who.isProperty,
+                      placeOfAction(who, part.written, model), lowering);
   }
 }
 
-static void remarkOnCoveredIn(const BoundObserver &observer, const ChannelNames &channels, Lowering &lowering) {
+void reviewCoveredChannels(ArrayRef<Participant> participants, StringRef system, Lowering &lowering) {
+  reportCoveredIn(participants, /*areRequirements=*/false, system, lowering);
+}
+
+static void reportCoveredIn(const BoundObserver &observer, const ChannelNames &channels, Lowering &lowering) {
   DenseSet<LabelId> covered = coveredChannels(observer.alphabet, channels);
   for (const ObserverState &state : observer.states)
     for (const ObserverTransition &transition : state.transitions)
@@ -59,13 +64,13 @@ static void remarkOnCoveredIn(const BoundObserver &observer, const ChannelNames 
           reportCovered(label, observer.name, observer.isProperty, transition.range, lowering);
 }
 
-void remarkOnCoveredChannels(const Question &question, Lowering &lowering) {
+void reviewCoveredChannels(const Question &question, Lowering &lowering) {
   bool isReversed = question.aim == Goal::Kind::Simulates;
   const std::string &system = isReversed ? question.property : question.system;
   if (lowering.channelsOf(system).empty())
     return;
   if (question.observer())
-    remarkOnCoveredIn(*question.observer(), lowering.channelsOf(system), lowering);
+    reportCoveredIn(*question.observer(), lowering.channelsOf(system), lowering);
   std::vector<StringRef> watchers{isReversed ? question.system : question.property};
   if (const ContractModel *contract = question.goal ? question.goal->contract.get() : nullptr) {
     watchers.clear();
@@ -76,7 +81,7 @@ void remarkOnCoveredChannels(const Question &question, Lowering &lowering) {
   }
   for (StringRef name : watchers)
     if (lowering.theModel().findDefinition(name) && !isTarget(name))
-      remarkOnCoveredChannels(participantsOf(name, lowering), system, lowering);
+      reportCoveredIn(participantsOf(name, lowering), /*areRequirements=*/true, system, lowering);
 }
 
 } // namespace tenon

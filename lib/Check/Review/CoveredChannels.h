@@ -1,6 +1,6 @@
 //===- CoveredChannels.h - A plain channel that stands for no value -------===//
 //
-// A plain `c` stands for the values that its process does not name. If the process names all of them, it gets a remark.
+// A plain `c` stands for the values that its process does not name. If the process names all of them, it is reported.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,9 +13,9 @@
 namespace tenon {
 
 /// Looks at the processes among the participants, beside the channels of `system`.
-void remarkOnCoveredChannels(llvm::ArrayRef<Participant> participants, llvm::StringRef system, Lowering &lowering);
+void reviewCoveredChannels(llvm::ArrayRef<Participant> participants, llvm::StringRef system, Lowering &lowering);
 /// Looks at the property, the specification or the clauses of a question.
-void remarkOnCoveredChannels(const Question &question, Lowering &lowering);
+void reviewCoveredChannels(const Question &question, Lowering &lowering);
 
 } // namespace tenon
 

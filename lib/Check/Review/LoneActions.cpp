@@ -66,6 +66,9 @@ private:
     std::vector<LabelId> partnersOwn; ///< What the partner does alone for the same reason.
   };
   static constexpr StringLiteral SpellingAdvice = "processes act together only where the names are spelt alike";
+  static constexpr StringLiteral SharingAdvice =
+      "it is shared with `::`, but no user takes part; a user that never does an action has to block it with `+ {...}`";
+  static constexpr StringLiteral ExtensionAdvice = "an alphabet extension only blocks the actions of other processes";
   static constexpr StringLiteral IndexAdvice =
       "is an index one too far? If the action is not to happen, another process has to block it with `+ {...}`";
 
@@ -132,9 +135,9 @@ private:
     if (const Use *waiting = withRole(Role::Plain); use.part->role == Role::Offer && use.part->isChannel &&
                                                     waiting != uses.end() && withRole(Role::Call) == uses.end() &&
                                                     !isShared(*waiting) && lowering.isFirstWarningAt(placeOf(*waiting)))
-      report(placeOf(*waiting), "in " + actions.system + ", " + waiting->who->leaf.definition +
-                                    " waits for the operation " + actions.describe(use.part->label) +
-                                    ", which nobody calls")
+      report(/*isSure=*/true, placeOf(*waiting),
+             "in " + actions.system + ", " + waiting->who->leaf.definition + " waits for the operation " +
+                 actions.describe(use.part->label) + ", which nobody calls")
           .note("only a component can call an operation; a process joins in");
   }
 
@@ -192,9 +195,7 @@ private:
       return;
     if (use.part->isDone && !isSingle && isShared(use) &&
         endsWith(pathOf(use).drop_front(), actions.pathOf(use.part->written)))
-      found(use, {},
-            "it is shared with `::`, but no user takes part; a user that never does an action has to block it with `+ "
-            "{...}`");
+      found(use, {}, SharingAdvice);
   }
 
   bool isExtensionUsed(const Participant &who, const ProcessModel &process) {
@@ -244,7 +245,7 @@ private:
     if (!process ? mayBeInExtension(use.part->written, *use.who->leaf.component, lowering.theModel())
                  : (isSpeltOut(use) ? placeOf(use).Start.getPointer() >= process->extension->range.Start.getPointer()
                                     : !isExtensionUsed(*use.who, *process)))
-      found(use, {}, "an alphabet extension only blocks the actions of other processes");
+      found(use, {}, ExtensionAdvice);
   }
 
   void found(const Use &use, const Use &partner, StringRef advice) {
@@ -271,11 +272,12 @@ private:
       finding.meant.push_back(partner.part->label);
   }
 
-  /// A system of processes keeps the verdicts of LTSA, so it gets only a warning.
-  Diagnostic &report(SMRange place, const Twine &message) {
+  /// A system of processes keeps the verdicts of LTSA, so it gets only a warning. So does what is often meant.
+  Diagnostic &report(bool isSure, SMRange place, const Twine &message) {
     DiagnosticEngine &diagnostics = lowering.theDiagnostics();
-    return lowering.theModel().hasData(actions.system) ? diagnostics.refuse(Warning::LoneAction, place, message)
-                                                       : diagnostics.warning(Warning::LoneAction, place, message);
+    return isSure && lowering.theModel().hasData(actions.system)
+               ? diagnostics.refuse(Warning::LoneAction, place, message)
+               : diagnostics.warning(Warning::LoneAction, place, message);
   }
 
   void warn(const Finding &finding) {
@@ -289,7 +291,11 @@ private:
     if (!finding.partnersOwn.empty())
       text +=
           ", and " + finding.partner.who->leaf.definition + " has " + actions.describe(finding.partnersOwn) + " alone";
-    Diagnostic &warning = report(place, "in " + actions.system + ", " + who + text);
+    // Two channels with similar names have both been declared, so neither is a typo.
+    bool areDeclared =
+        finding.advice == SpellingAdvice && finding.use.part->isChannel && finding.partner.part->isChannel;
+    bool isSure = !areDeclared && finding.advice != SharingAdvice && finding.advice != ExtensionAdvice;
+    Diagnostic &warning = report(isSure, place, "in " + actions.system + ", " + who + text);
     if (finding.partner.who)
       warning.note(placeOf(finding.partner),
                    finding.partner.who->leaf.definition + " does " + actions.describe(finding.meant));

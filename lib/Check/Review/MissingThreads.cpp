@@ -9,8 +9,8 @@ using namespace llvm;
 namespace tenon {
 
 namespace {
-/// The components that have been refused.
-struct RefusedComponents : DenseSet<const char *> {};
+/// The components that have been reported.
+struct ReportedComponents : DenseSet<const char *> {};
 /// The operands of all composites whose prefix ends in an index, by the word in front of that index.
 struct IndexedOperands : std::optional<StringMap<std::vector<const CompositeBodyModel *>>> {};
 } // namespace
@@ -36,11 +36,22 @@ static bool isJointBySlip(const Participant &who, const Participant::Part &part,
   });
 }
 
-void refuseJointActions(const SystemActions &actions, Lowering &lowering) {
-  auto &refused = lowering.memo<RefusedComponents>();
+/// Copies that differ in their arguments and have nothing but actions can cooperate only by joint actions, as in FSP.
+/// Others are written like threads.
+static bool areThreads(const Participant &who, const SystemActions &actions) {
+  const ComponentModel &component = *who.leaf.component;
+  return !component.shared.empty() || !component.reads.empty() || !component.writes.empty() ||
+         any_of(actions.participants, [&](const Participant &other) {
+           return &other != &who && other.leaf.component && other.leaf.component->name == component.name &&
+                  other.leaf.prefix == who.leaf.prefix;
+         });
+}
+
+void reviewJointActions(const SystemActions &actions, Lowering &lowering) {
+  auto &reported = lowering.memo<ReportedComponents>();
   for (const Participant &who : actions.participants) {
     const ComponentModel *component = who.leaf.component;
-    if (!component || component->isBuffer || refused.contains(component->range.Start.getPointer()) ||
+    if (!component || component->isBuffer || reported.contains(component->range.Start.getPointer()) ||
         lowering.theDiagnostics().allows(Warning::JointAction, who.leaf.range))
       continue;
     std::vector<LabelId> joint;
@@ -49,13 +60,14 @@ void refuseJointActions(const SystemActions &actions, Lowering &lowering) {
         joint.push_back(part.written);
     if (joint.empty())
       continue;
-    refused.insert(component->range.Start.getPointer());
+    reported.insert(component->range.Start.getPointer());
     const std::string &name = who.leaf.definition;
-    lowering.theDiagnostics()
-        .refuse(Warning::JointAction, who.leaf.range,
-                "in " + actions.system + ", the copies of " + name + " wait for each other at " +
-                    actions.describe(joint) + ", and do " + (joint.size() > 1 ? "each" : "it") + " as one step")
-        .note("for each to act alone, start them with `spawn`, or give them prefixes, as in `t[1..2]:" + name + "`");
+    std::string text = "in " + actions.system + ", the copies of " + name + " wait for each other at " +
+                       actions.describe(joint) + ", and do " + (joint.size() > 1 ? "each" : "it") + " as one step";
+    DiagnosticEngine &diagnostics = lowering.theDiagnostics();
+    Diagnostic &finding = areThreads(who, actions) ? diagnostics.refuse(Warning::JointAction, who.leaf.range, text)
+                                                   : diagnostics.remark(Warning::JointAction, who.leaf.range, text);
+    finding.note("for each to act alone, start them with `spawn`, or give them prefixes, as in `t[1..2]:" + name + "`");
   }
 }
 

@@ -76,9 +76,9 @@ Review::Subject &Review::subjectOf(StringRef system) {
   subject->lone = warnOfLoneActions(
       actions, lowering, [&](ArrayRef<LabelId> labels) { return neverDoes(actions.system, labels, nullptr); });
   warnOfLooseEnds(actions, subject->lone, lowering);
-  remarkOnCoveredChannels(actions.participants, system, lowering);
+  reviewCoveredChannels(actions.participants, system, lowering);
   refuseOwnCopies(actions, lowering);
-  refuseJointActions(actions, lowering);
+  reviewJointActions(actions, lowering);
   reviewSingleCopies(actions, lowering);
   reviewPlainActions(actions, lowering);
   for (const Participant &who : actions.participants) {
@@ -488,7 +488,7 @@ void Review::annotate(Answer &result, Subject &subject) {
 void Review::run(std::vector<Answer> &results, const Question &question) {
   if (results.empty() || lowering.theDiagnostics().hasErrors())
     return;
-  remarkOnCoveredChannels(question, lowering);
+  reviewCoveredChannels(question, lowering);
   if (question.aim == Goal::Kind::Simulates)
     markIfNothingCompared(results.front(), question.system, subjectOf(question.property).actions);
   if (!question.isAboutClosedSystem())

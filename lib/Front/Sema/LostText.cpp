@@ -20,7 +20,8 @@ static void refuseJoinedComments(const ast::Comment &comment, DiagnosticEngine &
     inner = text.find("/*", inner + 2);
   if (comment.block && inner != StringRef::npos)
     diagnostics.refuse(Warning::RunawayComment, markAt(0), "this comment is not closed before the next one begins")
-        .note(markAt(inner), "all the text up to here belongs to it, because comments do not nest");
+        .note(markAt(inner), "all the text up to here belongs to it, because comments do not nest")
+        .note("close it with `*/`; within it, no other comment counts, not even one that allows this");
 }
 
 void refuseLostText(ArrayRef<const ast::SourceFile *> files, bool imitatesLtsa, DiagnosticEngine &diagnostics) {

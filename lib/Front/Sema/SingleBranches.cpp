@@ -8,10 +8,21 @@ using namespace llvm;
 
 namespace tenon {
 
+/// Whether a statement only computes, and so can neither wait nor be seen as an event.
+static bool computes(const ast::Statement *statement) {
+  using Kind = ast::SimpleStatement::Kind;
+  if (const auto *simple = dyn_cast<ast::StepStatement>(statement))
+    return simple->step.kind == Kind::Assign || simple->step.kind == Kind::Step;
+  return isa<ast::IfStatement, ast::ClaimStatement>(statement);
+}
+
+/// An event with the computation that follows it, as in `c?v; n += v;`, is the usual form of one whole branch.
 static bool mayLackOr(const ast::SelectStatement &select) {
-  return select.branches.size() == 1 && count_if(select.branches.front(), [](const ast::Statement *statement) {
-                                          return !isa<ast::DeclareStatement, ast::EmptyStatement>(statement);
-                                        }) > 1;
+  if (select.branches.size() != 1)
+    return false;
+  SmallVector<const ast::Statement *> items(select.branches.front());
+  erase_if(items, IsaPred<ast::DeclareStatement, ast::EmptyStatement>);
+  return items.size() > 1 && (computes(items.front()) || !all_of(drop_begin(items), computes));
 }
 
 void refuseSingleBranches(ArrayRef<const ast::Definition *> definitions, DiagnosticEngine &diagnostics) {

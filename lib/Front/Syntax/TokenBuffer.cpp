@@ -80,8 +80,10 @@ void TokenBuffer::read(std::vector<ast::Comment> &comments, DiagnosticEngine &di
       tooManyErrors = ++errors >= MaxSyntaxErrors;
       break;
     case TokenType::UnterminatedComment:
-      diagnostics.warning(Warning::RunawayComment, range(begin, begin + 2),
-                          "this comment is not closed; the rest of the file belongs to it");
+      diagnostics
+          .warning(Warning::RunawayComment, range(begin, begin + 2),
+                   "this comment is not closed; the rest of the file belongs to it")
+          .note("close it with `*/`; within it, no other comment counts, not even one that allows this");
       [[fallthrough]];
     case TokenType::BlockComment:
     case TokenType::LineComment:
