@@ -75,7 +75,7 @@ enum class Severity { Error, Warning, Note };
 struct Diagnostic {
   Severity severity = Severity::Error;
   std::string message;
-  std::string name;    ///< A warning or a remark has one, by which `// tenon: allow NAME` silences it.
+  std::string name;    ///< A refusal, a warning or a remark has one, by which `// tenon: allow NAME` lifts it.
   Position begin, end; ///< `end` is behind the last byte.
   std::vector<Diagnostic> notes;
 };
