@@ -104,7 +104,14 @@ bool Review::refusesQuestions(ArrayRef<Question> questions, bool isWholeFile) {
   if (questions.empty())
     return false;
   bool refuses = isWholeFile && refuseUnusedProperties(questions, lowering);
-  return refuseDroppedConditions(questions, lowering) || refuses;
+  if (refuseDroppedConditions(questions, lowering) || refuses)
+    return true;
+  // No verdict is given on a system whose components are not connected as they seem to be.
+  for (const Question &question : questions)
+    if (question.isAboutClosedSystem() && lowering.theModel().hasData(question.system))
+      subjectOf(question.system);
+  return any_of(lowering.theDiagnostics().all(),
+                [](const Diagnostic &found) { return found.severity == Severity::Error && !found.name.empty(); });
 }
 
 void Review::warnWithoutAnswer(const Question &question) {
@@ -424,11 +431,13 @@ std::optional<Answer> Review::hiddenDeadlock(const Subject &subject, bool mayRea
   if (lowering.language().ltsa || subject.watchers.empty() || !(subject.hasActiveWatcher || mayReachError))
     return std::nullopt;
   DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
-  // Nobody has asked for this search, so it is kept in proportion to the `seconds` of the one that was asked for.
+  // LTSA does without this search, so for processes it is kept in proportion to the `seconds` of the one that was asked
+  // for.
   constexpr double LeastSeconds = 2, Factor = 10;
   Budget budget;
   budget.inherit(lowering.theBudget());
-  budget.limitTo(LeastSeconds + Factor * seconds);
+  if (!lowering.theModel().hasData(subject.actions.system))
+    budget.limitTo(LeastSeconds + Factor * seconds);
   Lowering unwatched = lowering.withoutProperties(unheard, budget);
   CheckOptions unreviewed = options;
   unreviewed.review = false;
@@ -528,7 +537,10 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
   if (Answer &first = results.front(); first.kind == CheckKind::Deadlock && first.verdict == Verdict::Holds)
     if (std::optional<Answer> hidden = hiddenDeadlock(subject, mayReachError, first.seconds)) {
       std::string names = join(hidden->without, ", ");
-      if (hidden->verdict == Verdict::Unknown) {
+      if (hidden->verdict == Verdict::Unknown && lowering.theModel().hasData(first.system)) {
+        first.verdict = Verdict::Unknown;
+        first.reason = "it holds with " + names + ", which may hide a deadlock; without that, " + hidden->reason;
+      } else if (hidden->verdict == Verdict::Unknown) {
         first.reason = "a short search did not decide whether it also holds without " + names;
       } else {
         first.reason = "but only because of " + names;
