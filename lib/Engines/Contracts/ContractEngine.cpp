@@ -131,13 +131,16 @@ static Expected<Finding> checkByItself(const ContractModel &contract, ArrayRef<V
                                        const Budget &budget) {
   Lowering &lowering = *task.lowering;
   StringRef name = contract.definition.text;
+  const Model &model = lowering.theModel();
+  if (model.findComponent(name) && !model.findComponent(name, arguments))
+    return createStringError("'" + instanceName(name, arguments, *model.labels) + "' cannot run without its parent");
   Lowered<LeafNetwork> alone, disturbed;
   if (Error obstacle = leafNetworkAlone(name, arguments, lowering).moveInto(alone))
     return obstacle;
   Finding finding = checkOn(alone, contract, arguments, task, budget);
   if (finding.verdict() != Verdict::Holds)
     return finding;
-  std::vector<ChangedVariable> changed = variablesChangedByOthers(name, alone->system, lowering.theModel());
+  std::vector<ChangedVariable> changed = variablesChangedByOthers(name, alone->system, model);
   if (changed.empty())
     return finding;
   if (Error obstacle = leafNetworkAlone(name, arguments, lowering, changed).moveInto(disturbed))

@@ -140,11 +140,13 @@ void Analyzer::instantiate(const ContractModel &contract) {
     SystemFlattener(*this, system).run(*model->findComposite(name), arguments);
 }
 
-/// The arguments with which a definition is spawned and starts threads itself.
-static std::vector<std::vector<Value>> argumentsOfGroups(StringRef definition, const Model &model) {
+/// The arguments of the spawned copies that are checked without their parent. These are the threads that start others,
+/// and all threads if the contract has no conditions.
+static std::vector<std::vector<Value>> argumentsOfDetachedThreads(const ContractModel &contract, const Model &model) {
   std::vector<std::vector<Value>> all;
   for (const ComponentModel &instance : model.components)
-    if (instance.declaredName == definition && instance.links && instance.descendants > 0)
+    if (instance.declaredName == contract.definition.text && instance.links &&
+        (instance.descendants > 0 || contract.conditions.empty()))
       all.push_back(instance.arguments);
   return all;
 }
@@ -200,10 +202,10 @@ bool Analyzer::defineContract(const ast::GoalDefinition &definition, Goal &goal)
   }
   if (!diagnostics.hasErrors() && !contract.conditions.empty())
     checkFitOfConditions(contract);
-  // Such a thread is checked without its parent, so it needs an instance that waits for no `spawn`. Whatever is to be
-  // said about its code has been said about the spawned one.
+  // A thread that is checked without its parent needs an instance that waits for no `spawn`. Whatever is to be said
+  // about its code has been said about the spawned one.
   size_t mark = diagnostics.all().size();
-  for (const std::vector<Value> &arguments : argumentsOfGroups(name, *model))
+  for (const std::vector<Value> &arguments : argumentsOfDetachedThreads(contract, *model))
     componentInstance(contract.definition, arguments);
   diagnostics.takeSince(mark);
   std::string title = titleOf(contract, model->goals);
