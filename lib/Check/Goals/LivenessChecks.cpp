@@ -479,14 +479,6 @@ void Checker::checkFormula(const Question &given, const AssertionModel &assertio
     Lowered<Answer> glance = askInvariant(/*isGlance=*/true);
     return glance && glance->verdict == Verdict::Unknown && glance->reachesError != true;
   };
-  // The graph lacks the states after cut steps, in which an invariant has to hold, too.
-  if (obstacle.empty() && invariant.formula && !conditions->empty() && source->hasBound()) {
-    Lowered<Answer> result = askInvariant(/*isGlance=*/false);
-    if (!result)
-      return addLimit(asked, CheckKind::Ltl, assertion.name.text, result.failure());
-    if (result->verdict != Verdict::Holds && result->reachesError != true)
-      return add(asked, std::move(*result));
-  }
   if (!obstacle.empty() || (isInvariant && !conditions->empty() && allRunsCount(asked, *source) &&
                             !asked.method.engine && !options.certify && isLarge())) {
     Lowered<Answer> result = askInvariant(/*isGlance=*/false);
@@ -541,6 +533,14 @@ void Checker::checkFormula(const Question &given, const AssertionModel &assertio
     result.reason = ReachesError;
   } else {
     result.verdict = Verdict::Holds;
+  }
+  // The graph lacks the states after cut steps, in which an invariant has to hold, too.
+  if (result.verdict == Verdict::Holds && invariant.formula && !conditions->empty() && source->hasBound()) {
+    Lowered<Answer> afterCuts = askInvariant(/*isGlance=*/false);
+    if (!afterCuts)
+      return addLimit(asked, CheckKind::Ltl, assertion.name.text, afterCuts.failure());
+    if (afterCuts->verdict != Verdict::Holds)
+      return add(asked, std::move(*afterCuts));
   }
   credit(result, finding);
   live->creditReduction(result);

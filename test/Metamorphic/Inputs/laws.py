@@ -49,6 +49,11 @@ def is_finite(goal):
     return (goal.kind in ABOUT_FINITE_RUNS or "safety" in goal.traits) and "counts steps" not in goal.traits
 
 
+def ignores_cut_steps(goal):
+    """For a step that only takes a counter out of its range. An invariant with `old` is tested on that step, too."""
+    return is_finite(goal) and goal.kind != "racefree" and "old" not in goal.traits
+
+
 def is_liveness(goal):
     return goal.kind in ("formula", "progress") and "safety" not in goal.traits
 
@@ -374,7 +379,7 @@ LAWS = {
               (formula_for_progress, 3), (invariant_for_mapping, 6), (at_spots("expand_quantifier"), 2),
               (at_spots("range_for_comparisons"), 5)],
     "bound": [(add_loose_bound, 2), (add_tight_bound, 1), (add_bounded_clock, 1),
-              (at_spots("guard_for_bound", lambda goal: is_finite(goal) and goal.kind != "racefree"), 4)],
+              (at_spots("guard_for_bound", ignores_cut_steps), 4)],
     "place": [(at_spots("move_constant"), 5), (at_spots("inline_call"), 8), (at_spots("inline_synchronized"), 2),
               (at_spots("index_for_reference"), 15), (at_spots("declare_together"), 1),
               (at_spots("chain_assignments"), 3),
