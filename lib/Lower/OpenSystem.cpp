@@ -174,6 +174,10 @@ static std::optional<OpenSystem> lowerAnalyzed(const Model &model, DiagnosticEng
     return std::nullopt;
   OpenSystem system{.programs = std::move(*programs), .leastSize = open.code.leastSize};
   findFamilies(system, open);
+  // Only a number of threads or copies cannot come near the end of 32 bits.
+  if (system.families.empty() && open.code.needsModestSize.isValid())
+    open.code.decline(open.code.needsModestSize,
+                      "FSP computes this with 32 bits, which a large " + open.code.constant + " may exceed");
   OpenVariables(system, open).run();
   return diagnostics.hasErrors() ? std::nullopt : std::optional(std::move(system));
 }

@@ -103,6 +103,8 @@ OpenValue OpenEvaluator::apply(const Expression &e, const OpenEnvironment &env) 
   bool shifts = e.op == ExprOp::ShiftLeft || e.op == ExprOp::ShiftRight;
   if (!staysIn32Bits(result) || (shifts && !staysWithin(*b.number(), DataType::positions(32))))
     open.code.decline(e.range, "FSP computes this with 32 bits, which a large " + open.code.constant + " may exceed");
+  if (!staysWithin(*result, DataType::range(DynamicAPInt(INT32_MIN), DynamicAPInt(INT32_MAX))))
+    open.code.needsModestSize = e.range;
   return {.symbolic = placed(result, e.range)};
 }
 

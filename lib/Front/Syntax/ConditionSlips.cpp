@@ -241,7 +241,8 @@ bool SyntaxErrorReporter::goalWords() {
   } else if (type(at - 1) == T::Every) {
     error(at, "expected the name of a constant after `every`, found " + quoted(at));
   } else if (has(T::Every) && !has(T::Expect) && !(wants(T::Semicolon) && (atEnd(at) || beginsLine(at)))) {
-    error(at, "`every` takes one constant, and possibly its least value").note("write `every N` or `every N=2..`");
+    error(at, "`every` takes one constant, and possibly its values")
+        .note("write `every N`, `every N=2..` or `every N=1..8`");
   } else if (is(at, {T::Fair, T::Using}) && (at <= first + 2 || has(T::Expect) || type(at - 1) == T::Satisfies)) {
     error(at, quoted(at) + " stands between the property and `expect`")
         .note("write `check S satisfies P fair weak using direct expect holds;`");

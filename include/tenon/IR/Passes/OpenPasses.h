@@ -46,6 +46,8 @@ struct OpenContext {
   VariableRef piecesLock = {};    ///< An atomic step that runs in pieces holds this mutex.
   unsigned linkCount = 0;
   llvm::StringMap<MemberChannels> channels = {};
+  /// FSP's arithmetic here is exact only for the sizes of staysIn32Bits(). It is invalid if there is no such place.
+  llvm::SMRange needsModestSize = {};
 
   /// Raises the least size until an open range has its value nearest to zero, and so many values.
   DataType admit(DataType range, int64_t count = 1);
