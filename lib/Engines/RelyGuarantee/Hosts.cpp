@@ -87,8 +87,15 @@ static bool mayHaveCutInts(const Premise &host) {
 /// `distrustful` is the same host, after it has found all starts.
 static bool holdsFromAllStarts(Premise &host, const Premise &distrustful) {
   for (auto [part, wider] : zip(host.parts, distrustful.parts)) {
+    bool mayNeverStart = part.starts.isFalse();
     part.starts |= wider.starts;
-    if (part.premise->subject.mayFail() && !holdsFrom(part.premise, part.starts))
+    if (!part.premise->subject.mayFail())
+      continue;
+    if (!holdsFrom(part.premise, part.starts))
+      return false;
+    // A copy that never starts is checked with the declared values. These must not hide that all real starts are
+    // vacuous, in which case there is no verdict yet.
+    if (mayNeverStart && part.premise->verdict && !holdsFrom(part.premise, part.starts | part.premise->declaredStart()))
       return false;
   }
   host.context.cutsInts |= host.context.cells.hasInts && (mayHaveCutInts(distrustful) || reachesEndOfInts(distrustful));

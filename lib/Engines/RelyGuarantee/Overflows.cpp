@@ -71,8 +71,7 @@ static std::vector<Term> assumedSteps(const Premise &premise) {
   return all;
 }
 
-/// Whether one step of the environment may lead from the inner half of the cells to a value beyond them.
-static bool mayJumpBeyondCells(const Premise &premise) {
+bool mayJumpBeyondCells(const Premise &premise) {
   const ProgramSystem &programs = premise.scene.programs;
   TermContext &terms = *programs.terms;
   DynamicAPInt size = powerOfTwo(premise.context.cells.digitsOfInt);

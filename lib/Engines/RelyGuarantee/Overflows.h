@@ -22,8 +22,11 @@ std::string overflowIn(const Premise &premise);
 /// Whether a premise has reached a state in which a shared `int` is in the outer half of its cells.
 bool reachesEndOfInts(const Premise &premise);
 
-/// Whether the environment may take a shared `int` beyond its cells, or sends any `int`. It asks the solver whether the
-/// assumptions allow a jump there, and says yes if that has no answer.
+/// Whether one step of the environment may take a shared `int` from the inner half of its cells to a value beyond them.
+/// It asks the solver whether the assumptions allow that, and says yes if there is no answer.
+bool mayJumpBeyondCells(const Premise &premise);
+
+/// Whether the environment may take a shared `int` beyond its cells in any way, or sends any `int`.
 bool isEnvironmentCut(const Premise &premise);
 
 /// At least the states from which one of these steps can keep the `assumptions`, and make an `open` list too long for

@@ -145,7 +145,9 @@ static void mindIntegers(RuleEvidence &evidence, const Premise &premise) {
                     " leave " + DataType::range(-size, size - 1).name() + ", and the proof follows an int no further";
   if (context.cutsInts)
     evidence.notes.emplace_back("give the variable a range, or limit it by an assumption");
-  context.wantedDigits = std::max(context.wantedDigits, Context::ManyDigits);
+  // More digits are costly, and do not contain an environment that jumps.
+  if (!context.cutsInts || !mayJumpBeyondCells(premise))
+    context.wantedDigits = std::max(context.wantedDigits, Context::ManyDigits);
 }
 
 std::optional<RuleEvidence> evidenceOf(const Premise &premise) {
