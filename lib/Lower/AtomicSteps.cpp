@@ -533,7 +533,7 @@ void AtomicRunner::store(Way &way, const ir::ExprRef &target, ArrayRef<Term> val
           storedArray(way, variables[id], value, checks, rangeTest == RangeTest::AtEnd ? nullptr : current(way, id));
     else if (checks)
       checkRange(way, variables[id], value);
-    if (id >= ownVariables && id < stateVariables)
+    if (id >= ownVariables && id < stateVariables && !variables[id].isLock)
       way.overwrites = terms.notOf(orNever(way.hasRead));
     Term old = index ? current(way, id) : nullptr;
     way.values[id] = !index ? value : terms.select(old, index) == value ? old : terms.store(old, index, value);

@@ -227,7 +227,8 @@ ThreadRoles::Role plainRoleOf(const NamedStep &named, const ProgramSystem &syste
     const ProgramTransition &transition = transitionAt(system, mover);
     const ProgramAction &action = transition.action;
     isQuiet |= transition.isQuiet;
-    writes |= transition.isQuiet && named.changesReader && storesShared(action, system.variables);
+    // A step that is cut stays where it is, so its change does not show.
+    writes |= transition.isQuiet && (named.changesReader || step.isCut) && storesShared(action, system.variables);
     if (action.kind == ActionKind::Read && action.isOperation())
       onlyReads = mover != movers.front() && (action.stores.empty() || (!action.sent.empty() && !named.changesReader));
     else if (!transition.isBystander && !passive[mover.first])

@@ -45,9 +45,9 @@ bool Machine::isPolling() const {
       !file().source.library.contains(called->as<ast::FunctionStatement>()->name.name))
     return false;
   const Frame &caller = *std::prev(called);
-  const auto *statement = caller.as<ast::SimpleStatement>();
+  const auto *statement = caller.asStatement<ast::StepStatement>();
   const auto *call = dyn_cast_if_present<ast::CallExpr>(caller.as<ast::Expr>());
-  return file().chanPolls.contains(statement ? statement->target : call ? call->label : nullptr);
+  return file().chanPolls.contains(statement ? statement->step.target : call ? call->label : nullptr);
 }
 
 SmallVector<const ast::FunctionStatement *, 4> Machine::callers() const {
