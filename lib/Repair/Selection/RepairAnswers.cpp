@@ -30,7 +30,9 @@ RepairQuestion questionOf(const Answer &result) {
           isDefault      ? DefaultProgress.str()
           : namesCulprit ? ""
                          : result.property,
-          result.kind == CheckKind::Deadlock ? Goal::Kind::DeadlockFree : Goal::Kind::Satisfies};
+          result.kind == CheckKind::Deadlock ? Goal::Kind::DeadlockFree
+          : result.kind == CheckKind::Stuck  ? Goal::Kind::StuckFree
+                                             : Goal::Kind::Satisfies};
 }
 
 std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings &settings, StringRef system) {
@@ -38,8 +40,10 @@ std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings
   for (const Goal &goal : lowering.theModel().goals)
     if (isAsked(goal, lowering))
       questions.push_back(RepairQuestion::of(goal));
+  CheckOptions options = checkOptionsOf(settings);
+  options.seeksStuckThreads = true;
   if (questions.empty())
-    transform(Checker(lowering, checkOptionsOf(settings)).run(system), std::back_inserter(questions), questionOf);
+    transform(Checker(lowering, options).run(system), std::back_inserter(questions), questionOf);
   return questions;
 }
 
