@@ -182,7 +182,7 @@ def split_conjunction(model, dice):
 
 
 def some_fairness(goal, dice):
-    return dice.choice([" fair weak"] if "unfair" in goal.system.traits else ["", " fair weak", " fair off"])
+    return dice.choice([" fair weak"] if "unfair" in goal.system.traits else [" fair on", " fair weak", " fair off"])
 
 
 def formula_for_invariant(model, dice):

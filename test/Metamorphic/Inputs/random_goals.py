@@ -120,7 +120,7 @@ class GoalWriter:
     def fairness(self):
         if self.system.traits & {"unfair", "fairness"}:
             return " fair weak"
-        return self.dice.choice(["", "", " fair weak", " fair weak", " fair off"])
+        return self.dice.choice([" fair on", " fair on", " fair weak", " fair weak", " fair off"])
 
     # One method for each kind of goal
 
