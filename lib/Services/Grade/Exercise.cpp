@@ -9,6 +9,7 @@
 #include "KeptParts.h"
 #include "SavedFiles.h"
 
+#include "tenon/Check/Goals/Reviewer.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Core/Lts/Failures.h"
 #include "tenon/Core/Lts/Stops.h"
@@ -476,8 +477,11 @@ Error Exercise::load(StringRef file, const Budget &budget, bool comparesArgument
     return error;
   if (Error error = checkReference(*versions, lowering))
     return error;
-  for (GradedSystem &system : systems)
+  for (GradedSystem &system : systems) {
     system.threads = threadsToKeep(system.name, lowering);
+    for (const Diagnostic &refusal : refusalsOf(system.name, lowering))
+      system.refusals.insert(refusal.name);
+  }
   spelledSteps = wordsWithValues(*settings.sema.labels);
   return Error::success();
 }
@@ -733,8 +737,28 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
 }
 
 bool Exercise::hasInnerGoal(const GradedSystem &system) const {
-  return any_of(
-      goals, [&](const Goal &goal) { return isAbout(goal, system.users) && looksInside(goal, written->theModel()); });
+  return any_of(goals, [&](Goal goal) {
+    goal.fairness = Goal::Fairness::On; // A formula about actions says nothing about threads, whatever it assumes.
+    return isAbout(goal, system.users) && looksInside(goal, written->theModel());
+  });
+}
+
+std::vector<Diagnostic> Exercise::refusalsOf(StringRef system, Lowering &lowering) const {
+  if (!lowering.theModel().hasData(system))
+    return {};
+  CheckOptions check = options.check;
+  check.review = true;
+  size_t mark = lowering.theDiagnostics().all().size();
+  Checker(lowering, check).reviewer().warnAbout(system);
+  std::vector<Diagnostic> found = lowering.theDiagnostics().takeSince(mark);
+  erase_if(found, [](const Diagnostic &one) { return one.severity != Severity::Error; });
+  return found;
+}
+
+void Exercise::refuseSlips(const GradedSystem &system, Lowering &lowering) const {
+  for (const Diagnostic &refusal : refusalsOf(system.called, lowering))
+    if (!system.refusals.contains(refusal.name) && !written->text().contains(refusal.name))
+      lowering.theDiagnostics().add(refusal);
 }
 
 static std::vector<LabelId> channelNamesOf(const GradedSystem &system) {

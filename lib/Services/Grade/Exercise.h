@@ -37,6 +37,7 @@ struct GradedSystem {
   LabelMatcher listed;
   llvm::StringSet<> families;             ///< Labels without their numbers, where every number counts.
   std::vector<LabelId> optionalArguments; ///< The steps with arguments whose values the exercise never names.
+  llvm::StringSet<> refusals;             ///< The names of those that the reference gets by itself.
   unsigned threads = 0;                   ///< So many threads of the reference can run at the same time.
 };
 
@@ -67,6 +68,9 @@ public:
                                llvm::StringRef text);
   /// Whether a goal about the system looks at its variables or threads.
   bool hasInnerGoal(const GradedSystem &system) const;
+  /// Reports what `tenon check` would refuse in a submission's system, such as an open channel. A refusal does not
+  /// count if the exercise allows it, or if the reference would get it without its driver. `lowering` is unwatched.
+  void refuseSlips(const GradedSystem &system, Lowering &lowering) const;
   /// A file is a submission if it defines this system.
   const std::string &mainSystem() const { return systems.front().name; }
   bool needsSameBehavior() const { return criteria.back().points > 0 || goals.empty(); }
@@ -96,6 +100,7 @@ private:
   llvm::Error loadJudge(const Budget &budget);
   llvm::Error refuseSharing();
   llvm::Error chooseActions(const SystemVersions &versions, Lowering &lowering);
+  std::vector<Diagnostic> refusalsOf(llvm::StringRef system, Lowering &lowering) const;
   bool comparesSteps(const Goal &goal) const;
   void chooseGoals(Lowering &lowering);
   llvm::Error refuse(llvm::SMRange place, const llvm::Twine &message);

@@ -106,6 +106,7 @@ namespace {
 struct WrittenAssertion {
   const ast::Definition *owner;
   StringRef statement, condition; ///< Both are empty for the place at the end of a component.
+  bool isGuarded = false;         ///< An `if` around it tests one of its variables, so it may see only the good values.
 };
 
 /// Searches for ERROR in variants of a text that has none, in each of which one assertion is another.
@@ -151,14 +152,34 @@ static std::vector<const ast::Definition *> definitionsOfSystem(StringRef system
   return definitions;
 }
 
+static std::set<StringRef> lowerNamesIn(StringRef text) {
+  std::set<StringRef> names;
+  for (const TextToken &token : tokenize(text))
+    if (token.kind == TextToken::Kind::LowerName)
+      names.insert(token.text);
+  return names;
+}
+
 static std::vector<WrittenAssertion> assertionsIn(ArrayRef<const ast::Definition *> definitions) {
   std::vector<WrittenAssertion> found;
-  for (const ast::Definition *definition : definitions)
-    ast::walk(definition, [&](ast::Node node) {
-      if (const auto *claim = node.as<ast::ClaimStatement>(); claim && claim->isAssert)
-        found.push_back({definition, spellingOf(claim->range), spellingOf(claim->condition->range)});
-      return true;
+  std::vector<const ast::IfStatement *> around;
+  auto isTested = [&](StringRef name) {
+    return any_of(around, [&](const ast::IfStatement *test) {
+      return any_of(test->branches, [&](const auto &one) { return lowerNamesIn(spellingOf(one.head)).contains(name); });
     });
+  };
+  for (const ast::Definition *definition : definitions) {
+    auto enter = [&](ast::Node node) {
+      if (const auto *test = node.as<ast::IfStatement>())
+        around.push_back(test);
+      if (const auto *claim = node.as<ast::ClaimStatement>(); claim && claim->isAssert) {
+        StringRef condition = spellingOf(claim->condition->range);
+        found.push_back({definition, spellingOf(claim->range), condition, any_of(lowerNamesIn(condition), isTested)});
+      }
+      return true;
+    };
+    ast::walk(definition, enter, [&](ast::Node node) { around.resize(around.size() - node.is<ast::IfStatement>()); });
+  }
   return found;
 }
 
@@ -169,9 +190,7 @@ static bool haveNamesOf(StringRef condition, ArrayRef<const ast::Definition *> d
     if (isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition))
       for (const TextToken &token : tokenize(spellingOf(definition->range)))
         words.insert(token.text);
-  return !words.empty() && all_of(tokenize(condition), [&](const TextToken &token) {
-    return token.kind != TextToken::Kind::LowerName || words.contains(token.text);
-  });
+  return !words.empty() && all_of(lowerNamesIn(condition), [&](StringRef name) { return words.contains(name); });
 }
 
 /// If an assertion ends its component, the end of the submission's component of that name is a place for it.
@@ -190,8 +209,8 @@ static bool takeCounterpart(const WrittenAssertion &wanted, std::vector<WrittenA
   auto isSame = [&](const WrittenAssertion &one) { return codeOf(one.condition) == codeOf(wanted.condition); };
   std::ranges::stable_partition(own, isSame);
   auto counterpart = find_if(own, [&](const WrittenAssertion &one) {
-    bool namesVariable = std::ranges::count(tokenize(one.condition), TextToken::Kind::LowerName, &TextToken::kind) != 0;
-    return (isSame(one) || !submission.canFail(one, wanted.condition).value_or(!namesVariable)) &&
+    return (wanted.isGuarded || !one.isGuarded) &&
+           (isSame(one) || !submission.canFail(one, wanted.condition).value_or(lowerNamesIn(one.condition).empty())) &&
            submission.canFail(one, "false").value_or(true);
   });
   if (counterpart == own.end())

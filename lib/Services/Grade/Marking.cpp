@@ -333,6 +333,7 @@ private:
       if (version) {
         std::vector<Participant> own = participantsOf(system.own, lowering);
         refuseHiding(system, version->network.visibleAlphabet(), own);
+        exercise.refuseSlips(system, lowering);
         append_range(participants, own);
       }
     if (diagnostics().hasErrors())
@@ -346,10 +347,12 @@ private:
     result.marks = exercise.checkGoals(versions, lowering, *loaded, loaded->text());
     result.marks.push_back(behavior);
     if (std::string dropped = describeDroppedPart(exercise, versions, lowering, *loaded, loaded->text());
-        !dropped.empty())
+        !dropped.empty()) {
+      result.likeness += dropped;
       for (Mark &mark : result.marks)
         if (mark.holds())
           mark = {.verdict = Mark::Verdict::Vacuous, .reason = dropped};
+    }
     bool passes = all_of(drop_end(result.marks, exercise.needsSameBehavior() ? 0 : 1), std::mem_fn(&Mark::holds));
     result.status = passes ? Submission::Status::Passed : Submission::Status::Failed;
     if (!result.marks.back().holds())
