@@ -173,6 +173,7 @@ Error Campaign::repeatAll() {
   Expected<std::vector<SavedTest>> tests = readSavedTests(options.repeat, subject, inputs);
   if (!tests)
     return tests.takeError();
+  subject.parser.tally = {}; // Only the inputs of these tests count, so their other fields hide nothing.
   for (const SavedTest &test : *tests)
     if (Error error = failure ? Error::success() : repeat(test))
       return error;

@@ -169,8 +169,8 @@ bool EventParser::isEventName(StringRef name) {
   return forms.columns.isAction(name) && !isIgnored("", name) && !isIgnored("", *kinds.spellingOf(name));
 }
 
-bool EventParser::hasEvent(StringRef text, ArrayRef<LinePattern> patterns) {
-  return any_of(patterns, [&](const LinePattern &pattern) {
+bool EventParser::beginsLikeEvent(StringRef text) {
+  return any_of(beginnings, [&](const LinePattern &pattern) {
     std::optional<LinePattern::Match> match = pattern.match(text);
     return match && any_of(actionKeys, [&](StringRef key) {
              const json::Value *action = match->record.getAsObject()->get(key);
@@ -206,7 +206,7 @@ static std::string withoutColors(StringRef text) {
 
 bool EventParser::holdsEvent(StringRef text) {
   std::string plain = withoutColors(text.rtrim());
-  return hasKeyedAction(plain) || hasEvent(plain, beginnings);
+  return hasKeyedAction(plain) || beginsLikeEvent(plain);
 }
 
 Error EventParser::readSession(Event &event) {

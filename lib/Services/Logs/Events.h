@@ -70,8 +70,6 @@ public:
   /// Fills in the members up to the clock. Of an event that is ignored, it reads only the kind. An empty array that
   /// would hold the action gives no event, and leaves the kind null.
   llvm::Error parse(const llvm::json::Value &record, const Element &element, Event &event);
-  /// Whether a pattern finds an action of the model in this text.
-  bool hasEvent(llvm::StringRef text) { return hasEvent(text, forms.patterns); }
   /// Whether text that is no record holds an event all the same. Apart from its colors, it has an action of the model
   /// behind the name of that field, or matches a pattern as far as its action.
   bool holdsEvent(llvm::StringRef text);
@@ -97,7 +95,7 @@ private:
   bool isIgnored(llvm::StringRef who, llvm::StringRef action) const;
   llvm::Expected<std::string> readAction(const llvm::json::Value &record);
   bool isEventName(llvm::StringRef name);
-  bool hasEvent(llvm::StringRef text, llvm::ArrayRef<LinePattern> patterns);
+  bool beginsLikeEvent(llvm::StringRef text);
   bool hasKeyedAction(llvm::StringRef text);
   llvm::Error readSession(Event &event);
   llvm::Error assignSlot(const llvm::json::Object &operation, SessionMemory &memory);

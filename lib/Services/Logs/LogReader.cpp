@@ -43,7 +43,7 @@ void LogReader::noteUncovered() {
   if (!record.uncovered.empty() && parser.tally.uncovered++ == 0)
     parser.tally.firstUncovered = shortened(record.uncovered.back());
   for (StringRef text : record.uncovered)
-    if (!parser.tally.doubt && parser.hasEvent(text))
+    if (!parser.tally.doubt && parser.holdsEvent(text))
       parser.tally.addDoubt("a second event in this record was not read: '" + shortened(text) + "'");
 }
 

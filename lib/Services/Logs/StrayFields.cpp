@@ -26,9 +26,12 @@ bool StrayFields::note(const UnreadField &field, const Lacks &lacks, function_re
   if (byPath.size() == MaxFields && !byPath.contains(field.path))
     return true;
   auto [entry, isNew] = byPath.try_emplace(field.path);
-  if (field.value.getAsNull() || field.isBehindIndex)
+  // A null says nothing, unless it is a value of the model.
+  auto isValueOf = [&](Part part) { return lacks[part] && fitAs(part) != Fit::No; };
+  if (field.isBehindIndex || (field.value.getAsNull() && !isValueOf(Values) && !isValueOf(Result)))
     return isNew;
-  Evidence &own = entry->second[field.value.getAsBoolean() || (field.value.getAsString() && !integerIn(field.value))];
+  Evidence &own = entry->second[field.value.kind() <= json::Value::Boolean ||
+                                (field.value.getAsString() && !integerIn(field.value))];
   own.isBesideAllValues |= !lacks[Values] && !lacks[Result];
   for (Part part : {Who, Values, Result, State})
     if (lacks[part] && own.samples[part] < MaxSamples) {
