@@ -48,7 +48,7 @@ for model, finished, unfinished in CASES:
     for log in finished + unfinished:
         text = "".join(json.dumps({"action": action, "id": 1}) + "\n" for action in log.split())
         for options in (["--by=id"], ["--by=id", "--explain"], ["--require-end"], ["--require-end", "--explain"]):
-            command = [tenon, "follow", "model.fsp", "-", "--format=json", *options]
+            command = [tenon, "follow", "model.fsp", "-", "--format=json", "--field=who=", *options]
             done = subprocess.run(command, input=text, capture_output=True, text=True)
             assert done.returncode == ("--require-end" in options and log in unfinished), (model, log, options, done)
             if "--by=id" in options:

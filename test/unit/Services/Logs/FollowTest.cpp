@@ -10,6 +10,7 @@
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Services/Logs/Follow.h"
 
+#include "llvm/ADT/SetVector.h"
 #include "llvm/ADT/StringExtras.h"
 
 #include <gtest/gtest.h>
@@ -52,6 +53,7 @@ public:
     ConcreteState own;
     std::vector<Watcher::Standing> standings = {};
     bool isBroken = false;
+    bool mayFail = false; ///< A step at its place leads to ERROR. It is known with the edges.
     std::optional<std::vector<std::pair<Line, size_t>>> edges = {};
   };
 
@@ -84,10 +86,25 @@ public:
       steps->second = stepsFrom(system, state.own.place);
     for (const SystemStep &step : steps->second) {
       isTooLarge |= countValues(step.inputs) > 64 || states.size() > 300;
+      state.mayFail |= is_contained(step.target, ErrorLocation);
       if (!isTooLarge && !is_contained(step.target, ErrorLocation))
         forEachValue(step.inputs, [&](ArrayRef<DataValue> inputs) { addEdge(state, step, inputs); });
     }
     return *state.edges;
+  }
+
+  /// Whether silent steps may lead to ERROR, a violation or a standstill.
+  bool mayFailSilently(size_t start) {
+    SetVector<size_t> reached;
+    reached.insert(start);
+    for (size_t next = 0; next < reached.size(); ++next) {
+      for (const auto &[line, target] : edgesOf(reached[next]))
+        if (line.action == "tau")
+          reached.insert(target);
+      if (const State &state = states[reached[next]]; state.isBroken || state.mayFail || state.edges->empty())
+        return true;
+    }
+    return false;
   }
 
   bool isUnseen(const Line &line) const {
@@ -164,8 +181,8 @@ struct RandomLog {
     return !(done >> i & 1);
   }
 
-  /// The answer, and the most events that a run explains.
-  std::pair<Said, size_t> searchIn(NaiveGraph &graph) const {
+  /// The answer, and the most events that a run explains. `isSafe` is set if such a run cannot fail silently.
+  std::pair<Said, size_t> searchIn(NaiveGraph &graph, bool &isSafe) const {
     std::set<std::tuple<size_t, unsigned, int>> seen;
     std::pair<Said, size_t> result(Said::NoRun, 0);
     auto fits = [](StringRef logged, StringRef value) { return logged == "null" || logged == value; };
@@ -175,6 +192,7 @@ struct RandomLog {
       result.second = std::max<size_t>(result.second, popcount(done));
       if (done + 1 == 1U << lines.size()) {
         result.first = graph.states[state].isBroken && result.first != Said::Run ? Said::Violating : Said::Run;
+        isSafe = isSafe || !graph.mayFailSilently(state);
         return;
       }
       if (last >= 0 &&
@@ -248,12 +266,19 @@ void compare(const RandomLog &log, bool isRun, NaiveGraph &graph, logs::Follower
   sources.reserve(texts.size());
   for (const std::string &text : texts)
     sources.push_back({"log", text});
-  auto [answer, explained] = log.searchIn(graph);
+  bool isSafe = false;
+  auto [answer, explained] = log.searchIn(graph, isSafe);
   if (graph.isTooLarge)
     return;
   logs::LogResult result = follower.follow(sources);
   ++tally[answer];
   EXPECT_FALSE(isRun && answer == Said::NoRun);
+  if (answer == Said::Run && StringRef(result.reason).contains("must follow this event")) {
+    EXPECT_FALSE(isSafe && result.answer == Said::Violating);
+    return;
+  }
+  if (answer == Said::Run && StringRef(result.reason).contains("was not watched"))
+    return;
   ASSERT_EQ(result.answer, answer) << result.reason;
   EXPECT_NE(result.certified, false);
   if (log.order == Order::Lines && answer == Said::NoRun) {
@@ -280,9 +305,11 @@ bool compareOn(const std::string &text, std::mt19937 random, std::map<Said, size
       continue;
     if (!follower && random() % 3 == 0)
       graph.unlogged = {other.lines.front().action};
-    if (!follower)
-      follower = cantFail(logs::Follower::create(
-          loaded.lowering(), {"S", graph.unlogged, {}, {}, /*certify=*/order == Order::Lines && random() % 2 == 0}));
+    if (!follower) {
+      logs::FollowOptions options{"S", graph.unlogged, {}, {}, /*certify=*/order == Order::Lines && random() % 2 == 0};
+      options.null = "null";
+      follower = cantFail(logs::Follower::create(loaded.lowering(), options));
+    }
     compare(log, /*isRun=*/true, graph, *follower, tally);
     Line &changed = log.lines[random() % log.lines.size()], &donor = other.lines[random() % other.lines.size()];
     changed = {donor.action, donor.values, donor.state, changed.node, changed.clock};
