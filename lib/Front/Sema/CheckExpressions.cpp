@@ -167,12 +167,14 @@ ExprRef ExprChecker::initializer(const ast::Expr &e, DataType wanted, StringRef 
       refuseSingleElement(e, *value, wanted, diagnostics);
     return value;
   }
-  size_t padded = shortLists;
+  size_t padded = shortLists, mark = diagnostics.all().size();
   ExprRef element = initializer(e, wanted.element(), name);
   // C would give a short list to the first row alone.
-  if (element && depth > 0 && shortLists != padded && !isLeastOf(wanted.element(), *element))
+  if (element && depth > 0 && shortLists != padded && !isLeastOf(wanted.element(), *element)) {
+    diagnostics.takeSince(mark); // The list may have been refused as a single row, too.
     return operators().reject(e.range, "this list is too short to stand for each element of '" + name + "'",
                               "write each row in braces of its own, as in `{{1}, {2}}`");
+  }
   return element ? ir::make({Op::Fill, wanted, {element}, e.range}) : nullptr;
 }
 
