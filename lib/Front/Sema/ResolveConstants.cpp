@@ -7,6 +7,7 @@
 //===----------------------------------------------------------------------===//
 
 #include "ExprChecker.h"
+#include "UnsetLocals.h"
 
 #include "tenon/IR/Code/Interpreter.h"
 #include "tenon/IR/Types/ValueText.h"
@@ -27,7 +28,10 @@ ir::ExprRef Analyzer::computedAsData(const ast::Expr &e, std::optional<DataType>
   bool isGood = diagnostics.takeSince(mark).empty() && value && value->type.isScalar() &&
                 (!declared || value->type == declared || (!wantsMember && !value->type.isEnum()));
   ir::ConstantRef known = isGood ? computeConstant(*value) : nullptr;
-  return known ? ir::literal(value->type, *known, e.range) : nullptr;
+  if (!known)
+    return nullptr;
+  checkUnsetLocals(value, diagnostics);
+  return ir::literal(value->type, *known, e.range);
 }
 
 /// What a component computes for a constant. A `#define` has no type, and a truth value is 0 or 1 there.
