@@ -42,7 +42,8 @@ static const TextGrammar EqualThreads = {
 };
 
 std::string randomEqualThreads(RandomSystems &random) {
-  return derived(EqualThreads, R"(range Id = 0..2
+  return derived(EqualThreads, R"(// tenon: allow unset-local
+    range Id = 0..2
     channel q : Id $Q;
     channel c[Id] : 0..2;
     component Memory {

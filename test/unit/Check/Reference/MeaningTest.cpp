@@ -153,7 +153,8 @@ TEST(Meaning, OfMutexesWithinSteps) {
 }
 
 TEST(Meaning, OfFunctionsInConditionsAndConstants) {
-  std::string root = "int root(int n) { int r; assert(n >= 0); while (r < 9) { if (r*r >= n) break; r++; } return r; }";
+  std::string root =
+      "int root(int n) { int r = 0; assert(n >= 0); while (r < 9) { if (r*r >= n) break; r++; } return r; }";
   EXPECT_EQ(
       eventsOf(root + "shared 0..root(9) g = root(4); invariant I = root(g) == 2; component S { g++; go[g]; g++; }"),
       "ERROR go.3");

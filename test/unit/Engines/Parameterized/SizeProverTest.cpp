@@ -201,7 +201,12 @@ TEST(SizeProver, ASetOfIdentitiesIsFull) {
     range Id = 0..N-1
     shared set<Id> arrived = {};
     shared bool ready[N] = false;
-    component Worker(Id me) { ready[me] = true; arrived += me; assume(#arrived == N); assert(forall [i:Id] (ready[i])); }
+    component Worker(Id me) {
+      ready[me] = true;
+      atomic { arrived += me; }
+      assume(#arrived == N);
+      assert(forall [i:Id] (ready[i]));
+    }
     component Main { for [i:Id] spawn Worker(i); }
   )");
 }
