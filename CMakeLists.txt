@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 4.4)
-project(tenon VERSION 0.8.0 LANGUAGES C CXX)
+project(tenon VERSION 0.9.0 LANGUAGES C CXX)
 
 set(CMAKE_C_STANDARD 23)
 set(CMAKE_CXX_STANDARD 23)
