@@ -109,7 +109,7 @@ static Finding checkOn(const Lowered<LeafNetwork> &alone, const ContractModel &c
     forVacuity.limitWork(ShortSearch);
     evidence.rule = ContractsMethod;
   }
-  report.premises.emplace_back(reportOf(result, copy.name)).arguments = arguments;
+  report.premises.push_back(reportOf(result, copy.name));
   if (result.verdict == Verdict::Holds)
     report.whyVacuous = whyVacuous(copy, *clauses, *alone, task, forVacuity);
   evidence.contracts = std::move(report);
@@ -134,6 +134,9 @@ static Expected<Finding> checkByItself(const ContractModel &contract, ArrayRef<V
   const Model &model = lowering.theModel();
   if (model.findComponent(name) && !model.findComponent(name, arguments))
     return createStringError("'" + instanceName(name, arguments, *model.labels) + "' cannot run without its parent");
+  Value open = Value::ofLabel(model.labels->intern(OpenArgument), *model.labels);
+  if (!contract.parameters.empty() && is_contained(arguments, open))
+    return createStringError("the contract has parameters, and '" + name + "' gets an argument only in the run");
   Lowered<LeafNetwork> alone, disturbed;
   if (Error obstacle = leafNetworkAlone(name, arguments, lowering).moveInto(alone))
     return obstacle;

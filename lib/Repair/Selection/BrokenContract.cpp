@@ -12,9 +12,9 @@ namespace tenon {
 
 std::optional<ContractInstance> brokenContract(const RepairQuestion &question, const Answer &answer,
                                                const Model &model) {
-  const ContractReport::Premise *last = answer.contracts() ? &answer.contracts()->premises.back() : nullptr;
   if (const Goal *goal = findContract(model, question.system, question.property); goal && answer.counterexample)
-    return ContractInstance{goal, last ? last->arguments : ownArgumentsOf(*goal->contract)};
+    return ContractInstance{goal, ownArgumentsOf(*goal->contract)};
+  const ContractReport::Premise *last = answer.contracts() ? &answer.contracts()->premises.back() : nullptr;
   if (last && !last->copies.empty() && last->verdict == Verdict::Violated)
     return ContractInstance{&model.goals[last->goal], last->arguments};
   return std::nullopt;

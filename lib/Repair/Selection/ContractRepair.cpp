@@ -46,7 +46,18 @@ public:
         if (result && result->verdict == Verdict::Holds)
           return foundWith(*small, std::move(*result));
       }
-    return search(original, broken, settings);
+    Expected<Answer> result = search(original, broken, settings);
+    if (!result || result->verdict != Verdict::Unknown || question.kind != Goal::Kind::Contract)
+      return result;
+    // The answer about a contract does not say which copy breaks it.
+    for (std::vector<DefinitionUse> copies =
+             instancesToCheck(*broken.goal->contract, usesOfDefinition(definition, original.lowering()), model);
+         const DefinitionUse &copy : drop_begin(copies)) {
+      broken.arguments = copy.arguments;
+      if (Expected<Answer> other = search(original, broken, settings); !other || other->verdict != Verdict::Unknown)
+        return other;
+    }
+    return result;
   }
 
   /// Takes the notes on the goals of the file out of the result of run(), because a further repair outdates them.
