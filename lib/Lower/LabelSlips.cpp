@@ -135,6 +135,11 @@ void Lowering::warnOfSlips(ArrayRef<const RelabelPattern *> clauses, Environment
 }
 
 void Lowering::warnOfSlips(const SystemModel &system, ArrayRef<LeafAction> actions) {
+  reportLabelSlips(system, actions, *this);
+}
+
+void reportLabelSlips(const SystemModel &system, ArrayRef<LeafAction> actions, Lowering &lowering) {
+  const Model &model = lowering.theModel();
   struct Subject {
     std::string owner;
     DenseSet<LabelId> labels = {};
@@ -168,10 +173,10 @@ void Lowering::warnOfSlips(const SystemModel &system, ArrayRef<LeafAction> actio
     Environment env(ArrayRef(operation->environment));
     Alphabet alphabet(model.labels, std::vector(subject.labels.begin(), subject.labels.end()));
     if (operation->body) // What one copy does not have, another may.
-      warnOfSlips(operation->body->relabels, env, alphabet, subject.owner,
-                  !operation->isRepeated && operation->composite->parameters.empty());
+      lowering.warnOfSlips(operation->body->relabels, env, alphabet, subject.owner,
+                           !operation->isRepeated && operation->composite->parameters.empty());
     else
-      warnOfSlips(*operation->composite->hiding, env, alphabet, subject.owner);
+      lowering.warnOfSlips(*operation->composite->hiding, env, alphabet, subject.owner);
   }
 }
 

@@ -4,6 +4,7 @@
 
 #include "ComponentBuilder.h"
 #include "ComponentLabels.h"
+#include "NetworkRules.h"
 
 #include "tenon/Lower/ProgramLowering.h"
 
@@ -81,14 +82,16 @@ std::vector<Participant> participantsOf(StringRef name, Lowering &lowering) {
   std::vector<Participant> participants;
   ChannelNames known(*system, model);
   DenseSet<LabelId> channels;
-  for (SystemLeaf &leaf : system->leaves) {
+  std::vector<LeafAction> actions;
+  for (auto [number, leaf] : enumerate(system->leaves)) {
     if (leaf.component && leaf.component->isShared) // It has no action of its own.
       continue;
-    bool isProperty = leaf.isProperty;
-    Participant &participant = participants.emplace_back(Participant{std::move(leaf), isProperty, {}});
+    Participant &participant = participants.emplace_back(Participant{leaf, leaf.isProperty, {}});
     std::optional<std::vector<Participant::Part>> written = writtenParts(participant, lowering);
     if (!written)
       return {};
+    for (const Participant::Part &part : *written)
+      actions.push_back({static_cast<uint32_t>(number), part.written});
     for (Participant::Part part : *written)
       for (LabelId image : labelsInSystem(part.written, participant.leaf, *model.labels)) {
         if (lowering.pollBudget(participants.size()) != Budget::Limit::None)
@@ -102,6 +105,8 @@ std::vector<Participant> participantsOf(StringRef name, Lowering &lowering) {
           channels.insert(image);
       }
   }
+  if (model.hasData(name)) // Most engines for data build no network, which would report these.
+    reportLabelSlips(*system, actions, lowering);
   for (Participant &participant : participants)
     if (!participant.leaf.component)
       for (Participant::Part &part : participant.parts)
