@@ -756,8 +756,10 @@ std::vector<Diagnostic> Exercise::refusalsOf(StringRef system, Lowering &lowerin
 }
 
 void Exercise::refuseSlips(const GradedSystem &system, Lowering &lowering) const {
+  // An action without a partner is no slip in a submission, whose actions are compared with the reference's.
   for (const Diagnostic &refusal : refusalsOf(system.called, lowering))
-    if (!system.refusals.contains(refusal.name) && !written->text().contains(refusal.name))
+    if (refusal.name != warningName(Warning::LoneAction) && !system.refusals.contains(refusal.name) &&
+        !written->text().contains(refusal.name))
       lowering.theDiagnostics().add(refusal);
 }
 

@@ -25,14 +25,17 @@ static bool isOwnThread(const SystemLeaf &leaf, const Model &model) {
               : !leaf.isProperty;
 }
 
-/// Whether a leaf can do an action in this state, or store to a shared variable.
-static bool canWork(size_t leaf, StateSpace &space, StateId state) {
-  const ProgramSystem &programs = *space.programs();
+/// Whether a step is an action or uses a shared variable, and so does more than start or join a thread.
+static bool isWork(const ProgramTransition &step, const ProgramSystem &programs) {
   auto isData = [&](VariableId id) { return programs.variables[id].isShared && !programs.variables[id].linksThreads; };
+  return step.action.label != LabelTable::Tau || any_of(step.action.variablesRead(), isData) ||
+         any_of(step.action.variablesWritten(), isData);
+}
+
+static bool canWork(size_t leaf, StateSpace &space, StateId state) {
   return any_of(space.edges(state), [&](const SpaceEdge &edge) {
     return any_of(space.transitionsOf(edge.step), [&](std::pair<uint32_t, uint32_t> mover) {
-      const ProgramAction &action = transitionAt(programs, mover).action;
-      return mover.first == leaf && (action.label != LabelTable::Tau || any_of(action.variablesWritten(), isData));
+      return mover.first == leaf && isWork(transitionAt(*space.programs(), mover), *space.programs());
     });
   });
 }
@@ -47,13 +50,17 @@ struct Concurrency {
 } // namespace
 
 /// The most of the `counted` leaves that have been started and have not ended in one state. One that spawns others
-/// counts only while it works itself. The search ends when it has found `enough`.
-static Concurrency concurrencyOf(const SystemModel &system, ArrayRef<size_t> counted, size_t enough,
+/// counts only while it works itself, and one without any work never. The search ends when it has found `enough`.
+static Concurrency concurrencyOf(const SystemModel &system, std::vector<size_t> counted, size_t enough,
                                  Lowering &lowering) {
   std::unique_ptr<StateSpace> space = spaceOf(system.name, lowering, {});
   if (!space || !space->programs())
     return {.isExact = false};
   space->maxWork = ManyStates;
+  erase_if(counted, [&](size_t leaf) {
+    return none_of(space->programs()->components[leaf].transitions,
+                   [&](const ProgramTransition &step) { return isWork(step, *space->programs()); });
+  });
   unsigned most = 0;
   DenseSet<StateId> seen{0};
   for (std::vector<StateId> pending{0}; !pending.empty() && most < enough;) {
@@ -77,12 +84,18 @@ static Concurrency concurrencyOf(const SystemModel &system, ArrayRef<size_t> cou
 
 unsigned threadsToKeep(StringRef name, Lowering &lowering) {
   const SystemModel *system = lowering.theModel().findSystem(name);
-  std::vector<size_t> counted;
+  std::vector<size_t> all, childless;
   for (auto [number, leaf] : enumerate(system ? ArrayRef(system->leaves) : ArrayRef<SystemLeaf>()))
-    if (leaf.component && isOwnThread(leaf, lowering.theModel()) && leaf.component->threads.empty() &&
-        (leaf.parent || !leaf.component->shared.empty()))
-      counted.push_back(number);
-  return counted.size() < 2 ? 0 : concurrencyOf(*system, counted, counted.size(), lowering).threads;
+    if (const ComponentModel *code = leaf.component; code && isOwnThread(leaf, lowering.theModel()) &&
+                                                     (leaf.parent || !code->shared.empty() || !code->threads.empty())) {
+      all.push_back(number);
+      if (code->threads.empty())
+        childless.push_back(number);
+    }
+  if (all.size() < 2)
+    return 0;
+  unsigned threads = concurrencyOf(*system, childless, childless.size(), lowering).threads;
+  return threads > 1 ? threads : std::min(concurrencyOf(*system, all, 2, lowering).threads, 2U);
 }
 
 static bool hasThreadsOf(const GradedSystem &graded, Lowering &lowering) {
@@ -206,6 +219,10 @@ static std::optional<WrittenAssertion> placeAtEnd(const WrittenAssertion &wanted
 /// holds there. Where that condition has other variables than the submission, any that names a variable will do.
 static bool takeCounterpart(const WrittenAssertion &wanted, std::vector<WrittenAssertion> &own,
                             const AssertionProbe &submission, const AssertionProbe &reference) {
+  std::optional<WrittenAssertion> end = placeAtEnd(wanted, submission.loaded);
+  std::optional<bool> failsAtEnd = end ? submission.canFail(*end, wanted.condition) : std::nullopt;
+  if (failsAtEnd == true)
+    return false;
   auto isSame = [&](const WrittenAssertion &one) { return codeOf(one.condition) == codeOf(wanted.condition); };
   std::ranges::stable_partition(own, isSame);
   auto counterpart = find_if(own, [&](const WrittenAssertion &one) {
@@ -213,10 +230,8 @@ static bool takeCounterpart(const WrittenAssertion &wanted, std::vector<WrittenA
            (isSame(one) || !submission.canFail(one, wanted.condition).value_or(lowerNamesIn(one.condition).empty())) &&
            submission.canFail(one, "false").value_or(true);
   });
-  if (counterpart == own.end())
-    if (std::optional<WrittenAssertion> end = placeAtEnd(wanted, submission.loaded);
-        end && submission.canFail(*end, wanted.condition) == false && submission.canFail(*end, "false") == true)
-      return true;
+  if (counterpart == own.end() && failsAtEnd == false && submission.canFail(*end, "false") == true)
+    return true;
   // The condition says nothing in `if (isWrong) assert(false);`, which a right solution does not reach.
   if (counterpart == own.end() && reference.canFail(wanted, "false") == false)
     counterpart = own.begin();

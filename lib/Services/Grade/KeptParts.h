@@ -13,7 +13,8 @@
 namespace tenon {
 
 /// The most threads of a reference that run at the same time, as far as a bounded search finds them. A thread counts if
-/// it is spawned or uses shared variables, and spawns no other.
+/// it is spawned or uses shared variables, and spawns no other. One that does counts only if the others never overlap,
+/// since a submission may do its work before the spawn.
 unsigned threadsToKeep(llvm::StringRef system, Lowering &lowering);
 
 /// Says which thread or assertion of the exercise a submission has dropped, or returns nothing. `text` is what
