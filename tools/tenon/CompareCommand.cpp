@@ -168,6 +168,8 @@ static std::vector<std::string> costsOf(const Side &old, const Side &now, const 
   BehaviorChange change = compare(behaviors[0], behaviors[1]);
   change.abandoned.clear(); // How a system is divided into processes is no part of an equivalence.
   std::vector<std::string> costs = change.describe(*old.file->model().labels);
+  if (change.isCertain && !change.deadlock && behaviors[0].stuck.empty() && !behaviors[1].stuck.empty())
+    costs.push_back("these can get stuck while others go on, as none could before: " + join(behaviors[1].stuck, ", "));
   if (!change.isCertain)
     costs.emplace_back(OnlySomeRuns);
   return costs;
