@@ -135,11 +135,12 @@ static ExitCode withFollower(Session &session, function_ref<Error(logs::Follower
   if (options.command == Command::Follow)
     if (Error error = logs::addOptionsOfModel(workspace->frontend(), wanted, remarkOnComment))
       return session.fail(std::move(error));
-  if (options.command == Command::Follow && workspace->refusesGoals(wanted.system)) {
-    session.printDiagnostics(*workspace);
-    return ExitCode::BadInput;
-  }
-  auto follower = logs::Follower::create(workspace->lowering(), std::move(wanted), options.command == Command::Drive);
+  auto follower = logs::Follower::create(workspace->lowering(), wanted, options.command == Command::Drive);
+  // A model of a log has open channels on purpose, so only the refusals of the review count, and not its warnings.
+  DiagnosticEngine &diagnostics = workspace->lowering().theDiagnostics();
+  if (size_t mark = diagnostics.all().size();
+      follower && options.command == Command::Follow && !workspace->refusesGoals(wanted.system))
+    diagnostics.takeSince(mark);
   if (session.printDiagnostics(*workspace)) {
     consumeError(follower.takeError());
     return ExitCode::BadInput;

@@ -184,7 +184,9 @@ std::vector<Watcher> watchersOf(StringRef system, Lowering &lowering, Constraint
   for (const ObserverModel *invariant : invariantsOf(system, model, diagnostics.sourceManager()))
     names.insert(invariant->name);
   for (const Goal *goal : model.goalsAbout(system))
-    if ((goal->kind == Goal::Kind::Satisfies || goal->kind == Goal::Kind::Repair) && isAsked(*goal, lowering))
+    if ((goal->kind == Goal::Kind::Satisfies || goal->kind == Goal::Kind::Repair ||
+         (goal->kind == Goal::Kind::Reaches && goal->expectation == Goal::Expectation::Violated)) &&
+        isAsked(*goal, lowering))
       names.insert(goal->property.text);
   if (model.goals.empty())
     names.insert_range(defaultPropertiesOf(system, lowering));

@@ -118,6 +118,17 @@ bool EventParser::isIgnored(StringRef who, StringRef action) const {
          isListed(action);
 }
 
+/// Removes the control sequences of terminals, such as `ESC[31m`.
+static std::string withoutColors(StringRef text) {
+  std::string plain;
+  while (!text.empty()) {
+    auto [before, sequence] = text.split("\x1b[");
+    plain += before;
+    text = sequence.drop_until(isAlpha).substr(1);
+  }
+  return plain;
+}
+
 /// The result is the model's name for the action. It is empty if the record is to be ignored.
 Expected<std::string> EventParser::readAction(const json::Value &record) {
   std::optional<std::string> name = fields.text(Fields::Action);
@@ -161,6 +172,8 @@ Expected<std::string> EventParser::readAction(const json::Value &record) {
     return spelling->str();
   if (!forms.skipsOthers)
     return kinds.unknownAction(*name, "; --ignore skips such events, and --ignore-others all unknown ones");
+  if (name->contains('\x1b') && isEventName(withoutColors(*name)))
+    tally.addDoubt("this event was skipped, because its action has the control characters of a color");
   tally.otherActions.add(*name);
   return "";
 }
@@ -191,17 +204,6 @@ bool EventParser::hasKeyedAction(StringRef text) {
         return true;
     }
   return false;
-}
-
-/// Removes the control sequences of terminals, such as `ESC[31m`.
-static std::string withoutColors(StringRef text) {
-  std::string plain;
-  while (!text.empty()) {
-    auto [before, sequence] = text.split("\x1b[");
-    plain += before;
-    text = sequence.drop_until(isAlpha).substr(1);
-  }
-  return plain;
 }
 
 bool EventParser::holdsEvent(StringRef text) {
@@ -482,6 +484,17 @@ StrayFields::Fit EventParser::fitOf(const UnreadField &field, StrayFields::Part 
   return !fields.isGiven(("state." + name).str()) && (isState(name) || isState("")) ? ByValue : No;
 }
 
+/// What an event lacks may also lie deeper in an unread object.
+void EventParser::noteMembers(const UnreadField &outer, StrayFields::Lacks lacks, const EventKind &kind) {
+  lacks[StrayFields::State] = false;
+  if (const json::Object *object = outer.value.getAsObject())
+    for (const auto &[name, value] : *object) {
+      UnreadField field{outer.path + "." + name.str(), value, outer.isBehindIndex};
+      tally.strays.note(field, lacks, [&](StrayFields::Part part) { return fitOf(field, part, kind); });
+      noteMembers(field, lacks, kind);
+    }
+}
+
 /// A part is not lacking if `--field` has said where it is, or that the log has none.
 void EventParser::noteUnread(const EventKind &kind) {
   bool isParameterGiven = lacksValues && any_of(kind.parameters, [&](StringRef name) { return fields.isGiven(name); });
@@ -492,6 +505,8 @@ void EventParser::noteUnread(const EventKind &kind) {
   fields.visitUnread(&kind, [&](const UnreadField &field) {
     if (tally.strays.note(field, lacks, [&](StrayFields::Part part) { return fitOf(field, part, kind); }))
       tally.unread.add(field.path);
+    if (lacks[StrayFields::Who] || lacks[StrayFields::Values] || lacks[StrayFields::Result])
+      noteMembers(field, lacks, kind);
   });
 }
 

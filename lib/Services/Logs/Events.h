@@ -110,6 +110,7 @@ private:
   llvm::Error readClock(Event &event);
   bool fitsAsValues(const llvm::json::Value &value, const EventKind &kind);
   StrayFields::Fit fitOf(const UnreadField &field, StrayFields::Part part, const EventKind &kind);
+  void noteMembers(const UnreadField &outer, StrayFields::Lacks lacks, const EventKind &kind);
   void noteUnread(const EventKind &kind);
 
   const Rules &rules;

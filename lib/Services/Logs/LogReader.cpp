@@ -101,6 +101,8 @@ std::optional<Event> LogReader::eventOf(const Element &element) {
     return std::nullopt;
   } else if (event.kind->isIgnored) {
     ++result.ignored;
+    if (!record.skipped.empty() && parser.holdsEvent(record.skipped))
+      parser.tally.addDoubt("this line was skipped, but holds an event between its colors");
   } else if (hasClocks && hasClocks != event.clock.has_value()) {
     fail("either all events have a clock, or none");
   } else {

@@ -6,6 +6,7 @@
 #include "Surroundings.h"
 #include "Witness.h"
 
+#include "tenon/Check/Runs/Exchange.h"
 #include "tenon/Support/StrongComponents.h"
 
 #include "llvm/ADT/StringSet.h"
@@ -33,7 +34,8 @@ static std::vector<const StepRule *> dueRules(Subject &subject, const Row &row) 
     auto competes = [&](const StepRule *silent) {
       return any_of(silent->partners, [&](uint32_t partner) { return is_contained(rule->partners, partner); });
     };
-    if (rule->action && any_of(due, competes) && mayHappen(subject, *rule, row))
+    if (rule->action && any_of(due, competes) &&
+        !isCrash(subject.programs.components[rule->leader()], *rule->transition) && mayHappen(subject, *rule, row))
       llvm::erase_if(due, competes);
   }
   return due;
@@ -61,8 +63,6 @@ static void fillOpenSlots(Subject &subject, Row &row) {
 }
 
 bool endsWellInTurns(Subject &subject, Row row) {
-  if (subject.watchers.empty() && !subject.watchesDeadlock && !subject.rules.hasErrorSteps)
-    return true;
   SaveAndRestore omission(subject.stepper.omission);
   StringSet<> seen;
   StateKey key;

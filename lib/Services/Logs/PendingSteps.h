@@ -1,8 +1,8 @@
 //===- PendingSteps.h - What must happen after the last event -------------===//
 //
 // The search takes unseen steps only when an event needs them, so a failed assertion behind the last event would go
-// unnoticed. A silent step is *due* if none of its components could take part in an action instead. A log ends well if
-// the due steps can be taken without ERROR or a violation, and do not end in a deadlock that a goal forbids.
+// unnoticed. A silent step is *due* if none of its components could take part in an action instead, other than a crash.
+// A log ends well if the due steps can be taken without ERROR, a violation, or a deadlock that a goal forbids.
 //
 //===----------------------------------------------------------------------===//
 

@@ -14,7 +14,7 @@ struct Record {
   llvm::json::Value value = nullptr;
   std::string mistake;           ///< It is empty for an object.
   uint64_t line = 0, column = 0; ///< Where the object begins, or where the mistake is.
-  std::string skipped = {};      ///< The text of a line that is no record, or of a comment.
+  std::string skipped = {};      ///< The text of a line that is no record or has colors, or of a comment.
   bool isBroken = false;         ///< It has a mistake, but begins like an object or is a row.
   bool isCutOff = false;         ///< Its only mistake is that the log ends within it.
   bool isFatal = false;          ///< Its mistake keeps the records behind it from being read.

@@ -49,6 +49,10 @@ bool RecordReader::matchPattern(Record &record) {
   record.value = std::move(match->record);
   record.uncovered = std::move(match->unread);
   record.repeatedKeys = std::move(match->repeatedKeys);
+  size_t length = input.endOfLine(0);
+  if (StringRef line = input.text().take_front(length);
+      line.contains('\x1b')) // A group may have taken part of a color.
+    record.skipped = line;
   lastReachedLine = input.line + match->reachedLines - 1;
   for (unsigned line = 0; line < match->lines; ++line)
     input.drop(input.endOfLine(0));

@@ -49,7 +49,6 @@ Rules::Rules(const ProgramSystem &programs, ArrayRef<Watcher> watchers, ArrayRef
   for (auto [number, program] : enumerate(system.components)) {
     components[number].at.resize(program.locations.size());
     components[number].alwaysAccepts = all_of(program.locations, std::mem_fn(&ProgramLocation::accepting));
-    hasErrorSteps |= is_contained(map_range(program.transitions, std::mem_fn(&ProgramTransition::to)), ErrorLocation);
   }
   for (const SystemRule &rule : source.all())
     addRule(rule);

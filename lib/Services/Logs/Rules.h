@@ -78,8 +78,7 @@ public:
   std::map<std::string, NamedAction> actions;
   std::vector<StepRule> all;
   std::vector<OfComponent> components;
-  llvm::BitVector watched;    ///< The slots that watchers read.
-  bool hasErrorSteps = false; ///< Some transition leads to ERROR.
+  llvm::BitVector watched; ///< The slots that watchers read.
 
 private:
   NamedAction *actionOf(LabelId label, const ProgramAction &action);

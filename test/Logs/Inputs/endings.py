@@ -22,7 +22,7 @@ CASES = [
     ("component P { bool w; if (w) a; else b; } component Q { tick; } ||S = (P || Q).", ["tick"], []),
     ("shared mutex m; component W { while (true) { synchronized (m) enter; leave; } } or crash;"
      "component Main { for (int i = 0; i < 2; i++) spawn W; }", ["enter leave"], ["enter"]),
-    ("component J { 0..1 n = 0; go; assert(n == 1); } T = (tick -> T). ||S = (J || T).", ["tick"], ["go"]),
+    ("component J { 0..1 n = 0; go; assume(n == 1); } T = (tick -> T). ||S = (J || T).", ["tick"], ["go"]),
     ("shared 0..3 n = 0; component P { while (true) select { when (n < 3) up; n++; or when (n > 0) down; n--; } }",
      ["up down"], ["up", "up up down"]),
     ("shared 0..3 n = 0; component P { while (true) { open; n = 2; close; } }", ["open close"], ["open"]),
@@ -35,13 +35,13 @@ CASES = [
     ("component P { 0..3 n = 0; while (true) { open; n = 2; close; } }", ["open close"], ["open"]),
     ("component P { 0..3 n = 0; while (true) select { when (n < 3) up; n++; or when (n > 0) down; n--; } }",
      ["up down"], ["up", "up up down"]),
-    ("component P { 0..3 n = 0; while (true) idle select { when (n < 3) open; n++; close; } }",
+    ("component P { 0..3 n = 0; while (true) { idle when (n < 3) open; n++; close; } }",
      ["open close"], ["open close open"]),
     ("component C { ask; pass; } component S { while (true) { pass; reply; } } ||A = (C || S) \\ {pass}.",
      ["ask reply"], ["ask"]),
     ("component W { begin; end; } component Main { spawn W; }", ["begin end"], ["begin"]),
     ("channel c : bool buffer 2; component A { go; c!true; } component B { bool b; while (true) { c?b; got; } }"
-     "||S = (A || B) @ {go, got}.", ["go got"], ["go"]),
+     "||S = (A || B) @ {go, got}. // tenon: allow lone-action", ["go got"], ["go"]),
 ]
 for model, finished, unfinished in CASES:
     pathlib.Path("model.fsp").write_text(model)
