@@ -2,6 +2,8 @@
 
 #include "tenon/Front/Sema/OpenEvaluator.h"
 
+#include "tenon/IR/Code/Rewriter.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -103,7 +105,9 @@ OpenValue OpenEvaluator::apply(const Expression &e, const OpenEnvironment &env) 
   bool shifts = e.op == ExprOp::ShiftLeft || e.op == ExprOp::ShiftRight;
   if (!staysIn32Bits(result) || (shifts && !staysWithin(*b.number(), DataType::positions(32))))
     open.code.decline(e.range, "FSP computes this with 32 bits, which a large " + open.code.constant + " may exceed");
-  if (!staysWithin(*result, DataType::range(DynamicAPInt(INT32_MIN), DynamicAPInt(INT32_MAX))))
+  const DynamicAPInt most(INT32_MAX);
+  ExprRef anySize = use(ir::newVariable({}, DataType::range(DynamicAPInt(0), most), ir::Storage::Bound));
+  if (!staysWithin(*substitute(result, {{ir::sizeSymbol().get(), anySize}}), DataType::range(-most - 1, most)))
     open.code.needsModestSize = e.range;
   return {.symbolic = placed(result, e.range)};
 }
