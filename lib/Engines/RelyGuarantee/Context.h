@@ -56,6 +56,8 @@ struct Context {
   bool needsMoreRoom = false;
   /// The starts of a thread, or one of its copies, may lack values of an `int` that lie beyond its cells.
   bool cutsInts = false;
+  /// A host may start a copy while an assumption is false, so the contract says nothing about that copy.
+  bool hasFalseStart = false;
   bool picksValues = false; ///< The goal or a process in some premise tells the values behind a name apart.
   std::string obstacle;
   std::optional<LoweringFailure> failure;

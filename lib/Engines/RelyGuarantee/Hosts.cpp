@@ -181,7 +181,10 @@ static CheckedCopies checkInHost(Premise &host) {
       Premise tracking(std::move(*finer), host.context);
       return checkInHost(tracking);
     }
-  if (host.failedPart && host.mayHaveFalseStarts)
+  auto startsWrongly = [&](const Part &part) {
+    return part.premise->subject.mayFail() && part.starts.meets(part.wrongStarts);
+  };
+  if (host.failedPart ? host.mayHaveFalseStarts : !isUnsettled && any_of(host.parts, startsWrongly))
     checkFromRealStarts(host);
   else if (isUnsettled && !checkFromRealStarts(host))
     declineForStarts(*host.subject.focus, host.subject.system, host.context);
@@ -189,6 +192,7 @@ static CheckedCopies checkInHost(Premise &host) {
     host.context.decline("'" + host.subject.focus->subject.text + "' breaks it if its variables start with any " +
                          "numbers, but '" + host.subject.system.name + "' rules some out; give them initializers");
   host.context.cutsInts |= mayHaveCutInts(host);
+  host.context.hasFalseStart |= any_of(host.parts, startsWrongly);
   // A copy whose assumptions are false at each of its starts has not been checked yet. That check will be vacuous.
   for (Part &part : host.parts)
     if (!host.failedPart && part.premise->subject.mayFail() && !part.premise->verdict && !part.starts.isFalse())
@@ -321,7 +325,8 @@ static std::unique_ptr<Premise> checkSpawnedGroup(const Goal &contract, const Co
   context.noteAnyValueOf(open);
   Bdd starts = premise->declaredStart().forget(bitsOf(open, Before)) & premise->scene.wellFormed.in(Before);
   checkOrCompose(premise, starts);
-  if (context.hasStopped() || (premise->verdict == Verdict::Holds && !hasOpenInt))
+  Bdd wrongStarts = starts.without(statesOfAll(premise->conditions.assumptions));
+  if (context.hasStopped() || (premise->verdict == Verdict::Holds && !hasOpenInt && wrongStarts.isFalse()))
     return premise;
 
   std::optional<Bdd> real = realStartsOf(group, open, contract, host, context);
@@ -329,6 +334,7 @@ static std::unique_ptr<Premise> checkSpawnedGroup(const Goal &contract, const Co
   if (isStarted && (premise = unchecked()))
     checkOrCompose(premise, starts & *real);
   context.cutsInts |= !real && hasOpenInt;
+  context.hasFalseStart |= wrongStarts.meets(real.value_or(starts));
   // The group by itself gets any value for an argument that is only known in the run.
   if (premise && premise->verdict != Verdict::Holds && (!isStarted || hasOpenArgument(group.arguments, context.model)))
     declineForStarts(contract, host, context);

@@ -162,10 +162,24 @@ private:
     for (const DefinitionUse &instance : instances)
       notes.push_back(noteOnInstance(instance, contract.subject.text, model));
     return worstOfCases(notes, [&](size_t i) {
-      return withEnoughCells(task, budget, [&](Context &context) {
-        return i < hosts.size() ? checkByItself(contract, hosts[i], ownArgumentsOf(*contract.contract), context)
-                                : checkByItself(contract, nullptr, instances[i - hosts.size()].arguments, context);
+      bool hasFalseStart = false;
+      Expected<Finding> finding = withEnoughCells(task, budget, [&](Context &context) {
+        auto premise = i < hosts.size()
+                           ? checkByItself(contract, hosts[i], ownArgumentsOf(*contract.contract), context)
+                           : checkByItself(contract, nullptr, instances[i - hosts.size()].arguments, context);
+        hasFalseStart = context.hasFalseStart;
+        return premise;
       });
+      // A contract that checks nothing at all stays vacuous.
+      if (RuleEvidence *evidence = reportedIn(finding); hasFalseStart && evidence &&
+                                                        evidence->verdict == Verdict::Holds &&
+                                                        (notes.size() > 1 || evidence->contracts->whyVacuous.empty())) {
+        evidence->verdict = Verdict::Unknown;
+        evidence->contracts->whyVacuous.clear();
+        evidence->reason =
+            (hosts[i]->name + " may start " + contract.subject.text + " while an assumption is false").str();
+      }
+      return finding;
     });
   }
 
