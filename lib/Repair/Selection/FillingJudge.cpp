@@ -4,6 +4,7 @@
 
 #include "RepairAnswers.h"
 
+#include "tenon/Check/Goals/ImpliedGoals.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -18,9 +19,18 @@ static uint64_t workForFilling(const Answer &answer) {
   return FillingLookWork / 30 + answer.work / WorkPerUnit;
 }
 
+/// A filling has to pass `tenon check`, which also looks for ERROR where no goal does.
+static std::vector<RepairQuestion> questionsForFilling(Lowering &lowering, const RepairSettings &settings) {
+  std::vector<RepairQuestion> questions = questionsOf(lowering, settings);
+  for (const Goal &goal : lowering.theModel().goals)
+    if (impliesErrorCheck({settings.check, goal}, lowering))
+      questions.push_back({systemOf(goal).str(), "", "", Goal::Kind::ErrorFree});
+  return questions;
+}
+
 FillingJudge::FillingJudge(LoadedModel &draft, const RepairSettings &settings, const Budget &budget)
     : model(draft.theModel()), settings(settings), budget(budget) {
-  for (const RepairQuestion &question : questionsOf(draft.lowering(), settings)) {
+  for (const RepairQuestion &question : questionsForFilling(draft.lowering(), settings)) {
     if (any_of(questions, [&](const RepairQuestion &other) { return other.asksTheSame(question); }))
       continue;
     questions.push_back(question);
@@ -147,7 +157,7 @@ Answer FillingJudge::askAll(LoadedModel &filled, bool certifies) {
   all.verdict = Verdict::Holds;
   all.certified = true;
   // Which default checks there are depends on the filling.
-  for (const RepairQuestion &question : questionsOf(filled.lowering(), settings)) {
+  for (const RepairQuestion &question : questionsForFilling(filled.lowering(), settings)) {
     std::optional<Answer> answer = worstResultOf(question, filled.lowering(), settings, /*reviews=*/true, certifies);
     work += answer ? workForFilling(*answer) : 0;
     if (!answer || answer->vacuous || answer->certified == false ||
