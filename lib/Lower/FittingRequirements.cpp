@@ -37,25 +37,29 @@ std::vector<LabelId> actionsOfRequirement(StringRef requirement, StringRef syste
 namespace {
 struct ActionsOfSystem {
   DenseSet<LabelId> labels, channels;
-  bool isKnown = false; ///< It is false if the system is too large to be taken apart.
+  StringSet<> verbs;    ///< The last words of the labels.
+  bool isKnown = false; ///< It is false if the system is too large to be taken apart, and counts as having all actions.
 };
 struct ActionsOfSystems : StringMap<ActionsOfSystem> {};
 } // namespace
 
-/// How many of these actions a system has. If that is not known, it is taken to have all.
-static size_t countActionsIn(StringRef system, ArrayRef<LabelId> labels, Lowering &lowering) {
+/// How many of these actions a system has. Unless the count `isExact`, their prefixes and indices may differ.
+static size_t countActionsIn(StringRef system, ArrayRef<LabelId> labels, bool isExact, Lowering &lowering) {
+  const LabelTable &table = *lowering.theModel().labels;
   auto [entry, isNew] = lowering.memo<ActionsOfSystems>().try_emplace(system);
   ActionsOfSystem &own = entry->second;
   for (const Participant &who : isNew ? participantsOf(system, lowering) : std::vector<Participant>()) {
     own.isKnown = true;
     for (const Participant::Part &part : who.isProperty ? ArrayRef<Participant::Part>() : ArrayRef(who.parts)) {
       own.labels.insert(part.label);
+      own.verbs.insert(lastWordOf(table.path(part.label)));
       if (part.isChannel)
         own.channels.insert(part.label);
     }
   }
   return count_if(labels, [&](LabelId label) {
-    return !own.isKnown || own.labels.contains(withoutValue(label, own.channels, *lowering.theModel().labels));
+    return !own.isKnown || own.labels.contains(withoutValue(label, own.channels, table)) ||
+           (!isExact && own.verbs.contains(lastWordOf(table.path(label))));
   });
 }
 
@@ -79,15 +83,17 @@ static SetVector<StringRef> candidatesFor(StringRef requirement, const Model &mo
 bool isMeantFor(StringRef requirement, StringRef system, Lowering &lowering) {
   const Model &model = lowering.theModel();
   std::vector<LabelId> labels = actionsOfRequirement(requirement, system, lowering);
-  size_t own = countActionsIn(system, labels, lowering);
-  if (own == labels.size())
+  size_t exact = countActionsIn(system, labels, /*isExact=*/true, lowering);
+  if (exact == labels.size())
     return true;
   SetVector<StringRef> candidates = candidatesFor(requirement, model, lowering.theDiagnostics().sourceManager());
   auto isNamedBy = [&](const Goal &goal) { return !goal.isPart && goal.property.text == requirement; };
-  if (own == 0 && (!candidates.contains(system) || any_of(model.goals, isNamedBy)))
+  if (candidates.empty() || (exact == 0 && (!candidates.contains(system) || any_of(model.goals, isNamedBy))))
     return false;
-  return !candidates.empty() &&
-         all_of(candidates, [&](StringRef other) { return countActionsIn(other, labels, lowering) <= own; });
+  // A system must not lose a requirement only because it has fewer threads, or calls them differently.
+  auto fitOf = [&](StringRef one) { return countActionsIn(one, labels, /*isExact=*/false, lowering); };
+  size_t own = fitOf(system);
+  return all_of(candidates, [&](StringRef other) { return fitOf(other) <= own; });
 }
 
 bool isAsked(const Goal &goal, Lowering &lowering) {

@@ -3,6 +3,7 @@
 #include "DroppedConditions.h"
 
 #include "tenon/Front/Sema/Conditions.h"
+#include "tenon/Front/Sema/Requirements.h"
 #include "tenon/Front/Syntax/Walk.h"
 
 #include "llvm/ADT/MapVector.h"
@@ -25,7 +26,8 @@ static bool isOwner(StringRef name, const Model &model) {
          });
 }
 
-/// The components and prefixes that a condition names in its paths, and in those of the functions that it calls.
+/// The components and prefixes that a condition names in its paths, and in those of the functions, fluents and
+/// formulas that it uses.
 static void addOwners(ast::Node code, const Model &model, StringSet<> &called, SetVector<StringRef> &owners) {
   ast::walk(code, [&](ast::Node node) {
     if (const auto *path = node.as<ast::PathExpr>()) {
@@ -36,9 +38,12 @@ static void addOwners(ast::Node code, const Model &model, StringSet<> &called, S
         else if (!step.index)
           owner = step.name.name;
     }
-    if (const auto *call = node.as<ast::CallExpr>(); call && called.insert(call->callee.name).second)
+    const auto *call = node.as<ast::CallExpr>();
+    const auto *formula = node.as<ast::NameFormula>();
+    if (StringRef used = call ? call->callee.name : formula ? formula->name.name : ""; called.insert(used).second)
       for (const ast::Definition *definition : model.source.definitions)
-        if (isa<ast::FunctionDefinition>(definition) && definition->name.name == call->callee.name)
+        if (isa<ast::FunctionDefinition, ast::FluentDefinition, ast::FormulaDefinition>(definition) &&
+            definition->name.name == used)
           addOwners(definition, model, called, owners);
     return true;
   });
@@ -77,11 +82,17 @@ bool refuseDroppedConditions(ArrayRef<Question> questions, Lowering &lowering) {
     if (const SystemModel *system = question.isAboutClosedSystem() ? model.findSystem(question.system) : nullptr)
       takesInvariants[system] |= question.goal ? question.goal->isPart : !question.aim;
 
+  const SourceMgr &sources = lowering.theDiagnostics().sourceManager();
+  std::vector<const ast::Definition *> standalone = standaloneRequirements(model.source.definitions, model);
   bool refuses = false;
   for (auto [system, takesAll] : takesInvariants) {
     std::vector<const ObserverModel *> fitting;
     if (takesAll)
-      fitting = invariantsOf(system->name, model, lowering.theDiagnostics().sourceManager());
+      fitting = invariantsOf(system->name, model, sources);
+    for (const ast::Definition *requirement : standalone)
+      if (StringRef name = requirement->name.name; takesAll && !hasVariablesFor(name, system->name, model, sources))
+        refuses |= refuseIfMeantFor(*system, *requirement, "the " + requirementKind(*requirement) + " '" + name + "'",
+                                    lowering);
     auto applied = map_range(system->restrictions, std::mem_fn(&Restriction::written));
     for (const ast::Definition *definition : model.source.definitions) {
       StringRef name = definition->name.name;

@@ -8,9 +8,9 @@
 
 namespace tenon {
 
-/// An invariant, a `bound` and an `initially` apply to the systems that have their variables. This refuses each that
+/// A requirement, a `bound` and an `initially` apply to the systems that have their variables. This refuses each that
 /// does not apply to the system of a question although that has all components and prefixes that it names, as when
-/// there are two threads `Worker` for a `Worker.x`. Invariants count only where a question asks for all of them.
+/// there are two threads `Worker` for a `Worker.x`. Requirements count only where a question asks for all of them.
 /// Returns whether there is such a condition.
 bool refuseDroppedConditions(llvm::ArrayRef<Question> questions, Lowering &lowering);
 

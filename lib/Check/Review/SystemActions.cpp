@@ -38,6 +38,8 @@ SystemActions::SystemActions(StringRef system, Lowering &lowering)
     return;
   for (LabelId label : make_first_range(uses)) {
     spelling.add(pathOf(label));
+    for (const Use &use : usesOf(label))
+      byWritten[use.part->written].push_back(label);
     byName[nameOf(label)].push_back(label);
     for (const PathBuffer &shorter : shorteningsOf(pathOf(label)))
       byShortening[dottedText(shorter)].push_back(label);
@@ -75,6 +77,11 @@ std::vector<LabelId> SystemActions::reprefixed(LabelPath name) const {
     for (const PathBuffer &shorter : shorteningsOf(name))
       append_range(found, named(shorter));
   return found;
+}
+
+ArrayRef<LabelId> SystemActions::renamedFrom(LabelId written) const {
+  auto found = byWritten.find(written);
+  return found == byWritten.end() ? ArrayRef<LabelId>() : found->second;
 }
 
 ArrayRef<LabelId> SystemActions::withVerb(StringRef verb) const {

@@ -43,6 +43,8 @@ public:
   std::vector<std::pair<LabelSpelling::Likeness, LabelId>> respelt(LabelPath name) const;
   /// With a prefix or an index more, or less.
   std::vector<LabelId> reprefixed(LabelPath name) const;
+  /// What the system calls an action that a definition writes in this way.
+  llvm::ArrayRef<LabelId> renamedFrom(LabelId written) const;
   /// Those that differ only in the prefix, if nothing in the system has the prefix of this name.
   std::vector<LabelId> underKnownPrefixes(LabelPath name) const;
   /// What was most likely meant by a label that the system lacks: those that are reprefixed(), or else a near spelling.
@@ -65,6 +67,7 @@ private:
   llvm::DenseSet<LabelId> channels;
   LabelSpelling spelling;
   llvm::StringMap<llvm::SmallVector<LabelId, 1>> byName, byShortening;
+  llvm::DenseMap<LabelId, llvm::SmallVector<LabelId, 1>> byWritten;
   mutable llvm::StringMap<std::vector<LabelId>> byVerb; ///< By their last names. It is filled when it is first needed.
 };
 

@@ -84,9 +84,10 @@ bool refuseUnusedProperties(ArrayRef<Question> questions, Lowering &lowering) {
   std::vector<const ast::Definition *> unused;
   DenseSet<StringRef> parts; // The remark on the whole speaks for these.
   for (const ast::Definition *definition : model.source.definitions)
-    // An included file may serve other models, too.
+    // An included file may serve other models, too. But an invariant is about the variables of this one.
     if (!requirementKind(*definition).empty() && !checked.contains(definition->name.name) &&
-        sources.FindBufferContainingLoc(definition->range.Start) == sources.getMainFileID()) {
+        (isa<ast::InvariantDefinition>(definition) ||
+         sources.FindBufferContainingLoc(definition->range.Start) == sources.getMainFileID())) {
       unused.push_back(definition);
       for (StringRef name : definitionsNamedBy(*definition))
         if (name != definition->name.name)
@@ -100,20 +101,17 @@ bool refuseUnusedProperties(ArrayRef<Question> questions, Lowering &lowering) {
     return question.goal ? question.goal->isPart : !keepsLtsaDefaults(question, model);
   });
   const std::string &system = (all == questions.end() ? questions.front() : *all).system;
-  std::vector<const ast::Definition *> standalone = standaloneRequirements(model.source.definitions, model);
-  bool refuses = false;
+  bool isFault = all != questions.end(), refuses = false;
   for (const ast::Definition *definition : unused) {
     const ast::Identifier &name = definition->name;
     if (parts.contains(name.name))
       continue;
-    bool isFault =
-        all != questions.end() && (isa<ast::InvariantDefinition>(definition) || is_contained(standalone, definition));
     refuses |= isFault && !diagnostics.allows(Warning::UnusedProperty, name.range);
     std::string text =
         ("no goal uses the " + requirementKind(*definition) + " '" + name.name + "', so it is not checked").str();
     Diagnostic &report = isFault ? diagnostics.refuse(Warning::UnusedProperty, name.range, text)
                                  : diagnostics.remark(Warning::UnusedProperty, name.range, text);
-    if (isFault)
+    if (isFault && !hasVariablesFor(name.name, system, model, sources))
       report.note(system + " lacks its variables");
     if (model.findDefinition(system))
       report.note("add `check " + system + " satisfies " + name.name + ";`");

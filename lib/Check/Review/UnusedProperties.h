@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// Reports the requirements of the main file that none of these questions checks. If the questions include `check S;`,
-/// or the default checks of a model with components, an invariant or a standalone requirement is refused. All else is a
+/// Reports the invariants, and the other requirements of the main file, that none of these questions checks. They are
+/// refused if the questions include `check S;`, or the default checks of a model with components. Otherwise they get a
 /// remark. Returns whether something was refused. There must be a question.
 bool refuseUnusedProperties(llvm::ArrayRef<Question> questions, Lowering &lowering);
 

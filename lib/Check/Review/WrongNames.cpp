@@ -14,6 +14,7 @@ static std::vector<LabelId> lookalikesOf(LabelId absent, const SystemActions &ac
   LabelPath name = actions.pathOf(absent);
   std::vector<LabelId> found = actions.reprefixed(name);
   append_range(found, actions.named(name));
+  append_range(found, actions.renamedFrom(absent));
   append_range(found, actions.underKnownPrefixes(name));
   for (auto [likeness, label] : actions.respelt(name))
     if (likeness != LabelSpelling::Likeness::Faint)
@@ -21,17 +22,16 @@ static std::vector<LabelId> lookalikesOf(LabelId absent, const SystemActions &ac
   return found;
 }
 
-/// What spawned threads call an action, if it is one of a component that is not spawned.
+/// What the threads that a component spawns call one of its actions.
 static std::vector<LabelId> threadVersionsOf(LabelId present, const SystemActions &actions) {
-  ArrayRef<SystemActions::Use> uses = actions.usesOf(present);
-  const auto *own = find_if(uses, [](const SystemActions::Use &use) { return !use.who->leaf.parent; });
-  if (own == uses.end())
-    return {};
-  std::vector<LabelId> found = actions.reprefixed(actions.pathOf(own->part->label));
+  const Participant::Part &own = *actions.usesOf(present).front().part;
+  LabelPath name = actions.pathOf(own.label);
+  std::vector<LabelId> found = actions.reprefixed(name);
   erase_if(found, [&](LabelId other) {
-    return none_of(actions.usesOf(other), [&](const SystemActions::Use &use) {
-      return use.who->leaf.parent && use.part->written == own->part->written;
-    });
+    return actions.pathOf(other).size() < name.size() ||
+           none_of(actions.usesOf(other), [&](const SystemActions::Use &use) {
+             return use.who->leaf.parent && use.part->written == own.written;
+           });
   });
   return found;
 }

@@ -86,20 +86,11 @@ bool hasVariablesFor(StringRef requirement, StringRef system, const Model &model
   return !assertion || bindsConditionsOf(*assertion->formula, data, model, unheard);
 }
 
-/// A requirement is left to a goal that names it for the same system. An assertion or a progress test is left to any
-/// goal that names it, because that goal also chooses the fairness.
+/// A requirement is left to a goal that names it for the same system.
 void Analyzer::addRequirementsToGoals(ArrayRef<const ast::Definition *> definitions) {
   if (none_of(model->goals, std::mem_fn(&Goal::isPart)) || diagnostics.hasErrors())
     return;
   std::vector<const ast::Definition *> standalone = standaloneRequirements(definitions, *model);
-  DenseSet<StringRef> named;
-  for (const Goal &goal : model->goals)
-    named.insert(goal.property.text);
-  erase_if(standalone, [&](const ast::Definition *requirement) {
-    StringRef name = requirement->name.name;
-    return named.contains(name) && !model->findDefinition(name) && !model->findObserver(name);
-  });
-
   std::vector<Goal> goals;
   for (const Goal &goal : model->goals) {
     goals.push_back(goal);
