@@ -28,19 +28,27 @@ static bool hasOnlyLocks(const Datum &initial, Definitions &file) {
          (mayHoldLocks(initial) && all_of(initial.parts, [&](const Datum &part) { return hasOnlyLocks(part, file); }));
 }
 
+static bool callsLock(const Words &call, const Uses &uses) {
+  return ast::isLockOperation(call.back(), [&](StringRef name) {
+    return any_of(make_first_range(uses.writes), [&](Name other) {
+      return other->back() == name && WordsRef(*other).drop_back() == WordsRef(call).drop_back();
+    });
+  });
+}
+
 bool mayPoll(const Uses &uses, Definitions &file) {
   auto isUsedData = [&](const Variable &variable) {
     StringRef name = variable.name->name;
     return uses.shared.contains(name) && !file.isMutex(name) && !hasOnlyLocks(variable.value, file);
   };
-  return any_of(*file.shared, isUsedData) || any_of(uses.writes, [](const auto &use) {
-           return use.second->isOperation() && !ast::isLockOperation(use.first->back());
+  return any_of(*file.shared, isUsedData) || any_of(uses.writes, [&](const auto &use) {
+           return use.second->isOperation() && !callsLock(*use.first, uses);
          });
 }
 
 bool isQuiet(const Offer &offer, const Uses &uses) {
-  return offer.label && (offer.kind == Offer::Kind::Call ? ast::isLockOperation(offer.label->back())
-                                                         : uses.steps.contains(offer.label));
+  return offer.label &&
+         (offer.kind == Offer::Kind::Call ? callsLock(*offer.label, uses) : uses.steps.contains(offer.label));
 }
 
 static void restoreLocks(const Datum &initial, const Datum &before, Datum &after, Definitions &file) {

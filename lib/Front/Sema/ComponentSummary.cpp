@@ -96,7 +96,14 @@ static void notePolling(ComponentModel &component, const Model &model) {
     quiet.push_back(step.label);
   for (uint32_t number : component.writes) {
     const ChannelModel &channel = model.channels[number];
-    if (channel.isOperation() && ast::isLockOperation(model.labels->path(channel.label).back().text()))
+    LabelPath path = model.labels->path(channel.label);
+    auto isCalled = [&](StringRef name) {
+      return any_of(component.writes, [&](uint32_t other) {
+        LabelPath called = model.labels->path(model.channels[other].label);
+        return called.back().text() == name && called.drop_back() == path.drop_back();
+      });
+    };
+    if (channel.isOperation() && ast::isLockOperation(path.back().text(), isCalled))
       quiet.push_back(channel.label);
     else
       component.mayPoll |= channel.isOperation();

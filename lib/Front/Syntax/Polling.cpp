@@ -10,7 +10,10 @@ using namespace llvm;
 
 namespace tenon::ast {
 
-bool isLockOperation(StringRef name) {
+bool isLockOperation(StringRef name, function_ref<bool(StringRef)> isCalled) {
+  for (auto [take, give] : {std::pair("down", "up"), std::pair("acquire", "release")})
+    if (name == take || name == give)
+      return isCalled(take) && isCalled(give);
   name.consume_front("un");
   return is_contained({"lock", "lockRead", "lockWrite", "lockAs"}, name);
 }
@@ -36,12 +39,24 @@ static std::optional<ChanCall> chanCallOf(Node node) {
   return ChanCall{callee, callee->parts.back().name, StringRef(start, end - start)};
 }
 
+/// The statement with which a sequence begins, within braces and behind declarations that call nothing. It may be null.
+static const Statement *leadingStatementOf(ArrayRef<const Statement *> items) {
+  for (const Statement *item : items) {
+    if (const auto *block = dyn_cast<BlockStatement>(item))
+      return leadingStatementOf(block->items);
+    if (const auto *atomic = dyn_cast<AtomicStatement>(item))
+      return leadingStatementOf(atomic->body->items);
+    bool calls = false;
+    if (isa<DeclareStatement>(item))
+      walk(item, [&](Node node) { return !(calls |= node.is<CallExpr>()); });
+    if (calls || !isa<DeclareStatement>(item))
+      return item;
+  }
+  return nullptr;
+}
+
 /// The send or receive with which a statement begins, if nothing else in its text comes first.
 static std::optional<ChanCall> leadingCallOf(const Statement &statement) {
-  if (const auto *atomic = dyn_cast<AtomicStatement>(&statement))
-    return leadingCallOf(*atomic->body);
-  if (const auto *block = dyn_cast<BlockStatement>(&statement))
-    return block->items.empty() ? std::nullopt : leadingCallOf(*block->items.front());
   if (!isa<StepStatement, DeclareStatement, IfStatement, ClaimStatement, ReturnStatement>(statement))
     return std::nullopt;
   std::optional<ChanCall> first;
@@ -73,11 +88,12 @@ std::vector<const LabelElement *> pollsOf(const SelectStatement &select) {
   SmallVector<ChanCall> calls;
   SmallVector<const Expr *> guards;
   for (ArrayRef<const Statement *> branch : select.branches) {
-    if (branch.empty())
+    const Statement *first = leadingStatementOf(branch);
+    if (!first)
       continue;
-    if (const auto *when = dyn_cast<WhenStatement>(branch.front()))
+    if (const auto *when = dyn_cast<WhenStatement>(first))
       guards.push_back(when->condition);
-    else if (std::optional<ChanCall> call = leadingCallOf(*branch.front()))
+    else if (std::optional<ChanCall> call = leadingCallOf(*first))
       calls.push_back(*call);
   }
   std::vector<const LabelElement *> callees;

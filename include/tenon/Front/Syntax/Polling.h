@@ -9,12 +9,16 @@
 
 #include "tenon/Front/Syntax/Ast.h"
 
+#include "llvm/ADT/STLFunctionalExtras.h"
+
 #include <vector>
 
 namespace tenon::ast {
 
-/// Whether an operation of this name only takes or releases a lock, as those do that `synchronized` calls.
-bool isLockOperation(llvm::StringRef name);
+/// Whether an operation of this name only takes or releases a lock, as those do that `synchronized` calls. The two
+/// operations of a semaphore count if the caller uses both. `isCalled` says whether it calls a name with the same
+/// prefix.
+bool isLockOperation(llvm::StringRef name, llvm::function_ref<bool(llvm::StringRef)> isCalled);
 
 /// A function of the library can declare a variable of this name. It is true if the call is one of pollsOf().
 constexpr llvm::StringLiteral PollFlag = "isPoll";
