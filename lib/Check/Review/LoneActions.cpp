@@ -280,6 +280,22 @@ private:
                : diagnostics.warning(Warning::LoneAction, place, message);
   }
 
+  static bool hasOnlyActions(const Use &use) {
+    const ComponentModel *component = use.who->leaf.component;
+    return !component || (component->shared.empty() && component->reads.empty() && component->writes.empty());
+  }
+
+  /// Whether the sign can hardly be meant. Two declared channels may well have similar names. So may the actions of
+  /// components that cooperate by other means, since those only name their steps.
+  bool isSure(const Finding &finding) const {
+    const Use &use = finding.use, &partner = finding.partner;
+    if (!partner.who)
+      return finding.advice != SharingAdvice && finding.advice != ExtensionAdvice;
+    if (use.part->isChannel && partner.part->isChannel)
+      return finding.advice != SpellingAdvice;
+    return use.who == partner.who ? !isLone(partner.part->label) : hasOnlyActions(use) || hasOnlyActions(partner);
+  }
+
   void warn(const Finding &finding) {
     SMRange place = placeOf(finding.use);
     if (place.isValid() && !lowering.isFirstWarningAt(place))
@@ -291,11 +307,7 @@ private:
     if (!finding.partnersOwn.empty())
       text +=
           ", and " + finding.partner.who->leaf.definition + " has " + actions.describe(finding.partnersOwn) + " alone";
-    // Two channels with similar names have both been declared, so neither is a typo.
-    bool areDeclared =
-        finding.advice == SpellingAdvice && finding.use.part->isChannel && finding.partner.part->isChannel;
-    bool isSure = !areDeclared && finding.advice != SharingAdvice && finding.advice != ExtensionAdvice;
-    Diagnostic &warning = report(isSure, place, "in " + actions.system + ", " + who + text);
+    Diagnostic &warning = report(isSure(finding), place, "in " + actions.system + ", " + who + text);
     if (finding.partner.who)
       warning.note(placeOf(finding.partner),
                    finding.partner.who->leaf.definition + " does " + actions.describe(finding.meant));
