@@ -110,7 +110,8 @@ class Model:
         self.is_certified = False
         self.method = ""      # For the goals that name none.
         # Tenon reports these slips beside the verdicts, and random names and goals are full of them.
-        self.allowed = ["unchecked-error", "unused-property", "dropped-condition", "absent-action", "trivial-goal"]
+        self.allowed = ["unchecked-error", "unused-property", "dropped-condition", "absent-action", "trivial-goal",
+                        "lone-action", "own-copy", "joint-action", "shared-crash", "unmatched-label"]
         self.is_bundled = False  # One `check S;` is printed for all goals.
 
     def name(self, kind):

@@ -9,7 +9,7 @@ from words import BUILT_IN, ENDINGS, KEYWORDS, OF_PROTOCOLS, OF_THREADS_AND_C, W
 
 STRING_OR_COMMENT = re.compile(r'("[^"\n]*")|//[^\n]*|/\*.*?(?:\*/|\Z)', re.DOTALL)
 GOAL = re.compile(r"\b(?:check\s+(?:\w+free\s+)?|(?:interface|repair|contract)\s+)([A-Z]\w*)[^;]*;")
-COMMENTS = ["/* see https://example.org/a */", "// ] } ) */ ;\n", "/* check errorfree S; */", '/* " */', "/* /* #1 */",
+COMMENTS = ["/* see https://example.org/a */", "// ] } ) */ ;\n", "/* check errorfree S; */", '/* " */', "/*/* #1 */",
             "// /* \n", "/**/", "\n", "\t"]
 
 
