@@ -84,11 +84,46 @@ bool callsSteps(const ir::Stmt &simple) {
   return isFound;
 }
 
+/// Whether an expression changes a shared variable or one of the component, or has a partner. Its effects do not tell,
+/// because each function with a reference counts as acting.
+static bool changesState(const ir::Expr &whole) {
+  bool isFound = false;
+  auto visit = [&](const ir::Stmt &s) {
+    const ir::Variable *changed = s.target ? rootOf(*s.target) : nullptr;
+    isFound |= s.name || s.meetsPartner() || s.usesQueue() || s.asksFairness() || s.kind == ir::Stmt::Kind::Spawn ||
+               (changed && (changed->storage == ir::Storage::Shared || changed->storage == ir::Storage::Own));
+  };
+  walk(whole, {visit, [&](const ir::Expr &e) { isFound |= e.name != nullptr; }, /*entersCalls=*/true});
+  return isFound;
+}
+
+/// Returns a call in a guard whose function changes the state and may take several steps, or null. The functions of the
+/// library that return a value take one.
+static const ir::Expr *callWithSteps(const ir::Expr &guard) {
+  const ir::Expr *found = nullptr;
+  auto visit = [&](const ir::Expr &e) {
+    if (found || !e.function || !e.function->hasOwnSteps() || e.function->isLibrary)
+      return;
+    ArrayRef<ir::StmtRef> body = e.function->body->children;
+    if ((body.size() != 1 || !body.front()->isAtomic()) && changesState(e))
+      found = &e;
+  };
+  walk(guard, {.expression = visit});
+  return found;
+}
+
 ir::StmtRef behindGuard(SMRange range, const ir::ExprRef &guard, const ir::StmtRef &body, bool isOneStep,
                         DiagnosticEngine &diagnostics) {
+  if (const ir::Expr *call = callWithSteps(*guard)) {
+    diagnostics
+        .error(call->range,
+               "a guard is one step, but '" + call->function->name + "' changes the state in steps of its own")
+        .note("wait with `assume(…);` to keep these steps, or merge them with `atomic { when (…) … }`");
+    return nullptr;
+  }
   if (isOneStep)
     return ir::atomic(range, {assume(guard), body});
-  if (!guard->effects.has(ir::Effects::Acts))
+  if (!changesState(*guard))
     return withHead(range, assume(guard), body, /*isWithinStep=*/false);
   diagnostics.error(guard->range, "a `when` before several steps cannot change anything, or call an operation")
       .note("write it in front of each branch of a `select`, or as a step of its own: `when (…) ;`")
@@ -115,7 +150,9 @@ StatementChecker::Flow StatementChecker::guarded(const ast::WhenStatement &writt
   Flow body = statement(inner);
   if (!guard || !body.statement)
     return {nullptr, body.completes};
-  bool isOneStep = isWithinStep || body.statement->isAtomic() ||
+  if (isWithinStep)
+    return {ir::atomic(written.range, {assume(guard), body.statement}), body.completes};
+  bool isOneStep = body.statement->isAtomic() ||
                    (!isa<ast::WhenStatement>(inner) && written.guardsSimpleStatement() && !callsSteps(*body.statement));
   return {behindGuard(written.range, guard, body.statement, isOneStep, diagnostics), body.completes};
 }
