@@ -2,6 +2,7 @@
 
 #include "ExprChecker.h"
 #include "OpenAnalysis.h"
+#include "UnsetLocals.h"
 
 #include "tenon/IR/Code/Interpreter.h"
 #include "tenon/IR/Types/ValueText.h"
@@ -70,8 +71,10 @@ ExprRef ExprChecker::condition(const ast::Expr &e, const Twine &what) {
 
 std::optional<DynamicAPInt> ExprChecker::constant(const ast::Expr &e, const Twine &what) {
   ExprRef value = operators().convert(promoted(check(e)), DataType(), what, /*isNeeded=*/true);
-  if (ir::ConstantRef known = value ? computeConstant(*value) : nullptr)
+  if (ir::ConstantRef known = value ? computeConstant(*value) : nullptr) {
+    checkUnsetLocals(value, diagnostics);
     return known->front().numerator;
+  }
   if (value && analyzer.open)
     analyzer.open->declineDependent(e.range, what);
   else if (value)
@@ -102,7 +105,9 @@ ir::ConstantRef ExprChecker::initialValue(const ExprRef &value, DataType type, c
                                           const Twine &otherwise) {
   std::string subject = "the initial value of '" + item.name.name.str() + "'";
   ir::ConstantRef known = computeConstant(*value);
-  if (!known)
+  if (known)
+    checkUnsetLocals(value, diagnostics);
+  else
     operators().reject(item.initial->range, subject + " has to be a constant", otherwise);
   if (!known || type.holds(*known))
     return known;
