@@ -91,7 +91,7 @@ shared $count inside = 0;
 $declarations
 component Worker($id me) {
   while (true) {
-    m.lock(); waiting += me; m.unlock();
+    m.lock(); atomic { waiting += me; } m.unlock();
     when (owner == -1 && waiting[0] == me) atomic { owner = me; $leave }
     inside++;
     $work

@@ -375,7 +375,7 @@ void SystemWriter::addSystem() {
 
 std::string SystemWriter::write() {
   hasCopies = clientCount < 3 && choices.uses(Feature::Prefixes, 45);
-  text = "// tenon: allow unset-local\n" + draft.palette.definitions();
+  text = draft.palette.definitions();
   file.ownAction = "note";
   if (choices.has(Feature::Constants))
     addConstants();
@@ -413,6 +413,6 @@ std::string tenon::test::randomSource(uint64_t seed) {
     source::SystemWriter writer(seed);
     std::string text = writer.write();
     if (writer.isSmall())
-      return text;
+      return text + "// tenon: allow own-copy, shared-crash, unset-local\n";
   }
 }
