@@ -37,7 +37,7 @@ NodeRef LogSearch::nodeIfNew(const Row &state, uint64_t rank) {
   subject.keys.make(state, key);
   if (layers[rank - firstRank].covers(key)) {
     hasMerged = true;
-    subject.hasCovered |= key.ended != 0 && layers[rank - firstRank].hasBetter(key);
+    subject.hasCovered = subject.hasCovered || layers[rank - firstRank].hasBetter(key);
     return nullptr;
   }
   auto node = makeIntrusiveRefCnt<Node>(state);
