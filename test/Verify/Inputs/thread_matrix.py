@@ -87,8 +87,11 @@ def contracts(model):
     if not model.has_bug:
         assert len(model.read_emitted()) < len(model.text)
         model.emitted.write_text(model.text + model.read_emitted())
-        assert re.search(r"by contracts, in [2-9] premises", tenon("verify", model.emitted, "--method=contracts").text)
-        tenon("check", model.emitted, "--strict")
+        # A contract that does not limit an `int` proves the goal, but cannot be decided for all values itself.
+        codes = (3,) if "as a goal by itself it is unknown" in done.text else (0,)
+        proof = tenon("verify", model.emitted, "--method=contracts", codes=codes)
+        assert re.search(r"holds +by contracts, in [2-9] premises", proof.text)
+        tenon("check", model.emitted, "--strict", codes=codes)
 
 
 def export(form, model):

@@ -151,7 +151,8 @@ std::vector<Verdict> verdictsOf(StringRef source, StringRef method, const std::s
 
     for (const Answer &result : Checker(*text.lowering, options).run(isTarget ? "System" : "")) {
       EXPECT_TRUE(result.verdict == Verdict::Unknown || result.certified.value_or(true)) << context;
-      verdicts.push_back(result.verdict);
+      if (!result.isDefaultProperty && result.kind != CheckKind::Stuck)
+        verdicts.push_back(result.verdict);
     }
     EXPECT_FALSE(text.frontend.diagnosticEngine().hasErrors()) << context << text.diagnostics();
   }

@@ -51,10 +51,11 @@ TEST(LimitsOfGoals, DoNotSilenceTheReviewOfLaterOnes) {
   ASSERT_TRUE(text.ok()) << text.diagnostics();
   text.lowering->setMaxStates(10);
   std::vector<Answer> results = Checker(*text.lowering, optionsFor()).run();
-  ASSERT_EQ(results.size(), 2U);
+  ASSERT_EQ(results.size(), 3U);
   EXPECT_TRUE(results[0].isUnlowered);
   EXPECT_EQ(results[1].verdict, Verdict::Holds);
-  EXPECT_NE(text.diagnostics().find("Risky can reach ERROR"), std::string::npos) << text.diagnostics();
+  EXPECT_EQ(results[2].kind, CheckKind::Safety);
+  EXPECT_EQ(results[2].verdict, Verdict::Violated);
 }
 
 } // namespace

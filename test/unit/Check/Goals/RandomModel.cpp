@@ -152,7 +152,9 @@ std::string randomModel(uint64_t seed) {
   RandomSystems random(seed);
   std::string providers;
   TextGrammar grammar = grammarOf(random, providers);
-  std::string text = derived(grammar, R"(include <mutex>
+  std::string text = derived(grammar, R"(// tenon: allow channel-action, joint-action, lone-action, own-copy
+// tenon: allow shared-crash, single-branch, unmatched-label, unset-local
+include <mutex>
 const Bias = 0
 set Color = {red, green}
 struct Pair { 0..1 id; Color k; }

@@ -31,11 +31,11 @@ void followAll(StringRef source, StringRef method, Tally &tally, const std::stri
   ASSERT_TRUE(text.ok()) << context << text.diagnostics();
 
   for (const Answer &result : Checker(*text.lowering, optionsFor(method)).run("System")) {
-    if (!result.counterexample)
+    if (!result.counterexample || result.isDefaultProperty)
       continue;
     const SystemModel *data = text.model().findSystem("System");
-    // Progress is checked on transition systems.
-    bool isProgram = method == "auto" && result.kind != CheckKind::Progress;
+    // Progress is checked on transition systems, and stuck threads on the states of programs.
+    bool isProgram = result.kind == CheckKind::Stuck || (method == "auto" && result.kind != CheckKind::Progress);
     std::unique_ptr<Animation> animation =
         isProgram ? animate(*lowerSystem(*data, *text.lowering)) : animate(*text.network("System"));
     if (Error problem = animation->follow(*result.counterexample).takeError())

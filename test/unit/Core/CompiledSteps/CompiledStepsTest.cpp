@@ -263,7 +263,8 @@ TEST(CompiledSteps, PassesKeepTheVerdictsOfThreadsWithBuffers) {
   unsigned runs = systemsToTry(200);
   for (uint64_t seed = 0; seed < runs && !HasFailure(); ++seed) {
     RandomSystems random(seed);
-    std::string source = derived(Ring, R"(channel c[0..2] : 0..2 $B;
+    std::string source = derived(Ring, R"(// tenon: allow channel-action
+      channel c[0..2] : 0..2 $B;
       component A(Me=0) $C
       component B(Me=1) $C
       component C(Me=2) $C

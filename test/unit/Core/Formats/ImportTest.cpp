@@ -134,7 +134,8 @@ TEST_F(ImportTest, RandomSystemsReadBack) {
 
 TEST_F(ImportTest, DotFindsTheFirstState) {
   EXPECT_EQ(dot("a -> b [label=x]"), "des(0,1,2)\n(0,x,1)\n");
-  EXPECT_EQ(dot("b; a -> b [label=x]"), "des(0,1,2)\n(1,x,0)\n");
+  EXPECT_NE(dotError("digraph {b; a -> b [label=x]}").find("no first state is marked"), std::string::npos);
+  EXPECT_EQ(dot("b; a -> b [label=x] /* tenon: allow guessed-start */"), "des(0,1,2)\n(1,x,0)\n");
   EXPECT_EQ(dot("1 -> 0 [label=x]; 0 [peripheries=2]"), "des(0,1,2)\n(1,x,0)\n");
   EXPECT_EQ(dot("node [shape=circle] I [label=\"\", style=invis, width=0]; I -> q1; q0 -> q1 [label=x]"),
             "des(0,1,2)\n(1,x,0)\n");

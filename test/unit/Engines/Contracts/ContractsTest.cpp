@@ -95,7 +95,8 @@ private:
             step[1] == '!' || step[1] == '?')
           llvm::append_values(labels, channel, channel + "[1]");
       }
-    model += "component " + name + " { 0..1 v = 0; while (true) select { " + join(branches, " or ") + " } a; b; }\n";
+    string body = (branches.size() > 1 ? "select { " : "{ ") + join(branches, " or ") + " }";
+    model += "component " + name + " { 0..1 v = 0; while (true) " + body + " a; b; }\n";
     return labels;
   }
 

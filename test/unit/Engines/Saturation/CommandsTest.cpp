@@ -118,7 +118,8 @@ TEST(SaturationWithData, AgreesOnThreadsWithBuffersAndOperations) {
   unsigned runs = systemsToTry(150);
   for (uint64_t seed = 0; seed < runs && !HasFailure(); ++seed) {
     RandomSystems random(seed);
-    std::string source = derived(Threads, R"(channel c[0..2] : 0..2 $B;
+    std::string source = derived(Threads, R"(// tenon: allow channel-action, shared-crash
+      channel c[0..2] : 0..2 $B;
       component A(Me=0) $C
       component B(Me=1) $C
       component C(Me=2) $C
