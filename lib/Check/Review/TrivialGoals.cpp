@@ -114,6 +114,14 @@ private:
           .note("a property sees only the actions that it names; to forbid another, add it with `+ {...}`");
   }
 
+  /// Whether a conjunct of the formula asks for a response to an action, and has no `[]` around it.
+  static bool hasResponseAtStart(const TemporalFormula &formula) {
+    using Op = TemporalFormula::Op;
+    if (formula.op == Op::And)
+      return hasResponseAtStart(*formula.lhs) || hasResponseAtStart(*formula.rhs);
+    return formula.op == Op::Implies && formula.lhs->op == Op::Action && formula.rhs->op == Op::Eventually;
+  }
+
   /// Returns whether the formula seems to lack a `[]`.
   bool reviewAssertion(const AssertionModel &assertion, bool mayHold) {
     using Op = TemporalFormula::Op;
@@ -144,7 +152,7 @@ private:
           .note("to ask it of every state, put `[]` in front of the formula");
       return formula.op != Op::Eventually; // To ask whether something happens at all is a whole question.
     }
-    if (mayHold && formula.op == Op::Implies && formula.lhs->op == Op::Action && formula.rhs->op == Op::Eventually) {
+    if (mayHold && hasResponseAtStart(formula)) {
       remark(place, name + " looks for the action in front of `->` only at the start of a run")
           .note("to ask it of every step, put `[]` in front of the formula");
       return true;

@@ -22,7 +22,7 @@ static std::vector<LabelId> lookalikesOf(LabelId absent, const SystemActions &ac
   return found;
 }
 
-/// What the threads that a component spawns call one of its actions.
+/// What spawned threads call an action of a component that is not spawned.
 static std::vector<LabelId> threadVersionsOf(LabelId present, const SystemActions &actions) {
   const Participant::Part &own = *actions.usesOf(present).front().part;
   LabelPath name = actions.pathOf(own.label);

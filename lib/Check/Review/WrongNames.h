@@ -2,7 +2,7 @@
 //
 // A goal can pass because it overlooks actions of the system, in two ways. It may name an action that the system lacks,
 // while the system does a similar one that the goal does not name. Such a result becomes vacuous. Or it may name an
-// action of a component, which the threads that it spawns also do under their prefixes. That is refused. The comment
+// action of a component that is not spawned, which threads also do under their prefixes. That is refused. The comment
 // `// tenon: allow absent-action` lifts both, at the goal or at the requirement. Nothing is searched.
 //
 //===----------------------------------------------------------------------===//
