@@ -70,15 +70,16 @@ static std::optional<ChanCall> leadingCallOf(const Statement &statement) {
   return first && is_contained({"send", "recv", "recvOk"}, first->name) ? first : std::nullopt;
 }
 
-/// Whether a guard is true whenever all these calls would wait.
-static bool isDefaultOf(const Expr &guard, ArrayRef<ChanCall> calls) {
+/// Whether a guard has this value whenever all these calls would wait.
+static bool hasValueWhileWaiting(const Expr &guard, bool value, ArrayRef<ChanCall> calls) {
   if (const auto *paren = dyn_cast<ParenExpr>(&guard))
-    return isDefaultOf(*paren->inner, calls);
+    return hasValueWhileWaiting(*paren->inner, value, calls);
   if (const auto *both = dyn_cast<BinaryExpr>(&guard))
-    return both->op == BinaryOperator::And && isDefaultOf(*both->lhs, calls) && isDefaultOf(*both->rhs, calls);
-  const auto *negation = dyn_cast<UnaryExpr>(&guard);
-  std::optional<ChanCall> test =
-      negation && negation->op == UnaryOperator::Not ? chanCallOf(negation->operand) : std::nullopt;
+    return both->op == (value ? BinaryOperator::And : BinaryOperator::Or) &&
+           hasValueWhileWaiting(*both->lhs, value, calls) && hasValueWhileWaiting(*both->rhs, value, calls);
+  if (const auto *negation = dyn_cast<UnaryExpr>(&guard))
+    return negation->op == UnaryOperator::Not && hasValueWhileWaiting(*negation->operand, !value, calls);
+  std::optional<ChanCall> test = value ? std::nullopt : chanCallOf(&guard);
   return test && any_of(calls, [&](const ChanCall &call) {
            return call.channel == test->channel && test->name == (call.name == "send" ? "canSend" : "canRecv");
          });
@@ -97,7 +98,7 @@ std::vector<const LabelElement *> pollsOf(const SelectStatement &select) {
       calls.push_back(*call);
   }
   std::vector<const LabelElement *> callees;
-  if (any_of(guards, [&](const Expr *guard) { return isDefaultOf(*guard, calls); }))
+  if (any_of(guards, [&](const Expr *guard) { return hasValueWhileWaiting(*guard, true, calls); }))
     append_range(callees, map_range(calls, std::mem_fn(&ChanCall::callee)));
   return callees;
 }
