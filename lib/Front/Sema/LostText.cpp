@@ -24,13 +24,27 @@ static void refuseJoinedComments(const ast::Comment &comment, DiagnosticEngine &
         .note("close it with `*/`; within it, no other comment counts, not even one that allows this");
 }
 
+/// Whether a file ends in an unclosed comment that has the punctuation of a definition.
+static bool mayLoseDefinitions(const ast::SourceFile *file) {
+  if (file->comments.empty() || !file->comments.back().block)
+    return false;
+  auto [start, end] = file->comments.back().range;
+  StringRef text(start.getPointer(), end.getPointer() - start.getPointer());
+  return !text.drop_front(2).ends_with("*/") && text.find_first_of("=;{") != StringRef::npos;
+}
+
 void refuseLostText(ArrayRef<const ast::SourceFile *> files, bool imitatesLtsa, DiagnosticEngine &diagnostics) {
-  bool hasComponents = any_of(
-      files, [](const ast::SourceFile *file) { return any_of(file->definitions, IsaPred<ast::ComponentDefinition>); });
+  auto defines = [&](auto isOfKind) {
+    return any_of(files, [&](const ast::SourceFile *file) { return any_of(file->definitions, isOfKind); });
+  };
+  bool hasComponents = defines(IsaPred<ast::ComponentDefinition>);
+  // A file that LTSA can read keeps LTSA's answers, unless a comment has swallowed a part of it.
+  bool isPlainFsp = !hasComponents && (imitatesLtsa || !defines(IsaPred<ast::GoalDefinition>));
   SmallVector<Warning, 3> refused;
-  // What is lost may hold the components, so it is refused even where only processes remain.
-  if (hasComponents || !imitatesLtsa)
-    refused = {Warning::MissingInclude, Warning::RunawayComment};
+  if (!isPlainFsp)
+    refused.push_back(Warning::MissingInclude);
+  if (!isPlainFsp || (!imitatesLtsa && any_of(files, mayLoseDefinitions)))
+    refused.push_back(Warning::RunawayComment);
   if (hasComponents)
     refused.push_back(Warning::SuspectSign);
   for (const Diagnostic &found : diagnostics.takeSince(0)) {
