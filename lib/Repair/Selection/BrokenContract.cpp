@@ -44,11 +44,15 @@ std::optional<ThreadCase> brokenThread(const RepairQuestion &question, const Ans
       thread.start[value.variable] = value.value;
   if (!isAsked)
     return thread;
-  // The answer about a contract does not say which of the spawned copies breaks it.
-  std::vector<std::vector<Value>> spawned = spawnedArgumentsOf(thread.definition, model);
-  for (const std::vector<Value> &arguments : spawned) {
+  // The answer about a contract does not say which copy breaks it.
+  std::vector<std::vector<Value>> copies = spawnedArgumentsOf(thread.definition, model);
+  if (copies.empty())
+    for (const DefinitionUse &copy :
+         instancesToCheck(*broken->goal->contract, usesOfDefinition(thread.definition, lowering), model))
+      copies.push_back(copy.arguments);
+  for (const std::vector<Value> &arguments : copies) {
     thread.arguments = arguments;
-    if (&arguments == &spawned.back() ||
+    if (&arguments == &copies.back() ||
         surveyThread(thread, /*despiteFault=*/false, lowering, lowering.theBudget()).verdict == Verdict::Violated)
       break;
   }
