@@ -73,14 +73,17 @@ Review::Subject &Review::subjectOf(StringRef system) {
     return *subject;
   subject = std::make_unique<Subject>(system, lowering);
   const SystemActions &actions = subject->actions;
-  subject->lone = warnOfLoneActions(
-      actions, lowering, [&](ArrayRef<LabelId> labels) { return neverDoes(actions.system, labels, nullptr); });
-  warnOfLooseEnds(actions, subject->lone, lowering);
-  reviewCoveredChannels(actions.participants, system, lowering);
-  refuseOwnCopies(actions, lowering);
-  reviewJointActions(actions, lowering);
-  reviewSingleCopies(actions, lowering);
-  reviewPlainActions(actions, lowering);
+  // Tenon itself has written the system that isolates a contract, so its connections are no slips of the user.
+  if (!lowering.theModel().isolated.contains(system)) {
+    subject->lone = warnOfLoneActions(
+        actions, lowering, [&](ArrayRef<LabelId> labels) { return neverDoes(actions.system, labels, nullptr); });
+    warnOfLooseEnds(actions, subject->lone, lowering);
+    reviewCoveredChannels(actions.participants, system, lowering);
+    refuseOwnCopies(actions, lowering);
+    reviewJointActions(actions, lowering);
+    reviewSingleCopies(actions, lowering);
+    reviewPlainActions(actions, lowering);
+  }
   for (const Participant &who : actions.participants) {
     if (!who.isProperty || !actions.hasProcesses())
       continue;
@@ -129,7 +132,7 @@ void Review::addUncheckedError(std::vector<Answer> &results, const Question &que
   // A property by itself reaches ERROR by design.
   ArrayRef<Participant> parts = subject.actions.participants;
   if (impliesErrorCheck(question, lowering) && (parts.empty() || !all_of(parts, std::mem_fn(&Participant::isProperty))))
-    if (std::optional<Answer> error = uncheckedError(results.front(), lowering, options)) {
+    if (std::optional<Answer> error = uncheckedError(results.front(), question.method, lowering, options)) {
       subject.hasUncheckedError = error->verdict == Verdict::Violated;
       results.push_back(std::move(*error));
     }

@@ -114,7 +114,8 @@ static bool hasNoErrorState(StringRef system, Lowering &lowering) {
   return network && none_of(network->components, [](const Component &c) { return c.lts->hasError(); });
 }
 
-std::optional<Answer> uncheckedError(const Answer &checked, Lowering &lowering, const CheckOptions &options) {
+std::optional<Answer> uncheckedError(const Answer &checked, const Method &method, Lowering &lowering,
+                                     const CheckOptions &options) {
   // The searches for other goals leave out the steps that fail.
   bool isRuledOut = is_contained({CheckKind::Deadlock, CheckKind::Ltl}, checked.kind) &&
                     checked.verdict == Verdict::Holds && checked.reachesError == false;
@@ -122,7 +123,9 @@ std::optional<Answer> uncheckedError(const Answer &checked, Lowering &lowering, 
     return std::nullopt;
   CheckOptions unreviewed = options;
   unreviewed.review = false;
-  unreviewed.method = {}; // The method of the goal may be unable to prove safety.
+  // The method that the user has named may be the only one that can handle the system, or be unable to prove anything.
+  bool hasProved = checked.verdict == Verdict::Holds && checked.answeredBy == method.engine;
+  unreviewed.method = {.engine = hasProved ? method.engine : nullptr};
   // If the goal has failed already, the run to ERROR is only a further hint, and the search is kept in proportion.
   constexpr Work LeastWork = 1000 * WorkPerMillisecond;
   Budget share;

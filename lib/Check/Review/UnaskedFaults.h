@@ -13,7 +13,8 @@ void warnOfMaskedFaults(llvm::StringRef system, const Answer *checked, Lowering 
 
 /// Asks whether the system of a result can reach ERROR. Returns that answer, unless it holds. If `checked` is not as
 /// wanted anyway, the search is short and only a violation is returned.
-std::optional<Answer> uncheckedError(const Answer &checked, Lowering &lowering, const CheckOptions &options);
+std::optional<Answer> uncheckedError(const Answer &checked, const Method &method, Lowering &lowering,
+                                     const CheckOptions &options);
 
 /// The trace of a run on one line, for a note of a warning.
 std::string traceNote(const Run &run);
