@@ -93,7 +93,8 @@ static bool looksAtVariables(const TemporalFormula &formula, const Model &model)
 }
 
 static TemporalFormulaRef formulaOf(TemporalFormula::Op op, TemporalFormulaRef lhs, TemporalFormulaRef rhs = nullptr) {
-  return std::make_shared<const TemporalFormula>(TemporalFormula{.op = op, .labels = {}, .lhs = lhs, .rhs = rhs});
+  return std::make_shared<const TemporalFormula>(
+      TemporalFormula{.op = op, .labels = {}, .lhs = std::move(lhs), .rhs = std::move(rhs)});
 }
 
 /// Weakens a formula to a safety formula, by dropping each promise that something happens eventually. Null means that

@@ -8,6 +8,8 @@
 
 #include "tenon/Support/Plural.h"
 
+#include "llvm/Support/FormatVariadic.h"
+
 using namespace llvm;
 
 namespace tenon::logs {
@@ -40,10 +42,9 @@ std::string whyUnchecked(const Subject &subject) {
     FewNames fields = tally.strays.lookingLike(static_cast<StrayFields::Part>(number));
     if (fields.names.empty())
       continue;
-    std::string option = "--field " + part.str();
-    std::string advice = "; " + option +
-                         (number == StrayFields::State ? ".VARIABLE=PATH" : "=" + *fields.names.begin()) +
-                         " reads such a field, and " + option + "= says that the log has none";
+    std::string path = number == StrayFields::State ? ".VARIABLE=PATH" : "=" + *fields.names.begin();
+    std::string advice =
+        formatv("; --field {0}{1} reads such a field, and --field {0}= says that the log has none", part, path);
     return "the unread " + fields.text() + " would fit as '" + part.str() + "'" + (subject.isOpen ? "" : advice);
   }
   if (tally.lackedOptions != 0 && tally.compared != 0)
