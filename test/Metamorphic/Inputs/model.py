@@ -111,7 +111,8 @@ class Model:
         self.method = ""      # For the goals that name none.
         # Tenon reports these slips beside the verdicts, and random names and goals are full of them.
         self.allowed = ["unchecked-error", "unused-property", "dropped-condition", "absent-action", "trivial-goal",
-                        "lone-action", "own-copy", "joint-action", "shared-crash", "unmatched-label"]
+                        "lone-action", "own-copy", "joint-action", "shared-crash", "unmatched-label", "channel-action",
+                        "short-initializer"]
         self.is_bundled = False  # One `check S;` is printed for all goals.
 
     def name(self, kind):

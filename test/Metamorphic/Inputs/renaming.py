@@ -58,8 +58,9 @@ class Renamer:
     def may_be_alike(self, one, other):
         kinds = {self.kinds[one], self.kinds[other]}
         if kinds in ({"Composition", "Process"}, {"Composition", "Component"}):
-            # A use of the name would mean the process, so the composition must have none.
-            return len(self.places[one if self.kinds[one] == "Composition" else other]) == 1
+            # A use of the name would mean the process, so the composition must have none. A goal cannot use it at all.
+            return (len(self.places[one if self.kinds[one] == "Composition" else other]) == 1 and
+                    max(self.places[one] | self.places[other]) < len(self.model.definitions))
         if any(kinds <= namespace for namespace in NAMESPACES):
             return False
         if kinds == {"member", "global"} and self.has_type_in_common(one, other):

@@ -47,6 +47,7 @@ def model_of(seed: int) -> str:
         return f"contract {name} assumes Kept{more[0]} guarantees {choice(['Kept'] * 4 + ['[true]'])}{choice(more)};\n"
 
     text = f"range Id = 0..{copies - 1}\nshared 0..2 x = 0;\nshared mutex m;\nshared channel wire : 0..2;\n"
+    text = "// tenon: allow open-channel\n" + text
     text += component("A") + component("B")
     if is_spawned:
         spawns = [choice(["", "", "", "if (x == 1) "]) + f"spawn {name}; " + choice([""] * 6 + ["joinAll();", "joinAll(); x = 0;"])

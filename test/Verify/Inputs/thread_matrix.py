@@ -57,7 +57,10 @@ class Model:
 
 
 def rule(name, model):
-    tenon("verify", model.file, "--method", name, "--emit-assumption", model.emitted, codes=model.code)
+    done = tenon("verify", model.file, "--method", name, "--emit-assumption", model.emitted, codes=(*model.code, 2))
+    if done.returncode == 2:
+        assert "cannot be divided" in done.text and "shared list" in model.text, done.text
+        raise Declined("a thread that holds the copy of a shared list is too large by itself")
     assert model.emitted.exists() != model.has_bug
     if not model.has_bug:
         model.read_emitted()
