@@ -179,10 +179,14 @@ std::vector<uint64_t> FaultyModel::turnsOf(const Run &run, const std::string &sy
 }
 
 std::string FaultyModel::describeSteps(const Run &run) const {
+  // The run may come from the caller's model, which has a table of its own.
+  const LabelTable &labels = run.network    ? *run.network->table
+                             : run.programs ? *run.programs->labels
+                                            : *settings.sema.labels;
   BadRun actions = badRunOf(run, question);
   return actions.steps.empty() && !run.trace.empty()
              ? std::to_string(run.trace.size()) + (run.trace.size() == 1 ? " step" : " steps")
-             : describeRun(actions, *settings.sema.labels);
+             : describeRun(actions, labels);
 }
 
 void FaultyModel::learn(Aim &aim, const Answer &answer, bool takesValues) {
