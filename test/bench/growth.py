@@ -88,7 +88,7 @@ FAMILIES: dict[str, Family] = {
     "nested-priority": nested("||C# = (C^ || P) << {a}."),
     "nested-minimal": nested("minimal ||C# = (C^ || P)."),
     "nested-prefix": nested("||C# = (x:C^)."),
-    "nested-data": nested("||C# = (C^ || D).", DATA, "D"),
+    "nested-data": nested("||C# = (C^ || D).", "// tenon: allow joint-action\n" + DATA, "D"),
     "nested-recursive": lambda n: PLAIN + f"||C(N={n}) = if N == 0 then P else (C(N-1) || P).\n",
     "wide-plain": wide("||C# = (P || P)."),
     "wide-hiding": wide("||C# = (R || R) \\ {h}.", "R = (a -> R) + {h}.\n"),
