@@ -267,7 +267,9 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
     if (std::optional<SizeRepair> sized = SizeRepair::of(workspace, task.question, workspace.text()))
       return sized->isNeeded();
     std::optional<Answer> answer = answerInPassing(task.question, lowering, settings);
-    if (answer && answer->verdict == Verdict::Unknown && isAskedBriefly(task.question, lowering, settings)) {
+    // A contract may be undecided only because another one is broken.
+    if (answer && answer->verdict == Verdict::Unknown &&
+        (task.question.kind == Goal::Kind::Contract || isAskedBriefly(task.question, lowering, settings))) {
       postponed.push_back(task);
       return false;
     }
