@@ -40,7 +40,8 @@ void compareRuns(std::string (*write)(uint64_t), uint64_t wanted, uint64_t maxDe
   // With this variable, several processes can share a soak run.
   const char *firstSeed = std::getenv("TENON_FIRST_SEED");
   for (uint64_t seed = firstSeed ? std::stoull(firstSeed) : 0; complete < wanted; ++seed) {
-    std::string source = write(seed);
+    // What is refused by default has a meaning, too.
+    std::string source = write(seed) + "\n// tenon: allow channel-action, shared-crash, unmatched-label, unset-local\n";
     LoweredText text(source);
     std::optional<BehaviorComparison> comparison = compareAll(text);
     if (comparison && comparison->isDeclined && ++declined <= maxDeclined)
