@@ -207,8 +207,9 @@ TEST(FiniteData, ReductionsAgreeAboutThreads) {
   unsigned runs = systemsToTry(24), smaller = 0, violated = 0;
   for (uint64_t seed = 300'000; seed < 300'000 + runs && !HasFailure(); ++seed) {
     RandomSystems random(seed);
-    std::string source =
-        (seed % 2 == 0 ? randomEqualThreads : randomNeighbors)(random) + "\ncheck deadlockfree S; check S satisfies P;";
+    std::string source = (seed % 2 == 0 ? randomEqualThreads : randomNeighbors)(random) +
+                         "\ncheck deadlockfree S; check S satisfies P;\n// tenon: allow own-copy, lone-action, "
+                         "joint-action, absent-action";
     SCOPED_TRACE(source);
     if (!hasFewTransitions(source))
       continue;
