@@ -135,11 +135,6 @@ void Lowering::warnOfSlips(ArrayRef<const RelabelPattern *> clauses, Environment
 }
 
 void Lowering::warnOfSlips(const SystemModel &system, ArrayRef<LeafAction> actions) {
-  reportLabelSlips(system, actions, *this);
-}
-
-void reportLabelSlips(const SystemModel &system, ArrayRef<LeafAction> actions, Lowering &lowering) {
-  const Model &model = lowering.theModel();
   struct Subject {
     std::string owner;
     DenseSet<LabelId> labels = {};
@@ -173,10 +168,10 @@ void reportLabelSlips(const SystemModel &system, ArrayRef<LeafAction> actions, L
     Environment env(ArrayRef(operation->environment));
     Alphabet alphabet(model.labels, std::vector(subject.labels.begin(), subject.labels.end()));
     if (operation->body) // What one copy does not have, another may.
-      lowering.warnOfSlips(operation->body->relabels, env, alphabet, subject.owner,
-                           !operation->isRepeated && operation->composite->parameters.empty());
+      warnOfSlips(operation->body->relabels, env, alphabet, subject.owner,
+                  !operation->isRepeated && operation->composite->parameters.empty());
     else
-      lowering.warnOfSlips(*operation->composite->hiding, env, alphabet, subject.owner);
+      warnOfSlips(*operation->composite->hiding, env, alphabet, subject.owner);
   }
 }
 

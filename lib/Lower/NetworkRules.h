@@ -20,11 +20,6 @@ llvm::DenseMap<uint32_t, RestProfile> serverParts(const SyncRules &rules, const 
 /// idle.
 void splice(Network &network, size_t place, const Network &inner);
 
-class Lowering;
-
-/// Reports the misspelt labels in all relabellings and hidings of a system whose leaves have these actions.
-void reportLabelSlips(const SystemModel &system, llvm::ArrayRef<LeafAction> actions, Lowering &lowering);
-
 } // namespace tenon
 
 #endif // TENON_LIB_LOWER_NETWORKRULES_H

@@ -4,8 +4,8 @@
 
 #include "ComponentBuilder.h"
 #include "ComponentLabels.h"
-#include "NetworkRules.h"
 
+#include "tenon/Front/Sema/SyncRules.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -106,7 +106,7 @@ std::vector<Participant> participantsOf(StringRef name, Lowering &lowering) {
       }
   }
   if (model.hasData(name)) // Most engines for data build no network, which would report these.
-    reportLabelSlips(*system, actions, lowering);
+    lowering.warnOfSlips(*system, actions);
   for (Participant &participant : participants)
     if (!participant.leaf.component)
       for (Participant::Part &part : participant.parts)

@@ -181,6 +181,8 @@ public:
                    llvm::StringRef owner);
   void warnOfSlips(llvm::ArrayRef<const RelabelPattern *> clauses, Environment &env, const Alphabet &alphabet,
                    llvm::StringRef owner, bool isAlone);
+  /// Warns of slips in all relabellings and hidings of a system.
+  void warnOfSlips(const SystemModel &system, llvm::ArrayRef<LeafAction> actions);
   /// Returns true only on the first call for a place, so that instances of one definition do not repeat a warning.
   bool isFirstWarningAt(llvm::SMRange place) { return slipsReported.insert(place.Start.getPointer()).second; }
 
@@ -216,8 +218,6 @@ private:
                                      llvm::function_ref<void(ProgramSystem &)> extend = {},
                                      const ChannelValues &outer = {});
   void noteUnits(const SystemModel &system, const llvm::DenseSet<const CompositeModel *> &merged);
-  /// Warns of slips in all relabellings and hidings of a system.
-  void warnOfSlips(const SystemModel &system, llvm::ArrayRef<LeafAction> actions);
 
   const Model &model;
   DiagnosticEngine &diagnostics;
