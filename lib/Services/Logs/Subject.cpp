@@ -104,6 +104,19 @@ static std::vector<std::string> noteStrayInvariants(StringRef system, Lowering &
   return notes;
 }
 
+/// Describes a goal that a finite log of the system can violate, but for which there are no watchers.
+static std::optional<std::string> goalWithoutWatcher(const Goal &goal, StringRef system) {
+  if (goal.expectation == Goal::Expectation::Violated)
+    return std::nullopt;
+  if (goal.kind == Goal::Kind::Contract)
+    return ("the contract of " + goal.subject.text).str();
+  if (goal.kind == Goal::Kind::Refines && goal.subject.text == system)
+    return ("the refinement of " + goal.property.text).str();
+  if (goal.kind == Goal::Kind::Simulates && goal.property.text == system)
+    return ("the simulation by " + goal.subject.text).str();
+  return std::nullopt;
+}
+
 static void watchGoals(StringRef system, Lowering &lowering, Translation &result) {
   const Model &model = lowering.theModel();
   std::vector<StringRef> leftOut;
@@ -117,6 +130,11 @@ static void watchGoals(StringRef system, Lowering &lowering, Translation &result
                                  " was not watched, because it depends on steps that it does not name, or tests "
                                  "variables and is no invariant; write it as a property or an invariant, or mark it "
                                  "with `// tenon: allow unused-property`");
+  for (const Goal &goal : model.goals)
+    if (std::optional<std::string> name = goalWithoutWatcher(goal, system);
+        name && !lowering.theDiagnostics().allows(Warning::UnusedProperty, goal.range))
+      result.unwatched.push_back(*name + " was not watched; write it as a property or an invariant, or mark the goal "
+                                         "with `// tenon: allow unused-property`");
   const SystemModel *data = model.findSystem(system);
   result.watchesDeadlock = !(data && data->hasBound()) && any_of(model.goalsAbout(system), [](const Goal *goal) {
     return goal->kind == Goal::Kind::DeadlockFree && goal->expectation != Goal::Expectation::Violated;
