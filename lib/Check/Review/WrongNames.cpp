@@ -3,6 +3,8 @@
 #include "WrongNames.h"
 
 #include "tenon/Check/Goals/ImpliedGoals.h"
+#include "tenon/Check/Review/Review.h"
+#include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Front/Syntax/Ast.h"
 
 using namespace llvm;
@@ -36,22 +38,25 @@ static std::vector<LabelId> threadVersionsOf(LabelId present, const SystemAction
   return found;
 }
 
-static bool isAllowedFor(const Answer &result, StringRef requirement, Lowering &lowering) {
+static bool isAllowedFor(SMRange goal, StringRef requirement, Lowering &lowering) {
   const DiagnosticEngine &diagnostics = lowering.theDiagnostics();
-  return diagnostics.allows(Warning::AbsentAction, result.source.range) ||
+  return diagnostics.allows(Warning::AbsentAction, goal) ||
          any_of(lowering.theModel().source.definitions, [&](const ast::Definition *definition) {
            return definition->name.name == requirement && diagnostics.allows(Warning::AbsentAction, definition->range);
          });
 }
 
+namespace {
+struct WrongNames {
+  std::string text; ///< What the goal watches and what it overlooks, as a sentence without its subject.
+  bool isAbsent;    ///< The system lacks what is watched. Otherwise spawned threads do it too.
+};
+} // namespace
+
 /// More occurrences of the `decisive` actions could change the verdict. `alphabet` gives all that the goal names.
-static void reviewDecisiveNames(Answer &result, StringRef requirement, ArrayRef<LabelId> decisive,
-                                function_ref<std::vector<LabelId>()> alphabet, const SystemActions &actions,
-                                Lowering &lowering) {
-  // A counterexample stays one, and so does a run to a target.
-  Verdict withoutRun = result.kind == CheckKind::Reachability ? Verdict::Violated : Verdict::Holds;
-  if (result.verdict != withoutRun || result.vacuous || (withoutRun == Verdict::Violated && !result.asWanted()))
-    return;
+static std::optional<WrongNames> findWrongNames(ArrayRef<LabelId> decisive,
+                                                function_ref<std::vector<LabelId>()> alphabet,
+                                                const SystemActions &actions, const LabelTable &table) {
   std::optional<DenseSet<LabelId>> watched;
   auto isWatched = [&](LabelId label) {
     if (!watched) {
@@ -75,21 +80,35 @@ static void reviewDecisiveNames(Answer &result, StringRef requirement, ArrayRef<
     (isAbsent ? absent : inMain).push_back(label);
     append_range(isAbsent ? similar : inThreads, others);
   }
-  if ((absent.empty() && inMain.empty()) || isAllowedFor(result, requirement, lowering))
-    return;
-
-  const LabelTable &table = *lowering.theModel().labels;
   for (std::vector<LabelId> *labels : {&absent, &similar, &inMain, &inThreads})
     table.sortUnique(*labels);
-  std::string subject = result.kind == CheckKind::Reachability ? "the target" : requirement.str();
   if (!absent.empty())
-    return result.setVacuous(subject + " watches " + actions.describe(absent) + ", but the system " +
-                             (table.isTagged(similar.front()) ? "hides " : "does ") + actions.describe(similar));
+    return WrongNames{"watches " + actions.describe(absent) + ", but the system " +
+                          (table.isTagged(similar.front()) ? "hides " : "does ") + actions.describe(similar),
+                      /*isAbsent=*/true};
+  if (!inMain.empty())
+    return WrongNames{"watches " + actions.describe(inMain) + ", but not " + actions.describe(inThreads) +
+                          ", which spawned threads of " + actions.system + " do",
+                      /*isAbsent=*/false};
+  return std::nullopt;
+}
+
+static void reviewDecisiveNames(Answer &result, StringRef requirement, ArrayRef<LabelId> decisive,
+                                function_ref<std::vector<LabelId>()> alphabet, const SystemActions &actions,
+                                Lowering &lowering) {
+  // A counterexample stays one, and so does a run to a target.
+  Verdict withoutRun = result.kind == CheckKind::Reachability ? Verdict::Violated : Verdict::Holds;
+  if (result.verdict != withoutRun || result.vacuous || (withoutRun == Verdict::Violated && !result.asWanted()))
+    return;
+  std::optional<WrongNames> wrong = findWrongNames(decisive, alphabet, actions, *lowering.theModel().labels);
+  if (!wrong || isAllowedFor(result.source.range, requirement, lowering))
+    return;
+  std::string text = (result.kind == CheckKind::Reachability ? "the target" : requirement.str()) + " " + wrong->text;
+  if (wrong->isAbsent)
+    return result.setVacuous(text);
   leaveUnconfirmed(result, result.verdict, "only for the actions that it names");
   lowering.theDiagnostics()
-      .refuse(Warning::AbsentAction, result.source.range,
-              subject + " watches " + actions.describe(inMain) + ", but not " + actions.describe(inThreads) +
-                  ", which spawned threads of " + actions.system + " do")
+      .refuse(Warning::AbsentAction, result.source.range, text)
       .note("the actions of a thread begin with its name; add them to the goal if they count too");
 }
 
@@ -131,6 +150,24 @@ void reviewNamesInFormula(Answer &result, const Question &question, const System
   reviewDecisiveNames(
       result, family, decisive, [&] { return actionsOfRequirement(family, result.system, lowering); }, actions,
       lowering);
+}
+
+std::string describeWrongNames(StringRef requirement, StringRef system, Lowering &lowering) {
+  const Model &model = lowering.theModel();
+  std::vector<LabelId> alphabet = actionsOfRequirement(requirement, system, lowering), decisive;
+  if (const AssertionModel *assertion = model.findAssertion(requirement))
+    collectDecisive(*assertion->formula, /*value=*/true, model, decisive);
+  else
+    decisive = alphabet;
+  ArrayRef<const Goal *> goals = model.goalsAbout(system, requirement);
+  if (decisive.empty() || (goals.empty() && !isMeantFor(requirement, system, lowering)) ||
+      expectsVacuous(model, system, requirement))
+    return "";
+  std::optional<WrongNames> wrong = findWrongNames(
+      decisive, [&] { return alphabet; }, SystemActions(system, lowering), *model.labels);
+  if (!wrong || isAllowedFor(goals.empty() ? SMRange() : goals.front()->range, requirement, lowering))
+    return "";
+  return (isTarget(requirement) ? "the target" : requirement.str()) + " " + wrong->text;
 }
 
 } // namespace tenon

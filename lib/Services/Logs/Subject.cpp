@@ -2,6 +2,7 @@
 
 #include "Subject.h"
 
+#include "tenon/Check/Review/Review.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/LabelMaps.h"
@@ -130,6 +131,9 @@ static void watchGoals(StringRef system, Lowering &lowering, Translation &result
                                  " was not watched, because it depends on steps that it does not name, or tests "
                                  "variables and is no invariant; write it as a property or an invariant, or mark it "
                                  "with `// tenon: allow unused-property`");
+  for (const Watcher &watcher : result.watchers)
+    if (std::string wrong = describeWrongNames(watcher.name, system, lowering); !wrong.empty())
+      result.unwatched.push_back(wrong + "; correct the names, or mark it with `// tenon: allow absent-action`");
   for (const Goal &goal : model.goals)
     if (std::optional<std::string> name = goalWithoutWatcher(goal, system);
         name && !lowering.theDiagnostics().allows(Warning::UnusedProperty, goal.range))

@@ -76,6 +76,11 @@ private:
   llvm::StringSet<> warned; ///< Assertions and progress tests with labels that never occur.
 };
 
+/// Says how a property, formula or target overlooks actions of a system, because it names absent ones that resemble
+/// them, or leaves out those of spawned threads. The result is empty if it does not, or if a comment allows
+/// `absent-action`. It compares alphabets, and searches nothing.
+std::string describeWrongNames(llvm::StringRef requirement, llvm::StringRef system, Lowering &lowering);
+
 /// This is the EngineTable::makeReviewer of the product.
 std::unique_ptr<Reviewer> makeReview(Lowering &lowering, const CheckOptions &options);
 
