@@ -110,6 +110,23 @@ static bool hasThreadsOf(const GradedSystem &graded, Lowering &lowering) {
   return found.threads >= graded.threads || !found.isExact;
 }
 
+/// The name of a thread of the exercise that the submission still defines, but has left out of its system.
+static StringRef droppedThreadOf(const Exercise &exercise, const GradedSystem &graded, const LoadedModel &submission) {
+  const Model &model = exercise.source().theModel();
+  const SystemModel *wanted = model.findSystem(graded.name), *own = submission.theModel().findSystem(graded.own);
+  if (!wanted || !own)
+    return {};
+  for (const SystemLeaf &leaf : wanted->leaves) {
+    if (!leaf.component || !isOwnThread(leaf, model))
+      continue;
+    StringRef name = leaf.component->declaredName;
+    auto isCopy = [&](const SystemLeaf &one) { return one.component && one.component->declaredName == name; };
+    if (isa_and_present<ast::ComponentDefinition>(submission.definitionOf(name)) && none_of(own->leaves, isCopy))
+      return name;
+  }
+  return {};
+}
+
 //===----------------------------------------------------------------------===//
 // Assertions
 //===----------------------------------------------------------------------===//
@@ -266,6 +283,9 @@ std::string describeDroppedPart(const Exercise &exercise, const SystemVersions &
                         (lowering.theModel().hasData(system.own) && !exercise.source().theModel().spawned.empty());
     if (system.threads > 1 && needsThreads && !hasThreadsOf(system, lowering))
       return formatv("it never runs {0} threads at the same time, as the exercise does", system.threads);
+    if (StringRef thread = droppedThreadOf(exercise, system, loaded);
+        system.threads > 1 && needsThreads && !thread.empty())
+      return formatv("it defines {0}, but does not run it as the exercise does", thread);
     if (wanted.empty() || !version->error.holds() || !system.reference.error.holds())
       continue;
     LoadedModel submission(text, mainFileOf(loaded), exercise.settings.sema, lowering.theBudget(),
