@@ -54,7 +54,7 @@ void refuseLostText(ArrayRef<const ast::SourceFile *> files, bool imitatesLtsa, 
     else
       diagnostics.refuse(*kind, found.range, found.message).notes = found.notes;
   }
-  if (hasComponents)
+  if (!isPlainFsp)
     for (const ast::SourceFile *file : files)
       for (const ast::Comment &comment : file->comments)
         refuseJoinedComments(comment, diagnostics);
