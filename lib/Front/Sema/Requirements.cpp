@@ -64,6 +64,10 @@ std::vector<const ast::Definition *> standaloneRequirements(ArrayRef<const ast::
     for (StringRef name : asksToSatisfy(*definition) ? std::vector<StringRef>() : definitionsNamedBy(*definition))
       if (name != definition->name.name)
         parts.insert(name);
+  // A name that both a fluent and a formula have means the fluent.
+  for (const ast::Definition *definition : definitions)
+    if (isa<ast::FluentDefinition>(definition))
+      parts.erase(definition->name.name);
   erase_if(standalone, [&](const ast::Definition *definition) { return parts.contains(definition->name.name); });
   return standalone;
 }
