@@ -160,8 +160,8 @@ std::string describeWrongNames(StringRef requirement, StringRef system, Lowering
   else
     decisive = alphabet;
   ArrayRef<const Goal *> goals = model.goalsAbout(system, requirement);
-  if (decisive.empty() || (goals.empty() && !isMeantFor(requirement, system, lowering)) ||
-      expectsVacuous(model, system, requirement))
+  bool isForAnother = goals.empty() && !model.composites.empty() && !isMeantFor(requirement, system, lowering);
+  if (decisive.empty() || isForAnother || expectsVacuous(model, system, requirement))
     return "";
   std::optional<WrongNames> wrong = findWrongNames(
       decisive, [&] { return alphabet; }, SystemActions(system, lowering), *model.labels);
