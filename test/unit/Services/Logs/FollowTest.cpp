@@ -325,6 +325,7 @@ TEST(Follow, AgreesWithANaiveSearch) {
     std::string text = seed % 8 == 0   ? test::randomProtocol(seed)
                        : seed % 2 == 0 ? test::randomModel(seed) + "\ncheck S satisfies P;\n"
                                        : test::randomSource(seed);
+    text += "\n// tenon: allow absent-action\n"; // A random goal may watch an action that the system hides.
     SCOPED_TRACE("seed " + std::to_string(seed) + "\n" + text);
     models += compareOn(text, std::mt19937(seed), tally);
   }
