@@ -281,11 +281,12 @@ std::string describeDroppedPart(const Exercise &exercise, const SystemVersions &
     // Where only actions count, any model with these actions will do, unless it spawns too few threads.
     bool needsThreads = !wanted.empty() || exercise.hasInnerGoal(system) ||
                         (lowering.theModel().hasData(system.own) && !exercise.source().theModel().spawned.empty());
-    if (system.threads > 1 && needsThreads && !hasThreadsOf(system, lowering))
-      return formatv("it never runs {0} threads at the same time, as the exercise does", system.threads);
-    if (StringRef thread = droppedThreadOf(exercise, system, loaded);
-        system.threads > 1 && needsThreads && !thread.empty())
-      return formatv("it defines {0}, but does not run it as the exercise does", thread);
+    if (system.threads > 1 && needsThreads) {
+      if (!hasThreadsOf(system, lowering))
+        return formatv("it never runs {0} threads at the same time, as the exercise does", system.threads);
+      if (StringRef thread = droppedThreadOf(exercise, system, loaded); !thread.empty())
+        return formatv("it defines {0}, but does not run it as the exercise does", thread);
+    }
     if (wanted.empty() || !version->error.holds() || !system.reference.error.holds())
       continue;
     LoadedModel submission(text, mainFileOf(loaded), exercise.settings.sema, lowering.theBudget(),
