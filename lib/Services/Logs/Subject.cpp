@@ -133,7 +133,7 @@ static void watchGoals(StringRef system, Lowering &lowering, Translation &result
                                  "with `// tenon: allow unused-property`");
   for (const Watcher &watcher : result.watchers)
     if (std::string wrong = describeWrongNames(watcher.name, system, lowering); !wrong.empty())
-      result.unwatched.push_back(wrong + "; correct the names, or mark it with `// tenon: allow absent-action`");
+      result.unwatched.push_back(wrong + "; correct the names, or mark the goal with `// tenon: allow absent-action`");
   for (const Goal &goal : model.goals)
     if (std::optional<std::string> name = goalWithoutWatcher(goal, system);
         name && !lowering.theDiagnostics().allows(Warning::UnusedProperty, goal.range))
