@@ -76,9 +76,8 @@ static bool checkProgram(Session &session, ArrayRef<std::string> files, FileRepo
   SourcePlace entry = seq::locatedPlace(reader.diagnostics().sourceManager(), program->functions[program->entry].range);
   session.outcome().ask(CheckKind::Safety, program->functions[program->entry].name, "",
                         program->hasThreads || program->translated ? "" : "bounded", entry);
-  DiagnosticEngine remarks(reader.diagnostics().sourceManager());
-  seq::ProgramAnswers found = checkGoals(*program, remarks, session.programOptions(), session.budget());
-  session.printRemarks(remarks);
+  seq::ProgramAnswers found =
+      checkGoals(*program, reader.diagnostics().sourceManager(), session.programOptions(), session.budget());
   report.results = std::move(found.answers);
   if (!reader.note().empty())
     report.results.back().notes.push_back(reader.note());

@@ -220,9 +220,10 @@ cl::opt<unsigned> maxBlocks("max-blocks",
 cl::opt<bool> noSpurious("no-spurious",
                          cl::desc("C: assume no spurious wakeups, and no spurious failures of compare-exchange"),
                          cl::sub(checkingCommands), cl::sub(repairCommand), cl::sub(viewCommand), cl::cat(category));
-cl::opt<bool> stuckfree("stuckfree",
-                        cl::desc("C: also report livelock, threads that wait for ever, and programs that always abort"),
-                        cl::sub(checkingCommands), cl::sub(viewCommand), cl::cat(category));
+cl::opt<bool>
+    stuckfree("stuckfree",
+              cl::desc("C: list the goal that nothing hangs even without threads, and ask it of a task of SV-COMP"),
+              cl::sub(checkingCommands), cl::sub(viewCommand), cl::cat(category));
 enum class Integers { Words, Math };
 ChoiceOption<Integers>
     integers("int", cl::desc("C: how integers behave"), cl::init(Integers::Words),

@@ -282,6 +282,19 @@ static ExitCode refuseMutations(const Session &session, const seq::ProgramReader
   return session.fail(problem("a program without threads is repaired only if the built-in reader reads it"));
 }
 
+/// A repair is about the program as it has been read, so `check` may leave the repaired one unknown.
+static void remarkOnDoubts(const Session &session, seq::ProgramReader &reader) {
+  const seq::Program &program = reader.program();
+  DiagnosticEngine remarks(reader.diagnostics().sourceManager());
+  for (const seq::Doubt &doubt : program.doubts)
+    if (doubt.kind != Warning::IgnoredConstruct)
+      remarks.remark(doubt.kind, doubt.range, doubt.reason + ", so the repair may be about other code");
+  if (program.weakOrder.isValid() && program.startsThreads)
+    remarks.remark(Warning::WeakMemoryOrder, program.weakOrder,
+                   "this memory order is checked as if it were `memory_order_seq_cst`, and so are all others");
+  session.printRemarks(remarks);
+}
+
 ExitCode runRepairProgram(Session &session) {
   const Options &options = session.options();
   seq::ReadingOptions reading{options.definitions, options.unwind, options.checkBounds, options.checkUndefined,
@@ -296,6 +309,7 @@ ExitCode runRepairProgram(Session &session) {
     return session.failToLoad(reader);
   if (!reader.builtIn() && !reader.program().hasThreads)
     return refuseMutations(session, reader);
+  remarkOnDoubts(session, reader);
   how.reader = seq::Reader::BuiltIn;
   seq::ProgramReader referenceReader(how);
   if (options.reference && !session.load(referenceReader, *options.reference))

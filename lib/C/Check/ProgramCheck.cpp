@@ -4,29 +4,39 @@
 
 #include "ThreadProofs.h"
 #include "tenon/C/Prove/SequentialCheck.h"
-#include "tenon/C/Read/CFrontend.h"
 #include "tenon/Support/Advice.h"
-
-#include "llvm/ADT/StringExtras.h"
 
 using namespace llvm;
 
 namespace tenon::seq {
 
+static bool holds(const Answer &answer) {
+  return answer.verdict == Verdict::Holds;
+}
+
+/// Whether the proof of `safety` shows that all runs end. One by invariants does so only if counters bound all loops.
+static bool showsTermination(const Answer &safety, const Program &program, const ThreadOptions &options) {
+  return holds(safety) && (safety.method == "bounded" || !findUnboundedLoop(program, options).isValid());
+}
+
 /// The search gets what no formula expresses. It also knows the coverage, and loops that are stuck.
 static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMgr &sources,
-                                          const ProgramOptions &options, const ThreadOptions &searching,
+                                          const ProgramOptions &options, ThreadOptions searching,
                                           const Budget &budget) {
   Answer safety =
       program.translated ? Answer() : checkSequential(program, sources, options.bounded, options.hasTimeLimit, budget);
   bool needsSearch = program.translated || lacksFormula(safety);
+  bool ends = !needsSearch && searching.wantsStuck && showsTermination(safety, program, searching);
+  searching.wantsStuck &= !ends && (needsSearch || holds(safety) || searching.listsStuck);
+  if (!needsSearch)
+    searching.isSafetyDecided = [] { return true; };
   ProgramAnswers result;
   if (needsSearch || searching.wantsCoverage || searching.wantsStuck) {
     // Nobody has asked for a search without end.
     constexpr Work WorkOfSearch = 20'000 * WorkPerMillisecond;
     Budget share;
     share.inherit(budget);
-    if (needsSearch && !options.hasTimeLimit)
+    if ((needsSearch || searching.wantsStuck) && !options.hasTimeLimit)
       share.limitWork(WorkOfSearch);
     result = searchThreads(program, sources, searching, share);
     erase_if(result.answers,
@@ -41,8 +51,22 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
     }
   }
   result.answers.resize(std::max<size_t>(result.answers.size(), 1));
-  result.alwaysAborts |=
-      safety.verdict == Verdict::Holds && !program.translated && alwaysAborts(program, options.bounded, budget);
+  if (ends && searching.listsStuck) {
+    Answer &stuck = result.answers.emplace_back();
+    stuck.kind = CheckKind::Stuck;
+    stuck.system = safety.system;
+    stuck.verdict = Verdict::Holds;
+  }
+  if (Answer &last = result.answers.back();
+      last.kind == CheckKind::Stuck && last.verdict == Verdict::Unknown && !needsSearch)
+    if (SMRange loop = findUnboundedLoop(program, searching); loop.isValid())
+      last.reason = "the loop at " + placeOf(sources, loop) + " is not known to end: " + last.reason;
+  // Without threads, this goal is listed only if it is all that is wrong or open.
+  erase_if(result.answers, [&](const Answer &one) {
+    return one.kind == CheckKind::Stuck && !searching.listsStuck &&
+           (holds(one) || (one.verdict == Verdict::Unknown && !holds(safety)));
+  });
+  result.hasNoRun |= holds(safety) && !program.translated && hasNoRun(program, options.bounded, budget);
   if (safety.verdict == Verdict::Holds && program.takesArguments)
     safety.notes.emplace_back("this is only for the given arguments" +
                               std::string(optionAdvice(", which are the words after `--`")) +
@@ -64,46 +88,56 @@ static ProgramAnswers checkWithThreads(const Program &program, const SourceMgr &
   return result;
 }
 
-static void remarkOnStuck(const Run &run, DiagnosticEngine &diagnostics) {
-  auto names = map_range(run.leaves, std::mem_fn(&Run::Leaf::name));
-  Diagnostic &remark = diagnostics.remark(Warning::StuckThread, run.leaves.front().source.range,
-                                          join(names, ", ") + " can get stuck for ever");
-  std::vector<std::string> lines = run.describeEnding(/*complete=*/false);
-  for (StringRef line : drop_begin(lines))
-    remark.note(line.trim());
-  if (std::string advice = optionAdvice("--stuckfree makes this a goal, and shows the run"); !advice.empty())
-    remark.note(advice);
+/// Turns each goal that holds into an unknown one, unless the user allows what the doubt is about.
+static void weigh(const Doubt &doubt, const Program &program, const SourceMgr &sources, ProgramAnswers &result) {
+  if (program.allows(doubt.kind, doubt.range) || none_of(result.answers, holds))
+    return;
+  std::string place = placeOf(sources, doubt.range);
+  for (Answer &answer : make_filter_range(result.answers, holds)) {
+    answer.verdict = Verdict::Unknown;
+    answer.reason = "no violation found, but " + (place.empty() ? "" : "at " + place + " ") + doubt.reason;
+    answer.certified.reset();
+  }
+  result.answers.back().notes.push_back(("to accept that, write `// tenon: allow " + warningName(doubt.kind) + "` " +
+                                         (place.empty() ? "at the top of the first file" : "on that line"))
+                                            .str());
 }
 
-ProgramAnswers checkGoals(const Program &program, DiagnosticEngine &diagnostics, const ProgramOptions &options,
-                          const Budget &budget) {
+static ProgramAnswers checkReading(const Program &program, const SourceMgr &sources, const ProgramOptions &options,
+                                   const Budget &budget) {
   ThreadOptions searching = options.threads;
   if (options.hasTimeLimit)
     searching.workAfterFinding.reset();
-  ProgramAnswers result = (program.hasThreads ? checkWithThreads : checkWithoutThreads)(
-      program, diagnostics.sourceManager(), options, searching, budget);
+  searching.wantsStuck &= searching.listsStuck || !(program.isTask || program.allows(Warning::StuckThread, {}));
+  ProgramAnswers result = program.hasThreads ? checkWithThreads(program, sources, options, searching, budget)
+                                             : checkWithoutThreads(program, sources, options, searching, budget);
   for (Answer &answer : result.answers)
     if (options.bounded.certify && answer.verdict != Verdict::Unknown && !answer.certified && answer.method.empty())
       answer.notes.emplace_back("not certified: the search of a C program has no certificate");
-  if (result.weakOrder.isValid())
-    remarkOnWeakOrder(result.weakOrder, diagnostics);
-  if (program.hasThreads && (result.weakOrder.isValid() || program.weakOrder.isValid()))
-    for (Answer &answer : result.answers)
-      if (answer.verdict == Verdict::Holds)
-        answer.reason += (answer.reason.empty() ? "" : "; ") + std::string("if memory is sequentially consistent");
-  if (result.stuck)
-    remarkOnStuck(*result.stuck, diagnostics);
-  if (!result.alwaysAborts)
-    return result;
-  constexpr const char *Aborts = "every run ends at `abort` or at a false assumption";
-  Answer &last = result.answers.back();
-  if (last.kind == CheckKind::Stuck && last.verdict == Verdict::Holds) {
-    last.verdict = Verdict::Violated;
-    last.reason = Aborts;
-  } else {
-    diagnostics.remark(Warning::AbortedRuns, program.functions[program.entry].range,
-                       Twine(Aborts) + ", so nothing behind these is checked");
+  if (Answer &safety = result.answers.front();
+      result.hasNoRun && holds(safety) && !program.allows(Warning::AbortedRuns, program.functions[program.entry].range))
+    safety.setVacuous("every run meets a false assumption");
+  if (SMRange order = result.weakOrder.isValid() ? result.weakOrder : program.weakOrder;
+      order.isValid() && program.startsThreads)
+    weigh({Warning::WeakMemoryOrder, order,
+           "a memory order is weak, and only sequentially consistent runs have been checked"},
+          program, sources, result);
+  return result;
+}
+
+ProgramAnswers checkGoals(const Program &program, const SourceMgr &sources, const ProgramOptions &options,
+                          const Budget &budget) {
+  ProgramAnswers result = checkReading(program, sources, options, budget);
+  auto isAsWanted = std::mem_fn(&Answer::asWanted);
+  if (program.release && all_of(result.answers, isAsWanted)) {
+    if (ProgramAnswers release = checkReading(*program.release, sources, options, budget);
+        !all_of(release.answers, isAsWanted)) {
+      result.answers = std::move(release.answers);
+      result.answers.back().notes.emplace_back("this is the build with NDEBUG; with its assertions, all goals hold");
+    }
   }
+  for (const Doubt &doubt : program.doubts)
+    weigh(doubt, program, sources, result);
   return result;
 }
 

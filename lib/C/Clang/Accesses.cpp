@@ -89,6 +89,25 @@ bool FunctionTranslator::isMissing(llvm::Value *pointer) {
 
 //===-- Accesses ----------------------------------------------------------===//
 
+/// Whether a pointer has been computed from an array of bytes, and through no packed struct.
+static bool leadsIntoBytes(const llvm::Value *pointer) {
+  const auto *path = dyn_cast<GEPOperator>(pointer);
+  const auto *global = dyn_cast<GlobalVariable>(pointer);
+  Type *type = path ? path->getSourceElementType() : global ? global->getValueType() : nullptr;
+  if (type && type->isArrayTy() && type->getArrayElementType()->isIntegerTy(8))
+    return true;
+  return path && !(type->isStructTy() && cast<StructType>(type)->isPacked()) &&
+         leadsIntoBytes(path->getPointerOperand());
+}
+
+/// Newer versions of Clang know how an array of bytes is aligned, and do not check a number that is accessed within it.
+void FunctionTranslator::expectAlignment(llvm::Instruction &access, Register pointer) {
+  Type *type = getLoadStoreType(&access);
+  Align natural = whole.layout.getABITypeAlign(type);
+  if (isOwn && getLoadStoreAlignment(&access) < natural && leadsIntoBytes(getLoadStorePointerOperand(&access)))
+    writer.emit({.code = Code::ExpectObject, .from = {pointer}, .size = static_cast<int64_t>(natural.value())});
+}
+
 void FunctionTranslator::beginAtomic(AtomicOrdering order) {
   using bytecode::MemoryOrder;
   writer.primitive(ThreadPrimitive::Begin, order == AtomicOrdering::SequentiallyConsistent ? MemoryOrder::Sequential
@@ -123,6 +142,7 @@ void FunctionTranslator::load(LoadInst &load) {
                                          .constant = local->variable,
                                          .type = parts.front().type}));
   Register pointer = registerOf(load.getPointerOperand());
+  expectAlignment(load, pointer);
   // The compiler answers for the order with which it tests the guard of a static variable.
   bool isGuard = load.getPointerOperand()->stripPointerCasts()->getName().starts_with("_ZGV");
   if (load.isAtomic())
@@ -162,6 +182,8 @@ void FunctionTranslator::store(StoreInst &store) {
     return writer.cutOff("an atomic store with an invalid memory order");
   Parts parts = partsOf(store.getValueOperand()->getType());
   Registers stored = registersOf(store.getValueOperand());
+  if (endsProgram && isSlotOfResult(store.getPointerOperand()))
+    checkStatus(store.getValueOperand());
   if (store.getValueOperand()->getType()->isPointerTy())
     stored = {noteType(store, stored.front())};
   if (const Local *local = localAt(store.getPointerOperand()); local && local->isInRegister)
@@ -171,6 +193,7 @@ void FunctionTranslator::store(StoreInst &store) {
                         .constant = local->variable,
                         .type = parts.front().type});
   Register pointer = registerOf(store.getPointerOperand());
+  expectAlignment(store, pointer);
   if (store.isAtomic())
     beginAtomic(store.getOrdering());
   for (auto [part, value] : zip(parts, stored))
@@ -298,6 +321,38 @@ static int64_t boundOfMember(GetElementPtrInst &path, const DataLayout &layout) 
   return isLast ? 0 : static_cast<int64_t>(layout.getTypeAllocSize(array));
 }
 
+/// Whether the program keeps a pointer, passes it on or computes with it.
+static bool escapes(const llvm::Value *pointer) {
+  return any_of(pointer->uses(), [](const llvm::Use &use) {
+    const User *user = use.getUser();
+    if (const auto *call = dyn_cast<CallBase>(user))
+      return !call->getCalledOperand()->getName().starts_with("__ubsan_");
+    if (isa<BitCastInst>(user))
+      return escapes(user);
+    return isa<GetElementPtrInst>(user) || (isa<StoreInst>(user) && use.getOperandNo() == 0);
+  });
+}
+
+/// The bytes of a row of an array of arrays that becomes a pointer to its first element, or else 0. Programs write
+/// `&rows[0][0]` to go through all rows, so that is not limited.
+static int64_t boundOfRow(GetElementPtrInst &path, const DataLayout &layout) {
+  auto *row = dyn_cast<ArrayType>(path.getSourceElementType());
+  auto *outer = dyn_cast<GEPOperator>(path.getPointerOperand());
+  bool isRow = row && outer && outer->getSourceElementType()->isArrayTy() && outer->getResultElementType() == row;
+  return isRow && path.getName().starts_with("arraydecay") ? static_cast<int64_t>(layout.getTypeAllocSize(row)) : 0;
+}
+
+/// The bytes of a member that is a number or a pointer, if its address escapes, or else 0. As with arrays, the last
+/// member may be longer than it is declared. A struct without a name stands for registers, and is none of the source.
+static int64_t boundOfScalar(GetElementPtrInst &path, const DataLayout &layout) {
+  auto *record = dyn_cast<StructType>(path.getSourceElementType());
+  if (!record || record->isLiteral() || path.getNumIndices() != 2 || path.getResultElementType()->isAggregateType() ||
+      !escapes(&path))
+    return 0;
+  bool isLast = cast<ConstantInt>(path.getOperand(2))->getZExtValue() + 1 == record->getNumElements();
+  return isLast ? 0 : static_cast<int64_t>(layout.getTypeAllocSize(path.getResultElementType()));
+}
+
 /// Whether something needs an object where the pointer leads: an access, a member of it, a reference or a copy.
 static bool isAccessed(const llvm::Value *pointer) {
   return any_of(pointer->uses(), [](const llvm::Use &use) {
@@ -324,7 +379,7 @@ void FunctionTranslator::checkIndex(GetElementPtrInst &path) {
   Label fits = writer.newLabel();
   Register length = writer.constant(static_cast<int64_t>(array->getNumElements()));
   writer.jumpUnless(writer.compute(Op::Equal, ScalarType::wide(), {registerOf(path.getOperand(2)), length}), fits);
-  writer.callLibrary("__ubsan_handle_out_of_bounds_minimal", {});
+  writer.callLibrary("__ubsan_report_out_of_bounds", {});
   writer.place(fits);
 }
 
@@ -351,15 +406,18 @@ void FunctionTranslator::follow(GetElementPtrInst &path) {
   // With `-fwrapv` and for `void *`, Clang does not say that the result stays within its object.
   bool isInSource = any_of(std::array{"add.ptr", "incdec.ptr", "arrayidx"},
                            [&](StringRef name) { return path.getName().starts_with(name); });
+  // A constructor that Clang writes copies several members at once.
+  bool isWrittenByUser = isOwn && !source.getSubprogram()->isArtificial();
   checkIndex(path);
-  if (int64_t bound = boundOfMember(path, whole.layout))
+  if (int64_t bound = std::max(boundOfMember(path, whole.layout), isOwn ? boundOfRow(path, whole.layout) : 0))
     toMember(0, bound);
   for (auto step = gep_type_begin(path); step != gep_type_end(path); ++step) {
     auto *known = dyn_cast<ConstantInt>(step.getOperand());
     if (StructType *record = step.getStructTypeOrNull()) {
       if (isOwn && leadsIntoArray(path))
         pointer = writer.produce({.code = Code::Member, .isChecked = true, .from = {pointer}});
-      toMember(offsetOfElement(record, known->getZExtValue(), whole.layout), 0);
+      toMember(offsetOfElement(record, known->getZExtValue(), whole.layout),
+               isWrittenByUser ? boundOfScalar(path, whole.layout) : 0);
       continue;
     }
     auto stride = static_cast<int64_t>(step.getSequentialElementStride(whole.layout));

@@ -2,6 +2,10 @@
 
 #include "Externals.h"
 #include "FunctionTranslator.h"
+#include "SanitizerChecks.h"
+
+#include "tenon/C/Machine/Machine.h"
+#include "tenon/C/Read/ProgramEnds.h"
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/IR/InlineAsm.h"
@@ -129,6 +133,11 @@ static std::optional<StringRef> literalAt(llvm::Value *pointer) {
   return text && text->isCString() ? std::optional(text->getAsCString()) : std::nullopt;
 }
 
+/// Only a read whose result is unused may be taken to succeed, and only if the user says so.
+bool FunctionTranslator::needsResult(CallBase &call, StringRef function) const {
+  return !call.use_empty() || (readsStandardInput(function) && !program.allows(Warning::UncheckedInput, writer.range));
+}
+
 /// Calls `printf`, `scanf` or one of their kin, without the stream before the argument `first`. A format that is a
 /// literal becomes a function, so that a value which is only printed is not stored.
 void FunctionTranslator::callFormatted(CallBase &call, StringRef name, size_t first) {
@@ -138,8 +147,8 @@ void FunctionTranslator::callFormatted(CallBase &call, StringRef name, size_t fi
   SmallVector<Operand, 4> arguments = argumentsOf(call, first, call.arg_size());
   auto given = to_vector(map_range(drop_begin(arguments, position - first + 1), std::mem_fn(&Operand::type)));
   std::optional<StringRef> format = literalAt(call.getArgOperand(position));
-  bool isUsed = !call.use_empty();
-  if (auto callee = format ? whole.library.formatFunction(name, *format, given, isUsed) : std::nullopt)
+  bool isUsed = needsResult(call, name), mayTruncate = program.allows(Warning::FormatMismatch, writer.range);
+  if (auto callee = format ? whole.library.formatFunction(name, *format, given, isUsed, mayTruncate) : std::nullopt)
     return takeResult(call, writer.call(*callee, arguments, isUsed));
   if (name.ends_with("scanf"))
     return writer.cutOff("the format of `" + name + "`");
@@ -159,6 +168,11 @@ bool FunctionTranslator::callVerifier(CallBase &call, StringRef name) {
     return true;
   }
   std::optional<ScalarType> named = typeOfInputFunction(name);
+  if (!named && !isModelled(call.getCalledOperand()->getName()) && program.allows(Warning::MissingBody, writer.range)) {
+    if (call.use_empty())
+      return true;
+    named = ScalarType::truth();
+  }
   if (!named || !call.getType()->isIntegerTy() || partsOf(call.getType()).size() != 1)
     return false;
   // Without a prototype the call gives an `int`, and only the name tells the values.
@@ -211,8 +225,40 @@ static llvm::Function *replacedPlainDelete(StringRef symbol, ProgramTranslator &
   return plain && !plain->isDeclaration() && plain->arg_size() == 1 ? plain : nullptr;
 }
 
+/// Translates the calls that SanitizerChecks.h describes, and returns whether the call is one of these.
+bool FunctionTranslator::callExpectation(CallBase &call, StringRef symbol) {
+  if (symbol != ExpectObject && symbol != ExpectFunction)
+    return false;
+  auto number = [&](unsigned position) { return cast<ConstantInt>(call.getArgOperand(position))->getSExtValue(); };
+  if (symbol == ExpectFunction) {
+    writer.emit({.code = Code::ExpectFunction, .from = {registerOf(call.getArgOperand(0))}, .constant = number(1)});
+    return true;
+  }
+  // An access finds a null pointer itself. The objects that a header of the system gets have been checked at its call.
+  bool isAccess = number(3);
+  if (isAccess ? number(1) > 1 : isOwn)
+    writer.emit({.code = Code::ExpectObject,
+                 .from = {registerOf(call.getArgOperand(0))},
+                 .constant = number(2) && !isAccess,
+                 .size = number(1)});
+  return true;
+}
+
+void FunctionTranslator::checkStatus(llvm::Value *status) {
+  auto *known = dyn_cast<Constant>(status);
+  if (whole.checksStatus && !(known && known->isNullValue()) && !program.allows(Warning::ExitStatus, writer.range))
+    writer.callLibrary(CheckOfStatus, operandOf(status));
+}
+
+/// The form of a block that this `operator new` gives, or that this `operator delete` takes.
+static int64_t formOf(StringRef symbol) {
+  std::string name = demangledName(symbol, /*withParameters=*/true);
+  return (name.contains("[]") ? bytecode::NewArray : bytecode::New) |
+         (name.contains("align_val_t") ? bytecode::Aligned : 0);
+}
+
 void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
-  if (callVerifier(call, demangledName(symbol)))
+  if (callExpectation(call, symbol) || callVerifier(call, demangledName(symbol)))
     return;
   if (llvm::Function *plain = call.arg_empty() ? nullptr : replacedPlainDelete(symbol, whole)) {
     writer.produce({.code = Code::Call,
@@ -246,6 +292,12 @@ void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
   if (StringRef(external.function).starts_with("__system___atomic_"))
     for (Operand order : ArrayRef(arguments).take_back(symbol.ends_with("compare_exchange") ? 2 : 1))
       noteOrder(order);
+  if (StringRef(external.function).starts_with("__operator_"))
+    arguments.insert(arguments.begin(), {writer.constant(formOf(symbol)), ScalarType::integer()});
+  if (takesExitStatus(external.function) && !arguments.empty())
+    checkStatus(call.getArgOperand(0));
+  if (external.function == "abort" && (program.isTask || program.allows(Warning::Abort, writer.range)))
+    external.function = AllowedAbort;
   if (external.stream && *external.stream < arguments.size()) {
     writer.callLibrary(external.streamTest, arguments[*external.stream]);
     arguments.erase(arguments.begin() + *external.stream);
@@ -254,7 +306,7 @@ void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
     return callFormatted(call, external.function, external.stream.has_value());
   if (!external.table.empty())
     arguments.insert(arguments.begin(), operandOf(whole.linkage.definitionOf(external.table)));
-  LibraryLinker::Callee model = *whole.library.function(external.function, !call.use_empty());
+  LibraryLinker::Callee model = *whole.library.function(external.function, needsResult(call, external.function));
   if (!agreesOnFloats(call, arguments, model))
     return writer.cutOff(describeMismatch(symbol));
   Operand result = writer.call(model, arguments, !call.use_empty());

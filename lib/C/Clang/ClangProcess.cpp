@@ -35,6 +35,9 @@ void pthread_cleanup_pop(int);
 
 /// Assertions are checked even if the program itself turns them off.
 static constexpr StringLiteral AssertHeader = R"c(
+#ifdef NDEBUG
+#pragma comment(lib, "tenon-ndebug")
+#endif
 #pragma push_macro("NDEBUG")
 #undef NDEBUG
 #include_next <assert.h>
@@ -49,8 +52,8 @@ static constexpr const char *BitcodeFlags[] = {
     "-fno-discard-value-names",
     // Without optimization, only this flag has Clang mark where the life of a local variable ends.
     "-Xclang", "-fsanitize-address-use-after-scope",
-    // The bitcode has lost the types that decide whether a shift or an index is defined, so Clang tests these.
-    "-fsanitize=shift,array-bounds", "-fsanitize-minimal-runtime",
+    // SanitizerChecks.h says what becomes of these.
+    "-fsanitize=alignment,array-bounds,bool,enum,nonnull-attribute,null,returns-nonnull-attribute,shift,vla-bound",
     // Clang would replace the calls of these, although the program may define them, or they may read too far.
     "-fno-builtin-memset", "-fno-builtin-memcpy", "-fno-builtin-memmove", "-fno-builtin-memcmp", "-fno-builtin-memchr",
     "-fno-builtin-bcmp",
@@ -87,6 +90,8 @@ Expected<ClangProcess::Ending> ClangProcess::runOn(const TranslationUnit &unit, 
                             "-Wno-error=incompatible-function-pointer-types", "-Wno-error=return-type"});
   }
   for (const std::string &given : unit.flags) {
+    if (isRelease && given == CancelsNdebug)
+      continue;
     std::string flag = withDraftName(given);
     // The driver would take a precompiled header that lies beside this one, which was built with other macros.
     if (flag.starts_with("-include"))
@@ -122,7 +127,7 @@ Error ClangProcess::makeFolder() {
     folder.clear();
     return problem("cannot make a temporary folder for Clang: " + error.message());
   }
-  if (Error error = write("assert.h", AssertHeader))
+  if (Error error = isRelease ? Error::success() : write("assert.h", AssertHeader))
     return error;
   return write("pthread.h", PthreadHeader);
 }
@@ -258,7 +263,12 @@ Expected<Compilation> ClangProcess::compile(const TranslationUnit &unit,
   if (Error error = addReplacements(texts, arguments))
     return error;
   if (!wrapsAround(unit))
-    arguments.emplace_back("-fsanitize=signed-integer-overflow"); // OverflowChecks.h says why.
+    arguments.emplace_back("-fsanitize=signed-integer-overflow");
+  // Clang gives a function the hash of its type from version 17 on.
+  if (clang.version >= 17)
+    arguments.emplace_back("-fsanitize=function");
+  if (unit.isCxx() && !is_contained(unit.flags, "-fno-rtti"))
+    arguments.emplace_back("-fsanitize=vptr");
   Expected<Ending> ending = runOn(unit, std::move(arguments));
   if (!ending)
     return ending.takeError();

@@ -10,6 +10,9 @@
 
 namespace tenon::seq::bitcode {
 
+/// A module depends on a library of this name if NDEBUG would have turned some of its assertions off.
+constexpr llvm::StringLiteral MarkOfNdebug = "tenon-ndebug";
+
 /// What Clang has made of one file.
 struct Compilation {
   std::unique_ptr<llvm::MemoryBuffer> bitcode = nullptr; ///< It is null after errors.
@@ -21,7 +24,9 @@ struct Compilation {
 /// Starts Clang without a shell. What it writes goes to a temporary folder, which is removed with this object.
 class ClangProcess {
 public:
-  ClangProcess(const ClangInstallation &clang, const Budget &budget) : clang(clang), budget(budget) {}
+  /// With `isRelease`, NDEBUG turns assertions off.
+  ClangProcess(const ClangInstallation &clang, const Budget &budget, bool isRelease = false)
+      : clang(clang), budget(budget), isRelease(isRelease) {}
   ~ClangProcess();
   ClangProcess(const ClangProcess &) = delete;
   ClangProcess &operator=(const ClangProcess &) = delete;
@@ -53,6 +58,7 @@ private:
 
   const ClangInstallation &clang;
   const Budget &budget;
+  const bool isRelease;
   llvm::SmallString<128> folder;
 };
 

@@ -6,9 +6,9 @@
 #include "ClangMessages.h"
 #include "ClangProcess.h"
 #include "Externals.h"
-#include "OverflowChecks.h"
 #include "ProgramTranslator.h"
 #include "Redefinitions.h"
+#include "SanitizerChecks.h"
 
 #include "tenon/Support/Input.h"
 #include "tenon/Support/Problem.h"
@@ -29,9 +29,10 @@ namespace {
 
 class ModuleLoader {
 public:
-  ModuleLoader(const ClangInstallation &clang, const ClangRequest &request, SourceMgr &sourceManager,
-               DiagnosticEngine &diagnostics, const Budget &budget)
-      : sources(sourceManager), request(request), diagnostics(diagnostics), budget(budget), process(clang, budget) {}
+  ModuleLoader(const ClangInstallation &clang, const ClangRequest &request, SourceMap &sources,
+               DiagnosticEngine &diagnostics, const Budget &budget, bool isRelease)
+      : sources(sources), request(request), diagnostics(diagnostics), budget(budget),
+        process(clang, budget, isRelease) {}
 
   /// Returns false after errors, or if the budget has ended.
   bool loadAll();
@@ -40,8 +41,9 @@ private:
   LLVMContext context; ///< It has to outlive the modules.
 
 public:
-  SourceMap sources;
+  SourceMap &sources;
   Linkage linkage;
+  bool hasNdebug = false; ///< The user's build defines it for a unit of the program.
 
 private:
   /// A module of the database that has been compiled, but need not be a part of the program.
@@ -49,11 +51,13 @@ private:
     std::unique_ptr<Module> module;
     std::vector<std::string> ownFiles = {};
     std::string messages = {};
+    TranslationUnit unit = {};
     std::string replaced = {}; ///< A function of the system that the program calls, and that this module defines.
   };
 
   bool addSource(const std::string &path, std::map<std::string, std::string> &texts);
   Error overrideDefinitions(const TranslationUnit &unit, std::map<std::string, std::string> &texts);
+  std::optional<Candidate> compileExactly(const TranslationUnit &unit);
   std::optional<Candidate> compile(const TranslationUnit &unit);
   bool link(Candidate &compiled);
   std::optional<bool> findDefinition(const GlobalValue &missing);
@@ -108,7 +112,7 @@ Error ModuleLoader::overrideDefinitions(const TranslationUnit &unit, std::map<st
 }
 
 /// The module is null if the text has errors, and there is no result if Clang has failed or has been stopped.
-std::optional<ModuleLoader::Candidate> ModuleLoader::compile(const TranslationUnit &given) {
+std::optional<ModuleLoader::Candidate> ModuleLoader::compileExactly(const TranslationUnit &given) {
   TranslationUnit unit = given;
   for (const auto &[name, value] : request.macros)
     unit.flags.push_back(("-D" + Twine(name) + "=" + value).str());
@@ -131,7 +135,7 @@ std::optional<ModuleLoader::Candidate> ModuleLoader::compile(const TranslationUn
     for (const std::string &path : compilation.ownFiles)
       hasNewTexts |= addSource(path, texts);
   }
-  Candidate result{nullptr, std::move(compilation.ownFiles), std::move(compilation.messages)};
+  Candidate result{nullptr, std::move(compilation.ownFiles), std::move(compilation.messages), given};
   if (!compilation.bitcode)
     return result;
   StringRef layouts = compilation.layouts->getBuffer();
@@ -141,8 +145,34 @@ std::optional<ModuleLoader::Candidate> ModuleLoader::compile(const TranslationUn
     return std::nullopt;
   }
   result.module->setModuleIdentifier(unit.path);
-  removeOverflowChecks(*result.module);
+  simplifySanitizerChecks(*result.module);
   return result;
+}
+
+/// A unit that is not valid in the default standard must be built with an older one, such as that of Clang.
+std::optional<ModuleLoader::Candidate> ModuleLoader::compile(const TranslationUnit &unit) {
+  std::optional<Candidate> usual = compileExactly(unit);
+  if (!usual || usual->module || unit.origin == TranslationUnit::Standard::Given)
+    return usual;
+  TranslationUnit older = unit;
+  older.flags.front() = unit.isCxx() ? "-std=gnu++17" : "-std=gnu17";
+  older.origin = TranslationUnit::Standard::Guessed;
+  if (older.flags == unit.flags)
+    return usual;
+  std::optional<Candidate> other = compileExactly(older);
+  auto errorsOf = [](const Candidate &one) { return StringRef(one.messages).count("error: "); };
+  return !other || errorsOf(*other) < errorsOf(*usual) ? std::move(other) : std::move(usual);
+}
+
+/// Whether the flags define NDEBUG, or the text does so before it includes assert.h.
+static bool definesNdebug(const TranslationUnit &unit, const Module &module) {
+  auto last =
+      find_if(reverse(unit.flags), [](StringRef flag) { return flag.split('=').first.drop_front(2) == "NDEBUG"; });
+  const NamedMDNode *libraries = module.getNamedMetadata("llvm.dependent-libraries");
+  return (last != unit.flags.rend() && last->starts_with("-D")) ||
+         (libraries && any_of(libraries->operands(), [](const MDNode *library) {
+            return cast<MDString>(library->getOperand(0))->getString() == MarkOfNdebug;
+          }));
 }
 
 bool ModuleLoader::link(Candidate &compiled) {
@@ -157,6 +187,9 @@ bool ModuleLoader::link(Candidate &compiled) {
   }
   append_range(linkedFiles, compiled.ownFiles);
   compiled.messages.clear();
+  hasNdebug |= definesNdebug(compiled.unit, *compiled.module);
+  if (request.onUnit)
+    request.onUnit(compiled.unit);
   std::optional<Linkage::Clash> clash = linkage.add(std::move(compiled.module));
   if (clash)
     diagnostics.error(SMRange(), "`" + demangledName(clash->first->getName()) + "` is defined twice, in '" +
@@ -320,21 +353,32 @@ bool ModuleLoader::loadAll() {
   return isGood && checkDeclarations();
 }
 
-} // namespace bitcode
-
-std::unique_ptr<Program> readWithClang(const ClangInstallation &clang, const ClangRequest &request, SourceMgr &sources,
-                                       DiagnosticEngine &diagnostics, const Budget &budget) {
-  bitcode::ModuleLoader loader(clang, request, sources, diagnostics, budget);
+static std::unique_ptr<Program> translate(ModuleLoader &loader, const ClangRequest &request,
+                                          const DiagnosticEngine &diagnostics) {
   if (!loader.loadAll())
     return nullptr;
   SourceMgr none;
   DiagnosticEngine ofLibrary(none);
   std::unique_ptr<Program> program =
-      bitcode::ProgramTranslator(loader.linkage, loader.sources, ofLibrary).run(request.arguments);
+      ProgramTranslator(loader.linkage, loader.sources, diagnostics, ofLibrary).run(request.arguments);
   if (ofLibrary.hasErrors())
     ofLibrary.print(errs());
   assert(!ofLibrary.hasErrors() && "the texts of the library are within the subset");
   return program;
+}
+
+} // namespace bitcode
+
+std::unique_ptr<Program> readWithClang(const ClangInstallation &clang, const ClangRequest &request, SourceMgr &sources,
+                                       DiagnosticEngine &diagnostics, const Budget &budget) {
+  bitcode::SourceMap files(sources);
+  bitcode::ModuleLoader loader(clang, request, files, diagnostics, budget, /*isRelease=*/false);
+  std::unique_ptr<Program> program = bitcode::translate(loader, request, diagnostics);
+  if (!program || !loader.hasNdebug)
+    return program;
+  bitcode::ModuleLoader ofRelease(clang, request, files, diagnostics, budget, /*isRelease=*/true);
+  program->release = bitcode::translate(ofRelease, request, diagnostics);
+  return program->release ? std::move(program) : nullptr;
 }
 
 } // namespace tenon::seq

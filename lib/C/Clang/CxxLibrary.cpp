@@ -32,8 +32,16 @@ const StringLiteral CxxFunctions =
 void __nothing(void) {}
 char *__granted(char *block) { if (!block) __unsupported(); return block; }
 char *__new(size_t size) { return __granted(malloc(size)); }
-char *__new_aligned(size_t size, size_t alignment) { return __granted(aligned_alloc(alignment, size)); }
-char *__try_new_aligned(size_t size, size_t alignment) { return aligned_alloc(alignment, size); }
+char *__operator_try_new(int form, size_t size) { return __allocate(size, 0, 0, form); }
+char *__operator_try_new_aligned(int form, size_t size, size_t alignment) {
+  if (!__is_alignment(alignment) || alignment > 1 << 30) __unsupported();
+  return __allocate(size, 0, alignment, form);
+}
+char *__operator_new(int form, size_t size) { return __granted(__operator_try_new(form, size)); }
+char *__operator_new_aligned(int form, size_t size, size_t alignment) { return __granted(__operator_try_new_aligned(form, size, alignment)); }
+void __operator_delete(int form, char *block) { if (block) __free(block, form); }
+void __operator_delete_sized(int form, char *block, size_t size) { if (block) __free(block, form, size); }
+void __delete_object(void *object) { enum { NEW = 1 }; __free(object, NEW); }
 void __terminate(void) { __fail("`std::terminate` is called, as for a thread that is not joined, or an exception that leaves `noexcept`"); }
 void __cxa_pure_virtual(void) { __fail("the virtual function is pure"); }
 void __cxa_deleted_virtual(void) { __fail("the virtual function is deleted"); }
@@ -56,6 +64,15 @@ int __derives_from(void **type, void *base) {
   }
   return 1;
 }
+int __has_base(void **type, void *base) {
+  /* A class with several bases has their number in its third word, and then two words for each. */
+  if (type == base) return 1;
+  if (*type == _ZTVN10__cxxabiv120__si_class_type_infoE + 2) return __has_base(type[2], base);
+  if (*type == _ZTVN10__cxxabiv121__vmi_class_type_infoE + 2)
+    for (int i = 0; i < ((int *)(type + 2))[1]; i++) if (__has_base(type[3 + 2 * i], base)) return 1;
+  return 0;
+}
+void __ubsan_expect_class(void ***object, void *wanted) { if (object && !__has_base((*object)[-1], wanted)) __bad_cast(); }
 char *__dynamic_cast(char *object, void *from, void *wanted) {
   long *table = *(long **)object;
   return __derives_from((void *)table[-1], from) && __derives_from((void *)table[-1], wanted) ? object + table[-2] : 0;
@@ -225,11 +242,12 @@ void *__manipulate(void *stream, void *(*manipulator)(void *)) { return manipula
 /// A row is for the demangled names that begin as it says, where `%` stands for any text. The first one that fits is
 /// taken.
 static constexpr std::pair<StringLiteral, StringLiteral> CxxNames[] = {
-    {"operator new%(unsigned long, std::align_val_t)", "__new_aligned"},
-    {"operator new%(unsigned long, std::align_val_t, std::nothrow_t", "__try_new_aligned"},
-    {"operator new%(unsigned long)", "__new"},
-    {"operator new%(unsigned long, std::nothrow_t", "malloc"},
-    {"operator delete", "free"},
+    {"operator new%(unsigned long, std::align_val_t)", "__operator_new_aligned"},
+    {"operator new%(unsigned long, std::align_val_t, std::nothrow_t", "__operator_try_new_aligned"},
+    {"operator new%(unsigned long)", "__operator_new"},
+    {"operator new%(unsigned long, std::nothrow_t", "__operator_try_new"},
+    {"operator delete%(void*, unsigned long", "__operator_delete_sized"},
+    {"operator delete", "__operator_delete"},
     {"std::allocator<char>::%allocator(", "__nothing"},
     {"std::terminate(", "__terminate"},
     {"std::__glibcxx_assert_fail(", "__broken_precondition"},

@@ -49,6 +49,14 @@ static SmallVector<const DIDerivedType *> partsOf(const DICompositeType &record)
   return parts;
 }
 
+bool DebugTypes::holdsData(const DICompositeType &record) {
+  return any_of(partsOf(record), [](const DIDerivedType *part) {
+    const auto *inner = dyn_cast_or_null<DICompositeType>(withoutSynonyms(part->getBaseType()));
+    return !inner || is_contained({dwarf::DW_TAG_array_type, dwarf::DW_TAG_enumeration_type}, inner->getTag()) ||
+           holdsData(*inner);
+  });
+}
+
 const DIType *DebugTypes::scalarAt(const DIType *type, int64_t byte) {
   type = withoutSynonyms(type);
   if (!type || byte < 0)
@@ -188,6 +196,7 @@ TypeId DebugTypes::translate(const DIType *type) {
   if (size && is_contained(Opaque, type->getName()) && !sources.has(type->getFile())) {
     TypeId made = recordOf({{"", arrayOf(scalar(ScalarType::integer(), 4), size / 4)}}, size);
     program.types[made].isOpaque = true;
+    program.types[made].tag = type->getName();
     return made;
   }
   if (const DIDerivedType *synonym = asSynonym(type))

@@ -31,6 +31,8 @@ public:
   static const llvm::DIType *scalarAt(const llvm::DIType *type, int64_t byte);
   /// It is null unless the type is a pointer or a reference to something with a size.
   static const llvm::DIType *pointeeOf(const llvm::DIType *type);
+  /// Whether a class has a member or a virtual table, be it in a base class.
+  static bool holdsData(const llvm::DICompositeType &record);
 
 private:
   TypeId add(ObjectType type);

@@ -97,7 +97,7 @@ void __copy_error(void **table, void **error, char **other) { __make_error(table
 void __move_error(void **table, void **error, char **other) { error[0] = table + 2; error[1] = other[1]; other[1] = strdup(""); }
 char *__error_text(char **error) { return error[1]; }
 void __destroy_error(void **error) { free(error[1]); }
-void __delete_error(void **error) { __destroy_error(error); free(error); }
+void __delete_error(void **error) { __destroy_error(error); __delete_object(error); }
 char *__name_of_exception(void) { return "std::exception"; }
 void __throw_plain(void **table) {
   void **error = __cxa_allocate_exception(sizeof(void *));
@@ -166,7 +166,7 @@ std::optional<External> exceptionFunctionFor(StringRef symbol) {
     return External{.function = known->hasText ? "__throw_error" : "__throw_plain", .table = table, .throws = true};
   auto [member, parameters] = name.split("::").second.split('(');
   if (member.starts_with("~") && symbol.ends_with("D0Ev"))
-    return External{known->hasText ? "__delete_error" : "free"};
+    return External{known->hasText ? "__delete_error" : "__delete_object"};
   if (member.starts_with("~"))
     return External{known->hasText ? "__destroy_error" : "__nothing"};
   if (member == "what")

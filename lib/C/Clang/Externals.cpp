@@ -92,8 +92,9 @@ bool isModelled(StringRef symbol) {
     return ending.consume_front(known.name) && is_contained({"", "f", "l"}, ending);
   };
   std::string name = demangledName(symbol);
-  return symbol.starts_with("llvm.") || !externalFor(symbol).function.empty() || any_of(mathFunctions(), isMath) ||
-         claimOf(name) || typeOfInputFunction(name);
+  return symbol.starts_with("llvm.") || symbol.starts_with("__ubsan_expect_") ||
+         !externalFor(symbol).function.empty() || any_of(mathFunctions(), isMath) || claimOf(name) ||
+         typeOfInputFunction(name);
 }
 
 std::string describeMissing(StringRef symbol) {

@@ -195,17 +195,13 @@ void FunctionTranslator::select(SelectInst &choice) {
   define(&choice, results);
 }
 
-/// The variables of `main` live until the program has ended, as they do with the built-in reader, unless handlers run.
 void FunctionTranslator::leave(ReturnInst &exit) {
-  if (endsProgram) {
-    Label end = writer.newLabel();
-    writer.jumpUnless(writer.callLibrary("__has_handlers", {}).in, end);
-    releaseLocals();
-    writer.place(end);
-    writer.callLibrary("__end_program", {});
-    return writer.emit({.code = Code::Unsupported});
-  }
   Registers results = exit.getReturnValue() ? registersOf(exit.getReturnValue()) : Registers();
+  // If `main` has several `return` statements, each has checked what it stores.
+  auto *stored = dyn_cast_or_null<LoadInst>(exit.getReturnValue());
+  if (endsProgram && results.size() == 1 && !(stored && isSlotOfResult(stored->getPointerOperand())))
+    checkStatus(exit.getReturnValue());
+  endDestroyedObject();
   releaseLocals();
   if (results.size() > 1)
     for (auto [i, part, result] : enumerate(partsOf(source.getReturnType()), results))

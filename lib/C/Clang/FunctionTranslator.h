@@ -71,7 +71,9 @@ private:
   void restoreStack(llvm::IntrinsicInst &restore);
   static bool liesIn(const llvm::DIScope *inner, const llvm::DIScope *block);
   void leaveScopes(const llvm::DIScope *from, const llvm::DIScope *to);
+  bool isSlotOfResult(llvm::Value *pointer);
   void endArgument(llvm::CallBase &call);
+  void endDestroyedObject();
   void releaseLocals();
 
   // Memory (Accesses.cpp).
@@ -81,6 +83,7 @@ private:
   bool mayExchangePadding(llvm::User *user);
   bool isOnlyCopied(llvm::LoadInst &load);
   bool isMissing(llvm::Value *pointer);
+  void expectAlignment(llvm::Instruction &access, Register pointer);
   void beginAtomic(llvm::AtomicOrdering order);
   void noteOrder(Operand order);
   void load(llvm::LoadInst &load);
@@ -110,8 +113,11 @@ private:
   void takeResults(llvm::CallBase &call);
   void takeResult(llvm::CallBase &call, Operand result);
   void callDefinition(llvm::CallBase &call, llvm::Function *callee);
+  bool needsResult(llvm::CallBase &call, llvm::StringRef function) const;
   void callFormatted(llvm::CallBase &call, llvm::StringRef name, size_t first);
   bool callVerifier(llvm::CallBase &call, llvm::StringRef name);
+  bool callExpectation(llvm::CallBase &call, llvm::StringRef symbol);
+  void checkStatus(llvm::Value *status);
   void callExternal(llvm::CallBase &call, llvm::StringRef symbol);
   void callAssembler(llvm::CallBase &call);
   void call(llvm::CallBase &call);

@@ -6,6 +6,7 @@
 
 #include "llvm/ADT/StringExtras.h"
 #include "llvm/Config/llvm-config.h"
+#include "llvm/Support/Path.h"
 #include "llvm/Support/Process.h"
 #include "llvm/Support/Program.h"
 #include "llvm/TargetParser/Host.h"
@@ -34,29 +35,31 @@ static std::optional<std::string> chosenClang() {
   return chosen == "" ? std::nullopt : chosen;
 }
 
-/// The names of the programs to try, in their order.
-static std::vector<std::string> namesOfClang() {
-  if (std::optional<std::string> chosen = chosenClang())
-    return {*chosen};
-  std::vector<std::string> names{"clang"};
+static bool isSupported(const ClangInstallation &clang) {
+  return clang.version >= OldestClang && clang.version <= NewestClang;
+}
+
+/// The name of a program tells its version, which spares a start of it.
+static ClangInstallation newestNumberedClang() {
   for (unsigned version = NewestClang; version >= OldestClang; --version)
-    names.push_back("clang-" + std::to_string(version));
-  return names;
+    if (ErrorOr<std::string> path = sys::findProgramByName("clang-" + std::to_string(version)))
+      return {*path, version};
+  return {};
 }
 
 Expected<ClangInstallation> findClang() {
+  ClangInstallation numbered = chosenClang() ? ClangInstallation() : newestNumberedClang();
+  if (numbered.version == NewestClang)
+    return numbered;
+  ErrorOr<std::string> path = sys::findProgramByName(chosenClang().value_or("clang"));
+  ClangInstallation plain = path ? installationAt(*path) : ClangInstallation();
+  if (isSupported(plain) && plain.version >= numbered.version)
+    return plain;
+  if (numbered.version)
+    return numbered;
   std::string versions = std::to_string(OldestClang) + " to " + std::to_string(NewestClang);
-  std::optional<ClangInstallation> unfit;
-  for (const std::string &name : namesOfClang()) {
-    ErrorOr<std::string> path = sys::findProgramByName(name);
-    ClangInstallation found = path ? installationAt(*path) : ClangInstallation();
-    if (found.version >= OldestClang && found.version <= NewestClang)
-      return found;
-    if (found.version && !unfit)
-      unfit = found;
-  }
-  if (unfit)
-    return problem("'" + unfit->path + "' is Clang " + Twine(unfit->version) + ", but this Tenon reads the output of " +
+  if (plain.version)
+    return problem("'" + plain.path + "' is Clang " + Twine(plain.version) + ", but this Tenon reads the output of " +
                    "Clang " + versions + "; install one of those, or name it in TENON_CLANG");
   if (std::optional<std::string> chosen = chosenClang())
     return problem("TENON_CLANG names '" + *chosen + "', which is no Clang that can be started");
@@ -65,12 +68,46 @@ Expected<ClangInstallation> findClang() {
 }
 
 Expected<PreprocessedText> preprocessWithClang(const TranslationUnit &unit, StringRef text, const Budget &budget) {
-  for (const std::string &name : namesOfClang())
-    if (ErrorOr<std::string> path = sys::findProgramByName(name)) {
-      ClangInstallation clang{*path};
-      return bitcode::ClangProcess(clang, budget).preprocess(unit, text);
-    }
-  return problem("Clang is not installed");
+  Expected<ClangInstallation> clang = findClang();
+  if (!clang)
+    return clang.takeError();
+  return bitcode::ClangProcess(*clang, budget).preprocess(unit, text);
+}
+
+static std::optional<std::string> findOnPath(StringRef program) {
+  std::string path = sys::Process::GetEnv("PATH").value_or("");
+  SmallVector<StringRef> folders(split(path, sys::EnvPathSeparator));
+  erase_if(folders, [&](StringRef folder) {
+    return !sys::path::is_absolute(folder) ||
+           (sys::path::has_parent_path(program) && folder.rtrim('/') != sys::path::parent_path(program));
+  });
+  if (folders.empty())
+    return std::nullopt;
+  ErrorOr<std::string> found = sys::findProgramByName(sys::path::filename(program), folders);
+  return found ? std::optional(*found) : std::nullopt;
+}
+
+std::optional<std::string> defaultStandardOf(StringRef compiler, bool isCxx) {
+  using Edition = std::pair<unsigned, StringLiteral>;
+  static constexpr Edition OfC[] = {{199409, "89"}, {199901, "99"}, {201112, "11"}, {201710, "17"}, {202311, "23"}},
+                           OfCxx[] = {{199711, "98"}, {201103, "11"}, {201402, "14"}, {201703, "17"},
+                                      {202002, "20"}, {202302, "23"}, {202603, "26"}};
+  std::optional<std::string> path = findOnPath(compiler);
+  if (!path)
+    return std::nullopt;
+  Budget unlimited;
+  std::optional<std::string> macros = expectedToStdOptional(
+      bitcode::ClangProcess({*path}, unlimited).ask({"-E", "-dM", "-nostdinc", isCxx ? "-xc++" : "-xc", "-"}));
+  unsigned version = 0;
+  if (!macros || StringRef(*macros)
+                     .split(isCxx ? "#define __cplusplus " : "#define __STDC_VERSION__ ")
+                     .second.consumeInteger(10, version))
+    return std::nullopt;
+  // A draft has a number below that of its standard.
+  for (auto [published, year] : isCxx ? ArrayRef(OfCxx) : ArrayRef(OfC))
+    if (version <= published)
+      return ((isCxx ? "gnu++" : "gnu") + year).str();
+  return std::nullopt;
 }
 
 bool isThisMachine(StringRef triple) {

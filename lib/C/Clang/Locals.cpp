@@ -20,7 +20,7 @@ static const DILocalVariable *declarationOf(llvm::Value *storage) {
 static const DIScope *blockOf(AllocaInst &slot) {
   const DILocalScope *scope = nullptr;
   if (const DILocalVariable *declared = declarationOf(&slot))
-    scope = declared->isArtificial() || slot.getName() == "retval" ? nullptr : declared->getScope();
+    scope = declared->isArtificial() ? nullptr : declared->getScope();
   else if (slot.getName().starts_with(".compoundliteral"))
     for (const User *user : slot.users())
       if (const DebugLoc &place = cast<llvm::Instruction>(user)->getDebugLoc())
@@ -81,7 +81,7 @@ FunctionTranslator::Local &FunctionTranslator::addLocal(llvm::Value *storage, ll
 
   AddressUses uses(storage, type);
   local.isInRegister = !uses.needsObject && partsOf(type).size() == 1 && !type->isAggregateType();
-  local.hasMarks = uses.hasMarks && !(endsProgram && declared && isa<DISubprogram>(declared->getScope()));
+  local.hasMarks = uses.hasMarks;
   return local;
 }
 
@@ -100,6 +100,18 @@ void FunctionTranslator::beginLife(const Local &local, AllocaInst &slot) {
   if (slot.isArrayAllocation())
     made.from = {registerOf(slot.getArraySize())};
   writer.emit(std::move(made));
+}
+
+/// Clang makes the first variable of a function for its result. It keeps that for a number that several statements
+/// return, and for a struct. A struct of the source that each `return` names lives there too.
+bool FunctionTranslator::isSlotOfResult(llvm::Value *pointer) {
+  if (pointer != &source.front().front() || source.getReturnType()->isVoidTy() || !source.getSubprogram())
+    return false;
+  auto isReturned = [](const User *user) { return isa<LoadInst>(user) && any_of(user->users(), IsaPred<ReturnInst>); };
+  if (!declarationOf(pointer))
+    return any_of(pointer->users(), isReturned);
+  auto types = source.getSubprogram()->getType()->getTypeArray();
+  return types.size() > 0 && types[0] && program.types[whole.types.layoutOf(types[0])].kind != ObjectType::Kind::Scalar;
 }
 
 void FunctionTranslator::addLocals() {
@@ -122,7 +134,7 @@ void FunctionTranslator::addLocals() {
       Local &local = addLocal(slot, slot->getAllocatedType(), slot->getAlign());
       local.isInRegister &= !slot->isArrayAllocation();
       values[slot] = {local.in};
-      if (slot->isStaticAlloca() && !local.hasMarks)
+      if (slot->isStaticAlloca() && !local.hasMarks && !isSlotOfResult(slot))
         local.block = blockOf(*slot);
       // The call for the attribute `cleanup` stands outside of the block.
       if (any_of(slot->users(), [&](const User *user) {
@@ -206,6 +218,17 @@ void FunctionTranslator::endArgument(CallBase &call) {
     return;
   writer.emit({.code = Code::Release, .from = {local->in}});
   beginLife(*local, *slot);
+}
+
+/// The bytes of an object have no values after its destructor. Those of an empty class may belong to another object.
+void FunctionTranslator::endDestroyedObject() {
+  const DISubprogram *debug = source.getSubprogram();
+  const auto *owner = debug ? dyn_cast_or_null<DICompositeType>(debug->getScope()) : nullptr;
+  bool releasesMemory = source.getName().ends_with("D0Ev");
+  if (!owner || !debug->getName().starts_with("~") || releasesMemory || !DebugTypes::holdsData(*owner))
+    return;
+  auto bytes = static_cast<int64_t>(source.getParamDereferenceableBytes(0));
+  fillOrCopy(Code::Fill, {registerOf(source.getArg(0)), writer.constant(bytecode::NoByte), writer.constant(bytes)});
 }
 
 void FunctionTranslator::releaseLocals() {

@@ -4,9 +4,11 @@
 
 #include "Externals.h"
 #include "FunctionTranslator.h"
+#include "SanitizerChecks.h"
 
 #include "tenon/C/Machine/Gap.h"
 #include "tenon/C/Read/FloatingPoint.h"
+#include "tenon/C/Read/ProgramEnds.h"
 
 #include "llvm/IR/Constants.h"
 #include "llvm/IR/Instructions.h"
@@ -32,10 +34,22 @@ static bool definesModelled(const Linkage &linkage) {
   });
 }
 
-ProgramTranslator::ProgramTranslator(const Linkage &linkage, SourceMap &sources, DiagnosticEngine &diagnostics)
+static bool isSourceOfInput(const GlobalValue *used) {
+  return isa<llvm::Function>(used) && used->isDeclaration() &&
+         (typeOfInputFunction(demangledName(used->getName())) ||
+          readsStandardInput(externalFor(used->getName()).function));
+}
+
+ProgramTranslator::ProgramTranslator(const Linkage &linkage, SourceMap &sources, const DiagnosticEngine &diagnostics,
+                                     DiagnosticEngine &ofLibrary)
     : linkage(linkage), layout(linkage.modules().front()->getDataLayout()), sources(sources), types(program, sources),
-      library(program, libraryExtension(), diagnostics), replacesSystem(definesModelled(linkage)),
-      reached(linkage.reached()) {}
+      library(program, libraryExtension(), ofLibrary), replacesSystem(definesModelled(linkage)),
+      reached(linkage.reached()) {
+  program.allows = [&diagnostics](Warning kind, SMRange place) { return diagnostics.allows(kind, place); };
+  for (const std::unique_ptr<Module> &module : linkage.modules())
+    program.isTask |= any_of(*module, [](const llvm::Function &function) { return marksTask(function.getName()); });
+  checksStatus = !program.isTask && none_of(reached, isSourceOfInput);
+}
 
 int64_t ProgramTranslator::lacks(const Twine &description) {
   code.lacking.push_back(description.str());
@@ -98,6 +112,7 @@ FunctionId ProgramTranslator::functionFor(llvm::Function *function) {
   made.passesOrderOn = made.isSystem && (isPartOfAtomics(debug) || accessesUseCount(debug));
   made.isSynchronized = made.isSystem && isPartOfSynchronizedClass(debug);
   made.managesLifetime = isConstructorOrDestructor(function->getName());
+  made.typeHash = typeHashOf(*function);
   made.isAtomic = function->getName().starts_with("__VERIFIER_atomic_");
   made.range = debug ? sources.lineAt(debug->getFile(), debug->getLine()) : SMRange();
   return entry->second;
@@ -302,10 +317,16 @@ void ProgramTranslator::addEntry(ArrayRef<std::string> arguments) {
     bytecode::Instruction made{.code = bytecode::Code::Call, .isDiscarded = true, .constant = functionFor(callee)};
     for (size_t i = 0; i < callee->arg_size() + callee->isVarArg(); ++i)
       made.from.push_back(writer.give(i == 0 ? bytecode::Value{count} : table.movedBy(i == 1 ? 0 : 8 * count)));
-    writer.produce(std::move(made));
+    return writer.produce(std::move(made));
   };
   for_each(linkage.constructors(), call);
-  call(main);
+  Register status = call(main);
+  // A `main` that the program does not call itself has checked its status at the `return`.
+  writer.range = program.functions[own].range;
+  if (checksStatus && !main->use_empty() && main->getReturnType()->isIntegerTy(32) &&
+      !program.allows(Warning::ExitStatus, writer.range))
+    writer.callLibrary(CheckOfStatus, {{status, ScalarType::integer()}});
+  writer.range = {};
   writer.callLibrary("__end_program", {});
   writer.emit({.code = bytecode::Code::Unsupported});
   writer.finish();

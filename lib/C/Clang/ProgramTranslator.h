@@ -15,7 +15,9 @@ namespace tenon::seq::bitcode {
 /// it is first named, so what `main` cannot reach costs nothing.
 class ProgramTranslator {
 public:
-  ProgramTranslator(const Linkage &linkage, SourceMap &sources, DiagnosticEngine &diagnostics);
+  /// `diagnostics` know the comments of the program, and have to outlive it. Those of the library stay empty.
+  ProgramTranslator(const Linkage &linkage, SourceMap &sources, const DiagnosticEngine &diagnostics,
+                    DiagnosticEngine &ofLibrary);
 
   /// The modules have to define `main`, which gets these arguments. It can be called once.
   std::unique_ptr<Program> run(llvm::ArrayRef<std::string> arguments);
@@ -45,6 +47,7 @@ public:
   DebugTypes types;
   LibraryLinker library;
   const bool replacesSystem; ///< The program defines a function that Tenon would otherwise model.
+  bool checksStatus = false; ///< An exit status other than 0 is a failure.
 
 private:
   FunctionId addressedFunction(llvm::Function *function);

@@ -32,6 +32,13 @@ void SourceMap::add(StringRef path, StringRef text) {
   auto [entry, isNew] = files.try_emplace(keyOf(path));
   if (!isNew)
     return;
+  // The built-in reader may have read the file, and its messages then share the places.
+  for (unsigned id = 1; id <= sources.getNumBuffers(); ++id)
+    if (const MemoryBuffer &read = *sources.getMemoryBuffer(id);
+        read.getBuffer() == text && keyOf(read.getBufferIdentifier()) == entry->getKey()) {
+      entry->second.buffer = id;
+      return;
+    }
   std::string folder = keyOf(".") + "/";
   StringRef shown = entry->getKey();
   if (!shown.consume_front(folder) || sources.getNumBuffers() == 0)

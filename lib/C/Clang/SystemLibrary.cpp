@@ -46,7 +46,6 @@ int __cxa_thread_atexit(void (*destructor)(void *), void *object) {
 void __destroy_thread_objects(void) {
   while (__thread_objects) { int last = --__thread_objects; __thread_destructor[last](__thread_object[last]); }
 }
-int __has_handlers(void) { __begin(); int count = __handlers; __end(); return count + __thread_objects; }
 void __system_exit(int status) { __end_program(); }
 void __end_program(void) {
   __destroy_thread_objects();
@@ -78,9 +77,9 @@ void __run_int_to_exit(int (*routine)(void *), void *argument) {
   __system_thrd_exit(__loosely(routine(argument)));
 }
 int __system_pthread_create(unsigned long *thread, int *attributes, void *routine, void *argument) {
-  int detaches = __thread_prepare(thread, attributes, routine);
+  int detaches = __thread_prepare(thread, attributes, routine), stack = attributes ? attributes[STACK] : 0;
   __begin();
-  int id = __thread_admit(detaches);
+  int id = __thread_admit_with_stack(detaches, stack);
   *thread = __start(id, __run_to_exit(routine, argument));
   __end();
   return 0;
@@ -420,8 +419,12 @@ int vsnprintf(char *to, long room, char *format, long **list) { return __any_snp
 )c"
     // What Clang makes of operators and built-in functions.
     R"c(
-void __ubsan_handle_out_of_bounds_minimal(void) { __bad_index(); }
-void __ubsan_handle_shift_out_of_bounds_minimal(void) { __bad_shift(); }
+void __ubsan_report_out_of_bounds(void) { __bad_index(); }
+void __ubsan_report_shift_out_of_bounds(void) { __bad_shift(); }
+void __ubsan_report_load_invalid_value(void) { __bad_value(); }
+void __ubsan_report_vla_bound_not_positive(void) { __bad_length(); }
+void __ubsan_report_nonnull_arg(void) { __bad_null(); }
+void __ubsan_report_nonnull_return_v1(void) { __bad_null(); }
 void __bad_constant(void) { __bad_number(); }
 void __llvm_unreachable(void) { __unreachable(); assert(0); }
 void __llvm_trap(void) { __llvm_unreachable(); }

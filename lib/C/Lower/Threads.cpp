@@ -132,6 +132,39 @@ Value Translator::startThread(const Expr &node) {
   return identityOf(*self);
 }
 
+static bool holdsLock(const Program &program, TypeId type) {
+  if (type == None)
+    return false;
+  const ObjectType &inner = program.types[program.innermost(type)];
+  if (inner.isOpaque)
+    return !llvm::StringRef(inner.tag).contains("attr");
+  return llvm::any_of(inner.members, [&](const ObjectType::Member &member) { return holdsLock(program, member.type); });
+}
+
+/// Whether a lock or the like may be copied or overwritten, or may die.
+static bool mayLoseLock(const Program &program) {
+  auto handlesLock = [&](const Expr &node) {
+    return node.op == Op::Primitive && holdsLock(program, node.type.pointee);
+  };
+  auto isLocalLock = [&](const Variable &variable) {
+    return variable.function != None && holdsLock(program, variable.layout);
+  };
+  return llvm::any_of(program.exprs, handlesLock) || llvm::any_of(program.variables, isLocalLock);
+}
+
+/// Only a second initialization is checked here, so the other faults of a lock's life must be impossible.
+void Translator::followLife(const Expr &node) {
+  if (mayLoseLock(program))
+    return writer.decline("a lock that is copied or overwritten, or that is not global,");
+  std::vector<Value> given = values(node.operands);
+  Held mark = pointers.load(given[0], ScalarType::integer());
+  if (knownValueOf(given[1].expr) == 0)
+    return;
+  if (options.checkUndefined)
+    writer.check(isAtMost(mark.value.expr, number(0)));
+  pointers.store(given[0], ScalarType::integer(), {{number(1)}});
+}
+
 Value Translator::threadPrimitive(const Expr &node) {
   switch (auto primitive = static_cast<ThreadPrimitive>(node.constant)) {
   case ThreadPrimitive::Begin:
@@ -199,6 +232,9 @@ Value Translator::threadPrimitive(const Expr &node) {
     break;
   case ThreadPrimitive::Misuse:
     writer.check(ir::truth(!options.checkUndefined));
+    break;
+  case ThreadPrimitive::Life:
+    followLife(node);
     break;
   case ThreadPrimitive::Defer:
     return {number(0)};

@@ -106,8 +106,12 @@ Value Translator::openResult(ScalarType type) {
 
 void Translator::giveBack(ExprId returned) {
   Value given = returned == None ? Value() : value(returned, frame->result != Result::Dropped);
-  if (!frame->caller)
+  if (!frame->caller) {
+    // Other threads may still use the variables of `main`.
+    if (program.startsThreads)
+      release(0);
     return writer.halt(writer.takeFlow());
+  }
   if (returned == None && frame->result == Result::Optional && writer.isReached())
     given = openResult(*program.functions[frame->function].result);
   if (frame->result != Result::Dropped) {

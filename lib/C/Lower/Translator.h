@@ -111,6 +111,7 @@ private:
   void sleep(const Value &object, const Value &mutex);
   ExprRef hasSleepers(const Value &object);
   void checkNoWaiters(const Value &to, const ExprRef &count);
+  void followLife(const Expr &node);
   Value threadPrimitive(const Expr &node);
 
   const Program &program;

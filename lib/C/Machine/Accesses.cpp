@@ -55,7 +55,9 @@ void Machine::miss(Value pointer, int64_t size, const char *what) {
 bool Machine::reach(Value pointer, int64_t size, bool isWrite) {
   ObjectFacts facts = pointer.isAddress() ? factsOf(pointer, /*isAccess=*/true) : ObjectFacts();
   int64_t first = pointer.offset(), end = pointer.end ? std::min<int64_t>(pointer.end, facts.bytes) : facts.bytes;
-  if (first < static_cast<int64_t>(pointer.begin) || size < 0 || size > end - first) {
+  bool isInMember = first >= static_cast<int64_t>(pointer.begin) && size >= 0 && size <= end - first;
+  if (!isInMember && !(first >= 0 && size >= 0 && size <= facts.bytes - first &&
+                       program.allows(Warning::UndefinedBehavior, where()))) {
     miss(pointer, size, "access outside of the array");
     return false;
   }
@@ -134,6 +136,29 @@ Value Machine::cast(const Instruction &now) {
       !mayBeInArrayOf(program, element, pointer, factsOf(pointer, /*isAccess=*/false)))
     pointer.begin = pointer.end = 0;
   return pointer;
+}
+
+void Machine::expectObject(const Instruction &now) {
+  Value pointer = operand(0);
+  if (pointer == Value() && now.constant)
+    return undefined("use of a NULL pointer");
+  if (pointer.kind != Kind::Pointer || now.size <= 1)
+    return;
+  int64_t known = alignmentOf(pointer);
+  if (pointer.offset() % std::min(known, now.size) != 0)
+    undefined("misaligned pointer", "the offset " + Twine(pointer.offset()) + " in " +
+                                        nameOf(factsOf(pointer, /*isAccess=*/false)) + " is no multiple of " +
+                                        Twine(now.size));
+  else if (known < now.size)
+    undefined("misaligned pointer", "its type needs an alignment of " + Twine(now.size) + ", but " +
+                                        nameOf(factsOf(pointer, /*isAccess=*/false)) + " has only " + Twine(known));
+}
+
+void Machine::expectFunction(const Instruction &now) {
+  if (operand(0).kind != Kind::Function)
+    return;
+  if (const Function &callee = program.functions[operand(0).bits]; callee.typeHash && callee.typeHash != now.constant)
+    undefined("invalid call", "`" + Twine(callee.name) + "` has another type than the call expects");
 }
 
 Value Machine::distance(const Instruction &now) {
@@ -246,7 +271,8 @@ Value Machine::allocateBlock(const Instruction &now) {
   int64_t bytes = number(0);
   if (bytes >= 0 && bytes <= now.size)
     return allocate(now.type.pointee, bytes, number(1),
-                    std::max(now.from.size() > 2 ? number(2) : 0, AlignmentOfBlocks));
+                    std::max(now.from.size() > 2 ? number(2) : 0, AlignmentOfBlocks),
+                    now.from.size() > 3 ? number(3) : int64_t(Malloc));
   if (bytes >= 0 && bytes < ImpossibleBlock)
     noteGap(Gap::Kind::Size);
   return {};

@@ -116,8 +116,12 @@ private:
 
   /// The pointer to what a node reads or writes. `way` is its index or its pointer, if it has one.
   Register pointerOf(const Expr &node, ArrayRef<ExprId> way) {
-    if (node.op == Op::Load || node.op == Op::Store)
-      return value(way.front());
+    if (node.op == Op::Load || node.op == Op::Store) {
+      Register pointer = value(way.front());
+      if (program.hasPointerCasts && node.type.bytes() > 1 && !program.functions[function].isLibrary)
+        emit({.code = Code::ExpectObject, .from = {pointer}, .size = node.type.bytes()});
+      return pointer;
+    }
     Register whole = locate(node.variable);
     if (way.empty())
       return whole;
@@ -416,9 +420,9 @@ private:
 
   void leave(ExprId result, StmtId id) {
     Register given = result == None ? produce({.code = Code::Forget}) : value(result);
+    releaseDownTo(0);
     if (function == program.entry)
       emit({.code = Code::LeaveEntry, .from = {given}, .statement = id});
-    releaseDownTo(0);
     if (program.functions[function].isAtomic)
       primitive(ThreadPrimitive::End);
     emit({.code = Code::Return, .from = {given}, .statement = id});
@@ -602,6 +606,10 @@ static Value initialValueOf(const Program &program, ScalarType type, int64_t bit
 static Bytecode::Storage storageOf(const Program &program, const Variable &variable) {
   Bytecode::Storage storage{byteOfCell(program, variable, variable.cells()),
                             variable.isAggregate ? program.types[variable.layout].alignment : variable.type.bytes()};
+  // The ABI of x86-64 aligns each array of at least 16 bytes to that.
+  if (variable.layout != None && program.types[variable.layout].kind == ObjectType::Kind::Array &&
+      (storage.bytes >= 16 || variable.length == 0))
+    storage.alignment = 16;
   for (auto [cell, bits] : enumerate(variable.initial))
     if (ScalarType type = program.cellType(variable, static_cast<int64_t>(cell)); bits)
       storage.initial.push_back({byteOfCell(program, variable, static_cast<int64_t>(cell)),

@@ -41,6 +41,11 @@ std::string describeGap(const Gap &gap, const std::string &at) {
     return "the block that is allocated" + at + " has more than 2^28 values, so only its failure was checked";
   case Kind::Lacking:
     return gap.lacking + at + " is not modelled";
+  case Kind::Stack:
+    return "the local variables" + at + " need more room than the stack has";
+  case Kind::LivingLock:
+  case Kind::CopiedLock:
+    return "the private bytes of a lock are needed" + at;
   case Kind::Foreign:
     return "a variable is used" + at + " that no file of the program defines";
   }

@@ -2,6 +2,7 @@
 
 #include "tenon/C/Machine/Machine.h"
 
+#include "tenon/C/Read/ProgramEnds.h"
 #include "tenon/C/Read/SequentialArithmetic.h"
 #include "tenon/C/Read/ThreadPrimitives.h"
 
@@ -21,7 +22,7 @@ Address Machine::site() const {
 }
 
 void Machine::undefined(const char *what, const Twine &detail) {
-  if (checksUndefined)
+  if (checksUndefined && !program.allows(Warning::UndefinedBehavior, where()))
     report(Fault::Undefined, what, detail);
 }
 
@@ -191,7 +192,8 @@ void Machine::claim(const Instruction &now) {
     return;
   if (now.code == Code::Assume)
     return stop(Stop::Assumption);
-  report(Fault::Assertion, "assertion fails", "");
+  const Function &function = program.functions[now.function];
+  report(Fault::Assertion, describeFailureOf(function.isLibrary ? function.name : ""), "");
   stop(Stop::Fault);
 }
 
@@ -292,6 +294,14 @@ inline uint64_t Machine::runWithinCall(uint64_t most) {
       break;
     case Code::Cast:
       give(cast(now));
+      break;
+    case Code::ExpectObject:
+      expectObject(now);
+      goOn();
+      break;
+    case Code::ExpectFunction:
+      expectFunction(now);
+      goOn();
       break;
     case Code::Distance:
       give(distance(now));

@@ -21,16 +21,48 @@ void Machine::reportMisuse() {
   undefined("invalid call", text);
 }
 
+void Machine::followLife() {
+  Value last = pointerAt(0);
+  bool begins = number(1);
+  if (!reach(last, sizeof(int32_t), /*isWrite=*/begins))
+    return;
+  Value mark = read(last, sizeof(int32_t));
+  if (begins && mark == LivingLock)
+    undefined("invalid call", "the object has been initialized before, and has not been destroyed");
+  if (begins)
+    write(last, sizeof(int32_t), LivingLock);
+  else if (mark.kind != Kind::Number && whyNoNumber(mark) == Gap::Kind::CopiedLock)
+    undefined("invalid call", "the object is only a copy of a lock, condition variable, barrier or semaphore");
+}
+
+std::string Machine::describeWrongRelease(ObjectFacts block) {
+  int64_t form = running->from.size() > 1 ? number(1) : int64_t(Malloc),
+          size = running->from.size() > 2 ? number(2) : 0;
+  auto spell = [](int64_t one, StringRef plain, StringRef keyword) {
+    return ((one & Aligned ? "an aligned `" : "`") + (one == Malloc ? plain : keyword) + (one & NewArray ? "[]`" : "`"))
+        .str();
+  };
+  if (block.form != form)
+    return "memory from " + spell(block.form, "malloc", "new") + " is released by " + spell(form, "free", "delete");
+  if (size && size != block.bytes)
+    return "the block has " + std::to_string(block.bytes) + " bytes, but is released as one of " +
+           std::to_string(size) + ", as through a base class without a virtual destructor";
+  return "";
+}
+
 void Machine::freeBlock(Value pointer) {
   if (pointer.kind == Kind::Open || pointer.kind == Kind::Pieces)
     return cut(whyNoNumber(pointer));
   ObjectFacts facts = pointer.isAddress() ? factsOf(pointer, /*isAccess=*/false) : ObjectFacts();
+  bool isDelete = running->from.size() > 1;
+  const char *what = isDelete ? "invalid `delete`" : "invalid `free`";
   if (!pointer.isAddress() || facts.variable != None || pointer.offset() != 0)
-    undefined("invalid `free`", "`malloc` has not given this pointer");
-  else if (!facts.lives())
-    undefined("invalid `free`", "the memory has been freed before");
-  else
-    destroy(pointer);
+    return undefined(what, Twine(isDelete ? "this form of `new`" : "`malloc`") + " has not given this pointer");
+  if (!facts.lives())
+    return undefined(what, "the memory has been freed before");
+  if (std::string wrong = describeWrongRelease(facts); !wrong.empty())
+    undefined(what, wrong);
+  destroy(pointer);
 }
 
 void Machine::printReal(Value to) {

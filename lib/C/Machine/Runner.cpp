@@ -36,12 +36,16 @@ private:
   void tellStore(Value pointer);
 
   ObjectFacts factsOf(Value pointer, bool) override { return memory.factsOf(pointer.object()); }
+  int64_t alignmentOf(Value pointer) override {
+    ObjectFacts facts = memory.factsOf(pointer.object());
+    return facts.variable == None ? facts.alignment : code.storage[facts.variable].alignment;
+  }
   Value read(Value pointer, unsigned size) override { return memory.read(pointer, size); }
   void write(Value pointer, unsigned size, Value value) override;
   bool fill(Value to, int64_t byte, int64_t count) override;
   bool copy(Value to, Value from, int64_t count) override;
   Value declare(const Instruction &now, int64_t bytes) override;
-  Value allocate(TypeId element, int64_t bytes, bool hasZeros, int64_t alignment) override {
+  Value allocate(TypeId element, int64_t bytes, bool hasZeros, int64_t alignment, int64_t) override {
     return create({bytes, None, element, alignment}, hasZeros ? 0 : blank());
   }
   void destroy(Value pointer) override;
@@ -170,7 +174,7 @@ void Runner::SingleRun::end(Outcome::Kind kind, const char *what, const Twine &d
 
 void Runner::SingleRun::report(Fault fault, const char *what, const Twine &detail) {
   if (fault == Fault::Assertion)
-    end(Outcome::Kind::AssertionFailed);
+    end(Outcome::Kind::AssertionFailed, what);
   else
     end(fault == Fault::OutOfBounds ? Outcome::Kind::OutOfBounds : Outcome::Kind::Undefined, what, detail);
 }
@@ -299,6 +303,9 @@ Value Runner::SingleRun::performThread(const Instruction &now) {
     return {};
   case ThreadPrimitive::Clock:
     return {static_cast<int64_t>(Gap::Kind::Time), Kind::Open};
+  case ThreadPrimitive::Life:
+    followLife();
+    return {};
   case ThreadPrimitive::Misuse:
     reportMisuse();
     return {};
@@ -343,11 +350,11 @@ Value Runner::SingleRun::perform(const Instruction &now) {
 /// The limit on the stack tells a runaway recursion from a deep one. Without optimization, a call with an argument
 /// takes at least 32 bytes. Large arrays in a few calls are not held against a program.
 bool Runner::SingleRun::enter(FunctionId callee, const Frame &frame) {
-  constexpr size_t FewCalls = 10'000, LeastFrame = 32, UsualStack = 8 << 20;
+  constexpr size_t FewCalls = 10'000, LeastFrame = 32;
   auto isOfCallee = [&](const Frame &open) { return code.instructions[open.at].function == callee; };
   if (frames.size() > options.bound && static_cast<size_t>(count_if(frames, isOfCallee)) > options.bound)
     end(Outcome::Kind::BoundReached);
-  if (frames.size() > FewCalls && frames.size() * LeastFrame + static_cast<size_t>(localBytes) > UsualStack)
+  if (frames.size() > FewCalls && frames.size() * LeastFrame + static_cast<size_t>(localBytes) > size_t(UsualStack))
     end(Outcome::Kind::StackOverflow);
   if (isOver || !observer)
     return !isOver;

@@ -1,1 +1,1 @@
-tenon_add_library(CProject OPTIMIZE g DEPENDS Support CRead CClang)
+tenon_add_library(CProject OPTIMIZE g DEPENDS Support CRead CMachine CClang)

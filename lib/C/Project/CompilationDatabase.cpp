@@ -68,9 +68,8 @@ static std::optional<std::string> foreignToolOf(ArrayRef<std::string> words) {
   return std::nullopt;
 }
 
-/// `home` is the folder of the database. `doubts` gets the reasons why the unit may not mean what its command does.
-static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef home,
-                                             std::vector<std::string> &doubts) {
+/// `home` is the folder of the database.
+static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef home) {
   std::string folder, file;
   std::optional<std::string> command;
   std::optional<std::vector<std::string>> arguments;
@@ -86,12 +85,13 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
   std::vector<std::string> words;
   if (Error error = wordsOfCommand(arguments, command.value_or(""), folder).moveInto(words))
     return error;
-  if (auto unread = find_if(words, hidesFlags); unread != words.end())
-    doubts.push_back("lacks the flags of '" + *unread + "', which Tenon cannot get");
-  if (std::optional<std::string> tool = foreignToolOf(words))
-    doubts.push_back("is built with '" + *tool +
-                     "', but checked with the types and macros that Clang has on this machine");
   TranslationUnit unit{joinedPath(folder, file), meaningfulFlags(to_vector_of<StringRef>(words), folder)};
+  if (auto unread = find_if(words, hidesFlags); unread != words.end())
+    unit.droppedFlags.push_back(*unread);
+  if (std::optional<std::string> tool = foreignToolOf(words))
+    unit.droppedFlags.push_back(*tool);
+  else if (ArrayRef<std::string> programs = programsOf(words); !programs.empty())
+    unit.compiler = programs.back();
   if ((compilesCxx(words) || file.ends_with(".C")) && !isCxxFile(file)) {
     std::ranges::replace(unit.flags, std::string("-xnone"), std::string("-xc++"));
     unit.flags.insert(unit.flags.begin(), "-xc++");
@@ -158,8 +158,7 @@ Expected<CompilationDatabase> CompilationDatabase::load(StringRef given) {
   CompilationDatabase database;
   StringMap<size_t> known;
   for (const json::Value &entry : *parsed->getAsArray()) {
-    std::vector<std::string> doubts;
-    Expected<TranslationUnit> unit = unitOfEntry(entry, sys::path::parent_path(path), doubts);
+    Expected<TranslationUnit> unit = unitOfEntry(entry, sys::path::parent_path(path));
     if (!unit)
       return wrong(toString(unit.takeError()));
     if (!isCFile(unit->path))
@@ -171,7 +170,6 @@ Expected<CompilationDatabase> CompilationDatabase::load(StringRef given) {
     }
     unit->path =
         joinedPath(realPathOf(joinedPath(sys::path::parent_path(unit->path), ".")), sys::path::filename(unit->path));
-    append_range(database.doubts[real], doubts);
     if (auto [first, isNew] = known.try_emplace(real, database.units.size()); isNew)
       database.units.push_back(std::move(*unit));
     else if (const TranslationUnit &other = database.units[first->second];
@@ -206,10 +204,10 @@ const TranslationUnit &CompilationDatabase::nearestTo(StringRef path) const {
 TranslationUnit CompilationDatabase::unitFor(StringRef path) const {
   const TranslationUnit &nearest = nearestTo(path);
   if (realPathOf(nearest.path) == realPathOf(path))
-    return {path.str(), nearest.flags};
+    return {path.str(), nearest.flags, nearest.droppedFlags, nearest.compiler};
   if (lists(path))
     return nearest;
-  TranslationUnit unit{path.str()};
+  TranslationUnit unit{path.str(), {}, nearest.droppedFlags, nearest.compiler};
   copy_if(nearest.flags, std::back_inserter(unit.flags), [&](StringRef flag) {
     return nearest.isCxx() == isCxxFile(path) || (standardNamedBy(flag).empty() && !flag.starts_with("-x"));
   });

@@ -6,6 +6,7 @@
 
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/SmallString.h"
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FileSystem.h"
 #include "llvm/Support/Path.h"
 
@@ -53,16 +54,27 @@ static constexpr FlagWithValue FlagsWithValues[] = {
 };
 
 /// Each of these may also be turned off by `-fno-`.
-static constexpr StringLiteral MeaningfulFeatures[] = {"builtin",         "char8_t",
-                                                       "common",          "elide-constructors",
-                                                       "exceptions",      "gnu89-inline",
-                                                       "ms-extensions",   "openmp",
-                                                       "pack-struct",     "rtti",
-                                                       "short-enums",     "short-wchar",
-                                                       "signed-char",     "wrapv",
-                                                       "strict-overflow", "threadsafe-statics",
-                                                       "unsigned-char",   "sized-deallocation",
-                                                       "aligned-new",     "exec-charset"};
+static constexpr StringLiteral MeaningfulFeatures =
+    "PIC PIE aligned-new builtin char8_t common elide-constructors exceptions exec-charset freestanding gnu89-inline "
+    "hosted ms-extensions openmp pack-struct pic pie rtti short-enums short-wchar signed-char sized-deallocation "
+    "strict-overflow threadsafe-statics unsigned-char wrapv";
+
+/// The flags of `-f` and `-m` whose names begin so only concern messages, optimization, hardening, instrumentation or
+/// the layout of code. A run without undefined behavior is the same with and without them.
+static constexpr StringLiteral HarmlessFeatures =
+    "64 accumulate addrsig align- ansi-escape asm asynchronous-unwind bracket-depth branch- caret cf-protection cmodel "
+    "color compare-debug concepts constexpr- coroutines coverage data-sections debug- delete-null-pointer deps- "
+    "devirtualize "
+    "diagnostics dump- elide-type eliminate- error-limit fat-lto file-prefix-map function-sections gcse harden- ident "
+    "indirect-branch inline input-charset=UTF-8 ipa- jump-tables lifetime-dse limit-debug loop- lto macro-backtrace "
+    "macro-prefix-map "
+    "math-errno max-errors merge- message-length module omit- opt-info optimize- outline pch- permissive plt prefetch "
+    "profile- random-seed record- red-zone reorder- retpoline sanitize- schedule- semantic-interposition show- shstk "
+    "split- stack- "
+    "standalone-debug strict-aliasing strict-flex syntax-only template- test-coverage time- tls- track-macro "
+    "trapping-math "
+    "tree- tune= unit-at-a-time unroll- unwind-tables use-ld use-linker var-tracking vectorize verbose visibility "
+    "zero-call-used";
 
 static const FlagWithValue *flagWithValue(StringRef word) {
   const auto *found = find_if(FlagsWithValues, [&](const FlagWithValue &flag) { return word.starts_with(flag.name); });
@@ -71,7 +83,7 @@ static const FlagWithValue *flagWithValue(StringRef word) {
 
 static bool isMeaningful(StringRef word) {
   if (word.consume_front("-fno-") || word.consume_front("-f"))
-    return is_contained(MeaningfulFeatures, word.split('=').first) || word.starts_with("builtin-");
+    return is_contained(split(MeaningfulFeatures, ' '), word.split('=').first) || word.starts_with("builtin-");
   if (is_contained({"-pthread", "-ansi", "-trigraphs", "-nostdinc", "-nostdinc++", "-m32", "-mx32", "-mms-bitfields"},
                    word) ||
       word.starts_with("-std=") || word.starts_with("-stdlib="))
@@ -80,6 +92,34 @@ static bool isMeaningful(StringRef word) {
   return (word.consume_front("-mno-") || word.consume_front("-m")) &&
          any_of(std::array{"arch=", "cx16", "sse", "ssse", "avx", "bmi", "fma", "f16c", "aes", "pclmul", "popcnt",
                            "lzcnt"},
+                [&](StringRef start) { return word.starts_with(start); });
+}
+
+bool isPassedOn(StringRef flag) {
+  return flagWithValue(flag) || isMeaningful(flag);
+}
+
+SmallVector<StringRef> macrosOfFlag(StringRef flag) {
+  if (flag.starts_with("-O") && flag != "-Ofast")
+    return {"__OPTIMIZE_", "__NO_INLINE__"};
+  if (flag.starts_with("-fsanitize="))
+    return {"__SANITIZE_", "_sanitizer)"};
+  return {};
+}
+
+/// Whether a word that is not passed on is a flag that may change the program.
+static bool mayMatter(StringRef word) {
+  if (word.starts_with("-O"))
+    return word != "-O0";
+  if (word.starts_with("-Wl,"))
+    return word.contains("-wrap") || word.contains("-defsym");
+  if (word.starts_with("-fno-sanitize") || word == "-fno-fast-math")
+    return false;
+  if (word.consume_front("-f") || word.consume_front("-m")) {
+    word.consume_front("no-");
+    return none_of(split(HarmlessFeatures, ' '), [&](StringRef start) { return word.starts_with(start); });
+  }
+  return any_of(std::array{"-i", "-A", "-undef", "-traditional", "--embed", "-nostdlibinc", "-nobuiltininc"},
                 [&](StringRef start) { return word.starts_with(start); });
 }
 
@@ -131,7 +171,7 @@ std::vector<std::string> meaningfulFlags(ArrayRef<StringRef> given, StringRef fo
     length =
         words.front() == "-o" ? std::min<size_t>(words.size(), 2) : std::max<size_t>(lengthOfCompilerFlag(words), 1);
     const FlagWithValue *flag = flagWithValue(words.front());
-    if (!flag && isMeaningful(words.front()))
+    if (!flag && (isMeaningful(words.front()) || mayMatter(words.front())))
       kept.push_back(words.front().str());
     StringRef value = !flag ? "" : length == 2 ? words[1] : words.front().drop_front(flag->name.size());
     if (value.empty() || flag->use == Use::Dropped ||
@@ -157,7 +197,8 @@ bool needsClang(StringRef flag) {
   // The first standard has other scopes, and no comments that begin with two slashes.
   if (StringRef standard = standardNamedBy(flag); !standard.empty())
     return is_contained({"c89", "c90", "gnu89", "gnu90", "iso9899:1990", "iso9899:199409"}, standard);
-  return flag != "-pthread" && flag != "-fno-wrapv";
+  return isPassedOn(flag) && flag != "-pthread" && flag != "-fno-wrapv" && flag.lower() != "-fpic" &&
+         flag.lower() != "-fpie";
 }
 
 } // namespace tenon::seq

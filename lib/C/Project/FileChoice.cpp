@@ -17,18 +17,6 @@ static std::string quotedPath(StringRef path) {
   return ("'" + path + "'").str();
 }
 
-/// Whether the last word of a unit on NDEBUG defines it.
-static bool definesNdebug(const TranslationUnit &unit) {
-  auto last =
-      find_if(reverse(unit.flags), [](StringRef flag) { return flag.split('=').first.drop_front(2) == "NDEBUG"; });
-  return last != unit.flags.rend() && last->starts_with("-D");
-}
-
-void FileChoice::noteRelease(StringRef file) {
-  TranslationUnit unit = database.unitFor(file);
-  isRelease |= definesNdebug(unit) && !definesNdebug(complete(unit));
-}
-
 void FileChoice::noteDoubt(StringRef file) {
   for (const std::string &reason : database.doubts.lookup(realPathOf(file)))
     if (std::string sentence = quotedPath(file) + " " + reason; !is_contained(doubts, sentence))
@@ -56,7 +44,6 @@ static void addSourceFolders(TranslationUnit &unit, const CompilationDatabase &d
 void FileChoice::addNamedFile(const std::string &file, std::vector<TranslationUnit> &units) {
   TranslationUnit unit = complete(database.unitFor(file));
   bool isPart = unit.path != file;
-  noteRelease(file);
   noteDoubt(file);
   if (isPart) {
     noteDoubt(unit.path);
@@ -84,8 +71,8 @@ void FileChoice::serve(ClangRequest &request) {
   };
   request.onCandidate = [this](StringRef path) { noteDoubt(path); };
   request.onAddition = [this](StringRef path) {
-    added.push_back(quotedPath(path));
-    noteRelease(path);
+    if (!is_contained(added, quotedPath(path)))
+      added.push_back(quotedPath(path));
     noteDoubt(path);
   };
   request.onOmission = [this](StringRef path, StringRef name) {
@@ -97,8 +84,6 @@ std::string FileChoice::describe() const {
   std::string text;
   if (!database.missingFiles.empty())
     text = "; the database may be out of date, since '" + database.missingFiles.front() + "' is missing";
-  if (isRelease)
-    text += "; the database's NDEBUG is dropped";
   return text + ofNamedFiles + (added.empty() ? "" : "; the database adds " + join(added, ", "));
 }
 

@@ -27,12 +27,10 @@ public:
 private:
   void addNamedFile(const std::string &file, std::vector<TranslationUnit> &units);
   std::vector<TranslationUnit> completed(std::vector<TranslationUnit> units) const;
-  void noteRelease(llvm::StringRef file);
   void noteDoubt(llvm::StringRef file);
 
   CompilationDatabase database;
   std::function<TranslationUnit(TranslationUnit)> complete;
-  bool isRelease = false; ///< The database defines NDEBUG for a file of the program, and that is dropped.
   std::string ofNamedFiles;
   std::vector<std::string> added;
 };

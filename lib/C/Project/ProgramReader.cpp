@@ -2,11 +2,11 @@
 
 #include "tenon/C/Project/ProgramReader.h"
 
+#include "Doubts.h"
 #include "FileChoice.h"
 #include "OtherBranches.h"
 
 #include "tenon/C/Project/CompilerFlags.h"
-#include "tenon/Support/Advice.h"
 #include "tenon/Support/Input.h"
 #include "tenon/Support/InputFormat.h"
 #include "tenon/Support/Problem.h"
@@ -35,9 +35,23 @@ std::optional<std::string> ProgramReader::reasonForClang(ArrayRef<std::string> f
   return options.reader == Reader::Clang ? std::optional("--reader=clang") : std::nullopt;
 }
 
+/// The standard is that of the unit's compiler. If that cannot be asked, the compiler of the system is a guess.
+void ProgramReader::addDefaultStandard(TranslationUnit &unit) {
+  auto ask = [&](const std::string &compiler) {
+    auto [entry, isNew] = defaultStandards.try_emplace({compiler, unit.isCxx()});
+    return isNew ? entry->second = defaultStandardOf(compiler, unit.isCxx()) : entry->second;
+  };
+  std::string usual = unit.isCxx() ? "c++" : "cc";
+  std::optional<std::string> standard = ask(unit.compiler.empty() ? usual : unit.compiler);
+  bool isKnown = standard || unit.compiler.empty();
+  standard = standard.or_else([&] { return ask(usual); });
+  unit.flags.insert(unit.flags.begin(), "-std=" + standard.value_or(unit.isCxx() ? "gnu++17" : "gnu17"));
+  unit.origin = isKnown ? TranslationUnit::Standard::Default : TranslationUnit::Standard::Guessed;
+}
+
 /// The user's folders come first and the other flags last, so that they win. Those of one language are left out for the
 /// other.
-TranslationUnit ProgramReader::withOwnFlags(TranslationUnit unit) const {
+TranslationUnit ProgramReader::withOwnFlags(TranslationUnit unit) {
   std::vector<std::string> folders;
   for (const std::string &folder : options.folders)
     append_range(folders, meaningfulFlags({"-I", folder}, ""));
@@ -52,10 +66,15 @@ TranslationUnit ProgramReader::withOwnFlags(TranslationUnit unit) const {
   if (!options.database.empty())
     unit.flags.insert(unit.flags.begin(), "-fno-common");
   // The project's own assertions are checked too, even if its database is that of a release build.
-  unit.flags.emplace_back("-UNDEBUG");
+  unit.flags.emplace_back(CancelsNdebug);
   copy_if(options.flags, std::back_inserter(unit.flags), std::not_fn(namesFolder));
   bool isCxx = unit.isCxx();
   erase_if(unit.flags, [&](StringRef flag) { return !standardNamedBy(flag).empty() && flag.contains("++") != isCxx; });
+  auto isDropped = [](StringRef flag) { return !isPassedOn(flag) && flag != CancelsNdebug; };
+  copy_if(unit.flags, std::back_inserter(unit.droppedFlags), isDropped);
+  erase_if(unit.flags, isDropped);
+  if (unit.standard().empty())
+    addDefaultStandard(unit);
   return unit;
 }
 
@@ -70,15 +89,19 @@ const Program *ProgramReader::readBuiltIn(ArrayRef<std::string> files) {
       frontend.parseText(*text, file);
     else
       frontend.parse(file);
-  return frontend.analyze(options.isMath);
+  const Program *program = frontend.analyze(options.isMath);
+  hasTrees = program;
+  return program;
 }
 
 const Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayRef<std::string> files, StringRef reason,
                                           const Budget &budget) {
-  byClang = std::make_unique<ClangResult>();
+  byClang = std::make_unique<ClangResult>(frontend.sourceManager());
   choice = ("read by Clang " + Twine(clang.version) + (reason.empty() ? "" : ", since ") + reason).str();
   ClangRequest request{{}, options.macros, options.arguments, options.overlay, options.overlaidFiles};
   request.namedFiles = files;
+  std::vector<TranslationUnit> units;
+  request.onUnit = [&](const TranslationUnit &unit) { units.push_back(unit); };
   std::optional<FileChoice> project;
   if (options.database.empty()) {
     for (const std::string &file : files)
@@ -90,10 +113,12 @@ const Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayR
     byClang->diagnostics.error(SMRange(), toString(database.takeError()));
     return nullptr;
   }
-  byClang->program = readWithClang(clang, request, byClang->sources, byClang->diagnostics, budget);
+  byClang->program = readWithClang(clang, request, frontend.sourceManager(), byClang->diagnostics, budget);
   Program *program = byClang->program.get();
   if (!program)
     return nullptr;
+  for (const TranslationUnit &unit : units)
+    addDoubtsOnFlags(unit, clang.version, frontend.sourceManager(), *program);
   if (project) {
     choice += project->describe();
     for (const std::string &doubt : project->doubts)
@@ -113,7 +138,7 @@ static Expected<ClangInstallation> clangFor(ArrayRef<std::string> files) {
 }
 
 /// The first macro that Clang defines in another way than the built-in reader where that can change the code, or null.
-Expected<const MacroName *> ProgramReader::findDecisiveMacro(ArrayRef<std::string> files, const Budget &budget) const {
+Expected<const MacroName *> ProgramReader::findDecisiveMacro(ArrayRef<std::string> files, const Budget &budget) {
   for (auto [file, directives] : zip(files, frontend.followedDirectives())) {
     if (!dependsOnCompiler(directives))
       continue;
@@ -135,59 +160,76 @@ static std::optional<MacroName> findHiddenDeclaration(const Program &program, co
   return std::nullopt;
 }
 
-/// The built-in reader has read the program, but perhaps other branches of it than a compiler would.
-const Program *ProgramReader::mindMacros(ArrayRef<std::string> files, const Budget &budget) {
-  const Program &own = frontend.program();
+/// Says where a compiler would read other branches of the program than the built-in reader has.
+std::optional<Doubt> ProgramReader::findOtherCode(ArrayRef<std::string> files, const Budget &budget) {
   const MacroName *macro = nullptr;
-  std::string failure = toString(findDecisiveMacro(files, budget).moveInto(macro));
-  std::optional<MacroName> strictness = findHiddenDeclaration(own, withOwnFlags({files.front()}));
-  if (!macro && failure.empty() && !strictness)
-    return &own;
-  if (budget.exceeded() != Budget::Limit::None)
-    return nullptr;
-  ClangInstallation clang;
-  std::string obstacle = toString(clangFor(files).moveInto(clang));
-  // Who has no Clang is not to get a remark for each `#ifdef DEBUG`.
-  if (!failure.empty())
-    macro = guessOtherBranch(frontend.followedDirectives(), /*onlyReserved=*/!obstacle.empty());
+  bool hasFailed = errorToBool(findDecisiveMacro(files, budget).moveInto(macro));
+  bool hasClang = hasFailed && !errorToBool(clangFor(files).takeError());
+  // Who has no Clang is not to get a doubt for each `#ifdef DEBUG`.
+  if (hasFailed)
+    macro = guessOtherBranch(frontend.followedDirectives(), /*onlyReserved=*/!hasClang);
+  std::optional<MacroName> strictness = findHiddenDeclaration(frontend.program(), {files.front(), options.flags});
   if (!macro && strictness)
     macro = &*strictness;
   // Clang's objection may be to a flag that changes the macros of the standard.
-  if (!macro && obstacle.empty())
+  if (!macro && hasClang)
     macro = firstStandardMacro(frontend.followedDirectives());
-  if (!macro)
-    return &own;
-  if (obstacle.empty())
-    obstacle = failure;
+  if (!macro || frontend.program().allows(Warning::CompilerMacro, macro->place))
+    return std::nullopt;
+  std::string verb = hasFailed ? "may define" : "defines";
+  return Doubt{Warning::CompilerMacro, macro->place,
+               "a real compiler " + verb + " `" + macro->name + "`" +
+                   (macro->origin == MacroName::Origin::Missing ? "" : " in another way or not at all")};
+}
 
-  bool needsProofs = options.isMath || (!own.startsThreads && own.takesInput());
-  if (obstacle.empty() && options.reader == Reader::Auto && !options.needsTrees && !needsProofs) {
-    const Program *program =
-        readByClang(clang, files,
-                    (macro->origin == MacroName::Origin::Program ? "a header also defines `" : "the program tests `") +
-                        macro->name + "`",
-                    budget);
-    auto lacksMain = [](const Diagnostic &one) { return one.cause == ErrorCause::NoEntry; };
-    if (none_of(diagnostics().all(), lacksMain)) {
-      // The built-in reader's verdict would be about a branch that no compiler takes.
-      if (diagnostics().hasErrors())
-        diagnostics().remark(Warning::CompilerMacro, SMRange(),
-                             "Clang reads this program, since `" + macro->name + "` makes its code differ" +
-                                 optionAdvice("; --reader=built-in checks the other branch"));
-      return program;
-    }
-    byClang.reset();
-    choice.clear();
+/// Has Clang read what the built-in reader has accepted, whose warnings about the text stay. The result is null if
+/// Clang is missing or objects.
+const Program *ProgramReader::handOver(ArrayRef<std::string> files, StringRef reason, const Budget &budget) {
+  std::optional<ClangInstallation> clang = expectedToStdOptional(clangFor(files));
+  const Program *program = clang ? readByClang(*clang, files, reason, budget) : nullptr;
+  if (!program)
+    return nullptr;
+  bool hasSameText = none_of(frontend.followedDirectives(), dependsOnCompiler);
+  for (const Diagnostic &own : frontend.diagnosticEngine().all())
+    if (own.severity == Severity::Warning && (hasSameText || own.name != warningName(Warning::WarningDirective)))
+      byClang->diagnostics.add(own);
+  return program;
+}
+
+/// The search tries the values of `rand` that threads use to vary their timing, so that needs no proof.
+static bool needsProofs(const Program &program) {
+  return program.hasInput() || (program.takesInput() && !program.startsThreads &&
+                                any_of(program.inputs, [](const Input &one) { return one.most.has_value(); }));
+}
+
+/// The built-in reader has accepted the program. Its reading stays if it is needed, or if Clang does not accept a text
+/// that lacks its headers or `main`.
+const Program *ProgramReader::chooseReading(ArrayRef<std::string> files, const Budget &budget) {
+  Program &own = frontend.program();
+  bool mayHandOver = options.reader == Reader::Auto && !options.needsTrees && !options.isMath &&
+                     own.functions[own.entry].name == "main";
+  bool isNeeded = !mayHandOver || needsProofs(own);
+  if (const Program *program = isNeeded ? nullptr : handOver(files, "", budget))
+    return program;
+  std::optional<Doubt> doubt = findOtherCode(files, budget).or_else([&] { return findUncheckedConstruct(frontend); });
+  if (const Program *program = doubt && mayHandOver && isNeeded
+                                   ? handOver(files, "the built-in reader falls short (" + doubt->reason + ")", budget)
+                                   : nullptr)
+    return program;
+  if (budget.exceeded() != Budget::Limit::None)
+    return nullptr;
+  // The built-in reader's verdict would be about a branch that no compiler takes.
+  if (byClang && doubt && doubt->kind == Warning::CompilerMacro) {
+    diagnostics().remark(Warning::CompilerMacro, SMRange(), "Clang reads this program, since " + doubt->reason);
+    return nullptr;
   }
-  std::string verb = failure.empty() ? "defines" : "may define";
-  std::string difference = macro->origin == MacroName::Origin::Missing
-                               ? "is not defined here, but a real compiler " + verb + " it"
-                               : "is defined here, but a real compiler " + verb + " it in another way or not at all";
-  Diagnostic &remark =
-      frontend.diagnosticEngine().remark(Warning::CompilerMacro, macro->place,
-                                         "`" + macro->name + "` " + difference + ", and may then compile other code");
-  if (std::string advice = optionAdvice("`tenon check --reader=clang` checks what Clang compiles"); !advice.empty())
-    remark.note(obstacle.empty() ? advice : StringRef(obstacle).split('\n').first.str());
+  byClang.reset();
+  choice.clear();
+  if (doubt)
+    own.doubts.push_back(*doubt);
+  TranslationUnit unit;
+  copy_if(options.flags, std::back_inserter(unit.droppedFlags), std::not_fn(isPassedOn));
+  addDoubtsOnFlags(unit, /*clang=*/0, frontend.sourceManager(), own);
   return &own;
 }
 
@@ -228,7 +270,7 @@ const Program *ProgramReader::retry(ArrayRef<std::string> files, const Budget &b
     return program;
   auto line = lineOf(first, own.sourceManager());
   if (any_of(byClang->diagnostics.all(), [&](const Diagnostic &other) {
-        bool agrees = !other.range.isValid() || lineOf(other, byClang->sources) == line;
+        bool agrees = !other.range.isValid() || lineOf(other, own.sourceManager()) == line;
         return other.cause == ErrorCause::NoEntry || (first.cause != ErrorCause::OutsideSubset && agrees);
       })) {
     byClang.reset();
@@ -240,7 +282,7 @@ const Program *ProgramReader::retry(ArrayRef<std::string> files, const Budget &b
 const Program *ProgramReader::read(ArrayRef<std::string> files, const Budget &budget) {
   std::optional<std::string> reason = reasonForClang(files);
   if (!reason)
-    return readBuiltIn(files) ? mindMacros(files, budget) : retry(files, budget);
+    return readBuiltIn(files) ? chooseReading(files, budget) : retry(files, budget);
   DiagnosticEngine &own = frontend.diagnosticEngine();
   for (const std::string &file : files)
     if (std::error_code error =

@@ -186,7 +186,7 @@ CAstBuilder::Specifiers CAstBuilder::specifiers(P::SpecifiersContext *rule, bool
     if (std::accumulate(counts, std::end(counts), 0U) > (isDouble && counts[LongWord] ? 1U : 0U))
       diagnostics.error(range(rule), "the floating types are `float`, `double` and `long double`");
     else if (counts[LongWord])
-      diagnostics.warning(Warning::IgnoredConstruct, range(rule), "`long double` has the precision of `double` here");
+      diagnostics.remark(Warning::IgnoredConstruct, range(rule), "`long double` has the precision of `double` here");
   }
   result.type.isConst |= result.isConst;
   result.type.isAtomic |= result.isAtomic;

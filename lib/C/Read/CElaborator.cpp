@@ -7,6 +7,7 @@
 #include "CLibrary.h"
 
 #include "tenon/C/Read/ClaimNames.h"
+#include "tenon/C/Read/ProgramEnds.h"
 #include "tenon/C/Read/SequentialArithmetic.h"
 #include "llvm/ADT/StringSwitch.h"
 #include "llvm/Support/SaveAndRestore.h"
@@ -197,6 +198,7 @@ void CElaborator::declareGlobal(const ast::CDeclaration &declaration, const ast:
     program.variables[symbol.id].isThreadLocal = declaration.isThreadLocal;
     bind(scope, item.name, symbol);
   }
+  program.variables[symbol.id].isLiteral |= item.type.isConst;
   isDefinedGlobal[symbol.id] |= !declaration.isExtern || item.initial;
   initializeStatic(symbol.id, item.initial);
   if (outer.get() == None && !isLibrary)
@@ -412,8 +414,10 @@ void CElaborator::declareAll(const ast::CFile &source) {
   statics.emplace_back();
   standardHeaders.push_back(source.headers);
   for (const ast::CExternal &item : source.items) {
-    if (item.function)
+    if (item.function) {
       declareFunction(*item.function);
+      program.isTask |= marksTask(item.function->name.name);
+    }
     if (item.declaration)
       declareGlobals(*item.declaration);
   }
@@ -520,26 +524,9 @@ void CElaborator::run(const std::deque<ast::CFile> &files, llvm::ArrayRef<std::s
   if (!diagnostics.hasErrors())
     chooseEntry();
   if (!diagnostics.hasErrors())
-    remarkOnMissingBodies();
-}
-
-/// Such a function may well be defined in a file that the user has not named, and do more than give a number.
-void CElaborator::remarkOnMissingBodies() {
-  if (callsWithoutBody.empty())
-    return;
-  std::set<FunctionId> reached(program.pointedFunctions.begin(), program.pointedFunctions.end());
-  reached.insert(program.entry);
-  for (size_t known = 0; std::exchange(known, reached.size()) != reached.size();)
-    for (const Expr &call : program.exprs)
-      if (call.op == Op::Call && call.unit != None && reached.contains(program.units[call.unit].function))
-        reached.insert(call.callee);
-  llvm::StringSet<> named;
-  for (auto [within, call] : callsWithoutBody)
-    if (reached.contains(within) && named.insert(call.name).second)
-      diagnostics
-          .remark(Warning::MissingBody, call.source.range,
-                  "`" + call.name + "` has no body, so its result is arbitrary, and what else it does is left out")
-          .note("if another file defines it, check the two files together");
+    refuseMissingBodies();
+  if (!diagnostics.hasErrors())
+    checkExitStatus();
 }
 
 //===----------------------------------------------------------------------===//
@@ -915,6 +902,7 @@ void CElaborator::declareLocal(const ast::CDeclaration &declaration, const ast::
   bind(scopes.back(), item.name, symbol);
   if (declaration.isStatic) {
     program.variables[id].isThreadLocal = declaration.isThreadLocal;
+    program.variables[id].isLiteral = item.type.isConst;
     program.variables[id].owner = std::exchange(program.variables[id].function, None);
     return initializeStatic(id, item.initial);
   }

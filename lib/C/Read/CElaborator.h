@@ -166,7 +166,9 @@ private:
   Symbol *find(llvm::StringRef name);
   Symbol *findDeclared(llvm::StringRef name);
   Symbol *findInLibrary(llvm::StringRef name);
-  void remarkOnMissingBodies();
+  void refuseMissingBodies();
+  ExprId checkedStatus(ExprId status, llvm::SMRange place);
+  void checkExitStatus();
   Scope &innermostScope() { return scopes.empty() ? statics[file] : scopes.back(); }
   Scope &linkedScope(llvm::StringRef name);
   void bind(Scope &scope, const ast::CName &name, const Symbol &symbol);
@@ -265,7 +267,7 @@ private:
   // Threads and the surroundings of a program (CThreadConstructs.cpp).
   TypeId withAtomic(TypeId type, bool isAtomic);
   std::optional<ExprId> threadCall(const ast::CExpr *expr);
-  void remarkOnOrders(const ast::CExpr *call, const ast::CFunction &declared);
+  void noteWeakOrders(const ast::CExpr *call, const ast::CFunction &declared);
   bool isAllZero(const ast::CInitializer *initial);
   StmtId passArguments(llvm::ArrayRef<VarId> parameters);
 

@@ -81,7 +81,7 @@ static std::string wrongArgument(size_t position, FormatArgument given, FormatAr
 }
 
 FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given,
-                             bool isMath) {
+                             bool isMath, bool mayTruncate) {
   FormatFunction result;
   bool isToString = name.starts_with("s"), hasRoom = name == "snprintf";
   result.text =
@@ -133,11 +133,14 @@ FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm:
     }
   }
   result.text += ") { __count = 0;";
-  // An argument that is too wide only loses its upper half, but that of a narrow one is whatever the register held.
+  // An argument that is too wide only loses its upper half, which the tests of a repair accept. That of a narrow one is
+  // whatever the register held.
   for (auto [i, pair] : llvm::enumerate(llvm::zip(given, result.wanted)))
     if (auto [has, wanted] = pair; has.isFloat != wanted.isFloat || (has.bits == 128) != (wanted.bits == 128) ||
                                    (!has.isFloat && wanted.bits == 64 && has.bits < 64 && !has.isPointer))
       result.text += wrongArgument(i + 1, has, wanted);
+    else if (!mayTruncate && wanted.bits && wanted.bits < 64 && (has.bits == 64 || has.isPointer))
+      result.text += "if (!__text()) " + wrongArgument(i + 1, {64}, wanted);
   if (isToString || name == "eprintf") {
     if (!isToString)
       result.text += "if (!__is_used()) {" + reads + "return 0; } char *to = 0; int room = 0;";

@@ -58,7 +58,9 @@ long labs(long x) { if (x < 0) return -x; return x; }
 long llabs(long x) { return labs(x); }
 long imaxabs(long x) { return labs(x); }
 void exit(int status) { __exit(); }
-void abort(void) { assume(0); }
+void abort(void) { assert(0); }
+void __allowed_abort(void) { __exit(); }
+int __check_status(int status) { assert(status % 256 == 0 || __text()); return status; }
 void __assert_fail(char *condition, char *file, unsigned line, char *function) { assert(0); }
 void __VERIFIER_error(void) { assert(0); }
 void reach_error(void) { assert(0); }

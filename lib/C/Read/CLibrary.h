@@ -31,9 +31,10 @@ struct FormatFunction {
   std::string refused;                ///< A conversion that the library does not have.
   bool hasFloat = false;
 };
-/// `eprintf` is `fprintf` to the standard error, which nobody sees.
+/// `eprintf` is `fprintf` to the standard error, which nobody sees. With `mayTruncate`, an integer that is wider than
+/// its conversion is no fault.
 FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given,
-                             bool isMath);
+                             bool isMath, bool mayTruncate);
 FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given);
 
 /// Why a function cannot be used: `files are`; empty if it is unknown. The names of POSIX count unless the program

@@ -4,6 +4,7 @@
 #include "CLibrary.h"
 #include "tenon/C/Read/CLibraryFaults.h"
 #include "tenon/C/Read/FloatingPoint.h"
+#include "tenon/C/Read/ProgramEnds.h"
 
 #include "llvm/ADT/StringSwitch.h"
 #include "llvm/Support/SaveAndRestore.h"
@@ -154,7 +155,8 @@ std::string CElaborator::formatText(const ast::CExpr *call, Instance &wanted) {
     given.push_back({isNumber ? valueType(type).width : 0U, isNumber && valueType(type).isFloat, isPointer});
   }
   FormatFunction made = isScan ? scanFunction(call->name, format->text, given)
-                               : printFunction(call->name, format->text, given, program.isMath);
+                               : printFunction(call->name, format->text, given, program.isMath,
+                                               diagnostics.allows(Warning::FormatMismatch, call->source.range));
   if (!made.refused.empty()) {
     llvm::StringRef shown = llvm::StringRef(made.refused).rtrim();
     refuse(format, "the conversion `" + shown + "` is outside the subset of C" +
@@ -275,6 +277,9 @@ std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wa
   ast::CExpr call = *expr;
   if (!dropStream(call))
     return None;
+  auto isAllowed = [&](Warning kind) { return diagnostics.allows(kind, expr->source.range); };
+  if (call.name == "abort" && (program.isTask || isAllowed(Warning::Abort)))
+    call.name = AllowedAbort;
   Instance made;
   if (call.name == "qsort")
     made.comparison = comparisonOf(&call);
@@ -282,7 +287,9 @@ std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wa
   std::string text = hasFormat ? formatText(&call, made) : libraryText(sortsBytes ? "__any_qsort" : call.name);
   if (text.empty())
     return None;
-  made.isUsed = !discarded.contains(expr) && llvm::StringRef(text).contains("__is_used");
+  // Only a read whose result is unused may be taken to succeed, and only if the user says so.
+  bool mayFail = readsStandardInput(call.name) && !isAllowed(Warning::UncheckedInput);
+  made.isUsed = (!discarded.contains(expr) || mayFail) && llvm::StringRef(text).contains("__is_used");
   if (llvm::StringRef(text).contains("struct T")) {
     made.element = wanted;
     if (!findElement(&call, made))

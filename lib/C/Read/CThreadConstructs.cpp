@@ -3,7 +3,6 @@
 #include "CElaborator.h"
 #include "CLibrary.h"
 
-#include "tenon/C/Read/CFrontend.h"
 #include "tenon/C/Read/ThreadPrimitives.h"
 
 using namespace llvm;
@@ -18,18 +17,11 @@ TypeId CElaborator::withAtomic(TypeId type, bool isAtomic) {
   return intern(changed);
 }
 
-void remarkOnWeakOrder(SMRange order, DiagnosticEngine &diagnostics) {
-  diagnostics
-      .remark(Warning::WeakMemoryOrder, order,
-              "this memory order is checked as if it were `memory_order_seq_cst`, and so are all others")
-      .note("a goal that holds may fail on hardware that reorders accesses, but any violation that is found is real");
-}
-
-void CElaborator::remarkOnOrders(const ast::CExpr *expr, const ast::CFunction &declared) {
+void CElaborator::noteWeakOrders(const ast::CExpr *expr, const ast::CFunction &declared) {
   constexpr int64_t SequentiallyConsistent = 5;
   auto noteWeak = [&](SMRange order) {
-    if (!program.weakOrder.isValid())
-      remarkOnWeakOrder(program.weakOrder = order, diagnostics);
+    if (!program.weakOrder.isValid() && !diagnostics.allows(Warning::WeakMemoryOrder, order))
+      program.weakOrder = order;
   };
   // GCC defines this store as a release, although it takes no order.
   if (declared.name.name == "__sync_lock_release")
@@ -87,7 +79,7 @@ std::optional<ExprId> CElaborator::threadCall(const ast::CExpr *expr) {
     return std::nullopt;
   ExprId result = functionCall(withoutStream.operands.size() < expr->operands.size() ? &withoutStream : expr, callable);
   if (result != None)
-    remarkOnOrders(expr, callables[callable].declaration);
+    noteWeakOrders(expr, callables[callable].declaration);
   return result;
 }
 

@@ -26,10 +26,11 @@ enum { RELEASED, TAKEN, POSTED, COUNTED_DOWN };
 enum { EPERM = 1, ESRCH = 3, EAGAIN = 11, EBUSY = 16, EINVAL = 22, EDEADLK = 35, EOVERFLOW = 75, ENOTSUP = 95,
        ETIMEDOUT = 110 };
 enum { OWNER, DEPTH, KIND = 4, IS_UNTIMED, RECURSIVE = 1, ERRORCHECK };
-enum { READERS = 1, FIRST_READER, LAST_READER = 13 };
+enum { READERS = 1, FIRST_READER, LAST_READER = 12 };
 enum { SLEEPERS, STATE, SIZE, ARRIVED, CURIOUS, VALUE = 0, STACK = 1 };
-/* An initialization also writes the last `int` of its object, so that one which is too small is found. */
-enum { END_OF_MUTEX = 9, END_OF_CONDITION = 11, END_OF_BARRIER = 7, END_OF_SEMAPHORE = 7, END_OF_ATTRIBUTES = 13 };
+/* The last `int` of an object tells whether it lives or is a copy. Each use looks at it, and so finds one that is too small. */
+enum { IS_USED, BEGINS };
+enum { END_OF_MUTEX = 9, END_OF_RWLOCK = 13, END_OF_CONDITION = 11, END_OF_BARRIER = 7, END_OF_SEMAPHORE = 7, END_OF_ATTRIBUTES = 13 };
 enum { READY = 1, DESTROYED = -1, TOO_LARGE = -2, FREE_SPIN_LOCK = -3 };
 enum { KEYS = 128, DESTRUCTOR_ROUNDS = 4 };
 int __exists[THREADS] = {0, 1}, __has_ended[THREADS], __is_detached[THREADS];
@@ -56,16 +57,17 @@ int __thread_prepare(unsigned long *thread, int *attributes, void *routine) {
   *thread = 0; /* The store is not atomic, but it comes before the new thread runs, as in glibc. */
   return detaches;
 }
-int __thread_admit(int detaches) {
-  int id = __admit(detaches);
+int __thread_admit(int detaches) { return __thread_admit_with_stack(detaches, 0); }
+int __thread_admit_with_stack(int detaches, int bytes) {
+  int id = __admit(detaches, bytes);
   __exists[id] = 1;
   __is_detached[id] = detaches;
   return id;
 }
 int pthread_create(unsigned long *thread, int *attributes, void *routine, void *argument) {
-  int detaches = __thread_prepare(thread, attributes, routine);
+  int detaches = __thread_prepare(thread, attributes, routine), stack = attributes ? attributes[STACK] : 0;
   __begin();
-  int id = __thread_admit(detaches);
+  int id = __thread_admit_with_stack(detaches, stack);
   *thread = __start(id, __thread_run(routine, argument));
   __end();
   return 0;
@@ -219,20 +221,23 @@ int pthread_mutexattr_settype(int *attributes, int kind) {
 int pthread_mutexattr_gettype(int *attributes, int *kind) { *kind = __thread_attribute(attributes); return 0; }
 int pthread_mutex_init(int *m, int *attributes) {
   if (__is_held(m)) __misuse("the mutex is locked");
-  m[OWNER] = m[DEPTH] = m[IS_UNTIMED] = m[END_OF_MUTEX] = 0;
+  __life(m + END_OF_MUTEX, BEGINS);
+  m[OWNER] = m[DEPTH] = m[IS_UNTIMED] = 0;
   m[KIND] = __thread_attribute(attributes);
   return 0;
 }
 int pthread_mutex_destroy(int *m) {
-  int *end = m + END_OF_MUTEX + 1, owner = __number_of(m[OWNER]);
+  __life(m + END_OF_MUTEX, IS_USED);
+  int owner = __number_of(m[OWNER]);
   if (owner < 0) __misuse("the mutex has been destroyed");
-  if (owner <= 0 && !__sleepers(m)) return m[OWNER] = DESTROYED, 0;
+  if (owner <= 0 && !__sleepers(m)) return m[OWNER] = DESTROYED, m[END_OF_MUTEX] = 0;
   __misuse(owner > 0 ? "the mutex is still locked" : "a thread waits for a condition with this mutex");
   return EBUSY;
 }
 int __thread_lock(int *m, int busy) {
   __begin();
-  int *end = m + END_OF_MUTEX + 1, owner = __number_of(m[OWNER]), result = 0;
+  __life(m + END_OF_MUTEX, IS_USED);
+  int owner = __number_of(m[OWNER]), result = 0;
   if (owner < 0) __misuse("the mutex has been destroyed");
   if (owner <= 0 && !busy) __await(1, LOCK, m, 0); /* A search learns from this that the call can block. */
   if (owner <= 0) m[OWNER] = __self(), __holds(m, TAKEN);
@@ -301,16 +306,18 @@ int pthread_spin_destroy(int *lock) {
 int pthread_rwlock_init(int *l, int *attributes) {
   __thread_attribute(attributes);
   if (__is_held(l) || __is_held(l + FIRST_READER)) __misuse("the lock is held");
+  __life(l + END_OF_RWLOCK, BEGINS);
   for (int i = 0; i <= LAST_READER; i++) l[i] = 0;
   return 0;
 }
 int __thread_writer(int *l) {
-  int *end = l + LAST_READER + 1, owner = __number_of(l[OWNER]);
+  __life(l + END_OF_RWLOCK, IS_USED);
+  int owner = __number_of(l[OWNER]);
   return owner < 0 ? __misuse("the lock has been destroyed") : owner;
 }
 int pthread_rwlock_destroy(int *l) {
   if (__thread_writer(l) || l[READERS]) return __misuse("a thread still holds it, or waits for it"), EBUSY;
-  return l[OWNER] = DESTROYED, 0;
+  return l[OWNER] = DESTROYED, l[END_OF_RWLOCK] = 0;
 }
 int __thread_list_reader(int *l, int old, int now) {
   /* The lock lists as many readers as it has room for, in descending order, so that a cycle through them is seen. */
@@ -380,10 +387,11 @@ int pthread_condattr_setclock(int *attributes, int clock) {
 int pthread_cond_init(int *c, int *attributes) {
   __thread_attribute(attributes);
   if (__sleepers(c)) __misuse("a thread waits for it");
-  return c[SLEEPERS] = c[STATE] = c[END_OF_CONDITION] = 0;
+  __life(c + END_OF_CONDITION, BEGINS);
+  return c[SLEEPERS] = c[STATE] = 0;
 }
 int *__thread_condition(int *c) {
-  int *end = c + END_OF_CONDITION + 1; /* Zeros need no initialization, so each use checks the size. */
+  __life(c + END_OF_CONDITION, IS_USED);
   if (c[STATE] == DESTROYED) __misuse("the condition variable has been destroyed");
   return c;
 }
@@ -391,7 +399,7 @@ int pthread_cond_destroy(int *c) {
   if (__sleepers(__thread_condition(c))) return __misuse("a thread still holds it, or waits for it");
   __wake(c, DESTROYS);
   c[STATE] = DESTROYED;
-  return c[SLEEPERS] = 0;
+  return c[SLEEPERS] = c[END_OF_CONDITION] = 0;
 }
 int __thread_wait(int *c, int *m, long *deadline) {
   int is_timed = deadline != 0;
@@ -426,19 +434,21 @@ int pthread_cond_broadcast(int *c) { __begin(); __wake(__thread_condition(c), AL
 int pthread_barrier_init(int *b, int *attributes, unsigned size) {
   if (__thread_attribute(attributes), !size || size >= 2147483647) return EINVAL;
   if (__sleepers(b)) __misuse("a thread waits for it");
-  b[SLEEPERS] = b[ARRIVED] = b[CURIOUS] = b[END_OF_BARRIER] = 0;
+  __life(b + END_OF_BARRIER, BEGINS);
+  b[SLEEPERS] = b[ARRIVED] = b[CURIOUS] = 0;
   b[STATE] = READY;
   b[SIZE] = size;
   return 0;
 }
 void __thread_check_barrier(int *b) {
+  __life(b + END_OF_BARRIER, IS_USED);
   if (b[STATE] != READY) __misuse(b[STATE] ? "the barrier has been destroyed" : "the barrier has not been initialized");
 }
 int pthread_barrier_destroy(int *b) {
   __thread_check_barrier(b);
   if (b[ARRIVED]) return __misuse("a thread still holds it, or waits for it");
   __wake(b, DESTROYS);
-  return b[STATE] = DESTROYED, 0;
+  return b[STATE] = DESTROYED, b[END_OF_BARRIER] = 0;
 }
 int pthread_barrier_wait(int *b) {
   __pause(0);
@@ -461,13 +471,14 @@ int pthread_barrier_wait(int *b) {
 }
 
 int sem_init(int *s, int shared, unsigned value) {
-  s[END_OF_SEMAPHORE] = 0;
-  if (value > 2147483647) return s[VALUE] = 0, s[STATE] = TOO_LARGE, errno = EINVAL, -1;
+  if (value > 2147483647) return s[VALUE] = s[END_OF_SEMAPHORE] = 0, s[STATE] = TOO_LARGE, errno = EINVAL, -1;
+  __life(s + END_OF_SEMAPHORE, BEGINS);
   s[VALUE] = value;
   s[STATE] = READY;
   return 0;
 }
 void __thread_check_semaphore(int *s) {
+  __life(s + END_OF_SEMAPHORE, IS_USED);
   if (s[STATE] == READY) return;
   __misuse(s[STATE] == DESTROYED ? "the semaphore has been destroyed"
            : s[STATE] == TOO_LARGE ? "`sem_init` has failed, because its value was negative or above SEM_VALUE_MAX"
@@ -483,7 +494,7 @@ int __thread_down(int *s, int busy) {
   __end();
   return is_free ? 0 : -1;
 }
-int sem_destroy(int *s) { __thread_check_semaphore(s); s[STATE] = DESTROYED; return 0; }
+int sem_destroy(int *s) { __thread_check_semaphore(s); s[STATE] = DESTROYED; return s[END_OF_SEMAPHORE] = 0; }
 int sem_wait(int *s) { __pause(0); return __thread_down(s, 0); }
 int sem_trywait(int *s) { return __thread_down(s, EAGAIN); }
 int sem_timedwait(int *s, long *time) {

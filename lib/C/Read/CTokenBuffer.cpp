@@ -32,13 +32,6 @@ CTokenBuffer::CTokenBuffer(llvm::StringRef text, const CSurroundings &surroundin
   llvm::StringRef end = text.substr(text.size());
   tokens.push_back(&storage.emplace_back(antlr4::Token::EOF, end, SourceSpan::of(end)));
   tokens = withoutForeignWords(tokens, diagnostics);
-  // Without threads, `volatile` on a value suggests that something outside of the program changes it.
-  for (auto [i, token] : llvm::enumerate(tokens))
-    if (token->type == CTokenType::Volatile && (i == 0 || tokens[i - 1]->text != "*") && !hasThreads())
-      diagnostics
-          .warning(Warning::IgnoredConstruct, token->source.range,
-                   "`volatile` has no effect here: only the program changes its variables")
-          .note("a value from outside comes from a function like `nondet_int()`");
   llvm::erase_if(tokens, [](const CToken *token) { return token->type == CTokenType::Volatile; });
   markTypeNames(tokens);
   for (size_t i = 0; i < tokens.size(); ++i)

@@ -51,12 +51,13 @@ std::optional<LibraryLinker::Callee> LibraryLinker::function(StringRef name, boo
 }
 
 std::optional<LibraryLinker::Callee> LibraryLinker::formatFunction(StringRef name, StringRef format,
-                                                                   ArrayRef<ScalarType> given, bool isUsed) {
+                                                                   ArrayRef<ScalarType> given, bool isUsed,
+                                                                   bool mayTruncate) {
   std::vector<FormatArgument> arguments;
   for (ScalarType type : given)
     arguments.push_back({type.isPointer() ? 0U : type.width, type.isFloat, type.isPointer()});
   FormatFunction made = name.ends_with("scanf") ? scanFunction(name, format, arguments)
-                                                : printFunction(name, format, arguments, /*isMath=*/false);
+                                                : printFunction(name, format, arguments, /*isMath=*/false, mayTruncate);
   if (!made.refused.empty() || made.wanted.size() > given.size())
     return std::nullopt;
   return calleeOf(made.text, isUsed);

@@ -2,6 +2,8 @@
 
 #include "tenon/C/Read/SequentialProgram.h"
 
+#include "tenon/C/Read/ProgramEnds.h"
+
 namespace tenon::seq {
 
 ExprId Program::addExpr(Expr expr) {
@@ -21,6 +23,17 @@ bool Program::takesInput() const {
          llvm::any_of(stmts, [](const Stmt &statement) {
            return statement.kind == StmtKind::Arbitrary || statement.kind == StmtKind::ArbitraryString;
          });
+}
+
+bool Program::hasInput() const {
+  auto isAsked = [&](const Expr &node) { return node.op == Op::Input && inputs[node.input].range.isValid(); };
+  auto isArbitrary = [&](const Stmt &statement) {
+    return statement.kind == StmtKind::ArbitraryString ||
+           (statement.kind == StmtKind::Arbitrary &&
+            llvm::any_of(exprs, [&](const Expr &use) { return use.variable == statement.variable; }));
+  };
+  return llvm::any_of(exprs, isAsked) || llvm::any_of(stmts, isArbitrary) ||
+         llvm::any_of(functions, [](const Function &one) { return one.isLibrary && readsStandardInput(one.name); });
 }
 
 TypeId Program::innermost(TypeId type) const {

@@ -158,7 +158,7 @@ TestVariation::TestVariation(const Program &program, const VariationOptions &opt
     if (node.op == Op::Constant && !node.isImplicit && node.source.range.isValid() && node.constant)
       constants.push_back(node.type.isFloat ? realOf(node.constant) : static_cast<double>(node.constant));
   for (const Variable &variable : program.variables)
-    if (variable.isLiteral)
+    if (variable.isLiteral && variable.isHidden)
       literals.emplace(variable.initial.begin(), variable.initial.end());
 }
 

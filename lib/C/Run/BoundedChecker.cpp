@@ -450,7 +450,7 @@ bool lacksFormula(const Answer &answer) {
   return answer.verdict == Verdict::Unknown && answer.engine == NoFormula;
 }
 
-bool alwaysAborts(const Program &program, const BoundedOptions &options, const Budget &budget) {
+bool hasNoRun(const Program &program, const BoundedOptions &options, const Budget &budget) {
   constexpr uint64_t FewSteps = 1'000'000, Effort = 1'000'000;
   if (none_of(program.stmts, [](const Stmt &statement) { return statement.kind == StmtKind::Assume; }))
     return false;

@@ -194,8 +194,6 @@ SourcePlace placeOfError(const Program &program, const SourceMgr &sources, const
 
 std::string describeError(const Program &program, const SourceMgr &sources, const Outcome &outcome) {
   std::string place = placeOf(sources, placeOfError(program, sources, outcome).range);
-  if (outcome.kind == Outcome::Kind::AssertionFailed)
-    return "assertion fails at " + place;
   return outcome.what + (place.empty() ? "" : " at " + place) + (outcome.detail.empty() ? "" : ": " + outcome.detail);
 }
 

@@ -79,7 +79,8 @@ static bool callsExit(const Program &program, const Expr &expr) {
   if (expr.op != Op::Call)
     return false;
   const Function &callee = program.functions[expr.callee];
-  return callee.isLibrary && is_contained({"exit", "_exit", "_Exit", "quick_exit", "abort"}, callee.name);
+  return callee.isLibrary &&
+         is_contained({"exit", "_exit", "_Exit", "quick_exit", "abort", "__allowed_abort"}, callee.name);
 }
 
 static unsigned effectsOf(const Program &program, const Expr &expr) {

@@ -30,7 +30,8 @@ static unsigned effectsOf(const bytecode::Instruction &now, const Program &progr
     return Stores;
   if (now.code == Code::Assert || is_contained({"__assert_fail", "__VERIFIER_error", "reach_error"}, name))
     return Asserts;
-  if (now.code == Code::Assume || is_contained({"abort", "exit", "_exit", "_Exit", "__system_exit"}, name))
+  if (now.code == Code::Assume ||
+      is_contained({"abort", "__allowed_abort", "exit", "_exit", "_Exit", "__system_exit"}, name))
     return Quits;
   return starts;
 }

@@ -16,8 +16,7 @@ static constexpr Work ShortSearch = 300 * WorkPerMillisecond;
 
 InterleavingSearch::InterleavingSearch(StepMachine &machine, const SourceMgr &sources, const Budget &budget)
     : learnsByWalks(machine.isSymmetric), races(machine, sources), machine(machine), sources(sources), meter(budget),
-      outlook(machine), futures(machine), sorter(machine), sleepiest(machine),
-      hasGraph(!machine.isSymmetric && machine.precision != Precision::Needed) {
+      outlook(machine), futures(machine), sorter(machine), sleepiest(machine) {
   restart();
 }
 
@@ -48,7 +47,7 @@ void InterleavingSearch::reopen() {
 bool InterleavingSearch::isOver() const {
   bool isExact = machine.precision == Precision::Exact;
   bool isOpen = (wantsFault && !fault) || (wantsRace && !race) || (wantsDeadlock && !deadlock) ||
-                (wantsStuck && !deadlock && hasGraph);
+                (wantsStuck && !deadlock && !stuck);
   return isComplete || limit != Budget::Limit::None ||
          (isExact ? !isOpen && !machine.options.wantsCoverage : !isOpen || machine.gap);
 }
@@ -160,13 +159,14 @@ ArrayRef<Step> InterleavingSearch::plainSteps(Word state, ThreadId thread, std::
 /// A thread that `mayWait` has counted a semaphore down. If it then only takes a lock, it might as well wait until it
 /// can do both (Lipton, "Reduction: a method of proving properties of parallel programs", 1975). That needs all steps
 /// of the state before.
-void InterleavingSearch::follow(const Step &step, size_t position, bool mayWait, size_t length, bool hasEffect,
-                                function_ref<void(Word, bool)> visit) {
-  hasEffect |= step.hasEffect;
+void InterleavingSearch::follow(const Step &step, size_t position, bool mayWait, size_t length, Trail trail,
+                                function_ref<void(Word, Trail)> visit) {
+  trail.hasEffect |= step.hasEffect;
+  trail.repeats |= step.repeats;
   Word state = machine.successor(step);
   bool startsOrEnds = step.nextPoints.size() != 1 || !machine.isAlive(state, step.thread);
   if (!machine.isSymmetric || step.thread == 1 || startsOrEnds || length == stepsAhead.size())
-    return visit(canonical(state), hasEffect);
+    return visit(canonical(state), trail);
   for (const Use &used : step.uses)
     if (ThreadId owner = machine.places[used.place].owner; owner && used.modes & (Writes | Commutes))
       for (ThreadId changed = owner; changed < std::min<size_t>(owner + 2, twinsAhead.size()); ++changed)
@@ -177,19 +177,19 @@ void InterleavingSearch::follow(const Step &step, size_t position, bool mayWait,
   bool waitsForBoth = mayWait && next.size() == 1 && onlyTakesLock(next.front(), machine.places) &&
                       !futures.mayRaceForLock(next.front());
   if (next.empty() || !(waitsForBoth || futures.needsNoOther(outlook, twins, position, next)))
-    return visit(canonical(state), hasEffect);
+    return visit(canonical(state), trail);
   for (const Step &one : next)
-    follow(one, position, /*mayWait=*/false, length + 1, hasEffect, visit);
+    follow(one, position, /*mayWait=*/false, length + 1, trail, visit);
 }
 
-uint32_t InterleavingSearch::add(uint32_t parent, const Step &step, Word state, size_t delays) {
+uint32_t InterleavingSearch::add(uint32_t parent, const Step &step, Step::Repeats repeats, Word state, size_t delays) {
   ++statistics.transitions;
   meter.count(WorkOfStep);
   auto [entry, isNew] = nodeOfState.try_emplace(state, nodes.size());
   if (isNew && machine.prefersSleepers())
     entry->second = sleepiest.add(entry->second, state, sorter.hashIfAwake(state));
-  if (hasGraph)
-    graph.add(step, entry->second);
+  if (!step.isSpurious || machine.prefersSleepers())
+    graph.add(step, entry->second, repeats);
   if (entry->second < nodes.size())
     return entry->second;
   uint32_t depth = nodes[parent].depth + 1;
@@ -224,8 +224,10 @@ std::vector<Turn> InterleavingSearch::pathTo(uint32_t node) const {
 
 /// Whether the search has found the same state with more sleepers meanwhile, and so leaves this one to that.
 bool InterleavingSearch::leavesToSleepier(uint32_t node) {
-  if (uint32_t other = sleepiest.replacementOf(node); other != None)
+  if (uint32_t other = sleepiest.replacementOf(node); other != None) {
     nodes[node].escape = escapeOf(other);
+    graph.addReplacement(node, other);
+  }
   return nodes[node].escape != node;
 }
 
@@ -243,10 +245,11 @@ size_t InterleavingSearch::takeSteps(uint32_t node, const Futures::Stubborn &stu
       bool mayWait = !stubborn.key && step.counter != None && step.counting == Step::Counting::Waits &&
                      futures.isOnlyCounting(outlook, position);
       machine.twins = twinsAhead = twins;
-      follow(step, position, mayWait, 0, /*hasEffect=*/false, [&](Word state, bool hasEffect) {
+      follow(step, position, mayWait, 0, {}, [&](Word state, Trail trail) {
         size_t delays = passedOver + (taken++ > 0) + step.isSpurious;
         // If only effects count, a state comes after those that have more sleepers and are otherwise the same.
-        uint32_t next = add(node, step, state, machine.prefersSleepers() && !isFirstRun ? hasEffect : delays);
+        uint32_t next =
+            add(node, step, trail.repeats, state, machine.prefersSleepers() && !isFirstRun ? trail.hasEffect : delays);
         if (stubborn.key == position && !step.isSpurious && nodes[node].escape == node)
           nodes[node].escape = escapeOf(next);
       });
@@ -262,14 +265,7 @@ void InterleavingSearch::expand(uint32_t node) {
     return;
   if (machine.noteKinds(nodes[node].state, kinds) && !hasLearned)
     return restart();
-  if (hasGraph) {
-    graph.beginNode(node, outlook.steps().empty() || any_of(outlook.steps(), [](const Step &step) {
-                            return step.end == Step::End::Stops && !step.isRefuted();
-                          }));
-    for (const Step &step : outlook.steps())
-      if (step.isRefuted())
-        graph.add(step, node);
-  }
+  graph.beginNode(node, outlook, /*hasExactChoices=*/!machine.isSymmetric);
   Futures::Stubborn stubborn =
       futures.choose(outlook, machine.precision != Precision::Exact || meter.spent() > ShortSearch / 10);
   size_t passedOver = takeSteps(node, stubborn, 0);
@@ -329,45 +325,6 @@ void InterleavingSearch::learnByWalks() {
   }
 }
 
-void InterleavingSearch::findStuck() {
-  std::vector<Trap> traps = graph.findTraps(machine.code, machine.program);
-  hasEndlessRuns = !traps.empty();
-  alwaysAborts = !mayEnd && !hasEndlessRuns && !isCutOff;
-  for (const Trap &trap : traps) {
-    busyLoop = busyLoop ? busyLoop : trap.busyLoop;
-    if (trap.isDoubtful && machine.precision != Precision::Exact) {
-      machine.hasGuessed = true;
-      return;
-    }
-    outlook.look(nodes[trap.node].state, 1);
-    // The search may have put a thread off to the runs that are refuted, and then does not know what that one frees.
-    // Neither is it known whether a thread that stands before a false assumption waits, or rules the run out.
-    if (any_of(outlook.steps(), [&](const Step &step) {
-          return step.end != Step::End::Blocks && !step.isSpurious && !trap.movers.contains(step.thread);
-        })) {
-      busyLoop = busyLoop.value_or(None);
-      continue;
-    }
-    auto waits = [&](const Step &step) { return trap.waitsForEver(step); };
-    if (trap.spinners.empty() && none_of(outlook.steps(), waits))
-      continue;
-    if (!stuck)
-      stuck = describeTrap(machine, sources, pathTo(trap.node), outlook, trap);
-    if (!watcher)
-      return;
-    watcher->trapped(nodes[trap.node].state, outlook, trap);
-  }
-}
-
-void InterleavingSearch::findAbandoned() {
-  auto exits = [](const Step &step) { return step.end == Step::End::Stops && step.stop == Stop::Exit; };
-  for (const Trap &trap : graph.findTraps(machine.code, machine.program, /*ignoresEnds=*/true)) {
-    outlook.look(nodes[trap.node].state, 1);
-    if (any_of(outlook.steps(), exits))
-      watcher->abandoned(nodes[trap.node].state, outlook, trap);
-  }
-}
-
 void InterleavingSearch::advance(Work work) {
   constexpr size_t Growth = 4, ShareOfWalks = 6;
   for (pauseAt = meter.spent() + work; mayGoOn();) {
@@ -401,6 +358,9 @@ void InterleavingSearch::advance(Work work) {
       if (knowsStuck() && watcher)
         findAbandoned();
       break;
+    } else if (wantsStuck && !stuck && !deadlock && hasExactGraph() && meter.spent() > looksForTrapsAt) {
+      findStuckEarly();
+      looksForTrapsAt = Growth * meter.spent();
     } else if (isLong && walked * ShareOfWalks < meter.spent() - ShortSearch) {
       walk(/*seeksEnd=*/false);
     } else {

@@ -46,7 +46,9 @@ public:
   /// Has a search that is complete begin again, after its machine has been told to keep more numbers.
   void reopen();
   /// Whether the search is complete, and would have found a thread that is stuck.
-  bool knowsStuck() const { return isComplete && hasGraph && !machine.hasGuessed && !machine.gap; }
+  bool knowsStuck() const { return isComplete && hasExactGraph() && !machine.gap; }
+  /// Whether the search is complete, and shows that the program has no trap although its graph is not exact.
+  bool excludesTraps() const;
   /// So many have been examined since the machine has last changed.
   uint64_t statesSoFar() const { return examinedStates; }
   /// The share of them that have had equal living threads.
@@ -57,10 +59,10 @@ public:
   bool learnsByWalks;
   /// Only an exact machine gives them runs.
   std::optional<Finding> fault, race, deadlock;
-  std::optional<Finding> stuck; ///< It is looked for when the search is complete, unless there is a deadlock.
-  /// These two are found out together with `stuck`. The first is as in a Trap.
-  std::optional<Address> busyLoop;
-  bool alwaysAborts = false;
+  /// It is looked for now and then, and when the search is complete, unless there is a deadlock.
+  std::optional<Finding> stuck;
+  std::optional<Address> busyLoop; ///< A complete search finds this, which is as in a Trap.
+  bool hasNoRun = false;           ///< It may also find that all runs meet a false assumption.
   RaceList races;
   bool isCutOff = false;       ///< Some run stops at a fault.
   bool mayEnd = false;         ///< Some run ends the program.
@@ -79,18 +81,28 @@ private:
     Turn turn;
   };
 
+  /// What the steps have done that the search takes at once.
+  struct Trail {
+    bool hasEffect = false;
+    Step::Repeats repeats = 0;
+  };
+
   void restart();
   bool mayGoOn();
   bool examine(Word state, ThreadId first, llvm::function_ref<std::vector<Turn>()> path);
   std::vector<Turn> pathTo(uint32_t node) const;
   void noteRaces(llvm::ArrayRef<Outlook::Race> found, llvm::function_ref<std::vector<Turn>()> path);
   Word canonical(Word state);
+  bool hasExactGraph() const { return !machine.isSymmetric && !machine.hasGuessed; }
+  std::optional<Finding> describeStuck(const Trap &trap, uint32_t node);
+  std::optional<Trap> confirmTrap(uint32_t node);
+  void findStuckEarly();
   void findStuck();
   void findAbandoned();
   llvm::ArrayRef<Step> plainSteps(Word state, ThreadId thread, std::vector<Step> &pool);
-  void follow(const Step &step, size_t position, bool mayWait, size_t length, bool hasEffect,
-              llvm::function_ref<void(Word, bool)> visit);
-  uint32_t add(uint32_t parent, const Step &step, Word state, size_t delays);
+  void follow(const Step &step, size_t position, bool mayWait, size_t length, Trail trail,
+              llvm::function_ref<void(Word, Trail)> visit);
+  uint32_t add(uint32_t parent, const Step &step, Step::Repeats repeats, Word state, size_t delays);
   uint32_t escapeOf(uint32_t node);
   bool leavesToSleepier(uint32_t node);
   size_t takeSteps(uint32_t node, const Futures::Stubborn &stubborn, size_t passedOver);
@@ -110,7 +122,6 @@ private:
   std::vector<uint32_t> twinsAhead;            ///< Those of them that the steps since then have left alone.
   std::array<std::vector<Step>, 8> stepsAhead; ///< A thread takes at most so many further steps at once.
   uint64_t examinedStates = 0, statesWithTwins = 0;
-  const bool hasGraph;
   TransitionGraph graph;
   std::deque<Node> nodes;
   llvm::DenseMap<Word, uint32_t, RowKey> nodeOfState;
@@ -120,6 +131,7 @@ private:
   static constexpr size_t FirstRestart = 1024; ///< With so many states, if they have taught the search something.
   size_t restartAt = FirstRestart, mostStates = 0;
   Work walked = 0, pauseAt = 0;
+  Work looksForTrapsAt = 20 * WorkPerMillisecond;
   std::mt19937_64 random;
 };
 

@@ -2,6 +2,8 @@
 
 #include "LoopCounters.h"
 
+#include "ControlFlow.h"
+
 #include "tenon/C/Read/ThreadPrimitives.h"
 
 #include "llvm/ADT/BitVector.h"
@@ -24,16 +26,6 @@ static BitVector synchronizingFunctions(const Bytecode &code) {
       if (!found[now.function] && maySynchronize(now, found))
         found[now.function] = hasGrown = true;
   return found;
-}
-
-/// The instruction that has computed an operand. Only that of `?:`, `&&` or `||` has several, which are moves. So is
-/// the result if no instruction before the user has computed it, as with a parameter.
-static const Instruction &sourceOf(const Bytecode &code, const Instruction &user, size_t position) {
-  static const Instruction Unknown;
-  for (const Instruction &source : reverse(ArrayRef(&code.instructions[code.routines[user.function].entry], &user)))
-    if (source.to == user.from[position])
-      return source;
-  return Unknown;
 }
 
 /// The instruction that counts, if the variable gets only constants otherwise.

@@ -39,11 +39,11 @@ struct Object {
 
 /// The size of a living object, and what its bytes hold until they are written.
 struct Shape {
-  static constexpr int64_t NoByte = 256;
   int64_t bytes = 0, byte = NoByte;
+  int64_t form = 0; ///< As in ObjectFacts.
 
-  static Shape of(Value value) { return {value.bits / (NoByte + 1), value.bits % (NoByte + 1)}; }
-  Value value() const { return {bytes * (NoByte + 1) + byte}; }
+  static Shape of(Value value) { return {value.bits >> 12, value.bits & 0x1ff, value.bits >> 9 & 7}; }
+  Value value() const { return {bytes << 12 | form << 9 | byte}; }
 };
 
 /// What the machine keeps for each thread.

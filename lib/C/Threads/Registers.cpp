@@ -2,6 +2,8 @@
 
 #include "Registers.h"
 
+#include "ControlFlow.h"
+
 #include "llvm/ADT/BitVector.h"
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/STLExtras.h"
@@ -10,16 +12,6 @@ using namespace llvm;
 using namespace tenon::seq::bytecode;
 
 namespace tenon::seq::threads {
-
-static SmallVector<Address, 2> successorsOf(const Bytecode &code, Address at) {
-  const Instruction &instruction = code.instructions[at];
-  SmallVector<Address, 2> next;
-  if (instruction.target != None)
-    next.push_back(instruction.target);
-  if (!is_contained({Code::Jump, Code::Round, Code::Return, Code::Unwind, Code::Unsupported}, instruction.code))
-    next.push_back(at + 1);
-  return next;
-}
 
 namespace {
 

@@ -58,14 +58,13 @@ void CoarseSearch::settle(InterleavingSearch &exact, Proofs &proofs) {
   prove(CheckKind::Race, !search.race, exact.wantsRace);
   prove(CheckKind::Deadlock, !search.deadlock && !machine.mayHideDeadlock, exact.wantsDeadlock);
   exact.races.intendedObjects.merge(search.races.intendedObjects);
-  // Without a guess, the runs of this search are those of the program.
-  if (search.knowsStuck() && !search.deadlock) {
+  if (!search.knowsStuck()) {
+    prove(CheckKind::Stuck, exact.wantsStuck && !exact.stuck && search.excludesTraps(), exact.wantsStuck);
+  } else if (!search.deadlock) {
+    // Without a guess, the runs of this search are those of the program.
     prove(CheckKind::Stuck, !search.stuck, exact.wantsStuck);
-    if (search.stuck && !exact.stuck)
-      exact.stuck = search.stuck;
     exact.busyLoop = search.busyLoop;
-    exact.alwaysAborts = search.alwaysAborts;
-    exact.wantsStuck = false;
+    exact.hasNoRun = search.hasNoRun;
   }
 }
 
@@ -82,9 +81,11 @@ bool CoarseSearch::takeTurn(Work work, InterleavingSearch &exact, Proofs &proofs
   search.wantsFault = exact.wantsFault && !exact.fault && (mayKeepDoubts || !machine.mayHideFault());
   search.wantsRace = exact.wantsRace && !exact.race;
   search.wantsDeadlock = exact.wantsDeadlock && !exact.deadlock && !machine.mayHideDeadlock;
-  search.wantsStuck = exact.wantsStuck && !exact.deadlock && !machine.hasGuessed;
+  search.wantsStuck = exact.wantsStuck && !exact.stuck && !exact.deadlock && !machine.mayHideDeadlock;
   for (Work part = 0; part < Parts && !search.isOver() && (machine.isSymmetric || !isFutile()); ++part)
     search.advance(work / Parts);
+  if (search.stuck && !exact.stuck)
+    exact.stuck = search.stuck;
   hasObjection = (search.fault && !exact.fault) || (search.race && !exact.race) || (search.deadlock && !exact.deadlock);
   if (search.isComplete && !machine.gap) {
     settle(exact, proofs);
@@ -114,7 +115,7 @@ Proofs searchInTurns(InterleavingSearch &exact, const StepMachine &machine, cons
       exact.advance(Turn / PartsOfFirstTurn);
     if (machine.options.isSafetyDecided && machine.options.isSafetyDecided())
       exact.wantsFault = false;
-    bool hasFinding = exact.fault || exact.race || exact.deadlock || machine.gap;
+    bool hasFinding = exact.fault || exact.race || exact.deadlock || exact.stuck || machine.gap;
     if (std::optional<Work> more = machine.options.workAfterFinding;
         more && (hasFinding || !proofs.empty() || !exact.wantsFault))
       last = std::min(last, spent + *more * (hasFinding ? 1 : PatienceAfterProof));
@@ -144,7 +145,7 @@ Proofs searchInTurns(InterleavingSearch &exact, const StepMachine &machine, cons
       if (one->isPromising())
         share <<= std::clamp(equal, FewestEqual, ManyEqual) - FewestEqual;
       // After a violation, the patience is for all searches together.
-      if (!waits && last != WorkMeter::Endless && (exact.fault || exact.race || exact.deadlock)) {
+      if (!waits && last != WorkMeter::Endless && (exact.fault || exact.race || exact.deadlock || exact.stuck)) {
         share = std::min(share, last - std::min(last, spent));
         last -= share;
       }

@@ -54,10 +54,6 @@ struct RacyAccess {
   friend bool operator==(const RacyAccess &, const RacyAccess &) = default;
 };
 
-inline bool isAbort(const Function &function) {
-  return function.isLibrary && function.name == "abort";
-}
-
 /// A failed assertion, or undefined behavior.
 struct Failure {
   const char *what = "";
@@ -84,7 +80,12 @@ struct Step {
   Stop stop = Stop::Exit;             ///< Why it stops, if it does.
   bool joinsAny = false;              ///< It joins any one of some equal threads, or waits to do so.
   bool hasEffect = false;             ///< It changes data that other threads can see, or lets one of them go on.
-  bool storesIgnored = false;         ///< It writes a number there that the search does not keep.
+  bool isGuessed = false;             ///< It may be no step of the program.
+  /// Only a machine that is not exact tells these bits. A thread has finitely many steps with the first. An endless run
+  /// has infinitely many with the second, which repeat an unbounded loop (BoundedLoops.h) or start a thread.
+  using Repeats = uint8_t;
+  static constexpr Repeats Finitely = 1, WithoutBound = 2;
+  Repeats repeats = 0;
   /// It blocks while another thread holds this lock, after so many of its uses.
   PlaceId awaitedLock = None;
   size_t usesBeforeLock = 0;

@@ -43,14 +43,14 @@ ObjectId StepMachine::anyBlock(uint32_t family) {
   return 0;
 }
 
-Value StepMachine::allocate(TypeId element, int64_t bytes, bool hasZeros, int64_t alignment) {
+Value StepMachine::allocate(TypeId element, int64_t bytes, bool hasZeros, int64_t alignment, int64_t form) {
   uint32_t family = places.familyOfBlocks(element, bytes, alignment, site());
   newest = comparesFreed ? anyBlock(family) : nextBlock(family);
   if (!newest) {
     cut(Gap::Kind::Blocks);
     return {};
   }
-  use(places.object(newest).life, QuietWrite) = Shape{bytes, hasZeros ? 0 : Shape::NoByte}.value();
+  use(places.object(newest).life, QuietWrite) = Shape{bytes, hasZeros ? 0 : NoByte, form}.value();
   return Value::pointer(newest);
 }
 

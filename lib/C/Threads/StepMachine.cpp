@@ -25,6 +25,12 @@ StepMachine::StepMachine(const Program &program, const ThreadOptions &options, P
   ignored.takeRefinement();
   if (isSymmetric && precision == Precision::Tested)
     findSharedLoops();
+  if (precision != Precision::Exact)
+    unbounded = findUnboundedLoops(code, program, checksUndefined);
+  frameBytes.resize(code.routines.size());
+  for (const Instruction &now : code.instructions)
+    if (now.code == Code::Declare && now.from.empty() && !program.functions[now.function].isLibrary)
+      frameBytes[now.function] += now.size;
 }
 
 void StepMachine::keepDoubts() {
@@ -157,9 +163,8 @@ void StepMachine::runNext(Step &result) {
   result.end = Step::End::Moves;
   result.thread = self;
   result.variant = variants++;
-  result.isSpurious = result.seesAll = result.isRepeated = result.joinsAny = result.hasEffect = result.storesIgnored =
-      false;
-  result.holder = newest = atomicDepth = rounds = 0;
+  result.isSpurious = result.seesAll = result.isRepeated = result.joinsAny = result.hasEffect = false;
+  result.holder = newest = atomicDepth = rounds = result.repeats = 0;
   result.round = result.awaitedLock = result.counter = None;
   result.base = before;
   result.uses.clear();
@@ -174,7 +179,9 @@ void StepMachine::runNext(Step &result) {
   isWatched = observer || hasHiddenPointers || (isSymmetric && isAtHead);
   bool hasUnjoined = isSymmetric && peek(places.own(self, Own::Unjoined)).bits;
   bool acquires = instruction().function == acquisition;
+  bool hadGuessed = std::exchange(hasGuessed, false);
   instructionsRun += run(UINT64_MAX);
+  result.isGuessed = std::exchange(hasGuessed, hasGuessed || hadGuessed);
   if (acquires)
     frames.pop_back();
   if (deferredLock)
@@ -222,11 +229,8 @@ void StepMachine::end(Step::End how) {
 }
 
 void StepMachine::stop(Stop why) {
-  bool aborts = isAbort(program.functions[running->function]);
   if (step->end != Step::End::Stops)
-    step->stop = aborts ? Stop::Abort : why;
-  if (aborts && !firstAbort.isValid())
-    firstAbort = where();
+    step->stop = why;
   end(Step::End::Stops);
 }
 
@@ -276,8 +280,16 @@ void StepMachine::countRound() {
     endUnlessAtomic();
 }
 
+bool StepMachine::isInUnboundedLoop() const {
+  return any_of(frames, [&](Frame frame) { return unbounded.interior[frame.at]; });
+}
+
 void StepMachine::repeat() {
   countRound();
+  if (precision != Precision::Exact && unbounded.jumps[here()])
+    step->repeats |= Step::WithoutBound;
+  else if (precision != Precision::Exact && !(step->repeats & Step::Finitely) && !isInUnboundedLoop())
+    step->repeats |= Step::Finitely;
   if (!program.functions[running->function].isOwn())
     return;
   isAtHead = !atomicDepth;
@@ -305,6 +317,14 @@ bool StepMachine::callsThroughPointer(FunctionId callee) const {
     isThroughPointer |= call.code == Code::CallThrough && !program.functions[call.function].isLibrary;
   }
   return false;
+}
+
+/// Without optimization, the variables of all blocks have room of their own.
+int64_t StepMachine::bytesOnStack() const {
+  int64_t bytes = 0;
+  for (Frame frame : frames)
+    bytes += frameBytes[code.instructions[frame.at].function];
+  return bytes;
 }
 
 bool StepMachine::enter(FunctionId callee, const Frame &) {

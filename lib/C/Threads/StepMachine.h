@@ -3,6 +3,7 @@
 #ifndef TENON_LIB_C_THREADS_STEPMACHINE_H
 #define TENON_LIB_C_THREADS_STEPMACHINE_H
 
+#include "BoundedLoops.h"
 #include "IgnoredNumbers.h"
 #include "LoopCounters.h"
 #include "Places.h"
@@ -103,11 +104,11 @@ public:
   size_t refinements = 0;
   bool hasGuessed = false; ///< Some step may be none of the program.
   bool mayHideDeadlock = false;
+  bool startsWithoutBound = false; ///< A thread has been started by an instruction that may run infinitely often.
   StateStore store;
   Places places;
   bool allowsSpurious = false, couldBeSpurious = false;
   std::optional<Gap> gap;       ///< The first one.
-  llvm::SMRange firstAbort;     ///< Of the calls of `abort` that have been reached.
   llvm::SMRange firstWeakOrder; ///< Of the atomic accesses that have run.
   uint64_t instructionsRun = 0;
   /// For each thread, how many threads directly before it are just like it. A signal wakes only the first of these.
@@ -134,6 +135,8 @@ private:
   bool mustPauseBefore(const Instruction &next) const;
   bool callsThroughPointer(FunctionId callee) const;
   void countRound();
+  bool isInUnboundedLoop() const;
+  int64_t bytesOnStack() const;
   void end(Step::End how);
   void endUnlessAtomic() { isOver |= atomicDepth == 0; }
   void refine();
@@ -170,7 +173,10 @@ private:
   std::pair<int64_t, int64_t> nextChunk(Value to, Value from, int64_t first, int64_t end, bool isBackward);
   void replaceEverywhere(StateStore::Traits traits, llvm::function_ref<Value(Value)> replacement);
   void forEachValue(StateStore::Traits traits, llvm::function_ref<void(Value)> visit);
+  void mindLocks(Value old, const char *what);
+  Value readForCopy(Value from, unsigned size);
   ObjectFacts factsOf(Value pointer, bool isAccess) override;
+  int64_t alignmentOf(Value pointer) override;
   Value read(Value pointer, unsigned size) override;
   void write(Value pointer, unsigned size, Value value) override;
   bool fill(Value to, int64_t byte, int64_t count) override;
@@ -186,7 +192,7 @@ private:
   ObjectId anyBlock(uint32_t family);
   void releaseBlock(const Object &block);
   void forgetOrder(ObjectId id);
-  Value allocate(TypeId element, int64_t bytes, bool hasZeros, int64_t alignment) override;
+  Value allocate(TypeId element, int64_t bytes, bool hasZeros, int64_t alignment, int64_t form) override;
   void noteType(Value pointer, TypeId element) override;
   bool isReused(Value a, Value b) override;
   bool isBelow(ObjectId a, ObjectId b) override;
@@ -248,6 +254,7 @@ private:
   bool handsOver(Value pointer);
   void noteEscape(Value value);
   void noteOnArguments(FunctionId routine, bool Routine::*fact);
+  bool holdsForArguments(Value argument, llvm::function_ref<bool(Value)> test);
   void freeArgument(Value argument);
   bool mayChangeLater(Value value) const;
   void endMember();
@@ -275,7 +282,10 @@ private:
   void enterSharedLoop(SharedLoop &loop, const Instruction &test);
   std::optional<Value> countSharedRound(SharedLoop &loop);
 
-  std::vector<LiveRegisters> live; ///< By address.
+  std::vector<LiveRegisters> live;     ///< By address.
+  UnboundedLoops unbounded;            ///< An exact machine needs none.
+  std::vector<int64_t> frameBytes;     ///< By function, these are the least bytes that a call takes on the stack.
+  int64_t stackOfThreads = UsualStack; ///< The least that some thread has been started with.
   IgnoredNumbers ignored;
   StepObserver *observer = nullptr;
   Word before = 0;

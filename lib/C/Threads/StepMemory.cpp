@@ -40,7 +40,19 @@ ObjectFacts StepMachine::factsOf(Value pointer, bool isAccess) {
                                                      : use(object.life, QuietRead);
   if (pointer.kind == Kind::Pointer)
     facts.bytes = object.kind < Object::Kind::Stack ? code.storage[object.variable].bytes : Shape::of(life).bytes;
+  facts.form = Shape::of(life).form;
   return facts;
+}
+
+int64_t StepMachine::alignmentOf(Value pointer) {
+  const Object &object = places.object(pointer.object());
+  return object.variable == None ? object.alignment : code.storage[object.variable].alignment;
+}
+
+static Value repeatedByte(int64_t byte, unsigned size) {
+  if (byte == NoByte)
+    return {0, Value::Kind::Unset};
+  return {lowBytes(static_cast<int64_t>(static_cast<uint64_t>(byte) * 0x0101010101010101U), size)};
 }
 
 /// An object's shape is the same for as long as a pointer to it exists, so nothing depends on this read.
@@ -49,8 +61,7 @@ Value StepMachine::blankOf(PlaceId id) {
   const Object &object = places.object(place.object);
   if (object.kind < Object::Kind::Stack)
     return place.initial;
-  int64_t byte = Shape::of(peek(object.life)).byte;
-  return byte == Shape::NoByte ? Value{0, Kind::Unset} : Value{lowBytes(byte * 0x0101010101010101, place.size)};
+  return repeatedByte(Shape::of(peek(object.life)).byte, place.size);
 }
 
 /// Others may run after each value that threads race for. An instruction that cannot pause there is not followed.
@@ -89,11 +100,18 @@ Value StepMachine::read(Value pointer, unsigned size) {
   return result;
 }
 
+/// A value of memory is about to be lost, because the program overwrites it or its object dies.
+void StepMachine::mindLocks(Value old, const char *what) {
+  if (old.kind == Kind::Thread && !old.isIdentityInKernel())
+    undefined(what, "a thread still holds it");
+}
+
 void StepMachine::write(Value pointer, unsigned size, Value value) {
   refuseSecondRacyValue();
-  // The stores of the library itself keep the count of sleepers.
-  if (!restingObjects.empty() &&
-      (running->code == Code::Fill || running->code == Code::Copy || !program.functions[running->function].isLibrary))
+  // The stores of the library itself keep the count of sleepers, and the owners of locks.
+  bool isByProgram =
+      running->code == Code::Fill || running->code == Code::Copy || !program.functions[running->function].isLibrary;
+  if (isByProgram && !restingObjects.empty())
     mindWaiters(pointer, size);
   newest = 0;
   hasIgnored |= value.kind == Kind::Ignored;
@@ -113,7 +131,11 @@ void StepMachine::write(Value pointer, unsigned size, Value value) {
     Value old = std::exchange(access(id, /*isWrite=*/true), part);
     place.isVisited |= places.object(place.object).thread != self;
     step->hasEffect |= old != part && !place.isHidden && place.isVisited;
-    step->storesIgnored |= part.kind == Kind::Ignored && place.isVisited;
+    if (isByProgram && place.size == sizeof(int32_t))
+      mindLocks(old, "write to a lock");
+    if (isByProgram && old == LivingLock && value.kind != Kind::Unset)
+      undefined("write to a lock",
+                "a lock, condition variable, barrier or semaphore is there, which has not been destroyed");
     done += place.size;
   }
   if (observer)
@@ -136,7 +158,8 @@ std::pair<int64_t, int64_t> StepMachine::nextChunk(Value to, Value from, int64_t
 
 bool StepMachine::fill(Value to, int64_t byte, int64_t count) {
   if (to.bits == Value::pointer(newest).bits && Shape::of(peek(places.object(newest).life)).bytes == count) {
-    use(places.object(newest).life, QuietWrite) = Shape{count, byte}.value();
+    Value &life = use(places.object(newest).life, QuietWrite);
+    life = Shape{count, byte, Shape::of(life).form}.value();
     return true;
   }
   // The test that the object lives may have ended the step already, but each step has to get further.
@@ -145,10 +168,38 @@ bool StepMachine::fill(Value to, int64_t byte, int64_t count) {
     if (isOver && (done > first || hasRefined))
       return false;
     auto size = static_cast<unsigned>(nextChunk(to, to, done, count, /*isBackward=*/false).second - done);
-    write(to.movedBy(done), size, {lowBytes(static_cast<int64_t>(uint64_t(byte) * 0x0101010101010101U), size)});
+    write(to.movedBy(done), size, repeatedByte(byte, size));
     done += size;
   }
   return true;
+}
+
+/// Whether this is the last byte of a lock, a condition variable, a barrier or a semaphore. Attributes may be copied.
+static bool isEndOfLock(const Program &program, TypeId layout, int64_t byte) {
+  const ObjectType &type = program.types[program.innermost(layout)];
+  if (type.members.empty())
+    return false;
+  byte %= type.bytes;
+  if (type.isOpaque)
+    return byte == type.bytes - 1 && type.bytes > WidestValue && type.tag != "pthread_attr_t";
+  const auto &member = *std::prev(partition_point(type.members, [&](const auto &one) { return one.byte <= byte; }));
+  return !member.sharesBytes && byte - member.byte < program.types[member.type].bytes &&
+         isEndOfLock(program, member.type, byte - member.byte);
+}
+
+/// The copy of a lock is of no use, but that of a constant or a temporary is only its initializer. The type of a block
+/// is certain only for its first element.
+Value StepMachine::readForCopy(Value from, unsigned size) {
+  Value value = read(from, size);
+  const Object &object = places.object(from.object());
+  if (object.layout == None || value.kind == Kind::Unset)
+    return value;
+  bool isDeclaredSo = object.variable == None ? from.offset() < program.types[object.layout].bytes
+                                              : !program.variables[object.variable].isHidden &&
+                                                    !program.variables[object.variable].isLiteral;
+  return value == LivingLock || (isDeclaredSo && isEndOfLock(program, object.layout, from.offset() + size - 1))
+             ? CopiedLock
+             : value;
 }
 
 /// Each value is read and written by accesses of its own, so that another thread can see half of a struct.
@@ -166,7 +217,7 @@ bool StepMachine::copy(Value to, Value from, int64_t count) {
     }
     int64_t position = isBackward ? count - done - size : done;
     if (reads) {
-      held = read(from.movedBy(position), static_cast<unsigned>(size));
+      held = readForCopy(from.movedBy(position), static_cast<unsigned>(size));
       continue;
     }
     write(to.movedBy(position), static_cast<unsigned>(size), std::exchange(held, {}));
@@ -177,6 +228,8 @@ bool StepMachine::copy(Value to, Value from, int64_t count) {
 }
 
 Value StepMachine::declare(const Instruction &now, int64_t bytes) {
+  if (bytesOnStack() + (now.from.empty() ? 0 : bytes) > (self == 1 ? UsualStack : stackOfThreads))
+    cut(Gap::Kind::Stack);
   newest = places.variable(static_cast<VarId>(now.constant), self, frames.size());
   use(places.object(newest).life, QuietWrite) = Shape{bytes}.value();
   return Value::pointer(newest);
@@ -229,8 +282,11 @@ void StepMachine::destroy(Value pointer) {
   mindWaiters(Value::pointer(id), Value::MostOffset);
   access(object.life, /*isWrite=*/true) = {0, Kind::Initial};
   for (PlaceId place : object.places)
-    if (peek(place).kind != Kind::Initial)
+    if (Value old = peek(place); old.kind != Kind::Initial) {
+      if (places[place].size == sizeof(int32_t))
+        mindLocks(old, "end of a lock that is in use");
       use(place, QuietWrite) = {0, Kind::Initial};
+    }
   instructionsRun += object.places.size();
   if (object.isOrdered)
     forgetOrder(id);

@@ -231,6 +231,15 @@ Value StepMachine::loadThroughArgument(const Instruction &now, Value argument) {
   return {};
 }
 
+/// Whether a test holds for each pointer that an Argument may stand for.
+bool StepMachine::holdsForArguments(Value argument, function_ref<bool(Value)> test) {
+  Value row = use(places.shared(Shared::FirstArguments, argument.object()), Peeks);
+  return all_of(SmallVector<Word>(store.itemsOf(static_cast<Word>(row.bits))), [&](Word word) {
+    SaveAndRestore outside(followedArgument, {{argument.object(), word}});
+    return test(store.decode(word).movedBy(argument.offset()));
+  });
+}
+
 /// The pointers of this thread go so far in front of the block that each use of them needs the real arguments.
 void StepMachine::freeArgument(Value argument) {
   noteOnArguments(argument.object(), &Routine::freesArguments);
@@ -255,21 +264,23 @@ bool StepMachine::runOnArgument(const Instruction &now) {
   bool isAsGiven = argument.offset() == 0;
   bool isTestForNull =
       now.code == Code::Compute && (now.op == Op::Equal || now.op == Op::NotEqual) && operand(1 - position) == Value();
-  auto allHaveMember = [&] {
-    Value row = use(places.shared(Shared::FirstArguments, argument.object()), Peeks);
-    return all_of(SmallVector<Word>(store.itemsOf(static_cast<Word>(row.bits))), [&](Word word) {
-      SaveAndRestore outside(followedArgument, {{argument.object(), word}});
-      Value member = store.decode(word).movedBy(argument.offset() + now.constant);
-      return member.offset() >= 0 && member.offset() <= factsOf(member, /*isAccess=*/false).bytes;
-    });
+  auto hasMember = [&](Value pointer) {
+    Value member = pointer.movedBy(now.constant);
+    return member.offset() >= 0 && member.offset() <= factsOf(member, /*isAccess=*/false).bytes;
   };
+  auto isAligned = [&](Value pointer) { return alignmentOf(pointer) >= now.size && pointer.offset() % now.size == 0; };
+  auto fitsRelease = [&](Value pointer) { return describeWrongRelease(factsOf(pointer, /*isAccess=*/false)).empty(); };
+  bool frees = now.code == Code::Primitive && static_cast<Primitive>(now.constant) == Primitive::Free;
   if (now.code == Code::Load)
     finish(loadThroughArgument(now, argument));
-  else if (now.code == Code::Member && now.size == 0 && argument.offset() >= 0 && (!now.isChecked || allHaveMember()))
+  else if (now.code == Code::Member && now.size == 0 && argument.offset() >= 0 &&
+           (!now.isChecked || holdsForArguments(argument, hasMember)))
     finish(argument.movedBy(now.constant));
+  else if (now.code == Code::ExpectObject && holdsForArguments(argument, isAligned))
+    finish({});
   else if (isAsGiven && isTestForNull)
     finish({now.op == Op::NotEqual});
-  else if (isAsGiven && now.code == Code::Primitive && static_cast<Primitive>(now.constant) == Primitive::Free)
+  else if (isAsGiven && frees && holdsForArguments(argument, fitsRelease))
     freeArgument(argument);
   else
     keep(ignored.argumentsOf(argument.object()));

@@ -23,6 +23,10 @@ bool StepMachine::exists(int64_t thread) {
 int64_t StepMachine::admit() {
   use(places.shared(Shared::Threads), QuietWrite);
   isNextDetached = number(0);
+  if (int64_t stack = number(1); stack > 0 && stack < stackOfThreads) {
+    stackOfThreads = stack;
+    refine();
+  }
   replaceEverywhere(StateStore::ThreadTrait, [&](Value value) {
     return value.kind == Kind::Thread && !exists(value.bits) ? GoneThread : value;
   });
@@ -46,6 +50,8 @@ Value StepMachine::start(const Instruction &now) {
   registers[first.base + 1] = argument;
   suspend(thread, first);
   step->hasEffect = true;
+  step->repeats |= Step::WithoutBound;
+  startsWithoutBound |= precision != Precision::Exact && (self != 1 || isInUnboundedLoop());
   return identity;
 }
 
@@ -267,7 +273,9 @@ void StepMachine::noteWeakOrder() {
     break;
   }
   // The whole thread may lie in headers of the system.
-  firstWeakOrder = where().isValid() ? where() : program.functions[program.entry].range;
+  SMRange place = where().isValid() ? where() : program.functions[program.entry].range;
+  if (!program.allows(Warning::WeakMemoryOrder, place))
+    firstWeakOrder = place;
 }
 
 Value StepMachine::performThread(const Instruction &now) {
@@ -329,6 +337,9 @@ Value StepMachine::performThread(const Instruction &now) {
     break;
   case ThreadPrimitive::Misuse:
     reportMisuse();
+    break;
+  case ThreadPrimitive::Life:
+    followLife();
     break;
   case ThreadPrimitive::Defer:
     return {defer(now)};

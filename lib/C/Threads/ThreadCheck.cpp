@@ -46,17 +46,23 @@ static std::string explainBusyLoop(bytecode::Address round, const threads::StepM
 }
 
 /// What a goal that holds has left out.
-static std::string reservationOf(CheckKind kind, const threads::InterleavingSearch &search,
-                                 const threads::StepMachine &machine, const SourceMgr &sources) {
+static std::string reservationOf(CheckKind kind, const threads::InterleavingSearch &search) {
   std::vector<std::string> parts;
   if (kind == CheckKind::Race && !search.races.intendedObjects.empty())
     parts.push_back("apart from the races that are marked as intended, on " + join(search.races.intendedObjects, ", "));
   if (search.isCutOff && kind != CheckKind::Safety)
     parts.emplace_back("only as far as the runs get: the violation of safety cuts some off");
-  else if (machine.firstAbort.isValid())
-    parts.push_back("only as far as the runs get: `abort` at " + placeOf(sources, machine.firstAbort) +
-                    " cuts some off");
   return join(parts, "; ");
+}
+
+SMRange findUnboundedLoop(const Program &program, const ThreadOptions &options) {
+  threads::StepMachine machine(program, options);
+  threads::UnboundedLoops loops = threads::findUnboundedLoops(machine.code, program, options.checkUndefined);
+  for (bytecode::Address jump : loops.jumps.set_bits())
+    if (program.functions[machine.code.instructions[jump].function].isOwn())
+      if (SMRange loop = threads::sourceOfRound(machine, jump); !program.allows(Warning::StuckThread, loop))
+        return loop;
+  return {};
 }
 
 ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, const ThreadOptions &options,
@@ -72,7 +78,7 @@ ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, c
   for (const auto &proof : make_second_range(proofs))
     if (!result.weakOrder.isValid())
       result.weakOrder = proof.weakOrder;
-  result.alwaysAborts = search.alwaysAborts;
+  result.hasNoRun = search.hasNoRun;
   auto answer = [&](CheckKind kind, const std::optional<threads::Finding> &finding) {
     Answer &made = result.answers.emplace_back();
     made.kind = kind;
@@ -91,7 +97,7 @@ ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, c
       made.counterexample = finding->run;
     } else if (obstacle.empty() || proof != proofs.end()) {
       made.verdict = Verdict::Holds;
-      made.reason = reservationOf(kind, search, machine, sources);
+      made.reason = reservationOf(kind, search);
     } else {
       made.reason = obstacle;
     }
@@ -111,10 +117,9 @@ ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, c
     result.answers.back().notes.push_back(
         "no run has started a thread" +
         std::string(optionAdvice("; if the program needs arguments, give them after `--`")));
-  if (options.wantsStuck)
+  // A deadlock also leaves threads stuck, and one report of it is enough.
+  if (options.wantsStuck && (!search.deadlock || options.listsStuck))
     answer(CheckKind::Stuck, search.deadlock ? search.deadlock : search.stuck);
-  else if (search.stuck && !search.deadlock)
-    result.stuck = search.stuck->run;
   if (options.wantsCoverage) {
     Coverage &coverage = result.coverage.emplace();
     coverage.gaps = statementsNeverRun(machine, sources);

@@ -97,9 +97,11 @@ SMRange sourceOfRound(const StepMachine &machine, Address round) {
 Finding describeTrap(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const Outlook &outlook,
                      const Trap &trap) {
   TraceRecorder recorder(machine, sources, path);
+  // A thread that joins another is named only if that one is not stuck itself.
   std::set<ThreadId> others = trap.movers;
   for (const Step &step : outlook.steps())
-    if (step.end == Step::End::Blocks && step.obstacle == Obstacle::Thread)
+    if (step.end == Step::End::Blocks && step.obstacle == Obstacle::Thread &&
+        (!trap.movers.contains(step.holder) || trap.spinners.contains(step.holder)))
       others.insert(step.thread);
   Finding finding = describeWaits(recorder, sources, outlook, others);
   for (auto [thread, round] : trap.spinners) {
@@ -109,6 +111,8 @@ Finding describeTrap(StepMachine &machine, const SourceMgr &sources, ArrayRef<Tu
                                   .statement = StringRef(textOf(range)).split('{').first.trim().str(),
                                   .source = sourcePlaceOf(sources, range)});
   }
+  erase_if(finding.run.leaves,
+           [&](const Run::Leaf &leaf) { return machine.program.allows(Warning::StuckThread, leaf.source.range); });
   return finding;
 }
 

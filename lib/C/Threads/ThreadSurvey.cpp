@@ -228,6 +228,7 @@ namespace tenon::seq {
 ThreadSurvey surveyThreads(const Program &program, const SourceMgr &sources, ThreadOptions options,
                            const Budget &budget) {
   options.wantsCoverage = true;
+  options.wantsStuck = false; // The survey lists stuck threads, but only if it is complete for other reasons.
   ThreadSurvey survey;
   threads::StepMachine machine(program, options);
   threads::Surveyor surveyor(machine, survey);

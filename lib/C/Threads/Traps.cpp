@@ -2,6 +2,10 @@
 
 #include "Traps.h"
 
+#include "LoopExits.h"
+
+#include "llvm/ADT/Sequence.h"
+
 #include <numeric>
 
 using namespace llvm;
@@ -13,115 +17,43 @@ void TransitionGraph::clear() {
   edges.clear();
 }
 
-void TransitionGraph::beginNode(uint32_t node, bool mayEnd) {
+void TransitionGraph::beginNode(uint32_t node, const Outlook &outlook, bool hasExactChoices) {
   nodes.resize(std::max<size_t>(nodes.size(), node + 1));
-  nodes[node] = {static_cast<uint32_t>(edges.size()), 0, mayEnd};
-  current = node;
+  bool hasEnded = outlook.steps().empty();
+  nodes[current = node] = {static_cast<uint32_t>(edges.size()), 0, hasEnded, hasEnded};
+  auto ends = [](const Step &step) { return step.end == Step::End::Stops && !step.isRefuted(); };
+  auto mayBlock = [](const Step &step) { return step.end == Step::End::Blocks || step.isRefuted(); };
+  for (size_t position = 0; position < outlook.threadCount(); ++position) {
+    auto steps = make_filter_range(outlook.stepsOf(position), std::not_fn(&Step::isSpurious));
+    ThreadId thread = outlook.stepsOf(position).front().thread;
+    certainties.resize(std::max<size_t>(certainties.size(), thread + 1));
+    certainties[thread] = steps.empty() || any_of(steps, mayBlock)                           ? Certainty::MayBlock
+                          : hasExactChoices && none_of(steps, std::mem_fn(&Step::isGuessed)) ? Certainty::TakesAny
+                                                                                             : Certainty::TakesSome;
+    nodes[node].mayEnd |= any_of(outlook.stepsOf(position), ends);
+    nodes[node].mustEnd |=
+        certainties[thread] == Certainty::TakesAny ? any_of(steps, ends) : !steps.empty() && all_of(steps, ends);
+  }
+  for (const Step &step : outlook.steps())
+    if (step.isRefuted()) {
+      nodes[node].assumes = true;
+      if (!step.isSpurious && !step.mayWaitByAssumption())
+        add(step, node, {});
+    }
 }
 
-void TransitionGraph::add(const Step &step, uint32_t target) {
-  nodes[current].assumes |= step.isRefuted();
-  if (step.isSpurious || step.mayWaitByAssumption())
-    return;
-  edges.push_back({target, step.round, static_cast<uint16_t>(step.thread), step.isRefuted(),
-                   static_cast<uint16_t>(step.depthOfRound), step.hasEffect, step.storesIgnored});
+void TransitionGraph::add(const Step &step, uint32_t target, Step::Repeats repeats) {
+  nodes.resize(std::max<size_t>(nodes.size(), target + 1));
+  edges.push_back(Edge{target, step.round, static_cast<uint16_t>(step.thread), step.isRefuted(),
+                   step.isSpurious ? Certainty::MayBlock : certainties[step.thread],
+                   static_cast<uint16_t>(step.depthOfRound), repeats});
   ++nodes[current].count;
 }
 
-namespace {
-
-/// The ways out of loops. One that has none is meant to go on for ever, as that of a server is.
-class LoopExits {
-public:
-  LoopExits(const Bytecode &code, const Program &program);
-
-  /// Whether the loop itself jumps out, returns, or has the library end its thread.
-  bool hasOwnExit(Address round) const;
-  /// Whether something that the loop calls may end the thread or the program, or throw.
-  bool mayCallExit(Address round) const {
-    return any_of(bodyOf(round), [&](const Instruction &now) { return mayLeave(now); });
-  }
-
-private:
-  ArrayRef<Instruction> bodyOf(Address round) const {
-    return ArrayRef(code.instructions).take_front(round).drop_front(code.instructions[round].target);
-  }
-  bool mayLeave(const Instruction &now) const;
-
-  const Bytecode &code;
-  const Program &program;
-  std::vector<bool> leaves; ///< By function: a call of it may not return.
-  bool someCallbackLeaves = false;
-};
-
-} // namespace
-
-LoopExits::LoopExits(const Bytecode &code, const Program &program)
-    : code(code), program(program), leaves(program.functions.size()) {
-  std::set<int64_t> callbacks;
-  for (const Instruction &now : code.instructions)
-    if (now.code == Code::FunctionAddress)
-      callbacks.insert(now.constant);
-  for (const Bytecode::Storage &variable : code.storage)
-    for (const Bytecode::InitialValue &initial : variable.initial)
-      if (initial.value.kind == Value::Kind::Function)
-        callbacks.insert(initial.value.bits);
-  for (bool hasGrown = true; std::exchange(hasGrown, false);)
-    for (const Instruction &now : code.instructions)
-      if (now.function != None && !leaves[now.function] && mayLeave(now)) {
-        hasGrown = leaves[now.function] = true;
-        someCallbackLeaves |= callbacks.contains(now.function);
-      }
-}
-
-bool LoopExits::mayLeave(const Instruction &now) const {
-  switch (now.code) {
-  case Code::Thread:
-    return static_cast<ThreadPrimitive>(now.constant) == ThreadPrimitive::Halt;
-  case Code::Exit:
-    return true;
-  case Code::Assume:
-    return isAbort(program.functions[now.function]);
-  case Code::Unwind:
-    return program.functions[now.function].isOwn();
-  case Code::Call:
-    return leaves[now.constant];
-  case Code::CallThrough:
-    return someCallbackLeaves;
-  default:
-    return false;
-  }
-}
-
-bool LoopExits::hasOwnExit(Address round) const {
-  Address head = code.instructions[round].target;
-  return any_of(bodyOf(round), [&](const Instruction &now) {
-    if (now.code == Code::Call) {
-      const Function &callee = program.functions[now.constant];
-      return callee.isLibrary &&
-             (StringRef(callee.name).ends_with("pthread_exit") || StringRef(callee.name).ends_with("thrd_exit"));
-    }
-    return now.code == Code::Return ||
-           (now.target != None && now.code != Code::Catch && (now.target < head || now.target > round));
-  });
-}
-
-/// Whether one round of a thread alone leads back to the state before it, if the graph has that round.
-std::optional<bool> TransitionGraph::comesBack(uint32_t node, ThreadId thread, Address loop) const {
-  constexpr unsigned LongestRound = 64;
-  uint32_t at = node;
-  for (unsigned steps = 0; steps < LongestRound; ++steps) {
-    auto own =
-        make_filter_range(edgesOf(at), [&](const Edge &edge) { return edge.thread == thread && !edge.isRefuted; });
-    if (own.empty() || own.begin()->target == at)
-      return std::nullopt;
-    if (!hasSingleElement(own))
-      return false;
-    at = own.begin()->target;
-    if (own.begin()->round == loop)
-      return at == node;
-  }
-  return std::nullopt;
+void TransitionGraph::addReplacement(uint32_t node, uint32_t other) {
+  nodes.resize(std::max<size_t>(nodes.size(), std::max(node, other) + 1));
+  nodes[node] = {static_cast<uint32_t>(edges.size()), 1, false, false};
+  edges.push_back(Edge{other, None, 0, false, Certainty::TakesAny, 0, 0});
 }
 
 /// Tells for each component whether its runs stay in it for ever, apart from those that are refuted.
@@ -163,14 +95,10 @@ std::vector<Trap> TransitionGraph::findTraps(const Bytecode &code, const Program
   });
   std::vector<bool> isEndless = findEndless(components, ignoresEnds);
 
-  // A thread stays in the outermost loop that it repeats.
-  struct Conduct {
-    std::pair<int, int64_t> loop{INT_MIN, None};
-    bool hasEffect = false, storesIgnored = false;
-    std::vector<std::pair<uint32_t, Address>> heads = {}; ///< The states after its rounds.
-  };
+  // A thread stays in the outermost loop that it repeats, whose call has the least depth and whose jump comes last.
+  using Loop = std::pair<int, int64_t>;
   std::vector<Trap> traps;
-  std::vector<SmallVector<Conduct, 4>> conducts;
+  std::vector<std::map<ThreadId, Loop>> loops;
   DenseMap<uint32_t, size_t> trapOfComponent;
   for (uint32_t node = 0; node < count; ++node) {
     if (!isEndless[components.of[node]])
@@ -178,48 +106,79 @@ std::vector<Trap> TransitionGraph::findTraps(const Bytecode &code, const Program
     auto [entry, isNew] = trapOfComponent.try_emplace(components.of[node], traps.size());
     if (isNew) {
       traps.push_back({node, {}, {}});
-      conducts.emplace_back();
+      loops.emplace_back();
     }
     for (const Edge &edge : edgesOf(node)) {
       if (edge.isRefuted || components.of[edge.target] != components.of[node])
         continue;
-      SmallVector<Conduct, 4> &byThread = conducts[entry->second];
-      byThread.resize(std::max<size_t>(byThread.size(), edge.thread + 1));
-      traps[entry->second].movers.insert(edge.thread);
-      byThread[edge.thread].hasEffect |= edge.hasEffect;
-      byThread[edge.thread].storesIgnored |= edge.storesIgnored;
-      if (edge.round == None)
-        continue;
-      byThread[edge.thread].loop = std::max(byThread[edge.thread].loop, {-int(edge.depthOfRound), edge.round});
-      byThread[edge.thread].heads.emplace_back(edge.target, edge.round);
+      Loop &loop = loops[entry->second].try_emplace(edge.thread, INT_MIN, None).first->second;
+      if (edge.round != None)
+        loop = std::max(loop, {-int(edge.depthOfRound), edge.round});
     }
   }
-  // A thread that polls under a semaphore, or under a lock of its own making, takes back all that it does.
-  auto undoesEffects = [&](const Conduct &conduct, ThreadId thread) {
-    std::set<bool> results;
-    for (auto [head, loop] : conduct.heads)
-      if (std::optional<bool> isBack = loop == conduct.loop.second ? comesBack(head, thread, loop) : std::nullopt)
-        results.insert(*isBack);
-    return results == std::set{true};
-  };
   if (traps.empty())
     return traps;
   LoopExits exits(code, program);
-  for (auto [trap, byThread] : zip(traps, conducts))
-    for (auto [thread, conduct] : enumerate(byThread)) {
-      auto round = static_cast<Address>(conduct.loop.second);
-      if (round == None && trap.movers.contains(static_cast<ThreadId>(thread)))
-        trap.busyLoop = None;
-      if (round == None || !(exits.hasOwnExit(round) || exits.mayCallExit(round)))
-        continue;
-      if (exits.hasOwnExit(round) && (!conduct.hasEffect || undoesEffects(conduct, static_cast<ThreadId>(thread)))) {
-        trap.spinners[static_cast<ThreadId>(thread)] = round;
-        trap.isDoubtful |= conduct.storesIgnored;
-      } else {
+  std::map<Address, LoopExits::Exit> known{{None, LoopExits::Exit::InCallee}};
+  for (auto [trap, byThread] : zip(traps, loops))
+    for (auto [thread, loop] : byThread) {
+      trap.movers.insert(thread);
+      auto round = static_cast<Address>(loop.second);
+      if (!known.contains(round))
+        known[round] = exits.exitOf(round);
+      if (known[round] == LoopExits::Exit::Own)
+        trap.spinners[thread] = round;
+      else if (known[round] == LoopExits::Exit::InCallee)
         trap.busyLoop = round;
-      }
     }
   return traps;
+}
+
+/// Whether the steps that the program is sure to have in this node may all stay. Those of a thread stand together.
+bool TransitionGraph::mayStay(uint32_t node, function_ref<bool(const Edge &)> stays) const {
+  for (ArrayRef<Edge> rest = edgesOf(node); !rest.empty();) {
+    ArrayRef<Edge> own = rest.take_while([&](const Edge &edge) { return edge.thread == rest.front().thread; });
+    rest = rest.drop_front(own.size());
+    auto sure = make_filter_range(own, [](const Edge &edge) { return edge.certainty != Certainty::MayBlock; });
+    if (!sure.empty() && !(sure.begin()->certainty == Certainty::TakesAny ? all_of(sure, stays) : any_of(sure, stays)))
+      return false;
+  }
+  return true;
+}
+
+bool TransitionGraph::mayHideTrap(bool startsWithoutBound) const {
+  auto mayRecur = [&](const Edge &edge) {
+    return !edge.isRefuted && !(edge.repeats & Step::Finitely && (edge.thread == 1 || !startsWithoutBound));
+  };
+  std::vector<uint32_t> left, positions(nodes.size(), None);
+  copy_if(llvm::seq<uint32_t>(nodes.size()), std::back_inserter(left),
+          [&](uint32_t node) { return !nodes[node].mustEnd; });
+  for (size_t before = 0; !left.empty() && std::exchange(before, left.size()) != left.size();) {
+    for (auto [position, node] : enumerate(left))
+      positions[node] = static_cast<uint32_t>(position);
+    auto isInner = [&](const Edge &edge) { return mayRecur(edge) && positions[edge.target] != None; };
+    // An edge that does not count is replaced by a loop, which changes no component.
+    Components components = findComponents(static_cast<uint32_t>(left.size()), [&](uint32_t position, size_t i) {
+      ArrayRef<Edge> own = edgesOf(left[position]);
+      return i < own.size() ? std::optional(isInner(own[i]) ? positions[own[i].target] : position) : std::nullopt;
+    });
+    auto staysIn = [&](uint32_t component) {
+      return [&, component](const Edge &edge) {
+        return isInner(edge) && components.of[positions[edge.target]] == component;
+      };
+    };
+    std::vector<bool> isUnbounded(components.count());
+    for (auto [node, own] : zip(left, components.of))
+      for (const Edge &edge : make_filter_range(edgesOf(node), staysIn(own)))
+        isUnbounded[own] = isUnbounded[own] || edge.repeats & Step::WithoutBound;
+    std::vector<uint32_t> kept;
+    for (auto [node, own] : zip(left, components.of))
+      if (isUnbounded[own] && mayStay(node, staysIn(own)))
+        kept.push_back(node);
+    for (uint32_t node : std::exchange(left, std::move(kept)))
+      positions[node] = None;
+  }
+  return !left.empty();
 }
 
 } // namespace tenon::seq::threads

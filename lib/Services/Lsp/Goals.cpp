@@ -132,7 +132,7 @@ static json::Object resultJson(const Snapshot &snapshot, const Answer &result, c
 static json::Object checkProgram(const Snapshot &snapshot, const Budget &budget) {
   json::Array results;
   if (const seq::Program *program = snapshot.parsed.readProgram(budget)) {
-    seq::ProgramAnswers found = checkGoals(*program, snapshot.parsed.diagnostics(), {}, budget);
+    seq::ProgramAnswers found = checkGoals(*program, snapshot.parsed.diagnostics().sourceManager(), {}, budget);
     if (!snapshot.parsed.reader->builtIn())
       found.answers.back().notes.push_back(snapshot.parsed.reader->note());
     const seq::Function &entry = program->functions[program->entry];

@@ -30,16 +30,17 @@ static MutationReport repairsForPage(CFrontend &frontend, ArrayRef<seq::SourceFi
 Page programPage(seq::ProgramReader &reader, ArrayRef<std::string> files, const ProgramPageOptions &options,
                  const Budget &budget) {
   const SourceMgr &sources = reader.diagnostics().sourceManager();
-  CFrontend *frontend = reader.builtIn();
+  CFrontend *frontend = reader.trees();
   std::vector<unsigned> buffers;
   std::vector<seq::SourceFile> texts = frontend ? seq::sourceFilesOf(*frontend) : std::vector<seq::SourceFile>();
   buffers.reserve(sources.getNumBuffers());
   for (const seq::SourceFile &file : texts)
     buffers.push_back(sources.FindBufferContainingLoc(SMLoc::getFromPointer(file.text.data())));
-  for (unsigned buffer = 1; !frontend && buffer <= sources.getNumBuffers(); ++buffer)
-    buffers.push_back(buffer);
+  for (unsigned buffer = 1; !reader.builtIn() && buffer <= sources.getNumBuffers(); ++buffer)
+    if (!is_contained(buffers, buffer))
+      buffers.push_back(buffer);
   std::string name = join(files, " ");
-  std::vector<Answer> results = checkGoals(reader.program(), reader.diagnostics(), options.check, budget).answers;
+  std::vector<Answer> results = checkGoals(reader.program(), sources, options.check, budget).answers;
 
   std::string title = join(map_range(files, [](StringRef file) { return sys::path::filename(file); }), " ");
   return {title, pageData(name, sources, buffers, [&](json::OStream &json) {

@@ -14,9 +14,10 @@ struct ProgramOptions {
   bool hasTimeLimit = false; ///< The user has set one, so no method gives up before it.
 };
 
-/// Answers `safety`, and for a program with threads also `race` and `deadlock`. The commands, the page and the editor
-/// all ask here. Threads that get stuck, and a program that always aborts, are reported as remarks.
-ProgramAnswers checkGoals(const Program &program, DiagnosticEngine &diagnostics, const ProgramOptions &options,
+/// Answers `safety`, and for a program with threads also `race`, `deadlock` and `stuck`. Without threads, `stuck` is
+/// listed only if it does not hold. No goal holds while the program has a doubt. The commands, the page and the editor
+/// all ask here.
+ProgramAnswers checkGoals(const Program &program, const llvm::SourceMgr &sources, const ProgramOptions &options,
                           const Budget &budget);
 
 } // namespace tenon::seq

@@ -26,9 +26,13 @@ struct ClangInstallation {
   unsigned version = 0; ///< The major one.
 };
 
-/// Finds the program that the variable TENON_CLANG names, or else a Clang on the PATH whose bitcode Tenon can read. The
-/// error says what to install.
+/// Finds the program that the variable TENON_CLANG names, or else the newest Clang on the PATH whose bitcode Tenon can
+/// read. The error says what to install.
 llvm::Expected<ClangInstallation> findClang();
+
+/// Asks a compiler such as `cc` or `/usr/bin/g++` for the standard that it takes without a flag, such as `gnu23`. There
+/// is no result, and nothing is run, unless the compiler is on the PATH.
+std::optional<std::string> defaultStandardOf(llvm::StringRef compiler, bool isCxx);
 
 /// Whether a target such as `x86_64-linux-gnu` has the processor, the system and the sizes of types that Tenon runs on.
 bool isThisMachine(llvm::StringRef triple);
@@ -54,6 +58,8 @@ struct ClangRequest {
   std::vector<std::string> namedFiles = {};
   /// If this is set, it hears of each file that might define a missing name, be it only with other flags.
   std::function<void(llvm::StringRef path)> onCandidate = {};
+  /// If this is set, it hears of each unit of the program, as it has been compiled.
+  std::function<void(const TranslationUnit &unit)> onUnit = {};
   /// If this is set, it hears of each file that is added.
   std::function<void(llvm::StringRef path)> onAddition = {};
   /// If this is set, it hears of each file that is left out although it defines a name that Tenon models.
@@ -61,8 +67,8 @@ struct ClangRequest {
 };
 
 /// Returns the program, whose `translated` is set, or null after errors or at the end of the budget. Clang's errors are
-/// reported in its words. `sources` gets the program's own files, and `diagnostics` has to be about these. Most of the
-/// time is Clang's.
+/// reported in its words. `sources` gets those of the program's own files that it lacks, and `diagnostics` has to be
+/// about these. Most of the time is Clang's, which reads a program that defines NDEBUG twice.
 std::unique_ptr<Program> readWithClang(const ClangInstallation &clang, const ClangRequest &request,
                                        llvm::SourceMgr &sources, DiagnosticEngine &diagnostics, const Budget &budget);
 
@@ -71,8 +77,7 @@ struct PreprocessedText {
   std::string errors; ///< It is empty if Clang has accepted the text.
 };
 
-/// What Clang's preprocessor makes of a text, with the flags of a unit. Any version will do, which spares the start
-/// that findClang() needs to learn it. An error is about the process.
+/// What Clang's preprocessor makes of a text, with the flags of a unit. An error is about the process.
 llvm::Expected<PreprocessedText> preprocessWithClang(const TranslationUnit &unit, llvm::StringRef text,
                                                      const Budget &budget);
 

@@ -17,10 +17,18 @@ inline llvm::StringRef standardNamedBy(llvm::StringRef flag) {
   return flag.consume_front("-std=") || flag.consume_front("--std=") ? flag : "";
 }
 
+/// This flag of Tenon's own cancels the NDEBUG of a database. It is left out when the program is read as it is built.
+constexpr llvm::StringLiteral CancelsNdebug = "--undefine-macro=NDEBUG";
+
 struct TranslationUnit {
   std::string path;
   /// They are passed on as they are, so they have to be among those that C/Project/CompilerFlags.h keeps.
   std::vector<std::string> flags = {};
+  std::vector<std::string> droppedFlags = {}; ///< The user's build has these too, and they may matter.
+  std::string compiler = {};                  ///< As a database names it.
+  /// Where the standard comes from. The user has Given it, the first flag is the Default of the user's compiler, or it
+  /// is only Guessed.
+  enum class Standard : uint8_t { Given, Default, Guessed } origin = Standard::Given;
 
   /// The last flag `-x` says so, or else the name of the file.
   bool isCxx() const {

@@ -37,17 +37,21 @@ enum class Code : uint8_t {
   Offset,    ///< a, moved by b times `constant`.
   Member,    ///< a, moved by `constant`. Unless `size` is 0, the result may access only so many bytes from there.
   Cast,      ///< a, as a pointer of `type`.
-  Distance,  ///< Of two pointers into one object, in steps of `constant`.
-  Load,      ///< The `size` bytes at a, as a value of `type`.
-  Store,     ///< It writes b there.
-  Fill,      ///< It gives c bytes at a the value b. The operands behind c are 0 at first, and keep its progress.
-  Copy,      ///< It copies c bytes from b to a, with such operands. Both give a.
+  /// a has to be a multiple of `size`, and must not be NULL if `constant` is 1. It need not point to an object.
+  ExpectObject,
+  ExpectFunction, ///< If a points to a function that has a hash of its type, that has to be `constant`.
+  Distance,       ///< Of two pointers into one object, in steps of `constant`.
+  Load,           ///< The `size` bytes at a, as a value of `type`.
+  Store,          ///< It writes b there.
+  Fill, ///< It gives c bytes at a the value b, or none for NoByte. The operands behind c are 0 at first, and keep its
+        ///< progress.
+  Copy, ///< It copies c bytes from b to a, with such operands. Both give a.
   Arbitrary, ///< The variable `size`, to which a points, takes values of the input `constant`.
   AnyString, ///< Likewise for the characters from a to the end of its object, of which the last is 0.
   Declare,   ///< A pointer to a new object for the variable `constant`, with `size` bytes, times a if that is given.
   Release,   ///< The local object of a dies, unless a is NULL.
   Allocate,  ///< A new block of a bytes for `type`, with zeros if b holds. It is NULL if a is above `size`. c may align
-             ///< it.
+             ///< it, and d be its form.
   Primitive, ///< `constant` is a seq::Primitive.
   Thread,    ///< `constant` is a ThreadPrimitive. Start and Defer call the function `size`.
   Call,      ///< It calls the function `constant`.
@@ -63,6 +67,8 @@ enum class Code : uint8_t {
   Exit,
   Unsupported, ///< Unless `constant` is 0, it is the position of a name in `lacking`, plus 1.
 };
+
+constexpr int64_t NoByte = 256;
 
 /// The machine runs each atomic access as if it were sequentially consistent.
 enum class MemoryOrder : uint8_t { Sequential, Relaxed, Acquire, Release, AcquireRelease };

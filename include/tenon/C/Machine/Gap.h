@@ -28,6 +28,9 @@ struct Gap {
     Size,    ///< A block is too large for Tenon, but perhaps not for the platform.
     Lacking, ///< A function or a construct is not modelled.
     Foreign, ///< No file of the program defines a variable.
+    Stack,
+    LivingLock, ///< The private bytes of a lock or the like are needed,
+    CopiedLock, ///< or those of a copy of one.
   };
   Kind kind = Kind::Threads;
   llvm::SMRange range;

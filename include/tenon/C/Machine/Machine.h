@@ -24,17 +24,28 @@ namespace tenon::seq::bytecode {
 /// `malloc` gives addresses that are multiples of this.
 constexpr int64_t AlignmentOfBlocks = 16;
 
+/// The bytes that the stack of a thread has unless the program asks for others.
+constexpr int64_t UsualStack = 8 << 20;
+/// The last `int` of a lock, a condition variable, a barrier or a semaphore has the first value from its initialization
+/// until it is destroyed. That of a copy has the second.
+constexpr Value LivingLock{static_cast<int64_t>(Gap::Kind::LivingLock), Value::Kind::Open},
+    CopiedLock{static_cast<int64_t>(Gap::Kind::CopiedLock), Value::Kind::Open};
+
+/// How a block has been allocated, which decides how it must be released. The bit Aligned may come with the others.
+enum Form : uint8_t { Malloc, New, NewArray, Aligned = 4 };
+
 /// What is known of the object of a pointer.
 struct ObjectFacts {
   int64_t bytes = -1;                    ///< It is negative if the object has died.
   VarId variable = None;                 ///< It is None on the heap.
   TypeId layout = None;                  ///< The type that it has been given, if it is an aggregate or a block.
   int64_t alignment = AlignmentOfBlocks; ///< Of a block.
+  int64_t form = Malloc;                 ///< Of a living block.
   bool lives() const { return bytes >= 0; }
 };
 
-/// Why a run goes no further. The library aborts by a false assumption, and only a search tells the two apart.
-enum class Stop : uint8_t { Exit, Assumption, Abort, Fault, Gap };
+/// Why a run goes no further.
+enum class Stop : uint8_t { Exit, Assumption, Fault, Gap };
 
 class Machine {
 public:
@@ -90,11 +101,17 @@ protected:
   /// The number of a thread, as ThreadPrimitive::Number gives it.
   int64_t numberOfThread(size_t position);
   void reportMisuse();
+  /// Does ThreadPrimitive::Life.
+  void followLife();
+  /// Why the running Primitive::Free must not release this living block. It is empty if it may.
+  std::string describeWrongRelease(ObjectFacts block);
   /// Forgets the tables that values refer to.
   void forgetValues();
 
   // Memory. Pointers are to living objects, and all bytes are within them. A value has at most WidestValue bytes.
   virtual ObjectFacts factsOf(Value pointer, bool isAccess) = 0;
+  /// The address of the object is a multiple of this. Unlike factsOf(), it does not depend on whether that lives.
+  virtual int64_t alignmentOf(Value pointer) = 0;
   virtual Value read(Value pointer, unsigned size) = 0;
   virtual void write(Value pointer, unsigned size, Value value) = 0;
   /// These two return whether they are done. Otherwise their instruction runs again.
@@ -102,7 +119,7 @@ protected:
   virtual bool copy(Value to, Value from, int64_t count) = 0;
   virtual Value locateOwn(VarId variable) { return Value::pointer(variable + 1); }
   virtual Value declare(const Instruction &now, int64_t bytes) = 0;
-  virtual Value allocate(TypeId element, int64_t bytes, bool hasZeros, int64_t alignment) = 0;
+  virtual Value allocate(TypeId element, int64_t bytes, bool hasZeros, int64_t alignment, int64_t form) = 0;
   virtual void destroy(Value pointer) = 0;
   /// Destroys the local objects of the calls beyond the first so many. Only a search runs programs that unwind.
   virtual void destroyAbove(size_t /*calls*/) {}
@@ -173,6 +190,8 @@ private:
   Value offset(const Instruction &now);
   Value member(const Instruction &now);
   Value cast(const Instruction &now);
+  void expectObject(const Instruction &now);
+  void expectFunction(const Instruction &now);
   Value distance(const Instruction &now);
   bool lacksValue(Value value) const;
   Value typed(Value value, const Instruction &as);

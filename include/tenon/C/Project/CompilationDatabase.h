@@ -1,6 +1,6 @@
 //===- tenon/C/Project/CompilationDatabase.h - compile_commands.json ------===//
 //
-// The format is that of Clang's "JSON Compilation Database Format Specification". Nothing in it is ever run.
+// The format is that of Clang's "JSON Compilation Database Format Specification". None of its commands is ever run.
 //
 //===----------------------------------------------------------------------===//
 

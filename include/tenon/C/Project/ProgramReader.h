@@ -1,8 +1,7 @@
 //===- tenon/C/Project/ProgramReader.h - Which reader reads a program -----===//
 //
-// The built-in reader needs nothing installed, and gives the trees that proofs and patches need. Clang reads the rest:
-// C++, the files of a compilation database, what the built-in reader refuses, and a program in which a real
-// compiler takes another branch of an `#if` (docs/c-projects.md).
+// Clang reads a program wherever it is installed, unless a patch or a proof for arbitrary input needs the trees of the
+// built-in reader. Where that reader would miss a fault, it hands over to Clang or leaves a doubt (docs/c-projects.md).
 //
 //===----------------------------------------------------------------------===//
 
@@ -46,6 +45,8 @@ public:
   const Program &program() const { return byClang ? *byClang->program : frontend.program(); }
   /// It is null if Clang has read the program.
   CFrontend *builtIn() { return byClang ? nullptr : &frontend; }
+  /// This is the built-in reader if it has accepted the files, even if Clang's reading counts. Otherwise it is null.
+  CFrontend *trees() { return hasTrees ? &frontend : nullptr; }
   bool hasTriedBuiltIn() const { return !frontend.files().empty(); }
   /// A sentence for reports that names Clang, and says why it was chosen. It is empty for the built-in reader.
   const std::string &note() const { return choice; }
@@ -54,23 +55,28 @@ public:
 
 private:
   struct ClangResult {
-    llvm::SourceMgr sources;
-    DiagnosticEngine diagnostics{sources};
+    explicit ClangResult(const llvm::SourceMgr &sources) : diagnostics(sources) {}
+    DiagnosticEngine diagnostics;
     std::unique_ptr<Program> program;
   };
 
   std::optional<std::string> reasonForClang(llvm::ArrayRef<std::string> files) const;
-  TranslationUnit withOwnFlags(TranslationUnit unit) const;
+  void addDefaultStandard(TranslationUnit &unit);
+  TranslationUnit withOwnFlags(TranslationUnit unit);
   const Program *readBuiltIn(llvm::ArrayRef<std::string> files);
   const Program *readByClang(const ClangInstallation &clang, llvm::ArrayRef<std::string> files, llvm::StringRef reason,
                              const Budget &budget);
-  llvm::Expected<const MacroName *> findDecisiveMacro(llvm::ArrayRef<std::string> files, const Budget &budget) const;
-  const Program *mindMacros(llvm::ArrayRef<std::string> files, const Budget &budget);
+  llvm::Expected<const MacroName *> findDecisiveMacro(llvm::ArrayRef<std::string> files, const Budget &budget);
+  std::optional<Doubt> findOtherCode(llvm::ArrayRef<std::string> files, const Budget &budget);
+  const Program *handOver(llvm::ArrayRef<std::string> files, llvm::StringRef reason, const Budget &budget);
+  const Program *chooseReading(llvm::ArrayRef<std::string> files, const Budget &budget);
   const Program *retry(llvm::ArrayRef<std::string> files, const Budget &budget);
 
   CFrontend frontend;
   std::unique_ptr<ClangResult> byClang;
   std::string choice;
+  bool hasTrees = false;
+  std::map<std::pair<std::string, bool>, std::optional<std::string>> defaultStandards; ///< By compiler and language.
 };
 
 } // namespace tenon::seq

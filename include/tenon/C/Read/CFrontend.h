@@ -49,6 +49,7 @@ public:
   const std::map<std::string, std::string> &givenMacros() const { return macros; }
   const std::vector<std::string> &headerFolders() const { return folders; }
   const llvm::SourceMgr &sourceManager() const { return sources; }
+  llvm::SourceMgr &sourceManager() { return sources; }
   DiagnosticEngine &diagnosticEngine() { return diagnostics; }
   /// Returns the program, which exists only after analyze(). Mutants are added to it.
   seq::Program &program() { return *analyzed; }
@@ -68,11 +69,6 @@ private:
   std::deque<ast::CFile> parsed;
   std::unique_ptr<seq::Program> analyzed;
 };
-
-namespace seq {
-/// Says that an atomic operation with a weaker order is checked as if memory were sequentially consistent.
-void remarkOnWeakOrder(llvm::SMRange order, DiagnosticEngine &diagnostics);
-} // namespace seq
 
 } // namespace tenon
 

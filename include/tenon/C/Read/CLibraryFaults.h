@@ -39,6 +39,10 @@ inline constexpr LibraryFault LibraryFaults[] = {
     {"__bad_index", "access outside of the array", "the index is outside of the declared length"},
     {"__bad_shift", "invalid shift", "the count is negative or too large, or a signed result does not fit"},
     {"__bad_number", "undefined constant", "a constant is divided by 0, or does not fit into its type"},
+    {"__bad_value", "invalid value", "a `bool` or an enumeration has a value that its type does not have"},
+    {"__bad_length", "invalid length of an array", "it is not positive"},
+    {"__bad_null", "use of a NULL pointer", "the declaration of a function rules it out"},
+    {"__bad_cast", "invalid cast", "the object is not of the class that it is cast to"},
     {"__unreachable", "unreachable code", "a run gets where the program says that none does"}};
 
 } // namespace tenon::seq

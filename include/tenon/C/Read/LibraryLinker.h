@@ -48,9 +48,9 @@ public:
   /// have no parameter for the stream.
   std::optional<Callee> function(llvm::StringRef name, bool isUsed);
   /// `printf`, `scanf` or one of their kin, for one format and for arguments of these types behind it. There is none if
-  /// the library lacks a conversion, or if the arguments are too few.
+  /// the library lacks a conversion, or if the arguments are too few. With `mayTruncate`, an integer may be too wide.
   std::optional<Callee> formatFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<ScalarType> given,
-                                       bool isUsed);
+                                       bool isUsed, bool mayTruncate);
   /// It is None if the library has no such variable.
   VarId variable(llvm::StringRef name);
   /// Gives all functions so far their bodies, which depend on the flags of the program. Nothing may be added later.

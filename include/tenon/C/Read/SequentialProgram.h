@@ -27,6 +27,7 @@
 #define TENON_C_READ_SEQUENTIALPROGRAM_H
 
 #include "tenon/C/Read/SourceSpan.h"
+#include "tenon/Support/Warnings.h"
 
 #include "llvm/ADT/ArrayRef.h"
 #include "llvm/ADT/DenseMap.h"
@@ -35,6 +36,7 @@
 #include "llvm/Support/SMLoc.h"
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -131,9 +133,9 @@ struct ObjectType {
 /// The type to which the first pointer or the result points says which cells these are expected to be.
 enum class Primitive : uint8_t {
   /// (count, is filled with zeros) gives a new object, or NULL if that would have more than MostCells. For the machine,
-  /// an alignment may follow.
+  /// an alignment and the form of a `new` may follow.
   Allocate,
-  Free,     ///< (pointer)
+  Free,     ///< (pointer) For the machine, the form of a `delete` and the size that it is told may follow.
   Extent,   ///< (pointer) gives the count of its object.
   Whole,    ///< (pointer) gives the same pointer without the bounds of a member.
   Fill,     ///< (pointer, byte, count) gives the pointer.
@@ -303,6 +305,7 @@ struct Function {
   /// It belongs to a class of that library whose weak memory orders are no concern of the user.
   bool isSynchronized = false;
   bool managesLifetime = false;                 ///< It is a constructor or a destructor of C++.
+  int64_t typeHash = 0;                         ///< It is 0 unless Clang has given its type one.
   llvm::SMRange range;                          ///< Of the name.
   llvm::SmallVector<llvm::SMRange, 1> declared; ///< The name, in each declaration.
 
@@ -337,7 +340,15 @@ using Substitution = llvm::DenseMap<ExprId, ExprId>;
 /// How often loops may be entered whatever the bound is, because that number does not depend on inputs.
 using LoopRounds = llvm::DenseMap<StmtId, unsigned>;
 
+/// A reason why a goal that holds for what has been read need not hold for the user's program.
+struct Doubt {
+  Warning kind; ///< A comment that allows this removes the doubt.
+  llvm::SMRange range;
+  std::string reason;
+};
+
 struct Program {
+  bool isTask = false;         ///< It follows the conventions of SV-COMP (ProgramEnds.h), and need not end.
   bool isMath = false;         ///< `--int=math`
   bool hasThreads = false;     ///< It speaks of threads or atomics, so races and deadlocks are among its goals.
   bool startsThreads = false;  ///< It names a function that starts one.
@@ -361,10 +372,15 @@ struct Program {
   StmtId start = None;              ///< Comes before the entry, and gives arbitrary values to its parameters.
   std::vector<llvm::SMRange> files; ///< The texts; empty if it is not one of C files.
   llvm::SMRange floating;           ///< The first use of floating point, if any. Such a program has no formula.
-  llvm::SMRange weakOrder; ///< The first memory order that is not sequentially consistent, if the text shows one.
+  llvm::SMRange weakOrder;          ///< The first weak memory order that the text shows and does not allow.
   /// If this is set, another reader has made the bytecode (C/Clang/ClangReader.h). Only the library then has trees, and
   /// the statements of the program are nothing but places in its text. So only a search can check it.
   std::shared_ptr<const bytecode::Bytecode> translated;
+  /// If the user's build defines NDEBUG, this is the program without its assertions. It has the same source texts.
+  std::shared_ptr<const Program> release;
+  std::vector<Doubt> doubts;
+  /// Whether a comment `// tenon: allow NAME` covers a place. It is valid for as long as the source texts are.
+  std::function<bool(Warning, llvm::SMRange)> allows = [](Warning, llvm::SMRange) { return false; };
 
   const Expr &expr(ExprId id) const { return exprs[id]; }
   const Stmt &stmt(StmtId id) const { return stmts[id]; }
@@ -375,6 +391,9 @@ struct Program {
   std::optional<FunctionId> findFunction(llvm::StringRef name) const;
   /// Whether it asks for an arbitrary value anywhere. Variables that lack an initializer do not count.
   bool takesInput() const;
+  /// Whether it depends on the standard input or on an arbitrary value that the user has asked for. Unlike that of
+  /// takesInput(), the result ignores `rand` and parameters that are not used. It needs the trees.
+  bool hasInput() const;
   /// Whether a place comes after one of the declarations, in the same file.
   bool isDeclared(llvm::ArrayRef<llvm::SMRange> declarations, llvm::SMLoc place) const;
   /// What remains of a type without the dimensions of arrays.

@@ -24,7 +24,8 @@ enum class ThreadPrimitive : uint8_t {
   /// (identity) gives the number of that thread, for use within one section. It is MostThreads + 1 if the thread is
   /// gone. A plain number stays as it is.
   Number,
-  Admit,    ///< (is detached) gives a number that no thread has. The run is cut off if that is beyond the bound.
+  Admit,    ///< (is detached, bytes of its stack or 0) gives a number that no thread has. The run is cut off if that is
+            ///< beyond the bound.
   Start,    ///< (number, call) gives the identity of a new thread. The call's first argument is the start routine.
   Halt,     ///< (result) The running thread ends.
   Find,     ///< (identity, is for a join) is as Number, for a thread that is to be joined or detached.
@@ -42,6 +43,9 @@ enum class ThreadPrimitive : uint8_t {
   Pause,  ///< (time is sure to pass) tells that the thread sleeps, or may wait for others.
   Holds,  ///< (lock, Holding) tells reports that the running thread has taken or released the lock.
   Misuse, ///< (literal) reports undefined behavior, which the string explains.
+  /// (pointer to the last `int` of a lock or the like, is initialized now) reports a second initialization, or the use
+  /// of a copy. That `int` need not have a value.
+  Life,
   /// (call) gives 0 and does nothing. Or it gives 1, and the thread makes the call before it does anything else that
   /// others could notice. The function has to be a single section.
   Defer,
@@ -50,7 +54,7 @@ enum class ThreadPrimitive : uint8_t {
 inline constexpr const char *ThreadPrimitiveNames[] = {
     "__begin", "__end",    "__await", "__self",  "__number_of", "__admit",    "__start",   "__halt",
     "__find",  "__forget", "__sleep", "__wake",  "__rest",      "__sleepers", "__is_held", "__spurious",
-    "__upto",  "__clock",  "__pause", "__holds", "__misuse",    "__defer"};
+    "__upto",  "__clock",  "__pause", "__holds", "__misuse",    "__life",     "__defer"};
 
 /// Who is woken. The chosen sleeper of a barrier gets another result than the rest. To destroy an object wakes nobody,
 /// but lets those leave it who have been woken.

@@ -42,9 +42,8 @@ Answer checkBounded(const seq::Program &program, const llvm::SourceMgr &sources,
 /// Whether checkBounded() has left a program undecided because it could make no formula that says all about it.
 bool lacksFormula(const Answer &answer);
 
-/// Whether all executions are sure to end at `abort` or at a false assumption. This takes little effort, and may miss
-/// it.
-bool alwaysAborts(const Program &program, const BoundedOptions &options, const Budget &budget);
+/// Whether all executions are sure to end at a false assumption. This takes little effort, and may miss it.
+bool hasNoRun(const Program &program, const BoundedOptions &options, const Budget &budget);
 
 /// The options of a run that has the same errors as a check, and no bound.
 RunOptions unboundedRun(const BoundedOptions &options);

@@ -23,7 +23,8 @@ struct ThreadOptions {
   unsigned maxBlocks = 65536; ///< The living blocks of one type that one thread has allocated.
   bool hasSpurious = true;    ///< A wait may end without a signal, and a weak compare-exchange may fail for no reason.
   bool wantsCoverage = false;
-  bool wantsStuck = false; ///< It is a goal that no thread gets stuck.
+  bool listsStuck = false; ///< The user has asked whether a thread can get stuck, so the report always says it.
+  bool wantsStuck = true;  ///< That is a goal.
   /// Once a goal is violated or a run is cut off, the search goes on for at most so long. After a proof, it gets ten
   /// times that.
   std::optional<Work> workAfterFinding = 5000 * WorkPerMillisecond;
@@ -35,16 +36,19 @@ struct ThreadOptions {
 struct ProgramAnswers {
   std::vector<Answer> answers;
   std::optional<Coverage> coverage = {};
-  std::optional<Run> stuck = {}; ///< After it, some threads can never go on. It is set only if that is no goal.
-  bool alwaysAborts = false;     ///< Every run ends at `abort` or at a false assumption.
-  llvm::SMRange weakOrder = {};  ///< The first access of a run whose memory order is not sequentially consistent.
+  bool hasNoRun = false;        ///< Every run meets a false assumption.
+  llvm::SMRange weakOrder = {}; ///< The first access of a run whose memory order is not sequentially consistent.
 };
 
-/// Answers `safety`, `race` and `deadlock` in this order, and then `stuck` if that is wanted. A goal that is not
-/// violated is Unknown if a limit has ended the search, or if some run could not be followed. The result depends on the
-/// clock only through the budget.
+/// Answers `safety`, `race` and `deadlock` in this order, and then `stuck` if that is wanted and no deadlock has
+/// answered it. A goal that is not violated is Unknown if a limit has ended the search, or if some run could not be
+/// followed. The result depends on the clock only through the budget.
 ProgramAnswers searchThreads(const Program &program, const llvm::SourceMgr &sources, const ThreadOptions &options,
                              const Budget &budget);
+
+/// The first loop of the program that no counter bounds, and in which the user does not allow a thread to get stuck.
+/// The range is invalid if there is none. The time is about linear in the program.
+llvm::SMRange findUnboundedLoop(const Program &program, const ThreadOptions &options);
 
 } // namespace tenon::seq
 

@@ -12,6 +12,10 @@ Expected<ClangInstallation> findClang() {
   return problem("only the installed Tenon can start Clang");
 }
 
+std::optional<std::string> defaultStandardOf(StringRef, bool) {
+  return std::nullopt;
+}
+
 bool isThisMachine(StringRef) {
   return false;
 }

@@ -1,0 +1,153 @@
+//===- SanitizerChecks.cpp - The checks that Clang inserts ----------------===//
+
+#include "SanitizerChecks.h"
+
+#include "llvm/IR/Constants.h"
+#include "llvm/IR/IntrinsicInst.h"
+#include "llvm/IR/Operator.h"
+#include "llvm/IR/ValueHandle.h"
+
+using namespace llvm;
+
+namespace tenon::seq::bitcode {
+
+/// These are the numbers by which the sanitizer's runtime knows why a pointer is checked.
+enum class PointerUse : uint8_t { Load = 0, Store = 1, DowncastOfPointer = 6, DowncastOfReference = 7 };
+
+/// Only the result of the operation is still used.
+static void makePlain(WithOverflowInst &checked) {
+  auto *plain =
+      BinaryOperator::CreateNSW(checked.getBinaryOp(), checked.getLHS(), checked.getRHS(), "", checked.getIterator());
+  plain->setDebugLoc(checked.getDebugLoc());
+  for (User *result : make_early_inc_range(checked.users())) {
+    result->replaceAllUsesWith(plain);
+    cast<Instruction>(result)->eraseFromParent();
+  }
+  checked.eraseFromParent();
+}
+
+/// Removes what only a check has needed.
+static void removeIfUnused(Value *value) {
+  auto *instruction = dyn_cast_or_null<Instruction>(value);
+  if (!instruction || !instruction->use_empty() ||
+      !(instruction->hasMetadata(LLVMContext::MD_nosanitize) || instruction->getType()->isIntegerTy(1)) ||
+      isa<CallBase>(instruction))
+    return;
+  SmallVector<WeakVH, 2> operands(instruction->operand_values());
+  auto *flag = dyn_cast<ExtractValueInst>(instruction);
+  auto *checked = flag ? dyn_cast<WithOverflowInst>(flag->getAggregateOperand()) : nullptr;
+  instruction->eraseFromParent();
+  if (checked)
+    return makePlain(*checked);
+  for_each(operands, removeIfUnused);
+}
+
+static void makeUnconditional(BranchInst &branch) {
+  Value *test = branch.getCondition();
+  BranchInst::Create(branch.getSuccessor(0), branch.getIterator())->setDebugLoc(branch.getDebugLoc());
+  branch.eraseFromParent();
+  removeIfUnused(test);
+}
+
+static void callBefore(Instruction &next, const Twine &name, ArrayRef<Value *> arguments, DebugLoc place) {
+  auto types = to_vector(map_range(arguments, std::mem_fn(&Value::getType)));
+  auto *type = FunctionType::get(Type::getVoidTy(next.getContext()), types, /*isVarArg=*/false);
+  CallInst::Create(next.getModule()->getOrInsertFunction(name.str(), type), arguments, "", next.getIterator())
+      ->setDebugLoc(std::move(place));
+}
+
+/// A member of the constant in which Clang describes a check to its handler.
+static Constant *dataOf(CallBase &report, unsigned position) {
+  auto *data = cast<GlobalVariable>(report.getArgOperand(0)->stripPointerCasts());
+  return data->getInitializer()->getAggregateElement(position);
+}
+
+/// A handler gets the pointer as a number.
+static Value *pointerOf(CallBase &report) {
+  if (auto *conversion = dyn_cast<PtrToIntOperator>(report.getArgOperand(1)))
+    return conversion->getPointerOperand();
+  return ConstantExpr::getIntToPtr(cast<Constant>(report.getArgOperand(1)),
+                                   PointerType::getUnqual(report.getContext()));
+}
+
+/// Adds the call that stands for a check of a pointer, if it needs one.
+static void addExpectation(StringRef kind, CallBase &report, BranchInst &branch) {
+  auto expect = [&](StringRef name, ArrayRef<Value *> arguments) {
+    callBefore(branch, name, arguments, report.getDebugLoc());
+  };
+  auto number = [&](uint64_t value) { return ConstantInt::get(Type::getInt64Ty(report.getContext()), value); };
+  auto fieldOf = [&](unsigned position) { return cast<ConstantInt>(dataOf(report, position))->getZExtValue(); };
+  auto *comparison = dyn_cast<ICmpInst>(branch.getCondition());
+  if (kind == "nonnull_arg")
+    return expect(ExpectObject, {comparison->getOperand(0), number(1), number(true), number(false)});
+  Value *pointer = pointerOf(report);
+  if (kind == "function_type_mismatch")
+    return expect(ExpectFunction, {pointer, number(cast<ConstantInt>(comparison->getOperand(1))->getZExtValue())});
+  auto use = static_cast<PointerUse>(fieldOf(3));
+  if (kind == "dynamic_type_cache_miss") {
+    // To read the class at each use of an object would race with the constructor that has started a thread.
+    if (use == PointerUse::DowncastOfPointer || use == PointerUse::DowncastOfReference)
+      expect("__ubsan_expect_class", {pointer, dataOf(report, 2)});
+    return;
+  }
+  bool isAccess = use == PointerUse::Load || use == PointerUse::Store;
+  bool testsOnlyAlignment = comparison && !comparison->getOperand(0)->getType()->isPointerTy();
+  // A member is aligned if its struct is, which has been checked.
+  auto *member = dyn_cast<GEPOperator>(pointer);
+  if (!isAccess || !member || !member->getSourceElementType()->isStructTy() || member->getNumIndices() < 2)
+    expect(ExpectObject, {pointer, number(uint64_t(1) << fieldOf(2)), number(!testsOnlyAlignment), number(isAccess)});
+}
+
+/// The block of the report has a single predecessor, whose branch leads there unless its test holds.
+static void simplify(StringRef kind, CallBase &report) {
+  BasicBlock &block = *report.getParent();
+  auto &branch = *cast<BranchInst>(block.getSinglePredecessor()->getTerminator());
+  bool isOfPointer = is_contained({"type_mismatch_v1", "dynamic_type_cache_miss", "function_type_mismatch"}, kind) ||
+                     (kind == "nonnull_arg" && isa<ICmpInst>(branch.getCondition()));
+  if (isOfPointer)
+    addExpectation(kind, report, branch);
+  DebugLoc place = report.getDebugLoc();
+  while (block.size() > 1)
+    block.getTerminator()->getPrevNode()->eraseFromParent();
+  if (!isOfPointer && !kind.ends_with("_overflow"))
+    return callBefore(*block.getTerminator(), "__ubsan_report_" + kind, {}, place);
+  makeUnconditional(branch);
+  block.eraseFromParent();
+}
+
+/// Whether a branch only skips the check of a null pointer, or of a function that has no hash.
+static bool skipsCheck(const BranchInst &branch) {
+  if (!branch.isConditional() || !branch.hasMetadata(LLVMContext::MD_nosanitize))
+    return false;
+  SmallPtrSet<const BasicBlock *, 4> seen;
+  auto isOfCheck = [](const Instruction &one) {
+    const auto *call = dyn_cast<CallInst>(&one);
+    return isa<BranchInst>(one) || (call && call->getCalledOperand()->getName().starts_with("__ubsan_expect_"));
+  };
+  const BasicBlock *block = branch.getSuccessor(0), *end = branch.getSuccessor(1);
+  for (; block && block != end && all_of(*block, isOfCheck) && seen.insert(block).second;)
+    block = cast<BranchInst>(block->getTerminator())->getSuccessor(0);
+  return block == end && end->phis().empty();
+}
+
+void simplifySanitizerChecks(Module &module) {
+  SmallVector<llvm::Function *> handlers;
+  for (llvm::Function &function : module)
+    if (function.isDeclaration() && function.getName().starts_with("__ubsan_handle_"))
+      handlers.push_back(&function);
+  for (llvm::Function *handler : handlers)
+    for (User *report : make_early_inc_range(handler->users()))
+      simplify(handler->getName().split("_handle_").second, *cast<CallBase>(report));
+  for (llvm::Function &function : module)
+    for (BasicBlock &block : reverse(function))
+      if (auto *branch = dyn_cast<BranchInst>(block.getTerminator()); branch && skipsCheck(*branch))
+        makeUnconditional(*branch);
+}
+
+int64_t typeHashOf(const llvm::Function &function) {
+  const MDNode *signature = function.getMetadata(LLVMContext::MD_func_sanitize);
+  auto *hash = signature ? mdconst::dyn_extract<ConstantInt>(signature->getOperand(1)) : nullptr;
+  return hash ? static_cast<int64_t>(hash->getZExtValue()) : 0;
+}
+
+} // namespace tenon::seq::bitcode

@@ -1,0 +1,244 @@
+//===- BoundedLoops.cpp - Loops that must end -----------------------------===//
+
+#include "BoundedLoops.h"
+
+#include "ControlFlow.h"
+
+#include "tenon/Support/StrongComponents.h"
+
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+using namespace tenon::seq::bytecode;
+
+namespace tenon::seq::threads {
+
+namespace {
+
+/// Sorted addresses of one function.
+using Region = std::vector<Address>;
+
+/// An assignment that moves its variable by a constant, or divides it by one.
+struct Change {
+  Address at;
+  int64_t stride; ///< It is -1 for a division, which lowers a positive number by at least that.
+  bool mayWrap;
+};
+
+class LoopRanker {
+public:
+  LoopRanker(const Bytecode &code, const Program &program, bool checksOverflow)
+      : result{BitVector(code.instructions.size()), BitVector(code.instructions.size())}, code(code), program(program),
+        checksOverflow(checksOverflow) {}
+
+  /// Classifies the cycles among these instructions.
+  void rank(const Region &region);
+
+  UnboundedLoops result;
+
+private:
+  SmallVector<Address, 2> feasibleSuccessors(Address at) const;
+  std::vector<Region> cyclesIn(const Region &region) const;
+  const Instruction &withoutConversions(const Instruction &value, unsigned width) const;
+  std::optional<Change> changeAt(Address write) const;
+  bool isInvariant(const Instruction &value, const Region &cycle) const;
+  bool leavesRoom(Address branch, bool outcome, const Change &change, const Region &cycle) const;
+  bool isGuarded(const Change &change, ArrayRef<Address> writes, const Region &cycle) const;
+  bool isMonotone(ArrayRef<Address> writes, const Region &cycle) const;
+
+  const Bytecode &code;
+  const Program &program;
+  const bool checksOverflow;
+};
+
+} // namespace
+
+/// The branch on `a && b` is decided where the first operand has been false.
+SmallVector<Address, 2> LoopRanker::feasibleSuccessors(Address at) const {
+  const Instruction &now = code.instructions[at];
+  if (now.code != Code::Move)
+    return successorsOf(code, at);
+  Address next = at + 1;
+  while (code.instructions[next].code == Code::Jump)
+    next = code.instructions[next].target;
+  const Instruction &branch = code.instructions[next], &moved = sourceOf(code, now, 0);
+  if (branch.code != Code::Branch || branch.from.front() != now.to || moved.code != Code::Constant)
+    return {at + 1};
+  return {moved.constant ? next + 1 : branch.target};
+}
+
+std::vector<Region> LoopRanker::cyclesIn(const Region &region) const {
+  std::vector<SmallVector<uint32_t, 2>> edges(region.size());
+  for (auto [from, targets] : zip(region, edges))
+    for (Address next : feasibleSuccessors(from))
+      if (auto found = lower_bound(region, next); found != region.end() && *found == next)
+        targets.push_back(static_cast<uint32_t>(found - region.begin()));
+  Components components = findComponents(static_cast<uint32_t>(region.size()), [&](uint32_t node, size_t i) {
+    return i < edges[node].size() ? std::optional(edges[node][i]) : std::nullopt;
+  });
+  std::vector<Region> cycles(components.count());
+  for (auto [at, component] : zip(region, components.of))
+    if (!components.trivial[component])
+      cycles[component].push_back(at);
+  erase_if(cycles, std::mem_fn(&Region::empty));
+  return cycles;
+}
+
+/// Skips the conversions between integers that keep at least so many bits.
+const Instruction &LoopRanker::withoutConversions(const Instruction &value, unsigned width) const {
+  bool converts = value.code == Code::Compute && value.op == Op::Convert && value.type.width >= width &&
+                  !value.type.isFloat && !value.operandType.isFloat;
+  return converts ? withoutConversions(sourceOf(code, value, 0), width) : value;
+}
+
+std::optional<Change> LoopRanker::changeAt(Address at) const {
+  constexpr int64_t LongestStride = int64_t(1) << 32;
+  const Instruction &write = code.instructions[at];
+  if (write.code != Code::Write || write.type.isFloat || write.type.width < 8)
+    return std::nullopt;
+  const Instruction &stored = sourceOf(code, write, 0), &step = withoutConversions(stored, write.type.width);
+  if ((step.code != Code::Compute && step.code != Code::Offset) || step.from.size() != 2)
+    return std::nullopt;
+  const Instruction &old = withoutConversions(sourceOf(code, step, 0), write.type.width),
+                    &amount = withoutConversions(sourceOf(code, step, 1), write.type.width);
+  if (old.code != Code::Read || old.from.front() != write.to || amount.code != Code::Constant || amount.constant == 0 ||
+      amount.constant < -LongestStride || amount.constant > LongestStride)
+    return std::nullopt;
+  if (step.code == Code::Offset)
+    return step.constant ? std::optional(Change{at, step.constant < 0 ? -amount.constant : amount.constant,
+                                                !checksOverflow || !step.isChecked})
+                         : std::nullopt;
+  if ((step.op == Op::Divide && amount.constant > 1) || (step.op == Op::ShiftRight && amount.constant > 0))
+    return step.op == Op::Divide || !step.type.isSigned ? std::optional(Change{at, -1, true}) : std::nullopt;
+  if (step.op != Op::Add && step.op != Op::Subtract)
+    return std::nullopt;
+  bool overflowFails = checksOverflow && !program.isMath && step.type.isSigned && !step.wraps && &stored == &step;
+  return Change{at, step.op == Op::Add ? amount.constant : -amount.constant, !overflowFails};
+}
+
+bool LoopRanker::isInvariant(const Instruction &value, const Region &cycle) const {
+  if (value.code == Code::Read)
+    return none_of(cycle, [&](Address at) { return code.instructions[at].to == value.from.front(); });
+  return value.code == Code::Constant || (value.code == Code::Compute && isInvariant(sourceOf(code, value, 0), cycle) &&
+                                          isInvariant(sourceOf(code, value, value.from.size() - 1), cycle));
+}
+
+static Op mirrored(Op comparison) {
+  return comparison == Op::Less           ? Op::Greater
+         : comparison == Op::LessEqual    ? Op::GreaterEqual
+         : comparison == Op::Greater      ? Op::Less
+         : comparison == Op::GreaterEqual ? Op::LessEqual
+                                          : comparison;
+}
+
+static Op negated(Op comparison) {
+  return comparison == Op::Less           ? Op::GreaterEqual
+         : comparison == Op::LessEqual    ? Op::Greater
+         : comparison == Op::Greater      ? Op::LessEqual
+         : comparison == Op::GreaterEqual ? Op::Less
+         : comparison == Op::Equal        ? Op::NotEqual
+                                          : Op::Equal;
+}
+
+/// Whether this outcome of a branch shows that the change cannot take its variable past a limit.
+bool LoopRanker::leavesRoom(Address branch, bool outcome, const Change &change, const Region &cycle) const {
+  const Instruction &write = code.instructions[change.at], &test = sourceOf(code, code.instructions[branch], 0);
+  if (test.code != Code::Compute || test.op < Op::Less || test.op > Op::NotEqual || test.operandType.isFloat)
+    return false;
+  auto readsVariable = [&](size_t side) {
+    const Instruction &read = withoutConversions(sourceOf(code, test, side), write.type.width);
+    return read.code == Code::Read && read.from.front() == write.to &&
+           std::none_of(&read, &code.instructions[branch], [&](const Instruction &now) { return now.to == write.to; });
+  };
+  size_t side = readsVariable(0) ? 0 : 1;
+  if (!readsVariable(side))
+    return false;
+  Op relation = outcome ? test.op : negated(test.op);
+  relation = side == 0 ? relation : mirrored(relation);
+  const Instruction &limit = sourceOf(code, test, 1 - side);
+  bool rises = change.stride > 0, isStrict = relation == (rises ? Op::Less : Op::Greater);
+  // A variable that counts down by 1 or is divided gets to 0, even if it wraps around on its way.
+  if (relation == Op::NotEqual)
+    return !program.isMath && change.stride == -1 && limit.code == Code::Constant && limit.constant == 0;
+  if (!isStrict && relation != (rises ? Op::LessEqual : Op::GreaterEqual))
+    return false;
+  if (limit.code == Code::Constant && limit.constant >= 0) {
+    int64_t room = rises ? maxIntN(write.type.width) - limit.constant : limit.constant;
+    return room >= std::abs(change.stride) - isStrict;
+  }
+  if (program.isMath)
+    return isInvariant(limit, cycle);
+  // A limit of the same width leaves room for one more step, whatever it is. Clang compares without a sign in 64 bits.
+  const Instruction &compared = sourceOf(code, test, side);
+  bool isWidened = test.operandType.width != write.type.width &&
+                   !(program.translated && !test.operandType.isSigned && limit.type.width == write.type.width);
+  return isStrict && std::abs(change.stride) == 1 && compared.code == Code::Read && !isWidened;
+}
+
+/// Whether each path from a write of the variable to this change passes such a branch. Only the first change can wrap.
+bool LoopRanker::isGuarded(const Change &change, ArrayRef<Address> writes, const Region &cycle) const {
+  SmallVector<Address> open;
+  for (Address write : writes)
+    open.push_back(write + 1);
+  for (DenseSet<Address> seen; !open.empty();) {
+    Address at = open.pop_back_val();
+    if (at == change.at)
+      return false;
+    if (!binary_search(cycle, at) || !seen.insert(at).second)
+      continue;
+    for (Address next : feasibleSuccessors(at))
+      if (code.instructions[at].code != Code::Branch || !leavesRoom(at, next == at + 1, change, cycle))
+        open.push_back(next);
+  }
+  return true;
+}
+
+/// These are all writes of one variable within the cycle.
+bool LoopRanker::isMonotone(ArrayRef<Address> writes, const Region &cycle) const {
+  std::optional<bool> rises;
+  return all_of(writes, [&](Address write) {
+    std::optional<Change> change = changeAt(write);
+    if (!change || std::exchange(rises, change->stride > 0) == (change->stride < 0))
+      return false;
+    return !change->mayWrap || isGuarded(*change, writes, cycle);
+  });
+}
+
+void LoopRanker::rank(const Region &region) {
+  for (Region &cycle : cyclesIn(region)) {
+    std::map<Register, SmallVector<Address>> writes;
+    for (Address at : cycle)
+      writes[code.instructions[at].to].push_back(at);
+    SmallVector<Address> removed;
+    for (ArrayRef<Address> ofVariable : make_second_range(writes))
+      if (isMonotone(ofVariable, cycle))
+        append_range(removed, ofVariable);
+    // Otherwise the outermost loop is unbounded, but those within it may still be bounded.
+    if (removed.empty())
+      for (Address at : cycle) {
+        result.interior.set(at);
+        if (is_contained(feasibleSuccessors(at), cycle.front())) {
+          result.jumps.set(at);
+          removed.push_back(at);
+        }
+      }
+    erase_if(cycle, [&](Address at) { return is_contained(removed, at); });
+    rank(cycle);
+  }
+}
+
+UnboundedLoops findUnboundedLoops(const Bytecode &code, const Program &program, bool checksOverflow) {
+  std::vector<Region> functions(code.routines.size());
+  BitVector hasLoop(code.routines.size());
+  for (auto [at, now] : enumerate(code.instructions)) {
+    functions[now.function].push_back(static_cast<Address>(at));
+    hasLoop[now.function] = hasLoop[now.function] || now.code == Code::Round;
+  }
+  LoopRanker ranker(code, program, checksOverflow);
+  for (FunctionId function : hasLoop.set_bits())
+    ranker.rank(functions[function]);
+  return std::move(ranker.result);
+}
+
+} // namespace tenon::seq::threads

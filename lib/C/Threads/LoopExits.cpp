@@ -1,0 +1,84 @@
+//===- LoopExits.cpp - The ways out of loops ------------------------------===//
+
+#include "LoopExits.h"
+
+#include "ControlFlow.h"
+
+#include "tenon/C/Read/ProgramEnds.h"
+#include "tenon/C/Read/ThreadPrimitives.h"
+
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+using namespace tenon::seq::bytecode;
+
+namespace tenon::seq::threads {
+
+LoopExits::LoopExits(const Bytecode &code, const Program &program)
+    : code(code), program(program), leaves(program.functions.size()) {
+  for (bool hasGrown = true; std::exchange(hasGrown, false);)
+    for (const Instruction &now : code.instructions)
+      if (!leaves[now.function] && mayLeave(now)) {
+        hasGrown = leaves[now.function] = true;
+        someCallbackLeaves |= is_contained(program.pointedFunctions, now.function);
+      }
+}
+
+/// Whether this is a call of `exit` or the like with a constant other than 0, which is how programs handle errors.
+bool LoopExits::endsWithFailure(const Instruction &now) const {
+  if (now.code != Code::Call || !program.functions[now.constant].isLibrary ||
+      !takesExitStatus(program.functions[now.constant].name))
+    return false;
+  const Instruction *status = &sourceOf(code, now, 0);
+  // The library may check the status first, and `-1` is the negation of a constant.
+  while (status->from.size() == 1 &&
+         (status->code == Code::Call ? program.functions[status->constant].isLibrary : status->op == Op::Negate))
+    status = &sourceOf(code, *status, 0);
+  return status->code == Code::Constant && status->constant != 0;
+}
+
+bool LoopExits::mayLeave(const Instruction &now) const {
+  switch (now.code) {
+  case Code::Thread:
+    return static_cast<ThreadPrimitive>(now.constant) == ThreadPrimitive::Halt;
+  case Code::Exit:
+    return true;
+  case Code::Unwind:
+    return program.functions[now.function].isOwn();
+  case Code::Call:
+    return leaves[now.constant] && !endsWithFailure(now);
+  case Code::CallThrough:
+    return someCallbackLeaves && !program.functions[now.function].isLibrary;
+  default:
+    return false;
+  }
+}
+
+/// The paths from the head of the loop are followed as long as no exception is thrown. One that leaves the loop only to
+/// fail ends at an Unsupported instruction, since Clang knows that the call before does not return.
+LoopExits::Exit LoopExits::exitOf(Address round) const {
+  Address head = code.instructions[round].target;
+  for (Address at = round;
+       at < code.instructions.size() && code.instructions[at].function == code.instructions[head].function; ++at)
+    if (code.instructions[at].code == Code::Round && code.instructions[at].target == head)
+      round = at;
+  Exit found = Exit::None;
+  DenseSet<Address> seen;
+  for (SmallVector<Address> open{head}; !open.empty();) {
+    Address at = open.pop_back_val();
+    const Instruction &now = code.instructions[at];
+    if (!seen.insert(at).second || endsWithFailure(now))
+      continue;
+    bool isOtherLoop = now.code == Code::Round && (now.target < head || now.target > round);
+    bool isLeft = mayLeave(now), isByLibrary = now.code == Code::Call && program.functions[now.constant].isLibrary;
+    if (now.code == Code::Return || isOtherLoop || (isLeft && isByLibrary))
+      return Exit::Own;
+    if (isLeft)
+      found = Exit::InCallee;
+    append_range(open, now.code == Code::Catch ? SmallVector<Address, 2>{at + 1} : successorsOf(code, at));
+  }
+  return found;
+}
+
+} // namespace tenon::seq::threads

@@ -1,0 +1,39 @@
+//===- LoopExits.h - The ways out of loops --------------------------------===//
+//
+// A loop without an exit is meant to go on for ever, as that of a server is. To fail is no exit.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_C_THREADS_LOOPEXITS_H
+#define TENON_LIB_C_THREADS_LOOPEXITS_H
+
+#include "tenon/C/Machine/Bytecode.h"
+
+namespace tenon::seq::threads {
+
+class LoopExits {
+public:
+  /// The time is linear in the instructions, times the depth of calls.
+  LoopExits(const bytecode::Bytecode &code, const Program &program);
+
+  enum class Exit : uint8_t {
+    None,
+    InCallee, ///< A function of the program that the loop calls may end the thread or the program, or throw.
+    Own,      ///< The loop itself jumps out, returns, or has the library end the thread or the program.
+  };
+  /// The loop is named by one of its jumps back.
+  Exit exitOf(bytecode::Address round) const;
+
+private:
+  bool endsWithFailure(const bytecode::Instruction &now) const;
+  bool mayLeave(const bytecode::Instruction &now) const;
+
+  const bytecode::Bytecode &code;
+  const Program &program;
+  std::vector<bool> leaves; ///< By function: a call of it may not return, although nothing fails.
+  bool someCallbackLeaves = false;
+};
+
+} // namespace tenon::seq::threads
+
+#endif // TENON_LIB_C_THREADS_LOOPEXITS_H
