@@ -279,6 +279,8 @@ void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
         return define(&call, *computed);
   }
   External external = externalFor(symbol);
+  if (std::string stricter = cxxLockFunctionFor(symbol, source.getName()); !stricter.empty())
+    external.function = stricter;
   // A pointer to a function with any number of arguments leads here with only the named ones.
   bool isThroughPointer = !source.hasName() && source.isVarArg();
   if (external.function.empty() || isThroughPointer)
@@ -334,7 +336,9 @@ void FunctionTranslator::call(CallBase &call) {
   if (call.isInlineAsm())
     return callAssembler(call);
   llvm::Function *callee = whole.linkage.calleeOf(call);
-  if (callee && callee->isDeclaration())
+  if (StringRef model = callee ? debugModeFunctionFor(callee->getName(), source.getName()) : ""; !model.empty())
+    takeResult(call, writer.callLibrary(model, argumentsOf(call, 0, call.arg_size()), !call.use_empty()));
+  else if (callee && callee->isDeclaration())
     callExternal(call, callee->getName());
   else
     callDefinition(call, callee);

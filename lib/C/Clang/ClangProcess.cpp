@@ -82,6 +82,8 @@ Expected<ClangProcess::Ending> ClangProcess::runOn(const TranslationUnit &unit, 
     // GCC does this by default, but Clang only from version 19 on.
     if (hasSizedDelete(unit))
       arguments.emplace_back("-fsized-deallocation");
+    // The debug mode of libstdc++ tests iterators. The user's flags come later, and can turn it off.
+    arguments.emplace_back("-D_GLIBCXX_DEBUG");
   } else {
     // GCC 12 and Clang 14 only warn of these.
     append_range(arguments,

@@ -156,12 +156,14 @@ TypeId DebugTypes::translateRecord(const DICompositeType &record) {
   SmallVector<const DIDerivedType *> parts = partsOf(record);
   // A virtual base can lie in the padding of any member that is a class.
   bool mayFillPadding = hasVirtualBase(&record);
+  bool isOfDebugMode = record.getScope() && record.getScope()->getName() == "__gnu_debug";
   for (const DIDerivedType *part : parts) {
     bool isShown = !part->isArtificial() && (sources.has(part->getFile()) || !part->getName().starts_with("_"));
     TypeId type = layoutOf(part->getBaseType());
     // A truth value is never shown. Nobody has use for the inner pointers of a container, or for a reference.
     const DIType *own = withoutSynonyms(part->getBaseType());
-    bool isInner = !isShown && parts.size() > 1 && program.types[type].kind == ObjectType::Kind::Scalar;
+    bool isInner =
+        !isShown && (parts.size() > 1 || isOfDebugMode) && program.types[type].kind == ObjectType::Kind::Scalar;
     if (part->isBitField() || isInner || (own && isPointerType(own) && own->getTag() != dwarf::DW_TAG_pointer_type))
       type = scalar(ScalarType::truth(), part->isBitField() ? 1 : program.types[type].bytes);
     bool sharesBytes = part->isBitField() || record.getTag() == dwarf::DW_TAG_union_type ||

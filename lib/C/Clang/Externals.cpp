@@ -11,8 +11,10 @@ using namespace llvm;
 namespace tenon::seq::bitcode {
 
 const LibraryExtension &libraryExtension() {
-  static const LibraryExtension Extension((SystemFunctions + FileFunctions + CxxFunctions + ExceptionFunctions).str(),
-                                          (SystemVariables + FileVariables + CxxVariables + ExceptionVariables).str());
+  static const LibraryExtension Extension(
+      (SystemFunctions + FileFunctions + CxxFunctions + ExceptionFunctions + DebugModeFunctions + CxxLockFunctions)
+          .str(),
+      (SystemVariables + FileVariables + CxxVariables + ExceptionVariables + DebugModeVariables).str());
   return Extension;
 }
 
@@ -94,7 +96,7 @@ bool isModelled(StringRef symbol) {
   std::string name = demangledName(symbol);
   return symbol.starts_with("llvm.") || symbol.starts_with("__ubsan_expect_") ||
          !externalFor(symbol).function.empty() || any_of(mathFunctions(), isMath) || claimOf(name) ||
-         typeOfInputFunction(name);
+         typeOfInputFunction(name) || !debugModeFunctionFor(symbol, "").empty();
 }
 
 std::string describeMissing(StringRef symbol) {

@@ -17,6 +17,14 @@ extern const llvm::StringLiteral SystemFunctions, SystemVariables, FileFunctions
 /// The function of CxxLibrary.cpp for a mangled name, or an empty string.
 llvm::StringRef cxxFunctionFor(llvm::StringRef symbol);
 
+extern const llvm::StringLiteral DebugModeFunctions, DebugModeVariables, CxxLockFunctions;
+/// The function of DebugModeLibrary.cpp that the caller gets for a symbol, or an empty string. It also replaces a body.
+llvm::StringRef debugModeFunctionFor(llvm::StringRef symbol, llvm::StringRef caller);
+/// Whether the function only keeps or tests the records of the debug mode, so that it has to be a quiet section.
+bool isDebugModeBookkeeping(const llvm::Function &function);
+/// The function of CxxLockLibrary.cpp that the caller gets for a symbol, or an empty string.
+std::string cxxLockFunctionFor(llvm::StringRef symbol, llvm::StringRef caller);
+
 struct External {
   std::string function = {}; ///< Of the library. It is empty if the symbol is not modelled.
   /// The position of the argument that is a stream. The function does not get it, and `streamTest` does.

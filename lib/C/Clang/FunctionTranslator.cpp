@@ -2,6 +2,8 @@
 
 #include "FunctionTranslator.h"
 
+#include "Externals.h"
+
 #include "llvm/IR/Constants.h"
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -208,6 +210,8 @@ void FunctionTranslator::leave(ReturnInst &exit) {
       writer.store(resultSlots(), {part.type, 16 * static_cast<int64_t>(i)}, result);
   if (program.functions[id].isAtomic)
     writer.primitive(ThreadPrimitive::End);
+  if (isDebugModeBookkeeping(source))
+    writer.primitive(ThreadPrimitive::EndQuiet);
   writer.emit(
       {.code = Code::Return, .from = {results.size() == 1 ? results[0] : writer.produce({.code = Code::Forget})}});
 }
@@ -321,6 +325,8 @@ void FunctionTranslator::run() {
   addParameters();
   if (program.functions[id].isAtomic)
     writer.primitive(ThreadPrimitive::Begin);
+  if (isDebugModeBookkeeping(source))
+    writer.primitive(ThreadPrimitive::BeginQuiet);
   addClaim();
   addLocals();
 

@@ -230,6 +230,11 @@ Value Translator::threadPrimitive(const Expr &node) {
   case ThreadPrimitive::Clock:
     writer.decline("the reading of a clock");
     break;
+  case ThreadPrimitive::BeginQuiet:
+  case ThreadPrimitive::EndQuiet:
+  case ThreadPrimitive::Referrer:
+    writer.decline("the debug mode of libstdc++");
+    break;
   case ThreadPrimitive::Misuse:
     writer.check(ir::truth(!options.checkUndefined));
     break;

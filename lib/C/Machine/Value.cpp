@@ -61,6 +61,8 @@ Value PieceTable::takePart(Value value, unsigned size, unsigned first, unsigned 
 Value PieceTable::rewrite(Value value, function_ref<Value(Value)> replacement) {
   if (value.kind != Value::Kind::Pieces)
     return replacement(value);
+  if (all_of(of(value), [&](const Piece &piece) { return replacement(piece.whole) == piece.whole; }))
+    return value;
   Pieces pieces;
   for (const Piece &piece : of(value)) {
     Pieces now;

@@ -164,7 +164,7 @@ void StepMachine::runNext(Step &result) {
   result.thread = self;
   result.variant = variants++;
   result.isSpurious = result.seesAll = result.isRepeated = result.joinsAny = result.hasEffect = false;
-  result.holder = newest = atomicDepth = rounds = result.repeats = 0;
+  result.holder = newest = atomicDepth = quietDepth = rounds = result.repeats = 0;
   result.round = result.awaitedLock = result.counter = None;
   result.base = before;
   result.uses.clear();
@@ -334,7 +334,9 @@ bool StepMachine::enter(FunctionId callee, const Frame &) {
   }
   if (onExposure && callsThroughPointer(callee))
     onExposure(/*isPause=*/false, static_cast<unsigned>(peek(places.own(self, Own::Locks)).bits));
-  countRound();
+  // The headers of C++ make dozens of calls for one operator, which should not cut the same work into more steps.
+  if (!quietDepth && (!program.functions[running->function].isSystem || program.functions[callee].isOwn()))
+    countRound();
   return true;
 }
 

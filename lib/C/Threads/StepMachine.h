@@ -175,6 +175,7 @@ private:
   void forEachValue(StateStore::Traits traits, llvm::function_ref<void(Value)> visit);
   void mindLocks(Value old, const char *what);
   Value readForCopy(Value from, unsigned size);
+  Value findReferrer(Value pointer);
   ObjectFacts factsOf(Value pointer, bool isAccess) override;
   int64_t alignmentOf(Value pointer) override;
   Value read(Value pointer, unsigned size) override;
@@ -296,6 +297,7 @@ private:
   Step *step = nullptr;
   std::vector<uint32_t> useOfPlace; ///< A position in Step::uses, which counts only if that use is of this place.
   unsigned atomicDepth = 0, rounds = 0;
+  unsigned quietDepth = 0; ///< So many of the atomic sections are quiet ones.
   bool isForgotten = false, isNextDetached = false;
   bool isAtHead = false; ///< The step has begun its thread or a round, and no section since.
   bool isPausedAtHead = false;

@@ -19,6 +19,8 @@ Use &StepMachine::addUse(PlaceId place) {
 }
 
 Value &StepMachine::access(PlaceId place, bool isWrite) {
+  if (quietDepth)
+    return use(place, isWrite ? QuietWrite : QuietRead);
   auto mode = static_cast<Mode>((atomicDepth ? AtomicRead : PlainRead) << isWrite);
   if (observer)
     observer->accessed(place, mode);
@@ -95,7 +97,7 @@ Value StepMachine::read(Value pointer, unsigned size) {
     if ((done += count) == size)
       result = pieces.join(all);
   }
-  if (observer)
+  if (observer && !quietDepth)
     observer->passed(pointer, size, result, /*isWrite=*/false);
   return result;
 }
@@ -130,7 +132,7 @@ void StepMachine::write(Value pointer, unsigned size, Value value) {
       part = {0, Kind::Initial};
     Value old = std::exchange(access(id, /*isWrite=*/true), part);
     place.isVisited |= places.object(place.object).thread != self;
-    step->hasEffect |= old != part && !place.isHidden && place.isVisited;
+    step->hasEffect |= old != part && !place.isHidden && place.isVisited && !quietDepth;
     if (isByProgram && place.size == sizeof(int32_t))
       mindLocks(old, "write to a lock");
     if (isByProgram && old == LivingLock && value.kind != Kind::Unset)
@@ -138,7 +140,7 @@ void StepMachine::write(Value pointer, unsigned size, Value value) {
                 "a lock, condition variable, barrier or semaphore is there, which has not been destroyed");
     done += place.size;
   }
-  if (observer)
+  if (observer && !quietDepth)
     observer->passed(pointer, size, value, /*isWrite=*/true);
 }
 
@@ -271,6 +273,29 @@ void StepMachine::forEachValue(StateStore::Traits traits, function_ref<void(Valu
   use(places.frames(self), Commutes) = stored;
   forEachLive(frames, [&](Value value) { look(value); });
   instructionsRun += step->uses.size();
+}
+
+Value StepMachine::findReferrer(Value pointer) {
+  auto beginsPointer = [&](Value value) {
+    if (value.kind == Kind::Pieces && pieces.of(value).front().position == 0)
+      value = pieces.of(value).front().whole;
+    return value.kind == Kind::Pointer && value.bits == pointer.bits;
+  };
+  auto addressOf = [&](PlaceId place) { return Value::pointer(places[place].object, places[place].offset); };
+  step->seesAll = true;
+  instructionsRun += step->uses.size();
+  for (const Use &used : step->uses)
+    if (beginsPointer(used.value) && places[used.place].object)
+      return addressOf(used.place);
+  // The places that hold the pointer are those in which the state differs from one without it.
+  Word without = store.rewriteExcept(step->base, places.frames(self), StateStore::traitOfObject(pointer.object()),
+                                     [&](Value value) { return beginsPointer(value) ? Value() : value; });
+  Value found;
+  store.compare(step->base, without, [&](PlaceId place, Word, Word) {
+    if (places[place].object && !findUse(place))
+      found = addressOf(place);
+  });
+  return found;
 }
 
 /// Nothing remains of the object but dangling pointers, so its name can be used again.

@@ -343,6 +343,16 @@ Value StepMachine::performThread(const Instruction &now) {
     break;
   case ThreadPrimitive::Defer:
     return {defer(now)};
+  case ThreadPrimitive::BeginQuiet:
+    ++atomicDepth;
+    ++quietDepth;
+    break;
+  case ThreadPrimitive::EndQuiet:
+    --atomicDepth;
+    --quietDepth;
+    break;
+  case ThreadPrimitive::Referrer:
+    return findReferrer(operand(0));
   }
   return {};
 }

@@ -49,12 +49,19 @@ enum class ThreadPrimitive : uint8_t {
   /// (call) gives 0 and does nothing. Or it gives 1, and the thread makes the call before it does anything else that
   /// others could notice. The function has to be a single section.
   Defer,
+  /// No other thread runs until the matching EndQuiet. The accesses in between race with nothing, and the section is no
+  /// synchronization, so it gives the scheduler no further choice. It is for the records of a checker.
+  BeginQuiet,
+  EndQuiet,
+  /// (pointer) gives the address of some word of memory that holds the pointer, or NULL. The caller has to write a
+  /// place that each thread reads before it stores or removes such a pointer.
+  Referrer,
 };
 /// What the library calls them.
 inline constexpr const char *ThreadPrimitiveNames[] = {
-    "__begin", "__end",    "__await", "__self",  "__number_of", "__admit",    "__start",   "__halt",
-    "__find",  "__forget", "__sleep", "__wake",  "__rest",      "__sleepers", "__is_held", "__spurious",
-    "__upto",  "__clock",  "__pause", "__holds", "__misuse",    "__life",     "__defer"};
+    "__begin",  "__end",   "__await",  "__self",  "__number_of",   "__admit",     "__start",    "__halt", "__find",
+    "__forget", "__sleep", "__wake",   "__rest",  "__sleepers",    "__is_held",   "__spurious", "__upto", "__clock",
+    "__pause",  "__holds", "__misuse", "__life", "__defer", "__begin_quiet", "__end_quiet", "__referrer"};
 
 /// Who is woken. The chosen sleeper of a barrier gets another result than the rest. To destroy an object wakes nobody,
 /// but lets those leave it who have been woken.

@@ -1,0 +1,74 @@
+//===- CxxLockLibrary.cpp - The rules of C++ for its locks ----------------===//
+//
+// POSIX lets a thread try a mutex that it holds, and take a lock for reading twice. In C++ a thread that owns a mutex
+// in any mode must not ask for it again, unless the mutex is recursive. So where the headers of libstdc++ call the
+// function `f` of pthreads, they get `__cxx_f` if there is one. The texts are written as those of CxxLibrary.cpp are.
+//
+//===----------------------------------------------------------------------===//
+
+#include "Externals.h"
+#include "Linkage.h"
+
+using namespace llvm;
+
+namespace tenon::seq::bitcode {
+
+/// The test is in the section of the call that it precedes, so that it adds no step.
+const StringLiteral CxxLockFunctions = R"c(
+void __locked_again(void) { __misuse("this thread already owns the mutex, so C++ forbids it to lock or try it again"); }
+void __begin_locking(int *m) {
+  __begin();
+  if (__number_of(m[OWNER]) == __number_of(__self()) && m[KIND] != RECURSIVE) __locked_again();
+}
+void __begin_shared_locking(int *l) {
+  __begin();
+  int self = __number_of(__self()), owns = __number_of(l[OWNER]) == self;
+  for (int *reader = l + FIRST_READER; reader <= l + LAST_READER && __number_of(*reader); reader++)
+    if (__number_of(*reader) == self) owns = 1;
+  if (owns) __locked_again();
+  else if (__unlisted_reads && __thread_has_unlisted(l)) __unsupported();
+}
+int __end_locking(int result) { __end(); return result; }
+int __cxx_pthread_mutex_lock(int *m) {
+  return __defer(__thread_acquire(m)) ? 0 : (__begin_locking(m), __end_locking(pthread_mutex_lock(m)));
+}
+int __cxx_pthread_mutex_trylock(int *m) { return __begin_locking(m), __end_locking(pthread_mutex_trylock(m)); }
+int __cxx_pthread_mutex_timedlock(int *m, long *time) {
+  return __begin_locking(m), __end_locking(pthread_mutex_timedlock(m, time));
+}
+int __cxx_pthread_mutex_clocklock(int *m, int clock, long *time) {
+  return __begin_locking(m), __end_locking(pthread_mutex_clocklock(m, clock, time));
+}
+int __cxx_pthread_rwlock_rdlock(int *l) {
+  return __begin_shared_locking(l), __end_locking(__system_pthread_rwlock_rdlock(l));
+}
+int __cxx_pthread_rwlock_tryrdlock(int *l) {
+  return __begin_shared_locking(l), __end_locking(__system_pthread_rwlock_tryrdlock(l));
+}
+int __cxx_pthread_rwlock_timedrdlock(int *l, long *time) {
+  return __begin_shared_locking(l), __end_locking(__system_pthread_rwlock_timedrdlock(l, time));
+}
+int __cxx_pthread_rwlock_clockrdlock(int *l, int clock, long *time) {
+  return __begin_shared_locking(l), __end_locking(pthread_rwlock_clockrdlock(l, clock, time));
+}
+int __cxx_pthread_rwlock_wrlock(int *l) { return __begin_shared_locking(l), __end_locking(pthread_rwlock_wrlock(l)); }
+int __cxx_pthread_rwlock_trywrlock(int *l) {
+  return __begin_shared_locking(l), __end_locking(pthread_rwlock_trywrlock(l));
+}
+int __cxx_pthread_rwlock_timedwrlock(int *l, long *time) {
+  return __begin_shared_locking(l), __end_locking(pthread_rwlock_timedwrlock(l, time));
+}
+int __cxx_pthread_rwlock_clockwrlock(int *l, int clock, long *time) {
+  return __begin_shared_locking(l), __end_locking(pthread_rwlock_clockwrlock(l, clock, time));
+}
+)c";
+
+std::string cxxLockFunctionFor(StringRef symbol, StringRef caller) {
+  std::string function = ("__cxx_" + symbol).str();
+  if (!LibraryLinker::hasFunction(function, libraryExtension()))
+    return "";
+  std::string name = demangledName(caller);
+  return name.starts_with("std::") || name.starts_with("__gthread_") ? function : "";
+}
+
+} // namespace tenon::seq::bitcode
