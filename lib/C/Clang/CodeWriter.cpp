@@ -65,14 +65,19 @@ Register CodeWriter::compute(Op op, ScalarType type, ArrayRef<Register> operands
                   .operandType = type});
 }
 
-Register CodeWriter::convert(Operand value, ScalarType to) {
+Register CodeWriter::convert(Operand value, ScalarType to, bytecode::Narrowing narrowing) {
   ScalarType from = value.type;
   bool keepsBits = !from.isFloat && !to.isFloat &&
                    (to.width == 64 || (from.width < to.width && (to.isSigned || !from.isSigned)) ||
                     (from.width == to.width && from.isSigned == to.isSigned));
   if (keepsBits || from == to)
     return value.in;
-  return produce({.code = Code::Compute, .op = Op::Convert, .from = {value.in}, .type = to, .operandType = from});
+  return produce({.code = Code::Compute,
+                  .op = Op::Convert,
+                  .from = {value.in},
+                  .constant = static_cast<int64_t>(narrowing),
+                  .type = to,
+                  .operandType = from});
 }
 
 Register CodeWriter::choose(Register condition, Register ifTrue, Register ifFalse) {
@@ -110,7 +115,7 @@ Operand CodeWriter::call(const LibraryLinker::Callee &callee, ArrayRef<Operand> 
   // An argument that a variadic call leaves out is whatever its register holds.
   for (auto [i, type] : enumerate(callee.parameters))
     made.from.push_back(i < arguments.size()
-                            ? convert(arguments[i], type)
+                            ? convert(arguments[i], type, bytecode::Narrowing::Exact)
                             : produce({.code = Code::Open, .constant = static_cast<int64_t>(Gap::Kind::Library)}));
   return {produce(std::move(made)), callee.result.value_or(ScalarType::integer())};
 }

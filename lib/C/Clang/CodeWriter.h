@@ -6,6 +6,7 @@
 #include "Parts.h"
 #include "ProgramTranslator.h"
 
+#include "tenon/C/Machine/LongDouble.h"
 #include "tenon/C/Read/ThreadPrimitives.h"
 
 namespace tenon::seq::bitcode {
@@ -49,7 +50,7 @@ public:
 
   /// Arithmetic wraps around. A comparison gives a truth value, and all other operators the type of their operands.
   Register compute(Op op, ScalarType type, llvm::ArrayRef<Register> operands);
-  Register convert(Operand value, ScalarType to);
+  Register convert(Operand value, ScalarType to, bytecode::Narrowing narrowing = bytecode::Narrowing::Rounds);
   Register choose(Register condition, Register ifTrue, Register ifFalse);
   /// The result may reach all of its object, and need not lie within it.
   Register moved(Register pointer, int64_t bytes);

@@ -4,6 +4,8 @@
 
 #include "Externals.h"
 
+#include "tenon/C/Machine/LongDouble.h"
+
 #include "llvm/IR/Constants.h"
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -22,11 +24,21 @@ Parts FunctionTranslator::partsOf(llvm::Type *type) const {
   return bitcode::partsOf(type, whole).value_or(Parts());
 }
 
+/// An instruction has no room for all bits of a `long double`, so such a constant is loaded from a variable.
+Register FunctionTranslator::giveConstant(Constant *scalar) {
+  if (bytecode::Value value = whole.valueOf(scalar); !bytecode::exceedsDouble(value))
+    return writer.give(value);
+  auto *holder = new GlobalVariable(*source.getParent(), scalar->getType(), /*isConstant=*/true,
+                                    GlobalValue::PrivateLinkage, scalar);
+  holder->setAlignment(whole.layout.getABITypeAlign(scalar->getType()));
+  return writer.load(writer.give(whole.valueOf(holder)), partsOf(scalar->getType()).front());
+}
+
 FunctionTranslator::Registers FunctionTranslator::registersOf(llvm::Value *value) {
   Registers parts;
   if (auto *constant = dyn_cast<Constant>(value)) {
     for (Constant *scalar : scalarsOf(constant))
-      parts.push_back(writer.give(whole.valueOf(scalar)));
+      parts.push_back(giveConstant(scalar));
     return parts;
   }
   auto [entry, isNew] = values.try_emplace(value);

@@ -44,6 +44,7 @@ private:
   // Values and control (FunctionTranslator.cpp).
   Parts partsOf(llvm::Type *type) const;
   ScalarType typeOf(const llvm::Value *value) const { return partsOf(value->getType()).front().type; }
+  Register giveConstant(llvm::Constant *scalar);
   Registers registersOf(llvm::Value *value);
   Register registerOf(llvm::Value *value);
   Operand operandOf(llvm::Value *value) { return {registerOf(value), typeOf(value)}; }

@@ -79,6 +79,8 @@ void FunctionTranslator::callNumeric(IntrinsicInst &call) {
   if (is_contained({Intrinsic::cttz, Intrinsic::ctlz}, call.getIntrinsicID()) &&
       isUnusedForZero(&call, call.getArgOperand(0)))
     arguments[1].in = writer.constant(0);
+  if (constexpr ScalarType Double = ScalarType::floating(64); call.getIntrinsicID() == Intrinsic::is_fpclass)
+    arguments[0] = {writer.convert(arguments[0], Double, bytecode::Narrowing::KeepsClass), Double};
   arguments.insert(arguments.begin(), {writer.constant(type.width), ScalarType::integer()});
   auto *checked = dyn_cast<WithOverflowInst>(&call);
   if (!checked)

@@ -7,7 +7,7 @@
 #include "SanitizerChecks.h"
 
 #include "tenon/C/Machine/Gap.h"
-#include "tenon/C/Read/FloatingPoint.h"
+#include "tenon/C/Machine/LongDouble.h"
 #include "tenon/C/Read/ProgramEnds.h"
 
 #include "llvm/IR/Constants.h"
@@ -216,12 +216,8 @@ bytecode::Value ProgramTranslator::valueOf(Constant *constant) {
     return {};
   if (auto *integer = dyn_cast<ConstantInt>(constant))
     return {integer->getBitWidth() == 1 ? 1 : integer->getSExtValue()};
-  if (auto *real = dyn_cast<ConstantFP>(constant)) {
-    APFloat value = real->getValueAPF();
-    bool isInexact = false;
-    value.convert(APFloat::IEEEdouble(), APFloat::rmNearestTiesToEven, &isInexact);
-    return {bitsOf(value.convertToDouble())};
-  }
+  if (auto *real = dyn_cast<ConstantFP>(constant))
+    return bytecode::valueOfReal(real->getValueAPF());
   if (auto *global = dyn_cast<GlobalValue>(constant))
     return addressOf(global);
   auto *computed = dyn_cast<ConstantExpr>(constant);

@@ -2,6 +2,7 @@
 
 #include "tenon/C/Machine/Machine.h"
 
+#include "tenon/C/Machine/LongDouble.h"
 #include "tenon/C/Read/FloatingPoint.h"
 
 #include "llvm/ADT/APFloat.h"
@@ -186,6 +187,8 @@ Value Machine::typed(Value value, const Instruction &as) {
   ScalarType type = as.type;
   if (value.kind != Kind::Number && !as.isFaint && !as.isCopied)
     value = retype(value, type);
+  if (exceedsDouble(value) && type.width > 64)
+    return value;
   if (value.kind == Kind::Extended)
     return type.width > 64 ? Value{value.bits} : Value{static_cast<int64_t>(Gap::Kind::Bytes), Kind::Open};
   if (value.kind != Kind::Number)

@@ -24,7 +24,7 @@ std::string describeGap(const Gap &gap, const std::string &at) {
   case Kind::Time:
     return "the value of a clock is needed" + at;
   case Kind::Bytes:
-    return "the bytes of a `long double` or of a mathematical integer are needed" + at;
+    return "the bytes or digits of a `long double`, or the bytes of a mathematical integer, are needed" + at;
   case Kind::Library:
     return "the call" + at +
            " has arguments outside the subset of C, or exceeds the 65,535 characters of `tenon_output`";

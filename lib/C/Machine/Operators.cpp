@@ -2,6 +2,7 @@
 
 #include "tenon/C/Machine/Machine.h"
 
+#include "tenon/C/Machine/LongDouble.h"
 #include "tenon/C/Read/SequentialArithmetic.h"
 
 #include <cerrno>
@@ -12,6 +13,10 @@ namespace tenon::seq::bytecode {
 
 static bool isComparison(Op op) {
   return op >= Op::Less && op <= Op::NotEqual;
+}
+
+static bool hasLongDouble(const Instruction &now) {
+  return now.type.width > 64 || now.operandType.width > 64;
 }
 
 DynamicAPInt Machine::integerOf(Value value, ScalarType type) const {
@@ -117,13 +122,27 @@ Value Machine::computeOnOthers(const Instruction &now) {
     return {0, Kind::Forgotten};
   if (now.isCopied && lacksValue(operand(0)))
     return computeOnBits(now);
-  if (std::optional<Value> result = computeLazily(now))
+  bool mayBeLazy = isLazy || operand(0).kind != Kind::Number || operand(last).kind != Kind::Number;
+  if (std::optional<Value> result = mayBeLazy ? computeLazily(now) : std::nullopt)
     return *result;
   // A Handle is left to areEqual().
   auto plain = [&](size_t position) {
     return operand(position).kind == Kind::Handle ? operand(position) : decide(operand(position));
   };
   Value a = plain(0), b = plain(last);
+  auto isReal = [](Value value) { return value.kind == Kind::Number || exceedsDouble(value); };
+  if (hasLongDouble(now) && program.translated && isReal(a) && isReal(b)) {
+    // The library widens only what it has read from a text, and it has done that with the precision of `double`.
+    if (now.operandType.width <= 64 && program.functions[now.function].isLibrary)
+      return {static_cast<int64_t>(Gap::Kind::Bytes), Kind::Open};
+    errno = 0;
+    std::optional<Value> result = computeLongDouble(now, a, b);
+    if (errno && program.readsErrno)
+      cut(Gap::Kind::Library);
+    if (!result)
+      undefined("conversion out of range", "the `long double` does not fit into the integer");
+    return result.value_or(Value{static_cast<int64_t>(Gap::Kind::Bytes), Kind::Open});
+  }
   if (a.kind == Kind::Number && b.kind == Kind::Number)
     return computeNumbers(now, a.bits, b.bits);
   auto isInteger = [](Value value) { return value.kind == Kind::Number || value.kind == Kind::Big; };
@@ -137,7 +156,7 @@ Value Machine::computeOnOthers(const Instruction &now) {
 
 Value Machine::compute(const Instruction &now) {
   Value a = operand(0), b = own[now.from.back()];
-  if (a.kind != Kind::Number || b.kind != Kind::Number || isLazy)
+  if (a.kind != Kind::Number || b.kind != Kind::Number || isLazy || hasLongDouble(now))
     return computeOnOthers(now);
   return computeNumbers(now, a.bits, b.bits);
 }

@@ -11,15 +11,16 @@ namespace tenon::seq {
 
 llvm::ArrayRef<MathFunction> mathFunctions() {
   // clang-format off
-#define ONE(name) {#name, 1, [](double x, double) { return std::name(x); }, [](float x, float) { return std::name(x); }}
-#define TWO(name) \
-  {#name, 2, [](double x, double y) { return std::name(x, y); }, [](float x, float y) { return std::name(x, y); }}
+#define FOR_EACH_TYPE(...) __VA_ARGS__, __VA_ARGS__, __VA_ARGS__
+#define ONE(name) {#name, 1, FOR_EACH_TYPE([](auto x, auto) { return std::name(x); })}
+#define TWO(name) {#name, 2, FOR_EACH_TYPE([](auto x, auto y) { return std::name(x, y); })}
   static const MathFunction Functions[] = {
       ONE(acos), ONE(acosh), ONE(asin), ONE(asinh), ONE(atan), ONE(atanh), ONE(cbrt), ONE(ceil), ONE(cos), ONE(cosh),
       ONE(erf), ONE(erfc), ONE(exp), ONE(exp2), ONE(expm1), ONE(fabs), ONE(floor), ONE(lgamma), ONE(log), ONE(log10),
       ONE(log1p), ONE(log2), ONE(logb), ONE(nearbyint), ONE(rint), ONE(round), ONE(sin), ONE(sinh), ONE(sqrt), ONE(tan),
       ONE(tanh), ONE(tgamma), ONE(trunc), TWO(atan2), TWO(copysign), TWO(fdim), TWO(fmax), TWO(fmin), TWO(fmod),
       TWO(hypot), TWO(nextafter), TWO(pow), TWO(remainder)};
+#undef FOR_EACH_TYPE
 #undef ONE
 #undef TWO
   // clang-format on

@@ -2,6 +2,7 @@
 
 #include "TraceRecorder.h"
 
+#include "tenon/C/Machine/LongDouble.h"
 #include "tenon/C/Read/SequentialArithmetic.h"
 #include "tenon/C/Run/BoundedChecker.h"
 #include "tenon/Check/Runs/StepUses.h"
@@ -309,7 +310,7 @@ void TraceRecorder::passed(Value pointer, unsigned size, Value value, bool isWri
   bool fits = !own.isTruth() && own.bytes() == instruction.type.bytes() && own.isFloat == instruction.type.isFloat;
   ScalarType type = isAccess && !(program.translated && fits) ? instruction.type : own;
   bool isCell = own.isLike(type) && std::min(own.bytes(), WidestValue) == size;
-  if (value.kind == Value::Kind::Number || value.kind == Value::Kind::Extended)
+  if (value.kind == Value::Kind::Number || (value.kind == Value::Kind::Extended && !exceedsDouble(value)))
     value = {type == ScalarType::floating(32) ? bitsOf(std::bit_cast<float>(static_cast<int32_t>(value.bits)))
              : program.isMath                 ? value.bits
                                               : Program::normalize(type, value.bits)};

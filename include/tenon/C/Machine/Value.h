@@ -23,7 +23,7 @@ struct Value {
     Partial,  ///< Some bits of this byte have no value. `bits` has the others, and above them a mask of those.
     Pieces,   ///< It has bytes of several values, or only some of one. `bits` is its number in a PieceTable.
     Big,      ///< A mathematical integer beyond 64 bits has its number in a table of the machine.
-    Extended, ///< A `long double` in memory has the bits of a `double`, which are not those of the platform.
+    Extended, ///< A `long double` in memory has the bits of a `double`, unless it needs more (LongDouble.h).
     Open,     ///< The platform decides this number, and `bits` has the Gap::Kind that says why. It can be copied.
     // Only a search has the rest.
     Arbitrary, ///< It is an input that is known up to an interval, whose number is in `bits`.

@@ -1,7 +1,8 @@
 //===- tenon/C/Read/FloatingPoint.h - Floating point numbers of C ---------===//
 //
 // The arithmetic of IEEE 754, as x86-64 has it, for constant expressions and for the machine. A value of any
-// floating type is kept as the bits of the `double` that equals it, so `long double` has no more precision than that.
+// floating type is kept as the bits of the `double` that equals it, so `long double` has no more precision than that
+// here. For programs that Clang has read, tenon/C/Machine/LongDouble.h adds the rest.
 // The functions of math.h are those of the C library that Tenon runs with.
 //
 //===----------------------------------------------------------------------===//
@@ -27,6 +28,7 @@ struct MathFunction {
   unsigned arity;
   double (*forDouble)(double, double);
   float (*forFloat)(float, float);
+  long double (*forLongDouble)(long double, long double);
 };
 /// The `constant` of an Op::Math is a position in this list.
 llvm::ArrayRef<MathFunction> mathFunctions();

@@ -1,0 +1,38 @@
+//===- tenon/C/Machine/LongDouble.h - The 80 bits of x86-64 ---------------===//
+//
+// In a program that Clang has read, `long double` has its full precision. A value that equals a `double` is kept as
+// that `double`. Any other is of Kind::Extended, in registers as in memory. It has its significand in `bits`, its sign
+// and exponent in `begin`, and an `end` of 1.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_C_MACHINE_LONGDOUBLE_H
+#define TENON_C_MACHINE_LONGDOUBLE_H
+
+#include "tenon/C/Machine/Bytecode.h"
+
+#include "llvm/ADT/APFloat.h"
+
+namespace tenon::seq::bytecode {
+
+/// What a register holds for a floating constant of any type.
+Value valueOfReal(const llvm::APFloat &real);
+/// Whether the value is a `long double` that no `double` equals.
+inline bool exceedsDouble(Value value) {
+  return value.kind == Value::Kind::Extended && value.end;
+}
+
+/// The `constant` of an Op::Convert from `long double` to `double`.
+enum class Narrowing : uint8_t {
+  Rounds,
+  Exact,      ///< The result is open unless it equals the operand.
+  KeepsClass, ///< The result has the sign of the operand, and `fpclassify` gives the same for both.
+};
+
+/// Computes an instruction whose operands or result are of `long double`. The operands are numbers, and an instruction
+/// with only one ignores `b`. There is no result if a number does not fit into the integer to which it is converted.
+std::optional<Value> computeLongDouble(const Instruction &now, Value a, Value b);
+
+} // namespace tenon::seq::bytecode
+
+#endif // TENON_C_MACHINE_LONGDOUBLE_H
