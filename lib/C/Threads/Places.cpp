@@ -156,9 +156,9 @@ std::optional<std::pair<int64_t, int64_t>> Places::extentAround(Value pointer) c
           size = std::min(program.cellType(object.layout, cell).bytes(), WidestValue);
   if (object.kind == Object::Kind::Heap && program.types[object.layout].bytes == 1)
     return std::nullopt;
-  // Clang's temporaries have no type, and a pointer that is copied there should stay in one piece.
-  if (object.kind == Object::Kind::Stack && program.translated && program.variables[object.variable].isHidden &&
-      program.types[object.layout].cells == program.types[object.layout].bytes)
+  // A temporary that Clang has made has no type either, and is only described as bytes.
+  if (program.translated && size == 1 && object.variable != None && program.variables[object.variable].isHidden &&
+      !program.variables[object.variable].isLiteral)
     return std::nullopt;
   if (pointer.offset() < begin + size)
     return std::pair(begin, begin + size);
