@@ -96,6 +96,15 @@ static bool differsOnlyInScalars(const CallBase &call, const llvm::Function &cal
   return call.use_empty() || areAlike(call.getType(), callee.getReturnType());
 }
 
+/// It is false if the callee takes memory orders, and this call gives `memory_order_seq_cst` for all of them.
+static bool mayAskForWeakOrder(const CallBase &call, const llvm::Function &callee) {
+  size_t orders = std::min<size_t>(countMemoryOrders(callee), call.arg_size());
+  return orders == 0 || any_of(drop_begin(call.args(), call.arg_size() - orders), [](const llvm::Use &argument) {
+           const auto *order = dyn_cast<ConstantInt>(argument);
+           return !order || !order->equalsInt(static_cast<uint64_t>(AtomicOrderingCABI::seq_cst));
+         });
+}
+
 /// The callee is null for a call through a pointer. The machine judges a call whose type is not that of its callee.
 void FunctionTranslator::callDefinition(CallBase &call, llvm::Function *callee) {
   if (callee && !differsOnlyInScalars(call, *callee))
@@ -112,6 +121,9 @@ void FunctionTranslator::callDefinition(CallBase &call, llvm::Function *callee) 
     arguments.push_back({area, whole.types.pointer()});
   if (isDirect) {
     made.constant = whole.functionFor(callee);
+    if (program.functions[made.constant].passesOrderOn && !program.functions[id].isSynchronized &&
+        mayAskForWeakOrder(call, *callee))
+      made.order = bytecode::MemoryOrder::Relaxed;
   } else {
     made.from.push_back(registerOf(call.getCalledOperand()));
     made.constant = std::ssize(whole.code.signatures);
@@ -336,9 +348,11 @@ void FunctionTranslator::call(CallBase &call) {
   if (call.isInlineAsm())
     return callAssembler(call);
   llvm::Function *callee = whole.linkage.calleeOf(call);
+  // A wait in a header has to run as it is if it could call the program's own version of a function of the system.
+  bool isReplacedWait = callee && !whole.replacesSystem && !waitFunctionFor(callee->getName()).empty();
   if (StringRef model = callee ? debugModeFunctionFor(callee->getName(), source.getName()) : ""; !model.empty())
     takeResult(call, writer.callLibrary(model, argumentsOf(call, 0, call.arg_size()), !call.use_empty()));
-  else if (callee && callee->isDeclaration())
+  else if (isReplacedWait || (callee && callee->isDeclaration()))
     callExternal(call, callee->getName());
   else
     callDefinition(call, callee);

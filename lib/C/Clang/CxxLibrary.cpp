@@ -239,9 +239,7 @@ void *__print_string(void *stream, char **string) { return __print_bytes(stream,
 void *__manipulate(void *stream, void *(*manipulator)(void *)) { return manipulator(stream); }
 )c";
 
-/// A row is for the demangled names that begin as it says, where `%` stands for any text. The first one that fits is
-/// taken.
-static constexpr std::pair<StringLiteral, StringLiteral> CxxNames[] = {
+static constexpr NamePattern CxxNames[] = {
     {"operator new%(unsigned long, std::align_val_t)", "__operator_new_aligned"},
     {"operator new%(unsigned long, std::align_val_t, std::nothrow_t", "__operator_try_new_aligned"},
     {"operator new%(unsigned long)", "__operator_new"},
@@ -301,8 +299,12 @@ static constexpr std::pair<StringLiteral, StringLiteral> CxxNames[] = {
 };
 
 StringRef cxxFunctionFor(StringRef symbol) {
+  return functionByPattern(symbol, CxxNames);
+}
+
+StringRef functionByPattern(StringRef symbol, ArrayRef<NamePattern> patterns) {
   std::string name = demangledName(symbol, /*withParameters=*/true);
-  for (auto [pattern, function] : CxxNames) {
+  for (auto [pattern, function] : patterns) {
     auto [start, rest] = pattern.split('%');
     StringRef text = name;
     bool fits = text.consume_front(start);

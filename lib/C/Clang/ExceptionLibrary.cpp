@@ -22,7 +22,8 @@ _Thread_local void **__unowned, **__in_flight, **__caught[NESTED_HANDLERS];
 _Thread_local int __uncaught, __catching;
 )c";
 
-const StringLiteral ExceptionFunctions = R"c(
+const StringLiteral ExceptionFunctions =
+    R"c(
 int __is_pointer_type(void **type) { return *type == _ZTVN10__cxxabiv119__pointer_type_infoE + 2; }
 void **__cxa_allocate_exception(size_t size) { return (void **)__new(size); }
 /* The constructor of the object may run after this, and make other exceptions. So the new headers form a stack. */
@@ -109,6 +110,43 @@ void __throw_error(void **table, char *text) {
   __make_error(table, error, text);
   __cxa_throw(error, table[1], table[2]);
 }
+)c"
+    // A `future_error` or a `system_error` also has a code, which is a number and a category. A standard category has
+    // its table of virtual functions, its name, and the category of its portable conditions.
+    R"c(
+void *__category(void *category) { return category; }
+char *__name_of_category(char **category) { return category[1]; }
+char *__text_of_code(char **category, int code) {
+  if (strcmp(category[1], "future")) return strerror(code);
+  return code == 1 ? "Future already retrieved" : code == 2 ? "Promise already satisfied"
+       : code == 3 ? "No associated state" : code == 4 ? "Broken promise" : "Unknown error";
+}
+void __message_of_code(char **string, char **category, int code) {
+  enum { LENGTH = 1, CAPACITY, LOCAL_CAPACITY = 15 };
+  char *text = __text_of_code(category, code);
+  size_t *numbers = (size_t *)string;
+  numbers[LENGTH] = strlen(text);
+  numbers[CAPACITY] = numbers[LENGTH] + LOCAL_CAPACITY;
+  *string = strcpy(__new(numbers[CAPACITY] + 1), text);
+}
+void __own_condition(void *category, int code) { *(int *)__results = code; *(void **)(__results + 2) = category; }
+void __portable_condition(void **category, int code) { __own_condition(category[2], code); }
+int __is_code(void *category, void **other, int code) { return other[1] == category && *(int *)other == code; }
+int __has_condition(void ***category, int code, void **condition) {
+  enum { DEFAULT_CONDITION = 5 };
+  void (*give_condition)(void *, int) = (*category)[DEFAULT_CONDITION];
+  give_condition(category, code);
+  return __is_code(*(void **)(__results + 2), condition, *(int *)__results);
+}
+void __throw_code(void **table, int code) {
+  enum { CODE = 2, CATEGORY, CATEGORY_OF_CLASS = 5 };
+  void **error = __cxa_allocate_exception((CATEGORY + 1) * sizeof(void *));
+  char **category = error[CATEGORY] = table[CATEGORY_OF_CLASS], text[64];
+  strcpy(text, strcmp(category[1], "future") ? "" : "std::future_error: ");
+  __make_error(table, error, strcat(text, __text_of_code(category, code)));
+  *(int *)(error + CODE) = code;
+  __cxa_throw(error, table[1], table[2]);
+}
 )c";
 
 namespace {
@@ -116,6 +154,7 @@ namespace {
 struct StandardException {
   StringLiteral name, base;
   bool hasText = false;
+  StringLiteral category = ""; ///< That of the codes which the library throws with this class, if it has any.
 
   std::string mangled() const { return "St" + std::to_string(name.size()) + name.str(); }
 };
@@ -134,13 +173,29 @@ static constexpr StandardException StandardExceptions[] = {
     {"invalid_argument", "logic_error", true},
     {"length_error", "logic_error", true},
     {"out_of_range", "logic_error", true},
-    {"future_error", "logic_error", true},
+    {"future_error", "logic_error", true, "future"},
     {"runtime_error", "exception", true},
     {"range_error", "runtime_error", true},
     {"overflow_error", "runtime_error", true},
     {"underflow_error", "runtime_error", true},
-    {"system_error", "runtime_error", true},
+    {"system_error", "runtime_error", true, "generic"},
 };
+
+/// libstdc++ does not have `name`, `message` and `portable_condition` in this class. They stand for the virtual
+/// functions of its standard categories.
+static constexpr NamePattern CategoryNames[] = {
+    {"std::_V2::error_category::~error_category(", "__nothing"},
+    {"std::_V2::error_category::name(", "__name_of_category"},
+    {"std::_V2::error_category::message(", "__message_of_code"},
+    {"std::_V2::error_category::portable_condition(", "__portable_condition"},
+    {"std::_V2::error_category::default_error_condition(", "__own_condition"},
+    {"std::_V2::error_category::equivalent(int", "__has_condition"},
+    {"std::_V2::error_category::equivalent(", "__is_code"},
+};
+
+static std::string symbolOfCategory(StringRef name) {
+  return ("_ZT." + name + "_category").str();
+}
 
 static const StandardException *findException(StringRef name) {
   const auto *found = find_if(StandardExceptions, [&](const StandardException &one) { return one.name == name; });
@@ -154,14 +209,20 @@ std::optional<External> exceptionFunctionFor(StringRef symbol) {
     return External{.function = symbol.starts_with("_Z") ? "__rethrow" : symbol.str(), .throws = true};
   if (!name.consume_front("std::"))
     return std::nullopt;
+  if (StringRef member = functionByPattern(symbol, CategoryNames); !member.empty())
+    return External{member.str()};
+  if (is_contained({"future_category()", "_V2::generic_category()", "_V2::system_category()"}, name))
+    return External{.function = "__category",
+                    .table = symbolOfCategory(name.substr(name.rfind(':') + 1).split('_').first)};
   bool throws = name.consume_front("__throw_");
   StringRef className = name.take_front(name.find_first_of(":("));
   className.consume_back("_fmt");
-  // Two of the classes also have a code of an error, whose categories are not modelled.
   const StandardException *known = findException(className);
-  if (!known || className == "future_error" || className == "system_error")
+  if (!known)
     return std::nullopt;
   std::string table = "_ZTV" + known->mangled();
+  if (throws && !known->category.empty())
+    return External{.function = "__throw_code", .table = table, .throws = true};
   if (throws)
     return External{.function = known->hasText ? "__throw_error" : "__throw_plain", .table = table, .throws = true};
   auto [member, parameters] = name.split("::").second.split('(');
@@ -194,9 +255,11 @@ std::unique_ptr<Module> makeStandardTypes(LLVMContext &context) {
     return define(name, ConstantArray::get(ArrayType::get(pointer, items.size()), items));
   };
   // An object points behind the first two entries of the table of its class.
+  auto startOf = [&](Constant *table) {
+    return ConstantExpr::getGetElementPtr(pointer, table, ConstantInt::get(Type::getInt64Ty(context), 2));
+  };
   auto describe = [&](StringRef mangled, StringRef kind, Constant *base) {
-    Constant *table = module->getOrInsertGlobal(("_ZTVN10__cxxabiv1" + kind + "_type_infoE").str(), pointer);
-    Constant *start = ConstantExpr::getGetElementPtr(pointer, table, ConstantInt::get(Type::getInt64Ty(context), 2));
+    Constant *start = startOf(module->getOrInsertGlobal(("_ZTVN10__cxxabiv1" + kind + "_type_infoE").str(), pointer));
     return defineRow("_ZTI" + mangled,
                      {start, define("_ZTS" + mangled, ConstantDataArray::getString(context, mangled)), base});
   };
@@ -208,17 +271,33 @@ std::unique_ptr<Module> makeStandardTypes(LLVMContext &context) {
   // Nothing throws this here, but the handlers of libstdc++ ask for it.
   describe("N10__cxxabiv115__forced_unwindE", "17__class", null);
 
+  auto method = [&](const Twine &symbol, Type *result, auto... others) {
+    return cast<Constant>(module->getOrInsertFunction(symbol.str(), result, pointer, others...).getCallee());
+  };
+  Type *none = Type::getVoidTy(context), *number = Type::getInt32Ty(context), *truth = Type::getInt1Ty(context);
+  std::string member = "_ZNKSt3_V214error_category";
+  // Nothing destroys a standard category, or asks it for a string of the old ABI.
+  Constant *table =
+      defineRow(symbolOfCategory("any"),
+                {null, describe("NSt3_V214error_categoryE", "17__class", null), null, null,
+                 method(member + "4nameEv", pointer), null, method(member + "7messageEi", none, pointer, number),
+                 method(member + "18portable_conditionEi", StructType::get(number, pointer), number),
+                 method(member + "10equivalentEiRKSt15error_condition", truth, number, pointer),
+                 method(member + "10equivalentERKSt10error_codei", truth, pointer, number)});
+  for (StringRef name : {"future", "generic", "system"})
+    defineRow(
+        symbolOfCategory(name),
+        {startOf(table), define("_ZTS" + name, ConstantDataArray::getString(context, name)),
+         module->getOrInsertGlobal(symbolOfCategory(name == "system" ? "generic" : name), ArrayType::get(pointer, 3))});
+
   for (const StandardException &one : StandardExceptions) {
     const StandardException *base = findException(one.base);
     std::string name = one.mangled();
     Constant *type = describe(name, base ? "20__si_class" : "17__class",
                               base ? module->getNamedGlobal("_ZTI" + base->mangled()) : null);
-    auto method = [&](const Twine &symbol, Type *result) {
-      return cast<Constant>(module->getOrInsertFunction(symbol.str(), result, pointer).getCallee());
-    };
-    defineRow("_ZTV" + name,
-              {null, type, method("_ZN" + name + "D1Ev", Type::getVoidTy(context)),
-               method("_ZN" + name + "D0Ev", Type::getVoidTy(context)), method("_ZNK" + name + "4whatEv", pointer)});
+    Constant *category = one.category.empty() ? null : module->getNamedGlobal(symbolOfCategory(one.category));
+    defineRow("_ZTV" + name, {null, type, method("_ZN" + name + "D1Ev", none), method("_ZN" + name + "D0Ev", none),
+                              method("_ZNK" + name + "4whatEv", pointer), category});
   }
   return module;
 }

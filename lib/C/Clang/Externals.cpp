@@ -11,10 +11,13 @@ using namespace llvm;
 namespace tenon::seq::bitcode {
 
 const LibraryExtension &libraryExtension() {
-  static const LibraryExtension Extension(
-      (SystemFunctions + FileFunctions + CxxFunctions + ExceptionFunctions + DebugModeFunctions + CxxLockFunctions)
-          .str(),
-      (SystemVariables + FileVariables + CxxVariables + ExceptionVariables + DebugModeVariables).str());
+  static const LibraryExtension Extension((SystemFunctions + FileFunctions + CxxFunctions + ExceptionFunctions +
+                                           DebugModeFunctions + CxxLockFunctions + WaitFunctions +
+                                           SurroundingsFunctions)
+                                              .str(),
+                                          (SystemVariables + FileVariables + CxxVariables + ExceptionVariables +
+                                           DebugModeVariables + WaitVariables + SurroundingsVariables)
+                                              .str());
   return Extension;
 }
 
@@ -49,13 +52,15 @@ static constexpr StreamFunction StreamFunctions[] = {
 static bool isPrivate(StringRef symbol) {
   return symbol.consume_front("__") &&
          none_of(std::array{"assert_", "atomic_", "sync_", "builtin_", "cxa_", "ubsan_", "VERIFIER_", "ESBMC_",
-                            "CPROVER_", "dynamic_cast", "errno_location", "once_proxy", "sigsetjmp"},
+                            "CPROVER_", "dynamic_cast", "errno_location", "once_proxy", "sigsetjmp", "sched_cpucount"},
                  [&](StringRef start) { return symbol.starts_with(start); });
 }
 
 External externalFor(StringRef symbol) {
   if (std::optional<External> thrower = exceptionFunctionFor(symbol))
     return *thrower;
+  if (StringRef wait = waitFunctionFor(symbol); !wait.empty())
+    return {wait.str()};
   if (symbol.starts_with("_Z"))
     return {cxxFunctionFor(symbol).str()};
   // glibc has versions of some functions for each standard.

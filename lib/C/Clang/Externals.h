@@ -14,6 +14,15 @@ namespace tenon::seq::bitcode {
 const LibraryExtension &libraryExtension();
 extern const llvm::StringLiteral SystemFunctions, SystemVariables, FileFunctions, FileVariables, CxxFunctions,
     CxxVariables, ExceptionFunctions, ExceptionVariables;
+extern const llvm::StringLiteral WaitFunctions, WaitVariables, SurroundingsFunctions, SurroundingsVariables;
+/// How some demangled names begin, where `%` stands for any text, and the function of the library for these names.
+using NamePattern = std::pair<llvm::StringLiteral, llvm::StringLiteral>;
+/// The function of the first pattern that fits a mangled name, or an empty string.
+llvm::StringRef functionByPattern(llvm::StringRef symbol, llvm::ArrayRef<NamePattern> patterns);
+/// The function of WaitLibrary.cpp for a symbol, or an empty string. It also replaces a definition in a header.
+llvm::StringRef waitFunctionFor(llvm::StringRef symbol);
+/// If this is the function in which libstdc++ spins before a thread sleeps, has it try only once.
+void shortenSpinning(llvm::Function &function);
 /// The function of CxxLibrary.cpp for a mangled name, or an empty string.
 llvm::StringRef cxxFunctionFor(llvm::StringRef symbol);
 

@@ -239,7 +239,14 @@ void FunctionTranslator::translate(llvm::Instruction &instruction) {
     writer.callLibrary("__bad_constant", {});
   switch (instruction.getOpcode()) {
   case llvm::Instruction::PHI:
+    return;
   case llvm::Instruction::Fence:
+    // An empty section tells the search of a weak fence between threads.
+    if (auto &fence = cast<FenceInst>(instruction);
+        fence.getOrdering() != AtomicOrdering::SequentiallyConsistent && fence.getSyncScopeID() == SyncScope::System) {
+      beginAtomic(fence.getOrdering());
+      writer.primitive(ThreadPrimitive::End);
+    }
     return;
   case llvm::Instruction::Br:
     return branch(cast<BranchInst>(instruction));

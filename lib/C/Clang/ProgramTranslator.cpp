@@ -25,11 +25,14 @@ static bytecode::Value openValue(Gap::Kind why) {
 }
 
 static bool definesModelled(const Linkage &linkage) {
+  // No part of libstdc++ that is modelled calls one of these.
+  static const LibraryExtension Surroundings(SurroundingsFunctions, "");
   return any_of(linkage.modules(), [](const std::unique_ptr<Module> &module) {
     // An inline function is only a copy of the library's.
     return any_of(module->global_values(), [](const GlobalValue &value) {
       return !value.isDeclarationForLinker() && (value.hasExternalLinkage() || value.hasWeakAnyLinkage()) &&
-             value.getValueType()->isFunctionTy() && !externalFor(value.getName()).function.empty();
+             value.getValueType()->isFunctionTy() && !externalFor(value.getName()).function.empty() &&
+             !Surroundings.functions.contains(value.getName());
     });
   });
 }
@@ -67,35 +70,24 @@ static std::string shownName(const DISubprogram &function) {
   return (owner ? plain(owner->getName()) + "::" : Twine()).concat(plain(function.getName())).str();
 }
 
-/// libstdc++ has this word in the name of each function, class or namespace of its atomics.
-static bool isPartOfAtomics(const DIScope *scope) {
-  return scope && !isa<DIFile>(scope) &&
-         (scope->getName().split('<').first.contains("atomic") || isPartOfAtomics(scope->getScope()));
+static bool isInStandardLibrary(const DIScope *scope) {
+  while (scope && scope->getScope() && !isa<DIFile>(scope->getScope()))
+    scope = scope->getScope();
+  return isa_and_nonnull<DINamespace>(scope) && is_contained({"std", "__gnu_cxx"}, scope->getName());
 }
 
-/// These classes of libstdc++ use weak memory orders inside, and promise their users what a lock would give.
-static bool isPartOfSynchronizedClass(const DIScope *scope) {
-  static constexpr StringLiteral Classes[] = {"_Sp_counted_base", "__shared_ptr", "__weak_ptr",
-                                              "__future_base",    "promise",      "packaged_task",
-                                              "stop_token",       "basic_string", "counting_semaphore"};
-  if (!scope || isa<DIFile>(scope))
-    return false;
-  const auto *outer = scope->getScope();
-  bool isInStd = isa_and_nonnull<DINamespace>(outer) && outer->getName() == "std";
-  return isInStd ? is_contained(Classes, scope->getName().split('<').first) : isPartOfSynchronizedClass(outer);
+size_t countMemoryOrders(const llvm::Function &function) {
+  std::string name = demangledName(function.getName(), /*withParameters=*/true);
+  size_t count = 0;
+  for (StringRef rest = StringRef(name).rtrim(')'); rest.consume_back("std::memory_order"); rest = rest.rtrim(", "))
+    ++count;
+  return count;
 }
 
-/// These are the atomic operations of libstdc++ on a count of references, which promise no synchronization.
-static bool accessesUseCount(const DISubprogram *function) {
-  static constexpr StringLiteral Names[] = {"use_count",
-                                            "unique",
-                                            "expired",
-                                            "_M_get_use_count",
-                                            "_M_unique",
-                                            "_M_add_ref_lock_nothrow",
-                                            "__exchange_and_add",
-                                            "__exchange_and_add_dispatch"};
-  return function && is_contained(Names, function->getName());
+/// These functions of libstdc++ tell their caller of a count of references, and promise no synchronization.
+static bool revealsUseCount(const DISubprogram &function) {
+  return is_contained({"use_count", "unique", "expired", "lock", "__exchange_and_add", "__exchange_and_add_dispatch"},
+                      function.getName());
 }
 
 FunctionId ProgramTranslator::functionFor(llvm::Function *function) {
@@ -103,14 +95,15 @@ FunctionId ProgramTranslator::functionFor(llvm::Function *function) {
   if (!isNew)
     return entry->second;
   pending.push_back(function);
+  shortenSpinning(*function);
   Function &made = program.functions.emplace_back();
   const DISubprogram *debug = function->getSubprogram();
   made.name = debug ? shownName(*debug) : demangledName(function->getName());
   // What the compiler has written, such as a constructor that copies, has no statements to show.
   bool isMadeUp = debug && debug->isArtificial() && debug->getDeclaration();
   made.isSystem = !debug || !sources.has(debug->getFile()) || isMadeUp;
-  made.passesOrderOn = made.isSystem && (isPartOfAtomics(debug) || accessesUseCount(debug));
-  made.isSynchronized = made.isSystem && isPartOfSynchronizedClass(debug);
+  made.isSynchronized = made.isSystem && isInStandardLibrary(debug);
+  made.passesOrderOn = made.isSynchronized && (countMemoryOrders(*function) > 0 || revealsUseCount(*debug));
   made.managesLifetime = isConstructorOrDestructor(function->getName());
   made.typeHash = typeHashOf(*function);
   made.isAtomic = function->getName().starts_with("__VERIFIER_atomic_");

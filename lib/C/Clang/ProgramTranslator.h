@@ -11,6 +11,9 @@
 
 namespace tenon::seq::bitcode {
 
+/// How many parameters of the type `std::memory_order` a function has at the end of its list.
+size_t countMemoryOrders(const llvm::Function &function);
+
 /// Keeps what the functions of a program share: their numbers, the global variables and the library. Each is added when
 /// it is first named, so what `main` cannot reach costs nothing.
 class ProgramTranslator {

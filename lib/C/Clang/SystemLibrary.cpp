@@ -152,8 +152,12 @@ int __futex_wait(int *word, int is_private, int expected, int is_timed) {
   __pause(0);
   __begin();
   if (*word != expected) { __end(); return EAGAIN; }
-  int place = __futex_place((char *)word + is_private), result = 0;
-  __futex_word[place] = (char *)word + is_private;
+  return __futex_sleep((char *)word + is_private, (char *)word, is_timed);
+}
+int __futex_sleep(char *key, char *word, int is_timed) {
+  /* The caller has begun a section, and has tested the word in it. */
+  int place = __futex_place(key), result = 0;
+  __futex_word[place] = key;
   __sleep(__futex_sleepers + place, 0);
   __end();
   __begin();
@@ -311,7 +315,7 @@ unsigned short ntohs(unsigned short x) { return htons(x); }
     R"c(
 int __count_processors(int are_configured) {
   __begin();
-  if (!__processors[are_configured]) __processors[are_configured] = 1 + __upto(8191);
+  if (!__processors[are_configured]) __processors[are_configured] = __upto(8192, 1);
   if (__processors[!are_configured]) assume(__processors[0] <= __processors[1]);
   int count = __processors[are_configured];
   __end();
@@ -363,6 +367,7 @@ void __use_input(char *stream) { if (__use_stream(stream), stream != stdin) __un
 void __use_output(char *stream) { if (__use_stream(stream), stream == stdin) __unsupported(); }
 void __read_all(char *p, size_t n) { for (size_t i = 0; i < n; i++) { char byte; memmove(&byte, p + i, 1); } }
 size_t fwrite(char *p, size_t size, size_t n) { return __read_all(p, size * n), size ? n : 0; }
+void __put_digits(size_t n, size_t unit) { for (; unit; unit /= 10) __put('0' + n / unit % 10); }
 int __format_count(char **format, long **next) {
   if (**format == '*') return ++*format, *(int *)(*next)++;
   int n = 0;

@@ -80,8 +80,18 @@ static std::string wrongArgument(size_t position, FormatArgument given, FormatAr
   return llvm::formatv("__wrong_width({0}, {1}, {2});", position, given.bits, wanted.bits);
 }
 
+/// The expression for the power of ten of the first of at least so many digits. Each conversion has these tests for
+/// itself, so that a search can decide them by the interval of its number, and need not try the values.
+static std::string firstUnitOf(llvm::StringRef number, unsigned leastDigits) {
+  constexpr unsigned MostDigits = 20;
+  std::string text, zeros(std::max(leastDigits, 1U) - 1, '0');
+  for (; zeros.size() + 1 < MostDigits; zeros += '0')
+    text += llvm::formatv("{0} < 10{1}UL ? 1{1}UL : ", number, zeros);
+  return text + "1" + zeros + "UL";
+}
+
 FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given,
-                             bool isMath, bool mayTruncate) {
+                             bool isMath, bool mayTruncate, bool isForSearch) {
   FormatFunction result;
   bool isToString = name.starts_with("s"), hasRoom = name == "snprintf";
   result.text =
@@ -117,6 +127,10 @@ FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm:
       if (isMath)
         body += llvm::formatv("if (__is_overlong(size{0}, {1}, {2})) __put_overlong(size{0}, {3}); else ", number,
                               c.base(), c.bits, style);
+      if (unsigned least = 0; isForSearch && c.base() == 10 && !plus && precision == "-1" &&
+                              !llvm::StringRef(width).getAsInteger(10, least) && (!least || c.has('0')) && least < 20)
+        body += llvm::formatv("if ({0} >= 0) __put_digits(size{0}, {1}); else ", number,
+                              firstUnitOf("size" + number, least));
       body += llvm::formatv("__put_number(&size{0}, {1});", number, style);
     } else if (c.is('p')) {
       addParameter(result, "void *", 0);

@@ -32,9 +32,9 @@ struct FormatFunction {
   bool hasFloat = false;
 };
 /// `eprintf` is `fprintf` to the standard error, which nobody sees. With `mayTruncate`, an integer that is wider than
-/// its conversion is no fault.
+/// its conversion is no fault. A function that `isForSearch` may call the texts of lib/C/Clang.
 FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given,
-                             bool isMath, bool mayTruncate);
+                             bool isMath, bool mayTruncate, bool isForSearch = false);
 FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given);
 
 /// Why a function cannot be used: `files are`; empty if it is unknown. The names of POSIX count unless the program

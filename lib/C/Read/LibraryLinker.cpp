@@ -57,7 +57,8 @@ std::optional<LibraryLinker::Callee> LibraryLinker::formatFunction(StringRef nam
   for (ScalarType type : given)
     arguments.push_back({type.isPointer() ? 0U : type.width, type.isFloat, type.isPointer()});
   FormatFunction made = name.ends_with("scanf") ? scanFunction(name, format, arguments)
-                                                : printFunction(name, format, arguments, /*isMath=*/false, mayTruncate);
+                                                : printFunction(name, format, arguments, /*isMath=*/false, mayTruncate,
+                                                                /*isForSearch=*/true);
   if (!made.refused.empty() || made.wanted.size() > given.size())
     return std::nullopt;
   return calleeOf(made.text, isUsed);

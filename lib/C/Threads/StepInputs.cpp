@@ -18,6 +18,8 @@ namespace tenon::seq::threads {
 static constexpr uint64_t FewValues = 1024;
 static constexpr uint32_t InputsOfThread = 1024;
 
+using Source = InputRange::Source;
+
 static InputRange valuesOf(ScalarType type) {
   if (type.isSigned || type.width == 64)
     return {0, minIntN(type.width), maxIntN(type.width)};
@@ -88,15 +90,18 @@ Value StepMachine::input(InputId id, ScalarType type, uint64_t) {
 }
 
 /// A time is an input. But an exact search has to show real runs, and nothing says that inputs grow as times do. So
-/// once a time matters, it has a clock that stands still or goes on by a step. The state keeps twice the count of these
-/// steps, plus 1 if time is sure to have passed since.
+/// once a time decides something, it has a clock that stands still or goes on by a step. The state keeps twice the
+/// count of these steps, plus 1 if time is sure to have passed since. Until then, the fractions of a second may be
+/// compared with numbers, since any of them can follow any other.
 Value StepMachine::readClock() {
   constexpr int64_t MostSteps = 1000;
   int64_t first = number(0), stride = number(1), most = number(2);
-  if (precision == Precision::Exact && ignored.isKept(here()) && !std::exchange(needsClock, true))
-    refine();
-  if (!needsClock)
-    return anyOf(running->type, 0, most);
+  if (!needsClock) {
+    Value reading = anyOf(running->type, 0, most);
+    if (precision != Precision::Exact || reading.kind != Kind::Arbitrary)
+      return reading;
+    return valueOf({rangeOf(reading).identity, 0, most, stride ? Source::Time : Source::Fraction});
+  }
   noteGap(Gap::Kind::Time);
   PlaceId place = places.shared(Shared::Clock);
   int64_t state = use(place, QuietRead).bits, steps = state / 2;
@@ -108,6 +113,67 @@ Value StepMachine::readClock() {
   return {first + steps * stride};
 }
 
+/// Whether the deadline in the last operand is sure to have passed. A reading of a clock can be as low as 0, so the
+/// least value of a deadline is its distance from the reading that it stems from.
+bool StepMachine::hasPassed() {
+  if (needsClock)
+    return number(3) <= readClock().bits;
+  Value deadline = operand(3);
+  if (deadline.kind == Kind::Ignored ? ignored.relyOnTruth(static_cast<Origin>(deadline.bits)) == true
+                                     : deadline.kind == Kind::Arbitrary && rangeOf(deadline).low > 0)
+    return false;
+  if (precision != Precision::Exact && deadline.kind != Kind::Number) {
+    hasGuessed = true;
+    return false;
+  }
+  return (deadline.kind == Kind::Arbitrary && rangeOf(deadline).source == Source::Time) || number(3) <= 0;
+}
+
+/// The search has to start again, with a clock instead of inputs.
+Value StepMachine::requireClock() {
+  needsClock = true;
+  refine();
+  return {};
+}
+
+/// Adds a number to a time or multiplies it by one, as programs do to get a deadline, unless that could overflow.
+std::optional<Value> StepMachine::computeOnTime(const Instruction &now) {
+  size_t position = operand(0).kind != Kind::Arbitrary;
+  InputRange range = rangeOf(operand(position));
+  Value other = operand(1 - position);
+  bool keepsOrder = now.op == Op::Add || (now.op == Op::Subtract ? position == 0 : other.bits > 0);
+  if (range.source == Source::Other || other.kind != Kind::Number || !keepsOrder)
+    return std::nullopt;
+  Interval values = computeOnIntervals(now, intervalOf(operand(0), now.operandType),
+                                       intervalOf(operand(1), now.operandType), program.isMath)
+                        .values;
+  if (values.contains(Interval::ofType(now.type, program.isMath)) || values.low < INT64_MIN ||
+      values.high > INT64_MAX || values.high - values.low > INT64_MAX)
+    return std::nullopt;
+  return valueOf({range.identity, static_cast<int64_t>(values.low), static_cast<int64_t>(values.high), range.source,
+                  range.stride * (now.op == Op::Multiply ? other.bits : 1)});
+}
+
+/// Takes as many values from the two ends of all that stems from the same reading of a clock.
+Value StepMachine::narrowTime(Value time, int64_t low, int64_t high) {
+  InputRange old = rangeOf(time);
+  if (low == old.low && high == old.high)
+    return time;
+  if (old.source == Source::Time)
+    return requireClock();
+  int64_t below = (low - old.low) / old.stride, above = divideCeilSigned(old.high - high, old.stride);
+  auto narrowed = [&](Value value) {
+    if (value.kind != Kind::Arbitrary || rangeOf(value).identity != old.identity)
+      return value;
+    InputRange range = rangeOf(value);
+    range.low += below * range.stride;
+    range.high -= above * range.stride;
+    return valueOf(range);
+  };
+  replaceEverywhere(StateStore::InputTrait, narrowed);
+  return narrowed(time);
+}
+
 /// Whether nothing has this input once the instruction has run.
 bool StepMachine::isOnlyCopy(size_t position) {
   size_t copies = 0;
@@ -116,6 +182,8 @@ bool StepMachine::isOnlyCopy(size_t position) {
 }
 
 Value StepMachine::narrow(Value input, int64_t low, int64_t high) {
+  if (rangeOf(input).source != Source::Other)
+    return narrowTime(input, low, high);
   InputRange range{rangeOf(input).identity, low, high};
   if (observer)
     observer->narrowed(range, /*isNew=*/false);
@@ -132,9 +200,14 @@ Value StepMachine::splitAt(Value input, ArrayRef<int64_t> starts) {
     return input;
   InputRange range = rangeOf(input);
   SmallVector<int64_t, 4> lows{range.low};
-  for (int64_t start : starts)
-    if (start > range.low && start <= range.high && !is_contained(lows, start))
+  for (int64_t start : starts) {
+    if (start <= range.low || start > range.high)
+      continue;
+    if (range.stride > 1)
+      start += (range.high - start) % range.stride;
+    if (!is_contained(lows, start))
       lows.push_back(start);
+  }
   sort(lows);
   size_t part = lows.size() - 1 - choose(lows.size());
   return narrow(input, lows[part], part + 1 < lows.size() ? lows[part + 1] - 1 : range.high);
@@ -142,6 +215,8 @@ Value StepMachine::splitAt(Value input, ArrayRef<int64_t> starts) {
 
 Value StepMachine::pick(Value input) {
   InputRange range = rangeOf(input);
+  if (range.source != Source::Other)
+    return requireClock();
   if (spanOf(range) < FewValues) {
     int64_t chosen = range.low + choose(spanOf(range) + 1);
     return narrow(input, chosen, chosen);
@@ -174,6 +249,13 @@ std::optional<Value> StepMachine::computeOnInput(const Instruction &now) {
     }
     return Value{WordArithmetic::compare(now.op, from, sides[0], sides[1])};
   }
+  if (now.op == Op::Add || now.op == Op::Subtract || now.op == Op::Multiply)
+    return computeOnTime(now);
+  // Programs spread their threads with `i % processors`. Only the divisors up to `i` have to be tried one by one.
+  if (Value dividend = operand(0); now.op == Op::Remainder && dividend.kind == Kind::Number &&
+                                   static_cast<uint64_t>(dividend.bits) < FewValues && lowestOf(operand(1)) >= 0 &&
+                                   lowestOf(splitAt(operand(1), {dividend.bits + 1})) > dividend.bits)
+    return dividend;
   if (!isInput(0))
     return std::nullopt;
   // The remaining operators map all numbers into an interval, and leave those alone that are in it.
@@ -194,7 +276,7 @@ std::optional<Value> StepMachine::computeOnInput(const Instruction &now) {
     return operand(0);
   bool givesAll =
       now.op == Op::Convert ? spanOf(range) >= spanOf(results) : range.low <= results.low && range.high >= results.high;
-  if (!givesAll || !isOnlyCopy(0))
+  if (!givesAll || range.source != Source::Other || !isOnlyCopy(0))
     return std::nullopt;
   return narrow(operand(0), results.low, results.high);
 }

@@ -20,6 +20,11 @@ namespace tenon::seq::threads {
 struct InputRange {
   uint32_t identity = 0; ///< It tells the inputs of one state apart.
   int64_t low = 0, high = 0;
+  /// An exact search tells the readings of a clock from other inputs. A Fraction is the part of a time below a second.
+  enum class Source : uint8_t { Other, Time, Fraction } source = Source::Other;
+  /// The distance between two of the values. What is computed from a reading has the identity of that reading, and the
+  /// n-th value of the one belongs to the n-th value of the other.
+  int64_t stride = 1;
   friend auto operator<=>(const InputRange &, const InputRange &) = default;
 };
 
@@ -215,6 +220,10 @@ private:
   Value newInput(int64_t low, int64_t high);
   Value anyOf(ScalarType type, int64_t low, int64_t high);
   Value readClock();
+  bool hasPassed();
+  Value requireClock();
+  Value narrowTime(Value time, int64_t low, int64_t high);
+  std::optional<Value> computeOnTime(const Instruction &now);
   bool hasManyValues(Value value) const;
   bool isOnlyCopy(size_t position);
   Value narrow(Value input, int64_t low, int64_t high);

@@ -263,14 +263,21 @@ void StepMachine::hold() {
   locks = keptNumber(std::max<int64_t>(0, locks.bits + (holding == Holding::Taken ? 1 : -1)));
 }
 
+/// The library of C++ answers for the orders that it chooses itself. The program answers for those of its own
+/// instructions, and for those that it may have passed to that library. The translator marks the direct calls that may
+/// pass a weak order, and any call through a pointer may.
 void StepMachine::noteWeakOrder() {
+  const Function *callee = nullptr;
   for (Frame frame : reverse(frames)) {
-    const Function &function = program.functions[code.instructions[frame.at].function];
-    if (function.isLibrary || function.passesOrderOn)
-      continue;
-    if (function.isSynchronized)
+    const Instruction &call = code.instructions[frame.at];
+    const Function &function = program.functions[call.function];
+    if (callee && callee->passesOrderOn && (call.code == Code::CallThrough || call.order != MemoryOrder::Sequential))
+      break;
+    if (callee && !function.isSynchronized)
       return;
-    break;
+    if (!function.isSynchronized)
+      break;
+    callee = &function;
   }
   // The whole thread may lie in headers of the system.
   SMRange place = where().isValid() ? where() : program.functions[program.entry].range;
@@ -326,9 +333,11 @@ Value StepMachine::performThread(const Instruction &now) {
     step->isSpurious = allowsSpurious && choose(2);
     return {step->isSpurious};
   case ThreadPrimitive::Upto:
+    if (now.from.size() > 1)
+      return anyOf(now.type, number(1), number(0));
     return number(0) < FewChoices ? Value{choose(number(0) + 1)} : anyOf(now.type, 0, number(0));
   case ThreadPrimitive::Clock:
-    return readClock();
+    return now.from.size() > 3 ? Value{hasPassed()} : readClock();
   case ThreadPrimitive::Pause:
     pause();
     break;

@@ -183,7 +183,8 @@ void TraceRecorder::add(std::string name, Value value, ScalarType type, bool isW
   constexpr size_t MostItems = 8;
   Line *line = currentLine();
   using Kind = Value::Kind;
-  bool isShown = value.isAddress() || is_contained({Kind::Number, Kind::Function, Kind::Arbitrary}, value.kind) ||
+  bool isInput = value.kind == Kind::Arbitrary && machine.rangeOf(value).source == InputRange::Source::Other;
+  bool isShown = value.isAddress() || isInput || is_contained({Kind::Number, Kind::Function}, value.kind) ||
                  (value.kind == Kind::Thread && threadNames.contains(static_cast<ThreadId>(value.bits)));
   if (!line || line->items.size() >= MostItems || !isShown || type.isTruth())
     return;

@@ -86,7 +86,8 @@ struct Instruction {
   bool mayHavePadding = false; ///< Load: some of the bytes need not have values.
   bool isDiscarded = false;    ///< Of a call: there need not be a result.
   bool isFaint = false;        ///< Nothing but the output depends on its result. Only a search finds that out.
-  MemoryOrder order = MemoryOrder::Sequential; ///< Of the access that a ThreadPrimitive::Begin stands before.
+  /// Of the access that a ThreadPrimitive::Begin stands before. A call has a weak one if it may pass one to libstdc++.
+  MemoryOrder order = MemoryOrder::Sequential;
   Register to = None;
   Address target = None;
   llvm::SmallVector<Register, 2> from = {};

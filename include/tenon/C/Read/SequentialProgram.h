@@ -300,9 +300,9 @@ struct Function {
   bool isAtomic = false;  ///< No other thread runs during a call of it.
   bool isLibrary = false; ///< Provided by Tenon: no sites, loops without a bound of unwinding.
   bool isSystem = false;  ///< It comes from a header of the system, or from the compiler.
-  /// It is an atomic operation of the library of C++, so its caller answers for the memory order.
+  /// It is a function of the library of C++ that takes a memory order or reveals a count of references.
   bool passesOrderOn = false;
-  /// It belongs to a class of that library whose weak memory orders are no concern of the user.
+  /// It belongs to that library, so the weak memory orders that it chooses are no concern of the user.
   bool isSynchronized = false;
   bool managesLifetime = false;                 ///< It is a constructor or a destructor of C++.
   int64_t typeHash = 0;                         ///< It is 0 unless Clang has given its type one.
