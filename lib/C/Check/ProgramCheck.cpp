@@ -125,9 +125,28 @@ static ProgramAnswers checkReading(const Program &program, const SourceMgr &sour
   return result;
 }
 
+/// The two readings have the same schedules, and differ in the faults that a single run shows. So a short search of the
+/// second one is enough.
+static std::optional<Answer> findFaultOfSecondReading(const Program &program, const SourceMgr &sources,
+                                                      ThreadOptions searching, const Budget &budget) {
+  constexpr Work ShortSearch = 50 * WorkPerMillisecond;
+  Budget share;
+  share.inherit(budget);
+  share.limitWork(ShortSearch);
+  searching.wantsCoverage = searching.wantsStuck = false;
+  Answer safety = searchThreads(*program.secondReading, sources, searching, share).answers.front();
+  if (safety.verdict != Verdict::Violated || !program.trustsSecondReading())
+    return std::nullopt;
+  safety.verboseNotes.emplace_back(program.translated ? "only the built-in reader shows this fault"
+                                                      : "only Clang's reading shows this fault");
+  return safety;
+}
+
 ProgramAnswers checkGoals(const Program &program, const SourceMgr &sources, const ProgramOptions &options,
                           const Budget &budget) {
   ProgramAnswers result = checkReading(program, sources, options, budget);
+  if (Answer &safety = result.answers.front(); program.secondReading && safety.verdict != Verdict::Violated)
+    safety = findFaultOfSecondReading(program, sources, options.threads, budget).value_or(safety);
   auto isAsWanted = std::mem_fn(&Answer::asWanted);
   if (program.release && all_of(result.answers, isAsWanted)) {
     if (ProgramAnswers release = checkReading(*program.release, sources, options, budget);

@@ -15,6 +15,7 @@ namespace tenon::seq::bitcode {
 const StringLiteral CxxVariables = R"c(
 enum { COLOR, PARENT, LEFT, RIGHT, HEADER_COLOR = 0, NODE_COLOR };
 enum { NEXT, PREVIOUS };
+enum { NEW = 1 }; /* This is the form of a block from a plain `new`. */
 enum { DELETING_DESTRUCTOR = 1, RUN };
 void *_ZTVN10__cxxabiv119__pointer_type_infoE[3];
 void *_ZTVN10__cxxabiv123__fundamental_type_infoE[3];
@@ -41,7 +42,7 @@ char *__operator_new(int form, size_t size) { return __granted(__operator_try_ne
 char *__operator_new_aligned(int form, size_t size, size_t alignment) { return __granted(__operator_try_new_aligned(form, size, alignment)); }
 void __operator_delete(int form, char *block) { if (block) __free(block, form); }
 void __operator_delete_sized(int form, char *block, size_t size) { if (block) __free(block, form, size); }
-void __delete_object(void *object) { enum { NEW = 1 }; __free(object, NEW); }
+void __delete_object(void *object) { __free(object, NEW); }
 void __terminate(void) { __fail("`std::terminate` is called, as for a thread that is not joined, or an exception that leaves `noexcept`"); }
 void __cxa_pure_virtual(void) { __fail("the virtual function is pure"); }
 void __cxa_deleted_virtual(void) { __fail("the virtual function is deleted"); }

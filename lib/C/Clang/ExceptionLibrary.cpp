@@ -127,7 +127,7 @@ void __message_of_code(char **string, char **category, int code) {
   size_t *numbers = (size_t *)string;
   numbers[LENGTH] = strlen(text);
   numbers[CAPACITY] = numbers[LENGTH] + LOCAL_CAPACITY;
-  *string = strcpy(__new(numbers[CAPACITY] + 1), text);
+  *string = strcpy(__operator_new(NEW, numbers[CAPACITY] + 1), text);
 }
 void __own_condition(void *category, int code) { *(int *)__results = code; *(void **)(__results + 2) = category; }
 void __portable_condition(void **category, int code) { __own_condition(category[2], code); }

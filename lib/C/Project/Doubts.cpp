@@ -95,19 +95,25 @@ static std::optional<Doubt> findUnboundedPointer(const Program &program) {
       if (const Expr &passed = program.expr(id); passed.type.isPointer() && moved.contains(passed.type.pointee) &&
                                                  leadsIntoPart(program, passed) &&
                                                  !program.allows(Warning::IgnoredConstruct, node.source.range))
-        return Doubt{Warning::IgnoredConstruct, node.source.range, "a pointer is not kept within its row or member"};
+        return Doubt{Warning::IgnoredConstruct, node.source.range,
+                     "the built-in reader would not keep a pointer within its row or member"};
   }
   return std::nullopt;
 }
 
-std::optional<Doubt> findUncheckedConstruct(CFrontend &frontend) {
+std::optional<Doubt> findIgnoredConstruct(CFrontend &frontend) {
   for (const Diagnostic &diagnostic : frontend.diagnosticEngine().reported())
     if (diagnostic.name == warningName(Warning::IgnoredConstruct))
       return Doubt{Warning::IgnoredConstruct, diagnostic.range, diagnostic.message};
+  return std::nullopt;
+}
+
+std::optional<Doubt> findUncheckedConstruct(CFrontend &frontend) {
   const Program &program = frontend.program();
-  return findEffectUnderNdebug(frontend).or_else([&] { return findLargeFrame(program); }).or_else([&] {
-    return findUnboundedPointer(program);
-  });
+  return findIgnoredConstruct(frontend)
+      .or_else([&] { return findEffectUnderNdebug(frontend); })
+      .or_else([&] { return findLargeFrame(program); })
+      .or_else([&] { return findUnboundedPointer(program); });
 }
 
 } // namespace tenon::seq

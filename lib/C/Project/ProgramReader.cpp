@@ -94,8 +94,8 @@ const Program *ProgramReader::readBuiltIn(ArrayRef<std::string> files) {
   return program;
 }
 
-const Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayRef<std::string> files, StringRef reason,
-                                          const Budget &budget) {
+Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayRef<std::string> files, StringRef reason,
+                                    const Budget &budget) {
   byClang = std::make_unique<ClangResult>(frontend.sourceManager());
   choice = ("read by Clang " + Twine(clang.version) + (reason.empty() ? "" : ", since ") + reason).str();
   ClangRequest request{{}, options.macros, options.arguments, options.overlay, options.overlaidFiles};
@@ -184,9 +184,9 @@ std::optional<Doubt> ProgramReader::findOtherCode(ArrayRef<std::string> files, c
 
 /// Has Clang read what the built-in reader has accepted, whose warnings about the text stay. The result is null if
 /// Clang is missing or objects.
-const Program *ProgramReader::handOver(ArrayRef<std::string> files, StringRef reason, const Budget &budget) {
+Program *ProgramReader::handOver(ArrayRef<std::string> files, const Budget &budget) {
   std::optional<ClangInstallation> clang = expectedToStdOptional(clangFor(files));
-  const Program *program = clang ? readByClang(*clang, files, reason, budget) : nullptr;
+  Program *program = clang ? readByClang(*clang, files, "", budget) : nullptr;
   if (!program)
     return nullptr;
   bool hasSameText = none_of(frontend.followedDirectives(), dependsOnCompiler);
@@ -196,35 +196,42 @@ const Program *ProgramReader::handOver(ArrayRef<std::string> files, StringRef re
   return program;
 }
 
-/// The search tries the values of `rand` that threads use to vary their timing, so that needs no proof.
+/// Whether the program has input, or uses `rand`.
 static bool needsProofs(const Program &program) {
-  return program.hasInput() || (program.takesInput() && !program.startsThreads &&
-                                any_of(program.inputs, [](const Input &one) { return one.most.has_value(); }));
+  return program.hasInput() || any_of(program.inputs, [](const Input &one) { return one.most.has_value(); });
 }
 
-/// The built-in reader has accepted the program. Its reading stays if it is needed, or if Clang does not accept a text
-/// that lacks its headers or `main`.
+/// The built-in reader has accepted the program. Its reading stays the first if it is needed, or if Clang does not
+/// accept a text that lacks its headers or `main`.
 const Program *ProgramReader::chooseReading(ArrayRef<std::string> files, const Budget &budget) {
   Program &own = frontend.program();
   bool mayHandOver = options.reader == Reader::Auto && !options.needsTrees && !options.isMath &&
                      own.functions[own.entry].name == "main";
-  bool isNeeded = !mayHandOver || needsProofs(own);
-  if (const Program *program = isNeeded ? nullptr : handOver(files, "", budget))
-    return program;
+  Program *other = mayHandOver ? handOver(files, budget) : nullptr;
+  if (other && !needsProofs(own)) {
+    other->secondReading = &own;
+    other->trustsSecondReading = [this, files = files.vec()] {
+      return !findIgnoredConstruct(frontend) && !findOtherCode(files, Budget());
+    };
+    return other;
+  }
   std::optional<Doubt> doubt = findOtherCode(files, budget).or_else([&] { return findUncheckedConstruct(frontend); });
-  if (const Program *program = doubt && mayHandOver && isNeeded
-                                   ? handOver(files, "the built-in reader falls short (" + doubt->reason + ")", budget)
-                                   : nullptr)
-    return program;
   if (budget.exceeded() != Budget::Limit::None)
     return nullptr;
+  if (other && doubt) {
+    choice += ", since " + doubt->reason;
+    return other;
+  }
   // The built-in reader's verdict would be about a branch that no compiler takes.
   if (byClang && doubt && doubt->kind == Warning::CompilerMacro) {
     diagnostics().remark(Warning::CompilerMacro, SMRange(), "Clang reads this program, since " + doubt->reason);
     return nullptr;
   }
-  byClang.reset();
+  besideBuiltIn = std::move(byClang);
   choice.clear();
+  // Clang's reading has one list of arguments, and no arbitrary variables.
+  if (other && !other->inputs.empty() && other->takesArguments == own.takesArguments)
+    own.secondReading = other;
   if (doubt)
     own.doubts.push_back(*doubt);
   TranslationUnit unit;

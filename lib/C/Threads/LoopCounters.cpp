@@ -48,12 +48,20 @@ static const Instruction *stepOf(const Bytecode &code, FunctionId function, Regi
   return counts && stride.constant == 1 ? step : nullptr;
 }
 
+/// Clang puts the code that ends the variables of a loop before its body, and jumps on from there.
+static bool leavesLoop(const Bytecode &code, Address at, Address round) {
+  while (at <= round &&
+         is_contained({Code::Jump, Code::Constant, Code::Write, Code::Release}, code.instructions[at].code))
+    at = code.instructions[at].code == Code::Jump ? code.instructions[at].target : at + 1;
+  return at > round;
+}
+
 static std::optional<LoopCounter> counterOf(const Bytecode &code, const Program &program, Address round) {
   const Instruction *first = code.instructions.data(), &back = first[round];
   const Instruction *branch = std::find_if(first + back.target, &back, [](const Instruction &now) {
     return now.code == Code::Branch && now.statement != None;
   });
-  if (branch == &back || branch->target != round + 1)
+  if (branch == &back || !leavesLoop(code, branch->target, round))
     return std::nullopt;
   const Instruction &test = sourceOf(code, *branch, 0);
   if (test.code != Code::Compute ||

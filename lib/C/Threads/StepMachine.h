@@ -178,7 +178,7 @@ private:
   std::pair<int64_t, int64_t> nextChunk(Value to, Value from, int64_t first, int64_t end, bool isBackward);
   void replaceEverywhere(StateStore::Traits traits, llvm::function_ref<Value(Value)> replacement);
   void forEachValue(StateStore::Traits traits, llvm::function_ref<void(Value)> visit);
-  void mindLocks(Value old, const char *what);
+  void mindLocks(PlaceId place, Value old, const char *what);
   Value readForCopy(Value from, unsigned size);
   Value findReferrer(Value pointer);
   ObjectFacts factsOf(Value pointer, bool isAccess) override;

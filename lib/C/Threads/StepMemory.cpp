@@ -103,9 +103,11 @@ Value StepMachine::read(Value pointer, unsigned size) {
 }
 
 /// A value of memory is about to be lost, because the program overwrites it or its object dies.
-void StepMachine::mindLocks(Value old, const char *what) {
-  if (old.kind == Kind::Thread && !old.isIdentityInKernel())
-    undefined(what, "a thread still holds it");
+void StepMachine::mindLocks(PlaceId place, Value old, const char *what) {
+  if (old.kind != Kind::Thread || old.isIdentityInKernel() || places[place].size != sizeof(int32_t))
+    return;
+  const Object &object = places.object(places[place].object);
+  undefined(what, "a thread still holds a lock in " + nameOf({.variable = object.variable}));
 }
 
 void StepMachine::write(Value pointer, unsigned size, Value value) {
@@ -133,8 +135,8 @@ void StepMachine::write(Value pointer, unsigned size, Value value) {
     Value old = std::exchange(access(id, /*isWrite=*/true), part);
     place.isVisited |= places.object(place.object).thread != self;
     step->hasEffect |= old != part && !place.isHidden && place.isVisited && !quietDepth;
-    if (isByProgram && place.size == sizeof(int32_t))
-      mindLocks(old, "write to a lock");
+    if (isByProgram)
+      mindLocks(id, old, "write to a lock");
     if (isByProgram && old == LivingLock && value.kind != Kind::Unset)
       undefined("write to a lock",
                 "a lock, condition variable, barrier or semaphore is there, which has not been destroyed");
@@ -308,8 +310,7 @@ void StepMachine::destroy(Value pointer) {
   access(object.life, /*isWrite=*/true) = {0, Kind::Initial};
   for (PlaceId place : object.places)
     if (Value old = peek(place); old.kind != Kind::Initial) {
-      if (places[place].size == sizeof(int32_t))
-        mindLocks(old, "end of a lock that is in use");
+      mindLocks(place, old, "end of a lock that is in use");
       use(place, QuietWrite) = {0, Kind::Initial};
     }
   instructionsRun += object.places.size();

@@ -113,7 +113,7 @@ ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, c
   if (search.race && !obstacle.empty())
     result.answers.back().notes.emplace_back("there may be more races, since not all runs have been followed");
   answer(CheckKind::Deadlock, search.deadlock);
-  if (obstacle.empty() && machine.places.lastThread() == 1 && program.findFunction("__thread_admit"))
+  if (obstacle.empty() && machine.places.lastThread() == 1 && program.findFunction("__thread_admit_with_stack"))
     result.answers.back().notes.push_back(
         "no run has started a thread" +
         std::string(optionAdvice("; if the program needs arguments, give them after `--`")));

@@ -1,7 +1,8 @@
 """verdicts.py TENON FOLDER FILE [OPTION...]: checks each program of a file with the options, and compares its report.
 
 A program follows a line `//--- name: safety race deadlock [options]` with its verdicts, or with `refused` for exactly one
-error. Each of its lines that begins with `//> ` has a text that the report must have, and each with `//! ` one that
+error. A fourth verdict is that on stuck threads, which may be left out if it holds, or is unknown beside another flaw.
+Each line of a program that begins with `//> ` has a text that the report must have, and each with `//! ` one that
 it must not have. A program that includes a header itself gets no others.
 """
 
@@ -28,6 +29,9 @@ for name, wanted, options, text in programs:
                           capture_output=True, text=True)
     report = done.stderr + done.stdout
     verdicts = re.findall(r"(?m)^main  .*?  (holds|violated|unknown)", report) or ["refused"] * report.count("error:")
+    if len(verdicts) == 4 and len(wanted.split()) == 3:
+        if verdicts[3] == "holds" or (verdicts[3] == "unknown" and verdicts[:3] != ["holds"] * 3):
+            verdicts.pop()
     parts = re.findall(r"(?m)^//([>!]) (.*)", text)
     if verdicts != wanted.split() or any((part in report) != (sign == ">") for sign, part in parts):
         print(f"{name} should be {wanted}:\n{report[:2500]}")

@@ -93,6 +93,8 @@ protected:
   /// Applies the operator of an instruction to two numbers. One with a single operand takes it twice.
   Value computeNumbers(const Instruction &now, int64_t a, int64_t b);
   Value load(Value pointer, const Instruction &as);
+  /// What a message calls an object, or its cell at an offset.
+  std::string nameOf(ObjectFacts facts, std::optional<int64_t> offset = std::nullopt) const;
   /// Whether the bytes at a pointer may be accessed. If not, that is reported if it is checked.
   bool reach(Value pointer, int64_t size, bool isWrite);
   /// Gives each cell of a variable a value of an input. A pointer gets NULL.
@@ -184,7 +186,6 @@ private:
   Value pointerAt(size_t position) {
     return operand(position).kind == Kind::Pointer ? operand(position) : decide(operand(position));
   }
-  std::string nameOf(ObjectFacts facts, std::optional<int64_t> offset = std::nullopt) const;
   void miss(Value pointer, int64_t size, const char *what);
   Value move(const Instruction &now, int64_t bytes);
   Value offset(const Instruction &now);

@@ -64,16 +64,17 @@ private:
   void addDefaultStandard(TranslationUnit &unit);
   TranslationUnit withOwnFlags(TranslationUnit unit);
   const Program *readBuiltIn(llvm::ArrayRef<std::string> files);
-  const Program *readByClang(const ClangInstallation &clang, llvm::ArrayRef<std::string> files, llvm::StringRef reason,
-                             const Budget &budget);
+  Program *readByClang(const ClangInstallation &clang, llvm::ArrayRef<std::string> files, llvm::StringRef reason,
+                       const Budget &budget);
   llvm::Expected<const MacroName *> findDecisiveMacro(llvm::ArrayRef<std::string> files, const Budget &budget);
   std::optional<Doubt> findOtherCode(llvm::ArrayRef<std::string> files, const Budget &budget);
-  const Program *handOver(llvm::ArrayRef<std::string> files, llvm::StringRef reason, const Budget &budget);
+  Program *handOver(llvm::ArrayRef<std::string> files, const Budget &budget);
   const Program *chooseReading(llvm::ArrayRef<std::string> files, const Budget &budget);
   const Program *retry(llvm::ArrayRef<std::string> files, const Budget &budget);
 
   CFrontend frontend;
   std::unique_ptr<ClangResult> byClang;
+  std::unique_ptr<ClangResult> besideBuiltIn; ///< Clang has read the program too, but its reading is only the second.
   std::string choice;
   bool hasTrees = false;
   std::map<std::pair<std::string, bool>, std::optional<std::string>> defaultStandards; ///< By compiler and language.

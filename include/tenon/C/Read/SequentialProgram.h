@@ -378,6 +378,10 @@ struct Program {
   std::shared_ptr<const bytecode::Bytecode> translated;
   /// If the user's build defines NDEBUG, this is the program without its assertions. It has the same source texts.
   std::shared_ptr<const Program> release;
+  /// If both readers have accepted the texts, this is the reading of the other one, which sees some faults that this
+  /// one does not. Its violations count if `trustsSecondReading` says so, which may start Clang.
+  const Program *secondReading = nullptr;
+  std::function<bool()> trustsSecondReading = [] { return true; };
   std::vector<Doubt> doubts;
   /// Whether a comment `// tenon: allow NAME` covers a place. It is valid for as long as the source texts are.
   std::function<bool(Warning, llvm::SMRange)> allows = [](Warning, llvm::SMRange) { return false; };
