@@ -79,8 +79,8 @@ static bool checkProgram(Session &session, ArrayRef<std::string> files, FileRepo
   seq::ProgramAnswers found =
       checkGoals(*program, reader.diagnostics().sourceManager(), session.programOptions(), session.budget());
   report.results = std::move(found.answers);
-  if (!reader.note().empty())
-    report.results.back().notes.push_back(reader.note());
+  if (Answer &last = report.results.back(); !reader.note().empty())
+    (reader.hasNoReasonForClang() ? last.verboseNotes : last.notes).push_back(reader.note());
   for (Answer &result : report.results)
     result.source = entry;
   report.coverage = std::move(found.coverage);

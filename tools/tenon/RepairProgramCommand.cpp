@@ -215,8 +215,9 @@ static ExitCode judgeByClang(Session &session, seq::ProgramReader &given, const 
     seq::ProgramReader checked(readerOfCheck(session, judging));
     if (!checked.read(options.arguments, session.budget()))
       return session.failToLoad(checked);
-    if (checked.builtIn())
-      seq::confirmRepair(*checked.builtIn(), judging, session.budget(), report);
+    if (checked.builtIn() || checked.readsAlike())
+      seq::confirmRepair(checked.trees()->program(), checked.diagnostics().sourceManager(), judging, session.budget(),
+                         report);
   }
   return writeMutations(session, report);
 }
@@ -265,8 +266,10 @@ static ExitCode repairThreads(Session &session, seq::ProgramReader &reader, Arra
     bool isRead = checked.read(options.arguments, session.budget());
     if (!isRead && session.limitOfLoad(checked))
       return session.failToLoad(checked);
-    if (!isRead || !checked.builtIn())
+    if (!isRead || (!checked.builtIn() && !checked.readsAlike()))
       return judgeByClang(session, reader, search, report.repairs.empty() ? nullptr : &report.repairs.front());
+    if (!checked.builtIn())
+      seq::confirmRepair(checked.program(), checked.diagnostics().sourceManager(), search, session.budget(), report);
   }
   return writeMutations(session, report);
 }

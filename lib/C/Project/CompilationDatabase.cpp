@@ -89,7 +89,7 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
   if (auto unread = find_if(words, hidesFlags); unread != words.end())
     unit.droppedFlags.push_back(*unread);
   if (std::optional<std::string> tool = foreignToolOf(words))
-    unit.droppedFlags.push_back(*tool);
+    unit.foreignTool = *tool;
   else if (ArrayRef<std::string> programs = programsOf(words); !programs.empty())
     unit.compiler = programs.back();
   if ((compilesCxx(words) || file.ends_with(".C")) && !isCxxFile(file)) {
@@ -204,10 +204,10 @@ const TranslationUnit &CompilationDatabase::nearestTo(StringRef path) const {
 TranslationUnit CompilationDatabase::unitFor(StringRef path) const {
   const TranslationUnit &nearest = nearestTo(path);
   if (realPathOf(nearest.path) == realPathOf(path))
-    return {path.str(), nearest.flags, nearest.droppedFlags, nearest.compiler};
+    return {path.str(), nearest.flags, nearest.droppedFlags, nearest.compiler, nearest.foreignTool};
   if (lists(path))
     return nearest;
-  TranslationUnit unit{path.str(), {}, nearest.droppedFlags, nearest.compiler};
+  TranslationUnit unit{path.str(), {}, nearest.droppedFlags, nearest.compiler, nearest.foreignTool};
   copy_if(nearest.flags, std::back_inserter(unit.flags), [&](StringRef flag) {
     return nearest.isCxx() == isCxxFile(path) || (standardNamedBy(flag).empty() && !flag.starts_with("-x"));
   });

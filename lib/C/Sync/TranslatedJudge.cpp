@@ -218,17 +218,18 @@ MutationReport judgeTranslated(TranslatedVersion given, std::optional<Translated
   return report;
 }
 
-void confirmRepair(const CFrontend &repaired, const SyncOptions &options, const Budget &budget,
+void confirmRepair(const Program &repaired, const SourceMgr &sources, const SyncOptions &options, const Budget &budget,
                    MutationReport &report) {
-  ThreadSurvey survey = surveyThreads(repaired.program(), repaired.sourceManager(), options.check, budget);
+  ThreadSurvey survey = surveyThreads(repaired, sources, options.check, budget);
   if (survey.provesAll())
     return;
   report.repairs.clear();
   report.verdict = survey.symptoms.empty() ? Verdict::Unknown : Verdict::Violated;
+  std::string reader = repaired.translated ? "Clang" : "the built-in reader";
   report.summary = survey.symptoms.empty()
                        ? "no violation was found in the new text, but not all of its runs could be followed"
-                       : "no repair: in the new text, which the built-in reader reads, " +
-                             join(sync::describeSymptoms(survey, repaired.sourceManager()), "; ");
+                       : "no repair: in the new text, which " + reader + " reads, " +
+                             join(sync::describeSymptoms(survey, sources), "; ");
 }
 
 } // namespace tenon::seq

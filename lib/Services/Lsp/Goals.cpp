@@ -133,7 +133,7 @@ static json::Object checkProgram(const Snapshot &snapshot, const Budget &budget)
   json::Array results;
   if (const seq::Program *program = snapshot.parsed.readProgram(budget)) {
     seq::ProgramAnswers found = checkGoals(*program, snapshot.parsed.diagnostics().sourceManager(), {}, budget);
-    if (!snapshot.parsed.reader->builtIn())
+    if (!snapshot.parsed.reader->builtIn() && !snapshot.parsed.reader->hasNoReasonForClang())
       found.answers.back().notes.push_back(snapshot.parsed.reader->note());
     const seq::Function &entry = program->functions[program->entry];
     SMRange where = entry.name == "main" && snapshot.parsed.isMain(entry.range.Start) ? entry.range : SMRange();

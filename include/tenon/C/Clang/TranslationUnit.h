@@ -26,6 +26,7 @@ struct TranslationUnit {
   std::vector<std::string> flags = {};
   std::vector<std::string> droppedFlags = {}; ///< The user's build has these too, and they may matter.
   std::string compiler = {};                  ///< As a database names it.
+  std::string foreignTool = {};               ///< A compiler or target that may not be for this machine.
   /// Where the standard comes from. The user has Given it, the first flag is the Default of the user's compiler, or it
   /// is only Guessed.
   enum class Standard : uint8_t { Given, Default, Guessed } origin = Standard::Given;

@@ -50,6 +50,11 @@ public:
   bool hasTriedBuiltIn() const { return !frontend.files().empty(); }
   /// A sentence for reports that names Clang, and says why it was chosen. It is empty for the built-in reader.
   const std::string &note() const { return choice; }
+  /// Whether Clang's reading counts only because it is the default, and not because the built-in reader lacks
+  /// something.
+  bool hasNoReasonForClang() const { return byClang && program().secondReading; }
+  /// Whether, beyond that, both readers have seen the same code. This may run Clang's preprocessor.
+  bool readsAlike() const { return hasNoReasonForClang() && program().trustsSecondReading(); }
 
   const ReaderOptions options;
 

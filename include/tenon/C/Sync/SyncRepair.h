@@ -43,8 +43,9 @@ struct TranslatedVersion {
 MutationReport judgeTranslated(TranslatedVersion old, std::optional<TranslatedVersion> tried,
                                const SyncOptions &options, const Budget &budget);
 
-/// Takes the repair out of such a report again, unless the goals also hold as the built-in reader has read its text.
-void confirmRepair(const CFrontend &repaired, const SyncOptions &options, const Budget &budget, MutationReport &report);
+/// Takes the repair out of a report again, unless the goals also hold as the other reader has read its text.
+void confirmRepair(const Program &repaired, const llvm::SourceMgr &sources, const SyncOptions &options,
+                   const Budget &budget, MutationReport &report);
 
 } // namespace tenon::seq
 
