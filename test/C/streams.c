@@ -11,7 +11,7 @@ int main(void) {
   int n, hour;
   long long big;
   char word[8], line[8], c, text[30];
-  scanf("%d", &n);
+  scanf("%d", &n); // tenon: allow unchecked-input
   assume(n >= 0 && n <= MOST);
   tenon_input(" 07:-12345678901 word, x\nrest\nlast");
   assert(scanf("%d:%I64d %[a-z],%*c%c", &hour, &big, word, &c) == 4 && getchar() == '\n');

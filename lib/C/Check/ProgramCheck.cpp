@@ -145,8 +145,13 @@ static std::optional<Answer> findFaultOfSecondReading(const Program &program, co
 ProgramAnswers checkGoals(const Program &program, const SourceMgr &sources, const ProgramOptions &options,
                           const Budget &budget) {
   ProgramAnswers result = checkReading(program, sources, options, budget);
-  if (Answer &safety = result.answers.front(); program.secondReading && safety.verdict != Verdict::Violated)
+  // Where undefined behavior is ignored, each reader goes on in its own way.
+  if (Answer &safety = result.answers.front();
+      program.secondReading && options.threads.checkUndefined && safety.verdict != Verdict::Violated)
     safety = findFaultOfSecondReading(program, sources, options.threads, budget).value_or(safety);
+  // Only the built-in reader keeps all statements, and the functions that nothing calls.
+  if (options.threads.wantsCoverage && program.translated && program.secondReading && program.trustsSecondReading())
+    result.coverage = checkReading(*program.secondReading, sources, options, budget).coverage;
   auto isAsWanted = std::mem_fn(&Answer::asWanted);
   if (program.release && all_of(result.answers, isAsWanted)) {
     if (ProgramAnswers release = checkReading(*program.release, sources, options, budget);

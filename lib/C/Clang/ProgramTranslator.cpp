@@ -178,7 +178,7 @@ VarId ProgramTranslator::variableFor(GlobalVariable *global) {
   const DIGlobalVariable *debug = debugInfoOf(*global);
   VarId id = addVariable(debug ? debug->getName() : "", debug ? debug->getType() : nullptr,
                          static_cast<int64_t>(layout.getTypeAllocSize(global->getValueType())),
-                         static_cast<int64_t>(global->getAlign().valueOrOne().value()));
+                         static_cast<int64_t>(global->getPointerAlignment(global->getDataLayout()).value()));
   Variable &variable = program.variables[id];
   variable.isThreadLocal = global->isThreadLocal();
   variable.isLiteral = global->isConstant();

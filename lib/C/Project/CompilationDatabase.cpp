@@ -30,7 +30,7 @@ static std::string joinedPath(StringRef folder, StringRef path) {
 
 /// The compiler is the last of these, behind any launcher.
 static ArrayRef<std::string> programsOf(ArrayRef<std::string> words) {
-  return words.take_until([](StringRef word) { return word.starts_with("-") || isCFile(word); });
+  return words.take_until([](StringRef word) { return word.find_first_of("-@$`") == 0 || isCFile(word); });
 }
 
 /// Whether the compiler takes a file of C for C++ too.

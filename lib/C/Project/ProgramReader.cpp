@@ -229,8 +229,9 @@ const Program *ProgramReader::chooseReading(ArrayRef<std::string> files, const B
   }
   besideBuiltIn = std::move(byClang);
   choice.clear();
-  // Clang's reading has one list of arguments, and no arbitrary variables.
-  if (other && !other->inputs.empty() && other->takesArguments == own.takesArguments)
+  // Clang's reading has one list of arguments, and no arbitrary variables or strings.
+  auto takesString = [](const Stmt &statement) { return statement.kind == StmtKind::ArbitraryString; };
+  if (other && !other->inputs.empty() && other->takesArguments == own.takesArguments && none_of(own.stmts, takesString))
     own.secondReading = other;
   if (doubt)
     own.doubts.push_back(*doubt);

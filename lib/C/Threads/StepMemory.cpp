@@ -310,7 +310,9 @@ void StepMachine::destroy(Value pointer) {
   access(object.life, /*isWrite=*/true) = {0, Kind::Initial};
   for (PlaceId place : object.places)
     if (Value old = peek(place); old.kind != Kind::Initial) {
-      mindLocks(place, old, "end of a lock that is in use");
+      // A thread may end while it holds a lock of its own frame. Any other user of it has a dangling pointer.
+      if (object.kind == Object::Kind::Heap)
+        mindLocks(place, old, "end of a lock that is in use");
       use(place, QuietWrite) = {0, Kind::Initial};
     }
   instructionsRun += object.places.size();

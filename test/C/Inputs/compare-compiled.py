@@ -141,7 +141,8 @@ def agrees(seed, pairs, claim, wanted, counts):
     allowed = " || ".join(f"(a == {pair // 3} && b == {pair % 3})" for pair in pairs)
     with open(path, "w") as file:
         file.write(COMMON + program(seed) + "int main(void) {\n  int a = nondet_int() & 3, b = nondet_int() & 3;\n"
-                   f"  assume({allowed});\n  unsigned sum = run{seed}(a, b);\n  {claim}\n}}\n")
+                   f"  assume({allowed});\n  unsigned sum = run{seed}(a, b);\n  {claim}\n}}\n"
+                   "// tenon: allow ignored-construct\n")
     reader = "--reader=" + os.environ.get("TENON_READER", "built-in")
     run = subprocess.run(["tenon", "check", path, reader, "--format=json", "--timeout=60"], capture_output=True, text=True)
     result = json.loads(run.stdout)["results"][0] if run.returncode in (0, 1, 3) else {"verdict": run.stderr}

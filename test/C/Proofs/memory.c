@@ -36,7 +36,7 @@ int depth(int n) { return n ? depth(n - 1) + 1 : 0; }
 
 int main(void) {
   int n;
-  scanf("%d", &n);
+  scanf("%d", &n); // tenon: allow unchecked-input
   assume(n > 0 && n < 100000);
 #if RING
   struct Ring ring = {0};

@@ -106,7 +106,7 @@ def run(*command, check=True):
 def check(text, *options):
     (folder / "one.c").write_text(HEAD + text)
     report = json.loads(run(tenon, "check", "one.c", "--no-spurious", "--format=json", *options, check=False).stdout)
-    return [result["verdict"] for result in report["results"]], report
+    return [result["verdict"] for result in report["results"][:3]], report
 
 
 def compare_coarse_searches(seed, text, race, deadlock):

@@ -1,9 +1,9 @@
 """verdicts.py TENON FOLDER FILE [OPTION...]: checks each program of a file with the options, and compares its report.
 
 A program follows a line `//--- name: safety race deadlock [options]` with its verdicts, or with `refused` for exactly one
-error. A fourth verdict is that on stuck threads, which may be left out if it holds, or is unknown beside another flaw.
-Each line of a program that begins with `//> ` has a text that the report must have, and each with `//! ` one that
-it must not have. A program that includes a header itself gets no others.
+error. The fourth verdict, on stuck threads, may be left out if it holds, or if it is unknown beside another flaw. Each
+line of a program that begins with `//> ` has a text that the report must have, and each with `//! ` one that it must not
+have. A program that includes a header itself gets no others.
 """
 
 import pathlib
