@@ -38,7 +38,7 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
     share.inherit(budget);
     if ((needsSearch || searching.wantsStuck) && !options.hasTimeLimit)
       share.limitWork(WorkOfSearch);
-    result = searchThreads(program, sources, searching, share);
+    result = searchThreads(program.readingToSearch(), sources, searching, share);
     erase_if(result.answers,
              [](const Answer &one) { return one.kind == CheckKind::Race || one.kind == CheckKind::Deadlock; });
     if (Answer &searched = result.answers.front(); needsSearch) {
@@ -126,32 +126,37 @@ static ProgramAnswers checkReading(const Program &program, const SourceMgr &sour
 }
 
 /// The two readings have the same schedules, and differ in the faults that a single run shows. So a short search of the
-/// second one is enough.
-static std::optional<Answer> findFaultOfSecondReading(const Program &program, const SourceMgr &sources,
-                                                      ThreadOptions searching, const Budget &budget) {
+/// one that has not given the verdict is enough.
+static std::optional<Answer> findFaultOfOtherReading(const Program &program, const Program &other,
+                                                     const SourceMgr &sources, ThreadOptions searching,
+                                                     const Budget &budget) {
   constexpr Work ShortSearch = 50 * WorkPerMillisecond;
   Budget share;
   share.inherit(budget);
   share.limitWork(ShortSearch);
   searching.wantsCoverage = searching.wantsStuck = false;
-  Answer safety = searchThreads(*program.secondReading, sources, searching, share).answers.front();
+  Answer safety = searchThreads(other, sources, searching, share).answers.front();
   if (safety.verdict != Verdict::Violated || !program.trustsSecondReading())
     return std::nullopt;
-  safety.verboseNotes.emplace_back(program.translated ? "only the built-in reader shows this fault"
-                                                      : "only Clang's reading shows this fault");
+  safety.verboseNotes.emplace_back(other.translated ? "only Clang's reading shows this fault"
+                                                    : "only the built-in reader shows this fault");
   return safety;
 }
 
 ProgramAnswers checkGoals(const Program &program, const SourceMgr &sources, const ProgramOptions &options,
                           const Budget &budget) {
   ProgramAnswers result = checkReading(program, sources, options, budget);
-  // Where undefined behavior is ignored, each reader goes on in its own way.
-  if (Answer &safety = result.answers.front();
-      program.secondReading && options.threads.checkUndefined && safety.verdict != Verdict::Violated)
-    safety = findFaultOfSecondReading(program, sources, options.threads, budget).value_or(safety);
-  // Only the built-in reader keeps all statements, and the functions that nothing calls.
-  if (options.threads.wantsCoverage && program.translated && program.secondReading && program.trustsSecondReading())
-    result.coverage = checkReading(*program.secondReading, sources, options, budget).coverage;
+  if (program.secondReading) {
+    const Program &builtIn = program.translated ? *program.secondReading : program;
+    Answer &safety = result.answers.front();
+    // Only the search has no name as a method. Where undefined behavior is ignored, each reader goes on in its own way.
+    const Program &other = safety.method.empty() ? builtIn : program.readingToSearch();
+    if (options.threads.checkUndefined && safety.verdict != Verdict::Violated)
+      safety = findFaultOfOtherReading(program, other, sources, options.threads, budget).value_or(safety);
+    // Only the built-in reader keeps all statements, and the functions that nothing calls.
+    if (options.threads.wantsCoverage && program.trustsSecondReading())
+      result.coverage = searchThreads(builtIn, sources, options.threads, budget).coverage;
+  }
   auto isAsWanted = std::mem_fn(&Answer::asWanted);
   if (program.release && all_of(result.answers, isAsWanted)) {
     if (ProgramAnswers release = checkReading(*program.release, sources, options, budget);

@@ -32,7 +32,7 @@ static std::optional<Answer> searchWithSamples(const Program &program, const Sou
 ProgramAnswers searchAndProve(const Program &program, const SourceMgr &sources, const ProgramOptions &options,
                               const ThreadOptions &searching, const Budget &budget) {
   if (!hasSolver())
-    return searchThreads(program, sources, searching, budget);
+    return searchThreads(program.readingToSearch(), sources, searching, budget);
   Stopwatch watch;
   auto replay = [&](const InputValues &inputs) {
     return searchWithSamples(program, sources, searching, inputs, budget);
@@ -60,7 +60,7 @@ ProgramAnswers searchAndProve(const Program &program, const SourceMgr &sources, 
   };
   ThreadOptions sharing = searching;
   sharing.isSafetyDecided = [&] { return decided.has_value(); };
-  ProgramAnswers result = searchThreads(program, sources, sharing, taking);
+  ProgramAnswers result = searchThreads(program.readingToSearch(), sources, sharing, taking);
   Answer &safety = result.answers.front();
   if (safety.verdict == Verdict::Violated || (safety.verdict == Verdict::Holds && !decided))
     return result;

@@ -21,7 +21,8 @@ void Translator::declare(const Stmt &statement) {
   Object &object = objects.local(context, statement.variable);
   frame->locals[statement.variable] = &object;
   ExprRef count = statement.expr == None ? number(variable.cells()) : value(statement.expr).expr;
-  ExprRef isValid = writer.expect(isBetween(count, 1, MostCells), options.checkUndefined);
+  int64_t most = statement.expr == None ? MostCells : program.mostCellsOf(variable);
+  ExprRef isValid = writer.expect(isBetween(count, 1, most), options.checkUndefined);
   objects.create(object, choiceOf(isValid, count, number(0)));
   if (variable.isObject())
     living.push_back(&object);

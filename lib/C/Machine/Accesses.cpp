@@ -283,7 +283,8 @@ Value Machine::allocateBlock(const Instruction &now) {
 
 Value Machine::declareObject(const Instruction &now) {
   int64_t count = now.from.empty() ? 1 : number(0);
-  if (count < 1 || count > MostCells || count > FarApart / 2 / std::max<int64_t>(now.size, 1)) {
+  int64_t mostBytes = now.from.empty() ? FarApart / 2 : UsualStack;
+  if (count < 1 || count > mostBytes / std::max<int64_t>(now.size, 1)) {
     undefined("invalid length of an array",
               "`" + program.variables[now.constant].name + "` would hold " + Twine(count) + " values");
     count = 0;

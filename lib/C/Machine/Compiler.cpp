@@ -114,12 +114,16 @@ private:
     return produce({.code = program.variables[id].isThreadLocal ? Code::LocateOwn : Code::Locate, .constant = id});
   }
 
+  void expectAligned(Register pointer, int64_t alignment) {
+    if (program.hasPointerCasts && alignment > 1 && !program.functions[function].isLibrary)
+      emit({.code = Code::ExpectObject, .from = {pointer}, .size = alignment});
+  }
+
   /// The pointer to what a node reads or writes. `way` is its index or its pointer, if it has one.
   Register pointerOf(const Expr &node, ArrayRef<ExprId> way) {
     if (node.op == Op::Load || node.op == Op::Store) {
       Register pointer = value(way.front());
-      if (program.hasPointerCasts && node.type.bytes() > 1 && !program.functions[function].isLibrary)
-        emit({.code = Code::ExpectObject, .from = {pointer}, .size = node.type.bytes()});
+      expectAligned(pointer, node.type.bytes());
       return pointer;
     }
     Register whole = locate(node.variable);
@@ -146,7 +150,9 @@ private:
     Register pointer = value(node.operands[0]);
     const ObjectType &pointee = program.types[node.type.pointee];
     if (node.isMember) {
-      int64_t byte = program.byteOfCell(nodeAt(node.operands[0]).type.pointee, nodeAt(node.operands[1]).constant);
+      TypeId whole = nodeAt(node.operands[0]).type.pointee;
+      expectAligned(pointer, program.types[whole].alignment);
+      int64_t byte = program.byteOfCell(whole, nodeAt(node.operands[1]).constant);
       return produce({.code = Code::Member,
                       .isChecked = true,
                       .isOpenEnd = program.isOpenEnd(node),

@@ -57,24 +57,25 @@ static constexpr FlagWithValue FlagsWithValues[] = {
 static constexpr StringLiteral MeaningfulFeatures =
     "PIC PIE aligned-new builtin char8_t common elide-constructors exceptions exec-charset freestanding gnu89-inline "
     "hosted ms-extensions openmp pack-struct pic pie rtti short-enums short-wchar signed-char sized-deallocation "
-    "strict-overflow threadsafe-statics unsigned-char wrapv";
+    "strict-flex-arrays strict-overflow threadsafe-statics unsigned-char wrapv";
 
 /// The flags of `-f` and `-m` whose names begin so only concern messages, optimization, hardening, instrumentation or
 /// the layout of code. A run without undefined behavior is the same with and without them.
 static constexpr StringLiteral HarmlessFeatures =
-    "64 accumulate addrsig align- ansi-escape asm asynchronous-unwind bracket-depth branch- caret cf-protection cmodel "
-    "color compare-debug concepts constexpr- coroutines coverage data-sections debug- delete-null-pointer deps- "
-    "devirtualize "
-    "diagnostics dump- elide-type eliminate- error-limit fat-lto file-prefix-map function-sections gcse harden- ident "
-    "indirect-branch inline input-charset=UTF-8 ipa- jump-tables lifetime-dse limit-debug loop- lto macro-backtrace "
-    "macro-prefix-map "
-    "math-errno max-errors merge- message-length module omit- opt-info optimize- outline pch- permissive plt prefetch "
-    "profile- random-seed record- red-zone reorder- retpoline sanitize- schedule- semantic-interposition show- shstk "
-    "split- stack- "
-    "standalone-debug strict-aliasing strict-flex syntax-only template- test-coverage time- tls- track-macro "
-    "trapping-math "
-    "tree- tune= unit-at-a-time unroll- unwind-tables use-ld use-linker var-tracking vectorize verbose visibility "
-    "zero-call-used";
+    "64 accumulate addrsig align- ansi-escape asm asynchronous-unwind bracket-depth branch- caret cmodel color "
+    "compare-debug concepts constexpr- coroutines coverage data-sections debug- delete-null-pointer deps- devirtualize "
+    "diagnostics dump- elide-type eliminate- error-limit fat-lto function-sections gcse harden- ident indirect-branch "
+    "inline input-charset=UTF-8 ipa- jump-tables lifetime-dse limit-debug loop- lto macro-backtrace max-errors merge- "
+    "message-length module omit- opt-info optimize- outline pch- permissive plt prefetch profile- random-seed record- "
+    "red-zone reorder- retpoline sanitize- schedule- semantic-interposition show- shstk split- stack-check stack-clash "
+    "stack-usage standalone-debug strict-aliasing syntax-only template- test-coverage time- tls- track-macro "
+    "trapping-math tree- tune= unit-at-a-time unroll- unwind-tables use-ld use-linker var-tracking vectorize verbose "
+    "visibility zero-call-used";
+
+/// The rule of Tenon's verdicts covers these sanitizers.
+static constexpr StringLiteral CoveredSanitizers =
+    "address alignment bool bounds enum float-cast-overflow fuzzer fuzzer-no-link integer-divide-by-zero leak memory "
+    "null shift signed-integer-overflow thread undefined vla-bound vptr";
 
 static const FlagWithValue *flagWithValue(StringRef word) {
   const auto *found = find_if(FlagsWithValues, [&](const FlagWithValue &flag) { return word.starts_with(flag.name); });
@@ -102,8 +103,18 @@ bool isPassedOn(StringRef flag) {
 SmallVector<StringRef> macrosOfFlag(StringRef flag) {
   if (flag.starts_with("-O") && flag != "-Ofast")
     return {"__OPTIMIZE_", "__NO_INLINE__"};
-  if (flag.starts_with("-fsanitize="))
+  auto isCovered = [](StringRef name) { return is_contained(split(CoveredSanitizers, ' '), name); };
+  if (flag.consume_front("-fsanitize=") && all_of(split(flag, ','), isCovered))
     return {"__SANITIZE_", "_sanitizer)"};
+  constexpr std::pair<StringLiteral, StringLiteral> Macros[] = {{"stack-protector", "__SSP_"},
+                                                                {"cf-protection", "__CET__"},
+                                                                {"math-errno", "__NO_MATH_ERRNO__"},
+                                                                {"macro-prefix-map", "__FILE__"},
+                                                                {"file-prefix-map", "__FILE__"}};
+  if (flag.consume_front("-fno-") || flag.consume_front("-f"))
+    for (auto [feature, macro] : Macros)
+      if (flag.starts_with(feature))
+        return {macro};
   return {};
 }
 
@@ -119,7 +130,12 @@ static bool mayMatter(StringRef word) {
     word.consume_front("no-");
     return none_of(split(HarmlessFeatures, ' '), [&](StringRef start) { return word.starts_with(start); });
   }
-  return any_of(std::array{"-i", "-A", "-undef", "-traditional", "--embed", "-nostdlibinc", "-nobuiltininc"},
+  // GCC takes a long name that it does not know for a flag of `-f`.
+  if (word.consume_front("--"))
+    return none_of(std::array{"coverage", "debug", "driver-mode", "gcc-", "no-warnings", "output", "param", "pedantic",
+                              "pipe", "save-temps", "serialize-diagnostics", "target", "verbose"},
+                   [&](StringRef start) { return word.starts_with(start); });
+  return any_of(std::array{"-i", "-A", "-undef", "-traditional", "-nostdlibinc", "-nobuiltininc"},
                 [&](StringRef start) { return word.starts_with(start); });
 }
 

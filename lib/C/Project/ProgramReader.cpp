@@ -5,6 +5,7 @@
 #include "Doubts.h"
 #include "FileChoice.h"
 #include "OtherBranches.h"
+#include "UncheckedConstructs.h"
 
 #include "tenon/C/Project/CompilerFlags.h"
 #include "tenon/Support/Input.h"
@@ -230,8 +231,7 @@ const Program *ProgramReader::chooseReading(ArrayRef<std::string> files, const B
   besideBuiltIn = std::move(byClang);
   choice.clear();
   // Clang's reading has one list of arguments, and no arbitrary variables or strings.
-  auto takesString = [](const Stmt &statement) { return statement.kind == StmtKind::ArbitraryString; };
-  if (other && !other->inputs.empty() && other->takesArguments == own.takesArguments && none_of(own.stmts, takesString))
+  if (other && !own.hasArbitraryVariables() && other->takesArguments == own.takesArguments)
     own.secondReading = other;
   if (doubt)
     own.doubts.push_back(*doubt);

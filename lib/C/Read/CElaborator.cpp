@@ -1156,6 +1156,9 @@ ExprId CElaborator::cast(const ast::CExpr *expr) {
     return value(expr->operands[0]);
   }
   ScalarType wanted = valueType(type);
+  if (wanted.isPointer() && is(wanted.pointee, TypeKind::Function) && !isLibrary)
+    diagnostics.remark(Warning::IgnoredConstruct, expr->source.range,
+                       "the type of a function is not checked after this cast");
   if (wanted.isPointer())
     return valueAs(expr->operands[0], wanted, /*isCast=*/true);
   ExprId inner = value(expr->operands[0]);

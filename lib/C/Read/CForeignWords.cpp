@@ -71,8 +71,16 @@ static void remarkOnAlignment(const CToken &token, DiagnosticEngine &diagnostics
                      "an alignment has no effect here, so sizes and offsets can be less than in the compiled program");
 }
 
+/// A sanitizer reports it if these promises are broken. They are trusted in the `extern` prototypes of the system's
+/// headers, which a preprocessed file repeats.
+static void remarkOnPromise(const CToken &token, bool isExtern, DiagnosticEngine &diagnostics) {
+  if (!isExtern && llvm::is_contained({"Noreturn", "noreturn", "nonnull", "returns_nonnull"}, token.text.trim('_')))
+    diagnostics.remark(Warning::IgnoredConstruct, token.source.range,
+                       "the promise `" + token.text + "` is not checked");
+}
+
 /// Reports what is not harmless in `((a, b(…)))`.
-static void checkAttributes(llvm::ArrayRef<CToken *> list, DiagnosticEngine &diagnostics) {
+static void checkAttributes(llvm::ArrayRef<CToken *> list, bool isExtern, DiagnosticEngine &diagnostics) {
   size_t depth = 0;
   for (const CToken *token : list)
     if (token->type == CTokenType::LeftParen)
@@ -83,6 +91,8 @@ static void checkAttributes(llvm::ArrayRef<CToken *> list, DiagnosticEngine &dia
       remarkOnAlignment(*token, diagnostics);
     else if (depth <= 2 && token->type != CTokenType::Comma && !isHarmlessAttribute(token->text))
       diagnostics.error(token->source.range, "the attribute `" + token->text + "` is outside the subset of C");
+    else
+      remarkOnPromise(*token, isExtern, diagnostics);
 }
 
 /// How many tokens at the front make a `_Pragma("…")`.
@@ -134,8 +144,10 @@ std::vector<CToken *> withoutForeignWords(const std::vector<CToken *> &tokens, D
   for (CToken *token : tokens)
     respellKeyword(*token);
   size_t depth = 0;
+  bool isExtern = false;
   for (size_t i = 0; i < tokens.size(); ++i) {
     CToken &token = *tokens[i];
+    isExtern = token.text == "extern" || (isExtern && token.type != CTokenType::Semicolon);
     llvm::ArrayRef rest = llvm::ArrayRef(tokens).drop_front(i);
     if (size_t skipped = std::max(skipPragma(rest, diagnostics), skipHardwareHint(rest))) {
       if (token.text == "_Alignas")
@@ -144,11 +156,13 @@ std::vector<CToken *> withoutForeignWords(const std::vector<CToken *> &tokens, D
       continue;
     }
     markWordOfThreads(token, typeAt(i + 1) == CTokenType::LeftParen);
+    if (token.text == "_Noreturn")
+      remarkOnPromise(token, isExtern, diagnostics);
     if (token.text == "__extension__" || token.text == "_Noreturn")
       continue;
     if ((token.text == "__attribute__" || token.text == "__attribute") && typeAt(i + 1) == CTokenType::LeftParen) {
       size_t end = endOfParentheses(tokens, i + 1);
-      checkAttributes(llvm::ArrayRef(tokens).slice(i + 1, end - i - 1), diagnostics);
+      checkAttributes(llvm::ArrayRef(tokens).slice(i + 1, end - i - 1), isExtern, diagnostics);
       i = end - 1;
       continue;
     }

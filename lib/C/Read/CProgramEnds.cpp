@@ -15,15 +15,11 @@ namespace tenon::seq {
 void CElaborator::refuseMissingBodies() {
   if (callsWithoutBody.empty())
     return;
-  std::set<FunctionId> reached(program.pointedFunctions.begin(), program.pointedFunctions.end());
-  reached.insert(program.entry);
-  for (size_t known = 0; std::exchange(known, reached.size()) != reached.size();)
-    for (const Expr &call : program.exprs)
-      if (call.op == Op::Call && call.unit != None && reached.contains(program.units[call.unit].function))
-        reached.insert(call.callee);
+  std::vector<bool> isReached = program.calledFrom(program.entry);
+  isReached[program.entry] = true;
   StringSet<> named;
   for (auto [within, call] : callsWithoutBody)
-    if (reached.contains(within) && !diagnostics.allows(Warning::MissingBody, call.source.range) &&
+    if ((within == None || isReached[within]) && !diagnostics.allows(Warning::MissingBody, call.source.range) &&
         named.insert(call.name).second)
       diagnostics.refuse(Warning::MissingBody, call.source.range, "`" + call.name + "` has no body")
           .note("if another file defines it, check the two files together")

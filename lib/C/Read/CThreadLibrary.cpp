@@ -260,6 +260,7 @@ int pthread_mutex_trylock(int *m) { return __thread_lock(m, EBUSY); }
 int pthread_mutex_timedlock(int *m, long *time) { return __thread_timed(__thread_lock(m, ETIMEDOUT), time); }
 int pthread_mutex_unlock(int *m) {
   __begin();
+  __life(m + END_OF_MUTEX, IS_USED);
   int owner = __number_of(m[OWNER]);
   if (owner != __number_of(__self())) {
     if (owner >= 0 && (m[KIND] == RECURSIVE || m[KIND] == ERRORCHECK)) { __end(); return EPERM; }

@@ -26,14 +26,53 @@ bool Program::takesInput() const {
 }
 
 bool Program::hasInput() const {
-  auto isAsked = [&](const Expr &node) { return node.op == Op::Input && inputs[node.input].range.isValid(); };
-  auto isArbitrary = [&](const Stmt &statement) {
+  std::vector<bool> isReached = calledFrom(entry);
+  isReached[entry] = true;
+  auto isAsked = [&](const Expr &node) {
+    FunctionId function = node.unit == None ? None : units[node.unit].function;
+    bool isInput = node.op == Op::Input ? inputs[node.input].range.isValid()
+                                        : node.op == Op::Call && functions[node.callee].isLibrary &&
+                                              readsStandardInput(functions[node.callee].name);
+    return isInput && (function == None || isReached[function]);
+  };
+  return hasArbitraryVariables() || llvm::any_of(exprs, isAsked);
+}
+
+bool Program::hasArbitraryVariables() const {
+  return llvm::any_of(stmts, [&](const Stmt &statement) {
     return statement.kind == StmtKind::ArbitraryString ||
            (statement.kind == StmtKind::Arbitrary &&
             llvm::any_of(exprs, [&](const Expr &use) { return use.variable == statement.variable; }));
-  };
-  return llvm::any_of(exprs, isAsked) || llvm::any_of(stmts, isArbitrary) ||
-         llvm::any_of(functions, [](const Function &one) { return one.isLibrary && readsStandardInput(one.name); });
+  });
+}
+
+std::vector<bool> Program::calledFrom(FunctionId caller) const {
+  std::vector<std::vector<FunctionId>> callees(functions.size());
+  std::vector<bool> callsThrough(functions.size()), isCalled(functions.size());
+  for (const Expr &node : exprs) {
+    FunctionId function = node.unit == None ? None : units[node.unit].function;
+    if (function != None && node.op == Op::Call)
+      callees[function].push_back(node.callee);
+    else if (function != None && (node.op == Op::CallThrough || node.op == Op::Thread) && !callsThrough[function]) {
+      callsThrough[function] = true;
+      llvm::append_range(callees[function], pointedFunctions);
+    }
+  }
+  for (std::vector<FunctionId> open{caller}; !open.empty();) {
+    FunctionId next = open.back();
+    open.pop_back();
+    for (FunctionId callee : callees[next])
+      if (!isCalled[callee]) {
+        isCalled[callee] = true;
+        open.push_back(callee);
+      }
+  }
+  return isCalled;
+}
+
+int64_t Program::mostCellsOf(const Variable &array) const {
+  const ObjectType &element = types[innermost(array.layout)];
+  return UsualStack / std::max<int64_t>(element.bytes, 1) * element.cells;
 }
 
 TypeId Program::innermost(TypeId type) const {

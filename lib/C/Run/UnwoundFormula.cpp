@@ -419,7 +419,7 @@ void UnwoundFormula::Builder::declare(const Stmt &statement) {
     Term count = memory.number(variable.cells());
     if (statement.expr != None) {
       count = scalars.narrowed(evaluate(statement.expr), ScalarType::wide());
-      Term isValid = scalars.isBelow(terms.add(count, memory.number(-1)), memory.number(MostCells));
+      Term isValid = scalars.isBelow(terms.add(count, memory.number(-1)), memory.number(program.mostCellsOf(variable)));
       fail(statement.expr, {terms.boolean(options.checkUndefined), reached, terms.notOf(isValid)});
       count = terms.ifThenElse(isValid, count, memory.number(0));
       longestArray =

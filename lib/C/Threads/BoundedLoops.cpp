@@ -3,6 +3,7 @@
 #include "BoundedLoops.h"
 
 #include "ControlFlow.h"
+#include "ScannedVariables.h"
 
 #include "tenon/Support/StrongComponents.h"
 
@@ -21,9 +22,12 @@ using Region = std::vector<Address>;
 
 /// An assignment that moves its variable by a constant, or divides it by one.
 struct Change {
-  Address at;
-  int64_t stride; ///< It is -1 for a division, which lowers a positive number by at least that.
-  bool mayWrap;
+  Address at = 0;
+  int64_t stride = 0; ///< It is -1 for a division, which lowers a positive number by at least that.
+  bool mayWrap = false;
+  bool divides = false;       ///< It leaves 0 as it is.
+  bool needsPositive = false; ///< It raises a negative number, which another change lowers.
+  bool isOnly = false;        ///< Nothing else in the cycle writes its variable.
 };
 
 class LoopRanker {
@@ -36,8 +40,10 @@ public:
   void rank(const Region &region);
 
   UnboundedLoops result;
+  decltype(ScannedVariables::setByCall) setByCall;
 
 private:
+  SmallVector<Register, 2> registersSetAt(Address at) const;
   SmallVector<Address, 2> feasibleSuccessors(Address at) const;
   std::vector<Region> cyclesIn(const Region &region) const;
   const Instruction &withoutConversions(const Instruction &value, unsigned width) const;
@@ -53,6 +59,12 @@ private:
 };
 
 } // namespace
+
+SmallVector<Register, 2> LoopRanker::registersSetAt(Address at) const {
+  SmallVector<Register, 2> registers = setByCall.lookup(at);
+  registers.push_back(code.instructions[at].to);
+  return registers;
+}
 
 /// The branch on `a && b` is decided where the first operand has been false.
 SmallVector<Address, 2> LoopRanker::feasibleSuccessors(Address at) const {
@@ -110,7 +122,8 @@ std::optional<Change> LoopRanker::changeAt(Address at) const {
                                                 !checksOverflow || !step.isChecked})
                          : std::nullopt;
   if ((step.op == Op::Divide && amount.constant > 1) || (step.op == Op::ShiftRight && amount.constant > 0))
-    return step.op == Op::Divide || !step.type.isSigned ? std::optional(Change{at, -1, true}) : std::nullopt;
+    return step.op == Op::Divide || !step.type.isSigned ? std::optional(Change{at, -1, true, true, step.type.isSigned})
+                                                        : std::nullopt;
   if (step.op != Op::Add && step.op != Op::Subtract)
     return std::nullopt;
   bool overflowFails = checksOverflow && !program.isMath && step.type.isSigned && !step.wraps && &stored == &step;
@@ -119,7 +132,7 @@ std::optional<Change> LoopRanker::changeAt(Address at) const {
 
 bool LoopRanker::isInvariant(const Instruction &value, const Region &cycle) const {
   if (value.code == Code::Read)
-    return none_of(cycle, [&](Address at) { return code.instructions[at].to == value.from.front(); });
+    return none_of(cycle, [&](Address at) { return is_contained(registersSetAt(at), value.from.front()); });
   return value.code == Code::Constant || (value.code == Code::Compute && isInvariant(sourceOf(code, value, 0), cycle) &&
                                           isInvariant(sourceOf(code, value, value.from.size() - 1), cycle));
 }
@@ -148,8 +161,10 @@ bool LoopRanker::leavesRoom(Address branch, bool outcome, const Change &change, 
     return false;
   auto readsVariable = [&](size_t side) {
     const Instruction &read = withoutConversions(sourceOf(code, test, side), write.type.width);
+    // After `n--`, a test of the old value shows that this very change has not wrapped around.
+    auto overwrites = [&](const Instruction &now) { return now.to == write.to && !(change.isOnly && &now == &write); };
     return read.code == Code::Read && read.from.front() == write.to &&
-           std::none_of(&read, &code.instructions[branch], [&](const Instruction &now) { return now.to == write.to; });
+           std::none_of(&read, &code.instructions[branch], overwrites);
   };
   size_t side = readsVariable(0) ? 0 : 1;
   if (!readsVariable(side))
@@ -160,13 +175,18 @@ bool LoopRanker::leavesRoom(Address branch, bool outcome, const Change &change, 
   bool rises = change.stride > 0, isStrict = relation == (rises ? Op::Less : Op::Greater);
   // A variable that counts down by 1 or is divided gets to 0, even if it wraps around on its way.
   if (relation == Op::NotEqual)
-    return !program.isMath && change.stride == -1 && limit.code == Code::Constant && limit.constant == 0;
+    return !program.isMath && change.stride == -1 && !change.needsPositive && limit.code == Code::Constant &&
+           limit.constant == 0;
   if (!isStrict && relation != (rises ? Op::LessEqual : Op::GreaterEqual))
+    return false;
+  if (change.needsPositive && !test.operandType.isSigned)
     return false;
   if (limit.code == Code::Constant && limit.constant >= 0) {
     int64_t room = rises ? maxIntN(write.type.width) - limit.constant : limit.constant;
     return room >= std::abs(change.stride) - isStrict;
   }
+  if (change.divides && (test.operandType.isSigned || program.isMath))
+    return false;
   if (program.isMath)
     return isInvariant(limit, cycle);
   // A limit of the same width leaves room for one more step, whatever it is. Clang compares without a sign in 64 bits.
@@ -196,11 +216,14 @@ bool LoopRanker::isGuarded(const Change &change, ArrayRef<Address> writes, const
 
 /// These are all writes of one variable within the cycle.
 bool LoopRanker::isMonotone(ArrayRef<Address> writes, const Region &cycle) const {
+  bool onlyDivides = all_of(writes, [&](Address write) { return changeAt(write).value_or(Change()).divides; });
   std::optional<bool> rises;
   return all_of(writes, [&](Address write) {
     std::optional<Change> change = changeAt(write);
     if (!change || std::exchange(rises, change->stride > 0) == (change->stride < 0))
       return false;
+    change->needsPositive &= !onlyDivides;
+    change->isOnly = writes.size() == 1;
     return !change->mayWrap || isGuarded(*change, writes, cycle);
   });
 }
@@ -209,7 +232,8 @@ void LoopRanker::rank(const Region &region) {
   for (Region &cycle : cyclesIn(region)) {
     std::map<Register, SmallVector<Address>> writes;
     for (Address at : cycle)
-      writes[code.instructions[at].to].push_back(at);
+      for (Register set : registersSetAt(at))
+        writes[set].push_back(at);
     SmallVector<Address> removed;
     for (ArrayRef<Address> ofVariable : make_second_range(writes))
       if (isMonotone(ofVariable, cycle))
@@ -235,7 +259,10 @@ UnboundedLoops findUnboundedLoops(const Bytecode &code, const Program &program, 
     functions[now.function].push_back(static_cast<Address>(at));
     hasLoop[now.function] = hasLoop[now.function] || now.code == Code::Round;
   }
-  LoopRanker ranker(code, program, checksOverflow);
+  std::optional<ScannedVariables> scanned = promoteScannedVariables(code, program);
+  LoopRanker ranker(scanned ? scanned->code : code, program, checksOverflow);
+  if (scanned)
+    ranker.setByCall = std::move(scanned->setByCall);
   for (FunctionId function : hasLoop.set_bits())
     ranker.rank(functions[function]);
   return std::move(ranker.result);

@@ -61,6 +61,10 @@ bool InterleavingSearch::mayGoOn() {
          !(machine.options.workAfterFinding == 0 && (fault || race || deadlock || machine.gap));
 }
 
+void InterleavingSearch::countLook() {
+  meter.count(WorkOfStep * (outlook.stepsRun() + 1) + WorkOfThread * outlook.threadCount());
+}
+
 /// The first race gets its run, and of the others an exact search lists the accesses.
 void InterleavingSearch::noteRaces(ArrayRef<Outlook::Race> found, function_ref<std::vector<Turn>()> path) {
   for (const Outlook::Race &one : found) {
@@ -88,7 +92,7 @@ bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::v
   }
   machine.twins = twins;
   outlook.look(state, first, twins);
-  meter.count(WorkOfStep * (outlook.stepsRun() + 1) + WorkOfThread * outlook.threadCount());
+  countLook();
   if ((isOutdated = machine.hasRefined))
     return false;
   bool isExact = machine.precision == Precision::Exact;
@@ -289,8 +293,9 @@ void InterleavingSearch::walk(bool seeksEnd) {
   std::vector<Turn> path;
   DenseSet<Word> seen;
   Work until = began + (seeksEnd ? ShortSearch : std::max(began, ShortSearch) / 8);
-  for (Word state = nodes.front().state; path.size() < length + 2 * seen.size() && meter.spent() < until && mayGoOn() &&
-                                         examine(state, 1, [&] { return path; });) {
+  Word state = nodes.front().state;
+  while (path.size() < length + 2 * seen.size() && meter.spent() < until && mayGoOn() &&
+         examine(state, 1, [&] { return path; })) {
     if (seeksEnd)
       seen.insert(state);
     while (priorities.size() <= machine.places.lastThread())
@@ -311,6 +316,9 @@ void InterleavingSearch::walk(bool seeksEnd) {
     if (!keepsPriorities)
       priorities.clear();
   }
+  // A walk that has not come to an end may be in a trap.
+  if (path.size() >= length && wantsStuck && !stuck && !deadlock && !isOutdated && hasExactGraph())
+    findStuckBehind(state, std::move(path), /*most=*/length);
   walked += meter.spent() - began;
 }
 

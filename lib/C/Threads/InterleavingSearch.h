@@ -89,13 +89,14 @@ private:
 
   void restart();
   bool mayGoOn();
+  void countLook();
   bool examine(Word state, ThreadId first, llvm::function_ref<std::vector<Turn>()> path);
   std::vector<Turn> pathTo(uint32_t node) const;
   void noteRaces(llvm::ArrayRef<Outlook::Race> found, llvm::function_ref<std::vector<Turn>()> path);
   Word canonical(Word state);
   bool hasExactGraph() const { return !machine.isSymmetric && !machine.hasGuessed; }
-  std::optional<Finding> describeStuck(const Trap &trap, uint32_t node);
-  std::optional<Trap> confirmTrap(uint32_t node);
+  std::optional<Finding> describeStuck(const Trap &trap, llvm::function_ref<std::vector<Turn>()> path);
+  void findStuckBehind(Word start, std::vector<Turn> path, size_t most);
   void findStuckEarly();
   void findStuck();
   void findAbandoned();

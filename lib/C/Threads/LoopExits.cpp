@@ -17,6 +17,9 @@ namespace tenon::seq::threads {
 
 LoopExits::LoopExits(const Bytecode &code, const Program &program)
     : code(code), program(program), leaves(program.functions.size()) {
+  hasHandler = any_of(code.instructions, [&](const Instruction &now) {
+    return now.code == Code::Catch && now.constant != 0 && program.functions[now.function].isOwn();
+  });
   for (bool hasGrown = true; std::exchange(hasGrown, false);)
     for (const Instruction &now : code.instructions)
       if (!leaves[now.function] && mayLeave(now)) {
@@ -38,16 +41,20 @@ bool LoopExits::endsWithFailure(const Instruction &now) const {
   return status->code == Code::Constant && status->constant != 0;
 }
 
+/// An exception that the program cannot catch is a failure. One of the library stands for an error of the system.
+bool LoopExits::throwsToHandler(const Instruction &now) const {
+  return hasHandler && now.code == Code::Call && program.functions[now.function].isOwn() &&
+         program.functions[now.constant].name == "__cxa_throw";
+}
+
 bool LoopExits::mayLeave(const Instruction &now) const {
   switch (now.code) {
   case Code::Thread:
     return static_cast<ThreadPrimitive>(now.constant) == ThreadPrimitive::Halt;
   case Code::Exit:
     return true;
-  case Code::Unwind:
-    return program.functions[now.function].isOwn();
   case Code::Call:
-    return leaves[now.constant] && !endsWithFailure(now);
+    return throwsToHandler(now) || (leaves[now.constant] && !endsWithFailure(now));
   case Code::CallThrough:
     return someCallbackLeaves && !program.functions[now.function].isLibrary;
   default:
@@ -72,7 +79,7 @@ LoopExits::Exit LoopExits::exitOf(Address round) const {
       continue;
     bool isOtherLoop = now.code == Code::Round && (now.target < head || now.target > round);
     bool isLeft = mayLeave(now), isByLibrary = now.code == Code::Call && program.functions[now.constant].isLibrary;
-    if (now.code == Code::Return || isOtherLoop || (isLeft && isByLibrary))
+    if (now.code == Code::Return || isOtherLoop || (isLeft && isByLibrary && !throwsToHandler(now)))
       return Exit::Own;
     if (isLeft)
       found = Exit::InCallee;

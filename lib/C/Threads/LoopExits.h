@@ -18,7 +18,7 @@ public:
 
   enum class Exit : uint8_t {
     None,
-    InCallee, ///< A function of the program that the loop calls may end the thread or the program, or throw.
+    InCallee, ///< The loop may throw, or call a function of the program that ends the thread or the program.
     Own,      ///< The loop itself jumps out, returns, or has the library end the thread or the program.
   };
   /// The loop is named by one of its jumps back.
@@ -26,12 +26,14 @@ public:
 
 private:
   bool endsWithFailure(const bytecode::Instruction &now) const;
+  bool throwsToHandler(const bytecode::Instruction &now) const;
   bool mayLeave(const bytecode::Instruction &now) const;
 
   const bytecode::Bytecode &code;
   const Program &program;
   std::vector<bool> leaves; ///< By function: a call of it may not return, although nothing fails.
   bool someCallbackLeaves = false;
+  bool hasHandler = false; ///< The program catches some exception.
 };
 
 } // namespace tenon::seq::threads

@@ -6,52 +6,61 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-/// The outlook has to be that of the node. There is no result if the threads only serve, or the user allows the rest.
-std::optional<Finding> InterleavingSearch::describeStuck(const Trap &trap, uint32_t node) {
+/// The outlook has to be that at the end of the path. There is no result if the threads only serve, or the user allows
+/// the rest.
+std::optional<Finding> InterleavingSearch::describeStuck(const Trap &trap, function_ref<std::vector<Turn>()> path) {
   auto blocks = [](const Step &step) { return step.end == Step::End::Blocks; };
   if (trap.spinners.empty() && none_of(outlook.steps(), blocks))
     return std::nullopt;
-  Finding finding = describeTrap(machine, sources, pathTo(node), outlook, trap);
+  Finding finding = describeTrap(machine, sources, path(), outlook, trap);
   return finding.run.leaves.empty() ? std::nullopt : std::optional(std::move(finding));
 }
 
-/// Follows all steps from a node, without any reduction, and returns the trap that it lies in. That takes at most as
-/// many states as the search has.
-std::optional<Trap> InterleavingSearch::confirmTrap(uint32_t node) {
+/// Follows all steps from the state at the end of a path, without any reduction, and looks for a trap among the first
+/// `most` states. It gives up if one of them can end the program.
+void InterleavingSearch::findStuckBehind(Word start, std::vector<Turn> path, size_t most) {
+  struct Visit {
+    Word state;
+    uint32_t parent;
+    Turn turn;
+  };
   TransitionGraph closure;
-  std::vector<Word> states{nodes[node].state};
-  DenseMap<Word, uint32_t, RowKey> positions{{states.front(), 0}};
-  for (uint32_t next = 0; next < states.size(); ++next) {
-    outlook.look(states[next], 1);
+  std::vector<Visit> visits{{start, 0, {}}};
+  DenseMap<Word, uint32_t, RowKey> positions{{start, 0}};
+  for (uint32_t next = 0; next < std::min(visits.size(), most); ++next) {
+    outlook.look(visits[next].state, 1);
+    countLook();
     auto stops = [](const Step &step) { return step.end == Step::End::Stops; };
     isOutdated = machine.hasRefined || outlook.markRaces();
-    if (isOutdated || !hasExactGraph() || states.size() > nodes.size() || any_of(outlook.steps(), stops))
-      return std::nullopt;
+    if (isOutdated || !hasExactGraph() || any_of(outlook.steps(), stops))
+      return;
     closure.beginNode(next, outlook, /*hasExactChoices=*/true);
     for (const Step &step : outlook.steps()) {
       if (step.end != Step::End::Moves || step.isSpurious)
         continue;
-      auto [entry, isNew] = positions.try_emplace(machine.successor(step), states.size());
+      auto [entry, isNew] = positions.try_emplace(machine.successor(step), visits.size());
       if (isNew)
-        states.push_back(entry->first);
+        visits.push_back({entry->first, next, {step.thread, step.variant}});
       closure.add(step, entry->second, step.repeats);
     }
   }
   std::vector<Trap> traps = closure.findTraps(machine.code, machine.program);
-  return !traps.empty() && traps.front().node == 0 ? std::optional(traps.front()) : std::nullopt;
+  if (traps.empty())
+    return;
+  size_t known = path.size();
+  for (uint32_t at = traps.front().node; at != 0; at = visits[at].parent)
+    path.push_back(visits[at].turn);
+  std::ranges::reverse(MutableArrayRef(path).drop_front(known));
+  outlook.look(visits[traps.front().node].state, 1);
+  stuck = describeStuck(traps.front(), [&] { return path; });
 }
 
 /// The stubborn sets of a search that is still learning may leave a way out of a trap unseen.
 void InterleavingSearch::findStuckEarly() {
   for (const Trap &candidate : graph.findTraps(machine.code, machine.program)) {
     outlook.look(nodes[candidate.node].state, 1);
-    if (!describeStuck(candidate, candidate.node))
-      continue;
-    if (std::optional<Trap> trap = confirmTrap(candidate.node)) {
-      outlook.look(nodes[candidate.node].state, 1);
-      stuck = describeStuck(*trap, candidate.node);
-    }
-    return;
+    if (describeStuck(candidate, [&] { return pathTo(candidate.node); }))
+      return findStuckBehind(nodes[candidate.node].state, pathTo(candidate.node), nodes.size());
   }
 }
 
@@ -74,7 +83,7 @@ void InterleavingSearch::findStuck() {
       continue;
     }
     if (!stuck)
-      stuck = describeStuck(trap, trap.node);
+      stuck = describeStuck(trap, [&] { return pathTo(trap.node); });
     if (watcher)
       watcher->trapped(nodes[trap.node].state, outlook, trap);
     else if (stuck)

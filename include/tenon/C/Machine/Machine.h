@@ -24,8 +24,6 @@ namespace tenon::seq::bytecode {
 /// `malloc` gives addresses that are multiples of this.
 constexpr int64_t AlignmentOfBlocks = 16;
 
-/// The bytes that the stack of a thread has unless the program asks for others.
-constexpr int64_t UsualStack = 8 << 20;
 /// The last `int` of a lock, a condition variable, a barrier or a semaphore has the first value from its initialization
 /// until it is destroyed. That of a copy has the second.
 constexpr Value LivingLock{static_cast<int64_t>(Gap::Kind::LivingLock), Value::Kind::Open},

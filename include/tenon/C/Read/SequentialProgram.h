@@ -63,6 +63,8 @@ constexpr int64_t MostCells = int64_t(1) << 28;
 constexpr int64_t MostArbitraryCells = 65536;
 /// No object has so many bytes.
 constexpr int64_t FarApart = int64_t(1) << 33;
+/// The stack of a thread has so many bytes, unless the program asks for another size.
+constexpr int64_t UsualStack = 8 << 20;
 /// No address space has room for a block of so many bytes, so `malloc` is sure to fail.
 constexpr int64_t ImpossibleBlock = int64_t(1) << 47;
 constexpr int64_t pointerTo(int64_t object) {
@@ -386,6 +388,9 @@ struct Program {
   /// Whether a comment `// tenon: allow NAME` covers a place. It is valid for as long as the source texts are.
   std::function<bool(Warning, llvm::SMRange)> allows = [](Warning, llvm::SMRange) { return false; };
 
+  /// A search needs no trees, so it takes Clang's reading if there is one.
+  const Program &readingToSearch() const { return secondReading && !translated ? *secondReading : *this; }
+
   const Expr &expr(ExprId id) const { return exprs[id]; }
   const Stmt &stmt(StmtId id) const { return stmts[id]; }
   /// Adds a node. This invalidates references to other nodes.
@@ -396,8 +401,15 @@ struct Program {
   /// Whether it asks for an arbitrary value anywhere. Variables that lack an initializer do not count.
   bool takesInput() const;
   /// Whether it depends on the standard input or on an arbitrary value that the user has asked for. Unlike that of
-  /// takesInput(), the result ignores `rand` and parameters that are not used. It needs the trees.
+  /// takesInput(), the result ignores `rand`, parameters that are not used, and functions that are not called.
+  /// This and the next two need the trees.
   bool hasInput() const;
+  /// Whether it uses a variable or a string that is arbitrary as a whole.
+  bool hasArbitraryVariables() const;
+  /// By function: whether a call of `caller` may lead to a call of it. The time is linear in the program.
+  std::vector<bool> calledFrom(FunctionId caller) const;
+  /// The most cells that a local array of varying length has if it fits on the stack.
+  int64_t mostCellsOf(const Variable &array) const;
   /// Whether a place comes after one of the declarations, in the same file.
   bool isDeclared(llvm::ArrayRef<llvm::SMRange> declarations, llvm::SMLoc place) const;
   /// What remains of a type without the dimensions of arrays.

@@ -1,0 +1,177 @@
+//===- UncheckedConstructs.cpp - What the built-in reader would miss ------===//
+
+#include "UncheckedConstructs.h"
+
+#include <set>
+
+using namespace llvm;
+
+namespace tenon::seq {
+
+/// There is no doubt about the library, or about a place that the user has marked.
+static std::optional<Doubt> doubtAt(const Program &program, SMRange place, StringRef reason) {
+  if (!place.isValid() || program.allows(Warning::IgnoredConstruct, place))
+    return std::nullopt;
+  return Doubt{Warning::IgnoredConstruct, place, reason.str()};
+}
+
+/// The first node of the user's text that passes a test.
+static std::optional<Doubt> findNode(const Program &program, function_ref<bool(const Expr &)> test, StringRef reason) {
+  for (const Expr &node : program.exprs)
+    if (node.source.range.isValid() && test(node))
+      if (std::optional<Doubt> doubt = doubtAt(program, node.source.range, reason))
+        return doubt;
+  return std::nullopt;
+}
+
+static bool contains(const Program &program, const Expr &node, function_ref<bool(const Expr &)> test) {
+  return test(node) || any_of(node.operands, [&](ExprId id) { return contains(program, program.expr(id), test); });
+}
+
+static const Expr &withoutConversions(const Program &program, const Expr &node) {
+  return node.op == Op::Convert ? withoutConversions(program, program.expr(node.operands.front())) : node;
+}
+
+static std::optional<Doubt> findEffectUnderNdebug(const CFrontend &frontend) {
+  auto defines = [](const FollowedDirective &one) { return one.text.starts_with("define NDEBUG"); };
+  if (!frontend.givenMacros().contains("NDEBUG") &&
+      none_of(frontend.followedDirectives(), [&](const FollowedDirectives &own) { return any_of(own, defines); }))
+    return std::nullopt;
+  const Program &program = frontend.program();
+  auto hasEffect = [](const Expr &node) {
+    return is_contained({Op::Assign, Op::Store, Op::Call, Op::CallThrough, Op::Statements}, node.op);
+  };
+  for (const Stmt &claim : program.stmts)
+    if (claim.kind == StmtKind::Assert && contains(program, program.expr(claim.expr), hasEffect))
+      if (auto doubt = doubtAt(program, claim.range, "NDEBUG removes an assertion that may have side effects"))
+        return doubt;
+  return std::nullopt;
+}
+
+/// A recursive function is assumed to have up to so many calls on the stack.
+static constexpr int64_t DeepRecursion = 1024;
+
+static std::optional<Doubt> findLargeFrame(const Program &program) {
+  int64_t bytes = 0;
+  for (const Variable &variable : program.variables) {
+    if (variable.function == None || variable.layout == None)
+      continue;
+    int64_t size = program.types[variable.layout].bytes;
+    bool mayAddUp = size * DeepRecursion > UsualStack;
+    bytes += mayAddUp && program.calledFrom(variable.function)[variable.function] ? size * DeepRecursion : size;
+    if (bytes > UsualStack)
+      if (auto doubt = doubtAt(program, variable.range, "the local variables may need more room than the stack has"))
+        return doubt;
+  }
+  return std::nullopt;
+}
+
+/// Whether a pointer is the address of a member that is no array, or a row that has decayed.
+static bool leadsIntoPart(const Program &program, const Expr &pointer) {
+  if (pointer.op == Op::Offset)
+    return pointer.isMember && program.types[pointer.type.pointee].kind == ObjectType::Kind::Scalar;
+  if (pointer.op != Op::Convert || program.types[pointer.type.pointee].kind != ObjectType::Kind::Scalar)
+    return false;
+  const Expr &row = program.expr(pointer.operands.front());
+  return row.op == Op::Offset && !row.isMember && program.types[row.type.pointee].kind == ObjectType::Kind::Array;
+}
+
+/// Such a pointer can only leave its part if some pointer in a variable, to the same type, is moved.
+static std::optional<Doubt> findUnboundedPointer(const Program &program) {
+  std::set<TypeId> moved;
+  for (const Expr &node : program.exprs)
+    if (node.op == Op::Offset && !node.isMember &&
+        is_contained({Op::Variable, Op::Load}, program.expr(node.operands.front()).op))
+      moved.insert(node.type.pointee);
+  auto mayLeavePart = [&](ExprId id) {
+    const Expr &passed = program.expr(id);
+    return passed.type.isPointer() && moved.contains(passed.type.pointee) && leadsIntoPart(program, passed);
+  };
+  auto passesOneOn = [&](const Expr &node) {
+    if (node.op == Op::Assign || node.op == Op::Store)
+      return mayLeavePart(node.operands.front());
+    return (node.op == Op::Call || node.op == Op::CallThrough) && any_of(node.operands, mayLeavePart);
+  };
+  return findNode(program, passesOneOn, "the built-in reader would not keep a pointer within its row or member");
+}
+
+/// The built-in reader finds the target of an assignment before it evaluates the right side, and Clang afterwards.
+static std::optional<Doubt> findOrderOfAssignment(const Program &program) {
+  auto callsProgram = [&](const Expr &node) {
+    return node.op == Op::CallThrough || (node.op == Op::Call && !program.functions[node.callee].isLibrary);
+  };
+  auto readsMemory = [&](const Expr &node) {
+    if (node.op != Op::Variable)
+      return node.op == Op::Load || node.op == Op::Element || callsProgram(node);
+    return program.variables[node.variable].function == None || program.variables[node.variable].isAddressed;
+  };
+  auto hasOpenOrder = [&](const Expr &node) {
+    return (node.op == Op::Assign || node.op == Op::Store) && node.operands.size() == 2 &&
+           contains(program, program.expr(node.operands[0]), callsProgram) &&
+           contains(program, program.expr(node.operands[1]), readsMemory);
+  };
+  return findNode(program, hasOpenOrder, "a call may change the target of an assignment, which Clang evaluates later");
+}
+
+/// The result of a call lives only as long as its expression, and the built-in reader keeps it for the whole block.
+static std::optional<Doubt> findArrayInResult(const Program &program) {
+  auto isArrayInResult = [&](const Expr &node) {
+    if (node.op != Op::Offset || !node.isMember || program.types[node.type.pointee].kind != ObjectType::Kind::Array)
+      return false;
+    const Expr *whole = &node;
+    while (whole->op == Op::Convert || (whole->op == Op::Offset && whole->isMember))
+      whole = &program.expr(whole->operands.front());
+    return (whole->op == Op::Call || whole->op == Op::CallThrough) && whole->type.isStruct;
+  };
+  return findNode(program, isArrayInResult, "the built-in reader would keep a returned array alive for too long");
+}
+
+static bool hasBool(const Program &program, TypeId layout) {
+  const ObjectType &inner = program.types[program.innermost(layout)];
+  if (inner.kind == ObjectType::Kind::Scalar)
+    return inner.scalar == ScalarType::boolean();
+  return any_of(inner.members, [&](const ObjectType::Member &member) { return hasBool(program, member.type); });
+}
+
+/// Only bytes that are written as another type can give a `_Bool` an invalid value.
+static std::optional<Doubt> findBytesOfBool(const Program &program) {
+  auto targetOf = [&](const Expr &node) {
+    const Expr &pointer = withoutConversions(program, node);
+    return pointer.type.isPointer() ? program.innermost(pointer.type.pointee) : None;
+  };
+  auto isData = [&](TypeId type) { return type != None && program.types[type].kind != ObjectType::Kind::Void; };
+  auto differInBool = [&](TypeId one, TypeId other) {
+    return isData(one) && isData(other) && hasBool(program, one) != hasBool(program, other);
+  };
+  auto mayWriteBytes = [&](const Expr &node) {
+    if (node.op == Op::Convert)
+      return node.type.isPointer() && differInBool(node.type.pointee, targetOf(node));
+    if (node.op != Op::Call || !program.functions[node.callee].isLibrary ||
+        !is_contained({"memset", "memcpy", "memmove"}, program.functions[node.callee].name))
+      return false;
+    TypeId target = targetOf(program.expr(node.operands[0]));
+    const Expr &source = withoutConversions(program, program.expr(node.operands[1]));
+    bool isZeroOrOne = source.op == Op::Constant && (source.constant == 0 || source.constant == 1);
+    return target != None && hasBool(program, target) && !isZeroOrOne && targetOf(source) != target;
+  };
+  return findNode(program, mayWriteBytes, "the built-in reader would not notice an invalid value of a `_Bool`");
+}
+
+std::optional<Doubt> findIgnoredConstruct(CFrontend &frontend) {
+  for (const Diagnostic &diagnostic : frontend.diagnosticEngine().reported())
+    if (diagnostic.name == warningName(Warning::IgnoredConstruct))
+      return Doubt{Warning::IgnoredConstruct, diagnostic.range, diagnostic.message};
+  return findOrderOfAssignment(frontend.program());
+}
+
+std::optional<Doubt> findUncheckedConstruct(CFrontend &frontend) {
+  const Program &program = frontend.program();
+  return findIgnoredConstruct(frontend)
+      .or_else([&] { return findEffectUnderNdebug(frontend); })
+      .or_else([&] { return findLargeFrame(program); })
+      .or_else([&] { return findUnboundedPointer(program); })
+      .or_else([&] { return findArrayInResult(program); })
+      .or_else([&] { return findBytesOfBool(program); });
+}
+
+} // namespace tenon::seq
