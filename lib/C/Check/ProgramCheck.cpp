@@ -70,7 +70,7 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
   if (safety.verdict == Verdict::Holds && program.takesArguments)
     safety.notes.emplace_back("this is only for the given arguments" +
                               std::string(optionAdvice(", which are the words after `--`")) +
-                              ", with the name `a.out` and no environment");
+                              ", with the name `a.out` and a usual environment");
   result.answers.front() = std::move(safety);
   return result;
 }
