@@ -248,7 +248,7 @@ void ProgramTranslator::addInitialValues(Constant *constant, int64_t offset,
 
 //===-- The whole ---------------------------------------------------------===//
 
-/// Returns `argv`. Its last element is also the environment, which is empty.
+/// Returns `argv`.
 VarId ProgramTranslator::addArguments(ArrayRef<std::string> arguments) {
   std::vector<std::string> words{"a.out"};
   append_range(words, arguments);
@@ -302,10 +302,11 @@ void ProgramTranslator::addEntry(ArrayRef<std::string> arguments) {
     writer.callLibrary("atexit", {{writer.give(addressOf(destructor)), types.pointer()}});
   auto call = [&](llvm::Function *callee) {
     bytecode::Value table = bytecode::Value::pointer(addArguments(arguments) + 1);
+    bytecode::Value environment = bytecode::Value::pointer(library.variable("__settings") + 1);
     int64_t count = std::ssize(arguments) + 1;
     bytecode::Instruction made{.code = bytecode::Code::Call, .isDiscarded = true, .constant = functionFor(callee)};
     for (size_t i = 0; i < callee->arg_size() + callee->isVarArg(); ++i)
-      made.from.push_back(writer.give(i == 0 ? bytecode::Value{count} : table.movedBy(i == 1 ? 0 : 8 * count)));
+      made.from.push_back(writer.give(i == 0 ? bytecode::Value{count} : i == 1 ? table : environment));
     return writer.produce(std::move(made));
   };
   for_each(linkage.constructors(), call);
@@ -345,6 +346,13 @@ std::unique_ptr<Program> ProgramTranslator::run(ArrayRef<std::string> arguments)
   code = compile(program, bytecode::Purpose::Search, std::move(code));
   for (auto &[variable, own] : storage)
     code.storage[variable] = std::move(own);
+  // A search computes exactly what the library tests, but first lets other tests go both ways. The library calls this
+  // function where the exact value would cost too much.
+  for (Function &function : program.functions)
+    if (function.isLibrary && function.name == "__guessed_truth") {
+      function.isLibrary = false;
+      function.isSystem = true;
+    }
 
   auto uses = [&](ThreadPrimitive primitive, bool onlyOwn) {
     return any_of(code.instructions, [&](const bytecode::Instruction &now) {

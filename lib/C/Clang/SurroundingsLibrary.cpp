@@ -16,13 +16,17 @@ enum { QUARTER = 900, SECONDS_OF_DAY = 86400, DAYS_OF_ERA = 146097, DAYS_BEFORE_
 enum { AFFINITY, POLICY, BY_ITSELF = 1, BY_OTHERS, WORDS_OF_CPUS = 16, FIFO = 1, ROUND_ROBIN };
 int __has_zone, __zone, __wishes[2];
 long __calendar[7];
-char __date[26], *__settings[SETTINGS], **environ = __settings;
+char __date[26];
+char __home[] = "HOME=/home/user", __login[] = "LOGNAME=user", __path[] = "PATH=/usr/local/bin:/usr/bin:/bin";
+char __folder[] = "PWD=/home/user/project", __shell[] = "SHELL=/bin/bash", __user[] = "USER=user";
+char *__settings[SETTINGS] = {__home, __login, __path, __folder, __shell, __user}, **environ = __settings;
 _Thread_local int __has_wished[2], __policy, __priority;
 _Thread_local size_t __affinity[WORDS_OF_CPUS];
 )c";
 
 const llvm::StringLiteral SurroundingsFunctions =
-    // The environment is empty at first, as `envp` is. Nothing protects it from races.
+    // The environment begins with the variables that each login has, and is also `envp`. Nothing protects it from
+    // races.
     R"c(
 char **__setting(char *name, size_t length) {
   if (environ != __settings) __unsupported();
@@ -68,16 +72,18 @@ int *__split_time(long time, int quarters, int *to) {
   if (time < -30000000000 || time > 250000000000) __unsupported(); /* The year has four digits. */
   /* A search would try each zone if the quarters were multiplied before they are added to an open time. */
   size_t seconds = (time / QUARTER + quarters) * QUARTER + time % QUARTER + (long)DAYS_BEFORE_1970 * SECONDS_OF_DAY;
-  size_t days = seconds / SECONDS_OF_DAY, in_era = days % DAYS_OF_ERA;
-  size_t year = (in_era - in_era / 1460 + in_era / 36524 - in_era / 146096) / 365 % 400;
-  size_t day = (in_era - __days_before(year)) % 366, month = (5 * day + 2) / 153, is_next_year = month >= 10;
-  size_t is_leap = (year % 4 == 0) - (year % 100 == 0) + (year == 0);
+  size_t days = seconds / SECONDS_OF_DAY, century = (4 * days + 3) / DAYS_OF_ERA;
+  /* These two count quarters of days. A search would try each value of a smaller number on the way to the month. */
+  size_t in_century = (4 * days + 3) % DAYS_OF_ERA / 4 * 4 + 3, in_year = in_century % 1461;
+  size_t month_from_january = (5 * (in_year + 4 - in_year % 4) + 1212) / 612;
+  size_t year = century * 100 + in_century / 1461, day = in_year / 4, month = (5 * day + 2) / 153, is_next_year = month >= 10;
+  size_t is_leap = (year % 4 == 0) - (year % 100 == 0) + (year % 400 == 0);
   to[SECOND] = seconds % 60;
   to[MINUTE] = seconds / 60 % 60;
   to[HOUR] = seconds / 3600 % 24;
   to[DAY] = (day - (153 * month + 2) / 5) % 31 + 1;
-  to[MONTH] = (month + 2) % 12;
-  to[YEAR] = (long)(days / DAYS_OF_ERA * 400 + year + is_next_year) - 1900;
+  to[MONTH] = month_from_january % 12;
+  to[YEAR] = (long)(year + is_next_year) - 1900;
   to[WEEKDAY] = (days + 3) % 7;
   to[DAY_OF_YEAR] = (day + 59 + is_leap - is_next_year * (365 + is_leap)) % 366;
   to[IS_SUMMER] = 0;
@@ -89,16 +95,40 @@ int *gmtime_r(long *time, int *to) { return __split_time(*time, 0, to); }
 int *localtime_r(long *time, int *to) { return __split_time(*time, __zone_offset(), to); }
 int *gmtime(long *time) { return gmtime_r(time, (int *)__calendar); }
 int *localtime(long *time) { return localtime_r(time, (int *)__calendar); }
-long __join_time(int *t, int quarters) {
+long __seconds_of(int *t) {
   long months = (t[YEAR] + 1900L) * 12 + t[MONTH] - 2;
   if (months < 0) __unsupported();
   long days = __days_before(months / 12) + (153 * (months % 12) + 2) / 5 + t[DAY] - 1 - DAYS_BEFORE_1970;
-  long time = ((days * 24 + t[HOUR]) * 60 + t[MINUTE]) * 60 + t[SECOND] - quarters * QUARTER;
+  return ((days * 24 + t[HOUR]) * 60 + t[MINUTE]) * 60 + t[SECOND];
+}
+long __join_time(int *t, int quarters) {
+  long time = __seconds_of(t) - quarters * QUARTER;
   return __split_time(time, quarters, t), time;
 }
 long timegm(int *t) { return __join_time(t, 0); }
 long mktime(int *t) { if (t[IS_SUMMER] > 0) __unsupported(); return __join_time(t, __zone_offset()); }
 char *__two_digits(char *to, unsigned n) { if (n > 99) __unsupported(); return *to = '0' + n / 10, to[1] = '0' + n % 10, to + 2; }
+char *__one_digit(char *to, unsigned n) { if (n > 9) __unsupported(); return *to = '0' + n, to + 1; }
+char *__padded_digits(char *to, unsigned n) { return __two_digits(to, n), *to -= (n < 10) * ('0' - ' '), to + 2; }
+char *__four_digits(char *to, int n) { if (n < 1000) __unsupported(); return __two_digits(__two_digits(to, n / 100), n % 100); }
+int __guessed_truth(int is_true) { if (is_true) return 1; return 0; }
+char *__all_digits(char *to, long n) {
+  long units[] = {100000000000, 10000000000, 1000000000, 100000000, 10000000, 1000000, 100000, 10000, 1000, 100, 10, 1, 0};
+  long *unit = units, size = n * (1 - 2 * (n < 0));
+  if (size / 10 >= *unit) __unsupported();
+  if (__guessed_truth(n < 0)) *to++ = '-';
+  while (unit[1] && __guessed_truth(size < *unit)) unit++;
+  for (; *unit; unit++) *to++ = '0' + (size_t)size / *unit % 10;
+  return to;
+}
+int __days_of_year(int year) { return 365 + (year % 4 == 0) - (year % 100 == 0) + (year % 400 == 0); }
+unsigned __thursday_of(int *t, int *shift) {
+  /* A week of ISO 8601 belongs to the year of its Thursday, which may be the one before or the next. */
+  int year = t[YEAR] + 1900, day = t[DAY_OF_YEAR] + 3 - (t[WEEKDAY] + 6) % 7;
+  int is_early = day < 0, is_late = day >= __days_of_year(year);
+  *shift = is_late - is_early;
+  return day + is_early * __days_of_year(year - 1) - is_late * __days_of_year(year);
+}
 char *__date_name(char *to, int n, int count, char *names, int is_unknown) {
   if (is_unknown) __unsupported();
   for (int i = 0; i < 3; i++) {
@@ -115,9 +145,11 @@ char *__date_word(char *to, int n, int count, char *words) {
 }
 char *__date_field(char *to, char letter, int *t) {
   char *parts = letter == 'F' ? "Y-m-d" : letter == 'T' || letter == 'X' ? "H:M:S" : letter == 'R' ? "H:M"
-              : letter == 'D' || letter == 'x' ? "m/d/y" : letter == 'c' ? "a b e T Y" : 0;
+              : letter == 'D' || letter == 'x' ? "m/d/y" : letter == 'c' ? "a b e T Y"
+              : letter == 'r' ? "I:M:S p" : letter == 'h' ? "b" : letter == 'n' ? "\n" : letter == 't' ? "\t" : 0;
   for (char *part = parts; part && *part; part++) if (isalpha(*part)) to = __date_field(to, *part, t); else *to++ = *part;
   if (parts) return to;
+  int shift;
   switch (letter) {
   case 'S': return __two_digits(to, t[SECOND]);
   case 'M': return __two_digits(to, t[MINUTE]);
@@ -125,11 +157,23 @@ char *__date_field(char *to, char letter, int *t) {
   case 'I': return __two_digits(to, (t[HOUR] + 11) % 12 + 1);
   case 'p': return *to = 'A' + (t[HOUR] >= 12) * ('P' - 'A'), to[1] = 'M', to + 2;
   case 'd': return __two_digits(to, t[DAY]);
-  case 'e': return __two_digits(to, t[DAY]), *to -= (t[DAY] < 10) * ('0' - ' '), to + 2;
+  case 'e': return __padded_digits(to, t[DAY]);
+  case 'k': return __padded_digits(to, t[HOUR]);
+  case 'l': return __padded_digits(to, (t[HOUR] + 11) % 12 + 1);
+  case 'P': return *to = 'a' + (t[HOUR] >= 12) * ('p' - 'a'), to[1] = 'm', to + 2;
+  case 'j': return __two_digits(__one_digit(to, (t[DAY_OF_YEAR] + 1) / 100), (t[DAY_OF_YEAR] + 1) % 100);
+  case 'w': return __one_digit(to, t[WEEKDAY]);
+  case 'u': return __one_digit(to, (t[WEEKDAY] + 6) % 7 + 1);
+  case 'U': return __two_digits(to, (t[DAY_OF_YEAR] + 7 - t[WEEKDAY]) / 7);
+  case 'W': return __two_digits(to, (t[DAY_OF_YEAR] + 7 - (t[WEEKDAY] + 6) % 7) / 7);
+  case 'V': return __two_digits(to, __thursday_of(t, &shift) / 7 % 53 + 1);
+  case 'G': return __thursday_of(t, &shift), __four_digits(to, t[YEAR] + 1900 + shift);
+  case 'g': return __thursday_of(t, &shift), __two_digits(to, (t[YEAR] + 1900 + shift) % 100);
+  case 'C': return __two_digits(to, (t[YEAR] + 1900) / 100);
+  case 's': return __all_digits(to, __seconds_of(t) - __zone_offset() * QUARTER);
   case 'm': return __two_digits(to, t[MONTH] + 1);
   case 'y': return __two_digits(to, (t[YEAR] + 1900) % 100);
-  case 'Y': if (t[YEAR] + 1900 < 1000) __unsupported();
-            return __date_field(__two_digits(to, (t[YEAR] + 1900) / 100), 'y', t);
+  case 'Y': return __four_digits(to, t[YEAR] + 1900);
   case 'a': return __date_name(to, t[WEEKDAY], 7, "sunmontuewedthufrisat", t[WEEKDAY] >= 7U);
   case 'b': return __date_name(to, t[MONTH], 12, "janfebmaraprmayjunjulaugsepoctnovdec", t[MONTH] >= 12U);
   case 'A': return __date_word(to, t[WEEKDAY], 7, "Sunday Monday Tuesday Wednesday Thursday Friday Saturday");
