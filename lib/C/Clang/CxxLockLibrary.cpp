@@ -61,6 +61,15 @@ int __cxx_pthread_rwlock_timedwrlock(int *l, long *time) {
 int __cxx_pthread_rwlock_clockwrlock(int *l, int clock, long *time) {
   return __begin_shared_locking(l), __end_locking(pthread_rwlock_clockwrlock(l, clock, time));
 }
+int __unlock_in_mode(int *l, int is_shared) {
+  __begin();
+  int writer = __number_of(l[OWNER]);
+  if (is_shared && writer == __number_of(__self())) __misuse("the mutex is not locked in shared mode, so it needs `unlock`");
+  if (!is_shared && !writer && l[READERS]) __misuse("the mutex is locked in shared mode, so it needs `unlock_shared`");
+  return __end_locking(pthread_rwlock_unlock(l));
+}
+void __unlock_exclusive(int *l) { __unlock_in_mode(l, 0); }
+void __unlock_shared(int *l) { __unlock_in_mode(l, 1); }
 )c";
 
 std::string cxxLockFunctionFor(StringRef symbol, StringRef caller) {

@@ -33,6 +33,11 @@ int __wait_until(int *c, int **lock, long *time) {
       !__clock(1800000000000000000, 100000000000000, 8589934591000000000, *time) && !__upto(1)) return 0;
   return __pause(1), 1;
 }
+int __wait_until_any(int *c, int **lock, char *time) {
+  /* The deadline is no `long`, so it is not compared with the clock. */
+  if (!pthread_cond_timedwait(c, *lock, __deadline(time)) && !__upto(1)) return 0;
+  return __pause(1), 1;
+}
 int __is_locked(int error) { if (error && error != ETIMEDOUT) __broken_precondition(); return !error; }
 int __lock_until(int *m, char *time) { return __is_locked(pthread_mutex_timedlock(m, __deadline(time))); }
 int __write_lock_until(int *l, char *time) { return __is_locked(pthread_rwlock_timedwrlock(l, __deadline(time))); }
@@ -138,6 +143,13 @@ static constexpr NamePattern WaitNames[] = {
     {"std::condition_variable::wait_until<%(std::unique_lock<std::mutex>&, "
      "std::chrono::time_point<std::chrono::_V2::%_clock, std::chrono::duration<long,",
      "__wait_until"},
+    {"std::condition_variable::wait_until<%(std::unique_lock<std::mutex>&, "
+     "std::chrono::time_point<std::chrono::_V2::%_clock, std::chrono::duration<",
+     "__wait_until_any"},
+    {"std::shared_mutex::unlock(", "__unlock_exclusive"},
+    {"std::shared_mutex::unlock_shared(", "__unlock_shared"},
+    {"std::shared_timed_mutex::unlock(", "__unlock_exclusive"},
+    {"std::shared_timed_mutex::unlock_shared(", "__unlock_shared"},
     {"std::__timed_mutex_impl<%::_M_try_lock_until<%(std::chrono::time_point<std::chrono::_V2::", "__lock_until"},
     {"std::shared_timed_mutex::try_lock_until<%(std::chrono::time_point<std::chrono::_V2::", "__write_lock_until"},
     {"std::shared_timed_mutex::try_lock_shared_until<%(std::chrono::time_point<std::chrono::_V2::",
@@ -170,7 +182,7 @@ static constexpr NamePattern WaitNames[] = {
 StringRef waitFunctionFor(StringRef symbol) {
   StringRef function = symbol.starts_with("_Z") ? functionByPattern(symbol, WaitNames) : "";
   // Only the mangled name has the type of the result, which tells `wait_until` from its overload with a predicate.
-  return function == "__wait_until" && !symbol.contains("St9cv_statusRSt11unique_lock") ? "" : function;
+  return function.starts_with("__wait_until") && !symbol.contains("St9cv_statusRSt11unique_lock") ? "" : function;
 }
 
 void shortenSpinning(llvm::Function &function) {
