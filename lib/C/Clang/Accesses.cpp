@@ -4,6 +4,7 @@
 
 #include "tenon/C/Read/CLibraryFaults.h"
 
+#include "llvm/IR/DebugInfo.h"
 #include "llvm/IR/GetElementPtrTypeIterator.h"
 #include "llvm/IR/Operator.h"
 
@@ -342,6 +343,57 @@ static int64_t boundOfRow(GetElementPtrInst &path, const DataLayout &layout) {
   return isRow && path.getName().starts_with("arraydecay") ? static_cast<int64_t>(layout.getTypeAllocSize(row)) : 0;
 }
 
+/// Clang folds the way to a row of a global array into a constant, which no longer tells `rows[0]` from `&rows[0][0]`.
+/// But a string has to stay within its row in either case.
+Register FunctionTranslator::limitToRow(llvm::Value *text) {
+  APInt offset(64, 0);
+  auto *global = dyn_cast<GlobalVariable>(text->stripAndAccumulateConstantOffsets(whole.layout, offset, true));
+  Type *row = global && isa<Constant>(text) ? global->getValueType() : nullptr;
+  while (row && row->isArrayTy() && row->getArrayElementType()->isArrayTy())
+    row = row->getArrayElementType();
+  if (!row || row == global->getValueType() || !row->getArrayElementType()->isIntegerTy(8) ||
+      row->getArrayNumElements() == 0 || offset.isNegative())
+    return registerOf(text);
+  uint64_t rest = row->getArrayNumElements() - offset.urem(row->getArrayNumElements());
+  return writer.produce({.code = Code::Member, .from = {registerOf(text)}, .size = static_cast<int64_t>(rest)});
+}
+
+/// Whether a declared pointer leads to `void` or to characters.
+static bool pointsToBytes(const DIType *pointer) {
+  const DIType *pointee = DebugTypes::scalarAt(DebugTypes::pointeeOf(pointer), 0);
+  return pointee ? pointee->getSizeInBits() == 8 : pointer && !DebugTypes::pointeeOf(pointer);
+}
+
+/// Whether a function takes this argument as the address of a row of bytes.
+static bool takesBytes(const llvm::Function &callee, unsigned position) {
+  if (callee.isDeclaration())
+    return callee.isIntrinsic() || callee.getName().starts_with("mem") ||
+           is_contained({"bzero", "bcmp", "read", "write", "fwrite"}, callee.getName());
+  // Only the variable into which a parameter is copied has its type. Positions in the source may be others.
+  auto isCopiedToBytes = [](User *user) {
+    auto *copy = dyn_cast<StoreInst>(user);
+    return copy && any_of(findDVRDeclares(copy->getPointerOperand()),
+                          [](const DbgVariableRecord *slot) { return pointsToBytes(slot->getVariable()->getType()); });
+  };
+  return position < callee.arg_size() && any_of(callee.getArg(position)->users(), isCopiedToBytes);
+}
+
+/// Whether the program turns a pointer into one to bytes, with which it may go through the whole object.
+bool FunctionTranslator::isTakenAsBytes(llvm::Value *pointer) {
+  return any_of(pointer->uses(), [&](llvm::Use &use) {
+    User *user = use.getUser();
+    if (auto *call = dyn_cast<CallBase>(user); call && call->isArgOperand(&use)) {
+      const llvm::Function *callee = whole.linkage.calleeOf(*call);
+      return callee && takesBytes(*callee, call->getArgOperandNo(&use));
+    }
+    if (auto *store = dyn_cast<StoreInst>(user); store && use.getOperandNo() == 0)
+      return pointsToBytes(declaredTypeAt(store->getPointerOperand(), pointer->getType()));
+    if (auto *path = dyn_cast<GetElementPtrInst>(user))
+      return path->getSourceElementType()->isIntegerTy(8);
+    return isa<BitCastInst>(user) && isTakenAsBytes(user);
+  });
+}
+
 /// The bytes of a member that is a number or a pointer, if its address escapes, or else 0. As with arrays, the last
 /// member may be longer than it is declared. A struct without a name stands for registers, and is none of the source.
 static int64_t boundOfScalar(GetElementPtrInst &path, const DataLayout &layout) {
@@ -417,7 +469,7 @@ void FunctionTranslator::follow(GetElementPtrInst &path) {
       if (isOwn && leadsIntoArray(path))
         pointer = writer.produce({.code = Code::Member, .isChecked = true, .from = {pointer}});
       toMember(offsetOfElement(record, known->getZExtValue(), whole.layout),
-               isWrittenByUser ? boundOfScalar(path, whole.layout) : 0);
+               isWrittenByUser && !isTakenAsBytes(&path) ? boundOfScalar(path, whole.layout) : 0);
       continue;
     }
     auto stride = static_cast<int64_t>(step.getSequentialElementStride(whole.layout));

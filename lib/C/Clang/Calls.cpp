@@ -152,11 +152,11 @@ bool FunctionTranslator::needsResult(CallBase &call, StringRef function) const {
 
 /// Calls `printf`, `scanf` or one of their kin, without the stream before the argument `first`. A format that is a
 /// literal becomes a function, so that a value which is only printed is not stored.
-void FunctionTranslator::callFormatted(CallBase &call, StringRef name, size_t first) {
+void FunctionTranslator::callFormatted(CallBase &call, StringRef name, size_t first,
+                                       SmallVector<Operand, 4> arguments) {
   size_t position = first + positionOfFormat(name);
   if (call.arg_size() <= position)
     return writer.cutOff("the call of `" + name + "` without a format");
-  SmallVector<Operand, 4> arguments = argumentsOf(call, first, call.arg_size());
   auto given = to_vector(map_range(drop_begin(arguments, position - first + 1), std::mem_fn(&Operand::type)));
   std::optional<StringRef> format = literalAt(call.getArgOperand(position));
   bool isUsed = needsResult(call, name), mayTruncate = program.allows(Warning::FormatMismatch, writer.range);
@@ -239,6 +239,11 @@ static llvm::Function *replacedPlainDelete(StringRef symbol, ProgramTranslator &
 
 /// Translates the calls that SanitizerChecks.h describes, and returns whether the call is one of these.
 bool FunctionTranslator::callExpectation(CallBase &call, StringRef symbol) {
+  if (symbol == ExpectUse) {
+    if (isOwn)
+      writer.callLibrary(ExpectClass, argumentsOf(call, 0, call.arg_size()), /*isUsed=*/false);
+    return true;
+  }
   if (symbol != ExpectObject && symbol != ExpectFunction)
     return false;
   auto number = [&](unsigned position) { return cast<ConstantInt>(call.getArgOperand(position))->getSExtValue(); };
@@ -267,6 +272,13 @@ static int64_t formOf(StringRef symbol) {
   std::string name = demangledName(symbol, /*withParameters=*/true);
   return (name.contains("[]") ? bytecode::NewArray : bytecode::New) |
          (name.contains("align_val_t") ? bytecode::Aligned : 0);
+}
+
+/// Whether a function of the library writes a string where its first argument points.
+static bool writesString(StringRef function) {
+  return is_contained(
+      {"strcpy", "strncpy", "strcat", "strncat", "sprintf", "snprintf", "vsprintf", "vsnprintf", "strftime", "fgets"},
+      function);
 }
 
 void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
@@ -316,8 +328,14 @@ void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
     writer.callLibrary(external.streamTest, arguments[*external.stream]);
     arguments.erase(arguments.begin() + *external.stream);
   }
+  if (isOwn && !arguments.empty() && writesString(external.function))
+    arguments.front().in = limitToRow(call.getArgOperand(0));
+  // The competition lets an allocation fail where a sanitizer would report its arguments.
+  if (std::string test = "__before_" + external.function;
+      !program.isTask && LibraryLinker::hasFunction(test, libraryExtension()))
+    writer.callLibrary(test, arguments);
   if (external.hasFormat)
-    return callFormatted(call, external.function, external.stream.has_value());
+    return callFormatted(call, external.function, external.stream.has_value(), arguments);
   if (!external.table.empty())
     arguments.insert(arguments.begin(), operandOf(whole.linkage.definitionOf(external.table)));
   LibraryLinker::Callee model = *whole.library.function(external.function, needsResult(call, external.function));
@@ -347,6 +365,7 @@ void FunctionTranslator::call(CallBase &call) {
     return callIntrinsic(*intrinsic);
   if (call.isInlineAsm())
     return callAssembler(call);
+  endLaterMembers(call);
   llvm::Function *callee = whole.linkage.calleeOf(call);
   // A wait in a header has to run as it is if it could call the program's own version of a function of the system.
   bool isReplacedWait = callee && !whole.replacesSystem && !waitFunctionFor(callee->getName()).empty();

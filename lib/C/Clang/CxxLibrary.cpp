@@ -33,10 +33,10 @@ const StringLiteral CxxFunctions =
 void __nothing(void) {}
 char *__granted(char *block) { if (!block) __unsupported(); return block; }
 char *__new(size_t size) { return __granted(malloc(size)); }
-char *__operator_try_new(int form, size_t size) { return __allocate(size, 0, 0, form); }
+char *__operator_try_new(int form, size_t size) { return __before_malloc(size), __allocate(size, 0, 0, form); }
 char *__operator_try_new_aligned(int form, size_t size, size_t alignment) {
   if (!__is_alignment(alignment) || alignment > 1 << 30) __unsupported();
-  return __allocate(size, 0, alignment, form);
+  return __before_malloc(size), __allocate(size, 0, alignment, form);
 }
 char *__operator_new(int form, size_t size) { return __granted(__operator_try_new(form, size)); }
 char *__operator_new_aligned(int form, size_t size, size_t alignment) { return __granted(__operator_try_new_aligned(form, size, alignment)); }
@@ -65,15 +65,28 @@ int __derives_from(void **type, void *base) {
   }
   return 1;
 }
-int __has_base(void **type, void *base) {
-  /* A class with several bases has their number in its third word, and then two words for each. */
-  if (type == base) return 1;
-  if (*type == _ZTVN10__cxxabiv120__si_class_type_infoE + 2) return __has_base(type[2], base);
-  if (*type == _ZTVN10__cxxabiv121__vmi_class_type_infoE + 2)
-    for (int i = 0; i < ((int *)(type + 2))[1]; i++) if (__has_base(type[3 + 2 * i], base)) return 1;
+int __has_base(void **type, void *base, long offset, int is_anywhere) {
+  /* A class with several bases has their number in its third word, and then two words for each. The second of these
+     has flags and the offset. The place of a virtual base is not checked, as in the sanitizer. */
+  enum { VIRTUAL = 1, BITS_OF_FLAGS = 8 };
+  if (type == base) return is_anywhere || !offset;
+  if (*type == _ZTVN10__cxxabiv120__si_class_type_infoE + 2) return __has_base(type[2], base, offset, is_anywhere);
+  if (*type != _ZTVN10__cxxabiv121__vmi_class_type_infoE + 2) return 0;
+  for (int i = 0; i < ((int *)(type + 2))[1]; i++) {
+    long place = ((long *)type)[4 + 2 * i];
+    if (__has_base(type[3 + 2 * i], base, offset - (place >> BITS_OF_FLAGS), is_anywhere || place & VIRTUAL)) return 1;
+  }
   return 0;
 }
-void __ubsan_expect_class(void ***object, void *wanted) { if (object && !__has_base((*object)[-1], wanted)) __bad_cast(); }
+void __ubsan_expect_class(void ***object, void *wanted) {
+  if (!object) return;
+  /* A plain read would race with a constructor that has started a thread, or a destructor that joins one. */
+  __begin_quiet();
+  void **table = *object;
+  if (!table) __misuse("the object has no virtual table, so it has not been constructed or has been overwritten");
+  else if (table[-1] && !__has_base(table[-1], wanted, -((long *)table)[-2], 0)) __bad_cast();
+  __end_quiet();
+}
 char *__dynamic_cast(char *object, void *from, void *wanted) {
   long *table = *(long **)object;
   return __derives_from((void *)table[-1], from) && __derives_from((void *)table[-1], wanted) ? object + table[-2] : 0;

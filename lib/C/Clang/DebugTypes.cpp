@@ -49,12 +49,36 @@ static SmallVector<const DIDerivedType *> partsOf(const DICompositeType &record)
   return parts;
 }
 
+static bool takesRoom(const DIDerivedType *part) {
+  const auto *inner = dyn_cast_or_null<DICompositeType>(withoutSynonyms(part->getBaseType()));
+  return !inner || is_contained({dwarf::DW_TAG_array_type, dwarf::DW_TAG_enumeration_type}, inner->getTag()) ||
+         DebugTypes::holdsData(*inner);
+}
+
 bool DebugTypes::holdsData(const DICompositeType &record) {
-  return any_of(partsOf(record), [](const DIDerivedType *part) {
-    const auto *inner = dyn_cast_or_null<DICompositeType>(withoutSynonyms(part->getBaseType()));
-    return !inner || is_contained({dwarf::DW_TAG_array_type, dwarf::DW_TAG_enumeration_type}, inner->getTag()) ||
-           holdsData(*inner);
-  });
+  return any_of(partsOf(record), takesRoom);
+}
+
+std::optional<int64_t> DebugTypes::startOfLaterParts(const DICompositeType &record, int64_t byte, bool isMember) {
+  std::optional<int64_t> start;
+  int64_t lastInUse = -1;
+  bool isFound = false;
+  // The parts are in the order of their declarations, which need not be that of their offsets.
+  for (const DIDerivedType *part : partsOf(record)) {
+    if (part->isArtificial())
+      continue;
+    auto offset = static_cast<int64_t>(part->getOffsetInBits() / 8);
+    // An empty member that shares its place is addressed as a base is.
+    bool isDestroyed = offset == byte && (isMember || part->getTag() == dwarf::DW_TAG_inheritance || !takesRoom(part));
+    if (isDestroyed || !isFound || offset <= lastInUse) {
+      isFound |= isDestroyed;
+      lastInUse = takesRoom(part) ? std::max(lastInUse, offset) : lastInUse;
+      start.reset();
+    } else if (!start && takesRoom(part)) {
+      start = offset;
+    }
+  }
+  return start;
 }
 
 const DIType *DebugTypes::scalarAt(const DIType *type, int64_t byte) {

@@ -33,6 +33,9 @@ public:
   static const llvm::DIType *pointeeOf(const llvm::DIType *type);
   /// Whether a class has a member or a virtual table, be it in a base class.
   static bool holdsData(const llvm::DICompositeType &record);
+  /// Where the parts of a class begin that are declared after the member or the base at a byte. If several lie there,
+  /// the last one counts. All bytes of the class from there on belong to such parts.
+  static std::optional<int64_t> startOfLaterParts(const llvm::DICompositeType &record, int64_t byte, bool isMember);
 
 private:
   TypeId add(ObjectType type);

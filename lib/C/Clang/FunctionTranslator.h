@@ -74,6 +74,7 @@ private:
   void leaveScopes(const llvm::DIScope *from, const llvm::DIScope *to);
   bool isSlotOfResult(llvm::Value *pointer);
   void endArgument(llvm::CallBase &call);
+  void endLaterMembers(llvm::CallBase &call);
   void endDestroyedObject();
   void releaseLocals();
 
@@ -94,6 +95,8 @@ private:
   void compareAndExchange(llvm::AtomicCmpXchgInst &exchange);
   std::optional<Register> updated(llvm::AtomicRMWInst &update, Register old, Register given);
   void update(llvm::AtomicRMWInst &update);
+  Register limitToRow(llvm::Value *text);
+  bool isTakenAsBytes(llvm::Value *pointer);
   void checkIndex(llvm::GetElementPtrInst &path);
   void follow(llvm::GetElementPtrInst &path);
 
@@ -115,7 +118,7 @@ private:
   void takeResult(llvm::CallBase &call, Operand result);
   void callDefinition(llvm::CallBase &call, llvm::Function *callee);
   bool needsResult(llvm::CallBase &call, llvm::StringRef function) const;
-  void callFormatted(llvm::CallBase &call, llvm::StringRef name, size_t first);
+  void callFormatted(llvm::CallBase &call, llvm::StringRef name, size_t first, llvm::SmallVector<Operand, 4> arguments);
   bool callVerifier(llvm::CallBase &call, llvm::StringRef name);
   bool callExpectation(llvm::CallBase &call, llvm::StringRef symbol);
   void checkStatus(llvm::Value *status);

@@ -3,6 +3,7 @@
 #include "FunctionTranslator.h"
 
 #include "llvm/IR/DebugInfo.h"
+#include "llvm/IR/Operator.h"
 
 using namespace llvm;
 
@@ -218,6 +219,38 @@ void FunctionTranslator::endArgument(CallBase &call) {
     return;
   writer.emit({.code = Code::Release, .from = {local->in}});
   beginLife(*local, *slot);
+}
+
+/// After its body, a destructor destroys the members and then the bases, from the last to the first. Those without a
+/// destructor of their own lose their values in that order too.
+void FunctionTranslator::endLaterMembers(CallBase &call) {
+  StringRef callee = call.getCalledOperand()->getName();
+  const DISubprogram *debug = source.getSubprogram();
+  const auto *owner = debug ? dyn_cast_or_null<DICompositeType>(debug->getScope()) : nullptr;
+  if (!owner || !whole.sources.has(debug->getFile()) || !debug->getName().starts_with("~") ||
+      !source.getName().ends_with("D2Ev") || call.arg_empty() ||
+      !(callee.ends_with("D1Ev") || callee.ends_with("D2Ev")))
+    return;
+  // The calls that Clang adds stand at the closing brace, as the return does.
+  if (none_of(source, [&](const BasicBlock &block) {
+        const DebugLoc &end = block.getTerminator()->getDebugLoc(), &place = call.getDebugLoc();
+        return isa<ReturnInst>(block.getTerminator()) && end && place && end.getLine() == place.getLine() &&
+               end.getCol() == place.getCol();
+      }))
+    return;
+  APInt offset(64, 0);
+  llvm::Value *part = call.getArgOperand(0);
+  auto *self = dyn_cast<LoadInst>(part->stripAndAccumulateConstantOffsets(whole.layout, offset, true));
+  const DILocalVariable *declared = self ? declarationOf(self->getPointerOperand()) : nullptr;
+  if (!declared || !declared->isObjectPointer())
+    return;
+  auto *path = dyn_cast<GEPOperator>(part);
+  bool isMember = path && path->getSourceElementType()->isStructTy();
+  auto end = static_cast<int64_t>(source.getParamDereferenceableBytes(0));
+  if (std::optional<int64_t> first = DebugTypes::startOfLaterParts(*owner, offset.getSExtValue(), isMember);
+      first && *first < end)
+    fillOrCopy(Code::Fill, {writer.moved(registerOf(source.getArg(0)), *first), writer.constant(bytecode::NoByte),
+                            writer.constant(end - *first)});
 }
 
 /// The bytes of an object have no values after its destructor. Those of an empty class may belong to another object.

@@ -70,6 +70,12 @@ static Value *pointerOf(CallBase &report) {
                                    PointerType::getUnqual(report.getContext()));
 }
 
+/// Whether this is the symbol of the `type_info` of a class of libstdc++. Tenon's models of these may have no table.
+static bool isClassOfLibrary(StringRef symbol) {
+  return any_of(std::array{"_ZTIS", "_ZTINS", "_ZTIN9__gnu_cxx", "_ZTIN11__gnu_debug"},
+                [&](StringRef start) { return symbol.starts_with(start); });
+}
+
 /// Adds the call that stands for a check of a pointer, if it needs one.
 static void addExpectation(StringRef kind, CallBase &report, BranchInst &branch) {
   auto expect = [&](StringRef name, ArrayRef<Value *> arguments) {
@@ -85,9 +91,10 @@ static void addExpectation(StringRef kind, CallBase &report, BranchInst &branch)
     return expect(ExpectFunction, {pointer, number(cast<ConstantInt>(comparison->getOperand(1))->getZExtValue())});
   auto use = static_cast<PointerUse>(fieldOf(3));
   if (kind == "dynamic_type_cache_miss") {
-    // To read the class at each use of an object would race with the constructor that has started a thread.
     if (use == PointerUse::DowncastOfPointer || use == PointerUse::DowncastOfReference)
-      expect("__ubsan_expect_class", {pointer, dataOf(report, 2)});
+      expect(ExpectClass, {pointer, dataOf(report, 2)});
+    else if (!isClassOfLibrary(dataOf(report, 2)->stripPointerCasts()->getName()))
+      expect(ExpectUse, {pointer, dataOf(report, 2)});
     return;
   }
   bool isAccess = use == PointerUse::Load || use == PointerUse::Store;

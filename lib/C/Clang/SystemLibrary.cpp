@@ -2,7 +2,8 @@
 //
 // The texts are written as those of lib/C/Read/CLibrary.cpp and CThreadLibrary.cpp are, and may call them. A program
 // that calls `f` gets `__system_f` if there is one, because glibc's types or macros need another version. An intrinsic
-// such as `llvm.ctpop` is `__llvm_ctpop`, whose numbers are extended with their signs from `bits` bits.
+// such as `llvm.ctpop` is `__llvm_ctpop`, whose numbers are extended with their signs from `bits` bits. If there is a
+// function `__before_f`, it gets the arguments of `f` first.
 //
 //===----------------------------------------------------------------------===//
 
@@ -247,6 +248,34 @@ int __system___atomic_compare_exchange(size_t size, char *p, char *expected, cha
 int __atomic_is_lock_free(size_t size, char *p) {
   return size <= 8 && __is_alignment(size) && !((long)p & (size - 1)) ? 1 : size <= 16 && __upto(1);
 }
+)c"
+    // The arguments that AddressSanitizer or `_FORTIFY_SOURCE` refuse, although the call itself could cope with them.
+    R"c(
+void __before_calloc(size_t n, size_t size) {
+  if (size && n > (1UL << 40) / size) __misuse("the size of the block is negative, overflows, or is above 2^40 bytes");
+}
+void __before_malloc(size_t size) { __before_calloc(size, 1); }
+void __before_valloc(size_t size) { __before_malloc(size); }
+void __before_realloc(char *old, size_t size) { __before_malloc(size); }
+void __before_reallocarray(char *old, size_t n, size_t size) { __before_calloc(n, size); }
+void __before_memalign(size_t alignment, size_t size) {
+  if (!__is_alignment(alignment)) __misuse("the alignment is no power of 2");
+  __before_malloc(size);
+}
+void __before_aligned_alloc(size_t alignment, size_t size) {
+  __before_memalign(alignment, size);
+  if (alignment && size % alignment) __misuse("the size is no multiple of the alignment");
+}
+void __before_posix_memalign(char **to, size_t alignment, size_t size) {
+  __before_memalign(alignment, size);
+  if (alignment < sizeof(void *)) __misuse("the alignment is less than the size of a pointer");
+}
+void __need_room(char *to, size_t room) { if (room) __need_valid(to + room); }
+void __before_snprintf(char *to, size_t room) { __need_room(to, room); }
+void __before_vsnprintf(char *to, size_t room) { __need_room(to, room); }
+void __before_strftime(char *to, size_t room) { __need_room(to, room); }
+void __before_fgets(char *to, int room) { if (room > 0) __need_room(to, room); }
+void __before_read(int file, char *to, size_t room) { __need_room(to, room); }
 )c"
     // Memory and strings.
     R"c(
