@@ -368,7 +368,7 @@ static bool pointsToBytes(const DIType *pointer) {
 static bool takesBytes(const llvm::Function &callee, unsigned position) {
   if (callee.isDeclaration())
     return callee.isIntrinsic() || callee.getName().starts_with("mem") ||
-           is_contained({"bzero", "bcmp", "read", "write", "fwrite"}, callee.getName());
+           is_contained({"bzero", "bcmp", "read", "write", "fwrite", "_ZNSo5writeEPKcl"}, callee.getName());
   // Only the variable into which a parameter is copied has its type. Positions in the source may be others.
   auto isCopiedToBytes = [](User *user) {
     auto *copy = dyn_cast<StoreInst>(user);
@@ -392,6 +392,25 @@ bool FunctionTranslator::isTakenAsBytes(llvm::Value *pointer) {
       return path->getSourceElementType()->isIntegerTy(8);
     return isa<BitCastInst>(user) && isTakenAsBytes(user);
   });
+}
+
+/// A pointer to a number or to a pointer may be limited to one member. It loses that limit where a function takes it as
+/// the address of bytes.
+Register FunctionTranslator::passPointer(CallBase &call, unsigned position) {
+  llvm::Value *pointer = call.getArgOperand(position);
+  const DIType *declared = declaredTypeOf(pointer);
+  if (auto *getter = dyn_cast<CallBase>(pointer))
+    if (const llvm::Function *body = whole.linkage.calleeOf(*getter); body && body->getSubprogram())
+      if (auto types = body->getSubprogram()->getType()->getTypeArray(); types.size() > 0)
+        declared = types[0];
+  const DIType *pointee = DebugTypes::scalarAt(DebugTypes::pointeeOf(declared), 0);
+  const llvm::Function *callee = whole.linkage.calleeOf(call);
+  if (!pointee || !callee || !takesBytes(*callee, position))
+    return registerOf(pointer);
+  return writer.produce({.code = Code::Cast,
+                         .from = {registerOf(pointer)},
+                         .size = static_cast<int64_t>(pointee->getSizeInBits() / 8),
+                         .type = whole.types.pointer()});
 }
 
 /// The bytes of a member that is a number or a pointer, if its address escapes, or else 0. As with arrays, the last

@@ -20,6 +20,8 @@ SmallVector<Operand, 4> FunctionTranslator::argumentsOf(CallBase &call, size_t f
     llvm::Value *argument = call.getArgOperand(i);
     if (partial.contains(argument))
       arguments.push_back(operandOf(argument));
+    else if (isOwn && argument->getType()->isPointerTy())
+      arguments.push_back({passPointer(call, i), typeOf(argument)});
     else
       for (auto [part, in] : zip(partsOf(argument->getType()), registersOf(argument)))
         arguments.push_back({in, part.type});

@@ -97,6 +97,7 @@ private:
   void update(llvm::AtomicRMWInst &update);
   Register limitToRow(llvm::Value *text);
   bool isTakenAsBytes(llvm::Value *pointer);
+  Register passPointer(llvm::CallBase &call, unsigned position);
   void checkIndex(llvm::GetElementPtrInst &path);
   void follow(llvm::GetElementPtrInst &path);
 

@@ -127,10 +127,16 @@ static bool mayBeInArrayOf(const Program &program, TypeId element, Value pointer
 }
 
 /// A pointer into a member array can be turned into one to a struct around or beside it, and then loses its bounds.
+/// A cast with a size only frees a pointer that is limited to a single number of that size.
 Value Machine::cast(const Instruction &now) {
   Value pointer = operand(0);
   if (pointer.kind != Kind::Pointer)
     return pointer;
+  if (now.size) {
+    if (pointer.end - pointer.begin == now.size)
+      pointer.begin = pointer.end = 0;
+    return pointer;
+  }
   TypeId element = program.innermost(now.type.pointee);
   noteType(pointer, element);
   if (pointer.end && program.types[element].kind == ObjectType::Kind::Struct &&
