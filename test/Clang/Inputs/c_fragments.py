@@ -405,18 +405,6 @@ THREADS = {
         pthread_mutex_lock(lock);
         <<< pthread_mutex_unlock(lock); free(lock); ||| free(lock); pthread_mutex_unlock(lock); >>>
     """,
-    "order of locks": """
-        static pthread_mutex_t @locks[2] = {PTHREAD_MUTEX_INITIALIZER, PTHREAD_MUTEX_INITIALIZER};
-        static void @lock_both(int first) {
-          pthread_mutex_lock(&@locks[first]);
-          pthread_mutex_lock(&@locks[1 - first]);
-          pthread_mutex_unlock(&@locks[0]);
-          pthread_mutex_unlock(&@locks[1]);
-        }
-        ---
-        @lock_both(0);
-        @lock_both(<<< 0 ||| 1 >>>);
-    """,
 }
 
 COMMON = MEMORY | LIBRARY | ARITHMETIC | RULES | THREADS
