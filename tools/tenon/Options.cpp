@@ -44,7 +44,7 @@ constexpr unsigned MaxJobs = 64;
 constexpr double SecondsOfTest = 60, MemoryOfTest = 2;
 
 cl::SubCommand checkCommand("check", "Check the goals of a model (deadlock, invariants, LTL), or a C or C++ program "
-                                     "for failed assertions, races and deadlocks");
+                                     "for failures, races, deadlocks and hangs");
 cl::SubCommand testCommand("test", "Check each model and C program in some folders, as a test suite");
 cl::SubCommand interfaceCommand("interface", "Find what a component needs from its environment");
 cl::SubCommand verifyCommand(

@@ -33,11 +33,11 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
   ProgramAnswers result;
   if (needsSearch || searching.wantsCoverage || searching.wantsStuck) {
     // Nobody has asked for a search without end.
-    constexpr Work WorkOfSearch = 20'000 * WorkPerMillisecond;
+    constexpr Work WorkOfSearch = 20'000 * WorkPerMillisecond, WorkOfHangs = WorkOfSearch / 4;
     Budget share;
     share.inherit(budget);
     if ((needsSearch || searching.wantsStuck) && !options.hasTimeLimit)
-      share.limitWork(WorkOfSearch);
+      share.limitWork(needsSearch ? WorkOfSearch : WorkOfHangs);
     result = searchThreads(program.readingToSearch(), sources, searching, share);
     erase_if(result.answers,
              [](const Answer &one) { return one.kind == CheckKind::Race || one.kind == CheckKind::Deadlock; });

@@ -129,7 +129,8 @@ void FunctionTranslator::goTo(BasicBlock *from, BasicBlock *to, bool isLast) {
 
   Label label = labels.lookup(to);
   if (!writer.isPlaced(label)) {
-    if (!isLast || to != from->getNextNode())
+    // An empty block keeps its jump, so that two nested loops never share their head.
+    if (!isLast || to != from->getNextNode() || writer.here() == startOfBlock)
       writer.emit({.code = Code::Jump, .target = label});
     return;
   }
@@ -353,6 +354,7 @@ void FunctionTranslator::run() {
     labels[&block] = writer.newLabel();
   for (BasicBlock &block : source) {
     writer.place(labels.lookup(&block));
+    startOfBlock = writer.here();
     scope = nullptr;
     for (llvm::Instruction &instruction : block) {
       if (isa<DbgInfoIntrinsic>(instruction))

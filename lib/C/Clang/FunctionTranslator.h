@@ -147,6 +147,7 @@ private:
   const bool isOwn;
   /// It is `main`, and the program ends when it returns.
   const bool endsProgram;
+  bytecode::Address startOfBlock = 0; ///< Of the block that is being translated.
   CodeWriter writer;
   llvm::DenseMap<llvm::Value *, Registers> values;
   llvm::DenseSet<llvm::Value *> partial; ///< These hold bit fields, of which some may have no value.

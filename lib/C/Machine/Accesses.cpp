@@ -27,7 +27,7 @@ void Machine::miss(Value pointer, int64_t size, const char *what) {
   constexpr int64_t NullPage = 4096;
   if (pointer.kind == Kind::Open || pointer.kind == Kind::Pieces)
     return cut(whyNoNumber(pointer));
-  if (!checksBounds)
+  if (!checksBounds || program.allows(Warning::UndefinedBehavior, where()))
     return;
   auto fail = [&](const char *why, const Twine &detail) {
     report(Fault::OutOfBounds, why, detail);

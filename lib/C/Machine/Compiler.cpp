@@ -479,6 +479,8 @@ private:
     bool isTested = source.expr != None && knownValue(source.expr).value_or(0) == 0;
     LabelId head = newLabel();
     SaveAndRestore outerEnd(loopEnd, newLabel()), outerNext(loopNext, newLabel());
+    // A loop is known by its head, which it must not share with a loop around it.
+    jump(head);
     place(head);
     if (isTested && !source.isDoWhile)
       test(id, loopEnd);

@@ -95,16 +95,34 @@ static std::optional<Doubt> findUnboundedPointer(const Program &program) {
   return findNode(program, passesOneOn, "the built-in reader would not keep a pointer within its row or member");
 }
 
+/// Whether a node reads or writes something that another function can reach.
+static bool usesMemory(const Program &program, const Expr &node) {
+  if (node.op != Op::Variable && node.op != Op::Assign && node.op != Op::Element)
+    return node.op == Op::Load || node.op == Op::Store || node.op == Op::Primitive;
+  return program.variables[node.variable].function == None || program.variables[node.variable].isAddressed;
+}
+
+/// By function: whether a call of it may use such memory.
+static std::vector<bool> findImpureFunctions(const Program &program) {
+  std::vector<bool> isImpure(program.functions.size());
+  for (bool hasGrown = true; std::exchange(hasGrown, false);)
+    for (const Expr &node : program.exprs) {
+      FunctionId function = node.unit == None ? None : program.units[node.unit].function;
+      if (function != None && !isImpure[function] &&
+          (usesMemory(program, node) || node.op == Op::CallThrough || (node.op == Op::Call && isImpure[node.callee])))
+        hasGrown = isImpure[function] = true;
+    }
+  return isImpure;
+}
+
 /// The built-in reader finds the target of an assignment before it evaluates the right side, and Clang afterwards.
 static std::optional<Doubt> findOrderOfAssignment(const Program &program) {
+  std::vector<bool> isImpure = findImpureFunctions(program);
   auto callsProgram = [&](const Expr &node) {
-    return node.op == Op::CallThrough || (node.op == Op::Call && !program.functions[node.callee].isLibrary);
+    return node.op == Op::CallThrough ||
+           (node.op == Op::Call && !program.functions[node.callee].isLibrary && isImpure[node.callee]);
   };
-  auto readsMemory = [&](const Expr &node) {
-    if (node.op != Op::Variable)
-      return node.op == Op::Load || node.op == Op::Element || callsProgram(node);
-    return program.variables[node.variable].function == None || program.variables[node.variable].isAddressed;
-  };
+  auto readsMemory = [&](const Expr &node) { return usesMemory(program, node) || callsProgram(node); };
   auto hasOpenOrder = [&](const Expr &node) {
     return (node.op == Op::Assign || node.op == Op::Store) && node.operands.size() == 2 &&
            contains(program, program.expr(node.operands[0]), callsProgram) &&

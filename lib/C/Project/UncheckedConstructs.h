@@ -11,7 +11,7 @@ namespace tenon::seq {
 std::optional<Doubt> findIgnoredConstruct(CFrontend &frontend);
 
 /// The first such construct, or else one in which the built-in reader would miss a fault that Clang's reading shows,
-/// unless the user allows that. The time is linear in the program, times the depth of its expressions.
+/// unless the user allows that. The time is linear in the program, times the depth of its expressions and calls.
 std::optional<Doubt> findUncheckedConstruct(CFrontend &frontend);
 
 } // namespace tenon::seq

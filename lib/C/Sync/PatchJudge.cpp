@@ -71,7 +71,7 @@ void describeSoundProgram(const ThreadSurvey &survey, MutationReport &report) {
                                       : "no violation was found, but not all runs could be followed";
   if (!survey.stuck.empty())
     report.notes.push_back("a thread can get stuck, for which no patch is searched" +
-                           std::string(optionAdvice("; `tenon check --stuckfree` shows the run")));
+                           std::string(optionAdvice("; `tenon check` shows the run")));
 }
 
 /// Counts the uses of functions and globals that have no declaration before them, which a compiler would refuse.

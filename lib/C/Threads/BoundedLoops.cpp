@@ -3,7 +3,7 @@
 #include "BoundedLoops.h"
 
 #include "ControlFlow.h"
-#include "ScannedVariables.h"
+#include "PromotedVariables.h"
 
 #include "tenon/Support/StrongComponents.h"
 
@@ -28,6 +28,7 @@ struct Change {
   bool divides = false;       ///< It leaves 0 as it is.
   bool needsPositive = false; ///< It raises a negative number, which another change lowers.
   bool isOnly = false;        ///< Nothing else in the cycle writes its variable.
+  Address onlyGuard = None;   ///< If this is set, only this branch counts, and it tests for a single value.
 };
 
 class LoopRanker {
@@ -40,7 +41,7 @@ public:
   void rank(const Region &region);
 
   UnboundedLoops result;
-  decltype(ScannedVariables::setByCall) setByCall;
+  decltype(PromotedVariables::setByCall) setByCall;
 
 private:
   SmallVector<Register, 2> registersSetAt(Address at) const;
@@ -51,6 +52,7 @@ private:
   bool isInvariant(const Instruction &value, const Region &cycle) const;
   bool leavesRoom(Address branch, bool outcome, const Change &change, const Region &cycle) const;
   bool isGuarded(const Change &change, ArrayRef<Address> writes, const Region &cycle) const;
+  bool meetsLimit(Change change, const Region &cycle) const;
   bool isMonotone(ArrayRef<Address> writes, const Region &cycle) const;
 
   const Bytecode &code;
@@ -121,6 +123,10 @@ std::optional<Change> LoopRanker::changeAt(Address at) const {
     return step.constant ? std::optional(Change{at, step.constant < 0 ? -amount.constant : amount.constant,
                                                 !checksOverflow || !step.isChecked})
                          : std::nullopt;
+  // A negative number that loses its sign before it is divided can stay as it is.
+  for (const Instruction *cast = &sourceOf(code, step, 0); cast != &old; cast = &sourceOf(code, *cast, 0))
+    if (cast->operandType.isSigned && !step.type.isSigned && (step.op == Op::Divide || step.op == Op::ShiftRight))
+      return std::nullopt;
   if ((step.op == Op::Divide && amount.constant > 1) || (step.op == Op::ShiftRight && amount.constant > 0))
     return step.op == Op::Divide || !step.type.isSigned ? std::optional(Change{at, -1, true, true, step.type.isSigned})
                                                         : std::nullopt;
@@ -173,6 +179,12 @@ bool LoopRanker::leavesRoom(Address branch, bool outcome, const Change &change, 
   relation = side == 0 ? relation : mirrored(relation);
   const Instruction &limit = sourceOf(code, test, 1 - side);
   bool rises = change.stride > 0, isStrict = relation == (rises ? Op::Less : Op::Greater);
+  if (change.onlyGuard != None) {
+    bool isOfType = limit.code == Code::Constant
+                        ? limit.constant >= 0 && limit.constant <= maxIntN(write.type.width)
+                        : test.operandType.width == write.type.width && isInvariant(limit, cycle);
+    return branch == change.onlyGuard && relation == Op::NotEqual && isOfType;
+  }
   // A variable that counts down by 1 or is divided gets to 0, even if it wraps around on its way.
   if (relation == Op::NotEqual)
     return !program.isMath && change.stride == -1 && !change.needsPositive && limit.code == Code::Constant &&
@@ -214,6 +226,19 @@ bool LoopRanker::isGuarded(const Change &change, ArrayRef<Address> writes, const
   return true;
 }
 
+/// A variable that only counts by 1 takes each value of its type, so it meets a limit that each iteration tests for.
+bool LoopRanker::meetsLimit(Change change, const Region &cycle) const {
+  if (program.isMath || !change.isOnly || change.divides || std::abs(change.stride) != 1 ||
+      sourceOf(code, code.instructions[change.at], 0).code == Code::Offset)
+    return false;
+  return any_of(cycle, [&](Address at) {
+    change.onlyGuard = at;
+    return code.instructions[at].code == Code::Branch &&
+           (leavesRoom(at, true, change, cycle) || leavesRoom(at, false, change, cycle)) &&
+           isGuarded(change, change.at, cycle);
+  });
+}
+
 /// These are all writes of one variable within the cycle.
 bool LoopRanker::isMonotone(ArrayRef<Address> writes, const Region &cycle) const {
   bool onlyDivides = all_of(writes, [&](Address write) { return changeAt(write).value_or(Change()).divides; });
@@ -224,7 +249,7 @@ bool LoopRanker::isMonotone(ArrayRef<Address> writes, const Region &cycle) const
       return false;
     change->needsPositive &= !onlyDivides;
     change->isOnly = writes.size() == 1;
-    return !change->mayWrap || isGuarded(*change, writes, cycle);
+    return !change->mayWrap || isGuarded(*change, writes, cycle) || meetsLimit(*change, cycle);
   });
 }
 
@@ -259,10 +284,10 @@ UnboundedLoops findUnboundedLoops(const Bytecode &code, const Program &program, 
     functions[now.function].push_back(static_cast<Address>(at));
     hasLoop[now.function] = hasLoop[now.function] || now.code == Code::Round;
   }
-  std::optional<ScannedVariables> scanned = promoteScannedVariables(code, program);
-  LoopRanker ranker(scanned ? scanned->code : code, program, checksOverflow);
-  if (scanned)
-    ranker.setByCall = std::move(scanned->setByCall);
+  std::optional<PromotedVariables> promoted = promoteVariables(code, program);
+  LoopRanker ranker(promoted ? promoted->code : code, program, checksOverflow);
+  if (promoted)
+    ranker.setByCall = std::move(promoted->setByCall);
   for (FunctionId function : hasLoop.set_bits())
     ranker.rank(functions[function]);
   return std::move(ranker.result);

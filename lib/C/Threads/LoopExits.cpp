@@ -62,8 +62,9 @@ bool LoopExits::mayLeave(const Instruction &now) const {
   }
 }
 
-/// The paths from the head of the loop are followed as long as no exception is thrown. One that leaves the loop only to
-/// fail ends at an Unsupported instruction, since Clang knows that the call before does not return.
+/// The paths from the head of the loop are followed as long as no exception is thrown. One that fails within the loop
+/// ends at an Unsupported instruction, since Clang knows that the call before does not return. Clang also has jumps out
+/// of the loop that it knows to be impossible.
 LoopExits::Exit LoopExits::exitOf(Address round) const {
   Address head = code.instructions[round].target;
   for (Address at = round;
@@ -75,11 +76,11 @@ LoopExits::Exit LoopExits::exitOf(Address round) const {
   for (SmallVector<Address> open{head}; !open.empty();) {
     Address at = open.pop_back_val();
     const Instruction &now = code.instructions[at];
-    if (!seen.insert(at).second || endsWithFailure(now))
+    bool isImpossible = now.code == Code::Call && program.functions[now.constant].name == "__llvm_unreachable";
+    if (!seen.insert(at).second || isImpossible || (at <= round && endsWithFailure(now)))
       continue;
-    bool isOtherLoop = now.code == Code::Round && (now.target < head || now.target > round);
     bool isLeft = mayLeave(now), isByLibrary = now.code == Code::Call && program.functions[now.constant].isLibrary;
-    if (now.code == Code::Return || isOtherLoop || (isLeft && isByLibrary && !throwsToHandler(now)))
+    if (now.code == Code::Return || at < head || at > round || (isLeft && isByLibrary && !throwsToHandler(now)))
       return Exit::Own;
     if (isLeft)
       found = Exit::InCallee;
