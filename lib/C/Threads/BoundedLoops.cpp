@@ -123,11 +123,10 @@ std::optional<Change> LoopRanker::changeAt(Address at) const {
     return step.constant ? std::optional(Change{at, step.constant < 0 ? -amount.constant : amount.constant,
                                                 !checksOverflow || !step.isChecked})
                          : std::nullopt;
-  // A negative number that loses its sign before it is divided can stay as it is.
-  for (const Instruction *cast = &sourceOf(code, step, 0); cast != &old; cast = &sourceOf(code, *cast, 0))
-    if (cast->operandType.isSigned && !step.type.isSigned && (step.op == Op::Divide || step.op == Op::ShiftRight))
-      return std::nullopt;
-  if ((step.op == Op::Divide && amount.constant > 1) || (step.op == Op::ShiftRight && amount.constant > 0))
+  // A negative number that is widened and divided without a sign can stay as it is.
+  bool keepsValue = step.type.isSigned || step.type.width == write.type.width;
+  if (keepsValue &&
+      ((step.op == Op::Divide && amount.constant > 1) || (step.op == Op::ShiftRight && amount.constant > 0)))
     return step.op == Op::Divide || !step.type.isSigned ? std::optional(Change{at, -1, true, true, step.type.isSigned})
                                                         : std::nullopt;
   if (step.op != Op::Add && step.op != Op::Subtract)

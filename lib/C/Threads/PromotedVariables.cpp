@@ -27,29 +27,39 @@ public:
   Promoter(const Bytecode &code, const Program &program);
 
   bool hasVariables() const;
-  void rewrite(Instruction &now, SmallVectorImpl<Register> &setByCall) const;
+  void rewrite(Address at, Instruction &now, SmallVectorImpl<Register> &setByCall) const;
 
 private:
   bool scans(const Instruction &now) const;
-  void addAddress(const Instruction &now);
-  void addUses(const Instruction &now);
-  const Uses *promotedAt(const Instruction &now, Register pointer) const;
+  Uses &variableOf(const Instruction &now);
+  void addUse(Address at, size_t position, Uses &uses);
   bool maySet(const Instruction &call, const Uses &global) const;
 
   const Bytecode &code;
   const Program &program;
   std::map<VarId, Uses> variables;
-  DenseMap<std::pair<FunctionId, Register>, Uses *> addresses;
+  DenseMap<Address, SmallVector<const Uses *, 1>> operands; ///< The variables whose addresses an instruction takes.
   bool callsMainAgain = false;
 };
 
 } // namespace
 
 Promoter::Promoter(const Bytecode &code, const Program &program) : code(code), program(program) {
+  // A local has a register of its own, but that for the address of a global is used again for other values.
+  DenseMap<std::pair<FunctionId, Register>, Uses *> locals, globals;
   for (const Instruction &now : code.instructions)
-    addAddress(now);
-  for (const Instruction &now : code.instructions)
-    addUses(now);
+    if (now.code == Code::Declare && now.from.empty())
+      locals[{now.function, now.to}] = &variableOf(now);
+  for (auto [at, now] : enumerate(code.instructions)) {
+    for (auto [position, used] : enumerate(now.from))
+      if (Uses *uses = locals.lookup_or({now.function, used}, globals.lookup({now.function, used})))
+        addUse(static_cast<Address>(at), position, *uses);
+    // In Clang's reading, a constant may be the address of a global too.
+    if (now.code == Code::Locate && !program.startsThreads && !program.translated)
+      globals[{now.function, now.to}] = &variableOf(now);
+    else
+      globals.erase({now.function, now.to});
+  }
   for (const auto &storage : code.storage)
     for (const Bytecode::InitialValue &initial : storage.initial)
       if (initial.value.kind == Value::Kind::Pointer)
@@ -62,36 +72,27 @@ bool Promoter::scans(const Instruction &now) const {
          StringRef(program.functions[now.constant].name).ends_with("scanf");
 }
 
-void Promoter::addAddress(const Instruction &now) {
-  // In Clang's reading, a constant may be the address of a global too.
-  bool isGlobal = now.code == Code::Locate && !program.startsThreads && !program.translated;
-  if (!isGlobal && !(now.code == Code::Declare && now.from.empty()))
-    return;
+/// The instruction gives the address of the variable.
+Uses &Promoter::variableOf(const Instruction &now) {
   auto id = static_cast<VarId>(now.constant);
   // No function has so many registers that it has one of the numbers for globals.
-  Uses first{isGlobal ? None - 1 - id : now.to, isGlobal ? code.storage[id].bytes : now.size, isGlobal};
-  addresses[{now.function, now.to}] = &variables.try_emplace(id, first).first->second;
+  Uses first = now.code == Code::Locate ? Uses{None - 1 - id, code.storage[id].bytes, true} : Uses{now.to, now.size};
+  return variables.try_emplace(id, first).first->second;
 }
 
-void Promoter::addUses(const Instruction &now) {
+void Promoter::addUse(Address at, size_t position, Uses &uses) {
+  const Instruction &now = code.instructions[at];
+  if (now.code == Code::Release || now.code == Code::ExpectObject)
+    return;
   bool isAccess = now.code == Code::Load || now.code == Code::Store;
-  for (auto [position, used] : enumerate(now.from)) {
-    Uses *uses = addresses.lookup({now.function, used});
-    if (!uses || now.code == Code::Release || now.code == Code::ExpectObject)
-      continue;
-    uses->escapes |= !scans(now) && (!isAccess || position != 0 || now.size != uses->bytes);
-    if (now.code != Code::Load)
-      uses->writers.insert(now.function);
-  }
+  uses.escapes |= !scans(now) && (!isAccess || position != 0 || now.size != uses.bytes);
+  if (now.code != Code::Load)
+    uses.writers.insert(now.function);
+  operands[at].push_back(&uses);
 }
 
 bool Promoter::hasVariables() const {
   return !all_of(make_second_range(variables), std::mem_fn(&Uses::escapes));
-}
-
-const Uses *Promoter::promotedAt(const Instruction &now, Register pointer) const {
-  const Uses *uses = addresses.lookup({now.function, pointer});
-  return uses && !uses->escapes ? uses : nullptr;
 }
 
 /// The library sets a global of the program only through a function that it is given.
@@ -105,23 +106,21 @@ bool Promoter::maySet(const Instruction &call, const Uses &global) const {
   return any_of(global.writers, canBeCalled);
 }
 
-void Promoter::rewrite(Instruction &now, SmallVectorImpl<Register> &setByCall) const {
+void Promoter::rewrite(Address at, Instruction &now, SmallVectorImpl<Register> &setByCall) const {
+  SmallVector<const Uses *, 1> promoted = operands.lookup(at);
+  erase_if(promoted, std::mem_fn(&Uses::escapes));
   if (now.code == Code::Call || now.code == Code::CallThrough) {
-    for (Register argument : now.from)
-      if (const Uses *uses = promotedAt(now, argument))
-        setByCall.push_back(uses->name);
+    for (const Uses *uses : promoted)
+      setByCall.push_back(uses->name);
     for (const Uses &uses : make_second_range(variables))
       if (uses.isGlobal && !uses.escapes && maySet(now, uses))
         setByCall.push_back(uses.name);
-    return;
-  }
-  const Uses *uses = now.code == Code::Load || now.code == Code::Store ? promotedAt(now, now.from.front()) : nullptr;
-  if (uses && now.code == Code::Load) {
+  } else if (!promoted.empty() && now.code == Code::Load) {
     now.code = Code::Read;
-    now.from.front() = uses->name;
-  } else if (uses) {
+    now.from.front() = promoted.front()->name;
+  } else if (!promoted.empty()) {
     now.code = Code::Write;
-    now.to = uses->name;
+    now.to = promoted.front()->name;
     now.from.erase(now.from.begin());
   }
 }
@@ -134,7 +133,7 @@ std::optional<PromotedVariables> promoteVariables(const Bytecode &code, const Pr
   result.code = code;
   for (auto [at, now] : enumerate(result.code.instructions)) {
     SmallVector<Register, 2> set;
-    promoter.rewrite(now, set);
+    promoter.rewrite(static_cast<Address>(at), now, set);
     if (!set.empty())
       result.setByCall[static_cast<Address>(at)] = std::move(set);
   }
