@@ -45,8 +45,8 @@ void TransitionGraph::beginNode(uint32_t node, const Outlook &outlook, bool hasE
 void TransitionGraph::add(const Step &step, uint32_t target, Step::Repeats repeats) {
   nodes.resize(std::max<size_t>(nodes.size(), target + 1));
   edges.push_back(Edge{target, step.round, static_cast<uint16_t>(step.thread), step.isRefuted(),
-                   step.isSpurious ? Certainty::MayBlock : certainties[step.thread],
-                   static_cast<uint16_t>(step.depthOfRound), repeats});
+                       step.isSpurious ? Certainty::MayBlock : certainties[step.thread],
+                       static_cast<uint16_t>(step.depthOfRound), repeats});
   ++nodes[current].count;
 }
 

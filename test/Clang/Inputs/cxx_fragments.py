@@ -156,7 +156,8 @@ LANGUAGE = {
         lambda($int(<<< $K ||| 0 >>>));
     """,
     "new array": """
-        $T *items = new $T[$int(<<< $N ||| $I ||| -1 >>>)]();
+        int length = $int(<<< $N ||| $I ||| -1 >>>);
+        $T *items = new $T[length]();
         use(items[$I]);
         delete[] items;
         $T *single = new $T<<< [$N]() ||| ($N) >>>;
