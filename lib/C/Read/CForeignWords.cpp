@@ -2,6 +2,7 @@
 
 #include "CForeignWords.h"
 
+#include "llvm/ADT/StringMap.h"
 #include "llvm/ADT/StringSwitch.h"
 
 namespace tenon {
@@ -71,16 +72,8 @@ static void remarkOnAlignment(const CToken &token, DiagnosticEngine &diagnostics
                      "an alignment has no effect here, so sizes and offsets can be less than in the compiled program");
 }
 
-/// A sanitizer reports it if these promises are broken. They are trusted in the `extern` prototypes of the system's
-/// headers, which a preprocessed file repeats.
-static void remarkOnPromise(const CToken &token, bool isExtern, DiagnosticEngine &diagnostics) {
-  if (!isExtern && llvm::is_contained({"Noreturn", "noreturn", "nonnull", "returns_nonnull"}, token.text.trim('_')))
-    diagnostics.remark(Warning::IgnoredConstruct, token.source.range,
-                       "the promise `" + token.text + "` is not checked");
-}
-
 /// Reports what is not harmless in `((a, b(…)))`.
-static void checkAttributes(llvm::ArrayRef<CToken *> list, bool isExtern, DiagnosticEngine &diagnostics) {
+static void checkAttributes(llvm::ArrayRef<CToken *> list, DiagnosticEngine &diagnostics) {
   size_t depth = 0;
   for (const CToken *token : list)
     if (token->type == CTokenType::LeftParen)
@@ -91,8 +84,37 @@ static void checkAttributes(llvm::ArrayRef<CToken *> list, bool isExtern, Diagno
       remarkOnAlignment(*token, diagnostics);
     else if (depth <= 2 && token->type != CTokenType::Comma && !isHarmlessAttribute(token->text))
       diagnostics.error(token->source.range, "the attribute `" + token->text + "` is outside the subset of C");
-    else
-      remarkOnPromise(*token, isExtern, diagnostics);
+}
+
+/// A sanitizer reports it if a function of the program breaks such a promise. The prototypes of the system's functions
+/// have them too, and are trusted.
+static void remarkOnPromises(llvm::ArrayRef<CToken *> tokens, DiagnosticEngine &diagnostics) {
+  llvm::StringMap<const CToken *> promises;
+  const CToken *promise = nullptr;
+  llvm::StringRef function;
+  size_t braces = 0, parentheses = 0;
+  for (auto [token, next] : llvm::zip(tokens, llvm::drop_begin(tokens))) {
+    if (braces == 0 &&
+        llvm::is_contained({"Noreturn", "noreturn", "nonnull", "returns_nonnull"}, token->text.trim('_')))
+      promise = token;
+    if (braces + parentheses == 0 && token->type == CTokenType::Identifier && next->type == CTokenType::LeftParen &&
+        token->text.trim('_') != "attribute")
+      function = token->text;
+    if (bool defines = token->type == CTokenType::LeftBrace;
+        braces == 0 && (defines || token->type == CTokenType::Semicolon)) {
+      if (promise)
+        promises[function] = promise;
+      if (const CToken *made = defines && !function.empty() ? promises.lookup(function) : nullptr)
+        diagnostics.remark(Warning::IgnoredConstruct, made->source.range,
+                           "the promise `" + made->text + "` is not checked");
+      promise = nullptr;
+      function = "";
+    }
+    braces += token->type == CTokenType::LeftBrace ? 1 : 0;
+    braces -= token->type == CTokenType::RightBrace && braces > 0 ? 1 : 0;
+    parentheses += token->type == CTokenType::LeftParen ? 1 : 0;
+    parentheses -= token->type == CTokenType::RightParen && parentheses > 0 ? 1 : 0;
+  }
 }
 
 /// How many tokens at the front make a `_Pragma("…")`.
@@ -143,11 +165,11 @@ std::vector<CToken *> withoutForeignWords(const std::vector<CToken *> &tokens, D
   };
   for (CToken *token : tokens)
     respellKeyword(*token);
+  if (!tokens.empty())
+    remarkOnPromises(tokens, diagnostics);
   size_t depth = 0;
-  bool isExtern = false;
   for (size_t i = 0; i < tokens.size(); ++i) {
     CToken &token = *tokens[i];
-    isExtern = token.text == "extern" || (isExtern && token.type != CTokenType::Semicolon);
     llvm::ArrayRef rest = llvm::ArrayRef(tokens).drop_front(i);
     if (size_t skipped = std::max(skipPragma(rest, diagnostics), skipHardwareHint(rest))) {
       if (token.text == "_Alignas")
@@ -156,13 +178,11 @@ std::vector<CToken *> withoutForeignWords(const std::vector<CToken *> &tokens, D
       continue;
     }
     markWordOfThreads(token, typeAt(i + 1) == CTokenType::LeftParen);
-    if (token.text == "_Noreturn")
-      remarkOnPromise(token, isExtern, diagnostics);
     if (token.text == "__extension__" || token.text == "_Noreturn")
       continue;
     if ((token.text == "__attribute__" || token.text == "__attribute") && typeAt(i + 1) == CTokenType::LeftParen) {
       size_t end = endOfParentheses(tokens, i + 1);
-      checkAttributes(llvm::ArrayRef(tokens).slice(i + 1, end - i - 1), isExtern, diagnostics);
+      checkAttributes(llvm::ArrayRef(tokens).slice(i + 1, end - i - 1), diagnostics);
       i = end - 1;
       continue;
     }
