@@ -1,5 +1,6 @@
 # The lit suites: everything that a user of the command line can see. See docs/contributing.md.
 import os
+import pathlib
 import shutil
 import sys
 
@@ -75,6 +76,8 @@ if shutil.which("g++") and shutil.which("ccache"):
     config.available_features.add("gcc-ccache")
 if shutil.which("clang"):
     config.available_features.add("clang")
+if any(pathlib.Path("/usr/lib").glob("llvm-*/lib/clang/*/lib/linux/libclang_rt.msan*")):
+    config.available_features.add("clang-sanitizers")
 if all(map(shutil.which, ("gcc", "clang", "valgrind"))):
     config.available_features.add("c-sanitizers")
 if shutil.which("gcc") and os.uname().machine == "x86_64":

@@ -10,8 +10,21 @@ using namespace llvm;
 
 namespace tenon::seq {
 
+/// Without a time limit, a search of a program without threads gets so much work. Nobody has asked for one without end.
+static constexpr Work WorkOfSearch = 20'000 * WorkPerMillisecond, WorkOfHangs = WorkOfSearch / 4;
+
+/// Only the search has no name as a method.
+static bool isBySearch(const Answer &answer) {
+  return answer.method.empty();
+}
+
 static bool holds(const Answer &answer) {
   return answer.verdict == Verdict::Holds;
+}
+
+static std::string noteOnArguments() {
+  return "this is only for the given arguments" + std::string(optionAdvice(", which are the words after `--`")) +
+         ", with the name `a.out` and a usual environment";
 }
 
 /// Whether the proof of `safety` shows that all runs end. One by invariants does so only if counters bound all loops.
@@ -32,13 +45,18 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
     searching.isSafetyDecided = [] { return true; };
   ProgramAnswers result;
   if (needsSearch || searching.wantsCoverage || searching.wantsStuck) {
-    // Nobody has asked for a search without end.
-    constexpr Work WorkOfSearch = 20'000 * WorkPerMillisecond, WorkOfHangs = WorkOfSearch / 4;
+    // The built-in reading has faster ways to decide a very long run.
+    auto hasFasterReading = [&] {
+      return program.translated && program.secondReading && program.trustsSecondReading(Program::Evidence::Proof);
+    };
     Budget share;
     share.inherit(budget);
-    if ((needsSearch || searching.wantsStuck) && !options.hasTimeLimit)
+    if ((needsSearch || searching.wantsStuck) && (!options.hasTimeLimit || hasFasterReading()))
       share.limitWork(needsSearch ? WorkOfSearch : WorkOfHangs);
     result = searchThreads(program.readingToSearch(), sources, searching, share);
+    if (result.answers.front().verdict == Verdict::Unknown && share.exceeded() != Budget::Limit::None &&
+        budget.exceeded() == Budget::Limit::None && hasFasterReading())
+      return checkWithoutThreads(*program.secondReading, sources, options, std::move(searching), budget);
     erase_if(result.answers,
              [](const Answer &one) { return one.kind == CheckKind::Race || one.kind == CheckKind::Deadlock; });
     if (Answer &searched = result.answers.front(); needsSearch) {
@@ -67,21 +85,39 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
            (holds(one) || (one.verdict == Verdict::Unknown && !holds(safety)));
   });
   result.hasNoRun |= holds(safety) && !program.translated && hasNoRun(program, options.bounded, budget);
-  if (safety.verdict == Verdict::Holds && program.takesArguments)
-    safety.notes.emplace_back("this is only for the given arguments" +
-                              std::string(optionAdvice(", which are the words after `--`")) +
-                              ", with the name `a.out` and a usual environment");
+  if (safety.verdict != Verdict::Unknown && program.takesArguments)
+    safety.notes.push_back(noteOnArguments());
   result.answers.front() = std::move(safety);
   return result;
 }
 
+/// A failed `trylock` orders no accesses, so two of them can race although no run has them side by side. All races show
+/// side by side if such an attempt may fail at any time (Boehm and Adve, "Foundations of the C++ concurrency memory
+/// model", 2008). That adds runs, so what it finds is only a doubt.
+static void doubtOrderByFailedAttempts(Answer &race, const Program &program, const SourceMgr &sources,
+                                       ThreadOptions searching, const Budget &budget) {
+  searching.attemptsMayFail = true;
+  searching.wantsCoverage = searching.wantsStuck = false;
+  searching.isSafetyDecided = [] { return true; };
+  std::vector<Answer> answers = searchThreads(program.readingToSearch(), sources, searching, budget).answers;
+  const Answer &wider = *std::ranges::find(answers, CheckKind::Race, &Answer::kind);
+  if (holds(wider))
+    return;
+  race.verdict = Verdict::Unknown;
+  race.reason = "no violation found, but a failed attempt to lock orders no accesses; if it could fail at any time: " +
+                wider.reason;
+}
+
 static ProgramAnswers checkWithThreads(const Program &program, const SourceMgr &sources, const ProgramOptions &options,
                                        const ThreadOptions &searching, const Budget &budget) {
-  if (program.translated)
-    return searchThreads(program, sources, searching, budget);
-  ProgramAnswers result = searchAndProve(program, sources, options, searching, budget);
+  ProgramAnswers result = program.translated ? searchThreads(program, sources, searching, budget)
+                                             : searchAndProve(program, sources, options, searching, budget);
+  if (result.hasFailedAttempt && program.startsThreads && all_of(result.answers, holds))
+    doubtOrderByFailedAttempts(*std::ranges::find(result.answers, CheckKind::Race, &Answer::kind), program, sources,
+                               searching, budget);
   // A program that only includes a header of threads is as easy as it would be without.
-  if (Answer &safety = result.answers.front(); safety.verdict == Verdict::Unknown && !program.startsThreads)
+  if (Answer &safety = result.answers.front();
+      safety.verdict == Verdict::Unknown && !program.startsThreads && !program.translated)
     if (Answer alone = checkSequential(program, sources, options.bounded, options.hasTimeLimit, budget);
         alone.verdict != Verdict::Unknown)
       safety = std::move(alone);
@@ -112,7 +148,7 @@ static ProgramAnswers checkReading(const Program &program, const SourceMgr &sour
   ProgramAnswers result = program.hasThreads ? checkWithThreads(program, sources, options, searching, budget)
                                              : checkWithoutThreads(program, sources, options, searching, budget);
   for (Answer &answer : result.answers)
-    if (options.bounded.certify && answer.verdict != Verdict::Unknown && !answer.certified && answer.method.empty())
+    if (options.bounded.certify && answer.verdict != Verdict::Unknown && !answer.certified && isBySearch(answer))
       answer.notes.emplace_back("not certified: the search of a C program has no certificate");
   if (Answer &safety = result.answers.front();
       result.hasNoRun && holds(safety) && !program.allows(Warning::AbortedRuns, program.functions[program.entry].range))
@@ -126,18 +162,22 @@ static ProgramAnswers checkReading(const Program &program, const SourceMgr &sour
 }
 
 /// The two readings have the same schedules, and differ in the faults that a single run shows. So a short search of the
-/// one that has not given the verdict is enough.
+/// one that has not given the verdict is enough. If the only input is an arbitrary `argc`, Clang's reading is the run
+/// with the given arguments, whose exit status counts. That search has to get to its end.
 static std::optional<Answer> findFaultOfOtherReading(const Program &program, const Program &other,
                                                      const SourceMgr &sources, ThreadOptions searching,
                                                      const Budget &budget) {
   constexpr Work ShortSearch = 50 * WorkPerMillisecond;
   Budget share;
   share.inherit(budget);
-  share.limitWork(ShortSearch);
+  bool isOnlyRun = other.translated && other.takesArguments && !program.takesArguments && !program.callsForInput();
+  share.limitWork(isOnlyRun ? WorkOfSearch : ShortSearch);
   searching.wantsCoverage = searching.wantsStuck = false;
   Answer safety = searchThreads(other, sources, searching, share).answers.front();
-  if (safety.verdict != Verdict::Violated || !program.trustsSecondReading())
+  if (safety.verdict != Verdict::Violated || !program.trustsSecondReading(Program::Evidence::Violation))
     return std::nullopt;
+  if (isOnlyRun)
+    safety.notes.push_back(noteOnArguments());
   safety.verboseNotes.emplace_back(other.translated ? "only Clang's reading shows this fault"
                                                     : "only the built-in reader shows this fault");
   return safety;
@@ -149,12 +189,13 @@ ProgramAnswers checkGoals(const Program &program, const SourceMgr &sources, cons
   if (program.secondReading) {
     const Program &builtIn = program.translated ? *program.secondReading : program;
     Answer &safety = result.answers.front();
-    // Only the search has no name as a method. Where undefined behavior is ignored, each reader goes on in its own way.
-    const Program &other = safety.method.empty() ? builtIn : program.readingToSearch();
+    const Program &byClang = program.translated ? program : *program.secondReading;
+    const Program &other = isBySearch(safety) && program.readingToSearch().translated ? builtIn : byClang;
+    // Where undefined behavior is ignored, each reader goes on in its own way.
     if (options.threads.checkUndefined && safety.verdict != Verdict::Violated)
       safety = findFaultOfOtherReading(program, other, sources, options.threads, budget).value_or(safety);
     // Only the built-in reader keeps all statements, and the functions that nothing calls.
-    if (options.threads.wantsCoverage && program.trustsSecondReading())
+    if (options.threads.wantsCoverage && program.trustsSecondReading(Program::Evidence::Violation))
       result.coverage = searchThreads(builtIn, sources, options.threads, budget).coverage;
   }
   auto isAsWanted = std::mem_fn(&Answer::asWanted);

@@ -220,6 +220,8 @@ Value Translator::threadPrimitive(const Expr &node) {
     writer.flow.atomicDepth = 0;
     writer.halt(writer.takeFlow());
     break;
+  case ThreadPrimitive::AttemptFails:
+    return value(node.operands[0]);
   case ThreadPrimitive::Spurious:
   case ThreadPrimitive::Upto: {
     ExprRef most = primitive == ThreadPrimitive::Upto ? value(node.operands[0]).expr : number(1);

@@ -297,6 +297,8 @@ Value Runner::SingleRun::performThread(const Instruction &now) {
   case ThreadPrimitive::IsHeld:
     return {reach(operand(0), sizeof(int32_t), /*isWrite=*/false) &&
             read(operand(0), sizeof(int32_t)).kind == Kind::Thread};
+  case ThreadPrimitive::AttemptFails:
+    return operand(0);
   case ThreadPrimitive::Spurious:
   case ThreadPrimitive::Upto:
     noteGap(Gap::Kind::Inputs);

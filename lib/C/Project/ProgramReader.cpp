@@ -211,8 +211,9 @@ const Program *ProgramReader::chooseReading(ArrayRef<std::string> files, const B
   Program *other = mayHandOver ? handOver(files, budget) : nullptr;
   if (other && !needsProofs(own)) {
     other->secondReading = &own;
-    other->trustsSecondReading = [this, files = files.vec()] {
-      return !findIgnoredConstruct(frontend) && !findOtherCode(files, Budget());
+    other->trustsSecondReading = [this, files = files.vec()](Program::Evidence evidence) {
+      auto findDoubt = evidence == Program::Evidence::Proof ? findUncheckedConstruct : findIgnoredConstruct;
+      return !findDoubt(frontend) && !findOtherCode(files, Budget());
     };
     return other;
   }
@@ -230,9 +231,7 @@ const Program *ProgramReader::chooseReading(ArrayRef<std::string> files, const B
   }
   besideBuiltIn = std::move(byClang);
   choice.clear();
-  // Clang's reading has one list of arguments, and no arbitrary variables or strings.
-  if (other && !own.hasArbitraryVariables() && other->takesArguments == own.takesArguments)
-    own.secondReading = other;
+  own.secondReading = other;
   if (doubt)
     own.doubts.push_back(*doubt);
   TranslationUnit unit;

@@ -237,13 +237,13 @@ int pthread_mutex_destroy(int *m) {
 int __thread_lock(int *m, int busy) {
   __begin();
   __life(m + END_OF_MUTEX, IS_USED);
-  int owner = __number_of(m[OWNER]), result = 0;
+  int owner = __number_of(m[OWNER]), is_own = owner > 0 && owner == __number_of(__self()), result = 0;
   if (owner < 0) __misuse("the mutex has been destroyed");
   if (owner <= 0 && !busy) __await(1, LOCK, m, 0); /* A search learns from this that the call can block. */
-  if (owner <= 0) m[OWNER] = __self(), __holds(m, TAKEN);
-  else if (owner == __number_of(__self()) && m[KIND] == RECURSIVE) m[DEPTH]++;
-  else if (owner == __number_of(__self()) && m[KIND] == ERRORCHECK && busy != EBUSY) result = EDEADLK;
-  else if (busy) result = busy;
+  if (is_own && m[KIND] == RECURSIVE) m[DEPTH]++;
+  else if (is_own && m[KIND] == ERRORCHECK && busy != EBUSY) result = EDEADLK;
+  else if (busy && __attempt_fails(owner > 0)) result = busy;
+  else if (owner <= 0) m[OWNER] = __self(), __holds(m, TAKEN);
   else __await(0, LOCK, m, owner);
   __end();
   return result;
@@ -285,9 +285,10 @@ int __thread_spin_lock(int *lock, int waits) {
   __begin();
   int owner = __thread_spin_owner(lock);
   if (waits) __await(owner <= 0, LOCK, lock, owner);
-  if (owner <= 0) *lock = __self(), __holds(lock, TAKEN);
+  int fails = !waits && __attempt_fails(owner > 0);
+  if (!fails) *lock = __self(), __holds(lock, TAKEN);
   __end();
-  return owner <= 0 ? 0 : EBUSY;
+  return fails ? EBUSY : 0;
 }
 int pthread_spin_lock(int *lock) { return __thread_spin_lock(lock, 1); }
 int pthread_spin_trylock(int *lock) { return __thread_spin_lock(lock, 0); }
@@ -338,6 +339,7 @@ int __thread_some_holder(int *l) {
 int __thread_rwlock(int *l, int writes, int busy) {
   __begin();
   int writer = __thread_writer(l), is_free = !writer && !(writes && l[READERS]);
+  if (busy) is_free = !__attempt_fails(!is_free);
   /* POSIX lets a thread that holds the lock for writing either wait or fail. */
   if (writer == __number_of(__self()) && !busy && __spurious()) busy = EDEADLK;
   if (!is_free && !busy) __await(0, LOCK, l, __thread_some_holder(l));
@@ -489,7 +491,8 @@ int __thread_down(int *s, int busy) {
   __begin();
   __thread_check_semaphore(s);
   int is_free = s[VALUE] > 0;
-  if (!busy) __await(is_free, SEMAPHORE, s, 0);
+  if (busy) is_free = !__attempt_fails(!is_free);
+  else __await(is_free, SEMAPHORE, s, 0);
   if (is_free) s[VALUE]--, __holds(s, COUNTED_DOWN);
   else errno = busy;
   __end();

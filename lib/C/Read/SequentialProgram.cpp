@@ -25,7 +25,18 @@ bool Program::takesInput() const {
          });
 }
 
+const Program &Program::readingToSearch() const {
+  // Clang's reading has one list of arguments, and no arbitrary variables or strings.
+  bool prefersSecond =
+      secondReading && !translated && !hasArbitraryVariables() && secondReading->takesArguments == takesArguments;
+  return prefersSecond ? *secondReading : *this;
+}
+
 bool Program::hasInput() const {
+  return hasArbitraryVariables() || callsForInput();
+}
+
+bool Program::callsForInput() const {
   std::vector<bool> isReached = calledFrom(entry);
   isReached[entry] = true;
   auto isAsked = [&](const Expr &node) {
@@ -35,7 +46,7 @@ bool Program::hasInput() const {
                                               readsStandardInput(functions[node.callee].name);
     return isInput && (function == None || isReached[function]);
   };
-  return hasArbitraryVariables() || llvm::any_of(exprs, isAsked);
+  return llvm::any_of(exprs, isAsked);
 }
 
 bool Program::hasArbitraryVariables() const {

@@ -51,8 +51,8 @@ BitVector reachedStatements(const StepMachine &machine) {
 void CoarseSearch::settle(InterleavingSearch &exact, Proofs &proofs) {
   auto prove = [&](CheckKind kind, bool holds, bool &isWanted) {
     if (holds && std::exchange(isWanted, false))
-      proofs[kind] = {search.statistics, machine.isSymmetric, machine.firstWeakOrder, reachedStatements(machine),
-                      search.mayEnd};
+      proofs[kind] = {search.statistics,          machine.isSymmetric, machine.firstWeakOrder,
+                      reachedStatements(machine), search.mayEnd,       machine.hasFailedAttempt};
   };
   prove(CheckKind::Safety, !search.fault && !machine.mayHideFault(), exact.wantsFault);
   prove(CheckKind::Race, !search.race, exact.wantsRace);

@@ -20,6 +20,7 @@ struct Proof {
   /// The search has at least the runs of the program, unless it has cut some off at a fault. These are by statement.
   llvm::BitVector reached = {};
   bool mayEnd = true;
+  bool hasFailedAttempt = false;
 };
 /// The statements that a machine has run.
 llvm::BitVector reachedStatements(const StepMachine &machine);

@@ -113,8 +113,9 @@ public:
   StateStore store;
   Places places;
   bool allowsSpurious = false, couldBeSpurious = false;
-  std::optional<Gap> gap;       ///< The first one.
-  llvm::SMRange firstWeakOrder; ///< Of the atomic accesses that have run.
+  std::optional<Gap> gap;        ///< The first one.
+  llvm::SMRange firstWeakOrder;  ///< Of the atomic accesses that have run.
+  bool hasFailedAttempt = false; ///< See ThreadPrimitive::AttemptFails.
   uint64_t instructionsRun = 0;
   /// For each thread, how many threads directly before it are just like it. A signal wakes only the first of these.
   llvm::ArrayRef<uint32_t> twins;

@@ -332,6 +332,11 @@ Value StepMachine::performThread(const Instruction &now) {
     couldBeSpurious = true;
     step->isSpurious = allowsSpurious && choose(2);
     return {step->isSpurious};
+  case ThreadPrimitive::AttemptFails:
+    if (!isTrue())
+      return {options.attemptsMayFail && choose(2)};
+    hasFailedAttempt = true;
+    return {1};
   case ThreadPrimitive::Upto:
     if (now.from.size() > 1)
       return anyOf(now.type, number(1), number(0));

@@ -75,9 +75,12 @@ ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, c
   std::string obstacle = obstacleOf(search, machine, sources, budget);
   ProgramAnswers result;
   result.weakOrder = machine.firstWeakOrder;
-  for (const auto &proof : make_second_range(proofs))
+  result.hasFailedAttempt = machine.hasFailedAttempt;
+  for (const auto &proof : make_second_range(proofs)) {
     if (!result.weakOrder.isValid())
       result.weakOrder = proof.weakOrder;
+    result.hasFailedAttempt |= proof.hasFailedAttempt;
+  }
   result.hasNoRun = search.hasNoRun;
   auto answer = [&](CheckKind kind, const std::optional<threads::Finding> &finding) {
     Answer &made = result.answers.emplace_back();

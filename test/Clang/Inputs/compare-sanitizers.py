@@ -72,8 +72,8 @@ def main() -> int:
     (options.folder / "wrong").mkdir(parents=True, exist_ok=True)
     runner = native_runs.find_runner(options.folder)
     if not runner:
-        print("skipped: no installed Clang can link and run programs with the sanitizers")
-        return 0
+        print("no installed Clang can link and run programs with the sanitizers")
+        return 1
 
     reported, unreported = collections.Counter(), collections.Counter()
     wrong = 0

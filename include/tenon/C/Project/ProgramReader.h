@@ -54,7 +54,9 @@ public:
   /// something.
   bool hasNoReasonForClang() const { return byClang && program().secondReading; }
   /// Whether, beyond that, both readers have seen the same code. This may run Clang's preprocessor.
-  bool readsAlike() const { return hasNoReasonForClang() && program().trustsSecondReading(); }
+  bool readsAlike() const {
+    return hasNoReasonForClang() && program().trustsSecondReading(Program::Evidence::Violation);
+  }
 
   const ReaderOptions options;
 

@@ -381,15 +381,17 @@ struct Program {
   /// If the user's build defines NDEBUG, this is the program without its assertions. It has the same source texts.
   std::shared_ptr<const Program> release;
   /// If both readers have accepted the texts, this is the reading of the other one, which sees some faults that this
-  /// one does not. Its violations count if `trustsSecondReading` says so, which may start Clang.
+  /// one does not. Its violations, or else its proofs, count only if `trustsSecondReading` says so, which may start
+  /// Clang.
   const Program *secondReading = nullptr;
-  std::function<bool()> trustsSecondReading = [] { return true; };
+  enum class Evidence : uint8_t { Violation, Proof };
+  std::function<bool(Evidence)> trustsSecondReading = [](Evidence) { return true; };
   std::vector<Doubt> doubts;
   /// Whether a comment `// tenon: allow NAME` covers a place. It is valid for as long as the source texts are.
   std::function<bool(Warning, llvm::SMRange)> allows = [](Warning, llvm::SMRange) { return false; };
 
-  /// A search needs no trees, so it takes Clang's reading if there is one.
-  const Program &readingToSearch() const { return secondReading && !translated ? *secondReading : *this; }
+  /// A search needs no trees, so it takes Clang's reading if there is one with the same inputs.
+  const Program &readingToSearch() const;
 
   const Expr &expr(ExprId id) const { return exprs[id]; }
   const Stmt &stmt(StmtId id) const { return stmts[id]; }
@@ -404,6 +406,8 @@ struct Program {
   /// takesInput(), the result ignores `rand`, parameters that are not used, and functions that are not called.
   /// This and the next two need the trees.
   bool hasInput() const;
+  /// Whether it can read the standard input, or call a function such as `nondet_int`.
+  bool callsForInput() const;
   /// Whether it uses a variable or a string that is arbitrary as a whole.
   bool hasArbitraryVariables() const;
   /// By function: whether a call of `caller` may lead to a call of it. The time is linear in the program.

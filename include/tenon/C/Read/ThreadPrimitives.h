@@ -36,7 +36,10 @@ enum class ThreadPrimitive : uint8_t {
   Sleepers, ///< (object) gives whether a thread sleeps there, or with that mutex. It need not have a value.
   IsHeld,   ///< (pointer) gives whether the `int` there has the identity of a thread. It need not have a value.
   Spurious, ///< It gives 0, or now and then 1. Nobody can rely on a 1 to get out of a deadlock.
-  Upto,     ///< (n, [least]) gives any number from 0, or from the least one, to n.
+  /// (is taken) gives whether an attempt to take a lock or a semaphore fails. That is its operand, except in a search
+  /// with ThreadOptions::attemptsMayFail.
+  AttemptFails,
+  Upto, ///< (n, [least]) gives any number from 0, or from the least one, to n.
   /// (first, step, most) reads a clock, whose values lie between 0 and `most`. A clock that reads `first` and then goes
   /// on by `step` is a plausible one. With a step of 0 it is the fraction of a second. With a deadline as the fourth
   /// operand, it gives whether that is sure to have passed.
@@ -60,9 +63,10 @@ enum class ThreadPrimitive : uint8_t {
 };
 /// What the library calls them.
 inline constexpr const char *ThreadPrimitiveNames[] = {
-    "__begin",  "__end",   "__await",  "__self", "__number_of", "__admit",       "__start",     "__halt",    "__find",
-    "__forget", "__sleep", "__wake",   "__rest", "__sleepers",  "__is_held",     "__spurious",  "__upto",    "__clock",
-    "__pause",  "__holds", "__misuse", "__life", "__defer",     "__begin_quiet", "__end_quiet", "__referrer"};
+    "__begin",   "__end",      "__await",         "__self",        "__number_of", "__admit",   "__start",
+    "__halt",    "__find",     "__forget",        "__sleep",       "__wake",      "__rest",    "__sleepers",
+    "__is_held", "__spurious", "__attempt_fails", "__upto",        "__clock",     "__pause",   "__holds",
+    "__misuse",  "__life",     "__defer",         "__begin_quiet", "__end_quiet", "__referrer"};
 
 /// Who is woken. The chosen sleeper of a barrier gets another result than the rest. To destroy an object wakes nobody,
 /// but lets those leave it who have been woken.

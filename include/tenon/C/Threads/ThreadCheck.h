@@ -22,6 +22,8 @@ struct ThreadOptions {
   unsigned maxThreads = 128;  ///< Those that run or wait to be joined, with `main`. It is at most MostThreads.
   unsigned maxBlocks = 65536; ///< The living blocks of one type that one thread has allocated.
   bool hasSpurious = true;    ///< A wait may end without a signal, and a weak compare-exchange may fail for no reason.
+  /// A `trylock` or the like may fail although it could succeed. The runs of such a search need not be real.
+  bool attemptsMayFail = false;
   bool wantsCoverage = false;
   bool listsStuck = false; ///< The user has asked whether a thread can get stuck, so the report always says it.
   bool wantsStuck = true;  ///< That is a goal.
@@ -36,8 +38,9 @@ struct ThreadOptions {
 struct ProgramAnswers {
   std::vector<Answer> answers;
   std::optional<Coverage> coverage = {};
-  bool hasNoRun = false;        ///< Every run meets a false assumption.
-  llvm::SMRange weakOrder = {}; ///< The first access of a run whose memory order is not sequentially consistent.
+  bool hasNoRun = false;         ///< Every run meets a false assumption.
+  llvm::SMRange weakOrder = {};  ///< The first access of a run whose memory order is not sequentially consistent.
+  bool hasFailedAttempt = false; ///< A `trylock` or the like fails in some run.
 };
 
 /// Answers `safety`, `race` and `deadlock` in this order, and then `stuck` if that is wanted and no deadlock has
