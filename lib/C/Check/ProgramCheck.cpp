@@ -11,7 +11,7 @@ using namespace llvm;
 namespace tenon::seq {
 
 /// Without a time limit, a search of a program without threads gets so much work. Nobody has asked for one without end.
-static constexpr Work WorkOfSearch = 20'000 * WorkPerMillisecond, WorkOfHangs = WorkOfSearch / 4;
+static constexpr Work WorkOfSearch = 20'000 * WorkPerMillisecond, WorkOfShortSearch = WorkOfSearch / 4;
 
 /// Only the search has no name as a method.
 static bool isBySearch(const Answer &answer) {
@@ -20,11 +20,6 @@ static bool isBySearch(const Answer &answer) {
 
 static bool holds(const Answer &answer) {
   return answer.verdict == Verdict::Holds;
-}
-
-static std::string noteOnArguments() {
-  return "this is only for the given arguments" + std::string(optionAdvice(", which are the words after `--`")) +
-         ", with the name `a.out` and a usual environment";
 }
 
 /// Whether the proof of `safety` shows that all runs end. One by invariants does so only if counters bound all loops.
@@ -46,16 +41,15 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
   ProgramAnswers result;
   if (needsSearch || searching.wantsCoverage || searching.wantsStuck) {
     // The built-in reading has faster ways to decide a very long run.
-    auto hasFasterReading = [&] {
-      return program.translated && program.secondReading && program.trustsSecondReading(Program::Evidence::Proof);
-    };
+    bool hasFasterReading =
+        program.translated && program.secondReading && program.trustsSecondReading(Program::Evidence::Proof);
     Budget share;
     share.inherit(budget);
-    if ((needsSearch || searching.wantsStuck) && (!options.hasTimeLimit || hasFasterReading()))
-      share.limitWork(needsSearch ? WorkOfSearch : WorkOfHangs);
+    if ((needsSearch || searching.wantsStuck) && (!options.hasTimeLimit || hasFasterReading))
+      share.limitWork(needsSearch && !hasFasterReading ? WorkOfSearch : WorkOfShortSearch);
     result = searchThreads(program.readingToSearch(), sources, searching, share);
     if (result.answers.front().verdict == Verdict::Unknown && share.exceeded() != Budget::Limit::None &&
-        budget.exceeded() == Budget::Limit::None && hasFasterReading())
+        budget.exceeded() == Budget::Limit::None && hasFasterReading)
       return checkWithoutThreads(*program.secondReading, sources, options, std::move(searching), budget);
     erase_if(result.answers,
              [](const Answer &one) { return one.kind == CheckKind::Race || one.kind == CheckKind::Deadlock; });
@@ -86,7 +80,9 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
   });
   result.hasNoRun |= holds(safety) && !program.translated && hasNoRun(program, options.bounded, budget);
   if (safety.verdict != Verdict::Unknown && program.takesArguments)
-    safety.notes.push_back(noteOnArguments());
+    safety.notes.push_back("this is only for the given arguments" +
+                           std::string(optionAdvice(", which are the words after `--`")) +
+                           ", with the name `a.out` and a usual environment");
   result.answers.front() = std::move(safety);
   return result;
 }
@@ -106,6 +102,7 @@ static void doubtOrderByFailedAttempts(Answer &race, const Program &program, con
   race.verdict = Verdict::Unknown;
   race.reason = "no violation found, but a failed attempt to lock orders no accesses; if it could fail at any time: " +
                 wider.reason;
+  race.notes.emplace_back("if the accesses cannot race, write `// tenon: allow data-race` at the variable");
 }
 
 static ProgramAnswers checkWithThreads(const Program &program, const SourceMgr &sources, const ProgramOptions &options,
@@ -162,22 +159,18 @@ static ProgramAnswers checkReading(const Program &program, const SourceMgr &sour
 }
 
 /// The two readings have the same schedules, and differ in the faults that a single run shows. So a short search of the
-/// one that has not given the verdict is enough. If the only input is an arbitrary `argc`, Clang's reading is the run
-/// with the given arguments, whose exit status counts. That search has to get to its end.
+/// one that has not given the verdict is enough.
 static std::optional<Answer> findFaultOfOtherReading(const Program &program, const Program &other,
                                                      const SourceMgr &sources, ThreadOptions searching,
                                                      const Budget &budget) {
   constexpr Work ShortSearch = 50 * WorkPerMillisecond;
   Budget share;
   share.inherit(budget);
-  bool isOnlyRun = other.translated && other.takesArguments && !program.takesArguments && !program.callsForInput();
-  share.limitWork(isOnlyRun ? WorkOfSearch : ShortSearch);
+  share.limitWork(ShortSearch);
   searching.wantsCoverage = searching.wantsStuck = false;
   Answer safety = searchThreads(other, sources, searching, share).answers.front();
   if (safety.verdict != Verdict::Violated || !program.trustsSecondReading(Program::Evidence::Violation))
     return std::nullopt;
-  if (isOnlyRun)
-    safety.notes.push_back(noteOnArguments());
   safety.verboseNotes.emplace_back(other.translated ? "only Clang's reading shows this fault"
                                                     : "only the built-in reader shows this fault");
   return safety;

@@ -61,6 +61,7 @@ int __take_unit(unsigned *count, int waits) {
   __begin();
   int is_free = *count != 0;
   if (waits) __await(is_free, SEMAPHORE, count, 0);
+  else is_free = !__attempt_fails(!is_free);
   if (is_free) --*count, __holds(count, COUNTED_DOWN);
   __end();
   return is_free;

@@ -56,8 +56,10 @@ static constexpr FlagWithValue FlagsWithValues[] = {
 /// Each of these may also be turned off by `-fno-`.
 static constexpr StringLiteral MeaningfulFeatures =
     "PIC PIE aligned-new builtin char8_t common elide-constructors exceptions exec-charset freestanding gnu89-inline "
-    "hosted ms-extensions openmp pack-struct pic pie rtti short-enums short-wchar signed-char sized-deallocation "
-    "strict-flex-arrays strict-overflow threadsafe-statics unsigned-char wrapv";
+    "hosted macro-prefix-map ms-extensions openmp pack-struct pic pie rtti short-enums short-wchar signed-char "
+    "sized-deallocation "
+    "strict-flex-arrays strict-overflow threadsafe-statics trivial-auto-var-init "
+    "unsigned-char wrapv";
 
 /// The flags of `-f` and `-m` whose names begin so only concern messages, optimization, hardening, instrumentation or
 /// the layout of code. A run without undefined behavior is the same with and without them.
@@ -105,12 +107,10 @@ SmallVector<StringRef> macrosOfFlag(StringRef flag) {
     return {"__OPTIMIZE_", "__NO_INLINE__"};
   auto isCovered = [](StringRef name) { return is_contained(split(CoveredSanitizers, ' '), name); };
   if (flag.consume_front("-fsanitize=") && all_of(split(flag, ','), isCovered))
-    return {"__SANITIZE_", "_sanitizer)"};
-  constexpr std::pair<StringLiteral, StringLiteral> Macros[] = {{"stack-protector", "__SSP_"},
-                                                                {"cf-protection", "__CET__"},
-                                                                {"math-errno", "__NO_MATH_ERRNO__"},
-                                                                {"macro-prefix-map", "__FILE__"},
-                                                                {"file-prefix-map", "__FILE__"}};
+    return {"__SANITIZE_",      "address_sanitizer",  "memory_sanitizer",
+            "thread_sanitizer", "behavior_sanitizer", "leak_sanitizer"};
+  constexpr std::pair<StringLiteral, StringLiteral> Macros[] = {
+      {"stack-protector", "__SSP_"}, {"cf-protection", "__CET__"}, {"math-errno", "__NO_MATH_ERRNO__"}};
   if (flag.consume_front("-fno-") || flag.consume_front("-f"))
     for (auto [feature, macro] : Macros)
       if (flag.starts_with(feature))
@@ -118,12 +118,17 @@ SmallVector<StringRef> macrosOfFlag(StringRef flag) {
   return {};
 }
 
+/// Whether some words for the linker make a name stand for another function.
+static bool redirectsSymbol(StringRef words) {
+  return words.contains("-wrap") || words.contains("-defsym");
+}
+
 /// Whether a word that is not passed on is a flag that may change the program.
 static bool mayMatter(StringRef word) {
   if (word.starts_with("-O"))
     return word != "-O0";
   if (word.starts_with("-Wl,"))
-    return word.contains("-wrap") || word.contains("-defsym");
+    return redirectsSymbol(word);
   if (word.starts_with("-fno-sanitize") || word == "-fno-fast-math")
     return false;
   if (word.consume_front("-f") || word.consume_front("-m")) {
@@ -187,9 +192,14 @@ std::vector<std::string> meaningfulFlags(ArrayRef<StringRef> given, StringRef fo
     length =
         words.front() == "-o" ? std::min<size_t>(words.size(), 2) : std::max<size_t>(lengthOfCompilerFlag(words), 1);
     const FlagWithValue *flag = flagWithValue(words.front());
-    if (!flag && (isMeaningful(words.front()) || mayMatter(words.front())))
+    // Reports need the true paths in the debug information, so only the names in `__FILE__` are mapped.
+    if (StringRef mapping = words.front(); mapping.consume_front("-ffile-prefix-map="))
+      kept.push_back("-fmacro-prefix-map=" + mapping.str());
+    else if (!flag && (isMeaningful(words.front()) || mayMatter(words.front())))
       kept.push_back(words.front().str());
     StringRef value = !flag ? "" : length == 2 ? words[1] : words.front().drop_front(flag->name.size());
+    if (!value.empty() && flag->name == "-Xlinker" && redirectsSymbol(value))
+      kept.push_back("-Wl," + value.str());
     if (value.empty() || flag->use == Use::Dropped ||
         (flag->name == "-x" && !is_contained({"c", "c++", "none"}, value)))
       continue;

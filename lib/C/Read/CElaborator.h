@@ -167,7 +167,8 @@ private:
   Symbol *findDeclared(llvm::StringRef name);
   Symbol *findInLibrary(llvm::StringRef name);
   void refuseMissingBodies();
-  ExprId checkedStatus(ExprId status, llvm::SMRange place);
+  ExprId checkedStatus(ExprId status, llvm::SMRange place, VarId count);
+  VarId keepArgumentCount(VarId parameter);
   void checkExitStatus();
   Scope &innermostScope() { return scopes.empty() ? statics[file] : scopes.back(); }
   Scope &linkedScope(llvm::StringRef name);

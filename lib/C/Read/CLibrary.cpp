@@ -61,6 +61,7 @@ void exit(int status) { __exit(); }
 void abort(void) { assert(0); }
 void __allowed_abort(void) { __exit(); }
 int __check_status(int status) { assert(status % 256 == 0 || __text()); return status; }
+int __check_status_for(int status, int count, int given) { return count == given ? __check_status(status) : status; }
 void __assert_fail(char *condition, char *file, unsigned line, char *function) { assert(0); }
 void __VERIFIER_error(void) { assert(0); }
 void reach_error(void) { assert(0); }

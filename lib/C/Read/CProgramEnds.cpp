@@ -27,40 +27,58 @@ void CElaborator::refuseMissingBodies() {
           .cause = ErrorCause::OutsideSubset;
 }
 
-/// Returns the node that checks a status before it is passed on. The status is then a part of the specification.
-ExprId CElaborator::checkedStatus(ExprId status, SMRange place) {
+/// Returns the node that checks a status before it is passed on. The status is then a part of the specification. If
+/// `count` is a variable, it has an arbitrary `argc`, and only the run with the given arguments is checked.
+ExprId CElaborator::checkedStatus(ExprId status, SMRange place, VarId count) {
   if (fold(status) == 0 || node(status).type != ScalarType::integer() || diagnostics.allows(Warning::ExitStatus, place))
     return status;
   SaveAndRestore within(unit, node(status).unit);
   program.units[unit].isFixed = true;
-  FunctionId check = callables[callableOfLibrary(libraryText(CheckOfStatus), {})].id;
+  SmallVector<ExprId> operands{status};
+  if (count != None)
+    operands.append({read(whole(count), &nowhere),
+                     number(std::ssize(programArguments) + 1, ScalarType::integer(), &nowhere, true)});
+  StringRef name = count == None ? StringRef(CheckOfStatus) : "__check_status_for";
+  FunctionId check = callables[callableOfLibrary(libraryText(name), {})].id;
   SourceSpan source = node(status).source;
-  ExprId call = make(Op::Call, ScalarType::integer(), source, source, {status});
+  ExprId call = make(Op::Call, ScalarType::integer(), source, source, operands);
   program.exprs[call].callee = check;
   return call;
 }
 
+/// Returns a global variable that gets the value of `argc` at the start.
+VarId CElaborator::keepArgumentCount(VarId parameter) {
+  SaveAndRestore outside(function, None);
+  VarId count = addVariable(typeFor(ScalarType::integer()), {});
+  UnitScope scope(*this, newUnit(UnitKind::Assignment, {}, true));
+  StmtId copy = evaluation(assign(whole(count), read(whole(parameter), &nowhere), &nowhere), {});
+  program.start = sequence({program.start, copy});
+  return count;
+}
+
 void CElaborator::checkExitStatus() {
-  if (program.isTask || program.hasInput())
+  const Function entry = program.functions[program.entry];
+  VarId parameter = entry.name == "main" && entry.parameters.size() >= 2 ? entry.parameters.front() : None;
+  if (program.isTask || program.hasInput(parameter))
     return;
+  VarId count = program.hasInput() ? keepArgumentCount(parameter) : None;
   size_t defined = callables.size();
   for (ExprId id = 0, end = program.exprs.size(); id < end; ++id) {
     if (node(id).op != Op::Call || !node(id).source.range.isValid())
       continue;
     if (const Function &callee = program.functions[node(id).callee]; callee.isLibrary && takesExitStatus(callee.name)) {
-      ExprId status = checkedStatus(node(id).operands.front(), node(id).source.range);
+      ExprId status = checkedStatus(node(id).operands.front(), node(id).source.range, count);
       program.exprs[id].operands.front() = status;
     }
   }
   // What a `main` gives back that the program calls itself need not be the status.
   auto isEntry = [&](const Callable &one) { return one.id == program.entry && !one.isCalled; };
-  const Function entry = program.functions[program.entry];
   if (entry.name == "main" && entry.resultVariable != None && any_of(callables, isEntry))
     for (StmtId id = 0; id < program.stmts.size(); ++id)
       if (const Stmt own = program.stmt(id);
           own.kind == StmtKind::Return && own.variable == entry.resultVariable && own.expr != None)
-        program.stmts[id].expr = checkedStatus(own.expr, own.range);
-  if (callables.size() > defined)
+        program.stmts[id].expr = checkedStatus(own.expr, own.range, count);
+  for (; defined < callables.size(); ++defined)
     defineFunction(static_cast<uint32_t>(defined));
 }
 

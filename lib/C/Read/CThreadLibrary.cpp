@@ -519,7 +519,8 @@ int sem_post(int *s) {
   return is_full ? -1 : 0;
 }
 int sem_getvalue(int *s, int *value) {
-  __begin(); __thread_check_semaphore(s); int now = s[VALUE]; __end();
+  /* To see an empty semaphore orders no more than a failed attempt to take it. */
+  __begin(); __thread_check_semaphore(s); int now = __attempt_fails(!s[VALUE]) ? 0 : s[VALUE]; __end();
   *value = now;
   return 0;
 }

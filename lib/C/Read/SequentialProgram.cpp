@@ -32,11 +32,7 @@ const Program &Program::readingToSearch() const {
   return prefersSecond ? *secondReading : *this;
 }
 
-bool Program::hasInput() const {
-  return hasArbitraryVariables() || callsForInput();
-}
-
-bool Program::callsForInput() const {
+bool Program::hasInput(VarId ignored) const {
   std::vector<bool> isReached = calledFrom(entry);
   isReached[entry] = true;
   auto isAsked = [&](const Expr &node) {
@@ -46,13 +42,13 @@ bool Program::callsForInput() const {
                                               readsStandardInput(functions[node.callee].name);
     return isInput && (function == None || isReached[function]);
   };
-  return llvm::any_of(exprs, isAsked);
+  return hasArbitraryVariables(ignored) || llvm::any_of(exprs, isAsked);
 }
 
-bool Program::hasArbitraryVariables() const {
+bool Program::hasArbitraryVariables(VarId ignored) const {
   return llvm::any_of(stmts, [&](const Stmt &statement) {
     return statement.kind == StmtKind::ArbitraryString ||
-           (statement.kind == StmtKind::Arbitrary &&
+           (statement.kind == StmtKind::Arbitrary && statement.variable != ignored &&
             llvm::any_of(exprs, [&](const Expr &use) { return use.variable == statement.variable; }));
   });
 }

@@ -404,12 +404,10 @@ struct Program {
   bool takesInput() const;
   /// Whether it depends on the standard input or on an arbitrary value that the user has asked for. Unlike that of
   /// takesInput(), the result ignores `rand`, parameters that are not used, and functions that are not called.
-  /// This and the next two need the trees.
-  bool hasInput() const;
-  /// Whether it can read the standard input, or call a function such as `nondet_int`.
-  bool callsForInput() const;
+  /// This and the next two need the trees. The variable `ignored` does not count.
+  bool hasInput(VarId ignored = None) const;
   /// Whether it uses a variable or a string that is arbitrary as a whole.
-  bool hasArbitraryVariables() const;
+  bool hasArbitraryVariables(VarId ignored = None) const;
   /// By function: whether a call of `caller` may lead to a call of it. The time is linear in the program.
   std::vector<bool> calledFrom(FunctionId caller) const;
   /// The most cells that a local array of varying length has if it fits on the stack.
