@@ -7,7 +7,6 @@
 #include "tenon/Check/Runs/ConcreteStates.h"
 #include "tenon/Check/Runs/QueueTexts.h"
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
-#include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/IR/Types/Primitives.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/ShownNames.h"
@@ -28,10 +27,12 @@ namespace {
 /// The last number of a configuration is the state of the property, which only follows.
 class NetworkSpace final : public StateSpace {
 public:
-  NetworkSpace(Network source, LtsRef property, bool showsHidden)
-      : network(std::move(source)), property(std::move(property)), showsHidden(showsHidden) {
+  NetworkSpace(Network source, LtsRef property, const SpaceOptions &options)
+      : network(std::move(source)), property(std::move(property)), showsHidden(options.showsHidden),
+        tellsMovers(options.observer != nullptr) {
     labels = network.table;
     for (const Component &component : network.components) {
+      processes.push_back(component.name);
       const Alphabet &alphabet = component.lts->alphabet();
       std::vector<bool> isUsed(alphabet.size() + 1);
       for (StateId state = 0; state < component.lts->stateCount(); ++state)
@@ -50,7 +51,20 @@ public:
     numberOf(Configuration(network.components.size() + 1));
   }
 
+  using Mover = std::pair<uint32_t, uint32_t>;
+  ArrayRef<Mover> transitionsOf(uint32_t step) const override { return steps[step]; }
+
 private:
+  uint32_t stepOf(const Interpreter::Move &move) {
+    std::vector<Mover> movers;
+    for (uint32_t process : move.movers)
+      movers.emplace_back(process, 0);
+    auto [entry, isNew] = stepNumbers.try_emplace(movers, steps.size());
+    if (isNew)
+      steps.push_back(entry->first);
+    return entry->second;
+  }
+
   StateId numberOf(const Configuration &c) {
     return isInError(c) ? ErrorState : numbers.numberOf(StateKey(c.begin(), c.end()));
   }
@@ -81,7 +95,8 @@ private:
         for (const Transition &transition : property->successors(watcher, *action))
           move.target.back() = transition.target;
       LabelId label = showsHidden ? network.labelOf(move.visibleLabel) : move.label;
-      found.push_back({label, label, numberOf(move.target)});
+      found.push_back(
+          {.label = label, .action = label, .target = numberOf(move.target), .step = tellsMovers ? stepOf(move) : 0});
     }
     return Extent::Whole;
   }
@@ -93,8 +108,10 @@ private:
   Network network;
   Interpreter interpreter{network};
   LtsRef property;
-  bool showsHidden;
+  bool showsHidden, tellsMovers;
   StateNumbers numbers;
+  std::map<std::vector<Mover>, uint32_t> stepNumbers{{{}, 0}};
+  std::vector<ArrayRef<Mover>> steps{1};
 };
 
 /// Returns the conditions that are left of some guards when their logical operators are taken apart.
@@ -191,15 +208,6 @@ public:
     return bits;
   }
 
-  bool isBack(size_t provider, StateId state) override {
-    auto number = static_cast<uint32_t>(find(providerBit, uint64_t(1) << provider) - providerBit.begin());
-    if (packed && system.components[number].isShared)
-      return none_of(usesOfMemory(system, number), [&](const ProgramTransition *use) {
-        return isQuiet(use->action) && isShutOut(use->action, packed->row(state - 1));
-      });
-    return !packed || std::ranges::includes(offersOf(number, packed->row(state - 1)), offersOf(number, firstRow));
-  }
-
   std::vector<std::string> varying() const override {
     std::vector<std::string> names;
     for (auto [id, variable] : enumerate(system.variables))
@@ -244,7 +252,6 @@ private:
                       });
       if (providerBit.emplace_back(provides && providers.size() < 64 ? uint64_t(1) << providers.size() : 0))
         providers.push_back(component.name);
-      sharedProviders |= component.isShared ? providerBit.back() : 0;
       for (const ProgramTransition &t : component.transitions)
         if (isHandOver(t.action.message.get()) ||
             (!t.memories.empty() && !t.action.communicates() && system.visible(t.action.label) == LabelTable::Tau))
@@ -310,59 +317,6 @@ private:
           one.slice(layout.offset(id), layout.size(id)) != other.slice(layout.offset(id), layout.size(id)))
         changed.push_back(id);
     return changed;
-  }
-
-  /// Whether the shared variables of a row stop a step that they allowed at first, for some values of its own
-  /// variables.
-  bool isShutOut(const ProgramAction &action, const std::vector<int64_t> &row) {
-    TermContext &terms = *system.terms;
-    auto [entry, isNew] = sharedConditions.try_emplace(&action);
-    SharedCondition &condition = entry->second;
-    if (isNew) {
-      Term both = terms.andOf({withInputs(terms, action.guard, {}), withInputs(terms, action.defined, {})});
-      Term shared = divideCondition(both, system.variables, terms).shared;
-      DenseMap<VariableId, Term> inputs;
-      for (VariableId id : variablesOf(shared))
-        if (const ProgramVariable &own = system.variables[id]; !own.isShared) {
-          inputs[id] = terms.variable(FirstInput + static_cast<VariableId>(condition.own.size()), own.sort);
-          condition.own.push_back({inputs[id], own.low, own.high});
-        }
-      condition.term = terms.substitute(shared, [&](VariableId id) { return inputs.lookup(id); });
-    }
-    bool isStopped = false;
-    if (countValues(condition.own) <= FewValues * FewValues)
-      forEachValue(condition.own, [&](ArrayRef<DataValue> values) {
-        RowEvaluator &evaluator = packed->evaluator();
-        evaluator.setInputs(values);
-        work += 2;
-        isStopped |= evaluator.holds(condition.term, firstRow) && !evaluator.holds(condition.term, row);
-      });
-    return isStopped;
-  }
-
-  /// The calls that a provider takes in a row, each with its arguments and its result.
-  std::set<std::pair<LabelId, std::vector<Rational>>> offersOf(uint32_t provider, const std::vector<int64_t> &row) {
-    std::set<std::pair<LabelId, std::vector<Rational>>> offers;
-    RowEvaluator &terms = packed->evaluator();
-    for (const ProgramTransition &t : system.components[provider].transitions) {
-      const ProgramAction &action = t.action;
-      if (t.to == ErrorLocation || !isQuiet(action) || countValues(action.inputs) > FewValues * FewValues)
-        continue;
-      forEachValue(action.inputs, [&](ArrayRef<DataValue> inputs) {
-        terms.setInputs(inputs);
-        ++work;
-        for (Term condition : {action.guard, action.defined, action.guardAfter, action.definedAfter})
-          if (!terms.holds(condition, row))
-            return;
-        std::vector<Rational> values;
-        for (const DataValue &input : inputs)
-          append_range(values, input.elements);
-        for (Term result : action.sent)
-          append_range(values, terms.evaluate(result, row).elements);
-        offers.emplace(action.label, std::move(values));
-      });
-    }
-    return offers;
   }
 
   /// What all edges of the same transitions have in common.
@@ -520,12 +474,6 @@ private:
   DenseMap<const ProgramAction *, uint32_t> ownerOf;
   DenseMap<LabelId, uint64_t> sharers;      ///< These threads have an action that is not quiet.
   DenseSet<const ProgramAction *> accesses; ///< These use shared variables, and show nothing.
-  /// What a step asks of the shared variables, with inputs in the place of its own variables.
-  struct SharedCondition {
-    Term term = nullptr;
-    std::vector<StepInput> own;
-  };
-  DenseMap<const ProgramAction *, SharedCondition> sharedConditions;
   std::optional<FiniteStates> packed;
   std::optional<ConcreteStates> concrete; ///< It serves where the states cannot be packed.
   BitVector violates;                     ///< By the number of a packed state.
@@ -556,8 +504,8 @@ std::unique_ptr<StateSpace> spaceOf(StringRef system, Lowering &lowering, const 
   }
   std::optional<Network> network = lowering.networkNamed(system);
   std::optional<DefinitionRef> property = lowering.theModel().findDefinition(options.property);
-  return network ? std::make_unique<NetworkSpace>(
-                       std::move(*network), property ? lowering.lts(*property) : options.formula, options.showsHidden)
+  return network ? std::make_unique<NetworkSpace>(std::move(*network),
+                                                  property ? lowering.lts(*property) : options.formula, options)
                  : nullptr;
 }
 

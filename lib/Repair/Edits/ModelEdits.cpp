@@ -16,20 +16,6 @@ StringRef nameOf(const ast::Definition &definition) {
   return channel ? spellingOf(channel->names.front()->range) : definition.name.name;
 }
 
-StringSet<> receivingVariablesOf(const EditWords &words) {
-  SystemCode system(words);
-  StringSet<> received, assigned;
-  for (const Outline &outline : system.outlines)
-    for (const Outline::Step *step : outline.simpleSteps())
-      if (const WrittenStep &form = system[*step]; form.receives())
-        received.insert(form.target);
-      else if (form.kind == StepForm::Kind::Store)
-        assigned.insert(form.simple->target->parts.front().name);
-  for (StringRef name : assigned.keys())
-    received.erase(name);
-  return received;
-}
-
 using EditFamily = void (*)(const DefinitionEditor &);
 
 static void addFamilies(ArrayRef<EditFamily> families, const SystemCode &system, const Outline &own,

@@ -20,7 +20,6 @@ struct SeenState {
   StateId number = 0;
   uint32_t mark = 0; ///< Each search for a cycle has its own two marks.
   bool isQueued = false, isExpanded = false;
-  bool canSettle = false; ///< It leads to a quiescent state.
 };
 } // namespace tenon
 
@@ -57,9 +56,6 @@ public:
     if (result.isComplete && !space.isSampled()) {
       for (std::string &variable : space.varying())
         result.varying.insert(std::move(variable));
-      findRestored();
-      findInevitable();
-      findUnaided();
     }
     result.unvisited = space.unvisited();
     result.partners = space.partners;
@@ -79,12 +75,7 @@ private:
     state.number = number;
     state.edges = space.edges(number);
     state.next = {arena.Allocate<SeenState *>(state.edges.size()), state.edges.size()};
-    if (state.edges.empty()) {
-      (space.isDeadlock(number) ? isStuck : result.canEnd) = true;
-      ends.push_back(number);
-    }
-    if ((state.canSettle = !space.providers.empty() && number != 0 && space.isQuiescent(number)))
-      quiescent.push_back(number);
+    isStuck |= state.edges.empty() && space.isDeadlock(number);
     for (auto [edge, next] : zip(state.edges, state.next)) {
       result.reachesError |= edge.target == ErrorState;
       if (counts(edge) && edge.target >= states.size())
@@ -117,13 +108,8 @@ private:
     uint32_t number = 0, terminalSets = 0;
     for (auto component = scc_begin(&states.front()); !component.isAtEnd(); ++component) {
       ++number;
-      bool canSettle = any_of(*component, [](const SeenState *state) {
-        return state->canSettle || any_of(state->next, std::mem_fn(&SeenState::canSettle));
-      });
-      for (SeenState *state : *component) {
+      for (SeenState *state : *component)
         state->component = number;
-        state->canSettle = canSettle;
-      }
       SmallDenseMap<LabelId, uint64_t, 8> inside;
       bool isTerminal = result.isComplete;
       uint64_t quiet = 0, acting = 0;
@@ -139,8 +125,6 @@ private:
       uint64_t halting = isTerminal ? haltingBetweenRestarts(*component) : 0;
       for (auto [thread, name] : enumerate(space.threads)) {
         uint64_t bit = uint64_t(1) << thread;
-        if ((quiet | acting) & bit)
-          result.endless.insert(name);
         if ((quiet & bit & ~space.quietThreads) && !result.spinning.contains(name) && spins(*component, bit))
           result.spinning.insert(name);
         if ((halting & bit) ||
@@ -217,70 +201,8 @@ private:
     });
   }
 
-  void findRestored() {
-    constexpr size_t MaxLooks = 64;
-    uint64_t used = 0;
-    for (const SeenState &state : states)
-      used |= state.canSettle ? space.changedProviders(0, state.number) : 0;
-    // Shared variables that keep other values are data. Which steps they allow then depends on tests that may change.
-    for (StateId state : quiescent)
-      used &= ~(space.changedProviders(0, state) & space.sharedProviders);
-    std::vector<size_t> looks(space.providers.size());
-    for (StateId state : quiescent)
-      for (uint64_t changed = space.changedProviders(0, state); changed != 0; changed &= changed - 1)
-        if (size_t number = countr_zero(changed); looks[number]++ < MaxLooks && !space.isBack(number, state)) {
-          result.displaced.insert(space.providers[number]);
-          looks[number] = MaxLooks;
-        }
-    for (auto [number, provider] : enumerate(space.providers))
-      if ((used >> number & 1) && !result.displaced.contains(provider))
-        result.restored.insert(provider);
-  }
-
-  void findInevitable() {
-    if (!result.canEnd)
-      return;
-    // Each state gets the words that all runs to it have, of which the first 64 are followed.
-    std::map<StringRef, uint64_t> words;
-    DenseMap<LabelId, uint64_t> bitOf;
-    for (LabelId action : make_first_range(result.possible))
-      if (!space.calls.contains(action) && !space.hidden.contains(action) && words.size() < 64)
-        bitOf[action] =
-            words.try_emplace(lastWordOf(space.labels->path(action)), uint64_t(1) << words.size()).first->second;
-    std::vector<std::optional<uint64_t>> done(states.size());
-    done[0] = 0;
-    for (std::deque<StateId> pending{0}; !pending.empty(); pending.pop_front())
-      for (const StateSpace::Edge &edge : states[pending.front()].edges) {
-        if (!counts(edge))
-          continue;
-        uint64_t common = (*done[pending.front()] | bitOf.lookup(edge.action)) & done[edge.target].value_or(UINT64_MAX);
-        if (std::exchange(done[edge.target], common) != common)
-          pending.push_back(edge.target);
-      }
-    for (auto word : words)
-      if (all_of(ends, [&](StateId end) { return *done[end] & word.second; }))
-        result.inevitable.insert(word.first.str());
-  }
-
-  void findUnaided() {
-    for (size_t thread = 0; thread < space.threads.size(); ++thread) {
-      uint32_t seen = ++marks;
-      for (std::vector<SeenState *> pending{&states.front()}; !pending.empty();) {
-        SeenState *state = pending.back();
-        pending.pop_back();
-        for (auto [edge, next] : zip(state->edges, state->next))
-          if (counts(edge) && (edge.movers & ~(uint64_t(1) << thread)) == 0) {
-            result.unaided.insert(edge.action);
-            if (std::exchange(next->mark, seen) != seen)
-              pending.push_back(next);
-          }
-      }
-    }
-  }
-
   StateSpace &space;
   const DenseSet<LabelId> &avoided;
-  std::vector<StateId> ends, quiescent;
   uint32_t marks = 0;
   std::deque<SeenState> states{1};
   std::vector<StateId> queue{0};

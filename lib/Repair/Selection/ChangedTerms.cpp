@@ -145,7 +145,6 @@ public:
     compareInitialValues();
     compareMarks();
     compareArbitraryValues();
-    compareLoops();
     return std::move(changes);
   }
 
@@ -246,7 +245,7 @@ private:
       return;
     if (!isType && partsOfGoals(before, mentions, system).contains(name))
       return add(Other, formatv("it changes or drops {0}, which is part of a goal", name));
-    // What is gone can no longer be called. If it was a thread, the scenario shows that.
+    // What is gone can no longer be called. If it was a thread, the runs show that.
     if (!now)
       return;
     if (isGiven(old))
@@ -353,33 +352,23 @@ private:
     return replacing({SMLoc::getFromPointer(mark.begin()), SMLoc::getFromPointer(mark.end())}, "");
   }
 
+  /// A shared variable that only `given` code stores to belongs to the environment, and so does its first value.
   void compareInitialValues() {
-    std::map<std::pair<StringRef, StringRef>, std::vector<const ast::Declarator *>> declared;
-    for (const ast::Definition *definition : newDefinitions)
-      for (const ast::Declarator *variable : nodesIn<ast::Declarator>(definition))
-        declared[{definition->name.name, variable->name.name}].push_back(variable);
-    for (const ast::Definition *definition : before.definitions())
-      for (const ast::Declarator *old : nodesIn<ast::Declarator>(definition)) {
-        ArrayRef<const ast::Declarator *> namesakes = declared[{definition->name.name, old->name.name}];
-        const ast::Expr *now = namesakes.size() == 1 ? namesakes.front()->initial : nullptr;
-        // A value that is computed from other variables or by a function is a part of the program.
-        auto isComputed = [](const ast::Expr *value, const CodeItems &version) {
-          auto callsCode = [](const ast::CallExpr *call) {
-            return call->label && call->label->form != ast::CallForm::Any;
-          };
-          return !version.variablesIn(value->range).empty() || any_of(nodesIn<ast::CallExpr>(value), callsCode);
-        };
-        bool isOfGiven = isa<ast::SharedDefinition>(definition) && ghosts.belongsToGiven(old->name.name);
-        if (isGiven(*definition) || !old->initial || !now || !(isOfGiven || ghosts.watchesStartOf(*old)) ||
-            isComputed(now, versions.after) ||
-            (!isa<ast::SharedDefinition>(definition) && isComputed(old->initial, versions.before)) ||
-            codeOf(spellingOf(old->initial->range)) == codeOf(spellingOf(now->range)))
-          continue;
-        add(Easier,
-            formatv("it changes the initial value of {0}, which {1}", old->name.name,
-                    isOfGiven ? "only given code stores to" : "a goal or an `assert` reads"),
-            replacing(now->range, spellingOf(old->initial->range)));
-      }
+    auto sharedIn = [](ArrayRef<const ast::Definition *> definitions) {
+      std::map<StringRef, const ast::Expr *> values;
+      for (const ast::Definition *definition : definitions)
+        if (const auto *shared = dyn_cast<ast::SharedDefinition>(definition); shared && !shared->given)
+          for (const ast::Declarator &variable : shared->declaration.items)
+            if (variable.initial)
+              values[variable.name.name] = variable.initial;
+      return values;
+    };
+    std::map<StringRef, const ast::Expr *> now = sharedIn(newDefinitions);
+    for (auto [name, old] : sharedIn(before.definitions()))
+      if (ghosts.belongsToGiven(name) && now.contains(name) &&
+          codeOf(spellingOf(old->range)) != codeOf(spellingOf(now[name]->range)))
+        add(Easier, formatv("it changes the initial value of {0}, which only given code stores to", name),
+            replacing(now[name]->range, spellingOf(old->range)));
   }
 
   static size_t countMarks(const CodeItems &items, StringRef owner, StringRef word) {
@@ -429,18 +418,6 @@ private:
       }
   }
 
-  /// A loop that is always left in its first round has no second one in which something could go wrong.
-  void compareLoops() {
-    for (const CodeItem &now : versions.after.all) {
-      const auto *jump = now.kind == CodeItem::Kind::Jump ? dyn_cast<ast::JumpStatement>(now.statement) : nullptr;
-      bool leaves = jump ? jump->word == ast::JumpStatement::Word::Break : now.kind == CodeItem::Kind::Jump;
-      if (leaves && ghosts.trustsRecords && !versions.sameAs(now) && versions.sameAs(*now.parent) &&
-          isa_and_nonnull<ast::LoopStatement, ast::ForEachStatement>(now.parent->statement))
-        add(Easier, formatv("it always leaves {0} in the first round", quotedCode(spellingOf(now.parent->range))),
-            replacing(now.range, "{ }"));
-    }
-  }
-
   std::vector<SourceEdit> restoring(const CodeItem &old) const {
     if (const CodeItem *now = versions.counterpartOf(old))
       return replacing(now->range, spellingOf(old.range));
@@ -460,23 +437,16 @@ private:
 
 std::vector<QuestionChange> changesOfQuestion(const CodeAlignment &versions, const GhostCode &ghosts,
                                               StringRef system) {
-  std::vector<QuestionChange> changes = TermComparison(versions, ghosts, system).run();
-  append_range(changes, ghosts.changesIn(versions));
-  return changes;
+  return TermComparison(versions, ghosts, system).run();
 }
 
-std::string withGoalsOf(const LoadedModel &other, const LoadedModel &version) {
-  auto goalsOf = [](const LoadedModel &loaded) {
-    return to_vector(make_filter_range(loaded.frontend().files().back().definitions, IsaPred<ast::GoalDefinition>));
-  };
-  auto own = goalsOf(version), others = goalsOf(other);
-  std::vector<SourceEdit> edits;
-  for (size_t i = 0; own.size() == others.size() && i < own.size(); ++i) {
-    StringRef old = spellingOf(own[i]->range);
-    edits.push_back(
-        {static_cast<size_t>(old.begin() - version.text().begin()), old.size(), spellingOf(others[i]->range).str()});
-  }
-  return applyEdits(version.text(), edits);
+StringSet<> wordsOfGoals(const LoadedModel &loaded, StringRef system) {
+  StringSet<> parts = partsOfGoals(loaded, Mentions(loaded), system), words;
+  for (const ast::Definition *definition : loaded.definitions())
+    if (isa<ast::GoalDefinition>(definition) || parts.contains(definition->name.name))
+      for (const TextToken &token : tokenize(spellingOf(definition->range)))
+        words.insert(token.text);
+  return words;
 }
 
 } // namespace tenon

@@ -1,258 +1,176 @@
-//===- Claims.cpp - What Tenon can prove about a repair -------------------===//
+//===- Claims.cpp - The judge of fixes, for models ------------------------===//
 
 #include "Claims.h"
 
+#include "FaultyModel.h"
+#include "QuestionChanges.h"
+#include "RepairAnswers.h"
 #include "RepairLog.h"
+#include "SmallInstance.h"
 
-#include "tenon/Core/Lts/Minimize.h"
-
+#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
-#include "llvm/Support/SaveAndRestore.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-/// All claims about one goal get the work of so many whole systems.
+/// All comparisons in the search for one goal get the work of so many whole systems.
 static constexpr uint64_t WorkOfClaims = 8 * WholeSystemWork;
 
-std::optional<EventGraph> ClaimProver::explore(StringRef property, Lowering &lowering) {
-  return EventGraph::explore(terms.system, lowering, regret.optionsFor(property), events, work);
+ClaimProver::ClaimProver(FaultyModel &faulty) : faulty(faulty) {
+  events.goalWords = wordsOfGoals(faulty.original, faulty.question.system);
+  events.judged = faulty.ghosts().judgedVariables();
+  if (std::optional<EditWords> words = expectedToStdOptional(
+          wordsFor(faulty.original, Mentions(faulty.original), faulty.question, {}, faulty.settings.sema)))
+    events.locks = lockWordsOf(*words);
+  for (const Aim &aim : faulty.aims) {
+    const RepairQuestion &asked = aim.question;
+    if (asked.system != faulty.question.system || aim.before == Verdict::Holds)
+      continue;
+    if (faulty.failsByStep(asked) && !asked.property.empty())
+      properties.push_back(asked.property);
+    end.mayDeadlock &= asked.kind != Goal::Kind::DeadlockFree && asked.kind != Goal::Kind::StuckFree;
+    end.needsAllThreads |= asked.kind == Goal::Kind::StuckFree;
+    hasRaces |= asked.kind == Goal::Kind::RaceFree;
+  }
+  if (properties.empty())
+    properties.emplace_back();
 }
 
-bool ClaimProver::isExplored() {
+std::optional<EventGraph> ClaimProver::explore(LoadedModel &loaded, StringRef property, uint64_t maxWork) {
+  return eventGraphOf(loaded, {faulty.question.system, faulty.regret.optionsFor(property), hasRaces, maxWork}, events,
+                      work);
+}
+
+bool ClaimProver::isExplored(uint64_t maxWork) {
   if (!events.isOfFaulty)
-    return !watched.empty();
-  for (const std::string &property : terms.properties) {
-    std::optional<EventGraph> one = explore(property, faulty.lowering());
-    if (!one) {
-      watched.clear();
+    return judge.has_value();
+  std::vector<EventGraph> graphs;
+  for (const std::string &property : properties)
+    if (std::optional<EventGraph> graph = explore(faulty.original, property, maxWork))
+      graphs.push_back(std::move(*graph));
+    else
       break;
-    }
-    watched.emplace_back(std::move(*one)).findGoodStates(terms.ending);
-  }
   events.isOfFaulty = false;
-  return !watched.empty();
-}
-
-const EventGraph &ClaimProver::wholeFaulty() {
-  if (!unwatched) {
-    SaveAndRestore recording(events.isOfFaulty, true);
-    unwatched.emplace(terms.properties.front().empty() ? std::nullopt : explore("", faulty.lowering()));
-  }
-  return *unwatched ? **unwatched : watched.front();
+  if (graphs.size() == properties.size())
+    judge.emplace(std::move(graphs), end, events.table);
+  return judge.has_value();
 }
 
 bool ClaimProver::canProve() {
   return work < WorkOfClaims && isExplored();
 }
 
-std::optional<FaultyScenario> ClaimProver::scenario() {
-  if (!isExplored())
-    return std::nullopt;
-  auto scenarioOfRuns = [&](RunChoice choice) {
-    return watched.front().scenarioOf(choice, terms.system, faulty.theModel());
-  };
-  return FaultyScenario{scenarioOfRuns({}), scenarioOfRuns({.onlyGood = true}),
-                        scenarioOfRuns({.onlyGood = true, .onlyUninterrupted = true, .yields = true}),
-                        watched.front().recurringActions(), hasGoodRuns()};
-}
-
-bool ClaimProver::hasGoodRuns() const {
-  return !terms.isVacuous && all_of(watched, std::mem_fn(&EventGraph::hasGoodRuns));
-}
-
-//===----------------------------------------------------------------------===//
-// Comparisons
-//===----------------------------------------------------------------------===//
-
-RunInclusion ClaimProver::follow(ArrayRef<Lts> leaders, const Lts &follower, Leeway leeway) {
-  work += (leaders.size() * leaders.front().transitionCount() + follower.transitionCount()) / 2;
-  RunInclusion result = findLostRun(leaders, follower, events, leeway, work, work + WholeSystemWork);
-  if (!result.holds())
-    logRepair([&] {
-      return result.lost ? "only one version has " + events.describe(*result.lost) : "the runs are too many to compare";
-    });
-  return result;
-}
-
-std::vector<Lts> ClaimProver::faultyRuns(EventView view, RunChoice choice) const {
-  std::vector<Lts> runs;
-  for (const EventGraph &one : watched)
-    runs.push_back(one.runs(view, choice));
-  return runs;
-}
-
-RunInclusion ClaimProver::keeps(const EventGraph &repaired, EventView view, RunChoice choice, Leeway leeway) {
-  return follow(faultyRuns(view, choice), repaired.runs(view), leeway);
-}
-
-bool ClaimProver::isAbout(EventId event, ArrayRef<std::string> words) const {
-  return events[event].kind <= RunEvent::Kind::Receipt &&
-         is_contained(words, lastWordOf(faulty.theModel().labels->path(events[event].action)));
-}
-
-EventId ClaimProver::inFull(EventId event, ArrayRef<std::string> exempt) {
-  using enum RunEvent::Kind;
-  RunEvent::Kind kind = events[event].kind;
-  if (kind == ThreadEnd || kind == Failure || kind == Assertion || (kind == Store && events[event].isNew) ||
-      isAbout(event, exempt))
-    return LabelTable::Tau;
-  return kind <= Call ? events.byAnyone(event) : event;
-}
-
-/// A thread whose code is as it was computes what it did. An edit of anything else may concern them all.
-uint64_t ClaimProver::editedThreads(const Revision &revision, const EventGraph &repaired) const {
-  EventRecorder &before = *watched.front().recorder;
-  uint64_t all = before.allThreads() | repaired.recorder->allThreads(), edited = 0;
-  const SystemModel *system = faulty.theModel().findSystem(terms.system);
-  for (auto [position, leaf] : enumerate(system ? ArrayRef(system->leaves) : ArrayRef<SystemLeaf>()))
-    if (revision.changed.contains(leaf.component ? leaf.component->declaredName : StringRef(leaf.definition)))
-      edited |= before.threadAt(position) != 0 ? before.threadAt(position) : all;
-  return edited != 0 ? edited : all;
-}
-
-//===----------------------------------------------------------------------===//
-// Claims
-//===----------------------------------------------------------------------===//
-
-std::string ClaimProver::proveSynchronization(const Revision &revision, const EventGraph &repaired) {
-  using enum RunEvent::Kind;
-  bool moves = revision.has({EditKind::Exchange, EditKind::Move, EditKind::Mirror}), hasHalted = false;
-  auto isWork = [&](EventId id) {
-    const RunEvent &event = events[id];
-    return !event.isMeans && !(event.kind == Store && event.isNew) && !isAbout(id, revision.exempt);
-  };
-  auto ofAll = [&](EventId id) { return isWork(id) ? id : LabelTable::Tau; };
-  if (!events.tellsThreadsApart() ||
-      !keeps(repaired, ofAll, {.onlyGood = true, .onlyUninterrupted = true}, {moves}).holds())
-    return "";
-  for (uint64_t rest = editedThreads(revision, repaired); rest != 0; rest &= rest - 1) {
-    uint64_t thread = uint64_t(1) << countr_zero(rest);
-    auto partOf = [&](const EventGraph &graph, RunChoice choice, bool showsFailure) {
-      auto view = [&](EventId id) {
-        bool counts = isWork(id) && (events[id].threads & thread) && (showsFailure || events[id].kind != Failure);
-        return counts ? id : LabelTable::Tau;
+/// A check that is undecided at a larger size says nothing against the fix.
+void ClaimProver::checkLargerSizes(LoadedModel &version, Comparison &comparison) {
+  for (const SmallInstance &larger : nextLargerInstances(version, faulty.question.system, faulty.settings)) {
+    Allowance allowance(faulty.budget, ProofSeconds, faulty.mayNeedSolver(faulty.question.system));
+    LoadedModel loaded(version.text(), faulty.file, larger.settings.sema, allowance);
+    for (const Aim &aim : faulty.aims) {
+      if (!loaded.isGood() || aim.question.system != faulty.question.system)
+        continue;
+      work += ShortWork;
+      auto fails = [&](LoadedModel &model, const RepairSettings &settings) {
+        std::optional<Answer> answer = worstResultOf(aim.question, model.lowering(), settings, false, false);
+        return answer && answer->verdict == Verdict::Violated;
       };
-      // Most steps of the others make no difference to one thread.
-      Lts part = graph.runs(view, choice);
-      work += part.transitionCount();
-      return cantFail(minimized(part, Equivalence::Branching, Budget()));
-    };
-    // The thread does nothing new. A missing release or wakeup may have kept it from some of its code in all runs.
-    Lts after = partOf(repaired, {}, /*showsFailure=*/false);
-    RunInclusion old = follow(after, partOf(wholeFaulty(), {}, /*showsFailure=*/true), {moves, /*excusesHalt=*/!moves});
-    if (!old.holds())
-      return "";
-    hasHalted |= old.hasHalted;
-    // A statement that moves must not lead the thread another way, even if the old way was a wrong one.
-    if (moves &&
-        !follow(partOf(wholeFaulty(), {.onlyUninterrupted = true}, /*showsFailure=*/false), after, {moves}).holds())
-      return "";
+      // The user may have asked about one goal, and left another violated.
+      if (fails(loaded, larger.settings) && !fails(version, faulty.settings))
+        return comparison.add(Difference::Kind::LargerSize,
+                              formatv("with {0}, it is not true that {1}", larger.values, aim.question.statement()));
+    }
   }
-  return formatv("each thread computes what it did{0}, and the good runs in which none is interrupted are kept",
-                 hasHalted ? " as far as it came" : "");
 }
 
-std::string ClaimProver::proveCondition(const Revision &revision, const EventGraph &repaired) {
-  // A call whose only effect is to assert something must not be skipped where it has been harmless. If the test has
-  // become a part of the same step, the runs do not show that, and the step counts as another one.
-  bool skips = revision.has(EditKind::Skip);
-  auto view = [&](EventId event) {
-    return skips && events[event].kind == RunEvent::Kind::Assertion ? event : inFull(event);
-  };
-  // To keep all good runs says nothing if they are not known, if there are none, or if the edit only lets a step go
-  // without waiting.
-  if (!terms.hasAskedGoal || !hasGoodRuns() || !keeps(repaired, view, {.onlyGood = true}).holds() ||
-      (!terms.failsByStep && !keeps(repaired, view, {}).lost))
-    return "";
-  // A new way could skip the very stores that the goal judges.
-  auto withoutEnd = [&](EventId id) { return events[id].kind == RunEvent::Kind::End ? LabelTable::Tau : inFull(id); };
-  if (terms.looksAtValues && !follow(repaired.runs(withoutEnd), wholeFaulty().runs(withoutEnd)).holds())
-    return "";
-  return "all good runs are kept";
+Comparison ClaimProver::compare(StringRef text, uint64_t maxWork) {
+  using enum Difference::Kind;
+  LoadedModel version = faulty.load(text);
+  Comparison comparison;
+  if (std::optional<EventGraph> graph =
+          version.isGood() && isExplored(maxWork) ? explore(version, "", maxWork) : std::nullopt)
+    comparison = judge->compare(*graph, {.maxWork = maxWork}, work);
+  else
+    comparison.add(Undecided, "there are too many states or values to compare the runs");
+  if (faulty.isOnlyVacuous())
+    comparison.add(NoPassingRun, "the goal was vacuous, so no run of the faulty text shows what was meant");
+  if (version.isGood())
+    if (std::vector<std::string> read = faulty.ghosts().readBy(GhostCode(CodeItems(version))); !read.empty())
+      comparison.add(GhostRead,
+                     "the program now reads `" + join(read, "`, `") + "`, which only goals and assertions read");
+  if (comparison.isVerified())
+    checkLargerSizes(version, comparison);
+  // A search that was cut short looks like one that was too large.
+  if (Budget::Limit limit = faulty.budget.exceeded(); limit != Budget::Limit::None)
+    return {{{Undecided, "the runs were not compared: " + faulty.budget.describe(limit)}}};
+  return comparison;
 }
 
-std::string ClaimProver::proveSlip(const Revision &revision, const EventGraph &repaired) {
+const Comparison &ClaimProver::comparisonOf(StringRef text) {
+  auto [entry, isNew] = comparisons.try_emplace(text);
+  if (isNew)
+    entry->second = compare(text, canProve() ? WholeSystemWork : 0);
+  return entry->second;
+}
+
+/// A typo is in all runs, so it is compared without the actions that it concerns. Its evidence is in the text.
+bool ClaimProver::keepsRunsApartFromSlip(const Revision &revision) {
+  using enum Difference::Kind;
+  LoadedModel version = faulty.load(revision.repair.text);
+  std::optional<EventGraph> graph =
+      version.isGood() && canProve() ? explore(version, "", WholeSystemWork) : std::nullopt;
   auto isKeptWithout = [&](ArrayRef<std::string> words) {
-    return keeps(repaired, [&](EventId event) { return inFull(event, words); }, {.onlyGood = true}).holds();
+    auto isIgnored = [&](const RunEvent &event) { return is_contained(words, event.word); };
+    return !judge->compare(*graph, {isIgnored, WholeSystemWork}, work).has({LostRun, Undecided});
   };
   // Of two steps that change places, one was misplaced.
-  if (revision.has(EditKind::Exchange) ? none_of(revision.exempt, isKeptWithout) : !isKeptWithout(revision.exempt))
-    return "";
-  return revision.evidence + ", and the good runs are kept apart from this";
+  return graph &&
+         (revision.has(EditKind::Exchange) ? any_of(revision.exempt, isKeptWithout) : isKeptWithout(revision.exempt));
 }
 
-void ClaimProver::vouch(Revision &revision, Lowering &version) {
-  std::optional<EventGraph> repaired = canProve() ? explore("", version) : std::nullopt;
-  RepairKind &kind = revision.repair.kind;
-  std::string claim;
-  if (repaired && kind == RepairKind::Synchronization)
-    claim = proveSynchronization(revision, *repaired);
-  else if (repaired && kind == RepairKind::Condition)
-    claim = proveCondition(revision, *repaired);
-  else if (repaired && kind == RepairKind::Slip)
-    claim = proveSlip(revision, *repaired);
-  if (claim.empty())
-    kind = RepairKind::Guess;
-  else
-    revision.repair.grounds = {claim};
-}
-
-//===----------------------------------------------------------------------===//
-// Doubts
-//===----------------------------------------------------------------------===//
-
-namespace {
-/// A lost run is shown with as little as it takes.
-enum class RunDetail { OldActions, ActionsAndCalls, SharedStores, Stores };
-} // namespace
-
-/// Locks and the starts and ends of threads are bookkeeping, and are never shown.
-static bool isShownWith(const RunEvent &event, RunDetail detail) {
-  using enum RunEvent::Kind;
-  if (event.text.empty() || event.kind == Lock || event.kind == Link)
-    return false;
-  if (event.kind == Store)
-    return detail >= (event.isLocal ? RunDetail::Stores : RunDetail::SharedStores);
-  return detail != RunDetail::OldActions || (event.kind != Call && !event.isNew);
-}
-
-std::string ClaimProver::describeDoubt(Lowering &version) {
-  constexpr const char *TooLarge = "there are too many states or values to show that it keeps the good runs";
-  std::optional<EventGraph> repaired = isExplored() ? explore("", version) : std::nullopt;
-  if (!repaired)
-    return TooLarge;
-  if (!hasGoodRuns())
-    return "no run of the faulty model is good, so none shows what was meant";
-  // A run that can go on to meet each of two properties may not be able to meet both.
-  const char *good = terms.hasAllGoals && watched.size() == 1 ? "good " : "";
-  RunInclusion kept;
-  for (RunDetail detail :
-       {RunDetail::OldActions, RunDetail::ActionsAndCalls, RunDetail::SharedStores, RunDetail::Stores}) {
-    auto view = [&](EventId event) { return isShownWith(events[event], detail) ? inFull(event) : LabelTable::Tau; };
-    std::vector<Lts> before = faultyRuns(view, {.onlyGood = true});
-    Lts after = repaired->runs(view, {.inAnyOrder = detail >= RunDetail::SharedStores});
-    kept = follow(before, after);
-    if (!kept.lost)
-      continue;
-    const char *counted = detail >= RunDetail::SharedStores      ? "comparing stores too, "
-                          : detail == RunDetail::ActionsAndCalls ? "comparing calls and new actions too, "
-                                                                 : "";
-    // The actions of a run are its story, so they all stay.
-    std::vector<EventId> run = detail == RunDetail::OldActions ? *kept.lost : coreOfLostRun(*kept.lost, after, events);
-    return formatv("{0}it loses the {1}run {2}", counted, good, events.describe(run));
+/// An edit with a purpose that loses no passing run is a likelier repair than any other, even if it is not verified. So
+/// it keeps its kind until explain(), unless only verified ones are wanted.
+void ClaimProver::vouch(Revision &revision) {
+  using enum Difference::Kind;
+  FoundRepair &repair = revision.repair;
+  if (repair.kind == RepairKind::Slip) {
+    if (keepsRunsApartFromSlip(revision))
+      repair.grounds = {revision.evidence + ", and apart from this the passing runs without preemption are kept"};
+  } else if (const Comparison &facts = comparisonOf(repair.text);
+             facts.isVerified() ||
+             (faulty.settings.allowsGuess && !facts.has({LostRun, LostWork, Undecided}) &&
+              (repair.kind == RepairKind::Synchronization || !facts.has({LostOutcome, NewRun, NoPassingRun})))) {
+    repair.grounds = {ClaimOfVerifiedFix.str()};
   }
-  return kept.isDecided ? "it keeps the good runs, but nothing shows that it is the change that was meant" : TooLarge;
+  if (repair.grounds.empty())
+    repair.kind = RepairKind::Guess;
 }
 
-std::vector<std::string> ClaimProver::doubtsAbout(const FoundRepair &guess, Lowering &version,
-                                                  const RepairSettings &settings) {
-  std::vector<std::string> doubts{describeDoubt(version)};
-  if (!guess.changes.empty())
-    doubts.push_back(formatv("to choose the place yourself, write `??` in {0} or wherever you suspect the fault",
-                             settings.nameOfLine(guess.changes.front().line, faulty.text())));
-  return doubts;
+void ClaimProver::weigh(Revision &revision) {
+  using enum Difference::Kind;
+  for (const Difference &difference : comparisonOf(revision.repair.editedText).differences) {
+    bool isTooMuch = is_contained(
+        {GhostRead, LargerSize, LostThread, LostConcurrency, DeadCode, LostSynchronization, NewRace}, difference.kind);
+    revision.loses |= isTooMuch;
+    revision.against.lostWork += difference.kind == LostWork && revision.repair.kind != RepairKind::Slip;
+    if (isTooMuch)
+      revision.repair.costs.push_back(difference.sentence);
+  }
+}
+
+void ClaimProver::explain(FoundRepair &repair) {
+  if (repair.counts && repair.kind == RepairKind::Slip)
+    return;
+  std::vector<std::string> facts = comparisonOf(repair.editedText).sentences();
+  if (repair.counts && repair.kind != RepairKind::Guess && facts.empty())
+    return;
+  repair.kind = RepairKind::Guess;
+  erase_if(facts, [&](const std::string &fact) { return is_contained(repair.costs, fact); });
+  repair.grounds = {facts.empty() ? "nothing shows that it is the change that was meant" : facts.front()};
+  if (!repair.changes.empty())
+    repair.grounds.push_back(
+        formatv("to choose the place yourself, write `??` in {0} or wherever you suspect the fault",
+                faulty.settings.nameOfLine(repair.changes.front().line, faulty.original.text())));
 }
 
 } // namespace tenon

@@ -1,78 +1,55 @@
-//===- Claims.h - What Tenon can prove about a repair ---------------------===//
-//
-// The form of an edit proposes a claim, and the runs of the two versions decide whether it is true.
-// docs/repair-reference.md has the claims.
-//
-//===----------------------------------------------------------------------===//
+//===- Claims.h - The judge of fixes, for models --------------------------===//
 
 #ifndef TENON_LIB_REPAIR_SELECTION_CLAIMS_H
 #define TENON_LIB_REPAIR_SELECTION_CLAIMS_H
 
-#include "EventGraph.h"
-#include "Regret.h"
-#include "RunInclusion.h"
+#include "ModelGraph.h"
+
+#include "tenon/Repair/Judge/FixJudge.h"
+#include "tenon/Repair/Selection/EditSearch.h"
 
 namespace tenon {
 
-/// Says which runs of a system are good.
-struct GoodRunTerms {
-  std::string system;
-  /// A run must violate none of these, where an empty name stands for ERROR alone. Goals that no finite run violates
-  /// are not among them. So more runs count as good than are, which can only turn a repair into a guess.
-  std::vector<std::string> properties;
-  GoodEnding ending;
-  bool failsByStep =
-      false;              ///< The goal that is repaired is violated by a step that happens, and not by one that lacks.
-  bool isVacuous = false; ///< No run meets that goal.
-  bool hasAskedGoal = true;   ///< That goal was not left out.
-  bool hasAllGoals = true;    ///< No goal was left out.
-  bool looksAtValues = false; ///< The goal that is repaired tests variables.
-};
+class FaultyModel;
 
-/// Compares versions of a model with the good runs of the faulty one, which it explores once.
+/// Compares versions of a model with the passing runs of the faulty one, which it explores once.
 class ClaimProver {
 public:
-  /// The first two arguments must outlive this.
-  ClaimProver(LoadedModel &faulty, const Regret &regret, GoodRunTerms terms)
-      : faulty(faulty), regret(regret), terms(std::move(terms)) {}
+  /// The model must be prepared, and must outlive this.
+  explicit ClaimProver(FaultyModel &faulty);
 
-  /// Whether the faulty system is small enough to have all its states. The first call explores it.
-  bool isExplored();
-  /// Whether it is explored, and there is work left.
+  /// Whether the faulty system is small enough to have all its states. The first call explores it within `maxWork`.
+  bool isExplored(uint64_t maxWork = WholeSystemWork);
+  /// Whether it is explored, and a search has work left.
   bool canProve();
-  /// Returns nothing if the faulty system is too large.
-  std::optional<FaultyScenario> scenario();
-  /// Proves the claim of a revision and sets its grounds, or makes it a guess.
-  void vouch(Revision &revision, Lowering &version);
-  /// Says what speaks against a guess, and where a hole would help.
-  std::vector<std::string> doubtsAbout(const FoundRepair &guess, Lowering &version, const RepairSettings &settings);
+
+  /// Finds all that speaks against the claim for a text whose goals hold. Each graph and each inclusion of runs gets
+  /// `maxWork`.
+  Comparison compare(llvm::StringRef text, uint64_t maxWork);
+
+  // The rest serves the search of repairs.
+  /// Sets the grounds of a revision whose kind the facts support, or makes it a guess.
+  void vouch(Revision &revision);
+  /// Marks a revision that gives up too much, and counts the work that it loses.
+  void weigh(Revision &revision);
+  /// Makes a repair a guess unless it is verified and counts, and gives a guess its grounds.
+  void explain(FoundRepair &repair);
 
 private:
-  std::optional<EventGraph> explore(llvm::StringRef property, Lowering &lowering);
-  /// The faulty model, whose runs go on behind a violation unless that makes it too large.
-  const EventGraph &wholeFaulty();
-  bool hasGoodRuns() const;
-  RunInclusion follow(llvm::ArrayRef<Lts> leaders, const Lts &follower, Leeway leeway = {});
-  std::vector<Lts> faultyRuns(EventView view, RunChoice choice) const;
-  /// Whether a version has some runs of the faulty model.
-  RunInclusion keeps(const EventGraph &repaired, EventView view, RunChoice choice, Leeway leeway = {});
-  bool isAbout(EventId event, llvm::ArrayRef<std::string> words) const;
-  /// The view of all that a run of the whole system does, apart from the actions with some words.
-  EventId inFull(EventId event, llvm::ArrayRef<std::string> exempt = {});
-  uint64_t editedThreads(const Revision &revision, const EventGraph &repaired) const;
+  std::optional<EventGraph> explore(LoadedModel &loaded, llvm::StringRef property, uint64_t maxWork);
+  const Comparison &comparisonOf(llvm::StringRef text);
+  void checkLargerSizes(LoadedModel &version, Comparison &comparison);
+  bool keepsRunsApartFromSlip(const Revision &revision);
 
-  // These return the sentence that has been proved, or nothing.
-  std::string proveSynchronization(const Revision &revision, const EventGraph &repaired);
-  std::string proveCondition(const Revision &revision, const EventGraph &repaired);
-  std::string proveSlip(const Revision &revision, const EventGraph &repaired);
-  std::string describeDoubt(Lowering &version);
-
-  LoadedModel &faulty;
-  const Regret &regret;
-  GoodRunTerms terms;
-  RunEvents events;
-  std::vector<EventGraph> watched; ///< It has one for each property, or none if one is too large.
-  std::optional<std::optional<EventGraph>> unwatched;
+  FaultyModel &faulty;
+  /// A passing run must violate none of these, where an empty name stands for ERROR alone. Goals that no finite run
+  /// violates are not among them. So more runs count as passing than are, and a fix has to keep more.
+  std::vector<std::string> properties;
+  PassingEnd end{.mayDeadlock = true};
+  bool hasRaces = false;
+  ModelEvents events;
+  std::optional<FixJudge> judge;
+  llvm::StringMap<Comparison> comparisons; ///< By the texts of a search.
   uint64_t work = 0;
 };
 

@@ -19,24 +19,12 @@ std::optional<size_t> CodeItem::wayIn(const CodeItem &head) const {
   return std::nullopt;
 }
 
-bool CodeItem::hasCall() const {
-  bool found = false;
-  if (statement)
-    ast::walk(statement, [&](ast::Node node) {
-      const auto *call = node.as<ast::CallExpr>();
-      found |= call && range.Start.getPointer() <= call->range.Start.getPointer() &&
-               call->range.End.getPointer() <= range.End.getPointer();
-      return !found;
-    });
-  return found;
-}
-
 namespace {
 
 /// Appends the items of some definitions to a list.
 class ItemLister {
 public:
-  ItemLister(std::deque<CodeItem> &items, const StringSet<> &lockWords) : items(items), lockWords(lockWords) {}
+  explicit ItemLister(std::deque<CodeItem> &items) : items(items) {}
 
   /// A call of a function that only asserts is an assertion, so these functions have to be known first.
   void noteCheckers(const ast::Definition &owner) {
@@ -98,15 +86,15 @@ private:
     return step.kind == ast::SimpleStatement::Kind::Call ? step.target->parts.back().name : "";
   }
 
-  Kind kindOf(const ast::SimpleStatement &step) const {
+  static Kind kindOf(const ast::SimpleStatement &step) {
     if (step.kind == ast::SimpleStatement::Kind::Label)
       return Kind::Action;
     StringRef callee = calleeOf(step);
-    return callee == MutexLock || callee == MutexUnlock || lockWords.contains(callee) ? Kind::Bracket : Kind::Work;
+    return callee == MutexLock || callee == MutexUnlock ? Kind::Bracket : Kind::Work;
   }
 
   CodeItem &emit(Kind kind, SMRange range, const ast::Statement *statement, const Site &site) {
-    items.push_back({kind, codeOf(spellingOf(range)), range, definition, statement, nullptr, site.whole, site.isInList,
+    items.push_back({kind, codeOf(spellingOf(range)), range, definition, statement, site.whole, site.isInList,
                      std::exchange(marks, {}), site.parent, site.way, items.size()});
     return items.back();
   }
@@ -127,8 +115,7 @@ private:
 
   void addIf(const ast::IfStatement &conditional, Site site) {
     for (const ast::IfStatement::Branch &branch : conditional.branches) {
-      CodeItem &head = emit(Kind::Head, branch.head, &conditional, site);
-      head.condition = branch.condition;
+      const CodeItem &head = emit(Kind::Head, branch.head, &conditional, site);
       addBody(branch.body, &head, 0);
       site.parent = &head;
       site.way = 1;
@@ -226,7 +213,6 @@ private:
   }
 
   std::deque<CodeItem> &items;
-  const StringSet<> &lockWords;
   StringSet<> checkers;
   const ast::Definition *definition = nullptr;
   SmallVector<const ast::Statement *, 1> marks; ///< They belong to the next item.
@@ -234,9 +220,8 @@ private:
 
 } // namespace
 
-CodeItems::CodeItems(const LoadedModel &loaded, const StringSet<> &lockWords)
-    : loaded(loaded), symbols(Meanings(loaded.frontend().files()).table()) {
-  ItemLister lister(all, lockWords);
+CodeItems::CodeItems(const LoadedModel &loaded) : loaded(loaded), symbols(Meanings(loaded.frontend().files()).table()) {
+  ItemLister lister(all);
   for (const ast::Definition *definition : loaded.definitions())
     lister.noteCheckers(*definition);
   for (const ast::Definition *definition : loaded.definitions())
@@ -257,17 +242,6 @@ const CodeItem *CodeItems::neighborOf(const CodeItem &item, int direction) const
       return &other;
   }
   return nullptr;
-}
-
-StringSet<> CodeItems::variablesIn(SMRange range) const {
-  StringSet<> names;
-  for (const Occurrence &name : symbols.occurrences())
-    if (const Symbol &symbol = symbols[name.symbol];
-        name.range.Start.getPointer() >= range.Start.getPointer() &&
-        name.range.End.getPointer() <= range.End.getPointer() &&
-        is_contained({SymbolKind::DataVariable, SymbolKind::SharedVariable}, symbol.kind))
-      names.insert(symbol.name);
-  return names;
 }
 
 SourceEdit CodeItems::replacing(SMRange range, std::string code) const {
@@ -330,14 +304,10 @@ CodeAlignment::CodeAlignment(const CodeItems &before, const CodeItems &after) : 
         pairs[*other] = one;
       }
   };
-  auto kept = same;
   pairUp(old, now, same, [](const CodeItem &one, const CodeItem &other) {
     return one.code == other.code && one.definition->name.name == other.definition->name.name;
   });
   pairUp(old, now, same, [](const CodeItem &one, const CodeItem &other) { return one.code == other.code; });
-  for (const CodeItem *item : make_first_range(same))
-    if (!kept.contains(item))
-      moved.insert(item);
   for (const ListDifference &difference : differences)
     pairUp(Items(old).slice(difference.oldPosition, difference.removed),
            Items(now).slice(difference.newPosition, difference.added), replaced,

@@ -31,7 +31,6 @@ struct CodeItem {
   llvm::SMRange range; ///< Of a head, this leaves the bodies out.
   const ast::Definition *definition = nullptr;
   const ast::Statement *statement = nullptr; ///< It is null where a component begins.
-  const ast::Expr *condition = nullptr;      ///< Only the head of an `if` has it.
 
   /// This is the whole statement, with any `when` or mark in front of it.
   const ast::Statement *whole = nullptr;
@@ -42,10 +41,6 @@ struct CodeItem {
   size_t way = 0;                   ///< It lies in this branch of its parent. `else` is the second of an `if`.
   size_t position = 0;              ///< Among all items.
 
-  /// Whether it does something that a user would miss, and is no mere means or check.
-  bool isWork() const { return kind == Kind::Work || kind == Kind::Action; }
-  /// Whether an expression in its own text is a call, also of a built-in function.
-  bool hasCall() const;
   /// Returns the branch of a head in which it lies at any depth, if it does.
   std::optional<size_t> wayIn(const CodeItem &head) const;
 };
@@ -53,16 +48,13 @@ struct CodeItem {
 /// The components and functions of a model, as one list in the order of the text. The model must outlive it.
 class CodeItems {
 public:
-  /// Calls with the `lockWords` count as brackets.
-  CodeItems(const LoadedModel &loaded, const llvm::StringSet<> &lockWords);
+  explicit CodeItems(const LoadedModel &loaded);
 
   /// Whether a definition stands in the file itself, and is not `given`.
   bool isEditable(const ast::Definition &definition) const;
   /// The nearest statement before (-1) or behind (1) an item in its own branch, without assertions, brackets and
   /// declarations. It may be null.
   const CodeItem *neighborOf(const CodeItem &item, int direction) const;
-  /// The names of the variables that stand in a part of the text.
-  llvm::StringSet<> variablesIn(llvm::SMRange range) const;
 
   SourceEdit replacing(llvm::SMRange range, std::string code) const;
   /// These put a statement beside an item, and add braces where it takes them.
@@ -74,17 +66,16 @@ public:
   std::deque<CodeItem> all;
 };
 
-/// Says which items of one version are those of another. It keeps as many as it can in their order, and calls the other
-/// equal ones moved. The time is that of differencesOf().
+/// Says which items of one version are those of another. It keeps as many as it can in their order, and then pairs
+/// the other equal ones. The time is that of differencesOf().
 class CodeAlignment {
 public:
   CodeAlignment(const CodeItems &before, const CodeItems &after);
 
-  /// The item with the same code in the other version, or null. It works in both directions, like the next two.
+  /// The item with the same code in the other version, or null. It works in both directions, like the next.
   const CodeItem *sameAs(const CodeItem &item) const { return same.lookup(&item); }
   /// The same item, or else one of its kind that has taken its place, or else null.
   const CodeItem *counterpartOf(const CodeItem &item) const;
-  bool isMoved(const CodeItem &item) const { return moved.contains(&item); }
 
   /// Returns the edits that put a statement into the new version where an old item stood. There are none if nothing is
   /// left of its neighbors.
@@ -94,7 +85,6 @@ public:
 
 private:
   llvm::DenseMap<const CodeItem *, const CodeItem *> same, replaced;
-  llvm::DenseSet<const CodeItem *> moved;
 };
 
 } // namespace tenon

@@ -33,6 +33,15 @@ static bool addProcessLock(const Lts &lts, const StringSet<> &joint, LockWords &
   return true;
 }
 
+StringSet<> wordsOfProcessLocks(StringRef system, const StringSet<> &joint, Lowering &lowering) {
+  LockWords locks;
+  for (const Participant &who : participantsOf(system, lowering))
+    if (LtsRef lts = lowering.theModel().findProcess(who.leaf.definition) ? lowering.process(who.leaf) : nullptr;
+        lts && lts->stateCount() == 2)
+      addProcessLock(*lts, joint, locks);
+  return std::move(locks.all);
+}
+
 static bool areAllAmong(ArrayRef<std::string> actions, const StringSet<> &words) {
   return !actions.empty() && all_of(actions, [&](const std::string &action) { return words.contains(action); });
 }
@@ -49,7 +58,6 @@ static void assignClaim(ModelEdit &edit, const ActionFacts &facts, const LockWor
   bool exchanges = edit.kind == EditKind::Exchange || edit.kind == EditKind::Mirror;
   if (exchanges && areAllAmong(edit.actions, locks.takes)) {
     edit.claim = RepairKind::Synchronization;
-    edit.actions.assign(locks.all.keys().begin(), locks.all.keys().end());
     return;
   }
   if (edit.kind == EditKind::Insert && areAllAmong(edit.actions, facts.lone)) {

@@ -16,6 +16,10 @@ struct ActionFacts {
   bool isRace = false;     ///< The failure needs a thread to be interrupted.
 };
 
+/// The last words of the actions of those processes that have two states, and do nothing by themselves but go from one
+/// to the other. `joint` is as in ActionFacts.
+llvm::StringSet<> wordsOfProcessLocks(llvm::StringRef system, const llvm::StringSet<> &joint, Lowering &lowering);
+
 /// Sets the claims that the text alone does not show, and takes back those that the system speaks against. It also
 /// removes the edits that copy a thread for anything but the order of its locks.
 void assignClaims(std::vector<ModelEdit> &edits, const EditWords &words, const ActionFacts &facts,

@@ -31,8 +31,8 @@ struct Look {
 };
 
 void carryMembers(Parcel &parcel, Look &look) {
-  auto &[outcome, loses, harms, needsClaim, changesQuestion, depth, unmended, against, notes] = look.assessment;
-  parcel.carry(outcome, loses, harms, needsClaim, changesQuestion, depth, unmended, notes, look.work);
+  auto &[outcome, loses, harms, changesQuestion, depth, unmended, against, notes] = look.assessment;
+  parcel.carry(outcome, loses, harms, changesQuestion, depth, unmended, notes, look.work);
   auto &[missingActions, failures, lostWork, exceedsTypo, bendsValues, tiesNoLooseEnd, misplacedSteps, changedRuns] =
       against;
   parcel.carry(missingActions, failures, lostWork, exceedsTypo, bendsValues, tiesNoLooseEnd, misplacedSteps,
@@ -456,7 +456,7 @@ private:
     std::ranges::stable_sort(failing, {},
                              [](const Revision *one) { return std::pair(!one->hasFoundCondition, ~one->depth); });
     failing.resize(weighSome(ArrayRef(failing).take_front(MaxWeighed)));
-    erase_if(failing, [](const Revision *one) { return one->loses || one->needsClaim || one->changesQuestion; });
+    erase_if(failing, [](const Revision *one) { return one->loses || one->changesQuestion; });
     std::vector<Revision> parents;
     auto take = [&](std::vector<Revision *> &from, size_t count, auto key) {
       std::ranges::stable_sort(from, {}, key);

@@ -4,6 +4,7 @@
 
 #include "tenon/IR/Types/Primitives.h"
 #include "tenon/IR/Types/ValueText.h"
+#include "tenon/Repair/Edits/GivenEdits.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -15,14 +16,7 @@ static bool answersCall(const ProgramTransition &transition) {
   return transition.action.kind == ActionKind::Read && transition.action.isOperation();
 }
 
-/// The two outcomes of an `assert` by itself are two transitions, of which the failing one has the cause.
-static bool hasAssertion(const Program &program, const ProgramTransition &step) {
-  for (const ProgramTransition &outcome : program.from(step.from))
-    for (const FailureCauses::Cause &cause : outcome.action.causes.all)
-      if (cause.kind == FailureCauses::Kind::Assertion && outcome.range.Start == step.range.Start)
-        return true;
-  return false;
-}
+using EventKind = RunEvent::Kind;
 
 static const std::string &shownNameOf(const Program &program) {
   return program.shownName.empty() ? program.name : program.shownName;
@@ -36,111 +30,134 @@ void EventRecorder::begin(const ProgramSystem &programs) {
     isProvider.push_back(any_of(component.transitions, answersCall));
     hasArguments |= any_of(component.transitions, [](const auto &step) { return !step.action.arguments.empty(); });
     bool serves = component.isShared || component.isBuffer || all_of(component.transitions, answersCall);
-    bits.push_back(serves ? 0 : events.bitOf(component.name));
+    bits.push_back(serves ? 0 : events.bitOf(component.name, shownNameOf(component)));
+    isNewProvider.push_back(isProvider.back() && shared.isNew(component.name));
   }
   for (const ProgramVariable &variable : programs.variables) {
     std::string owner = variable.isShared ? "" : programs.components[variable.component].name + ".";
-    isNewVariable.push_back(variable.written && events.isNew(RunEvent::Kind::Store, owner + variable.written->root));
+    isNewVariable.push_back(variable.written && shared.isNew(owner + variable.written->root));
   }
 }
 
-uint64_t EventRecorder::allThreads() {
-  uint64_t all = system ? 0 : events.bitOf("");
-  for (uint64_t bit : bits)
-    all |= bit;
-  return all;
+void EventRecorder::begin(ArrayRef<std::string> processes) {
+  for (const std::string &process : processes)
+    bits.push_back(events.bitOf(process, process));
 }
 
-RunEvent EventRecorder::eventWith(RunEvent::Kind kind, LabelId action, LabelId label, uint64_t threads) {
+ThreadSet EventRecorder::threadsOf(ArrayRef<Mover> movers) const {
+  ThreadSet threads = 0;
+  for (Mover mover : movers)
+    if (mover.first < bits.size() && !(system && transitionAt(*system, mover).isBystander))
+      threads |= bits[mover.first];
+  return threads;
+}
+
+RunEvent EventRecorder::actionEvent(LabelId action, LabelId label, ThreadSet threads) const {
   // Each rule of synchronization has its own label, whose tag an edit may change.
-  std::string text = labels.plainText(label).str();
-  RunEvent event{kind, text, threads, text, labels.plain(action)};
-  event.isNew = events.isNew(RunEvent::Kind::Action, labels.plainText(action));
+  StringRef name = labels.plainText(label), plain = labels.plainText(action);
+  std::string topic = sourceName(labels.path(labels.plain(action)));
+  // People know a spawned thread as `Client[0]`, which its labels spell `Client.0`.
+  std::string text = name.starts_with(plain) ? topic + name.drop_front(plain.size()).str() : name.str();
+  std::string owner = events.nameOf(threads) + ".";
+  RunEvent event{.name = name.str(), .threads = threads, .topic = topic, .text = text};
+  if (text.starts_with(owner) && topic.starts_with(owner)) {
+    event.text.erase(0, owner.size());
+    event.topic.erase(0, owner.size());
+  }
+  event.word = lastWordOf(labels.path(labels.plain(action)));
+  if (name == plain)
+    event.target = topic;
   return event;
 }
 
-/// A thread that is not spawned waits for its start where it is idle, or at a first step that it takes with a partner.
-/// It is joined by its last step with a partner.
-bool EventRecorder::startsOrEnds(Mover mover, bool isJoint) const {
-  const Program &program = system->components[mover.first];
-  const ProgramTransition &step = transitionAt(*system, mover);
-  const ProgramLocation &from = program.locations[step.from], &to = program.locations[step.to];
-  if (bits[mover.first] == 0 || !program.process.empty())
-    return false;
-  bool isFirst = step.from == program.initial && none_of(program.transitions, [&](const ProgramTransition &other) {
-                   return other.to == program.initial && !other.isRestart;
-                 });
-  return from.idle || (isJoint && (isFirst || to.end || to.idle));
+EventId EventRecorder::addPlainAction(RunEvent event) {
+  if (!has_single_bit(event.threads) && !shared.goalWords.contains(event.word))
+    event.kind = lockWords.contains(event.word) ? EventKind::Synchronization : EventKind::Handshake;
+  event.role = RunEvent::Role::Takes;
+  return events.add(std::move(event));
+}
+
+void EventRecorder::addCall(RunEvent event, const ProgramAction &call, const Program &provider, Part &part) {
+  event.kind = waiting->calls.contains(call.label)      ? EventKind::Synchronization
+               : waiting->readings.contains(call.label) ? EventKind::Read
+                                                        : EventKind::Store;
+  if (event.kind == EventKind::Synchronization)
+    event.name = event.topic;
+  event.role = shared.locks.takes.contains(event.word)      ? RunEvent::Role::Takes
+               : shared.locks.releases.contains(event.word) ? RunEvent::Role::Releases
+                                                            : RunEvent::Role::Signals;
+  event.topic = shownNameOf(provider);
+  event.target.clear();
+  part.first.push_back(events.add(std::move(event)));
 }
 
 void EventRecorder::addCommunication(ArrayRef<Mover> movers, const SpaceEdge &edge, std::vector<Part> &parts) {
-  using enum RunEvent::Kind;
   const ProgramAction &lead = transitionAt(*system, movers.front()).action;
   // A space does not name a hidden action that uses shared variables.
   bool isNamed = edge.label != LabelTable::Tau;
-  RunEvent event = eventWith(Action, isNamed ? edge.action : lead.label, isNamed ? edge.label : lead.label, 0);
-  // People know a spawned thread as `Client[0]`, which its labels spell `Client.0`.
-  if (StringRef action = labels.text(event.action);
-      system->components[movers.front().first].isSpawned && StringRef(event.text).starts_with(action))
-    event.text.replace(0, action.size(), sourceName(labels.path(event.action)));
+  LabelId action = isNamed ? edge.action : lead.label;
   size_t reader = movers.size() > 1 && transitionAt(*system, movers[1]).action.kind == ActionKind::Read ? 1 : 0;
-  size_t threads = 0;
-  for (auto [position, mover] : enumerate(movers)) {
-    event.threads |= position == 0 || position != reader ? bits[mover.first] : 0;
-    threads += bits[mover.first] != 0 && system->components[mover.first].process.empty();
-  }
+  ThreadSet threads = 0;
+  for (auto [position, mover] : enumerate(movers))
+    threads |= position == 0 || position != reader ? bits[mover.first] : 0;
+  RunEvent event = actionEvent(action, isNamed ? edge.label : lead.label, threads);
   if (lead.isOperation()) {
-    event.kind = Call;
-    event.subject = system->components[movers[reader].first].name;
-    event.isMeans = waiting->calls.contains(lead.label) || waiting->readings.contains(lead.label);
-    return parts.front().first.push_back(events.add(event));
+    if (uint32_t provider = movers[reader].first; !isNewProvider[provider])
+      addCall(std::move(event), lead, system->components[provider], parts.front());
+    return;
   }
-  event.isFence = edge.isCrash || any_of(movers, [&](Mover mover) { return startsOrEnds(mover, threads > 1); });
+  if (!lead.communicates())
+    return parts.front().first.push_back(addPlainAction(std::move(event)));
   const Program &writer = system->components[movers.front().first];
   if (writer.isBuffer && lead.kind == ActionKind::Write) {
     // The receipt goes by the name of the message that went into the buffer.
     auto entry = find_if(writer.transitions, [](const auto &step) { return step.action.kind == ActionKind::Read; });
-    if (entry != writer.transitions.end())
-      event.name.replace(0, labels.text(event.action).size(), labels.plainText(entry->action.label));
+    if (entry != writer.transitions.end()) {
+      event.name.replace(0, labels.plainText(action).size(), labels.plainText(entry->action.label));
+      event.topic = sourceName(labels.path(labels.plain(entry->action.label)));
+    }
+    event.text = "receives " + event.name;
   } else {
     parts.front().first.push_back(events.add(event));
     event.text.clear();
     if (reader == 0 || bits[movers[reader].first] == 0)
       return;
   }
-  event.kind = Receipt;
+  event.name.insert(0, "?");
+  event.target.clear();
   event.threads = bits[movers[reader].first];
   parts[reader].first.push_back(events.add(event));
+}
+
+static RunEvent synchronizationOn(const std::string &object, ThreadSet threads, bool takes) {
+  return {.kind = EventKind::Synchronization,
+          .name = object,
+          .threads = threads,
+          .topic = object,
+          .role = takes ? RunEvent::Role::Takes : RunEvent::Role::Signals};
+}
+
+bool EventRecorder::spawns(Mover mover) const {
+  return system && any_of(transitionAt(*system, mover).action.stores, [&](const ProgramAction::Store &store) {
+           return system->variables[store.variable].linksThreads && store.value == system->terms->boolean(true);
+         });
 }
 
 /// Threads and condition variables are made of shared variables that the source does not show.
 void EventRecorder::addHiddenUses(Mover mover, Part &part) {
   const Program &program = system->components[mover.first];
   const ProgramTransition &step = transitionAt(*system, mover);
+  auto add = [&](const std::string &name, bool takes) {
+    part.first.push_back(events.add(synchronizationOn(name, bits[mover.first], takes)));
+  };
   auto isLink = [&](VariableId id) { return system->variables[id].linksThreads; };
   std::vector<VariableId> written = step.action.variablesWritten();
-  std::string deed;
-  if (program.isSpawned && step.from == program.initial)
-    deed = "starts";
-  else if (any_of(written, isLink))
-    deed = any_of(step.action.stores,
-                  [&](const ProgramAction::Store &store) {
-                    return isLink(store.variable) && store.value == system->terms->boolean(true);
-                  })
-               ? "spawns"
-               : "ends";
-  else if (any_of(step.action.variablesRead(), isLink))
-    deed = "joins";
-  if (!deed.empty())
-    part.first.push_back(events.add({.kind = RunEvent::Kind::Link,
-                                     .name = deed,
-                                     .threads = bits[mover.first],
-                                     .text = shownNameOf(program) + " " + deed,
-                                     .isFence = true}));
+  if (none_of(written, isLink) && any_of(step.action.variablesRead(), isLink) &&
+      !(program.isSpawned && step.from == program.initial))
+    add("join", /*takes=*/true);
   for (VariableId id : written)
     if (const ProgramVariable &variable = system->variables[id]; variable.isShared && variable.isScratch && !isLink(id))
-      part.first.push_back(events.add(
-          {.kind = RunEvent::Kind::Lock, .name = variable.name, .threads = bits[mover.first], .isMeans = true}));
+      add(variable.written ? variable.written->root : variable.name, /*takes=*/false);
 }
 
 /// Whether a variable only says who waits. The messages in the buffer of a primitive are data.
@@ -156,26 +173,46 @@ bool EventRecorder::onlySynchronizes(const ProgramAction &action) const {
          any_of(action.variablesWritten(), [&](VariableId id) { return isLockState(system->variables[id]); });
 }
 
+void EventRecorder::addReads(Mover mover, Part &part) {
+  for (VariableId id : transitionAt(*system, mover).action.variablesRead())
+    if (const ProgramVariable &variable = system->variables[id];
+        variable.isShared && variable.written && !variable.isScratch && !isLockState(variable) && !isNewVariable[id])
+      part.first.push_back(
+          events.add({EventKind::Read, variable.written->root, bits[mover.first], variable.written->root}));
+}
+
+/// The two outcomes of an `assert` by itself are two transitions, of which the failing one has the cause. One within a
+/// larger step may be passed over, which only the stores of that step show.
+void EventRecorder::addAssertions(Mover mover, Part &part) {
+  const Program &program = system->components[mover.first];
+  const ProgramTransition &step = transitionAt(*system, mover);
+  if (bits[mover.first] == 0 || onlySynchronizes(step.action))
+    return;
+  for (const ProgramTransition &outcome : program.from(step.from))
+    for (const FailureCauses::Cause &cause : outcome.action.causes.all) {
+      if (cause.kind != FailureCauses::Kind::Assertion || outcome.range.Start != step.range.Start)
+        continue;
+      std::string text = StringRef(quotedCode(spellingOf(cause.range))).trim("`;").str();
+      EventId event =
+          events.add({EventKind::Assertion, codeOf(spellingOf(cause.range)), bits[mover.first], text, "", text});
+      if (!is_contained(part.first, event))
+        part.first.push_back(event);
+    }
+}
+
 std::vector<EventRecorder::Part> EventRecorder::partsOf(ArrayRef<Mover> movers, const SpaceEdge &edge) {
   std::vector<Part> parts;
   for (Mover mover : movers) {
     const ProgramTransition &step = transitionAt(*system, mover);
     Part &part = parts.emplace_back(Part{mover.first});
-    auto close = [&](RunEvent::Kind kind) {
-      part.last.push_back(events.add({.kind = kind, .name = "", .threads = bits[mover.first], .isFence = true}));
-    };
-    if (edge.target == ErrorState) {
-      if (!onlySynchronizes(step.action))
-        close(RunEvent::Kind::Failure);
+    addReads(mover, part);
+    if (edge.target == ErrorState)
       continue;
-    }
     addHiddenUses(mover, part);
-    if (step.action.label == LabelTable::Tau && !onlySynchronizes(step.action) &&
-        hasAssertion(system->components[mover.first], step))
-      part.first.push_back(events.add(
-          {.kind = RunEvent::Kind::Assertion, .name = step.text, .threads = bits[mover.first], .isMeans = true}));
+    addAssertions(mover, part);
     if (system->components[mover.first].locations[step.to].end)
-      close(RunEvent::Kind::ThreadEnd);
+      part.last.push_back(events.add(
+          {.kind = EventKind::End, .name = "", .threads = bits[mover.first], .text = "its end", .isOrdered = false}));
   }
   if (const ProgramAction &lead = transitionAt(*system, movers.front()).action;
       edge.target != ErrorState && lead.label != LabelTable::Tau && !isHandOver(lead.message.get()))
@@ -183,27 +220,32 @@ std::vector<EventRecorder::Part> EventRecorder::partsOf(ArrayRef<Mover> movers, 
   return parts;
 }
 
-EventId EventRecorder::eventOf(const SeenStore &store, uint32_t mover) {
+std::optional<EventId> EventRecorder::eventOf(const SeenStore &store, uint32_t mover) {
   auto [entry, isNew] = knownStores.try_emplace({&store, mover});
-  if (!isNew)
+  if (!isNew || isNewVariable[store.variable] || waiting->variables[store.variable])
     return entry->second;
   const ProgramVariable &variable = system->variables[store.variable];
-  bool isMutex = isLockState(variable);
-  RunEvent event{isMutex ? RunEvent::Kind::Lock : RunEvent::Kind::Store, store.text, bits[mover], store.text};
-  if (system->components[variable.component].isLibrary || isHiddenMember(*variable.written))
-    event.text.clear();
-  else if (variable.component != mover)
-    event.text += " by " + shownNameOf(system->components[mover]);
-  event.subject = isProvider[variable.component] ? system->components[variable.component].name : store.place;
-  event.isMeans = isMutex || waiting->variables[store.variable];
+  const Program &owner = system->components[variable.component];
+  std::string topic = isProvider[variable.component] ? shownNameOf(owner) : variable.written->root;
+  if (isLockState(variable))
+    return entry->second = events.add(synchronizationOn(topic, bits[mover], variable.written->isMutex));
+  RunEvent event{EventKind::Store, store.text, bits[mover], topic, store.place, store.text};
   event.isLocal = variable.component == mover;
-  event.isNew = isNewVariable[store.variable];
+  event.isOrdered = !event.isLocal;
+  if (event.isLocal && !shared.judged.contains(variable.written->root))
+    return std::nullopt;
+  if (std::string prefix = shownNameOf(owner) + "."; event.isLocal && event.text.starts_with(prefix))
+    event.text.erase(0, prefix.size());
+  if (owner.isLibrary)
+    event.text.clear();
+  else if (StringRef value = store.text; !isHiddenMember(*variable.written) && value.consume_front(store.place + " = "))
+    event.target = join_items("", "[", store.place, " == ", value, "]");
   return entry->second = events.add(std::move(event));
 }
 
 EventId EventRecorder::withArguments(EventId id, const SystemStep &step, Evaluator valueOf) {
   const ProgramAction &lead = transitionAt(*system, step.movers.front()).action;
-  if (!lead.signature || lead.communicates() || step.message.empty() || events[id].kind != RunEvent::Kind::Action)
+  if (!lead.signature || lead.communicates() || step.message.empty() || events[id].kind > EventKind::Handshake)
     return id;
   std::vector<Rational> scalars;
   for (Term argument : step.message)
@@ -214,7 +256,8 @@ EventId EventRecorder::withArguments(EventId id, const SystemStep &step, Evaluat
     rest = rest.drop_front(type.scalarCount());
   }
   RunEvent event = events[id];
-  event.name = event.text = join_items("", event.text, "(", join(arguments, ", "), ")");
+  for (std::string *text : {&event.name, &event.text})
+    *text += "(" + join(arguments, ", ") + ")";
   return events.add(std::move(event));
 }
 
@@ -248,20 +291,18 @@ void EventRecorder::see(const SystemStep &step, Evaluator valueOf, SpaceEdge &ed
     for (EventId event : part.first)
       edge.note = extend(edge.note, withArguments(event, step, valueOf));
     for (const SeenStore *store : stored)
-      if (authorOf(*store) == part.component)
-        edge.note = extend(edge.note, eventOf(*store, part.component));
+      if (std::optional<EventId> event =
+              authorOf(*store) == part.component ? eventOf(*store, part.component) : std::nullopt)
+        edge.note = extend(edge.note, *event);
     for (EventId event : part.last)
       edge.note = extend(edge.note, event);
   }
 }
 
-ArrayRef<EventId> EventRecorder::eventsOf(const SpaceEdge &edge) {
+ArrayRef<EventId> EventRecorder::eventsOf(const SpaceEdge &edge, ArrayRef<Mover> movers) {
   if (system || edge.label == LabelTable::Tau || edge.target == ErrorState)
     return notes[edge.note];
-  auto [entry, isNew] = notesOfLabels.try_emplace(edge.label);
-  if (isNew)
-    entry->second = extend(0, events.add(eventWith(RunEvent::Kind::Action, edge.action, edge.label, allThreads())));
-  return notes[entry->second];
+  return notes[extend(0, addPlainAction(actionEvent(edge.action, edge.label, threadsOf(movers))))];
 }
 
 } // namespace tenon

@@ -2,6 +2,8 @@
 
 #include "FailingStatements.h"
 
+#include "ModelGraph.h"
+
 #include "tenon/Repair/Edits/GivenEdits.h"
 
 #include "llvm/ADT/SmallBitVector.h"

@@ -2,7 +2,6 @@
 
 #include "FaultyModel.h"
 
-#include "GoodCycles.h"
 #include "QuestionNames.h"
 #include "RepairAnswers.h"
 #include "RepairLog.h"
@@ -10,7 +9,6 @@
 #include "tenon/Check/Certify/Lasso.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/UnboundedData.h"
-#include "tenon/Repair/Edits/Synchronization.h"
 #include "tenon/Repair/Selection/BriefAnswers.h"
 #include "tenon/Repair/Selection/ForbiddenTargets.h"
 
@@ -70,50 +68,19 @@ Error FaultyModel::prepare(const Answer *known) {
       regret.allowFor(aim.question);
   if (failsByStep(question) || question.kind == Goal::Kind::RaceFree)
     regret.findRace(question);
-  if (std::optional<EditWords> words =
-          expectedToStdOptional(wordsFor(original, Mentions(original), question, {}, settings.sema))) {
-    regret.locks = lockWordsOf(*words);
-    regret.receiving = receivingVariablesOf(*words);
-  }
-  regret.scenario = claims().scenario();
-  ghostCode.reset();
-  codeItems.reset();
-  regret.recursOnlyInViolations = [this](LabelId action) { return recursOnlyInViolations(*this, action); };
   return Error::success();
 }
 
 ClaimProver &FaultyModel::claims() {
-  if (prover)
-    return *prover;
-  GoodRunTerms terms{question.system,        {},
-                     {/*mayDeadlock=*/true}, failsByStep(question),
-                     isOnlyVacuous(),        isTraceAim(question),
-                     isTraceAim(question),   looksAtValues()};
-  for (const Aim &aim : aims) {
-    const RepairQuestion &asked = aim.question;
-    if (asked.system != question.system || aim.before == Verdict::Holds)
-      continue;
-    if (failsByStep(asked) && !asked.property.empty())
-      terms.properties.push_back(asked.property);
-    terms.hasAllGoals &= isTraceAim(asked);
-    terms.ending.mayDeadlock &= asked.kind != Goal::Kind::DeadlockFree && asked.kind != Goal::Kind::StuckFree;
-    terms.ending.needsAllThreads |= asked.kind == Goal::Kind::StuckFree;
-  }
-  if (terms.properties.empty())
-    terms.properties.emplace_back();
-  return prover.emplace(original, regret, std::move(terms));
+  return prover ? *prover : prover.emplace(*this);
 }
 
 const CodeItems &FaultyModel::items() {
-  return codeItems ? *codeItems : codeItems.emplace(original, regret.locks.all);
+  return codeItems ? *codeItems : codeItems.emplace(original);
 }
 
 const GhostCode &FaultyModel::ghosts() {
-  return ghostCode ? *ghostCode : ghostCode.emplace(items(), !regret.scenario || regret.scenario->hasGoodRuns);
-}
-
-const RacyVariables &FaultyModel::races() {
-  return racy ? *racy : racy.emplace(racyVariablesOf(question.system, original.lowering(), work));
+  return ghostCode ? *ghostCode : ghostCode.emplace(items());
 }
 
 bool FaultyModel::isTraceAim(const RepairQuestion &asked) const {

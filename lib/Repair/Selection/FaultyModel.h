@@ -5,7 +5,7 @@
 
 #include "Claims.h"
 #include "GhostCode.h"
-#include "RacyVariables.h"
+#include "Regret.h"
 
 #include "tenon/Repair/Selection/RepairSearch.h"
 
@@ -56,7 +56,6 @@ public:
   ClaimProver &claims();
   const CodeItems &items();
   const GhostCode &ghosts();
-  const RacyVariables &races();
 
   /// Whether one run to ERROR or to a deadlock is a counterexample.
   bool isTraceAim(const RepairQuestion &asked) const;
@@ -96,7 +95,6 @@ private:
   std::optional<ClaimProver> prover;
   std::optional<CodeItems> codeItems;
   std::optional<GhostCode> ghostCode;
-  std::optional<RacyVariables> racy;
 };
 
 } // namespace tenon

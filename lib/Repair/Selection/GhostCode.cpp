@@ -8,7 +8,9 @@ using namespace llvm;
 
 namespace tenon {
 
-const char *targetOfStore(const CodeItem &item) {
+/// Returns where the variable stands to which an item only stores, or null. A `fetchAdd` whose result is dropped
+/// counts.
+static const char *targetOfStore(const CodeItem &item) {
   using Form = ast::SimpleStatement::Kind;
   const auto *statement = item.kind == CodeItem::Kind::Work ? dyn_cast<ast::StepStatement>(item.statement) : nullptr;
   if (!statement)
@@ -19,12 +21,6 @@ const char *targetOfStore(const CodeItem &item) {
   bool isBuiltInStore = step.kind == Form::Call && step.target->parts.size() == 1 && step.arguments.size() == 2 &&
                         is_contained({"fetchAdd", "exchange"}, step.target->parts.front().name);
   return isBuiltInStore ? step.arguments.front()->range.Start.getPointer() : nullptr;
-}
-
-StringRef nameStoredBy(const CodeItem &item, const CodeItems &version) {
-  const char *target = targetOfStore(item);
-  const Occurrence *name = target ? version.symbols.find(SMLoc::getFromPointer(target)) : nullptr;
-  return name ? version.symbols[name->symbol].name : "";
 }
 
 static bool liesWithin(SMLoc place, SMRange range) {
@@ -122,18 +118,13 @@ private:
 
 } // namespace
 
-GhostCode::GhostCode(const CodeItems &items, bool trustsRecords) : trustsRecords(trustsRecords) {
-  if (!trustsRecords)
-    return;
+GhostCode::GhostCode(const CodeItems &items) {
   ValueFlow flow(items);
   // A local variable on the way to a ghost only holds a value for a moment.
   auto isGhost = [&](SymbolId id) {
     bool isShared = items.symbols[id].kind == SymbolKind::SharedVariable;
     return !flow.steering.contains(id) && (isShared ? flow.judged : flow.judgedDirectly).contains(id);
   };
-  for (const CodeItem &item : items.all)
-    if (std::optional<SymbolId> target = flow.symbolAt(targetOfStore(item)); target && isGhost(*target))
-      stores[&item] = items.symbols[*target].name;
   for (bool isGiven : {true, false})
     for (const CodeItem &item : items.all) {
       std::optional<SymbolId> target = flow.symbolAt(targetOfStore(item));
@@ -145,16 +136,25 @@ GhostCode::GhostCode(const CodeItems &items, bool trustsRecords) : trustsRecords
         ofGiven.erase(items.symbols[*target].name);
     }
   for (auto [id, symbol] : enumerate(items.symbols.symbols())) {
-    if (isGhost(id) || (symbol.kind == SymbolKind::SharedVariable && flow.judgedDirectly.contains(id)))
-      watched.insert(symbol.definition.Start.getPointer());
-    if (flow.judgedDirectly.contains(id))
-      judgedNames.insert(symbol.name);
-    if (isGhost(id) && symbol.kind != SymbolKind::Function)
-      names.insert(symbol.name);
+    if (symbol.kind != SymbolKind::Function && flow.steering.contains(id))
+      steering.insert(symbol.name);
+    if (symbol.kind != SymbolKind::Function && flow.judged.contains(id))
+      judged.insert(symbol.name);
+    if (symbol.kind != SymbolKind::Function && isGhost(id))
+      ghosts.insert(symbol.name);
     if (const auto *function = symbol.as<ast::FunctionStatement>();
         function && function->result.kind == ast::TypeName::Kind::Bool && isGhost(id))
       predicates.insert(symbol.name);
   }
+}
+
+std::vector<std::string> GhostCode::readBy(const GhostCode &version) const {
+  std::vector<std::string> read;
+  for (StringRef ghost : ghosts.keys())
+    if (version.steering.contains(ghost) && !steering.contains(ghost))
+      read.emplace_back(ghost);
+  sort(read);
+  return read;
 }
 
 } // namespace tenon

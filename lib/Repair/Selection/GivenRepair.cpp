@@ -2,7 +2,6 @@
 
 #include "RepairLog.h"
 #include "TextProver.h"
-#include "Vouching.h"
 
 #include "tenon/Lower/UnboundedData.h"
 
@@ -32,7 +31,7 @@ Expected<std::optional<FoundRepair>> judgeRepair(StringRef before, StringRef aft
     revision.repair.kind = RepairKind::Guess;
     revision.repair.grounds = {"there are too many states or values to show that it keeps the good runs"};
   } else {
-    Vouching(faulty).explain(revision.repair);
+    faulty.claims().explain(revision.repair);
   }
   return prover.certify(revision.repair) ? std::optional(revision.repair) : std::nullopt;
 }

@@ -1,15 +1,11 @@
 //===- QuestionChanges.h - What a fix may not change ----------------------===//
 //
-// A fix may change the program, but not the question. The question has three parts:
+// A fix may change the program, but not the question. That consists of the goals and assertions, the constants, bounds
+// and initial conditions, the marks for fairness and idleness, what is `given` or comes from the library, crashes, the
+// faults of channels, and arbitrary values.
 //
-// 1. The terms are the goals, constants, bounds and initial conditions, the marks for fairness and idleness, what is
-//    `given` or comes from the library, crashes, the faults of channels, and arbitrary values (ChangedTerms.cpp).
-// 2. The ghost code consists of the assertions, and of the stores to variables that only goals and assertions read
-//    (GhostCode.h).
-// 3. The scenario says which threads are started, and that they can overlap (Scenario.h).
-//
-// The first two are compared in the text. Some real fixes change them too, so each change comes with the edits that
-// undo it, and QuestionJudge.h finds out whether the fix needs it.
+// These are compared in the text. Some real fixes change them too, so each change comes with the edits that undo it,
+// and QuestionJudge.h finds out whether the fix needs it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -34,13 +30,13 @@ struct QuestionChange {
   std::vector<SourceEdit> undo = {}; ///< They edit the new text. There are none if it cannot be undone.
 };
 
-/// Compares the terms and the ghost code. The `ghosts` are those of the old version. It is no change if a goal that
+/// Compares the questions. The `ghosts` are those of the old version. It is no change if a goal that
 /// expected a violation no longer does. The `system` is the one under repair.
 std::vector<QuestionChange> changesOfQuestion(const CodeAlignment &versions, const GhostCode &ghosts,
                                               llvm::StringRef system);
 
-/// Returns the text with the goals of another version in the place of its own, if it has as many.
-std::string withGoalsOf(const LoadedModel &other, const LoadedModel &version);
+/// The words of the goals, and of the definitions that say what has to hold.
+llvm::StringSet<> wordsOfGoals(const LoadedModel &loaded, llvm::StringRef system);
 
 } // namespace tenon
 

@@ -4,8 +4,7 @@
 #define TENON_LIB_REPAIR_SELECTION_QUESTIONJUDGE_H
 
 #include "FaultyModel.h"
-#include "GhostCode.h"
-#include "RacyVariables.h"
+#include "QuestionChanges.h"
 
 namespace tenon {
 
@@ -16,25 +15,15 @@ public:
   /// Both models must be good, and must outlive this.
   QuestionJudge(FaultyModel &faulty, LoadedModel &version);
 
-  /// The changes of the terms and of the ghost code.
   llvm::ArrayRef<QuestionChange> changes() const { return found; }
 
   /// Undoes the changes and checks the goals again. It marks the revision if that fails, and says in its costs what
   /// the fix rests on.
   void judgeChanges(Revision &revision);
-  /// Marks a revision that has taken locking away, and so has a data race on a variable that had none.
-  void judgeRaces(Revision &revision);
-  /// Marks a revision that meets the goals because it has lost ghost code, a wait or work (LostWorkRules.h).
-  void judgeLostWork(Revision &revision);
-  /// The last words of the actions and messages that stand under an `if`, and whose statements and conditions are as
-  /// they were.
-  llvm::StringSet<> untouchedActions() const;
 
 private:
-  /// Whether the version with these edits meets the goal, those that held, and the further ones.
-  bool meetsGoalsWith(std::vector<SourceEdit> edits, llvm::ArrayRef<RepairQuestion> further = {});
+  /// Whether the version without these changes meets the goal, and those that held.
   bool meetsGoalsWithout(llvm::ArrayRef<const QuestionChange *> some);
-  bool addsCode() const;
 
   FaultyModel &faulty;
   LoadedModel &version;

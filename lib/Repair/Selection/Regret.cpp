@@ -407,23 +407,56 @@ void Regret::weighInvariants(Revision &revision, const std::string &system, Lowe
     work += space->work;
     if (after.isComplete && after.count < before) {
       revision.against.lostWork += before - after.count;
-      revision.changesQuestion |= scenario && scenario->hasGoodRuns;
       revision.repair.costs.push_back("a part of " + invariant +
                                       " no longer changes, so the goal says less than it did");
     }
   }
 }
 
-void Regret::excuseFailures(BehaviorChange &lost, const Revision &revision, const Behavior &before,
-                            const Behavior &after) const {
-  erase_if(lost.impossible, [&](LabelId action) {
-    return scenario && scenario->hasGoodRuns && !scenario->uninterrupted.actions.contains(action) &&
-           revision.untouchedActions.contains(wordOf(action));
-  });
-  // A thread that still goes on for ever has not been cut short. It only no longer repeats its work.
-  bool allGoOn = !before.endless.empty() && after.isComplete && std::ranges::includes(after.endless, before.endless);
-  erase_if(lost.ceasing, [&](LabelId action) { return allGoOn || recursOnlyInViolations(action); });
-  erase_if(lost.endangered, recursOnlyInViolations);
+/// Whether a run goes on from where the space can do nothing but fail, or from an action that the fault has kept dead.
+static bool passesFault(StateSpace &space, const Behavior &behavior, const BadRun &run) {
+  ArrayRef<LabelId> passed = ArrayRef(run.steps).drop_back(!run.steps.empty());
+  if (behavior.isComplete && any_of(passed, [&](LabelId step) {
+        return space.partners.contains(step) && !space.calls.contains(step) && !behavior.possible.contains(step);
+      }))
+    return true;
+  std::vector<StateId> states{0};
+  for (LabelId step : passed) {
+    closeSilently(space, states);
+    for (StateId state : std::exchange(states, {}))
+      for (const StateSpace::Edge &edge : state == ErrorState ? ArrayRef<StateSpace::Edge>() : space.edges(state))
+        if (edge.label == step || edge.action == step)
+          states.push_back(edge.target);
+    if (all_of(states, [](StateId state) { return state == ErrorState; }))
+      return !states.empty();
+  }
+  return false;
+}
+
+/// The fault may have hidden that part of the model, and a look at only some states may have missed the same deadlock.
+bool Regret::isNewDeadlock(const BadRun &run, const std::string &system, const Behavior &before) {
+  return !passesFault(*baselineOf(system).space, before, run) && (before.isComplete || !hasDeadlock(run, system));
+}
+
+/// A loop that the fault has kept out of reach is not the repair's doing.
+static Behavior::Names newlySpinning(const Behavior &before, const Behavior &after) {
+  if (!before.isComplete || after.unvisited < before.unvisited)
+    return {};
+  // The copies in a family share their code, so that one which spins shows the loop to be meant.
+  Behavior::Names spinning = after.spinning;
+  for (StringRef old : before.spinning)
+    std::erase_if(spinning, [&](StringRef name) { return name.split('[').first == old.split('[').first; });
+  return spinning;
+}
+
+/// The threads that can get stuck, and have an end or an action. The others, such as the nodes of a protocol, also
+/// count as stuck when all their work is done.
+static Behavior::Names stuckAtWork(const Behavior &behavior, const StateSpace &space) {
+  Behavior::Names stuck = behavior.stuck;
+  for (auto [number, thread] : enumerate(space.threads))
+    if (space.quietThreads >> number & 1)
+      stuck.erase(thread);
+  return stuck;
 }
 
 std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &system, Lowering &lowering,
@@ -449,10 +482,6 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
                  lost = changeOfActions(before, owed, after, lowering.theModel(), renames);
   for (std::vector<LabelId> *actions : {&lost.ceasing, &lost.abandoned, &lost.endangered})
     erase_if(*actions, [&](LabelId action) { return before.allowed.limited.contains(action); });
-  if (revision.isByHand && isAsked) {
-    revision.forfeitsClaim |= !lost.impossible.empty();
-    excuseFailures(lost, revision, owed, after);
-  }
   // Another composition has only its default checks to keep, of which progress is one.
   auto canStop = [&](LabelId action) { return !isMeans(action, *before.space) && !all.lasting.contains(action); };
   bool owesNothing = !isAsked && (any_of(make_first_range(all.possible), canStop) || uncovers(system, after, effort));
@@ -464,31 +493,25 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
   std::optional<BadRun> newDeadlock =
       !isAsked && all.reachesError && !after.reachesError ? std::nullopt : told.deadlock;
   bool isWhole = isAsked && after.isComplete && !after.isSampled;
-  ScenarioChange scene;
-  if (isWhole && scenario)
-    scene = compareScenarios(*scenario, scenarioOf(*space, system, lowering.theModel()), lowering.theModel());
-  else if (isAsked)
-    scene.lostThreads = describeLostThreads(threadsOf(system, faulty.theModel()),
-                                            threadsOf(system, lowering.theModel()), lowering.theModel());
-  if (isWhole) {
-    revision.lostWork = scene.work;
-    revision.lostWork.isKnown = scenario.has_value();
-    revision.lostWork.frozen = set_difference(owed.varying, after.varying);
-  }
-  revision.forfeitsClaim |= !scene.deadCode.empty();
-  auto isOldDeadlock = [&](const BadRun &run) { return hasDeadlock(run, system); };
-  BeforeAndAfter change{revision,    *before.space, *space,         all,       after,     owed,   lost,   scene,
-                        newDeadlock, isOldDeadlock, before.allowed, locks.all, receiving, isRace, isWhole};
-  if (isWhole)
-    revision.lostWork.spinning = change.newlySpinning();
   std::vector<std::string> costs = told.describe(*space->labels);
-  append_range(costs, applyRegretRules(change, revision));
-  Behavior::Names dead = deadActions(before, all, allowed, after), dropped = change.droppedOperations();
+  revision.loses |= !lost.impossible.empty() || !lost.ceasing.empty() || !lost.abandoned.empty();
+  // Where ERROR cuts runs short, the faulty model does not show what stays possible for ever.
+  revision.harms |= (!all.reachesError && (after.reachesError || !lost.endangered.empty())) ||
+                    (newDeadlock && isNewDeadlock(*newDeadlock, system, all));
+  auto addHarm = [&](StringRef what, const Behavior::Names &threads) {
+    revision.harms |= !threads.empty();
+    if (!threads.empty())
+      costs.push_back(what.str() + join(threads, ", "));
+  };
+  addHarm("this can now spin for ever by itself: ", newlySpinning(all, after));
+  // ERROR may have kept the faulty model from getting its work done.
+  if (Behavior::Names stuck = all.reachesError ? stuckAtWork(after, *space) : after.stuck; all.isComplete)
+    addHarm("this can get stuck while others go on: ",
+            before.allowed.wantsNoneStuck ? after.stuck : set_difference(stuck, all.stuck));
+  Behavior::Names dead = deadActions(before, all, allowed, after);
   for (LabelId action : make_first_range(all.possible))
     if (renames && !after.partners.contains(action))
       dead.erase(nameOf(action).str());
-  if (!dropped.empty())
-    costs.push_back("this is no longer called: " + join(dropped, ", "));
   if (isWhole)
     append_range(costs, describeDead(before, all, *space, after, dead));
   for (const std::string &cost : costs)
@@ -497,9 +520,8 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
   if (isAsked && (measuresLosers || !revision.loses)) {
     revision.against.missingActions = dead.size() + countLone(before, after) + countAbsent(before, after);
     revision.against.failures =
-        unsigned(after.reachesError) + unsigned(after.deadlock.has_value()) + change.stuckAtWork().size();
+        unsigned(after.reachesError) + unsigned(after.deadlock.has_value()) + stuckAtWork(after, *space).size();
     revision.against.lostWork =
-        dropped.size() + change.frozenVariables().size() +
         size_t(after.isComplete && !after.isSampled && !std::ranges::includes(after.varying, before.assigned));
     // A synchronization may lose cases, because it is meant to take away the states that interruptions lead to.
     if (revision.repair.kind != RepairKind::Synchronization && after.isComplete && revision.counts())

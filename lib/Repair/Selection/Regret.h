@@ -10,11 +10,18 @@
 
 #include "EditClaims.h"
 #include "GuaranteedActions.h"
-#include "RegretRules.h"
 
-#include "tenon/Repair/Edits/Synchronization.h"
+#include "tenon/Repair/Selection/EditSearch.h"
 
 namespace tenon {
+
+/// What the violated goals ask a repair to take away.
+struct Concessions {
+  llvm::DenseSet<LabelId> forbidden, limited;
+  llvm::DenseSet<LabelId> late;    ///< These values of an action occur only after a violation.
+  llvm::DenseSet<LabelId> watched; ///< The goals speak of these actions.
+  bool wantsNoneStuck = false;
+};
 
 /// Compares versions of a model with the faulty one.
 class Regret {
@@ -48,10 +55,6 @@ public:
   std::unique_ptr<StateSpace> spaceFor(llvm::StringRef system, llvm::StringRef property, Lowering &lowering,
                                        bool showsStores = false) const;
 
-  LockWords locks;
-  llvm::StringSet<> receiving;                         ///< As receivingVariablesOf() returns them.
-  std::optional<FaultyScenario> scenario;              ///< That of the system which is asked about, if it is known.
-  std::function<bool(LabelId)> recursOnlyInViolations; ///< It is needed only for a text by hand.
   bool measuresLosers = true; ///< The changed runs are counted even for a version that has lost something.
   bool trustsSamples = true;  ///< An action that a sample of the states lacks counts as lost.
 
@@ -74,6 +77,8 @@ private:
   Baseline &baselineOf(const std::string &system);
   const Behavior &behaviorWithout(const std::set<LabelId> &avoided, const std::string &system, uint64_t effort);
   bool hasDeadlock(const BadRun &run, const std::string &system);
+  /// Whether a deadlock of a version is the doing of its edits.
+  bool isNewDeadlock(const BadRun &run, const std::string &system, const Behavior &before);
   /// Compares two behaviors, and leaves out the actions that are only means, or have only changed their names.
   BehaviorChange changeOfActions(const Baseline &before, const Behavior &from, const Behavior &after,
                                  const Model &version, bool renames) const;
@@ -85,9 +90,6 @@ private:
   /// Counts the actions that a violated goal waits for, and that neither the faulty system has nor a version does.
   size_t countAbsent(const Baseline &before, const Behavior &after) const;
   size_t countLone(const Baseline &before, const Behavior &after) const;
-  /// Takes from what a person has lost the failure branches, and the repetitions that were no work.
-  void excuseFailures(BehaviorChange &lost, const Revision &revision, const Behavior &before,
-                      const Behavior &after) const;
   /// Counts the cases of a violated invariant that a revision has surely lost.
   void weighInvariants(Revision &revision, const std::string &system, Lowering &lowering, uint64_t effort,
                        uint64_t &work);

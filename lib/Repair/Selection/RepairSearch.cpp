@@ -10,7 +10,6 @@
 #include "SmallInstance.h"
 #include "StepStores.h"
 #include "TextProver.h"
-#include "Vouching.h"
 
 #include "llvm/Support/SaveAndRestore.h"
 
@@ -104,7 +103,7 @@ private:
         {options.alternatives, options.guesses, options.maxEdits, maxWork, !faulty.isOnlyVacuous(), options.listsAll},
         faulty.budget);
     for (FoundRepair &repair : result.repairs)
-      vouching.explain(repair);
+      faulty.claims().explain(repair);
     return result;
   }
 
@@ -159,7 +158,7 @@ private:
       prover.beginToCertify(revision.repair);
   }
   bool canHelp(const ModelEdit &edit) override { return candidates.canHelp(edit); }
-  bool canVouch() override { return vouching.canVouch(); }
+  bool canVouch() override { return faulty.claims().canProve(); }
 
   /// Takes a step on the way to the first repair, with its certificate under way as long as it may win.
   void besideCertificate(const Revision &revision, function_ref<bool()> staysAhead) {
@@ -172,7 +171,7 @@ private:
 
   void vouch(Revision &revision) override {
     besideCertificate(revision, [&] {
-      vouching.vouch(revision);
+      faulty.claims().vouch(revision);
       return !revision.isGuess();
     });
   }
@@ -244,7 +243,7 @@ private:
       if (EffectSpace watched(faulty.regret, asked.system, failsByStep ? asked.property : "", faulty.original);
           watched.space)
         sample.emplace(watched,
-                       GoodEnding{.mayDeadlock = failsByStep, .needsAllThreads = asked.kind == Goal::Kind::StuckFree},
+                       PassingEnd{.mayDeadlock = failsByStep, .needsAllThreads = asked.kind == Goal::Kind::StuckFree},
                        /*isTooLarge=*/!faulty.claims().isExplored());
     }
     return sample && !sample->empty();
@@ -326,7 +325,6 @@ private:
   const RepairSearchOptions &options;
   FaultyModel faulty;
   Candidates candidates{faulty, options, locks};
-  Vouching vouching{faulty};
   TextProver prover{faulty};
   std::optional<RunSample> sample;
   bool isAtRealSize = true;

@@ -14,8 +14,8 @@ namespace tenon {
 
 bool overlooksStores(StringRef system, Lowering &version, const StateSpace &other) {
   const SystemModel *data = version.theModel().findSystem(system);
-  std::optional<ProgramSystem> programs =
-      data && other.sharedProviders != 0 ? lowerSystem(*data, version) : std::nullopt;
+  bool hasMemory = other.programs() && any_of(other.programs()->components, std::mem_fn(&Program::isShared));
+  std::optional<ProgramSystem> programs = data && hasMemory ? lowerSystem(*data, version) : std::nullopt;
   if (!programs)
     return false;
   std::vector<std::string> changed = other.varying();

@@ -25,10 +25,10 @@ constexpr uint64_t SequenceWork = 200'000;
 
 class GoodWalker {
 public:
-  GoodWalker(const EffectSpace &faulty, GoodEnding ending, bool isTooLarge)
+  GoodWalker(const EffectSpace &faulty, PassingEnd ending, bool isTooLarge)
       : faulty(faulty), space(*faulty.space), ending(ending) {
     if (std::optional<StateId> count = isTooLarge ? std::nullopt : exploreWhole(space, WholeSystemWork))
-      good = goodStatesOf(space, *count, ending);
+      good = passingStatesOf(graphOfMoves(space, *count), ending);
   }
 
   /// On average, a thread is interrupted after `patience` steps. Where nearly all runs fail, the others are good by
@@ -81,7 +81,7 @@ private:
 
   const EffectSpace &faulty;
   StateSpace &space;
-  GoodEnding ending;
+  PassingEnd ending;
   std::optional<BitVector> good;
   std::mt19937 random;
 };
@@ -169,7 +169,7 @@ std::vector<LabelId> actionsIn(const Events &run, uint64_t threads) {
 
 } // namespace
 
-RunSample::RunSample(const EffectSpace &faulty, GoodEnding ending, bool isTooLarge) : threads(faulty.space->threads) {
+RunSample::RunSample(const EffectSpace &faulty, PassingEnd ending, bool isTooLarge) : threads(faulty.space->threads) {
   constexpr unsigned StepsPerTurn = 8;
   GoodWalker walker(faulty, ending, isTooLarge);
   calm = walker.sample(StepsPerTurn);

@@ -4,7 +4,7 @@
 #define TENON_LIB_REPAIR_SELECTION_RUNSAMPLE_H
 
 #include "EffectSpace.h"
-#include "GoodRuns.h"
+#include "ModelGraph.h"
 
 #include "tenon/Repair/Selection/EditSearch.h"
 
@@ -15,7 +15,7 @@ class RunSample {
 public:
   /// `faulty` is watched by the violated goal. If it is too large to tell which states are good,
   /// a run is taken if it does not fail within its length. With `isTooLarge`, that is known already.
-  RunSample(const EffectSpace &faulty, GoodEnding ending, bool isTooLarge);
+  RunSample(const EffectSpace &faulty, PassingEnd ending, bool isTooLarge);
 
   bool empty() const { return calm.empty(); }
   /// Compares a version with runs that have few changes of thread and few crashes. The work is bounded, and is added to

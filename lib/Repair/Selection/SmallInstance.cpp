@@ -2,7 +2,7 @@
 
 #include "SmallInstance.h"
 
-#include "GoodRuns.h"
+#include "ModelGraph.h"
 
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/UnboundedData.h"
@@ -44,7 +44,7 @@ static std::vector<std::pair<std::string, int>> sizesOf(LoadedModel &model, Stri
   return sizes;
 }
 
-static void shrink(SmallInstance &instance, const std::string &name, int value) {
+static void resize(SmallInstance &instance, const std::string &name, int value) {
   instance.settings.sema.overrides[name] = std::to_string(value);
   instance.values += join_items("", instance.values.empty() ? "" : ", ", name, " = ", std::to_string(value));
 }
@@ -62,8 +62,8 @@ static std::vector<SmallInstance> smallerInstances(LoadedModel &model, StringRef
       if (value <= small)
         break;
       if (++count <= MaxSingles)
-        shrink(instances.emplace_back(SmallInstance{settings, ""}), name, small);
-      shrink(together, name, small);
+        resize(instances.emplace_back(SmallInstance{settings, ""}), name, small);
+      resize(together, name, small);
     }
     if (count > 1)
       instances.push_back(std::move(together));
@@ -93,11 +93,19 @@ std::optional<SmallInstance> findSmallInstance(LoadedModel &model, StringRef fil
   return std::nullopt;
 }
 
+std::vector<SmallInstance> nextLargerInstances(LoadedModel &model, StringRef system, const RepairSettings &settings) {
+  std::vector<SmallInstance> instances;
+  for (const auto &[name, value] : sizesOf(model, system, settings.sema))
+    if (value > 0 && value < INT_MAX)
+      resize(instances.emplace_back(SmallInstance{settings, ""}), name, value + 1);
+  return instances;
+}
+
 std::optional<SmallInstance> withSmallConstants(LoadedModel &model, const RepairSettings &settings) {
   SmallInstance instance{settings, ""};
   for (const auto &[name, value] : sizesOf(model, "", settings.sema))
     if (value > 4)
-      shrink(instance, name, 4 - value % 2);
+      resize(instance, name, 4 - value % 2);
   return instance.values.empty() ? std::nullopt : std::optional(std::move(instance));
 }
 

@@ -17,6 +17,10 @@ struct SmallInstance {
 std::optional<SmallInstance> findSmallInstance(LoadedModel &model, llvm::StringRef file, const RepairQuestion &question,
                                                const RepairSettings &settings, const Budget &budget);
 
+/// Returns an instance for each constant of a system that is written as a number, in which that is larger by one.
+std::vector<SmallInstance> nextLargerInstances(LoadedModel &model, llvm::StringRef system,
+                                               const RepairSettings &settings);
+
 /// Lowers all large constants of a file to 4 or 3, so that even ones stay even. Returns nothing if there are none.
 std::optional<SmallInstance> withSmallConstants(LoadedModel &model, const RepairSettings &settings);
 

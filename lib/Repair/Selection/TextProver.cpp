@@ -34,18 +34,31 @@ void TextProver::proveWithin(Revision &revision, const Budget &allowance) {
     return noteForLog(revision, [&] { return refuted->forLog; });
   repair.costs.clear();
   repair.isCompared = true;
-  revision.loses = revision.harms = revision.needsClaim = revision.changesQuestion = false;
-  revision.unmended = 0;
-  revision.lostWork = {};
-  QuestionJudge judge(faulty, loaded);
-  judge.judgeChanges(revision);
-  if (revision.isByHand)
-    revision.untouchedActions = judge.untouchedActions();
-  else if (!revision.counts())
+  revision.loses = revision.harms = revision.changesQuestion = false;
+  QuestionJudge(faulty, loaded).judgeChanges(revision);
+  if (!revision.counts())
     return;
-  auto isChanged = [&](StringRef name) { return revision.changed.empty() || revision.changed.contains(name); };
+  checkGoals(revision, loaded);
+  if (revision.outcome != Outcome::Proved)
+    return;
+  compareSystems(revision);
+  if (revision.counts())
+    faulty.claims().weigh(revision);
+  // A comparison that the budget has cut short proves nothing.
+  if (faulty.budget.exceeded() != Budget::Limit::None)
+    revision.outcome = Outcome::Undecided;
+}
+
+static bool isChangedBy(const Revision &revision, StringRef name) {
+  return revision.changed.empty() || revision.changed.contains(name);
+}
+
+void TextProver::checkGoals(Revision &revision, LoadedModel &loaded) {
+  FoundRepair &repair = revision.repair;
+  revision.outcome = Outcome::Fails;
+  revision.unmended = 0;
+  auto isChanged = [&](StringRef name) { return isChangedBy(revision, name); };
   std::vector<SourceEdit> expectations;
-  SetVector<StringRef> systems;
   for (Aim &aim : faulty.aims) {
     bool isAsked = &aim == &faulty.aims.front();
     if (!isAsked && !isChanged(aim.question.system) && !isChanged(aim.question.property)) {
@@ -72,7 +85,6 @@ void TextProver::proveWithin(Revision &revision, const Budget &allowance) {
       revision.outcome = Outcome::Undecided;
     if (revision.outcome == Outcome::Undecided || (isAsked && answer->verdict == Verdict::Violated))
       return;
-    systems.insert(isAsked ? faulty.question.system : aim.question.system);
     revision.unmended += answer->verdict == Verdict::Violated;
     if (answer->vacuous && (isAsked || !aim.wasVacuous)) {
       revision.loses = true;
@@ -88,25 +100,27 @@ void TextProver::proveWithin(Revision &revision, const Budget &allowance) {
       expectToHold(aim.question, loaded, expectations);
     }
   }
-  judge.judgeRaces(revision);
-  if (!faulty.checkTargets(revision, loaded.lowering(), faulty.settings)) {
-    revision.outcome = Outcome::Undecided;
+  revision.outcome =
+      faulty.checkTargets(revision, loaded.lowering(), faulty.settings) ? Outcome::Proved : Outcome::Undecided;
+  if (revision.outcome != Outcome::Proved)
     return;
-  }
+  repair.editedText = repair.text;
+  repair.text = withLineEndsOf(faulty.original.text(), applyEdits(repair.text, expectations));
+}
+
+void TextProver::compareSystems(Revision &revision) {
+  SetVector<StringRef> systems;
+  systems.insert(faulty.question.system);
+  for (const Aim &aim : drop_begin(faulty.aims))
+    if (isChangedBy(revision, aim.question.system) || isChangedBy(revision, aim.question.property))
+      systems.insert(aim.question.system);
   for (const CompositeModel &composite : faulty.original.theModel().composites)
     if (!composite.modifiers.property && composite.control == ControlKind::None && composite.deferredErrors.empty() &&
-        isChanged(composite.name.text))
+        isChangedBy(revision, composite.name.text))
       systems.insert(composite.name.text);
   for (StringRef system : systems)
     if (system == faulty.question.system || revision.counts())
       compareSystem(revision, system.str());
-  judge.judgeLostWork(revision);
-  if (revision.forfeitsClaim)
-    repair.kind = RepairKind::Guess;
-  // A comparison that the budget has cut short proves nothing.
-  revision.outcome = faulty.budget.exceeded() == Budget::Limit::None ? Outcome::Proved : Outcome::Undecided;
-  repair.editedText = repair.text;
-  repair.text = withLineEndsOf(faulty.original.text(), applyEdits(repair.text, expectations));
 }
 
 /// Compares one composition with what it was, and then asks the default checks that the comparison has not answered.
@@ -114,7 +128,7 @@ void TextProver::proveWithin(Revision &revision, const Budget &allowance) {
 void TextProver::compareSystem(Revision &revision, const std::string &system) {
   bool isAsked = system == faulty.question.system, isSampled = faulty.isUnbounded(system);
   Allowance allowance(faulty.budget, isAsked ? 4 * ProofSeconds : ProofSeconds / 4, faulty.mayNeedSolver(system));
-  LoadedModel loaded(revision.repair.text, faulty.file, faulty.settings.sema, allowance);
+  LoadedModel loaded(revision.repair.editedText, faulty.file, faulty.settings.sema, allowance);
   uint64_t effort = isSampled || !isAsked ? 8 * ShortWork : ProofWork;
   std::optional<Behavior> behavior =
       faulty.regret.weigh(revision, system, loaded.lowering(), effort, isAsked, faulty.work);
@@ -140,7 +154,7 @@ void TextProver::compareSystem(Revision &revision, const std::string &system) {
     faulty.work += ShortWork;
     return defaultVerdictsOf(system, version.lowering(), faulty.settings);
   };
-  for (const auto &[statement, verdict] : verdictsIn(revision.repair.text)) {
+  for (const auto &[statement, verdict] : verdictsIn(revision.repair.editedText)) {
     if (verdict != Verdict::Violated)
       continue;
     auto [before, isNew] = defaults.try_emplace(system);

@@ -17,6 +17,9 @@ public:
 
   /// Reads the whole text again, answers its questions, and compares all its systems with what they were.
   void proveWithin(Revision &revision, const Budget &allowance);
+  /// This is the part of that which answers the questions. It marks the revision if it breaks a goal, and sets its
+  /// outcome.
+  void checkGoals(Revision &revision, LoadedModel &loaded);
   /// Begins the work of certify() in a worker, if there are several jobs. It gives up the text that it had begun
   /// before.
   void beginToCertify(const FoundRepair &repair);
@@ -35,6 +38,7 @@ private:
     }
   };
 
+  void compareSystems(Revision &revision);
   void compareSystem(Revision &revision, const std::string &system);
   Certification certificationOf(llvm::StringRef text, const Budget &budget) const;
   std::optional<Certification> awaitCertification(llvm::StringRef text);

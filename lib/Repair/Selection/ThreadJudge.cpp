@@ -3,6 +3,7 @@
 #include "ThreadJudge.h"
 
 #include "GhostCode.h"
+#include "QuestionChanges.h"
 #include "RepairAnswers.h"
 #include "RepairLog.h"
 #include "ThreadRegret.h"
@@ -221,16 +222,23 @@ bool ThreadJudge::changesQuestion(StringRef text) const {
   LoadedModel loaded(text, file, settings.sema, budget);
   if (!loaded.isGood())
     return false;
-  CodeItems old(faulty, {}), now(loaded, {});
-  return any_of(changesOfQuestion(CodeAlignment(old, now), GhostCode(old, /*trustsRecords=*/true), thread.definition),
+  CodeItems old(faulty), now(loaded);
+  GhostCode ghosts(old);
+  return !ghosts.readBy(GhostCode(now)).empty() ||
+         any_of(changesOfQuestion(CodeAlignment(old, now), ghosts, thread.definition),
                 [](const QuestionChange &change) { return change.effect != QuestionChange::Effect::Fair; });
 }
 
 void ThreadJudge::prove(Revision &revision, bool /*isPatient*/) {
   revision.outcome = Outcome::Fails;
   revision.notes.clear();
+  if (!changesQuestion(revision.repair.text))
+    assess(revision);
+}
+
+void ThreadJudge::assess(Revision &revision) {
   const ThreadSurvey &after = surveyOf(revision);
-  if (after.verdict != Verdict::Holds || (!revision.isByHand && changesQuestion(revision.repair.text)))
+  if (after.verdict != Verdict::Holds)
     return;
   weighThread(revision, thread.definition, faulty.text(), before, after);
   askGoals(revision);

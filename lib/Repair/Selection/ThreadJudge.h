@@ -24,11 +24,12 @@ public:
   /// Fails if the question names a component that cannot be edited.
   llvm::Expected<EditSearchResult> search(unsigned alternatives, unsigned guesses);
   /// Compares the thread with what it was, and asks the goals that the revision touches.
-  void prove(Revision &revision, bool isPatient) override;
+  void assess(Revision &revision);
 
 private:
   using Outcome = Assessment::Outcome;
 
+  void prove(Revision &revision, bool isPatient) override;
   std::vector<ModelEdit> editsFor(LoadedModel &base, Mentions &mentions, bool withConditions) override;
   bool canHelp(const ModelEdit &edit) override;
   Assessment look(Lowering &version, const Revision &edited) override;

@@ -20,7 +20,7 @@ public:
     for (const Deed &deed : before.written.deeds) {
       if (after.taken.deeds.contains(deed)) {
         if (before.written.repeated.contains(deed) && !after.taken.repeated.contains(deed))
-          charge("can no longer " + wordsOf(deed) + " again and again", !revision.isByHand || hasStopped());
+          charge("can no longer " + wordsOf(deed) + " again and again", true);
         continue;
       }
       ++revision.against.lostWork;
@@ -32,7 +32,7 @@ public:
     if (after.taken.statements.empty())
       charge("takes no step", true);
     if (after.taken.deeds.contains({Deed::Kind::End}) && !before.written.deeds.contains({Deed::Kind::End}))
-      charge("can now end", !revision.isByHand);
+      charge("can now end", true);
   }
 
   /// A reader meets any assertion if it makes its values up. It may read another variable in the place of a wrong one.
@@ -56,24 +56,24 @@ public:
         continue;
       ++revision.against.lostWork;
       bool wasSpare = !before.taken.statements.contains(statement) && !before.failing.contains(statement);
-      charge("never runs " + quoted(statement), !revision.isByHand && !(wasSpare && kept.contains(code)));
+      charge("never runs " + quoted(statement), !(wasSpare && kept.contains(code)));
     }
     for (const std::string &statement : after.written.statements)
       if (!after.taken.statements.contains(statement) && !StringRef(oldCode).contains(codeOf(statement)))
-        charge("never runs " + quoted(statement), !revision.isByHand);
+        charge("never runs " + quoted(statement), true);
   }
 
   /// A wait whose bound was wrong is there to stop the thread at the right one. One that has broken the contract for
   /// lack of a lock cannot stay outside of it.
   void compareWaits() {
-    bool mendsBound = revision.isByHand || revision.has({EditKind::Operator, EditKind::Number});
+    bool mendsBound = revision.has({EditKind::Operator, EditKind::Number});
     bool isExcused = false;
     StringSet<> known = codesOf(before.stalls), written = codesOf(before.written.statements);
     for (const std::string &statement : after.stalls) {
       std::string code = codeOf(statement);
       if (known.contains(code))
         continue;
-      bool needsLock = (revision.addsLock || revision.isByHand) && codesOf(before.failing).contains(code);
+      bool needsLock = revision.addsLock && codesOf(before.failing).contains(code);
       bool isMeant = (written.contains(code) ? needsLock : mendsBound) && after.taken.statements.contains(statement);
       isExcused |= isMeant;
       ++revision.against.failures;
@@ -86,8 +86,6 @@ public:
   }
 
 private:
-  bool hasStopped() const { return after.taken.repeated.empty(); }
-
   void charge(const std::string &cost, bool isTooMuch) {
     revision.repair.costs.push_back(thread.str() + " " + cost);
     revision.loses |= isTooMuch;

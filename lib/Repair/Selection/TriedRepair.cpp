@@ -1,24 +1,18 @@
 //===- TriedRepair.cpp - Judging a fix that a person has made -------------===//
-//
-// A person may mean what the search would not offer, so some losses are only costs. Among them are a failure branch
-// that the fix leaves as it was but no longer reaches, and an endless repetition that only violations have or that no
-// thread needs. A text gets no claim if it leaves dead code, adds a data race, or makes the question easier without
-// resting on that. What only the runs show, such as the threads, cannot be undone to see whether the fix rests on it.
-//
-//===----------------------------------------------------------------------===//
 
 #include "tenon/Repair/Selection/TriedRepair.h"
 
 #include "BrokenContract.h"
-#include "GivenRevision.h"
 #include "QuestionJudge.h"
 #include "QuestionNames.h"
+#include "RepairAnswers.h"
 #include "RepairLog.h"
 #include "SmallInstance.h"
 #include "TextProver.h"
 #include "ThreadJudge.h"
-#include "Vouching.h"
+#include "TriedChanges.h"
 
+#include "tenon/Check/Goals/ImpliedGoals.h"
 #include "tenon/Repair/Edits/FileDiff.h"
 #include "tenon/Repair/Edits/GivenEdits.h"
 #include "tenon/Repair/Selection/ForbiddenTargets.h"
@@ -47,7 +41,7 @@ public:
     report.method = repairMethodName(RepairMethod::Best);
   }
 
-  Expected<Answer> run() {
+  Expected<Answer> run(const Answer *earlier) {
     LoadedModel &original = faulty.original;
     if (Error error = original.isGood() ? checkNames(question, original.theModel()) : original.failure())
       return error;
@@ -59,29 +53,32 @@ public:
     std::optional<Answer> before = answerOf(question, original.lowering(), settings);
     if (!before)
       return original.failure();
-    std::optional<Answer> after = answerOf(question, given.lowering(), settings);
+    std::optional<Answer> after = answerOf(question, given.lowering(), settings, /*isFinal=*/earlier != nullptr);
     if (!after)
       return errorsOfGiven();
-    if (before->verdict == Verdict::Holds && hasForbiddenTarget(question, original.theModel()))
-      return judgeTarget(*after);
-    if (after->verdict != Verdict::Holds)
-      return refuse(*after);
-    if (before->verdict == Verdict::Holds) {
-      noteChanges();
-      return !asksOtherQuestion() || settings.allowTrivial
-                 ? conclude(RepairOutcome::Verified, "it held before, and still does")
-                 : conclude(RepairOutcome::Trivial, "the new text changes what is asked");
+    bool isTarget = before->verdict == Verdict::Holds && hasForbiddenTarget(question, original.theModel());
+    if (after->verdict != (isTarget ? Verdict::Violated : Verdict::Holds))
+      return refuse(question, *after);
+    if (earlier && !isTarget)
+      return repeat(*earlier, *after);
+    for (const RepairQuestion &added : addedQuestions()) {
+      std::optional<Answer> answer = answerOf(added, given.lowering(), settings);
+      if (!answer)
+        return errorsOfGiven();
+      if (answer->verdict != Verdict::Holds)
+        return refuse(added, *answer);
     }
-    if (std::optional<ThreadCase> thread = brokenThread(question, *before, original.lowering(), settings))
-      if (std::optional<Revision> revision = assessThread(*thread))
-        return judge(*revision);
-    before->verdict = Verdict::Violated; // A goal that was undecided is mended like one that failed.
+    revision.repair.text = tried.text;
+    revision.repair.changes = changesOfTried(original, given);
+    if (isTarget)
+      return judgeTarget();
+    if (std::optional<ThreadCase> thread = brokenThread(question, *before, original.lowering(), settings);
+        thread && isAllThatChanged(*thread))
+      return judgeThread(*thread);
+    before->verdict = Verdict::Violated; // A goal that held or was undecided is judged like one that failed.
     if (Error error = faulty.prepare(&*before))
       return error;
-    Revision revision = assessAtSomeSize();
-    if (revision.outcome == Assessment::Outcome::Proved && !TextProver(faulty).certify(revision.repair))
-      revision.outcome = Assessment::Outcome::Undecided;
-    return judge(revision);
+    return judgeSystem();
   }
 
 private:
@@ -102,108 +99,116 @@ private:
     return (named.frontend().diagnosticEngine().hasErrors() ? named : given).failure();
   }
 
-  Answer conclude(RepairOutcome outcome, std::string reason) {
+  /// The goals that only the new text has, apart from those that it expects to fail.
+  std::vector<RepairQuestion> addedQuestions() {
+    std::vector<RepairQuestion> added;
+    for (const Goal &goal : given.theModel().goals) {
+      RepairQuestion asked = RepairQuestion::of(goal);
+      auto isSame = [&](const Goal &old) { return asked.asksTheSame(RepairQuestion::of(old)); };
+      if (goal.expectation != Goal::Expectation::Violated && isAsked(goal, given.lowering()) &&
+          none_of(faulty.original.theModel().goals, isSame))
+        added.push_back(std::move(asked));
+    }
+    return added;
+  }
+
+  Answer conclude(Verdict verdict, RepairOutcome outcome, std::string reason) {
     report.outcome = outcome;
+    result.verdict = verdict;
     result.reason = std::move(reason);
-    result.verdict = outcome == RepairOutcome::Unknown                              ? Verdict::Unknown
-                     : outcome == RepairOutcome::Verified || !report.source.empty() ? Verdict::Holds
-                                                                                    : Verdict::Violated;
     result.evidence = std::move(report);
     return std::move(result);
   }
 
-  void noteChanges() {
-    for (QuestionJudge judge(faulty, given); const QuestionChange &change : judge.changes())
-      result.notes.push_back(change.sentence);
+  Answer reject(RepairOutcome outcome, const Twine &reason) {
+    return conclude(Verdict::Violated, outcome, ("rejected: " + reason).str());
   }
 
-  bool asksOtherQuestion() {
-    QuestionJudge judge(faulty, given);
-    return any_of(judge.changes(),
-                  [](const QuestionChange &change) { return change.effect == QuestionChange::Effect::Other; });
-  }
-
-  Answer judgeTarget(const Answer &after) {
-    if (after.verdict == Verdict::Unknown)
-      return refuse(after);
-    noteChanges();
-    return after.verdict == Verdict::Holds
-               ? conclude(RepairOutcome::Unrepairable, "the forbidden target is still reached")
-               : conclude(RepairOutcome::Verified, "the forbidden target is no longer reached");
-  }
-
-  Answer refuse(const Answer &after) {
+  Answer refuse(const RepairQuestion &asked, const Answer &after) {
     if (codeOf(tried.text) == codeOf(faulty.original.text()))
       result.notes.emplace_back("the two texts have the same code");
-    noteChanges();
+    for (QuestionJudge judge(faulty, given); const QuestionChange &change : judge.changes())
+      result.notes.push_back(change.sentence);
     if (after.verdict == Verdict::Unknown)
-      return conclude(RepairOutcome::Unknown, after.reason);
+      return conclude(Verdict::Unknown, RepairOutcome::Unknown, after.reason);
+    if (after.verdict == Verdict::Holds)
+      return reject(RepairOutcome::Unrepairable, "the forbidden target is still reached");
+    StringRef goal = &asked == &question ? "the goal" : "a goal that it adds";
     if (after.vacuous && !after.counterexample)
-      return conclude(RepairOutcome::Unrepairable, "the goal is vacuous in the new text");
-    report.diagnosis.push_back(describeFailure(question, after));
-    return conclude(RepairOutcome::Unrepairable, "the new text does not meet the goal");
+      return reject(RepairOutcome::Unrepairable, "the new text makes " + goal + " vacuous");
+    report.diagnosis.push_back(describeFailure(asked, after));
+    return reject(RepairOutcome::Unrepairable, "the new text does not meet " + goal);
   }
 
-  /// Proves the goals, compares the systems, and gives the text its claim or its doubts.
-  Revision assess(FaultyModel &model) {
-    LoadedModel version = model.load(tried.text);
-    Revision revision = version.isGood() ? revisionOf(version, model) : Revision();
-    TextProver(model).proveWithin(revision, budget);
-    if (revision.outcome != Assessment::Outcome::Proved)
-      return revision;
-    Vouching vouching(model);
-    if (!revision.isGuess())
-      vouching.vouch(revision);
-    revision.repair.counts = revision.counts();
-    vouching.explain(revision.repair);
-    revision.repair.grounds.resize(1); // The rest is advice on searching.
-    return revision;
+  /// The question and the runs are those of the earlier goal, whose notes say all.
+  Answer repeat(const Answer &earlier, const Answer &after) {
+    report = *earlier.repair();
+    result.certified = report.source.empty() ? std::nullopt : after.certified;
+    result.isAfterTranslation = after.isAfterTranslation;
+    return conclude(earlier.verdict, report.outcome, earlier.reason);
+  }
+
+  /// No run violates such a goal, so the passing runs are not known.
+  Answer judgeTarget() {
+    QuestionJudge judge(faulty, given);
+    revision.outcome = Assessment::Outcome::Proved;
+    for (const QuestionChange &change : judge.changes()) {
+      revision.repair.costs.push_back(change.sentence);
+      revision.changesQuestion |= change.effect == QuestionChange::Effect::Other;
+    }
+    return judgeBy([](Comparison &facts) {
+      facts.add(Difference::Kind::Undecided, "the forbidden target is no longer reached, but no runs were compared");
+    });
+  }
+
+  /// To judge a thread under its assumptions is not enough for a system in which something else has changed, too.
+  bool isAllThatChanged(const ThreadCase &thread) {
+    StringSet<> own = Mentions(given).partsOf(thread.definition);
+    auto asksOther = [](const QuestionChange &change) { return change.effect == QuestionChange::Effect::Other; };
+    return question.kind == Goal::Kind::Contract || any_of(QuestionJudge(faulty, given).changes(), asksOther) ||
+           all_of(revision.repair.changes,
+                  [&](const FoundRepair::Change &one) { return own.contains(one.definition); });
+  }
+
+  Answer judgeThread(const ThreadCase &thread) {
+    if (ThreadJudge alone(faulty.original, faulty.file, question, thread, settings, budget); alone.isReady())
+      alone.assess(revision);
+    QuestionJudge(faulty, given).judgeChanges(revision);
+    return judgeBy([&](Comparison &facts) { facts.add(Difference::Kind::Undecided, revision.repair.grounds.front()); });
+  }
+
+  Answer judgeSystem() {
+    QuestionJudge(faulty, given).judgeChanges(revision);
+    bool keepsQuestion = revision.repair.costs.empty();
+    TextProver prover(faulty);
+    prover.checkGoals(revision, given);
+    if (revision.outcome == Assessment::Outcome::Proved && !prover.certify(revision.repair))
+      revision.outcome = Assessment::Outcome::Undecided;
+    // A vacuous goal fails in a check.
+    revision.harms |= revision.loses;
+    return judgeBy([&](Comparison &facts) {
+      facts = compareAtSomeSize();
+      if (!keepsQuestion)
+        facts.add(Difference::Kind::OtherQuestion, "so the two versions do not answer the same question");
+    });
   }
 
   /// A large system is compared with smaller constants.
-  Revision assessAtSomeSize() {
+  Comparison compareAtSomeSize() {
     if (auto small = findSmallInstance(faulty.original, faulty.file, question, faulty.settings, budget)) {
       FaultyModel inner(faulty.original.text(), faulty.file, question, small->settings, budget, work);
-      Revision revision = errorToBool(inner.prepare()) ? Revision() : assess(inner);
-      if (revision.outcome == Assessment::Outcome::Proved && revision.repair.counts && !revision.isGuess()) {
-        faulty.regret.trustsSamples = false;
-        TextProver(faulty).proveWithin(revision, budget);
-        revision.repair.grounds.front() +=
-            " (compared with " + small->values + "; the goals are proved at the real size)";
-        if (revision.outcome == Assessment::Outcome::Proved && revision.counts())
-          return revision;
-        faulty.regret.trustsSamples = true;
+      if (!errorToBool(inner.prepare())) {
+        sizeOfComparison = "the runs were compared with " + small->values + ", and the goals proved at the real size";
+        return inner.claims().compare(tried.text, ThoroughWork);
       }
     }
-    return assess(faulty);
+    return faulty.claims().compare(tried.text, ThoroughWork);
   }
 
-  /// Judges a thread under its assumptions. That is not enough for a system in which something else has changed, too.
-  std::optional<Revision> assessThread(const ThreadCase &thread) {
-    Revision revision;
-    revision.isByHand = true;
-    revision.repair.text = tried.text;
-    LoadedModel edited = faulty.load(withGoalsOf(faulty.original, given));
-    revision.repair.changes = changesByLines(faulty.original, edited.isGood() ? edited : given);
-    StringSet<> own = Mentions(given).partsOf(thread.definition);
-    if (question.kind != Goal::Kind::Contract && !asksOtherQuestion() &&
-        any_of(revision.repair.changes,
-               [&](const FoundRepair::Change &change) { return !own.contains(change.definition); }))
-      return std::nullopt;
-    if (ThreadJudge alone(faulty.original, faulty.file, question, thread, settings, budget); alone.isReady())
-      alone.prove(revision, /*isPatient=*/true);
-    if (revision.outcome == Assessment::Outcome::Proved) {
-      QuestionJudge(faulty, given).judgeChanges(revision);
-      revision.repair.counts = revision.counts();
-    }
-    return revision;
-  }
-
-  RepairReport::Alternative describe(const FoundRepair &repair) const {
+  RepairReport::Alternative describe() const {
+    const FoundRepair &repair = revision.repair;
     RepairReport::Alternative alternative{
         repair.text, diffOfFiles(FileChange{faulty.file, faulty.original.text(), repair.text}), {}, repair.costs};
-    alternative.kind = repair.kind;
-    alternative.grounds = repair.grounds;
     for (const FoundRepair::Change &change : repair.changes) {
       alternative.changes.push_back((change.definition.empty() ? "" : "in " + change.definition + ", ") +
                                     change.description + " (" + settings.nameOfLine(change.line, "") + ")");
@@ -212,41 +217,46 @@ private:
     return alternative;
   }
 
-  Answer judge(const Revision &revision) {
-    const FoundRepair &repair = revision.repair;
+  /// Gives the outcome. The runs are compared only if the goals leave it open.
+  Answer judgeBy(function_ref<void(Comparison &)> compare) {
+    RepairReport::Alternative alternative = describe();
+    append_range(result.notes, concat<const std::string>(alternative.changes, alternative.costs));
+    if (revision.changesQuestion && !settings.allowTrivial)
+      return reject(RepairOutcome::Trivial,
+                    "the new text changes what is asked" + std::string(optionAdvice(" (--allow-trivial takes it)")));
+    if (revision.harms)
+      return reject(RepairOutcome::Unrepairable, "the new text meets the goal, but breaks another");
     if (revision.outcome != Assessment::Outcome::Proved) {
-      noteChanges();
-      if (asksOtherQuestion() && !settings.allowTrivial)
-        return conclude(RepairOutcome::Trivial, "the new text changes what is asked");
       Budget::Limit limit = budget.exceeded();
-      return conclude(RepairOutcome::Unknown,
+      return conclude(Verdict::Unknown, RepairOutcome::Unknown,
                       limit != Budget::Limit::None
                           ? budget.describe(limit)
                           : "the new text meets this goal, but not all of its checks could be completed");
     }
-    RepairReport::Alternative alternative = describe(repair);
-    append_range(result.notes, concat<const std::string>(alternative.changes, alternative.costs));
-    if (!repair.isCompared)
-      result.notes.emplace_back("what this costs was compared on some states and values, not on all");
-    result.notes.push_back(repairKindName(repair.kind).str() + ": " + repair.grounds.front());
-    bool isTrivial = !repair.counts;
-    std::string flaw = revision.changesQuestion ? "the new text changes what is asked"
-                                                : "the new text meets the goal, but makes something worse";
-    if (isTrivial && !settings.allowTrivial)
-      return conclude(RepairOutcome::Trivial, flaw + optionAdvice(" (--allow-trivial takes it)"));
-    if (revision.isGuess() && !settings.allowsGuess)
-      return conclude(RepairOutcome::Unrepairable, "the new text meets the goal, but Tenon cannot vouch for it");
+    Comparison facts;
+    compare(facts);
+    alternative.grounds = facts.isVerified() ? std::vector{ClaimOfVerifiedFix.str()} : facts.sentences();
+    if (!sizeOfComparison.empty())
+      alternative.grounds.push_back(sizeOfComparison);
+    if (facts.missingGoal)
+      alternative.grounds.push_back(adviceOn(*facts.missingGoal, question.system));
+    append_range(result.notes, alternative.grounds);
+    if (!facts.isVerified() && !settings.allowsGuess && !settings.allowTrivial)
+      return reject(RepairOutcome::Unrepairable, "the goals hold, but the new text needs review");
     report.source = alternative.source;
     report.diff = alternative.diff;
     report.remarks = alternative.changes;
     report.costs = alternative.costs;
     report.alternatives = {alternative};
-    result.certified = repair.certified;
-    result.isAfterTranslation = repair.isAfterTranslation;
-    if (isTrivial)
-      return conclude(RepairOutcome::Trivial, flaw);
-    return conclude(RepairOutcome::Repaired,
-                    revision.isGuess() ? "the new text is taken, without a claim" : "the new text is taken");
+    result.certified = revision.repair.certified;
+    result.isAfterTranslation = revision.repair.isAfterTranslation;
+    if (facts.isVerified())
+      return conclude(Verdict::Holds, RepairOutcome::Repaired, "verified");
+    if (settings.allowTrivial)
+      return conclude(Verdict::Holds, RepairOutcome::Trivial,
+                      "the goals hold, so the new text is taken without review");
+    return conclude(Verdict::Unknown, RepairOutcome::Repaired,
+                    "needs review: the goals hold, but the behavior may differ");
   }
 
   const TriedText &tried;
@@ -256,6 +266,8 @@ private:
   uint64_t work = 0;
   FaultyModel faulty;
   LoadedModel given;
+  Revision revision;
+  std::string sizeOfComparison;
   Answer result;
   RepairReport report;
 };
@@ -263,8 +275,8 @@ private:
 } // namespace
 
 Expected<Answer> tryRepair(StringRef text, StringRef file, const TriedText &tried, const RepairQuestion &question,
-                           const RepairSettings &settings, const Budget &budget) {
-  return RepairTrial(text, file, tried, question, settings, budget).run();
+                           const RepairSettings &settings, const Budget &budget, const Answer *earlier) {
+  return RepairTrial(text, file, tried, question, settings, budget).run(earlier);
 }
 
 } // namespace tenon

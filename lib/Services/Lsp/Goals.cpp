@@ -499,12 +499,12 @@ json::Value trialTask(const Snapshot &snapshot, const std::string &faulty) {
                      {"verdict", verdictName(result.verdict)},
                      {"reason", utf8(result.reason)},
                      {"notes", std::move(notes)}};
-    if (!result.repair()->alternatives.empty())
-      one["kind"] = repairKindName(*result.repair()->alternatives.front().kind);
     results.push_back(std::move(one));
   }
-  StringRef title = verdict == Verdict::Holds      ? "✓ the fix is taken"
-                    : verdict == Verdict::Violated ? "✗ the fix is not taken"
+  bool needsReview = any_of(judged->results, [](const Answer &result) { return !result.repair()->source.empty(); });
+  StringRef title = verdict == Verdict::Holds      ? "✓ the fix is verified"
+                    : verdict == Verdict::Violated ? "✗ the fix is rejected"
+                    : needsReview                  ? "? the fix needs review"
                                                    : "? the fix is undecided";
   return json::Object{{"title", title},
                       {"verdict", verdictName(verdict)},

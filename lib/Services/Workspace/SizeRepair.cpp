@@ -123,7 +123,7 @@ Expected<Answer> SizeRepair::answerAfter(StringRef changed) const {
 //===----------------------------------------------------------------------===//
 
 /// Makes the result of a change at one size say what the check of all sizes has found.
-static void extendToAllSizes(Answer &result, Answer after, const Budget &budget) {
+static void extendToAllSizes(Answer &result, Answer after, const Budget &budget, StringRef refusal = "not repaired") {
   result.every = after.every;
   result.certified = after.certified;
   result.isAfterTranslation = after.isAfterTranslation;
@@ -141,7 +141,7 @@ static void extendToAllSizes(Answer &result, Answer after, const Budget &budget)
   }
 
   result.verdict = after.every->at ? Verdict::Violated : Verdict::Unknown;
-  result.reason = "not repaired: the change works at one size, but " +
+  result.reason = (after.every->at ? refusal.str() : "not repaired") + ": the change works at one size, but " +
                   (after.every->at ? after.reason : "the others are undecided: " + after.reason);
   result.counterexample = std::move(after.counterexample);
   result.assumptions.clear();
@@ -228,14 +228,14 @@ Expected<Answer> SizeRepair::judge(const TriedText &tried, const RepairSettings 
   Expected<Answer> result = tryRepair(text, file, tried, question, atSize(settings, size), budget);
   if (!result)
     return result;
-  if (result->verdict != Verdict::Holds) {
+  if (result->repair()->source.empty()) {
     keepToOneSize(*result, *before);
     return result;
   }
   Expected<Answer> after = answerAfter(tried.text);
   if (!after)
     return after;
-  extendToAllSizes(*result, std::move(*after), budget);
+  extendToAllSizes(*result, std::move(*after), budget, "rejected");
   if (size)
     result->notes.insert(result->notes.begin(), "the change was judged at " + nameOfSize(sizes, *size));
   return result;

@@ -12,6 +12,23 @@ using namespace llvm;
 
 namespace tenon {
 
+/// A thread that polls for ever may be meant as a server, and only lack an `idle` mark. So it does not reject a fix of
+/// other faults if the faulty text has had a stuck thread too, and no deadlock as its cause.
+static void excuseStuckThread(const RepairTask &task, ArrayRef<RepairTask> tasks, const RepairSettings &settings,
+                              Answer &result) {
+  auto hasKind = [&](Goal::Kind kind) {
+    return any_of(tasks, [&](const RepairTask &other) { return other.question.kind == kind; });
+  };
+  bool hasOtherFault = any_of(tasks, [&](const RepairTask &other) {
+    return other.question.system == task.question.system && other.question.kind != Goal::Kind::StuckFree;
+  });
+  if (task.question.kind != Goal::Kind::StuckFree || result.repair()->diagnosis.empty() || !hasOtherFault ||
+      hasKind(Goal::Kind::DeadlockFree) || !settings.allowsGuess)
+    return;
+  result.verdict = Verdict::Unknown;
+  result.reason = "needs review: a thread is stuck in both texts";
+}
+
 Expected<RepairedModel> tryFix(Workspace &workspace, const TriedText &tried, const RepairScope &scope,
                                const RepairSettings &how, const RepairListener &listener) {
   if (hasHoles(workspace.frontend()))
@@ -29,11 +46,18 @@ Expected<RepairedModel> tryFix(Workspace &workspace, const TriedText &tried, con
     listener.begins(task);
     Stopwatch watch;
     std::optional<SizeRepair> sized = SizeRepair::of(workspace, task.question, workspace.text());
+    auto earlier = find_if(model.results, [&](const Answer &one) {
+      return one.system == task.question.system && one.repair()->outcome != RepairOutcome::Unrepairable &&
+             one.repair()->outcome != RepairOutcome::Unknown && !one.every &&
+             task.question.kind != Goal::Kind::Contract;
+    });
     Expected<Answer> result =
         sized ? sized->judge(tried, settings)
-              : tryRepair(workspace.text(), file, tried, task.question, settings, workspace.lowering().theBudget());
+              : tryRepair(workspace.text(), file, tried, task.question, settings, workspace.lowering().theBudget(),
+                          earlier == model.results.end() ? nullptr : &*earlier);
     if (!result)
       return result.takeError();
+    excuseStuckThread(task, *tasks, settings, *result);
     result->seconds = watch.seconds();
     if (!result->repair()->source.empty())
       model.text = result->repair()->source;

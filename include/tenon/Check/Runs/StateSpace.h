@@ -53,14 +53,13 @@ public:
   virtual const ProgramSystem *programs() const { return nullptr; }
   /// With programs, these are their locations in a state.
   virtual Place placeOf(StateId) const { return {}; }
-  /// With programs, these are the transitions that take a SpaceEdge::step, as in SystemStep::movers.
+  /// With programs, these are the transitions that take a SpaceEdge::step, as in SystemStep::movers. Without
+  /// programs but with an observer, the first of each pair is the position of a process.
   virtual llvm::ArrayRef<std::pair<uint32_t, uint32_t>> transitionsOf(uint32_t) const { return {}; }
   /// Counts the places in the components' source that no state has reached so far.
   virtual size_t unvisited() const { return 0; }
   /// The `providers` whose values differ in two states, a bit for each. This is known only where all values are tried.
   virtual uint64_t changedProviders(StateId, StateId) const { return UINT64_MAX; }
-  /// Whether a provider is back in its first state: it takes every call that it took at first, with the same result.
-  virtual bool isBack(size_t, StateId) { return true; }
 
   /// The variables that have had several values so far, where all values are tried.
   virtual std::vector<std::string> varying() const { return {}; }
@@ -74,8 +73,8 @@ public:
   llvm::DenseMap<LabelId, unsigned> partners; ///< How many processes and components have each action.
   llvm::DenseSet<LabelId> calls, hidden;      ///< These actions are means, and nothing that a user sees.
   std::vector<std::string> threads;           ///< These are the first 64 components that move by themselves.
+  std::vector<std::string> processes;         ///< A system without data consists of these.
   std::vector<std::string> providers;         ///< These are the first 64 that provide operations or shared variables.
-  uint64_t sharedProviders = 0;               ///< These `providers` are shared variables.
   uint64_t quietThreads = 0;                  ///< These have no end and no action, so that their calls are their work.
   llvm::DenseSet<LabelId> blocked; ///< Actions for which a process has no step, or which the observer never allows.
 };

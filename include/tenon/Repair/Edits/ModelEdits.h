@@ -147,9 +147,6 @@ std::vector<ModelEdit> orderingEditsOf(const EditWords &words);
 /// if `crash` is among the `forbidden` words. It may change places, but its action and its condition stay as they are.
 void spareTests(std::vector<ModelEdit> &edits, const EditWords &words, const llvm::StringSet<> &forbidden);
 
-/// The names of the variables that get values from messages, and that no statement assigns.
-llvm::StringSet<> receivingVariablesOf(const EditWords &words);
-
 /// The name of a definition, or of the first channel or shared variable that it declares.
 llvm::StringRef nameOf(const ast::Definition &definition);
 

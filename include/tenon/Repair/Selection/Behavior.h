@@ -19,20 +19,14 @@ struct Behavior {
   llvm::DenseMap<LabelId, unsigned> partners;
   std::optional<BadRun> deadlock;
   bool reachesError = false;
-  bool canEnd = false;    ///< The system can end other than in a deadlock.
   bool isComplete = true; ///< All states of the space were seen.
   bool isSampled = false;
 
   using Names = std::set<std::string>;
   Names spinning; ///< These threads can go on for ever by themselves, with nothing but calls and computing.
-  Names endless;  ///< These threads take steps on some cycle.
   // The following are known only if the behavior is complete.
-  Names stuck;      ///< While others go on, these threads can get to where they neither rest nor change anything again.
-  Names varying;    ///< These variables have several values.
-  Names restored;   ///< These providers are used, and are back in their first state whenever no thread is at work.
-  Names displaced;  ///< These are not always back then.
-  Names inevitable; ///< Each run that ends or deadlocks has done a visible action with each of these words.
-  std::set<LabelId> unaided; ///< A thread can get to these actions while no other thread moves.
+  Names stuck;   ///< While others go on, these threads can get to where they neither rest nor change anything again.
+  Names varying; ///< These variables have several values.
 
   size_t unvisited = 0; ///< So many places in the threads were not reached.
 };

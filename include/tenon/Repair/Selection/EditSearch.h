@@ -52,7 +52,6 @@ struct Assessment {
   Outcome outcome = Outcome::Fails;
   bool loses = false;           ///< The system can no longer do something that it could do.
   bool harms = false;           ///< It has a new fault.
-  bool needsClaim = false;      ///< It gives up something that only a proved claim excuses.
   bool changesQuestion = false; ///< It meets the goals only because it asks for less (QuestionChanges.h).
   uint32_t depth = 0;           ///< It fails later, after so many actions.
   uint32_t unmended = 0;        ///< So many other goals are still violated.
@@ -69,22 +68,6 @@ struct Departure {
   auto operator<=>(const Departure &) const = default;
 };
 
-/// What the runs of a version no longer do. Only its text tells whether that makes the question easier.
-struct LostWork {
-  bool isKnown = false; ///< Both versions were small enough to be compared.
-  // These have the code of statements.
-  std::vector<std::string> dead;       ///< They ran in uninterrupted good runs. They are still there, but never run.
-  std::vector<std::string> deadWaits;  ///< So are these, which waited for another thread in any good runs.
-  std::vector<std::string> otherWaits; ///< Such waits are gone, or have become a part of a larger step.
-  std::vector<std::string> shortened;  ///< Each good run did them more often than any run does now.
-  std::vector<std::string> skipped;    ///< Each good run did them more often than some run does now.
-  std::vector<std::string> capped;     ///< Some run did them more often than any run does now.
-  std::vector<std::string> running;    ///< They ran in good runs, and still run.
-  std::vector<std::string> decided;    ///< These heads of an `if` have lost one of their outcomes.
-  std::set<std::string> spinning;      ///< These threads can newly go on for ever without doing anything.
-  std::set<std::string> frozen;        ///< These variables no longer change.
-};
-
 /// A text with some edits.
 struct Revision : Assessment {
   FoundRepair repair;
@@ -92,12 +75,8 @@ struct Revision : Assessment {
   unsigned weight = 0;
   std::optional<Departure> departure; ///< It is measured when a guess could be among the best.
   bool addsLock = false;
-  bool isByHand = false;      ///< A person has written it, and not the search.
-  bool forfeitsClaim = false; ///< It has a cost that no claim would tell.
-  LostWork lostWork;
-  llvm::StringSet<> untouchedActions; ///< For a text by hand, as QuestionJudge::untouchedActions() returns them.
   size_t extent = 0;
-  std::vector<std::string> exempt; ///< The claim does not speak of the actions with these words.
+  std::vector<std::string> exempt; ///< A slip concerns the actions with these words.
   std::string evidence;            ///< As in ModelEdit.
   llvm::SmallVector<EditKind, 3> kinds;
   bool changesValues = false, hasFoundCondition = false; ///< A game or abduction finds conditions.
@@ -106,7 +85,7 @@ struct Revision : Assessment {
     return llvm::any_of(kinds, [&](EditKind kind) { return llvm::is_contained(some, kind); });
   }
   bool isGuess() const { return repair.kind == RepairKind::Guess; }
-  bool counts() const { return !loses && !harms && !changesQuestion && !(needsClaim && isGuess()); }
+  bool counts() const { return !loses && !harms && !changesQuestion; }
   /// What is still wrong with it.
   auto faults() const { return std::pair(unmended, against.missingActions + against.failures + against.lostWork); }
   bool isFlawless() const { return faults() == std::pair(0U, 0U); }

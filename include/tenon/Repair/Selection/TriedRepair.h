@@ -13,11 +13,14 @@ struct TriedText {
   llvm::StringRef name; ///< Its errors are reported under this name.
 };
 
-/// Judges a new version like an edit that the search has found, and answers as repairSource() does. A version that is
-/// taken is the one alternative. For any other, the notes say what speaks against it. The call fails if either text or
-/// the question is wrong.
+/// Judges a new version, and answers as repairSource() does. The verdict is Violated if the version is rejected, and
+/// Holds if it is verified (Judge/FixJudge.h). If it needs review, the verdict is Unknown and the outcome Repaired, and
+/// the notes say how its behavior differs. A version that is not rejected is the one alternative. The call fails if
+/// either text or the question is wrong. `earlier` may be the answer for another goal of the same system, which then
+/// holds for this one too if the version meets it.
 llvm::Expected<Answer> tryRepair(llvm::StringRef text, llvm::StringRef file, const TriedText &tried,
-                                 const RepairQuestion &question, const RepairSettings &settings, const Budget &budget);
+                                 const RepairQuestion &question, const RepairSettings &settings, const Budget &budget,
+                                 const Answer *earlier = nullptr);
 
 } // namespace tenon
 

@@ -63,8 +63,8 @@ struct Following {
 
 class RunFollower {
 public:
-  RunFollower(const Lts &lts, const RunEvents &events, bool reorders, uint64_t &work, uint64_t maxWork)
-      : sets(lts, work), events(events), maxDistance(reorders ? 8 : 0), work(work), maxWork(maxWork) {}
+  RunFollower(const Lts &lts, const RunEvents &events, ThreadSet reordering, uint64_t &work, uint64_t maxWork)
+      : sets(lts, work), events(events), reordering(reordering), work(work), maxWork(maxWork) {}
 
   std::set<Following> after(const std::set<Following> &ways, EventId event) {
     std::set<Following> next;
@@ -73,12 +73,31 @@ public:
     return next;
   }
 
-  bool hasHalted(const std::set<Following> &ways) {
-    return all_of(ways, [&](const Following &way) { return sets.eventsIn(way.set).empty(); });
+  std::vector<EventId> nextEventsOf(const std::set<Following> &ways) {
+    std::set<EventId> next;
+    for (const Following &way : ways)
+      if (way.early.empty())
+        next.insert_range(sets.eventsIn(way.set));
+      else
+        next.insert(way.early.front().event);
+    return {next.begin(), next.end()};
   }
 
 private:
+  static constexpr unsigned MaxDistance = 8;
+
   bool shareThread(EventId one, EventId other) const { return (events[one].threads & events[other].threads) != 0; }
+
+  /// Whether the follower may do one event ahead of another that comes first in the run.
+  bool mayOvertake(EventId early, EventId passed) const {
+    using enum RunEvent::Kind;
+    const RunEvent &a = events[early], &b = events[passed];
+    if (a.topic == b.topic || a.kind >= End || b.kind >= End)
+      return false;
+    if (!shareThread(early, passed))
+      return a.kind == Store || a.kind == Handshake;
+    return a.kind == Handshake || b.kind == Handshake || (a.kind == Store && b.kind == Store);
+  }
 
   void follow(Following way, EventId event, std::set<Following> &next) {
     for (auto early = way.early.begin(); early != way.early.end(); ++early) {
@@ -88,7 +107,7 @@ private:
         return;
       }
       early->passed += shareThread(early->event, event);
-      if (early->passed > maxDistance || !events.commute(early->event, event))
+      if (early->passed > MaxDistance || !mayOvertake(early->event, event))
         return;
     }
     runAheadTo(event, way, next);
@@ -97,10 +116,10 @@ private:
   void runAheadTo(EventId event, const Following &way, std::set<Following> &next) {
     if (std::optional<Subsets::Id> reached = sets.after(way.set, event))
       next.insert({*reached, way.early});
-    if (way.early.size() >= maxDistance || work > maxWork)
+    if (!(events[event].threads & reordering) || way.early.size() >= MaxDistance || work > maxWork)
       return;
     for (EventId other : sets.eventsIn(way.set))
-      if (shareThread(other, event) && events.commute(other, event)) {
+      if ((events[other].threads & events[event].threads & reordering) && mayOvertake(other, event)) {
         Following further{*sets.after(way.set, other), way.early};
         further.early.push_back({other});
         runAheadTo(event, further, next);
@@ -109,21 +128,20 @@ private:
 
   EventSubsets sets;
   const RunEvents &events;
-  unsigned maxDistance;
+  ThreadSet reordering;
   uint64_t &work, maxWork;
 };
 
 } // namespace
 
-RunInclusion findLostRun(ArrayRef<Lts> leaders, const Lts &follower, const RunEvents &events, Leeway leeway,
-                         uint64_t &work, uint64_t maxWork) {
+RunInclusion findLostRun(ArrayRef<const Lts *> leaders, const Lts &follower, const RunEvents &events,
+                         ThreadSet reordering, uint64_t &work, uint64_t maxWork) {
   std::deque<EventSubsets> leading;
-  for (const Lts &lts : leaders)
-    leading.emplace_back(lts, work);
-  RunFollower following(follower, events, leeway.reorders, work, maxWork);
+  for (const Lts *lts : leaders)
+    leading.emplace_back(*lts, work);
+  RunFollower following(follower, events, reordering, work, maxWork);
   using Position = std::pair<std::vector<Subsets::Id>, std::set<Following>>;
   SearchTree<Position, EventId, std::set<Position>> tree({std::vector<Subsets::Id>(leaders.size()), {Following()}});
-  RunInclusion result;
   for (size_t node = 0; node < tree.size(); ++node) {
     auto [sets, ways] = tree[node];
     for (EventId event : leading.front().eventsIn(sets.front())) {
@@ -137,19 +155,15 @@ RunInclusion findLostRun(ArrayRef<Lts> leaders, const Lts &follower, const RunEv
       work += followed.size();
       if (work > maxWork)
         return {/*isDecided=*/false};
-      if (!followed.empty())
-        tree.add({std::move(reached), std::move(followed)}, node, event);
-      else if (leeway.excusesHalt && following.hasHalted(ways))
-        result.hasHalted = true;
-      else
-        return {/*isDecided=*/true, tree.pathTo(node, {event})};
+      if (followed.empty())
+        return {/*isDecided=*/true, tree.pathTo(node, {event}), following.nextEventsOf(ways)};
+      tree.add({std::move(reached), std::move(followed)}, node, event);
     }
   }
-  return result;
+  return {};
 }
 
-/// Whether a system can do some events in their order, and between them only those that are not shown.
-static bool canDoRun(const Lts &lts, ArrayRef<EventId> run, function_ref<bool(EventId)> isShown) {
+bool canDoRun(const Lts &lts, ArrayRef<EventId> run, function_ref<bool(EventId)> isShown) {
   std::vector<bool> isHidden{true};
   for (LabelId event : lts.alphabet().labels())
     isHidden.push_back(!isShown(event));
@@ -174,18 +188,16 @@ static bool canDoRun(const Lts &lts, ArrayRef<EventId> run, function_ref<bool(Ev
 }
 
 std::vector<EventId> coreOfLostRun(ArrayRef<EventId> run, const Lts &follower, const RunEvents &events) {
-  // The stores to one place are shown or left out together, and so are the messages of one channel.
-  auto topicOf = [&](EventId id) {
-    return std::tuple(events[id].kind, events[id].action, StringRef(events[id].subject));
+  std::set<StringRef> hidden, tried{events[run.back()].topic};
+  auto isShown = [&](EventId id) {
+    return events[id].kind != RunEvent::Kind::Store || !hidden.contains(events[id].topic);
   };
-  std::set<decltype(topicOf(0))> hidden, tried{topicOf(run.back())};
-  auto isShown = [&](EventId id) { return !hidden.contains(topicOf(id)); };
   auto shownPart = [&] { return to_vector(make_filter_range(run, isShown)); };
   for (EventId event : run)
-    if (tried.insert(topicOf(event)).second) {
-      hidden.insert(topicOf(event));
+    if (events[event].kind == RunEvent::Kind::Store && tried.insert(events[event].topic).second) {
+      hidden.insert(events[event].topic);
       if (canDoRun(follower, shownPart(), isShown))
-        hidden.erase(topicOf(event));
+        hidden.erase(events[event].topic);
     }
   return ArrayRef(shownPart()).vec();
 }

@@ -1,0 +1,50 @@
+//===- tenon/Repair/Judge/FixJudge.h - What a fix has changed in the runs -===//
+//
+// Goals never say everything, so the passing runs of the faulty program are a part of the specification (von Essen and
+// Jobstmann, "Program Repair without Regret", 2013). One claim is proved about them, for models, C and C++ alike:
+//
+// - The fix adds nothing. Each of its runs does the work of some passing run, in the same order and up to the end. No
+//   two pieces of work can overlap that could not before, and no thread signals at more places.
+// - The fix loses nothing. It has each passing run without preemption (Černý et al., "From Non-preemptive to Preemptive
+//   Scheduling using Synchronization Synthesis", 2015). Of the others it keeps what each thread did, and the values at
+//   which the variables settle. Each statement, read and synchronization of a passing run is still possible.
+//
+// Where that fails, the judge only states the difference. It cannot know whether the author meant it.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_REPAIR_JUDGE_FIXJUDGE_H
+#define TENON_REPAIR_JUDGE_FIXJUDGE_H
+
+#include "tenon/Repair/Judge/Comparison.h"
+#include "tenon/Repair/Judge/EventGraph.h"
+
+namespace tenon {
+
+/// Compares versions of a program with the passing runs of the faulty one.
+class FixJudge {
+public:
+  /// There is one graph of the faulty program for each of its violated properties, and at least one. The events must
+  /// outlive the judge.
+  FixJudge(std::vector<EventGraph> faulty, PassingEnd end, RunEvents &events);
+  ~FixJudge();
+
+  bool hasPassingRuns() const;
+
+  struct Scope {
+    /// The events for which this holds do not count as work.
+    llvm::function_ref<bool(const RunEvent &)> isIgnored = {};
+    uint64_t maxWork = 0; ///< One inclusion of runs may take so many steps.
+  };
+  /// Finds the differences of a version whose goals hold. The time is about (threads + shared variables) × edges, plus
+  /// the subset constructions that `scope` limits. All of it is added to `work`.
+  Comparison compare(const EventGraph &version, const Scope &scope, uint64_t &work);
+
+private:
+  struct Faulty;
+  std::unique_ptr<Faulty> faulty;
+};
+
+} // namespace tenon
+
+#endif // TENON_REPAIR_JUDGE_FIXJUDGE_H

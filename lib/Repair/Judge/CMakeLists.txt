@@ -1,0 +1,1 @@
+tenon_add_library(Judge OPTIMIZE ${TENON_LEVEL_OF_TRANSLATION} DEPENDS Support Lts)

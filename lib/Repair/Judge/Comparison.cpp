@@ -1,0 +1,25 @@
+//===- Comparison.cpp - The facts about a fix -----------------------------===//
+
+#include "tenon/Repair/Judge/Comparison.h"
+
+#include "llvm/ADT/STLExtras.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+void Comparison::add(Difference::Kind kind, std::string sentence) {
+  differences.insert(std::ranges::upper_bound(differences, kind, {}, &Difference::kind), {kind, std::move(sentence)});
+}
+
+bool Comparison::has(ArrayRef<Difference::Kind> kinds) const {
+  return any_of(differences, [&](const Difference &one) { return is_contained(kinds, one.kind); });
+}
+
+std::vector<std::string> Comparison::sentences() const {
+  std::vector<std::string> all;
+  append_range(all, map_range(differences, std::mem_fn(&Difference::sentence)));
+  return all;
+}
+
+} // namespace tenon

@@ -1,0 +1,57 @@
+//===- EventGraph.cpp - All runs of a program, as events ------------------===//
+
+#include "tenon/Repair/Judge/EventGraph.h"
+
+#include "tenon/Support/StrongComponents.h"
+
+#include "llvm/ADT/Sequence.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+BitVector passingStatesOf(const EventGraph &graph, PassingEnd end) {
+  auto count = static_cast<StateId>(graph.states.size());
+  auto edgesOf = [&](StateId state) {
+    return graph.states[state].isViolation ? ArrayRef<EventGraph::Edge>() : graph.edgesOf(state);
+  };
+  Components parts = findComponents(count, [&](uint32_t state, size_t i) -> std::optional<uint32_t> {
+    if (i == edgesOf(state).size())
+      return std::nullopt;
+    return edgesOf(state)[i].target == ErrorState ? state : edgesOf(state)[i].target;
+  });
+  struct Part {
+    ThreadSet served = 0; ///< These threads get their due on a cycle through all of its edges.
+    bool hasCycle = false, passes = false;
+  };
+  std::vector<Part> facts(parts.count());
+  // Edges lead to lower numbers, so each part is decided before those that lead to it.
+  SmallVector<StateId, 0> states = to_vector<0>(llvm::seq(count));
+  std::ranges::sort(states, {}, [&](StateId state) { return parts.of[state]; });
+  for (StateId state : states) {
+    if (graph.states[state].isViolation)
+      continue;
+    Part &own = facts[parts.of[state]];
+    ThreadSet able = 0;
+    for (const EventGraph::Edge &edge : edgesOf(state)) {
+      ThreadSet movers = graph.steps[edge.step].threads;
+      able |= movers;
+      if (edge.target == ErrorState)
+        continue;
+      own.passes |= facts[parts.of[edge.target]].passes;
+      if (parts.of[edge.target] == parts.of[state]) {
+        own.hasCycle = true;
+        own.served |= end.needsAllThreads && graph.steps[edge.step].onlyPolls ? 0 : movers;
+      }
+    }
+    own.served |= end.needsAllThreads ? graph.states[state].resting : ~able;
+    own.passes |= own.hasCycle && (graph.fairThreads & ~own.served) == 0;
+    own.passes |= edgesOf(state).empty() && (end.mayDeadlock || graph.states[state].isProperEnd);
+  }
+  BitVector passing(count);
+  for (StateId state : states)
+    passing[state] = facts[parts.of[state]].passes;
+  return passing;
+}
+
+} // namespace tenon

@@ -1,0 +1,321 @@
+//===- FixJudge.cpp - What a fix has changed in the runs ------------------===//
+
+#include "tenon/Repair/Judge/FixJudge.h"
+
+#include "Occurrences.h"
+#include "RunInclusion.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/bit.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Selects the events that one comparison looks at: those of one thread, the stores to one variable, or else all that
+/// are ordered among the threads.
+struct EventFocus {
+  ThreadSet thread = 0;
+  std::string_view variable = {};
+  bool withEnds = false; ///< The ends of the threads count as ordered too.
+  auto operator<=>(const EventFocus &) const = default;
+};
+
+/// The projections of the passing runs, with one for each violated property.
+using Projections = std::map<std::pair<EventFocus, Schedule>, std::vector<Lts>>;
+
+static RunSet allRunsOf(const EventGraph &graph) {
+  return {graph, BitVector(graph.states.size(), true)};
+}
+
+struct FixJudge::Faulty {
+  Faulty(std::vector<EventGraph> given, PassingEnd end, RunEvents &events) : graphs(std::move(given)), events(events) {
+    for (const EventGraph &graph : graphs) {
+      Occurrences own(passing.emplace_back(graph, passingStatesOf(graph, end)), events);
+      if (ofPassing)
+        ofPassing->intersect(own);
+      else
+        ofPassing = std::move(own);
+    }
+  }
+
+  const std::vector<EventGraph> graphs;
+  RunEvents &events;
+  std::vector<RunSet> passing;
+  std::optional<Occurrences> ofPassing;
+  const Occurrences ofAll{allRunsOf(graphs.front()), events};
+  Projections projections;
+};
+
+namespace {
+
+/// Compares the order of the work in one version with that in the passing runs.
+class RunComparison {
+public:
+  RunComparison(ArrayRef<RunSet> passing, const Occurrences &before, Projections &projections, const RunSet &version,
+                const Occurrences &after, RunEvents &events, const FixJudge::Scope &scope, uint64_t &work)
+      : passing(passing), before(before), projections(projections), version(version), after(after), events(events),
+        scope(scope), work(work) {}
+
+  void addTo(Comparison &comparison);
+
+private:
+  using Kind = RunEvent::Kind;
+  /// A run that only one side has.
+  struct Witness {
+    EventFocus focus;
+    std::vector<EventId> run, instead;
+  };
+
+  Lts project(const RunSet &runs, EventFocus focus, Schedule schedule);
+  const std::vector<Lts> &passingRuns(EventFocus focus, Schedule schedule);
+  std::optional<Witness> follow(EventFocus focus, ArrayRef<Lts> leaders, const Lts &follower, ThreadSet leeway);
+  std::optional<Witness> findAddedRun(EventFocus focus, const Lts &now, ThreadSet leeway);
+  void compareThread(ThreadSet thread);
+  void compareFinalValues(Comparison &comparison);
+  std::string describe(const Witness &witness, StringRef otherSide) const;
+  std::string originOf(const Witness &added);
+  std::optional<MissingGoal> missingGoal(const std::optional<Witness> &lost, const std::optional<Witness> &added) const;
+
+  ArrayRef<RunSet> passing;
+  const Occurrences &before;
+  Projections &projections;
+  const RunSet &version;
+  const Occurrences &after;
+  RunEvents &events;
+  const FixJudge::Scope &scope;
+  uint64_t &work;
+  std::optional<Witness> lostPart, addedPart; ///< These are the shortest ones of any single thread.
+  ThreadSet reordering = 0;                   ///< These threads do the same work as before, but in another order.
+  bool isDecided = true;
+};
+
+} // namespace
+
+Lts RunComparison::project(const RunSet &runs, EventFocus focus, Schedule schedule) {
+  auto view = [&](EventId id) -> EventId {
+    const RunEvent &event = events[id];
+    if (!event.isWork() || (scope.isIgnored && scope.isIgnored(event)))
+      return LabelTable::Tau;
+    if (focus.thread)
+      return event.threads & focus.thread ? id : LabelTable::Tau;
+    if (focus.variable.empty())
+      return event.isOrdered || (focus.withEnds && event.kind == Kind::End) ? id : LabelTable::Tau;
+    if (event.kind != Kind::Store || event.place != focus.variable)
+      return LabelTable::Tau;
+    RunEvent byAnyone = event;
+    byAnyone.threads = 0;
+    return events.add(std::move(byAnyone));
+  };
+  EventId silence = events.add({.kind = Kind::Silence, .name = "", .threads = focus.thread, .text = "nothing more"});
+  return runs.project(view, schedule, silence, events, work);
+}
+
+const std::vector<Lts> &RunComparison::passingRuns(EventFocus focus, Schedule schedule) {
+  if (schedule == Schedule::RaceFree && none_of(passing.front().graph.steps, std::mem_fn(&EventGraph::Step::isRacy)))
+    schedule = Schedule::Any;
+  auto [entry, isNew] = projections.try_emplace({focus, schedule});
+  for (const RunSet &runs : isNew ? passing : ArrayRef<RunSet>())
+    entry->second.push_back(project(runs, focus, schedule));
+  return entry->second;
+}
+
+std::optional<RunComparison::Witness> RunComparison::follow(EventFocus focus, ArrayRef<Lts> leaders,
+                                                            const Lts &follower, ThreadSet leeway) {
+  RunInclusion result =
+      findLostRun(to_vector(make_pointer_range(leaders)), follower, events, leeway, work, work + scope.maxWork);
+  isDecided &= result.isDecided;
+  if (!result.lost)
+    return std::nullopt;
+  return Witness{focus, coreOfLostRun(*result.lost, follower, events), std::move(result.instead)};
+}
+
+std::optional<RunComparison::Witness> RunComparison::findAddedRun(EventFocus focus, const Lts &now, ThreadSet leeway) {
+  for (const Lts &old : passingRuns(focus, Schedule::Any))
+    if (std::optional<Witness> added = follow(focus, now, old, leeway))
+      return added;
+  return std::nullopt;
+}
+
+/// Only a thread whose own order has changed may reorder its work in the runs of the whole program. Otherwise a wait
+/// that is gone would look like a store that has moved.
+void RunComparison::compareThread(ThreadSet thread) {
+  EventFocus focus{thread};
+  Lts now = project(version, focus, Schedule::Any);
+  const std::vector<Lts> &old = passingRuns(focus, Schedule::RaceFree);
+  if (!follow(focus, old, now, 0) && !findAddedRun(focus, now, 0))
+    return;
+  reordering |= thread;
+  auto keepShorter = [](std::optional<Witness> &best, std::optional<Witness> found) {
+    if (found && (!best || found->run.size() < best->run.size()))
+      best = std::move(found);
+  };
+  keepShorter(lostPart, follow(focus, old, now, thread));
+  keepShorter(addedPart, findAddedRun(focus, now, thread));
+}
+
+/// Returns the events after which the silence can follow.
+static std::set<EventId> lastEventsOf(const Lts &lts, const RunEvents &events) {
+  auto eventOf = [&](const Transition &step) { return lts.alphabet().label(step.action); };
+  BitVector mayEnd(lts.stateCount());
+  auto leadsToEnd = [&](const Transition &step) {
+    return step.action == TauAction ? mayEnd[step.target] : events[eventOf(step)].kind == RunEvent::Kind::Silence;
+  };
+  for (size_t known = SIZE_MAX; std::exchange(known, mayEnd.count()) != mayEnd.count();)
+    for (StateId state = lts.stateCount(); state-- > 0;)
+      mayEnd[state] = any_of(lts.successors(state), leadsToEnd);
+  std::set<EventId> last;
+  for (StateId state = 0; state < lts.stateCount(); ++state)
+    for (const Transition &step : lts.successors(state))
+      if (step.action != TauAction && mayEnd[step.target])
+        last.insert(eventOf(step));
+  return last;
+}
+
+/// A variable that only one thread stores to is covered by the runs of that thread.
+void RunComparison::compareFinalValues(Comparison &comparison) {
+  std::map<StringRef, ThreadSet> writers;
+  for (EventId id : before.events)
+    if (!events[id].place.empty())
+      writers[events[id].place] |= events[id].threads;
+  for (auto [variable, threads] : writers) {
+    if (has_single_bit(threads))
+      continue;
+    EventFocus focus{0, variable};
+    std::set<EventId> now = lastEventsOf(project(version, focus, Schedule::Any), events);
+    std::vector<std::set<EventId>> old;
+    for (const Lts &runs : passingRuns(focus, Schedule::RaceFree))
+      old.push_back(lastEventsOf(runs, events));
+    auto wasFinal = [&](EventId id) {
+      return all_of(old, [&](const std::set<EventId> &own) { return own.contains(id); });
+    };
+    auto textOf = [&](EventId id) { return "`" + (events[id].text.empty() ? variable.str() : events[id].text) + "`"; };
+    if (auto added = find_if_not(now, wasFinal); added != now.end())
+      return comparison.add(Difference::Kind::NewRun,
+                            "a run can now end with " + textOf(*added) + ", as no passing run without a data race did");
+    if (auto lost = find_if(old.front(), [&](EventId id) { return wasFinal(id) && !now.contains(id); });
+        lost != old.front().end())
+      return comparison.add(Difference::Kind::LostOutcome, "no run ends with " + textOf(*lost) + " any more");
+  }
+}
+
+std::string RunComparison::describe(const Witness &witness, StringRef otherSide) const {
+  constexpr size_t ShownAlternatives = 2;
+  const RunEvent &last = events[witness.run.back()];
+  auto textOf = [](const RunEvent &event) { return event.text.empty() ? event.topic : event.text; };
+  std::string text = events.describe(witness.run);
+  if (last.text.empty())
+    text += (text.empty() ? "" : "; ") + events.nameOf(last.threads) + ": " + textOf(last);
+  std::vector<std::string> instead;
+  for (EventId id : witness.instead)
+    if (const RunEvent &other = events[id];
+        ((other.threads & last.threads) || last.kind == Kind::Silence) && !is_contained(instead, textOf(other)))
+      instead.push_back(textOf(other));
+  if (instead.empty())
+    return text;
+  return join_items("", text, " (", otherSide, " `", join(ArrayRef(instead).take_front(ShownAlternatives), "` or `"),
+                    instead.size() > ShownAlternatives ? "` or the like" : "`", " in place of `", textOf(last), "`)");
+}
+
+/// A run that was doomed before is what a fix handles, or what a cheat hides.
+std::string RunComparison::originOf(const Witness &added) {
+  auto isShown = [&](EventId id) {
+    return events[id].kind != Kind::Store ||
+           any_of(added.run, [&](EventId shown) { return events[shown].topic == events[id].topic; });
+  };
+  bool wasPossible =
+      canDoRun(project(allRunsOf(passing.front().graph), added.focus, Schedule::Any), added.run, isShown);
+  return wasPossible ? "this run could only fail before, and now passes: " : "this run is new: ";
+}
+
+std::optional<MissingGoal> RunComparison::missingGoal(const std::optional<Witness> &lost,
+                                                      const std::optional<Witness> &added) const {
+  using enum MissingGoal::Kind;
+  auto goalOn = [&](MissingGoal::Kind kind, EventId id) {
+    return MissingGoal{kind, events[id].text, events[id].target};
+  };
+  auto isNameable = [&](EventId id) { return events[id].kind <= Kind::Store && !events[id].target.empty(); };
+  // Another thread may do what one no longer does.
+  auto findOnlyIn = [&](const Occurrences &one, const Occurrences &other) -> std::optional<EventId> {
+    std::set<StringRef> targets;
+    for (EventId id : other.events)
+      targets.insert(events[id].target);
+    auto found =
+        find_if(one.events, [&](EventId id) { return isNameable(id) && !targets.contains(events[id].target); });
+    return found == one.events.end() ? std::nullopt : std::optional(*found);
+  };
+  if (std::optional<EventId> impossible = findOnlyIn(before, after))
+    return goalOn(Reaches, *impossible);
+  if (std::optional<EventId> novel = findOnlyIn(after, before))
+    return goalOn(Never, *novel);
+  if (added && events[added->run.back()].kind >= Kind::End)
+    if (auto skipped = find_if(added->instead, isNameable); skipped != added->instead.end())
+      return goalOn(Eventually, *skipped);
+  for (const std::optional<Witness> *witness : {&added, &lost})
+    for (EventId id : reverse(*witness ? ArrayRef((*witness)->run) : ArrayRef<EventId>()))
+      if (events[id].kind < Kind::End && !events[id].text.empty())
+        return goalOn(Order, id);
+  return std::nullopt;
+}
+
+void RunComparison::addTo(Comparison &comparison) {
+  using enum Difference::Kind;
+  ThreadSet threads = 0;
+  for (EventId id : concat<const EventId>(before.events, after.events))
+    threads |= events[id].threads;
+  for (ThreadSet rest = threads; rest != 0; rest &= rest - 1)
+    compareThread(ThreadSet(1) << countr_zero(rest));
+  // Without preemption, the end of a thread tells when it has run, even if it has done no work.
+  EventFocus all, withEnds{.withEnds = true};
+  std::optional<Witness> lost = follow(withEnds, passingRuns(withEnds, Schedule::NonPreemptive),
+                                       project(version, withEnds, Schedule::Any), reordering);
+  std::optional<Witness> added =
+      addedPart ? addedPart : findAddedRun(all, project(version, all, Schedule::Any), reordering);
+  if (lost)
+    comparison.add(LostRun, "this passing run is lost: " + describe(*lost, "the fix has"));
+  else if (lostPart)
+    comparison.add(LostOutcome, "this part of a passing run is lost: " + describe(*lostPart, "the fix has"));
+  if (added)
+    comparison.add(NewRun, originOf(*added) + describe(*added, "passing runs have"));
+  if (!lost && !lostPart && !added)
+    compareFinalValues(comparison);
+  if (!isDecided)
+    comparison.add(Undecided, "there are too many runs to compare them all");
+  if (!comparison.isVerified())
+    comparison.missingGoal = missingGoal(lost ? lost : lostPart, added);
+}
+
+FixJudge::FixJudge(std::vector<EventGraph> graphs, PassingEnd end, RunEvents &events)
+    : faulty(std::make_unique<Faulty>(std::move(graphs), end, events)) {}
+
+FixJudge::~FixJudge() = default;
+
+bool FixJudge::hasPassingRuns() const {
+  return all_of(faulty->passing, [](const RunSet &runs) { return runs.states[0]; });
+}
+
+Comparison FixJudge::compare(const EventGraph &version, const Scope &scope, uint64_t &work) {
+  RunEvents &events = faulty->events;
+  Comparison comparison;
+  if (!events.tellsThreadsApart()) {
+    comparison.add(Difference::Kind::Undecided, "there are too many threads to compare their runs");
+    return comparison;
+  }
+  RunSet runs = allRunsOf(version);
+  Occurrences after(runs, events);
+  work += version.edges.size() / 2;
+  compareOccurrences(*faulty->ofPassing, faulty->ofAll, after, events, comparison);
+  if (!hasPassingRuns()) {
+    if (ThreadSet idle = faulty->ofAll.working & ~after.working)
+      comparison.add(Difference::Kind::LostThread, "no work is done any more by " + events.nameOf(idle));
+    comparison.add(Difference::Kind::NoPassingRun, "no run of the faulty text passes, so none shows what was meant");
+    return comparison;
+  }
+  Projections withoutIgnored;
+  RunComparison(faulty->passing, *faulty->ofPassing, scope.isIgnored ? withoutIgnored : faulty->projections, runs,
+                after, events, scope, work)
+      .addTo(comparison);
+  return comparison;
+}
+
+} // namespace tenon

@@ -1,0 +1,216 @@
+//===- Occurrences.cpp - What happens at all in some runs -----------------===//
+
+#include "Occurrences.h"
+
+#include "llvm/ADT/DenseSet.h"
+#include "llvm/ADT/MapVector.h"
+#include "llvm/ADT/SetVector.h"
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/bit.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+using Use = Occurrences::Use;
+using EventKind = RunEvent::Kind;
+
+static Use useOf(const RunEvent &event) {
+  return {event.threads, event.kind, event.topic,
+          event.kind == EventKind::Synchronization ? std::string_view(event.name) : std::string_view()};
+}
+
+/// Whether it matters what other threads can do at the same time. An assertion counts by its reads.
+static bool canOverlap(const RunEvent &event) {
+  return !event.isLocal && (event.kind <= EventKind::Store || event.kind == EventKind::Read);
+}
+
+/// Returns the pairs of classes whose steps some state of the runs offers together.
+static DenseSet<std::pair<uint32_t, uint32_t>> simultaneousClasses(const RunSet &runs, ArrayRef<uint32_t> classOfStep) {
+  DenseSet<std::pair<uint32_t, uint32_t>> pairs;
+  for (StateId state : runs.states.set_bits()) {
+    SmallSetVector<uint32_t, 8> offered;
+    for (const EventGraph::Edge &edge : runs.graph.edgesOf(state))
+      offered.insert(classOfStep[edge.step]);
+    for (uint32_t one : offered)
+      for (uint32_t other : offered)
+        if (one < other)
+          pairs.insert({one, other});
+  }
+  return pairs;
+}
+
+static bool isRace(const Use &one, const Use &other) {
+  return one.topic == other.topic && (one.kind == EventKind::Store || other.kind == EventKind::Store);
+}
+
+/// To release what the thread never takes is a signal, as with a semaphore.
+void Occurrences::findSignals(const RunSet &runs, const RunEvents &table) {
+  using enum RunEvent::Role;
+  std::set<std::pair<ThreadSet, std::string_view>> taken;
+  for (EventId id : events)
+    if (table[id].role == Takes)
+      taken.emplace(table[id].threads, table[id].topic);
+  for (BitVector steps = runs.takenSteps(); unsigned step : steps.set_bits())
+    for (EventId id : runs.graph.steps[step].events)
+      if (const RunEvent &event = table[id]; event.kind == EventKind::Synchronization &&
+                                             (event.role == Signals || !taken.contains({event.threads, event.topic})))
+        signals[{event.threads, event.topic}].insert_range(runs.graph.steps[step].statements);
+}
+
+Occurrences::Occurrences(const RunSet &runs, const RunEvents &table) {
+  const EventGraph &graph = runs.graph;
+  BitVector running(graph.statements.size());
+  ThreadSet parents = 0;
+  for (BitVector taken = runs.takenSteps(); unsigned step : taken.set_bits()) {
+    for (uint32_t statement : graph.steps[step].statements)
+      running.set(statement);
+    parents |= graph.steps[step].spawns ? graph.steps[step].threads : 0;
+    for (EventId id : graph.steps[step].events) {
+      events.insert(id);
+      if (table[id].isLocal || table[id].kind == EventKind::End)
+        continue;
+      uses.insert(useOf(table[id]));
+      working |= table[id].kind == EventKind::Synchronization ? 0 : table[id].threads;
+    }
+  }
+  findSignals(runs, table);
+  for (auto [number, statement] : enumerate(graph.statements))
+    if (Places &places = statements[statement.code]; running[number])
+      ++places.running;
+    else
+      places.idle.emplace_back(statement.text);
+
+  // Steps that differ only in their values are of one class.
+  using StepClass = std::pair<ThreadSet, std::set<Use>>;
+  std::map<StepClass, uint32_t> numbers;
+  std::vector<const StepClass *> classes;
+  std::vector<uint32_t> classOfStep;
+  for (const EventGraph::Step &step : graph.steps) {
+    StepClass own{step.threads, {}};
+    for (EventId id : step.events)
+      if (canOverlap(table[id]))
+        own.second.insert(useOf(table[id]));
+    auto [entry, isNew] = numbers.try_emplace(std::move(own), classes.size());
+    if (isNew)
+      classes.push_back(&entry->first);
+    classOfStep.push_back(entry->second);
+  }
+  for (auto [first, second] : simultaneousClasses(runs, classOfStep)) {
+    const auto &[oneThreads, oneUses] = *classes[first];
+    const auto &[otherThreads, otherUses] = *classes[second];
+    if (oneThreads & otherThreads)
+      continue;
+    if (has_single_bit(oneThreads) && has_single_bit(otherThreads) && !((oneThreads | otherThreads) & parents))
+      concurrent.insert(std::minmax(oneThreads, otherThreads));
+    for (const Use &one : oneUses)
+      for (const Use &other : otherUses)
+        if ((one.kind != EventKind::Read && other.kind != EventKind::Read) || isRace(one, other))
+          overlaps.insert(std::minmax(one, other));
+  }
+}
+
+void Occurrences::intersect(const Occurrences &other) {
+  for (auto &[code, places] : statements)
+    places.running = std::min(places.running, other.statements.at(code).running);
+  std::erase_if(events, [&](EventId id) { return !other.events.contains(id); });
+  std::erase_if(uses, [&](const Use &use) { return !other.uses.contains(use); });
+  working &= other.working;
+}
+
+/// Joins the first few of some phrases.
+static std::string listOfSome(ArrayRef<std::string> phrases) {
+  constexpr size_t Shown = 6;
+  std::string text = join(phrases.take_front(Shown), ", ");
+  return phrases.size() > Shown ? text + " and " + std::to_string(phrases.size() - Shown) + " more" : text;
+}
+
+static std::string phraseOf(const Use &use) {
+  StringRef verb = use.kind == EventKind::Store             ? "change"
+                   : use.kind == EventKind::Assertion       ? "check"
+                   : use.kind == EventKind::Read            ? "read"
+                   : use.kind == EventKind::Synchronization ? "use"
+                                                            : "do";
+  return join_items("", verb, " `", StringRef(use.operation.empty() ? use.topic : use.operation), "`");
+}
+
+static void addDeadCode(const Occurrences &passing, const Occurrences &version, Comparison &comparison) {
+  std::vector<std::string> dead;
+  for (const auto &[code, now] : version.statements)
+    if (auto old = passing.statements.find(code); old != passing.statements.end() &&
+                                                  now.running < old->second.running &&
+                                                  now.idle.size() > old->second.idle.size())
+      append_range(dead, map_range(now.idle, std::mem_fn(&StringRef::str)));
+  if (!dead.empty())
+    comparison.add(Difference::Kind::DeadCode, "this can no longer run: " + listOfSome(dead));
+}
+
+/// One operation on a lock or a condition variable may take the place of another, as `notifyAll` does for `notify`.
+static bool isReplaced(const Use &lost, const Occurrences &passing, const Occurrences &version) {
+  return lost.kind == EventKind::Synchronization && any_of(version.uses, [&](const Use &use) {
+           return use.threads == lost.threads && use.kind == lost.kind && use.topic == lost.topic &&
+                  !passing.uses.contains(use);
+         });
+}
+
+static void addLostUses(const Occurrences &passing, const Occurrences &version, const RunEvents &events,
+                        Comparison &comparison) {
+  using enum Difference::Kind;
+  ThreadSet idle = passing.working & ~version.working;
+  if (idle)
+    comparison.add(LostThread, "no work is done any more by " + events.nameOf(idle));
+  std::map<std::pair<Difference::Kind, std::string>, ThreadSet> threadsOfPhrase;
+  for (const Use &use : passing.uses) {
+    if (version.uses.contains(use) || !(use.threads & ~idle) || isReplaced(use, passing, version))
+      continue;
+    Difference::Kind kind = use.kind == EventKind::Read              ? LostRead
+                            : use.kind == EventKind::Synchronization ? LostSynchronization
+                                                                     : LostWork;
+    threadsOfPhrase[{kind, phraseOf(use)}] |= use.threads;
+  }
+  std::map<std::pair<Difference::Kind, ThreadSet>, std::vector<std::string>> phrasesOfThreads;
+  for (const auto &[lost, threads] : threadsOfPhrase)
+    phrasesOfThreads[{lost.first, threads}].push_back(lost.second);
+  for (const auto &[group, phrases] : phrasesOfThreads)
+    comparison.add(group.first, events.nameOf(group.second) + " can no longer " + listOfSome(phrases));
+}
+
+/// Work that the faulty program lacked has excluded nothing.
+static void addNewOverlap(const Occurrences &faulty, const Occurrences &version, const RunEvents &events,
+                          Comparison &comparison) {
+  const std::pair<Use, Use> *shown = nullptr;
+  for (const std::pair<Use, Use> &pair : version.overlaps)
+    if (!faulty.overlaps.contains(pair) && faulty.uses.contains(pair.first) && faulty.uses.contains(pair.second) &&
+        (!shown || (std::apply(isRace, pair) && !std::apply(isRace, *shown))))
+      shown = &pair;
+  if (shown)
+    comparison.add(std::apply(isRace, *shown) ? Difference::Kind::NewRace : Difference::Kind::NewOverlap,
+                   events.nameOf(shown->first.threads) + " can now " + phraseOf(shown->first) + " just when " +
+                       events.nameOf(shown->second.threads) + " can " + phraseOf(shown->second));
+}
+
+static void addNewSignals(const Occurrences &faulty, const Occurrences &version, const RunEvents &events,
+                          Comparison &comparison) {
+  std::map<std::string_view, ThreadSet> signalling;
+  for (const auto &[signal, places] : version.signals)
+    if (auto old = faulty.signals.find(signal); places.size() > (old == faulty.signals.end() ? 0 : old->second.size()))
+      signalling[signal.second] |= signal.first;
+  for (auto [object, threads] : signalling)
+    comparison.add(Difference::Kind::NewSignal,
+                   join_items("", "there is a further operation on `", StringRef(object), "` in ",
+                              events.nameOf(threads), ", which may be enough only for these threads"));
+}
+
+void compareOccurrences(const Occurrences &passing, const Occurrences &faulty, const Occurrences &version,
+                        const RunEvents &events, Comparison &comparison) {
+  addDeadCode(passing, version, comparison);
+  addLostUses(passing, version, events, comparison);
+  addNewSignals(faulty, version, events, comparison);
+  addNewOverlap(faulty, version, events, comparison);
+  for (auto [one, other] : passing.concurrent)
+    if ((version.working & one) && (version.working & other) && !version.concurrent.contains({one, other}))
+      return comparison.add(Difference::Kind::LostConcurrency,
+                            events.nameOf(one | other) + " can no longer run at the same time");
+}
+
+} // namespace tenon

@@ -1,0 +1,64 @@
+//===- RunEvents.cpp - What is compared of a run --------------------------===//
+
+#include "tenon/Repair/Judge/RunEvents.h"
+
+#include "llvm/ADT/StringExtras.h"
+#include "llvm/ADT/bit.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+EventId RunEvents::add(RunEvent event) {
+  auto [entry, isAdded] = numbers.try_emplace({event.kind, event.threads, event.name});
+  if (isAdded) {
+    entry->second = labels->intern("e." + std::to_string(numbers.size()));
+    events.resize(std::max<size_t>(events.size(), entry->second + size_t(1)));
+    events[entry->second] = std::move(event);
+  }
+  return entry->second;
+}
+
+ThreadSet RunEvents::bitOf(StringRef key, StringRef shownName) {
+  auto [entry, isNew] = threadNumbers.try_emplace(key, threadNames.size());
+  if (isNew)
+    threadNames.emplace_back(shownName);
+  return ThreadSet(1) << std::min<size_t>(entry->second, 63);
+}
+
+std::string RunEvents::nameOf(ThreadSet threads) const {
+  std::string text;
+  for (ThreadSet rest = threads; rest != 0; rest &= rest - 1) {
+    if (!text.empty())
+      text += has_single_bit(rest) ? " and " : ", ";
+    text += threadNames[countr_zero(rest)];
+  }
+  return text;
+}
+
+std::string RunEvents::describe(ArrayRef<EventId> run) const {
+  constexpr size_t AtStart = 4, AtEnd = 10;
+  SmallVector<const RunEvent *> shown;
+  for (EventId id : run)
+    if (!events[id].text.empty())
+      shown.push_back(&events[id]);
+  std::string text;
+  ThreadSet speaker = 0;
+  for (auto [position, event] : enumerate(shown)) {
+    if (shown.size() > AtStart + AtEnd + 1 && position >= AtStart && position < shown.size() - AtEnd) {
+      text += position == AtStart ? "; ..." : "";
+      speaker = 0;
+      continue;
+    }
+    // An action of several threads needs no name.
+    ThreadSet author = has_single_bit(event->threads) ? event->threads : 0;
+    bool continues = author != 0 && std::exchange(speaker, author) == author;
+    if (position > 0)
+      text += continues ? ", " : "; ";
+    text += author != 0 && !continues ? nameOf(author) + ": " + event->text : event->text;
+    speaker = author;
+  }
+  return text;
+}
+
+} // namespace tenon

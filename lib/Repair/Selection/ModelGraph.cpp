@@ -1,0 +1,172 @@
+//===- ModelGraph.cpp - The event graph of a model ------------------------===//
+
+#include "ModelGraph.h"
+
+#include "EditClaims.h"
+
+#include "tenon/Front/Syntax/Walk.h"
+#include "tenon/Repair/Edits/GivenEdits.h"
+#include "tenon/Repair/Selection/Behavior.h"
+
+#include "llvm/ADT/SetVector.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Returns the reachable states breadth first, as far as the work allows. Their numbers may have gaps.
+static std::vector<StateId> reachableIn(StateSpace &space, uint64_t maxWork) {
+  std::vector<StateId> states{0};
+  DenseSet<StateId> seen{0};
+  for (size_t next = 0; next < states.size() && space.work <= maxWork && space.isExact(); ++next)
+    for (const StateSpace::Edge &edge : space.edges(states[next]))
+      if (edge.target != ErrorState && seen.insert(edge.target).second)
+        states.push_back(edge.target);
+  return states;
+}
+
+std::optional<StateId> exploreWhole(StateSpace &space, uint64_t maxWork) {
+  std::vector<StateId> states = reachableIn(space, maxWork);
+  if (space.work > maxWork || !space.isExact())
+    return std::nullopt;
+  return std::ranges::max(states) + 1;
+}
+
+/// `stepOf` numbers the step of an edge, and `threadsOf` translates the threads of the space.
+static void addStates(EventGraph &graph, StateSpace &space, StateId count,
+                      function_ref<uint32_t(const SpaceEdge &)> stepOf, function_ref<ThreadSet(uint64_t)> threadsOf) {
+  BitVector isReachable(count);
+  for (StateId state : reachableIn(space, UINT64_MAX))
+    isReachable.set(state);
+  for (StateId state = 0; state < count; ++state) {
+    EventGraph::State &made = graph.states.emplace_back(EventGraph::State{graph.edges.size()});
+    if (!isReachable[state])
+      continue;
+    ArrayRef<SpaceEdge> edges = space.edges(state);
+    made.resting = threadsOf(space.resting(state));
+    made.isProperEnd = edges.empty() && space.mayRest(state);
+    made.isViolation = space.breaksInvariant(state);
+    made.isQuiescent = space.isQuiescent(state);
+    for (const SpaceEdge &edge : edges)
+      graph.edges.push_back({edge.target, stepOf(edge)});
+  }
+  graph.fairThreads = threadsOf(maskTrailingOnes<uint64_t>(space.threads.size()));
+}
+
+EventGraph graphOfMoves(StateSpace &space, StateId count) {
+  EventGraph graph;
+  std::map<uint64_t, uint32_t> numbers;
+  auto stepOf = [&](const SpaceEdge &edge) {
+    auto [entry, isNew] = numbers.try_emplace(edge.movers, graph.steps.size());
+    if (isNew)
+      graph.steps.push_back({edge.movers});
+    return entry->second;
+  };
+  addStates(graph, space, count, stepOf, std::identity());
+  return graph;
+}
+
+/// Returns the simple statements and `atomic` blocks of the user's code, without those of the skipped functions.
+static std::vector<StringRef> simpleStatementsOf(const Model &model, function_ref<bool(StringRef)> isSkipped) {
+  std::vector<StringRef> statements;
+  auto visit = [&](ast::Node node) {
+    if (const auto *function = node.as<ast::FunctionStatement>())
+      return !isSkipped(function->name.name);
+    if (!node.is<ast::StepStatement, ast::ClaimStatement, ast::AtomicStatement>())
+      return !node.is<ast::Expr>();
+    statements.push_back(spellingOf(node.as<ast::Statement>()->range));
+    return false;
+  };
+  for (const ast::Definition *definition : model.source.definitions)
+    if (isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition) &&
+        !model.library.contains(definition->name.name))
+      ast::walk(definition, visit);
+  return statements;
+}
+
+/// `textsOfSteps` has the source of the transitions of each step. A step runs the statements that these overlap.
+static void addStatements(EventGraph &graph, ArrayRef<SmallVector<StringRef, 2>> textsOfSteps, LoadedModel &loaded) {
+  SetVector<StringRef> texts;
+  for (ArrayRef<StringRef> ofStep : textsOfSteps)
+    texts.insert_range(ofStep);
+  // One step may run a whole function, as it does within an `atomic` block.
+  auto isInStep = [&](StringRef function) {
+    return any_of(texts, [&](StringRef text) { return text.contains(function); });
+  };
+  std::vector<StringRef> statements = simpleStatementsOf(loaded.theModel(), isInStep);
+  const SourceMgr &sources = loaded.frontend().sourceManager();
+  for (StringRef statement : statements) {
+    unsigned line = sources.FindLineNumber(SMLoc::getFromPointer(statement.begin()));
+    graph.statements.push_back({codeOf(statement), quotedCode(statement) + " (line " + std::to_string(line) + ")"});
+  }
+  for (auto [step, ofStep] : zip(graph.steps, textsOfSteps))
+    for (auto [number, statement] : enumerate(statements))
+      if (any_of(ofStep,
+                 [&](StringRef text) { return text.begin() < statement.end() && statement.begin() < text.end(); }))
+        step.statements.push_back(static_cast<uint32_t>(number));
+}
+
+static StringSet<> jointWordsOf(const StateSpace &space) {
+  StringSet<> words;
+  for (auto [action, partners] : space.partners)
+    if (partners > 1)
+      words.insert(lastWordOf(space.labels->path(action)));
+  return words;
+}
+
+std::optional<EventGraph> eventGraphOf(LoadedModel &loaded, GraphRequest request, ModelEvents &events, uint64_t &work) {
+  auto recorder = std::make_shared<EventRecorder>(events, *loaded.theModel().labels);
+  request.space.observer = recorder;
+  std::unique_ptr<StateSpace> space = spaceOf(request.system, loaded.lowering(), request.space);
+  if (!space)
+    return std::nullopt;
+  const ProgramSystem *programs = space->programs();
+  if (!programs)
+    recorder->begin(space->processes);
+  recorder->lockWords = wordsOfProcessLocks(request.system, jointWordsOf(*space), loaded.lowering());
+  std::optional<StateId> count = exploreWhole(*space, request.maxWork);
+  // To read a text again takes about as long as this part of a whole system.
+  work += space->work + WholeSystemWork / 100;
+  if (!count)
+    return std::nullopt;
+
+  EventGraph graph;
+  std::vector<SmallVector<StringRef, 2>> textsOfSteps;
+  DenseMap<std::tuple<uint32_t, uint32_t, LabelId, unsigned>, uint32_t> numbers;
+  auto stepOf = [&](const SpaceEdge &edge) {
+    auto [entry, isNew] =
+        numbers.try_emplace({edge.step, edge.note, edge.label, edge.target == ErrorState}, graph.steps.size());
+    if (!isNew)
+      return entry->second;
+    ArrayRef<EventRecorder::Mover> movers = space->transitionsOf(edge.step);
+    EventGraph::Step &step = graph.steps.emplace_back(EventGraph::Step{recorder->threadsOf(movers)});
+    append_range(step.events, recorder->eventsOf(edge, movers));
+    step.onlyPolls = none_of(step.events, [&](EventId id) {
+      return events.table[id].kind <= RunEvent::Kind::Store && !events.table[id].isLocal;
+    });
+    step.spawns = any_of(movers, [&](EventRecorder::Mover mover) { return recorder->spawns(mover); });
+    step.isOptional = edge.isCrash || edge.isSpurious;
+    step.isRacy = request.hasRaces && edge.isQuiet && !step.spawns && none_of(step.events, [&](EventId id) {
+                    return events.table[id].kind == RunEvent::Kind::Synchronization;
+                  });
+    SmallVector<StringRef, 2> &texts = textsOfSteps.emplace_back();
+    for (EventRecorder::Mover mover : programs ? movers : ArrayRef<EventRecorder::Mover>())
+      if (SMRange range = transitionAt(*programs, mover).range; range.isValid())
+        texts.push_back(spellingOf(range));
+    return entry->second;
+  };
+  std::vector<ThreadSet> bits;
+  for (const std::string &thread : space->threads)
+    bits.push_back(events.table.bitOf(thread, thread));
+  auto threadsOf = [&](uint64_t ofSpace) {
+    ThreadSet threads = 0;
+    for (; ofSpace != 0; ofSpace &= ofSpace - 1)
+      threads |= bits[countr_zero(ofSpace)];
+    return threads;
+  };
+  addStates(graph, *space, *count, stepOf, threadsOf);
+  addStatements(graph, textsOfSteps, loaded);
+  return graph;
+}
+
+} // namespace tenon

@@ -1,0 +1,51 @@
+//===- TriedChanges.cpp - What a given text has changed -------------------===//
+
+#include "TriedChanges.h"
+
+#include "tenon/Repair/Edits/GivenEdits.h"
+
+#include "llvm/Support/FormatVariadic.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+static bool declaresSeveralNames(const ast::Definition &definition) {
+  if (const auto *shared = dyn_cast<ast::SharedDefinition>(&definition))
+    return shared->declaration.items.size() > 1;
+  const auto *channel = dyn_cast<ast::ChannelDefinition>(&definition);
+  return channel && channel->names.size() > 1;
+}
+
+/// The name of the definition within which some code stands. It is empty if there is none, or no single one.
+static std::string ownerOfCode(StringRef code, const LoadedModel &loaded) {
+  for (const ast::Definition *definition : loaded.frontend().files().back().definitions)
+    if (StringRef text = spellingOf(definition->range); text.begin() < code.begin() && code.end() <= text.end())
+      return declaresSeveralNames(*definition) ? "" : nameOf(*definition).str();
+  return "";
+}
+
+std::vector<FoundRepair::Change> changesOfTried(const LoadedModel &original, const LoadedModel &given) {
+  std::vector<FoundRepair::Change> changes;
+  for (const ChangedLines &lines : changedLinesOf(original.text(), given.text()))
+    changes.push_back({lines.before.empty() ? ownerOfCode(lines.after, given) : ownerOfCode(lines.before, original),
+                       lines.description,
+                       static_cast<unsigned>(std::count(original.text().begin(), lines.before.begin(), '\n') + 1)});
+  return changes;
+}
+
+std::string adviceOn(const MissingGoal &goal, StringRef system) {
+  switch (goal.kind) {
+  case MissingGoal::Kind::Reaches:
+    return formatv("if that has to stay possible, add the goal `check {0} reaches {1};`", system, goal.target);
+  case MissingGoal::Kind::Never:
+    return formatv("if that must not happen, add a goal for `assert Never = []!{0}`", goal.target);
+  case MissingGoal::Kind::Eventually:
+    return formatv("if that must not be skipped, add a goal for `assert Done = <>{0}`", goal.target);
+  case MissingGoal::Kind::Order:
+    return formatv("if it matters when `{0}` happens, say so in an `assert`, an invariant or a `property`", goal.event);
+  }
+  llvm_unreachable("all kinds are listed");
+}
+
+} // namespace tenon
