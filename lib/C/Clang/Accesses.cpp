@@ -342,7 +342,7 @@ static int64_t boundOfRow(GetElementPtrInst &path, const DataLayout &layout) {
   bool isRow = row && outer && outer->getSourceElementType()->isArrayTy() && outer->getResultElementType() == row;
   // `memset(rows[0], 0, sizeof rows)` goes through all rows too.
   auto isCopiedOrFilled = [](const User *user) { return isa<MemIntrinsic>(user); };
-  isRow &= !all_of(path.users(), isCopiedOrFilled);
+  isRow &= none_of(path.users(), isCopiedOrFilled);
   return isRow && path.getName().starts_with("arraydecay") ? static_cast<int64_t>(layout.getTypeAllocSize(row)) : 0;
 }
 
