@@ -73,6 +73,7 @@ private:
   std::optional<Witness> findAddedRun(EventFocus focus, const Lts &now, ThreadSet leeway);
   void compareThread(ThreadSet thread);
   void compareFinalValues(Comparison &comparison);
+  void addLostValues(const Lts &nonPreemptive, Comparison &comparison) const;
   std::string describe(const Witness &witness, StringRef otherSide) const;
   std::string originOf(const Witness &added);
   std::optional<MissingGoal> missingGoal(const std::optional<Witness> &lost, const std::optional<Witness> &added) const;
@@ -199,6 +200,25 @@ void RunComparison::compareFinalValues(Comparison &comparison) {
   }
 }
 
+/// Finds the values that a thread has stored or sent without preemption, and of which it has fewer now.
+void RunComparison::addLostValues(const Lts &nonPreemptive, Comparison &comparison) const {
+  auto isAlike = [&](EventId one, EventId other) {
+    return events[one].threads == events[other].threads && events[one].kind == events[other].kind &&
+           events[one].topic == events[other].topic;
+  };
+  for (EventId id : nonPreemptive.alphabet().labels()) {
+    if (events[id].kind > Kind::Store || events[id].text.empty() || after.events.contains(id) ||
+        !before.events.contains(id))
+      continue;
+    auto countAlike = [&](const Occurrences &side) {
+      return count_if(side.events, [&](EventId other) { return isAlike(id, other); });
+    };
+    if (auto left = countAlike(after); left > 0 && left < countAlike(before))
+      return comparison.add(Difference::Kind::LostWork,
+                            events.nameOf(events[id].threads) + " can no longer do `" + events[id].text + "`");
+  }
+}
+
 std::string RunComparison::describe(const Witness &witness, StringRef otherSide) const {
   constexpr size_t ShownAlternatives = 2;
   const RunEvent &last = events[witness.run.back()];
@@ -271,6 +291,8 @@ void RunComparison::addTo(Comparison &comparison) {
                                        project(version, withEnds, Schedule::Any), reordering);
   std::optional<Witness> added =
       addedPart ? addedPart : findAddedRun(all, project(version, all, Schedule::Any), reordering);
+  if (lost)
+    addLostValues(passingRuns(withEnds, Schedule::NonPreemptive).front(), comparison);
   if (lost)
     comparison.add(LostRun, "this passing run is lost: " + describe(*lost, "the fix has"));
   else if (lostPart)

@@ -16,8 +16,12 @@ using Use = Occurrences::Use;
 using EventKind = RunEvent::Kind;
 
 static Use useOf(const RunEvent &event) {
-  return {event.threads, event.kind, event.topic,
-          event.kind == EventKind::Synchronization ? std::string_view(event.name) : std::string_view()};
+  return {event.threads,
+          event.kind,
+          event.topic,
+          event.kind == EventKind::Synchronization ? std::string_view(event.name) : std::string_view(),
+          event.kind == EventKind::Synchronization && event.role == RunEvent::Role::Takes,
+          event.isAtomic};
 }
 
 /// Whether it matters what other threads can do at the same time. An assertion counts by its reads.
@@ -40,8 +44,12 @@ static DenseSet<std::pair<uint32_t, uint32_t>> simultaneousClasses(const RunSet 
   return pairs;
 }
 
-static bool isRace(const Use &one, const Use &other) {
+static bool conflict(const Use &one, const Use &other) {
   return one.topic == other.topic && (one.kind == EventKind::Store || other.kind == EventKind::Store);
+}
+
+static bool isRace(const Use &one, const Use &other) {
+  return conflict(one, other) && !one.isAtomic && !other.isAtomic;
 }
 
 /// To release what the thread never takes is a signal, as with a semaphore.
@@ -105,7 +113,7 @@ Occurrences::Occurrences(const RunSet &runs, const RunEvents &table) {
       concurrent.insert(std::minmax(oneThreads, otherThreads));
     for (const Use &one : oneUses)
       for (const Use &other : otherUses)
-        if ((one.kind != EventKind::Read && other.kind != EventKind::Read) || isRace(one, other))
+        if ((one.kind != EventKind::Read && other.kind != EventKind::Read) || conflict(one, other))
           overlaps.insert(std::minmax(one, other));
   }
 }
@@ -163,9 +171,7 @@ static void addLostUses(const Occurrences &passing, const Occurrences &version, 
   for (const Use &use : passing.uses) {
     if (version.uses.contains(use) || !(use.threads & ~idle) || isReplaced(use, passing, version))
       continue;
-    Difference::Kind kind = use.kind == EventKind::Read              ? LostRead
-                            : use.kind == EventKind::Synchronization ? LostSynchronization
-                                                                     : LostWork;
+    Difference::Kind kind = use.kind == EventKind::Read ? LostRead : use.takes ? LostSynchronization : LostWork;
     threadsOfPhrase[{kind, phraseOf(use)}] |= use.threads;
   }
   std::map<std::pair<Difference::Kind, ThreadSet>, std::vector<std::string>> phrasesOfThreads;
@@ -178,13 +184,20 @@ static void addLostUses(const Occurrences &passing, const Occurrences &version, 
 /// Work that the faulty program lacked has excluded nothing.
 static void addNewOverlap(const Occurrences &faulty, const Occurrences &version, const RunEvents &events,
                           Comparison &comparison) {
+  std::set<std::string_view> racy;
+  for (const auto &[one, other] : faulty.overlaps)
+    if (isRace(one, other))
+      racy.insert(one.topic);
+  auto isNewRace = [&](const std::pair<Use, Use> &pair) {
+    return isRace(pair.first, pair.second) && !racy.contains(pair.first.topic);
+  };
   const std::pair<Use, Use> *shown = nullptr;
   for (const std::pair<Use, Use> &pair : version.overlaps)
     if (!faulty.overlaps.contains(pair) && faulty.uses.contains(pair.first) && faulty.uses.contains(pair.second) &&
-        (!shown || (std::apply(isRace, pair) && !std::apply(isRace, *shown))))
+        (!shown || (isNewRace(pair) && !isNewRace(*shown))))
       shown = &pair;
   if (shown)
-    comparison.add(std::apply(isRace, *shown) ? Difference::Kind::NewRace : Difference::Kind::NewOverlap,
+    comparison.add(isNewRace(*shown) ? Difference::Kind::NewRace : Difference::Kind::NewOverlap,
                    events.nameOf(shown->first.threads) + " can now " + phraseOf(shown->first) + " just when " +
                        events.nameOf(shown->second.threads) + " can " + phraseOf(shown->second));
 }

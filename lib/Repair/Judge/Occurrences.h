@@ -20,7 +20,8 @@ struct Occurrences {
     ThreadSet threads = 0;
     RunEvent::Kind kind = RunEvent::Kind::Action;
     std::string_view topic;
-    std::string_view operation = {}; ///< Only a synchronization has one.
+    std::string_view operation = {};      ///< Only a synchronization has one.
+    bool takes = false, isAtomic = false; ///< These are as in RunEvent.
     auto operator<=>(const Use &) const = default;
   };
 

@@ -8,7 +8,6 @@
 #include "RepairLog.h"
 #include "SmallInstance.h"
 
-#include "llvm/ADT/StringExtras.h"
 #include "llvm/Support/FormatVariadic.h"
 
 using namespace llvm;
@@ -17,6 +16,8 @@ namespace tenon {
 
 /// All comparisons in the search for one goal get the work of so many whole systems.
 static constexpr uint64_t WorkOfClaims = 8 * WholeSystemWork;
+
+static constexpr const char *TooManyStates = "there are too many states or values to compare the runs";
 
 ClaimProver::ClaimProver(FaultyModel &faulty) : faulty(faulty) {
   events.goalWords = wordsOfGoals(faulty.original, faulty.question.system);
@@ -53,9 +54,13 @@ bool ClaimProver::isExplored(uint64_t maxWork) {
     else
       break;
   events.isOfFaulty = false;
-  if (graphs.size() == properties.size())
-    judge.emplace(std::move(graphs), end, events.table);
-  return judge.has_value();
+  if (graphs.size() != properties.size())
+    return false;
+  // A thread that is stuck in all runs is another fault than the one that is asked about.
+  if (faulty.question.kind != Goal::Kind::StuckFree && end.needsAllThreads && !passingStatesOf(graphs.front(), end)[0])
+    end.needsAllThreads = false;
+  judge.emplace(std::move(graphs), end, events.table);
+  return true;
 }
 
 bool ClaimProver::canProve() {
@@ -91,13 +96,11 @@ Comparison ClaimProver::compare(StringRef text, uint64_t maxWork) {
           version.isGood() && isExplored(maxWork) ? explore(version, "", maxWork) : std::nullopt)
     comparison = judge->compare(*graph, {.maxWork = maxWork}, work);
   else
-    comparison.add(Undecided, "there are too many states or values to compare the runs");
+    comparison.add(Undecided, TooManyStates);
   if (faulty.isOnlyVacuous())
     comparison.add(NoPassingRun, "the goal was vacuous, so no run of the faulty text shows what was meant");
   if (version.isGood())
-    if (std::vector<std::string> read = faulty.ghosts().readBy(GhostCode(CodeItems(version))); !read.empty())
-      comparison.add(GhostRead,
-                     "the program now reads `" + join(read, "`, `") + "`, which only goals and assertions read");
+    faulty.ghosts().compareWith(GhostCode(CodeItems(version)), comparison);
   if (comparison.isVerified())
     checkLargerSizes(version, comparison);
   // A search that was cut short looks like one that was too large.
@@ -108,8 +111,10 @@ Comparison ClaimProver::compare(StringRef text, uint64_t maxWork) {
 
 const Comparison &ClaimProver::comparisonOf(StringRef text) {
   auto [entry, isNew] = comparisons.try_emplace(text);
-  if (isNew)
-    entry->second = compare(text, canProve() ? WholeSystemWork : 0);
+  if (isNew && !canProve())
+    entry->second.add(Difference::Kind::Undecided, TooManyStates);
+  else if (isNew)
+    entry->second = compare(text, WholeSystemWork);
   return entry->second;
 }
 
@@ -146,11 +151,22 @@ void ClaimProver::vouch(Revision &revision) {
     repair.kind = RepairKind::Guess;
 }
 
+/// If no run passes, the fault may lie in what the model records.
+void ClaimProver::weighGhosts(Revision &revision, const LoadedModel &version) {
+  Comparison facts;
+  faulty.ghosts().compareWith(GhostCode(CodeItems(version)), facts);
+  for (const Difference &difference : facts.differences)
+    if (difference.kind == Difference::Kind::GhostRead || !isExplored() || judge->hasPassingRuns()) {
+      revision.changesQuestion = true;
+      revision.repair.costs.push_back(difference.sentence);
+    }
+}
+
 void ClaimProver::weigh(Revision &revision) {
   using enum Difference::Kind;
   for (const Difference &difference : comparisonOf(revision.repair.editedText).differences) {
-    bool isTooMuch = is_contained(
-        {GhostRead, LargerSize, LostThread, LostConcurrency, DeadCode, LostSynchronization, NewRace}, difference.kind);
+    bool isTooMuch = is_contained({LargerSize, LostThread, LostConcurrency, DeadCode, LostSynchronization, NewRace},
+                                  difference.kind);
     revision.loses |= isTooMuch;
     revision.against.lostWork += difference.kind == LostWork && revision.repair.kind != RepairKind::Slip;
     if (isTooMuch)

@@ -30,6 +30,8 @@ public:
   // The rest serves the search of repairs.
   /// Sets the grounds of a revision whose kind the facts support, or makes it a guess.
   void vouch(Revision &revision);
+  /// Marks a revision that uses the ghost variables in other ways. This needs no runs of the version.
+  void weighGhosts(Revision &revision, const LoadedModel &version);
   /// Marks a revision that gives up too much, and counts the work that it loses.
   void weigh(Revision &revision);
   /// Makes a repair a guess unless it is verified and counts, and gives a guess its grounds.

@@ -83,11 +83,13 @@ void EventRecorder::addCall(RunEvent event, const ProgramAction &call, const Pro
                                                         : EventKind::Store;
   if (event.kind == EventKind::Synchronization)
     event.name = event.topic;
-  event.role = shared.locks.takes.contains(event.word)      ? RunEvent::Role::Takes
+  event.role = shared.locks.takes.contains(event.word) || shared.locks.waits.contains(event.word)
+                   ? RunEvent::Role::Takes
                : shared.locks.releases.contains(event.word) ? RunEvent::Role::Releases
                                                             : RunEvent::Role::Signals;
   event.topic = shownNameOf(provider);
   event.target.clear();
+  event.isAtomic = true;
   part.first.push_back(events.add(std::move(event)));
 }
 
@@ -232,6 +234,7 @@ std::optional<EventId> EventRecorder::eventOf(const SeenStore &store, uint32_t m
   RunEvent event{EventKind::Store, store.text, bits[mover], topic, store.place, store.text};
   event.isLocal = variable.component == mover;
   event.isOrdered = !event.isLocal;
+  event.isAtomic = isProvider[variable.component] || variable.queues || stepsToPrimitive(*variable.written);
   if (event.isLocal && !shared.judged.contains(variable.written->root))
     return std::nullopt;
   if (std::string prefix = shownNameOf(owner) + "."; event.isLocal && event.text.starts_with(prefix))

@@ -4,6 +4,8 @@
 
 #include "tenon/Repair/Edits/ModelEdits.h"
 
+#include "llvm/ADT/StringExtras.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -125,6 +127,12 @@ GhostCode::GhostCode(const CodeItems &items) {
     bool isShared = items.symbols[id].kind == SymbolKind::SharedVariable;
     return !flow.steering.contains(id) && (isShared ? flow.judged : flow.judgedDirectly).contains(id);
   };
+  for (const CodeItem &item : items.all)
+    if (std::optional<SymbolId> target = flow.symbolAt(targetOfStore(item))) {
+      bool isAlone =
+          item.parent->kind == CodeItem::Kind::Head && !items.neighborOf(item, -1) && !items.neighborOf(item, 1);
+      stores[items.symbols[*target].name].insert((isAlone ? item.parent->code : "") + item.code);
+    }
   for (bool isGiven : {true, false})
     for (const CodeItem &item : items.all) {
       std::optional<SymbolId> target = flow.symbolAt(targetOfStore(item));
@@ -148,13 +156,14 @@ GhostCode::GhostCode(const CodeItems &items) {
   }
 }
 
-std::vector<std::string> GhostCode::readBy(const GhostCode &version) const {
-  std::vector<std::string> read;
-  for (StringRef ghost : ghosts.keys())
+void GhostCode::compareWith(const GhostCode &version, Comparison &comparison) const {
+  for (StringRef ghost : ghosts)
     if (version.steering.contains(ghost) && !steering.contains(ghost))
-      read.emplace_back(ghost);
-  sort(read);
-  return read;
+      comparison.add(Difference::Kind::GhostRead,
+                     join_items("", "the program now reads `", ghost, "`, which only goals and assertions read"));
+    else if (!steering.contains(ghost) && stores.lookup(ghost) != version.stores.lookup(ghost))
+      comparison.add(Difference::Kind::GhostStore,
+                     join_items("", "the stores to `", ghost, "` have changed, which only goals and assertions read"));
 }
 
 } // namespace tenon

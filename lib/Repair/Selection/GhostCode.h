@@ -5,6 +5,10 @@
 
 #include "CodeItems.h"
 
+#include "tenon/Repair/Judge/Comparison.h"
+
+#include <set>
+
 namespace tenon {
 
 /// Finds the *ghost variables* of a model, whose values get nowhere but to goals and assertions. The stores to them
@@ -13,9 +17,9 @@ class GhostCode {
 public:
   explicit GhostCode(const CodeItems &items);
 
-  /// Returns the ghost variables of this model whose values steer the program in another version, in the order of their
-  /// names.
-  std::vector<std::string> readBy(const GhostCode &version) const;
+  /// Adds the ghost variables of this model that another version reads in its program, or stores to by other
+  /// statements.
+  void compareWith(const GhostCode &version, Comparison &comparison) const;
   /// The names of the variables whose values get to a goal or an assertion.
   const llvm::StringSet<> &judgedVariables() const { return judged; }
   /// Whether only `given` code stores to a shared variable, so that its value is up to the environment.
@@ -24,7 +28,11 @@ public:
   bool isPredicate(llvm::StringRef function) const { return predicates.contains(function); }
 
 private:
-  llvm::StringSet<> ghosts, judged, steering, predicates, ofGiven;
+  std::set<llvm::StringRef> ghosts;
+  llvm::StringSet<> judged, steering, predicates, ofGiven;
+  /// By variable, this is the code of its stores. One that is alone in its branch has the code of that branch's head
+  /// too.
+  llvm::StringMap<std::multiset<std::string>> stores;
 };
 
 } // namespace tenon

@@ -508,6 +508,11 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
   if (Behavior::Names stuck = all.reachesError ? stuckAtWork(after, *space) : after.stuck; all.isComplete)
     addHarm("this can get stuck while others go on: ",
             before.allowed.wantsNoneStuck ? after.stuck : set_difference(stuck, all.stuck));
+  // A counter that does not count can no longer go wrong.
+  Behavior::Names frozen =
+      isWhole && revision.changesValues ? set_difference(owed.varying, after.varying) : Behavior::Names();
+  if (!frozen.empty())
+    costs.push_back("this no longer changes: " + join(frozen, ", "));
   Behavior::Names dead = deadActions(before, all, allowed, after);
   for (LabelId action : make_first_range(all.possible))
     if (renames && !after.partners.contains(action))
@@ -521,8 +526,8 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
     revision.against.missingActions = dead.size() + countLone(before, after) + countAbsent(before, after);
     revision.against.failures =
         unsigned(after.reachesError) + unsigned(after.deadlock.has_value()) + stuckAtWork(after, *space).size();
-    revision.against.lostWork =
-        size_t(after.isComplete && !after.isSampled && !std::ranges::includes(after.varying, before.assigned));
+    revision.against.lostWork = frozen.size() + size_t(after.isComplete && !after.isSampled &&
+                                                       !std::ranges::includes(after.varying, before.assigned));
     // A synchronization may lose cases, because it is meant to take away the states that interruptions lead to.
     if (revision.repair.kind != RepairKind::Synchronization && after.isComplete && revision.counts())
       weighInvariants(revision, system, lowering, 2 * effort, work);

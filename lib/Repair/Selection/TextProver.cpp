@@ -36,6 +36,7 @@ void TextProver::proveWithin(Revision &revision, const Budget &allowance) {
   repair.isCompared = true;
   revision.loses = revision.harms = revision.changesQuestion = false;
   QuestionJudge(faulty, loaded).judgeChanges(revision);
+  faulty.claims().weighGhosts(revision, loaded);
   if (!revision.counts())
     return;
   checkGoals(revision, loaded);

@@ -224,7 +224,9 @@ bool ThreadJudge::changesQuestion(StringRef text) const {
     return false;
   CodeItems old(faulty), now(loaded);
   GhostCode ghosts(old);
-  return !ghosts.readBy(GhostCode(now)).empty() ||
+  Comparison facts;
+  ghosts.compareWith(GhostCode(now), facts);
+  return !facts.isVerified() ||
          any_of(changesOfQuestion(CodeAlignment(old, now), ghosts, thread.definition),
                 [](const QuestionChange &change) { return change.effect != QuestionChange::Effect::Fair; });
 }

@@ -17,17 +17,18 @@ struct Difference {
   /// A report has them in this order.
   enum class Kind : uint8_t {
     GhostRead,           ///< The program now reads a variable that only goals and assertions read.
+    GhostStore,          ///< It stores to such a variable in other ways.
     LargerSize,          ///< A goal fails if a constant is larger by one.
     OtherQuestion,       ///< The goals or the environment have changed, although the fix works without that.
     LostThread,          ///< A thread does no work any more.
     LostConcurrency,     ///< Two threads can no longer be at work together.
     DeadCode,            ///< A statement or an assertion of the passing runs is still there, but never runs.
     LostWork,            ///< A thread no longer does an action, stores to a variable or checks an assertion.
-    LostSynchronization, ///< It no longer uses a lock or the like.
+    LostSynchronization, ///< It no longer takes a lock, or no longer waits for something.
     LostRead,
     NewSignal,   ///< A thread signals at more places. How many signals are enough may depend on the number of threads.
-    NewRace,     ///< Two accesses to one variable can overlap that could not before.
-    NewOverlap,  ///< The same is true of other work.
+    NewRace,     ///< Accesses to a variable can overlap, and it had no data race before.
+    NewOverlap,  ///< Other work can overlap that could not before.
     LostRun,     ///< A passing run without preemption is lost.
     LostOutcome, ///< So is what one thread did in a passing run, or a final value.
     NewRun,

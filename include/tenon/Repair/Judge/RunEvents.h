@@ -41,8 +41,9 @@ struct RunEvent {
   std::string target = {}; ///< A `reaches` goal for the event would have this target, if there is one.
   std::string word = {};   ///< An action of a model ends in this word.
   bool isOrdered = true;   ///< Its order among the events of other threads counts.
+  bool isAtomic = false;   ///< Its variable is made for threads to use at once, as a channel is.
   bool isLocal = false;    ///< It concerns a variable that only its own thread uses.
-  /// A synchronization takes a lock or waits for an end, or else releases a lock, or else has any other effect.
+  /// A synchronization takes a lock or waits, or else releases a lock, or else has any other effect.
   enum class Role : uint8_t { Takes, Releases, Signals } role = Role::Signals;
 
   bool isWork() const { return kind <= Kind::Silence; }
