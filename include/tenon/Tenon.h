@@ -183,8 +183,9 @@ public:
   Report checkGoalsAbout(std::string_view system, const Options &options = {}) const;
   /// Repairs the model for its `repair` goals and its violated checks. Included files stay as they are.
   Report repair(const Options &options = {}) const;
-  /// Judges a whole new version of the text as `tenon repair --try` does. Its diagnostics have the file `<new text>`.
-  /// The options `system` and `property` mean what they do for repair().
+  /// Judges a whole new version of the text as `tenon repair --try` does. The verdict is `holds` if the fix is
+  /// verified, `violated` if it is rejected, and `unknown` if it needs review. Its diagnostics have the file `<new
+  /// text>`. The options `system` and `property` mean what they do for repair().
   Report tryRepair(std::string_view newText, const Options &options = {}) const;
   /// Asks whether each log is a run of Options::system, or of the last composite. Its Result has the kind `log`, its
   /// name as the property, and the last steps before a failure as the trace.

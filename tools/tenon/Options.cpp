@@ -421,19 +421,22 @@ ChoiceOption<Placement> place(
     cl::sub(repairCommand), cl::cat(category));
 cl::opt<bool> allowTrivial(
     "allow-trivial",
-    cl::desc("Take the best repair even if it makes an action impossible, breaks another goal or does other harm"),
+    cl::desc("Take the best repair even if it makes an action impossible, breaks another goal or does other harm; with "
+             "--try, take any text whose goals hold"),
     cl::sub(repairCommand), cl::cat(category));
-cl::opt<bool> noGuess("no-guess",
-                      cl::desc("Leave out guesses, which Tenon cannot vouch for; not for repair by mutation"),
-                      cl::sub(repairCommand), cl::cat(category));
+cl::opt<bool>
+    noGuess("no-guess",
+            cl::desc("Leave out guesses, and with --try reject a fix that needs review; not for repair by mutation"),
+            cl::sub(repairCommand), cl::cat(category));
 cl::opt<unsigned> alternatives("alternatives",
                                cl::desc("Show up to N repairs, best first; in C, more can find better ones (default: "
                                         "1; 3 guesses, all by mutation, 5 with --tests)"),
                                cl::value_desc("N"), cl::init(1), cl::sub(repairCommand), cl::sub(viewCommand),
                                cl::cat(category));
-cl::opt<std::string>
-    tried("try", cl::desc("Judge your own fix: this new version of the model, or of a C program with threads"),
-          cl::value_desc("file"), cl::sub(repairCommand), cl::cat(category));
+cl::opt<std::string> tried("try",
+                           cl::desc("Say whether your own fix is verified, is rejected or needs review; FILE is the "
+                                    "new version of the model, or of a C or C++ program with threads"),
+                           cl::value_desc("file"), cl::sub(repairCommand), cl::cat(category));
 cl::opt<bool> editIncludes("edit-includes", cl::desc("Also edit included files; implies --diff"),
                            cl::sub(repairCommand), cl::cat(category));
 cl::opt<bool> diff("diff", cl::desc("Print the repair as a unified diff, for patch -p0"), cl::sub(repairCommand),

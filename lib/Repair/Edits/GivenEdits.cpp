@@ -58,6 +58,16 @@ struct CodeLines {
     starts.push_back(words.size());
   }
 
+  /// The first words of some lines, by which a changed line is recognized.
+  std::vector<StringRef> headsOf(size_t first, size_t count) const {
+    constexpr size_t HeadWords = 2;
+    std::vector<StringRef> heads;
+    for (size_t line = first; line < first + count; ++line)
+      heads.push_back(
+          between(words[starts[line]].begin(), words[std::min(starts[line] + HeadWords, starts[line + 1]) - 1].end()));
+    return heads;
+  }
+
   CodeWords words;
   std::vector<size_t> starts; ///< The first word of each line, and the end of the last one.
   std::vector<std::string> keys;
@@ -65,12 +75,34 @@ struct CodeLines {
 
 } // namespace
 
+/// Within neighboring changed lines, two that begin alike are a change by themselves.
+static std::vector<ListDifference> differencesOfLines(const CodeLines &old, const CodeLines &now) {
+  std::vector<ListDifference> found;
+  for (const ListDifference &block :
+       differencesOf(CodeWords(old.keys.begin(), old.keys.end()), CodeWords(now.keys.begin(), now.keys.end()))) {
+    size_t oldLine = block.oldPosition, newLine = block.newPosition;
+    auto add = [&](size_t removed, size_t added) {
+      found.push_back({oldLine, removed, newLine, added});
+      oldLine += removed;
+      newLine += added;
+    };
+    for (const ListDifference &unlike :
+         differencesOf(old.headsOf(block.oldPosition, block.removed), now.headsOf(block.newPosition, block.added))) {
+      while (oldLine < block.oldPosition + unlike.oldPosition)
+        add(1, 1);
+      add(unlike.removed, unlike.added);
+    }
+    while (oldLine < block.oldPosition + block.removed)
+      add(1, 1);
+  }
+  return found;
+}
+
 std::vector<ChangedLines> changedLinesOf(StringRef before, StringRef after) {
   constexpr size_t Context = 3; // So many words that stay are shown on either side, and those that touch them.
   CodeLines old(before), now(after);
   std::vector<ChangedLines> changes;
-  for (const ListDifference &lines :
-       differencesOf(CodeWords(old.keys.begin(), old.keys.end()), CodeWords(now.keys.begin(), now.keys.end()))) {
+  for (const ListDifference &lines : differencesOfLines(old, now)) {
     size_t oldBegin = old.starts[lines.oldPosition], oldEnd = old.starts[lines.oldPosition + lines.removed];
     size_t newBegin = now.starts[lines.newPosition], newEnd = now.starts[lines.newPosition + lines.added];
     ArrayRef<StringRef> removed = ArrayRef(old.words).slice(oldBegin, oldEnd - oldBegin),

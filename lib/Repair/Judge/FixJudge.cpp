@@ -224,6 +224,8 @@ std::string RunComparison::describe(const Witness &witness, StringRef otherSide)
   const RunEvent &last = events[witness.run.back()];
   auto textOf = [](const RunEvent &event) { return event.text.empty() ? event.topic : event.text; };
   std::string text = events.describe(witness.run);
+  if (witness.run.size() == 1 && last.kind == Kind::Silence)
+    return last.threads ? events.nameOf(last.threads) + " does nothing" : "no thread does anything";
   if (last.text.empty())
     text += (text.empty() ? "" : "; ") + events.nameOf(last.threads) + ": " + textOf(last);
   std::vector<std::string> instead;
@@ -269,8 +271,9 @@ std::optional<MissingGoal> RunComparison::missingGoal(const std::optional<Witnes
   if (std::optional<EventId> novel = findOnlyIn(after, before))
     return goalOn(Never, *novel);
   if (added && events[added->run.back()].kind >= Kind::End)
-    if (auto skipped = find_if(added->instead, isNameable); skipped != added->instead.end())
-      return goalOn(Eventually, *skipped);
+    for (EventId skipped : make_filter_range(added->instead, isNameable))
+      if (none_of(added->run, [&](EventId done) { return events[done].target == events[skipped].target; }))
+        return goalOn(Eventually, skipped);
   for (const std::optional<Witness> *witness : {&added, &lost})
     for (EventId id : reverse(*witness ? ArrayRef((*witness)->run) : ArrayRef<EventId>()))
       if (events[id].kind < Kind::End && !events[id].text.empty())

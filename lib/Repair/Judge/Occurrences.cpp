@@ -79,9 +79,12 @@ Occurrences::Occurrences(const RunSet &runs, const RunEvents &table) {
       if (table[id].isLocal || table[id].kind == EventKind::End)
         continue;
       uses.insert(useOf(table[id]));
-      working |= table[id].kind == EventKind::Synchronization ? 0 : table[id].threads;
+      if (table[id].kind != EventKind::Synchronization && has_single_bit(table[id].threads))
+        working |= table[id].threads;
     }
   }
+  for (StateId state : runs.states.set_bits())
+    busy.insert(~graph.states[state].resting);
   findSignals(runs, table);
   for (auto [number, statement] : enumerate(graph.statements))
     if (Places &places = statements[statement.code]; running[number])
@@ -110,7 +113,7 @@ Occurrences::Occurrences(const RunSet &runs, const RunEvents &table) {
     if (oneThreads & otherThreads)
       continue;
     if (has_single_bit(oneThreads) && has_single_bit(otherThreads) && !((oneThreads | otherThreads) & parents))
-      concurrent.insert(std::minmax(oneThreads, otherThreads));
+      concurrent.insert(oneThreads | otherThreads);
     for (const Use &one : oneUses)
       for (const Use &other : otherUses)
         if ((one.kind != EventKind::Read && other.kind != EventKind::Read) || conflict(one, other))
@@ -220,10 +223,13 @@ void compareOccurrences(const Occurrences &passing, const Occurrences &faulty, c
   addLostUses(passing, version, events, comparison);
   addNewSignals(faulty, version, events, comparison);
   addNewOverlap(faulty, version, events, comparison);
-  for (auto [one, other] : passing.concurrent)
-    if ((version.working & one) && (version.working & other) && !version.concurrent.contains({one, other}))
+  // One thread may now wait for the other, but it must not start only when that has ended.
+  for (ThreadSet pair : passing.concurrent) {
+    auto hasBoth = [&](ThreadSet threads) { return (threads & pair) == pair; };
+    if (hasBoth(version.working) && !version.concurrent.contains(pair) && none_of(version.busy, hasBoth))
       return comparison.add(Difference::Kind::LostConcurrency,
-                            events.nameOf(one | other) + " can no longer run at the same time");
+                            events.nameOf(pair) + " can no longer run at the same time");
+  }
 }
 
 } // namespace tenon

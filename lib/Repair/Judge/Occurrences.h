@@ -37,10 +37,12 @@ struct Occurrences {
   std::set<EventId> events;
   std::set<Use> uses;
   std::set<std::pair<Use, Use>> overlaps; ///< Both are possible in one state, and they are work or conflict.
-  std::set<std::pair<ThreadSet, ThreadSet>> concurrent; ///< Both can move in one state, and neither ever spawns.
+  std::set<ThreadSet> concurrent; ///< Both threads of such a pair can move in one state, and neither ever spawns.
+  std::set<ThreadSet>
+      busy; ///< For some state, these are the threads that have started, and have not ended or gone idle.
   /// For each thread and each object of synchronization, these statements do more than take and release a lock.
   std::map<std::pair<ThreadSet, std::string_view>, std::set<uint32_t>> signals;
-  ThreadSet working = 0;
+  ThreadSet working = 0; ///< These threads do some work by themselves.
 
 private:
   void findSignals(const RunSet &runs, const RunEvents &table);

@@ -21,22 +21,24 @@ BitVector RunSet::takenSteps() const {
   return taken;
 }
 
-/// Returns the states after which the runs show no event.
-static BitVector silentStatesOf(const RunSet &runs, const SeenEvents &seen) {
+/// Returns the states after which the runs show no event. Without `takesOptional`, no thread takes a step that it need
+/// not.
+static BitVector silentStatesOf(const RunSet &runs, const SeenEvents &seen, bool takesOptional) {
   auto count = static_cast<StateId>(runs.graph.states.size());
+  auto isTaken = [&](const Edge &edge) { return takesOptional || !runs.graph.steps[edge.step].isOptional; };
   Components parts = findComponents(count, [&](uint32_t state, size_t i) -> std::optional<uint32_t> {
     ArrayRef<Edge> edges = runs.graph.edgesOf(state);
     if (i == edges.size() || !runs.states[state])
       return std::nullopt;
-    return runs.contains(edges[i]) ? edges[i].target : state;
+    return runs.contains(edges[i]) && isTaken(edges[i]) ? edges[i].target : state;
   });
   // Edges lead to lower numbers, so each part is decided before those that lead to it.
   SmallVector<StateId, 0> states = to_vector_of<StateId, 0>(runs.states.set_bits());
   std::ranges::sort(states, {}, [&](StateId state) { return parts.of[state]; });
   BitVector goesOn(parts.count()), silent(count);
   for (StateId state : states)
-    for (const Edge &edge : runs.graph.edgesOf(state))
-      if (runs.contains(edge) && (!seen[edge.step].empty() || goesOn[parts.of[edge.target]]))
+    for (const Edge &edge : make_filter_range(runs.graph.edgesOf(state), isTaken))
+      if (runs.contains(edge) ? !seen[edge.step].empty() || goesOn[parts.of[edge.target]] : !takesOptional)
         goesOn.set(parts.of[state]);
   for (StateId state : states)
     silent[state] = !goesOn[parts.of[state]];
@@ -60,7 +62,11 @@ Lts RunSet::project(EventView view, Schedule schedule, EventId silence, RunEvent
       if (EventId shown = view(event); shown != LabelTable::Tau)
         own.push_back(shown);
   }
-  BitVector silent = silentStatesOf(*this, seen);
+  BitVector silent = silentStatesOf(*this, seen, /*takesOptional=*/true);
+  // A restart must not hide that its thread is stuck.
+  BitVector mayStaySilent = any_of(graph.steps, std::mem_fn(&EventGraph::Step::isOptional))
+                                ? silentStatesOf(*this, seen, /*takesOptional=*/false)
+                                : silent;
 
   LtsBuilder builder(events.labels);
   using Turn = std::pair<StateId, ThreadSet>;
@@ -70,10 +76,10 @@ Lts RunSet::project(EventView view, Schedule schedule, EventId silence, RunEvent
   for (size_t done = 0; done < turns.size() && states[0]; ++done) {
     auto [state, turn] = turns[done];
     StateId source = numbers[turns[done]];
-    if (silent[state]) {
+    if (silent[state] || mayStaySilent[state])
       builder.add(source, silence, last);
+    if (silent[state])
       continue;
-    }
     ArrayRef<Edge> edges = graph.edgesOf(state);
     bool goesOn = any_of(edges, [&](const Edge &edge) {
       return (graph.steps[edge.step].threads & turn) && !graph.steps[edge.step].isOptional;

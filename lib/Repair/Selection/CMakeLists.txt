@@ -3,7 +3,7 @@ tenon_add_library(Selection OPTIMIZE ${TENON_LEVEL_OF_TRANSLATION}
           Contracts RelyGuarantee Edits Judge TraceRemoval
   COLD BrokenContract Candidates ChangedTerms Claims CodeItems ComponentMutation ConstantTests ContractRepair
        Diagnosis EditClaims EditSearch FailingStatements FaultyModel FillingJudge FillingSearch ForbiddenTargets
-       GhostCode GivenRepair GuaranteedActions HoleRepair HoleSketch
+       GhostCode GivenRepair GoalAdvice GuaranteedActions HoleRepair HoleSketch
        IdleFillings JoinedSource MutationReport QuestionJudge QuestionNames Ranking Regret
        RepairAnswers RepairGoals RepairLog RepairQuestion RepairSearch ReportedRuns RunSpace
        SmallInstance TextProver ThreadJudge ThreadRegret TriedChanges TriedRepair TurningPoint Versions WaitingState)

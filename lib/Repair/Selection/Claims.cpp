@@ -143,7 +143,7 @@ void ClaimProver::vouch(Revision &revision) {
       repair.grounds = {revision.evidence + ", and apart from this the passing runs without preemption are kept"};
   } else if (const Comparison &facts = comparisonOf(repair.text);
              facts.isVerified() ||
-             (faulty.settings.allowsGuess && !facts.has({LostRun, LostWork, Undecided}) &&
+             (faulty.settings.allowsGuess && !facts.has({GhostRead, LostRun, LostWork, Undecided}) &&
               (repair.kind == RepairKind::Synchronization || !facts.has({LostOutcome, NewRun, NoPassingRun})))) {
     repair.grounds = {ClaimOfVerifiedFix.str()};
   }
@@ -151,12 +151,13 @@ void ClaimProver::vouch(Revision &revision) {
     repair.kind = RepairKind::Guess;
 }
 
-/// If no run passes, the fault may lie in what the model records.
+/// If no run passes, the fault may lie in what the model records. A variable that the program only stores to may be
+/// real state, so an edit that reads one stays, as a guess.
 void ClaimProver::weighGhosts(Revision &revision, const LoadedModel &version) {
   Comparison facts;
   faulty.ghosts().compareWith(GhostCode(CodeItems(version)), facts);
   for (const Difference &difference : facts.differences)
-    if (difference.kind == Difference::Kind::GhostRead || !isExplored() || judge->hasPassingRuns()) {
+    if (difference.kind == Difference::Kind::GhostStore && (!isExplored() || judge->hasPassingRuns())) {
       revision.changesQuestion = true;
       revision.repair.costs.push_back(difference.sentence);
     }

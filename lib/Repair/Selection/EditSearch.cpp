@@ -104,7 +104,7 @@ private:
   bool wantsAll() const { return options.alternatives == std::numeric_limits<unsigned>::max(); }
   /// Whether guesses are sought even beside a repair that is clearly better.
   bool wantsGuessesAnyway() const { return options.listsAll || lacksSecond; }
-  /// Whether the repair in hand is a guess that a larger one could beat, by keeping closer to the good runs.
+  /// Whether the repair in hand is a guess that a larger one could beat, by keeping closer to the passing runs.
   bool hasLooseGuess() const { return leader && leader->isGuess() && leader->departure > Departure(); }
   /// Whether further edits could make a better guess. A thread that does its own work as before needs none.
   bool canGuessWin(unsigned weight) const {

@@ -22,15 +22,34 @@ static const std::string &shownNameOf(const Program &program) {
   return program.shownName.empty() ? program.name : program.shownName;
 }
 
+void ModelEvents::matchThreads(ArrayRef<std::string> threads) {
+  if (isOfFaulty)
+    oldThreads = threads;
+  auto added = make_filter_range(threads, [&](const std::string &name) { return !is_contained(oldThreads, name); });
+  auto dropped = make_filter_range(oldThreads, [&](const std::string &name) { return !is_contained(threads, name); });
+  formerNames.clear();
+  for (auto [name, former] : zip(added, dropped))
+    formerNames[name] = former;
+}
+
+/// Whether a program only acts on behalf of the threads.
+static bool serves(const Program &component) {
+  return component.isShared || component.isBuffer || all_of(component.transitions, answersCall);
+}
+
 void EventRecorder::begin(const ProgramSystem &programs) {
+  std::vector<std::string> threads;
+  for (const Program &component : programs.components)
+    if (!serves(component))
+      threads.push_back(component.name);
+  shared.matchThreads(threads);
   system = &programs;
   stores.emplace(programs, /*onlyChanges=*/false);
   waiting.emplace(programs);
   for (const Program &component : programs.components) {
     isProvider.push_back(any_of(component.transitions, answersCall));
     hasArguments |= any_of(component.transitions, [](const auto &step) { return !step.action.arguments.empty(); });
-    bool serves = component.isShared || component.isBuffer || all_of(component.transitions, answersCall);
-    bits.push_back(serves ? 0 : events.bitOf(component.name, shownNameOf(component)));
+    bits.push_back(serves(component) ? 0 : shared.bitOf(component.name, shownNameOf(component)));
     isNewProvider.push_back(isProvider.back() && shared.isNew(component.name));
   }
   for (const ProgramVariable &variable : programs.variables) {
@@ -40,8 +59,9 @@ void EventRecorder::begin(const ProgramSystem &programs) {
 }
 
 void EventRecorder::begin(ArrayRef<std::string> processes) {
+  shared.matchThreads(processes);
   for (const std::string &process : processes)
-    bits.push_back(events.bitOf(process, process));
+    bits.push_back(shared.bitOf(process, process));
 }
 
 ThreadSet EventRecorder::threadsOf(ArrayRef<Mover> movers) const {

@@ -19,11 +19,20 @@ struct ModelEvents {
   LockWords locks;
   bool isOfFaulty = true; ///< The graph that is being made is one of the faulty model.
 
+  /// Begins a graph with these threads. An edit can rename a thread, as when it becomes the only copy of its component.
+  /// So the threads that only this version has stand for those that only the faulty model has, in their order.
+  void matchThreads(llvm::ArrayRef<std::string> threads);
+  ThreadSet bitOf(llvm::StringRef thread, llvm::StringRef shownName) {
+    return table.bitOf(formerNames.contains(thread) ? formerNames[thread] : thread, shownName);
+  }
+
   /// Whether the faulty model lacks a variable or a provider. Each of its own has to be asked for while `isOfFaulty`.
   bool isNew(llvm::StringRef name) { return isOfFaulty ? (oldNames.insert(name), false) : !oldNames.contains(name); }
 
 private:
   llvm::StringSet<> oldNames;
+  std::vector<std::string> oldThreads;
+  llvm::StringMap<std::string> formerNames;
 };
 
 /// Notes on the edges of one space what their steps do. A message comes first, then what its writer stores, its

@@ -29,7 +29,7 @@ Expected<std::optional<FoundRepair>> judgeRepair(StringRef before, StringRef aft
   const SystemModel *data = repaired.isGood() ? repaired.theModel().findSystem(question.system) : nullptr;
   if (data && !revision.repair.isCompared && !whyUnbounded(*data, repaired.lowering()).empty()) {
     revision.repair.kind = RepairKind::Guess;
-    revision.repair.grounds = {"there are too many states or values to show that it keeps the good runs"};
+    revision.repair.grounds = {"there are too many states or values to show that it keeps the passing runs"};
   } else {
     faulty.claims().explain(revision.repair);
   }

@@ -157,7 +157,7 @@ std::optional<EventGraph> eventGraphOf(LoadedModel &loaded, GraphRequest request
   };
   std::vector<ThreadSet> bits;
   for (const std::string &thread : space->threads)
-    bits.push_back(events.table.bitOf(thread, thread));
+    bits.push_back(events.bitOf(thread, thread));
   auto threadsOf = [&](uint64_t ofSpace) {
     ThreadSet threads = 0;
     for (; ofSpace != 0; ofSpace &= ofSpace - 1)

@@ -38,7 +38,7 @@ bool Ranking::isOutclassed(const Revision &revision, ArrayRef<Revision *> chosen
   // Whoever asks for alternatives gets something to compare a claim with.
   if (!best.isGuess())
     return chosen.size() > 1 || settings.alternatives == 1;
-  // A guess that keeps all good runs of the sample has only its equals beside it.
+  // A guess that keeps all passing runs of the sample has only its equals beside it.
   if (isClose(best))
     return revision.weight > best.weight || revision.departure > Departure();
   // The departure of a typo is not counted, so the sample of its runs has to agree.

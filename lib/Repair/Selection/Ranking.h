@@ -17,7 +17,7 @@ public:
   Ranking(EditJudge &judge, const RepairSettings &settings, uint64_t maxWork, bool listsAll, const Budget &budget)
       : judge(judge), settings(settings), maxWork(maxWork), listsAll(listsAll), budget(budget) {}
 
-  /// Whether a repair has a claim, or is a guess that does not depart from the good runs.
+  /// Whether a repair has a claim, or is a guess that does not depart from the passing runs.
   bool isClose(const Revision &revision) const {
     return !revision.isGuess() || (judge.hasGoodRuns() && revision.departure == Departure());
   }

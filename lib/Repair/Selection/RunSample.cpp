@@ -1,4 +1,4 @@
-//===- RunSample.cpp - Some good runs, and how far a version is from them -===//
+//===- RunSample.cpp - How far a version is from some passing runs --------===//
 //
 // A guess comes last if some thread can no longer do its own actions of a sampled run. Otherwise its departure is the
 // number of events that must be put in or left out. If fewer than a quarter of random runs are good, they say little

@@ -1,4 +1,4 @@
-//===- RunSample.h - Some good runs, and how far a version is from them ---===//
+//===- RunSample.h - How far a version is from some passing runs ----------===//
 
 #ifndef TENON_LIB_REPAIR_SELECTION_RUNSAMPLE_H
 #define TENON_LIB_REPAIR_SELECTION_RUNSAMPLE_H
@@ -10,7 +10,8 @@
 
 namespace tenon {
 
-/// Random good runs of a faulty system. They are the same in each call, and only order repairs: no claim rests on them.
+/// Random passing runs of a faulty system. They are the same in each call, and only order repairs: no claim rests on
+/// them.
 class RunSample {
 public:
   /// `faulty` is watched by the violated goal. If it is too large to tell which states are good,

@@ -246,7 +246,7 @@ void ThreadJudge::assess(Revision &revision) {
   askGoals(revision);
   revision.repair.counts = revision.counts();
   revision.repair.grounds = {thread.definition +
-                             " was judged alone, which shows neither the good runs nor the deadlocks of a system"};
+                             " was judged alone, which shows neither the passing runs nor the deadlocks of a system"};
 }
 
 } // namespace tenon

@@ -15,7 +15,7 @@ public:
   ThreadComparison(Revision &revision, StringRef thread, const ThreadSurvey &before, const ThreadSurvey &after)
       : revision(revision), thread(thread), before(before), after(after) {}
 
-  /// A deed that no good run has may be the fault itself, so it may be left out. It may not be left dead.
+  /// A deed that no passing run has may be the fault itself, so it may be left out. It may not be left dead.
   void compareDeeds() {
     for (const Deed &deed : before.written.deeds) {
       if (after.taken.deeds.contains(deed)) {

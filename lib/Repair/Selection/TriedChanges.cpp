@@ -4,8 +4,6 @@
 
 #include "tenon/Repair/Edits/GivenEdits.h"
 
-#include "llvm/Support/FormatVariadic.h"
-
 using namespace llvm;
 
 namespace tenon {
@@ -32,20 +30,6 @@ std::vector<FoundRepair::Change> changesOfTried(const LoadedModel &original, con
                        lines.description,
                        static_cast<unsigned>(std::count(original.text().begin(), lines.before.begin(), '\n') + 1)});
   return changes;
-}
-
-std::string adviceOn(const MissingGoal &goal, StringRef system) {
-  switch (goal.kind) {
-  case MissingGoal::Kind::Reaches:
-    return formatv("if that has to stay possible, add the goal `check {0} reaches {1};`", system, goal.target);
-  case MissingGoal::Kind::Never:
-    return formatv("if that must not happen, add a goal for `assert Never = []!{0}`", goal.target);
-  case MissingGoal::Kind::Eventually:
-    return formatv("if that must not be skipped, add a goal for `assert Done = <>{0}`", goal.target);
-  case MissingGoal::Kind::Order:
-    return formatv("if it matters when `{0}` happens, say so in an `assert`, an invariant or a `property`", goal.event);
-  }
-  llvm_unreachable("all kinds are listed");
 }
 
 } // namespace tenon

@@ -11,9 +11,6 @@ namespace tenon {
 /// Describes the lines in which a text differs from the original.
 std::vector<FoundRepair::Change> changesOfTried(const LoadedModel &original, const LoadedModel &given);
 
-/// Says how to write the goal that a system lacks.
-std::string adviceOn(const MissingGoal &goal, llvm::StringRef system);
-
 } // namespace tenon
 
 #endif // TENON_LIB_REPAIR_SELECTION_TRIEDCHANGES_H

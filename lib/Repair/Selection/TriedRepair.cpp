@@ -3,6 +3,7 @@
 #include "tenon/Repair/Selection/TriedRepair.h"
 
 #include "BrokenContract.h"
+#include "GoalAdvice.h"
 #include "QuestionJudge.h"
 #include "QuestionNames.h"
 #include "RepairAnswers.h"
@@ -239,7 +240,7 @@ private:
     if (!sizeOfComparison.empty())
       alternative.grounds.push_back(sizeOfComparison);
     if (facts.missingGoal)
-      alternative.grounds.push_back(adviceOn(*facts.missingGoal, question.system));
+      alternative.grounds.push_back(adviceOn(*facts.missingGoal, faulty, tried.text));
     append_range(result.notes, alternative.grounds);
     if (!facts.isVerified() && !settings.allowsGuess && !settings.allowTrivial)
       return reject(RepairOutcome::Unrepairable, "the goals hold, but the new text needs review");

@@ -44,7 +44,11 @@ public:
   HintJudge(Exercise &exercise, const GradedSystem &system)
       : exercise(exercise), system(system), reference(*system.reference.visible) {}
 
-  StringMap<unsigned> weights; ///< Of the texts that pass.
+  struct Passing {
+    unsigned weight = 0;
+    bool behavesOtherwise = false;
+  };
+  StringMap<Passing> passing; ///< The keys are the texts that pass.
 
 private:
   using Outcome = Assessment::Outcome;
@@ -199,7 +203,7 @@ private:
   /// A look has composed the version, and asked all goals.
   void prove(Revision &revision, bool) override {
     revision.outcome = Outcome::Proved;
-    weights[revision.repair.text] = revision.weight;
+    passing[revision.repair.text] = {revision.weight, revision.unmended > 0};
   }
 
   Exercise &exercise;
@@ -226,7 +230,9 @@ std::optional<MendedText> findHints(Exercise &exercise, const GradedSystem &syst
   if (found.repairs.empty())
     return std::nullopt;
   MendedText mended{std::move(found.repairs.front().text), {}};
-  mended.isSmall = judge.weights.lookup(mended.text) <= SmallWeight;
+  HintJudge::Passing passing = judge.passing.lookup(mended.text);
+  mended.isSmall = passing.weight <= SmallWeight;
+  mended.needsReview = passing.behavesOtherwise;
   for (const FoundRepair::Change &change : found.repairs.front().changes)
     mended.hints.push_back({static_cast<int>(change.line), change.description});
   return mended;

@@ -10,7 +10,8 @@ namespace tenon {
 struct MendedText {
   std::string text;
   std::vector<GradeHint> hints;
-  bool isSmall = false; ///< One word or one step has changed.
+  bool isSmall = false;     ///< One word or one step has changed.
+  bool needsReview = false; ///< The text passes, but does not behave as the reference does.
 };
 
 /// Runs the search of a repair for up to two edits, with the reference as its judge. The limit counts work, not time.

@@ -383,6 +383,9 @@ private:
       return;
     for (const GradeHint &hint : mended->hints)
       result.hints.push_back({hint.line, level == HintLevel::Edit ? hint.edit : ""});
+    if (mended->needsReview)
+      result.remarks.emplace_back("the hints need review: with them the goals hold, but the behavior differs from the "
+                                  "solution's");
     // What was blanked or added for grading is no part of the diff.
     auto own = [&](StringRef text) { return text.drop_back(reading.renamings.size()); };
     if (level == HintLevel::Edit)

@@ -60,10 +60,10 @@ struct Assessment {
   std::vector<std::string> notes = {};
 };
 
-/// Says how far a guess is from the good runs of the faulty model. Less is better.
+/// Says how far a guess is from the passing runs of the faulty model. Less is better.
 struct Departure {
-  bool changesThread = false; ///< Some thread can no longer do its own actions of a good run.
-  size_t steps = 0;           ///< On average, so many actions and stores have to be put into a good run or left out.
+  bool changesThread = false; ///< Some thread can no longer do its own actions of a passing run.
+  size_t steps = 0;           ///< On average, so many actions and stores have to be put into a passing run or left out.
 
   auto operator<=>(const Departure &) const = default;
 };
@@ -123,11 +123,11 @@ public:
   virtual void vouch(Revision &revision) { revision.repair.kind = RepairKind::Guess; }
   /// Whether vouch() can still succeed. If not, the claims of edits are ignored.
   virtual bool canVouch() { return false; }
-  /// Whether good runs are known. If not, only their size orders the guesses.
+  /// Whether passing runs are known. If not, only their size orders the guesses.
   virtual bool hasGoodRuns() { return false; }
-  /// Compares a guess with the good runs.
+  /// Compares a guess with the passing runs.
   virtual Departure departureOf(const Revision &) { return {}; }
-  /// Counts the good runs of a sample whose order of actions a synchronization rules out.
+  /// Counts the passing runs of a sample whose order of actions a synchronization rules out.
   virtual size_t countLostOrders(const Revision &) { return 0; }
   /// Decides a text that passes. If that stays undecided, it is asked once more, with patience.
   virtual void prove(Revision &revision, bool isPatient) = 0;

@@ -22,7 +22,7 @@ struct Preferences {
   /// a variable that never changes.
   uint32_t lostWork = 0;
   /// It is more than one wrong operator, operation or keyword, or two neighbors in the wrong order. A typo bends the
-  /// good runs too, so it is not measured by their steps.
+  /// passing runs too, so it is not measured by their steps.
   bool exceedsTypo = false;
   /// It changes values, although the violated goal is there to judge them. Such an edit has the greatest weight.
   bool bendsValues = false;

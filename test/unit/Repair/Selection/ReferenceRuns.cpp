@@ -188,15 +188,9 @@ ReferenceRuns::Positions ReferenceRuns::after(const Positions &positions, const 
   return closed(next, view);
 }
 
-bool ReferenceRuns::has(const Word &run, const View &view) const {
-  Positions positions = closed({Position()}, view);
-  for (const std::string &event : run)
-    positions = after(positions, event, view);
-  return !positions.empty();
-}
-
-std::optional<ReferenceRuns::Word> ReferenceRuns::lostIn(const ReferenceRuns &other, const View &view) const {
-  View all{.counts = view.counts, .inAnyOrder = true};
+std::optional<ReferenceRuns::Word> ReferenceRuns::lostIn(const ReferenceRuns &other, const View &view,
+                                                         bool amongGood) const {
+  View all{.counts = view.counts, .onlyGood = amongGood, .inAnyOrder = true};
   std::set<std::pair<Positions, Positions>> seen;
   std::deque<std::tuple<Positions, Positions, Word>> pending{
       {closed({Position()}, view), other.closed({Position()}, all), {}}};
@@ -216,67 +210,12 @@ std::optional<ReferenceRuns::Word> ReferenceRuns::lostIn(const ReferenceRuns &ot
   return std::nullopt;
 }
 
-bool ReferenceRuns::does(const std::string &action, bool repeatedly) const {
-  for (auto [number, state] : enumerate(states))
+bool ReferenceRuns::does(const std::string &action) const {
+  for (const State &state : states)
     for (const Step &step : state.steps)
-      for (const Event &event : step.events)
-        if ((event.text == action || event.text.starts_with(action + ".")) &&
-            (!repeatedly || states[*step.target].reaches[number]))
-          return true;
+      if (is_contained(map_range(step.events, std::mem_fn(&Event::text)), action))
+        return true;
   return false;
-}
-
-bool ReferenceRuns::canLose(const std::string &action) const {
-  auto offers = [&](const State &state) {
-    return any_of(state.steps,
-                  [&](const Step &step) { return !step.events.empty() && step.events.front().text == action; });
-  };
-  return any_of(states, [&](const State &from) {
-    return none_of(enumerate(states), [&](auto to) { return from.reaches[to.index()] && offers(to.value()); });
-  });
-}
-
-bool ReferenceRuns::canSpin(unsigned thread) const {
-  std::vector<bool> spins(states.size(), true);
-  auto goesOn = [&](const Step &step) {
-    return step.threads == thread && step.target && spins[*step.target] &&
-           (step.events.empty() || step.events.front().kind != Event::Action);
-  };
-  for (size_t round = 0; round < states.size(); ++round)
-    for (auto [number, state] : enumerate(states))
-      spins[number] = any_of(state.steps, goesOn);
-  return is_contained(spins, true);
-}
-
-bool ReferenceRuns::doesAlone(const std::string &action) const {
-  for (unsigned thread : {1, 2}) {
-    std::set<size_t> seen;
-    for (std::deque<size_t> pending{0}; !pending.empty(); pending.pop_front())
-      for (const Step &step : states[pending.front()].steps) {
-        if (step.threads != thread || !step.target)
-          continue;
-        if (!step.events.empty() && step.events.front().text == action)
-          return true;
-        if (seen.insert(*step.target).second)
-          pending.push_back(*step.target);
-      }
-  }
-  return false;
-}
-
-bool ReferenceRuns::canGetStuck(unsigned thread) const {
-  auto getsOn = [&](const State &state) {
-    return (state.resting & thread) || any_of(state.steps, [&](const Step &step) {
-             return (step.threads & thread) && !step.isRestart && !step.events.empty() &&
-                    step.events.front().kind == Event::Action;
-           });
-  };
-  std::vector<bool> canGetOn(states.size());
-  auto leadsOn = [&](const Step &step) { return step.target && !step.isRestart && canGetOn[*step.target]; };
-  for (size_t round = 0; round < states.size(); ++round)
-    for (auto [number, state] : enumerate(states))
-      canGetOn[number] = state.steps.empty() || getsOn(state) || any_of(state.steps, leadsOn);
-  return is_contained(canGetOn, false);
 }
 
 } // namespace tenon::test

@@ -31,20 +31,9 @@ public:
   /// Returns nothing if the model does not compile, or is too large.
   static std::optional<ReferenceRuns> of(const EditableModel &model);
 
-  /// Whether there is a run with these events.
-  bool has(const Word &run, const View &view) const;
-  /// Returns a shortest of these runs that another model lacks.
-  std::optional<Word> lostIn(const ReferenceRuns &other, const View &view) const;
-  /// Whether an action happens at all, or else on a cycle.
-  bool does(const std::string &action, bool repeatedly) const;
-  /// Whether some run gets to where an action can never happen again.
-  bool canLose(const std::string &action) const;
-  /// Whether a thread can go on for ever by itself, without an action.
-  bool canSpin(unsigned thread) const;
-  /// Whether a thread can get to an action while the other stands still.
-  bool doesAlone(const std::string &action) const;
-  /// Whether a thread can get to where the system goes on, but only a restart could let it rest or do an action.
-  bool canGetStuck(unsigned thread) const;
+  /// Returns a shortest of these runs that is not among the runs of another model, or not among its good ones.
+  std::optional<Word> lostIn(const ReferenceRuns &other, const View &view, bool amongGood = false) const;
+  bool does(const std::string &action) const;
   bool hasGoodRun() const { return states.front().isGood; }
 
   bool reachesError = false, deadlocks = false;

@@ -1,0 +1,43 @@
+//===- GoalAdvice.cpp - The goal that would settle a review ---------------===//
+
+#include "GoalAdvice.h"
+
+#include "RepairAnswers.h"
+
+#include "llvm/Support/FormatVariadic.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+/// Whether a text violates a goal that is appended to it.
+static bool violates(StringRef text, StringRef goal, FaultyModel &faulty) {
+  Allowance allowance(faulty.budget, ProofSeconds, faulty.mayNeedSolver(faulty.question.system));
+  LoadedModel loaded((text + "\n" + goal + "\n").str(), faulty.file, faulty.settings.sema, allowance);
+  if (!loaded.isGood())
+    return false;
+  std::optional<Answer> answer = worstResultOf(RepairQuestion::of(loaded.theModel().goals.back()), loaded.lowering(),
+                                               faulty.settings, /*reviews=*/false, /*certifies=*/false);
+  return answer && answer->verdict == Verdict::Violated;
+}
+
+std::string adviceOn(const MissingGoal &goal, FaultyModel &faulty, StringRef version) {
+  using enum MissingGoal::Kind;
+  const std::string &system = faulty.question.system;
+  std::string reaches = formatv("check {0} reaches {1};", system, goal.target);
+  auto formula = [&](StringRef name, StringRef operators) {
+    return formatv("assert {0} = {1}{2} check {3} satisfies {0};", name, operators, goal.target, system).str();
+  };
+  if (goal.kind == Reaches && violates(version, reaches, faulty))
+    return "if that has to stay possible, add the goal `" + reaches + "`";
+  // A variable can have a value that no run stores, as it has its initial one.
+  if (std::string never = formula("Never", "[]!");
+      goal.kind == Never && violates(version, never, faulty) &&
+      (!goal.target.starts_with('[') || violates(faulty.original.text(), reaches, faulty)))
+    return "if that must not happen, add the goal `" + never + "`";
+  if (std::string done = formula("Done", "<>"); goal.kind == Eventually && violates(version, done, faulty))
+    return "if that must not be skipped, add the goal `" + done + "`";
+  return formatv("if it matters when `{0}` happens, say so in an `assert`, an invariant or a `property`", goal.event);
+}
+
+} // namespace tenon

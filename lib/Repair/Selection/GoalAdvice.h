@@ -1,0 +1,16 @@
+//===- GoalAdvice.h - The goal that would settle a review -----------------===//
+
+#ifndef TENON_LIB_REPAIR_SELECTION_GOALADVICE_H
+#define TENON_LIB_REPAIR_SELECTION_GOALADVICE_H
+
+#include "FaultyModel.h"
+
+namespace tenon {
+
+/// Says how to write the goal that a version's system lacks. A goal is spelled out only if the version violates it,
+/// which takes one or two short checks.
+std::string adviceOn(const MissingGoal &goal, FaultyModel &faulty, llvm::StringRef version);
+
+} // namespace tenon
+
+#endif // TENON_LIB_REPAIR_SELECTION_GOALADVICE_H
