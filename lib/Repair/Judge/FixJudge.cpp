@@ -44,6 +44,7 @@ struct FixJudge::Faulty {
   std::vector<RunSet> passing;
   std::optional<Occurrences> ofPassing;
   const Occurrences ofAll{allRunsOf(graphs.front()), events};
+  const BitVector survived = survivedStatementsOf(graphs.front());
   Projections projections;
 };
 
@@ -330,6 +331,7 @@ Comparison FixJudge::compare(const EventGraph &version, const Scope &scope, uint
   Occurrences after(runs, events);
   work += version.edges.size() / 2;
   compareOccurrences(*faulty->ofPassing, faulty->ofAll, after, events, comparison);
+  addLostCases(faulty->graphs.front(), faulty->survived, *faulty->ofPassing, after, comparison);
   if (!hasPassingRuns()) {
     if (ThreadSet idle = faulty->ofAll.working & ~after.working)
       comparison.add(Difference::Kind::LostThread, "no work is done any more by " + events.nameOf(idle));

@@ -156,6 +156,41 @@ static void addDeadCode(const Occurrences &passing, const Occurrences &version, 
     comparison.add(Difference::Kind::DeadCode, "this can no longer run: " + listOfSome(dead));
 }
 
+BitVector survivedStatementsOf(const EventGraph &graph) {
+  auto isSafe = [&](StateId state) { return state != ErrorState && !graph.states[state].isViolation; };
+  std::vector<ThreadSet> canRest;
+  for (const EventGraph::State &state : graph.states)
+    canRest.push_back(state.isQuiescent ? ~ThreadSet(0) : state.resting);
+  BitVector survived(graph.statements.size());
+  for (bool hasGrown = true; std::exchange(hasGrown, false);)
+    for (StateId state = graph.states.size(); state-- > 0;)
+      for (const EventGraph::Edge &edge : isSafe(state) ? graph.edgesOf(state) : ArrayRef<EventGraph::Edge>()) {
+        if (!isSafe(edge.target))
+          continue;
+        hasGrown |= (canRest[edge.target] & ~canRest[state]) != 0;
+        canRest[state] |= canRest[edge.target];
+        if (const EventGraph::Step &step = graph.steps[edge.step]; step.threads & canRest[edge.target])
+          for (uint32_t statement : step.statements)
+            survived.set(statement);
+      }
+  return survived;
+}
+
+void addLostCases(const EventGraph &faulty, const BitVector &survived, const Occurrences &passing,
+                  const Occurrences &version, Comparison &comparison) {
+  auto runs = [](const Occurrences &side, StringRef code) {
+    auto found = side.statements.find(code);
+    return found != side.statements.end() && found->second.running > 0;
+  };
+  std::vector<std::string> lost;
+  for (unsigned number : survived.set_bits())
+    if (const EventGraph::Statement &statement = faulty.statements[number];
+        !runs(passing, statement.code) && !runs(version, statement.code))
+      lost.push_back(statement.text);
+  if (!lost.empty())
+    comparison.add(Difference::Kind::LostCase, "only failing runs had this, and now no run has: " + listOfSome(lost));
+}
+
 /// One operation on a lock or a condition variable may take the place of another, as `notifyAll` does for `notify`.
 static bool isReplaced(const Use &lost, const Occurrences &passing, const Occurrences &version) {
   return lost.kind == EventKind::Synchronization && any_of(version.uses, [&](const Use &use) {

@@ -48,6 +48,14 @@ private:
   void findSignals(const RunSet &runs, const RunEvents &table);
 };
 
+/// Returns the statements after which their thread can get to its end, or back to rest, without a violation. The time
+/// is O(edges) for each pass, and there are few passes unless cycles are deeply nested.
+llvm::BitVector survivedStatementsOf(const EventGraph &graph);
+
+/// Adds those of the `survived` statements of the faulty program that neither its passing runs have nor a version runs.
+void addLostCases(const EventGraph &faulty, const llvm::BitVector &survived, const Occurrences &passing,
+                  const Occurrences &version, Comparison &comparison);
+
 /// Adds what the passing runs had and a version lacks, and the overlaps that no run of the faulty program had.
 void compareOccurrences(const Occurrences &passing, const Occurrences &faulty, const Occurrences &version,
                         const RunEvents &events, Comparison &comparison);

@@ -2,7 +2,7 @@
 
 #include "GhostCode.h"
 
-#include "tenon/Repair/Edits/ModelEdits.h"
+#include "tenon/Repair/Edits/GivenEdits.h"
 
 #include "llvm/ADT/StringExtras.h"
 
@@ -120,7 +120,30 @@ private:
 
 } // namespace
 
-GhostCode::GhostCode(const CodeItems &items) {
+static bool shareVariable(const CodeItem &one, const CodeItem &other, const CodeItems &items) {
+  ArrayRef<Occurrence> names = items.symbols.occurrences();
+  return any_of(names, [&](const Occurrence &name) {
+    return liesWithin(name.range.Start, one.range) && items.symbols[name.symbol].kind == SymbolKind::SharedVariable &&
+           any_of(names, [&](const Occurrence &same) {
+             return same.symbol == name.symbol && liesWithin(same.range.Start, other.range);
+           });
+  });
+}
+
+static std::set<std::string> awaitedAssertionsOf(const CodeItems &items) {
+  std::set<std::string> assertions;
+  const CodeItem *previous = nullptr;
+  for (const CodeItem &item : items.all) {
+    if (item.kind == CodeItem::Kind::Assertion && previous && previous->kind == CodeItem::Kind::Guard &&
+        shareVariable(*previous, item, items))
+      assertions.insert(quotedCode(spellingOf(item.range)));
+    if (item.kind != CodeItem::Kind::Bracket)
+      previous = &item;
+  }
+  return assertions;
+}
+
+GhostCode::GhostCode(const CodeItems &items) : awaitedAssertions(awaitedAssertionsOf(items)) {
   ValueFlow flow(items);
   // A local variable on the way to a ghost only holds a value for a moment.
   auto isGhost = [&](SymbolId id) {
@@ -133,6 +156,11 @@ GhostCode::GhostCode(const CodeItems &items) {
           item.parent->kind == CodeItem::Kind::Head && !items.neighborOf(item, -1) && !items.neighborOf(item, 1);
       stores[items.symbols[*target].name].insert((isAlone ? item.parent->code : "") + item.code);
     }
+  for (const CodeItem &item : items.all)
+    if (const auto *declare = dyn_cast_or_null<ast::DeclareStatement>(item.statement))
+      for (const ast::Declarator &variable : declare->declaration.items)
+        if (variable.initial)
+          stores[variable.name.name].insert(codeOf(spellingOf(variable.initial->range)));
   for (bool isGiven : {true, false})
     for (const CodeItem &item : items.all) {
       std::optional<SymbolId> target = flow.symbolAt(targetOfStore(item));
@@ -157,6 +185,9 @@ GhostCode::GhostCode(const CodeItems &items) {
 }
 
 void GhostCode::compareWith(const GhostCode &version, Comparison &comparison) const {
+  for (const std::string &assertion : version.awaitedAssertions)
+    if (!awaitedAssertions.contains(assertion))
+      comparison.add(Difference::Kind::GhostRead, "the program now waits for what " + assertion + " tests");
   for (StringRef ghost : ghosts)
     if (version.steering.contains(ghost) && !steering.contains(ghost))
       comparison.add(Difference::Kind::GhostRead,

@@ -18,7 +18,7 @@ public:
   explicit GhostCode(const CodeItems &items);
 
   /// Adds the ghost variables of this model that another version reads in its program, or stores to by other
-  /// statements.
+  /// statements. Adds the assertions too before which it newly waits for their own variables.
   void compareWith(const GhostCode &version, Comparison &comparison) const;
   /// The names of the variables whose values get to a goal or an assertion.
   const llvm::StringSet<> &judgedVariables() const { return judged; }
@@ -33,6 +33,7 @@ private:
   /// By variable, this is the code of its stores. One that is alone in its branch has the code of that branch's head
   /// too.
   llvm::StringMap<std::multiset<std::string>> stores;
+  std::set<std::string> awaitedAssertions; ///< A wait for one of their variables stands right before these.
 };
 
 } // namespace tenon

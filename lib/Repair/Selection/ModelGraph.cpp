@@ -9,6 +9,7 @@
 #include "tenon/Repair/Selection/Behavior.h"
 
 #include "llvm/ADT/SetVector.h"
+#include "llvm/Support/FormatVariadic.h"
 
 using namespace llvm;
 
@@ -106,6 +107,22 @@ static void addStatements(EventGraph &graph, ArrayRef<SmallVector<StringRef, 2>>
         step.statements.push_back(static_cast<uint32_t>(number));
 }
 
+/// An `if` without `else` has a case without a statement. So each outcome of a test that some step has counts as one.
+static void addCases(EventGraph &graph, ArrayRef<const ProgramTransition *> testsOfSteps, LoadedModel &loaded) {
+  const SourceMgr &sources = loaded.frontend().sourceManager();
+  StringMap<uint32_t> numbers;
+  for (auto [step, test] : zip(graph.steps, testsOfSteps)) {
+    if (!test)
+      continue;
+    std::string code = codeOf(test->text);
+    auto [entry, isNew] = numbers.try_emplace(code, graph.statements.size());
+    if (isNew)
+      graph.statements.push_back(
+          {code, formatv("the case `{0}` (line {1})", test->text, sources.FindLineNumber(test->range.Start))});
+    step.statements.push_back(entry->second);
+  }
+}
+
 static StringSet<> jointWordsOf(const StateSpace &space) {
   StringSet<> words;
   for (auto [action, partners] : space.partners)
@@ -132,6 +149,7 @@ std::optional<EventGraph> eventGraphOf(LoadedModel &loaded, GraphRequest request
 
   EventGraph graph;
   std::vector<SmallVector<StringRef, 2>> textsOfSteps;
+  std::vector<const ProgramTransition *> testsOfSteps;
   DenseMap<std::tuple<uint32_t, uint32_t, LabelId, unsigned>, uint32_t> numbers;
   auto stepOf = [&](const SpaceEdge &edge) {
     auto [entry, isNew] =
@@ -153,6 +171,10 @@ std::optional<EventGraph> eventGraphOf(LoadedModel &loaded, GraphRequest request
     for (EventRecorder::Mover mover : programs ? movers : ArrayRef<EventRecorder::Mover>())
       if (SMRange range = transitionAt(*programs, mover).range; range.isValid())
         texts.push_back(spellingOf(range));
+    const ProgramTransition *lead = programs && !movers.empty() ? &transitionAt(*programs, movers.front()) : nullptr;
+    bool isTest = lead && lead->action.kind == ActionKind::Constraint && lead->range.isValid() && !lead->text.empty() &&
+                  !programs->components[movers.front().first].isLibrary;
+    testsOfSteps.push_back(isTest ? lead : nullptr);
     return entry->second;
   };
   std::vector<ThreadSet> bits;
@@ -166,6 +188,7 @@ std::optional<EventGraph> eventGraphOf(LoadedModel &loaded, GraphRequest request
   };
   addStates(graph, *space, *count, stepOf, threadsOf);
   addStatements(graph, textsOfSteps, loaded);
+  addCases(graph, testsOfSteps, loaded);
   return graph;
 }
 

@@ -26,6 +26,7 @@ struct Difference {
     LostWork,            ///< A thread no longer does an action, stores to a variable or checks an assertion.
     LostSynchronization, ///< It no longer takes a lock, or no longer waits for something.
     LostRead,
+    LostCase,    ///< A thread is kept from some code that it survived, and that only failing runs had.
     NewSignal,   ///< A thread signals at more places. How many signals are enough may depend on the number of threads.
     NewRace,     ///< Accesses to a variable can overlap, and it had no data race before.
     NewOverlap,  ///< Other work can overlap that could not before.

@@ -7,7 +7,8 @@
 //   two pieces of work can overlap that could not before, and no thread signals at more places.
 // - The fix loses nothing. It has each passing run without preemption (Černý et al., "From Non-preemptive to Preemptive
 //   Scheduling using Synchronization Synthesis", 2015). Of the others it keeps what each thread did, and the values at
-//   which the variables settle. Each statement, read and synchronization of a passing run is still possible.
+//   which the variables settle. Each statement, read and synchronization of a passing run is still possible. So is
+//   the code that only failing runs had, unless its own thread failed there: a fix must not just avoid a hard case.
 //
 // Where that fails, the judge only states the difference. It cannot know whether the author meant it.
 //
